@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The parts of a training step and of an exchange, each by itself.
+// Microbenchmarks of the individual parts of a training step and of an exchange.
 #include <gossip/core/aligned.h>
 
 #include "core/vector_ops.h"
@@ -66,7 +66,8 @@ void inference(benchmark::State& state, const Model& model)
     state.SetItemsProcessed(state.iterations() * count);
 }
 
-/// One layer's pass inside a training step, and its limit as a counter: both the least of all rounds [ms].
+/// Times one layer's pass within a training step and reports its limit as a counter. Both are the minimum over all
+/// rounds, in ms.
 void layer(benchmark::State& state, nn::Profiler& profile, std::size_t row)
 {
     for (auto turn : state) {
@@ -141,7 +142,7 @@ void philox(benchmark::State& state)
     state.SetItemsProcessed(state.iterations() * 1024);
 }
 
-/// A pass over flat arrays of state.range(0) bytes that moves \p arrays of them.
+/// Times a pass that reads or writes \p arrays flat arrays of state.range(0) bytes each.
 template <class Pass>
 void pass(benchmark::State& state, int arrays, Pass run)
 {

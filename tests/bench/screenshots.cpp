@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Takes screenshots of every view in both languages, both themes and all sizes, using real runs, a lesson and a race.
 //
-// Images of every view in both languages, both themes and all sizes, of real runs, a lesson and a race.
+//   screenshots FOLDER [NAME]...      Works with QT_QPA_PLATFORM=offscreen and takes some minutes.
 //
-//   screenshots FOLDER [PICTURE]...      QT_QPA_PLATFORM=offscreen will do; takes some minutes
-//
-// PICTURE: only these, with wildcards: "run-en-light-1280", "race*-1920", "*-ja-*". Views are in the order of main().
-// screenshots.sh makes the images small and puts them where README.md shows them.
+// NAME selects screenshots and may contain wildcards: "run-en-light-1280", "race*-1920", "*-ja-*". main() lists the
+// views. screenshots.sh shrinks the images and copies them to where README.md expects them.
 
 #include "tests/bench/user_dataset.h"
 
@@ -46,7 +45,7 @@ using namespace gossip::ui;
 namespace {
 
 constexpr int kPatienceMs = 600000;
-constexpr int kSettleMs = 350;   // figures change four times a second
+constexpr int kSettleMs = 350;   // The displayed metrics are updated four times a second.
 constexpr double kEpochs = 8.0;  // about 55 s of the run
 /// Logical px: 1920×1080 at 200 %, 1366×768 at 125 %, the smallest window, and larger screens at 100 %.
 const QList<QSize> kSizes{{960, 540}, {1092, 614}, {1180, 680}, {1280, 800}, {1920, 1080}, {3840, 2160}};
@@ -67,7 +66,7 @@ public:
         return std::any_of(views.begin(), views.end(), [this](const QString& view) { return !imagesOf(view).empty(); });
     }
 
-    /// The window as \p prepare leaves it, in every language, theme and size that is wanted.
+    /// Calls \p prepare and captures the window in every selected language, theme and size.
     void take(const QString& view, const std::function<void()>& prepare = {})
     {
         for (const Image& image : imagesOf(view)) {
@@ -79,7 +78,7 @@ public:
             if (prepare) {
                 prepare();
             }
-            for (int i = 0; i < 2; ++i) {  // the first may pass with laying everything out
+            for (int i = 0; i < 2; ++i) {  // The layout may use up the first wait.
                 QTest::qWait(kSettleMs);
             }
             if (!m_window.grab().save(m_folder.filePath(image.name + QStringLiteral(".png")))) {
@@ -143,7 +142,8 @@ void moveMouse(MainWindow& window)
     QApplication::sendEvent(window.runPage().map()->viewport(), &move);
 }
 
-/// Lets the run go on to \p timeS and then hardly further, so that all images of a view show the same.
+/// Advances the run to \p timeS and then slows it almost to a halt, so that all screenshots of a view show the same
+/// state.
 void goTo(MainWindow& window, double timeS)
 {
     window.workspace().run()->setPace(0.0);
@@ -157,7 +157,7 @@ void photographRun(MainWindow& window, Photographer& camera)
     if (!window.workspace().document()->open(bundledPath(QStringLiteral("scenarios/two-plants.json")), &why)) {
         qFatal("%s", qPrintable(why));
     }
-    // In virtual time it goes as it would on a machine that has time for it.
+    // The simulated clock makes the result independent of this computer's load.
     gossip::Scenario scenario = window.workspace().document()->scenario();
     scenario.clock = gossip::Clock::simulated;
     scenario.stop.epochs = kEpochs;
@@ -213,7 +213,7 @@ void photographLesson(MainWindow& window, Photographer& camera)
 void photographRace(MainWindow& window, Photographer& camera)
 {
     auto* page = window.findChild<RacePage*>();
-    // Generated images, so that it takes seconds; any other would be shown the same way.
+    // Uses generated images so that the runs take only seconds. The page looks the same for any dataset.
     window.workspace().document()->setScenario(*gossip::parseScenario(
         R"({"schema_version": 1, "name": "small-race", "title": {"en": "Stripes", "ja": "しま模様"},
         "dataset": {"id": "stripes"}, "model": {"id": "mlp"}, "workers": {"count": 8}, "training": {"learning_rate": 0.05},
@@ -228,7 +228,7 @@ void photographRace(MainWindow& window, Photographer& camera)
     camera.take(QStringLiteral("race-curves"), [&] { tabs->setCurrentIndex(1); });
 }
 
-/// What some of the settings do to an image; they are taken back, since the run is about the proposal.
+/// Captures the previews of some augmentation settings, then undoes them so that the run uses the proposed settings.
 void photographVariations(MainWindow& window, Photographer& camera)
 {
     auto* page = window.findChild<ImportPage*>();
@@ -249,7 +249,7 @@ void photographVariations(MainWindow& window, Photographer& camera)
     session->history()->undo();
 }
 
-/// From a dropped folder to what became of it.
+/// Captures the steps from dropping a folder of images to the results of training on it.
 void photographOwnData(MainWindow& window, Photographer& camera)
 {
     const OwnData own;
@@ -273,7 +273,7 @@ void photographOwnData(MainWindow& window, Photographer& camera)
     until([&] { return window.workspace().run()->phase() == RunSession::Phase::ended; });
     window.setPage(Page::results);
     auto* tabs = window.findChild<QTabWidget*>(QStringLiteral("resultTabs"));
-    until([&] { return tabs->currentIndex() == 1; });  // where Results leads by itself, once all is counted
+    until([&] { return tabs->currentIndex() == 1; });  // Results opens this tab when it has finished.
     camera.take(QStringLiteral("inspection"), [&] { tabs->setCurrentIndex(1); });
     camera.take(QStringLiteral("mistakes"), [&] { tabs->setCurrentIndex(2); });
     tabs->setCurrentIndex(3);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Events a second of the simulated clock on one thread, without training: steps of vectors and their messages'
-// arrivals. Arguments: workers, numbers per worker. Step times vary by a tenth, one exchange in two steps, 1 ms of
-// latency. And steps a second of simulated training. Arguments: workers, threads.
+// Measures the simulator's events per second on one thread without training; the arguments are the number of workers
+// and the vector length. Step times vary by a tenth, half of the steps exchange, and the latency is 1 ms.
+// Also measures the steps per second of simulated training; the arguments are the numbers of workers and threads.
 #include "tests/bench/engine/bench_case.h"
 
 #include "tests/bench/engine/vector_cluster.h"
@@ -15,7 +15,7 @@ namespace {
 
 using namespace gossip;
 
-/// Whether a large block is mapped by itself depends on what was freed before: both kinds count.
+/// Counts both heap and mmap allocations, because malloc's choice between them depends on earlier frees.
 std::size_t bytesInUse()
 {
     const auto info = mallinfo2();
@@ -27,7 +27,7 @@ void simulate(benchmark::State& state, Workload workload)
     const auto workers = int(state.range(0));
     const std::size_t bytesBefore = bytesInUse();
     bench::VectorCluster cluster(workload, workers, int(state.range(1)));
-    cluster.runFor(0.2);  // everybody has begun, pools have grown
+    cluster.runFor(0.2);  // Warm up until all workers have started and the pools have grown.
     const std::uint64_t before = cluster.events();
     for (auto _ : state) {
         cluster.runFor(200.0 / double(workers));

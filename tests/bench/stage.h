@@ -9,21 +9,21 @@
 
 namespace gossip::ui {
 
-/// A home of its own: neither settings nor run folders of the person who measures.
+/// A temporary home folder, so that a benchmark does not touch the user's settings and runs.
 class OwnHome {
 public:
     OwnHome()
     {
         qputenv("HOME", m_folder.path().toLocal8Bit());
         qputenv("XDG_CONFIG_HOME", m_folder.path().toLocal8Bit());
-        QCoreApplication::setOrganizationName(QStringLiteral("gossiplab-bench"));  // before anybody reads settings
+        QCoreApplication::setOrganizationName(QStringLiteral("gossiplab-bench"));  // Must precede any QSettings.
     }
 
 private:
     QTemporaryDir m_folder;
 };
 
-/// What the window needs around it.
+/// The objects that the main window depends on.
 struct Stage {
     Stage(int& argc, char** argv) : application(argc, argv) {}
 

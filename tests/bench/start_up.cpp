@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How long a person waits for the window, for a run's first drawn point, and for the data. Needs a display.
+// Measures the time until the window appears, until a run's first point is drawn, and for loading the data. Needs a
+// display.
 #include "datasets/catalog/catalog.h"
 
 #include "tests/bench/stage.h"
@@ -26,7 +27,7 @@ namespace {
 
 constexpr int kRuns = 5;
 
-/// Milliseconds since the system started this process (to 10 ms).
+/// Returns the milliseconds since this process started, with a resolution of 10 ms.
 double processAgeMs()
 {
     QFile stat(QStringLiteral("/proc/self/stat"));
@@ -49,7 +50,7 @@ bool hasPoints(const TimeChart& chart)
     });
 }
 
-/// Calls back at the next paint for which \p isIt holds, once that paint is done.
+/// Invokes a callback after the next paint event for which \p isIt is true.
 class FirstPaint : public QObject {
 public:
     FirstPaint(QWidget* watched, std::function<bool()> isIt, std::function<void()> then)
@@ -87,7 +88,7 @@ void measureLoading()
     std::printf("loading Fashion-MNIST                       %6.0f ms (best of %d)\n", best, kRuns);
 }
 
-/// Starts runs one after the other and waits for the first one's and then the others' first drawn point.
+/// Starts several runs in sequence and measures the time until the first point of each is drawn.
 class Runs : public QObject {
 public:
     explicit Runs(MainWindow& window) : m_window(window)
@@ -132,7 +133,7 @@ private:
     QElapsedTimer m_clock;
     std::vector<std::unique_ptr<FirstPaint>> m_paints;  ///< one a chart
     int m_count = 0;
-    bool m_started = false;  ///< the newest run has, and no point of it is drawn yet
+    bool m_started = false;  ///< True from the start of a run until its first point is drawn.
     double m_best = 1e9;
 };
 

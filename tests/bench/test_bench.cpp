@@ -14,8 +14,7 @@ constexpr int kPatienceMs = 60000;
 
 }  // namespace
 
-/// The command that measures. Its figures are the machine's business; what is tested is that it can be stopped and
-/// read.
+/// Tests that gossiplab-bench can be interrupted and that its output can be parsed. The timings are not checked.
 class TestBench : public QObject {
     Q_OBJECT
 

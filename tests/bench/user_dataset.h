@@ -15,8 +15,8 @@
 
 namespace gossip::ui {
 
-/// A person's folders as the import page gets them: images of the synthetic set "surface" by site and class, with
-/// what people leave behind, and a made-up table. Their place is seen in the images, so it has a plain name.
+/// Creates example user data for the import page: images of the synthetic "surface" dataset in folders by site and
+/// class, some stray files, and a generated table. The path appears in screenshots, so it has a plain name.
 class OwnData {
 public:
     OwnData() : m_folder(QDir::temp().filePath(QStringLiteral("synthetic")))
@@ -58,7 +58,7 @@ private:
             qFatal("%s cannot be written", qPrintable(name));
         }
     }
-    /// Images that were saved again, a little brighter, and one that was cut off while it was copied.
+    /// Adds slightly brighter near-duplicates of some images, and one truncated file.
     void leaveBehind() const
     {
         const QDir good(images() + QStringLiteral("/A/good"));
@@ -74,7 +74,7 @@ private:
         }
         QFile(good.filePath(names.last())).resize(100);
     }
-    /// Worn tools heat up and need more torque.
+    /// Writes a table in which worn tools are hotter and need more torque.
     void writeTable() const
     {
         QFile file(table());

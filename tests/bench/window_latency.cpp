@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Measures the window's responsiveness while every core trains: the time from maximizing it to the first paint at the
+// new size, frames per second, event loop delays, and the time from a click to the repaint that shows it.
 //
-// How the real window keeps up while every core trains: the time from maximising it to the first paint in its new size,
-// frames drawn a second, delays of the event loop, and the time from a click to the repaint that shows it.
-//
-//   window_latency [WORKERS] [SECONDS]      under a real display (or Xvfb); prints one table
+//   window_latency [WORKERS] [SECONDS]      Needs a real display or Xvfb; prints one table.
 
 #include "tests/bench/stage.h"
 
@@ -80,7 +79,7 @@ private:
 
 void postClick(QAbstractButton* button, Observer& observer)
 {
-    // From another thread, as a display server would: a busy event loop makes the click wait.
+    // Posts the click from another thread, as a display server would, so that a busy event loop delays it.
     const QPointF middle(button->width() / 2.0, button->height() / 2.0);
     observer.postedMs = observer.nowMs();
     for (const auto type : {QEvent::MouseButtonPress, QEvent::MouseButtonRelease}) {
@@ -90,14 +89,14 @@ void postClick(QAbstractButton* button, Observer& observer)
     }
 }
 
-/// How long a person looks at an unfinished window after \p enlarge; empty: it did not become larger.
+/// Returns the time from \p enlarge until the window is fully painted, or nothing if the window did not grow.
 std::optional<double> paintedAfterMs(const MainWindow& window, const Observer& observer,
                                      const std::function<void()>& enlarge)
 {
     constexpr double kPatienceMs = 5000.0;
     QCoreApplication::processEvents();
     const int before = window.width();
-    QTimer patience;  // wakes the loop below where nothing else does
+    QTimer patience;  // Wakes the loop below if no other event arrives.
     patience.start(std::chrono::milliseconds(100));
     const double beginMs = observer.nowMs();
     enlarge();
@@ -116,7 +115,7 @@ void wait(std::chrono::milliseconds time)
     QApplication::exec();
 }
 
-/// How many evaluations came, and how old they were by then.
+/// The number of evaluations received, and their age on arrival.
 struct Evaluations {
     int count = 0;
     double oldestS = 0.0;
@@ -132,7 +131,7 @@ struct Evaluations {
     }
 };
 
-/// One line of the table: the window while every core trains, made larger by \p enlarge.
+/// Measures one row of the table, after \p enlarge has resized the window.
 void measure(MainWindow& window, Observer& observer, QAbstractButton* button, const std::function<void()>& enlarge,
              int seconds)
 {
@@ -191,7 +190,7 @@ int main(int argc, char** argv)
     auto* button = window.findChild<QAbstractButton*>(QStringLiteral("crash"));
     Observer observer(map->viewport(), button);
     wait(std::chrono::milliseconds(500));
-    // Where there is no window manager, as in Xvfb, nobody but this program can make the window as large as the screen.
+    // Without a window manager, as in Xvfb, the program has to resize the window to the screen itself.
     std::function<void()> maximise = [&window] { window.showMaximized(); };
     std::optional<double> idleMs = paintedAfterMs(window, observer, maximise);
     const bool isManaged = idleMs.has_value();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Models from one end of the loopback to the other: ZeroMQ with CURVE alone, the Wire on it, and the whole way of a
-// push, from the Transport to the receiver's inbox and the receipt. With one at a time the time is the latency, answer
-// included.
+// Measures sending models over the loopback interface at three levels: plain ZeroMQ with CURVE, the Wire on top of it,
+// and a complete push from the Transport to the receiver's inbox and its acknowledgment. With one model in flight, the
+// time is the round-trip latency.
 #include "distributed/session/reliable_channel.h"
 
 #include "distributed/transport/mesh.h"
@@ -18,7 +18,7 @@ using namespace gossip::transport;
 
 namespace {
 
-/// After some that pay for fresh memory.
+/// Times the transfers after a warm-up that allocates the memory.
 void timeModels(benchmark::State& state, const std::function<void()>& untilNextHasArrived)
 {
     for (int first = 0; first < 6; ++first) {
@@ -30,7 +30,7 @@ void timeModels(benchmark::State& state, const std::function<void()>& untilNextH
     state.SetBytesProcessed(state.iterations() * state.range(0));
 }
 
-/// As a receiver needs it: in one piece.
+/// Measures plain ZeroMQ, including the assembly of the model into one contiguous buffer.
 void middleware(benchmark::State& state)
 {
     const auto model = std::make_shared<const std::string>(std::size_t(state.range(0)), 'x');
@@ -184,7 +184,7 @@ void push(benchmark::State& state)
 }
 
 const std::vector<std::int64_t> kModelBytes{250'000, 1'400'000, 50'000'000};
-// Bytes, models under way at once, and bytes of a frame.
+// The arguments are the model size in bytes, the number of models in flight, and the frame size in bytes.
 BENCHMARK(middleware)->ArgsProduct({kModelBytes, {1, 4}, {1 << 16, 1 << 18}})->UseRealTime();
 BENCHMARK(wire)->ArgsProduct({kModelBytes, {1, 4}})->UseRealTime();
 BENCHMARK(push)->ArgsProduct({kModelBytes, {1, 4}})->UseRealTime();

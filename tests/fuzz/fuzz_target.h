@@ -15,15 +15,14 @@
 #include <string>
 #include <vector>
 
-/// What libFuzzer's targets have in common. Each is one file tests/fuzz/read_*.cpp with seeds() and
-/// LLVMFuzzerTestOneInput(). The last argument of the program is the folder with the inputs that are worth keeping, or
-/// one input to repeat.
+/// Code shared by the libFuzzer targets. Each target is a file tests/fuzz/read_*.cpp that defines seeds() and
+/// LLVMFuzzerTestOneInput(). The program's last argument is the corpus folder, or a single input to reproduce.
 namespace gossip::fuzz {
 
-/// Good inputs to begin with.
+/// Returns valid inputs for the initial corpus.
 std::vector<QByteArray> seeds();
 
-/// A broken promise ends the program, and libFuzzer keeps the input.
+/// Aborts if an invariant is violated, so that libFuzzer saves the input.
 inline void must(bool holds)
 {
     if (!holds) {
@@ -31,7 +30,7 @@ inline void must(bool holds)
     }
 }
 
-/// Nothing in it that would break a line or steer a terminal.
+/// Returns true if the text has no line breaks or terminal control characters.
 inline bool isOneLine(const std::string& text)
 {
     return truncateForDisplay(text, text.size()) == text;
@@ -42,14 +41,14 @@ inline void mustBeOneSentence(const LocalizedText& message)
     must(!message.text.empty() && isOneLine(message.str()));
 }
 
-/// A folder that goes with the program.
+/// Returns a temporary folder that is removed when the program exits.
 inline const QTemporaryDir& ownFolder()
 {
     static const QTemporaryDir folder;
     return folder;
 }
 
-/// The path of a file with this content.
+/// Writes a temporary file and returns its path.
 inline std::string written(const char* name, std::span<const std::uint8_t> content)
 {
     QFile file(ownFolder().filePath(QString::fromLatin1(name)));
@@ -60,7 +59,8 @@ inline std::string written(const char* name, std::span<const std::uint8_t> conte
 
 }  // namespace gossip::fuzz
 
-/// Called by libFuzzer before all else. Not inline, which would leave it out: each program has one source.
+/// libFuzzer calls this first. It is not inline, because it would then not be emitted; each program has only one source
+/// file.
 extern "C" int LLVMFuzzerInitialize(int* count, char*** arguments)
 {
     const QDir kept(QString::fromLocal8Bit((*arguments)[*count - 1]));

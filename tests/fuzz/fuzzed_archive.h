@@ -14,7 +14,7 @@
 
 namespace gossip::fuzz {
 
-/// Names that lead nowhere else and can be shown.
+/// Checks that all names are printable and cannot escape the archive.
 inline void mustBeSound(const datasets::FileListing& listing)
 {
     for (const datasets::TreeFile& file : listing.files) {

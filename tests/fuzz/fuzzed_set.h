@@ -11,22 +11,23 @@
 #include <random>
 #include <vector>
 
-/// Seeded damage to data sets, for fuzz tests.
+/// Helpers that apply seeded random damage to dataset files.
 namespace gossip::test {
 
-/// A number below \p bound (0 where there is none).
+/// Returns a random number below \p bound, or 0 if there is none.
 using Below = std::function<qsizetype(qsizetype bound)>;
 
-/// What damage to files of one format looks like.
+/// Describes how to damage the files of one format.
 struct DamageStyle {
-    std::function<qsizetype(qsizetype size, const Below& below)> place;  ///< where it hits
-    std::function<qsizetype(qsizetype size, const Below& below)> cut;    ///< what is left of a truncated file
-    std::function<char(const Below& below)> meanByte;                    ///< one that the format might take for its own
+    std::function<qsizetype(qsizetype size, const Below& below)> place;  ///< Picks the offset to damage.
+    std::function<qsizetype(qsizetype size, const Below& below)> cut;    ///< Picks the length of a truncated file.
+    /// Picks a byte that has a meaning in the format.
+    std::function<char(const Below& below)> meanByte;
     qsizetype longestInsertion;
     qsizetype longestRemoval;
 };
 
-/// One to four changes.
+/// Applies one to four random changes.
 inline QByteArray damaged(QByteArray bytes, const DamageStyle& style, int seed)
 {
     std::mt19937 random{std::uint32_t(seed)};
@@ -73,7 +74,7 @@ inline std::vector<int> fuzzSeeds()
     return seeds;
 }
 
-/// What holds for every data set that load() lets through.
+/// Checks the invariants of every dataset that load() accepts.
 inline bool isSound(const Dataset& data)
 {
     const auto part = [&](const LabeledSamples& images) {
@@ -84,8 +85,8 @@ inline bool isSound(const Dataset& data)
     return data.shape.size() > 0 && part(data.train) && part(data.test);
 }
 
-/// Loads a data set once for each seed, after \p write has damaged it: it must be sound, or refused with one sentence
-/// that names \p folder. The damage must be neither harmless nor always fatal.
+/// For each seed, lets \p write damage a dataset and loads it. It must be valid, or be rejected with one sentence that
+/// names \p folder. Both outcomes must occur.
 inline void loadsSoundOrFailsWithOneSentence(const DatasetSpec& spec, const QString& folder,
                                              const std::function<void(int seed)>& write)
 {

@@ -12,14 +12,14 @@ using namespace gossip;
 
 static constexpr const char* kSource = "source";
 
-/// The one file of the cache.
+/// Returns the path of the only cache file.
 static QString keptFile()
 {
     const QDir cache(fuzz::ownFolder().filePath(QStringLiteral("gossiplab")));
     return cache.filePath(cache.entryList(QDir::Files).value(0));
 }
 
-/// One file without its checksum.
+/// The seed is a cache file without its checksum.
 std::vector<QByteArray> fuzz::seeds()
 {
     qputenv("XDG_CACHE_HOME", ownFolder().path().toUtf8());
@@ -45,7 +45,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 {
     static const QByteArray seed = fuzz::seeds().front();  // makes the file, which has a name of its own
     static const std::string name = "gossiplab/" + QFileInfo(keptFile()).fileName().toStdString();
-    // The reader asks for what the head claims, and the checksum is right: else nothing behind them would be read.
+    // Requests what the header claims and supplies a valid checksum, because the reader would otherwise stop there.
     std::array<std::uint64_t, 3> head{};  // format, key, files
     std::memcpy(head.data(), data, std::min(size, sizeof(head)));
     const auto sum = std::uint32_t(crc32_z(0, data, size));

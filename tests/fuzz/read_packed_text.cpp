@@ -7,7 +7,7 @@
 
 using namespace gossip;
 
-/// An image with a text that is packed, and an archive with a stored file, by hand.
+/// The seeds are a hand-built image with a compressed text, and an archive with an uncompressed file.
 std::vector<QByteArray> fuzz::seeds()
 {
     QImage image(2, 2, QImage::Format_RGB32);

@@ -20,7 +20,7 @@ std::vector<QByteArray> fuzz::seeds()
             R"({"kind":"pictures","height":4,"width":5,"colour":"grey","fit":"cut","range":[0,4095]})"};
 }
 
-/// What a model file says of its training data, applied to one image and one table.
+/// Parses the preprocessing description of a model file and applies it to one image and one table.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     const std::string_view how(reinterpret_cast<const char*>(data), size);

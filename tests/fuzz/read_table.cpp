@@ -21,7 +21,7 @@ std::vector<QByteArray> fuzz::seeds()
     return {csv, text.toLatin1(), wide, "a\tb\tc\n1\t1e3\tx\n2\t-,5\ty\n\n3\t\tx\n4\t5 %\ty\n"};
 }
 
-/// What can be trained on.
+/// Returns true if the rows are valid for training.
 static bool isSound(const LabeledSamples& rows, std::size_t width, std::size_t classes)
 {
     return rows.count() > 0 && width > 0 && rows.values.size() == rows.count() * width &&
@@ -29,7 +29,7 @@ static bool isSound(const LabeledSamples& rows, std::size_t width, std::size_t c
            std::all_of(rows.labels.begin(), rows.labels.end(), [&](std::uint16_t label) { return label < classes; });
 }
 
-/// Predicting reads a table by what was written down of the one that was learnt from.
+/// Reads the table again as prediction does, using the stored description of the training table.
 static void readAgain(std::span<const std::uint8_t> bytes, const std::string& preprocessing)
 {
     const auto rows = datasets::applyTablePreprocessing(preprocessing, bytes, "a.csv");

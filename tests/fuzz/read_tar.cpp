@@ -13,7 +13,7 @@ std::vector<QByteArray> fuzz::seeds()
             ownfiles::tar({{"\x83\x5C/\x95\x5C.png", "x"}, {"b/", ""}})};
 }
 
-/// Most changes break a header's checksum, and nothing behind it would ever be read.
+/// Repairs the header checksums, because most mutations break one and the reader would stop there.
 static void mendHeaders(std::vector<std::uint8_t>& tar)
 {
     constexpr std::size_t kBlock = 512;

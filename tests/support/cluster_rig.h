@@ -13,7 +13,7 @@
 
 namespace gossip::test {
 
-/// Keeps everything it is told.
+/// A cluster listener that records everything it receives.
 class Listener : public ClusterListener {
 public:
     void onEvent(const Event& event) override
@@ -41,7 +41,7 @@ private:
     std::mutex m_mutex;
 };
 
-/// A ledger that also keeps Σ w·x of what is gone.
+/// A ledger that also tracks Σ w·x of the weight that was lost.
 class FullLedger : public WeightLedger {
 public:
     explicit FullLedger(std::size_t dimension) : weighted(dimension, 0.0) {}
@@ -78,7 +78,7 @@ private:
     std::mutex m_mutex;
 };
 
-/// A checked scenario for vectors without data.
+/// Returns a validated scenario for a vector workload, which needs no dataset.
 inline Scenario vectorScenario(Workload workload, int workers, int dimension, double probability, std::uint64_t seed)
 {
     Scenario scenario;
@@ -91,7 +91,7 @@ inline Scenario vectorScenario(Workload workload, int workers, int dimension, do
     return *checkScenario(scenario);
 }
 
-/// A cluster of vectors on the serial scheduler, with everything that the invariants need.
+/// A cluster with a vector workload on the SerialScheduler, with the sums that invariant checks need.
 struct SerialRig {
     explicit SerialRig(const Scenario& wanted)
         : scenario(wanted),
@@ -101,7 +101,7 @@ struct SerialRig {
           cluster(serial.cluster())
     {}
 
-    /// Σ w over workers, inboxes, messages on their way and the ledger: 1.
+    /// Returns Σ w over workers, inboxes, messages in flight and the ledger, which must be 1.
     double totalWeight()
     {
         SumWeight sum;
@@ -109,7 +109,7 @@ struct SerialRig {
         serial.visitFlying([&](const ModelMessage& m) { sum += m.weight; });
         return sum.value() + ledger.weight;
     }
-    /// Σ w·x over the same.
+    /// Returns Σ w·x over the same places as totalWeight().
     std::vector<double> totalWeighted()
     {
         std::vector<double> sum = ledger.weighted;

@@ -7,20 +7,20 @@
 
 namespace gossip::test {
 
-/// A number that has nothing to do with any other: where a worker starts (step −1), or how a step moves it.
+/// Returns a pseudo-random number: a worker's initial value (step −1), or the amount that a step adds to it.
 inline double driftOf(int worker, int step, std::size_t place)
 {
     return double(
         float(RandomStream(place, RandomPurpose::noise, std::uint32_t(worker), std::uint64_t(step + 1)).normal()));
 }
 
-/// A whole run on the simulated clock in which steps add driftOf(), or nothing where the workload is averaging. Keeps
-/// what each worker held at each of its steps, whenever that was.
+/// A complete run on the simulated clock in which each step adds driftOf(), or nothing for the averaging workload.
+/// Records the vector of each worker at each of its steps.
 class DriftingRig {
 public:
     enum class Start { apart, alike };
 
-    /// \param settings  over 8 workers with 12 numbers, 10 ms a step, for one second
+    /// \param settings  overrides of the defaults: 8 workers, 12 numbers each, 10 ms per step, one second in total
     explicit DriftingRig(const std::vector<std::string>& settings, Start start = Start::apart)
         : scenario(scenarioFrom(
               R"({"workload": "random-walk", "workload_options": {"dimension": 12}, "clock": "simulated", "stop": {"seconds": 1}})",
@@ -39,7 +39,7 @@ public:
         return double(held[std::size_t(worker)].at(std::size_t(step))[place]);
     }
     [[nodiscard]] int stepsOf(int worker) const { return int(held[std::size_t(worker)].size()); }
-    /// Messages as they left.
+    /// Returns the traces of the messages at the time they were sent.
     [[nodiscard]] std::vector<MessageTrace> sent() const
     {
         std::vector<MessageTrace> all = listener.traces;

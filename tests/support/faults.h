@@ -18,7 +18,7 @@ inline Fault faultOf(FaultKind kind, std::vector<int> workers = {}, double facto
     return fault;
 }
 
-/// What is in force after these have acted one after the other.
+/// Returns the faults that are active after the given ones have been applied in order.
 inline std::shared_ptr<const ActiveFaults> inForce(const NetworkSpec& network, int workers,
                                                    const std::vector<Fault>& faults)
 {
@@ -29,7 +29,7 @@ inline std::shared_ptr<const ActiveFaults> inForce(const NetworkSpec& network, i
     return all;
 }
 
-/// What ends all faults of a cluster and brings everybody back.
+/// Returns the commands that end all faults of a cluster and restart every crashed node.
 inline std::vector<Fault> mendingFaults(int workers, bool server)
 {
     Fault good = faultOf(FaultKind::network);

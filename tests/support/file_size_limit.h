@@ -7,7 +7,8 @@
 
 namespace gossip::test {
 
-/// While it lives, no file of this process may grow beyond a size: the system then fails a write as on a full disk.
+/// Limits the size of the files that this process writes, for the lifetime of the object. Writes beyond the limit fail
+/// as on a full disk.
 class FileSizeLimit {
 public:
     explicit FileSizeLimit(rlim_t bytes)

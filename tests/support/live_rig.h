@@ -13,10 +13,11 @@
 #include <string>
 #include <thread>
 
-/// Protocols on the live clock, through the public interface only.
+/// Helpers that run protocols on the live clock through the public interface.
 namespace gossip::test {
 
-/// A small network on stripes, kFaultWorkers workers, no end of its own.
+/// Returns a scenario that trains a small network on the stripes dataset with kFaultWorkers workers until it is
+/// stopped.
 inline Scenario liveScenario(const std::string& protocol)
 {
     Scenario scenario = scenarioFrom(R"({"schema_version": 1, "clock": "live", "dataset": {"id": "stripes"},
@@ -24,12 +25,12 @@ inline Scenario liveScenario(const std::string& protocol)
                                      protocol + R"(", "timeout_s": 0.05}, "stop": {"epochs": 100000},
         "training": {"batch": 16, "learning_rate": 0.1}, "evaluation": {"every_s": 2, "samples": 200, "worker_samples": 20}, "recording": {"every_s": 0.05}})");
     if (protocol == "eamsgd" || protocol == "downpour") {
-        scenario.training.learningRate *= 0.1;  // momentum, or eight workers' pushes, sum up many steps
+        scenario.training.learningRate *= 0.1;  // Momentum or eight workers' pushes add up many steps.
     }
     return scenario;
 }
 
-/// A random fault in the times of the live clock: seconds become milliseconds.
+/// Returns a random fault whose durations and delays are shortened to suit a test in real time.
 inline Fault randomLiveFault(RandomStream& random, bool server)
 {
     Fault fault = randomFault(random, true, server);
@@ -47,7 +48,7 @@ inline Fault randomLiveFault(RandomStream& random, bool server)
     return fault;
 }
 
-/// Posts so many random faults, with pauses and single steps among them.
+/// Posts \p faults random faults at random intervals, mixed with pauses and single steps.
 inline void disturb(Run& run, RandomStream& random, int faults, bool server)
 {
     RunUpdate update;
@@ -63,7 +64,7 @@ inline void disturb(Run& run, RandomStream& random, int faults, bool server)
     }
 }
 
-/// Ends all faults and brings everybody back.
+/// Ends all faults and restarts every crashed node.
 inline void mend(Run& run, bool server)
 {
     for (int time = 0; time < 2; ++time) {
@@ -77,8 +78,8 @@ inline void mend(Run& run, bool server)
     }
 }
 
-/// Waits up to 20 s until every worker made so many more steps (or diverged, as corrupted ones may). \return whether
-/// they did
+/// Waits up to 20 s until every worker has made \p more steps or has diverged, as corrupted workers may.
+/// \return false on a timeout
 inline bool everybodySteps(Run& run, std::uint64_t more)
 {
     RunUpdate update;
@@ -98,11 +99,12 @@ inline bool everybodySteps(Run& run, std::uint64_t more)
     return false;
 }
 
-/// What is wrong after so many random faults on the live clock; empty: nothing.
+/// Applies \p faults random faults to a live run and ends them again.
+/// \return a description of what is wrong afterwards, or an empty string
 inline QString surviveLiveFaults(const std::string& protocol, std::uint64_t seed, int faults)
 {
     Scenario scenario = liveScenario(protocol);
-    scenario.training.learningRate *= 0.01;  // however stale the faults make what they mix, nobody diverges
+    scenario.training.learningRate *= 0.01;  // Prevents divergence, however stale the models get.
     const auto run = startRun(scenario, {.folder = {}, .threads = 3, .waitWhenStalled = true});
     RunUpdate update;
     run->drain(update);

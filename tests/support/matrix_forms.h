@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-/// Protocols' exchanges as matrices K of small clusters.
+/// Helpers that express a protocol's exchange in a small cluster as a matrix K.
 namespace gossip::test {
 
 using Matrix = std::vector<std::vector<double>>;
@@ -30,7 +30,7 @@ inline Rows rowsOf(const std::vector<FlatArray>& x)
     return rows;
 }
 
-/// K X for the nodes' parameters as rows.
+/// Returns K X, where each row of X holds the parameters of one node.
 inline Rows product(const Matrix& k, const Rows& x)
 {
     Rows result;
@@ -56,7 +56,7 @@ inline double gap(const Rows& expected, const std::vector<FlatArray>& found)
     return largest;
 }
 
-/// The order in which messages of a kind were delivered: (from, to).
+/// Returns (sender, receiver) of the messages of one kind, in the order of their delivery.
 inline std::vector<std::pair<int, int>> delivered(const Listener& listener)
 {
     std::vector<std::pair<int, int>> pairs;

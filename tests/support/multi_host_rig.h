@@ -10,14 +10,15 @@
 
 namespace gossip::test {
 
-/// One cluster of vectors in several parts, each with a scheduler and a ReliableChannel of its own, joined by a
-/// loopback that treats letters as badly as it is told to. One thread, repeatable.
+/// A cluster with a vector workload that is split over several hosts. Each host has its own scheduler and
+/// ReliableChannel. They are joined by a loopback that can lose, delay and duplicate wire messages. Single-threaded and
+/// deterministic.
 class SplitRig {
 public:
     using ProcessId = transport::ProcessId;
     struct Travelling {
         ProcessId from;
-        int host;  ///< the sender's
+        int host;  ///< The sending host.
         ProcessId to;
         transport::WireMessage letter;
     };
@@ -45,7 +46,7 @@ public:
                 act(distributed::ReliableChannel::CallContext{cluster, rig.codec, serial.now(), outbox});
             });
         }
-        /// Of workers, inboxes and the modelled network.
+        /// Visits the weights in workers, inboxes and the modeled network.
         void visitWeights(const WeightVisitor& visit) const
         {
             cluster.visitWeights(visit);
@@ -64,7 +65,7 @@ public:
         std::map<int, ProcessId> sees;
     };
 
-    /// Node n is in part n mod \p count, or with its neighbors in runs of \p together.
+    /// Places node n on host n mod \p count, or blocks of \p together consecutive nodes on the same host.
     SplitRig(const Scenario& wanted, int count, int together = 1)
         : scenario(wanted),
           codec(scenario, nullptr),
@@ -104,13 +105,13 @@ public:
             part->serial.applyCommand(fault);
         }
     }
-    /// Kills a part's process, and starts another that knows nothing.
+    /// Simulates killing a host's process and starting a new one without saved state.
     void restart(int host)
     {
         replace(host, {});
         join(host);
     }
-    /// \param state  what its scheduler has saved; empty: nothing
+    /// \param state  the saved state of the host's scheduler, or empty to start afresh
     void replace(int host, const std::string& state)
     {
         Process& part = *(parts[std::size_t(host)] = std::make_unique<Process>(*this, host));
@@ -126,7 +127,7 @@ public:
         parts[std::size_t(host)]->inTurn(
             [](const auto& turn) { turn.cluster.lifecycle().setAway(false, turn.nowS, turn.outbox); });
     }
-    /// Mends the lines, and lets all arrive without another step.
+    /// Repairs the links and delivers all messages without running another step.
     void rest()
     {
         mishap = 0.0;
@@ -151,7 +152,7 @@ public:
         }
         return all;
     }
-    /// By node.
+    /// Returns the models, indexed by node.
     [[nodiscard]] std::vector<FlatArray> models() const
     {
         std::vector<FlatArray> all(m_hostOf.size());
@@ -166,9 +167,9 @@ public:
     const distributed::ModelCodec codec;
     std::vector<Travelling> letters;
     std::vector<std::unique_ptr<Process>> parts;
-    double mishap = 0.0;  ///< chance of a letter to be lost, and again to be late, and to come twice
-    int cutOff = -1;      ///< a host; the others know it
-    int stopped = -1;     ///< a host that reads no letter; nobody knows it
+    double mishap = 0.0;  ///< Probability of each of loss, delay and duplication of a wire message.
+    int cutOff = -1;      ///< A disconnected host; the other hosts know of it.
+    int stopped = -1;     ///< A host that reads no messages, unknown to the others.
     std::map<std::string, int> refused;
     std::function<void(Travelling&)> onTheWay = [](Travelling&) {};
 

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-/// JSON documents, damaged as people and programs damage them.
+/// Applies random damage to JSON documents for fuzz tests.
 namespace gossip::tests {
 
-/// Values that a reader might stumble over.
+/// Returns a value that a parser is likely to mishandle.
 inline Json oddValue(RandomScenario& random)
 {
     static const std::vector<Json> odd = {Json(),

@@ -12,10 +12,10 @@
 #include <utility>
 #include <vector>
 
-/// What tests of networks share.
+/// Helpers shared by the neural network tests.
 namespace gossip::test {
 
-/// Memory at 64-byte boundaries, as flat parameter arrays need.
+/// Allocates memory aligned to 64 bytes, as flat parameter arrays require.
 template <class T>
 struct AlignedAllocator {
     using value_type = T;
@@ -53,7 +53,7 @@ inline LayerSpec convolution(int filters, int kernel, int stride = 1, int paddin
     return layer;
 }
 
-/// \param stride  0 means the kernel
+/// \param stride  0 means the kernel size
 inline LayerSpec pooling(LayerKind kind, int kernel, int stride = 0, int padding = 0)
 {
     LayerSpec layer = layerOf(kind);
@@ -63,7 +63,7 @@ inline LayerSpec pooling(LayerKind kind, int kernel, int stride = 0, int padding
     return layer;
 }
 
-/// The closed formula of golden/make_golden.py.
+/// Generates values by the same formula as the script that produced data/golden.json.
 inline std::vector<float> fill(std::size_t count, int seed, double amplitude)
 {
     std::vector<float> values(count);

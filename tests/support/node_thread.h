@@ -8,9 +8,9 @@
 
 namespace gossip::test {
 
-/// A node in this process, on a port of its own, without beacons.
+/// Runs a cluster node in this process, on its own port and without discovery beacons.
 struct NodeThread {
-    /// \param data  what it has, whatever the scenario asks for
+    /// \param data  the dataset that the node uses, whichever one the scenario names
     NodeThread(const std::string& memberFile, const std::vector<std::string>& peers, const DatasetPtr& data = {})
         : station(std::move(*NodeAgent::open({.memberFile = memberFile, .peers = peers, .beacon = false, .port = 0}))),
           address("127.0.0.1:" + std::to_string(station->status().port)),

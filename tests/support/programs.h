@@ -10,7 +10,7 @@
 #include <QString>
 #include <QStringList>
 
-/// The built command line as a process of its own.
+/// Runs the built command-line program as a separate process.
 namespace gossip::test {
 
 inline constexpr int kPatienceMs = 60000;
@@ -49,7 +49,7 @@ inline Ended cli(const QStringList& arguments,
     return runProgram(program(), arguments, environment);
 }
 
-/// A line for bash, in which "$0" is the program.
+/// Runs a bash command line in which "$0" is the program.
 inline Ended shell(const QString& line, const QString& name = program())
 {
     return runProgram(QStringLiteral("bash"), {QStringLiteral("-c"), line, name});
@@ -66,7 +66,7 @@ inline QJsonObject jsonFile(const QString& path)
     return QJsonDocument::fromJson(contentOf(path)).object();
 }
 
-/// A run of seconds, without files: small images, small network.
+/// A scenario that runs within seconds and needs no data files.
 inline constexpr const char* kSmallRun =
     R"({"schema_version": 1, "name": "small", "dataset": {"id": "stripes"}, "model": {"id": "mlp"},
     "workers": {"count": 4}, "protocol": {"id": "gosgd", "probability": 0.2}, "stop": {"steps": 400},

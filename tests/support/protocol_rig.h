@@ -13,12 +13,12 @@
 #include <map>
 #include <string>
 
-/// What the tests of all protocols have in common.
+/// Helpers shared by the protocol tests.
 namespace gossip::test {
 
 inline constexpr int kWorkers = kFaultWorkers;
 
-/// A scenario of vectors for a protocol, with its usual parameters but for those given.
+/// Returns a vector scenario for a protocol, with default values for the parameters that are not given.
 inline Scenario scenarioOf(const std::string& id, const std::map<std::string, double>& given, Workload workload,
                            std::uint64_t seed, int workers = kWorkers, int dimension = 24)
 {
@@ -61,7 +61,7 @@ inline double largestGap(const std::vector<double>& a, const std::vector<double>
     return largest;
 }
 
-/// Largest distance of any number from that of the first node.
+/// Returns the largest difference between any node's value and the same value of the first node.
 inline double spread(const std::vector<FlatArray>& all)
 {
     double largest = 0.0;
@@ -86,8 +86,9 @@ inline std::map<std::string, double> often(const QString& id)
     return given;
 }
 
-/// Runs a schedule of random faults, ends them all, and says what is wrong afterwards: workers that do not step,
-/// numbers that are not finite, messages that are not accounted for. Empty: nothing.
+/// Applies a schedule of random faults and ends them all.
+/// \return what is wrong afterwards (workers that do not step, non-finite values, messages that are unaccounted for),
+/// or an empty string
 inline QString surviveRandomFaults(const Scenario& scenario, int rounds)
 {
     SerialRig rig(scenario);
@@ -105,7 +106,7 @@ inline QString surviveRandomFaults(const Scenario& scenario, int rounds)
     std::vector<Fault> mending = mendingFaults(kWorkers, rig.cluster.server().has_value());
     mending.push_back(faultOf(FaultKind::probability));
     mending.back().probability = 0.5;
-    // Twice: a timed fault may have ended with a return to what was before it.
+    // The faults are ended twice, because the end of a timed fault may bring back an earlier one.
     std::vector<std::uint64_t> stepsBefore;
     for (int part = 0; part < 2; ++part) {
         for (const Fault& fault : mending) {

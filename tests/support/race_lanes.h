@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-/// Races that nobody ran.
+/// Builds race results by hand, without running anything.
 namespace gossip::test {
 
 inline RacePoint pointAt(double timeS, double accuracy)
@@ -22,7 +22,7 @@ inline RacePoint pointAt(double timeS, double accuracy)
     return point;
 }
 
-/// One seed, \p timeS on its way, at the goal after \p targetS.
+/// Returns a run with one seed that has advanced to \p timeS and reached the target accuracy at \p targetS.
 inline RaceRun laneOf(const std::string& protocol, RaceRun::State state, double timeS,
                       std::optional<double> targetS = std::nullopt)
 {
@@ -39,7 +39,7 @@ inline RaceRun laneOf(const std::string& protocol, RaceRun::State state, double 
     return lane;
 }
 
-/// Of one protocol's lanes.
+/// Returns the progress of a race that consists of one protocol's runs.
 inline RaceProgress progressOf(const std::vector<RaceRun>& lanes)
 {
     return raceProgress({lanes.front().protocol}, lanes).front();

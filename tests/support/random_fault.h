@@ -10,9 +10,9 @@ namespace gossip::test {
 
 inline constexpr int kFaultWorkers = 8;
 
-/// A fault of a cluster of kFaultWorkers, about half of them timed (1 to 21 s).
-/// \param corrupts  also kinds that make workers send what they do not have
-/// \param server    the server may be hit too
+/// Returns a random fault for a cluster of kFaultWorkers workers. About half of the faults end after 1 to 21 s.
+/// \param corrupts  also draw corrupt (Byzantine) and probability faults
+/// \param server    the fault may also affect the server
 inline Fault randomFault(RandomStream& random, bool corrupts, bool server = false)
 {
     Fault fault;
@@ -30,7 +30,7 @@ inline Fault randomFault(RandomStream& random, bool corrupts, bool server = fals
         fault.workers.clear();
         fault.groups = {{0, 1, 2, worker == 3 ? 3 : 4}};
         if (worker % 3 == 1) {
-            fault.groups = {{0, 5}, {1, 2, worker == 4 ? 6 : 7}};  // and a third side
+            fault.groups = {{0, 5}, {1, 2, worker == 4 ? 6 : 7}};  // The rest forms a third side.
         }
         break;
     case FaultKind::heal:

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-/// Valid scenario documents, drawn at random: each key is there or not, each value within its range.
+/// Generates random valid scenario documents: each key may be present or absent, and each value is within its range.
 namespace gossip::tests {
 
 using Json = nlohmann::ordered_json;
@@ -64,7 +64,7 @@ public:
     }
 
 private:
-    /// Those that suit any number of workers.
+    /// Returns one of the topologies that are valid for any number of workers.
     Json topology()
     {
         Json json{{"id", pick({"complete", "ring", "exponential", "one-peer-exponential", "star", "erdos-renyi"})}};

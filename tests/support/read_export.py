@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What an exported file holds, found out without any of the program's code and told as JSON.
+"""Prints the contents of an exported file as JSON, without using any of the program's code.
 
-usage: read_export.py FILE      whose ending says what it is: .xlsx .safetensors .tfevents .json (a trace)
+usage: read_export.py FILE      The extension selects the format: .xlsx .safetensors .tfevents .json (a trace)
 """
 import collections
 import json
@@ -54,7 +54,7 @@ def masked_crc(data):
 
 
 def fields(data):
-    """(number, value) of each field of a message of Protocol Buffers"""
+    """Parses a Protocol Buffers message into (field number, value) pairs."""
     def varint(at):
         value = shift = 0
         while True:
@@ -119,7 +119,7 @@ def trace(path):
             continue
         assert event["ts"] >= latest and event["tid"] in threads
         latest = event["ts"]
-        if phase == "X":  # slices of a thread lie side by side
+        if phase == "X":  # The slices of one thread must not overlap.
             assert event["ts"] >= free[event["tid"]] and event["dur"] >= 0
             free[event["tid"]] = event["ts"] + event["dur"]
             told["slices"][threads[event["tid"]] + " " + event["name"]] += 1
@@ -135,7 +135,7 @@ def trace(path):
         else:
             assert phase == "i"
             told["marks"].append(event["name"])
-    assert not any(messages.values()) and "s" not in flows.values()  # everything has its end
+    assert not any(messages.values()) and "s" not in flows.values()  # Every message and flow has ended.
     told["names"] = list(threads.values())
     return told
 

@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-/// Folders to make reports of, each in some tenths of a second.
+/// Creates run, race and sweep folders for the report tests, each within a fraction of a second.
 namespace gossip::test {
 
-/// Workers of which one crashes and comes back.
+/// Returns a scenario in which one worker crashes and restarts.
 inline Scenario crashing(int workers = 4)
 {
     return scenarioFrom(
@@ -49,7 +49,7 @@ inline std::string raceIn(const QTemporaryDir& dir, const std::vector<std::strin
     return folder;
 }
 
-/// \param json  a specification, such as smallSweep() gives
+/// \param json  a sweep specification, for example from smallSweep()
 inline std::string sweepIn(const QTemporaryDir& dir, const std::string& json)
 {
     const std::string folder = dir.filePath(QStringLiteral("sweep")).toStdString();

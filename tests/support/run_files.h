@@ -63,7 +63,7 @@ inline CsvFiles csvFiles(const std::string& folder)
     return files;
 }
 
-/// Runs to the end and gives what was written.
+/// Runs a scenario to its end and returns the CSV files that it wrote.
 inline CsvFiles filesOf(const Scenario& scenario, int threads)
 {
     const QTemporaryDir dir;

@@ -7,7 +7,7 @@
 
 namespace gossip::test {
 
-/// How many of \p wanted random cases to take: GOSSIP_TEST_SEEDS, where it is set, keeps the slow builds of sanitizers
+/// Returns how many of \p wanted random cases to run. GOSSIP_TEST_SEEDS limits the number, to keep sanitizer runs
 /// short.
 inline int seeds(int wanted)
 {

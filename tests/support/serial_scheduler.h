@@ -14,8 +14,8 @@
 
 namespace gossip::test {
 
-/// Steps its cluster on the calling thread in rounds, every worker once a round in a seeded random order, each round
-/// lasting one second of made-up time: exact and repeatable, for tests of what the live clock does with threads.
+/// A deterministic replacement for LiveScheduler that steps its cluster on the calling thread. In each round every
+/// worker steps once, in a seeded random order, and the clock advances by one second.
 class SerialScheduler : private ClusterHost {
 public:
     explicit SerialScheduler(const ClusterSetup& setup)
@@ -28,7 +28,7 @@ public:
     }
     [[nodiscard]] Cluster& cluster() { return m_cluster; }
 
-    /// One round: what is due by now happens, then every worker that can steps.
+    /// Runs one round: dispatches the events that are due, then steps every runnable worker.
     void round(nn::ExecutionSlot* slot)
     {
         m_nowS += 1.0;
@@ -52,7 +52,7 @@ public:
         apply({fault}, m_cluster, m_nowS, outbox, m_withAgenda);
         flushOutbox(outbox);
     }
-    /// As LiveScheduler's.
+    /// Works like the LiveScheduler function of the same name.
     template <class Act>
     void intervene(const Act& act)
     {
@@ -62,7 +62,7 @@ public:
     }
     [[nodiscard]] double now() const { return m_nowS; }
 
-    /// The cluster's state and the schedule; between two rounds.
+    /// Saves the state of the cluster and the schedule. Call it between rounds.
     void save(StateWriter& out) const
     {
         m_cluster.save(out);
@@ -74,7 +74,7 @@ public:
         }
         m_agenda.save(out);
     }
-    /// Into a new one of the same scenario.
+    /// Loads a saved state into a new scheduler for the same scenario.
     void load(StateReader& in)
     {
         m_cluster.load(in);
@@ -87,13 +87,13 @@ public:
         m_agenda.load(in, m_cluster.arrays());
     }
 
-    /// Calls \p visit with every message on its way, those that wait to be sent again included.
+    /// Calls \p visit for every message in flight, including those that await retransmission.
     template <class Visit>
     void visitFlying(Visit visit) const
     {
         m_agenda.visitMessages([&](EventType, const ModelMessage& message) { visit(message); });
     }
-    /// Messages on their way, without those that wait to be sent again.
+    /// Returns the number of messages in flight, excluding those that await retransmission.
     [[nodiscard]] std::size_t inFlight() const
     {
         std::size_t count = 0;
@@ -103,7 +103,7 @@ public:
     }
 
 private:
-    void onRunnable(int) override {}  // everybody is asked in every round
+    void onRunnable(int) override {}  // Every round checks all workers anyway.
     void scheduleResend(ModelMessage message, double atS) override
     {
         m_agenda.add(toTicks(atS), EventType::resend, Flight{std::move(message), {}});

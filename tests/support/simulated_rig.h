@@ -6,7 +6,7 @@
 
 namespace gossip::test {
 
-/// A cluster of vectors on the simulated clock, without a recorder.
+/// A cluster with a vector workload on the simulated clock, without a recorder.
 struct SimulatedRig {
     explicit SimulatedRig(const Scenario& wanted)
         : scenario(wanted),

@@ -12,7 +12,7 @@
 
 namespace gossip::test {
 
-/// Vectors on the simulated clock; steps of 10 ms.
+/// Returns a vector scenario on the simulated clock with steps of 10 ms.
 inline Scenario simulated(Workload workload, int workers, double probability, std::uint64_t seed = 1)
 {
     Scenario scenario = vectorScenario(workload, workers, 16, probability, seed);
@@ -21,7 +21,7 @@ inline Scenario simulated(Workload workload, int workers, double probability, st
     return scenario;
 }
 
-/// Unequal workers that learn while messages are late and lost.
+/// A training scenario with workers of unequal speed on a network with latency and loss.
 inline constexpr const char* kTraining = R"({"dataset": {"id": "stripes"}, "clock": "simulated",
     "model": {"layers": [{"kind": "linear", "units": 32}, {"kind": "relu"}, {"kind": "linear", "units": 4}]},
     "workers": {"count": 8, "step_jitter": 0.2, "speed": [1, 1, 0.5, 2, 1, 1, 1, 1]}, "protocol": {"probability": 0.2},

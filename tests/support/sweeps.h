@@ -12,13 +12,13 @@
 
 namespace gossip::test {
 
-/// Four workers that learn stripes within a few hundredths of a second.
+/// A scenario in which four workers learn the stripes dataset within a few hundredths of a second.
 inline const std::string kSmallScenario =
     R"({"name": "small", "dataset": {"id": "stripes"}, "model": {"id": "softmax"}, "workers": {"count": 4},
     "protocol": {"probability": 0.2}, "training": {"batch": 8, "learning_rate": 0.05}, "stop": {"steps": 200},
     "recording": {"every_s": 0.1}, "evaluation": {"every_s": 0.1, "samples": 100, "worker_samples": 20, "goal": 0.5}})";
 
-/// A specification with that scenario and \p rest ("\"keys\": …").
+/// Returns a sweep specification for kSmallScenario with the JSON members \p rest, such as "keys".
 inline std::string smallSweep(const std::string& rest, const std::string& scenario = kSmallScenario)
 {
     return "{\"scenario\": " + scenario + ", " + rest + "}";
@@ -41,7 +41,7 @@ inline SweepPlan planOf(const std::string& json)
     return *plan;
 }
 
-/// A run that reached its goal after \p timeS (0: never) and \p bytes.
+/// Returns the row of a run that reached the target accuracy after \p timeS (0 for never) and \p bytes.
 inline SweepRow rowOf(std::size_t run, double timeS, double bytes, double accuracy)
 {
     SweepRow row;
@@ -55,7 +55,7 @@ inline SweepRow rowOf(std::size_t run, double timeS, double bytes, double accura
     return row;
 }
 
-/// sweep.csv without its last column, the only one that tells of real time.
+/// Returns sweep.csv without its last column, the only one that depends on wall-clock time.
 inline QByteArray withoutWallTime(const QByteArray& csv)
 {
     QByteArrayList lines = csv.split('\n');

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// QProcess starts a program by a clone() that shares the parent's memory until exec. ThreadSanitizer takes every
-// clone() for a fork, and dies of this one, so it goes past the sanitizer to the C library.
+// QProcess starts a program with a clone() that shares the parent's memory until exec. ThreadSanitizer treats every
+// clone() as a fork and crashes on this one, so this replacement bypasses the sanitizer and calls the C library
+// directly.
 
 #ifdef __has_feature
 #if __has_feature(thread_sanitizer)

@@ -13,7 +13,7 @@
 #include <thread>
 #include <vector>
 
-/// Small runs on the live clock, and somebody who looks at them.
+/// Small scenarios for the live clock, and an observer for their runs.
 namespace gossip::test {
 
 inline Scenario vectors(int workers, double stepMs, double probability)
@@ -42,7 +42,7 @@ inline Scenario training(const char* overrides = "")
     return *parsed;
 }
 
-/// Drains until \p done or 20 s; keeps all events.
+/// Collects a run's events and records. until() polls the run until its condition holds, for at most 20 s.
 struct Watcher {
     explicit Watcher(Run& watched) : run(watched) {}
     bool until(const std::function<bool()>& done)

@@ -19,7 +19,8 @@ using namespace gossip::test;
 
 namespace {
 
-/// Rows of a CSV file without its header and without a torn last line; empty when a row's fields are not the header's.
+/// Returns the rows of a CSV file without the header and an incomplete last line, or nothing if any row has the wrong
+/// number of fields.
 QList<QByteArrayList> rowsOf(const QString& path)
 {
     QByteArrayList lines = contentOf(path).split('\n');
@@ -36,6 +37,7 @@ QList<QByteArrayList> rowsOf(const QString& path)
 
 }  // namespace
 
+/// Tests the command-line program: running scenarios, error messages, exit codes and the files that it writes.
 class TestCli : public QObject {
     Q_OBJECT
 
@@ -184,7 +186,7 @@ void TestCli::badInputIsOneSentenceAndExitTwo()
     QCOMPARE(ended.code, 2);
     QVERIFY(ended.out.isEmpty());
     QCOMPARE(QDir().entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
-             QStringList{QStringLiteral("small.json")});  // no half a run folder
+             QStringList{QStringLiteral("small.json")});  // No partial run folder is left.
 }
 
 void TestCli::badDataIsOneSentenceAndExitTwo_data()
@@ -241,7 +243,7 @@ void TestCli::aFullDiskIsSaidAndFailsTheRun()
 #ifndef Q_OS_UNIX
     QSKIP("needs a shell that limits the size of files");
 #endif
-    // Files may grow to 8 KiB and writing more fails, as on a full disk; workers.csv gets there soon.
+    // Files are limited to 8 KiB, so that writing fails as on a full disk. workers.csv soon reaches the limit.
     const Ended ended =
         runProgram(QStringLiteral("bash"), {"-c",
                                             "ulimit -f 8; exec \"$0\" run small.json --quiet --out full "
@@ -329,7 +331,8 @@ void TestCli::listsAreComplete()
 
 void TestCli::aRunTellsWhatItShouldHaveSent()
 {
-    // Two workers in step, 100 steps of each: 2 chunks a step, each half a model of 40 bytes and 64 of header.
+    // Two all-reduce workers make 100 steps each. Each step sends 2 chunks: half of a 40-byte model and a 64-byte
+    // header.
     const char* scenario =
         R"({"schema_version": 1, "workload": "averaging", "workload_options": {"dimension": 10}, "clock": "simulated",
         "workers": {"count": 2, "step_ms": 10}, "protocol": {"id": "allreduce"}, "stop": {"steps": 200}})";
@@ -390,7 +393,7 @@ void TestCli::aRingExchangesWithNeighborsOnly()
     QVERIFY(std::abs(topology[QStringLiteral("spectral_gap")].toDouble() - 0.1952621459) < 1e-9);
     const double predicted = topology[QStringLiteral("predicted_contraction_per_round")].toDouble();
     QVERIFY(std::abs(predicted - (1.0 - 0.39 * 0.1 * 0.2928932188)) < 1e-9);
-    // 400 rounds shrink it to about a hundredth; how fast exactly is another test's claim.
+    // 400 rounds shrink the distance to about a hundredth. test_topology_runs checks the exact rate.
     const double measured = topology[QStringLiteral("measured_contraction_per_round")].toDouble();
     QVERIFY2(measured > 0.9, qPrintable(QString::number(measured)));
     QVERIFY2(measured < 1.0, qPrintable(QString::number(measured)));
@@ -460,7 +463,7 @@ void TestCli::aShortRunWritesEveryFile()
     QCOMPARE(rowsOf(results.filePath(QStringLiteral("workers.csv"))).size(), metrics.size() * 4);
     QVERIFY(ended.out.contains(QStringLiteral("deep/results")));
     QVERIFY(ended.out.contains(QStringLiteral("Test accuracy")));
-    QVERIFY(!ended.err.contains(QLatin1Char('\r')));  // no line is rewritten where nobody watches a terminal
+    QVERIFY(!ended.err.contains(QLatin1Char('\r')));  // Progress is rewritten only on a terminal.
 }
 
 void TestCli::croppedImagesTrainFromFolderAndArchive_data()
@@ -526,7 +529,7 @@ void TestCli::shippedScenariosAreReadableByName()
     const QFileInfoList files = shipped.entryInfoList({QStringLiteral("*.json")});
     QVERIFY(files.size() >= 5);
     for (const QFileInfo& file : files) {
-        // Read and understood, then refused for the data's folder (or the results'): nothing is trained here.
+        // The scenario parses, and is then rejected because of its data or output folder, so nothing is trained.
         const Ended ended =
             cli({"run", file.completeBaseName(), "--set", "dataset.path=nowhere", "--quiet", "--out", "small.json/x"});
         QCOMPARE(ended.code, 2);
@@ -575,14 +578,14 @@ void TestCli::killLeavesWhatWasRecordedReadable()
     const auto metrics = rowsOf(QStringLiteral("r/metrics.csv"));
     QVERIFY(metrics.size() >= before);
     const auto workers = rowsOf(QStringLiteral("r/workers.csv"));
-    QVERIFY(workers.size() >= before * 4 - 4);  // killed between the two files: the newest instant may miss
+    QVERIFY(workers.size() >= before * 4 - 4);  // The kill may fall between the two files' writes.
     QVERIFY(!rowsOf(QStringLiteral("r/events.csv")).isEmpty());
     double last = -1.0;
     for (const QByteArrayList& row : metrics) {
         QVERIFY(row[0].toDouble() >= last);
         last = row[0].toDouble();
     }
-    QVERIFY(!QFile::exists(QStringLiteral("r/summary.json")));  // a reader sees that it never ended
+    QVERIFY(!QFile::exists(QStringLiteral("r/summary.json")));  // Marks the run as interrupted.
 }
 
 QTEST_GUILESS_MAIN(TestCli)

@@ -23,6 +23,7 @@ QByteArray cli(const QStringList& arguments, int* code)
 
 }  // namespace
 
+/// Tests the `gossiplab-cli cost` command.
 class TestCost : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -37,8 +38,8 @@ private:
 
 void TestCost::costsAreThoseOfTheFiles()
 {
-    // Four workers for 100 virtual seconds; one is down from 20 to 60, and the line is cut from 70.2 to 82.2: between
-    // two rows of the record, and in none with an evaluation.
+    // Four workers run for 100 simulated seconds. One is down from 20 to 60 s. The network is partitioned from 70.2 to
+    // 82.2 s; both times lie between two records, and neither coincides with an evaluation.
     const QString scenario = m_folder.filePath(QStringLiteral("priced.json"));
     QFile file(scenario);
     QVERIFY(file.open(QIODevice::WriteOnly));
@@ -79,7 +80,7 @@ void TestCost::costsAreThoseOfTheFiles()
     QVERIFY2(text.contains("Outages"), text.constData());
     QVERIFY2(!text.contains("JPY"), text.constData());
     QVERIFY2(!text.contains("Goal"), text.constData());  // no price and no goal was given
-    // 360 seconds of machines
+    // The workers were up for 360 seconds in total.
     const QByteArray yen = cli({QStringLiteral("cost"), run, QStringLiteral("--machine-hour"), QStringLiteral("33.4"),
                                 QStringLiteral("--gigabyte"), QStringLiteral("10")},
                                &code);
@@ -102,7 +103,7 @@ void TestCost::whereACutStopsAllTheyStandStill()
     }
     const QByteArray told = cli(arguments, &code);
     QVERIFY2(code == 0, told.constData());
-    // To the second, as the run was recorded: in the first one everybody finished a step.
+    // Times have the one-second resolution of the records. Every worker finished a step in the first second.
     const QByteArray cost = cli({QStringLiteral("cost"), run, QStringLiteral("--machine-hour"), QStringLiteral("3600"),
                                  QStringLiteral("--currency"), QStringLiteral("JPY")},
                                 &code);

@@ -10,7 +10,7 @@
 
 using namespace gossip;
 
-/// Own images from the command line: what is there, and the first run on them.
+/// Tests inspecting user images, and the first run on them, from the command line.
 class TestData : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -69,7 +69,7 @@ void TestData::theProposedScenarioRunsAndGoesOn()
     const test::Ended ended = run(first);
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
     QCOMPARE(QDir(m_folder->filePath(QStringLiteral("share/gossiplab/tested"))).entryList(QDir::Files).size(), 1);
-    // The test set is remembered by now, and the same.
+    // The test set has been stored by now and must be the same.
     const test::Ended further = run({QStringLiteral("run"), folder, QStringLiteral("--resume"), QStringLiteral("--set"),
                                      QStringLiteral("stop.epochs=2")});
     QVERIFY2(further.code == 0, qPrintable(further.err));
@@ -93,7 +93,7 @@ void TestData::twoProgramsMayOpenOneFolderAtOnce()
             QCOMPARE(program.exitCode(), 0);
             QCOMPARE(QString::fromUtf8(program.readAllStandardOutput()), alone);
         }
-        // What both have decoded is there once, and nothing half-written beside it.
+        // The cache holds one file for both processes, and no partial file.
         QCOMPARE(QDir(cache.filePath(QStringLiteral("gossiplab"))).entryList(QDir::Files).size(), 1);
     }
 }

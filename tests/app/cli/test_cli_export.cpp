@@ -8,8 +8,7 @@
 
 using namespace gossip;
 
-/// What a run folder becomes for other programs, opened by readers that share no code with ours; and where each file
-/// says that it comes from.
+/// Tests the export formats with independent readers, and the provenance that each exported file records.
 class TestExport : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -33,7 +32,7 @@ private:
     [[nodiscard]] QJsonObject exported(const QString& folder, const QString& file) const;
 
     QTemporaryDir m_dir;
-    /// The system's own, whichever comes first in PATH: that one has the packages.
+    /// Prefers the system's Python to the first one in PATH, because it has the required packages.
     QString m_python = QStandardPaths::findExecutable(QStringLiteral("python3"), {QStringLiteral("/usr/bin")});
 };
 
@@ -48,7 +47,7 @@ void TestExport::run(const QString& folder, const QStringList& settings) const
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
 }
 
-/// What an independent reader finds in it.
+/// Exports a run and returns what an independent reader finds in the file.
 QJsonObject TestExport::exported(const QString& folder, const QString& file) const
 {
     const test::Ended written = test::cli({QStringLiteral("export"), at(folder), at(file)});
@@ -145,7 +144,7 @@ void TestExport::theTraceShowsWhoWaitedForWhom_data()
 void TestExport::theTraceShowsWhoWaitedForWhom()
 {
     QFETCH(QString, clock);
-    // Worker 3 needs far longer than the others, and all-reduce has them wait for it; later worker 1 crashes.
+    // Worker 3 is a straggler for which all-reduce makes the others wait. Later, worker 1 crashes.
     run(clock, {QStringLiteral("clock=") + clock, QStringLiteral("recording.timeline=true"),
                 QStringLiteral("protocol={\"id\": \"allreduce\"}"), QStringLiteral("workers.step_ms=5"),
                 QStringLiteral("workers.speed=[1, 1, 1, 0.2]"), QStringLiteral("stop.steps=80"),
@@ -206,7 +205,7 @@ void TestExport::everyFileTellsItsScenario()
     QCOMPARE(shown.err, QString());
     QCOMPARE(shown.out.toUtf8(), test::contentOf(at(QStringLiteral("gossip/scenario.json"))));
     if (ending == QLatin1String("xlsx")) {
-        return;  // packed: a changed byte breaks it
+        return;  // It is compressed, so any changed byte breaks it.
     }
     QByteArray bytes = test::contentOf(file);
     bytes.replace("\"loss\":0.2", "\"loss\":0.3").replace("\\\"loss\\\":0.2", "\\\"loss\\\":0.3");

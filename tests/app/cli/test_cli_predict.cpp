@@ -30,7 +30,7 @@ void write(const QString& path, const QByteArray& content)
     }
 }
 
-/// A test image as a gray file that any program writes.
+/// Returns a test image as a grayscale PGM file.
 QByteArray pgm(std::size_t image)
 {
     const std::size_t size = stripes()->shape.size();
@@ -38,10 +38,10 @@ QByteArray pgm(std::size_t image)
            QByteArray(reinterpret_cast<const char*>(stripes()->test.pixels.data() + image * size), qsizetype(size));
 }
 
-/// Trains on \p data for so many steps. \return its model.onnx
+/// Trains a model on \p data and returns the path of its model.onnx.
 QString trained(const DatasetPtr& data, const char* model, const QString& folder)
 {
-    // Virtual time, so that it learns as much on a busy machine.
+    // The simulated clock makes the result independent of the computer's load.
     const Scenario scenario =
         test::scenarioFrom(test::kSmallRun, {std::string("model.id=") + model, "clock=simulated", "workers.step_ms=1"});
     const auto run = Run::start(scenario, data, {.folder = folder.toStdString()});
@@ -60,7 +60,7 @@ QStringList linesOf(const Ended& ended)
 
 }  // namespace
 
-/// What a trained model says of files, through the whole program.
+/// Tests the `predict` command on image and table files, end to end.
 class TestPredict : public QObject {
     Q_OBJECT
 
@@ -215,7 +215,7 @@ void TestPredict::rowsOfATableAreAnswered()
     QVERIFY2(lines[2].contains(QStringLiteral(",NG,")), qPrintable(lines[2]));
     const Ended image = cli({"predict", model, "pictures/0/000.pgm", "--quiet"});
     QCOMPARE(image.code, 1);
-    // As README has it: > answers.csv, for a spreadsheet, which takes the mark for UTF-8's.
+    // Output that is redirected to a file starts with a byte order mark, so that spreadsheets read it as UTF-8.
     QProcess redirected;
     redirected.setStandardOutputFile(QStringLiteral("answers.csv"));
     redirected.start(test::program(), {"predict", model, "new.csv", "--csv", "--quiet"});

@@ -23,8 +23,8 @@ constexpr bool kSanitizers = true;  // they start threads of their own
 constexpr bool kSanitizers = false;
 #endif
 
-/// What the command line's process meets outside: closed streams, readers who leave, signals, limits, locales, paths
-/// that are only bytes, other places than the build folder.
+/// Tests the command-line program in unusual environments: closed streams, broken pipes, signals, resource limits,
+/// locales, paths that are not UTF-8, and locations other than the build folder.
 class TestProcess : public QObject {
     Q_OBJECT
 
@@ -74,7 +74,7 @@ void TestProcess::closedStreamsLeaveTheirNumbersToNoFile()
         QVERIFY(lines.last().isEmpty());
         for (const QByteArray& line : lines.first(lines.size() - 1)) {
             QVERIFY2(line.count(',') == lines.first().count(','),
-                     line.constData());  // else a sentence is among the rows
+                     line.constData());  // No message may be mixed into the rows.
         }
     }
     QCOMPARE(jsonFile(QStringLiteral("r/summary.json")).value(QStringLiteral("outcome")).toString(),
@@ -83,7 +83,7 @@ void TestProcess::closedStreamsLeaveTheirNumbersToNoFile()
 
 void TestProcess::aReaderWhoLeavesEndsNoRun()
 {
-    // The reader takes one line of the progress; what comes later has no reader.
+    // The reader closes the pipe after the first line of progress.
     const Ended ended = shell(QStringLiteral("{ \"$0\" run small.json --out r; echo $? > code; } 2>&1 | head -1"));
     QCOMPARE(ended.out.count(QLatin1Char('\n')), 1);
     QTRY_COMPARE_WITH_TIMEOUT(contentOf(QStringLiteral("code")), QByteArray("0\n"), kPatienceMs);
@@ -119,7 +119,7 @@ void TestProcess::aRequestToEndIsHeardWhileTheScenarioIsAwaited()
         QCOMPARE(::mkfifo(qPrintable(pipe), 0600), 0);
         QProcess process;
         process.start(program(), command + QStringList{"--out", "r", pipe});
-        int writer = -1;  // opens as soon as somebody reads
+        int writer = -1;  // Opens once the pipe has a reader.
         QTRY_VERIFY_WITH_TIMEOUT((writer = ::open(qPrintable(pipe), O_WRONLY | O_NONBLOCK)) >= 0, kPatienceMs);
         ::kill(pid_t(process.processId()), SIGTERM);
         const bool heard = process.waitForFinished(kPatienceMs);
@@ -142,7 +142,7 @@ void TestProcess::refusedThreadsAreOneSentence()
         QSKIP("sanitizers start threads of their own");
     }
     QFETCH(QString, clock);
-    // Root has no such limit; a user whom nobody else is has all of it.
+    // The thread limit does not apply to root, so root switches to a user ID that has no other processes.
     const bool root = ::geteuid() == 0;
     const QString user = root ? QStringLiteral("setpriv --reuid 54321 --regid 54321 --clear-groups ") : QString();
     QVERIFY(QFile::setPermissions(m_folder->path(), QFile::Permissions(0x7777)));
@@ -207,7 +207,7 @@ void TestProcess::everyLocaleReadsAndPrintsTheSame()
 
 void TestProcess::pathsOfAnyBytesWorkFromStartToResume()
 {
-    // "café" as a system of the nineties wrote it: no UTF-8.
+    // The folder name is "café" in Latin-1, which is not valid UTF-8.
     const Ended ended =
         shell(QStringLiteral("set -e; mkdir $'caf\\xe9'; cp small.json $'caf\\xe9/s.json'; "
                              "\"$0\" run $'caf\\xe9/s.json' --quiet --out $'caf\\xe9/r'; "
@@ -227,7 +227,7 @@ void TestProcess::aProcessorThatLaysModelsOutDifferentlyDoesNotGoOn()
     if (gossip::nn::activeSimdLevel() != gossip::nn::SimdLevel::avx512) {
         QSKIP("needs a processor with AVX-512, which can play one without");
     }
-    // Whole vectors of filters on both: as many numbers, in another order.
+    // The filters fill whole vectors on both processors, so the models have the same size but a different order.
     const Ended ended =
         shell(QStringLiteral("\"$0\" run small.json --quiet --out r --set stop.steps=8 --set 'model={\"layers\": "
                              "[{\"kind\": \"convolution\", "

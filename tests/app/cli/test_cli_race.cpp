@@ -34,7 +34,7 @@ QByteArray contentOf(const QString& path)
 
 }  // namespace
 
-/// `gossiplab-cli race` as a person types it.
+/// Tests the `gossiplab-cli race` command.
 class TestRaceCommand : public QObject {
     Q_OBJECT
 private Q_SLOTS:

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reports from the command line: without a display, in the language that is asked for.
+// Tests that the command line writes reports without a display and in the requested language.
 #include "tests/support/programs.h"
 
 #include <gossip/lesson/classroom.h>
@@ -11,7 +11,7 @@ using namespace gossip::test;
 
 namespace {
 
-/// As on a server: nobody has a display, and the system speaks \p language.
+/// Returns the environment of a server: no display, and \p language as the system language.
 QProcessEnvironment server(const char* language)
 {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();

@@ -20,8 +20,8 @@ namespace {
 constexpr int kPatienceMs = 240000;
 constexpr int kSteps = 4000;
 
-/// Two seconds on an idle machine: four paced workers that train, with checkpoints all the time and messages on their
-/// way.
+/// A scenario of two seconds on an idle computer: four paced workers train, with frequent checkpoints and messages in
+/// flight.
 const char* const kScenario =
     R"({"schema_version": 1, "name": "interrupted", "dataset": {"id": "stripes"}, "model": {"id": "softmax"},
     "workers": {"count": 4, "step_ms": 2}, "protocol": {"id": "gosgd", "probability": 0.3}, "network": {"latency_ms": 30, "loss": 0.1},
@@ -72,7 +72,7 @@ QList<QByteArrayList> rowsOf(const QString& path)
 
 }  // namespace
 
-/// Interrupted runs go on from their newest checkpoint, whenever they were killed.
+/// Tests that interrupted runs resume from their latest checkpoint, whenever they were killed.
 class TestResume : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -93,9 +93,9 @@ private Q_SLOTS:
 
 private:
     [[nodiscard]] QString at(const QString& name) const { return m_folder->filePath(name); }
-    /// Starts, lets it run for \p runMs once there is a checkpoint, and ends it by \p signal.
+    /// Starts the program, lets it run for \p runMs after its first checkpoint, and sends it \p signal.
     void runAndEnd(const QStringList& arguments, int runMs, int signal);
-    /// The files are those of one run that did \p steps steps.
+    /// Checks that the files look like those of one uninterrupted run of \p steps steps.
     void checkFiles(int steps);
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -193,7 +193,8 @@ void TestResume::aRunKilledAgainAndAgainLosesAndRepeatsNothing()
                at(QStringLiteral("run")), QStringLiteral("--quiet")},
               50, SIGKILL);
     for (int kill = 0; kill < 15 && !QFile::exists(at(QStringLiteral("run/summary.json"))); ++kill) {
-        // At other moments each time; with a checkpoint every 20 ms some kills hit one that is being written.
+        // Kills at a different moment each time. With a checkpoint every 20 ms, some kills interrupt the writing of
+        // one.
         runAndEnd(
             {QStringLiteral("run"), at(QStringLiteral("run")), QStringLiteral("--resume"), QStringLiteral("--quiet")},
             90 + 23 * kill, SIGKILL);
@@ -274,7 +275,7 @@ void TestResume::aFinishedRunSaysSoAndGoesOnWithAHigherLimit()
     const Ended longer = cli({QStringLiteral("run"), at(QStringLiteral("run")), QStringLiteral("--resume"),
                               QStringLiteral("--set"), QStringLiteral("stop.steps=4500")});
     QVERIFY2(longer.code == 0, qPrintable(longer.err));
-    QVERIFY2(!longer.err.contains(QLatin1String("crash")), qPrintable(longer.err));  // it was told before
+    QVERIFY2(!longer.err.contains(QLatin1String("crash")), qPrintable(longer.err));  // It was reported before.
     checkFiles(4500);
 }
 

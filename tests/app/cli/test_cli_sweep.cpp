@@ -17,13 +17,13 @@ using namespace gossip::test;
 
 namespace {
 
-/// Nine runs of a few tenths of a second, with checkpoints all the time.
+/// A sweep of nine runs of a few tenths of a second each, with frequent checkpoints.
 const char* const kNine =
     R"({"scenario": "small.json", "seeds": [1, 2, 3], "keys": {"protocol.probability": [0.1, 0.5, 1]}})";
 
 }  // namespace
 
-/// `gossiplab-cli sweep` as a person types it.
+/// Tests the `gossiplab-cli sweep` command.
 class TestSweepCommand : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -167,7 +167,7 @@ void TestSweepCommand::theHelpsExampleIsASpecification()
     const qsizetype end = help.indexOf(QStringLiteral("]}"), begin);
     QVERIFY2(begin > 0, qPrintable(help));
     QVERIFY2(end > begin, qPrintable(help));
-    // The same with data that are everywhere.
+    // Runs the example from the help text with a dataset that is always available.
     const QByteArray text = help.mid(begin, end + 2 - begin)
                                 .replace(QStringLiteral("paper-setting"), QStringLiteral("small.json"))
                                 .toUtf8();
@@ -177,7 +177,7 @@ void TestSweepCommand::theHelpsExampleIsASpecification()
     QCOMPARE(QJsonDocument::fromJson(ended.out.toUtf8()).object()["runs"].toArray().size(), 36);
 }
 
-/// Four kills; as the test stress_sweep_kills twenty.
+/// Kills the sweep four times, or GOSSIP_KILLS times, as in test_many_sweep_kills.
 void TestSweepCommand::killedAgainAndAgainItEndsAsIfNeverKilled()
 {
     bool isGiven = false;
@@ -202,7 +202,7 @@ void TestSweepCommand::killedAgainAndAgainItEndsAsIfNeverKilled()
             ++killed;
         } else {
             QCOMPARE(process.exitCode(), 0);
-            QVERIFY(QDir(at("killed")).removeRecursively());  // it was faster than the kills: once more
+            QVERIFY(QDir(at("killed")).removeRecursively());  // It finished before all kills; start again.
         }
     }
     QVERIFY(killed == kills);

@@ -11,7 +11,7 @@
 
 using namespace gossip::test;
 
-/// What lies in an installed folder and in the Debian package, and whether it works there.
+/// Tests the contents of the installed folder and the Debian package, and that the programs work there.
 class TestPackage : public QObject {
     Q_OBJECT
 
@@ -74,7 +74,7 @@ void TestPackage::programsFindTheirFilesWhereverTheyAreMoved()
     QVERIFY2(run.code == 0, qPrintable(run.err));
     QProcess window;
     window.start(installed("bin/gossiplab"), {installed("run")});
-    const QDir recovery(installed("home/gossiplab/recovery"));  // the window's first sign of life
+    const QDir recovery(installed("home/gossiplab/recovery"));  // Shows that the window has started.
     QTRY_VERIFY_WITH_TIMEOUT(!recovery.isEmpty() || window.state() == QProcess::NotRunning, kPatienceMs);
     QVERIFY2(window.state() == QProcess::Running, window.readAllStandardError().constData());
     window.kill();
@@ -178,7 +178,7 @@ void TestPackage::theDesktopFilesAreValid()
     const Ended metainfo =
         runProgram(QStringLiteral("appstreamcli"),
                    words("validate --no-net") << installed("share/metainfo/org.gossiplab.gossiplab.metainfo.xml"));
-    // The project has no address on the web yet (app/package.cmake), of which AppStream 1.0 warns.
+    // AppStream 1.0 warns that the project has no home page yet (see app/cmake/package.cmake).
     const QString& told = metainfo.out;
     const bool lacksOnlyThat =
         told.contains(QStringLiteral("url-homepage-missing")) &&
@@ -212,7 +212,7 @@ void TestPackage::theDebianPackageIsWithoutFault()
     if (QStandardPaths::findExecutable(QStringLiteral("lintian")).isEmpty()) {
         QSKIP("lintian is not installed");
     }
-    // Not by runProgram(): on a busy machine packing takes longer than that waits.
+    // Does not use runProgram(), whose timeout is too short for packaging on a busy computer.
     const int packed = QProcess::execute(QStringLiteral("cpack"),
                                          words("-G DEB -B") << installed("package") << QStringLiteral("--config")
                                                             << QStringLiteral(GOSSIP_BIN_DIR "/../CPackConfig.cmake"));
@@ -221,7 +221,7 @@ void TestPackage::theDebianPackageIsWithoutFault()
     QCOMPARE(packages.size(), 1);
     Ended judged = runProgram(QStringLiteral("lintian"), words("--allow-root --fail-on none")
                                                              << installed("package/") + packages.first());
-    // What AppStream says is judged, warning by warning, in theDesktopFilesAreValid().
+    // theDesktopFilesAreValid() checks the AppStream warnings individually.
     judged.out.remove(QRegularExpression(QStringLiteral("W: gossiplab: appstream-metadata-validation-failed .*\n")));
     QVERIFY2(judged.code == 0, qPrintable(judged.out + judged.err));
     QVERIFY2(judged.out.isEmpty(), qPrintable(judged.out + judged.err));

@@ -10,7 +10,7 @@
 
 using namespace gossip::test;
 
-/// The window as a process of its own.
+/// Tests the desktop program as a separate process.
 class TestProgram : public QObject {
     Q_OBJECT
 
@@ -54,7 +54,7 @@ void TestProgram::closedStreamsLeaveTheirNumbersToNoFile()
 
 void TestProgram::refusedThreadsAreOneSentence()
 {
-    // Root has no such limit.
+    // The thread limit does not apply to root.
     const QString user =
         ::geteuid() == 0 ? QStringLiteral("setpriv --reuid 54321 --regid 54321 --clear-groups ") : QString();
     QCOMPARE(shell(QStringLiteral("\"$0\" --version"), m_window).code, 0);  // A broken program is no reason to skip.
@@ -71,11 +71,11 @@ void TestProgram::refusedThreadsAreOneSentence()
 void TestProgram::aRequestToEndIsHeardAndEndsInGoodOrder()
 {
     QDir recovery(m_home.filePath(QStringLiteral("gossiplab/recovery")));
-    recovery.removeRecursively();  // what those who were killed have left
+    recovery.removeRecursively();  // Left by killed processes.
     QProcess process;
     process.start(m_window, {QStringLiteral("averaging")});
     QVERIFY(process.waitForStarted());
-    // It hears signals before its window locks a recovery file.
+    // The signal handlers are installed before the window locks its recovery file.
     QTRY_VERIFY_WITH_TIMEOUT(!QDir(recovery.path()).entryList({QStringLiteral("*.lock")}).isEmpty(), kPatienceMs);
     process.terminate();
     QVERIFY(process.waitForFinished(kPatienceMs));

@@ -12,7 +12,7 @@
 using namespace gossip;
 using cifarfiles::Files;
 
-/// The reader of CIFAR-10's binary layout, as a folder and as an archive, right files and hostile ones.
+/// Tests the CIFAR-10 reader on folders and archives, with valid and malicious files.
 class TestCifar10 : public QObject {
     Q_OBJECT
 
@@ -50,7 +50,7 @@ private:
         const auto data = datasets::load(spec(path));
         return data ? QStringLiteral("no failure") : QString::fromStdString(data.error().str());
     }
-    /// What every right set must be: batches in order, all planes in place.
+    /// Checks that the batches are in order and that all color planes are in place.
     static void compareWithTruth(const Dataset& data, int trainLimit = 0);
 
     std::unique_ptr<QTemporaryDir> m_folder;

@@ -9,7 +9,7 @@
 
 using namespace gossip;
 
-/// Seeded damage to CIFAR-10's files and archives.
+/// Fuzzes the CIFAR-10 reader with randomly damaged files and archives.
 class TestFuzzCifar10 : public QObject {
     Q_OBJECT
 

@@ -9,7 +9,7 @@
 
 using namespace gossip;
 
-/// Seeded damage to a whole data set.
+/// Fuzzes the IDX reader with a randomly damaged dataset.
 class TestFuzzIdx : public QObject {
     Q_OBJECT
 

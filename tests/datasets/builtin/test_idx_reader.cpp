@@ -13,6 +13,7 @@
 using namespace gossip;
 using namespace gossip::datasets;
 
+/// Tests the IDX reader on plain and gzipped files, both valid and malicious.
 class TestIdxReader : public QObject {
     Q_OBJECT
 
@@ -152,7 +153,7 @@ void TestIdxReader::relativesOfTheFormatAreTheSameContent()
 
 void TestIdxReader::aLimitReadsTheFirstImagesOnly()
 {
-    // What lies behind the limit is not even looked at: here it is missing, which only a plain file's size betrays.
+    // Data beyond the limit is never read. Here it is missing, which only the size of an uncompressed file reveals.
     const QByteArray packed = idxfiles::gzip(idxfiles::images(900, 30, 30));
     const QString path = idxfiles::write(folder(), QStringLiteral("p.gz"), packed.left(packed.size() - 30));
     const auto images = readIdxImages(path.toStdString(), 2);
@@ -251,7 +252,7 @@ void TestIdxReader::whatIsNoReadableFileIsOneSentence()
 
 void TestIdxReader::theHeadersClaimIsCheckedBeforeMemoryIsTaken()
 {
-    // 17 bytes that claim 4 TB; and a packed file that could hold what it claims, but more than is taken into memory.
+    // A file of 17 bytes claims 4 TB. A compressed file could hold what it claims, but that exceeds the memory limit.
     const auto claim = idxfiles::header(0x803, {0xFFFFFFFFU, 32, 32});
     const auto lie = readIdxImages(idxfiles::write(folder(), QStringLiteral("lie"), claim + 'x').toStdString());
     QVERIFY(!lie);
@@ -374,7 +375,7 @@ void TestIdxReader::relativesOfMnistLoadUnderTheirNames()
     QVERIFY2(data, data ? "" : data.error().str().c_str());
     QCOMPARE((*data)->train.count(), std::size_t(40));
     QCOMPARE((*data)->test.labels[12], std::uint16_t(2));
-    // EMNIST's files hold column after column.
+    // EMNIST stores its images in column-major order.
     const bool onItsSide = training.startsWith(QLatin1String("emnist"));
     QCOMPARE((*data)->shape, onItsSide ? (ImageShape{1, 5, 6}) : (ImageShape{1, 6, 5}));
     QCOMPARE((*data)->train.pixels[30 + 1], std::uint8_t(onItsSide ? 30 + 5 : 30 + 1));

@@ -18,7 +18,7 @@ using images::written;
 
 using Sample = std::vector<std::uint8_t>;
 
-/// From the content of an image file to a sample: what own images are like, and what has broken other programs.
+/// Tests decoding image files into samples, including the unusual files that have broken other programs.
 class TestImages : public QObject {
     Q_OBJECT
 
@@ -61,7 +61,7 @@ std::string how(int height, int width, const char* color, const char* fit = "str
         .toStdString();
 }
 
-/// Empty, and the test's failure, when the file is refused.
+/// Decodes a file. If it is rejected, fails the test and returns an empty sample.
 Sample sampleOf(const QByteArray& file, const std::string& preprocessing)
 {
     const auto sample = datasets::applyPreprocessing(preprocessing, bytesOf(file));
@@ -80,7 +80,7 @@ bool isNear(const Sample& sample, const Sample& wanted, int tolerance)
                                                         [&](int a, int b) { return std::abs(a - b) <= tolerance; });
 }
 
-/// Says in the EXIF data of a JPEG file how the camera was held.
+/// Adds an EXIF orientation to a JPEG file.
 QByteArray held(const QByteArray& jpeg, char orientation)
 {
     QByteArray exif = QByteArray("\xFF\xE1\0\x22"
@@ -94,7 +94,7 @@ QByteArray held(const QByteArray& jpeg, char orientation)
     return jpeg.left(2) + exif + jpeg.mid(2);
 }
 
-/// One part of a PNG file.
+/// Builds one PNG chunk.
 QByteArray chunk(const QByteArray& type, const QByteArray& content)
 {
     QByteArray size(4, '\0');
@@ -112,7 +112,7 @@ void TestImages::camerasThatWereTurned_data()
 {
     QTest::addColumn<int>("orientation");
     QTest::addColumn<Sample>("upright");  // top left, top right, bottom left, bottom right
-    // What the EXIF standard says of the stored image's first row and column; stored are 30, 90, 150, 210.
+    // The expected values follow the EXIF standard. The stored pixels are 30, 90, 150 and 210.
     QTest::newRow("taken away by a program, though the pixels are turned") << 0 << Sample{30, 90, 150, 210};
     QTest::newRow("top, left") << 1 << Sample{30, 90, 150, 210};
     QTest::newRow("top, right: mirrored") << 2 << Sample{90, 30, 210, 150};
@@ -183,7 +183,7 @@ void TestImages::everyKindGivesTheSameColors_data()
     QTest::newRow("webp") << written(plain, "webp") << color << 2;
     QTest::newRow("jpeg, colour") << written(plain, "jpeg") << color << 1;
     QTest::newRow("jpeg, grey") << written(dark.convertToFormat(QImage::Format_Grayscale8), "jpeg") << gray << 1;
-    // A profile for gray in an image with colors; all that decoders look at is its head.
+    // A grayscale ICC profile in a color image. Decoders read only its header.
     QByteArray profile(132, '\0');
     qToBigEndian(quint32(profile.size()), profile.data());
     profile.replace(8, 16, QByteArray("\x02\x40\0\0mntrGRAYXYZ ", 16)).replace(36, 4, "acsp");
@@ -214,7 +214,7 @@ void TestImages::printersColors_data()
     QVERIFY(stored.open(QIODevice::ReadOnly));
     const QByteArray ycck = stored.readAll();
     constexpr int kTransform = 17;  // in Adobe's segment, which is the first and 16 bytes long
-    // The same numbers read as ink: Y, Cb, Cr of the color, each darkened by K.
+    // The same values read as CMYK: the color's Y, Cb and Cr, each darkened by K.
     const Sample asInk{76, 142, 46};
     QTest::newRow("YCCK") << ycck << Sample{200, 100, 50};
     QTest::newRow("CMYK, inverted by Adobe") << QByteArray(ycck).replace(kTransform, 1, QByteArray(1, '\0')) << asInk;
@@ -289,7 +289,7 @@ void TestImages::whatCannotBeReadIsOneSentence_data()
                chunk("IEND", {})
         << "Its 60000 × 60000 pixels would take 13732 MB of memory, and 1024 MB are allowed; make "
            "it smaller or cut it into pieces";
-    // A progressive one is held as a whole, however small it becomes.
+    // A progressive JPEG is held in memory at full size, even if it is scaled down.
     QByteArray progressive = written(image, "jpeg");
     const qsizetype frame = progressive.indexOf(QByteArray("\xFF\xC0\0\x11", 4));
     progressive.replace(frame, 9, QByteArray("\xFF\xC2\0\x11\x08\xEA\x60\xEA\x60", 9));
@@ -389,7 +389,7 @@ void TestImages::scalingIsTheMeanOverArea()
     for (int y = 0; y < from; ++y) {
         scaler.addRow(y, std::span(pixels).subspan(std::size_t(y * from), std::size_t(from)));
     }
-    // Each pixel becomes to × to small ones, of which from × from make a new one.
+    // Each source pixel is split into to × to subpixels, and from × from subpixels form one target pixel.
     for (int y = 0; y < to; ++y) {
         for (int x = 0; x < to; ++x) {
             double sum = 0.0;

@@ -16,8 +16,8 @@ using datasets::ImageSource;
 using ownfiles::File;
 using ownfiles::Files;
 
-/// What is found in folders, lists and archives of own images, before any of them is read. Names like "B1.4" are
-/// those of what has broken other programs.
+/// Tests how folders, lists and archives of user images are listed, before any image is decoded. Labels such as "B1.4"
+/// identify cases that have broken other programs.
 class TestOwnSources : public QObject {
     Q_OBJECT
 
@@ -57,7 +57,7 @@ private:
 
 namespace {
 
-/// One line an image: "name: class, site, part".
+/// Returns one line per image: "name: class, site, split".
 QString told(const ImageSource& source)
 {
     QStringList lines;
@@ -92,7 +92,7 @@ Files named(std::initializer_list<const char*> names)
 
 void TestOwnSources::namesAreComposedAsUnicodeSays()
 {
-    // Against Qt's tables, which come from elsewhere: every character that has parts, and marks in random order.
+    // Compares with Qt's independent Unicode tables: every decomposable character, and combining marks in random order.
     for (char32_t character = 0x80; character < 0x2FA20; ++character) {
         const QString whole = QString::fromUcs4(&character, 1);
         const QString apart = whole.normalized(QString::NormalizationForm_D);
@@ -178,7 +178,7 @@ void TestOwnSources::everyLayoutIsRecognised()
     if (!expected.isEmpty()) {
         QCOMPARE(told(*source), expected);
     }
-    // The same in archives, whose top is the folder itself.
+    // The same holds for archives whose top level is the folder itself.
     Files inFolder;
     for (File file : files) {
         file.name.prepend("data/");
@@ -408,7 +408,7 @@ void TestOwnSources::whatIsClosedIsTold()
     allow(QStringLiteral("."), 0755);
     allow(QStringLiteral("data/ng/1.png"), 0);
     allow(QStringLiteral("data/dent"), 0);
-    const int self = setfsuid(65534);  // root may read everything: this thread is nobody for a while
+    const int self = setfsuid(65534);  // Root can read everything, so switch to the user nobody.
     const bool closed = QDir(at("data/dent")).entryList(QDir::Files).isEmpty();
     const auto source = open(at("data"));
     QString why;
@@ -437,7 +437,7 @@ void TestOwnSources::aMillionFilesAreRefusedOrListedInBoundedMemory()
     QVERIFY(entry.startsWith("PK\1\2"));
     const std::size_t many = datasets::kMaxEntries + 1;
     const QByteArray list = entry.repeated(qsizetype(many));
-    // More than 65,535 files need the larger record.
+    // More than 65,535 files need the ZIP64 record.
     const auto large = ownfiles::little<std::uint64_t>;
     const QByteArray end = QByteArray("PK\6\6") + large(44) + QByteArray(12, '\0') + large(many) + large(many) +
                            large(std::uint64_t(list.size())) + large(0) + QByteArray("PK\6\7") + QByteArray(4, '\0') +

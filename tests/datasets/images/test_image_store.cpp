@@ -27,7 +27,7 @@ using images::colourful;
 using images::MemoryFiles;
 using images::written;
 
-/// All images of a source at once, and what is kept of them for the next opening.
+/// Tests decoding all images of a source, and the cache that speeds up the next opening.
 class TestImageStore : public QObject {
     Q_OBJECT
 
@@ -56,7 +56,7 @@ private Q_SLOTS:
 
 private:
     [[nodiscard]] QDir cache() const { return QDir(m_folder->filePath(QStringLiteral("gossiplab"))); }
-    /// The only file that is kept.
+    /// Returns the path of the cache file, or an empty string unless there is exactly one.
     [[nodiscard]] QString kept() const
     {
         const QStringList files = cache().entryList({QStringLiteral("*.pictures")}, QDir::Files);
@@ -93,7 +93,7 @@ bool areEqual(const DecodedImages& a, const DecodedImages& b)
            std::equal(a.metadata.begin(), a.metadata.end(), b.metadata.begin(), b.metadata.end(), sameFacts);
 }
 
-/// Images of every sort, one that is none, and names as they come.
+/// Returns images of various formats and names, and one file that is not an image.
 MemoryFiles mixedFiles()
 {
     MemoryFiles files;
@@ -207,7 +207,7 @@ void TestImageStore::colorIsProposedFromWhatIsThere()
     QVERIFY(stray.pixels == decoded(files, how).pixels);
 }
 
-/// Each of these is more than half of what all may take.
+/// Each file needs more than half of the memory budget, so only one can be decoded at a time.
 void TestImageStore::filesInHandTakeBoundedMemory()
 {
     std::atomic<int> inHand = 0;
@@ -215,7 +215,7 @@ void TestImageStore::filesInHandTakeBoundedMemory()
     datasets::DecodePool crew(
         [&](std::size_t /*number*/, const std::vector<std::uint8_t>& /*content*/) {
             most = std::max(int(most), ++inHand);
-            for (int look = 0; look < 50 && inHand < 2; ++look) {  // time enough for another one
+            for (int look = 0; look < 50 && inHand < 2; ++look) {  // Gives a second file time to start.
                 std::this_thread::sleep_for(std::chrono::milliseconds(1));
             }
             --inHand;
@@ -268,7 +268,7 @@ void TestImageStore::copiesAreKnownByTheirPixels()
 
 void TestImageStore::nearCopiesDifferInFewBits()
 {
-    // Soft shapes, as photographs have.
+    // Smooth shapes, as in photographs.
     const auto photograph = [](int seed) {
         return colourful(5, 4, seed).scaled(200, 160, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
     };
@@ -413,7 +413,7 @@ void TestImageStore::programKilledWhileWritingLeavesNothingToRead()
     QVERIFY(cache().removeRecursively());
     const pid_t child = fork();
     if (child == 0) {
-        const rlimit little{2000, 2000};  // the system kills whoever writes more into a file
+        const rlimit little{2000, 2000};  // Writing more kills the process.
         setrlimit(RLIMIT_FSIZE, &little);
         _exit(datasets::writeImageCache(kSource, 1, images) ? 0 : 1);
     }

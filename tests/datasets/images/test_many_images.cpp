@@ -19,8 +19,8 @@
 
 using namespace gossip;
 
-/// As many images as people have, from the folder to the split. Times are printed; what is checked is memory, and
-/// that nothing is lost.
+/// Imports a realistically large folder of images. Checks the memory use and that no image is lost; times are only
+/// printed.
 class TestManyImages : public QObject {
     Q_OBJECT
 
@@ -33,7 +33,7 @@ private Q_SLOTS:
 
 private:
     /// Imports the folder twice, the second time from the cache.
-    /// \return [bytes] that it took at most beyond what was there before; very much when not all images were used
+    /// \return the peak memory growth in bytes, or a huge value if not all images were used
     [[nodiscard]] std::size_t imported(std::size_t images) const;
     [[nodiscard]] QDir data() const { return QDir(m_folder->filePath(QStringLiteral("data"))); }
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -41,7 +41,7 @@ private:
 
 namespace {
 
-/// What is in use [bytes]. The peak is that of what follows.
+/// Returns the memory in use, in bytes, and resets the peak.
 std::size_t memoryFromNowOn()
 {
     QFile peak(QStringLiteral("/proc/self/clear_refs"));
@@ -81,7 +81,7 @@ std::size_t TestManyImages::imported(std::size_t images) const
 
 void TestManyImages::photographsOfTwentyMegapixels()
 {
-    // Twenty different ones, each under a hundred names. Noise, so that the files are as large as a camera's.
+    // Twenty different images, each under a hundred names. Noise makes the files as large as a camera's.
     std::minstd_rand random(1);
     for (int i = 0; i < 20; ++i) {
         QImage photograph = images::colourful(5472, 3648, i);
@@ -140,7 +140,7 @@ void TestManyImages::aMillionNames()
     QVERIFY(platform::processUsage().peakResidentBytes - before < std::size_t{1} << 30U);
 }
 
-/// Some kilobytes each that become 190 MB, and as many again when they are decoded.
+/// Each file has a few kilobytes that expand to 190 MB, and needs as much again for decoding.
 void TestManyImages::packedOnes()
 {
     constexpr int kSide = 14000;

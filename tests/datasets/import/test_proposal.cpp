@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is proposed for own data, so that the first run is a good one, and the second the same.
+// Tests the scenario that is proposed for a user dataset: the first run should be good, and a second one identical.
 #include "datasets/import/proposal.h"
 
 #include <gossip/scenario/parser.h>

@@ -12,7 +12,7 @@
 using namespace gossip;
 using namespace gossip::datasets;
 
-/// How many images are held back to choose a threshold by when nobody has said anything about it.
+/// Tests the default size of the validation split, which is used to choose the decision threshold.
 class TestProposedSplit : public QObject {
     Q_OBJECT
 

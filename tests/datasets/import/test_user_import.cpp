@@ -42,7 +42,7 @@ std::size_t countOf(const ImportReport& report, Split part)
                                      [part](const SampleReport& each) { return each.part == part; }));
 }
 
-/// The sentence about something; empty: nothing was said.
+/// Returns the report's message of the given kind, or an empty string.
 QString said(const ImportReport& report, Kind kind)
 {
     const auto found = std::find_if(report.concerns.begin(), report.concerns.end(),
@@ -55,7 +55,7 @@ std::set<std::string> namesOf(const LabeledSamples& images)
     return {images.names.begin(), images.names.end()};
 }
 
-/// Where each image went, by its name; reasons for those that are left out.
+/// Maps each image name to its split, or to the reason why it was excluded.
 std::map<std::string, std::string> places(const ImportReport& report)
 {
     std::map<std::string, std::string> found;
@@ -70,7 +70,7 @@ std::map<std::string, std::string> places(const ImportReport& report)
 
 }  // namespace
 
-/// From own images to a data set: who is for training and who for testing, what is said about it, what is proposed.
+/// Tests importing user images: the split into training and test images, the warnings, and the proposed scenario.
 class TestOwnImport : public QObject {
     Q_OBJECT
 
@@ -115,7 +115,7 @@ private:
         return *made;
     }
     void write(const Files& files) const { ownfiles::write(m_folder->filePath(QStringLiteral("data")), files); }
-    /// Ends the test when there is none.
+    /// Inspects the dataset and aborts the test if that fails.
     [[nodiscard]] ImportResult inspected(const std::vector<std::string>& settings = {}) const
     {
         Result<ImportResult> import = inspectDataset(scenario(settings));
@@ -196,7 +196,7 @@ void TestOwnImport::givenPartsStayAndTheirLeaksAreToldAndLeftOut()
              std::string("a copy of it is on the other side of the split"));
     QVERIFY(said(import.report, Kind::leak).startsWith("The same content for training and for testing: 1 times."));
     const ImportResult mixed = inspected({"dataset.split.kind=random"});
-    QCOMPARE(mixed.data->test.count() + mixed.data->train.count(), std::size_t(31));  // copies stay together
+    QCOMPARE(mixed.data->test.count() + mixed.data->train.count(), std::size_t(31));  // Duplicates stay together.
     QVERIFY(said(mixed.report, Kind::leak).isEmpty());
 }
 
@@ -283,7 +283,7 @@ void TestOwnImport::lotsStayOnOneSide_data()
     QTest::newRow("the usual pattern") << "%1/LOT%2_%3.pgm" << false << "pattern";
 }
 
-/// A lot has good parts and others: all of them are for testing, or none.
+/// A lot contains good and defective parts. Either all of them are test images or none.
 void TestOwnImport::lotsStayOnOneSide()
 {
     QFETCH(QString, place);
@@ -332,7 +332,7 @@ void TestOwnImport::lotsOnBothSidesAreTold_data()
     QTest::newRow("kinds of defects are no lots") << "dent/%1%2.pgm" << QStringList() << "";
 }
 
-/// Lots 1 and 2 are for training, 2 and 3 for testing, as the source says.
+/// The source itself assigns lots 1 and 2 to training, and lots 2 and 3 to testing.
 void TestOwnImport::lotsOnBothSidesAreTold()
 {
     QFETCH(QString, place);
@@ -465,7 +465,7 @@ void TestOwnImport::aTestSetThatWasLookedAtKeepsItsMembers()
     }
     QVERIFY(now.size() > (*first)->test.count());
     QVERIFY(loadFrozenTestSet(scenario({"dataset.split.seed=2"}).dataset).empty());  // another split, another test
-    // A damaged file is none.
+    // A damaged file is treated as missing.
     const QDir kept(m_folder->filePath(QStringLiteral("share/gossiplab/tested")));
     QCOMPARE(kept.entryList(QDir::Files).size(), 1);
     idxfiles::write(kept, kept.entryList(QDir::Files).first(), "{\"subject\": 3, \"names");
@@ -490,13 +490,13 @@ void TestOwnImport::aMovedFolderKeepsItsTestSet()
     Scenario asked = scenario();
     const auto first = load(asked.dataset);
     QVERIFY(first);
-    Dataset judged;  // by images that would not be drawn for it again
+    Dataset judged;  // Has test images that a new split would not draw.
     judged.test.names.assign((*first)->train.names.begin(), (*first)->train.names.begin() + 10);
     QVERIFY(freezeTestSet(asked.dataset, judged));
     const std::unordered_set<std::string_view> present(judged.test.names.begin(), judged.test.names.end());
     const std::filesystem::path place = m_folder->filePath(QStringLiteral("elsewhere/data")).toStdString();
     asked.dataset.path = place.string();
-    QVERIFY(loadFrozenTestSet(asked.dataset, present).empty());  // the old place is still there: these are others
+    QVERIFY(loadFrozenTestSet(asked.dataset, present).empty());  // The old folder exists, so this is other data.
     std::filesystem::create_directory(place.parent_path());
     std::filesystem::rename(scenario().dataset.path, place);
     QVERIFY(loadFrozenTestSet(asked.dataset, {"a/1.pgm", "b/other.pgm"}).empty());
@@ -565,7 +565,7 @@ void TestOwnImport::filesMayChangeWhileTheyAreRead()
     QVERIFY2(import, import ? "" : import.error().str().c_str());
     QCOMPARE(QString::fromStdString(places(import->report)["ok/5.pgm"]), sentence);
     QCOMPARE(countOf(import->report, Split::excluded), std::size_t(1));
-    // Put back from a copy, with the time that it had: nothing else is taken for it.
+    // The file is restored with its old modification time. The cache must still give its real content.
     std::filesystem::remove(file);
     write({files[25]});
     std::filesystem::last_write_time(file, time);
@@ -577,7 +577,7 @@ void TestOwnImport::filesMayChangeWhileTheyAreRead()
 
 void TestOwnImport::whatAloneTellsTheClassesIsFoundOut_data()
 {
-    // How images of one class differ from those of the other, by three deviations.
+    // The property in which the two classes differ, by three standard deviations.
     QTest::addColumn<float>("brighter");
     QTest::addColumn<float>("sharper");
     QTest::addColumn<int>("wider");

@@ -9,12 +9,12 @@
 #include <QPair>
 #include <QString>
 
-/// Small files in the layout of CIFAR-10's binary version, and tar archives of them written byte by byte.
+/// Builds small files in the binary CIFAR-10 format, and tar archives of them, byte by byte.
 namespace cifarfiles {
 
 inline constexpr int kRecord = 3073;
 
-/// Pixel \p i of record \p n of a file that begins at \p start: every record and every plane differs.
+/// Returns pixel \p i of record \p n in a file whose first record is \p start. All records and color planes differ.
 inline std::uint8_t pixel(int start, int n, int i)
 {
     return std::uint8_t((start + n) * 7 + i / 1024 * 50 + i % 251);
@@ -40,8 +40,8 @@ inline QByteArray meta()
     return "airplane\nautomobile\nbird\ncat\ndeer\ndog\nfrog\nhorse\nship\ntruck\n\n";
 }
 
-/// A whole data set: batch k begins at 100·k and has 3 + k records, the test batch 12; in the order that the real
-/// archive has.
+/// Returns a complete dataset in the order of the real archive. Batch k starts at 100·k and has 3 + k records; the test
+/// batch has 12.
 inline Files wholeSet()
 {
     const auto training = [](int k) {
@@ -60,7 +60,8 @@ inline Files wholeSet()
 inline constexpr int kTrainCount = 4 + 5 + 6 + 7 + 8;
 inline constexpr int kTestCount = 12;
 
-/// A ustar header. \param type  '0' file, '5' folder, '2' symbolic link, '1' hard link
+/// Returns a ustar header.
+/// \param type  '0' file, '5' folder, '2' symbolic link, '1' hard link
 inline QByteArray tarHeader(const QByteArray& name, qint64 size, char type = '0', const QByteArray& target = {})
 {
     QByteArray header(512, '\0');

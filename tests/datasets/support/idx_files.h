@@ -11,7 +11,7 @@
 #include <cstdint>
 #include <initializer_list>
 
-/// Small IDX files, right and wrong ones, for tests of what reads them.
+/// Builds small valid and invalid IDX files for the tests of the IDX reader.
 namespace idxfiles {
 
 inline QByteArray number(std::uint32_t value)
@@ -52,7 +52,8 @@ inline QByteArray labels(std::uint32_t count, std::uint32_t classes = 10)
     return bytes;
 }
 
-/// The same labels as 32-bit numbers; with \p columns above 1 as QMNIST's, where the others tell who wrote the digit.
+/// Returns the labels of labels() as 32-bit numbers. With more than one column they have the layout of QMNIST, whose
+/// other columns identify the writer.
 inline QByteArray wideLabels(std::uint32_t count, std::uint32_t columns = 1)
 {
     QByteArray bytes = columns == 1 ? header(0xC01, {count}) : header(0xC02, {count, columns});
@@ -86,7 +87,7 @@ inline QString write(const QDir& folder, const QString& name, const QByteArray& 
     return file.fileName();
 }
 
-/// A whole data set: 40 training and 20 test images of 6 × 5 pixels, 10 classes.
+/// Writes a complete dataset: 40 training and 20 test images of 6 × 5 pixels in 10 classes.
 inline void writeDataset(const QDir& folder)
 {
     folder.mkpath(QStringLiteral("."));

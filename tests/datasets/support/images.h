@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-/// Image files that tests make themselves.
+/// Generates image files for tests.
 namespace gossip::images {
 
 inline std::vector<std::uint8_t> bytesOf(const QByteArray& content)
@@ -29,7 +29,7 @@ inline QByteArray written(const QImage& image, const char* format, int quality =
     return image.save(&buffer, format, quality) ? content : QByteArray();
 }
 
-/// Colors that change everywhere, and other ones for each seed.
+/// Returns an image whose colors vary from pixel to pixel and depend on \p seed.
 inline QImage colourful(int width, int height, int seed = 0)
 {
     QImage image(width, height, QImage::Format_RGB32);
@@ -42,7 +42,7 @@ inline QImage colourful(int width, int height, int seed = 0)
     return image;
 }
 
-/// A source whose files lie in memory.
+/// An image source whose files are held in memory.
 class MemoryFiles final : public datasets::ImageFiles {
 public:
     void add(const std::string& name, const QByteArray& content, std::int64_t changedNs = 1)
@@ -50,7 +50,7 @@ public:
         m_files.push_back({name, {}, {}, {}, std::uint64_t(content.size()), changedNs});
         m_contents.push_back(content);
     }
-    /// What a visit finds: the file has vanished.
+    /// Makes a file look as if it had been deleted after it was listed.
     void lose(std::size_t number) { m_contents[number] = QByteArray(); }
     void touch(std::size_t number) { ++m_files[number].modifiedNs; }
 

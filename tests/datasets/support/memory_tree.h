@@ -11,7 +11,7 @@
 
 namespace gossip::test {
 
-/// A folder of own data that is on no disk. Files have the content that `contents` gives to their names, or none.
+/// An in-memory folder of user data. A file has the content that `contents` holds for its name, or is empty.
 class MemoryTree final : public datasets::FileTree {
 public:
     explicit MemoryTree(datasets::FileListing listing) : FileTree(std::move(listing)) {}

@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <random>
 
-/// Tables for tests, and what is learnt from them.
+/// Builds CSV tables, and datasets from them, for tests.
 namespace gossip::test {
 
 inline std::span<const std::uint8_t> bytesOf(const QByteArray& text)
@@ -23,7 +23,7 @@ inline Result<datasets::CsvTable> readCsv(const QByteArray& text, const TextForm
     return datasets::readCsv(bytesOf(text), "a.csv", how);
 }
 
-/// The data set that a table becomes if all rows that can be used are for training.
+/// Converts a table to a dataset in which every usable row is a training sample.
 inline Dataset learntFrom(const datasets::CsvTable& table, datasets::TableSamples found)
 {
     Dataset data;
@@ -38,7 +38,7 @@ inline Dataset learntFrom(const datasets::CsvTable& table, datasets::TableSample
     return data;
 }
 
-/// Ends the test when nothing can be learnt from it.
+/// Parses \p csv and converts it likewise. Aborts the test if that fails.
 inline Dataset learntFrom(const QByteArray& csv, const DatasetSpec& spec = {})
 {
     const auto table = readCsv(csv);
@@ -49,7 +49,7 @@ inline Dataset learntFrom(const QByteArray& csv, const DatasetSpec& spec = {})
     return learntFrom(*table, std::move(*found));
 }
 
-/// A table with a class that x decides, noise, and a category without meaning.
+/// Returns a table whose class depends on column x, with a noise column and an irrelevant categorical column.
 inline QByteArray machineTable(int rows, unsigned seed)
 {
     std::mt19937 random(seed);

@@ -13,16 +13,16 @@
 #include <filesystem>
 #include <fstream>
 
-/// Small folders and archives of own images.
+/// Builds small folders and archives of user images.
 namespace ownfiles {
 
 struct File {
-    QByteArray name;  ///< relative, in the bytes that the system or archive has
+    QByteArray name;  ///< Relative path, as the raw bytes of the file system or archive.
     QByteArray content = {};
 };
 using Files = QList<File>;
 
-/// A gray image (PGM) of 16 × 16 pixels; another one for each \p seed, in the brightness \p base.
+/// Returns a 16 × 16 grayscale PGM image of brightness \p base that differs for each \p seed.
 inline QByteArray image(int seed, int base = 60)
 {
     QByteArray bytes = "P5 16 16 255\n";
@@ -34,7 +34,7 @@ inline QByteArray image(int seed, int base = 60)
     return bytes;
 }
 
-/// \p count images "<folder>/<n>.pgm", each different from those of another \p seed.
+/// Returns \p count images named "<folder>/<n>.pgm", which differ from those of any other \p seed.
 inline Files images(const QByteArray& folder, int count, int seed, int base = 60)
 {
     Files files;
@@ -44,7 +44,7 @@ inline Files images(const QByteArray& folder, int count, int seed, int base = 60
     return files;
 }
 
-/// Through the system's own calls: names may be in any encoding.
+/// Writes the files with system calls, so that their names may be in any encoding.
 inline void write(const QDir& folder, const Files& files)
 {
     for (const File& file : files) {
@@ -67,13 +67,13 @@ QByteArray little(Number value)
     return bytes;
 }
 
-/// What a zip archive says of a file beside its content.
+/// The metadata of a zip entry, which tests can falsify.
 struct ZipTraits {
     bool packed = true;
     std::uint16_t flags = 0;
-    std::uint16_t otherMethod = 0;  ///< written in place of the real one
-    std::uint32_t attributes = 0;   ///< of Unix, such as those of a link
-    std::uint32_t claimedSize = 0;  ///< in place of the real one
+    std::uint16_t otherMethod = 0;  ///< Replaces the real compression method.
+    std::uint32_t attributes = 0;   ///< Unix file attributes, such as those of a link.
+    std::uint32_t claimedSize = 0;  ///< Replaces the real size.
 };
 
 inline QByteArray zip(const Files& files, const ZipTraits& traits = {})
@@ -83,7 +83,7 @@ inline QByteArray zip(const Files& files, const ZipTraits& traits = {})
     for (const File& file : files) {
         QByteArray content = file.content;
         if (traits.packed) {
-            content = qCompress(file.content).mid(6).chopped(4);  // without Qt's size, zlib's head and its checksum
+            content = qCompress(file.content).mid(6).chopped(4);  // Strips Qt's size and zlib's framing.
         }
         const std::uint16_t method = traits.otherMethod != 0 ? traits.otherMethod : traits.packed ? 8 : 0;
         const auto sum =

@@ -60,7 +60,7 @@ std::string refusalOf(const QByteArray& csv, const DatasetSpec& spec = {})
     return samples ? "" : samples.error().str();
 }
 
-/// The columns of one role, with commas.
+/// Returns the names of the columns with one role, separated by commas.
 QString columnsFor(const TableSamples& samples, ColumnReport::Role role)
 {
     QStringList names;
@@ -85,7 +85,7 @@ std::vector<std::string> concernsOf(const TableSamples& samples, DataWarning::Ki
 
 }  // namespace
 
-/// CSV files as people have them, and what becomes of their columns.
+/// Tests reading real-world CSV files and interpreting their columns.
 class TestTables : public QObject {
     Q_OBJECT
 
@@ -175,7 +175,7 @@ void TestTables::knowsEncodings_data()
         QTest::newRow(name) << csv << std::string(asked) << std::string(encoding) << QString::fromUtf8(firstLine);
     };
     const auto hex = [](const char* digits) { return QByteArray::fromHex(digits); };
-    // Two headers in Shift_JIS that others take for Western text; the second has no byte that it could not be.
+    // Two Shift_JIS headers that other programs misread as Latin-1. Every byte of the second is also valid Latin-1.
     row("Shift_JIS", hex("8f88979d8be695aa2c8c8f9094") + "\r\n1,2\r\n", "CP932", "処理区分|件数");
     row("Shift_JIS, all bytes possible in the West", hex("935f8c9f984194d42c8c5e8eae") + "\r\n1,2\r\n", "CP932",
         "点検連番|型式");
@@ -357,7 +357,7 @@ void TestTables::takesColumnsForWhatTheyAre_data()
     QTest::addColumn<QString>("numbers");
     QTest::addColumn<QString>("categories");
     QTest::addColumn<QString>("leftOut");
-    // Each of the first line's columns is made for 40 rows by its name's first letters.
+    // Generates 40 rows. The first letters of each column's name select its content.
     const auto row = [](const char* header, const char* label, const char* numbers, const char* categories,
                         const char* leftOut) {
         QByteArray csv = QByteArray(header) + '\n';
@@ -469,7 +469,8 @@ void TestTables::fillsOrDropsMissingValues()
 
 void TestTables::warnsOfAColumnThatTellsTheClass()
 {
-    // 5 % bad. "repair" is filled in for most of them, afterwards; "grade" is the class by another name.
+    // 5 % of the rows are bad. Two columns leak the class: "repair" is filled in for most bad rows, and "grade" renames
+    // it.
     QByteArray csv = "x,repair,grade,score,class\n";
     for (int i = 0; i < 1000; ++i) {
         const bool bad = i % 20 == 0;
@@ -490,7 +491,7 @@ void TestTables::warnsOfAColumnThatTellsTheClass()
 
 void TestTables::doesNotWarnOfChance()
 {
-    // In small tables with many columns some fit by chance: hardly a warning in 300 tables.
+    // In small tables with many columns some match the class by chance. 300 such tables must give hardly any warning.
     std::size_t warnings = 0;
     for (unsigned seed = 0; seed < 300; ++seed) {
         std::mt19937 random(seed);

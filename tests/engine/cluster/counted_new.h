@@ -6,7 +6,7 @@
 #include <cstdlib>
 #include <new>
 
-// Every allocation of the program is counted; only one of its sources may include this.
+// Replaces operator new to count all allocations. Only one source file of a program may include this header.
 namespace {
 
 std::atomic<std::size_t> g_watchedSize{SIZE_MAX};
@@ -24,7 +24,7 @@ void* counted(std::size_t bytes, std::size_t alignment)
     return memory;
 }
 
-/// Not inlined: GCC 14 takes free() for a mistake where it sees that operator delete comes to it.
+/// Not inlined, because GCC 14 warns about a mismatched free() when it sees it inside operator delete.
 [[gnu::noinline]] void release(void* memory)
 {
     std::free(memory);

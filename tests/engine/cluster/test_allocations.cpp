@@ -8,7 +8,7 @@
 
 using namespace gossip;
 
-/// What exchanges may allocate, and how much may pile up.
+/// Tests how much memory exchanges allocate, and that queued messages stay bounded.
 class TestExchangeMemory : public QObject {
     Q_OBJECT
 
@@ -34,7 +34,7 @@ struct Allocated {
     std::size_t bytes = 0;
 };
 
-/// By 1,000 steps of GoSGD with p = 1, after a warm-up.
+/// Counts the allocations of 1,000 GoSGD steps with p = 1, after a warm-up.
 Allocated duringSteadyExchange(int dimension)
 {
     test::SerialRig rig(test::vectorScenario(Workload::averaging, kWorkers, dimension, 1.0, 7));
@@ -44,7 +44,7 @@ Allocated duringSteadyExchange(int dimension)
     g_watchedSize = std::size_t(dimension) * sizeof(float);
     const Allocated before{g_watched, g_bytes};
     for (int round = 0; round < kRounds; ++round) {
-        rig.listener.traces.clear();  // what the test's own listener keeps is not the subject
+        rig.listener.traces.clear();  // The listener's own memory is not under test.
         rig.serial.round(nullptr);
     }
     const Allocated all{g_watched - before.arrays, g_bytes - before.bytes};
@@ -89,7 +89,7 @@ void TestExchangeMemory::pausedReceiverHoldsOneModelAndThePoolStaysSmall()
     g_watchedSize = SIZE_MAX;
     QCOMPARE(cluster.network().totals().delivered, std::uint64_t(kPushes));
     QCOMPARE(cluster.statuses()[1].inbox, 1);
-    QVERIFY2(arrays <= 2, qPrintable(QString::number(arrays)));  // one waits, one travels
+    QVERIFY2(arrays <= 2, qPrintable(QString::number(arrays)));  // One queued, one in flight.
     QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-12);
 }
 
@@ -110,7 +110,7 @@ void TestExchangeMemory::aCutHoldsOneModelForEachSender()
     }
     const std::size_t arrays = g_watched - before;
     g_watchedSize = SIZE_MAX;
-    QVERIFY2(arrays <= kWorkers + 2 * kWorkers, qPrintable(QString::number(arrays)));  // those that travel, too
+    QVERIFY2(arrays <= kWorkers + 2 * kWorkers, qPrintable(QString::number(arrays)));  // Includes those in flight.
     QVERIFY(rig.cluster.weightAwaitingResend() > 0.5);  // nearly all of it has been sent across
     QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-9);
     cut.kind = FaultKind::heal;
@@ -131,7 +131,7 @@ void TestExchangeMemory::slowLinksHoldFewModels_data()
         QTest::newRow(protocol) << protocol << 0.0 << 2 * kWorkers;
     }
     for (const char* protocol : {"elastic-gossip", "ad-psgd", "easgd", "downpour"}) {
-        QTest::newRow(protocol) << protocol << 0.0 << 4 * kWorkers;  // questions and answers
+        QTest::newRow(protocol) << protocol << 0.0 << 4 * kWorkers;  // Requests and replies.
     }
     for (const auto& [protocol, each] : {std::pair("epidemic", 2), std::pair("divshare", 16), std::pair("relay", 2),
                                          std::pair("gasloc", 1), std::pair("decoupled", 8)}) {  // messages a round
@@ -152,7 +152,7 @@ void TestExchangeMemory::slowLinksHoldFewModels()
     QFETCH(int, most);
     Scenario scenario = test::vectorScenario(Workload::averaging, kWorkers, 1000, 1.0, 7);
     scenario.protocol.id = protocol.section(',', 0, 0).toStdString();
-    scenario.protocol.timeoutS = 3.0;  // who waits gives up long before a message is through
+    scenario.protocol.timeoutS = 3.0;  // Times out long before a message arrives.
     scenario.protocol.parameters.clear();
     for (const ParameterInfo& parameter : findProtocol(scenario.protocol.id)->parameters) {
         if (parameter.key == "probability" || parameter.key == "tau" ||
@@ -180,7 +180,7 @@ void TestExchangeMemory::aWorkerNeedsNoMoreInALargerCluster_data()
 {
     QTest::addColumn<QString>("protocol");
     for (const ProtocolInfo& info : protocols()) {
-        if (info.id != "pooled") {  // which is for images only
+        if (info.id != "pooled") {  // It supports only training.
             QTest::newRow(info.id.c_str()) << QString::fromStdString(info.id);
         }
     }

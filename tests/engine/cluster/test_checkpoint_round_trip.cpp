@@ -32,7 +32,7 @@ Result<void> restore(Rig& rig, std::string_view bytes)
     return in.end();
 }
 
-/// Some rounds under faults that depend on nothing but \p random.
+/// Runs some rounds under faults that depend only on \p random.
 template <class Rig>
 void disturb(Rig& rig, RandomStream& random, int rounds, nn::ExecutionSlot* slot = nullptr)
 {
@@ -101,7 +101,7 @@ struct TrainingRig {
 
 }  // namespace
 
-/// A cluster whose state was saved and loaded into a new one goes on exactly as if nothing had happened.
+/// Tests that a cluster that is saved and loaded into a new one continues exactly like the original.
 class TestClusterState : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -118,7 +118,7 @@ void TestClusterState::aRestoredClusterGoesOnBitForBit_data()
     QTest::addColumn<QString>("protocol");
     QTest::addColumn<quint64>("seed");
     for (const ProtocolInfo& protocol : protocols()) {
-        for (quint64 seed = 1; seed <= 10 && protocol.id != "pooled"; ++seed) {  // which is for images only
+        for (quint64 seed = 1; seed <= 10 && protocol.id != "pooled"; ++seed) {  // It supports only training.
             QTest::addRow("%s, seed %d", protocol.id.c_str(), int(seed)) << QString::fromStdString(protocol.id) << seed;
         }
     }
@@ -132,7 +132,7 @@ void TestClusterState::aRestoredClusterGoesOnBitForBit()
     scenario.protocol.id = protocol.toStdString();
     scenario.protocol.parameters.clear();
     for (const ParameterInfo& parameter : findProtocol(scenario.protocol.id)->parameters) {
-        if (!parameter.choices.empty()) {  // each defence, and each way to adapt or to find partners
+        if (!parameter.choices.empty()) {  // Covers every choice of every parameter.
             scenario.protocol.parameters[parameter.key] = double(seed % parameter.choices.size());
         }
     }

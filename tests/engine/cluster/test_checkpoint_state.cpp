@@ -24,7 +24,7 @@ namespace {
 constexpr std::size_t kHeadBytes = 20;  // magic and version
 constexpr std::size_t kChecksumBytes = 4;
 
-/// What \p load makes of what \p save wrote; everything must be read.
+/// Writes a state with \p save and reads it with \p load, which must consume all of it.
 template <class Save, class Load>
 void throughBytes(Save save, Load load)
 {
@@ -86,6 +86,7 @@ Result<void> readSomeState(std::string_view bytes)
 
 }  // namespace
 
+/// Tests the checkpoint serializer and the saved state of individual components.
 class TestState : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -137,7 +138,7 @@ void TestState::valuesComeBack()
                 QCOMPARE(std::bit_cast<std::uint32_t>(back[i]), std::bit_cast<std::uint32_t>(floats[i]));
             }
         });
-    // The layout itself, so that it stays the same on every machine.
+    // Pins the byte layout, which must be the same on every platform.
     StateWriter out;
     out.integer(std::uint32_t(0x01020304));
     QCOMPARE(out.finish().substr(kHeadBytes, 4), std::string("\x04\x03\x02\x01"));
@@ -187,7 +188,7 @@ void TestState::anotherVersionIsNamed()
 
 void TestState::hostileSizesAllocateNothing()
 {
-    // Counts that the few bytes behind them cannot hold, where a text, a count and floats are expected.
+    // The counts exceed the remaining bytes. They are read as a text length, as a count and as an array size.
     for (const std::uint64_t size : {std::uint64_t(5), std::uint64_t(1) << 40, ~std::uint64_t(0)}) {
         StateWriter out;
         out.integer(size);
@@ -214,13 +215,13 @@ void TestState::theFirstFailureNamesItsPart()
     in.section("first");
     QCOMPARE(in.integer<std::int64_t>(0, 10), std::int64_t(0));  // it is −5
     in.section("second");
-    QVERIFY(in.text().empty());  // nothing is read any more
+    QVERIFY(in.text().empty());  // Reads after an error return nothing.
     QVERIFY(in.end().error().str().find("\"first\"") != std::string::npos);
     StateReader other(bytes);
     other.section("last");
     QVERIFY(other.end().error().str().find("\"last\"") != std::string::npos);
     StateReader early(bytes);
-    QVERIFY(!early.end());  // something is left
+    QVERIFY(!early.end());  // Unread bytes remain.
 }
 
 void TestState::impossibleValuesAreRefused()

@@ -6,7 +6,7 @@
 using namespace gossip;
 using namespace gossip::test;
 
-/// Faults that a cluster is told of by the scenario's numbers.
+/// Tests that a cluster resolves the node numbers in a scenario's faults.
 class TestClusterFaults : public QObject {
     Q_OBJECT
 private Q_SLOTS:

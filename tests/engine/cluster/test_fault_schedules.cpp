@@ -6,8 +6,8 @@
 using namespace gossip;
 using namespace gossip::test;
 
-/// 10,000 seeded schedules of random faults for every protocol: all workers go on afterwards, all numbers are finite,
-/// every message is accounted for.
+/// Runs 10,000 seeded schedules of random faults for every protocol. Afterwards all workers must step again, all values
+/// must be finite, and every message must be accounted for.
 class TestFaultSchedules : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -31,7 +31,7 @@ void TestFaultSchedules::survive()
     for (std::uint64_t seed = 1001; seed <= 11000; ++seed) {
         Scenario scenario = scenarioOf(id.toStdString(), often(id), Workload::averaging, seed, kWorkers, 8);
         if (seed % 2 == 0) {
-            scenario.protocol.timeoutS = 3.0;  // barriers too give up then
+            scenario.protocol.timeoutS = 3.0;  // Barriers time out too.
         }
         const QString trouble = surviveRandomFaults(scenario, 60);
         QVERIFY2(trouble.isEmpty(), qPrintable(QStringLiteral("seed %1: %2").arg(seed).arg(trouble)));

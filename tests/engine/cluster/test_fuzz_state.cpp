@@ -12,7 +12,7 @@ namespace {
 constexpr std::size_t kHeadBytes = 20;  // magic and version
 constexpr std::size_t kChecksumBytes = 4;
 
-/// A state with a right head and checksum around any bytes: what only the checks of single values can refuse.
+/// Wraps arbitrary bytes in a valid header and checksum, so that only the checks of individual values can reject them.
 std::string sealed(std::string_view content)
 {
     StateWriter out;
@@ -22,7 +22,7 @@ std::string sealed(std::string_view content)
     return out.finish();
 }
 
-/// Loads it; what is accepted must run on without harm.
+/// Loads a state. If it is accepted, the cluster must keep running without harm.
 bool survives(const Scenario& scenario, const std::string& bytes)
 {
     SerialRig rig(scenario);
@@ -55,7 +55,7 @@ std::string contentAfterFaults(const Scenario& scenario)
 
 }  // namespace
 
-/// Bytes of a checkpoint are hostile even where the checksum is right.
+/// Fuzzes checkpoint loading with damaged states that have a valid checksum.
 class TestFuzzState : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -83,7 +83,7 @@ void TestFuzzState::changedBytes()
         }
     }
     QVERIFY(accepted > 100);
-    QVERIFY(refused > 100);  // both ways were gone
+    QVERIFY(refused > 100);  // Both outcomes occurred.
 }
 
 void TestFuzzState::cutAndGlued()

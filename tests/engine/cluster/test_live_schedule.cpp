@@ -18,14 +18,14 @@ using gossip::test::faultOf;
 
 namespace {
 
-/// How many steps compute at the same time.
+/// Counts the steps that compute concurrently.
 struct Crowd {
     std::atomic<int> now{0};
     std::atomic<int> most{0};
-    int wanted = 1;  ///< steps wait until so many were at it at once
+    int wanted = 1;  ///< Steps wait until this many have run concurrently.
 };
 
-/// Takes so long to hear of an event that steps would overtake it.
+/// A listener that is deliberately slow, so that steps would overtake an event unless the scheduler waits for it.
 class Dawdler : public test::Listener {
 public:
     void onEvent(const Event& event) override
@@ -35,7 +35,7 @@ public:
     }
 };
 
-/// Somebody who commands something as soon as the first thing has happened.
+/// A listener that posts a command as soon as it receives the first event.
 class Commander : public test::Listener {
 public:
     void onEvent(const Event& event) override
@@ -60,8 +60,7 @@ public:
     {
         const int now = ++m_crowd.now;
         for (int most = m_crowd.most; most < now && !m_crowd.most.compare_exchange_weak(most, now);) {}
-        // A busy machine may take its time to start threads: whoever comes waits for the others once, if they come at
-        // all.
+        // A busy computer may start threads late, so a step waits until the wanted concurrency has been reached once.
         const auto patience = std::chrono::steady_clock::now() + std::chrono::seconds(20);
         do {
             std::this_thread::sleep_for(std::chrono::milliseconds(1));
@@ -121,7 +120,7 @@ Outcome runOn(int workers, int threads, std::uint64_t stepsEach)
 
 }  // namespace
 
-/// Who gets to step when, and on how many threads.
+/// Tests the order in which LiveScheduler runs the workers, and on how many threads.
 class TestLiveSchedule : public QObject {
     Q_OBJECT
 
@@ -197,14 +196,15 @@ void TestLiveSchedule::workersTakeTurns()
     QFETCH(int, workers);
     constexpr std::uint64_t kEach = 5;
     const Outcome outcome = runOn(workers, 1, kEach);
-    // On one thread nothing depends on time: first come, first served is strictly in turn.
+    // With one thread the order does not depend on timing: first come, first served is strict round-robin.
     QCOMPARE(outcome.steps, std::vector<std::uint64_t>(std::size_t(workers), kEach));
 }
 
 void TestLiveSchedule::whoWaitsForASlowWorkerMakesItNoSlower()
 {
-    // In step with one that takes four times as long, everybody does. Were the slow one measured against those who wait
-    // for it, each round would take longer than the one before: 60 of them days instead of a second.
+    // With all-reduce, a straggler that is four times slower makes all workers four times slower. If its slowdown were
+    // relative to the workers that wait for it, each round would be longer than the last, and 60 rounds would take
+    // days.
     Crowd crowd;
     Scenario scenario = test::vectorScenario(Workload::averaging, 4, 16, 0.5, 3);
     scenario.protocol.id = "allreduce";

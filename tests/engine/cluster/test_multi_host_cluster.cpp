@@ -71,7 +71,7 @@ SplitRig fetchedRig(const QString& more = {})
     return {averaging(settings + more, seed), parts};
 }
 
-/// Of the first number; at rest.
+/// Returns Σ w·x of the first vector element. No message may be in flight.
 double weightedSum(const SplitRig& rig)
 {
     double sum = 0.0;
@@ -115,7 +115,7 @@ std::optional<Kind> contentOf(const SplitRig::Travelling& each)
     return std::holds_alternative<Kind>(dispatch) ? std::optional(std::get<Kind>(dispatch)) : std::nullopt;
 }
 
-/// Changes one thing, and keeps the letter readable.
+/// Changes one field of a message in such a way that it still parses.
 void forge(ModelMessage& message, ArrayPool& arrays, RandomStream& random)
 {
     const auto odd = [&] { return std::array<std::uint32_t, 4>{0, random.below(20), random(), ~0U}[random.below(4)]; };
@@ -162,7 +162,7 @@ void forge(ModelMessage& message, ArrayPool& arrays, RandomStream& random)
 
 }  // namespace
 
-/// The protocols, unchanged, on a cluster that is split in two and in four.
+/// Tests the protocols on a cluster that is split over two and four hosts.
 class TestSplitCluster : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -175,7 +175,7 @@ private Q_SLOTS:
         for (int round = 0; round < 200; ++round) {
             rig.cutOff = round % 30 > 22 ? round / 30 % int(rig.parts.size()) : -1;
             rig.round();
-            QVERIFY(rig.account().inFlight > -1e-12);  // nothing was taken twice
+            QVERIFY(rig.account().inFlight > -1e-12);  // No weight was counted twice.
             QVERIFY(std::abs(*computeValueMean(rig.balances()) - before) < 1e-5);
         }
         rig.rest();
@@ -241,7 +241,7 @@ private Q_SLOTS:
         QCOMPARE(split.models(), models(whole));
     }
 
-    /// The figures of engine/DESIGN.md, section 7.
+    /// The expected values are the steady-state divergence of the random walk in a single process.
     void steadyDivergenceOfTheRandomWalk_data()
     {
         addRows({"protocol.id=gosgd protocol.probability=0.1", "protocol.id=gossip-average protocol.probability=0.02",
@@ -265,7 +265,7 @@ private Q_SLOTS:
         QVERIFY2(std::abs(mean / expected.at(rig.scenario.protocol.id) - 1.0) < 0.1, qPrintable(QString::number(mean)));
     }
 
-    /// test_protocols.cpp compares that of one process with the formulas.
+    /// test_protocol_invariants checks the traffic of a single process against the formulas.
     void trafficIsThatOfOneProcess_data() { addRows(offered(), 1); }
     void trafficIsThatOfOneProcess()
     {
@@ -279,7 +279,7 @@ private Q_SLOTS:
         for (const auto& part : rig.parts) {
             share += double(part->cluster.network().totals().bytes) / double(whole.cluster.network().totals().bytes);
         }
-        // Only between parts do offers cross, and the refusal of one carries no model.
+        // Offers can cross only between hosts, and the rejection of an offer carries no model.
         const double least = rig.scenario.protocol.id == "ad-psgd" ? 0.85 : 0.95;
         QVERIFY2(share > least, qPrintable(QString::number(share)));
         QVERIFY2(share < 1.05, qPrintable(QString::number(share)));
@@ -312,13 +312,13 @@ private Q_SLOTS:
             rig.apply(randomFault(random, true, hasServer));
             rig.rounds(5);
         }
-        for (int again = 0; again < 2; ++again) {  // a timed one may end with a return to what was before it
+        for (int again = 0; again < 2; ++again) {  // The end of a timed fault may bring back an earlier one.
             std::ranges::for_each(mendingFaults(kWorkers, hasServer), [&](const Fault& fault) { rig.apply(fault); });
             rig.rounds(40);
         }
         QVERIFY(allStep(rig));
         QVERIFY(std::ranges::all_of(rig.models(), [](const FlatArray& x) { return allFinite(x); }));
-        QCOMPARE(rig.refused["malformed"], 0);  // no honest message
+        QCOMPARE(rig.refused["malformed"], 0);  // No valid message is rejected.
     }
 
     void aRestoredPartGoesOnBitForBit_data() { addRows(offered(), 1); }
@@ -396,7 +396,7 @@ private Q_SLOTS:
         QVERIFY(allStep(rig));
     }
 
-    /// Most of what it shows, it shows under AddressSanitizer.
+    /// This test finds most defects only under AddressSanitizer.
     void forgedMessagesBreakNoProtocol_data()
     {
         addRows(offered() + offered().replaceInStrings("protocol.id", "protocol.merge=clip protocol.id"), 4);
@@ -434,7 +434,7 @@ private Q_SLOTS:
         for (int worker = 0; worker < kWorkers; worker += 2) {
             QCOMPARE(rig.parts[0]->courier.queuedCount(worker), 1);
         }
-        QCOMPARE(rig.parts[0]->cluster.network().totals().sent, 12U * 4U);  // and keeps none from sending
+        QCOMPARE(rig.parts[0]->cluster.network().totals().sent, 12U * 4U);  // No worker is blocked from sending.
         QVERIFY(std::ranges::none_of(rig.letters, [](const auto& each) { return bool(each.letter.body); }));
         rig.rest();
         QVERIFY(std::abs(rig.account().living - 1.0) < 1e-12);
@@ -453,7 +453,7 @@ private Q_SLOTS:
         };
         rig.rounds(4);
         QCOMPARE(most, 1);
-        rig.mishap = 0.3;  // and no lost offer or grant blocks the place
+        rig.mishap = 0.3;  // A lost offer or grant must not block the slot.
         for (int round = 0; round < 12; ++round) {
             rig.cutOff = round % 6;
             rig.round();

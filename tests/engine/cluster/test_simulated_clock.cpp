@@ -31,7 +31,7 @@ Fault planned(double timeS, FaultKind kind, int worker)
 
 }  // namespace
 
-/// The simulated clock (engine/DESIGN.md, section 3): exact times, and the same files whatever the machine does.
+/// Tests the simulated clock: event times are exact, and the files do not depend on the computer or its load.
 class TestSimulated : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -113,7 +113,7 @@ void TestSimulated::commandsAndTheirReplayLeaveTheSameFiles()
     compare(filesOf(*parseScenario(toJson(recorded)), 1), csvFiles(folder));
 }
 
-/// A run whose timeline is changed at 2 s is the run that had the changed one from the beginning.
+/// A run whose timeline is changed at 2 s equals a run that had the changed timeline from the start.
 void TestSimulated::aChangedTimelineIsTheOneThatActs()
 {
     Scenario scenario = scenarioFrom(kTraining, {"stop.seconds=6"});
@@ -127,7 +127,7 @@ void TestSimulated::aChangedTimelineIsTheOneThatActs()
     Fault refused = moved;
     refused.workers = {99};
     QVERIFY(!run->setTimeline({refused}));
-    // What is over does not act again, what is to come no more does not act, and new entries act.
+    // Past faults are not repeated, removed faults are not applied, and new ones are.
     const std::vector<Fault> changed{planned(1.5, FaultKind::crash, 0), planned(4.0, FaultKind::rejoin, 2), moved};
     QVERIFY(bool(run->setTimeline(changed)));
     (void)run->runUntil(7.0);
@@ -140,7 +140,7 @@ void TestSimulated::aChangedTimelineIsTheOneThatActs()
     CsvFiles expected = filesOf(scenario, 1);
     CsvFiles actual = csvFiles(folder);
     QVERIFY(actual["events.csv"].contains("replanned"));
-    expected["events.csv"] = actual["events.csv"];  // it tells of the change
+    expected["events.csv"] = actual["events.csv"];  // It logs the change.
     compare(actual, expected);
 }
 
@@ -234,7 +234,7 @@ void TestSimulated::speedsAndJitterAreDrawnApart()
 {
     SimulatedRig rig(scenarioFrom(R"({"schema_version": 1, "workload": "averaging", "clock": "simulated",
         "workers": {"count": 64, "step_ms": 10, "speed": {"kind": "lognormal", "sigma": 0.3}, "step_jitter": 0.3}})"));
-    rig.runTo(0.0095);  // the median of the first steps' durations is 9.56 ms: drawn alike, all would take that
+    rig.runTo(0.0095);  // Identical draws would all take the median, 9.56 ms.
     int over = 0;
     for (int worker = 0; worker < 64; ++worker) {
         over += rig.stepsOf(worker) > 0 ? 1 : 0;
@@ -248,7 +248,7 @@ void TestSimulated::messagesTakeLatencyAndTheirPlaceOnTheLine()
     Scenario scenario = simulated(Workload::averaging, 2, 1.0);
     scenario.dimension = 1000;
     scenario.network.latencyMs = 2.0;
-    // Payload and header in about 16 ms: longer than a step, so the line fills up
+    // Payload and header take about 16 ms, which is longer than a step, so the link saturates.
     scenario.network.bandwidthMbps = 2.0;
     SimulatedRig rig(scenario);
     rig.runTo(0.2);
@@ -263,8 +263,8 @@ void TestSimulated::messagesTakeLatencyAndTheirPlaceOnTheLine()
     QVERIFY(bytes >= 4064.0);
     const double lineS = 8.0 * bytes / 2e6;
     for (std::size_t k = 0; k < arrived.size(); ++k) {
-        // One may wait while another is on the line; the next is sent at the end of the first step that finds one of
-        // them arrived.
+        // One message may queue while another is being transmitted. The next is sent at the end of the first step after
+        // one of them has arrived.
         const double step = k < 2 ? double(k + 1) : std::ceil(arrived[k - 2].arrivesS / 0.01);
         QVERIFY(std::abs(arrived[k].sentS - 0.01 * step) < 1e-9);
         QVERIFY(std::abs(arrived[k].arrivesS - (0.01 + double(k + 1) * lineS + 0.002)) < 2e-8);
@@ -316,7 +316,7 @@ void TestSimulated::eventsComeInOrderWhateverIsPushedMeanwhile()
         EventQueue queue;
         std::set<std::pair<Ticks, std::uint64_t>> expected;
         Ticks now = 0;
-        const std::size_t least = seed % 2 == 0 ? 0 : 10 * seed;  // among many the queue looks ahead
+        const std::size_t least = seed % 2 == 0 ? 0 : 10 * seed;  // A large queue prefetches.
         for (std::uint64_t order = 0; order < 3000; ++order) {
             if (order == 2000) {
                 queue.remove([](const SimEvent& event) { return event.order % 7 == 0; });
@@ -390,7 +390,8 @@ void TestSimulated::twoWorkersThatAlwaysExchangeAgreeAtOnce()
 
 void TestSimulated::randomWalkSpreadsAsTheOracleSays()
 {
-    // engine/DESIGN.md, section 7: steady state E‖xᵢ − x̄‖²/d of 8 workers with GoSGD push.
+    // The expected values are the steady state of E‖xᵢ − x̄‖²/d for 8 workers with GoSGD push, from a separate
+    // simulation.
     for (const auto& [probability, expected] : {std::pair(0.1, 17.5), std::pair(0.4, 4.5)}) {
         Scenario scenario = simulated(Workload::randomWalk, 8, probability);
         scenario.dimension = 60;
@@ -456,7 +457,7 @@ void TestSimulated::aMeasuredStepIsWrittenDown()
 
 void TestSimulated::manySoftmaxWorkersLearn()
 {
-    // Stripes at any angle and place are beyond a linear model; clothes are not.
+    // A linear model cannot learn stripes of arbitrary angle and position, but it can learn Fashion-MNIST.
     const Scenario scenario =
         scenarioFrom(R"({"dataset": {"train_limit": 10240, "test_limit": 1000}, "model": {"id": "softmax"},
         "workers": {"count": 256}, "clock": "simulated", "protocol": {"probability": 0.2}, "training": {"batch": 4, "learning_rate": 0.05},

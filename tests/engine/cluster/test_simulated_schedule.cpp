@@ -10,7 +10,7 @@
 using namespace gossip;
 using namespace gossip::test;
 
-/// Pauses, single steps, pace and ends on the simulated clock.
+/// Tests pausing, single steps, pacing and stop conditions on the simulated clock.
 class TestSimulatedCourse : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -40,7 +40,7 @@ void TestSimulatedCourse::pausesPaceAndDrainingChangeNothing()
         QTest::qSleep(5);
     }
     CsvFiles disturbed = csvFiles(folder);
-    disturbed["events.csv"] = undisturbed.at("events.csv");  // it tells of the pauses
+    disturbed["events.csv"] = undisturbed.at("events.csv");  // It logs the pauses.
     compare(disturbed, undisturbed);
 }
 
@@ -49,7 +49,7 @@ void TestSimulatedCourse::singleStepsAreOneStepOfEveryWorker_data()
     QTest::addColumn<QString>("protocol");
     QTest::addColumn<double>("latencyMs");
     QTest::newRow("nobody waits") << "gosgd" << 0.0;
-    QTest::newRow("all wait for all") << "allreduce" << 30.0;  // between two steps there is a time when nobody can step
+    QTest::newRow("all wait for all") << "allreduce" << 30.0;  // At times no worker is runnable.
     QTest::newRow("all wait for the server") << "easgd" << 30.0;
 }
 
@@ -159,7 +159,7 @@ void TestSimulatedCourse::everyInstantHasOneRecord()
         }
         return times.mid(1, times.size() - 2);
     };
-    // The end is a record's instant, but no evaluation's.
+    // The run ends at the time of a record that has no evaluation.
     const Scenario scenario = scenarioFrom(kTraining, {"stop.seconds=0.75"});
     startRun(scenario, {.folder = dir.filePath(QStringLiteral("over")).toStdString()})->wait();
     QCOMPARE(timesOf("over"), (QList<QByteArray>{"0", "0.25", "0.5", "0.75"}));
@@ -208,7 +208,7 @@ void TestSimulatedCourse::aPaceIsKept()
     RunUpdate last;
     QTRY_VERIFY2_WITH_TIMEOUT((run->drain(last), last.status.timeS > first.status.timeS + 2.0),
                               qPrintable(QString::number(last.status.timeS)), 20'000);
-    // At most ten virtual seconds in each of ours, and the step that was under way when the pace was set.
+    // Allows ten simulated seconds per real second, plus the step that was in progress when the pace was set.
     const double most = 10.0 * double(real.elapsed()) * 1e-3 + 0.1;
     QVERIFY2(last.status.timeS - first.status.timeS <= most,
              qPrintable(QStringLiteral("%1 > %2").arg(last.status.timeS - first.status.timeS).arg(most)));

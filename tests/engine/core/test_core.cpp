@@ -18,6 +18,7 @@
 
 using namespace gossip;
 
+/// Tests the engine's basic types, including random streams and sum-weights.
 class TestCore : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -159,7 +160,7 @@ void TestCore::sumWeightsSurviveFarBelowTheSmallestDouble()
     QCOMPARE(SumWeight::share(tiny, SumWeight(1.0)), 0.0);
     QCOMPARE(SumWeight::share(SumWeight(1.0), tiny), 1.0);
     QCOMPARE((SumWeight(0.5) + tiny).value(), 0.5);
-    QCOMPARE((tiny + SumWeight(0.5)).value(), 0.5);  // who was cut off for long hears of the others again
+    QCOMPARE((tiny + SumWeight(0.5)).value(), 0.5);  // A long-isolated worker receives weight again.
 }
 
 void TestCore::mixingMatchesANaiveLoop()
@@ -218,7 +219,7 @@ void TestCore::messagesFillTheirGaps()
 
 void TestCore::roundingUpForgivesTheArithmetic()
 {
-    // Epochs with two decimals in steps, as whole numbers have them.
+    // Converts epochs with two decimals to steps and compares with exact integer arithmetic.
     for (const std::uint64_t samples : {6000U, 60000U, 50000U, 997U}) {
         for (const std::uint64_t batch : {1U, 7U, 50U, 64U}) {
             for (std::uint64_t hundredths = 0; hundredths <= 1000; ++hundredths) {

@@ -10,7 +10,7 @@
 
 using namespace gossip;
 
-/// Deviates in single precision against Box–Muller in double, from the same words.
+/// Compares single-precision normal deviates with Box–Muller in double precision on the same random words.
 class TestNormal : public QObject {
     Q_OBJECT
 private Q_SLOTS:

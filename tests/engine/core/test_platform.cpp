@@ -28,6 +28,7 @@ QByteArray content(const QString& path)
 
 }  // namespace
 
+/// Tests the operating system layer: atomic writes, append-only files, folder locks and thread times.
 class TestPlatform : public QObject {
     Q_OBJECT
 
@@ -112,7 +113,7 @@ void TestPlatform::aLockedFolderIsRefusedAndTheOwnerNamed()
         const auto lock = platform::FolderLock::acquire(folder);
         QVERIFY(lock);
         QVERIFY(platform::FolderLock::isHeld(folder));
-        const auto second = platform::FolderLock::acquire(folder);  // of the same process: a window has a race and runs
+        const auto second = platform::FolderLock::acquire(folder);  // A window may hold several locks.
         QVERIFY(!second);
         const QString owner = QStringLiteral("is being written by test_platform (process %1, since 20")
                                   .arg(QCoreApplication::applicationPid());
@@ -151,7 +152,8 @@ void TestPlatform::programsThatAreStartedDoNotInheritALock()
     pid_t program = 0;
     {
         const auto lock = platform::FolderLock::acquire(folder);
-        // Not QProcess: after its vfork ThreadSanitizer takes this process for the child, in which no thread may begin.
+        // Avoids QProcess: after its vfork, ThreadSanitizer mistakes this process for the child and forbids new
+        // threads.
         QCOMPARE(posix_spawnp(&program, name.c_str(), nullptr, nullptr, arguments, environ), 0);
     }
     QVERIFY(platform::FolderLock::acquire(folder));

@@ -27,7 +27,7 @@ LabeledSamples someImages(const ImageShape& shape, int count)
     return images;
 }
 
-/// One plane as rows; each setting is a step of its own, as people describe it.
+/// One color plane as rows. The reference implementation applies each augmentation as a separate step.
 using Plane = std::vector<std::vector<int>>;
 
 Plane moved(const Plane& from, const Augmentation& look, int height, int width)
@@ -63,7 +63,7 @@ int changedLevel(int value, const Augmentation& look)
     return int(std::floor(std::min(255.0, std::max(0.0, level)) + 0.5));
 }
 
-/// What a look shows of a plane, step by step.
+/// Applies an augmentation to a plane, step by step.
 Plane seen(Plane plane, const Augmentation& look, const ImageShape& window)
 {
     plane = moved(plane, look, window.height, window.width);
@@ -117,7 +117,7 @@ std::vector<Augmentation> drawn(const AugmentSpec& augment, std::uint64_t seed =
 
 }  // namespace
 
-/// What training makes of images.
+/// Tests data augmentation.
 class TestAugment : public QObject {
     Q_OBJECT
 
@@ -184,7 +184,7 @@ void TestAugment::aPlainLookIsWhatGatherCopies()
 
 void TestAugment::viewsStayThoseWithoutOtherSettings()
 {
-    // A run with crop and flip keeps its images when something else is switched on, too.
+    // Enabling another augmentation does not change the crops and flips that are drawn.
     std::vector<data::ImageCrop> views(64);
     data::drawCrops({1, 10, 11}, {1, 8, 8}, true, 1, 2, 3, views);
     const std::vector<Augmentation> looks = drawn(everything());
@@ -257,7 +257,7 @@ void TestAugment::drawsCoverTheirRangesEvenly()
     QVERIFY(isEven(shifts, 49));
     QVERIFY(std::abs(upsideDown / kDraws - 0.5) < 0.02);
     QVERIFY(std::abs(contrast / kDraws - 1.0) < 0.01);
-    QVERIFY(std::abs(squares / kDraws - 0.03) < 0.001);  // of an even spread: most² / 3
+    QVERIFY(std::abs(squares / kDraws - 0.03) < 0.001);  // Variance of a uniform distribution: max² / 3.
     QCOMPARE(signs.size(), std::size_t(2));
 }
 
@@ -275,7 +275,7 @@ void TestAugment::previewsAreWhatTrainingSees()
                                             trained);
     QVERIFY(std::equal(trained.begin(), trained.end(), previews->pixels.begin()));
     QVERIFY(augmentedPreviews(everything(), images.pixels, shape, 12, 2)->pixels != previews->pixels);
-    // Without augmentation all look alike: the image itself.
+    // Without augmentation every preview equals the original image.
     const auto plain = augmentedPreviews({}, images.pixels, shape, 2);
     QVERIFY(std::equal(images.pixels.begin(), images.pixels.end(), plain->pixels.begin() + 110));
 }

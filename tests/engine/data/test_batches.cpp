@@ -50,7 +50,7 @@ Dataset someData()
 
 }  // namespace
 
-/// What a step learns from: labels, order, windows, scaling and gathering of images.
+/// Tests how mini-batches are built: labels, sample order, crops, scaling and gathering.
 class TestBatches : public QObject {
     Q_OBJECT
 
@@ -143,7 +143,7 @@ void TestBatches::classWeightsHaveTheMeanOne()
 {
     const std::vector<std::string> names{"OK", "scratch", "dent"};
     const std::vector<std::uint16_t> labels{0, 0, 0, 0, 0, 0, 1, 1, 2, 2};
-    const data::WorkerParts parts{{0, 1, 2, 3}, {4, 5, 6, 7, 8}};  // nobody holds the last one
+    const data::WorkerParts parts{{0, 1, 2, 3}, {4, 5, 6, 7, 8}};  // No worker holds the last sample.
     TrainingSpec training;
     QVERIFY(data::classWeights(training, names, labels, parts)->empty());
     training.classWeights = ClassWeights::balanced;
@@ -204,7 +204,7 @@ void TestBatches::scalingOfAConstantChannelIsUsable()
 
 void TestBatches::columnsOfATableAreScaledLikeTheNaiveOnes()
 {
-    // A usual column, one of large numbers that hardly differ, a category, and one that is the same everywhere.
+    // The columns are: ordinary values, large values with little variance, a category, and a constant.
     constexpr std::size_t kRows = 200;
     const ImageShape shape{4, 1, 1};
     LabeledSamples table;

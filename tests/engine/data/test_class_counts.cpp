@@ -8,6 +8,7 @@
 
 using namespace gossip;
 
+/// Tests that the previewed class counts per worker match the partition that a run uses.
 class TestClassCounts : public QObject {
     Q_OBJECT
 private Q_SLOTS:

@@ -49,7 +49,8 @@ Scenario twoSites(std::uint64_t seed)
     return scenario;
 }
 
-/// Workers dealt to three sites; of partition kind groups each class belongs to one, of sites each sample does.
+/// Assigns the workers to three sites. The partition kind groups assigns classes to sites; the kind sites assigns
+/// samples.
 Scenario threeSites(PartitionKind kind, std::uint64_t seed, int workers)
 {
     Scenario scenario = scenarioWith(kind, seed, workers);
@@ -61,7 +62,7 @@ Scenario threeSites(PartitionKind kind, std::uint64_t seed, int workers)
     return scenario;
 }
 
-/// The data set names its sites in another order than the scenario; a third of them has most samples.
+/// The dataset lists its sites in a different order than the scenario, and one of them has most of the samples.
 Dataset threeOrigins(const std::vector<std::uint16_t>& labels)
 {
     Dataset dataset;
@@ -92,7 +93,7 @@ std::set<int> classesOf(const std::vector<std::uint32_t>& part, const std::vecto
     return classes;
 }
 
-/// Mean over workers of the share of their most frequent class: 1/classes when even, 1 when each worker has one class.
+/// Returns the mean share of each worker's most frequent class: 1/classes for IID data, 1 if each worker has one class.
 double skew(const data::WorkerParts& parts, const std::vector<std::uint16_t>& labels)
 {
     double sum = 0.0;
@@ -117,7 +118,7 @@ double meanDirichletSkew(double alpha)
 
 }  // namespace
 
-/// Who gets which images.
+/// Tests how the training images are partitioned among the workers.
 class TestPartition : public QObject {
     Q_OBJECT
 
@@ -308,7 +309,7 @@ void TestPartition::labelsLeaveClassesWithoutHolderOut()
     std::set<int> used;
     for (const auto& part : *parts) {
         for (const int c : classesOf(part, labels)) {
-            QVERIFY(used.insert(c).second);  // 6 places: nobody shares
+            QVERIFY(used.insert(c).second);  // 6 slots: no class is shared.
         }
     }
     QCOMPARE(used.size(), std::size_t(6));

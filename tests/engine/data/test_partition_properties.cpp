@@ -12,7 +12,7 @@
 using namespace gossip;
 using namespace gossip::datasets;
 
-/// Who is for training and who for testing, for random sets of samples.
+/// Property tests of the split into training and test samples, on random datasets.
 class TestSplit : public QObject {
     Q_OBJECT
 
@@ -32,8 +32,8 @@ void TestSplit::splitsHoldForRandomSets_data()
     }
 }
 
-/// Copies, lots, parts that the source gives: whatever comes together, nothing stands on two sides, and nobody is left
-/// out but a copy of somebody on the other side.
+/// For any mix of duplicates, lots and predefined splits, no duplicate or lot is in two splits, and only duplicates of
+/// a sample in another split are excluded.
 void TestSplit::splitsHoldForRandomSets()
 {
     QFETCH(int, seed);
@@ -75,7 +75,7 @@ void TestSplit::splitsHoldForRandomSets()
         }
     }
     for (std::size_t i = 0; i < count; ++i) {
-        QVERIFY(partsOfContent[samples[i].contentHash].size() == 1);  // also: of what is left out a copy is used
+        QVERIFY(partsOfContent[samples[i].contentHash].size() == 1);  // One copy of an excluded sample is used.
         QVERIFY(!grouped || partsOfLot[samples[i].lot].size() <= 1);
         if (how.kind == SplitKind::given && samples[i].givenSplit && !split.givenIgnored &&
             !split.validationUsedAsTest && split.assignments[i] != Split::excluded &&
@@ -161,7 +161,7 @@ void TestSplit::patternsFindLotsOrSayWhatIsWrong()
         QVERIFY(QString::fromStdString(refused.error().str())
                     .startsWith(QStringLiteral("dataset.split.pattern: \"%1\"").arg(bad)));
     }
-    // Back-tracking would not end on this one, nor would its recursion fit on the stack.
+    // A backtracking matcher would not terminate on this input, and would overflow the stack.
     QVERIFY(groupsByPattern(std::vector<std::string>{std::string(5000, 'a') + "b"}, "^((?:a+)+)$"));
 }
 

@@ -29,7 +29,7 @@ Scenario starting(const std::string& start, int workers = 5)
 
 }  // namespace
 
-/// What the workers of `averaging` begin with.
+/// Tests the initial values of the workers in the `averaging` workload.
 class TestStartValues : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -47,7 +47,7 @@ void TestStartValues::patternsAreWhatTheirNamesSay()
     QCOMPARE(startValues(starting(R"("camps")", 4)), (Values{0, 0, 100, 100}));
     QCOMPARE(startValues(starting(R"("ramp")")), (Values{0, 25, 50, 75, 100}));
     QCOMPARE(startValues(starting(R"("ramp")", 1)), Values{0});
-    QVERIFY(startValues(*parseScenario("{}")).empty());  // it learns from images
+    QVERIFY(startValues(*parseScenario("{}")).empty());  // Training has no start values.
 }
 
 void TestStartValues::numbersByHandAreTaken()

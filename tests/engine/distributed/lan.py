@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""PCs for tests: network namespaces on a switch in user space, or, without the right to make those, the loopback."""
+"""Simulates PCs as network namespaces on a user-space switch, or on the loopback if namespaces are not permitted."""
 import csv
 import fcntl
 import heapq
@@ -22,7 +22,7 @@ os.environ["PATH"] += ":/usr/sbin:/sbin"
 
 
 def enter_own_network():
-    """Starts the script again where it may make namespaces, if anywhere."""
+    """Restarts the script with the right to create network namespaces, if the system allows that."""
     trial = "unshare -rn sh -c 'ip tuntap add mode tap && nsenter -t $$ -n true'"
     if not HAS_NAMESPACES and subprocess.run(trial, shell=True, capture_output=True).returncode == 0:
         os.execvpe("unshare", ["unshare", "-rn", sys.executable, "-B", *sys.argv], {**os.environ, "GOSSIP_OWN_NETWORK": "1"})
@@ -46,17 +46,17 @@ def spawn(command, **how):
 
 
 class Switch(threading.Thread):
-    """Each port has an uplink and a downlink of `mbps` with a queue of 50 ms; a packet is delayed, and lost by chance."""
+    """A switch that delays and randomly drops packets. Each port has `mbps` up and down, with a queue of 50 ms."""
 
     def __init__(self):
         super().__init__(daemon=True)
         self.delay, self.loss, self.mbps = 0.0, 0.0, float("inf")
         self.cuts = set()  # (from, to)
-        self.capture = None  # a list: every packet is kept
+        self.capture = None  # Set this to a list to record every packet.
         self.ports, self.holders, self.is_on = {}, {}, True
 
     def plug(self, name):
-        """What a command for that PC begins with."""
+        """Returns the prefix that runs a command on that PC."""
         if name not in self.holders:
             number = len(self.holders) + 1
             holder = spawn(["unshare", "-n", "sh", "-c", "echo; exec sleep 1d"], stdout=subprocess.PIPE)
@@ -103,7 +103,7 @@ class Switch(threading.Thread):
 
 
 class Cluster:
-    """Members with their nodes running, in a folder that goes with them."""
+    """A cluster with one running node per member, in a temporary folder."""
 
     def __init__(self, names, lines=False, nodes=True):
         self.temporary = tempfile.TemporaryDirectory()
@@ -136,7 +136,7 @@ class Cluster:
         return [*(self.switch.plug(pc) if self.switch else []), PROGRAM]
 
     def finding(self):
-        """On the switch by beacons, else by the address of one node."""
+        """Nodes are discovered by beacons on the switch, and otherwise through one node's address."""
         living = [f"--peers=127.0.0.1:{port}" for name, port in self.ports.items() if name in self.processes]
         return [] if self.switch else ["--no-beacon", *living[:1]]
 
@@ -179,7 +179,7 @@ class Cluster:
         process.wait()
 
     def table(self, name, file):
-        """Of an observer, or of a node's newest run."""
+        """Reads from the run folder of an observer, or from a node's latest run."""
         return rows(max((self.folder / name).glob(f"**/{file}.csv"), default=self.folder / "none"))
 
     def records(self, name, condition, what):

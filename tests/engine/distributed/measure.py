@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The figures of "Several PCs" in tests/bench/RESULTS.md. No test: it wants a quiet machine for five minutes."""
+"""Measures the "Several PCs" results in tests/bench/RESULTS.md. Not a test; needs an idle computer for five minutes."""
 import json
 import time
 
@@ -16,7 +16,7 @@ def rates(summary):
 
 
 def on_pcs(c, name, scenario, *settings):
-    """Nobody watches before the end."""
+    """Runs without an observer until the end, so that observing does not affect the measurement."""
     c.start(scenario, *settings)
     time.sleep(LENET["stop"]["seconds"])
     c.observe(name)

@@ -72,7 +72,7 @@ struct Site {
     std::string net = folder.filePath("plant.net").toStdString();
 };
 
-/// Holds a member's keys, says what it likes and keeps all that it is told.
+/// A peer with a member's valid keys that sends arbitrary messages and records all that it receives.
 struct Insider {
     Insider(const std::string& file, const NodeThread& node, std::optional<int> port = {})
         : mesh(std::move(*Mesh::open({file, port, {node.address}})))
@@ -101,7 +101,7 @@ struct Insider {
     }
     void say(const Payload& text) { send({encodeEnvelope({run, text})}); }
     [[nodiscard]] bool has(const Payload& kind) const { return newest.contains(kind.index()); }
-    /// As the PC with workers 2 and 3.
+    /// Returns a status report from the node that hosts workers 2 and 3.
     static StatusReport report()
     {
         StatusReport told;
@@ -118,7 +118,7 @@ struct Insider {
     std::map<std::size_t, WireMessage> newest;
 };
 
-/// With the checksum made right again.
+/// Damages a message and repairs its checksum.
 std::string mutated(std::string bytes, RandomStream& random)
 {
     constexpr std::uint32_t kKept = 28;  // format and run
@@ -133,7 +133,7 @@ std::string mutated(std::string bytes, RandomStream& random)
 
 }  // namespace
 
-/// Members, what PCs agree on, and stations on real sockets. Whole processes are in tests/cluster.
+/// Tests membership, the state that nodes agree on, and NodeAgent on real sockets. test_pcs.py tests whole processes.
 class TestStation : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -507,7 +507,8 @@ private Q_SLOTS:
         QVERIFY(!guest.has(SnapshotReply()));
     }
 
-    /// A worker's PC is believed, so the run may end by it; node and observer must stand it.
+    /// A node that hosts workers is trusted, so its damaged messages may end the run. They must not crash a node or an
+    /// observer.
     void mutatedLettersBreakNobody()
     {
         for (int seed = 1; seed <= seeds(4); ++seed) {

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Several PCs, as real processes of the command line: test_pcs.py [Class[.test]]"""
+"""Tests a cluster of several PCs, each a real gossiplab-cli process. Usage: test_pcs.py [Class[.test]]"""
 import json
 import os
 import random
@@ -29,7 +29,7 @@ def under_way(row):
 
 
 def write_pictures(folder, classes, brightness=0, side=16):
-    """Each class has a bright band of its own. Returns the pixels of all."""
+    """Writes images in which each class has its own bright band. Returns the pixels of all images."""
     chance, pictures = random.Random(folder.name), []
     for band, name in enumerate(classes):
         (folder / name).mkdir(parents=True)
@@ -65,7 +65,7 @@ class Runs(unittest.TestCase):
                 final = c.result(protocol)["final"]
                 self.assertGreater(final["test_accuracy"], 0.8)
                 self.assertGreaterEqual(final["steps"], 900)
-                self.assertAlmostEqual(final["messages_sent"], final["messages_delivered"] + final["messages_lost"], delta=12)  # answers to the last
+                self.assertAlmostEqual(final["messages_sent"], final["messages_delivered"] + final["messages_lost"], delta=12)  # The last replies may be in flight.
             self.assertIn("one PC only", c.start({**LEARNING, "protocol": {"id": "pooled"}}, code=2))
 
     def test_without_models_for_observers_owners_evaluate(self):
@@ -122,7 +122,7 @@ class Failures(unittest.TestCase):
             c.alive("first", 6)
             c.kill("first")
             c.kill("A")
-            self.assertEqual(c.status()["A"]["state"], "silent")  # also to somebody who has never heard it
+            self.assertEqual(c.status()["A"]["state"], "silent")  # Even for a client that has never heard from it.
             c.control("fault", '{"kind": "crash", "workers": [0]}')
             c.observe()
             c.alive("seen", 4)
@@ -130,7 +130,7 @@ class Failures(unittest.TestCase):
             c.records("seen", above("steps", int(c.alive("seen", 2)["steps"]) + 50), "steps of the last one")
             c.node("A")
             c.node("B")
-            c.alive("seen", 5)  # who was away obeys what it has missed
+            c.alive("seen", 5)  # A returning node applies the commands that it missed.
             summary = c.finish()
             self.assertEqual(summary["final"]["workers_alive"], 5)
             self.assertGreater(summary["sum_weights"]["vanished"], 0)
@@ -139,7 +139,7 @@ class Failures(unittest.TestCase):
             c.says("seen", "Recording began")
             c.observe("afterwards")
             self.assertEqual(c.result("afterwards")["sum_weights"], summary["sum_weights"])
-            self.assertLess(summary["final"]["consensus_distance"], 1e-2)  # they were given a model
+            self.assertLess(summary["final"]["consensus_distance"], 1e-2)  # The restarted workers received a model.
             self.assertLessEqual({("pc-silent", "B"), ("pc-up", "B"), ("crash", "0")}, {(e["kind"], e["subject"]) for e in c.table("seen", "events")})
 
     def test_all_go_on_from_their_checkpoints(self):
@@ -170,7 +170,7 @@ class Failures(unittest.TestCase):
             c.processes["C"].send_signal(signal.SIGSTOP)
             c.alive("A", 2)
             before = c.resident("A")
-            time.sleep(seconds)
+            time.sleep(seconds)  # Real time is under test: memory must not grow while the receiver is suspended.
             grown = c.resident("A") - before
             c.processes["C"].send_signal(signal.SIGCONT)
             c.alive("A", 3)
@@ -181,7 +181,7 @@ class Failures(unittest.TestCase):
 
 
 class Proxy:
-    """Somebody on the line to a node, who does `mischief` to one encrypted frame."""
+    """A man-in-the-middle proxy for a node, which applies `mischief` to one encrypted frame."""
 
     def __init__(self, port):
         self.port, self.mischief, self.door = port, None, socket.create_server(("127.0.0.1", 0))
@@ -214,12 +214,12 @@ class Attacks(unittest.TestCase):
     def test_strangers_doubles_and_the_revoked_stay_out(self):
         with Cluster("AB") as c:
             c.start(VECTORS)
-            c.call("net", "invite", "guest", "--roles=observer")  # the nodes have not heard of it yet
+            c.call("net", "invite", "guest", "--roles=observer")  # The nodes do not know this member yet.
             self.assertIn("role controller", c.control("stop", member="guest", code=2))
             c.node("double", member="B")
             c.says("double", "Two nodes use")
             c.kill("double")
-            self.assertIn("no name", c.call("net", "init", "other.net", "X", "my pc", code=2))  # and leaves nothing in the way
+            self.assertIn("no name", c.call("net", "init", "other.net", "X", "my pc", code=2))  # It must leave no file behind.
             c.call("net", "init", "other.net", "X")
             c.node("X")
             c.says("X", "is no member of other")
@@ -248,7 +248,7 @@ class Attacks(unittest.TestCase):
                 c.alive("A", 6)
                 before, proxy.mischief = self.refusals(c, why), mischief
                 until(lambda: self.refusals(c, why) > before, why)
-                time.sleep(2)  # behind a connection that is not read any more, pushes would have piled up by now
+                time.sleep(2)  # Real time is under test: pushes would pile up meanwhile if the connection were stuck.
                 until(lambda: all(under_way(c.table(name, "metrics")[-1]) < 30 for name in "AB"), "pushes to arrive again", 4)
             greeting = b"\xff" + bytes(8) + b"\x7f\x03\x01" + b"CURVE".ljust(52, b"\0")
             before = self.refusals(c, "unreadable")
@@ -273,7 +273,7 @@ class Lines(unittest.TestCase):
             c.start(LEARNING, "workers.count=4")
             c.observe()
             c.alive("seen", 4)
-            c.switch.cuts = {(a, b) for a in "AB" for b in "CD"}  # one way is enough
+            c.switch.cuts = {(a, b) for a in "AB" for b in "CD"}  # Blocking one direction is enough.
             for name in "AC":
                 c.records(name, above("messages_delivered", int(c.alive(name, 2)["messages_delivered"]) + 5), "exchanges")
             until(lambda: {"0+1", "2+3"} <= {row["group"] for row in c.table("seen", "groups")}, "two islands")
@@ -310,7 +310,7 @@ class Long(unittest.TestCase):
     def test_a_receiver_is_stopped_for_half_a_minute(self):
         Failures.test_a_stopped_receiver_costs_no_weight(self, 30)
         print("sender with a stopped receiver: %.0f MB, then %+.0f MB" % tuple(each / 1e6 for each in self.memory))
-        self.assertLess(self.memory[1], 40e6)  # 45 pushes of 4 MB were for it
+        self.assertLess(self.memory[1], 40e6)  # 45 pushes of 4 MB were addressed to the stopped node.
 
     def test_24_processes(self):
         names = [f"pc{number:02}" for number in range(24)]
@@ -322,7 +322,7 @@ class Long(unittest.TestCase):
             self.assertLess(summary["final"]["consensus_distance"], 1e-3)
             self.assertAlmostEqual(summary["sum_weights"]["living"], 1, 12)
             print(f"24 processes: at most {max(map(c.resident, names)) / 1e6:.0f} MB each, {summary['final']['steps'] / summary['final']['time_s']:.0f} of 480 steps/s")
-            self.assertEqual([pc["refused"] for pc in c.status().values()][1:], [{}] * 23)  # the first was found by trying keys
+            self.assertEqual([pc["refused"] for pc in c.status().values()][1:], [{}] * 23)  # The first node was found by trying keys, which it counts.
 
     @needs_lines
     def test_two_plants_over_bad_lines_ends_as_in_one_process(self):

@@ -18,7 +18,7 @@ const std::vector<std::string> kValid = {
     R"("kind": "random", "budget_runs": 9, "keys": {"protocol.probability": {"from": 0.01, "to": 1, "scale": "log"}, "dataset.path": ["a", "b"]})",
     R"("kind": "halving", "budget_runs": 9, "seeds": [3, 4], "keys": {"training.learning_rate": {"from": 0.01, "to": 1, "scale": "log"}})"};
 
-/// What must hold for any text at all; empty, or what does not.
+/// Checks the invariants that hold for any input. Returns the violated one, or an empty string.
 std::string whatIsWrong(const Result<SweepPlan>& plan)
 {
     if (!plan) {
@@ -37,6 +37,7 @@ std::string whatIsWrong(const Result<SweepPlan>& plan)
 
 }  // namespace
 
+/// Fuzzes the sweep parser: a damaged specification is rejected or survives a round trip.
 class FuzzSweep : public QObject {
     Q_OBJECT
 private Q_SLOTS:

@@ -18,7 +18,8 @@ using namespace gossip::test;
 
 namespace {
 
-/// A run that has ended: reached its goal at \p timeS (0: never) after \p bytes, and came to \p accuracy.
+/// Returns a finished run that reached the target accuracy at \p timeS (0 for never) after \p bytes and ended at
+/// \p accuracy.
 RaceRun ended(const std::string& protocol, std::uint64_t seed, double timeS, std::uint64_t bytes, double accuracy)
 {
     RaceRun lane;
@@ -67,7 +68,7 @@ using LaneState = RaceRun::State;
 
 }  // namespace
 
-/// Standings and winners from given runs.
+/// Tests how the standings and the verdict of a race are computed from given runs.
 class TestRace : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -160,7 +161,7 @@ void TestRace::aSpreadCoversAllSeeds()
     QCOMPARE(time.minimum, 10.0);
     QCOMPARE(time.maximum, 13.0);
     QCOMPARE(time.maxDeviation(), 2.0);
-    QCOMPARE(race.standings[0].accuracy->maxDeviation(), 0.0);  // equal values: the mean is none other
+    QCOMPARE(race.standings[0].accuracy->maxDeviation(), 0.0);  // All values equal the mean.
     QCOMPARE(race.headline(), std::string("Only Gossip (GoSGD) reached 80 %, after 11.0 s."));
 }
 
@@ -198,7 +199,7 @@ void TestRace::overlappingRangesHaveNoClearWinner()
     QVERIFY(race.verdict.quality.tiedWithFirst.empty());  // 0.86 is above all others
     const Judged once = judged({"gosgd", "easgd"},
                                {ended("gosgd", 1, 10, 30, 0.8), ended("gosgd", 2, 16, 30, 0.8),
-                                ended("easgd", 1, 12, 10, 0.8), ended("easgd", 2, 0, 0, 0.79)});  // did not get there
+                                ended("easgd", 1, 12, 10, 0.8), ended("easgd", 2, 0, 0, 0.79)});  // Missed the target.
     QCOMPARE(once.headline(), std::string("Gossip (GoSGD) got to 80 % with more seeds than anybody, after 13.0 s; "
                                           "Elastic server (EASGD) with 1 of 2, after 12.0 s."));
     QCOMPARE(race.verdict.quality.order.front(), std::string("allreduce"));
@@ -206,8 +207,7 @@ void TestRace::overlappingRangesHaveNoClearWinner()
     const Judged close = judged({"gosgd", "easgd"}, {ended("gosgd", 1, 10, 10, 0.80), ended("gosgd", 2, 11, 10, 0.84),
                                                      ended("easgd", 1, 20, 20, 0.83), ended("easgd", 2, 21, 20, 0.85)});
     QCOMPARE(close.verdict.quality.tiedWithFirst, (Names{"gosgd"}));
-    QVERIFY(
-        close.says("Gossip (GoSGD) lost neither in traffic nor in final accuracy."));  // within the spread is not lost
+    QVERIFY(close.says("Gossip (GoSGD) lost neither in traffic nor in final accuracy."));  // A tie is not a loss.
     QVERIFY(close.says("Best final accuracy: Elastic server (EASGD) with 84 %, but Gossip (GoSGD) (82 %) is within the "
                        "spread of the seeds."));
     const Judged three =
@@ -241,7 +241,8 @@ void TestRace::whereGossipLosesThatIsSaidFirst()
 
 void TestRace::notReachedIsWorseThanAnyTime()
 {
-    // Quick with two seeds, never with the third: behind one that always arrives, and its range reaches to infinity.
+    // A protocol that is fast with two seeds but misses the target with the third ranks behind one that always reaches
+    // it, and its range is unbounded.
     const Judged race = judged({"gosgd", "easgd"}, {ended("gosgd", 1, 5, 30, 0.8), ended("gosgd", 2, 5, 30, 0.8),
                                                     ended("gosgd", 3, 0, 30, 0.6), ended("easgd", 1, 9, 10, 0.8),
                                                     ended("easgd", 2, 9, 10, 0.8), ended("easgd", 3, 9, 10, 0.8)});
@@ -289,7 +290,7 @@ void TestRace::machinesOwnModelsHaveAFigureOfTheirOwn()
     const Judged race = judged({"gosgd"}, {lane});
     QCOMPARE(race.standings[0].accuracy->mean, 0.824);
     QCOMPARE(race.standings[0].workerAccuracyMean->mean, 0.678);
-    RaceRun alone = ended("isolated", 1, 0, 0, 0.1);  // the mean of models that never met
+    RaceRun alone = ended("isolated", 1, 0, 0, 0.1);  // The average of isolated models.
     alone.curve.back().workerAccuracyMean = 0.45;
     RaceRun pooled = ended("pooled", 1, 9, 0, 0.9);
     pooled.curve.back().workerAccuracyMean = 0.9;
@@ -342,7 +343,7 @@ void TestRace::equalTimesAreATie()
     const Judged race = judged({"gosgd", "easgd"}, {ended("gosgd", 1, 10, 0, 0.8), ended("easgd", 1, 10, 0, 0.8)});
     QCOMPARE(race.headline(),
              std::string("Gossip (GoSGD) and Elastic server (EASGD) were equally fast: 80 % after 10.0 s."));
-    QCOMPARE(race.verdict.traffic.tiedWithFirst, (Names{"easgd"}));  // nothing sent by either: no division by it
+    QCOMPARE(race.verdict.traffic.tiedWithFirst, (Names{"easgd"}));  // No division by zero traffic.
     QVERIFY(race.says("Least traffic until then: Gossip (GoSGD) with 0 B, but Elastic server (EASGD) (0 B) is within "
                       "the spread of the seeds."));
     const Judged silent =
@@ -351,7 +352,7 @@ void TestRace::equalTimesAreATie()
         silent.headline(),
         std::string("Gossip (GoSGD) was the fastest: 80 % after 10.0 s, 2 times as fast as No exchange (isolated)."));
     QVERIFY(silent.says(
-        "Gossip (GoSGD) lost neither in traffic nor in final accuracy."));  // who never sends is no rival there
+        "Gossip (GoSGD) lost neither in traffic nor in final accuracy."));  // Silent protocols do not count.
     QCOMPARE(silent.verdict.traffic.order, (Names{"gosgd"}));
     const Judged alone = judged({"isolated"}, {ended("isolated", 1, 20, 0, 0.8)});
     QVERIFY(alone.verdict.traffic.order.empty());
@@ -378,7 +379,7 @@ void TestRace::whatDivergedOrWasStoppedHasNoFigures()
     diverged.outcome = RunState::failed;
     diverged.target.reset();
     RaceRun wild = ended("gosgd", 3, 20, 100, 0.8);
-    // Parameters near the end of the range
+    // The parameters are close to overflowing.
     wild.curve.back().consensusDistance = std::numeric_limits<double>::quiet_NaN();
     RaceRun stopped = ended("gosgd", 2, 5, 100, 0.9);
     stopped.outcome = RunState::stopped;
@@ -426,7 +427,7 @@ void TestRace::runsThatEndedEarlyAreDone()
 {
     RaceRun running;
     running.progress = 0.5;
-    RaceRun stopped = ended("gosgd", 1, 1.0, 1, 0.5);  // at its goal, long before its limit
+    RaceRun stopped = ended("gosgd", 1, 1.0, 1, 0.5);  // Reached the target early.
     stopped.progress = 0.1;
     QCOMPARE(raceFractionDone({running, stopped}), 0.75);
     QCOMPARE(raceFractionDone({}), 0.0);

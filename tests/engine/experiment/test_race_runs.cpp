@@ -65,7 +65,7 @@ std::string refusal(const Scenario& scenario, const RaceOptions& options, Datase
 
 }  // namespace
 
-/// Whole races of small runs.
+/// Tests complete races of small runs.
 class TestRaceRuns : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -133,7 +133,7 @@ void TestRaceRuns::allStartAlikeAndFailAlike()
     QList<QByteArrayList> first;
     for (const std::string& protocol : kSome) {
         const std::string run = folder + "/runs/" + protocol + "-1";
-        // Loss and accuracy of everybody before the first step: the same parameters and test images.
+        // Loss and accuracy before the first step are equal for all protocols, which share parameters and test images.
         const QByteArrayList start = rowsOf(contentOf(run + "/metrics.csv"))[1].mid(0, 10);
         first << start;
         QCOMPARE(start, first[0]);
@@ -144,7 +144,7 @@ void TestRaceRuns::allStartAlikeAndFailAlike()
         const auto workers = rowsOf(contentOf(run + "/workers.csv"));
         QCOMPARE(workers[1].mid(0, 3), (QByteArrayList{"0", "0", "0"}));
     }
-    // Before the first exchange a rare gossip and nobody's are the same training.
+    // Until the first exchange, infrequent gossip trains exactly like isolated workers.
     const auto race =
         started(scenarioFrom(kSmall, {"protocol.probability=0", "faults=[]"}),
                 {.protocols = {"gosgd", "isolated", "gossip-average"}, .seeds = {}, .folder = {}, .threads = 2});
@@ -194,7 +194,7 @@ void TestRaceRuns::overridesReachTheirProtocolOnly()
     const Scenario gosgd = *raceScenario(scenario, "gosgd", 1);
     QVERIFY(gosgd.training.learningRate == 0.1);
     QVERIFY(gosgd.protocol.parameters.at("probability") == 0.7);
-    // As when protocol.id is set: parameters of the same name stay.
+    // Parameters of the same name are kept, as when protocol.id is changed.
     QVERIFY(raceScenario(scenario, "gossip-average", 1)->protocol.parameters.at("probability") == 0.2);
     for (const ProtocolInfo& protocol : protocols()) {
         QVERIFY2(raceScenario(scenario, protocol.id, 1), protocol.id.c_str());
@@ -253,7 +253,7 @@ void TestRaceRuns::sideBySideLanesGoOnTogether()
         std::this_thread::sleep_for(std::chrono::milliseconds(2));
     }
     QVERIFY(looks > 0);
-    // A slice never more than doubles; the steps under way end a little behind it.
+    // A time slice at most doubles a run's time. Steps in progress end slightly after the slice.
     QVERIFY2(widest < 2.1, qPrintable(QString::number(widest)));
 }
 
@@ -333,8 +333,8 @@ void TestRaceRuns::aFewTestImagesDecideNothing()
     };
     const char* const kNobody = "nobody can tell which is better";
     QVERIFY(isSaid(kNobody, {"evaluation.samples=12"}, {1}));
-    QVERIFY(!isSaid(kNobody, {"evaluation.samples=12"}, {1, 2}));  // their spread says it
-    // One that hardly learns is worse on all images.
+    QVERIFY(!isSaid(kNobody, {"evaluation.samples=12"}, {1, 2}));  // The spread over seeds covers it.
+    // A protocol that hardly learns is worse on every image.
     QVERIFY(isSaid("is better than All in step (all-reduce), and not by chance",
                    {"evaluation.samples=0", "protocol_overrides.allreduce.learning_rate=0"}, {1}));
 }

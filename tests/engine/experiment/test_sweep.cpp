@@ -42,7 +42,7 @@ const char* const kRates = R"("keys": {"protocol.probability": [0.1, 0.2, 0.4]})
 
 }  // namespace
 
-/// What a sweep will run, and what its rows come to.
+/// Tests sweep planning, and the analysis of a sweep's result rows.
 class TestSweep : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -84,7 +84,7 @@ void TestSweep::aGridHasEveryValueWithEveryOther()
     QVERIFY(last->seed == 8);
     QVERIFY(last->training.batch == 16);
     QCOMPARE(last->network.loss, 0.5);
-    QCOMPARE(last->clock, Clock::simulated);  // since nothing says otherwise
+    QCOMPARE(last->clock, Clock::simulated);  // The default for sweeps.
     const SweepPlan live = planOf(smallSweep(R"("keys": {"clock": ["live"]})"));
     QCOMPARE(live.firstScenario.clock, Clock::live);
 }
@@ -107,7 +107,7 @@ void TestSweep::tiedKeysChangeTogether()
     QVERIFY(plan.runs[5].values[2].empty());  // the second entry says nothing of it
     QCOMPARE(plan.duplicateRuns, std::size_t(0));
     const SweepPlan idle = planOf(smallSweep(std::string(R"("protocols": ["gosgd", "isolated"], )") + kRates));
-    QCOMPARE(idle.duplicateRuns, std::size_t(2));  // who never sends has no probability
+    QCOMPARE(idle.duplicateRuns, std::size_t(2));  // Isolated has no probability.
 }
 
 void TestSweep::aKeyForAllCountsBeforeWhatTheScenarioSetsForOne()
@@ -139,7 +139,7 @@ void TestSweep::rangesAreEvenAndKeepToWholeNumbers()
 
 void TestSweep::sobolsFirstPointsAreTheKnownOnes()
 {
-    // As Joe and Kuo's own program prints them for three dimensions, behind the origin.
+    // The points after the origin that Joe and Kuo's reference program prints for three dimensions.
     const std::vector<std::vector<double>> known{{0.5, 0.5, 0.5},       {0.75, 0.25, 0.25},      {0.25, 0.75, 0.75},
                                                  {0.375, 0.375, 0.625}, {0.875, 0.875, 0.125},   {0.625, 0.125, 0.875},
                                                  {0.125, 0.625, 0.375}, {0.1875, 0.3125, 0.9375}};
@@ -147,7 +147,7 @@ void TestSweep::sobolsFirstPointsAreTheKnownOnes()
     for (const std::vector<double>& point : known) {
         QCOMPARE(points.next(), point);
     }
-    // Every dimension: of 64 points each 64th holds exactly one (the origin is the one left out).
+    // In every dimension, each of 64 equal intervals holds exactly one of the first 64 points. The origin is skipped.
     sweep::Sobol many(sweep::Sobol::kMaxDimensions);
     std::vector<std::set<int>> places(sweep::Sobol::kMaxDimensions, {0});
     for (int i = 1; i < 64; ++i) {
@@ -416,8 +416,8 @@ void TestSweep::theFrontHasWhatNothingBeats()
 {
     const SweepPlan plan = planOf(smallSweep(R"("keys": {"protocol.probability": [0.1, 0.2, 0.3, 0.4, 0.5, 0.6]})"));
     const std::vector<SweepRow> rows{rowOf(0, 9, 3e6, 0.7), rowOf(1, 5, 5e6, 0.7),
-                                     rowOf(2, 9, 4e6, 0.7),  // slower, more, equally good: beaten
-                                     rowOf(3, 9, 5e6, 0.8), rowOf(4, 5, 5e6, 0.7),  // equal to another: not beaten
+                                     rowOf(2, 9, 4e6, 0.7),                         // Dominated: slower, more traffic.
+                                     rowOf(3, 9, 5e6, 0.8), rowOf(4, 5, 5e6, 0.7),  // A tie is not dominated.
                                      rowOf(5, 0, 0, 0.9)};
     QCOMPARE(sweepParetoFront(sweepSettings(plan, rows)), (std::vector<std::size_t>{1, 4, 0, 3}));
 }
@@ -435,7 +435,7 @@ void TestSweep::halvingLetsTheBestThirdGoOn()
         rows.push_back(rowOf(i, i == 4 ? 1.0 : 0.0, 1, 0.01 * double(i)));
     }
     QVERIFY(sweep::addRound(plan, rows));
-    QCOMPARE(plan.runs.size(), std::size_t(12));  // who reached the goal, then the most accurate
+    QCOMPARE(plan.runs.size(), std::size_t(12));  // Ranked by target, then accuracy.
     QCOMPARE(plan.runs[9].values[0], plan.runs[4].values[0]);
     QCOMPARE(plan.runs[10].values[0], plan.runs[7].values[0]);
     QCOMPARE(plan.runs[11].values[0], plan.runs[8].values[0]);

@@ -38,7 +38,7 @@ Result<DatasetPtr> loadNothing(const Scenario&)
 
 }  // namespace
 
-/// A sweep's table is the same however its runs were done.
+/// Tests that a sweep's table does not depend on how its runs were scheduled or interrupted.
 class TestSweepRuns : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -112,7 +112,7 @@ void TestSweepRuns::sharesPutTogetherAreTheWhole()
     const Result<SweepOutcome> read = readSweepFolder(at("first"));
     QVERIFY(read);
     QVERIFY(read->isComplete);
-    // What is left to do is the table, for which nobody needs the data.
+    // Only the table remains to be written, which does not need the dataset.
     QVERIFY(run(m_plan, {.resume = true}, "first", loadNothing).isComplete);
     QCOMPARE(table("first"), m_expected);
 }
@@ -170,7 +170,7 @@ void TestSweepRuns::aRunThatGoesOnIsLookedAtFromItsFirstMoment()
         RunUpdate begun;
         (*run)->drain(begun);
         QVERIFY(begun.status.timeS >= 2.0 * i);  // where the first one was stopped
-        std::vector<double> looks;               // at each of which it can be stopped
+        std::vector<double> looks;               // Each is a chance to cancel.
         sweep::runToEnd(**run, [&](const RunUpdate& update) {
             looks.push_back(update.status.timeS - begun.status.timeS);
             if (looks.back() > 2.0) {
@@ -207,7 +207,7 @@ void TestSweepRuns::aPausedSweepStandsStill()
     (*sweep)->pause();
     double last = 0.0;
     int same = 0;
-    const auto standsStill = [&] {  // for ten looks, in which it would otherwise have gone on several times
+    const auto standsStill = [&] {  // Polls ten times; a running sweep would advance.
         const double now = timeS();
         same = now == last ? same + 1 : 0;
         last = now;
@@ -217,7 +217,7 @@ void TestSweepRuns::aPausedSweepStandsStill()
     (*sweep)->resume();
     QTRY_VERIFY(timeS() > last);
     (*sweep)->pause();
-    (*sweep)->requestStop();  // which a pause does not hold up
+    (*sweep)->requestStop();  // Also works while paused.
     QVERIFY(!(*sweep)->wait().isComplete);
 }
 
@@ -231,7 +231,7 @@ void TestSweepRuns::otherRunsAndSpecificationsAreRefused()
     QVERIFY(refusal(m_plan, {.folder = folder}).find("is not empty") != std::string::npos);
     const SweepPlan other = planOf(smallSweep(R"("seeds": [1, 2], "keys": {"protocol.probability": [0.1, 0.6, 1]})"));
     QVERIFY(refusal(other, {.folder = folder, .resume = true}).find("another specification") != std::string::npos);
-    // Runs of another sweep, put into a folder of their names.
+    // Runs of another sweep are placed in folders with the expected names.
     const SweepPlan alike = planOf(smallSweep(
         R"("protocols": ["gosgd", "easgd"], "seeds": [1, 2], "keys": {"protocol.probability": [0.2, 0.5, 1]})"));
     QVERIFY(QDir().mkpath(QString::fromStdString(at("mixed"))));
@@ -245,7 +245,7 @@ void TestSweepRuns::otherRunsAndSpecificationsAreRefused()
 
 void TestSweepRuns::aRunThatCannotBeDoneIsToldAndTheOthersGoOn()
 {
-    // Only the data show that the images are smaller.
+    // The error appears only when the dataset is loaded, because its images are smaller than the crop.
     const SweepPlan plan = planOf(smallSweep(R"("keys": {"training.augment.crop": [0, 100]})"));
     const SweepOutcome outcome = run(plan, {}, "partly");
     QCOMPARE(outcome.rows.size(), std::size_t(1));
@@ -263,8 +263,8 @@ void TestSweepRuns::halvingIsTheSameAfterAStop()
     QVERIFY(whole.isComplete);
     QCOMPARE(whole.rows.size(), plan.totalRuns);
     for (bool isComplete = false; !isComplete;) {
-        // Not the sweep's own rows, to which those of later rounds come only after it has begun: it would be stopped
-        // before it does anything.
+        // Reads the folder, because the sweep loads the rows of later rounds only after it has started. Counting those
+        // would stop it before it has done anything.
         const Result<SweepOutcome> there = readSweepFolder(at("again"));
         const std::size_t before = there ? there->rows.size() : 0;
         const Result<std::unique_ptr<Sweep>> sweep = Sweep::start(plan, load, {.folder = at("again"), .resume = true});
@@ -298,7 +298,7 @@ void TestSweepRuns::halvingFindsWhatTheWholeGridHas()
     const SweepSetting wanted = best(grid);
     QVERIFY2(found.accuracy->maximum >= wanted.accuracy->minimum,
              qPrintable(QStringLiteral("%1 instead of %2").arg(found.accuracy->mean).arg(wanted.accuracy->mean)));
-    QVERIFY(wanted.accuracy->mean > 0.6);  // there was something to find
+    QVERIFY(wanted.accuracy->mean > 0.6);  // The search space has a good setting.
 }
 
 void TestSweepRuns::anEstimateNamesEveryRun()
@@ -311,7 +311,7 @@ void TestSweepRuns::anEstimateNamesEveryRun()
     QVERIFY(estimate->settings > 1);
     QVERIFY(estimate->seconds > 0.0);
     QVERIFY(estimate->bytes > 0.0);
-    // The files take about as much as was said.
+    // The estimated disk usage is about right.
     double real = 0.0;
     const QDir one(QString::fromStdString(at("whole/runs/01-gosgd-1")));
     for (const QFileInfo& file : one.entryInfoList(QDir::Files)) {

@@ -11,7 +11,7 @@
 
 using namespace gossip;
 
-/// Exported files come back from anywhere, and so do run folders that are to be exported: seeded damage to both.
+/// Fuzzes reading exported files, and exporting run folders, with random damage. Both are untrusted input.
 class TestFuzzExports : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -27,7 +27,7 @@ private:
 
 namespace {
 
-/// Half of the damage hits the document, or what packs it.
+/// Half of the damage hits the embedded document or its container.
 test::DamageStyle styleFor(const QByteArray& whole)
 {
     const qsizetype document = std::max<qsizetype>(whole.indexOf("gossiplab"), 0);

@@ -7,6 +7,7 @@
 
 using namespace gossip;
 
+/// Tests the system report, which lists versions, the computer, settings and recent messages.
 class TestDiagnostics : public QObject {
     Q_OBJECT
 private Q_SLOTS:

@@ -39,7 +39,7 @@ std::string wordsOf(const report::Document& document)
 
 }  // namespace
 
-/// The guesses of a class, and a lesson on paper.
+/// Tests collecting the guesses of a class of students, and printing a lesson.
 class TestClassroom : public QObject {
     Q_OBJECT
 private Q_SLOTS:

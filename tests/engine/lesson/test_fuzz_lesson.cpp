@@ -19,7 +19,7 @@ namespace {
 
 const std::vector<std::string> kFiles = {"lesson.json", "scenario.json", "en.md", "ja.md"};
 
-/// What must hold for any folder at all; empty, or what does not.
+/// Checks the invariants that hold for any folder. Returns the violated one, or an empty string.
 std::string whatIsWrong(const Result<Lesson>& lesson)
 {
     if (!lesson) {
@@ -39,6 +39,7 @@ std::string whatIsWrong(const Result<Lesson>& lesson)
 
 }  // namespace
 
+/// Fuzzes the lesson reader: a damaged folder is rejected or gives a valid lesson.
 class FuzzLesson : public QObject {
     Q_OBJECT
 private Q_SLOTS:

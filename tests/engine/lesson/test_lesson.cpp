@@ -13,7 +13,7 @@
 
 using namespace gossip;
 
-/// Lessons as folders: what is read of them, and how mistakes are told.
+/// Tests reading lesson folders, and the error messages for invalid ones.
 class TestLesson : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -87,7 +87,7 @@ void TestLesson::everyShippedLessonIsSound()
         QVERIFY(lesson->steps.size() >= 3);
         QVERIFY(lesson->steps.size() <= 5);
         QVERIFY(!lesson->steps.front().explanation.empty());
-        QVERIFY(lesson->steps.back().explanation.empty());  // the last one is the pupil's
+        QVERIFY(lesson->steps.back().explanation.empty());  // The last step is an open question.
     }
 }
 

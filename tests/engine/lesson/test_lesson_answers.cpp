@@ -14,7 +14,7 @@
 
 using namespace gossip;
 
-/// What comes out of the shipped lessons: with three seeds the same answers, and what their reasons say.
+/// Runs the bundled lessons with three seeds and checks that the results match their answers and explanations.
 class TestLessonAnswers : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -46,7 +46,7 @@ void TestLessonAnswers::initTestCase()
         QVERIFY2(answers, answers ? "" : answers.error().str().c_str());
         for (const LessonStep& step : lesson->steps) {
             if (!step.hasAnswer()) {
-                continue;  // there the pupil decides what is run
+                continue;  // The student chooses the scenario here.
             }
             Measured& measured = m_answers[lesson->id + "/" + step.id];
             for (std::size_t i = 0; i < measured.size(); ++i) {
@@ -67,7 +67,8 @@ void TestLessonAnswers::answersDoNotDependOnTheSeed()
                 continue;
             }
             const auto [least, most] = std::minmax_element(found->second.begin(), found->second.end());
-            // Where chance matters the lesson says how much; another processor rounds a little otherwise.
+            // Where results vary by seed, the lesson states by how much. The tolerance allows for other processors'
+            // rounding.
             QVERIFY2(std::abs(*most - *least - step.chance) < 0.04, found->first.c_str());
             if (step.limits.empty()) {
                 QVERIFY2(*most - *least < 0.12, found->first.c_str());
@@ -101,7 +102,7 @@ void TestLessonAnswers::noNumberIsTheObviousOne()
 
 void TestLessonAnswers::stepsCompareAsTheirReasonsSay_data()
 {
-    QTest::addColumn<double>("apart");  // at least so much, with every seed
+    QTest::addColumn<double>("apart");  // The minimum difference for every seed.
     const auto row = [](const char* less, double apart, const char* more) {
         QTest::addRow("%s < %s", less, more) << apart;
     };

@@ -9,6 +9,7 @@
 
 using namespace gossip;
 
+/// Tests the per-class metrics and the balanced accuracy.
 class TestClassScores : public QObject {
     Q_OBJECT
 
@@ -21,8 +22,7 @@ private Q_SLOTS:
 
 void TestClassScores::countsOneClassAgainstAllOthers()
 {
-    // Rows are true classes. By hand for "b": right 3, said 1 + 3 + 2 = 6 times, 5 of them exist, 11 images are
-    // others.
+    // Rows are true classes. For "b": 3 correct, 1 + 3 + 2 = 6 predicted, 5 actual, and 11 images of other classes.
     const auto scores = classScores({{4, 1, 0}, {1, 3, 1}, {2, 2, 2}}, {"a", "b", "c"});
     QCOMPARE(scores.size(), std::size_t(3));
     QCOMPARE(scores[1].name, std::string("b"));
@@ -37,7 +37,7 @@ void TestClassScores::countsOneClassAgainstAllOthers()
 
 void TestClassScores::whatWasNeverSeenOrSaidStaysEmpty()
 {
-    // Class 1 has no images and is never said; all images are class 0.
+    // Class 1 has no images and is never predicted. All images belong to class 0.
     const auto scores = classScores({{5, 0}, {0, 0}}, {"only"});
     QCOMPARE(*scores[0].recall, 1.0);
     QVERIFY(!scores[0].falseAlarmRate);
@@ -55,7 +55,7 @@ void TestClassScores::emptyMatrixGivesNoScores()
 
 void TestClassScores::balancedAccuracyCountsEveryClassTheSame()
 {
-    // Of 8 good parts 7 are right, of 2 scratched ones 1; nobody looked at a dent.
+    // 7 of 8 good parts and 1 of 2 scratched ones are correct. There are no dented parts.
     metrics::ScoreAccumulator scoring(3);
     const std::vector<float> good{2.0F, 1.0F, 0.0F};
     const std::vector<float> scratched{1.0F, 2.0F, 0.0F};
@@ -68,7 +68,7 @@ void TestClassScores::balancedAccuracyCountsEveryClassTheSame()
     scoring.add(more);
     QCOMPARE(scoring.result().accuracy, 0.8);
     QCOMPARE(scoring.result().balancedAccuracy, (7.0 / 8.0 + 1.0 / 2.0) / 2.0);
-    // Who answers nonsense is right in nothing.
+    // Invalid outputs count as wrong.
     metrics::ScoreAccumulator broken(2);
     broken.add(std::vector<float>(2, std::numeric_limits<float>::quiet_NaN()), 0);
     QCOMPARE(broken.result().balancedAccuracy, 0.0);

@@ -10,7 +10,7 @@ using namespace gossip;
 
 namespace {
 
-/// What is measured of these distances, with rows 12 steps of 4 workers apart: 3 rounds.
+/// Returns the rate measured from these distances. The rows are 12 steps of 4 workers, or 3 rounds, apart.
 std::optional<double> rateOf(const std::vector<std::optional<double>>& distances)
 {
     metrics::ConsensusRate rate;
@@ -30,6 +30,7 @@ bool isNear(std::optional<double> measured, double expected)
 
 }  // namespace
 
+/// Tests measuring the rate of convergence to consensus from a run's records.
 class TestConsensusRate : public QObject {
     Q_OBJECT
 

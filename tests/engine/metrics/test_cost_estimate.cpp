@@ -23,7 +23,7 @@ Record at(double timeS, std::uint64_t bytes)
     return record;
 }
 
-/// With the steps that each worker has done.
+/// Returns a record with the given step count for each worker.
 Record at(double timeS, const std::vector<std::uint64_t>& steps)
 {
     Record record = at(timeS, 0);
@@ -59,6 +59,7 @@ bool near(double a, double b)
 
 }  // namespace
 
+/// Tests the cost estimate of a run: computing time, traffic and downtime.
 class TestBusiness : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -114,7 +115,7 @@ void TestBusiness::aCutIsAnOutageThatCostsNoMachineTime()
     meter.add(acts(2.5, FaultKind::partition));
     meter.add(acts(14.5, FaultKind::heal));
     meter.add(acts(20.0, FaultKind::crash, {0}));
-    meter.add(acts(21.0, FaultKind::partition));  // parts nobody who lives
+    meter.add(acts(21.0, FaultKind::partition));  // Separates no live workers.
     meter.add(at(30.0, 0));
     const CostEstimate business = meter.result({60.0, 0.0, "JPY"}, nullptr);
     QVERIFY(near(business.outageSeconds, 12.0 + 10.0));
@@ -127,7 +128,7 @@ void TestBusiness::whoWaitsBecauseOfAFaultStandsStillToo()
     meter.add(acts(105.0, FaultKind::crash, {1}));
     meter.add(acts(205.0, FaultKind::rejoin, {1}));
     meter.add(exporters::makeWorkerEvent(205.0, "rejoined", 1));
-    // All wait for worker 1, and once more from 300 on when nothing is wrong.
+    // All workers wait for worker 1, and wait again from 300 s on, when no fault is active.
     for (int i = 0; i <= 40; ++i) {
         const int waited = std::clamp(i - 11, 0, 9) + std::clamp(i - 30, 0, 5);
         Record record = at(10.0 * i, std::vector<std::uint64_t>(4, std::uint64_t(100 * (i - waited))));

@@ -43,7 +43,7 @@ double distanceOf(const TrajectoryProjection::Point& a, const TrajectoryProjecti
     return std::hypot(double(a.x) - double(b.x), double(a.y) - double(b.y));
 }
 
-/// Three workers that walk on one plane of a large space, each in its own direction.
+/// Returns three workers that move in different directions within one plane of a high-dimensional space.
 std::vector<FlatArray> walkersAt(double t, const FlatArray& one, const FlatArray& other)
 {
     std::vector<FlatArray> models;
@@ -85,6 +85,7 @@ std::vector<QList<QByteArray>> rowsOf(const std::string& folder, const char* nam
 
 }  // namespace
 
+/// Tests the diagnostics that are sampled during a run, and their files.
 class TestInstruments : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -322,7 +323,7 @@ void TestInstruments::filesSayWhatRecordsSay()
     for (std::size_t i = 0; i < update.delta.records.size(); ++i) {
         const auto& taken = update.delta.records[i].diagnostics;
         QVERIFY(taken != nullptr);
-        // One layer that is all: its distance is the run's.
+        // With a single layer, the layer's distance equals the run's consensus distance.
         QVERIFY(std::abs(taken->layers.at(0).distance - *update.delta.records[i].metrics.consensusDistance) <
                 1e-6 * (1.0 + *update.delta.records[i].metrics.consensusDistance));
         QCOMPARE(layers[i + 1][3].toDouble(), taken->layers[0].distance);
@@ -341,7 +342,7 @@ void TestInstruments::filesSayWhatRecordsSay()
         QCOMPARE(pairs[row][2].toFloat(), last.distances[at]);
         const double expected = pairs[row][4].toDouble();
         const double sent = pairs[row][3].toDouble();
-        // On a ring half of p to each side; 2,000 steps: deviation 0.01.
+        // On a ring each neighbor gets half of p. With 2,000 steps the standard deviation is 0.01.
         const bool neighbors = (pairs[row][0].toInt() + 1) % 6 == pairs[row][1].toInt() ||
                                (pairs[row][1].toInt() + 1) % 6 == pairs[row][0].toInt();
         QCOMPARE(expected, neighbors ? 0.25 : 0.0);

@@ -39,6 +39,7 @@ using Names = std::vector<std::string>;
 
 }  // namespace
 
+/// Tests the conclusions drawn from a scenario and its records, such as accuracy limits and reaching the target.
 class TestFindings : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -102,7 +103,7 @@ void TestFindings::onlyWhoLearnsAloneHasALimit()
     };
     QCOMPARE(limitOf("isolated"), std::optional(0.5));
     QVERIFY(!limitOf("gosgd"));
-    QVERIFY(!limitOf("pooled"));  // one machine with all data has none
+    QVERIFY(!limitOf("pooled"));  // Centralized training has no limit.
     scenario.protocol.parameters = {{"probability", 0.0}};
     QCOMPARE(limitOf("gosgd"), std::optional(0.5));
 }
@@ -114,7 +115,7 @@ void TestFindings::anIslandIsItsGroupEvenWhileSomeOfItAreDown()
     const Islands someDown{{0, 2}, {4, 5, 6, 7}};
     QCOMPARE(islandNames(someDown, scenario), (Names{"A", "B"}));
     QVERIFY(islandsMatchGroups(someDown, scenario));
-    // Two parts of one group, or parts of two groups, are no group.
+    // Islands that split a site or mix two sites are not named after a site.
     const Islands oneOut{{0}, {1, 2, 3}};
     QCOMPARE(islandNames(oneOut, scenario), (Names{"A-1", "A-2+A-3+A-4"}));
     QVERIFY(!islandsMatchGroups(oneOut, scenario));

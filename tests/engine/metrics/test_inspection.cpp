@@ -34,7 +34,7 @@ LabeledSamples labelsOf(const Pile& pile)
     return part;
 }
 
-/// In an order of its own, as evaluations look.
+/// Returns the predictions in a permuted order, as an evaluation does.
 Evaluation answersTo(const Pile& pile)
 {
     Evaluation answers;
@@ -55,7 +55,7 @@ Inspection inspected(const Pile& test, const Pile& validation = {})
     return *computeInspection(data, kGood, answersTo(test), answersTo(validation));
 }
 
-/// A model that is right more often than not.
+/// Returns the scores of a model that is right more often than not.
 Pile randomPile(std::mt19937& random, int size)
 {
     std::uniform_real_distribution<float> share(0.0F, 1.0F);
@@ -86,6 +86,7 @@ bool isNear(double value, double wanted, double within)
 
 }  // namespace
 
+/// Tests the visual inspection metrics: misses, false alarms, confidence intervals and decision thresholds.
 class TestInspection : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -154,7 +155,7 @@ void TestInspection::theGoodClassIsTheOnlyOneThatSaysSo()
     QCOMPARE(findGoodClass({"Cell", "No-Anomaly"}, ""), std::optional(1));
     QCOMPARE(findGoodClass({"不良", "良品"}, ""), std::optional(1));
     QVERIFY(!findGoodClass({"Sandal", "Sneaker"}, ""));
-    QVERIFY(!findGoodClass({"good", "OK"}, ""));  // who knows which
+    QVERIFY(!findGoodClass({"good", "OK"}, ""));  // Ambiguous.
     QVERIFY(!findGoodClass({}, ""));
 }
 
@@ -199,9 +200,9 @@ void TestInspection::theCheapestThresholdIsCheaperThanAllOthers()
                 (1000.0 - terms.defectsPerThousand) * double(wrong.falseAlarms) / double(inspection.test.good);
             return missed * terms.missPrice + alarms * terms.falseAlarmPrice;
         };
-        double least = costOf(counted(pile, 2.0));  // nothing is sorted out
+        double least = costOf(counted(pile, 2.0));  // Nothing is rejected.
         if (pile.end() != std::find_if(pile.begin(), pile.end(), [](const Piece& piece) { return piece.score >= 1; })) {
-            least = INFINITY;  // no threshold up to 1 lets that one pass
+            least = INFINITY;  // No threshold up to 1 passes it.
         }
         for (const Piece& piece : pile) {
             least = std::min(least, costOf(counted(pile, piece.score)));
@@ -233,7 +234,7 @@ void TestInspection::aLongCurveIsShortAndKeepsWhatMatters()
     std::uniform_real_distribution<float> share(0.0F, 1.0F);
     Pile pile;
     for (int i = 0; i < 20000; ++i) {
-        pile.push_back({share(random), i % 2 == 0});  // it only guesses
+        pile.push_back({share(random), i % 2 == 0});  // Random scores.
     }
     const Inspection inspection = inspected(pile);
     QVERIFY2(inspection.curve.size() <= 250, qPrintable(QString::number(inspection.curve.size())));
@@ -246,7 +247,7 @@ void TestInspection::theThresholdIsChosenByOtherImagesThanItIsJudgedBy()
 {
     Pile validation;
     Pile test;
-    for (int i = 0; i < 40; ++i) {  // parted between 0.2 and 0.4; the test's defects score less
+    for (int i = 0; i < 40; ++i) {  // Separable between 0.2 and 0.4; test defects score lower.
         validation.push_back({0.2F, false});
         validation.push_back({0.4F, true});
         test.push_back({0.1F, false});
@@ -292,7 +293,7 @@ void TestInspection::whoseDefectsAreRareGetsMostlyFalseAlarms()
     const ProductionForecast view = forecastProduction(tried, wrong, {10.0, 100.0, 2.0});
     QVERIFY(isNear(view.rejected(), 9.5 + 49.5, 1e-9));
     QVERIFY(isNear(view.cost, 0.5 * 100.0 + 49.5 * 2.0, 1e-9));
-    QCOMPARE(forecastProduction({30, 70}, {0, 0}, {}).defects, 300.0);  // not told: as many as were tested
+    QCOMPARE(forecastProduction({30, 70}, {0, 0}, {}).defects, 300.0);  // Defaults to the test set's rate.
     QCOMPARE(forecastProduction({1, 1}, {1, 0}, {}).precision(), 0.0);
 }
 
@@ -321,7 +322,7 @@ void TestInspection::sentencesSayWhatSoManyPiecesShow()
     QVERIFY(sentences(30, 1, 29).front().startsWith(QStringLiteral("Only 29 good pieces were tested")));
 }
 
-/// Pascal's triangle knows how often n coins fall so.
+/// Pascal's triangle gives the exact binomial probabilities for n coin flips.
 void TestInspection::pairedModelsAreJudgedLikeCoins()
 {
     std::vector<double> row{1.0};
@@ -341,7 +342,8 @@ void TestInspection::pairedModelsAreJudgedLikeCoins()
     }
     QVERIFY(!mcNemarTest(0, 5).isSignificant());
     QVERIFY(mcNemarTest(0, 6).isSignificant());
-    // Of many, as the normal distribution has it: 1,900 and 2,100 are √10 deviations from the middle, less half a one.
+    // For large counts the normal approximation applies: 1,900 and 2,100 are √10 standard deviations from the mean,
+    // less a continuity correction.
     QVERIFY(
         isNear(mcNemarTest(1900, 2100).pValue, std::erfc((100.0 - 0.5) / std::sqrt(1000.0) / std::sqrt(2.0)), 1e-4));
     const LocalizedText better = describeMcNemarResult(mcNemarTest(2, 20), "Mean model", "A-1");

@@ -5,6 +5,7 @@
 
 using namespace gossip;
 
+/// Tests the formulas for the expected traffic of the protocols.
 class TestTraffic : public QObject {
     Q_OBJECT
 private Q_SLOTS:

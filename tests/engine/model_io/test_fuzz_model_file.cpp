@@ -12,7 +12,7 @@
 
 using namespace gossip;
 
-/// Seeded damage to model files whose checksum fits all the same, as an attacker would make them.
+/// Fuzzes the model reader with damaged files that have a valid checksum, as an attacker would make them.
 class TestFuzzModelFile : public QObject {
     Q_OBJECT
 
@@ -22,7 +22,8 @@ private Q_SLOTS:
 
 namespace {
 
-/// A convolution, a pooling and a linear layer on 1 × 6 × 6 images; few parameters, so that much hits the rest.
+/// Returns a model with a convolution, a pooling and a linear layer for 1 × 6 × 6 images. It has few parameters, so
+/// that much of the damage hits the structure.
 exporters::TrainedModel smallModel()
 {
     exporters::TrainedModel model;
@@ -50,7 +51,7 @@ const test::DamageStyle kStyle{
     .longestRemoval = 40,
 };
 
-/// Whether a model that was read can be asked.
+/// Returns true if a loaded model can make a prediction.
 bool answers(const ModelFile& model)
 {
     LabeledSamples sample;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Models that leave a run and come back as files.
+// Tests exporting a run's model to a file, loading it again and predicting with it.
 #include "datasets/import/import.h"
 #include "model_io/onnx_metadata.h"
 #include "model_io/onnx_reader.h"
@@ -30,7 +30,7 @@ void write(const std::string& path, const std::string& bytes)
     std::ofstream(path, std::ios::binary) << bytes;
 }
 
-/// Linear on 2 × 9 × 6 images, of which it sees the center, 2 × 5 × 4; three classes.
+/// Returns a linear model with three classes that sees the central 2 × 5 × 4 crop of 2 × 9 × 6 images.
 TrainedModel linearModel()
 {
     TrainedModel model;
@@ -60,7 +60,7 @@ std::string bytesOf(const TrainedModel& model)
     return *bytes;
 }
 
-/// The file as another program would save it, with or without a checksum that fits.
+/// Returns the file as another program would save it after a change, with or without a valid checksum.
 template <class Change>
 std::string changed(const std::string& bytes, const Change& change, bool seals)
 {
@@ -303,7 +303,7 @@ void TestModelFile::filesThatCannotBeModelsAreNotRead()
     QVERIFY(!ModelFile::read("/dev/zero"));
     QFile giant(QString::fromStdString(file()));
     QVERIFY(giant.open(QIODevice::WriteOnly));
-    QVERIFY(giant.resize(qint64{1} << 40));  // holds nothing
+    QVERIFY(giant.resize(qint64{1} << 40));  // A sparse file.
     const auto model = ModelFile::read(file());
     QVERIFY(!model);
     QVERIFY2(model.error().str().find("larger than any model") != std::string::npos, model.error().str().c_str());
@@ -320,7 +320,7 @@ void TestModelFile::whatCoveringTakesFromALinearModelIsItsWeights()
         return (double(value) - double(model.mean[std::size_t(channel)])) /
                double(model.deviation[std::size_t(channel)]);
     };
-    // The seen center begins at row 2, column 1.
+    // The central crop begins at row 2, column 1.
     const auto weight = [&](int label, int channel, int y, int x) {
         return double(model.parameters[std::size_t(label * 40 + (channel * 5 + y - 2) * 4 + x - 1)]);
     };
@@ -366,7 +366,7 @@ void TestModelFile::whatSpeaksForAClassIsWhereItsWeightIs()
     QCOMPARE(map.pixels[17 * 40 + 39], most);
     QVERIFY(std::abs(most - 2.0F * 255.0F * 2.0F / 3.0F) < 0.01F);
     QCOMPARE(map.pixels[17 * 40 + 30], 0.0F);
-    QVERIFY(read()->explain(white, 0, 2).pixels[17 * 40 + 39] < 0.0F);  // there it speaks against the third
+    QVERIFY(read()->explain(white, 0, 2).pixels[17 * 40 + 39] < 0.0F);  // Evidence against class 3.
 }
 
 void TestModelFile::manyThreadsAskAtOnce()

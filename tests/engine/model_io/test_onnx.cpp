@@ -71,6 +71,7 @@ using Ints = std::vector<std::int64_t>;
 
 }  // namespace
 
+/// Tests the graph and the metadata of exported ONNX models.
 class TestOnnx : public QObject {
     Q_OBJECT
 

@@ -32,6 +32,7 @@ std::string replaced(std::string text, const std::string& from, const std::strin
 
 }  // namespace
 
+/// Tests embedding a scenario in exported files and reading it back.
 class TestProvenance : public QObject {
     Q_OBJECT
 

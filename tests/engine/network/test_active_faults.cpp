@@ -52,7 +52,7 @@ int anyNode(RandomStream& random)
     return node == test::kFaultWorkers ? kServerNode : node;
 }
 
-/// Of one link, of all links of two nodes, or of all.
+/// Returns a fault of one link, of all links of two nodes, or of the whole network.
 Fault randomLinkFault(RandomStream& random)
 {
     Fault fault = faultOf(random.below(4) == 0 ? FaultKind::network : FaultKind::link);
@@ -74,7 +74,7 @@ std::array<double, 4> settingsOf(const NetworkSpec& link)
     return {link.latencyMs, link.jitterMs, link.bandwidthMbps, link.loss};
 }
 
-/// A link's settings by the plain rule: fault after fault.
+/// Reference implementation: computes a link's settings by applying the faults one after the other.
 NetworkSpec laidOverEachOther(const ActiveFaults& faults, int from, int to)
 {
     const auto isOf = [](int name, int node) { return name == (node == test::kFaultWorkers ? kServerNode : node); };
@@ -95,7 +95,7 @@ NetworkSpec laidOverEachOther(const ActiveFaults& faults, int from, int to)
     return spec;
 }
 
-/// Everything that a cluster goes by, for every worker and link.
+/// Returns all effective settings of every worker and link, for comparison.
 std::vector<double> inForce(const ActiveFaults& faults)
 {
     std::vector<double> all(faults.sides().begin(), faults.sides().end());
@@ -111,7 +111,7 @@ std::vector<double> inForce(const ActiveFaults& faults)
     return all;
 }
 
-/// As randomFault(), now and then of two workers.
+/// Like randomFault(), but sometimes affects two workers.
 Fault anyFault(RandomStream& random)
 {
     Fault fault = test::randomFault(random, true, true);
@@ -121,7 +121,7 @@ Fault anyFault(RandomStream& random)
     return fault;
 }
 
-/// What a run folder keeps of an event.
+/// Returns what remains of an event after it has been written to a run folder and read back.
 Event readBack(const Event& event)
 {
     Event read{event.timeS, event.kind, event.subject, event.detail};
@@ -143,6 +143,7 @@ std::vector<Event> eventsOf(const ActiveFaults& now, const ActiveFaults::Change&
 
 }  // namespace
 
+/// Tests how ActiveFaults combines overlapping faults and ends them.
 class TestFaults : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -225,7 +226,7 @@ private Q_SLOTS:
     {
         ActiveFaults all(eight(), false);
         const auto slow = all.apply(timed(latency(50.0), 10.0), 1.0);
-        all.apply(latency(50.0), 2.0);  // what is so now, but not for long
+        all.apply(latency(50.0), 2.0);  // A temporary fault.
         all.end(slow.begun, 11.0);
         QCOMPARE(all.network().latencyMs, 50.0);
     }
@@ -263,7 +264,7 @@ private Q_SLOTS:
         ActiveFaults all(eight(), true);
         Fault fault = cut({0, 1});
         all.apply(fault, 1.0);
-        QVERIFY(!all.isPartitionedBetween(0, test::kFaultWorkers));  // of no list: stays with worker 0
+        QVERIFY(!all.isPartitionedBetween(0, test::kFaultWorkers));  // Unlisted nodes join worker 0's side.
         fault.groups = {{kServerNode, 5}};
         all.apply(fault, 2.0);
         QVERIFY(all.isPartitionedBetween(0, test::kFaultWorkers));
@@ -325,7 +326,7 @@ private Q_SLOTS:
                 nowS += 0.01;  // nothing ends by itself meanwhile
                 const std::vector<double> before = inForce(all);
                 done.emplace_back(before, random.below(6) == 0 ? all.endAll(nowS) : all.apply(anyFault(random), nowS));
-                if (random.below(3) == 0) {  // taken back, done again
+                if (random.below(3) == 0) {  // Undo, then redo.
                     const auto undone = all.undo(done.back().second, nowS + 0.002);
                     QVERIFY(inForce(all) == before);
                     done.back().second = all.undo(undone, nowS + 0.004);
@@ -340,7 +341,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Acts, ends, what is taken back and what goes on: a reader of events.csv has what the run had.
+    /// A reader of events.csv reconstructs the run's active faults, through starts, ends, undo and resumption.
     void theTextsOfEventsGiveTheSameValue()
     {
         for (std::uint32_t seed = 1; seed <= 200; ++seed) {

@@ -40,7 +40,8 @@ Scenario compressed(const char* id, Compression compression, std::uint64_t seed)
 
 }  // namespace
 
-/// What is lost on the wire: rounding within its bounds, bytes as they are counted, and which invariants are left.
+/// Tests message compression: the bounds of its rounding error, the counted bytes, and the invariants that it
+/// preserves.
 class TestCompression : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -135,7 +136,7 @@ void TestCompression::largestAreKept()
 {
     std::vector<float> values = {0.1F, -5.0F, 3.0F, -3.0F, 0.0F, 3.0F};
     keepTopK(values, 3);
-    QCOMPARE(values, (std::vector<float>{0.0F, -5.0F, 3.0F, -3.0F, 0.0F, 0.0F}));  // of equals the first
+    QCOMPARE(values, (std::vector<float>{0.0F, -5.0F, 3.0F, -3.0F, 0.0F, 0.0F}));  // Ties keep the first.
     std::vector<float> one = {1.0F, 2.0F, -1.5F};
     keepTopK(one, 1);
     QCOMPARE(one, (std::vector<float>{0.0F, 2.0F, 0.0F}));
@@ -168,7 +169,7 @@ void TestCompression::messagesCountWhatTheyCarry()
         const Network::Totals totals = rig.cluster.network().totals();
         bytes[compression] = double(totals.bytes) - double(totals.sent) * (kHeaderBytes + (id == "gosgd" ? 8.0 : 0.0));
     }
-    // Chunks of 37 or 38 have a block of their own
+    // Each chunk of 37 or 38 values has its own quantization block.
     const double shareOfInt8 = id == "allreduce" ? 41.5 / 150.0 : 308.0 / 1200.0;
     QVERIFY(std::abs(bytes[Compression::bf16] / bytes[Compression::none] - 0.5) < 1e-9);
     QVERIFY(std::abs(bytes[Compression::int8] / bytes[Compression::none] - shareOfInt8) < 1e-3);
@@ -222,8 +223,8 @@ void TestCompression::sumWeightsStayExactAndTheMeanWithinBounds()
         }
         const std::uint64_t sentBefore = rig.cluster.network().totals().sent;
         rig.serial.round(nullptr);
-        // A push of weight w moves Σ w·x by at most w times the rounding of one number; in a round merged weights may
-        // at most be all.
+        // A push of weight w changes Σ w·x by at most w times the rounding error of one value. The weights merged in a
+        // round sum to at most 1.
         const double rounding = double(largest) * (compression == 0   ? 0.0
                                                    : compression == 1 ? 1.0 / 256.0
                                                                       : 1.0 / 254.0);

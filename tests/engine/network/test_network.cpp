@@ -10,7 +10,7 @@ using namespace gossip;
 using gossip::test::faultOf;
 using gossip::test::inForce;
 
-/// The link model of engine/DESIGN.md, section 4, in closed form.
+/// Tests the link model of Network against closed-form results.
 class TestNetwork : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -82,7 +82,7 @@ void TestNetwork::whatIsOnALinkOrWaitsForOneIsCounted()
     const auto second = network.depart(0, 2, 1000000, 0.0);
     QCOMPARE(network.messagesInFlight(0, 0.5), 2);
     QCOMPARE(network.messagesInFlight(0, 1.5), 1);
-    QCOMPARE(network.messagesInFlight(0, 2.0), 0);  // latency fills no link
+    QCOMPARE(network.messagesInFlight(0, 2.0), 0);  // Latency does not occupy the link.
     QCOMPARE(network.messagesInFlight(1, 0.5), 0);
     const auto other = network.depart(1, 2, 3000000, 1.0);
     QCOMPARE(network.arrive(0, 2, first), 6.0);
@@ -129,7 +129,7 @@ void TestNetwork::jitterIsHalfNormal()
 
 void TestNetwork::strengthZeroIsExactlyNoFault()
 {
-    // A network fault of strength 0 in the middle changes no later draw.
+    // A network fault of zero strength does not change later random draws.
     NetworkSpec spec;
     spec.loss = 0.3;
     spec.jitterMs = 5.0;
@@ -211,8 +211,8 @@ void TestNetwork::busyTimeIsThatOfTheBusiestPart()
     const auto second = network.depart(0, 2, 3000, 0.0);  // waits for the first: 1 to 4 ms
     QCOMPARE(network.busyByNode(0.002), (std::vector<double>{0.002, 0.0, 0.0}));
     QCOMPARE(network.busyByNode(1.0), (std::vector<double>{0.004, 0.0, 0.0}));
-    QCOMPARE(network.arrive(0, 2, first), 0.016);   // the line until 11 ms, then 5 ms of handling
-    QCOMPARE(network.arrive(0, 2, second), 0.021);  // the line until 14 ms, then the server is still at the first
+    QCOMPARE(network.arrive(0, 2, first), 0.016);   // Transfer until 11 ms, then 5 ms of handling.
+    QCOMPARE(network.arrive(0, 2, second), 0.021);  // Transfer until 14 ms, then it waits for the server.
     QVERIFY(std::abs(network.busyByNode(1.0)[2] - 0.010) < 1e-12);    // handling; the downlink only 4 ms
     QVERIFY(std::abs(network.busyByNode(0.018)[2] - 0.007) < 1e-12);  // 11 to 18 ms, without a pause
     network.depart(1, 0, 7000, 0.5);

@@ -19,7 +19,7 @@ const std::string kSites = R"(workers.groups={"A": [0, 1, 2, 3], "B": [4, 5, 6]}
 
 }  // namespace
 
-/// Networks from life: tables of lines and speeds, and links that change.
+/// Tests measured networks: tables of links and speeds, and links that change over time.
 class TestMeasured : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -82,7 +82,7 @@ void TestMeasured::aFileBecomesPartOfTheScenario()
     const std::string json = R"({"network": {"matrix": "lines.csv"}})";
     const Scenario read = *parseScenario(toJson(*parseScenario(json, {}, folder)));
     QCOMPARE(NetworkTrace::read(read)->link(8, 0, 0.0).loss, 0.5);
-    QVERIFY(!parseScenario(json));  // what came inside an image or a model reads no files
+    QVERIFY(!parseScenario(json));  // Embedded scenarios must not read files.
     QVERIFY(!parseScenario(R"({"network": {"matrix": "/dev/zero"}})", {}, folder));
 }
 

@@ -11,7 +11,7 @@
 #include <span>
 #include <vector>
 
-/// Networks in plain loops and double precision, straight from the definitions: what oneDNN is compared with.
+/// A reference implementation of the networks in plain loops and double precision, for checking the optimized one.
 namespace gossip::test {
 
 /// N × C × H × W, row-major. A vector has height and width 1.
@@ -252,7 +252,7 @@ private:
     static void poolBackward(const LayerSpec& layer, const Values& src, const Values& diffDst, Values& diffSrc)
     {
         const Values dst = pool(layer, src);
-        std::vector<bool> given(dst.v.size(), false);  // of equal maxima the first gets all
+        std::vector<bool> given(dst.v.size(), false);  // The first of equal maxima gets the gradient.
         overWindows(layer, diffDst, [&](int i, int c, int oy, int ox, int, int, int y, int x) {
             const std::size_t out = dst.at(i, c, oy, ox);
             if (!src.holds(y, x)) {

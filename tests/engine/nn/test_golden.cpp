@@ -160,6 +160,7 @@ private:
 
 }  // namespace
 
+/// Compares training steps with results recorded from PyTorch.
 class TestGolden : public QObject {
     Q_OBJECT
 

@@ -24,7 +24,7 @@ struct Case {
 const LayerSpec kRelu = layerOf(LayerKind::relu);
 const LayerSpec kFlatten = layerOf(LayerKind::flatten);
 
-/// small-cnn for images of this size, without its dropout, which plain loops do not draw.
+/// Returns small-cnn for images of this size without dropout, which the reference implementation lacks.
 std::vector<LayerSpec> smallCnn(const ImageShape& input)
 {
     std::vector<LayerSpec> layers = *resolveModel({.id = "small-cnn", .layers = {}}, input, 5);
@@ -32,7 +32,7 @@ std::vector<LayerSpec> smallCnn(const ImageShape& input)
     return layers;
 }
 
-/// A first convolution shows, in its own gradient, what the layer behind it passes back.
+/// Cases start with a convolution, whose weight gradient reveals what the following layer propagates back.
 const std::vector<Case>& cases()
 {
     const auto maxPool = [](int k, int s = 0, int p = 0) { return pooling(LayerKind::maxPool, k, s, p); };
@@ -159,7 +159,8 @@ const std::vector<Case>& cases()
     return all;
 }
 
-/// Empty where the two agree in direction and in every entry; else how not. Two times nothing is no agreement.
+/// Describes how two arrays differ in direction or in any element, or returns an empty string. Two zero arrays count as
+/// different.
 QString difference(std::span<const float> actual, std::span<const double> expected)
 {
     double squares = 0.0;
@@ -234,6 +235,7 @@ public:
 
 }  // namespace
 
+/// Compares each layer's outputs and gradients with the reference implementation in naive_net.h.
 class TestLayers : public QObject {
     Q_OBJECT
 
@@ -309,14 +311,14 @@ void TestLayers::gradientsAreTheSlopesOfTheLoss()
     const std::vector<float> gradient = bench.plainGradient();
     std::size_t first = 0;
     for (const auto& view : bench.m_net->parameters()) {
-        // Along each tensor's own gradient, where the slope is its norm.
+        // Differentiates along each tensor's own gradient, where the slope equals the gradient's norm.
         double squares = 0.0;
         for (std::size_t i = first; i < first + view.count(); ++i) {
             squares += double(gradient[i]) * double(gradient[i]);
         }
         const double slope = std::sqrt(squares);
         QVERIFY(slope > 0.0);
-        // Little, so that few kinks of ReLU are crossed, yet far above the loss' grain of 1e-7
+        // The step is small enough to cross few ReLU kinks, but far above the loss's resolution of 1e-7.
         const double reach = 5e-5 / slope;
         const auto lossAt = [&](double length) {
             std::vector<float> moved = bench.m_plain;
@@ -368,8 +370,8 @@ void TestLayers::classWeightsAreFactorsOnTheLoss()
 
 void TestLayers::aWeightIsWorthSoManyCopies()
 {
-    // Class 1 weighs three times class 0: as if each of its samples were there three times. With a mean of 1 over the
-    // samples even the step is as long.
+    // A weight of 3 for class 1 equals having each of its samples three times. The weights average 1 over the samples,
+    // so the step size is the same too.
     const std::vector<LayerSpec> layers{linear(6), kRelu, linear(2)};
     Bench weighted({"weighted", layers, {1, 3, 3}, 4}, {0.5F, 1.5F});
     Bench copied({"copied", layers, {1, 3, 3}, 8});
@@ -388,8 +390,8 @@ void TestLayers::aWeightIsWorthSoManyCopies()
 
 void TestLayers::paddingOfTheGradientIsZero()
 {
-    Bench bench(cases().back());  // 20 and 33 channels, 7 classes: blocks with rests
-    bench.loss();                 // the gradient array was full of sevens
+    Bench bench(cases().back());  // 20 and 33 channels, 7 classes: partial blocks.
+    bench.loss();                 // The gradient was prefilled with sevens.
     std::size_t zeros = std::size_t(std::count(bench.m_gradient.begin(), bench.m_gradient.end(), 0.0F));
     const auto plain = bench.plainGradient();
     zeros -= std::size_t(std::count(plain.begin(), plain.end(), 0.0F));

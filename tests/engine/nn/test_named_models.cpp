@@ -29,6 +29,7 @@ std::vector<LayerSpec> named(const char* id, const ImageShape& input, int classe
 
 }  // namespace
 
+/// Tests the layers and parameter counts of the built-in models.
 class TestModels : public QObject {
     Q_OBJECT
 
@@ -122,7 +123,7 @@ void TestModels::flattenIsInsertedWhereItIsMeant()
     const auto layers = *resolve({convolution(3, 3), layerOf(LayerKind::relu), linear(5), linear(10)});
     QCOMPARE(layers.size(), std::size_t(5));
     QCOMPARE(int(layers[2].kind), int(LayerKind::flatten));
-    QCOMPARE(*resolve(layers), layers);  // not twice
+    QCOMPARE(*resolve(layers), layers);  // Resolving is idempotent.
 }
 
 void TestModels::poolingStrideIsSpelledOut()
@@ -176,7 +177,7 @@ void TestModels::unfittingLayersAreRefusedWithTheirPlace()
     QVERIFY(!resolved);
     const QString sentence = QString::fromStdString(resolved.error().str());
     QVERIFY2(sentence.contains(said), qPrintable(sentence));
-    QVERIFY2(!sentence.contains('%'), qPrintable(sentence));  // no gap left open
+    QVERIFY2(!sentence.contains('%'), qPrintable(sentence));  // No placeholder is left.
     QCOMPARE(parameterCount(layers, {1, 28, 28}), std::size_t(0));
 }
 

@@ -22,7 +22,7 @@ std::shared_ptr<const nn::Net> netOf(const char* id, int batch, const ImageShape
     return *nn::Net::compile({*resolveModel(model, input, 10), input, batch, inferenceBatch});
 }
 
-/// Parameters as the network has them after initialize(), in plain order.
+/// Returns the parameters after initialize(), in the plain (unblocked) layout.
 std::vector<float> initialPlain(const nn::Net& net, std::uint64_t seed)
 {
     Floats flat(net.flatSize(), 9.0F);
@@ -32,8 +32,8 @@ std::vector<float> initialPlain(const nn::Net& net, std::uint64_t seed)
     return plain;
 }
 
-/// The mask of a dropout layer, seen from outside: one image, hidden values all 1, so that the gradient of the last
-/// layer's weights is the mask times a constant, and that of the hidden biases is it once more on the way back.
+/// Reveals the mask of a dropout layer. With one image and all hidden values 1, the gradients of the last layer's
+/// weights and of the hidden biases are both proportional to the mask.
 class MaskedNet {
 public:
     explicit MaskedNet(double rate, int dropouts = 1)
@@ -84,6 +84,7 @@ private:
 
 }  // namespace
 
+/// Tests nn::Net: parameter layout, initialization, inference, dropout and bf16.
 class TestNet : public QObject {
     Q_OBJECT
 
@@ -116,7 +117,7 @@ void TestNet::plainValuesSurviveTheBlockedLayout()
     std::vector<float> back(plain.size());
     net->exportPlain(flat, back);
     QCOMPARE(back, plain);
-    // What is no parameter is zero: distances and means over flat arrays must not see it.
+    // Padding is zero, so that it does not affect distances and means over flat arrays.
     const auto used = plain.size() - std::size_t(std::count(plain.begin(), plain.end(), 0.0F));
     QCOMPARE(flat.size() - std::size_t(std::count(flat.begin(), flat.end(), 0.0F)), used);
 }
@@ -259,7 +260,7 @@ void TestNet::dropoutMasksDependOnTheirKeyOnly()
 
 void TestNet::dropoutLayersDrawApart()
 {
-    // Two masks of one half each let a quarter through if they are independent, a half if they are one.
+    // Two masks that each keep half let a quarter through if they are independent, and half if they are identical.
     MaskedNet net(0.5, 2);
     const std::vector<float> mask = net.mask({1, 0, 0});
     const auto passed = kHidden - std::count(mask.begin(), mask.end(), 0.0F);
@@ -280,14 +281,14 @@ void TestNet::tooLargeBatchesAreRefused()
     QVERIFY(net.error().str().find("batch of 1000") != std::string::npos);
 }
 
-/// Without this, tests of ours could all have tested oneDNN's.
+/// Without this check, the tests of the custom convolution kernels might all have been testing oneDNN.
 void TestNet::convolutionsAreOwnWhereVectorsAreWide()
 {
     const auto net = *nn::Net::compile({{convolution(6, 5, 1, 2), convolution(8, 3), linear(4)}, {3, 9, 9}, 3, 2});
     const std::vector<std::string> passes = net->implementations();
     const auto own =
         std::count_if(passes.begin(), passes.end(), [](const auto& pass) { return pass.ends_with(": own"); });
-    QCOMPARE(own, nn::activeSimdLevel() == nn::SimdLevel::baseline ? 0 : 7);  // by the input: only the second one's
+    QCOMPARE(own, nn::activeSimdLevel() == nn::SimdLevel::baseline ? 0 : 7);  // Only layer 2 has an input gradient.
 }
 
 void TestNet::bf16FollowsF32OrIsRefused_data()
@@ -302,8 +303,9 @@ void TestNet::bf16FollowsF32OrIsRefused_data()
                                << 0.1;
 }
 
-/// Eight bits of mantissa: each factor is off by up to 2⁻⁹, a smooth gradient by a small multiple of that. Where a ReLU
-/// or a maximum is nearly undecided, rounding decides it: a share s of such places moves the gradient by about √s.
+/// bf16 has eight bits of mantissa, so each factor is off by up to 2⁻⁹ and a smooth gradient by a small multiple of
+/// that. Rounding can flip a ReLU or a maximum that is nearly tied; a fraction s of flips changes the gradient by about
+/// √s.
 void TestNet::bf16FollowsF32OrIsRefused()
 {
     QFETCH(std::vector<LayerSpec>, layers);

@@ -8,7 +8,8 @@
 
 using namespace gossip;
 
-/// A reference implementation is right, and up to a thousand times slower (engine/DESIGN.md, section 8).
+/// Tests that oneDNN never falls back to a reference implementation, which is correct but up to a thousand times
+/// slower.
 class TestNoReferenceImpl : public QObject {
     Q_OBJECT
 

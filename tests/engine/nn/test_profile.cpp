@@ -11,7 +11,7 @@
 using namespace gossip;
 using namespace gossip::nn;
 
-/// Which layers are timed and which count for the limit; how long they take is the machine's business.
+/// Tests which layers the profiler times and which count toward the limit. The timings themselves are not checked.
 class TestProfile : public QObject {
     Q_OBJECT
 
@@ -54,8 +54,7 @@ void TestProfile::everyLayerThatComputesIsTimedAndCounts()
         QCOMPARE(time.layer, int(row / 2));
         QCOMPARE(time.isBackward, row % 2 == 1);
         const bool runs = isTraining || !time.isBackward;
-        const bool isFused =
-            kind == LayerKind::maxPool && activeSimdLevel() != SimdLevel::baseline;  // into the convolution
+        const bool isFused = kind == LayerKind::maxPool && activeSimdLevel() != SimdLevel::baseline;  // Fused.
         if (kind == LayerKind::convolution || kind == LayerKind::linear || kind == LayerKind::averagePool ||
             (kind == LayerKind::maxPool && !isFused)) {
             QCOMPARE(time.chained > 0.0, runs);
@@ -78,7 +77,7 @@ void TestProfile::everyLayerThatComputesIsTimedAndCounts()
     QCOMPARE(times.back().chained > 0.0, isTraining);  // the loss
 }
 
-/// easgd-cnn by hand: outputs × filters × what each of them sums up.
+/// The count for easgd-cnn is computed by hand as outputs × filters × inputs per filter.
 void TestProfile::multiplicationsOfAStepAreThoseOfItsLoops()
 {
     NetOptions options;

@@ -22,6 +22,7 @@ TrainingSpec training(Schedule kind, double rate)
 
 }  // namespace
 
+/// Tests the optimizers and the learning rate schedules.
 class TestSgd : public QObject {
     Q_OBJECT
 
@@ -41,7 +42,7 @@ private Q_SLOTS:
 void TestSgd::plainStepsShrinkAParabolaGeometrically()
 {
     // f = x²/2: x_k = (1 − rate)^k
-    std::vector<float> x(37, 1.0F);  // an odd length: the vectorised loop has a rest
+    std::vector<float> x(37, 1.0F);  // An odd length exercises the vector loop's tail.
     for (int step = 0; step < 10; ++step) {
         const std::vector<float> gradient = x;
         nn::sgdUpdate(x, {}, gradient, 0.25F, 0.0F, 0.0F, false);
@@ -103,7 +104,8 @@ void TestSgd::withoutMomentumNoVelocityIsNeeded()
     QCOMPARE(with, without);
 }
 
-/// Golden steps of torch.optim.AdamW(lr=0.05, weight_decay=0.1), version 1.13. Of the last number ε decides.
+/// The expected values come from torch.optim.AdamW(lr=0.05, weight_decay=0.1) in PyTorch 1.13. ε dominates the last
+/// element.
 void TestSgd::adamwStepsAsPyTorch()
 {
     const std::map<std::uint64_t, std::vector<float>> golden = {

@@ -18,13 +18,13 @@ using test::machineTable;
 
 namespace {
 
-/// What a model that learnt from one table makes of another one.
+/// Prepares the rows of a new table for a model that was trained on \p learnt.
 Result<PreparedRows> prepared(const Dataset& learnt, const QByteArray& csv)
 {
     return applyTablePreprocessing(learnt.preprocessing, test::bytesOf(csv), "b.csv");
 }
 
-/// Ends the test when there is nothing.
+/// Returns the prepared values, and aborts the test if preparing fails.
 std::vector<float> valuesOf(const Dataset& learnt, const QByteArray& csv)
 {
     auto rows = prepared(learnt, csv);
@@ -34,7 +34,7 @@ std::vector<float> valuesOf(const Dataset& learnt, const QByteArray& csv)
     return std::move(rows->samples.values);
 }
 
-/// Rows 0–19 are for training, the others for testing; these say \p tested of x and kind.
+/// Returns a table whose rows 0–19 are for training. The others are test rows with \p tested in the columns x and kind.
 QByteArray splitTable(const QByteArray& tested)
 {
     QByteArray csv = "x,kind,split,class\n";
@@ -48,7 +48,7 @@ QByteArray splitTable(const QByteArray& tested)
 
 }  // namespace
 
-/// From tables to data sets, and new rows as a model takes them.
+/// Tests converting tables to datasets, and preparing new rows for a trained model.
 class TestTableData : public QObject {
     Q_OBJECT
 
@@ -92,7 +92,8 @@ void TestTableData::onlyTheTrainingPartTeaches()
     QVERIFY2(first, first ? "" : first.error().str().c_str());
     QCOMPARE(first->data->train.count(), std::size_t(20));
     QCOMPARE(first->data->shape.size(), std::size_t(3));
-    // Row 0 says nothing: the median of 1, 2, 3, 4, 6 … 19, and k, which is there as often as m and comes first.
+    // Row 0 is empty, so it gets the median of 1, 2, 3, 4, 6 … 19 and the category k, which ties with m and comes
+    // first.
     QCOMPARE(std::vector<float>(first->data->train.values.begin(), first->data->train.values.begin() + 3),
              (std::vector<float>{10, 1, 0}));
     for (const char* name : {"b.csv", "c.csv"}) {
@@ -188,12 +189,12 @@ void TestTableData::anotherTableIsTreatedAlike()
              (std::vector<float>{1.25F, 12.5F, 0, 0, 0, 2.5F, median, 0, 1, 0}));
     // The same separator, and another decimal sign.
     QCOMPARE(valuesOf(learnt, "x,noise,shift\n\"1,25\",\"12,5\",A\n"), (std::vector<float>{1.25F, 12.5F, 1, 0, 0}));
-    // Without names by place.
+    // Without a header, columns are matched by position.
     QCOMPARE(valuesOf(learnt, "1.5,2.5,C,\n3.5,4.5,C,\n"),
              (std::vector<float>{1.5F, 2.5F, 0, 0, 1, 3.5F, 4.5F, 0, 0, 1}));
 }
 
-/// What a few rows leave open was clear from the whole table.
+/// A few rows may be ambiguous, so they are parsed in the format that was detected for the training table.
 void TestTableData::doubtIsDecidedAsInTraining()
 {
     QByteArray csv = "x;side;class\n";
@@ -203,7 +204,7 @@ void TestTableData::doubtIsDecidedAsInTraining()
     }
     const Dataset learnt = learntFrom(csv);
     QCOMPARE(valuesOf(learnt, "x;side\n1.234;\x95\x5C\n"), (std::vector<float>{1234.0F, 1, 0}));
-    // Older models do not say how their table was read.
+    // Older models do not record the format of their table.
     Dataset older = learnt;
     const std::size_t text = older.preprocessing.find("\"text\"");
     older.preprocessing.erase(text, older.preprocessing.find("\"columns\"") - text);

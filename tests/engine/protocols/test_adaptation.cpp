@@ -39,7 +39,7 @@ double relativeDistance(const SerialRig& rig)
 
 }  // namespace
 
-/// Each worker's own exchange probability: where the rules settle, their bounds, commands, and what is recorded.
+/// Tests the adaptive exchange probability of each worker: its equilibrium, its bounds, commands, and what is recorded.
 class TestAdaptation : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -72,7 +72,7 @@ void TestAdaptation::consensusHoldsTheWantedDistance_data()
 
 void TestAdaptation::consensusHoldsTheWantedDistance()
 {
-    // The walk leads away from 0, so that the same relative distance takes ever fewer exchanges.
+    // The random walk moves away from 0, so the same relative distance needs fewer and fewer exchanges.
     QFETCH(double, target);
     const auto distances = [&](double adapt) {
         SerialRig rig(scenarioOf(
@@ -106,7 +106,7 @@ void TestAdaptation::networkFillsEachWorkersOwnLine()
     for (const WorkerRow& row : rowsAfter(rig, 300)) {
         QVERIFY2(std::abs(*row.probability - 0.8 / 1.344) < 0.01, qPrintable(QString::number(*row.probability)));
     }
-    // Another worker's line four times as slow: it gives way, the others hardly do.
+    // One worker's link is four times slower. That worker lowers its probability, and the others hardly change theirs.
     Fault narrow = faultOf(FaultKind::link);
     narrow.workers = {2};
     narrow.bandwidthMbps = 0.00025;
@@ -149,7 +149,7 @@ void TestAdaptation::commandsAreWhatItGoesOnFrom()
     SerialRig rig(
         scenarioOf("gosgd", {{"probability", 0.1}, {"adapt", kNetwork}, {"p_max", 0.5}}, Workload::randomWalk, 5));
     QCOMPARE(rowsAfter(rig, 5)[0].probability, std::optional(0.5));
-    Fault crash = faultOf(FaultKind::crash);  // no command for p
+    Fault crash = faultOf(FaultKind::crash);  // Does not affect p.
     crash.workers = {7};
     rig.serial.applyCommand(crash);
     QCOMPARE(rig.cluster.statuses()[0].probability, 0.5);
@@ -185,7 +185,7 @@ void TestAdaptation::wordsInScenarios()
     QCOMPARE(changed.protocol.parameters.at("adapt"), kSchedule);
     QVERIFY(!setFieldValue(changed, "protocol.adapt", "2"));
     QVERIFY(!setFieldValue(changed, "protocol.adapt", "\"often\""));
-    changed.protocol.parameters["adapt"] = 7.0;  // put together in memory
+    changed.protocol.parameters["adapt"] = 7.0;  // Bypasses the parser.
     QVERIFY(!checkScenario(changed));
     changed.protocol.parameters["adapt"] = std::nan("");
     QVERIFY(!checkScenario(changed));

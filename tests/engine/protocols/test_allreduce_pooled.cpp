@@ -51,7 +51,7 @@ std::shared_ptr<Dataset> stripes()
     return set;
 }
 
-/// What the workers of \p setup draw, put where a single worker draws the same images step by step.
+/// Arranges the images that the workers of \p setup draw, so that a single worker draws the same ones in each step.
 std::shared_ptr<Dataset> asPooledDraws(const Dataset& set, const RunSetup& setup)
 {
     const std::size_t size = set.shape.size();
@@ -82,7 +82,7 @@ std::shared_ptr<Dataset> asPooledDraws(const Dataset& set, const RunSetup& setup
 
 }  // namespace
 
-/// All-reduce with M workers of batch b is one worker with batch M b: the same training, fed the same samples.
+/// Tests that all-reduce with M workers and batch size b equals one worker with batch size M·b on the same samples.
 class TestAllReducePooled : public QObject {
     Q_OBJECT
 private Q_SLOTS:

@@ -38,7 +38,7 @@ double steadyDivergence(double probability)
     return sum / counted;
 }
 
-/// Rows of every protocol whose sum-weights travel.
+/// Adds test rows for every protocol that sends sum-weights.
 void addWeighted(quint64 seeds)
 {
     QTest::addColumn<QString>("id");
@@ -74,8 +74,7 @@ Scenario weighted(Workload workload, int dimension, double probability)
 
 }  // namespace
 
-/// GoSGD's invariants (engine/DESIGN.md, section 6) and its steady state against the closed simulation of its
-/// section 7.
+/// Tests that GoSGD conserves Σ w and Σ w·x, and compares its steady state with a separate simulation.
 class TestGosgd : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -113,14 +112,14 @@ void TestGosgd::sumWeightsAndLedgerAlwaysMakeOneUnderRandomFaults()
         const Network::Totals totals = rig.cluster.network().totals();
         QCOMPARE(totals.sent, totals.delivered + totals.lost + rig.serial.inFlight());
     }
-    // The schedule did disturb: otherwise this test would prove nothing.
+    // The faults must have lost some weight, or this test would prove nothing.
     QVERIFY(rig.ledger.weight > 0.0);
     QVERIFY(rig.cluster.network().totals().delivered > 0);
 }
 
 void TestGosgd::communicationLeavesTheWeightedSumUnchanged()
 {
-    // Averaging has no local work: whatever moves the parameters is communication.
+    // The averaging workload has no local updates, so only communication changes the parameters.
     QFETCH(quint64, seed);
     SerialRig rig(weighted(Workload::averaging, 24, 0.4));
     RandomStream random(seed, RandomPurpose::link, 1000);

@@ -8,7 +8,7 @@
 using namespace gossip;
 using namespace gossip::test;
 
-/// Every protocol on the live clock: it learns, its workers exchange what it says, and it goes on after faults.
+/// Tests every protocol on the live clock: it learns, sends the expected traffic, and recovers from faults.
 class TestLiveProtocols : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -31,10 +31,10 @@ void TestLiveProtocols::learns()
 {
     QFETCH(QString, id);
     Scenario scenario = liveScenario(id.toStdString());
-    scenario.protocol.timeoutS = 10.0;  // nobody is to give up on a busy machine
+    scenario.protocol.timeoutS = 10.0;  // No timeouts on a busy computer.
     scenario.stop.epochs = 0.0;
     scenario.stop.steps = 1280;
-    // A server's model is what it has merged: there must be many rounds, and time for its timers to come due.
+    // The server's model consists of what it has merged, so the run needs many rounds and time for the server's timers.
     scenario.workers.stepMs = 2.0;
     if (const auto tau = scenario.protocol.parameters.find("tau"); tau != scenario.protocol.parameters.end()) {
         tau->second = std::min(tau->second, 10.0);
@@ -43,7 +43,7 @@ void TestLiveProtocols::learns()
     const Summary& summary = run->wait();
     const MetricsRow& end = summary.final.metrics;
     QCOMPARE(summary.outcome, RunState::finished);
-    QVERIFY2(*end.testAccuracy > 0.4, qPrintable(QString::number(*end.testAccuracy)));  // four directions
+    QVERIFY2(*end.testAccuracy > 0.4, qPrintable(QString::number(*end.testAccuracy)));  // Chance is 0.25.
     QCOMPARE(end.messagesSent > 0, findProtocol(id.toStdString())->exchanges);
     QCOMPARE(end.messagesDelivered, end.messagesSent);  // a faultless network
 }

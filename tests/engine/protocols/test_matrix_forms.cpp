@@ -12,8 +12,8 @@ constexpr double kTolerance = 2e-6;
 
 }  // namespace
 
-/// Each protocol's exchange against its matrix form K (engine/DESIGN.md, section 7) on small vectors (no gradients: X ←
-/// K X), and what reliable delivery, waiting and the server do.
+/// Compares each protocol's exchange with its matrix form X ← K X on small vectors without gradients. Also tests
+/// reliable delivery, waiting and the server.
 class TestProtocolForms : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -145,7 +145,7 @@ void TestProtocolForms::downpourServer()
     SerialRig alone(scenarioOf("isolated", {}, Workload::randomWalk, 8, 4, 6));
     rig.serial.round(nullptr);
     alone.serial.round(nullptr);
-    // Everybody started at zero: the server adds the steps in the order in which they come, and each goes on from the
+    // All workers start at zero. The server adds their steps in order of arrival, and each worker continues from the
     // sum so far.
     const std::vector<FlatArray> steps = models(alone);
     Rows expected(5, std::vector<double>(6, 0.0));
@@ -201,7 +201,7 @@ void TestProtocolForms::waitsEndByTimeOut()
     }
     const ClusterSnapshot snapshot = rig.cluster.snapshot(rig.serial.now());
     for (const WorkerRow& row : snapshot.rows) {
-        // Offers at 1, 5, 13 and 29 s: the next one comes after twice as long while none is answered.
+        // Offers are sent at 1, 5, 13 and 29 s, because the interval doubles while none is answered.
         QCOMPARE(row.waitedS, 4 * 4.0);
         QCOMPARE(row.steps, 40U - 4 * 3);
     }
@@ -229,7 +229,7 @@ void TestProtocolForms::barrierStallsUntilTheCrashedOneIsBack()
     rejoin.workers = {2};
     rig.serial.applyCommand(rejoin);
     QVERIFY(run(20) > stalled + 100);
-    QVERIFY(spread(models(rig)) < 1e-4);  // and all are alike again
+    QVERIFY(spread(models(rig)) < 1e-4);  // All models agree again.
     QVERIFY(rig.cluster.snapshot(rig.serial.now()).rows[0].waitedS >= 30.0);
 }
 
@@ -285,7 +285,7 @@ void TestProtocolForms::serverMayCrash()
     for (int round = 0; round < 15; ++round) {
         rig.serial.round(nullptr);
     }
-    QVERIFY(rig.cluster.stepsDone() > 8 * 8);  // nobody stops for good
+    QVERIFY(rig.cluster.stepsDone() > 8 * 8);  // No worker stalls forever.
     const std::uint64_t before = rig.cluster.network().totals().delivered;
     for (int round = 0; round < 40; ++round) {
         rig.serial.round(nullptr);

@@ -9,7 +9,7 @@ using namespace gossip::test;
 
 namespace {
 
-/// All records of a run of eight workers that begin with two camps of numbers, whose mean is 50.
+/// Returns all records of a run of eight workers whose initial values form two clusters with a mean of 50.
 std::vector<Record> recordsOf(const QString& settings, quint64 seed)
 {
     std::vector<std::string> all{"seed=" + std::to_string(seed)};
@@ -26,13 +26,13 @@ std::vector<Record> recordsOf(const QString& settings, quint64 seed)
     return update.delta.records;
 }
 
-/// How far the mean that is told goes from 50.
+/// Returns the largest deviation of the reported mean from 50.
 double moved(const std::vector<Record>& records)
 {
     double most = 0.0;
     for (const Record& record : records) {
         const double off = std::abs(record.metrics.valueMean.value_or(NAN) - 50.0);
-        most = off <= most ? most : off;  // not a number is no small way
+        most = off <= most ? most : off;  // Propagates NaN.
     }
     return most;
 }
@@ -47,8 +47,8 @@ double spread(const Record& record)
 
 }  // namespace
 
-/// The mean of the workers' numbers: exchanges bring the numbers together and leave it, unless the protocol or the
-/// network loses something.
+/// Tests that exchanges bring the workers' values together and preserve their mean, unless the protocol or the network
+/// is lossy.
 class TestKeptMean : public QObject {
     Q_OBJECT
 private Q_SLOTS:

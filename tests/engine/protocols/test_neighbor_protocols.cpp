@@ -62,7 +62,7 @@ Rows plus(Rows a, const Rows& b, double factor = 1.0)
     return a;
 }
 
-/// What each worker's own step adds in every round: the same whatever the protocol.
+/// Generates the update that each worker's local step adds in each round, which does not depend on the protocol.
 class Steps {
 public:
     explicit Steps(Scenario scenario) : m_rig(isolated(std::move(scenario))) {}
@@ -95,7 +95,7 @@ std::vector<float> rowAsSent(const std::vector<double>& row, int compressor, dou
     return sent;
 }
 
-/// Vectors that lie in longer arrays, as a network's parameters do.
+/// A workload whose vectors are stored in padded arrays, like the parameters of a network.
 class PaddedVectors : public WorkFactory {
 public:
     PaddedVectors(std::size_t numbers, std::size_t floats) : m_numbers(numbers), m_floats(floats) {}
@@ -129,8 +129,8 @@ void addTopologies()
 
 }  // namespace
 
-/// The protocols that mix with their neighbors, round for round against their matrix forms (engine/DESIGN.md, section
-/// 7), and where one of them must be another one.
+/// Compares the protocols that mix with their neighbors with their matrix forms, round by round, and tests the special
+/// cases in which two protocols coincide.
 class TestNeighborProtocols : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -279,7 +279,7 @@ void TestNeighborProtocols::chocoOfEverythingIsDPsgd()
         choco.serial.round(nullptr);
         dPsgd.serial.round(nullptr);
         if (topology == "one-peer-exponential") {
-            continue;  // whose rounds the two count from 1 and from 0
+            continue;  // The two count rounds from 1 and from 0.
         }
         QVERIFY(gap(rowsOf(models(dPsgd)), models(choco)) < kTolerance);
         QVERIFY(gap(before, models(dPsgd)) > 1e-5 || round > 0);
@@ -310,7 +310,7 @@ void TestNeighborProtocols::pushSum()
         }
         u = product(p, u);
         w = product(p, w);
-        // What is mixed at the next step's start counts as here: Σ over a worker and what waits for it.
+        // Sums each worker's state and its inbox, which is mixed in at the start of its next step.
         Rows held(kNodes, std::vector<double>(kDimension, 0.0));
         Rows weights(kNodes, std::vector<double>(1, 0.0));
         std::vector<int> entries;
@@ -336,7 +336,7 @@ void TestNeighborProtocols::pushSum()
             }
         }
     }
-    QVERIFY(topology != "star" || least < 0.5);  // where workers hear unequally often
+    QVERIFY(topology != "star" || least < 0.5);  // Unequal in-degrees.
     QVERIFY(topology == "star" || least == 1.0);
 }
 
@@ -422,7 +422,7 @@ void TestNeighborProtocols::dPsgdAfterACutTakesTheLargerGroups()
     for (const int worker : larger) {
         inLarger.push_back(apart[std::size_t(worker)]);
     }
-    QVERIFY(spread(inLarger) < 1e-3);  // each group has agreed, on something else than the other
+    QVERIFY(spread(inLarger) < 1e-3);  // Each side has its own consensus.
     QVERIFY(spread(apart) > 0.1);
     rig.serial.applyCommand(faultOf(FaultKind::heal));
     for (int round = 0; round < 60; ++round) {
@@ -461,7 +461,7 @@ void TestNeighborProtocols::barriersStallUntilTheCrashedOneIsBack()
         Fault crash = faultOf(FaultKind::crash);
         crash.workers = {2};
         rig.serial.applyCommand(crash);
-        const std::uint64_t stalled = run(10);  // the news travels round the graph
+        const std::uint64_t stalled = run(10);  // The stall spreads through the graph.
         QVERIFY(stalled <= std::uint64_t(8 * before + 7 * 8));
         QCOMPARE(run(30), stalled);
         Fault rejoin = faultOf(FaultKind::rejoin);

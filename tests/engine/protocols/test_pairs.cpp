@@ -16,7 +16,7 @@ using namespace gossip::test;
 
 namespace {
 
-/// Σ x over the workers, as a person would add it up.
+/// Returns Σ x over the workers only.
 std::vector<double> sumOfWorkers(const Cluster& cluster)
 {
     std::vector<double> sum(cluster.work().flatSize(), 0.0);
@@ -30,8 +30,8 @@ std::vector<double> sumOfWorkers(const Cluster& cluster)
     return sum;
 }
 
-/// The same with every half of a move that has not arrived yet: on a link, waiting for its next try or for the end of a
-/// step.
+/// Returns Σ x including the pending half of every exchange: in flight, awaiting retransmission, or waiting for a step
+/// to end.
 std::vector<double> sumOfAll(const SimulatedRig& rig)
 {
     std::vector<double> sum = sumOfWorkers(rig.cluster);
@@ -72,8 +72,8 @@ double spread(const SimulatedRig& rig)
     return largest;
 }
 
-/// Vectors that average in pairs over a network as bad as the seed says: latencies from none to a hundred times the
-/// time-out, in any order, lost by up to half.
+/// Returns a pairwise averaging scenario on a random bad network: latencies of up to a hundred times the timeout,
+/// reordering, and up to 50 % loss.
 Scenario randomNetwork(std::uint64_t seed)
 {
     RandomStream random(seed, RandomPurpose::noise, 77);
@@ -96,7 +96,7 @@ Scenario randomNetwork(std::uint64_t seed)
     return *checkScenario(scenario);
 }
 
-/// Four workers in pairs; steps of 10 ms, a line of 5 ms.
+/// Returns a scenario of four workers with steps of 10 ms and a latency of 5 ms.
 Scenario four(const std::string& id)
 {
     Scenario scenario = vectorScenario(Workload::averaging, 4, 3, 0.0, 5);
@@ -121,7 +121,7 @@ Fault randomCut(RandomStream& random, int workers)
 
 }  // namespace
 
-/// Two workers that move towards each other: both move or none, whatever becomes of their messages.
+/// Tests that a pairwise exchange is atomic: both workers move or neither does, whatever happens to their messages.
 class TestPairs : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -236,7 +236,7 @@ void TestPairs::lostHalvesAreCounted()
     }
 }
 
-/// From 0 to 1 nothing arrives any more: what 0 owes 1 adds up in one message.
+/// While the link from 0 to 1 is down, the updates that 0 owes 1 accumulate in a single message.
 void TestPairs::aDeadLinkHoldsOneModel()
 {
     SimulatedRig rig(four("ad-psgd"));

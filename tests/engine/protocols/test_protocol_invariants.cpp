@@ -14,8 +14,7 @@ using namespace gossip::test;
 
 namespace {
 
-/// Mean squared distance to the mean in each dimension, as the table of engine/DESIGN.md, section 7, has it, over the
-/// last four fifths.
+/// Returns the mean squared distance to the mean per dimension, averaged over the last four fifths of the rounds.
 double steadyDivergence(const Scenario& scenario, int rounds)
 {
     SerialRig rig(scenario);
@@ -38,7 +37,7 @@ double steadyDivergence(const Scenario& scenario, int rounds)
 
 }  // namespace
 
-/// Every protocol: its conserved sum, its messages, its steady state, and that faults never stop or spoil it for good.
+/// Tests every protocol's conserved sum, traffic and steady state, and that it always recovers from faults.
 class TestProtocols : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -64,8 +63,8 @@ void TestProtocols::steadyDivergenceOfTheRandomWalk_data()
     QTest::addColumn<QString>("key");
     QTest::addColumn<double>("value");
     QTest::addColumn<double>("expected");
-    // engine/DESIGN.md, section 7: the simulated table, and its formulas where the table's p is small enough for them.
-    // One-way pushes wait here for the receiver's next step, in the table not: that counts less the smaller p is.
+    // The expected values come from a separate simulation, or from closed forms where p is small enough. Here a one-way
+    // push waits for the receiver's next step, unlike in that simulation; the difference vanishes for small p.
     QTest::newRow("half averages, p 0.01") << "gossip-average"
                                            << "probability" << 0.01 << 138.0;
     QTest::newRow("half averages, p 0.02") << "gossip-average"
@@ -224,7 +223,7 @@ void TestProtocols::sumStaysWhereNothingIsLost()
     QFETCH(double, latencyMs);
     QFETCH(double, timeoutS);
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
-        // Whatever moves the parameters here is communication.
+        // Only communication changes the parameters here.
         Scenario scenario = scenarioOf(id.toStdString(), often(id), Workload::averaging, seed);
         scenario.network.latencyMs = latencyMs;
         scenario.network.jitterMs = latencyMs;
@@ -286,7 +285,7 @@ void TestProtocols::everybodyGoesOnAfterRandomFaults()
     constexpr std::array kCompressions = {Compression::none, Compression::bf16, Compression::int8};
     constexpr std::array kTopologies = {"complete", "ring", "one-peer-exponential"};
     for (std::uint64_t seed = 1; seed <= std::uint64_t(seeds(24)); ++seed) {
-        for (const double timeoutS : {-1.0, 3.0}) {  // the protocol's own, and one for barriers too
+        for (const double timeoutS : {-1.0, 3.0}) {  // The default, and one that also applies to barriers.
             Scenario scenario = scenarioOf(id.toStdString(), often(id), Workload::averaging, seed);
             scenario.network.compression = kCompressions[seed / 3 % 3];
             scenario.topology.id = kTopologies[seed % 3];
@@ -300,7 +299,8 @@ void TestProtocols::everybodyGoesOnAfterRandomFaults()
     }
 }
 
-/// Two schedules in which messages of who came back overtake its greeting, once those of its former life too.
+/// Replays two schedules in which a restarted worker's messages overtake its greeting. In one, so do messages from
+/// before its crash.
 void TestProtocols::whatOvertakesAGreetingIsKept()
 {
     for (const std::uint64_t seed : {1015, 1957}) {
@@ -310,7 +310,8 @@ void TestProtocols::whatOvertakesAGreetingIsKept()
     }
 }
 
-/// Two schedules in which everybody whose state a worker could take over sends rubbish, and answers at once.
+/// Replays two schedules in which every worker that a restarted one could copy its state from is Byzantine and answers
+/// at once.
 void TestProtocols::rubbishIsNotAskedForWithoutEnd()
 {
     for (const auto& [id, seed] : {std::pair("allreduce", 3696), std::pair("gossip-pga", 6056)}) {

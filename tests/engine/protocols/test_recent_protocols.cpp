@@ -24,7 +24,7 @@ std::string set(const std::string& key, Number value)
     return key + "=" + QString::number(value).toStdString();
 }
 
-/// Messages are late, overtake each other and have to be sent again; nobody gives up.
+/// Adds latency, reordering and retransmission to the settings, without timeouts.
 Settings onBadLines(Settings settings, int seed)
 {
     settings.insert(settings.end(), {set("seed", seed), "workers.step_jitter=0.5", "network.jitter_ms=15",
@@ -54,7 +54,7 @@ double spreadAt(const DriftingRig& rig, int step)
     return sum;
 }
 
-/// Of the first round, over many seeds.
+/// Returns the contraction of the first round, averaged over many seeds.
 double contractionOf(Settings settings)
 {
     constexpr int kSeeds = 200;
@@ -68,7 +68,7 @@ double contractionOf(Settings settings)
 
 }  // namespace
 
-/// DiLoCo and its kin, Epidemic Learning, DivShare and RelaySGD, each by what is known of it in closed form.
+/// Tests DiLoCo and its variants, Epidemic Learning, DivShare and RelaySGD against their closed-form properties.
 class TestRivals : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -121,7 +121,7 @@ void TestRivals::theMeanFollowsTheOuterOptimiser()
     }
 }
 
-/// The mean alone would be right without any mixing.
+/// Compares with the whole matrix form, because the mean would be correct even without any mixing.
 void TestRivals::gaslocOnARingIsItsMatrixForm()
 {
     const DriftingRig rig(
@@ -284,7 +284,7 @@ void TestRivals::behindACutTheCountsFreeze()
     QCOMPARE(countsAt(6.0), std::vector<int>(8, 8));
 }
 
-/// To step again is not enough: those who were apart must meet in the same rounds.
+/// It is not enough that all workers step again: those that were separated must also return to the same round.
 void TestRivals::afterFaultsAllAgreeAgain()
 {
     for (const char* id : {"diloco", "gasloc", "noloco", "relay", "decoupled", "epidemic", "divshare"}) {
@@ -340,7 +340,7 @@ void TestRivals::linesSlowerThanRoundsAndTimeOutsStillMix()
     QVERIFY(squaredDistance(pairs.held[0].back(), pairs.held[1].back()) < 1e-3);
     const DriftingRig server({"protocol.id=decoupled", "protocol.tau=5", "protocol.outer_momentum=0.9",
                               "network.latency_ms=100", "workers.step_jitter=0.1", "stop.seconds=30"});
-    QVERIFY(squaredNorm(server.held[0].back()) < 12 * 3000);  // no farther than one walks alone
+    QVERIFY(squaredNorm(server.held[0].back()) < 12 * 3000);  // At most a single random walk.
 }
 
 void TestRivals::aBudgetIsNeverExceeded()
@@ -358,7 +358,7 @@ void TestRivals::aBudgetIsNeverExceeded()
                 times[each.from].push_back(each.sentS);
             }
         }
-        QVERIFY(double(times[0].size()) > 0.85 * kPerSecond * 20.0);  // and it is used, whatever p is
+        QVERIFY(double(times[0].size()) > 0.85 * kPerSecond * 20.0);  // The budget is used for any p.
         for (const auto& [worker, sentS] : times) {
             for (std::size_t last = 0; last < sentS.size(); ++last) {
                 QVERIFY(double(last + 1) <= kPerSecond * sentS[last] + 1e-9);

@@ -16,7 +16,7 @@ std::string rotten(const std::string& mode, const std::string& workers = "[0]")
     return R"(faults=[{"kind": "corrupt", "workers": )" + workers + R"(, "mode": ")" + mode + R"("}])";
 }
 
-/// What becomes of each of these numbers, from as many senders, at a worker that holds 0.
+/// Returns what robust aggregation makes of each value, each from a different sender, at a worker that holds 0.
 std::vector<float> vetted(const RobustAggregator::Options& options, const std::vector<std::pair<int, float>>& sent,
                           std::uint32_t summed = 1)
 {
@@ -31,7 +31,7 @@ std::vector<float> vetted(const RobustAggregator::Options& options, const std::v
 
 }  // namespace
 
-/// Workers that send rubbish or poison, and protocol.merge against them.
+/// Tests Byzantine workers and the robust aggregation rules of protocol.merge.
 class TestDefences : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -115,7 +115,8 @@ void TestDefences::noMessageMovesAModelByMoreThanTheRadius()
     }
 }
 
-/// Its pushes are steps, so they need a workload that moves. A lone worker begins every step where the server is.
+/// Downpour pushes updates, so the workload must produce some. A single worker starts every step from the server's
+/// model.
 void TestDefences::noPushMovesDownpoursServerByMoreThanTheRadius()
 {
     const DriftingRig rig({"protocol.id=downpour", "workers.count=1", "protocol.merge=clip", "protocol.clip_radius=0.1",

@@ -16,10 +16,10 @@ using namespace gossip::test;
 
 namespace {
 
-/// What every worker's every step began with: [worker][step][number].
+/// The values at the start of every step, indexed by [worker][step][element].
 using Courses = std::vector<std::vector<std::vector<float>>>;
 
-/// Passes everything on and remembers where gradients are taken.
+/// Wraps a workload and records the points at which gradients are computed.
 class Recorded : public WorkFactory {
 public:
     Recorded(const Scenario& scenario, Courses& courses)
@@ -65,11 +65,11 @@ private:
 struct Outcome {
     Courses courses;
     Rows last;                        ///< the parameters at the end
-    std::optional<double> meanMoved;  ///< as the engine tells it
+    std::optional<double> meanMoved;  ///< As reported by the engine.
     double timeS = 0.0;               ///< that it took
 };
 
-/// Vectors on the simulated clock, until everybody has done so many steps or the time is over.
+/// Runs a vector workload on the simulated clock until every worker has made \p steps steps or the time is up.
 Outcome run(const Scenario& scenario, std::size_t steps, double longestS)
 {
     Outcome outcome;
@@ -112,8 +112,8 @@ Scenario lockstep(const std::string& protocol, const std::string& topology, std:
     return scenario;
 }
 
-/// Messages late, lost and overtaken, steps of uneven length, links that are dead for a while: everything that may
-/// happen to workers that wait for each other for ever, but crashes.
+/// Adds every fault that workers without a timeout can survive: late, lost and reordered messages, uneven step times,
+/// and temporary link failures. It adds no crashes.
 void disturb(Scenario& scenario, RandomStream& random)
 {
     scenario.network.latencyMs = 30.0 * random.uniform();
@@ -174,7 +174,7 @@ Rows ringMixed(const Rows& x)
 
 }  // namespace
 
-/// Workers that wait for each other mix the same whatever the network does to their messages: only later.
+/// Tests that synchronous protocols compute the same values on any network, which can only delay them.
 class TestRounds : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -237,7 +237,7 @@ void TestRounds::lateMessagesLeaveTheMeanAlone_data()
     QTest::newRow("jitter alone") << "jitter-d-psgd";
 }
 
-/// Against the naive loop: no network, no rounds, nothing of the engine's.
+/// Compares with a naive loop that uses no engine code.
 void TestRounds::lateMessagesLeaveTheMeanAlone()
 {
     QFETCH(QString, file);

@@ -10,7 +10,7 @@
 
 using namespace gossip;
 
-/// Sets of workers do what std::set does, with bytes that do not grow with the cluster.
+/// Tests that WorkerSet behaves like std::set, and that its size in bytes does not grow with the cluster.
 class TestWorkerSet : public QObject {
     Q_OBJECT
 private Q_SLOTS:

@@ -20,7 +20,7 @@ Scenario small(const std::vector<std::string>& settings = {})
     return scenarioFrom(R"({"schema_version": 1, "dataset": {"id": "stripes"}, "model": {"id": "softmax"}})", settings);
 }
 
-/// A run that nobody ran: its accuracy rises by a tenth a second.
+/// Returns a fake run whose accuracy rises by 0.1 per second.
 ComparedRun runOf(const Scenario& scenario, double seconds = 9.0, const std::string& testData = "100 (CRC 1)")
 {
     ComparedRun run{.folder = "/runs/a",
@@ -56,6 +56,7 @@ bool isSaid(const Comparison& comparison, const char* beginning)
 
 }  // namespace
 
+/// Tests the comparison of finished runs.
 class TestComparison : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -191,7 +192,7 @@ void TestComparison::whatCannotBeComparedIsSaid()
     QVERIFY(isSaid(compareRuns({live, live}), "Seconds do not compare speeds"));
     QVERIFY(isSaid(compareRuns({simulated, live}), "Seconds cannot be compared"));
     QVERIFY(isSaid(compareRuns({simulated, other}), "Accuracy cannot be compared"));
-    other.testSetId.clear();  // it broke off, and its scenario names the same data
+    other.testSetId.clear();  // Interrupted, but on the same dataset.
     QVERIFY(compareRuns({simulated, other}).caveats.empty());
     other.scenario.dataset.id = "digits";
     QVERIFY(isSaid(compareRuns({simulated, other}), "Accuracy cannot be compared"));

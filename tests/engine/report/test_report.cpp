@@ -42,7 +42,7 @@ const Block* first(const report::Section* section)
     return nullptr;
 }
 
-/// Whether each cell belongs to a column.
+/// Returns true if every table cell belongs to a column.
 bool isWhole(const report::Document& document)
 {
     bool isWhole = true;
@@ -58,7 +58,7 @@ bool isWhole(const report::Document& document)
     return isWhole;
 }
 
-/// What the table of settings says of a key.
+/// Returns the value that the settings table shows for a key.
 std::string valueOf(const report::Table* settings, const char* key)
 {
     for (const report::Table::Row& row : settings->rows) {
@@ -69,7 +69,7 @@ std::string valueOf(const report::Table* settings, const char* key)
     return {};
 }
 
-/// With a goal that its runs reach.
+/// Returns a sweep whose runs reach the target accuracy.
 std::string easySweep(const std::string& rest)
 {
     std::string scenario = kSmallScenario;
@@ -80,6 +80,7 @@ const char* const kTwoKeys = R"("seeds": [1, 2], "keys": {"protocol.probability"
 
 }  // namespace
 
+/// Tests building report documents from run, race and sweep folders.
 class TestReport : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -175,7 +176,7 @@ void TestReport::aRaceIsReadBack()
     QVERIFY(race->warnings.empty());
     QCOMPARE(race->protocols, (std::vector<std::string>{"gosgd", "allreduce"}));
     QCOMPARE(race->result.runs.size(), std::size_t(4));
-    // The same figures as the race itself wrote, and so the same sentences.
+    // The report computes the same metrics as the race itself, and therefore the same verdict.
     QCOMPARE(QByteArray::fromStdString(standingsCsv(race->result.standings)), contentOf(folder + "/standings.csv"));
 
     const report::Document document = read(folder);
@@ -193,7 +194,7 @@ void TestReport::aRaceThatBrokeOffSaysSo()
 {
     const QTemporaryDir dir;
     const std::string folder = raceIn(dir, {"gosgd", "isolated"}, {1});
-    // As a kill in the middle of the second run leaves it.
+    // Leaves the folder as if the race had been killed during its second run.
     for (const char* name : {"/race.json", "/standings.csv"}) {
         QVERIFY(QFile::remove(QString::fromStdString(folder + name)));
     }
@@ -240,7 +241,7 @@ void TestReport::aSweepComparesItsSettings()
     QCOMPARE(document.kind.str(), std::string("Search among 4 settings"));
     QCOMPARE(document.question.str(), std::string("Which of 4 settings reaches 20 % soonest?"));
     QCOMPARE(document.keyMetrics.size(), std::size_t(3));
-    // Whoever sets it in type finds what the settings are called.
+    // The document carries the display names of the settings for the renderer.
     QVERIFY(document.names.contains(document.keyMetrics[0].note.arguments.at(0)));
 
     const report::Section* settings = find(document, "The settings compared");
@@ -261,7 +262,7 @@ void TestReport::aSweepComparesItsSettings()
     QCOMPARE(table->columns.size(), std::size_t(5));
     QVERIFY(isWhole(document));
 
-    // What was tried stands in the place of the scenario's own values.
+    // The swept values replace the scenario's own values.
     const auto* made = first<report::Table>(find(document, "How it was made"));
     QCOMPARE(valueOf(made, "protocol.probability"), std::string("10 %, 100 %"));
     QCOMPARE(valueOf(made, "seed"), std::string("1, 2"));

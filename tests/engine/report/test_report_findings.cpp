@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a report says of figures, at the boundaries where it begins to say something else.
+// Tests the findings of a report at the thresholds where their wording changes.
 #include "report/findings.h"
 #include "report/report_format.h"
 
@@ -121,7 +121,7 @@ void TestReportFindings::nobodyWaitsUpToATenth()
 void TestReportFindings::withoutAFaultNothingIsSaidOfFaults()
 {
     QVERIFY(!describeFaults({}));
-    QVERIFY(!describeFaults({FaultImpact{}}));  // too short to measure anybody's pace
+    QVERIFY(!describeFaults({FaultImpact{}}));  // Too short to measure step rates.
     QVERIFY(!describeFaultImpact(FaultImpact{}));
 }
 
@@ -136,7 +136,7 @@ void TestReportFindings::defeatsOfGossipComeFirst()
     QVERIFY2(says(answer[1], "Gossip did not send the least"), answer[1].str().c_str());
     QVERIFY2(says(answer[2], "was the fastest"), answer[2].str().c_str());
 
-    // Beaten in time, too: the race's own headline says so.
+    // If the protocol is also slower, the race's headline already says so.
     const std::vector<LocalizedText> slower =
         conclusionsOf(raceOf({standing("gosgd", 4.0, 9e6, 0.80, 0.1), standing("local-sgd", 2.0, 3e6, 0.90, 0.1)}));
     QVERIFY2(says(slower[0], "Gossip was not the fastest"), slower[0].str().c_str());
@@ -152,7 +152,7 @@ void TestReportFindings::withinTheSpreadNobodyIsBeaten()
     };
     QCOMPARE(describeGossipLosses(raceWith(0.9)).size(), std::size_t(1));
     QVERIFY(describeGossipLosses(raceWith(1.1)).empty());
-    // Who reached no goal has no traffic until it, and is told of by the headline.
+    // A protocol that missed the target has no traffic to target, and the headline covers it.
     RaceStanding missed = standing("gosgd", 2.0, 1e6, 0.9, 0.0);
     missed.timeToTargetS.reset();
     missed.bytesToTarget.reset();

@@ -6,6 +6,7 @@
 
 using namespace gossip;
 
+/// Tests when an evaluation counts as behind schedule.
 class TestEvaluationJob : public QObject {
     Q_OBJECT
 
@@ -28,7 +29,7 @@ void TestEvaluationJob::itHurriesWhenItIsBehindAndCanBeInTime()
     QVERIFY(wholeS > 0.0);
 
     const double roomyS = 10.0 * wholeS;
-    QVERIFY(!job.isBehind(0.0, roomyS, 1));  // as on the simulated clock, which stands meanwhile
+    QVERIFY(!job.isBehind(0.0, roomyS, 1));  // The simulated clock stands still.
     QVERIFY(!job.isBehind(0.1 * roomyS, roomyS, 1));
     QVERIFY(job.isBehind(0.25 * roomyS, roomyS, 1));
     QVERIFY(!job.isBehind(wholeS, wholeS, 1));  // it would leave training no time

@@ -14,7 +14,7 @@
 using namespace gossip;
 using namespace gossip::test;
 
-/// Runs that really fail: what they are said to have died of, and whether what is advised can be done.
+/// Tests the diagnosis of runs that really fail, and that the suggested remedies can be applied.
 class TestFailure : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -141,7 +141,7 @@ void TestFailure::onlyWhatIsAllowedIsAdvised()
 {
     Scenario scenario;
     scenario.workers.count = 2;
-    scenario.workers.names = {"north", "south"};  // who would go?
+    scenario.workers.names = {"north", "south"};  // Named workers cannot be removed.
     scenario.training.batch = 1;
     QVERIFY(remediesFor(FailureKind::memory, scenario, {}).empty());
     scenario.training.momentum = 0.0;

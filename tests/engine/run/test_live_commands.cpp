@@ -8,8 +8,8 @@
 using namespace gossip;
 using namespace gossip::test;
 
-/// Many random commands at random moments on the live clock, for every protocol: no crash, no hang, nobody lost.
-/// Meant to be run under TSan and ASan as well.
+/// Posts many random commands to a live run of every protocol, which must not crash, hang or lose a worker. Also meant
+/// for ThreadSanitizer and AddressSanitizer.
 class TestLiveCommands : public QObject {
     Q_OBJECT
 private Q_SLOTS:

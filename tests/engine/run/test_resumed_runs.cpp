@@ -16,7 +16,7 @@ using namespace gossip::test;
 
 namespace {
 
-/// Losses, delays, a crash, a cut and a slow worker, so that much is under way when a run ends.
+/// A scenario with loss, latency, a crash, a partition and a straggler, so that much is in progress when a run stops.
 const char* const kTraining = R"({"dataset": {"id": "stripes"}, "model": {"id": "softmax"}, "clock": "simulated",
     "workers": {"count": 5, "step_jitter": 0.2, "speed": [1, 1, 0.5, 2, 1]}, "training": {"batch": 20, "momentum": 0.5, "learning_rate": 0.003},
     "network": {"latency_ms": 7, "jitter_ms": 2, "bandwidth_mbps": 200, "loss": 0.05},
@@ -24,7 +24,7 @@ const char* const kTraining = R"({"dataset": {"id": "stripes"}, "model": {"id": 
                {"at_s": 0.5, "kind": "partition", "groups": [[0, 1], [2, 3, 4]], "for_s": 0.2}],
     "recording": {"every_s": 0.1, "instruments": true, "timeline": true}, "evaluation": {"every_s": 0.25, "samples": 100, "worker_samples": 100}, "checkpoint": {"every_s": 0}})";
 
-/// Everything that the run in \p folder has left, but for its checkpoint and what tells of the machine.
+/// Returns the files of the run in \p folder, without the checkpoint and anything that depends on the computer.
 CsvFiles filesIn(const std::string& folder)
 {
     CsvFiles files;
@@ -53,7 +53,7 @@ void compare(const CsvFiles& actual, const CsvFiles& expected)
 
 }  // namespace
 
-/// On the simulated clock a run that stopped and goes on leaves the files of one that never stopped.
+/// Tests that, on the simulated clock, a stopped and resumed run writes the same files as an uninterrupted one.
 class TestResumedRuns : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -73,7 +73,7 @@ private Q_SLOTS:
 
 private:
     [[nodiscard]] std::string folder() const { return m_dir->filePath(QStringLiteral("run")).toStdString(); }
-    /// Whatever the run in folder() is told when it should go on; empty: it does.
+    /// Tries to resume the run in folder(). Returns the error message, or an empty string on success.
     [[nodiscard]] std::string refusal(const Scenario& scenario, const DatasetPtr& data = stripes()) const
     {
         const auto run = Run::start(scenario, data, {.folder = folder(), .threads = 1, .resume = true});
@@ -92,7 +92,7 @@ void TestResumedRuns::aRaisedLimitLeavesTheFilesOfALongerRun_data()
     QTest::addColumn<std::string>("protocol");
     QTest::addColumn<std::string>("less");
     QTest::addColumn<std::string>("more");
-    // Under the sanitizers each protocol has one limit, the next one another.
+    // Under sanitizers each protocol is tested with only one of the stop conditions, in turn.
     const bool all = test::seeds(4) == 4;
     int number = 0;
     for (const ProtocolInfo& protocol : protocols()) {
@@ -118,7 +118,7 @@ void TestResumedRuns::aRaisedLimitLeavesTheFilesOfALongerRun()
     QFETCH(std::string, more);
     const auto scenario = [&](const std::string& limit) {
         std::vector<std::string> settings = {"protocol.id=" + protocol, "stop.seconds=8", limit};
-        if (protocol == "noloco") {  // the other optimiser's state, and what goes by the clock
+        if (protocol == "noloco") {  // Covers the other optimizer's state, and timers.
             settings.insert(settings.end(), {"training.optimizer=adamw", "training.learning_rate=0.001",
                                              R"(workers.trace=["time_s,speed", "0.1,0.8", "0.9,1"])"});
         }
@@ -131,7 +131,7 @@ void TestResumedRuns::aRaisedLimitLeavesTheFilesOfALongerRun()
     const CsvFiles shorter = filesIn(folder());
     QVERIFY(shorter.at("metrics.csv").size() < longer.at("metrics.csv").size());
 
-    // As if it had been killed between its last state and its summary.
+    // Leaves the folder as if the run had been killed between its last checkpoint and its summary.
     QVERIFY(QFile::remove(QString::fromStdString(folder() + "/summary.json")));
     startRun(scenario(less), {.folder = folder(), .threads = 1, .resume = true})->wait();
     compare(filesIn(folder()), shorter);
@@ -154,7 +154,7 @@ void TestResumedRuns::aRunStoppedAtAnyTimeGoesOnAsIfItHadNot()
     const Scenario scenario = scenarioFrom(kTraining, {"protocol.id=" + protocol, "stop.seconds=1"});
     const std::string whole = m_dir->filePath(QStringLiteral("whole")).toStdString();
     startRun(scenario, {.folder = whole, .threads = 1})->wait();
-    // During a crash, in a cut, at the instant of a record and at that of an evaluation.
+    // Stops during a crash, during a partition, at the time of a record and at the time of an evaluation.
     bool resume = false;
     for (const double untilS : {0.2345678, 0.5, 0.6, 0.654321}) {
         const auto run = startRun(scenario, {.folder = folder(), .threads = 1, .resume = resume, .horizonS = untilS});
@@ -167,7 +167,7 @@ void TestResumedRuns::aRunStoppedAtAnyTimeGoesOnAsIfItHadNot()
     compare(filesIn(folder()), filesIn(whole));
 }
 
-/// Three numbers are fewer than chunks or fragments.
+/// A vector of three values is shorter than the number of chunks or fragments.
 void TestResumedRuns::messagesMayCarryEmptyParts()
 {
     for (const ProtocolInfo& protocol : protocols()) {
@@ -213,7 +213,7 @@ void TestResumedRuns::aFinishedRunIsLeftAlone()
         QVERIFY2(told.find("is finished") != std::string::npos, told.c_str());
     }
     compare(filesIn(folder()), files);
-    QCOMPARE(refusal(scenarioFrom(kTraining, {"stop.steps=204"})), std::string());  // fewer more than there are workers
+    QCOMPARE(refusal(scenarioFrom(kTraining, {"stop.steps=204"})), std::string());  // Fewer extra steps than workers.
 }
 
 void TestResumedRuns::theDataMayLieElsewhereButNotBeOthers()
@@ -255,7 +255,7 @@ void TestResumedRuns::aLimitThatShapesTheLearningRateCannotChange()
     QVERIFY2(told.find("falls to 0 at stop.epochs") != std::string::npos, told.c_str());
 }
 
-/// What was measured when the run began is still its reason, although another time would be measured now.
+/// A resumed run keeps the precision that was chosen at its start, and the timings that justified it.
 void TestResumedRuns::aChosenPrecisionStays()
 {
     const auto precisionAfter = [this](const char* limit, bool resume) {

@@ -28,7 +28,7 @@ QList<QByteArray> lines(const QString& path)
     return file.open(QIODevice::ReadOnly) ? file.readAll().trimmed().split('\n') : QList<QByteArray>();
 }
 
-/// Rows of three measures in units of very different size; the class is on which side of a plane they lie.
+/// Returns a table of three features with very different scales, whose classes are linearly separable.
 std::shared_ptr<Dataset> someTable()
 {
     auto table = std::make_shared<Dataset>();
@@ -58,7 +58,7 @@ Scenario forTables(const std::vector<std::string>& settings = {})
 
 }  // namespace
 
-/// Whole runs on the live clock, through the public interface only.
+/// Tests complete runs on the live clock through the public interface.
 class TestRun : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -102,7 +102,7 @@ void TestRun::stopsAtExactlyTheSetNumberOfSteps()
 
 void TestRun::whoDivergedIsSaidWhereTheRunIsSaidToBeFinished()
 {
-    // Three diverge within their first steps; the fourth has not done one when the time is over.
+    // Three workers diverge within their first steps. The fourth has not finished a step when the time is up.
     const Scenario scenario =
         scenarioFrom(toJson(training()),
                      {"clock=simulated", "protocol.id=isolated", "workers.step_ms=10", "workers.speed=[1, 1, 1, 0.01]",
@@ -373,7 +373,7 @@ void TestRun::probabilitiesAreThoseThatTheAnswersComeFrom()
         QCOMPARE(row, std::vector<std::uint64_t>(classes, 0));
     }
     QVERIFY(run->evaluate({})->probabilities.empty());
-    QVERIFY(!run->evaluate({}, {.onValidation = true}));  // stripes have no such part
+    QVERIFY(!run->evaluate({}, {.onValidation = true}));  // Stripes has no validation split.
 }
 
 void TestRun::aFewOfSomebodysFilesAreTakenFromAllOfThem()
@@ -459,7 +459,7 @@ void TestRun::destroyedWhileRunningLeavesNothingBehind()
 
 void TestRun::augmentationDependsOnTheSeedOnly()
 {
-    // One worker, so that nothing is left to the order of exchanges.
+    // Uses one worker, so that the result does not depend on the order of exchanges.
     const auto lossOf = [](const Scenario& scenario, int threads) {
         const auto run = startRun(scenario, {.folder = {}, .threads = threads});
         const auto evaluation = (run->wait(), run->evaluate({}));

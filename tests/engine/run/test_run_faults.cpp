@@ -14,7 +14,7 @@
 using namespace gossip;
 using namespace gossip::test;
 
-/// Faults of whole runs on the live clock, through the public interface only.
+/// Tests faults in complete runs on the live clock through the public interface.
 class TestRunFaults : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -116,7 +116,7 @@ void TestRunFaults::timelineActsAtItsTimes()
             std::find_if(watcher.events.begin(), watcher.events.end(), [&](const Event& e) { return e.kind == kind; });
         return found == watcher.events.end() ? -1.0 : found->timeS;
     };
-    // Never before its time; how long after is the machine's affair.
+    // A fault is never early. How late it is depends on the computer.
     QVERIFY(timeOf("crash") >= 0.1);
     QVERIFY(timeOf("crash-end") >= timeOf("crash") + 0.1);
     QVERIFY(timeOf("network") >= 0.15);
@@ -209,7 +209,7 @@ void TestRunFaults::aChangedTimelineActsInARunningRun()
     const auto run = startRun(scenario);
     Watcher watcher(*run);
     QVERIFY(watcher.until([&] { return watcher.saw("crash"); }));
-    QVERIFY(bool(run->setTimeline({at(0.05, 3), at(0.9, 2)})));  // 3's time is over
+    QVERIFY(bool(run->setTimeline({at(0.05, 3), at(0.9, 2)})));  // The time of worker 3's fault has passed.
     QCOMPARE(run->recordedScenario().faults.back().workers, std::vector<int>{2});
     QVERIFY(watcher.until([&] { return watcher.update.status.timeS > 1.0; }));
     std::vector<WorkerState> states;

@@ -28,6 +28,7 @@ TimeLeft::Clock::time_point at(int seconds)
 
 }  // namespace
 
+/// Tests the estimate of a run's remaining time, and the interval between checkpoints.
 class TestRunTimes : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -77,7 +78,7 @@ void TestRunTimes::aKilledRunLosesHalfAtMost()
         QVERIFY(nextS - lastS <= 30.0);
         lastS = nextS;
     }
-    QCOMPARE(gossip::checkpointDelayS(0.5, 0.0), 0.5);  // who wants them closer has them closer
+    QCOMPARE(gossip::checkpointDelayS(0.5, 0.0), 0.5);  // A shorter interval is respected.
 }
 
 QTEST_APPLESS_MAIN(TestRunTimes)

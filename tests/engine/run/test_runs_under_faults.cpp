@@ -61,7 +61,7 @@ RunStatus statusOf(Run& run)
     return update.status;
 }
 
-/// So many tenths of a second on the live clock are as many seconds on the simulated one.
+/// Returns a scenario in which a second on the simulated clock corresponds to a tenth of a second on the live clock.
 Scenario onClock(Clock clock, std::vector<Fault> faults)
 {
     Scenario scenario = scenarioFrom(kVectors);
@@ -85,7 +85,7 @@ void addClocks()
 
 }  // namespace
 
-/// What is in force in a run: on its timeline, by command, taken back, and in its files.
+/// Tests the active faults of a run: from the timeline, from commands, after undo, and in its files.
 class TestDisturbedRuns : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -200,7 +200,7 @@ void TestDisturbedRuns::whatIsTakenBackWasNever()
     QVERIFY(statusOf(*run).islands.size() == 2);
     QVERIFY(statusOf(*run).faults->slowFactor(5) == 1.0);
     run->undo(apart);
-    run->undo(apart);  // once is enough
+    run->undo(apart);  // A second undo has no effect.
     QVERIFY(run->runUntil(7.0));
     QCOMPARE(statusOf(*run).islands.size(), std::size_t(1));
 }
@@ -245,8 +245,8 @@ void TestDisturbedRuns::recordedRunsRepeatWhatWasTakenBack_data()
     }
 }
 
-/// Random commands, some taken back, now and then all restored: the folder's events give the run's own value, and the
-/// recorded scenario the same files. Only events.csv says how it came about.
+/// Posts random commands, undoes some and sometimes restores everything. The folder's events must give the run's active
+/// faults, and replaying the recorded scenario must give the same files except for events.csv.
 void TestDisturbedRuns::recordedRunsRepeatWhatWasTakenBack()
 {
     QFETCH(int, seed);

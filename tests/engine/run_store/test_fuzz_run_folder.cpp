@@ -17,7 +17,7 @@ namespace {
 const std::vector<const char*> kFiles = {"metrics.csv",   "workers.csv",  "events.csv",   "groups.csv",
                                          "exchanges.csv", "summary.json", "scenario.json"};
 
-/// Anything that may happen to a file: bytes changed, cut out, doubled, replaced by numbers at the edge.
+/// Damages a file randomly: changes, removes or duplicates bytes, or inserts extreme numbers.
 QByteArray damaged(QByteArray bytes, std::mt19937_64& random)
 {
     static const std::vector<QByteArray> kEdges = {
@@ -53,7 +53,7 @@ QByteArray damaged(QByteArray bytes, std::mt19937_64& random)
 
 }  // namespace
 
-/// A run folder may come from anywhere: whatever its files hold, reading it ends, and what it gives is within bounds.
+/// Fuzzes the run folder reader. For any file contents it must terminate and return values within bounds.
 class TestFuzzRunFolder : public QObject {
     Q_OBJECT
 private Q_SLOTS:

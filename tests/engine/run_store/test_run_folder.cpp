@@ -23,7 +23,7 @@ using Json = nlohmann::json;
 
 namespace {
 
-/// The fields of one CSV text as RFC 4180 defines them: an independent reader, also of quoted line breaks.
+/// An independent RFC 4180 parser, which also handles quoted line breaks.
 QList<QStringList> readCsv(const QByteArray& bytes)
 {
     QList<QStringList> rows{{}};
@@ -90,6 +90,7 @@ double number(const QString& text)
 
 }  // namespace
 
+/// Tests writing a run folder, including write failures and killed processes.
 class TestRunFolder : public QObject {
     Q_OBJECT
 
@@ -311,14 +312,15 @@ void TestRunFolder::killedWriterLeavesWholeLinesButForTheLast()
             }
         }
         QVERIFY(child > 0);
-        // Killed at another moment each time, but never before there is something to tear.
+        // Kills at a different moment each time, but only after the files have some content.
         QTRY_VERIFY_WITH_TIMEOUT(QFileInfo(m_base->path() + "/run/events.csv").size() > 2000 + 97 * attempt, 60'000);
         QCOMPARE(kill(child, SIGKILL), 0);
         int status = 0;
         QCOMPARE(waitpid(child, &status, 0), child);
         QVERIFY2(WIFSIGNALED(status), "the writer failed before it was killed");
         for (const char* name : {"metrics.csv", "workers.csv", "events.csv", "groups.csv"}) {
-            // A kill may tear the very last line (the system writes page by page); a reader drops what has no end.
+            // A kill may truncate the last line, because the system writes page by page. Readers drop an unterminated
+            // line.
             const QByteArray text = content(name);
             const auto lines = readCsv(text.left(text.lastIndexOf('\n') + 1));
             for (const auto& line : lines) {

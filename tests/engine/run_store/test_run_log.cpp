@@ -11,6 +11,7 @@ using namespace gossip;
 using exporters::RunLog;
 using Json = nlohmann::json;
 
+/// Tests a run's log.jsonl.
 class TestRunLog : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -28,7 +29,7 @@ private:
     {
         return std::make_unique<RunLog>(m_folder->path().toStdString(), level, "{}");
     }
-    /// Every line, each a whole document; one that is none is null.
+    /// Parses each line of the log as a JSON document. An invalid line becomes null.
     [[nodiscard]] std::vector<Json> lines(const char* name = "log.jsonl") const
     {
         QFile file(m_folder->filePath(QLatin1String(name)));
@@ -58,7 +59,7 @@ void TestRunLog::everyLineTellsWhenWhatAndTheNumbers()
     row.testAccuracy = 0.75;
     row.testLoss = std::numeric_limits<double>::quiet_NaN();
     log->add(row);
-    log->add(Event{3.0, "failed", "run", "by=divergence"});  // the end is told once
+    log->add(Event{3.0, "failed", "run", "by=divergence"});  // The end is logged only once.
     Summary summary;
     summary.outcome = RunState::failed;
     summary.failure = FailureKind::diverged;

@@ -17,7 +17,7 @@ using namespace gossip::test;
 
 namespace {
 
-/// Two sites, a cut, a crash and a slow worker, on the simulated clock.
+/// Returns a scenario on the simulated clock with two sites, a partition, a crash and a straggler.
 Scenario disturbed()
 {
     return scenarioFrom(
@@ -34,7 +34,7 @@ Scenario disturbed()
             {"at_s": 4, "kind": "corrupt", "workers": [1], "mode": "noise"}]})");
 }
 
-/// What a watcher got and what the folder says afterwards.
+/// What an observer received during a run, and the folder that the run wrote.
 struct Both {
     QTemporaryDir dir;
     std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
@@ -75,6 +75,7 @@ bool sameFault(const Fault& a, const Fault& b)
 
 }  // namespace
 
+/// Tests that reading a run folder gives what an observer received during the run.
 class TestRunReader : public QObject {
     Q_OBJECT
 private Q_SLOTS:

@@ -14,7 +14,7 @@ using exporters::Activity;
 using exporters::TimelineSpan;
 using exporters::WaitAttribution;
 
-/// Who did what when, as a file, and who kept whom waiting.
+/// Tests the timeline file, which records each node's activities, and the analysis of which node delayed which.
 class TestTimeline : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -29,7 +29,7 @@ private Q_SLOTS:
 
 namespace {
 
-/// Writes them into a run folder, so many at a time, and reads them back.
+/// Writes the spans to a run folder in batches and reads them back.
 exporters::Timeline written(const std::vector<TimelineSpan>& stretches, std::size_t together)
 {
     const QTemporaryDir dir;
@@ -87,7 +87,7 @@ void TestTimeline::inARingTheSlowestIsWaitedFor_data()
 void TestTimeline::inARingTheSlowestIsWaitedFor()
 {
     QFETCH(double, latencyS);
-    // Of four workers 2 is the last to have computed; its message goes twice round the ring.
+    // Worker 2 is the last of four to finish computing, and its message travels twice around the ring.
     std::vector<TimelineSpan> all;
     for (const int worker : {0, 1, 3}) {
         all.push_back({0.0, 0.1 + 0.01 * worker, worker, Activity::step});

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Rows of test_scenario.cpp: a document and the exact sentence that refuses it.
+// Test rows for test_scenario.cpp: an invalid document and the exact error message for it.
 row("not JSON", "{\n  \"seed\": 1,,\n}", "line 2, column 13: this is not JSON; allowed: one complete JSON document");
 row("cut off", "{\"seed\": 1", "line 1, column 11: the text ends before the JSON document does; allowed: every bracket and quotation mark closed");
 row("text after the end", "{} 3", "line 1, column 4: this is not JSON; allowed: one complete JSON document");

@@ -29,7 +29,7 @@ std::uint64_t firstSeed()
     return qEnvironmentVariable("GOSSIP_FUZZ_SEED", QStringLiteral("1")).toULongLong();
 }
 
-/// What must hold for any text at all; empty, or what does not.
+/// Checks the invariants that hold for any input. Returns the violated one, or an empty string.
 std::string whatIsWrong(const Result<Scenario>& result)
 {
     if (!result) {
@@ -55,6 +55,7 @@ std::string whatIsWrong(const Result<Scenario>& result)
 
 }  // namespace
 
+/// Fuzzes the scenario parser: a damaged document is rejected or survives a round trip.
 class FuzzScenario : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -79,7 +80,7 @@ void FuzzScenario::damagedDocumentsAreRefusedOrReadBack()
                                                .arg(QString::fromStdString(wrong), QString::fromUtf8(text.c_str()))));
     }
     qInfo("%d of %d accepted", accepted, count);
-    // Both ways must have been tried, or nothing was.
+    // The test is meaningful only if some documents were accepted and some rejected.
     QVERIFY(count < 100 || (accepted > count / 20 && accepted < count * 19 / 20));
 }
 

@@ -41,6 +41,7 @@ Scenario parsed(std::string_view json)
 
 }  // namespace
 
+/// Tests parsing, validating and writing scenarios.
 class TestScenario : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -357,7 +358,7 @@ void TestScenario::singleWorkersAndClassesHaveValuesOfTheirOwn()
     QVERIFY(augment.contrast == 0.25);
     QVERIFY(s.evaluation.metric == Metric::balancedAccuracy);
     QCOMPARE(toJson(parsed(toJson(s))), toJson(s));
-    // As a form sets them: one key at a time, and a worker that goes takes its noise along.
+    // Sets one key at a time, as the form does. Removing a worker also removes its label noise.
     Scenario changed = s;
     QVERIFY(setFieldValue(changed, "training.class_weights", "\"balanced\""));
     QVERIFY(changed.training.classWeights == ClassWeights::balanced);
@@ -428,7 +429,7 @@ void TestScenario::racesMayBeSetForSingleProtocols()
                                         {"allreduce", {{"timeout_s", 3.0}}}};
     QVERIFY(s->protocolOverrides == expected);
     QVERIFY(parsed(toJson(*s)).protocolOverrides == expected);
-    QVERIFY(s->training.learningRate == 0.1);  // the scenario's own run does not heed them
+    QVERIFY(s->training.learningRate == 0.1);  // Overrides do not apply to a plain run.
     const QString unknown = sentence(parseScenario(R"({"protocol_overrides": {"easgb": {}}})"));
     QVERIFY2(unknown.startsWith(
                  QStringLiteral("protocol_overrides.easgb: this key is not known; nearest: easgd; allowed: gosgd, ")),

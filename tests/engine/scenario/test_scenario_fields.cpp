@@ -35,7 +35,7 @@ void collectPaths(const Json& json, const std::string& path, std::set<std::strin
 
 }  // namespace
 
-/// The scenario as a form sees it: one field after the other.
+/// Tests the field-by-field access to a scenario that the form uses.
 class TestScenarioFields : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -86,7 +86,7 @@ void TestScenarioFields::peopleReadKeysAndValuesInTheirOwnWords()
     QCOMPARE(value("protocol.id", "\"allreduce\""), std::string("All in step (all-reduce)"));
     QCOMPARE(value("network.loss", "0.07"), std::string("7 %"));
     QCOMPARE(value("protocol_overrides.gosgd.probability", "0.0005"), std::string("0.05 %"));
-    QCOMPARE(value("training.momentum", "0.9"), std::string("0.9"));  // no share
+    QCOMPARE(value("training.momentum", "0.9"), std::string("0.9"));  // Not a percentage.
     QCOMPARE(value("network.latency_ms", "20"), std::string("20 ms"));
     QCOMPARE(value("network.bandwidth_mbps", "0"), std::string("unlimited"));
     QCOMPARE(keyLabel("protocol.probability").str(), std::string("Exchange probability p"));
@@ -117,7 +117,7 @@ void TestScenarioFields::fieldsReadAndSetEveryValueAtTheirBounds()
         if (field.type == FieldInfo::Type::text) {
             values = {"\"x\"", "\"名前\""};
         }
-        // Ten thousand workers only hold numbers, one each.
+        // Ten thousand workers are allowed only for a vector workload, here with one value each.
         const bool many = field.path == "workers.count" || field.path.starts_with("workload_options");
         const Scenario base =
             scenarioFrom(field.path == "topology.id" ? R"({"workers": {"count": 6}, "topology": {"id": "edges",

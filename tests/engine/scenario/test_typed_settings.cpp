@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Settings as people type them after --set: the shell eats quotation marks, and classes are called 0 or true.
+// Tests values as users type them after --set: the shell removes quotation marks, and a class may be named 0 or true.
 #include <gossip/scenario/parser.h>
 #include <gossip/spec/scenario.h>
 

@@ -75,6 +75,7 @@ std::string refusal(const TopologySpec& wanted, int workers)
 
 }  // namespace
 
+/// Tests the topologies' neighbors, mixing matrices and spectral gaps.
 class TestTopology : public QObject {
     Q_OBJECT
 
@@ -200,7 +201,8 @@ void TestTopology::gapsOfRandomGraphs()
     }
     const double found = sum / kGraphs;
     const double spread = std::sqrt((squares / kGraphs - found * found) / (kGraphs - 1));
-    // Both means are of 20 graphs: their difference has √2 times the standard error; and the table's last digit.
+    // Both means are over 20 graphs, so their difference has √2 times the standard error. The table's rounding adds to
+    // that.
     QVERIFY2(std::abs(found - mean) <= 3.0 * std::numbers::sqrt2 * spread + 0.005,
              qPrintable(QStringLiteral("%1 ± %2").arg(found).arg(spread)));
 }
@@ -237,8 +239,8 @@ void TestTopology::onePeerAveragesExactly()
 
 void TestTopology::closedFormsAgree()
 {
-    // The ring's closed form against the dense solver: the same graph as an own list of links is not known to be
-    // circulant.
+    // Compares the ring's closed form with the dense solver, which is used when the same graph is given as an edge
+    // list.
     for (const int n : {5, 12, 100}) {
         TopologySpec own = spec("edges");
         for (int i = 0; i < n; ++i) {

@@ -29,7 +29,7 @@ Scenario on(const std::string& id, std::vector<std::pair<int, int>> edges = {})
     return scenario;
 }
 
-/// The distance's factor per round, looked at every few rounds from \p first on until rounding begins to show.
+/// Measures the factor by which the distance shrinks per round, from round \p first until rounding errors dominate.
 std::optional<double> measuredRate(SerialRig& rig, int first, int every)
 {
     metrics::ConsensusRate rate;
@@ -51,6 +51,7 @@ std::optional<double> measuredRate(SerialRig& rig, int first, int every)
 
 }  // namespace
 
+/// Tests that runs follow their topology and converge at the predicted rate.
 class TestTopologyRuns : public QObject {
     Q_OBJECT
 
@@ -129,7 +130,7 @@ void TestTopologyRuns::islandsFollowTheLinks()
 
 void TestTopologyRuns::oneWayIslands()
 {
-    // A one-way cycle with one pair linked both ways: without worker 3 only that pair still hears from one another.
+    // A directed cycle with one bidirectional pair. Without worker 3, only that pair is still strongly connected.
     SerialRig rig(on("edges", {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}, {1, 0}}));
     QCOMPARE(rig.cluster.islands().size(), std::size_t(1));
     rig.serial.applyCommand(faultOf(FaultKind::crash, {3}));

@@ -13,6 +13,7 @@ namespace {
 constexpr int kWaitMs = 60000;
 }
 
+/// Tests setting up a cluster of several PCs, and starting a run on it, from the window.
 class TestSeveralPcs : public QObject {
     Q_OBJECT
 private Q_SLOTS:

@@ -38,7 +38,7 @@ gossip::Scenario averaging(const char* more = "")
 
 }  // namespace
 
-/// Workloads without images in the whole window: their numbers are seen, and set before a run.
+/// Tests the vector workloads in the main window: their values are displayed and can be set before a run.
 class TestNumbers : public QObject {
     Q_OBJECT
 private Q_SLOTS:

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The colors of theme.json and the signs of the map, judged by numbers: contrast (WCAG 2), difference (CIEDE2000) as
-// people with protanopia, deuteranopia and tritanopia see it (Machado, Oliveira, Fernandes 2009, severity 1), and
-// images in grays.
+// Tests the colors of theme.json and the symbols of the map numerically: contrast (WCAG 2), color difference
+// (CIEDE2000) under protanopia, deuteranopia and tritanopia (Machado, Oliveira and Fernandes 2009, severity 1), and
+// grayscale renderings.
 #include "ui/common/theme/theme.h"
 #include "ui/run/map/map_legend.h"
 #include "ui/run/map/message_layer.h"
@@ -261,7 +261,8 @@ void TestLook::colorsDifferForEveryEye()
     }
 }
 
-/// By its family's color, which the test above judges, or else by the shortest piece that stands beside a name.
+/// Protocols differ by their family's color, which the test above checks, or by a line style that shows in a short
+/// legend sample.
 void TestLook::everyProtocolHasALineOfItsOwn()
 {
     constexpr int kSample = 28;  // px
@@ -409,8 +410,8 @@ void TestLook::theLegendTellsAllSignsApart()
     };
     const auto machines = images(workerLegendEntries());
     const auto messages = images(messageLegendEntries(gossip::ui::theme().gossip));
-    // Six states of a worker; its number, not started, cut off, broken data, selected, server. Five signs of messages;
-    // lost, rejected.
+    // The nodes are six worker states plus: with a value, not started, disconnected, corrupt data, selected, and
+    // server. The messages are five kinds plus lost and rejected.
     QVERIFY(machines.size() == 12);
     QVERIFY(messages.size() == 7);
     for (const auto& drawn : {machines, messages}) {

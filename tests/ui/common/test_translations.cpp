@@ -46,7 +46,7 @@ QList<Entry> entriesOf(const QString& path)
     return entries;
 }
 
-/// The gaps of a text, sorted: "%1 of %2" gives "%1%2".
+/// Returns the sorted placeholders of a text: "%1 of %2" gives "%1%2".
 QString gapsOf(const QString& text)
 {
     static const QRegularExpression gap(QStringLiteral("%([1-9]|n)"));
@@ -61,6 +61,7 @@ QString gapsOf(const QString& text)
 
 }  // namespace
 
+/// Tests that the Japanese translation is complete and uses consistent terms.
 class TestTranslations : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -71,7 +72,7 @@ private Q_SLOTS:
     void theCompiledFileIsInTheProgram();
 
 private:
-    /// All that the program can say: translations, the texts of scenarios and lessons, and the manual.
+    /// Returns all Japanese text: the translations, the texts of scenarios and lessons, and the manual.
     [[nodiscard]] QStringList japaneseTexts() const;
 
     const QString m_folder = QStringLiteral(GOSSIP_SOURCE_DIR "/resources/i18n/");
@@ -171,7 +172,7 @@ void TestTranslations::bannedWordsAreNotUsed()
 
 void TestTranslations::eachThingHasOneWord()
 {
-    // Words that once stood beside the one that is used now.
+    // Former synonyms that must no longer be used.
     const QStringList others = {
         QStringLiteral("地図"),     QStringLiteral("マップ"),         QStringLiteral("計算機の図"),
         QStringLiteral("分類"),     QStringLiteral("実行フォルダー"), QStringLiteral("途中経過"),

@@ -56,6 +56,7 @@ QStringList namesOf(const std::vector<gossip::ComparedRun>& runs)
 
 }  // namespace
 
+/// Tests comparing finished runs in the window.
 class TestFinishedRuns : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -172,7 +173,7 @@ void TestFinishedRuns::aDozenRunsAreToldApart()
     QCOMPARE(lines[5].pen().color(), theme().allReduce);  // as in every race
     runs[7].scenario.seed = 2;
     const auto seeds = runLines(runs, names, PlottedMetric::accuracy, RaceAxis::time, gossip::Metric::accuracy);
-    QCOMPARE(seeds[7].pen(), seeds[0].pen());  // who compares settings is not asked to tell seeds apart
+    QCOMPARE(seeds[7].pen(), seeds[0].pen());  // Seeds share one pen.
 }
 
 void TestFinishedRuns::droppedFoldersStandSideBySide()
@@ -206,7 +207,7 @@ void TestFinishedRuns::droppedFoldersStandSideBySide()
     QVERIFY(page().slide().savePng(png));
     QCOMPARE(gossip::provenanceOf(png.toStdString())->scenario.name, std::string("crashing"));
 
-    drop({m_often});  // known already
+    drop({m_often});  // Already loaded.
     m_rig.window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_rig.window.get()));
     table->setFocus();

@@ -34,7 +34,7 @@ namespace {
 constexpr int kPatienceMs = 120000;
 using LaneState = gossip::RaceRun::State;
 
-/// Races within seconds.
+/// Returns a scenario whose race takes only seconds.
 gossip::Scenario small()
 {
     return *gossip::parseScenario(
@@ -56,6 +56,7 @@ int pixelsOf(const QImage& image, const QColor& color, const QRect& strip)
 
 }  // namespace
 
+/// Tests the page that compares protocols in a race.
 class TestRacePage : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -233,7 +234,7 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
     QTRY_VERIFY_WITH_TIMEOUT(!report->isBusy(), kPatienceMs);
     QVERIFY2(QFile::exists(m_folder.filePath(QStringLiteral("race.html"))), qPrintable(report->statusText()));
 
-    // The same race from a shell: equal times, to the bit.
+    // The same race from the command line gives bit-identical times.
     QProcess shell;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QStringLiteral("PATH"),

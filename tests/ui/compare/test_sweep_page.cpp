@@ -49,6 +49,7 @@ const std::vector<gossip::SweepRow> kRows = {rowOf(0, 9.0, 2e6, 0.7), rowOf(1, 8
 
 }  // namespace
 
+/// Tests the page that sets up sweeps and shows their results.
 class TestSearchPage : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -158,7 +159,7 @@ void TestSearchPage::everyImageShowsEverySettingThatItCan_data()
     QTest::addColumn<int>("chart");
     QTest::addColumn<int>("shown");
     QTest::newRow("map") << int(SweepChart::map) << 4;
-    QTest::newRow("lines") << int(SweepChart::lines) << 3;  // over the time to a goal that one missed
+    QTest::newRow("lines") << int(SweepChart::lines) << 3;  // Time to target, which one missed.
     QTest::newRow("front") << int(SweepChart::front) << 3;
     QTest::newRow("parallel") << int(SweepChart::parallel) << 4;
 }
@@ -210,11 +211,11 @@ void TestSearchPage::theScenarioProposesWhatToVary()
     type(0, QStringLiteral("10"));
     type(1, QStringLiteral("0"));
     type(2, QStringLiteral("0.05"));
-    // One run: how long it takes is told before anybody starts it.
+    // The estimated duration appears before the sweep is started.
     QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("searchCost")->text().contains(QStringLiteral("about")), kPatienceMs);
     m_rig.window->setPage(Page::prepare);
     find<QSpinBox>("searchSeeds")->setValue(2);
-    QVERIFY(!setup->plan());  // nobody waits for it there
+    QVERIFY(!setup->plan());  // Planning is deferred while the page is hidden.
     m_rig.window->setPage(Page::compare);
     QVERIFY(setup->plan());
     QVERIFY(setup->plan()->seeds.size() == 2);

@@ -40,7 +40,7 @@ namespace {
 
 constexpr int kPatienceMs = 60000;
 
-/// Numbers only, on the simulated clock: two runs of it leave the same bytes.
+/// Returns a vector scenario on the simulated clock, whose runs write identical files.
 gossip::Scenario quick()
 {
     gossip::Scenario scenario =
@@ -49,7 +49,7 @@ gossip::Scenario quick()
         "faults": [{"at_s": 0.2, "kind": "partition", "groups": ["A", "B"], "for_s": 0.3}],
         "stop": {"steps": 400}})");
     scenario.name = "it's quick";
-    scenario.title = {{"en", "A $quick `one` \\n"}, {"ja", "速い \"例\""}};  // what a shell could take for its own
+    scenario.title = {{"en", "A $quick `one` \\n"}, {"ja", "速い \"例\""}};  // Shell metacharacters.
     return scenario;
 }
 
@@ -68,6 +68,7 @@ void write(const QString& path, const QByteArray& content)
 
 }  // namespace
 
+/// Tests opening, saving and recovering scenarios, and copying the equivalent command line.
 class TestDocuments : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -136,7 +137,7 @@ void TestDocuments::cleanup()
     m_language.reset();
 }
 
-/// Runs a line in a shell, in an empty folder. \return the folder of its run
+/// Runs a shell command in an empty folder and returns the run folder that it created.
 QString TestDocuments::runLine(const QString& line)
 {
     const QString folder = m_folder.filePath(QStringLiteral("cli-%1").arg(QDir(m_folder.path()).count()));
@@ -234,7 +235,7 @@ void TestDocuments::aLineNamesFilesAndShippedScenariosWithWhatWasChanged()
     QVERIFY2(lab().document()->save(path, &why), qPrintable(why));
     m_window->actions().copyCommand->trigger();
     QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("gossiplab-cli run '%1'").arg(path));
-    scenario.workers.names[0] = "another";  // a list: no --set of one value
+    scenario.workers.names[0] = "another";  // --set cannot change one list element.
     lab().document()->setScenario(scenario);
     m_window->actions().copyCommand->trigger();
     QVERIFY(QApplication::clipboard()->text().startsWith(QStringLiteral("printf %s '{")));
@@ -253,7 +254,7 @@ void TestDocuments::everyQuotedWordReachesTheShellAsItWas()
     }
 }
 
-/// A recovery file whose window has died.
+/// Creates the recovery file of a window whose process has died, and returns its path.
 QString TestDocuments::vanishedWindow(const QByteArray& content)
 {
     QProcess gone;
@@ -400,7 +401,7 @@ void TestDocuments::anExportedFileOpensItsScenario()
     write(file, "<svg><metadata id=\"gossiplab\">" + origin + "</metadata></svg>");
     drop(file);
     QCOMPARE(gossip::toJson(lab().document()->scenario()), gossip::toJson(*gossip::checkScenario(quick())));
-    QVERIFY(lab().document()->path().isEmpty());  // saving must not put it in the image's place
+    QVERIFY(lab().document()->path().isEmpty());  // Saving must not overwrite the image.
     QVERIFY(!m_window->messageBar().isVisible());
     write(file, "<svg>" + QByteArray(origin).replace("\"steps\":400", "\"steps\":500") + "</svg>");
     drop(file);
@@ -453,12 +454,12 @@ void TestDocuments::whatIsNoScenarioIsRefusedWithItsPlaceAndARemedy()
     const QString said = m_window->messageBar().message();
     QVERIFY(m_window->messageBar().isVisible());
     QVERIFY2(said.contains(name), qPrintable(said));
-    QVERIFY2(said.size() > path.size() + 30, qPrintable(said));  // more than where
+    QVERIFY2(said.size() > path.size() + 30, qPrintable(said));  // Gives a reason too.
     QCOMPARE(gossip::toJson(lab().document()->scenario()), before);
     QFile::remove(path);
 }
 
-/// Runs the scenario on the command line and kills it once its folder holds \p file and so many records.
+/// Runs the scenario on the command line and kills it once its folder contains \p file and enough records.
 QString TestDocuments::killedRun(const QByteArray& json, const QString& file, int records)
 {
     const QString scenario = m_folder.filePath(QStringLiteral("killed.json"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The manual tells of everything that there is, in both languages, and F1 leads to it.
+// Tests that the manual covers every feature in both languages, and that F1 opens the right section.
 #include "experiment/race_files.h"
 #include "experiment/sweep_columns.h"
 #include "metrics/run_state_names.h"
@@ -37,7 +37,7 @@ const Manual::Section* find(const Manual& manual, const QString& link)
     return found == manual.sections().end() ? nullptr : &*found;
 }
 
-/// What stands below a heading, up to the next.
+/// Returns the HTML between a heading and the next one.
 QString htmlBelow(const Manual& manual, const QString& file, const QString& id)
 {
     const QString html = manual.html(file);
@@ -82,7 +82,7 @@ QStringList keysOfSummary()
     return keys;
 }
 
-/// Of every file that programs read.
+/// Maps each machine-readable output file to its column names.
 QMap<QString, QStringList> writtenFiles()
 {
     using namespace gossip::exporters;
@@ -103,7 +103,7 @@ QMap<QString, QStringList> writtenFiles()
             {QStringLiteral("summary.json"), keysOfSummary()}};
 }
 
-/// The headings of the chapters that are written, not made.
+/// Returns the headings of the hand-written chapters, as opposed to the generated ones.
 QStringList writtenPlaces(const Manual& manual)
 {
     QStringList links;
@@ -201,7 +201,7 @@ void TestManual::controls(const Manual& manual)
         }
         const QString place = manual.linkFor(widget);
         ++found;
-        // Its own, not that of what it lies in.
+        // The help topic must describe the widget itself, not its container.
         const bool isOwn =
             place.endsWith(QLatin1Char('#') + widget->objectName()) ||
             (find(manual, place) != nullptr &&

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The part of the import page that shows a table: real files, looked at as the program does.
+// Tests the table view of the import page with real files and the real importer.
 #include "tests/ui/support/cut_off.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
@@ -40,7 +40,8 @@ private Q_SLOTS:
     void noTextIsCutOff();
 
 private:
-    /// Looks at a table of 40 rows. \param head  its first row
+    /// Opens a table of 40 rows.
+    /// \param head  the table's first row
     void open(const QByteArray& head);
     [[nodiscard]] bool settles() const
     {
@@ -61,7 +62,7 @@ private:
         return std::any_of(labels.begin(), labels.end(),
                            [&](const QLabel* label) { return label->text().contains(QString::fromUtf8(words)); });
     }
-    /// As a person does it in the list of choices.
+    /// Selects a value in a combo box, as a user would.
     void choose(const char* path, const char* value) const
     {
         auto* list = qobject_cast<QComboBox*>(m_columns->findChild<ImportFields*>()->editor(path)->editor());
@@ -186,7 +187,7 @@ void TestImportColumns::noTextIsCutOff()
         QStringList cut = clippedTexts(m_columns.get());
         QVERIFY2(QTest::qWaitFor([&] { return (cut = clippedTexts(m_columns.get())).isEmpty(); }, 2000),
                  qPrintable(cut.join(QStringLiteral("; "))));
-        // No button stands on the rows.
+        // The button does not cover the rows.
         const QWidget* button = m_columns->findChild<QPushButton*>(QStringLiteral("importLabel"));
         QVERIFY(m_columns->view().geometry().bottom() < button->geometry().top());
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Own data: what the page offers beside classes. The looks are made up.
+// Tests the parts of the import page other than the class list, with fake inspection results.
 #include "tests/ui/support/import_rig.h"
 #include "ui/forms/field_editor.h"
 #include "ui/import/augmentation_preview.h"
@@ -48,7 +48,7 @@ private Q_SLOTS:
 private:
     FieldEditor* field(const char* path) { return m_rig.find<FieldEditor>(path); }
     void choose(const char* path, const char* value);
-    /// What the twelve looks of a setting show, by their first pixel.
+    /// Returns the first pixel of each of the twelve previews of an augmentation setting.
     std::set<QRgb> shades(const char* path);
     [[nodiscard]] bool says(const QString& text) const;
 

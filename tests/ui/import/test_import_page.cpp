@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Own data: what the page makes of a look at them, and what it hands to the scenario. The looks are made up.
+// Tests how the import page shows an inspected dataset and what it writes to the scenario, with fake inspection
+// results.
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/import_rig.h"
 #include "ui/common/language.h"
@@ -137,7 +138,7 @@ void TestImportPage::aLookThatIsGivenUpLeavesWhatWasFound()
     QVERIFY(m_rig.session->isReady());
     QVERIFY(m_rig.session->found() != before);
 
-    m_rig.waits = true;  // the first look at other data has nothing to go back to
+    m_rig.waits = true;  // The first inspection has no earlier result.
     m_rig.page->open(m_rig.folder.path() + QStringLiteral("/other"));
     m_rig.session->cancel();
     QVERIFY(m_rig.session->isEmpty());
@@ -161,7 +162,7 @@ void TestImportPage::whatCannotBeUsedSaysWhyAndCanBeUndone()
     QVERIFY(m_rig.session->isReady());
     QVERIFY(m_rig.page->blockingReason().isEmpty());
     QVERIFY(m_rig.find<QPushButton>("importLearn")->isEnabled());
-    m_rig.session->history()->redo();  // known already: nobody looks again
+    m_rig.session->history()->redo();  // Cached; no new inspection.
     QVERIFY(!m_rig.session->isInspecting());
     QVERIFY(!m_rig.session->failure().isEmpty());
 }
@@ -170,7 +171,7 @@ void TestImportPage::whatHasGoneCanBeFoundAgain()
 {
     m_rig.open({});
     QVERIFY(m_rig.settles());
-    m_rig.own.classes.resize(1);  // the look fails
+    m_rig.own.classes.resize(1);  // The inspection fails.
     m_rig.page->open(m_rig.folder.path() + QStringLiteral("/unplugged"));
     QVERIFY(m_rig.settles());
     QVERIFY(m_rig.find<QPushButton>("importFindAgain")->isVisible());
@@ -296,7 +297,7 @@ void TestImportPage::startingTakesWhatThePageShows()
 {
     m_rig.open({});
     QVERIFY(m_rig.settles());
-    QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));  // asks for what is entered, as a start does
+    QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));  // Commits the input, as Start does.
     const Scenario& scenario = m_rig.lab->document()->scenario();
     QCOMPARE(scenario.dataset.path, m_rig.folder.path().toStdString());
     QCOMPARE(scenario.training.batch, 16);
@@ -305,7 +306,7 @@ void TestImportPage::startingTakesWhatThePageShows()
     m_rig.lab->document()->history()->undo();
     QVERIFY(m_rig.lab->document()->scenario().dataset.path.empty());
 
-    m_rig.page->hide();  // another page is in front: it is about the scenario again
+    m_rig.page->hide();  // A hidden import page no longer affects the scenario.
     QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));
     QVERIFY(m_rig.lab->document()->scenario().dataset.path.empty());
 }
@@ -427,7 +428,7 @@ void TestImportPage::noTextIsCutOff()
                 m_rig.find<QPushButton>(view)->click();
             }
             QStringList cut = clippedTexts(m_rig.page.get());
-            for (int i = 0; i < 40 && !cut.isEmpty(); ++i) {  // until all has its place
+            for (int i = 0; i < 40 && !cut.isEmpty(); ++i) {  // Polls until the layout is done.
                 QTest::qWait(50);
                 cut = clippedTexts(m_rig.page.get());
             }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A stranger's way with own images: drop a folder on the window, look at one page, press F5.
+// Tests a new user's path: drop a folder of images on the window, review the import page, and press F5.
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/message_bar.h"
 #include "ui/import/import_page.h"
@@ -50,7 +50,7 @@ private:
     const QStringList m_classes = {QStringLiteral("良品"), QStringLiteral("キズ 深い"), QStringLiteral("dent")};
 };
 
-/// Each class is as bright as no other, with some noise.
+/// Each class has its own brightness, with some noise.
 void TestOwnData::initTestCase()
 {
     for (int number = 0; number < int(m_classes.size()); ++number) {
@@ -67,7 +67,7 @@ void TestOwnData::initTestCase()
     }
 }
 
-/// The page is in front and its look is over.
+/// Returns true once the import page is current and its inspection has finished.
 bool TestOwnData::isShown() const
 {
     const auto* page = m_rig.window->findChild<ImportPage*>();
@@ -124,7 +124,7 @@ void TestOwnData::whatHoldsNoDataSaysSoOnThePage()
     QTRY_VERIFY_WITH_TIMEOUT(!session->failure().isEmpty(), kPatienceMs);
     QVERIFY(find<QPushButton>("importFolder")->isVisible());
     QVERIFY(!m_rig.window->messageBar().isVisible());
-    m_rig.window->actions().start->trigger();  // nothing to learn from: said, not ignored
+    m_rig.window->actions().start->trigger();  // Unusable data gives a message.
     QVERIFY(!m_rig.lab().run()->isActive());
     QCOMPARE(m_rig.window->messageBar().message(), session->failure());
 }

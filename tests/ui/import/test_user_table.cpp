@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What results on own data say: every number by which pieces and at which threshold, and nothing that contradicts it.
+// Tests that the results for a user dataset state the samples and threshold of every metric, and are consistent.
 #include "ui/common/theme/theme.h"
 #include "ui/import/class_merging.h"
 #include "ui/results/cost_panel.h"
@@ -102,7 +102,7 @@ void TestOwnNumbers::run(const std::vector<std::string>& settings)
     QTRY_VERIFY_WITH_TIMEOUT(panel->inspection().has_value(), kRunMs);
 }
 
-/// Thresholds may be chosen by other pieces; the dot still stands where the figures beside it are.
+/// The threshold may be chosen on other samples, but the marker on the curve must match the metrics beside it.
 void TestOwnNumbers::theCurveShowsWhatTheFiguresSay()
 {
     gossip::Inspection inspection;
@@ -160,7 +160,7 @@ void TestOwnNumbers::whatMistakesCostComesBeforeRent()
             return label->isVisibleTo(label->parentWidget()) && label->text().startsWith(QLatin1String("Data sent"));
         });
     };
-    QVERIFY(!isRentShown());  // nobody has said that machines are rented
+    QVERIFY(!isRentShown());  // No hourly price is set.
     setPrice("priceHour", 60.0);
     QVERIFY(isRentShown());
 }

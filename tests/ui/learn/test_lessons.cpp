@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lessons in the window: step by step through questions, runs and reasons, in both languages, and a person's own
-// beside those of the program. What comes out of their runs is in property_lesson_answers.
+// Tests the lessons in the window: questions, runs and explanations in both languages, and user-written lessons.
+// test_lesson_answers checks the results of their runs.
 #include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/bundled_files.h"
@@ -108,7 +108,7 @@ void TestLessons::runToTheEnd()
     press("lessonRun");
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     processPendingEvents();
-    QCOMPARE(places(), before);  // nothing moves, whatever is said
+    QCOMPARE(places(), before);  // No text changes the layout.
 }
 
 void TestLessons::dragTo(int percent)
@@ -306,7 +306,7 @@ void TestLessons::leavingUndoesEverything()
         QVERIFY2(widget->graphicsEffect() == nullptr, qPrintable(widget->objectName()));
     }
     QTRY_COMPARE(m_rig.window->runPage().accuracyChart()->height(), before);
-    QVERIFY(isRunning());  // whoever leaves may go on watching
+    QVERIFY(isRunning());  // The run continues after leaving the lesson.
     lab().run()->stop();
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     begin(kNumbers);
@@ -426,7 +426,7 @@ void TestLessons::nothingMovesAndNothingIsCutOff()
                     cut << button->text();
                 }
             }
-            // The longest that can be said at the end: with what is chance.
+            // Uses the longest closing text, which includes the note on run-to-run variance.
             const QString chance = LessonBar::tr(" Chance alone moves this figure by some %1 points.");
             const std::string why = gossip::fillPlaceholders(textInCurrentLanguage(step.explanation).toStdString(),
                                                              [](const std::string&) { return std::string("88.8 %"); });

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Around the lessons: a pupil's locked window, the teacher's page, the tour.
+// Tests the features around the lessons: the student's locked window, the teacher's page and the tour.
 #include "datasets/catalog/lesson_catalog.h"
 #include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
@@ -80,7 +80,7 @@ void TestTeaching::firstGuessesReachTheTeacher()
     m_rig.window->lockTo(lessonCalled("03-push"), m_folder->path());
     answerAndRun(2);
     find("lessonAgain")->click();
-    answerAndRun(0);  // wiser now
+    answerAndRun(0);  // A second attempt.
     find("lessonNext")->click();
     answerAndRun(1);
     find("lessonNext")->click();
@@ -237,7 +237,7 @@ void TestTeaching::theTourEndsWithACutByHand()
     };
     pressWhatIsLit();
     QTRY_COMPARE_WITH_TIMEOUT(tour.currentStep(), TourBar::Step::watch, kPatienceMs);
-    m_rig.lab().run()->stop();  // there is nothing to cut any more
+    m_rig.lab().run()->stop();  // The run to partition is gone.
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.lab().run()->isActive(), kPatienceMs);
     QCOMPARE(tour.currentStep(), TourBar::Step::start);
     pressWhatIsLit();

@@ -62,6 +62,7 @@ QStringList column(const TimeChart& chart, const QString& name)
 
 }  // namespace
 
+/// Tests the time charts and their buffers, axes and labels.
 class TestCharts : public QObject {
     Q_OBJECT
 
@@ -486,9 +487,9 @@ void TestCharts::aBalloonSaysWhatWasKnownThen()
     chart.apply(fake::updateAt(scenario, 2.0));
     chart.show();
     const QString known = QLocale().toString(100.0 * *first.delta.records.front().metrics.testAccuracy, 'f', 1);
-    const auto values = chart.hoverValues(1.8);  // as the card does that looks back to it
+    const auto values = chart.hoverValues(1.8);  // Matches the card for that time.
     QVERIFY(std::any_of(values.begin(), values.end(), [&](const HoverValue& v) { return v.text.contains(known); }));
-    QVERIFY(chart.hoverValues(2.5).empty());  // has not been
+    QVERIFY(chart.hoverValues(2.5).empty());  // In the future.
 }
 
 void TestCharts::nobodyWaitsForWhatIsNeverMeasured()
@@ -526,7 +527,7 @@ void TestCharts::aShortRunFillsItsAxis()
 {
     TimeAxis axis;
     axis.setNewest(1.8);
-    QCOMPARE(axis.toS(), 10.0);  // who knows how long it will be
+    QCOMPARE(axis.toS(), 10.0);  // The duration is unknown.
     axis.setNewest(1.8, true);
     QVERIFY2(axis.toS() >= 1.8, qPrintable(QString::number(axis.toS())));
     QVERIFY2(axis.toS() <= 2.0, qPrintable(QString::number(axis.toS())));

@@ -34,6 +34,7 @@
 using namespace gossip::ui;
 using Type = gossip::FieldInfo::Type;
 
+/// Tests the page on which a scenario is edited.
 class TestPreparePage : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -165,7 +166,7 @@ void TestPreparePage::everyChoiceThatIsOfferedIsTakenOrExplained()
             const bool taken = formValue(m_lab->document()->scenario(), field.info.path) == '"' + choice + '"';
             FieldEditor* editor = m_page->editor(field.info.path);
             QVERIFY2(taken || !editor->errorText().isEmpty(), (field.info.path + "=" + choice).c_str());
-            QCoreApplication::sendPostedEvents();  // or each widget that goes searches all that have piled up
+            QCoreApplication::sendPostedEvents();  // Otherwise each deleted widget scans the whole queue.
             QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         }
     }
@@ -257,7 +258,7 @@ void TestPreparePage::dividingDataBySiteMakesSites()
     QVERIFY(back->dataset.partition.kind == gossip::PartitionKind::iid);
 }
 
-/// As a person would do it, of data that know sites, of such that do not, and of every way to divide them.
+/// Makes random edits as a user would, on datasets with and without sites, and for every kind of partition.
 void TestPreparePage::noEditByHandLosesAnImage()
 {
     constexpr int kClasses = 10;
@@ -561,7 +562,7 @@ void TestPreparePage::anotherScenarioForgetsWhatWasRefused()
 void TestPreparePage::whatIsBeingTypedCountsWhenSomebodyStarts()
 {
     auto* batch = qobject_cast<QLineEdit*>(m_page->editor("training.batch")->editor());
-    batch->setText(QStringLiteral("48"));  // and no word of being finished
+    batch->setText(QStringLiteral("48"));  // Without finishing the edit.
     QVERIFY(!m_lab->checkBlocked(Workspace::Blocker::invalidEntry));
     QCOMPARE(m_lab->document()->scenario().training.batch, 48);
     batch->setText(QStringLiteral("0"));
@@ -573,7 +574,7 @@ void TestPreparePage::aRefusedEntryOutlivesOtherEditsButNotAnotherScenario()
     type(m_page->editor("training.batch"), QStringLiteral("many"));
     type(m_page->editor("network.latency_ms"), QStringLiteral("12.5"));
     QVERIFY(!m_page->firstError().isEmpty());
-    Q_EMIT m_page->editor("protocol.id")->edited("protocol.id", "\"easgd\"");  // all lines are made anew
+    Q_EMIT m_page->editor("protocol.id")->edited("protocol.id", "\"easgd\"");  // Rebuilds the form.
     QVERIFY(m_page->editor("training.batch")->enteredText() == QStringLiteral("many"));
     QVERIFY(!m_page->firstError().isEmpty());
     open(QStringLiteral("straggler"));
@@ -628,7 +629,7 @@ void TestPreparePage::everyRangeIsWholeBesideItsField()
     Language spoken;
     spoken.setChoice(language);
     open(scenario);
-    m_page->resize(1180 - 72, 680 - 100);  // what the least window leaves
+    m_page->resize(1180 - 72, 680 - 100);  // The smallest window.
     QCoreApplication::processEvents();
     int checked = 0;
     for (const FormField& field : formFields(m_lab->document()->scenario())) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reports as files: made, and read back by a program that is not ours.
+// Tests the report files by reading them back with independent programs.
 #include "tests/support/report_folders.h"
 #include "ui/common/report_dialog.h"
 #include "ui/report/pagination.h"
@@ -23,7 +23,7 @@ using namespace gossip::ui;
 
 namespace {
 
-/// A file's text as poppler finds it; empty where that is not installed.
+/// Returns the text that poppler extracts from a PDF file, or an empty string if poppler is not installed.
 QString textOf(const QString& pdf)
 {
     QProcess reader;
@@ -87,7 +87,7 @@ void TestReportFiles::aPdfIsReadBackInBothLanguages()
     const std::string folder = runIn(dir, crashing());
     const QString english = write(dir, folder, "en.pdf", "en");
     const QString japanese = write(dir, folder, "ja.pdf", "ja");
-    // The scenario is inside.
+    // The file embeds the scenario.
     const QByteArray bytes = contentOf(english.toStdString());
     QVERIFY(bytes.startsWith("%PDF-"));
     QVERIFY(bytes.contains("<lab:gossiplab>"));
@@ -114,7 +114,7 @@ void TestReportFiles::aWebPageIsWholeAndLoadsNothing()
     static const QRegularExpression loads(QStringLiteral("<link|<iframe|url\\(|src=\"(?!data:)|href=|@import"));
     QVERIFY2(!page.contains(loads), qPrintable(loads.match(page).captured()));
 
-    // The only script is no program but the scenario.
+    // The only script element holds the scenario as data, not code.
     static const QRegularExpression script(QStringLiteral("<script([^>]*)>(.*?)</script>"),
                                            QRegularExpression::DotMatchesEverythingOption);
     QCOMPARE(page.count(QStringLiteral("<script")), qsizetype(1));
@@ -184,7 +184,7 @@ void TestReportFiles::aRunThatBrokeOffIsReported()
     QVERIFY(QFileInfo(write(dir, folder, "broken.pdf", "en")).size() > 10000);
 }
 
-/// Around a page's text nothing but its head and foot is drawn.
+/// Only the header and the footer are drawn outside a page's text area.
 void TestReportFiles::nothingLeavesItsPage()
 {
     if (QStandardPaths::findExecutable(QStringLiteral("pdftoppm")).isEmpty()) {
@@ -211,17 +211,17 @@ void TestReportFiles::piecesThatBelongTogetherStayTogether()
     const auto piece = [](double height, bool staysWithNext, double least = 0.0) {
         return LayoutItem{.height = height, .minHeight = least, .gap = 10.0, .keepWithNext = staysWithNext};
     };
-    // A heading moves with what it heads.
+    // A heading stays on the same page as the content after it.
     const std::vector<LayoutItem> moved{piece(60.0, false), piece(10.0, true), piece(30.0, false)};
     QCOMPARE(paginate(moved, 100.0).size(), std::size_t(2));
     QCOMPARE(paginate(moved, 100.0)[1].size(), std::size_t(2));
     QCOMPARE(paginate(moved, 120.0).size(), std::size_t(1));
-    // A figure gives way before it moves, but not below what it needs.
+    // A figure shrinks rather than move to the next page, but not below its minimum height.
     const std::vector<LayoutItem> shrunk{piece(60.0, false), piece(50.0, false, 30.0)};
     QCOMPARE(paginate(shrunk, 100.0).size(), std::size_t(1));
     QCOMPARE(paginate(shrunk, 100.0)[0][1].height, 30.0);
     QCOMPARE(paginate(shrunk, 99.0).size(), std::size_t(2));
-    // A last page of a few lines is saved by smaller gaps.
+    // Smaller gaps avoid a last page with only a few lines.
     const std::vector<LayoutItem> few{piece(45.0, false), piece(45.0, false), piece(5.0, false)};
     QCOMPARE(paginate(few, 110.0).size(), std::size_t(2));
     QCOMPARE(paginateCompactly(few, 110.0).size(), std::size_t(1));

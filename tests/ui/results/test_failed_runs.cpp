@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the window does when a run fails: it says what happened and offers what may help, a button each.
+// Tests that the window explains a failed run and offers a button for each remedy.
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/message_bar.h"
 #include "ui/common/runs_folder.h"
@@ -44,7 +44,7 @@ private Q_SLOTS:
 private:
     [[nodiscard]] Workspace& lab() { return m_rig.lab(); }
     [[nodiscard]] FailurePanel* panel() { return m_rig.window->findChild<FailurePanel*>(); }
-    /// Texts that can be read there.
+    /// Returns the visible texts.
     [[nodiscard]] QString texts()
     {
         QString all;
@@ -82,7 +82,7 @@ void TestFailedRuns::aDivergedRunOffersASmallerRateAsOneUndoStep()
     QVERIFY2(texts().contains(QStringLiteral("at a learning rate of 100")), qPrintable(texts()));
     QVERIFY(texts().contains(QDir::toNativeSeparators(lab().run()->folder())));
     QVERIFY(!m_rig.window->messageBar().isVisible());
-    // What it would say of a model that diverged: no defect was missed.
+    // The inspection results are hidden, because they would claim that a diverged model missed no defect.
     QVERIFY(!m_rig.window->findChild<QTabWidget*>(QStringLiteral("resultTabs"))->isVisible());
     QCOMPARE(remedies().size(), 2);
     QCOMPARE(remedies().first()->text(), QStringLiteral("Try a tenth of the learning rate"));
@@ -104,7 +104,7 @@ void TestFailedRuns::itsFolderTellsTheSame()
     const QString told = texts();
     const QString folder = lab().run()->folder();
     lab().document()->setScenario(endlessScenario());
-    QVERIFY(!panel()->isVisible());  // what helped the one does not help the other
+    QVERIFY(!panel()->isVisible());  // A remedy applies to one failure only.
     m_rig.window->setPage(Page::run);
     m_rig.window->openAtStart(folder);
     QTRY_VERIFY_WITH_TIMEOUT(panel()->isVisible(), kPatienceMs);

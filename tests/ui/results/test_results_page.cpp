@@ -50,6 +50,7 @@ QString allTexts(const QWidget& page)
 
 }  // namespace
 
+/// Tests the results page and its exports.
 class TestResultsPage : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -279,7 +280,7 @@ void TestResultsPage::runningModelIsEvaluatedOnDemand()
     button->setFocus();
     m_page->exports()->evaluateNow();
     QVERIFY(!button->isEnabled());
-    QVERIFY(QApplication::focusWidget() == m_page->exports());  // not the price that stands next
+    QVERIFY(QApplication::focusWidget() == m_page->exports());  // Not the next field.
     QVERIFY(evaluated.wait(kRunMs));
     QVERIFY(m_lab->run()->isActive());
     const auto evaluation = evaluated.first().first().value<gossip::Evaluation>();
@@ -307,7 +308,7 @@ void TestResultsPage::pageMayGoWhileAnExportIsUnderWay()
     runToTheEnd();
     const QString path = m_folder->filePath(QStringLiteral("late.onnx"));
     m_page->exports()->exportModel(path);
-    m_page.reset();  // waits for the file; its outcome has nobody left to tell
+    m_page.reset();  // Waits for the export and drops its result.
     m_lab.reset();
     QVERIFY(QFile::exists(path));
     QCoreApplication::processEvents();
@@ -324,7 +325,7 @@ void TestResultsPage::anOpenedFolderGivesItsModelAway()
     QVERIFY(ended.wait(kRunMs));
     QVERIFY(m_lab->run()->engineRun() == nullptr);
     QVERIFY(m_page->findChild<QPushButton*>(QStringLiteral("exportOnnx"))->isEnabled());
-    // On the live clock an earlier evaluation is sometimes the best.
+    // On the live clock an earlier evaluation is sometimes the best, which adds one choice.
     QCOMPARE(choice->count(), QFile::exists(folder + QStringLiteral("/best.onnx")) ? 2 : 1);
     choice->setCurrentIndex(0);
     const QString taken = m_folder->filePath(QStringLiteral("taken.onnx"));
@@ -444,7 +445,7 @@ void TestResultsPage::wronglyLabelledImagesAreLeftOutByTheScenario()
     data->classNames = {"good", "dent"};
     data->shape = {1, 1, 1};
     gossip::Evaluation answers;
-    for (std::uint32_t i = 0; i < 30; ++i) {  // all wrong, the later the surer
+    for (std::uint32_t i = 0; i < 30; ++i) {  // All wrong, with rising confidence.
         data->test.labels.push_back(0);
         data->test.pixels.push_back(0);
         data->test.names.push_back("good/" + std::to_string(i) + ".png");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A run's model on what a person has at hand: one image, or a table.
+// Tests predicting a single image or a table with a run's model.
 #include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/results/prediction_panel.h"

@@ -28,7 +28,7 @@ namespace {
 constexpr int kPatienceMs = 60000;
 constexpr int kImages = 30;
 
-/// Another language, with longer words.
+/// A fake translation that makes every text longer.
 class Longer : public QTranslator {
 public:
     [[nodiscard]] bool isEmpty() const override { return false; }
@@ -42,7 +42,7 @@ public:
 
 }  // namespace
 
-/// The page that tries a run's model on files.
+/// Tests the panel that applies a run's model to files.
 class TestTryPanel : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -150,7 +150,7 @@ void TestTryPanel::aDroppedFolderIsAnsweredAndExplained()
     QCOMPARE(cell(0, PredictionTableModel::File), QStringLiteral("pictures/000.pgm"));
     QVERIFY(table()->isColumnHidden(PredictionTableModel::Verdict));
 
-    // The same as the model that is exported now.
+    // The predictions equal those of the model if it is exported now.
     const std::string exported = m_folder->filePath(QStringLiteral("m.onnx")).toStdString();
     QVERIFY(bool(m_lab->run()->engineRun()->exportModel(exported, {})));
     const auto model = gossip::ModelFile::read(exported);
@@ -264,7 +264,7 @@ void TestTryPanel::anotherRunForgetsTheAnswers()
 void TestTryPanel::thePanelMayGoInTheMiddle()
 {
     m_panel->predictFiles({images()});
-    m_panel->predictFiles({images()});  // the newest wish counts
+    m_panel->predictFiles({images()});  // The latest request wins.
     m_panel.reset();
     QCoreApplication::processEvents();
 }

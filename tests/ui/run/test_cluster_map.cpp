@@ -18,7 +18,7 @@ using namespace gossip::ui;
 
 namespace {
 
-/// What a node looks like without color.
+/// Renders a node in grayscale.
 QImage grayImage(WorkerState state, bool started, bool cut)
 {
     WorkerItem item(0);
@@ -41,7 +41,7 @@ QImage grayImage(WorkerState state, bool started, bool cut)
 
 }  // namespace
 
-/// How machines are laid out, drawn and told apart.
+/// Tests how the map lays out and draws workers, and that their states can be distinguished.
 class TestClusterMap : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -191,7 +191,7 @@ void TestClusterMap::arrowsSelectNeighbors()
     map.resize(420, 520);
     QSignalSpy spy(&map, &ClusterMap::workerSelected);
     map.setScenario(fake::twoSites());
-    QCOMPARE(map.selectedWorker(), 1);  // someone is always selected
+    QCOMPARE(map.selectedWorker(), 1);  // A worker is always selected.
     const auto press = [&](Qt::Key key) {
         QTest::keyClick(&map, key);
         return map.selectedWorker();
@@ -220,7 +220,7 @@ void TestClusterMap::cutShowsAWallUntilHealed()
     QCOMPARE(map.backdrop().walls().size(), std::size_t(1));
     QVERIFY(!map.workerItem(0).appearance().cutOff);
 
-    // Parts that no straight wall separates: the smaller one is marked instead.
+    // If no straight line separates the sides of a partition, the smaller side is marked instead.
     Fault mixed = fake::faultOf(FaultKind::partition);
     mixed.groups = {{0, 6}, {1, 2, 3, 4, 5, 7}};
     update = fake::updateAfter(update, scenario, 33.0);
@@ -401,7 +401,7 @@ void TestClusterMap::numbersAreWrittenWhereTheyCanBeRead()
     for (const double radius : {13.0, 40.0}) {  // of 64 machines and of 8
         QVERIFY(differingPixels(drawn(12.5, radius), drawn(99.0, radius)) > 10);
     }
-    QCOMPARE(differingPixels(drawn(-0.001, 40.0), drawn(0.0, 40.0)), 0);  // no minus before nothing
+    QCOMPARE(differingPixels(drawn(-0.001, 40.0), drawn(0.0, 40.0)), 0);  // No negative zero.
 }
 
 void TestClusterMap::theWheelChangesANumberBeforeARunOnly()

@@ -74,6 +74,7 @@ gossip::Record recordAt(double timeS, int workers, bool evaluated)
 
 }  // namespace
 
+/// Tests the diagnostics panel and its history.
 class TestInstrumentPanel : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -121,7 +122,7 @@ void TestInstrumentPanel::theEngineComputesOnlyWhileSomebodyLooks()
     QCOMPARE(pages->currentIndex(), 0);
     QTRY_VERIFY_WITH_TIMEOUT(pages->currentIndex() == 1, kPatienceMs);
     QVERIFY(with > 0);
-    // What is drawn is what the engine says.
+    // The panel draws the values that the engine reported.
     const auto shown = history.diagnostics().newestEvaluated();
     QCOMPARE(panel.findChildren<HeatMap*>().front()->values().rows.size(), 4);
     QCOMPARE(shown->layers.size(), std::size_t(3));  // 256, 128 and the classes

@@ -20,7 +20,7 @@ const std::vector<int> kNoCut(5, 0);  // sides of the nodes
 
 }  // namespace
 
-/// What mouse and keys do on the map: faults, cuts, links, places.
+/// Tests mouse and keyboard actions on the map: faults, partitions, editing links and moving nodes.
 class TestMapActions : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -45,7 +45,7 @@ private:
     MapRig m_rig;
 };
 
-/// With the left button, in small steps, as a hand does.
+/// Drags with the left button in small steps, as a user does.
 void TestMapActions::drag(ClusterMap& map, const QPointF& from, const QPointF& to, Qt::KeyboardModifiers held)
 {
     const auto send = [&](QEvent::Type type, const QPointF& scene, Qt::MouseButton button, Qt::MouseButtons buttons) {
@@ -185,7 +185,7 @@ void TestMapActions::everyArrangementIsReachedByTheMenu()
         const auto menu = map.makeMenu();
         const QList<QAction*> actions = menu->actions().last()->menu()->actions();
         QCOMPARE(actions.size(), 7);            // best and four more; a line; again
-        QVERIFY(!actions.last()->isEnabled());  // nobody was moved
+        QVERIFY(!actions.last()->isEnabled());  // No node was moved.
         actions[i]->trigger();
         QCOMPARE(map.arrangement(), MapArrangement(i));
         QVERIFY(std::find(seen.begin(), seen.end(), map.mapLayout().centers) == seen.end());
@@ -241,9 +241,9 @@ void TestMapActions::whatAPartitionCannotSayLosesEverythingInstead()
 {
     Scenario scenario = fake::noGroups(4);
     scenario.protocol.id = "easgd";
-    // The server stays with worker 0: without it, 1 and 2 can be apart …
+    // The server stays on the side of worker 0, so a partition can disconnect workers 1 and 2.
     QVERIFY(cutOffCommand(scenario, kNoCut, {1, 2}).kind == FaultKind::partition);
-    // … but 0 alone cannot be parted from the server by a partition.
+    // A partition cannot separate worker 0 from the server.
     const Fault zero = cutOffCommand(scenario, kNoCut, {0});
     QVERIFY(zero.kind == FaultKind::link);
     QVERIFY(zero.loss == 1.0);
@@ -303,7 +303,7 @@ void TestMapActions::linksAreEditedByMouseAndKeysBeforeARun()
     QTest::keyClick(&map, Qt::Key_N);
     QCOMPARE(edits.takeFirst().at(0).value<TopologySpec>().edges.size(), std::size_t(14));
 
-    // Taking away what somebody needs to be reached is refused, and said.
+    // Removing a link that a worker needs to be reachable is rejected with a message.
     scenario.topology.id = "edges";
     scenario.topology.edges = {{0, 1}, {1, 0}, {1, 2}, {2, 1}, {2, 3}, {3, 2}, {3, 4}, {4, 3}};
     map.setScenario(scenario);

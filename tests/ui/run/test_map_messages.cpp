@@ -13,7 +13,7 @@
 using namespace gossip;
 using namespace gossip::ui;
 
-/// What flies between machines: every dot is a message, with a sign for its fate.
+/// Tests the message animation on the map: each dot is one message, with a symbol for its outcome.
 class TestMapMessages : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -55,7 +55,7 @@ void TestMapMessages::atMostFortyInFlightAndEachIsARealMessage()
         }
     }
     QVERIFY2(most >= 15, qPrintable(QString::number(most)));
-    // 1500 a second, 0.35 s in the air: 525 at once, so at least every fourteenth.
+    // 1500 messages per second that are each visible for 0.35 s make 525 at once, so at most every fourteenth is shown.
     QVERIFY2(book.samplingInterval() >= 14, qPrintable(QString::number(book.samplingInterval())));
     QVERIFY2(book.samplingInterval() <= 50, qPrintable(QString::number(book.samplingInterval())));
 }

@@ -46,6 +46,7 @@ RunOverview at(double timeS)
 
 }  // namespace
 
+/// Tests the full-screen presenter mode.
 class TestPresenter : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -71,7 +72,7 @@ private:
     WindowRig m_rig;
 };
 
-/// The platform's own screen has another size.
+/// Resizes the window explicitly, because the platform's screen has a different size.
 void TestPresenter::presentOn(QSize screen)
 {
     m_rig.window->setPresenterMode(true);
@@ -80,7 +81,7 @@ void TestPresenter::presentOn(QSize screen)
     QTRY_COMPARE(presenter().size(), screen);
 }
 
-/// The platform's own pointer may stand there already.
+/// Sends the event directly, because the platform's pointer may already be at that position.
 void TestPresenter::moveMouse()
 {
     QMouseEvent move(QEvent::MouseMove, QPointF(50, 50), QPointF(50, 50), Qt::NoButton, Qt::NoButton, Qt::NoModifier);
@@ -127,7 +128,7 @@ void TestPresenter::everyTextIsLargeEnoughAndFits()
     m_rig.window->actions().pause->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.window->workspace().run()->phase(), RunSession::Phase::paused, kPatienceMs);
     presentOn(kScreen);
-    // A cut, with the longest figures that a run of the first scenario shows.
+    // Uses a partition, with the longest values that a run of the first example shows.
     gossip::RunUpdate cut = gossip::fake::updateAt(m_rig.window->workspace().document()->scenario(), 72.0);
     cut.status.bytesSent = 12'340'000'000;
     gossip::fake::cutOff(cut, m_rig.window->workspace().document()->scenario(), 0.63, 0.47);

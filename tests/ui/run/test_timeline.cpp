@@ -44,7 +44,7 @@ Fault at(double timeS, FaultKind kind, std::vector<int> workers = {}, std::optio
     return fault;
 }
 
-/// Two sites of eight with a crash at 20 s for 10 s and a slow machine from 50 s on.
+/// Returns a scenario of eight workers at two sites, with a crash from 20 to 30 s and a straggler from 50 s on.
 Scenario planned()
 {
     Scenario scenario = fake::twoSites();
@@ -69,6 +69,7 @@ Scenario small()
 
 }  // namespace
 
+/// Tests displaying and editing the fault timeline, and the controls beside it.
 class TestTimeline : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -272,7 +273,7 @@ void TestTimeline::whatIsToComeIsEditedWhileARunGoesOn()
     QSignalSpy hints(&timeline, &Timeline::hintRequested);
     const auto plan = [&spy] { return spy.takeFirst().at(0).value<std::vector<Fault>>(); };
 
-    drag(timeline, signOf(timeline, 20), signOf(timeline, 70));  // has happened
+    drag(timeline, signOf(timeline, 20), signOf(timeline, 70));  // Already applied.
     QTest::keyClick(&timeline, Qt::Key_Delete);
     QTest::mouseClick(&timeline, Qt::LeftButton, {}, signOf(timeline, 30));  // a time that is over
     QVERIFY(QApplication::activePopupWidget() == nullptr);
@@ -317,7 +318,7 @@ void TestTimeline::anEntryThatActsWhileItIsDraggedHasHappened()
     QMouseEvent move(QEvent::MouseMove, signOf(timeline, 80), timeline.mapToGlobal(signOf(timeline, 80)), Qt::NoButton,
                      Qt::LeftButton, Qt::NoModifier);
     QCoreApplication::sendEvent(&timeline, &move);
-    QCOMPARE(timeline.marks().size(), std::size_t(1));  // the crash at 20 s never came: nobody told of it
+    QCOMPARE(timeline.marks().size(), std::size_t(1));  // No event reported the crash at 20 s.
     QVERIFY(timeline.marks()[0].fault.atS > 70.0);
     update = fake::updateAt(scenario, 50.1);
     update.delta.events = {fake::eventOf(50.0, scenario.faults[1], "slow")};
@@ -474,7 +475,7 @@ void TestTimeline::theEditorRefusesWhatTheScenarioWouldNotTake()
     const auto* apply = editor.findChild<QPushButton*>(QStringLiteral("apply"));
     QVERIFY(apply->isEnabled());
     auto* nodes = editor.findChild<QListWidget*>(QStringLiteral("nodes"));
-    nodes->item(1)->setCheckState(Qt::Unchecked);  // nobody left
+    nodes->item(1)->setCheckState(Qt::Unchecked);  // No worker is selected.
     QVERIFY(!apply->isEnabled());
     QVERIFY(!editor.findChild<QLabel*>(QStringLiteral("why"))->text().isEmpty());
     nodes->item(2)->setCheckState(Qt::Checked);
@@ -584,7 +585,7 @@ void TestTimeline::aSlowStartOrAStandstillDoesNotStretchTheScale()
     };
     go(0.0, 15.0, 0.0, 0.3);   // at this pace it would take eight minutes
     go(15.0, 50.0, 0.3, 5.0);  // the rest at 7.5 s an epoch
-    go(50.0, 70.0, 5.0, 5.0);  // everybody waits for somebody who comes back
+    go(50.0, 70.0, 5.0, 5.0);  // All wait for a crashed worker.
     go(70.0, 105.0, 5.0, 10.0);
     QStringList all;
     for (const double endS : ends) {

@@ -18,9 +18,9 @@ constexpr int kPatienceMs = 20000;
 constexpr double kPace = 20.0;
 constexpr std::uint64_t kSeed = 11;
 constexpr int kActs = 12;
-constexpr double kActedS = 0.5;  // virtual: ten steps, and commands act between two
+constexpr double kActedS = 0.5;  // Simulated: ten steps; commands apply between steps.
 
-/// Eight workers that only exchange, in virtual time, until they are stopped.
+/// Returns a scenario of eight workers that only average, on the simulated clock, until they are stopped.
 Scenario endlessAveraging()
 {
     const auto scenario = parseScenario(
@@ -30,7 +30,7 @@ Scenario endlessAveraging()
     return *scenario;
 }
 
-/// All that is in force.
+/// Returns all effective settings, for comparison.
 std::vector<double> inForce(const ActiveFaults& faults)
 {
     std::vector<double> all(faults.sides().begin(), faults.sides().end());
@@ -48,6 +48,7 @@ std::vector<double> inForce(const ActiveFaults& faults)
 
 }  // namespace
 
+/// Tests undoing and redoing faults during a run.
 class TestTakingBack : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -79,17 +80,18 @@ void TestTakingBack::init()
     QTRY_VERIFY_WITH_TIMEOUT(now().timeS > 0.0, kPatienceMs);
 }
 
-/// What is in force once everything said so far has acted.
+/// Returns the effective settings once all posted commands have been applied.
 std::vector<double> TestTakingBack::afterwards()
 {
     QSignalSpy updates(m_rig.lab().run(), &RunSession::updated);
-    updates.wait(kPatienceMs);  // the newest known may be of long before
+    updates.wait(kPatienceMs);  // The latest update may be stale.
     const double saidS = now().timeS;
     [&] { QTRY_VERIFY_WITH_TIMEOUT(now().timeS > saidS + kActedS, kPatienceMs); }();
     return inForce(*now().faults);
 }
 
-/// By key on the map, or as sliders and menus do it. Two machines always stay up, so that time goes on.
+/// Injects a random fault by a key on the map, or as the sliders and menus do. Two workers always stay up, so that time
+/// advances.
 void TestTakingBack::actAtRandom(RandomStream& random)
 {
     const auto anybody = [&random] { return int(random.below(test::kFaultWorkers - 2)); };

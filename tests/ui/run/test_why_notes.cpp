@@ -20,7 +20,7 @@ using Kind = Insight::Kind;
 
 namespace {
 
-/// What a second of an invented run measures.
+/// The metrics of one second of a fake run.
 struct Second {
     double accuracy = 0.7;
     double ownA = 0.6;  ///< own models of site A's machines
@@ -33,7 +33,7 @@ struct Second {
     std::uint64_t lost = 0;
 };
 
-/// Tells an invented run second by second.
+/// Plays a fake run second by second.
 class Story {
 public:
     explicit Story(gossip::Scenario scenario = gossip::fake::twoSites()) : m_scenario(std::move(scenario))
@@ -99,7 +99,7 @@ private:
     std::uint64_t m_lost = 0;
 };
 
-/// Without goal and limit, which have notes of their own.
+/// Returns a scenario without a target accuracy or an accuracy limit, which would add notes of their own.
 gossip::Scenario quiet()
 {
     gossip::Scenario scenario = gossip::fake::twoSites();
@@ -110,6 +110,7 @@ gossip::Scenario quiet()
 
 }  // namespace
 
+/// Tests the notes that explain what happens during a run.
 class TestWhyNotes : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -249,7 +250,7 @@ void TestWhyNotes::aStepOfTheScheduleIsToldWhenTheDistanceFalls()
 void TestWhyNotes::lossIsWhatWasMeasured()
 {
     gossip::Fault loss = gossip::fake::faultOf(FaultKind::network);
-    loss.loss = 0.9;  // what was asked for is not what is told
+    loss.loss = 0.9;  // The note reports the measured loss.
     Story story(quiet());
     story.seconds(8, {});
     story.second({}, {loss});

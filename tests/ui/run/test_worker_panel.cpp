@@ -53,6 +53,7 @@ gossip::Scenario smallSites(double seconds)
 
 }  // namespace
 
+/// Tests the panel that shows the details of one worker.
 class TestWorkerLens : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -156,7 +157,7 @@ void TestWorkerLens::aLookShowsWhatTheEngineSaysOfThatWorker()
     QVERIFY(bool(expected));
     QCOMPARE(gallery->count(), int(expected->mistakes.size()));
     QVERIFY2(gallery->count() > 0, "a worker that never saw half of the classes must be wrong somewhere");
-    // It can only ever say a class that it has seen, and its first mistake is the engine's first.
+    // The worker can only predict classes that it has seen. The first mistake shown is the engine's first.
     const auto& names = m_lab->run()->dataset()->classNames;
     QVERIFY(gallery->text(0).contains(QString::fromStdString(names[std::size_t(expected->mistakes[0].truth)])));
     QVERIFY(gallery->text(0).contains(QString::fromStdString(names[std::size_t(expected->mistakes[0].predicted)])));
@@ -260,7 +261,7 @@ void TestWorkerLens::thinnedHistoriesKeepTheirMeasurements()
     for (int i = 0; i < records; ++i) {
         update.delta.records[0].metrics.timeS = i;
         for (auto& row : update.delta.records[0].workers) {
-            // Always in an instant that is dropped
+            // The evaluations always fall on records that thinning drops.
             row.testAccuracy = i % 4 == 3 ? std::optional(double(i)) : std::nullopt;
         }
         histories.apply(update);

@@ -52,6 +52,7 @@ RunOverview factsAt(double timeS)
 
 }  // namespace
 
+/// Tests recording a run's history and browsing it in the window.
 class TestRecorder : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -92,7 +93,7 @@ void TestRecorder::start()
         lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.timeS > 0.8, kPatienceMs);
 }
 
-/// The bar's handle and the timeline tell one time at one place.
+/// The slider's handle and the timeline show the same time at the same position.
 void TestRecorder::theBarEndsBelowNow()
 {
     const auto* slider = find<QSlider>("scrub");
@@ -156,7 +157,7 @@ void TestRecorder::anEvaluationBelongsToItsInstantHoweverLateItIsKnown()
 
 void TestRecorder::recordingsOfAnyLengthStayWithinTheirBounds()
 {
-    // Few workers: bounded by count. Many workers: by memory.
+    // With few workers the history is bounded by its length, with many by its memory.
     for (const auto& [workers, updates] : {std::pair(2, 30000), std::pair(10000, 60)}) {
         const gossip::Scenario scenario = gossip::fake::noGroups(workers);
         RunRecording recording;
@@ -169,7 +170,7 @@ void TestRecorder::recordingsOfAnyLengthStayWithinTheirBounds()
             QVERIFY(recording.bytes() <= RunRecording::kMaxBytes || recording.momentCount() <= 2);
         }
         QCOMPARE(recording.newestS(), double(updates - 1));
-        // Evenly spread: wherever one looks, a moment is not far.
+        // The retained snapshots are evenly spaced, so every time has one nearby.
         double farthest = 0.0;
         for (int t = 0; t < updates; ++t) {
             farthest = std::max(farthest, t - recording.at(t).update.status.timeS);
@@ -235,7 +236,7 @@ void TestRecorder::lookingBackShowsThatMomentEverywhere()
              qPrintable(find<QLabel>("past")->text()));
     QVERIFY(!find<QPushButton>("crash")->isVisible());
 
-    // The run goes on, and what is shown stays.
+    // The run continues while the displayed snapshot stays the same.
     const double wasS = lab().run()->latest().status.timeS;
     QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().status.timeS > wasS + 0.5, kPatienceMs);
     QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::running);
@@ -302,7 +303,7 @@ void TestRecorder::afterTheEndTheRunCanBeLookedThrough()
     const QString over = find<QPushButton>("toLive")->text();
     QVERIFY2(over.contains(QStringLiteral("end")), qPrintable(over));
     page().history()->backToLive();
-    // Another scenario has no past.
+    // Opening another scenario clears the history.
     lab().document()->setScenario(gossip::fake::noGroups(3));
     QVERIFY(page().history()->isEmpty());
     QVERIFY(!find<QSlider>("scrub")->isEnabled());
@@ -328,7 +329,7 @@ void TestRecorder::aPlanTakenBackShowsTheRunsFaultsAgain()
     QVERIFY(page().editor()->setPlannedFaults({later}, QStringLiteral("moved")));
     QVERIFY(!marks()[0].past);
     theBarEndsBelowNow();
-    // The run can still be looked through, and is told to be over.
+    // The run's history can still be browsed, and the run is shown as ended.
     const double end = lab().run()->latest().status.timeS;
     page().history()->lookBack(0.3);
     QVERIFY2(find<QLabel>("past")->text().contains(QLocale().toString(0.3, 'f', 1)),

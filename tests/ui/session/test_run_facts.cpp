@@ -69,6 +69,7 @@ QString said(const std::vector<gossip::RunUpdate>& updates)
 
 }  // namespace
 
+/// Tests the facts that the window derives from a run's updates, and their texts.
 class TestRunFacts : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -175,12 +176,12 @@ void TestRunFacts::nowIsOnlyWhatWasMeasuredAfterTheRepair()
         update.status.faults = std::make_shared<const gossip::ActiveFaults>(disturbed);
         return update;
     };
-    // An evaluation is known some time after its instant.
+    // An evaluation arrives some time after the moment that it describes.
     const gossip::RunUpdate late = after(31, 29.9, 0.5);
     QVERIFY2(!said({during, late}).contains(QStringLiteral("now")), qPrintable(said({during, late})));
     const QString sentence = said({during, late, after(33, 32, 0.7)});
     QVERIFY2(sentence.contains(QStringLiteral("40.0 % at the repair, now 60.0 %")), qPrintable(sentence));
-    // Repair and measurement told at once.
+    // The reconnection and the evaluation arrive in the same update.
     const QString atOnce = said({during, after(31, 30.5, 0.7)});
     QVERIFY2(atOnce.contains(QStringLiteral("30.0 % at the repair, now 60.0 %")), qPrintable(atOnce));
 }

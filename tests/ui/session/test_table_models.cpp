@@ -48,6 +48,7 @@ double contrast(const QColor& a, const QColor& b)
 
 }  // namespace
 
+/// Tests the table models that show a run's workers and events.
 class TestModels : public QObject {
     Q_OBJECT
 private Q_SLOTS:

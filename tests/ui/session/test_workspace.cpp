@@ -23,7 +23,7 @@ namespace {
 
 constexpr int kPatienceMs = 20000;
 
-/// Four small workers on the generated stripes; ends after so many steps of all together.
+/// Returns a scenario of four workers on the stripes dataset that ends after \p steps steps in total.
 gossip::Scenario smallScenario(std::uint64_t steps)
 {
     gossip::Scenario scenario;
@@ -49,6 +49,7 @@ gossip::Scenario endlessScenario()
 
 }  // namespace
 
+/// Tests Workspace, which connects the scenario document with the run session.
 class TestLab : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -260,7 +261,7 @@ void TestLab::whatCannotBeReadLeavesTheLastRunItsName()
     lab.start();
     QVERIFY(failed.wait(kPatienceMs));
     QCOMPARE(lab.run()->scenario().name, std::string("small"));
-    QVERIFY(lab.run()->scenario().dataset.path.empty());  // so nobody takes its images for the others
+    QVERIFY(lab.run()->scenario().dataset.path.empty());  // Not confused with the other dataset.
     QCOMPARE(lab.run()->folder(), folder);
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a person meets first: everything is on the screen, told apart, named, and leads on.
+// Tests the first impression of the window: everything is visible, distinguishable and labeled, and leads to a next
+// step.
 #include "tests/ui/support/fake_run.h"
 #include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
@@ -44,7 +45,7 @@ double contrast(const QColor& a, const QColor& b)
     return (high + 0.05) / (low + 0.05);
 }
 
-/// The most that any pixel of the upper left corner, where the box stands, differs from the ground.
+/// Returns the largest contrast between the background and any pixel of the check box's indicator.
 double boxContrast(QCheckBox& box)
 {
     const QImage image = box.grab(QRect(0, 0, 20, box.height())).toImage();
@@ -274,7 +275,7 @@ void TestLooks::faultsThatOverlapStandInRows()
                                        {FaultKind::slow, 1, 8.5, INFINITY}};
     const std::vector<ChartFaultStrip> stretches = layOutFaultStrips(bands, 20.0);
     QCOMPARE(stretches.size(), std::size_t(3));
-    QCOMPARE(stretches[0].workers, (std::vector<int>{2, 5}));  // of one kind: one stretch
+    QCOMPARE(stretches[0].workers, (std::vector<int>{2, 5}));  // Same kind: one span.
     QCOMPARE(stretches[0].endS, 8.0);
     QCOMPARE(stretches[1].row, 1);
     QCOMPARE(stretches[2].row, 0);  // the first row is free again
@@ -336,7 +337,7 @@ void TestLooks::aSlowProtocolDoesNotSqueezeTheOthers()
     QVERIFY(curves.valueAt(0.5) < 40.0);  // the quick one has nearly half of the width
     curves.setLogarithmic(false);
     curves.setLines(RaceAxis::time, 0.8, {{"gosgd", true, quick}, {"allreduce", true, slow}});
-    QVERIFY(!curves.isLogarithmic());  // a person's choice stays
+    QVERIFY(!curves.isLogarithmic());  // The user's choice is kept.
 }
 
 void TestLooks::curvesOfARaceCanBeLookedAtClosely()

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The window speaks of what it shows: the run that was, the race that goes on, the value as it was when it was
-// measured.
+// Tests that displayed values belong to the run, race or measurement that is shown, even after the scenario has
+// changed.
 #include "tests/ui/support/fake_run.h"
 #include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
@@ -39,7 +39,7 @@ namespace {
 
 constexpr int kPatienceMs = 120000;
 
-/// Two seconds in virtual time; worker 2 is down from the first on.
+/// Returns a scenario of two simulated seconds in which worker 2 crashes after one second.
 gossip::Scenario shortScenario()
 {
     gossip::Scenario scenario = endlessScenario();
@@ -100,11 +100,11 @@ private:
     {
         return m_rig.window->findChild<Widget*>(QLatin1String(name));
     }
-    /// Nothing is unsaved.
+    /// Opens a scenario without leaving unsaved changes.
     void open(const gossip::Scenario& scenario);
     void runToTheEnd(const gossip::Scenario& scenario);
     void startEndless();
-    /// Presses this in the next question, if one comes.
+    /// Presses \p button in any message box that opens while the returned timer exists.
     [[nodiscard]] static std::unique_ptr<QTimer> answer(const QString& button);
 
     WindowRig m_rig;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Every page in both languages: no text is cut off on any screen, every control explains itself and has a name.
+// Tests every page in both languages: no text is clipped at any screen size, and every control has a name and a help
+// text.
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/fake_run.h"
 #include "tests/ui/support/waiting.h"
@@ -36,7 +37,7 @@ namespace {
 
 constexpr int kPatienceMs = 60000;
 constexpr int kMaxTabs = 250;  // more than any page has controls
-constexpr int kSettles = 40;   // looks at a page before what is cut off counts
+constexpr int kSettles = 40;   // Polls of a page before clipping counts as a failure.
 constexpr std::array kSizes = {kScreen1920At200, kScreen1366At125,  QSize(1180, 680),
                                QSize(1280, 800), QSize(1920, 1080), QSize(3840, 2160)};
 
@@ -63,7 +64,7 @@ QString nameOf(const QWidget* widget)
              button ? button->text() : QString());
 }
 
-/// A slider's explanation stands on what it is a part of.
+/// Returns a widget's help text. For a slider, that is the text of the control that contains it.
 QString explanationOf(const QWidget* widget)
 {
     return widget->whatsThis().isEmpty() && widget->parentWidget() ? widget->parentWidget()->whatsThis()
@@ -194,7 +195,7 @@ void TestEveryPage::theTabKeyReachesEveryControl()
 void TestEveryPage::checkPage(const QString& state)
 {
     QStringList clipped = clippedTexts(m_rig.window.get());
-    for (int i = 0; i < kSettles && !clipped.isEmpty(); ++i) {  // on a busy machine a new text may wait for its room
+    for (int i = 0; i < kSettles && !clipped.isEmpty(); ++i) {  // Polls until the layout has caught up.
         QTest::qWait(50);
         clipped = clippedTexts(m_rig.window.get());
     }
@@ -308,7 +309,7 @@ void TestEveryPage::longNamesDoNotOverlapOnTheMap()
     ClusterMap& map = *m_rig.window->runPage().map();
     map.setArrangement(MapArrangement(arrangement));
     processPendingEvents();
-    const auto nameOf = [&map](int node) {  // of what is written, not of what there would be room for
+    const auto nameOf = [&map](int node) {  // The drawn text, not the available space.
         const WorkerItem& item = map.workerItem(node);
         const double width = std::min(QFontMetricsF(unscaledFont()).horizontalAdvance(item.appearance().name),
                                       item.appearance().maxNameWidth);

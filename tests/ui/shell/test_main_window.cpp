@@ -34,6 +34,7 @@ constexpr int kPatienceMs = 20000;
 
 }  // namespace
 
+/// Tests the main window's navigation, actions and layout.
 class TestMainWindow : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -398,7 +399,7 @@ void TestMainWindow::everyTextFollowsTheWindowsSize()
         QVERIFY(compared > 100);
         QVERIFY2(stuck.isEmpty(), qPrintable(stuck.join(u'\n')));
     }
-    m_rig.open();  // the next window begins with what was in force
+    m_rig.open();  // The next window keeps the settings.
     QCOMPARE(QFontInfo(find<QWidget>("cut")->font()).pixelSize(), 13);
 }
 

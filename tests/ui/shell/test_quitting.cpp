@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Closing the window, or opening something else, while a run or a race goes on.
+// Tests closing the window, or opening another document, while a run or a race is in progress.
 #include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/bundled_files.h"
@@ -44,7 +44,7 @@ private:
     void closeAnswering(const QStringList& buttons);
 
     WindowRig m_rig;
-    QStringList m_asked;  ///< sentences
+    QStringList m_asked;  ///< The texts of the questions.
 };
 
 void TestLeaving::startRun()
@@ -58,7 +58,7 @@ void TestLeaving::startRun()
         lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.steps > 8, kPatienceMs);
 }
 
-/// Presses these in the next questions, one after the other.
+/// Presses these buttons in the next message boxes, one in each.
 void TestLeaving::answer(const QStringList& buttons)
 {
     if (buttons.isEmpty()) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One scenario, one truth: what was looked at or changed last is what starts, from every page, and nothing is lost.
+// Tests that Start runs the scenario that was viewed or edited last, from every page, and that no edit is lost.
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/message_bar.h"
 #include "ui/import/import_page.h"
@@ -65,7 +65,7 @@ private:
     QTemporaryDir m_folder;
 };
 
-/// Three classes, each as bright as no other.
+/// Creates three classes, each with its own brightness.
 void TestWhatStarts::initTestCase()
 {
     const QStringList classes = {QStringLiteral("ok"), QStringLiteral("dent"), QStringLiteral("scratch")};
@@ -106,7 +106,7 @@ void TestWhatStarts::end()
 void TestWhatStarts::ownDataStartFromEveryPage()
 {
     QVERIFY(isLookedThrough());
-    QVERIFY(!lab().document()->isModified());  // nobody has decided anything that could be lost
+    QVERIFY(!lab().document()->isModified());  // The user has changed nothing yet.
     m_rig.window->setPage(Page::run);
     QVERIFY2(m_rig.window->windowTitle().startsWith(QFileInfo(m_folder.path()).fileName()),
              qPrintable(m_rig.window->windowTitle()));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a window must stand: being closed, translated and played with by somebody impatient, while a run goes on.
-// GOSSIP_ACTIONS sets how many random actions are done (300; 1000 in the stress tests), GOSSIP_ACTION_SEED which.
+// Stress tests of the window during a run: closing it, changing its language, and random user actions.
+// GOSSIP_ACTIONS sets the number of random actions (default: 300), and GOSSIP_ACTION_SEED their seed.
 #include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/run/map/cluster_map.h"
@@ -26,7 +26,7 @@ namespace {
 constexpr int kPatienceMs = 60000;
 constexpr int kSlowestMs = 20000;  // an action that holds the window for so long would be a hang
 
-/// Dialogs and menus that actions open are left again.
+/// Closes any dialog or menu that an action opens.
 class Leaver : public QObject {
 public:
     Leaver()
@@ -53,7 +53,7 @@ int fromEnvironment(const char* name, int otherwise)
     return given ? value : otherwise;
 }
 
-/// Somebody who does whatever there is to do.
+/// Simulates a user who performs random actions.
 class Player {
 public:
     Player(MainWindow& window, Language& language, unsigned seed)
@@ -62,7 +62,7 @@ public:
           m_random(seed)
     {}
 
-    /// \return what was done
+    /// Performs one action and returns its description.
     QString act()
     {
         switch (below(9)) {
@@ -198,7 +198,7 @@ private:
         }
     }
 
-    /// What keeps runs coming: back to a small scenario, start, disturb.
+    /// Keeps runs going: returns to a small scenario, starts it, or injects a fault.
     QString fault()
     {
         if (!m_window.workspace().run()->isActive()) {
@@ -302,7 +302,7 @@ void TestWindowLife::randomActionsNeitherCrashNorHang()
     m_rig.window->setPresenterMode(false);
     m_rig.lab().run()->stop();
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.lab().run()->isActive(), kPatienceMs);
-    // It still works afterwards.
+    // The window still works afterwards.
     start();
     m_rig.close();
 }

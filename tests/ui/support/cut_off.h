@@ -11,10 +11,10 @@
 #include <QStringList>
 #include <QTabBar>
 
-/// Which texts of a window a person could not read to their end.
+/// Finds the texts in a window that are clipped.
 namespace gossip::ui {
 
-/// Tab buttons, popups, scroll bars and the like belong to a control, they are none.
+/// Returns true for parts of another control, such as tab buttons, popups and scroll bars.
 inline bool isPartOfAnother(const QWidget* widget)
 {
     if (qobject_cast<const QScrollBar*>(widget) || qobject_cast<const QHeaderView*>(widget) ||
@@ -31,7 +31,7 @@ inline bool isPartOfAnother(const QWidget* widget)
            widget->objectName().startsWith(QLatin1String("qt_"));
 }
 
-/// What of a label's text would not be seen; empty: nothing.
+/// Describes how a label's text is clipped, or returns an empty string if it is fully visible.
 inline QString clipped(const QLabel* label)
 {
     if (label->text().isEmpty() || !label->pixmap().isNull() || label->visibleRegion().isEmpty()) {

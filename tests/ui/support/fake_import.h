@@ -11,19 +11,19 @@
 #include <utility>
 #include <vector>
 
-/// Made-up own data in the shape of real ones, for tests of what the window makes of them.
+/// Fake import results for testing the window without real files.
 namespace gossip::fake {
 
 struct OwnData {
     std::vector<std::pair<std::string, int>> classes = {{"good", 20}, {"scratch", 10}, {"dent", 10}};
-    std::vector<std::string> sites = {};  ///< images come from them by turns
+    std::vector<std::string> sites = {};  ///< Images are assigned to the sites in turn.
     int side = 8;
     std::vector<datasets::DataWarning> concerns = {};
-    double proposedShare = 0.0;                ///< worth holding back to choose a threshold by
-    std::vector<std::uint64_t> likeness = {};  ///< of the first images; the others are like none
+    double proposedShare = 0.0;                ///< The proposed validation fraction.
+    std::vector<std::uint64_t> likeness = {};  ///< Perceptual hashes of the first images; the others are unique.
 };
 
-/// The class that a found one belongs to, by the list in the scenario; -1: none.
+/// Returns the class that a found class is merged into by the scenario's list, or -1 if there is none.
 inline int classAfterMerging(const MergedClasses& classes, const std::string& found)
 {
     for (std::size_t i = 0; i < classes.size(); ++i) {
@@ -34,8 +34,8 @@ inline int classAfterMerging(const MergedClasses& classes, const std::string& fo
     return -1;
 }
 
-/// What a look at them finds: every fifth image of a class is for testing, and the one before it for choosing a
-/// threshold when any are to be held back. All pixels of an image are its number.
+/// Fakes the inspection of a dataset. Every fifth image of a class is a test image, and the one before it is a
+/// validation image if any are requested. All pixels of an image equal its index.
 inline Result<datasets::ImportResult>
 look(const OwnData& own, const Scenario& asked,
      datasets::ValidationPolicy holding = datasets::ValidationPolicy::fromScenario)

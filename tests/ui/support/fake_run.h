@@ -10,7 +10,7 @@
 #include <memory>
 #include <string>
 
-/// Made-up runs in the shape of real ones, for tests of what the window draws.
+/// Fake run updates for testing what the window draws.
 namespace gossip::fake {
 
 /// Two sites of equal size, each with half of the classes.
@@ -41,7 +41,7 @@ inline Scenario noGroups(int workers)
     return scenario;
 }
 
-/// All that a run of this scenario tells at one moment: everybody runs, accuracy rises, distance falls.
+/// Returns a complete update for one point in time: all workers run, accuracy rises and consensus distance falls.
 inline RunUpdate updateAt(const Scenario& scenario, double timeS, bool evaluated = true)
 {
     RunUpdate update;
@@ -81,7 +81,7 @@ inline RunUpdate updateAt(const Scenario& scenario, double timeS, bool evaluated
     return update;
 }
 
-/// The same run later: what was disturbed still is.
+/// Returns a later update of the same run, with the same active faults.
 inline RunUpdate updateAfter(const RunUpdate& before, const Scenario& scenario, double timeS)
 {
     RunUpdate update = updateAt(scenario, timeS);
@@ -99,7 +99,7 @@ inline Event eventOf(double timeS, const Fault& fault, const std::string& kind)
     return event;
 }
 
-/// Tells that the fault acts now, and what is in force since.
+/// Adds the fault's event to the update and makes the fault active.
 inline void act(RunUpdate& update, const Fault& fault)
 {
     auto since = std::make_shared<ActiveFaults>(*update.status.faults);
@@ -120,7 +120,7 @@ inline Fault cutBetweenSites(const Scenario& scenario)
 
 using gossip::test::faultOf;
 
-/// The mean of all cannot exist, each site has its own.
+/// Partitions the two sites, so that each has its own averaged model and no global one is attainable.
 inline void cutOff(RunUpdate& update, const Scenario& scenario, double a, double b)
 {
     update.status.islands.clear();

@@ -14,7 +14,7 @@
 #include <atomic>
 #include <memory>
 
-/// The import page on made-up data.
+/// The import page with fake data.
 namespace gossip::ui {
 
 struct ImportRig {
@@ -38,7 +38,7 @@ struct ImportRig {
             [this](const Scenario& asked, const datasets::LoadProgress& progress,
                    datasets::ValidationPolicy holding) -> Result<datasets::ImportResult> {
                 ++looks;
-                for (double share = 0.0; waits; share += 0.0003 * (0.3 - share)) {  // never nearly done
+                for (double share = 0.0; waits; share += 0.0003 * (0.3 - share)) {  // Never nears completion.
                     if (!progress(share)) {
                         return error("given up");
                     }
@@ -74,7 +74,7 @@ struct ImportRig {
     std::unique_ptr<ThemeStore> theme;
     fake::OwnData own;
     std::atomic<int> looks = 0;
-    std::atomic<bool> waits = false;  ///< a look goes on until it is given up or this is false
+    std::atomic<bool> waits = false;  ///< While true, an inspection blocks until it is canceled.
     std::unique_ptr<Workspace> lab;
     std::unique_ptr<ImportSession> session;
     std::unique_ptr<ImportPage> page;

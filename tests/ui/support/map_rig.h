@@ -13,10 +13,10 @@
 #include <cstdlib>
 #include <memory>
 
-/// What the tests of the map have in common.
+/// Helpers shared by the cluster map tests.
 namespace gossip::ui {
 
-/// A theme, and settings of its own.
+/// Provides a theme and temporary settings.
 struct MapRig {
     MapRig()
     {
@@ -51,7 +51,7 @@ inline MessageTrace trace(std::uint64_t id, int from, int to, MessageStatus fate
     return message;
 }
 
-/// How many pixels tell two gray images apart.
+/// Returns the number of pixels in which two grayscale images differ.
 inline int differingPixels(const QImage& a, const QImage& b)
 {
     int count = 0;

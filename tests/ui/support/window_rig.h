@@ -21,10 +21,10 @@
 
 #include <memory>
 
-/// A whole window with settings, recovery files and runs of its own.
+/// A complete main window with temporary settings, recovery files and run folders.
 namespace gossip::ui {
 
-/// Room on small or much enlarged screens, in logical px, less a title bar.
+/// The usable area of small or highly scaled screens in logical pixels, without the title bar.
 constexpr QSize kScreen1366At125(1092, 582);
 constexpr QSize kScreen1920At200(960, 508);
 
@@ -83,7 +83,7 @@ private:
     std::unique_ptr<ThemeStore> m_themes;
 };
 
-/// As a file manager does it.
+/// Drops files on the window as a file manager would.
 inline void dropFiles(MainWindow& window, const QStringList& paths)
 {
     QMimeData data;
@@ -99,7 +99,8 @@ inline void dropFiles(MainWindow& window, const QStringList& paths)
     QCoreApplication::sendEvent(&window, &event);
 }
 
-/// Four workers in two groups on the generated stripes, slow enough to be disturbed, and never over.
+/// Returns a scenario of four workers at two sites on the stripes dataset. It runs slowly enough for injecting faults
+/// and outlasts any test.
 inline gossip::Scenario endlessScenario()
 {
     gossip::Scenario scenario;
