@@ -12,7 +12,7 @@
 using namespace gossip;
 using cifarfiles::Files;
 
-/// The reader of CIFAR-10's binary layout, as a folder and as an archive, right files and hostile ones.
+/// Tests the CIFAR-10 reader on folders and archives, with valid and malicious files.
 class TestCifar10 : public QObject {
     Q_OBJECT
 
@@ -50,7 +50,7 @@ private:
         const auto data = datasets::load(spec(path));
         return data ? QStringLiteral("no failure") : QString::fromStdString(data.error().str());
     }
-    /// What every right set must be: batches in order, all planes in place.
+    /// Checks that the batches are in order and that all color planes are in place.
     static void compareWithTruth(const Dataset& data, int trainLimit = 0);
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -383,10 +383,12 @@ void TestCifar10::theRealSetLoadsWhereItIsPresent()
     DatasetSpec wanted;
     wanted.id = "cifar-10";
     wanted.path = qEnvironmentVariable("GOSSIP_TEST_CIFAR10").toStdString();
-    const auto data = datasets::load(wanted);
-    if (!data && wanted.path.empty()) {
+    const auto cifar = datasets::catalog().at(1);
+    QCOMPARE(cifar.id, wanted.id);
+    if (!cifar.available && wanted.path.empty()) {
         QSKIP("CIFAR-10 is not on this machine (GOSSIP_TEST_CIFAR10 may name its place): the real files were not read");
     }
+    const auto data = datasets::load(wanted);
     QVERIFY2(data, data ? "" : data.error().str().c_str());
     QCOMPARE((*data)->train.count(), std::size_t(50000));
     QCOMPARE((*data)->test.count(), std::size_t(10000));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lessons in the window: step by step through questions, runs and reasons, in both languages, and a person's own
-// beside those of the program. What comes out of their runs is in property_lesson_answers.
+// Tests the lessons in the window: questions, runs and explanations in both languages, and user-written lessons.
+// test_lesson_answers checks the results of their runs.
+#include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/format.h"
@@ -93,7 +94,7 @@ void TestLessons::begin(int lesson)
     }
     m_rig.window->setPage(Page::learn);
     QTest::mouseClick(cards()[lesson], Qt::LeftButton);
-    QTest::qWait(200);  // charts lay themselves out ten times a second
+    m_rig.redrawCharts();
 }
 
 void TestLessons::runToTheEnd()
@@ -106,8 +107,8 @@ void TestLessons::runToTheEnd()
     lab().run()->setPace(0.0);
     press("lessonRun");
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    QTest::qWait(50);
-    QCOMPARE(places(), before);  // nothing moves, whatever is said
+    processPendingEvents();
+    QCOMPARE(places(), before);  // No text changes the layout.
 }
 
 void TestLessons::dragTo(int percent)
@@ -305,7 +306,7 @@ void TestLessons::leavingUndoesEverything()
         QVERIFY2(widget->graphicsEffect() == nullptr, qPrintable(widget->objectName()));
     }
     QTRY_COMPARE(m_rig.window->runPage().accuracyChart()->height(), before);
-    QVERIFY(isRunning());  // whoever leaves may go on watching
+    QVERIFY(isRunning());  // The run continues after leaving the lesson.
     lab().run()->stop();
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     begin(kNumbers);
@@ -413,7 +414,7 @@ void TestLessons::nothingMovesAndNothingIsCutOff()
             gossip::Lesson alone = lesson;
             alone.steps = {step};
             bar().begin({alone}, 0);
-            QTest::qWait(20);
+            processPendingEvents();
             const QList<QLabel*> labels = bar().findChildren<QLabel*>();
             const int body = labels.last()->parentWidget()->height();
             QTRY_VERIFY(bar().height() > body + labels.first()->height());  // laid out
@@ -425,7 +426,7 @@ void TestLessons::nothingMovesAndNothingIsCutOff()
                     cut << button->text();
                 }
             }
-            // The longest that can be said at the end: with what is chance.
+            // Uses the longest closing text, which includes the note on run-to-run variance.
             const QString chance = LessonBar::tr(" Chance alone moves this figure by some %1 points.");
             const std::string why = gossip::fillPlaceholders(textInCurrentLanguage(step.explanation).toStdString(),
                                                              [](const std::string&) { return std::string("88.8 %"); });

@@ -62,6 +62,7 @@ QStringList column(const TimeChart& chart, const QString& name)
 
 }  // namespace
 
+/// Tests the time charts and their buffers, axes and labels.
 class TestCharts : public QObject {
     Q_OBJECT
 
@@ -399,20 +400,19 @@ void TestCharts::meanThatNobodyCouldFormIsNotDrawnAsTheMeanModel()
         }
         chart.apply(update);
     }
-    QTest::qWait(200);
-    const QColor blue = theme().protocolColor("gosgd");
-    double lastBlue = -1.0;
-    double lastGray = -1.0;
-    for (const QAbstractSeries* series : chart.chart()->series()) {
-        const auto* line = qobject_cast<const QLineSeries*>(series);
-        if (line == nullptr || line->count() == 0 || line->pen().widthF() < 3.0) {
-            continue;
+    const auto lastTimeOf = [&](bool inProtocolColor) {
+        double last = -1.0;
+        for (const QAbstractSeries* series : chart.chart()->series()) {
+            const auto* line = qobject_cast<const QLineSeries*>(series);
+            if (line != nullptr && line->count() > 0 && line->pen().widthF() >= 3.0 &&
+                (line->pen().color() == theme().protocolColor("gosgd")) == inProtocolColor) {
+                last = std::max(last, line->at(line->count() - 1).x() * axis.toS());
+            }
         }
-        double& last = line->pen().color() == blue ? lastBlue : lastGray;
-        last = std::max(last, line->at(line->count() - 1).x() * axis.toS());
-    }
-    QCOMPARE(lastBlue, 9.0);
-    QCOMPARE(lastGray, 20.0);
+        return last;
+    };
+    QTRY_COMPARE(lastTimeOf(true), 9.0);
+    QCOMPARE(lastTimeOf(false), 20.0);
 }
 
 void TestCharts::islandsAreRecordedOnlyDuringTheCut()
@@ -487,9 +487,9 @@ void TestCharts::aBalloonSaysWhatWasKnownThen()
     chart.apply(fake::updateAt(scenario, 2.0));
     chart.show();
     const QString known = QLocale().toString(100.0 * *first.delta.records.front().metrics.testAccuracy, 'f', 1);
-    const auto values = chart.hoverValues(1.8);  // as the card does that looks back to it
+    const auto values = chart.hoverValues(1.8);  // Matches the card for that time.
     QVERIFY(std::any_of(values.begin(), values.end(), [&](const HoverValue& v) { return v.text.contains(known); }));
-    QVERIFY(chart.hoverValues(2.5).empty());  // has not been
+    QVERIFY(chart.hoverValues(2.5).empty());  // In the future.
 }
 
 void TestCharts::nobodyWaitsForWhatIsNeverMeasured()
@@ -527,7 +527,7 @@ void TestCharts::aShortRunFillsItsAxis()
 {
     TimeAxis axis;
     axis.setNewest(1.8);
-    QCOMPARE(axis.toS(), 10.0);  // who knows how long it will be
+    QCOMPARE(axis.toS(), 10.0);  // The duration is unknown.
     axis.setNewest(1.8, true);
     QVERIFY2(axis.toS() >= 1.8, qPrintable(QString::number(axis.toS())));
     QVERIFY2(axis.toS() <= 2.0, qPrintable(QString::number(axis.toS())));
@@ -539,15 +539,21 @@ void TestCharts::hiddenChartsDrawNothing()
     LossChart chart(&axis);
     const Scenario scenario = fake::twoSites();
     chart.setScenario(scenario);
+    // A visible chart gets the same data. Once it has drawn them, the hidden one would have drawn them too.
+    TimeAxis visibleAxis;
+    LossChart visible(&visibleAxis);
+    visible.setScenario(scenario);
+    visible.resize(600, 300);
+    visible.show();
     for (int t = 0; t < 10; ++t) {
         chart.apply(fake::updateAt(scenario, t));
+        visible.apply(fake::updateAt(scenario, t));
     }
-    QTest::qWait(150);
+    QTRY_VERIFY(drawnPoints(visible) >= 90);
     QCOMPARE(drawnPoints(chart), 0);
     chart.resize(600, 300);
     chart.show();
-    QTest::qWait(150);
-    QVERIFY(drawnPoints(chart) >= 90);  // eight workers and their mean
+    QTRY_VERIFY(drawnPoints(chart) >= 90);  // eight workers and their mean
 }
 
 void TestCharts::drawnPointsStayWithinBudget()
@@ -561,8 +567,7 @@ void TestCharts::drawnPointsStayWithinBudget()
     for (int t = 0; t < 3000; ++t) {
         chart.apply(fake::updateAt(scenario, t, false));
     }
-    QTest::qWait(200);
-    QVERIFY2(drawnPoints(chart) > 1000, qPrintable(QString::number(drawnPoints(chart))));
+    QTRY_VERIFY2(drawnPoints(chart) > 1000, qPrintable(QString::number(drawnPoints(chart))));
     QVERIFY2(drawnPoints(chart) <= 8000, qPrintable(QString::number(drawnPoints(chart))));
 }
 
@@ -584,14 +589,14 @@ void TestCharts::everyNumberHasALineAndTheirMeanToo()
         }
         chart.apply(update);
     }
-    QTest::qWait(200);
-    const auto all = chart.chart()->series();
-    QCOMPARE(std::count_if(all.begin(), all.end(),
-                           [](const QAbstractSeries* series) {
-                               const auto* line = qobject_cast<const QLineSeries*>(series);
-                               return line != nullptr && line->count() == 4;
-                           }),
-             9);
+    const auto completeLines = [&chart] {
+        const auto all = chart.chart()->series();
+        return int(std::count_if(all.begin(), all.end(), [](const QAbstractSeries* series) {
+            const auto* line = qobject_cast<const QLineSeries*>(series);
+            return line != nullptr && line->count() == 4;
+        }));
+    };
+    QTRY_COMPARE(completeLines(), 9);
     QCOMPARE(column(chart, QStringLiteral("value_mean")), QStringList(4, QStringLiteral("-2")));
     QCOMPARE(chart.endLabels().size(), std::size_t(1));  // level, and named
     QCOMPARE(chart.placeholderText(), QString());

@@ -74,6 +74,7 @@ gossip::Record recordAt(double timeS, int workers, bool evaluated)
 
 }  // namespace
 
+/// Tests the diagnostics panel and its history.
 class TestInstrumentPanel : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -121,12 +122,13 @@ void TestInstrumentPanel::theEngineComputesOnlyWhileSomebodyLooks()
     QCOMPARE(pages->currentIndex(), 0);
     QTRY_VERIFY_WITH_TIMEOUT(pages->currentIndex() == 1, kPatienceMs);
     QVERIFY(with > 0);
-    // What is drawn is what the engine says.
+    // The panel draws the values that the engine reported.
     const auto shown = history.diagnostics().newestEvaluated();
     QCOMPARE(panel.findChildren<HeatMap*>().front()->values().rows.size(), 4);
     QCOMPARE(shown->layers.size(), std::size_t(3));  // 256, 128 and the classes
     panel.hide();
-    QTest::qWait(400);
+    without = 0;
+    QTRY_VERIFY_WITH_TIMEOUT(without > 3, kPatienceMs);  // The records from before hide() have arrived by then.
     const int still = with;
     without = 0;
     QTRY_VERIFY_WITH_TIMEOUT(without > 3, kPatienceMs);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/support/fake_run.h"
+#include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
@@ -45,6 +46,7 @@ RunOverview at(double timeS)
 
 }  // namespace
 
+/// Tests the full-screen presenter mode.
 class TestPresenter : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -70,7 +72,7 @@ private:
     WindowRig m_rig;
 };
 
-/// The platform's own screen has another size.
+/// Resizes the window explicitly, because the platform's screen has a different size.
 void TestPresenter::presentOn(QSize screen)
 {
     m_rig.window->setPresenterMode(true);
@@ -79,7 +81,7 @@ void TestPresenter::presentOn(QSize screen)
     QTRY_COMPARE(presenter().size(), screen);
 }
 
-/// The platform's own pointer may stand there already.
+/// Sends the event directly, because the platform's pointer may already be at that position.
 void TestPresenter::moveMouse()
 {
     QMouseEvent move(QEvent::MouseMove, QPointF(50, 50), QPointF(50, 50), Qt::NoButton, Qt::NoButton, Qt::NoModifier);
@@ -126,7 +128,7 @@ void TestPresenter::everyTextIsLargeEnoughAndFits()
     m_rig.window->actions().pause->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.window->workspace().run()->phase(), RunSession::Phase::paused, kPatienceMs);
     presentOn(kScreen);
-    // A cut, with the longest figures that a run of the first scenario shows.
+    // Uses a partition, with the longest values that a run of the first example shows.
     gossip::RunUpdate cut = gossip::fake::updateAt(m_rig.window->workspace().document()->scenario(), 72.0);
     cut.status.bytesSent = 12'340'000'000;
     gossip::fake::cutOff(cut, m_rig.window->workspace().document()->scenario(), 0.63, 0.47);
@@ -206,13 +208,13 @@ void TestPresenter::faultButtonsCoverNothing()
     QFETCH(QSize, screen);
     m_rig.language().setChoice(language);
     presentOn(screen);
-    QTest::qWait(50);  // for the layout
+    processPendingEvents();
     const ClusterMap& map = *m_rig.window->runPage().map();
     const QRect before(map.mapTo(&presenter(), QPoint()), map.size());
     moveMouse();
     auto* cut = presenter().findChild<QAbstractButton*>(QStringLiteral("presenterCut"));
     QTRY_VERIFY(cut->isVisible());
-    QTest::qWait(50);
+    processPendingEvents();
     const auto placeOf = [this](const QWidget& widget) {
         return QRect(widget.mapTo(&presenter(), QPoint()), widget.size());
     };
@@ -239,7 +241,7 @@ void TestPresenter::faultButtonsCoverNothing()
     QCOMPARE(buttons, 3);
     m_rig.language().setChoice(language == QLatin1String("en") ? QStringLiteral("ja")
                                                                : QStringLiteral("en"));  // while they are seen
-    QTest::qWait(50);
+    processPendingEvents();
     QVERIFY(cut->width() >= cut->fontMetrics().horizontalAdvance(cut->text()) + 16);
 }
 
@@ -249,7 +251,7 @@ void TestPresenter::viewsComeBackAfterwards()
     m_rig.window->setWindowState(Qt::WindowNoState);
     m_rig.window->resize(1280, 800);
     QTRY_COMPARE(m_rig.window->size(), QSize(1280, 800));
-    QTest::qWait(100);
+    processPendingEvents();
     const QSize map = page.map()->size();
     const QSize chart = page.accuracyChart()->size();
     m_rig.window->activateWindow();

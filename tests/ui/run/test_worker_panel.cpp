@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/support/fake_run.h"
+#include "tests/ui/support/waiting.h"
 #include "ui/common/mistake_gallery.h"
 #include "ui/common/theme/theme.h"
 #include "ui/plot/heat_map.h"
@@ -52,6 +53,7 @@ gossip::Scenario smallSites(double seconds)
 
 }  // namespace
 
+/// Tests the panel that shows the details of one worker.
 class TestWorkerLens : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -155,7 +157,7 @@ void TestWorkerLens::aLookShowsWhatTheEngineSaysOfThatWorker()
     QVERIFY(bool(expected));
     QCOMPARE(gallery->count(), int(expected->mistakes.size()));
     QVERIFY2(gallery->count() > 0, "a worker that never saw half of the classes must be wrong somewhere");
-    // It can only ever say a class that it has seen, and its first mistake is the engine's first.
+    // The worker can only predict classes that it has seen. The first mistake shown is the engine's first.
     const auto& names = m_lab->run()->dataset()->classNames;
     QVERIFY(gallery->text(0).contains(QString::fromStdString(names[std::size_t(expected->mistakes[0].truth)])));
     QVERIFY(gallery->text(0).contains(QString::fromStdString(names[std::size_t(expected->mistakes[0].predicted)])));
@@ -193,7 +195,7 @@ void TestWorkerLens::afterTheFirstLookItFollowsTheSelection()
     m_drawer->setSelectedWorker(0);
     WorkerEvaluationView* answers = find<WorkerEvaluationView>();
     auto* gallery = answers->findChild<MistakeGallery*>();
-    QTest::qWait(50);
+    processPendingEvents();
     QVERIFY(!answers->isEvaluating());
     QVERIFY(!gallery->isVisibleTo(answers));
     answers->evaluate();
@@ -259,7 +261,7 @@ void TestWorkerLens::thinnedHistoriesKeepTheirMeasurements()
     for (int i = 0; i < records; ++i) {
         update.delta.records[0].metrics.timeS = i;
         for (auto& row : update.delta.records[0].workers) {
-            // Always in an instant that is dropped
+            // The evaluations always fall on records that thinning drops.
             row.testAccuracy = i % 4 == 3 ? std::optional(double(i)) : std::nullopt;
         }
         histories.apply(update);

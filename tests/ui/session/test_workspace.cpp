@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/frozen_test_set.h"
 #include "tests/datasets/support/user_files.h"
+#include "tests/ui/support/waiting.h"
 #include "ui/common/bundled_files.h"
 #include "ui/session/workspace.h"
 
@@ -15,13 +16,14 @@
 
 using gossip::ui::bundledPath;
 using gossip::ui::RunSession;
+using gossip::ui::waitForUpdates;
 using gossip::ui::Workspace;
 
 namespace {
 
 constexpr int kPatienceMs = 20000;
 
-/// Four small workers on the generated stripes; ends after so many steps of all together.
+/// Returns a scenario of four workers on the stripes dataset that ends after \p steps steps in total.
 gossip::Scenario smallScenario(std::uint64_t steps)
 {
     gossip::Scenario scenario;
@@ -47,6 +49,7 @@ gossip::Scenario endlessScenario()
 
 }  // namespace
 
+/// Tests Workspace, which connects the scenario document with the run session.
 class TestLab : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -175,9 +178,9 @@ void TestLab::pauseHoldsTheWorkersAndStepMovesEveryOneOnce()
                              kPatienceMs);
     lab.run()->pause();
     QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::paused, kPatienceMs);
-    QTest::qWait(150);
+    QVERIFY(waitForUpdates(lab.run(), 1));
     const std::uint64_t held = lab.run()->latest().status.steps;
-    QTest::qWait(200);
+    QVERIFY(waitForUpdates(lab.run(), 5));
     QCOMPARE(lab.run()->latest().status.steps, held);
     lab.step();
     QTRY_COMPARE_WITH_TIMEOUT(lab.run()->latest().status.steps, held + 4, kPatienceMs);
@@ -258,7 +261,7 @@ void TestLab::whatCannotBeReadLeavesTheLastRunItsName()
     lab.start();
     QVERIFY(failed.wait(kPatienceMs));
     QCOMPARE(lab.run()->scenario().name, std::string("small"));
-    QVERIFY(lab.run()->scenario().dataset.path.empty());  // so nobody takes its images for the others
+    QVERIFY(lab.run()->scenario().dataset.path.empty());  // Not confused with the other dataset.
     QCOMPARE(lab.run()->folder(), folder);
 }
 
@@ -298,7 +301,7 @@ void TestLab::survivesItsDestructionAtAnyMomentOfARun()
         Workspace lab;
         lab.document()->setScenario(endlessScenario());
         lab.start();
-        QTest::qWait(7 * round);  // from "reading data" to well into training
+        QTest::qWait(7 * round);  // Deliberately destroys it at a different moment each time, from loading to training.
     }
 }
 
