@@ -23,8 +23,8 @@ while [[ ${1:-} == -* ]]; do
     esac
 done
 bin=${1:-build/release/bin}
-if [[ ! -x $bin/gossiplab-cli ]]; then
-    echo "$bin/gossiplab-cli is missing: build the preset release first" >&2
+if [[ ! -x $bin/gossiplab-bench ]]; then
+    echo "$bin/gossiplab-bench is missing: build the preset release first" >&2
     exit 2
 fi
 if ! /usr/bin/python3 -c 'import torch'; then   # Debian's Python, whichever comes first in PATH
@@ -50,11 +50,11 @@ printf -- '- caches: L1d %s, L2 %s, L3 %s\n' "$(cpu 'L1d cache')" "$(cpu 'L2 cac
 printf -- '- vector instructions: %s\n' "$(cpu Flags | tr ' ' '\n' | grep -E '^(sse4_2|avx|avx2|fma|avx512f|avx512_bf16|amx_bf16)$' | tr '\n' ' ')"
 printf -- '- system: %s\n' "$(. /etc/os-release && echo "$PRETTY_NAME")"
 
-section 'Training, evaluation, exchange, scaling, memory' "$bin/gossiplab-cli" bench
-section 'Beside PyTorch' tests/bench/versus_pytorch.sh --cli "$bin/gossiplab-cli" "${systems[@]}"
+section 'Training, evaluation, exchange, scaling, memory' "$bin/gossiplab-bench"
+section 'Beside PyTorch' tests/bench/versus_pytorch.sh --bench "$bin/gossiplab-bench" "${systems[@]}"
 if cpu Flags | grep -qw avx512f; then
-    section 'The same without AVX-512' env ONEDNN_MAX_CPU_ISA=AVX2 "$bin/gossiplab-cli" bench
-    section 'Beside PyTorch, both without AVX-512' tests/bench/versus_pytorch.sh --avx2 --cli "$bin/gossiplab-cli" "${systems[@]}"
+    section 'The same without AVX-512' env ONEDNN_MAX_CPU_ISA=AVX2 "$bin/gossiplab-bench"
+    section 'Beside PyTorch, both without AVX-512' tests/bench/versus_pytorch.sh --avx2 --bench "$bin/gossiplab-bench" "${systems[@]}"
 fi
 launcher=()
 if [[ -z ${DISPLAY:-}${WAYLAND_DISPLAY:-} ]]; then

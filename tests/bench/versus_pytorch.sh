@@ -5,11 +5,11 @@ set -euo pipefail
 
 usage() {
     cat <<'HELP'
-usage: tests/bench/versus_pytorch.sh [--install] [--rounds N] [--cli PATH] [--avx2] [--system FOLDER]...
+usage: tests/bench/versus_pytorch.sh [--install] [--rounds N] [--bench PATH] [--avx2] [--system FOLDER]...
 
   --install        install python3-torch and a fast BLAS first, if they are missing
   --rounds N       turns of each (default 3; a turn takes about 40 seconds)
-  --cli PATH       the gossiplab-cli to measure (default: build/release/bin/gossiplab-cli)
+  --bench PATH     the gossiplab-bench to measure (default: build/release/bin/gossiplab-bench)
   --avx2           let both sides use no wider vectors than AVX2, as on a processor without AVX-512
   --system FOLDER  measure the PyTorch of another system, too, e.g. a newer one made with debootstrap; needs root
 
@@ -21,7 +21,7 @@ HELP
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 install=no
 rounds=3
-cli=build/release/bin/gossiplab-cli
+bench=build/release/bin/gossiplab-bench
 systems=(/)
 # What each side may use of the processor is the same, whatever the caller's environment says.
 instructions=(-u OPENBLAS_L2_SIZE -u OPENBLAS_CORETYPE -u ONEDNN_MAX_CPU_ISA -u DNNL_MAX_CPU_ISA -u ATEN_CPU_CAPABILITY)
@@ -29,7 +29,7 @@ while [[ $# -gt 0 ]]; do
     case "$1" in
         --install) install=yes; shift ;;
         --rounds) rounds=${2:?--rounds needs a number}; shift 2 ;;
-        --cli) cli=${2:?--cli needs a path}; shift 2 ;;
+        --bench) bench=${2:?--bench needs a path}; shift 2 ;;
         --avx2) instructions+=(OPENBLAS_CORETYPE=Haswell ONEDNN_MAX_CPU_ISA=AVX2 ATEN_CPU_CAPABILITY=avx2); shift ;;
         --system) systems+=("${2:?--system needs a folder}"); shift 2 ;;
         -h | --help) usage; exit 0 ;;
@@ -40,8 +40,8 @@ if ! [[ $rounds =~ ^[1-9][0-9]*$ ]]; then
     echo "--rounds: \"$rounds\" is not a number of at least 1" >&2
     exit 2
 fi
-if [[ ! -x $cli ]]; then
-    echo "$cli is missing: build the preset release first, or give --cli" >&2
+if [[ ! -x $bench ]]; then
+    echo "$bench is missing: build the preset release first, or give --bench" >&2
     exit 2
 fi
 
@@ -71,7 +71,7 @@ results=$(mktemp)
 trap 'rm -f "$results"' EXIT
 for ((round = 1; round <= rounds; ++round)); do
     echo "turn $round of $rounds" >&2
-    steps=$(env "${instructions[@]}" "$cli" bench --steps-only --json 2>/dev/null)
+    steps=$(env "${instructions[@]}" "$bench" --steps-only --json 2>/dev/null)
     while read -r model batch precision; do
         flags=()
         [[ $precision == bf16 ]] && flags=(--bf16)
