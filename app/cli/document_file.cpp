@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/document_file.h"
 
-#include "cli/commands.h"
+#include "cli/common/output.h"
 
 #ifdef GOSSIP_REPORTS
 

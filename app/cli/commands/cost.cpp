@@ -1,22 +1,36 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
 
+#include "cli/common/output.h"
 #include "cli/common/terminal_format.h"
+#include "cli/shared_options.h"
 
 #include <gossip/distributed/node_agent.h>
+#include <gossip/metrics/cost_estimate.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/run_store/run_files.h>
 
+#include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
 #include <cmath>
+#include <memory>
 #include <optional>
+#include <string>
 
 namespace gossip::cli {
 namespace {
 
 using Json = nlohmann::ordered_json;
+
+/// Arguments of the `cost` command.
+struct CostArguments {
+    std::string folder;  ///< A run folder.
+    Prices prices;
+    ProductionAssumptions line;  ///< Terms of the production line, in the same currency as `prices`.
+    bool json = false;
+};
 
 Json orNull(const std::optional<double>& value)
 {
@@ -140,8 +154,7 @@ std::string costText(const RunFiles& run, const CostEstimate& exact, const CostA
     return lines + inspectionText(readInspection(arguments.folder), arguments);
 }
 
-}  // namespace
-
+/// Prints what a run would cost at the given prices. Returns the exit code.
 int costCommand(const CostArguments& arguments)
 {
     const Result<RunFiles> run = readRunFolder(arguments.folder);
@@ -164,6 +177,23 @@ int costCommand(const CostArguments& arguments)
     }
     const CostEstimate estimate = meter.result(arguments.prices, run->summary ? &*run->summary : nullptr);
     return printOutput(arguments.json ? costJson(*run, estimate, arguments) : costText(*run, estimate, arguments));
+}
+
+}  // namespace
+
+void addCostCommand(CLI::App& app, int& exitCode)
+{
+    const auto arguments = std::make_shared<CostArguments>();
+    CLI::App* cost = app.add_subcommand(
+        "cost", "What a run would cost with your prices: machines, data, outages, an inspection's mistakes");
+    cost->add_option("RUN_FOLDER", arguments->folder, "Folder of a run")->required();
+    addPriceOptions(*cost, arguments->prices, arguments->line);
+    cost->add_flag("--json", arguments->json, "Print JSON");
+    cost->footer("Seconds are the run's own: virtual ones on the simulated clock.\n\n"
+                 "Examples:\n"
+                 "  gossiplab-cli cost results/p002 --machine-hour 50 --gigabyte 10 --currency JPY\n"
+                 "  gossiplab-cli cost results/p002 --defects-per-thousand 10 --missed-defect 5000 --false-alarm 20");
+    cost->callback([arguments, &exitCode] { exitCode = costCommand(*arguments); });
 }
 
 }  // namespace gossip::cli

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
 
+#include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
 #include "cli/status_line.h"
@@ -10,9 +11,14 @@
 #include <gossip/scenario/data_path.h>
 #include <gossip/scenario/parser.h>
 
+#include <CLI/CLI.hpp>
+
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <memory>
+#include <string>
+#include <vector>
 
 namespace gossip::cli {
 namespace {
@@ -21,6 +27,16 @@ using datasets::ClassReport;
 using datasets::DataWarning;
 using datasets::ImportReport;
 using datasets::SourceKind;
+
+/// Arguments of the `data` command.
+struct DataArguments {
+    std::string path;                   ///< Path of the user dataset.
+    std::vector<std::string> settings;  ///< Scenario overrides of the form "a.b=value".
+    std::string csv;                    ///< Optional output file that lists how each sample was assigned.
+    std::string scenario;               ///< Optional output file for the proposed scenario.
+    bool json = false;
+    bool quiet = false;
+};
 
 constexpr int kWrapWidth = 100;  ///< Line width for wrapped sentences, in characters.
 
@@ -212,8 +228,7 @@ Result<void> writeImportFiles(const ImportReport& report, const DataArguments& a
     return platform::writeFileAtomically(arguments.scenario, toPortableJson(report.proposal, folder));
 }
 
-}  // namespace
-
+/// Inspects a user dataset and prints its contents and the proposed training setup. Returns the exit code.
 int dataCommand(const DataArguments& arguments)
 {
     const Result<Scenario> scenario = scenarioForImport(arguments);
@@ -232,6 +247,35 @@ int dataCommand(const DataArguments& arguments)
         return printDiagnostic(written.error().str(), kExitFailed);
     }
     return printOutput(arguments.json ? toJson(import->report) : importReportText(*import, arguments));
+}
+
+}  // namespace
+
+void addDataCommand(CLI::App& app, int& exitCode)
+{
+    const auto arguments = std::make_shared<DataArguments>();
+    CLI::App* data = app.add_subcommand("data", "Look through your own pictures or table before learning from them");
+    data->add_option("PATH", arguments->path,
+                     "A folder with a folder for each class (also below train and test, or below plants), a zip or tar "
+                     "archive of one, or a list or table (CSV)")
+        ->required();
+    data->add_option("--set", arguments->settings,
+                     "Change one key of the import, e.g. dataset.split.kind=random; may be repeated")
+        ->type_name("KEY=VALUE")
+        ->allow_extra_args(false);
+    data->add_option("--csv", arguments->csv, "Write where each picture went")->type_name("FILE");
+    data->add_option("--scenario", arguments->scenario, "Write the proposed scenario, for the command run")
+        ->type_name("FILE");
+    data->add_flag("--json", arguments->json, "Print JSON, with every picture");
+    data->add_flag("--quiet", arguments->quiet, "No progress on standard error");
+    data->footer("Nothing leaves this machine.\n\n"
+                 "Examples:\n"
+                 "  gossiplab-cli data our-pictures --scenario ours.json\n"
+                 "  gossiplab-cli run ours.json\n"
+                 "  gossiplab-cli data our-pictures.zip --set dataset.split.kind=random --csv where.csv\n"
+                 "  gossiplab-cli data machines.csv --set dataset.import.good_class=0 "
+                 "--set \"dataset.import.leave_out=[TWF, HDF]\"");
+    data->callback([arguments, &exitCode] { exitCode = dataCommand(*arguments); });
 }
 
 }  // namespace gossip::cli

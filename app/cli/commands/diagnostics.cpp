@@ -1,11 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
 
+#include "cli/common/output.h"
+
 #include <gossip/export/support_report.h>
 #include <gossip/run_store/run_files.h>
 
-namespace gossip::cli {
+#include <CLI/CLI.hpp>
 
+#include <memory>
+#include <string>
+
+namespace gossip::cli {
+namespace {
+
+/// Prints the information needed for a support request. Returns the exit code.
+/// \param folder  The folder of the run in question, or empty.
 int diagnosticsCommand(const std::string& folder)
 {
     SupportReportContext about{.folder = folder};
@@ -17,6 +27,18 @@ int diagnosticsCommand(const std::string& folder)
         about.scenario = *scenario;
     }
     return printOutput(supportReportText(about));
+}
+
+}  // namespace
+
+void addDiagnosticsCommand(CLI::App& app, int& exitCode)
+{
+    const auto folder = std::make_shared<std::string>();
+    CLI::App* diagnostics = app.add_subcommand(
+        "diagnostics", "Versions, machine, settings and newest messages, to paste where you ask for help");
+    diagnostics->add_option("FOLDER", *folder, "Folder of the run that it is about");
+    diagnostics->footer("No pictures, and of folders and files only the last part of their names.");
+    diagnostics->callback([folder, &exitCode] { exitCode = diagnosticsCommand(*folder); });
 }
 
 }  // namespace gossip::cli

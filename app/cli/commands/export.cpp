@@ -1,24 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/commands/export.h"
-
 #include "cli/commands.h"
+
 #include "cli/common/numbers.h"
+#include "cli/common/output.h"
 #include "cli/common/terminal_format.h"
 #include "cli/scenario_file.h"
 #include "datasets/import/import.h"
 
 #include <gossip/export/run_export.h>
-#include <gossip/model_io/provenance.h>
+#include <gossip/run/run.h>
 #include <gossip/run_store/run_files.h>
-#include <gossip/scenario/parser.h>
 
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
+#include <memory>
+#include <string>
 
 namespace gossip::cli {
 
 namespace {
+
+/// Arguments of the `export` command.
+struct ExportArguments {
+    std::string folder;  ///< The folder of a run, race or sweep.
+    std::string file;
+    ModelChoice model;
+    bool quiet = false;
+};
 
 constexpr OptionRange kWorkerIndexRange{0, 1e6};
 
@@ -57,38 +66,7 @@ int exportFromCheckpoint(const ExportArguments& arguments)
                : printDiagnostic("The model is as the run saved it after " + formatDuration(*savedS), kExitDone);
 }
 
-}  // namespace
-
-void addExportCommand(CLI::App& app, ExportArguments& arguments)
-{
-    CLI::App* command = app.add_subcommand("export", "Turn a run's folder into a file for another program");
-    command->add_option("FOLDER", arguments.folder, "Folder of a run (for .xlsx also of a race or sweep)")->required();
-    command->add_option("FILE", arguments.file, "What to write; its ending says which format (see below)")->required();
-    const auto setModel = [&arguments](const std::string& text) {
-        const Result<ModelChoice> model = readModelChoice(text);
-        if (!model) {
-            throw CLI::ValidationError("--model", model.error().str());
-        }
-        arguments.model = *model;
-    };
-    command
-        ->add_option_function<std::string>("--model", setModel,
-                                           "Of .onnx and .safetensors: mean (default), best (of the best evaluation), "
-                                           "or a worker's number, counted from 0")
-        ->type_name("WHICH");
-    command->add_flag("--quiet", arguments.quiet, "No progress on standard error");
-    std::string formats = "Formats:\n";
-    for (const ExportFormat& format : exportFormats()) {
-        formats += "  " + padded(format.extension, 14) + format.description + "\n";
-    }
-    command->footer(formats + "Each file says what scenario it comes from: gossiplab-cli show FILE.\n\n"
-                              "Examples:\n"
-                              "  gossiplab-cli export results/p002 p002.xlsx\n"
-                              "  gossiplab-cli export results/p002 worker3.onnx --model 3\n"
-                              "  gossiplab-cli run two-plants --set recording.timeline=true --out results/traced\n"
-                              "  gossiplab-cli export results/traced who-waited.json");
-}
-
+/// Exports a folder to a file for another program. Returns the exit code.
 int exportCommand(const ExportArguments& arguments)
 {
     if (isModelFormat(arguments.file) && modelFileIn(arguments.folder, arguments.model).empty()) {
@@ -104,30 +82,38 @@ int exportCommand(const ExportArguments& arguments)
     return kExitDone;
 }
 
-void addShowCommand(CLI::App& app, std::string& file)
-{
-    CLI::App* command = app.add_subcommand("show", "Print the scenario that a file or folder of Gossip Lab comes from");
-    command
-        ->add_option("FILE", file,
-                     "A picture, table, model, trace or report that Gossip Lab wrote, or the folder of a run")
-        ->required();
-    command->footer("Exit codes: 0 done, 1 the scenario in the file was changed by somebody, 2 the file has none.\n\n"
-                    "Example:\n  gossiplab-cli show accuracy.png > again.json && gossiplab-cli run again.json");
-}
+}  // namespace
 
-int showCommand(const std::string& file)
+void addExportCommand(CLI::App& app, int& exitCode)
 {
-    const Result<Provenance> found = provenanceOf(file);
-    if (!found) {
-        return printDiagnostic(found.error().str(), kExitBadInput);
+    const auto arguments = std::make_shared<ExportArguments>();
+    CLI::App* command = app.add_subcommand("export", "Turn a run's folder into a file for another program");
+    command->add_option("FOLDER", arguments->folder, "Folder of a run (for .xlsx also of a race or sweep)")->required();
+    command->add_option("FILE", arguments->file, "What to write; its ending says which format (see below)")->required();
+    const auto setModel = [arguments](const std::string& text) {
+        const Result<ModelChoice> model = readModelChoice(text);
+        if (!model) {
+            throw CLI::ValidationError("--model", model.error().str());
+        }
+        arguments->model = *model;
+    };
+    command
+        ->add_option_function<std::string>("--model", setModel,
+                                           "Of .onnx and .safetensors: mean (default), best (of the best evaluation), "
+                                           "or a worker's number, counted from 0")
+        ->type_name("WHICH");
+    command->add_flag("--quiet", arguments->quiet, "No progress on standard error");
+    std::string formats = "Formats:\n";
+    for (const ExportFormat& format : exportFormats()) {
+        formats += "  " + padded(format.extension, 14) + format.description + "\n";
     }
-    const int printed = printOutput(toJson(found->scenario));
-    const std::optional<LocalizedText> warning = provenanceWarning(*found);
-    if (printed != kExitDone || !warning) {
-        return printed;
-    }
-    const bool isChanged = found->state == Provenance::State::changed;
-    return printDiagnostic(file + ": " + warning->str(), isChanged ? kExitFailed : kExitDone);
+    command->footer(formats + "Each file says what scenario it comes from: gossiplab-cli show FILE.\n\n"
+                              "Examples:\n"
+                              "  gossiplab-cli export results/p002 p002.xlsx\n"
+                              "  gossiplab-cli export results/p002 worker3.onnx --model 3\n"
+                              "  gossiplab-cli run two-plants --set recording.timeline=true --out results/traced\n"
+                              "  gossiplab-cli export results/traced who-waited.json");
+    command->callback([arguments, &exitCode] { exitCode = exportCommand(*arguments); });
 }
 
 }  // namespace gossip::cli

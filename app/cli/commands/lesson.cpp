@@ -1,17 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
 
+#include "cli/common/output.h"
 #include "cli/common/terminal_format.h"
 #include "cli/document_file.h"
 #include "cli/scenario_file.h"
+#include "cli/shared_options.h"
 #include "datasets/catalog/lesson_catalog.h"
 
 #include <gossip/lesson/classroom.h>
 #include <gossip/report/worksheet.h>
 
+#include <CLI/CLI.hpp>
+
+#include <memory>
+#include <string>
+#include <vector>
+
 namespace gossip::cli {
 
 namespace {
+
+/// Arguments of the `lesson` command.
+struct LessonArguments {
+    std::string action;              ///< "check", "answers", "worksheet" or "guesses".
+    std::string lesson;              ///< The lesson's folder or id.
+    std::vector<std::string> paths;  ///< The sheet to write, or the students' guess files to count.
+    std::string language;
+};
 
 Result<DatasetPtr> loadQuietly(const Scenario& scenario)
 {
@@ -85,8 +101,8 @@ int writeSheet(const Lesson& lesson, const LessonArguments& arguments)
                          });
 }
 
-}  // namespace
-
+/// Validates a lesson, computes its answers, writes its worksheet or tallies the guesses of a class. Returns the exit
+/// code.
 int lessonCommand(const LessonArguments& arguments)
 {
     const Result<Lesson> lesson = datasets::findLesson(arguments.lesson);
@@ -104,6 +120,32 @@ int lessonCommand(const LessonArguments& arguments)
     }
     return arguments.action == "answers" && arguments.paths.empty() ? printAnswers(*lesson)
                                                                     : writeSheet(*lesson, arguments);
+}
+
+}  // namespace
+
+void addLessonCommand(CLI::App& app, int& exitCode)
+{
+    const auto arguments = std::make_shared<LessonArguments>();
+    CLI::App* lesson =
+        app.add_subcommand("lesson", "Check a lesson that you write, put it on paper, or count the guesses of a class");
+    lesson
+        ->add_option("ACTION", arguments->action,
+                     "check (says what is wrong, where, and what is allowed), answers (runs each step with three "
+                     "seeds), worksheet, or guesses")
+        ->required()
+        ->type_name("")
+        ->check(CLI::IsMember({"check", "answers", "worksheet", "guesses"}).description(""));
+    lesson->add_option("LESSON", arguments->lesson, "A lesson's name, such as 06-gossip, or its folder")->required();
+    lesson->add_option("PATH", arguments->paths,
+                       "worksheet, answers: the .pdf or .html to write; guesses: the pupils' files, or their folder");
+    addLanguageOption(*lesson, arguments->language);
+    lesson->footer(
+        "Put a lesson's folder into ~/.local/share/gossiplab/lessons, and the window has it on the page Learn.\n\n"
+        "Examples:\n  gossiplab-cli lesson check my-lesson\n"
+        "  gossiplab-cli lesson worksheet 06-gossip sheet.pdf --language ja\n"
+        "  gossiplab-cli lesson guesses 06-gossip /mnt/class");
+    lesson->callback([arguments, &exitCode] { exitCode = lessonCommand(*arguments); });
 }
 
 }  // namespace gossip::cli

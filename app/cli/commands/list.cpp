@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
 
+#include "cli/common/number_options.h"
+#include "cli/common/output.h"
 #include "cli/common/terminal_format.h"
 #include "datasets/catalog/catalog.h"
 
@@ -9,12 +11,25 @@
 #include <gossip/topology/topology.h>
 #include <gossip/topology/topology_catalog.h>
 
+#include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
 
 namespace gossip::cli {
 namespace {
 
 using Json = nlohmann::ordered_json;
+
+/// Arguments of the `list` command.
+struct ListArguments {
+    std::string kind;            ///< "protocols", "models", "topologies" or "datasets".
+    std::optional<int> workers;  ///< For topologies: also report how well each one mixes with this many workers.
+    bool json = false;
+};
 
 Json shapeJson(const ImageShape& shape)
 {
@@ -165,8 +180,7 @@ std::string listText(const Json& list)
     return text;
 }
 
-}  // namespace
-
+/// Prints the available protocols, models, topologies or datasets. Returns the exit code.
 int listCommand(const ListArguments& arguments)
 {
     if (arguments.workers && arguments.kind != "topologies") {
@@ -174,6 +188,25 @@ int listCommand(const ListArguments& arguments)
     }
     const Json list = catalogJson(arguments.kind, arguments.workers);
     return printOutput(arguments.json ? list.dump(2) + "\n" : listText(list));
+}
+
+constexpr OptionRange kListWorkersRange{1, 1000};  // Larger counts take minutes.
+
+}  // namespace
+
+void addListCommand(CLI::App& app, int& exitCode)
+{
+    const auto arguments = std::make_shared<ListArguments>();
+    CLI::App* list = app.add_subcommand("list", "What there is to choose from");
+    list->add_option("KIND", arguments->kind, "protocols, models, topologies or datasets")
+        ->required()
+        ->type_name("")
+        ->check(CLI::IsMember({"protocols", "models", "topologies", "datasets"}).description(""));
+    addNumberOption(*list, "--workers", arguments->workers, kListWorkersRange,
+                    "Of topologies: the spectral gap with so many workers (1: all agree after one round)");
+    list->add_flag("--json", arguments->json, "Print JSON");
+    list->footer("Examples:\n  gossiplab-cli list protocols\n  gossiplab-cli list topologies --workers 16");
+    list->callback([arguments, &exitCode] { exitCode = listCommand(*arguments); });
 }
 
 }  // namespace gossip::cli

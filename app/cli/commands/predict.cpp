@@ -1,18 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/commands/predict.h"
-
 #include "cli/commands.h"
+
+#include "cli/common/number_options.h"
+#include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
 #include "cli/status_line.h"
 #include "datasets/inference/predictor.h"
 
+#include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <chrono>
 #include <memory>
+#include <optional>
+#include <string>
 #include <utility>
+#include <vector>
 
 namespace gossip::cli {
 namespace {
@@ -21,6 +26,17 @@ using datasets::Predictor;
 using datasets::SamplePrediction;
 using datasets::Verdict;
 using Json = nlohmann::ordered_json;
+
+enum class PredictionFormat { text, json, csv };
+
+/// Arguments of the `predict` command.
+struct PredictArguments {
+    std::string model;               ///< An ONNX file written by a run or exported from the GUI.
+    std::vector<std::string> files;  ///< Images, folders or tables.
+    std::optional<double> threshold;
+    PredictionFormat format = PredictionFormat::text;
+    bool quiet = false;
+};
 
 /// Formats predictions in one output format as they arrive.
 class PredictionFormatter {
@@ -185,8 +201,8 @@ private:
     std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
 };
 
-}  // namespace
-
+/// Prints a trained model's prediction for every file, one line each.
+/// \return The exit code: kExitFailed if a file could not be read or the user pressed Ctrl-C.
 int predictCommand(const PredictArguments& arguments)
 {
     const Result<ModelFilePtr> model = ModelFile::read(arguments.model);
@@ -226,6 +242,40 @@ int predictCommand(const PredictArguments& arguments)
                                kExitFailed);
     }
     return stopRequested() ? kExitFailed : printed;
+}
+
+constexpr OptionRange kFractionRange{0, 1, false};
+
+}  // namespace
+
+void addPredictCommand(CLI::App& app, int& exitCode)
+{
+    const auto arguments = std::make_shared<PredictArguments>();
+    CLI::App* predict =
+        app.add_subcommand("predict", "What a trained model says of pictures or tables, a line for each");
+    predict->add_option("MODEL", arguments->model, "model.onnx of a run folder, or one that the window exported")
+        ->required();
+    predict->add_option("FILES", arguments->files, "Pictures, folders of them, or tables (CSV)")->required();
+    addNumberOption(*predict, "--threshold", arguments->threshold, kFractionRange,
+                    "How sure of a defect the model must be to call a piece NG, from 0 to 1 (default: the model's own)",
+                    "T");
+    CLI::Option* json = predict->add_flag_callback(
+        "--json", [arguments] { arguments->format = PredictionFormat::json; },
+        "Print JSON, with every class's probability");
+    predict
+        ->add_flag_callback(
+            "--csv", [arguments] { arguments->format = PredictionFormat::csv; },
+            "Print CSV, with every class's probability")
+        ->excludes(json);
+    predict->add_flag("--quiet", arguments->quiet, "No progress on standard error");
+    predict->footer(
+        "Files are prepared exactly as the model's training data were. What cannot be read is told on standard "
+        "error, and the rest goes on.\n"
+        "Exit codes: 0 done, 1 some files could not be read, 2 bad usage or bad input.\n\n"
+        "Examples:\n"
+        "  gossiplab-cli predict results/p002/model.onnx photographs\n"
+        "  gossiplab-cli predict model.onnx part-17.jpg part-18.jpg --threshold 0.3 --csv > answers.csv");
+    predict->callback([arguments, &exitCode] { exitCode = predictCommand(*arguments); });
 }
 
 }  // namespace gossip::cli

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
 
+#include "cli/common/number_options.h"
+#include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
 #include "cli/poll_until_ended.h"
@@ -11,13 +13,31 @@
 #include <gossip/experiment/race.h>
 #include <gossip/run_store/summary_writer.h>
 
+#include <CLI/CLI.hpp>
+
 #include <algorithm>
 #include <chrono>
+#include <cstdint>
 #include <memory>
 #include <optional>
+#include <string>
+#include <utility>
+#include <vector>
 
 namespace gossip::cli {
 namespace {
+
+/// Arguments of the `race` command.
+struct RaceArguments {
+    std::string scenario;
+    std::vector<std::string> settings;
+    std::vector<std::string> protocols;
+    std::vector<std::uint64_t> seeds;  ///< If empty, the scenario's seed is used.
+    std::string folder;                ///< If empty, runs/<name>-race-<UTC> is used.
+    int threads = 0;
+    bool json = false;
+    bool quiet = false;
+};
 
 /// Shows the progress of a race on stderr.
 class RaceProgressPrinter {
@@ -89,8 +109,9 @@ std::string raceOutputFolder(const RaceArguments& arguments, Scenario scenario)
     return arguments.folder.empty() ? defaultRunFolder(scenario) : arguments.folder;
 }
 
-}  // namespace
-
+/// Runs several protocols under one scenario until all have ended or the user presses Ctrl-C.
+/// \return The exit code: kExitFailed if the results could not be written or all runs failed. A single diverging
+/// protocol is a valid result.
 int raceCommand(const RaceArguments& arguments)
 {
     const Result<Scenario> scenario = readScenario(arguments.scenario, arguments.settings);
@@ -131,6 +152,60 @@ int raceCommand(const RaceArguments& arguments)
         return run.state == RaceRun::State::ended && run.outcome == RunState::failed;
     });
     return allFailed ? printDiagnostic(result.runs.front().reason.str(), kExitFailed) : printed;
+}
+
+}  // namespace
+
+void addRaceCommand(CLI::App& app, int& exitCode)
+{
+    const auto arguments = std::make_shared<RaceArguments>();
+    CLI::App* race = app.add_subcommand("race", "Run several protocols under one scenario and compare them; results go "
+                                                "into one folder, a table to standard output");
+    race->add_option("SCENARIO", arguments->scenario,
+                     "A scenario file (JSON), or the name of a shipped one (see run --help)")
+        ->required();
+    race->add_option("--protocols", arguments->protocols,
+                     "Who takes part, e.g. gosgd,easgd,allreduce (see list protocols)")
+        ->required()
+        ->type_name("ID,...")
+        ->delimiter(',')
+        ->allow_extra_args(false);
+    const auto setSeeds = [arguments](const std::vector<std::string>& parts) {
+        Result<std::vector<std::uint64_t>> seeds = readSeeds(parts);
+        if (!seeds) {
+            throw CLI::ValidationError("--seeds", seeds.error().str());
+        }
+        arguments->seeds = std::move(*seeds);
+    };
+    race->add_option_function<std::vector<std::string>>(
+            "--seeds", setSeeds, "Every protocol runs with each of them, e.g. 1,2,5-8 (default: the scenario's)")
+        ->type_name("N,...")
+        ->delimiter(',')
+        ->allow_extra_args(false);
+    race->add_option(
+            "--set", arguments->settings,
+            "Change one key of the scenario; for one protocol e.g. protocol_overrides.easgd.learning_rate=0.05")
+        ->type_name("KEY=VALUE")
+        ->allow_extra_args(false);
+    race->add_option("--out", arguments->folder,
+                     "Folder for the results, new or empty (default: runs/<name>-race-<time>)")
+        ->type_name("DIR")
+        ->check(
+            CLI::Validator([](std::string& folder) { return folder.empty() ? "the folder's name is empty" : ""; }, ""));
+    addThreadsOption(*race, arguments->threads, "Training threads");
+    race->add_flag("--json", arguments->json, "Print race.json instead of the table");
+    race->add_flag("--quiet", arguments->quiet, "No progress on standard error");
+    race->footer(
+        "All have equal data, initial parameters and faults. Timed is stop.target_accuracy or else evaluation.goal, in "
+        "evaluation.metric.\n"
+        "Ctrl-C stops cleanly with everything so far written; a second one ends at once.\n"
+        "Exit codes: 0 done, 1 no run came to its end, or the results could not be written, 2 bad usage or bad "
+        "input.\n\n"
+        "Examples:\n"
+        "  gossiplab-cli race slow-network --protocols gosgd,easgd,allreduce --seeds 1,2,3\n"
+        "  gossiplab-cli race straggler --protocols gosgd,easgd --set protocol_overrides.easgd.tau=20 --out "
+        "results/slow-one");
+    race->callback([arguments, &exitCode] { exitCode = raceCommand(*arguments); });
 }
 
 }  // namespace gossip::cli

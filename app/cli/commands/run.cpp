@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
 
+#include "cli/common/number_options.h"
+#include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/poll_until_ended.h"
 #include "cli/report.h"
@@ -9,19 +11,41 @@
 
 #include <gossip/data/partition.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/records.h>
 #include <gossip/run/failure.h>
 #include <gossip/run/run.h>
 #include <gossip/run_store/summary_writer.h>
 #include <gossip/spec/scenario.h>
 
+#include <CLI/CLI.hpp>
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
 #include <filesystem>
 #include <memory>
 #include <optional>
+#include <string>
+#include <string_view>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 namespace gossip::cli {
 namespace {
+
+/// Arguments of the `run` command.
+struct RunArguments {
+    std::string scenario;
+    std::vector<std::string> settings;  ///< Scenario overrides of the form "a.b=value".
+    std::optional<std::int64_t> seed;
+    std::string folder;   ///< If empty, runs/<name>-<UTC> is used.
+    bool resume = false;  ///< Resumes the run in \c folder, or in \c scenario if that is a folder.
+    int threads = 0;
+    LogLevel logLevel = LogLevel::info;
+    bool json = false;
+    bool quiet = false;
+};
 
 /// With --resume, a run folder may be given in place of the scenario. Otherwise --out names the run to resume.
 Result<RunArguments> resolveResumeArguments(RunArguments arguments)
@@ -74,8 +98,7 @@ void printRemedies(FailureKind kind, const Scenario& scenario, const std::string
     }
 }
 
-}  // namespace
-
+/// Runs a scenario until it ends or the user presses Ctrl-C. Returns the exit code.
 int runCommand(const RunArguments& given)
 {
     const Result<RunArguments> complete = resolveResumeArguments(given);
@@ -145,6 +168,61 @@ int runCommand(const RunArguments& given)
     printDiagnostic(summary.reason.str(), kExitFailed);
     printRemedies(summary.failure, resolved, folder);
     return kExitFailed;
+}
+
+LogLevel parseLogLevel(const std::string& name)
+{
+    constexpr std::array<std::pair<std::string_view, LogLevel>, 5> kLevels{{{"debug", LogLevel::debug},
+                                                                            {"info", LogLevel::info},
+                                                                            {"warning", LogLevel::warning},
+                                                                            {"error", LogLevel::error},
+                                                                            {"off", LogLevel::off}}};
+    const auto found =
+        std::find_if(kLevels.begin(), kLevels.end(), [&name](const auto& level) { return level.first == name; });
+    if (found == kLevels.end()) {
+        throw CLI::ValidationError("--log-level", name + " is not allowed; allowed: debug, info, warning, error, off");
+    }
+    return found->second;
+}
+
+}  // namespace
+
+void addRunCommand(CLI::App& app, int& exitCode)
+{
+    const auto arguments = std::make_shared<RunArguments>();
+    CLI::App* run = app.add_subcommand(
+        "run", "Run a scenario; results go into a folder of their own, a summary to standard output");
+    run->add_option("SCENARIO", arguments->scenario,
+                    "A scenario file (JSON), or the name of a shipped one: " + builtInScenarioNames())
+        ->required();
+    run->add_option("--set", arguments->settings,
+                    "Change one key of the scenario, e.g. protocol.probability=0.05; may be repeated")
+        ->type_name("KEY=VALUE")
+        ->allow_extra_args(false);
+    addNumberOption(*run, "--seed", arguments->seed, kSeedRange, "The same as --set seed=N");
+    run->add_option("--out", arguments->folder, "Folder for the results, new or empty (default: runs/<name>-<time>)")
+        ->type_name("DIR")
+        ->check(
+            CLI::Validator([](std::string& folder) { return folder.empty() ? "the folder's name is empty" : ""; }, ""));
+    run->add_flag(
+        "--resume", arguments->resume,
+        "Go on with an interrupted run from its newest checkpoint; SCENARIO is its folder, or --out names it. "
+        "Only stop limits may be changed, and dataset.path when the same data lie elsewhere now");
+    addThreadsOption(*run, arguments->threads, "Training threads");
+    run->add_option_function<std::string>(
+           "--log-level", [arguments](const std::string& name) { arguments->logLevel = parseLogLevel(name); },
+           "The least that log.jsonl in the run's folder tells of: debug, info, warning, error or off (default: info)")
+        ->type_name("LEVEL");
+    run->add_flag("--json", arguments->json, "Print the summary as JSON");
+    run->add_flag("--quiet", arguments->quiet, "No progress on standard error");
+    run->footer("Ctrl-C stops cleanly with everything written; a second one ends at once.\n"
+                "Exit codes: 0 done, 1 the run failed, 2 bad usage or bad input.\n\n"
+                "Examples:\n"
+                "  gossiplab-cli run two-plants\n"
+                "  gossiplab-cli run two-plants --set protocol.probability=0.02 --seed 3 --out results/p002\n"
+                "  gossiplab-cli run results/p002 --resume --set stop.epochs=20\n"
+                "  gossiplab-cli run my-scenario.json --json --quiet > summary.json");
+    run->callback([arguments, &exitCode] { exitCode = runCommand(*arguments); });
 }
 
 }  // namespace gossip::cli

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
 
+#include "cli/common/number_options.h"
+#include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
 #include "cli/poll_until_ended.h"
@@ -11,19 +13,37 @@
 #include <gossip/experiment/sweep.h>
 #include <gossip/run_store/summary_writer.h>
 
+#include <CLI/CLI.hpp>
+
 #include <algorithm>
 #include <filesystem>
 #include <memory>
 #include <optional>
 #include <set>
+#include <string>
 #include <system_error>
 #include <thread>
 #include <utility>
+#include <vector>
 
 namespace gossip::cli {
 namespace {
 
 namespace fs = std::filesystem;
+
+/// Arguments of the `sweep` command.
+struct SweepArguments {
+    std::string specification;  ///< A specification file or a sweep folder.
+    bool dryRun = false;
+    bool resume = false;
+    int shard = 1;
+    int shards = 1;
+    int workers = 1;     ///< Number of runs that execute in parallel.
+    std::string folder;  ///< If empty, runs/<name>-sweep-<UTC> is used.
+    int threads = 0;
+    bool json = false;
+    bool quiet = false;
+};
 
 /// Returns a resolver that looks for a scenario file in \p folder first, then among the built-in scenarios.
 ScenarioResolver makeScenarioResolver(const std::string& folder)
@@ -183,8 +203,9 @@ int runSweep(SweepPlan plan, const SweepArguments& arguments, const DataLoader& 
                      : printed;
 }
 
-}  // namespace
-
+/// Runs a sweep, estimates its cost (dry run), or prints the results in a sweep folder.
+/// \return The exit code: kExitFailed if a run could not be executed, the results could not be written, or all runs
+/// diverged.
 int sweepCommand(const SweepArguments& given)
 {
     SweepArguments arguments = given;
@@ -216,6 +237,86 @@ int sweepCommand(const SweepArguments& given)
     installSignalHandlers();
     return arguments.dryRun ? dryRun(there->plan, there->rows, arguments, load)
                             : runSweep(std::move(there->plan), arguments, load);
+}
+
+/// Parses a shard such as "2/8", the second of eight. Throws CLI::ValidationError if it is invalid.
+void parseShard(const std::string& text, SweepArguments& arguments)
+{
+    constexpr OptionRange kShards{1, 10000};
+    const std::size_t slash = std::min(text.find('/'), text.size());
+    const Result<double> shards = readNumber(text.substr(std::min(slash + 1, text.size())), kShards);
+    const Result<double> shard = readNumber(text.substr(0, slash), {1, shards ? *shards : 1});
+    if (!shard || !shards) {
+        throw CLI::ValidationError("--shard",
+                                   (text.empty() ? "nothing" : text) +
+                                       " is not allowed; allowed: a share and how many there are, as in 2/8");
+    }
+    arguments.shard = int(*shard);
+    arguments.shards = int(*shards);
+}
+
+/// The text below the options in `gossiplab-cli sweep --help`.
+constexpr const char* kSweepHelp =
+    R"(A specification: three protocols that exchange equally often, at four rates, each with three seeds.
+Keys that belong together change together; what is for one protocol stands under protocol_overrides.
+  {"scenario": "paper-setting", "protocols": ["gosgd", "easgd", "local-sgd"], "seeds": [1, 2, 3], "kind": "list", "runs": [
+    {"protocol.probability": 0.01, "protocol_overrides.easgd.tau": 100, "protocol_overrides.local-sgd.tau": 100},
+    {"protocol.probability": 0.02, "protocol_overrides.easgd.tau": 50, "protocol_overrides.local-sgd.tau": 50},
+    {"protocol.probability": 0.1, "protocol_overrides.easgd.tau": 10, "protocol_overrides.local-sgd.tau": 10},
+    {"protocol.probability": 0.4, "protocol_overrides.easgd.tau": 3, "protocol_overrides.local-sgd.tau": 3}]}
+
+Every value with every other, or points that fill the ranges:
+  {"scenario": "slow-network", "keys": {"protocol.probability": [0.01, 0.1, 1],
+    "network.loss": {"from": 0, "to": 0.4, "count": 5}}}
+  {"scenario": "slow-network", "kind": "random", "budget_runs": 20,
+    "keys": {"protocol.probability": {"from": 0.001, "to": 1, "scale": "log"}}}
+
+With "halving" in place of "random" only the best settings run to the end. What is best: "goal": {"best": "accuracy",
+"at_most": {"bytes_sent": 1e9}}, or time_to_target (the default), or bytes_to_target. With "keep": "figures" only the
+summaries of runs stay on the disk.
+
+Ctrl-C stops cleanly, and --resume goes on. A kill loses at most what the runs under way did since their checkpoints.
+Exit codes: 0 done, 1 a run could not be done or written, or all diverged, 2 bad usage or bad input.
+
+Examples:
+  gossiplab-cli sweep rates.json --dry-run
+  gossiplab-cli sweep rates.json --out results/rates --workers 4
+  gossiplab-cli sweep results/rates --resume
+  gossiplab-cli sweep rates.json --shard 2/8 --out results/rates-2)";
+
+}  // namespace
+
+void addSweepCommand(CLI::App& app, int& exitCode)
+{
+    const auto arguments = std::make_shared<SweepArguments>();
+    constexpr OptionRange kParallelRunsRange{1, 256};
+    CLI::App* sweep = app.add_subcommand(
+        "sweep", "Run a scenario with many settings to find the best; a table and what it shows to standard output");
+    sweep
+        ->add_option("SPECIFICATION", arguments->specification,
+                     "What to run (a JSON file, see below), or the folder of a sweep, whose results are printed")
+        ->required();
+    sweep->add_flag("--dry-run", arguments->dryRun, "List the runs with the time and disk space they will take");
+    sweep->add_flag(
+        "--resume", arguments->resume,
+        "Go on with an interrupted sweep: what has ended stays, what broke off goes on from its checkpoint");
+    sweep
+        ->add_option_function<std::string>(
+            "--shard", [arguments](const std::string& text) { parseShard(text, *arguments); },
+            "Do only the K-th of N shares, on this PC; the folders' runs/ put together are the whole sweep")
+        ->type_name("K/N");
+    addNumberOption(*sweep, "--workers", arguments->workers, kParallelRunsRange, "Runs side by side (default: 1)");
+    addThreadsOption(*sweep, arguments->threads, "Training threads of all runs together");
+    sweep
+        ->add_option("--out", arguments->folder,
+                     "Folder for the results, new or empty (default: runs/<name>-sweep-<time>)")
+        ->type_name("DIR")
+        ->check(
+            CLI::Validator([](std::string& folder) { return folder.empty() ? "the folder's name is empty" : ""; }, ""));
+    sweep->add_flag("--json", arguments->json, "Print JSON instead of the table");
+    sweep->add_flag("--quiet", arguments->quiet, "No progress on standard error");
+    sweep->footer(kSweepHelp);
+    sweep->callback([arguments, &exitCode] { exitCode = sweepCommand(*arguments); });
 }
 
 }  // namespace gossip::cli

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/cluster_support.h"
+
+#include "cli/common/output.h"
+#include "cli/common/signals.h"
+#include "cli/common/terminal_format.h"
+
+#include <cstdint>
+#include <memory>
+
+namespace gossip::cli {
+
+bool notStopped()
+{
+    return !stopRequested();
+}
+
+int withConnectedAgent(const NodeAgentOptions& options, const std::function<Result<std::string>(NodeAgent&)>& act)
+{
+    installSignalHandlers();
+    const Result<std::unique_ptr<NodeAgent>> agent = NodeAgent::open(options);
+    if (!agent) {
+        return printDiagnostic(agent.error().str(), kExitBadInput);
+    }
+    if (const Result<void> found = (*agent)->waitForNodes(notStopped); !found) {
+        return printDiagnostic(found.error().str(), kExitFailed);
+    }
+    const Result<std::string> done = act(**agent);
+    return done ? printOutput(*done) : printDiagnostic(done.error().str(), kExitBadInput);
+}
+
+std::string pcTable(const ClusterStatus& status)
+{
+    std::string text =
+        "PC               State             Address          Workers     Memory  Exchanges  Measuring  Refused\n";
+    std::string problems;
+    for (const PcStatus& pc : status.pcs) {
+        const PcMetrics& metrics = pc.metrics;
+        text += padded(pc.name, 16) + " " + padded(pcStateLabel(metrics.state).str(), 18) + padded(pc.host, 16) +
+                padded(formatCount(pc.workers.size()), 8, true);
+        for (const std::uint64_t amount : {metrics.residentBytes, metrics.exchangeBytes, metrics.measuringBytes}) {
+            text += padded(pc.heardAgoS ? formatBytes(amount) : "-", 11, true);
+        }
+        text += "  " + (metrics.refused.empty() ? "-" : formatRejections(metrics)) + "\n";
+        problems += metrics.problem.text.empty() ? "" : metrics.problem.str() + "\n";
+    }
+    for (const LocalizedText& problem : status.problems) {
+        problems += problem.str() + "\n";
+    }
+    return text + problems;
+}
+
+}  // namespace gossip::cli

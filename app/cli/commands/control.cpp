@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands.h"
+
+#include "cli/cluster_support.h"
+#include "cli/common/output.h"
+#include "cli/scenario_file.h"
+#include "cli/shared_options.h"
+
+#include <gossip/core/string_utils.h>
+#include <gossip/distributed/node_agent.h>
+
+#include <CLI/CLI.hpp>
+
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace gossip::cli {
+namespace {
+
+/// Arguments of the `control` command and its subcommands.
+struct ControlArguments {
+    NodeAgentOptions agent;
+    std::string subject;  ///< The scenario to start or the fault to inject.
+    std::vector<std::string> settings;
+    bool json = false;
+};
+
+Result<std::string> pcTableOrError(const Result<void>& done, const NodeAgent& agent)
+{
+    return done ? Result<std::string>(pcTable(agent.status())) : done.error();
+}
+
+int controlStartCommand(const ControlArguments& arguments)
+{
+    const Result<Scenario> scenario = readScenario(arguments.subject, arguments.settings);
+    if (!scenario) {
+        return printDiagnostic(scenario.error().str(), kExitBadInput);
+    }
+    return withConnectedAgent(arguments.agent, [&](NodeAgent& agent) -> Result<std::string> {
+        if (const ClusterStatus status = agent.status(); status.roles.controller) {
+            printDiagnostic("Asking " + formatNameList(status.connectedNodes()) + " to read their data", kExitDone);
+        }
+        GOSSIP_TRY(agent.start(*scenario, notStopped));
+        return pcTable(agent.status()) + scenario->name + " has begun. Record it by: gossiplab-cli observe --join " +
+               arguments.agent.memberFile +
+               (scenario->dataset.path.empty() ? "" : " --data " + scenario->dataset.path) + "\n";
+    });
+}
+
+int controlStopCommand(const ControlArguments& arguments)
+{
+    return withConnectedAgent(arguments.agent,
+                              [](NodeAgent& agent) { return pcTableOrError(agent.stop(notStopped), agent); });
+}
+
+int controlResumeCommand(const ControlArguments& arguments)
+{
+    return withConnectedAgent(arguments.agent,
+                              [](NodeAgent& agent) { return pcTableOrError(agent.resume(notStopped), agent); });
+}
+
+int controlFaultCommand(const ControlArguments& arguments)
+{
+    return withConnectedAgent(arguments.agent, [&](NodeAgent& agent) {
+        const Result<void> done = agent.injectFault(arguments.subject, notStopped);
+        return done ? Result<std::string>("Told: " + formatNameList(agent.status().connectedNodes()) + "\n")
+                    : done.error();
+    });
+}
+
+int controlStatusCommand(const ControlArguments& arguments)
+{
+    return withConnectedAgent(arguments.agent, [&](const NodeAgent& agent) {
+        return arguments.json ? toJson(agent.status().pcs) : pcTable(agent.status());
+    });
+}
+
+}  // namespace
+
+void addControlCommand(CLI::App& app, int& exitCode)
+{
+    const auto arguments = std::make_shared<ControlArguments>();
+    CLI::App& control = *app.add_subcommand("control", "Start, disturb and stop a cluster's runs; see who is there")
+                             ->require_subcommand(1)
+                             ->fallthrough();
+    addJoinOptions(control, arguments->agent);
+    CLI::App& start = *control.add_subcommand("start", "Run a scenario on the nodes that are there");
+    start.callback([arguments, &exitCode] { exitCode = controlStartCommand(*arguments); });
+    start.add_option("SCENARIO", arguments->subject, "A scenario file (JSON), or the name of a shipped one")
+        ->required();
+    start.add_option("--set", arguments->settings, "Change one key of the scenario; may be repeated")
+        ->type_name("KEY=VALUE")
+        ->allow_extra_args(false);
+    CLI::App& resume = *control.add_subcommand("resume", "Let a run go on that a window has paused");
+    resume.callback([arguments, &exitCode] { exitCode = controlResumeCommand(*arguments); });
+    CLI::App& stop = *control.add_subcommand("stop", "End the run on all PCs");
+    stop.callback([arguments, &exitCode] { exitCode = controlStopCommand(*arguments); });
+    CLI::App& fault = *control.add_subcommand("fault", "Disturb the run now");
+    fault.callback([arguments, &exitCode] { exitCode = controlFaultCommand(*arguments); });
+    fault.add_option("JSON", arguments->subject, "As an entry of a scenario's faults")->required();
+    CLI::App& status = *control.add_subcommand("status", "Who is there, with memory, traffic and refusals");
+    status.callback([arguments, &exitCode] { exitCode = controlStatusCommand(*arguments); });
+    status.add_flag("--json", arguments->json, "Print it as JSON");
+    control.footer("Examples:\n  gossiplab-cli control --join A.member start two-plants\n  gossiplab-cli control "
+                   "--join A.member fault '{\"kind\": \"crash\", \"workers\": [2], \"for_s\": 5}'");
+}
+
+}  // namespace gossip::cli

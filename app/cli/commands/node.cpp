@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands.h"
+
+#include "cli/cluster_support.h"
+#include "cli/common/number_options.h"
+#include "cli/common/output.h"
+#include "cli/common/signals.h"
+#include "cli/scenario_file.h"
+#include "cli/shared_options.h"
+
+#include <gossip/distributed/node_agent.h>
+
+#include <CLI/CLI.hpp>
+
+#include <filesystem>
+#include <memory>
+#include <string>
+
+namespace gossip::cli {
+namespace {
+
+/// Arguments of the `node` command.
+struct NodeArguments {
+    NodeAgentOptions agent;
+    std::string data;
+    std::string folder;
+    int threads = 0;
+    bool resume = false;
+};
+
+int nodeCommand(const NodeArguments& arguments)
+{
+    NodeAgentOptions options = arguments.agent;
+    NodeOptions node{.dataPath = arguments.data.empty() ? "" : std::filesystem::absolute(arguments.data).string(),
+                     .folder = arguments.folder,
+                     .threads = arguments.threads,
+                     .resume = arguments.resume,
+                     .load = [](const Scenario& scenario) { return loadData(scenario, false); },
+                     .notify = [](const LocalizedText& news) { printDiagnostic(news.str(), kExitDone); },
+                     .shouldContinue = notStopped};
+    if (const Result<void> read = applyNodeConfigFile(options, node); !read) {
+        return printDiagnostic(read.error().str(), kExitBadInput);
+    }
+    if (std::error_code ignored; !node.dataPath.empty() && !std::filesystem::exists(node.dataPath, ignored)) {
+        return printDiagnostic("This PC's data: there is no folder or file " + node.dataPath, kExitBadInput);
+    }
+    installSignalHandlers();
+    options.port = options.port.value_or(kClusterPort);
+    const Result<std::unique_ptr<NodeAgent>> agent = NodeAgent::open(options);
+    if (!agent) {
+        return printDiagnostic(agent.error().str(), kExitBadInput);
+    }
+    const ClusterStatus status = (*agent)->status();
+    printOutput(status.self + " of " + status.name + " listens on port " + std::to_string(status.port) + "\n");
+    node.folder = node.folder.empty() ? "runs/node-" + status.self : node.folder;
+    const Result<void> served = (*agent)->serve(node);
+    return served ? kExitDone : printDiagnostic(served.error().str(), kExitBadInput);
+}
+
+}  // namespace
+
+void addNodeCommand(CLI::App& app, int& exitCode)
+{
+    const auto arguments = std::make_shared<NodeArguments>();
+    const std::string port = std::to_string(kClusterPort);
+    CLI::App& node = *app.add_subcommand("node", "Let this PC take part in a cluster's runs, until Ctrl-C");
+    node.callback([arguments, &exitCode] { exitCode = nodeCommand(*arguments); });
+    addJoinOptions(node, arguments->agent);
+    node.add_option("--data", arguments->data,
+                    "This PC's own pictures or table, for scenarios with a dataset.path; never sent")
+        ->type_name("PATH");
+    addNumberOption(node, "--port", arguments->agent.port, {0, 65535},
+                    "The TCP port to listen on; 0: any (default: " + port + ")");
+    node.add_option("--out", arguments->folder, "Folder for its run folders (default: runs/node-<name>)")
+        ->type_name("DIR");
+    node.add_flag("--resume", arguments->resume, "Go on with the unfinished run in that folder, from its checkpoint");
+    addThreadsOption(node, arguments->threads, "Training threads");
+    node.footer("Needs no root, and one open port: " + port +
+                " (TCP; UDP for beacons).\nCtrl-C leaves the run, which goes on on the other PCs.\nA node.json beside "
+                "the member file may hold data, port, interface, threads and peers; options win.\n\nExamples:\n  "
+                "gossiplab-cli node --join A.member --data pictures\n  gossiplab-cli node --join B.member --peers "
+                "192.168.1.20");
+}
+
+}  // namespace gossip::cli

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands.h"
+
+#include "cli/cluster_support.h"
+#include "cli/common/number_options.h"
+#include "cli/common/output.h"
+#include "cli/common/signals.h"
+#include "cli/common/terminal_format.h"
+#include "cli/poll_until_ended.h"
+#include "cli/report.h"
+#include "cli/run_progress_printer.h"
+#include "cli/scenario_file.h"
+#include "cli/shared_options.h"
+#include "datasets/import/import.h"
+
+#include <gossip/distributed/node_agent.h>
+#include <gossip/metrics/inspection.h>
+#include <gossip/run_store/summary_writer.h>
+
+#include <CLI/CLI.hpp>
+
+#include <chrono>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <thread>
+#include <utility>
+
+namespace gossip::cli {
+namespace {
+
+/// Arguments of the `observe` command.
+struct ObserveArguments {
+    NodeAgentOptions agent;
+    std::string data;
+    std::string folder;
+    int threads = 0;
+    bool last = false;
+    bool json = false;
+    bool quiet = false;
+};
+
+/// Returns the active run. If there is none, waits for the next run or, with --last, returns the previous one.
+Result<SharedRun> waitForRun(NodeAgent& agent, const ObserveArguments& arguments)
+{
+    GOSSIP_TRY(agent.waitForNodes(notStopped));
+    const ClusterStatus first = agent.status();
+    const std::uint64_t endedRunId = first.run && !first.isRunning && !arguments.last ? first.run->id : 0;
+    for (bool isAnnounced = arguments.quiet; notStopped(); std::this_thread::sleep_for(std::chrono::milliseconds(50))) {
+        if (const std::optional<SharedRun> run = agent.status().run; run && run->id != endedRunId) {
+            return *run;
+        }
+        if (!std::exchange(isAnnounced, true)) {
+            printDiagnostic(endedRunId != 0
+                                ? "Waiting for the next run; --last fetches the result of the one that has ended"
+                                : "Waiting for a run",
+                            kExitDone);
+        }
+    }
+    return error("Stopped before a run had begun");
+}
+
+int recordObservedRun(NodeAgent& agent, SharedRun shared, const ObserveArguments& arguments)
+{
+    Scenario& scenario = shared.scenario;
+    if (shared.usesUserDataset && arguments.data.empty()) {
+        return printDiagnostic(
+            "This run is on each PC's own data; name by --data the samples here that its models are to be tested on",
+            kExitBadInput);
+    }
+    scenario.dataset.path = shared.usesUserDataset ? std::filesystem::absolute(arguments.data).string() : "";
+    const Result<DatasetPtr> data = loadData(scenario, arguments.quiet);
+    const std::string folder = arguments.folder.empty() ? defaultRunFolder(scenario) : arguments.folder;
+    const auto run = data
+                         ? agent.observe(*data, scenario.dataset.path, {.folder = folder, .threads = arguments.threads})
+                         : data.error();
+    if (!run) {
+        return printDiagnostic(run.error().str(), kExitBadInput);
+    }
+    std::optional<RunProgressPrinter> progress;
+    if (!arguments.quiet) {
+        progress.emplace(scenario, isStderrTerminal());
+    }
+    struct ObservedRun {
+        Run& run;
+        [[nodiscard]] bool hasEnded() const { return run.hasEnded(); }
+        void requestStop() { run.leave(); }
+    } watching{**run};
+    RunUpdate update;
+    std::set<std::string> shownProblems;
+    (*run)->drain(update);
+    if (const std::optional<LocalizedText> late = lateRecordingNote(scenario, update.status.timeS)) {
+        printDiagnostic(late->str(), kExitDone);
+    }
+    pollUntilEnded(watching, progress, [&](RunProgressPrinter* shown) {
+        (*run)->drain(update);
+        if (shown != nullptr) {
+            shown->update(update);
+            for (const LocalizedText& problem : agent.status().problems) {
+                if (shownProblems.insert(problem.str()).second) {
+                    shown->printNote(problem);
+                }
+            }
+        }
+    });
+    if (progress) {
+        progress->finish();
+    }
+    const Summary& summary = (*run)->wait();
+    const int printed = printOutput(
+        arguments.json ? summaryJson(scenario, summary, *data ? (*data)->classNames : std::vector<std::string>(),
+                                     readInspection(folder))
+                       : summaryText(scenario, summary, *data, folder) + "\n" + pcTable(agent.status()));
+    return summary.outcome == RunState::failed ? printDiagnostic(summary.reason.str(), kExitFailed) : printed;
+}
+
+int observeCommand(const ObserveArguments& arguments)
+{
+    installSignalHandlers();
+    const Result<std::unique_ptr<NodeAgent>> agent = NodeAgent::open(arguments.agent);
+    if (!agent) {
+        return printDiagnostic(agent.error().str(), kExitBadInput);
+    }
+    const Result<SharedRun> run = waitForRun(**agent, arguments);
+    return run ? recordObservedRun(**agent, *run, arguments) : printDiagnostic(run.error().str(), kExitFailed);
+}
+
+}  // namespace
+
+void addObserveCommand(CLI::App& app, int& exitCode)
+{
+    const auto arguments = std::make_shared<ObserveArguments>();
+    CLI::App& observe = *app.add_subcommand("observe", "Record a cluster's run into the usual run folder");
+    observe.callback([arguments, &exitCode] { exitCode = observeCommand(*arguments); });
+    addJoinOptions(observe, arguments->agent);
+    observe.add_option("--data", arguments->data, "Of runs on own data: the samples here that models are tested on")
+        ->type_name("PATH");
+    observe
+        .add_option("--out", arguments->folder, "Folder for the results, new or empty (default: runs/<name>-<time>)")
+        ->type_name("DIR");
+    observe.add_flag("--last", arguments->last,
+                     "When no run goes on, fetch the result of the last one instead of waiting");
+    addThreadsOption(observe, arguments->threads, "Threads for evaluations");
+    observe.add_flag("--json", arguments->json, "Print the summary as JSON");
+    observe.add_flag("--quiet", arguments->quiet, "No progress on standard error");
+    observe.footer(
+        "Ctrl-C ends the recording, not the run.\n\nExamples:\n  gossiplab-cli observe --join plant.net/owner.member");
+}
+
+}  // namespace gossip::cli

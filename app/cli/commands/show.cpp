@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands.h"
+
+#include "cli/common/output.h"
+
+#include <gossip/model_io/provenance.h>
+#include <gossip/scenario/parser.h>
+
+#include <CLI/CLI.hpp>
+
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace gossip::cli {
+namespace {
+
+/// Prints the scenario from which a file was produced.
+/// \return The exit code: kExitFailed if the embedded scenario has been modified.
+int showCommand(const std::string& file)
+{
+    const Result<Provenance> found = provenanceOf(file);
+    if (!found) {
+        return printDiagnostic(found.error().str(), kExitBadInput);
+    }
+    const int printed = printOutput(toJson(found->scenario));
+    const std::optional<LocalizedText> warning = provenanceWarning(*found);
+    if (printed != kExitDone || !warning) {
+        return printed;
+    }
+    const bool isChanged = found->state == Provenance::State::changed;
+    return printDiagnostic(file + ": " + warning->str(), isChanged ? kExitFailed : kExitDone);
+}
+
+}  // namespace
+
+void addShowCommand(CLI::App& app, int& exitCode)
+{
+    const auto file = std::make_shared<std::string>();
+    CLI::App* command = app.add_subcommand("show", "Print the scenario that a file or folder of Gossip Lab comes from");
+    command
+        ->add_option("FILE", *file,
+                     "A picture, table, model, trace or report that Gossip Lab wrote, or the folder of a run")
+        ->required();
+    command->footer("Exit codes: 0 done, 1 the scenario in the file was changed by somebody, 2 the file has none.\n\n"
+                    "Example:\n  gossiplab-cli show accuracy.png > again.json && gossiplab-cli run again.json");
+    command->callback([file, &exitCode] { exitCode = showCommand(*file); });
+}
+
+}  // namespace gossip::cli

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/distributed/node_agent.h>
+#include <gossip/metrics/cost_estimate.h>
+#include <gossip/metrics/inspection.h>
+
+#include <CLI/CLI.hpp>
+
+#include <string>
+
+/// Groups of options that several commands have. The variables that they fill must outlive the parsing.
+namespace gossip::cli {
+
+/// Adds the prices of machines, traffic and inspection errors.
+void addPriceOptions(CLI::App& command, Prices& prices, ProductionAssumptions& line);
+void addLanguageOption(CLI::App& command, std::string& language);
+/// Adds the options that say how to find the nodes of a cluster.
+void addDiscoveryOptions(CLI::App& command, NodeAgentOptions& agent);
+/// Adds --join and the discovery options.
+void addJoinOptions(CLI::App& command, NodeAgentOptions& agent);
+
+}  // namespace gossip::cli
