@@ -6,6 +6,7 @@
 #include "datasets/builtin/idx_folder.h"
 #include "datasets/builtin/stripes.h"
 #include "datasets/builtin/surface.h"
+#include "datasets/catalog/load_with_report.h"
 #include "datasets/import/user_dataset.h"
 #include "datasets/io/standard_folders.h"
 

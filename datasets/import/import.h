@@ -14,8 +14,8 @@
 #include <string>
 #include <vector>
 
-/// Inspects a user's images or tables and reports how they will be used, before any training. The import page and
-/// `gossiplab-cli data` show the same report. No data leaves the computer.
+/// What inspectDataset() reports about a user's images or tables and how they will be used, before any training. The
+/// import page and `gossiplab-cli data` show the same report. No data leaves the computer.
 namespace gossip::datasets {
 
 /// An imported dataset together with its report.
@@ -29,13 +29,6 @@ enum class ValidationPolicy {
     fromScenario,  ///< Use the scenario's validation share.
     proposed       ///< Use proposedValidationShare(), regardless of the scenario.
 };
-
-/// Scans the source, decodes it (or reads it from the cache) and splits it. Calling load() with the proposal's
-/// `dataset` gives the same data.
-/// Threading: blocks, so do not call it on the GUI thread.
-/// \param scenario  Its `dataset` specifies what to read and how; the rest is the basis of the proposal.
-Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress = {},
-                                    ValidationPolicy policy = ValidationPolicy::fromScenario);
 
 /// The proposed fraction of each class to hold out for choosing the threshold.
 inline constexpr double kValidationShare = 0.15;

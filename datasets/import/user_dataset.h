@@ -25,7 +25,4 @@ Result<LoadedData> readUserDataset(const DatasetSpec& spec, const LoadProgress& 
 /// a tar archive of images, or a single image (which is then rejected).
 bool isUserDatasetFile(const std::string& path);
 
-/// Like load(), but returns the dataset by value together with its report.
-Result<LoadedData> loadWithReport(const DatasetSpec& spec, const LoadProgress& progress);
-
 }  // namespace gossip::datasets

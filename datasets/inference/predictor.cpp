@@ -2,7 +2,7 @@
 #include "datasets/inference/predictor.h"
 
 #include "datasets/images/decode_pool.h"
-#include "datasets/inference/preprocessing.h"
+#include "datasets/images/preprocessing.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/file_tree.h"
 #include "datasets/tables/csv_cell.h"

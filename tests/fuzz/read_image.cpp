@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/inference/preprocessing.h"
+#include "datasets/images/preprocessing.h"
 #include "tests/datasets/support/images.h"
 #include "tests/fuzz/fuzz_target.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/inference/preprocessing.h"
+#include "datasets/images/preprocessing.h"
 #include "datasets/tables/table_values.h"
 #include "tests/datasets/support/tables.h"
 #include "tests/fuzz/fuzz_target.h"

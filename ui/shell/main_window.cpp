@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/main_window.h"
 
+#include "datasets/catalog/inspect.h"
 #include "ui/cluster/cluster_dialog.h"
 #include "ui/common/format.h"
 #include "ui/common/message_bar.h"

@@ -5,6 +5,7 @@
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
 #include "cli/status_line.h"
+#include "datasets/catalog/inspect.h"
 #include "datasets/import/import.h"
 
 #include <gossip/core/atomic_file.h>

@@ -2,7 +2,7 @@
 #include "core/checksum.h"
 #include "datasets/images/image_decoder.h"
 #include "datasets/images/image_scaler.h"
-#include "datasets/inference/preprocessing.h"
+#include "datasets/images/preprocessing.h"
 #include "tests/datasets/support/idx_files.h"
 #include "tests/datasets/support/images.h"
 

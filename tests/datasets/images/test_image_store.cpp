@@ -2,7 +2,7 @@
 #include "datasets/images/decode_pool.h"
 #include "datasets/images/image_cache.h"
 #include "datasets/images/image_store.h"
-#include "datasets/inference/preprocessing.h"
+#include "datasets/images/preprocessing.h"
 #include "tests/datasets/support/images.h"
 
 #include <QTemporaryDir>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/system_info.h"
+#include "datasets/catalog/inspect.h"
 #include "datasets/images/image_source.h"
 #include "datasets/import/import.h"
 #include "tests/datasets/support/idx_files.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/catalog.h"
+#include "datasets/catalog/inspect.h"
 #include "datasets/import/frozen_test_set.h"
 #include "datasets/import/import.h"
 #include "datasets/import/shortcut_detection.h"

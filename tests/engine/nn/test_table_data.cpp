@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/inspect.h"
 #include "datasets/import/import.h"
 #include "tests/datasets/support/idx_files.h"
 #include "tests/datasets/support/tables.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of the import page that shows a table: real files, looked at as the program does.
+#include "datasets/catalog/inspect.h"
 #include "tests/ui/support/cut_off.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/theme.h"

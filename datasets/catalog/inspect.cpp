@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/import/import.h"
+#include "datasets/catalog/inspect.h"
 
+#include "datasets/catalog/load_with_report.h"
 #include "datasets/import/data_warnings.h"
 #include "datasets/import/proposal.h"
 #include "datasets/import/user_dataset.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/inference/preprocessing.h"
+#include "datasets/images/preprocessing.h"
 
 #include "datasets/images/image_sample.h"
 #include "datasets/io/json_numbers.h"
@@ -8,8 +8,6 @@
 
 namespace gossip::datasets {
 namespace {
-
-using nlohmann::json;
 
 const char* fitName(ImportFit fit)
 {
@@ -23,7 +21,7 @@ const char* fitName(ImportFit fit)
     }
 }
 
-json imagePreprocessingToJson(const ImagePreprocessing& settings)
+nlohmann::json imagePreprocessingToJson(const ImagePreprocessing& settings)
 {
     return {{"kind", "pictures"},
             {"height", settings.shape.height},
@@ -41,7 +39,7 @@ bool isValidImagePreprocessing(const ImagePreprocessing& settings)
 }
 
 /// Throws if a field is missing or has the wrong type.
-ImagePreprocessing imagePreprocessingFromJson(const json& document)
+ImagePreprocessing imagePreprocessingFromJson(const nlohmann::json& document)
 {
     ImagePreprocessing settings;
     settings.shape.channels = document.at("colour") == "rgb" ? 3 : 1;
@@ -65,13 +63,13 @@ std::string toJson(const ImagePreprocessing& preprocessing)
 Result<ImagePreprocessing> parseImagePreprocessing(std::string_view text)
 {
     try {
-        const json document = json::parse(text);
+        const nlohmann::json document = nlohmann::json::parse(text);
         // The settings must serialize to the same document, which rejects unknown, misspelled and rounded values.
         if (const ImagePreprocessing settings = imagePreprocessingFromJson(document);
             isValidImagePreprocessing(settings) && imagePreprocessingToJson(settings) == document) {
             return settings;
         }
-    } catch (const json::exception&) {  // Reported below.
+    } catch (const nlohmann::json::exception&) {  // Reported below.
     }
     return error(GOSSIP_TEXT("How the pictures were prepared is written in a way that this version does not know"));
 }

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/common/load_progress.h"
+#include "datasets/import/import.h"
+
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+
+namespace gossip::datasets {
+
+/// Scans the source, decodes it (or reads it from the cache) and splits it. Calling load() with the proposal's
+/// `dataset` gives the same data.
+/// Threading: blocks, so do not call it on the GUI thread.
+/// \param scenario  Its `dataset` specifies what to read and how; the rest is the basis of the proposal.
+Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress = {},
+                                    ValidationPolicy policy = ValidationPolicy::fromScenario);
+
+}  // namespace gossip::datasets

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/common/load_progress.h"
+#include "datasets/import/user_dataset.h"
+
+#include <gossip/core/result.h>
+#include <gossip/spec/dataset_spec.h>
+
+namespace gossip::datasets {
+
+/// Like load(), but returns the dataset by value together with its report.
+Result<LoadedData> loadWithReport(const DatasetSpec& spec, const LoadProgress& progress);
+
+}  // namespace gossip::datasets
