@@ -25,7 +25,7 @@ public:
 struct TimerTicket {
     int node = 0;
     std::uint64_t incarnation = 0;  ///< The node's crash count when the timer was set.
-    std::uint64_t token = 0;
+    std::uint32_t token = 0;
 };
 
 /// Identifies a rejoining node that is waiting for a peer's reply.

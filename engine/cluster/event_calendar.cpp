@@ -39,7 +39,7 @@ void EventCalendar::add(Ticks time, const TimerTicket& ticket)
 
 TimerTicket timerOf(const SimEvent& entry)
 {
-    return {int(entry.subject), entry.detail >> kTokenBits, entry.detail & ((std::uint64_t{1} << kTokenBits) - 1)};
+    return {int(entry.subject), entry.detail >> kTokenBits, std::uint32_t(entry.detail)};
 }
 
 void EventCalendar::addTimeLimit(double atS)

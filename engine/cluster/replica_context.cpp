@@ -7,6 +7,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstdio>
+#include <cstdlib>
 
 namespace gossip {
 
@@ -35,6 +37,19 @@ void corrupt(std::span<float> x, CorruptMode mode, RandomStream& noise)
 
 }  // namespace
 
+void ReplicaContext::require(bool condition, const char* violation) const
+{
+    if (!condition) {
+        std::fprintf(stderr, "Protocol \"%s\" on node %d %s.\n", m_nodes.scenario.protocol.id.c_str(), id(), violation);
+        std::abort();
+    }
+}
+
+void ReplicaContext::requireNode(int node) const
+{
+    require(node >= 0 && std::size_t(node) < m_nodes.replicas.size(), "named a node that does not exist");
+}
+
 Compression ReplicaContext::compressionOf(const OutgoingMessage& outgoing) const
 {
     return outgoing.exact ? Compression::none : m_nodes.scenario.network.compression;
@@ -51,6 +66,7 @@ std::size_t ReplicaContext::payloadSize(const OutgoingMessage& outgoing) const
 
 bool ReplicaContext::canReach(int node) const
 {
+    requireNode(node);
     return m_nodes.at(node).isAlive() && m_nodes.network.connected(m_replica.id, node);
 }
 
@@ -64,6 +80,13 @@ int ReplicaContext::messagesInFlight() const
 void ReplicaContext::send(const OutgoingMessage& outgoing)
 {
     m_replica.mutex.assertHeld();
+    requireNode(outgoing.to);
+    const std::size_t size = m_replica.x.size();
+    require(outgoing.offset <= size && outgoing.values.size() <= size - outgoing.offset,
+            "sent values that reach beyond the parameter array");
+    require(outgoing.values.size() == size ||
+                (outgoing.content != MessageContent::model && outgoing.mergePolicy == MergePolicy::never),
+            "sent a model or a mergeable message that is not a whole parameter array");
     ModelMessage& message = m_outbox.emplace_back();
     message.from = m_replica.id;
     message.to = outgoing.to;
@@ -94,6 +117,7 @@ void ReplicaContext::send(const OutgoingMessage& outgoing)
 void ReplicaContext::recordMix(int from, std::uint64_t senderStep, double share)
 {
     m_replica.mutex.assertHeld();
+    requireNode(from);
     const std::uint64_t now = m_nodes.stepsByNode[std::size_t(from)].load();
     m_replica.tally.stalenessSum += share * double(now - std::min(now, senderStep));
     m_replica.tally.stalenessShare += share;
@@ -138,7 +162,7 @@ void ReplicaContext::endWait()
     m_nodes.listener.onWait(m_replica.id, m_replica.suspendedSinceS, m_nowS);
 }
 
-void ReplicaContext::startTimer(double delayS, std::uint64_t token)
+void ReplicaContext::startTimer(double delayS, std::uint32_t token)
 {
     m_timers.emplace_back(m_nowS + delayS, TimerTicket{m_replica.id, m_replica.incarnation.load(), token});
 }

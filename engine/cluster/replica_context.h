@@ -48,6 +48,7 @@ public:
     }
     [[nodiscard]] double secondsToSend(const OutgoingMessage& outgoing) const override
     {
+        requireNode(outgoing.to);
         return m_nodes.network.secondsToSend(m_replica.id, outgoing.to, wireSize(outgoing), m_nowS);
     }
     void send(const OutgoingMessage& outgoing) override;
@@ -65,7 +66,7 @@ public:
         m_replica.mutex.assertHeld();
         return m_replica.stepping;
     }
-    void startTimer(double delayS, std::uint64_t token) override;
+    void startTimer(double delayS, std::uint32_t token) override;
     /// Makes flush() report to the host that the worker can step.
     void makeRunnable() { m_runnable = true; }
     /// Passes the deferred notifications to the host. Must be called without any lock held.
@@ -77,6 +78,9 @@ public:
     }
 
 private:
+    /// Aborts the process with a message if the protocol has broken the contract of NodeContext.
+    void require(bool condition, const char* violation) const;
+    void requireNode(int node) const;
     void notifyHost();
     [[nodiscard]] Compression compressionOf(const OutgoingMessage& outgoing) const;
     [[nodiscard]] std::size_t payloadSize(const OutgoingMessage& outgoing) const;

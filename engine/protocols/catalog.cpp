@@ -5,35 +5,113 @@
 #include "network/network.h"
 #include "protocols/entries.h"
 
+#include <gossip/core/mutex.h>
+#include <gossip/protocols/registration.h>
+
 #include <algorithm>
+#include <set>
+#include <utility>
 
 namespace gossip {
 
 namespace {
 
-using protocol::CatalogEntry;
-
-const std::vector<CatalogEntry>& registry()
+std::vector<ProtocolEntry> builtInEntries()
 {
-    static const std::vector<CatalogEntry> entries = [] {
-        std::vector<CatalogEntry> all;
-        for (auto& some : {protocol::gossipEntries(), protocol::synchronousEntries(), protocol::serverEntries(),
-                           protocol::outerStepEntries(), protocol::referenceEntries()}) {
-            all.insert(all.end(), some.begin(), some.end());
-        }
-        return all;
+    std::vector<ProtocolEntry> all;
+    for (auto& some : {protocol::gossipEntries(), protocol::synchronousEntries(), protocol::serverEntries(),
+                       protocol::outerStepEntries(), protocol::referenceEntries()}) {
+        all.insert(all.end(), some.begin(), some.end());
+    }
+    return all;
+}
+
+/// The entries as registerProtocol() collects them.
+struct Registrations {
+    Mutex mutex;
+    std::vector<ProtocolEntry> entries GOSSIP_GUARDED_BY(mutex) = builtInEntries();
+    bool isClosed GOSSIP_GUARDED_BY(mutex) = false;
+};
+
+Registrations& registrations()
+{
+    static Registrations all;
+    return all;
+}
+
+/// Returns the final list of entries. The first call ends registration.
+const std::vector<ProtocolEntry>& registry()
+{
+    static const std::vector<ProtocolEntry> entries = [] {
+        Registrations& all = registrations();
+        const Lock lock(all.mutex);
+        all.isClosed = true;
+        return all.entries;
     }();
     return entries;
 }
 
+bool isWellFormedName(const std::string& name, char separator)
+{
+    constexpr std::size_t kMaxLength = 40;
+    const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
+    const auto isAllowed = [&](char c) { return isLetter(c) || (c >= '0' && c <= '9') || c == separator; };
+    return !name.empty() && name.size() <= kMaxLength && isLetter(name.front()) &&
+           std::all_of(name.begin(), name.end(), isAllowed);
+}
+
+// The errors of registration are for programmers, so they are not translated.
+Result<void> checkEntry(const ProtocolEntry& entry)
+{
+    const ProtocolInfo& info = entry.info;
+    if (!isWellFormedName(info.id, '-')) {
+        return error("\"%1\" is not a protocol id; allowed: a lowercase letter, then up to 39 more, digits or hyphens",
+                     {info.id});
+    }
+    if (info.label.empty() || !entry.make) {
+        return error("Protocol \"%1\" needs a label and the factory make", {info.id});
+    }
+    if (info.hasServer != bool(entry.makeServer)) {
+        return error("Protocol \"%1\" must set both hasServer and makeServer, or neither", {info.id});
+    }
+    std::set<std::string> keys = {"id", "timeout_s", "learning_rate", "momentum", "nesterov", "weight_decay"};
+    for (const ParameterInfo& parameter : info.parameters) {
+        if (!isWellFormedName(parameter.key, '_') || !keys.insert(parameter.key).second) {
+            return error("Protocol \"%1\": the parameter key \"%2\" is malformed, reserved or repeated",
+                         {info.id, parameter.key});
+        }
+        if (!(parameter.minimum <= parameter.defaultValue && parameter.defaultValue <= parameter.maximum)) {
+            return error("Protocol \"%1\": the default of \"%2\" is out of its range", {info.id, parameter.key});
+        }
+    }
+    return {};
+}
+
 }  // namespace
+
+Result<void> registerProtocol(ProtocolEntry entry)
+{
+    GOSSIP_TRY(checkEntry(entry));
+    const std::string& id = entry.info.id;
+    Registrations& all = registrations();
+    const Lock lock(all.mutex);
+    if (std::any_of(all.entries.begin(), all.entries.end(), [&](const ProtocolEntry& e) { return e.info.id == id; })) {
+        return error("Protocol \"%1\" is already registered", {id});
+    }
+    if (all.isClosed) {
+        return error("Protocol \"%1\" must be registered before the catalog is first read, at the start of main()",
+                     {id});
+    }
+    all.entries.push_back(std::move(entry));
+    return {};
+}
 
 const std::vector<ProtocolInfo>& protocols()
 {
     static const std::vector<ProtocolInfo> infos = [] {
         std::vector<ProtocolInfo> all;
         std::transform(registry().begin(), registry().end(), std::back_inserter(all),
-                       [](const CatalogEntry& e) { return e.info; });
+                       [](const ProtocolEntry& e) { return e.info; });
         return all;
     }();
     return infos;
@@ -70,17 +148,17 @@ int effectiveWorkerCount(const Scenario& scenario)
 
 namespace {
 
-const CatalogEntry& entryOf(const ProtocolSpec& spec)
+const ProtocolEntry& entryOf(const ProtocolSpec& spec)
 {
     return *std::find_if(registry().begin(), registry().end(),
-                         [&](const CatalogEntry& e) { return e.info.id == spec.id; });
+                         [&](const ProtocolEntry& e) { return e.info.id == spec.id; });
 }
 
 }  // namespace
 
 void applyProtocolOverrides(Scenario& scenario)
 {
-    if (const CatalogEntry& entry = entryOf(scenario.protocol); entry.applyOverrides) {
+    if (const ProtocolEntry& entry = entryOf(scenario.protocol); entry.applyOverrides) {
         entry.applyOverrides(scenario);
     }
 }
@@ -89,7 +167,7 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
 {
     const int workers = effectiveWorkerCount(scenario);
     const Result<Topology> topology = Topology::make(scenario.topology, workers, scenario.seed);
-    const CatalogEntry& entry = entryOf(scenario.protocol);
+    const ProtocolEntry& entry = entryOf(scenario.protocol);
     if (workers < 2 || !topology || !entry.traffic) {
         return {};
     }
@@ -125,7 +203,7 @@ std::unique_ptr<Protocol> makeProtocol(const ProtocolSpec& spec, int workers)
 
 std::unique_ptr<Protocol> makeServer(const ProtocolSpec& spec, int workers)
 {
-    const CatalogEntry& entry = entryOf(spec);
+    const ProtocolEntry& entry = entryOf(spec);
     return entry.makeServer ? entry.makeServer(spec, workers) : nullptr;
 }
 

@@ -3,7 +3,7 @@
 
 namespace gossip::protocol {
 
-std::vector<CatalogEntry> referenceEntries()
+std::vector<ProtocolEntry> referenceEntries()
 {
     return {
         {{.id = "isolated",

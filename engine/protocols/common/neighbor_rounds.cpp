@@ -172,7 +172,7 @@ std::uint32_t NeighborRounds::catchUpRound(const NodeContext& context, std::uint
     return m_timeoutS > 0.0 && newest > next + maxRoundsAhead(context.topology()) ? newest : next;
 }
 
-void NeighborRounds::onTimer(NodeContext& context, std::uint64_t token)
+void NeighborRounds::onTimer(NodeContext& context, std::uint32_t token)
 {
     if (token != timerToken() || !m_open) {
         return;

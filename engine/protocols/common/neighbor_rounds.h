@@ -41,7 +41,7 @@ public:
     /// Stores a message. After this call, onRejected() or onTimer(), a waiting worker should call tryMix() again.
     void receive(NodeContext& context, ModelMessage message);
     void onRejected(NodeContext& context, ModelMessage message);
-    void onTimer(NodeContext& context, std::uint64_t token);
+    void onTimer(NodeContext& context, std::uint32_t token);
     /// Restarts at \p round with the current parameters and announces this to the neighbors.
     void announceRestart(NodeContext& context, std::uint32_t round, std::shared_ptr<const Membership> members = {});
     /// Discards all received messages and the open round, and continues at \p round.
@@ -60,7 +60,7 @@ private:
     [[nodiscard]] const ModelMessage* messageFrom(const NodeContext& context, int neighbor) const;
     void send(NodeContext& context, int to, std::uint8_t kind);
     /// Always odd; RingAverage uses the even tokens.
-    [[nodiscard]] std::uint64_t timerToken() const { return 2 * m_waitCount + 1; }
+    [[nodiscard]] std::uint32_t timerToken() const { return std::uint32_t(2 * m_waitCount + 1); }
 
     double m_timeoutS;
     int m_workers;

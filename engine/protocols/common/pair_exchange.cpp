@@ -176,7 +176,7 @@ void PairExchange::onRejected(NodeContext& context, ModelMessage message)
     }
 }
 
-void PairExchange::onTimer(NodeContext& context, std::uint64_t token)
+void PairExchange::onTimer(NodeContext& context, std::uint32_t token)
 {
     if (m_waiting && token == m_round) {
         m_waiting = false;
@@ -184,10 +184,9 @@ void PairExchange::onTimer(NodeContext& context, std::uint64_t token)
     }
 }
 
-bool PairExchange::sendState(NodeContext& context, int rejoiner)
+void PairExchange::sendState(NodeContext& context, int rejoiner)
 {
     context.send({.to = rejoiner, .values = context.parameters(), .kind = kPairRejoinState});
-    return true;
 }
 
 void PairExchange::onCrash(NodeContext&)

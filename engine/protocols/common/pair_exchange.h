@@ -30,8 +30,8 @@ public:
     [[nodiscard]] bool isValidMessage(const ModelMessage& message, std::size_t size) const override;
     void receive(NodeContext& context, ModelMessage message) override;
     void onRejected(NodeContext& context, ModelMessage message) override;
-    void onTimer(NodeContext& context, std::uint64_t token) override;
-    bool sendState(NodeContext& context, int rejoiner) override;
+    void onTimer(NodeContext& context, std::uint32_t token) override;
+    void sendState(NodeContext& context, int rejoiner) override;
     void onCrash(NodeContext& context) override;
 
     [[nodiscard]] int pendingModelCount() const override { return int(m_inbox.size()); }

@@ -151,7 +151,7 @@ void PartnerRounds::advanceToRound(NodeContext& context, std::uint32_t round)
     std::erase_if(m_inbox, [this](const ModelMessage& kept) { return kept.round < m_round; });
 }
 
-void PartnerRounds::onTimer(NodeContext& context, std::uint64_t token)
+void PartnerRounds::onTimer(NodeContext& context, std::uint32_t token)
 {
     if (m_waiting && token == m_round) {
         finishRound(context);
@@ -159,14 +159,13 @@ void PartnerRounds::onTimer(NodeContext& context, std::uint64_t token)
     }
 }
 
-bool PartnerRounds::sendState(NodeContext& context, int rejoiner)
+void PartnerRounds::sendState(NodeContext& context, int rejoiner)
 {
     context.send({.to = rejoiner,
                   .values = context.parameters(),
                   .kind = kPartnerRejoinState,
                   .round = m_round,
                   .tag = m_waiting ? 0 : m_phase});
-    return true;
 }
 
 void PartnerRounds::restoreState(NodeContext& context, const ModelMessage& message)

@@ -27,9 +27,9 @@ public:
     [[nodiscard]] bool isValidMessage(const ModelMessage& message, std::size_t size) const override;
     void receive(NodeContext& context, ModelMessage message) override;
     void onRejected(NodeContext& context, ModelMessage message) override;
-    void onTimer(NodeContext& context, std::uint64_t token) override;
+    void onTimer(NodeContext& context, std::uint32_t token) override;
     void restoreState(NodeContext& context, const ModelMessage& message) override;
-    bool sendState(NodeContext& context, int rejoiner) override;
+    void sendState(NodeContext& context, int rejoiner) override;
     void onCrash(NodeContext& context) override;
     void onRestart(NodeContext& context) override;
 

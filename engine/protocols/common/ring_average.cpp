@@ -16,7 +16,7 @@ namespace {
 
 enum RingMessage : std::uint8_t { kChunk = 100, kStateRequest, kState };
 
-constexpr std::uint64_t kStateRequestToken = 0;  // Timer token.
+constexpr std::uint32_t kStateRequestToken = 0;  // Timer token.
 
 /// Returns the chunk that lies \p back positions before the worker's own position in the ring.
 ParameterSlice chunkOf(const WorkerSet& ring, int worker, std::uint32_t back, std::size_t values)
@@ -291,7 +291,7 @@ void RingAverage::adoptState(NodeContext& context, const ModelMessage& message)
     m_callbacks.onStateReplaced(context, message.tag);
 }
 
-void RingAverage::onTimer(NodeContext& context, std::uint64_t token)
+void RingAverage::onTimer(NodeContext& context, std::uint32_t token)
 {
     if (token == kStateRequestToken && m_askNext >= 0) {
         requestState(context, m_askNext);

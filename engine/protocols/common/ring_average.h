@@ -50,7 +50,7 @@ public:
     // The owning protocol forwards its hooks to these functions.
     void receive(NodeContext& context, ModelMessage message);
     void onRejected(NodeContext& context, ModelMessage message);
-    void onTimer(NodeContext& context, std::uint64_t token);
+    void onTimer(NodeContext& context, std::uint32_t token);
     void restoreState(NodeContext& context, const ModelMessage& message);
     void answerRejoin(NodeContext& context, int rejoiner);
     void onCrash();
@@ -76,10 +76,8 @@ private:
     void scheduleStateRequest(NodeContext& context, int node);
     void sendState(NodeContext& context, int to);
     void adoptState(NodeContext& context, const ModelMessage& message);
-    [[nodiscard]] std::uint64_t timerToken() const
-    {
-        return 2 * m_starts;
-    }  ///< Even and at least 2; NeighborRounds uses the odd tokens.
+    /// Even and at least 2; NeighborRounds uses the odd tokens.
+    [[nodiscard]] std::uint32_t timerToken() const { return std::uint32_t(2 * m_starts); }
 
     int m_workers;
     double m_timeoutS;

@@ -105,7 +105,7 @@ ExpectedTraffic gosgdTraffic(const TrafficInputs& c)
     return trafficOf(isByBudget ? std::min(paid, c.parameters.at("p_max")) : p, bytes);
 }
 
-CatalogEntry gosgd()
+ProtocolEntry gosgd()
 {
     return {{.id = "gosgd",
              .label = GOSSIP_TEXT("Gossip (GoSGD)"),
@@ -132,7 +132,7 @@ CatalogEntry gosgd()
             }};
 }
 
-CatalogEntry gossipAverage()
+ProtocolEntry gossipAverage()
 {
     return {
         {.id = "gossip-average",
@@ -148,7 +148,7 @@ CatalogEntry gossipAverage()
         }};
 }
 
-CatalogEntry elasticGossip()
+ProtocolEntry elasticGossip()
 {
     return {{.id = "elastic-gossip",
              .label = GOSSIP_TEXT("Gossip in pairs (Elastic Gossip)"),
@@ -173,7 +173,7 @@ CatalogEntry elasticGossip()
             }};
 }
 
-CatalogEntry adPsgd()
+ProtocolEntry adPsgd()
 {
     return {
         {.id = "ad-psgd",
@@ -190,7 +190,7 @@ CatalogEntry adPsgd()
         }};
 }
 
-CatalogEntry pushSum()
+ProtocolEntry pushSum()
 {
     return {{.id = "push-sum",
              .label = GOSSIP_TEXT("Pushes in turn (SGP)"),
@@ -261,7 +261,7 @@ std::size_t chocoMessageBytes(const TrafficInputs& c)
     return wireBytes(c.modelParameters, Compression::none);
 }
 
-CatalogEntry choco()
+ProtocolEntry choco()
 {
     return {
         {.id = "choco",
@@ -300,7 +300,7 @@ ParameterInfo receiverCount()
             .help = GOSSIP_TEXT("To so many random peers goes each model, or each of its fragments.")};
 }
 
-CatalogEntry epidemic()
+ProtocolEntry epidemic()
 {
     return {{.id = "epidemic",
              .label = GOSSIP_TEXT("Plain means (Epidemic Learning)"),
@@ -334,7 +334,7 @@ CatalogEntry epidemic()
             }};
 }
 
-CatalogEntry divShare()
+ProtocolEntry divShare()
 {
     return {{.id = "divshare",
              .label = GOSSIP_TEXT("Gossip in fragments (DivShare)"),
@@ -458,7 +458,7 @@ std::vector<ParameterInfo> withRobustAggregation(std::vector<ParameterInfo> own)
     return own;
 }
 
-std::vector<CatalogEntry> gossipEntries()
+std::vector<ProtocolEntry> gossipEntries()
 {
     return {gosgd(), gossipAverage(), elasticGossip(), adPsgd(), pushSum(), choco(), epidemic(), divShare()};
 }

@@ -65,10 +65,9 @@ void Epidemic::average(NodeContext& context, std::span<float> x)
     }
 }
 
-bool Epidemic::sendState(NodeContext& context, int rejoiner)
+void Epidemic::sendState(NodeContext& context, int rejoiner)
 {
     context.send({.to = rejoiner, .values = context.parameters(), .round = round()});
-    return true;
 }
 
 void Epidemic::save(StateWriter& out) const

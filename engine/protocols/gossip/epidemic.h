@@ -31,7 +31,7 @@ public:
     void mix(NodeContext& context) override { average(context, context.parameters()); }
     void afterStep(NodeContext& context) override;
     void receive(NodeContext& context, ModelMessage message) override;
-    bool sendState(NodeContext& context, int rejoiner) override;
+    void sendState(NodeContext& context, int rejoiner) override;
     void onCrash(NodeContext&) override { m_inbox.clear(); }
 
     [[nodiscard]] int pendingModelCount() const override { return m_inbox.size(); }

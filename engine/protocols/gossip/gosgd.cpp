@@ -111,12 +111,11 @@ void GoSgd::restoreState(NodeContext& context, const ModelMessage& message)
     m_weightAtCrash = SumWeight();
 }
 
-bool GoSgd::sendState(NodeContext& context, int rejoiner)
+void GoSgd::sendState(NodeContext& context, int rejoiner)
 {
     if (m_adaptation.hasToken(context)) {
         push(context, {.to = rejoiner});
     }
-    return true;
 }
 
 void GoSgd::onCrash(NodeContext& context)

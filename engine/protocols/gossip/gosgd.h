@@ -22,7 +22,7 @@ public:
     void afterStep(NodeContext& context) override;
     void receive(NodeContext& context, ModelMessage message) override;
     void restoreState(NodeContext& context, const ModelMessage& message) override;
-    bool sendState(NodeContext& context, int rejoiner) override;
+    void sendState(NodeContext& context, int rejoiner) override;
     bool reclaim(ModelMessage& message) override;
     void onCrash(NodeContext& context) override;
     void onRestart(NodeContext& context) override;

@@ -45,10 +45,9 @@ void GossipAverage::receive(NodeContext& context, ModelMessage message)
     }
 }
 
-bool GossipAverage::sendState(NodeContext& context, int rejoiner)
+void GossipAverage::sendState(NodeContext& context, int rejoiner)
 {
     context.send({.to = rejoiner, .values = context.parameters()});
-    return true;
 }
 
 void GossipAverage::onCrash(NodeContext&)

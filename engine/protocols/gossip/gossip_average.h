@@ -21,7 +21,7 @@ public:
     void mix(NodeContext& context) override;
     void afterStep(NodeContext& context) override;
     void receive(NodeContext& context, ModelMessage message) override;
-    bool sendState(NodeContext& context, int rejoiner) override;
+    void sendState(NodeContext& context, int rejoiner) override;
     void onCrash(NodeContext& context) override;
     void setProbability(double probability) override { m_probability = probability; }
     [[nodiscard]] std::optional<double> probability() const override { return m_probability; }

@@ -201,7 +201,7 @@ void PushSum::announceRestart(NodeContext& context)
     }
 }
 
-void PushSum::onTimer(NodeContext& context, std::uint64_t token)
+void PushSum::onTimer(NodeContext& context, std::uint32_t token)
 {
     if (m_waiting && token == m_round) {
         advanceToRound(context, m_round + 1);
@@ -221,10 +221,9 @@ void PushSum::onRestart(NodeContext& context)
     announceRestart(context);
 }
 
-bool PushSum::sendState(NodeContext& context, int rejoiner)
+void PushSum::sendState(NodeContext& context, int rejoiner)
 {
     push(context, {.to = rejoiner, .kind = kPushSumRejoinState, .round = m_round});
-    return true;
 }
 
 void PushSum::onCrash(NodeContext& context)

@@ -89,10 +89,9 @@ void DecoupledLearner::receive(NodeContext& context, ModelMessage message)
     }
 }
 
-bool DecoupledLearner::sendState(NodeContext& context, int rejoiner)
+void DecoupledLearner::sendState(NodeContext& context, int rejoiner)
 {
     context.send({.to = rejoiner, .values = context.parameters()});
-    return true;
 }
 
 void DecoupledLearner::onCrash(NodeContext&)
@@ -136,7 +135,7 @@ void DecoupledServer::receive(NodeContext& context, ModelMessage message)
     }
 }
 
-void DecoupledServer::onTimer(NodeContext& context, std::uint64_t token)
+void DecoupledServer::onTimer(NodeContext& context, std::uint32_t token)
 {
     if (const auto fragment = std::uint8_t(token); fragment < m_merges.size() && token == tokenOf(fragment)) {
         merge(context, fragment);
@@ -170,10 +169,9 @@ void DecoupledServer::merge(NodeContext& context, std::uint8_t fragment)
     }
 }
 
-bool DecoupledServer::sendState(NodeContext& context, int rejoiner)
+void DecoupledServer::sendState(NodeContext& context, int rejoiner)
 {
     context.send({.to = rejoiner, .values = context.parameters()});
-    return true;
 }
 
 void DecoupledServer::onCrash(NodeContext&)

@@ -44,7 +44,7 @@ public:
         return m_options.isValidMessage(message, size);
     }
     void receive(NodeContext& context, ModelMessage message) override;
-    bool sendState(NodeContext& context, int rejoiner) override;
+    void sendState(NodeContext& context, int rejoiner) override;
     void onCrash(NodeContext& context) override;
 
     [[nodiscard]] int pendingModelCount() const override { return m_inbox.size(); }
@@ -76,8 +76,8 @@ public:
         return m_options.isValidMessage(message, size);
     }
     void receive(NodeContext& context, ModelMessage message) override;
-    void onTimer(NodeContext& context, std::uint64_t token) override;
-    bool sendState(NodeContext& context, int rejoiner) override;
+    void onTimer(NodeContext& context, std::uint32_t token) override;
+    void sendState(NodeContext& context, int rejoiner) override;
     void onCrash(NodeContext& context) override;
 
     [[nodiscard]] int pendingModelCount() const override { return m_reports.size(); }
@@ -86,10 +86,7 @@ public:
 
 private:
     void merge(NodeContext& context, std::uint8_t fragment);
-    [[nodiscard]] std::uint64_t tokenOf(std::uint8_t fragment) const
-    {
-        return std::uint64_t(m_merges[fragment]) << 8U | fragment;
-    }
+    [[nodiscard]] std::uint32_t tokenOf(std::uint8_t fragment) const { return m_merges[fragment] << 8U | fragment; }
 
     DecoupledOptions m_options;
     OuterStep m_outer;

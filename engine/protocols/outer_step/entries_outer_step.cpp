@@ -53,7 +53,7 @@ ExpectedTraffic randomPairsTraffic(const TrafficInputs& c)
     return trafficOf(double(c.workers - c.workers % 2) / c.workers / c.parameters.at("tau"), c.modelBytes);
 }
 
-CatalogEntry diloco()
+ProtocolEntry diloco()
 {
     return {{.id = "diloco",
              .label = GOSSIP_TEXT("Mean with momentum (DiLoCo)"),
@@ -73,7 +73,7 @@ CatalogEntry diloco()
             }};
 }
 
-CatalogEntry gasloc()
+ProtocolEntry gasloc()
 {
     const ParameterInfo partners{
         .key = "partners",
@@ -105,7 +105,7 @@ CatalogEntry gasloc()
             }};
 }
 
-CatalogEntry noloco()
+ProtocolEntry noloco()
 {
     return {{.id = "noloco",
              .label = GOSSIP_TEXT("Pairs with momentum (NoLoCo)"),
@@ -131,7 +131,7 @@ DecoupledOptions decoupledOptions(const ProtocolSpec& spec, int workers)
             .deliveryTimeoutS = effectiveTimeout(spec)};
 }
 
-CatalogEntry decoupled()
+ProtocolEntry decoupled()
 {
     const ParameterInfo quorum{.key = "quorum",
                                .minimum = 0.0,
@@ -174,7 +174,7 @@ CatalogEntry decoupled()
 
 }  // namespace
 
-std::vector<CatalogEntry> outerStepEntries()
+std::vector<ProtocolEntry> outerStepEntries()
 {
     return {diloco(), gasloc(), noloco(), decoupled()};
 }

@@ -57,7 +57,7 @@ void deriveAlphaFromRho(Scenario& scenario)
     }
 }
 
-CatalogEntry easgd()
+ProtocolEntry easgd()
 {
     return {
         {.id = "easgd",
@@ -76,7 +76,7 @@ CatalogEntry easgd()
         deriveAlphaFromRho};
 }
 
-CatalogEntry eamsgd()
+ProtocolEntry eamsgd()
 {
     std::vector<ParameterInfo> parameters = elasticParameters();
     parameters.push_back(
@@ -109,7 +109,7 @@ CatalogEntry eamsgd()
             }};
 }
 
-CatalogEntry downpour()
+ProtocolEntry downpour()
 {
     return {{.id = "downpour",
              .label = GOSSIP_TEXT("Parameter server (Downpour)"),
@@ -130,7 +130,7 @@ CatalogEntry downpour()
 
 }  // namespace
 
-std::vector<CatalogEntry> serverEntries()
+std::vector<ProtocolEntry> serverEntries()
 {
     return {easgd(), eamsgd(), downpour()};
 }

@@ -61,7 +61,7 @@ void ServerClient::receive(NodeContext& context, ModelMessage message)
     }
 }
 
-void ServerClient::onTimer(NodeContext& context, std::uint64_t token)
+void ServerClient::onTimer(NodeContext& context, std::uint32_t token)
 {
     if (m_waiting && token == m_round) {
         m_waiting = false;
@@ -75,10 +75,9 @@ void ServerClient::restoreState(NodeContext& context, const ModelMessage& messag
     onStateRestored(context.parameters());
 }
 
-bool ServerClient::sendState(NodeContext& context, int rejoiner)
+void ServerClient::sendState(NodeContext& context, int rejoiner)
 {
     context.send({.to = rejoiner, .values = context.parameters(), .kind = kServerRejoinState});
-    return true;
 }
 
 void ServerClient::onCrash(NodeContext&)
@@ -120,10 +119,9 @@ void ParameterServer::receive(NodeContext& context, ModelMessage message)
     }
 }
 
-bool ParameterServer::sendState(NodeContext& context, int rejoiner)
+void ParameterServer::sendState(NodeContext& context, int rejoiner)
 {
     context.send({.to = rejoiner, .values = context.parameters(), .kind = kServerRejoinState});
-    return true;
 }
 
 }  // namespace gossip

@@ -15,9 +15,9 @@ public:
     void mix(NodeContext& context) override;
     void afterStep(NodeContext& context) override;
     void receive(NodeContext& context, ModelMessage message) override;
-    void onTimer(NodeContext& context, std::uint64_t token) override;
+    void onTimer(NodeContext& context, std::uint32_t token) override;
     void restoreState(NodeContext& context, const ModelMessage& message) override;
-    bool sendState(NodeContext& context, int rejoiner) override;
+    void sendState(NodeContext& context, int rejoiner) override;
     void onCrash(NodeContext& context) override;
 
     [[nodiscard]] int pendingModelCount() const override { return m_lateReply ? 1 : 0; }
@@ -52,7 +52,7 @@ public:
           m_replyMergePolicy(answers)
     {}
     void receive(NodeContext& context, ModelMessage message) override;
-    bool sendState(NodeContext& context, int rejoiner) override;
+    void sendState(NodeContext& context, int rejoiner) override;
 
 private:
     /// Robustifies a push. By default it is treated as a model and compared with the server's parameters.

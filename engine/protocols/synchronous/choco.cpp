@@ -223,7 +223,7 @@ void Choco::tryFinishRound(NodeContext& context)
     context.resume();
 }
 
-void Choco::onTimer(NodeContext& context, std::uint64_t token)
+void Choco::onTimer(NodeContext& context, std::uint32_t token)
 {
     if (!m_waiting || token != m_round) {
         return;
@@ -267,10 +267,9 @@ void Choco::announceRestart(NodeContext& context)
     }
 }
 
-bool Choco::sendState(NodeContext& context, int rejoiner)
+void Choco::sendState(NodeContext& context, int rejoiner)
 {
     context.send({.to = rejoiner, .values = context.parameters(), .kind = kChocoRejoinState, .round = m_round});
-    return true;
 }
 
 void Choco::onCrash(NodeContext&)

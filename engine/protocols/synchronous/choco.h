@@ -39,9 +39,9 @@ public:
     void afterStep(NodeContext& context) override;
     void receive(NodeContext& context, ModelMessage message) override;
     void onRejected(NodeContext& context, ModelMessage message) override;
-    void onTimer(NodeContext& context, std::uint64_t token) override;
+    void onTimer(NodeContext& context, std::uint32_t token) override;
     void restoreState(NodeContext& context, const ModelMessage& message) override;
-    bool sendState(NodeContext& context, int rejoiner) override;
+    void sendState(NodeContext& context, int rejoiner) override;
     void onCrash(NodeContext& context) override;
     void onRestart(NodeContext& context) override { announceRestart(context); }
 

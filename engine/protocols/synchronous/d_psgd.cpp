@@ -120,7 +120,7 @@ void DPsgd::onRejected(NodeContext& context, ModelMessage message)
     }
 }
 
-void DPsgd::onTimer(NodeContext& context, std::uint64_t token)
+void DPsgd::onTimer(NodeContext& context, std::uint32_t token)
 {
     m_rounds.onTimer(context, token);
     tryFinishRound(context);
@@ -135,14 +135,13 @@ void DPsgd::restoreState(NodeContext& context, const ModelMessage& message)
     m_rounds.announceRestart(context, m_round, m_group);
 }
 
-bool DPsgd::sendState(NodeContext& context, int rejoiner)
+void DPsgd::sendState(NodeContext& context, int rejoiner)
 {
     context.send({.to = rejoiner,
                   .values = context.parameters(),
                   .kind = kDPsgdRejoinState,
                   .round = m_round,
                   .members = m_group});
-    return true;
 }
 
 void DPsgd::onCrash(NodeContext&)

@@ -10,7 +10,7 @@ namespace gossip::protocol {
 
 namespace {
 
-CatalogEntry allReduce()
+ProtocolEntry allReduce()
 {
     return {
         {.id = "allreduce",
@@ -30,7 +30,7 @@ CatalogEntry allReduce()
         }};
 }
 
-CatalogEntry localSgd()
+ProtocolEntry localSgd()
 {
     return {
         {.id = "local-sgd",
@@ -50,7 +50,7 @@ CatalogEntry localSgd()
         }};
 }
 
-CatalogEntry dPsgd()
+ProtocolEntry dPsgd()
 {
     return {
         {.id = "d-psgd",
@@ -68,7 +68,7 @@ CatalogEntry dPsgd()
         [](const ProtocolSpec& spec, int workers) { return std::make_unique<DPsgd>(workers, effectiveTimeout(spec)); }};
 }
 
-CatalogEntry gossipPga()
+ProtocolEntry gossipPga()
 {
     return {
         {.id = "gossip-pga",
@@ -102,7 +102,7 @@ CatalogEntry gossipPga()
         }};
 }
 
-CatalogEntry relay()
+ProtocolEntry relay()
 {
     return {
         {.id = "relay",
@@ -120,7 +120,7 @@ CatalogEntry relay()
 
 }  // namespace
 
-std::vector<CatalogEntry> synchronousEntries()
+std::vector<ProtocolEntry> synchronousEntries()
 {
     return {allReduce(), localSgd(), dPsgd(), gossipPga(), relay()};
 }

@@ -67,7 +67,7 @@ void GossipPga::onRejected(NodeContext& context, ModelMessage message)
     }
 }
 
-void GossipPga::onTimer(NodeContext& context, std::uint64_t token)
+void GossipPga::onTimer(NodeContext& context, std::uint32_t token)
 {
     m_ring.onTimer(context, token);
     m_neighbors.onTimer(context, token);
@@ -88,10 +88,9 @@ void GossipPga::resumeAtPhase(NodeContext& context, std::uint32_t phase)
     }
 }
 
-bool GossipPga::sendState(NodeContext& context, int rejoiner)
+void GossipPga::sendState(NodeContext& context, int rejoiner)
 {
     m_ring.answerRejoin(context, rejoiner);
-    return true;
 }
 
 void GossipPga::onCrash(NodeContext&)

@@ -27,10 +27,9 @@ void LocalSgd::afterStep(NodeContext& context)
     }
 }
 
-bool LocalSgd::sendState(NodeContext& context, int rejoiner)
+void LocalSgd::sendState(NodeContext& context, int rejoiner)
 {
     m_ring.answerRejoin(context, rejoiner);
-    return true;
 }
 
 void LocalSgd::resumeAtPhase(NodeContext& context, std::uint32_t phase)

@@ -28,12 +28,12 @@ public:
     {
         m_ring.onRejected(context, std::move(message));
     }
-    void onTimer(NodeContext& context, std::uint64_t token) override { m_ring.onTimer(context, token); }
+    void onTimer(NodeContext& context, std::uint32_t token) override { m_ring.onTimer(context, token); }
     void restoreState(NodeContext& context, const ModelMessage& message) override
     {
         m_ring.restoreState(context, message);
     }
-    bool sendState(NodeContext& context, int rejoiner) override;
+    void sendState(NodeContext& context, int rejoiner) override;
     void onCrash(NodeContext&) override { m_ring.onCrash(); }
     void onRestart(NodeContext& context) override { m_ring.onRestart(context); }
     void save(StateWriter& out) const override;

@@ -48,8 +48,10 @@ struct ProtocolInfo {
     std::string singleNodeReason = {};
 };
 
+/// Returns the built-in protocols followed by the registered ones. The first call closes the catalog (see
+/// registerProtocol()), so the list never changes and pointers into it stay valid. Threading: thread-safe.
 const std::vector<ProtocolInfo>& protocols();
-
+/// Returns the element of protocols() with this id, or null.
 const ProtocolInfo* findProtocol(const std::string& id);
 /// Returns the timeout for waits in seconds, using the protocol's default if the scenario sets none. 0 means no
 /// timeout.

@@ -21,10 +21,10 @@
 /// The interface for communication protocols, which decide what nodes send to each other and how received models are
 /// combined.
 ///
-/// To add a protocol, derive from Protocol and register it with a protocol::CatalogEntry. The engine creates one
+/// To add a protocol, derive from Protocol and pass a ProtocolEntry to registerProtocol(). The engine creates one
 /// instance per node and calls its hooks. A hook acts through the NodeContext that it is passed: it reads and writes
 /// the node's parameters, sends an OutgoingMessage, starts timers, and suspends or resumes the worker. Messages arrive
-/// as ModelMessage. GossipAverage is a short, complete example.
+/// as ModelMessage. engine/examples/custom_protocol.cpp is a short example.
 ///
 /// Notation in this module: x is a worker's parameter vector, M the number of workers, η the learning rate, g the
 /// gradient and w a sum-weight (the push-sum weight of a model).
@@ -178,6 +178,9 @@ struct MixingBalance {
 /// The parameters may be written in Protocol::mix() and Protocol::afterStep(), whenever isStepping() is false (for
 /// example while the worker is suspended), and by a server at any time. During a step another thread reads the gradient
 /// point, so the parameters may be written only if Protocol::gradientPoint() returned a separate copy.
+///
+/// A node number that does not exist, or a message that breaks the rules of send(), is a programming error: the engine
+/// prints what is wrong and aborts the process.
 class NodeContext {
 public:
     static constexpr std::size_t kMaxInFlight = 2;  ///< Per receiver: one message on the link and one queued behind it.
@@ -217,6 +220,9 @@ public:
     /// Copies the message and returns immediately. The copy is handed to the network after the hook returns and is
     /// later delivered, lost or rejected. The scenario's compression and any corruption fault of this node are applied
     /// to the copy.
+    ///
+    /// The values must fit into the parameter array at their offset. A message with MessageContent::model or with a
+    /// merge policy must carry the whole array.
     virtual void send(const OutgoingMessage& outgoing) = 0;
     /// Returns the number of this node's messages that occupy a bandwidth-limited link, or are queued for one or for
     /// the server.
@@ -258,8 +264,8 @@ public:
     /// Returns true while a step is in progress, that is, after Protocol::mix() and before Protocol::afterStep().
     [[nodiscard]] virtual bool isStepping() const = 0;
     /// Schedules a call of Protocol::onTimer() in \p delayS seconds, unless the node crashes first. Timers cannot be
-    /// canceled; use \p token, which must be below 2⁴⁰, to recognize obsolete ones.
-    virtual void startTimer(double delayS, std::uint64_t token) = 0;
+    /// canceled; use \p token to recognize obsolete ones.
+    virtual void startTimer(double delayS, std::uint32_t token) = 0;
 };
 
 /// A communication protocol: decides what a node sends, to which nodes and when, and how it combines what it receives.
@@ -309,9 +315,8 @@ public:
     /// Called on a rejoining node with the first complete model that reaches it. The default copies the parameters.
     virtual void restoreState(NodeContext& context, const ModelMessage& message);
     /// Called when a rejoining node asks for a model. Should send this node's parameters to it as
-    /// MessageContent::model.
-    /// \return False if the protocol never sends, which is the default.
-    virtual bool sendState(NodeContext&, int /*rejoiner*/) { return false; }
+    /// MessageContent::model. The default sends nothing, so the rejoining node times out and asks its next peer.
+    virtual void sendState(NodeContext&, int /*rejoiner*/) {}
     /// Offers back one of this node's own messages that is known never to have reached another process, so that its
     /// sum-weight can be kept.
     /// \return False if the protocol does not take it, in which case it counts as lost.
@@ -326,7 +331,7 @@ public:
     /// logged. Override it if the worker might be waiting for that message.
     virtual void onRejected(NodeContext&, ModelMessage) {}
     /// Called when a timer set with NodeContext::startTimer() expires.
-    virtual void onTimer(NodeContext&, std::uint64_t /*token*/) {}
+    virtual void onTimer(NodeContext&, std::uint32_t /*token*/) {}
     /// Returns the point at which the next gradient is evaluated, by default the parameters \p x. Called after mix();
     /// the returned values must stay valid and unchanged until afterStep().
     virtual std::span<const float> gradientPoint(std::span<const float> x) { return x; }
