@@ -4,7 +4,7 @@ find_package(Qt6 6.4 QUIET COMPONENTS Gui)
 
 function(gossip_datasets_module name)
     gossip_add_module(gossip_datasets_${name} ${name} ${ARGN})
-    target_include_directories(gossip_datasets_${name} PUBLIC ${PROJECT_SOURCE_DIR})
+    target_include_directories(gossip_datasets_${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
 endfunction()
 
 gossip_datasets_module(common

@@ -3,7 +3,7 @@
 # its public headers in include/gossip/<name>/.
 function(gossip_engine_module name)
     gossip_add_module(gossip_${name} include/gossip/${name} ${name} ${ARGN})
-    target_include_directories(gossip_${name} PUBLIC include PRIVATE .)
+    target_include_directories(gossip_${name} PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/include> PRIVATE .)
     if(name STREQUAL "core")
         target_precompile_headers(gossip_core PRIVATE
             <algorithm> <filesystem> <functional> <map> <memory> <mutex> <optional> <random> <string> <vector>)

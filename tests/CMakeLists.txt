@@ -86,6 +86,12 @@ if(GOSSIP_GUI)
     gossip_add_tests(app/gui gui gossip_gui_test)
 endif()
 
+# Builds engine/examples against the installed package, as an outside project would.
+if(NOT GOSSIP_SANITIZE)
+    gossip_add_test(test_examples command ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DBUILD=${PROJECT_BINARY_DIR}
+        -DCOMPILER=${CMAKE_CXX_COMPILER} -P ${CMAKE_CURRENT_SOURCE_DIR}/engine/examples/test_examples.cmake)
+endif()
+
 # --- Kinds of test other than the folder's default ---
 
 # Invariants over random scenarios.

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Finds the third-party libraries other than Qt. app/install-packages.sh lists their Debian packages.
+# This file is also installed: GossipLabConfig.cmake runs it in the projects that use the engine.
 
 find_package(Eigen3 REQUIRED NO_MODULE)
 find_package(fmt REQUIRED)

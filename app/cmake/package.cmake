@@ -62,6 +62,8 @@ if(GOSSIP_GUI)
 
     set(CPACK_GENERATOR DEB)
     set(CPACK_PACKAGE_NAME gossiplab)
+    # The package holds the programs, without the component development.
+    set(CPACK_INSTALL_CMAKE_PROJECTS ${CMAKE_BINARY_DIR} GossipLab command / ${CMAKE_BINARY_DIR} GossipLab window /)
     set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "laboratory of decentralised training by gossip")
     set(CPACK_PACKAGE_DESCRIPTION "\
 Many workers train one network, each on its own data; now and then one sends

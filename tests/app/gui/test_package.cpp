@@ -219,6 +219,12 @@ void TestPackage::theDebianPackageIsWithoutFault()
     QCOMPARE(packed, 0);
     const QStringList packages = QDir(installed("package")).entryList({QStringLiteral("gossiplab_*.deb")});
     QCOMPARE(packages.size(), 1);
+    const QString contents =
+        runProgram(QStringLiteral("dpkg-deb"), words("--contents") << installed("package/") + packages.first()).out;
+    QVERIFY(contents.contains(QStringLiteral("/usr/bin/gossiplab\n")));
+    QVERIFY(contents.contains(QStringLiteral("/usr/bin/gossiplab-cli\n")));
+    QVERIFY(!contents.contains(QStringLiteral("/usr/include/")));
+    QVERIFY(!contents.contains(QStringLiteral("/usr/lib/")));
     Ended judged = runProgram(QStringLiteral("lintian"), words("--allow-root --fail-on none")
                                                              << installed("package/") + packages.first());
     // What AppStream says is judged, warning by warning, in theDesktopFilesAreValid().
