@@ -88,6 +88,12 @@ else()
     set_property(TEST test_cli_reports PROPERTY DISABLED ON)  # Reports are drawn with Qt.
 endif()
 
+# Builds engine/examples against the installed package, as an outside project would.
+if(NOT GOSSIP_SANITIZE)
+    gossip_add_test(test_examples command ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DBUILD=${PROJECT_BINARY_DIR}
+        -DCOMPILER=${CMAKE_CXX_COMPILER} -P ${CMAKE_CURRENT_SOURCE_DIR}/engine/examples/test_examples.cmake)
+endif()
+
 # --- Kinds of test other than the folder's default ---
 
 # Invariants over random scenarios.

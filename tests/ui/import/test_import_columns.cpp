@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the table view of the import page with real files and the real importer.
+#include "datasets/catalog/inspect.h"
 #include "tests/ui/support/cut_off.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
