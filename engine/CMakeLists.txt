@@ -13,7 +13,7 @@ function(gossip_engine_module name)
 endfunction()
 
 gossip_engine_module(core
-    LIBRARIES ZLIB::ZLIB Threads::Threads)
+    LIBRARIES ZLIB::ZLIB gossip::zip Threads::Threads)
 gossip_engine_module(spec
     MODULES gossip_core)
 gossip_engine_module(topology
@@ -39,7 +39,7 @@ gossip_engine_module(run_store
     LIBRARIES nlohmann_json::nlohmann_json spdlog::spdlog)
 gossip_engine_module(model_io
     MODULES gossip_core gossip_spec gossip_data gossip_nn gossip_metrics gossip_scenario
-    LIBRARIES ZLIB::ZLIB gossip::onnx nlohmann_json::nlohmann_json)
+    LIBRARIES gossip::onnx nlohmann_json::nlohmann_json)
 gossip_engine_module(cluster
     MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
     LIBRARIES TBB::tbb)

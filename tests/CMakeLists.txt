@@ -139,7 +139,7 @@ set_property(TEST test_lesson_answers test_live_protocols test_protocol_invarian
 # The tests that start threads. ThreadSanitizer runs only these, because it finds nothing in the others.
 set(threaded_tests ${command_tests}
     test_allreduce_pooled test_classroom test_diagnostics_sampler test_failure test_image_store test_live_schedule
-    test_model_file test_net test_node_agent test_platform test_run test_run_reader test_user_import
+    test_file_formats test_model_file test_net test_node_agent test_platform test_run test_run_reader test_user_import
     test_live_protocols test_pairs test_race_runs test_resumed_runs test_robust_aggregation test_runs_under_faults
     test_simulated_clock test_sweep_runs)
 

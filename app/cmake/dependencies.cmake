@@ -30,5 +30,9 @@ gossip_import_library(onnx onnx/onnx_pb.h onnx onnx_proto)
 target_link_libraries(gossip::onnx INTERFACE protobuf::libprotobuf)
 target_compile_definitions(gossip::onnx INTERFACE ONNX_NAMESPACE=onnx ONNX_ML=1)
 
+# Debian's libzip-config.cmake fails unless libzip's command-line tools are installed too.
+gossip_import_library(zip zip.h zip)
+
+gossip_import_library(utf8proc utf8proc.h utf8proc)
 gossip_import_library(xlsxwriter xlsxwriter.h xlsxwriter)
 gossip_import_library(zeromq czmq.h czmq zmq sodium)

@@ -2,7 +2,8 @@
 #include "datasets/images/image_decoder.h"
 
 #include "datasets/images/image_decoder_backends.h"
-#include "datasets/io/gunzip.h"
+
+#include <gossip/core/inflate.h>
 
 #include <optional>
 #include <utility>
@@ -51,7 +52,7 @@ Result<std::unique_ptr<ImageDecoder>> ImageDecoder::open(Bytes file)
     if (kind == ImageFileFormat::gzip) {
         // Some collections contain images that a web server compressed.
         constexpr std::size_t kMaxDecompressedBytes = std::size_t{1} << 28U;
-        std::optional<std::vector<std::uint8_t>> content = gunzip(file, kMaxDecompressedBytes);
+        std::optional<std::vector<std::uint8_t>> content = inflateAll(file, DeflateFormat::gzip, kMaxDecompressedBytes);
         if (!content) {
             return damagedImageError();
         }

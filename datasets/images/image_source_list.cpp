@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
 
-#include "datasets/io/byte_source.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/unicode_normalization.h"
 #include "datasets/tables/csv_table.h"
 #include "datasets/tables/table_columns.h"
+#include "datasets/tables/table_reader.h"
 
 #include <gossip/core/string_utils.h>
 
@@ -393,13 +393,7 @@ Result<bool> isImageList(const std::string& path, const ImportSpec& options)
     if (!options.fileColumn.empty()) {
         return true;
     }
-    const auto file = ByteSource::open(path);
-    GOSSIP_TRY(file);
-    std::vector<std::uint8_t> bytes(std::size_t(std::min<std::uint64_t>((*file)->maxContentSize(), kMaxCsvBytes + 1)));
-    const Result<std::size_t> got = (*file)->read(bytes);
-    GOSSIP_TRY(got);
-    bytes.resize(*got);
-    const Result<CsvTable> table = readCsv(bytes, path, options.text);
+    const Result<CsvTable> table = readTable(path, options.text, {});
     GOSSIP_TRY(table);
     return detectFileColumn(
                *table,

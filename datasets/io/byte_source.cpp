@@ -1,41 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/byte_source.h"
 
-#include <zlib.h>
+#include <gossip/core/inflate.h>
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <filesystem>
 #include <fstream>
+#include <optional>
 #include <system_error>
 #include <utility>
 
 namespace gossip::datasets {
-namespace {
-
-/// The maximum compression ratio of deflate (zlib documentation, "maximum compression factor").
-constexpr std::uint64_t kMaxGzipRatio = 1032;
-/// Maximum number of bytes decompressed in one call, because zlib uses 32-bit counts.
-constexpr std::size_t kMaxInflateChunkBytes = std::size_t{1} << 30U;
-
-}  // namespace
 
 struct ByteSource::Impl {
     std::string path;
     std::ifstream file;
-    std::uint64_t size = 0;  ///< File size in bytes.
-    bool compressed = false;
-    z_stream stream{};
-    std::array<std::uint8_t, 65536> input{};
-    bool memberEnded = false;  ///< True if a gzip member is complete; another may follow.
-
-    ~Impl()
-    {
-        if (compressed) {
-            inflateEnd(&stream);
-        }
-    }
+    std::uint64_t size = 0;            ///< File size in bytes.
+    std::optional<Inflater> inflater;  ///< Present if the file is gzipped.
+    std::array<std::uint8_t, 65536> buffer{};
+    std::span<const std::uint8_t> input;  ///< The part of the buffer that has not been decompressed yet.
+    bool memberEnded = false;             ///< True if a gzip member is complete; another may follow.
 
     Error readError() const
     {
@@ -56,28 +41,25 @@ struct ByteSource::Impl {
     Result<bool> refill()
     {
         for (;;) {
-            while (memberEnded && stream.avail_in > 0 && *stream.next_in == 0) {
-                ++stream.next_in;
-                --stream.avail_in;
+            while (memberEnded && !input.empty() && input.front() == 0) {
+                input = input.subspan(1);
             }
-            if (stream.avail_in > 0) {
+            if (!input.empty()) {
                 return true;
             }
-            const Result<std::size_t> got = readPlain(input);
+            const Result<std::size_t> got = readPlain(buffer);
             GOSSIP_TRY(got);
             if (*got == 0) {
                 return false;
             }
-            stream.next_in = input.data();
-            stream.avail_in = uInt(*got);
+            input = std::span(buffer).first(*got);
         }
     }
 
     Result<std::size_t> readCompressed(std::span<std::uint8_t> bytes)
     {
-        stream.next_out = bytes.data();
-        stream.avail_out = uInt(bytes.size());
-        while (stream.avail_out > 0) {
+        std::span<std::uint8_t> room = bytes;
+        while (!room.empty()) {
             const Result<bool> more = refill();
             GOSSIP_TRY(more);
             if (!*more && memberEnded) {
@@ -87,17 +69,13 @@ struct ByteSource::Impl {
                 return error(GOSSIP_TEXT("%1 is cut off in the middle of its gzip data; copy or download it again"),
                              {path});
             }
-            if (memberEnded) {
-                inflateReset(&stream);
-                memberEnded = false;
-            }
-            const int status = inflate(&stream, Z_NO_FLUSH);
-            memberEnded = status == Z_STREAM_END;
-            if (status != Z_OK && status != Z_STREAM_END && status != Z_BUF_ERROR) {
+            const Inflater::Status status = inflater->inflate(input, room);
+            memberEnded = status == Inflater::Status::finished;
+            if (status == Inflater::Status::damaged) {
                 return error(GOSSIP_TEXT("%1 has damaged gzip data; copy or download it again"), {path});
             }
         }
-        return bytes.size() - stream.avail_out;
+        return bytes.size() - room.size();
     }
 };
 
@@ -128,34 +106,20 @@ Result<std::unique_ptr<ByteSource>> ByteSource::open(const std::string& path)
     const bool gzip = start[0] == '\x1f' && start[1] == '\x8b';
     impl->file.clear();  // The file may be shorter than two bytes.
     impl->file.seekg(0);
-    if (gzip) {
-        constexpr int kGzipOnly = 16;
-        if (inflateInit2(&impl->stream, MAX_WBITS + kGzipOnly) != Z_OK) {
-            return error(GOSSIP_TEXT("Not enough memory to read %1"), {path});
-        }
-        impl->compressed = true;
+    if (gzip && !impl->inflater.emplace(DeflateFormat::gzip).isReady()) {
+        return error(GOSSIP_TEXT("Not enough memory to read %1"), {path});
     }
     return std::unique_ptr<ByteSource>(new ByteSource(std::move(impl)));
 }
 
 Result<std::size_t> ByteSource::read(std::span<std::uint8_t> bytes)
 {
-    std::size_t done = 0;
-    while (done < bytes.size()) {
-        const auto rest = bytes.subspan(done, std::min(bytes.size() - done, kMaxInflateChunkBytes));
-        const Result<std::size_t> got = m_impl->compressed ? m_impl->readCompressed(rest) : m_impl->readPlain(rest);
-        GOSSIP_TRY(got);
-        if (*got == 0) {
-            break;
-        }
-        done += *got;
-    }
-    return done;
+    return m_impl->inflater ? m_impl->readCompressed(bytes) : m_impl->readPlain(bytes);
 }
 
 std::uint64_t ByteSource::maxContentSize() const
 {
-    return m_impl->compressed ? m_impl->size * kMaxGzipRatio : m_impl->size;
+    return m_impl->inflater ? m_impl->size * kMaxDeflateRatio : m_impl->size;
 }
 
 }  // namespace gossip::datasets

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/file_tree.h"
 
-#include "datasets/io/zip_file.h"
+#include <gossip/core/zip_archive.h>
 
 #include <algorithm>
 #include <array>
@@ -13,23 +13,22 @@ namespace {
 
 class ZipTree : public FileTree {
 public:
-    ZipTree(std::string path, std::vector<ZipEntry> entries, FileListing listing)
+    ZipTree(std::string path, std::unique_ptr<ZipArchive> archive, FileListing listing)
         : FileTree(std::move(listing)),
           m_path(std::move(path)),
-          m_entries(std::move(entries))
+          m_archive(std::move(archive))
     {}
 
     Result<void> visit(std::span<const std::size_t> wanted, const ImageFiles::Visitor& visitor) const override
     {
-        std::ifstream archive(m_path, std::ios::binary);
-        if (!archive) {
+        if (!std::ifstream(m_path)) {
             return error(GOSSIP_TEXT("%1 is no longer there, or may not be read"), {m_path});
         }
         for (const std::size_t number : wanted) {
-            const ZipEntry& entry = m_entries[m_listing.files[number].entry];
+            const TreeFile& file = m_listing.files[number];
             Result<std::vector<std::uint8_t>> content = fileTooLargeError();
-            if (entry.size <= kMaxSourceFileBytes) {
-                content = readZipContent(archive, entry);
+            if (file.bytes <= kMaxSourceFileBytes) {
+                content = m_archive->read(file.entry);
             }
             if (!visitor(number, std::move(content))) {
                 break;
@@ -40,7 +39,7 @@ public:
 
 private:
     std::string m_path;
-    std::vector<ZipEntry> m_entries;
+    std::unique_ptr<ZipArchive> m_archive;
 };
 
 bool isZip(const std::string& path, std::span<const std::uint8_t> head)
@@ -51,22 +50,24 @@ bool isZip(const std::string& path, std::span<const std::uint8_t> head)
 
 Result<std::unique_ptr<FileTree>> openZip(const std::string& path, const LoadProgress&)
 {
-    Result<std::vector<ZipEntry>> entries = readZipDirectory(path, kMaxEntries);
-    GOSSIP_TRY(entries);
+    Result<std::unique_ptr<ZipArchive>> archive = ZipArchive::open(path, kMaxEntries);
+    GOSSIP_TRY(archive);
+    const std::vector<ZipEntry>& entries = (*archive)->entries();
     ListingBuilder builder;
-    for (std::size_t i = 0; i < entries->size(); ++i) {
-        ZipEntry& entry = (*entries)[i];
+    for (std::size_t i = 0; i < entries.size(); ++i) {
+        const ZipEntry& entry = entries[i];
         if (entry.link) {
             builder.countSkipped();
             continue;
         }
-        const Result<void> added =
-            entry.folder ? builder.addFolder(entry.name) : builder.addFile(entry.name, entry.size, entry.modifiedNs, i);
-        GOSSIP_TRY(added);
-        entry.name = {};  // The listing keeps the name.
+        // The checksum serves as the fraction of the second, which tells the versions of a file apart.
+        constexpr std::int64_t kSecondNs = 1'000'000'000;
+        const std::int64_t modifiedNs = entry.modifiedS * kSecondNs + entry.checksum % kSecondNs;
+        const std::string name(entry.name);
+        GOSSIP_TRY(name.ends_with('/') ? builder.addFolder(name) : builder.addFile(name, entry.size, modifiedNs, i));
     }
     return std::unique_ptr<FileTree>(
-        std::make_unique<ZipTree>(path, std::move(*entries), builder.finish(path, /*allowBackslashes=*/true)));
+        std::make_unique<ZipTree>(path, std::move(*archive), builder.finish(path, /*allowBackslashes=*/true)));
 }
 
 }  // namespace

@@ -9,6 +9,9 @@ namespace gossip::datasets {
 /// Composes base characters and combining marks into single characters where possible (Unicode form NFC).
 /// File names from macOS are decomposed ("ガ" is stored as "カ" plus a mark) and would otherwise not match a list typed
 /// on another system. Text that is not valid UTF-8 is returned unchanged.
+///
+/// Only the composition step of NFC is applied. Full NFC would also replace characters that occur in Japanese names,
+/// such as the compatibility ideographs and the angstrom sign, and would so rename the files of frozen test sets.
 std::string normalizeNfc(std::string_view utf8);
 
 }  // namespace gossip::datasets

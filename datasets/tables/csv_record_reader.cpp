@@ -3,6 +3,7 @@
 
 #include "datasets/tables/csv_table.h"
 
+#include <gossip/core/csv_splitter.h>
 #include <gossip/core/utf8.h>
 
 #include <algorithm>
@@ -20,16 +21,16 @@ bool isLineEnd(char c)
 }
 
 /// Returns true if the byte can start a control character in UTF-8. A few other characters also match.
-bool mayBeControl(char c)
+bool mayBeControl(unsigned char c)
 {
-    return (c >= 0 && c < ' ') || c == '\x7F' || c == '\xC2' || c == '\xE2';
+    return c < ' ' || c == 0x7F || c == 0xC2 || c == 0xE2;
 }
 
 }  // namespace
 
 std::string_view trimmed(std::string_view text)
 {
-    const auto isPlain = [](char c) { return c > ' '; };
+    const auto isPlain = [](unsigned char c) { return c > ' ' && c < 0x80; };
     if (!text.empty() && isPlain(text.front()) && isPlain(text.back())) {
         return text;  // Fast path for most cells; no byte of a multi-byte space is printable ASCII.
     }
@@ -96,38 +97,6 @@ bool CsvRecordReader::isAtRecordEnd() const
     return m_position == m_text.size() || isLineEnd(m_text[m_position]);
 }
 
-/// Reads up to the next separator or line end.
-std::string_view CsvRecordReader::readPlainCell()
-{
-    const std::size_t start = m_position;
-    while (!isAtRecordEnd() && m_text[m_position] != m_separator) {
-        ++m_position;
-    }
-    return m_text.substr(start, m_position - start);
-}
-
-/// Reads a cell whose opening quote is at the current position. Text after the closing quote is appended to the cell.
-Result<std::string_view> CsvRecordReader::readQuotedCell()
-{
-    const std::size_t start = m_position++;
-    m_unquoted.clear();
-    for (;;) {
-        const std::size_t quote = m_text.find('"', m_position);
-        if (quote == std::string_view::npos || quote - start > 2 * kMaxCsvCellBytes) {
-            return error(GOSSIP_TEXT("%1, line %2: a quote opens a cell, and none closes it"),
-                         {m_source, lineNumberAt(start)});
-        }
-        m_unquoted += m_text.substr(m_position, quote - m_position);
-        m_position = quote + 1;
-        if (m_position == m_text.size() || m_text[m_position] != '"') {
-            break;
-        }
-        m_unquoted += m_text[m_position++];
-    }
-    m_unquoted += readPlainCell();
-    return std::string_view(m_unquoted);
-}
-
 Result<bool> CsvRecordReader::next(CsvRecord& record)
 {
     record.clear();
@@ -140,15 +109,18 @@ Result<bool> CsvRecordReader::next(CsvRecord& record)
         while (m_position < m_text.size() && m_text[m_position] == ' ') {
             ++m_position;
         }
-        const bool isQuoted = m_position < m_text.size() && m_text[m_position] == '"';
-        const Result<std::string_view> cell = isQuoted ? readQuotedCell() : readPlainCell();
-        GOSSIP_TRY(cell);
-        if (cell->size() > kMaxCsvCellBytes || record.size() == kMaxCsvColumns) {
+        const CsvCell cell = readCsvCell(m_text, m_position, m_separator, m_unquoted, 2 * kMaxCsvCellBytes);
+        if (cell.quotes == CsvCell::Quotes::unclosed) {
+            return error(GOSSIP_TEXT("%1, line %2: a quote opens a cell, and none closes it"),
+                         {m_source, lineNumberAt(start)});
+        }
+        if (cell.text.size() > kMaxCsvCellBytes || record.size() == kMaxCsvColumns) {
             return error(
                 GOSSIP_TEXT("%1, line %2: allowed are %3 columns, and %4 bytes in a cell; is this a table?"),
                 {m_source, lineNumberAt(start), std::to_string(kMaxCsvColumns), std::to_string(kMaxCsvCellBytes)});
         }
-        record.add(*cell);
+        record.add(cell.text);
+        m_position = cell.end;
         if (isAtRecordEnd()) {
             break;
         }

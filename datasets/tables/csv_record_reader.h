@@ -45,8 +45,6 @@ public:
 
 private:
     [[nodiscard]] bool isAtRecordEnd() const;
-    Result<std::string_view> readQuotedCell();
-    std::string_view readPlainCell();
     [[nodiscard]] std::string lineNumberAt(std::size_t place) const;
 
     std::string_view m_text;

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/csv_table.h"
 
-#include "datasets/io/gunzip.h"
 #include "datasets/io/text_encoding.h"
 #include "datasets/tables/csv_record_reader.h"
+
+#include <gossip/core/inflate.h>
 
 #include <algorithm>
 #include <array>
@@ -382,7 +383,7 @@ Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string&
     if (!magicBytesOf(bytes).starts_with("\x1F\x8B")) {
         return readUncompressedCsv(bytes, source, options);
     }
-    const auto content = gunzip(bytes, kMaxCsvBytes);
+    const auto content = inflateAll(bytes, DeflateFormat::gzip, kMaxCsvBytes);
     return content ? readUncompressedCsv(*content, source, options)
                    : error(GOSSIP_TEXT("%1: its gzip data are damaged or cut off, or hold more than %2 MB"),
                            {source, std::to_string(kMaxCsvBytes >> 20U)});

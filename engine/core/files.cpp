@@ -68,6 +68,16 @@ std::optional<std::string> readFile(const std::string& path, std::size_t maxByte
     return bytes;
 }
 
+std::string readAt(std::istream& file, std::uint64_t offset, std::size_t size)
+{
+    std::string bytes(size, '\0');
+    file.clear();
+    file.seekg(std::streamoff(offset));
+    file.read(bytes.data(), std::streamsize(size));
+    bytes.resize(std::size_t(file.gcount()));
+    return bytes;
+}
+
 Result<void> writeFileAtomically(const std::string& path, const std::string& bytes, FileReaders readers)
 {
     const std::string temporary = path + ".part";

@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <iosfwd>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -16,6 +17,9 @@ namespace gossip::platform {
 /// Reads a file. At most \p maxBytes + 1 bytes are read, so that the caller can detect an oversized file. Returns
 /// nullopt if the file cannot be opened.
 std::optional<std::string> readFile(const std::string& path, std::size_t maxBytes);
+
+/// Reads \p size bytes at \p offset, or fewer at the end of the file or after an error.
+std::string readAt(std::istream& file, std::uint64_t offset, std::size_t size);
 
 /// Identifies the contents of a file up to a given offset.
 struct FileMark {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "network/network_trace.h"
 
+#include <gossip/core/csv_splitter.h>
 #include <gossip/core/string_utils.h>
 #include <gossip/core/utf8.h>
 
@@ -29,25 +30,6 @@ constexpr std::array<NumberColumn, 6> kNumberColumns = {{{"latency_ms", 0.0, 6e4
                                                          {"speed", 0.01, 1.0, "0.01–1"},
                                                          {"time_s", 0.0, 1e7, "0–10000000"}}};
 
-Cells splitCsvLine(const std::string& line)
-{
-    Cells cells(1);
-    bool isQuoted = false;
-    for (const char c : line) {
-        if (c == '"') {
-            isQuoted = !isQuoted;
-        } else if (c == ',' && !isQuoted) {
-            cells.emplace_back();
-        } else {
-            cells.back() += c;
-        }
-    }
-    for (std::string& cell : cells) {
-        cell.erase(cell.find_last_not_of(' ') + 1).erase(0, cell.find_first_not_of(' '));
-    }
-    return cells;
-}
-
 void overlayValues(NetworkTrace::Values& values, const NetworkTrace::Values& given)
 {
     std::transform(given.begin(), given.end(), values.begin(), values.begin(),
@@ -66,7 +48,8 @@ public:
     Result<NetworkTrace::Table> read(const std::vector<std::string>& lines)
     {
         for (const std::string& line : lines) {
-            GOSSIP_TRY(++m_line == 1 ? parseHeader(splitCsvLine(line)) : parseRow(splitCsvLine(line)));
+            const Cells cells = splitCsvLine(line, CsvSpaces::trim).cells;
+            GOSSIP_TRY(++m_line == 1 ? parseHeader(cells) : parseRow(cells));
         }
         for (auto& [selector, rows] : m_table) {
             NetworkTrace::Values sofar;

@@ -3,11 +3,13 @@
 
 #include "run_store/csv_headers.h"
 
+#include <gossip/core/csv_splitter.h>
 #include <gossip/core/string_utils.h>
 
 #include <charconv>
 #include <cmath>
 #include <limits>
+#include <utility>
 
 namespace gossip::exporters {
 
@@ -40,44 +42,10 @@ bool CsvReader::next()
     if (text.ends_with('\r')) {
         text.remove_suffix(1);
     }
-    m_malformed = !split(text);
+    CsvLine line = splitCsvLine(text, CsvSpaces::keep);
+    m_fields = std::move(line.cells);
+    m_malformed = !line.wellFormed;
     return !m_malformed;
-}
-
-bool CsvReader::split(std::string_view text)
-{
-    m_fields.clear();
-    std::size_t at = 0;
-    for (;;) {
-        std::string field;
-        if (at < text.size() && text[at] == '"') {
-            for (++at;; ++at) {
-                if (at >= text.size()) {
-                    return false;  // The closing quote is missing.
-                }
-                if (text[at] != '"') {
-                    field += text[at];
-                } else if (at + 1 < text.size() && text[at + 1] == '"') {
-                    field += text[++at];
-                } else {
-                    ++at;
-                    break;
-                }
-            }
-        } else {
-            const std::size_t end = std::min(text.find(',', at), text.size());
-            field = text.substr(at, end - at);
-            at = end;
-        }
-        m_fields.push_back(std::move(field));
-        if (at >= text.size()) {
-            return true;
-        }
-        if (text[at] != ',') {
-            return false;
-        }
-        ++at;
-    }
 }
 
 bool CsvReader::isHeader(std::string_view names) const

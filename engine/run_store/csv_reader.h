@@ -34,8 +34,6 @@ public:
     [[nodiscard]] bool isHeader(std::string_view names) const;
 
 private:
-    bool split(std::string_view text);
-
     std::ifstream m_file;
     std::vector<char> m_buffer;
     std::vector<std::string> m_fields;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model_io/embedded_text.h"
+#include "tests/datasets/support/user_files.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <QBuffer>
@@ -7,7 +8,7 @@
 
 using namespace gossip;
 
-/// An image with a text that is packed, and an archive with a stored file, by hand.
+/// An image with a compressed text, and archives with a deflated and a stored file.
 std::vector<QByteArray> fuzz::seeds()
 {
     QImage image(2, 2, QImage::Format_RGB32);
@@ -15,12 +16,8 @@ std::vector<QByteArray> fuzz::seeds()
     QByteArray png;
     QBuffer buffer(&png);
     must(image.save(&buffer, "PNG"));
-    const QByteArray name = "docProps/core.xml";
-    const QByteArray sizes("\x03\0\0\0\x03\0\0\0\x11\0\0\0", 12);  // packed, unpacked, of the name and of nothing else
-    const QByteArray head("PK\x03\x04\x14\0\0\0\0\0\0\0\0\0\0\0\0\0", 18);
-    const QByteArray entry("PK\x01\x02\x14\0\x14\0\0\0\0\0\0\0\0\0\0\0\0\0", 20);
-    const QByteArray end("PK\x05\x06\0\0\0\0\x01\0\x01\0\x3F\0\0\0\x32\0\0\0\0\0", 22);
-    return {png, head + sizes + name + "abc" + entry + sizes + QByteArray(14, '\0') + name + end};
+    const ownfiles::Files files{{"docProps/core.xml", "abc"}};
+    return {png, ownfiles::zip(files), ownfiles::zip(files, {.packed = false})};
 }
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)

@@ -6,6 +6,7 @@
 #include <QTemporaryDir>
 #include <QtTest>
 #include <sys/fsuid.h>
+#include <sys/resource.h>
 
 #include <filesystem>
 #include <random>
@@ -25,6 +26,8 @@ private Q_SLOTS:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
     void cleanup() { std::filesystem::remove_all(at("data").toStdString()); }  // Qt cannot name all of it
     void namesAreComposedAsUnicodeSays();
+    void namesAreNotChangedOtherwise();
+    void aGzippedListNeedsMemoryForItsContentOnly();
     void everyLayoutIsRecognised_data();
     void everyLayoutIsRecognised();
     void listsOfAnyKindNameTheirImages_data();
@@ -114,6 +117,31 @@ void TestOwnSources::namesAreComposedAsUnicodeSays()
         QCOMPARE(QString::fromStdString(datasets::normalizeNfc(apart.toStdString())),
                  apart.normalized(QString::NormalizationForm_C));
     }
+}
+
+/// Frozen test sets hold these names. Full NFC would replace the first three.
+void TestOwnSources::namesAreNotChangedOtherwise()
+{
+    for (const std::string name : {"\u212B", "\uFA19", "\u0958", "\u0915\u093C", "\u30AB\u3099\xFF", "\xED\xA0\x80"}) {
+        QCOMPARE(datasets::normalizeNfc(name), name);
+    }
+}
+
+void TestOwnSources::aGzippedListNeedsMemoryForItsContentOnly()
+{
+    const auto peakKb = [] {
+        rusage usage{};
+        getrusage(RUSAGE_SELF, &usage);
+        return usage.ru_maxrss;
+    };
+    // Zero padding makes the file a megabyte, which could hold a gigabyte.
+    const QByteArray list = idxfiles::gzip("file,label\n1.png,ok\n2.png,ng\n") + QByteArray(1 << 20, '\0');
+    const QString path = idxfiles::write(QDir(m_folder->path()), "list.csv.gz", list);
+    const long before = peakKb();
+    const Result<bool> isList = datasets::isImageList(path.toStdString(), {});
+    QVERIFY(isList);
+    QVERIFY(*isList);
+    QVERIFY(peakKb() - before < 100'000);
 }
 
 void TestOwnSources::everyLayoutIsRecognised_data()

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/tables/csv_record_reader.h"
 #include "tests/datasets/support/tables.h"
 
 #include <QTemporaryDir>
@@ -90,6 +91,7 @@ class TestTables : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void cellsAreTrimmedOfWideSpaces();
     void readsWhatSpreadsheetsAndMachinesWrite_data();
     void readsWhatSpreadsheetsAndMachinesWrite();
     void knowsEncodings_data();
@@ -557,6 +559,14 @@ void TestTables::readsFiles()
     QVERIFY(!readTable(path, {}, [](double) { return false; }));
     QCOMPARE(readTable(folder.filePath("none.csv").toStdString(), {}).error().str(),
              "There is no file " + folder.filePath("none.csv").toStdString());
+}
+
+/// The result must not depend on whether char is signed.
+void TestTables::cellsAreTrimmedOfWideSpaces()
+{
+    for (const char* cell : {"\u3000良品", "良品\u00A0", " \u3000良品\u3000\t", "良品"}) {
+        QCOMPARE(std::string(trimmed(cell)), std::string("良品"));
+    }
 }
 
 QTEST_GUILESS_MAIN(TestTables)
