@@ -28,7 +28,7 @@ struct LockedFolder {
 /// Creates the directory and its parents, or accepts an existing empty one, and locks it.
 Result<LockedFolder> createLockedFolder(const std::string& folder);
 
-/// Writes the directory of one run (the format is described in the engine's README, "Run folder"). CSV lines are
+/// Writes the directory of one run (the format is described in engine/docs/files.md). CSV lines are
 /// appended whole, with a single write(), so that the files remain readable if the process is killed. All other files
 /// are written atomically (temporary file, fsync, rename).
 ///

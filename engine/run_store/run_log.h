@@ -8,8 +8,8 @@
 
 namespace gossip::exporters {
 
-/// Writes log.jsonl in a run directory: one JSON object per line, stating what happened and when (see the engine's
-/// README, "Log"). A resumed run appends to the existing log.
+/// Writes log.jsonl in a run directory: one JSON object per line, stating what happened and when (see
+/// engine/docs/files.md, "Log"). A resumed run appends to the existing log.
 ///
 /// Logging never fails a run: if the file cannot be written, the entries are dropped.
 /// Threading: one thread at a time.

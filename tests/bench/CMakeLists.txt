@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Benchmarks. They measure and assert nothing; RESULTS.md has their latest output.
+# Benchmarks. They measure and assert nothing; results/speed.md has their latest output.
 
 # gossiplab-bench: how fast this machine trains and exchanges, next to its limits.
 gossip_add_module(gossip_bench engine MODULES gossip_run LIBRARIES gossip::dnnl TBB::tbb)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prints RESULTS.md with the tables of race folders: race_tables.py FOLDER_OF_RACES OLD_RESULTS
+"""Prints results/races.md with the tables of race folders: race_tables.py FOLDER_OF_RACES OLD_RESULTS
 
 Taken over from the old file: its introduction, sections whose race was not run, and in the others the paragraph that begins with "**Borne out",
 which is a person's judgement.

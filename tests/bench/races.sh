@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Runs the races of the reference scenarios, writes their tables into resources/scenarios/RESULTS.md and draws their curves
+# Runs the races of the reference scenarios, writes their tables into tests/bench/results/races.md and draws their curves
 # beside it.
 set -euo pipefail
 
@@ -95,9 +95,9 @@ for scenario in "${wanted[@]}"; do
             --set protocol_overrides.easgd.tau="$tau" --set protocol_overrides.local-sgd.tau="$tau"
     done
 done
-results=resources/scenarios/RESULTS.md
+results=tests/bench/results/races.md
 for scenario in "${wanted[@]}"; do
-    "$python" tests/bench/race_curves.py "resources/scenarios/curves/$scenario.svg" "$out/$scenario"*/
+    "$python" tests/bench/race_curves.py "tests/bench/results/curves/$scenario.svg" "$out/$scenario"*/
 done
 "$python" tests/bench/race_tables.py "$out" "$results" > "$results.new"
 mv "$results.new" "$results"

@@ -5,7 +5,7 @@
 //   screenshots FOLDER [PICTURE]...      QT_QPA_PLATFORM=offscreen will do; takes some minutes
 //
 // PICTURE: only these, with wildcards: "run-en-light-1280", "race*-1920", "*-ja-*". Views are in the order of main().
-// screenshots.sh makes the images small and puts them where README.md shows them.
+// screenshots.sh makes the images small and puts them into resources/screenshots.
 
 #include "tests/bench/user_dataset.h"
 

@@ -215,7 +215,7 @@ void TestPredict::rowsOfATableAreAnswered()
     QVERIFY2(lines[2].contains(QStringLiteral(",NG,")), qPrintable(lines[2]));
     const Ended image = cli({"predict", model, "pictures/0/000.pgm", "--quiet"});
     QCOMPARE(image.code, 1);
-    // As README has it: > answers.csv, for a spreadsheet, which takes the mark for UTF-8's.
+    // As in the manual: > answers.csv, for a spreadsheet, which takes the mark for UTF-8's.
     QProcess redirected;
     redirected.setStandardOutputFile(QStringLiteral("answers.csv"));
     redirected.start(test::program(), {"predict", model, "new.csv", "--csv", "--quiet"});

@@ -241,7 +241,7 @@ private Q_SLOTS:
         QCOMPARE(split.models(), models(whole));
     }
 
-    /// The figures of engine/DESIGN.md, section 7.
+    /// The figures of engine/docs/model.md, section 7.
     void steadyDivergenceOfTheRandomWalk_data()
     {
         addRows({"protocol.id=gosgd protocol.probability=0.1", "protocol.id=gossip-average protocol.probability=0.02",

@@ -31,7 +31,7 @@ Fault planned(double timeS, FaultKind kind, int worker)
 
 }  // namespace
 
-/// The simulated clock (engine/DESIGN.md, section 3): exact times, and the same files whatever the machine does.
+/// The simulated clock (engine/docs/model.md, section 3): exact times, and the same files whatever the machine does.
 class TestSimulated : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -389,7 +389,7 @@ void TestSimulated::twoWorkersThatAlwaysExchangeAgreeAtOnce()
 
 void TestSimulated::randomWalkSpreadsAsTheOracleSays()
 {
-    // engine/DESIGN.md, section 7: steady state E‖xᵢ − x̄‖²/d of 8 workers with GoSGD push.
+    // engine/docs/model.md, section 7: steady state E‖xᵢ − x̄‖²/d of 8 workers with GoSGD push.
     for (const auto& [probability, expected] : {std::pair(0.1, 17.5), std::pair(0.4, 4.5)}) {
         Scenario scenario = simulated(Workload::randomWalk, 8, probability);
         scenario.dimension = 60;

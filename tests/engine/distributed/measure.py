@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The figures of "Several PCs" in tests/bench/RESULTS.md. No test: it wants a quiet machine for five minutes."""
+"""The figures of "Several PCs" in tests/bench/results/speed.md. No test: it wants a quiet machine for five minutes."""
 import json
 import time
 

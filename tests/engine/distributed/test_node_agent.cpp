@@ -133,7 +133,7 @@ std::string mutated(std::string bytes, RandomStream& random)
 
 }  // namespace
 
-/// Members, what PCs agree on, and stations on real sockets. Whole processes are in tests/cluster.
+/// Members, what PCs agree on, and stations on real sockets. Whole processes are in test_pcs.py.
 class TestStation : public QObject {
     Q_OBJECT
 private Q_SLOTS:

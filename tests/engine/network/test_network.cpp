@@ -10,7 +10,7 @@ using namespace gossip;
 using gossip::test::faultOf;
 using gossip::test::inForce;
 
-/// The link model of engine/DESIGN.md, section 4, in closed form.
+/// The link model of engine/docs/model.md, section 4, in closed form.
 class TestNetwork : public QObject {
     Q_OBJECT
 private Q_SLOTS:

@@ -8,7 +8,7 @@
 
 using namespace gossip;
 
-/// A reference implementation is right, and up to a thousand times slower (engine/DESIGN.md, section 8).
+/// A reference implementation is right, and up to a thousand times slower (engine/docs/model.md, section 9).
 class TestNoReferenceImpl : public QObject {
     Q_OBJECT
 

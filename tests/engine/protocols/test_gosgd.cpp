@@ -74,7 +74,7 @@ Scenario weighted(Workload workload, int dimension, double probability)
 
 }  // namespace
 
-/// GoSGD's invariants (engine/DESIGN.md, section 6) and its steady state against the closed simulation of its
+/// GoSGD's invariants (engine/docs/model.md, section 6) and its steady state against the closed simulation of its
 /// section 7.
 class TestGosgd : public QObject {
     Q_OBJECT

@@ -12,8 +12,8 @@ constexpr double kTolerance = 2e-6;
 
 }  // namespace
 
-/// Each protocol's exchange against its matrix form K (engine/DESIGN.md, section 7) on small vectors (no gradients: X ←
-/// K X), and what reliable delivery, waiting and the server do.
+/// Each protocol's exchange against its matrix form K (engine/docs/model.md, section 7) on small vectors (no gradients:
+/// X ← K X), and what reliable delivery, waiting and the server do.
 class TestProtocolForms : public QObject {
     Q_OBJECT
 private Q_SLOTS:

@@ -129,8 +129,8 @@ void addTopologies()
 
 }  // namespace
 
-/// The protocols that mix with their neighbors, round for round against their matrix forms (engine/DESIGN.md, section
-/// 7), and where one of them must be another one.
+/// The protocols that mix with their neighbors, round for round against their matrix forms (engine/docs/model.md,
+/// section 7), and where one of them must be another one.
 class TestNeighborProtocols : public QObject {
     Q_OBJECT
 private Q_SLOTS:

@@ -14,8 +14,8 @@ using namespace gossip::test;
 
 namespace {
 
-/// Mean squared distance to the mean in each dimension, as the table of engine/DESIGN.md, section 7, has it, over the
-/// last four fifths.
+/// Mean squared distance to the mean in each dimension, as the table of engine/docs/model.md, section 7, has it, over
+/// the last four fifths.
 double steadyDivergence(const Scenario& scenario, int rounds)
 {
     SerialRig rig(scenario);
@@ -64,8 +64,8 @@ void TestProtocols::steadyDivergenceOfTheRandomWalk_data()
     QTest::addColumn<QString>("key");
     QTest::addColumn<double>("value");
     QTest::addColumn<double>("expected");
-    // engine/DESIGN.md, section 7: the simulated table, and its formulas where the table's p is small enough for them.
-    // One-way pushes wait here for the receiver's next step, in the table not: that counts less the smaller p is.
+    // engine/docs/model.md, section 7: the simulated table, and its formulas where the table's p is small enough for
+    // them. One-way pushes wait here for the receiver's next step, in the table not: that counts less the smaller p is.
     QTest::newRow("half averages, p 0.01") << "gossip-average"
                                            << "probability" << 0.01 << 138.0;
     QTest::newRow("half averages, p 0.02") << "gossip-average"

@@ -97,7 +97,7 @@ private Q_SLOTS:
     void init() { QVERIFY((m_base = std::make_unique<QTemporaryDir>())->isValid()); }
     void newFolderHoldsTheScenarioAndAllHeaders();
     void columnsHaveTheOrderOfTheContract();
-    void theReadmeListsEveryColumn();
+    void filesDocumentListsEveryColumn();
     void numbersReadBackExactlyAndUnmeasuredStaysEmpty();
     void textWithCommasQuotesAndLineBreaksReadsBack();
     void exchangesNameTheServer();
@@ -161,11 +161,11 @@ void TestRunFolder::columnsHaveTheOrderOfTheContract()
     QCOMPARE(content("exchanges.csv"), QByteArray("from,to,sent,delivered,lost,bytes\n"));
 }
 
-void TestRunFolder::theReadmeListsEveryColumn()
+void TestRunFolder::filesDocumentListsEveryColumn()
 {
-    QFile file(QStringLiteral(GOSSIP_SOURCE_DIR "/engine/README.md"));
+    QFile file(QStringLiteral(GOSSIP_SOURCE_DIR "/engine/docs/files.md"));
     QVERIFY(file.open(QIODevice::ReadOnly));
-    const QByteArray readme = file.readAll();
+    const QByteArray document = file.readAll();
     using namespace exporters;
     for (const QByteArray& header :
          {QByteArray(kMetricsHeader), QByteArray(kWorkersHeader), QByteArray(kEventsHeader), QByteArray(kGroupsHeader),
@@ -173,7 +173,7 @@ void TestRunFolder::theReadmeListsEveryColumn()
           QByteArray(kPairsHeader), QByteArray(kPathsHeader), QByteArray(kTimelineHeader),
           QByteArray::fromStdString(race::runsCsv({})).trimmed(),
           QByteArray::fromStdString(race::curvesCsv({})).trimmed()}) {
-        QVERIFY2(readme.contains(QByteArray(header).replace(",", ", ")), header.constData());
+        QVERIFY2(document.contains(QByteArray(header).replace(",", ", ")), header.constData());
     }
 }
 
