@@ -4,7 +4,7 @@
 //   screenshots FOLDER [NAME]...      Works with QT_QPA_PLATFORM=offscreen and takes some minutes.
 //
 // NAME selects screenshots and may contain wildcards: "run-en-light-1280", "race*-1920", "*-ja-*". main() lists the
-// views. screenshots.sh shrinks the images and copies them to where README.md expects them.
+// views. screenshots.sh shrinks the images and copies them to resources/screenshots.
 
 #include "tests/bench/user_dataset.h"
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measures the "Several PCs" results in tests/bench/RESULTS.md. Not a test; needs an idle computer for five minutes."""
+"""Measures the "Several PCs" results in tests/bench/results/speed.md. Not a test; needs an idle computer for five minutes."""
 import json
 import time
 
