@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The folders mirror the source tree. Every test_<name>.cpp is one Qt Test program and one CTest test of the same name:
-#     ctest --preset dev -R test_network       or       build/dev/tests/bin/test_network [function]
+#     ctest --preset dev -R test_network       or       build/dev/bin/test_network [function]
 # Labels say what kind of test it is:  ctest --preset dev -L property
 
 find_program(PYTHON_PROGRAM python3 HINTS /usr/bin)
@@ -71,7 +71,7 @@ function(gossip_add_tests folder label base)
     foreach(source IN LISTS sources)
         cmake_path(GET source STEM name)
         add_executable(${name} ${source})
-        set_target_properties(${name} PROPERTIES AUTOMOC ON RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/bin)
+        set_target_properties(${name} PROPERTIES AUTOMOC ON)
         target_link_libraries(${name} PRIVATE ${base})
         target_precompile_headers(${name} REUSE_FROM ${base})
         gossip_add_test(${name} ${label} ${name})
