@@ -4,11 +4,11 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/explain_control.h"
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/role.h"
 
 #include <QBoxLayout>
-#include <QEvent>
 #include <QFileDialog>
 #include <QHeaderView>
 #include <QMessageBox>
@@ -67,6 +67,7 @@ ClusterDialog::ClusterDialog(Workspace* lab, QWidget* window) : QDialog(window),
     auto* timer = new QTimer(this);
     connect(timer, &QTimer::timeout, this, &ClusterDialog::refresh);
     timer->start(kStatusPollMs);
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 QPushButton* ClusterDialog::makeButton(const char* name, const std::function<void()>& act)
@@ -140,14 +141,6 @@ void ClusterDialog::layOut()
     column->addWidget(m_next);
     column->addWidget(m_problems);
     addRow({m_start, m_watch, m_leave, nullptr, m_close});
-}
-
-void ClusterDialog::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
-    QDialog::changeEvent(event);
 }
 
 void ClusterDialog::retranslate()

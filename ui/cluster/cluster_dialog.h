@@ -28,9 +28,6 @@ public:
     void join(const QString& memberFile);
     void invite(const QString& memberFile);  ///< The node is named after the file.
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     ClusterDialog(Workspace* lab, QWidget* window);
     QPushButton* makeButton(const char* name, const std::function<void()>& act);

@@ -2,15 +2,40 @@
 #include "ui/common/language.h"
 
 #include <QCoreApplication>
+#include <QEvent>
 #include <QLibraryInfo>
 #include <QLocale>
 #include <QSettings>
+#include <QWidget>
+
+#include <utility>
 
 namespace gossip::ui {
 
 namespace {
+
 constexpr auto kLanguageSettingsKey = "look/language";
-}
+
+class LanguageChangeFilter : public QObject {
+public:
+    LanguageChangeFilter(QObject* parent, std::function<void()> callback)
+        : QObject(parent),
+          m_callback(std::move(callback))
+    {}
+
+    bool eventFilter(QObject*, QEvent* event) override
+    {
+        if (event->type() == QEvent::LanguageChange) {
+            m_callback();
+        }
+        return false;
+    }
+
+private:
+    std::function<void()> m_callback;
+};
+
+}  // namespace
 
 Language::Language()
     : m_choice(QSettings().value(QLatin1String(kLanguageSettingsKey), QStringLiteral("system")).toString())
@@ -50,6 +75,11 @@ void Language::apply()
         m_qtTranslator.load(QStringLiteral("qtbase_ja"), QLibraryInfo::path(QLibraryInfo::TranslationsPath))) {
         QCoreApplication::installTranslator(&m_qtTranslator);
     }
+}
+
+void onLanguageChange(QWidget* widget, std::function<void()> retranslate)
+{
+    widget->installEventFilter(new LanguageChangeFilter(widget, std::move(retranslate)));
 }
 
 }  // namespace gossip::ui

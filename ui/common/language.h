@@ -4,6 +4,10 @@
 #include <QString>
 #include <QTranslator>
 
+#include <functional>
+
+class QWidget;
+
 namespace gossip::ui {
 
 /// Manages the GUI language: installs the translations and stores the user's choice. There is one instance per
@@ -26,5 +30,9 @@ private:
     QTranslator m_appTranslator;
     QTranslator m_qtTranslator;
 };
+
+/// Calls \p retranslate after every change of the language, for as long as \p widget exists. It is not called for the
+/// current language. A widget is retranslated before its children, and Qt repaints it afterward.
+void onLanguageChange(QWidget* widget, std::function<void()> retranslate);
 
 }  // namespace gossip::ui

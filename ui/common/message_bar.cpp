@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/message_bar.h"
 
+#include "ui/common/language.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 
 namespace gossip::ui {
@@ -25,6 +25,12 @@ MessageBar::MessageBar(QWidget* parent) : QFrame(parent), m_text(new QLabel(this
     row->addWidget(m_text, 1);
     row->addWidget(m_close);
     connect(m_close, &QPushButton::clicked, this, &QWidget::hide);
+    onLanguageChange(this, [this] {
+        m_close->setText(tr("Close"));
+        if (m_choices.empty() && !m_isError) {
+            hide();  // A plain notice is now in the wrong language. Errors and open prompts stay visible.
+        }
+    });
     hide();
 }
 
@@ -71,17 +77,6 @@ void MessageBar::showWithRole(const QString& text, QAnyStringView role)
 QString MessageBar::message() const
 {
     return m_text->text();
-}
-
-void MessageBar::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        m_close->setText(tr("Close"));
-        if (m_choices.empty() && !m_isError) {
-            hide();  // A plain notice is now in the wrong language. Errors and open prompts stay visible.
-        }
-    }
-    QFrame::changeEvent(event);
 }
 
 }  // namespace gossip::ui

@@ -26,9 +26,6 @@ public:
     void showPrompt(const QString& text, const std::vector<Choice>& choices);
     [[nodiscard]] QString message() const;
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void showWithRole(const QString& text, QAnyStringView role);
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/page_rail.h"
 
+#include "ui/common/language.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 
-#include <QEvent>
 #include <QVBoxLayout>
 
 namespace gossip::ui {
@@ -38,6 +38,7 @@ PageRail::PageRail(QWidget* parent) : QWidget(parent)
     column->addStretch();
     connect(&m_group, &QButtonGroup::idClicked, this, [this](int id) { Q_EMIT pagePicked(Page(id)); });
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &PageRail::retranslate);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -61,14 +62,6 @@ QString PageRail::title(Page page)
         return tr("Learn");
     }
     return {};
-}
-
-void PageRail::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
-    QWidget::changeEvent(event);
 }
 
 void PageRail::retranslate()

@@ -23,9 +23,6 @@ public:
 Q_SIGNALS:
     void pagePicked(gossip::ui::Page page);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void retranslate();
 

@@ -2,8 +2,7 @@
 #include "ui/compare/compare_pages.h"
 
 #include "ui/common/explain_control.h"
-
-#include <QEvent>
+#include "ui/common/language.h"
 
 namespace gossip::ui {
 
@@ -14,15 +13,8 @@ ComparePages::ComparePages(QWidget* race, QWidget* sweep, QWidget* finished, QWi
     addTab(race, QString());
     addTab(sweep, QString());
     addTab(finished, QString());
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
-}
-
-void ComparePages::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
-    QTabWidget::changeEvent(event);
 }
 
 void ComparePages::retranslate()

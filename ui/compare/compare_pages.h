@@ -11,9 +11,6 @@ class ComparePages : public QTabWidget {
 public:
     ComparePages(QWidget* race, QWidget* sweep, QWidget* finished, QWidget* parent = nullptr);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void retranslate();
 };

@@ -4,12 +4,12 @@
 #include "ui/common/background_job.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/compare/finished_runs_presentation.h"
 
 #include <QDir>
-#include <QEvent>
 #include <QFileInfo>
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -136,6 +136,7 @@ FinishedRunsPage::FinishedRunsPage(QWidget* parent)
     connect(m_axis, &QComboBox::currentIndexChanged, this, &FinishedRunsPage::refreshCurves);
     connect(m_logarithmic, &QPushButton::clicked, m_curves, &RaceCurves::setLogarithmic);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &FinishedRunsPage::refresh);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -396,14 +397,6 @@ void FinishedRunsPage::refreshDifferences()
     m_differences->setVisible(!settings.empty());
     m_differences->resizeColumnsToContents();
     m_differences->updateGeometry();
-}
-
-void FinishedRunsPage::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
-    QWidget::changeEvent(event);
 }
 
 }  // namespace gossip::ui

@@ -42,9 +42,6 @@ Q_SIGNALS:
     void failed(const QString& sentence);
     void openRunRequested(const QString& folder);  ///< The user asked to open this run on the Results page.
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     QWidget* makeControls();
     QWidget* makeChart();

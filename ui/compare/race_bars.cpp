@@ -2,10 +2,10 @@
 #include "ui/compare/race_bars.h"
 
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/plot_layout/axis_steps.h"
 
-#include <QEvent>
 #include <QFontMetricsF>
 #include <QLocale>
 #include <QPainter>
@@ -63,6 +63,7 @@ RaceBars::RaceBars(QWidget* parent) : QWidget(parent)
     setFocusPolicy(Qt::StrongFocus);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::MinimumExpanding);
     updateOnThemeChange(this);
+    onLanguageChange(this, [this] { updateAccessibleText(); });
     updateAccessibleText();
 }
 
@@ -105,15 +106,6 @@ void RaceBars::paintEvent(QPaintEvent*)
     QPainter painter(this);
     painter.scale(textScale(), textScale());
     draw(painter, QSizeF(size()) / textScale());
-}
-
-void RaceBars::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        updateAccessibleText();
-        update();
-    }
-    QWidget::changeEvent(event);
 }
 
 /// Describes the chart for screen readers.

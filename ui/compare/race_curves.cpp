@@ -229,14 +229,6 @@ void RaceCurves::paintEvent(QPaintEvent*)
     }
 }
 
-void RaceCurves::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        update();
-    }
-    QWidget::changeEvent(event);
-}
-
 QRectF RaceCurves::plotRect(const QSizeF& size) const
 {
     double widest = 60.0;

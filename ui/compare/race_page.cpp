@@ -3,6 +3,7 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
@@ -15,7 +16,6 @@
 #include <gossip/experiment/race_conditions.h>
 
 #include <QButtonGroup>
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QScrollArea>
 #include <QSignalBlocker>
@@ -77,6 +77,7 @@ RacePage::RacePage(Workspace* lab, QWidget* parent)
     makeExports();
     m_protocolMenu->setCheckedIds(gossip::defaultRaceProtocols());
     connectRace();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -413,14 +414,6 @@ void RacePage::showVerdict()
     const QString clock = simulated ? tr("Seconds are virtual time (simulation).")
                                     : tr("Seconds are this PC's real time, one protocol after the other.");
     m_conditionsNote->setText(conditionsText() + QLatin1Char(' ') + clock);
-}
-
-void RacePage::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
-    QWidget::changeEvent(event);
 }
 
 void RacePage::retranslate()

@@ -53,9 +53,6 @@ public Q_SLOTS:
 Q_SIGNALS:
     void failed(const QString& sentence);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     QWidget* makeControls();
     QWidget* makeSummaryPanel();

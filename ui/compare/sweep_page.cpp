@@ -2,6 +2,7 @@
 #include "ui/compare/sweep_page.h"
 
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/compare/sweep_presentation.h"
@@ -10,7 +11,6 @@
 
 #include <QButtonGroup>
 #include <QDir>
-#include <QEvent>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QHBoxLayout>
@@ -69,6 +69,10 @@ SweepPage::SweepPage(Workspace* lab, QWidget* parent)
     row->addLayout(column, 1);
     makeExports();
     connectAll();
+    onLanguageChange(this, [this] {
+        m_shownPlan.reset();  // Forces the chart's labels to be rebuilt in the new language.
+        retranslate();
+    });
     retranslate();
 }
 
@@ -372,15 +376,6 @@ void SweepPage::askForFolder()
     if (!folder.isEmpty()) {
         m_sweep->open(folder);
     }
-}
-
-void SweepPage::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        m_shownPlan.reset();  // Forces the chart's labels to be rebuilt in the new language.
-        retranslate();
-    }
-    QWidget::changeEvent(event);
 }
 
 }  // namespace gossip::ui

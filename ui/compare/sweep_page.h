@@ -43,7 +43,6 @@ Q_SIGNALS:
     void openRunRequested(const QString& folder);  ///< The user asked to open this run on the Results page.
 
 protected:
-    void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:

@@ -2,6 +2,7 @@
 #include "ui/compare/sweep_setup.h"
 
 #include "ui/common/engine_text.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 #include "ui/compare/comparison_limits.h"
 #include "ui/forms/scenario_form.h"
@@ -11,7 +12,6 @@
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/parser.h>
 
-#include <QEvent>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLocale>
@@ -190,6 +190,7 @@ SweepSetup::SweepSetup(Workspace* lab, QWidget* parent)
     connect(m_budget, &QSpinBox::valueChanged, this, &SweepSetup::updatePlan);
     connect(m_lab->document(), &ScenarioDocument::changed, this, &SweepSetup::onScenarioChanged);
     onScenarioChanged();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -403,14 +404,6 @@ void SweepSetup::showEvent(QShowEvent* event)
         updatePlan();
     }
     QWidget::showEvent(event);
-}
-
-void SweepSetup::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
-    QWidget::changeEvent(event);
 }
 
 }  // namespace gossip::ui

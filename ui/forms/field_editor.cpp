@@ -3,6 +3,7 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
@@ -123,6 +124,7 @@ FieldEditor::FieldEditor(const FormField& field, std::string defaultJson, QWidge
     connect(m_reset, &QPushButton::clicked, this, [this] { Q_EMIT edited(m_field.info.path, m_default); });
     // The text size may have changed.
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &FieldEditor::retranslate);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -426,14 +428,6 @@ void FieldEditor::retranslate()
     m_choice->setEnabled(m_choice->count() > 1);
     if (!m_value.empty()) {
         m_choice->setCurrentIndex(m_choice->findData(parseJsonValue(m_value).toString()));
-    }
-}
-
-void FieldEditor::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
     }
 }
 

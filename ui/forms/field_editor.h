@@ -52,9 +52,6 @@ Q_SIGNALS:
     /// Emitted when the user enters a value within the field's own range.
     void edited(const std::string& path, const std::string& json);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void makeEditor();
     void makeBrowseButton();

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/help/manual_window.h"
 
+#include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/help/whats_this.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLineEdit>
@@ -102,6 +102,11 @@ ManualWindow::ManualWindow(QWidget* window, ControlsReference controls)
         applyTheme();
         m_page->reload();
         highlightSearchTerms();
+    });
+    onLanguageChange(this, [this] {
+        retranslate();
+        // Queued, so that the main window is retranslated first.
+        QMetaObject::invokeMethod(this, &ManualWindow::reloadManual, Qt::QueuedConnection);
     });
 }
 
@@ -274,16 +279,6 @@ void ManualWindow::retranslate()
         m_buttons[i]->setText(texts[i]);
     }
     applyWhatsThisTexts(this);
-}
-
-void ManualWindow::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-        // Queued, so that the main window is retranslated first.
-        QMetaObject::invokeMethod(this, &ManualWindow::reloadManual, Qt::QueuedConnection);
-    }
 }
 
 }  // namespace gossip::ui

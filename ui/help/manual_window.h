@@ -28,9 +28,6 @@ public:
 
     [[nodiscard]] QTextBrowser* page() const { return m_page; }
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     explicit ManualWindow(QWidget* window, ControlsReference controls);
     void layOut();

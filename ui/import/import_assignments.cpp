@@ -3,12 +3,12 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/theme.h"
 #include "ui/import/import_sample.h"
 
 #include <QDir>
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QKeyEvent>
@@ -188,6 +188,7 @@ ImportAssignments::ImportAssignments(QWidget* parent)
     connect(m_restore, &QPushButton::clicked, this, [this] { Q_EMIT restoreRequested(selectedSamples()); });
     connect(m_save, &QPushButton::clicked, this, &ImportAssignments::askAndSave);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportAssignments::applyTheme);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -302,14 +303,6 @@ void ImportAssignments::retranslate()
     m_model->retranslate();
     applyTheme();
     refresh();
-}
-
-void ImportAssignments::changeEvent(QEvent* event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 }  // namespace gossip::ui

@@ -70,7 +70,6 @@ Q_SIGNALS:
     void restoreRequested(const std::vector<std::size_t>& samples);
 
 protected:
-    void changeEvent(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:

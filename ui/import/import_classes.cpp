@@ -2,6 +2,7 @@
 #include "ui/import/import_classes.h"
 
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/button.h"
 #include "ui/common/theme/theme.h"
 #include "ui/import/class_merging.h"
@@ -152,6 +153,7 @@ ImportClasses::ImportClasses(QWidget* parent)
     makeButtons();
     connectModel();
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportClasses::applyTheme);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -368,14 +370,6 @@ void ImportClasses::retranslate()
     m_view->setAccessibleName(tr("Classes of these data"));
     m_model->retranslate();
     refreshButtons();
-}
-
-void ImportClasses::changeEvent(QEvent* event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 }  // namespace gossip::ui

@@ -28,7 +28,6 @@ Q_SIGNALS:
     void imagesRequested(const QString& title, const std::vector<std::string>& foundClasses);
 
 protected:
-    void changeEvent(QEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:

@@ -3,11 +3,11 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/button.h"
 #include "ui/common/theme/theme.h"
 #include "ui/import/import_fields.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
@@ -187,6 +187,7 @@ ImportColumns::ImportColumns(ImportSession* session, QWidget* parent)
             });
     connect(m_session, &ImportSession::changed, this, &ImportColumns::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportColumns::retranslate);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -349,14 +350,6 @@ void ImportColumns::retranslate()
     m_view->setMinimumHeight((kVisiblePreviewRows + 2) * kColumnPreviewRowHeight.rounded());
     m_model->retranslate();
     refresh();
-}
-
-void ImportColumns::changeEvent(QEvent* event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 }  // namespace gossip::ui

@@ -53,9 +53,6 @@ public:
     /// Commits the text that is being typed.
     void commit();
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     using Role = gossip::datasets::ColumnReport::Role;
     void makeView();

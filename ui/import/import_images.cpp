@@ -3,11 +3,11 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/import/import_sample.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
@@ -102,6 +102,7 @@ ImportImages::ImportImages(QWidget* parent)
     connect(m_toleranceSlider, &QSlider::valueChanged, this, [this] { m_searchTimer.start(); });
     connect(&m_searchTimer, &QTimer::timeout, this, &ImportImages::startSimilaritySearch);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportImages::retranslate);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -246,14 +247,6 @@ void ImportImages::retranslate()
         m_title->setText(tr("%1: %n picture(s)", nullptr, shown).arg(m_className));
     }
     refreshSelection();
-}
-
-void ImportImages::changeEvent(QEvent* event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 }  // namespace gossip::ui

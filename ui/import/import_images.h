@@ -34,7 +34,6 @@ Q_SIGNALS:
     void excludeRequested(const std::vector<std::size_t>& samples);  ///< Indices into ImportReport::samples.
 
 protected:
-    void changeEvent(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:

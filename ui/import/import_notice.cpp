@@ -3,11 +3,11 @@
 
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/button.h"
 #include "ui/common/theme/theme.h"
 
 #include <QDir>
-#include <QEvent>
 #include <QFileInfo>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -66,6 +66,7 @@ ImportNotice::ImportNotice(ImportSession* session, QWidget* parent)
     connect(m_rescan, &QPushButton::clicked, m_session, &ImportSession::reinspect);
     connect(m_cancel, &QPushButton::clicked, m_session, &ImportSession::cancel);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportNotice::retranslate);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -143,14 +144,6 @@ void ImportNotice::retranslate()
     m_rescan->setText(tr("Look again"));
     m_cancel->setText(tr("Cancel"));
     refresh();
-}
-
-void ImportNotice::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 }  // namespace gossip::ui

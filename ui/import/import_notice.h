@@ -27,9 +27,6 @@ Q_SIGNALS:
     void fileRequested();
     void relocateRequested();  ///< The user wants to locate data that has moved.
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void refresh();
     void showProgress(double share);

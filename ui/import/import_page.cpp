@@ -4,6 +4,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/button.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
@@ -20,7 +21,6 @@
 #include <gossip/scenario/parser.h>
 
 #include <QDir>
-#include <QEvent>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QHBoxLayout>
@@ -72,6 +72,7 @@ ImportPage::ImportPage(Workspace* lab, ImportSession* session, QWidget* parent)
     column->setContentsMargins(8, 8, 8, 8);
     column->addWidget(m_stack);
     connectSignals();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -518,14 +519,6 @@ void ImportPage::retranslate()
     m_otherMenu->addAction(tr("Choose a file…"), this, &ImportPage::chooseFile);
     m_otherMenu->addAction(tr("Look again"), m_session, &ImportSession::reinspect);
     refresh();
-}
-
-void ImportPage::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 void ImportPage::showEvent(QShowEvent* event)

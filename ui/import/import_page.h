@@ -49,7 +49,6 @@ Q_SIGNALS:
     void scenarioFormRequested();  ///< Requests the form of the whole scenario, which now uses this data.
 
 protected:
-    void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void hideEvent(QHideEvent* event) override;
 

@@ -4,6 +4,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/theme.h"
 #include "ui/import/augmentation_preview.h"
@@ -12,7 +13,6 @@
 #include <gossip/scenario/parser.h>
 
 #include <QComboBox>
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
@@ -123,6 +123,7 @@ ImportProposal::ImportProposal(ImportSession* session, QWidget* parent)
     connect(m_train, &QPushButton::clicked, this, &ImportProposal::trainingRequested);
     connect(m_settings, &QPushButton::clicked, this, &ImportProposal::settingsRequested);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportProposal::retranslate);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -320,14 +321,6 @@ void ImportProposal::retranslate()
     m_train->setText(tr("Learn from these  F5"));
     m_settings->setText(tr("All settings…"));
     refresh();
-}
-
-void ImportProposal::changeEvent(QEvent* event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 }  // namespace gossip::ui

@@ -39,9 +39,6 @@ Q_SIGNALS:
     void trainingRequested();
     void settingsRequested();  ///< Requests the full settings on the Prepare page.
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void refresh();
     void updatePreviews(const gossip::Scenario& shown);

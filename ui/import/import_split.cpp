@@ -4,13 +4,13 @@
 #include "datasets/import/split.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/import/import_fields.h"
 #include "ui/import/import_sample.h"
 
 #include <gossip/metrics/inspection.h>
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -159,6 +159,7 @@ ImportSplit::ImportSplit(ImportSession* session, QWidget* parent)
     connect(&m_lotPreviewTimer, &QTimer::timeout, this, &ImportSplit::updateLotPreview);
     connect(m_session, &ImportSession::changed, this, &ImportSplit::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportSplit::refresh);
+    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -298,14 +299,6 @@ QString ImportSplit::thresholdText() const
     return half + QLatin1Char(' ') +
            tr("With %1 defects and as many good pieces, a better threshold could be chosen.")
                .arg(QLocale().toString(int(needed)));
-}
-
-void ImportSplit::changeEvent(QEvent* event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
 }
 
 }  // namespace gossip::ui

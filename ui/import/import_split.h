@@ -44,9 +44,6 @@ public:
 Q_SIGNALS:
     void expandedChanged(bool open);  ///< While expanded, the panel needs space for all its settings.
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void refresh();
     void makeLayout();

@@ -3,6 +3,7 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/import/import_sample.h"
 
@@ -88,6 +89,7 @@ ImportWarnings::ImportWarnings(QWidget* parent)
     column->addWidget(m_scroll);
     connect(m_nearDuplicates, &QPushButton::clicked, this, &ImportWarnings::nearDuplicatesRequested);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportWarnings::rebuild);
+    onLanguageChange(this, [this] { rebuild(); });
     rebuild();
 }
 
@@ -176,14 +178,6 @@ bool ImportWarnings::eventFilter(QObject* watched, QEvent* event)
         fitHeight();
     }
     return QFrame::eventFilter(watched, event);
-}
-
-void ImportWarnings::changeEvent(QEvent* event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        rebuild();
-    }
 }
 
 }  // namespace gossip::ui

@@ -28,7 +28,6 @@ Q_SIGNALS:
     void excludeRequested(const std::vector<std::size_t>& samples);
 
 protected:
-    void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 

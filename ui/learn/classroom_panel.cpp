@@ -7,6 +7,7 @@
 #include "ui/common/explain_control.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/role.h"
 #include "ui/learn/guess_histogram.h"
@@ -18,7 +19,6 @@
 
 #include <QClipboard>
 #include <QDir>
-#include <QEvent>
 #include <QFileDialog>
 #include <QGridLayout>
 #include <QGuiApplication>
@@ -83,6 +83,7 @@ ClassroomPanel::ClassroomPanel(QWidget* parent)
     setRole(m_collect, "primary");
     layOut();
     connectButtons();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -335,14 +336,6 @@ void ClassroomPanel::refresh()
     }
     m_command->setText(QString::fromStdString(command));
     m_command->setCursorPosition(0);
-}
-
-void ClassroomPanel::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
-    QWidget::changeEvent(event);
 }
 
 void ClassroomPanel::retranslate()

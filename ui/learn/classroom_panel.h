@@ -37,9 +37,6 @@ public:
     void writeSheet(Sheet sheet, const QString& path);
     [[nodiscard]] const std::optional<gossip::ClassTally>& tally() const { return m_tally; }
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     using WithAnswers = std::function<BackgroundJob::Completion(const gossip::LessonAnswers&)>;
 

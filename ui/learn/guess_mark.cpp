@@ -2,10 +2,10 @@
 #include "ui/learn/guess_mark.h"
 
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/plot/time_axis.h"
 
-#include <QEvent>
 #include <QMouseEvent>
 #include <QPainter>
 #include <QWheelEvent>
@@ -50,6 +50,10 @@ GuessMark::GuessMark(QChartView* view, const TimeAxis* time) : QSlider(Qt::Verti
     connect(time, &TimeAxis::changed, this, qOverload<>(&QWidget::update));
     onPlotAreaChanged(view->chart()->plotArea());
     setAccessibleName(tr("Your guess"));
+    onLanguageChange(this, [this] {
+        setAccessibleName(tr("Your guess"));
+        updateFlags();
+    });
     hide();
 }
 
@@ -222,15 +226,5 @@ void GuessMark::wheelEvent(QWheelEvent* event)
 {
     event->ignore();
 }  // The ignored event zooms the chart.
-
-void GuessMark::changeEvent(QEvent* event)
-{
-    QSlider::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange) {
-        return;
-    }
-    setAccessibleName(tr("Your guess"));
-    updateFlags();
-}
 
 }  // namespace gossip::ui

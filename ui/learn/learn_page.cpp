@@ -4,13 +4,13 @@
 #include "datasets/catalog/lesson_catalog.h"
 #include "ui/common/explain_control.h"
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/learn/classroom_panel.h"
 
 #include <QDir>
-#include <QEvent>
 #include <QFrame>
 #include <QHBoxLayout>
 #include <QPushButton>
@@ -113,6 +113,7 @@ LearnPage::LearnPage(QWidget* parent)
     row->addWidget(m_content, 20);
     row->addStretch(1);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &LearnPage::retranslate);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -193,14 +194,6 @@ QWidget* LearnPage::makeCard(int lesson)
     row->addLayout(texts, 1);
     row->addWidget(begin);
     return frame;
-}
-
-void LearnPage::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
-    QWidget::changeEvent(event);
 }
 
 void LearnPage::retranslate()

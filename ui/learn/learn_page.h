@@ -30,7 +30,6 @@ Q_SIGNALS:
     void lessonPicked(const std::vector<gossip::Lesson>& lessons, int lesson);
 
 protected:
-    void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:

@@ -2,6 +2,7 @@
 #include "ui/learn/lesson_bar.h"
 
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/spotlight.h"
@@ -17,7 +18,6 @@
 
 #include <gossip/scenario/parser.h>
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QRadioButton>
 #include <QUndoStack>
@@ -95,6 +95,7 @@ LessonBar::LessonBar(Workspace* lab, ScenarioFiles* files, RunBar* runBar, RunPa
     connect(m_leave, &QPushButton::clicked, this, &LessonBar::leave);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &LessonBar::refresh);
     page->setTopBar(this);
+    onLanguageChange(this, [this] { refresh(); });
     refresh();
     hide();
 }
@@ -382,14 +383,6 @@ QString LessonBar::explanationText() const
                ? tr("You had a hand in this run, so the lesson's reason may not fit it. For the reason, press "
                     "[Start again] and let it run by itself.")
                : why + varianceNote();
-}
-
-void LessonBar::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
-    QFrame::changeEvent(event);
 }
 
 void LessonBar::refresh()

@@ -54,9 +54,6 @@ Q_SIGNALS:
     void guessed(const std::string& step, std::optional<int> guess);
     void measured(const std::string& step, double share);  ///< The step's run finished without interference.
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     [[nodiscard]] const gossip::Lesson& lesson() const { return m_lessons[std::size_t(*m_lesson)]; }
     [[nodiscard]] const gossip::LessonStep& step() const { return lesson().steps[std::size_t(m_step)]; }

@@ -2,6 +2,7 @@
 #include "ui/plot/metric_cards.h"
 
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 
@@ -9,7 +10,6 @@
 #include <gossip/metrics/traffic.h>
 #include <gossip/protocols/catalog.h>
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QLocale>
 #include <QResizeEvent>
@@ -147,6 +147,7 @@ MetricCards::MetricCards(QWidget* parent) : QWidget(parent)
         m_cards[i] = new MetricCard(this);
         row->addWidget(m_cards[i], kCardStretchFactors[i]);
     }
+    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -178,14 +179,6 @@ void MetricCards::applyImmediately(const RunOverview& facts)
 {
     m_sinceRefresh.invalidate();
     apply(facts);
-}
-
-void MetricCards::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
-    QWidget::changeEvent(event);
 }
 
 void MetricCards::refresh()

@@ -61,9 +61,6 @@ public:
     enum Card { accuracy, localModels, running, traffic };
     [[nodiscard]] const MetricCard& card(Card which) const { return *m_cards[which]; }
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void refresh();
     void showAccuracy();

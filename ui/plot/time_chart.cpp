@@ -2,9 +2,9 @@
 #include "ui/plot/time_chart.h"
 
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 
-#include <QEvent>
 #include <QGraphicsLayout>
 #include <QLocale>
 #include <QPainter>
@@ -63,6 +63,7 @@ TimeChart::TimeChart(TimeAxis* axis, QWidget* parent)
     connect(m_axis, &TimeAxis::hoverChanged, viewport(), qOverload<>(&QWidget::update));
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, [this] { setScale(m_scale, m_lineScale); });
     m_frame.range = &m_range;
+    onLanguageChange(this, [this] { updateLabels(); });
 }
 
 void TimeChart::setScenario(const gossip::Scenario& scenario)
@@ -409,14 +410,6 @@ void TimeChart::showEvent(QShowEvent* event)
 {
     QChartView::showEvent(event);
     refresh();
-}
-
-void TimeChart::changeEvent(QEvent* event)
-{
-    QChartView::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        updateLabels();
-    }
 }
 
 }  // namespace gossip::ui

@@ -4,6 +4,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/prepare/preview_panel.h"
 #include "ui/prepare/scenario_list.h"
@@ -46,6 +47,10 @@ PreparePage::PreparePage(Workspace* workspace, QWidget* parent) : QWidget(parent
     columns->addWidget(makeRight());
     fillSections();
     connectWorkspace();
+    onLanguageChange(this, [this] {
+        retranslate();
+        syncWithDocument();
+    });
     retranslate();
     syncWithDocument();
 }
@@ -524,16 +529,6 @@ void PreparePage::retranslate()
     m_restoreEditsButton->setText(tr("Bring back my changes"));
     m_runNote->setText(tr("A run is going on. What you change here counts for the next run."));
     m_save->setText(tr("Save scenario…"));
-}
-
-void PreparePage::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange) {
-        return;
-    }
-    retranslate();
-    syncWithDocument();
 }
 
 void PreparePage::showEvent(QShowEvent* event)

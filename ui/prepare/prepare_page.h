@@ -44,7 +44,6 @@ Q_SIGNALS:
     void dataRequested();  ///< The user wants to view or import a user dataset.
 
 protected:
-    void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -3,13 +3,13 @@
 
 #include "ui/common/bundled_files.h"
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/theme/theme.h"
 
 #include <gossip/scenario/parser.h>
 
 #include <QApplication>
-#include <QEvent>
 #include <QFile>
 #include <QPainter>
 #include <QRegularExpression>
@@ -128,6 +128,7 @@ ScenarioList::ScenarioList(QWidget* parent) : QListWidget(parent)
     unfold->setInterval(QApplication::doubleClickInterval());
     connect(this, &QListWidget::currentRowChanged, unfold, qOverload<>(&QTimer::start));
     connect(unfold, &QTimer::timeout, this, [this] { scheduleDelayedItemsLayout(); });
+    onLanguageChange(this, [this] { fill(); });
 }
 
 void ScenarioList::add(const QString& path, Group group)
@@ -235,14 +236,6 @@ void ScenarioList::setCurrentScenario(const std::string& name)
         }
     }
     setCurrentRow(-1);
-}
-
-void ScenarioList::changeEvent(QEvent* event)
-{
-    QListWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        fill();
-    }
 }
 
 void ScenarioList::resizeEvent(QResizeEvent* event)

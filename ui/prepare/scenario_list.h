@@ -27,7 +27,6 @@ Q_SIGNALS:
     void chosen(const QString& path);
 
 protected:
-    void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void showEvent(QShowEvent* event) override;
 

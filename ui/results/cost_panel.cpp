@@ -2,13 +2,13 @@
 #include "ui/results/cost_panel.h"
 
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/session/run_session.h"
 
 #include <gossip/metrics/derived_metrics.h>
 
-#include <QEvent>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLocale>
@@ -83,6 +83,7 @@ CostPanel::CostPanel(RunSession* run, QWidget* parent)
     connect(m_run, &RunSession::ended, this, &CostPanel::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &CostPanel::retranslate);
     reset();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -234,14 +235,6 @@ void CostPanel::refresh()
         outages += tr(" (%1)", "money").arg(formatMoney(estimate.idleCost));
     }
     m_resultLabels[3]->setText(outages);
-}
-
-void CostPanel::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
-    QFrame::changeEvent(event);
 }
 
 void CostPanel::retranslate()

@@ -32,9 +32,6 @@ public:
     /// Returns the displayed results, one string per label.
     [[nodiscard]] QStringList texts() const;
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void makeLayout();
     void reset();

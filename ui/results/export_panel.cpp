@@ -5,6 +5,7 @@
 #include "ui/common/csv_bom.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 #include "ui/plot/accuracy_chart.h"
 #include "ui/plot/divergence_chart.h"
@@ -146,6 +147,7 @@ ExportPanel::ExportPanel(RunSession* run, QWidget* parent)
             std::for_each(m_charts->all.begin(), m_charts->all.end(), [&](TimeChart* chart) { chart->apply(update); });
         }
     });
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
     refresh();
 }

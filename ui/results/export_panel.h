@@ -57,9 +57,6 @@ Q_SIGNALS:
     /// \param worker The evaluated worker, or -1 for the averaged model.
     void evaluated(const gossip::Evaluation& evaluation, int worker);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     struct Charts;
     void makeLayout();

@@ -8,7 +8,6 @@
 
 #include <QComboBox>
 #include <QDir>
-#include <QEvent>
 #include <QFileDialog>
 #include <QLabel>
 #include <QMenu>
@@ -101,14 +100,6 @@ void ExportPanel::retranslate()
     m_model->setAccessibleName(tr("Model to evaluate or export"));
     m_progress->setAccessibleName(tr("Work in progress"));
     fillModels();
-}
-
-void ExportPanel::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 }  // namespace gossip::ui

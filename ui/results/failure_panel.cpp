@@ -3,10 +3,10 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/session/run_session.h"
 
 #include <QDir>
-#include <QEvent>
 #include <QGridLayout>
 
 namespace gossip::ui {
@@ -42,6 +42,7 @@ FailurePanel::FailurePanel(RunSession* run, QWidget* parent)
         });
     }
     connect(m_run, &RunSession::failureChanged, this, &FailurePanel::refresh);
+    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -69,14 +70,6 @@ void FailurePanel::refresh()
         m_rows[i].reason->setVisible(isUsed);
     }
     setVisible(failure.has_value());
-}
-
-void FailurePanel::changeEvent(QEvent* event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
 }
 
 }  // namespace gossip::ui

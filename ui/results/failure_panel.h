@@ -23,9 +23,6 @@ public:
 Q_SIGNALS:
     void remedyRequested(const gossip::Remedy& remedy);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     struct Row {
         QPushButton* button;

@@ -4,6 +4,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/same_data.h"
 #include "ui/plot/metric_cards.h"
 #include "ui/results/threshold_chart.h"
@@ -14,7 +15,6 @@
 
 #include <QComboBox>
 #include <QDoubleSpinBox>
-#include <QEvent>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLocale>
@@ -131,6 +131,7 @@ InspectionPanel::InspectionPanel(RunSession* run, ScenarioDocument* document, QW
     }
     makeLayout();
     connectControls();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -469,14 +470,6 @@ void InspectionPanel::setHelpTexts()
         tr("What it costs when a defect reaches the customer. Left empty, both kinds of mistakes weigh the same."));
     m_terms[2]->setWhatsThis(
         tr("What it costs to look at a good piece again. Left empty, both kinds of mistakes weigh the same."));
-}
-
-void InspectionPanel::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
-    QWidget::changeEvent(event);
 }
 
 }  // namespace gossip::ui

@@ -59,9 +59,6 @@ Q_SIGNALS:
     void inspectionChanged();  ///< inspection() has changed.
     void outcomeChanged();     ///< lineOutcome() or rule() has changed.
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     /// The displayed evaluation and where it came from.
     struct Source {

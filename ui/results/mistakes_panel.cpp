@@ -4,6 +4,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/mistake_gallery.h"
 #include "ui/common/same_data.h"
 #include "ui/common/table_row.h"
@@ -11,7 +12,6 @@
 #include "ui/session/run_session.h"
 #include "ui/session/scenario_document.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QListWidget>
 #include <QLocale>
@@ -91,6 +91,7 @@ MistakesPanel::MistakesPanel(RunSession* run, ScenarioDocument* document, QWidge
     connect(m_images, &QListWidget::itemSelectionChanged, this, &MistakesPanel::refresh);
     connect(m_document, &ScenarioDocument::changed, this, &MistakesPanel::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, [this] { showPage(m_page); });
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -254,14 +255,6 @@ void MistakesPanel::retranslate()
         tr("Leaves the chosen pictures out because their label is wrong. The files stay as they are; the scenario "
            "remembers the names, and Edit ▸ Undo takes it back."));
     showPage(m_page);
-}
-
-void MistakesPanel::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
-    QWidget::changeEvent(event);
 }
 
 }  // namespace gossip::ui

@@ -33,9 +33,6 @@ public:
 Q_SIGNALS:
     void explanationRequested(std::size_t image);  ///< The user asked for the saliency map of this test image.
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void showPage(int page);
     [[nodiscard]] QString textOf(const gossip::ConfidentMistake& entry) const;

@@ -4,6 +4,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/mistake_gallery.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/role.h"
@@ -116,6 +117,7 @@ PredictionPanel::PredictionPanel(RunSession* run, RuleProvider rule, QWidget* pa
     m_detailPane = makeDetailPane();
     row->addWidget(m_detailPane, 2);
     connectControls();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
     refresh();
 }
@@ -478,14 +480,6 @@ void PredictionPanel::setHelpTexts()
            "wrong thing."));
     m_saliencyClass->setWhatsThis(
         tr("Chooses the class for which the picture shows what speaks. That of the answer is shown first."));
-}
-
-void PredictionPanel::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 void PredictionPanel::dragEnterEvent(QDragEnterEvent* event)

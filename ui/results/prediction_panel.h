@@ -50,7 +50,6 @@ public:
     [[nodiscard]] QString statusText() const;  ///< The progress or an error message.
 
 protected:
-    void changeEvent(QEvent* event) override;
     void dragEnterEvent(QDragEnterEvent* event) override;
     void dropEvent(QDropEvent* event) override;
 

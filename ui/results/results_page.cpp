@@ -5,6 +5,7 @@
 #include "ui/common/explain_control.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/report_dialog.h"
 #include "ui/common/rotated_header.h"
 #include "ui/common/theme/role.h"
@@ -23,7 +24,6 @@
 #include <gossip/metrics/derived_metrics.h>
 
 #include <QDir>
-#include <QEvent>
 #include <QFrame>
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -96,6 +96,7 @@ ResultsPage::ResultsPage(RunHistory* history, ScenarioDocument* document, QWidge
     if (m_run->hasRun()) {
         onRunStarted();
     }
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 QWidget* ResultsPage::makeEmptyPage()
@@ -537,14 +538,6 @@ void ResultsPage::retranslate()
     m_confusion->retranslate();
     showMetrics();
     showMistakes();
-}
-
-void ResultsPage::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 void ResultsPage::showEvent(QShowEvent* event)

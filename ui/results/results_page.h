@@ -48,7 +48,6 @@ Q_SIGNALS:
     void folderComparisonRequested(const QString& folder);  ///< Asks to compare the run in \p folder with other runs.
 
 protected:
-    void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:

@@ -3,11 +3,11 @@
 
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/session/run_session.h"
 
 #include <gossip/metrics/derived_metrics.h>
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QLocale>
 
@@ -28,6 +28,7 @@ SiteScoresPanel::SiteScoresPanel(RunSession* run, QWidget* parent)
     row->addWidget(m_compare);
     connect(m_compare, &QPushButton::clicked, this, [this] { Q_EMIT comparisonRequested(m_run->scenario()); });
     connect(m_run, &RunSession::phaseChanged, this, &SiteScoresPanel::refresh);
+    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -65,14 +66,6 @@ void SiteScoresPanel::refresh()
         m_run->hasRun() && !m_run->isActive() && hasSites && gossip::communicates(scenario.protocol);
     m_compare->setVisible(canCompare);
     setVisible(canCompare || !sites.isEmpty());
-}
-
-void SiteScoresPanel::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
 }
 
 }  // namespace gossip::ui

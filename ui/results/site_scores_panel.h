@@ -30,9 +30,6 @@ Q_SIGNALS:
     /// The user asked to repeat the run and compare it with local-only training.
     void comparisonRequested(const gossip::Scenario& run);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void refresh();
 

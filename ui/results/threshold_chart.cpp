@@ -4,7 +4,6 @@
 #include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 
-#include <QEvent>
 #include <QLineF>
 #include <QLocale>
 #include <QMouseEvent>
@@ -94,14 +93,6 @@ void ThresholdChart::mousePressEvent(QMouseEvent* event)
 void ThresholdChart::mouseMoveEvent(QMouseEvent* event)  // Called only while a button is pressed.
 {
     pickNearest(event->position());
-}
-
-void ThresholdChart::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        update();
-    }
-    QWidget::changeEvent(event);
 }
 
 void ThresholdChart::paintEvent(QPaintEvent*)

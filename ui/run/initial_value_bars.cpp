@@ -3,11 +3,11 @@
 
 #include "ui/common/confusion_model.h"
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 
 #include <gossip/data/start_values.h>
 
-#include <QEvent>
 #include <QFontMetricsF>
 #include <QKeyEvent>
 #include <QLocale>
@@ -41,6 +41,10 @@ InitialValueBars::InitialValueBars(QWidget* parent) : QWidget(parent)
     setAccessibleName(tr("Numbers at the start"));
     m_frame.range = &m_range;
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &InitialValueBars::layOut);
+    onLanguageChange(this, [this] {
+        setAccessibleName(tr("Numbers at the start"));
+        layOut();
+    });
 }
 
 void InitialValueBars::setScenario(const gossip::Scenario& scenario)
@@ -148,15 +152,6 @@ void InitialValueBars::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
     layOut();
-}
-
-void InitialValueBars::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        setAccessibleName(tr("Numbers at the start"));
-        layOut();
-    }
 }
 
 void InitialValueBars::dragTo(double y)

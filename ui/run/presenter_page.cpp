@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/presenter_page.h"
 
+#include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/plot/metric_cards.h"
@@ -170,6 +171,15 @@ PresenterPage::PresenterPage(Workspace* lab, RunPage* page, QWidget* parent)
         }
         refresh();
     });
+    onLanguageChange(this, [this] {
+        QMetaObject::invokeMethod(
+            this,
+            [this] {  // Queued, so that the run page has retranslated its texts first.
+                refreshButtons();
+                refresh();
+            },
+            Qt::QueuedConnection);
+    });
 }
 
 QWidget* PresenterPage::makeMetricPanel(MetricLabels& labels)
@@ -267,20 +277,6 @@ bool PresenterPage::eventFilter(QObject* watched, QEvent* event)
         m_hideButtonsTimer.start();
     }
     return QWidget::eventFilter(watched, event);
-}
-
-void PresenterPage::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        QMetaObject::invokeMethod(
-            this,
-            [this] {  // Queued, so that the run page has retranslated its texts first.
-                refreshButtons();
-                refresh();
-            },
-            Qt::QueuedConnection);
-    }
-    QWidget::changeEvent(event);
 }
 
 void PresenterPage::resizeEvent(QResizeEvent* event)

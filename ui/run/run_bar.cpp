@@ -2,6 +2,7 @@
 #include "ui/run/run_bar.h"
 
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
@@ -127,6 +128,7 @@ RunBar::RunBar(Workspace* workspace, QWidget* parent)
             [this](double share) { m_progress->setValue(int(1000 * share)); });
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &RunBar::applyTheme);
     applyTheme();
+    onLanguageChange(this, [this] { refresh(); });
 }
 
 void RunBar::startOrResume()
@@ -180,14 +182,6 @@ void RunBar::refreshStartButtonRole()
                                         [](const QPushButton* other) { return other->isVisible(); });
     setRole(m_start, isPrimary ? "primary" : "");
     m_start->setIcon(themedIcon(IconShape::play, isPrimary));
-}
-
-void RunBar::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
-    QWidget::changeEvent(event);
 }
 
 /// Updates the sizes that depend on the text size.

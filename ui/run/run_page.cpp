@@ -3,6 +3,7 @@
 
 #include "datasets/catalog/catalog.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/language.h"
 #include "ui/common/start_thread.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
@@ -120,6 +121,11 @@ RunPage::RunPage(Workspace* lab, RunHistory* history, QWidget* parent)
     connectWorkspace();
     applyTheme();
     m_history->reset(m_lab->document()->scenario());
+    onLanguageChange(this, [this] {
+        m_hintTimer.stop();
+        m_newValuesButton->setText(tr("Set new numbers"));
+        refreshStatusText();
+    });
 }
 
 RunPage::~RunPage()
@@ -449,16 +455,6 @@ void RunPage::setDetailed(bool detailed)
     const QSignalBlocker blocker(this);  // Emit detailedChanged() only for user actions.
     m_drawer->setOpen(detailed);
     placeCharts();
-}
-
-void RunPage::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        m_hintTimer.stop();
-        m_newValuesButton->setText(tr("Set new numbers"));
-        refreshStatusText();
-    }
-    QWidget::changeEvent(event);
 }
 
 void RunPage::resizeEvent(QResizeEvent* event)

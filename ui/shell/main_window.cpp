@@ -3,6 +3,7 @@
 
 #include "ui/cluster/cluster_dialog.h"
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/message_bar.h"
 #include "ui/common/theme/theme.h"
 #include "ui/compare/compare_pages.h"
@@ -113,6 +114,12 @@ MainWindow::MainWindow(Language& language, QWidget* parent)
     connectView();
     restoreSettings();
     setPage(Page::run);
+    onLanguageChange(this, [this] {
+        m_actions->retranslate();
+        applyWhatsThisTexts(this);
+        refreshActions();
+        refreshTitle();
+    });
     refreshActions();
     refreshTitle();
     applyWhatsThisTexts(this);
@@ -576,17 +583,6 @@ void MainWindow::resizeEvent(QResizeEvent* event)
         showDetailed(textScale() > 1.0);
     }
     QMainWindow::resizeEvent(event);
-}
-
-void MainWindow::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        m_actions->retranslate();
-        applyWhatsThisTexts(this);
-        refreshActions();
-        refreshTitle();
-    }
-    QMainWindow::changeEvent(event);
 }
 
 void MainWindow::refreshActions()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/status_line.h"
 
+#include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/session/race_controller.h"
@@ -55,6 +56,7 @@ StatusLine::StatusLine(RunHistory* history, const RaceController* race, QWidget*
     connect(&m_timer, &QTimer::timeout, this, &StatusLine::refresh);
     m_timer.start(kStatusRefreshMs);
     m_frameRateTimer.start();
+    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -64,14 +66,6 @@ bool StatusLine::eventFilter(QObject* watched, QEvent* event)
         ++m_paintCount;
     }
     return QWidget::eventFilter(watched, event);
-}
-
-void StatusLine::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
-    QWidget::changeEvent(event);
 }
 
 QString StatusLine::speedText() const

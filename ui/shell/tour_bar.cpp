@@ -2,11 +2,11 @@
 #include "ui/shell/tour_bar.h"
 
 #include "ui/common/explain_control.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/spotlight.h"
 #include "ui/common/theme/theme.h"
 
-#include <QEvent>
 #include <QGridLayout>
 
 #include <algorithm>
@@ -73,6 +73,7 @@ TourBar::TourBar(Workspace* workspace, QWidget* container)
     connect(workspace->document(), &ScenarioDocument::changed, this,
             &TourBar::dismiss);  // The tour's texts describe the unmodified example.
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &TourBar::refresh);
+    onLanguageChange(this, [this] { refresh(); });
     refresh();
     hide();
 }
@@ -112,14 +113,6 @@ void TourBar::goTo(Step step)
     m_step = step;
     m_spotlight->turnOn(parentWidget()->findChild<QWidget*>(QLatin1String(kTourSteps[std::size_t(step)].control)), {});
     refresh();
-}
-
-void TourBar::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
-    QFrame::changeEvent(event);
 }
 
 void TourBar::refresh()

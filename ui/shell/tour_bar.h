@@ -30,9 +30,6 @@ public:
 Q_SIGNALS:
     void pageRequested(gossip::ui::Page page);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void syncWithRun();
     void goTo(Step step);

@@ -2,6 +2,7 @@
 #include "ui/run/details/detail_drawer.h"
 
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/plot/loss_chart.h"
 #include "ui/plot/time_axis.h"
@@ -14,7 +15,6 @@
 #include <gossip/protocols/catalog.h>
 
 #include <QAbstractButton>
-#include <QEvent>
 #include <QFontMetrics>
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -138,6 +138,7 @@ DetailDrawer::DetailDrawer(RunHistory* history, QWidget* parent)
     m_flushTimer.setInterval(kFlushMs);
     connect(&m_flushTimer, &QTimer::timeout, this, &DetailDrawer::flush);
     connectRun();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
     reset();
     setOpen(false);
@@ -375,14 +376,6 @@ void DetailDrawer::sizeColumns()
             }
         }
         m_table->setColumnWidth(column, width);
-    }
-}
-
-void DetailDrawer::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
     }
 }
 

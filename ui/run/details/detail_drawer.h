@@ -47,9 +47,6 @@ Q_SIGNALS:
     void commandRequested(const gossip::Fault& fault);  ///< The user requested an action on the selected worker.
     void openChanged(bool open);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void makeTabs();
     QWidget* makeCharts();

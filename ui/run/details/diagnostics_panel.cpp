@@ -3,6 +3,7 @@
 
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 #include "ui/plot/heat_map.h"
 #include "ui/run/details/layer_bars.h"
@@ -11,7 +12,6 @@
 
 #include <gossip/topology/topology.h>
 
-#include <QEvent>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLocale>
@@ -92,6 +92,7 @@ DiagnosticsPanel::DiagnosticsPanel(RunHistory* history, int columns, QWidget* pa
     connect(m_history, &RunHistory::wasReset, this, &DiagnosticsPanel::reset);
     connect(m_history, &RunHistory::updateAdded, this, &DiagnosticsPanel::apply);
     connect(m_history, &RunHistory::momentChanged, this, &DiagnosticsPanel::refresh);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
     reset();
 }
@@ -369,14 +370,6 @@ void DiagnosticsPanel::hideEvent(QHideEvent* event)
 {
     QWidget::hideEvent(event);
     updateSampling();
-}
-
-void DiagnosticsPanel::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 }  // namespace gossip::ui

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/details/insight_panel.h"
 
+#include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 
-#include <QEvent>
 #include <QScrollBar>
 #include <QVBoxLayout>
 
@@ -40,6 +40,7 @@ InsightPanel::InsightPanel(QWidget* parent)
             [this](const QModelIndex& note) { Q_EMIT momentPicked(note.data(Qt::UserRole).toDouble()); });
     connect(m_list, &QListView::clicked, this,
             [this](const QModelIndex& note) { Q_EMIT momentPicked(note.data(Qt::UserRole).toDouble()); });
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -67,14 +68,6 @@ void InsightPanel::apply(const gossip::RunUpdate& update)
 void InsightPanel::updateCurrentPage()
 {
     m_body->setCurrentIndex(m_insights->rowCount() > 0 ? 1 : 0);
-}
-
-void InsightPanel::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 void InsightPanel::retranslate()

@@ -24,9 +24,6 @@ public:
 Q_SIGNALS:
     void momentPicked(double timeS);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void retranslate();
     void updateCurrentPage();

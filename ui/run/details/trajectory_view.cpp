@@ -2,10 +2,10 @@
 #include "ui/run/details/trajectory_view.h"
 
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/plot_layout/axis_steps.h"
 
-#include <QEvent>
 #include <QPainter>
 #include <QPainterPath>
 #include <QTransform>
@@ -30,6 +30,7 @@ TrajectoryView::TrajectoryView(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::MinimumExpanding);
     updateOnThemeChange(this);
+    onLanguageChange(this, [this] { updateAccessibleDescription(); });
 }
 
 QSize TrajectoryView::sizeHint() const
@@ -206,15 +207,6 @@ void TrajectoryView::paintEvent(QPaintEvent*)
         if (m_workers.size() <= kMaxLabeledPaths || end->first == m_selected) {
             paintName(painter, end->first, end->second, occupied);
         }
-    }
-}
-
-void TrajectoryView::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        updateAccessibleDescription();
-        update();
     }
 }
 

@@ -4,6 +4,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
@@ -14,7 +15,6 @@
 
 #include <gossip/data/partition.h>
 
-#include <QEvent>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLocale>
@@ -70,6 +70,7 @@ WorkerPanel::WorkerPanel(RunHistory* history, const WorkerTableModel* workers, Q
     column->addWidget(area);
     connect(m_crash, &QPushButton::clicked, this, &WorkerPanel::toggleCrash);
     connect(m_slow, &QPushButton::clicked, this, &WorkerPanel::toggleSlow);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -317,14 +318,6 @@ void WorkerPanel::retranslateViews()
     m_classes->setWhatsThis(tr(
         "How many training pictures of each class this worker learns from. All workers' bars have the same scale, so "
         "that they compare."));
-}
-
-void WorkerPanel::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 void WorkerPanel::showEvent(QShowEvent* event)

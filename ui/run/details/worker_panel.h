@@ -35,7 +35,6 @@ Q_SIGNALS:
     void commandRequested(const gossip::Fault& fault);
 
 protected:
-    void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/map/cluster_map.h"
 
+#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/run/map/map_backdrop.h"
 #include "ui/run/map/map_legend.h"
@@ -9,7 +10,6 @@
 
 #include <gossip/data/start_values.h>
 
-#include <QEvent>
 #include <QFontMetricsF>
 #include <QLocale>
 #include <QPainter>
@@ -57,6 +57,11 @@ ClusterMap::ClusterMap(QWidget* parent)
     connect(&m_animation, &QTimer::timeout, this, &ClusterMap::animate);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, [this] {
         layOut();
+        restyle();
+    });
+    onLanguageChange(this, [this] {
+        updateSiteFrames();
+        updateWalls();
         restyle();
     });
 }
@@ -443,16 +448,6 @@ void ClusterMap::hideEvent(QHideEvent* event)
     QGraphicsView::hideEvent(event);
     m_animator.clear();  // A message must not appear halfway when the map is shown again.
     updateAnimation();
-}
-
-void ClusterMap::changeEvent(QEvent* event)
-{
-    QGraphicsView::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        updateSiteFrames();
-        updateWalls();
-        restyle();
-    }
 }
 
 }  // namespace gossip::ui

@@ -107,7 +107,6 @@ protected:
     void wheelEvent(QWheelEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
     bool viewportEvent(QEvent* event) override;
-    void changeEvent(QEvent* event) override;
 
 private:
     [[nodiscard]] double pxScale() const;  ///< Screen pixels per scene unit.

@@ -2,12 +2,12 @@
 #include "ui/run/timeline/fault_strip.h"
 
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/run/map/map_commands.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QLocale>
 #include <QVBoxLayout>
@@ -79,6 +79,7 @@ FaultStrip::FaultStrip(QWidget* parent)
     retranslate();
     // The text size may have changed.
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &FaultStrip::retranslate);
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void FaultStrip::layOut()
@@ -330,14 +331,6 @@ void FaultStrip::refreshButtons()
     m_slow->setToolTip(tr("Makes %1, the selected worker, four times slower. Key L on the map.").arg(workerName));
     show(m_cut, cut, tr("Cut the line"), tr("Join the line"));
     m_cut->setToolTip(tr("Cuts between the groups; without groups, the first half from the second. Key X on the map."));
-}
-
-void FaultStrip::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
-    QFrame::changeEvent(event);
 }
 
 void FaultStrip::retranslate()

@@ -51,7 +51,6 @@ public Q_SLOTS:
     void togglePartition();
 
 protected:
-    void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:

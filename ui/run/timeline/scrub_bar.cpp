@@ -2,9 +2,9 @@
 #include "ui/run/timeline/scrub_bar.h"
 
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/run/timeline/timeline.h"
 
-#include <QEvent>
 #include <QMouseEvent>
 #include <QSignalBlocker>
 #include <QSlider>
@@ -58,6 +58,7 @@ ScrubBar::ScrubBar(QWidget* parent) : QWidget(parent), m_slider(new JumpSlider(t
     m_slider->setEnabled(false);
     setFocusProxy(m_slider);
     connect(m_slider, &QSlider::valueChanged, this, &ScrubBar::onSliderChanged);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -119,14 +120,6 @@ void ScrubBar::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
     layOutSlider();
-}
-
-void ScrubBar::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 }  // namespace gossip::ui

@@ -3,6 +3,7 @@
 
 #include "ui/common/fault_text.h"
 #include "ui/common/format.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/theme.h"
 #include "ui/plot_layout/label_layout.h"
@@ -103,6 +104,7 @@ Timeline::Timeline(QWidget* parent) : QWidget(parent)
     setFocusPolicy(Qt::StrongFocus);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, QOverload<>::of(&QWidget::update));
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -430,14 +432,6 @@ bool Timeline::event(QEvent* event)
                            this);
     }
     return true;
-}
-
-void Timeline::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
-    QWidget::changeEvent(event);
 }
 
 }  // namespace gossip::ui
