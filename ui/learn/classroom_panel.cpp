@@ -182,11 +182,7 @@ void ClassroomPanel::runExperiments(int seeds, const WithAnswers& use)
                 return datasets::load(scenario.dataset, [stop](double) { return !stop.stop_requested(); });
             },
         .seeds = seeds,
-        .progress =
-            [this](double share) {
-                QMetaObject::invokeMethod(
-                    this, [this, share] { m_progress->setValue(int(100.0 * share)); }, Qt::QueuedConnection);
-            },
+        .progress = [this](double share) { m_job.post([this, share] { m_progress->setValue(int(100.0 * share)); }); },
         .stop = stop};
     m_progress->setValue(0);
     showStatus(tr("The lesson's experiments are run on this PC…"));

@@ -247,10 +247,7 @@ void PredictionPanel::startPrediction(const InputLoader& loadInputs, int worker)
     m_canceled = canceled;
     showStatus(tr("The model of this moment is taken …"), true);
     m_progress->setRange(0, 0);
-    const auto postToGui = [this](std::function<void()> callback) {
-        QMetaObject::invokeMethod(this, std::move(callback), Qt::QueuedConnection);
-    };
-    m_job.start([this, postToGui, canceled, loadInputs, worker, chosen = m_ruleProvider(), live = m_run->engineRun(),
+    m_job.start([this, canceled, loadInputs, worker, chosen = m_ruleProvider(), live = m_run->engineRun(),
                  file = openedFolderModelPath(*m_run)]() -> BackgroundJob::Completion {
         const auto model = loadCurrentModel(live, file, worker);
         if (!model) {
@@ -262,9 +259,9 @@ void PredictionPanel::startPrediction(const InputLoader& loadInputs, int worker)
         if (predictor->fileCount() == 0) {
             return [this] { showStatus(tr("There is nothing in it that this model could take."), false); };
         }
-        postToGui([this, predictor] { reset(predictor); });
+        m_job.post([this, predictor] { reset(predictor); });
         predictor->run([&](const std::vector<SamplePrediction>& newest, std::size_t done) {
-            postToGui([this, predictor, newest, done] {
+            m_job.post([this, predictor, newest, done] {
                 if (predictor == m_predictor) {
                     appendPredictions(newest, done);
                 }

@@ -4,7 +4,6 @@
 #include "datasets/catalog/catalog.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
-#include "ui/common/start_thread.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/plot/accuracy_chart.h"
@@ -389,19 +388,12 @@ void RunPage::loadSampleImages()
     sampleSpec.trainLimit = byClass ? kSampleImageLimit : sampleSpec.trainLimit;
     sampleSpec.testLimit = 1;
     // If the thread cannot be started, only the sample images are missing.
-    (void)startThread(m_imageLoader, [this, sampleSpec, source] {
-        const gossip::Result<gossip::DatasetPtr> read = gossip::datasets::load(sampleSpec);
+    m_imageLoader.startCancelable([this, sampleSpec](const std::stop_token& stop) -> BackgroundJob::Completion {
+        const auto read = gossip::datasets::load(sampleSpec, [&stop](double) { return !stop.stop_requested(); });
         if (!read) {
-            return;  // The error is reported when the run is started.
+            return {};  // The error is reported when the run is started.
         }
-        QMetaObject::invokeMethod(
-            this,
-            [this, source, images = *read] {
-                if (m_sampleImageSource == source) {
-                    m_map->setSampleImages(images);
-                }
-            },
-            Qt::QueuedConnection);
+        return [this, images = *read] { m_map->setSampleImages(images); };
     });
 }
 

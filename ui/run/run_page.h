@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/common/background_job.h"
 #include "ui/session/run_history.h"
 #include "ui/session/workspace.h"
 
@@ -10,7 +11,6 @@
 #include <QWidget>
 
 #include <optional>
-#include <thread>
 #include <vector>
 
 class QGridLayout;
@@ -110,9 +110,8 @@ private:
     DivergenceChart* m_divergence;
     DetailDrawer* m_drawer;
     FaultStrip* m_strip;
-    QTimer m_hintTimer;  ///< While this timer is active, the status label shows a hint.
-    /// Loads the sample images. Declared last, so that it is joined before the other members are destroyed.
-    std::jthread m_imageLoader;
+    QTimer m_hintTimer;           ///< While this timer is active, the status label shows a hint.
+    BackgroundJob m_imageLoader;  ///< Loads the sample images.
 };
 
 }  // namespace gossip::ui

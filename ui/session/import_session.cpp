@@ -2,7 +2,6 @@
 #include "ui/session/import_session.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/common/start_thread.h"
 #include "ui/session/dataset_loader.h"
 
 #include <QUndoCommand>
@@ -58,11 +57,6 @@ ImportSession::ImportSession(Inspect inspect, QObject* parent) : QObject(parent)
     m_debounce.setInterval(kImportDebounceMs);
     setObjectName(QStringLiteral("importSession"));
     connect(&m_debounce, &QTimer::timeout, this, &ImportSession::startInspection);
-}
-
-ImportSession::~ImportSession()
-{
-    m_thread.request_stop();
 }
 
 void ImportSession::open(const gossip::Scenario& asked, gossip::datasets::ValidationPolicy holding)
@@ -133,7 +127,7 @@ void ImportSession::cancel()
         m_found.reset();
         m_settings = {};
     }
-    m_thread.request_stop();
+    m_job.requestStop();
     Q_EMIT changed();
 }
 
@@ -157,9 +151,9 @@ void ImportSession::applyProposedValidationShare()
 
 void ImportSession::startInspection()
 {
-    if (m_thread.joinable()) {
+    if (m_job.isBusy()) {
         if (m_runningRevision != m_settings.revision) {
-            m_thread.request_stop();  // finish() then starts the next inspection.
+            m_job.requestStop();  // finish() then starts the next inspection.
         }
         return;
     }
@@ -168,35 +162,30 @@ void ImportSession::startInspection()
     }
     m_runningRevision = m_settings.revision;
     m_inspectionTimer.start();
-    const auto onThread = [this, settings = m_settings](const std::stop_token& stop) {
+    const auto inspect = [this, settings = m_settings](const std::stop_token& stop) -> BackgroundJob::Completion {
         double reported = 0.0;
         const auto reportProgress = [this, stop, &reported](double share) {
             if (share >= reported + kImportProgressStep) {
                 reported = share;
-                QMetaObject::invokeMethod(
-                    this, [this, share] { Q_EMIT progressed(share); }, Qt::QueuedConnection);
+                m_job.post([this, share] { Q_EMIT progressed(share); });
             }
             return !stop.stop_requested();
         };
         auto outcome = m_inspect(settings.requested, reportProgress, settings.holding);
-        QMetaObject::invokeMethod(
-            this,
-            [this, revision = settings.revision, outcome = std::move(outcome)]() mutable {
-                finish(revision, std::move(outcome));
-            },
-            Qt::QueuedConnection);
+        return [this, stop, revision = settings.revision, outcome = std::move(outcome)]() mutable {
+            finish(revision, stop.stop_requested(), std::move(outcome));
+        };
     };
-    if (const QString threadError = startThread(m_thread, onThread); !threadError.isEmpty()) {
+    if (const QString threadError = m_job.startCancelable(inspect); !threadError.isEmpty()) {
         m_failure = threadError;
         m_failedRevision = m_settings.revision;
         Q_EMIT changed();
     }
 }
 
-void ImportSession::finish(std::uint64_t revision, gossip::Result<gossip::datasets::ImportResult> outcome)
+void ImportSession::finish(std::uint64_t revision, bool wasStopped,
+                           gossip::Result<gossip::datasets::ImportResult> outcome)
 {
-    const bool wasStopped = m_thread.get_stop_token().stop_requested();
-    m_thread.join();
     if (wasStopped || revision != m_settings.revision) {
         return this->startInspection();  // The result is outdated. Inspect the current settings, if there are any.
     }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/import/import.h"
+#include "ui/common/background_job.h"
 
 #include <gossip/spec/scenario.h>
 
@@ -17,7 +18,6 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <thread>
 
 namespace gossip::ui {
 
@@ -37,7 +37,6 @@ public:
     using Overrides = std::map<std::string, std::string>;  ///< Maps a scenario key to its value as JSON.
 
     explicit ImportSession(Inspect inspect, QObject* parent = nullptr);
-    ~ImportSession() override;
 
     /// Starts importing another dataset. The `dataset` section of \p asked specifies the data and how to read it; the
     /// rest is the base of the proposed scenario.
@@ -89,7 +88,7 @@ private:
     void applySettings(const Settings& settings);
     void applyProposedValidationShare();  ///< Uses the validation fraction that the latest inspection proposes.
     void startInspection();
-    void finish(std::uint64_t revision, gossip::Result<gossip::datasets::ImportResult> outcome);
+    void finish(std::uint64_t revision, bool wasStopped, gossip::Result<gossip::datasets::ImportResult> outcome);
 
     Inspect m_inspect;
     Settings m_settings;
@@ -102,7 +101,7 @@ private:
     QUndoStack m_history;
     QTimer m_debounce;  ///< Coalesces a burst of edits into one inspection.
     QElapsedTimer m_inspectionTimer;
-    std::jthread m_thread;  // Declared last, so that the thread is joined before the other members are destroyed.
+    BackgroundJob m_job;  // Declared last, so that its task ends before the other members are destroyed.
 };
 
 }  // namespace gossip::ui

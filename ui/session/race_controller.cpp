@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/race_controller.h"
 
+#include "ui/common/background_job.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
-#include "ui/common/start_thread.h"
 #include "ui/session/dataset_loader.h"
 
 #include <QDir>
@@ -12,7 +12,6 @@
 
 #include <optional>
 #include <stop_token>
-#include <thread>
 
 namespace gossip::ui {
 
@@ -31,7 +30,7 @@ struct RaceController::Impl {
     Impl(RaceController* owner, DatasetLoader& loader) : controller(owner), data(loader) {}
 
     void setPhase(Phase next);
-    void prepare(const std::stop_token& stop);
+    BackgroundJob::Completion prepare(const std::stop_token& stop);
     void onPrepared(PreparedRace prepared);
     void poll();
 
@@ -45,7 +44,7 @@ struct RaceController::Impl {
     QElapsedTimer clock;
     QTimer timer;
     std::unique_ptr<gossip::Race> race;
-    std::jthread preparation;  // Declared last, so that the thread is joined before the other members are destroyed.
+    BackgroundJob preparation;  // Declared last, so that its task ends before the other members are destroyed.
 };
 
 void RaceController::Impl::setPhase(Phase next)
@@ -57,13 +56,12 @@ void RaceController::Impl::setPhase(Phase next)
     Q_EMIT controller->phaseChanged(next);
 }
 
-/// Runs on the preparation thread and reports only through the GUI thread's event loop.
-void RaceController::Impl::prepare(const std::stop_token& stop)
+/// Runs on the preparation thread.
+BackgroundJob::Completion RaceController::Impl::prepare(const std::stop_token& stop)
 {
     auto prepared = std::make_shared<PreparedRace>();
     const auto progress = [this, stop](double share) {
-        QMetaObject::invokeMethod(
-            controller, [this, share] { Q_EMIT controller->loadProgress(share); }, Qt::QueuedConnection);
+        preparation.post([this, share] { Q_EMIT controller->loadProgress(share); });
         return !stop.stop_requested();
     };
     const auto dataset = data.load(scenario.dataset, progress);
@@ -77,13 +75,11 @@ void RaceController::Impl::prepare(const std::stop_token& stop)
             prepared->error = started.error();
         }
     }
-    QMetaObject::invokeMethod(
-        controller, [this, prepared] { onPrepared(std::move(*prepared)); }, Qt::QueuedConnection);
+    return [this, prepared] { onPrepared(std::move(*prepared)); };
 }
 
 void RaceController::Impl::onPrepared(PreparedRace prepared)
 {
-    preparation.join();
     if (phase == Phase::stopping || prepared.error) {
         const bool wasStopped = phase == Phase::stopping;
         setPhase(Phase::idle);
@@ -125,11 +121,7 @@ RaceController::RaceController(DatasetLoader& data, QObject* parent)
     connect(&m_impl->timer, &QTimer::timeout, this, [this] { m_impl->poll(); });
 }
 
-RaceController::~RaceController()
-{
-    m_impl->timer.stop();
-    m_impl->preparation.request_stop();
-}
+RaceController::~RaceController() = default;
 
 RaceController::Phase RaceController::phase() const
 {
@@ -168,8 +160,8 @@ void RaceController::start(const gossip::Scenario& scenario, gossip::RaceOptions
     m_impl->result.reset();
     m_impl->clock.invalidate();
     m_impl->setPhase(Phase::loading);
-    const auto prepare = [this](const std::stop_token& stop) { m_impl->prepare(stop); };
-    if (const QString threadError = startThread(m_impl->preparation, prepare); !threadError.isEmpty()) {
+    const auto prepare = [impl = m_impl.get()](const std::stop_token& stop) { return impl->prepare(stop); };
+    if (const QString threadError = m_impl->preparation.startCancelable(prepare); !threadError.isEmpty()) {
         m_impl->setPhase(Phase::idle);
         Q_EMIT failed(threadError);
     }
@@ -178,7 +170,7 @@ void RaceController::start(const gossip::Scenario& scenario, gossip::RaceOptions
 void RaceController::stop()
 {
     if (m_impl->phase == Phase::loading) {
-        m_impl->preparation.request_stop();
+        m_impl->preparation.requestStop();
         m_impl->setPhase(Phase::stopping);
     } else if (m_impl->phase == Phase::racing) {
         m_impl->race->requestStop();

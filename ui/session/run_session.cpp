@@ -3,7 +3,6 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
-#include "ui/common/start_thread.h"
 #include "ui/session/dataset_loader.h"
 #include "ui/session/run_replay.h"
 #include "ui/session/scenario_io.h"
@@ -58,12 +57,6 @@ RunSession::RunSession(DatasetLoader& data, QObject* parent) : QObject(parent), 
     connect(&m_timer, &QTimer::timeout, this, &RunSession::poll);
 }
 
-RunSession::~RunSession()
-{
-    m_timer.stop();
-    m_preparation.request_stop();
-}
-
 void RunSession::setPhase(Phase next)
 {
     if (next != m_phase) {
@@ -104,29 +97,27 @@ void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, 
     m_folder = folder;
     gossip::RunOptions options{QDir::toNativeSeparators(folder).toStdString(), 0, true, resume};
     options.pace = m_pace;
-    load([this, options](const std::stop_token& stop) { prepare(stop, options); });
+    load([this, options](const std::stop_token& stop) { return prepare(stop, options); });
 }
 
-template <class Work>
-void RunSession::load(Work&& work)
+void RunSession::load(BackgroundJob::CancelableWork work)
 {
     setFailure({});
     setPhase(Phase::loading);
-    if (const QString threadError = startThread(m_preparation, std::forward<Work>(work)); !threadError.isEmpty()) {
+    if (const QString threadError = m_preparation.startCancelable(std::move(work)); !threadError.isEmpty()) {
         restorePreviousRun();
         setPhase(Phase::idle);
         Q_EMIT failed(threadError);
     }
 }
 
-/// Runs on the preparation thread and reports only through the GUI thread's event loop.
-void RunSession::prepare(const std::stop_token& stop, const gossip::RunOptions& options)
+/// Runs on the preparation thread.
+BackgroundJob::Completion RunSession::prepare(const std::stop_token& stop, const gossip::RunOptions& options)
 {
     PreparedRun prepared;
     if (m_scenario.workload == gossip::Workload::training) {
         const auto loaded = m_datasetLoader.load(m_scenario.dataset, [this, stop](double share) {
-            QMetaObject::invokeMethod(
-                this, [this, share] { Q_EMIT loadProgress(share); }, Qt::QueuedConnection);
+            m_preparation.post([this, share] { Q_EMIT loadProgress(share); });
             return !stop.stop_requested();
         });
         if (loaded) {
@@ -143,8 +134,7 @@ void RunSession::prepare(const std::stop_token& stop, const gossip::RunOptions& 
             prepared.error = begun.error();
         }
     }
-    QMetaObject::invokeMethod(
-        this, [this, result = std::move(prepared)]() mutable { onPrepared(std::move(result)); }, Qt::QueuedConnection);
+    return [this, result = std::move(prepared)]() mutable { onPrepared(std::move(result)); };
 }
 
 gossip::Result<std::unique_ptr<gossip::Run>>
@@ -166,7 +156,6 @@ void RunSession::restorePreviousRun()
 
 void RunSession::onPrepared(PreparedRun prepared)
 {
-    m_preparation.join();
     if (m_stopRequested || prepared.error) {
         gossip::Scenario wanted = m_scenario;
         restorePreviousRun();
@@ -205,22 +194,17 @@ void RunSession::open(const QString& folder)
     m_stopRequested = false;
     m_previous = {m_scenario, m_folder};
     m_folder = QFileInfo(folder).absoluteFilePath();
-    load([this, path = QDir::toNativeSeparators(m_folder).toStdString()] {
-        auto read = gossip::readRunFolder(path);
-        QMetaObject::invokeMethod(
-            this,
-            [this, read = std::move(read)]() mutable {
-                m_preparation.join();
-                if (read && !m_stopRequested) {
-                    return showRunFiles(std::move(*read));
-                }
-                restorePreviousRun();
-                setPhase(Phase::idle);
-                if (!read) {
-                    Q_EMIT failed(engineText(read.error()));
-                }
-            },
-            Qt::QueuedConnection);
+    load([this, path = QDir::toNativeSeparators(m_folder).toStdString()](const std::stop_token&) {
+        return [this, read = gossip::readRunFolder(path)]() mutable {
+            if (read && !m_stopRequested) {
+                return showRunFiles(std::move(*read));
+            }
+            restorePreviousRun();
+            setPhase(Phase::idle);
+            if (!read) {
+                Q_EMIT failed(engineText(read.error()));
+            }
+        };
     });
 }
 
@@ -397,7 +381,7 @@ void RunSession::leave()
 {
     if (m_phase == Phase::loading) {
         m_stopRequested = true;
-        m_preparation.request_stop();
+        m_preparation.requestStop();
         setPhase(Phase::stopping);
     } else if (isInProgress()) {
         m_run->leave();

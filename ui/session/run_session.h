@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/catalog/catalog.h"
+#include "ui/common/background_job.h"
 
 #include <gossip/data/dataset.h>
 #include <gossip/metrics/records.h>
@@ -17,7 +18,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <thread>
+#include <stop_token>
 #include <utility>
 #include <vector>
 
@@ -52,7 +53,6 @@ public:
 
     /// \param data  Must outlive the session.
     explicit RunSession(DatasetLoader& data, QObject* parent = nullptr);
-    ~RunSession() override;
 
     [[nodiscard]] Phase phase() const { return m_phase; }
     [[nodiscard]] bool isActive() const { return m_phase != Phase::idle && m_phase != Phase::ended; }
@@ -142,13 +142,12 @@ private:
     void setPhase(Phase next);
     void begin(const gossip::Scenario& scenario, const QString& folder, bool resume);
     /// Enters the loading phase and runs \p work on the preparation thread.
-    template <class Work>
-    void load(Work&& work);
+    void load(BackgroundJob::CancelableWork work);
     [[nodiscard]] bool checkCanCommand();
     gossip::Result<std::unique_ptr<gossip::Run>> launch(const gossip::DatasetPtr& dataset,
                                                         const gossip::RunOptions& options, const std::stop_token& stop);
     void restorePreviousRun();
-    void prepare(const std::stop_token& stop, const gossip::RunOptions& options);
+    BackgroundJob::Completion prepare(const std::stop_token& stop, const gossip::RunOptions& options);
     void onPrepared(PreparedRun prepared);
     void showRunFiles(gossip::RunFiles files);
     void emitHistory(gossip::RunFiles past, gossip::RunState end);
@@ -177,7 +176,7 @@ private:
     std::shared_ptr<gossip::NodeAgent> m_agent;  ///< Set while a distributed run is active.
     bool m_startsDistributedRun = false;
     std::shared_ptr<gossip::Run> m_run;
-    std::jthread m_preparation;  // Declared last, so that the thread is joined before the other members are destroyed.
+    BackgroundJob m_preparation;  // Declared last, so that its task ends before the other members are destroyed.
 };
 
 }  // namespace gossip::ui

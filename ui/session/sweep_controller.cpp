@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/sweep_controller.h"
 
+#include "ui/common/background_job.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
-#include "ui/common/start_thread.h"
 #include "ui/session/dataset_loader.h"
 
 #include <QDir>
 #include <QTimer>
 
+#include <functional>
 #include <optional>
 #include <stop_token>
-#include <thread>
 #include <utility>
 
 namespace gossip::ui {
@@ -34,8 +34,7 @@ struct SweepController::Impl {
     Impl(SweepController* owner, DatasetLoader& loader) : controller(owner), data(loader) {}
 
     void setPhase(Phase next);
-    template <class Task>
-    void prepare(Task work);
+    void prepare(std::function<PreparedSweep(const std::stop_token&)> work);
     void begin(gossip::SweepPlan first, bool resumes);
     void onPrepared(PreparedSweep prepared);
     void showOutcome(gossip::SweepOutcome outcome);
@@ -55,9 +54,9 @@ struct SweepController::Impl {
     QTimer timer;
     std::unique_ptr<gossip::Sweep> sweep;
     std::optional<gossip::SweepPlan> pendingEstimate;  ///< The latest estimate request that has not been started yet.
-    // The threads are declared last, so that they are joined before the other members are destroyed.
-    std::jthread preparation;
-    std::jthread estimation;
+    // The jobs are declared last, so that their tasks end before the other members are destroyed.
+    BackgroundJob preparation;
+    BackgroundJob estimation;
 };
 
 void SweepController::Impl::setPhase(Phase next)
@@ -78,17 +77,15 @@ gossip::DataLoader SweepController::Impl::loader(const std::stop_token& stop)
     };
 }
 
-/// Runs \p work on the preparation thread and passes its result to onPrepared() through the GUI thread's event loop.
-template <class Task>
-void SweepController::Impl::prepare(Task work)
+/// Runs \p work on the preparation thread and passes its result to onPrepared() on the GUI thread.
+void SweepController::Impl::prepare(std::function<PreparedSweep(const std::stop_token&)> work)
 {
     setPhase(Phase::preparing);
     const auto onThread = [this, work = std::move(work)](const std::stop_token& stop) {
         auto prepared = std::make_shared<PreparedSweep>(work(stop));
-        QMetaObject::invokeMethod(
-            controller, [this, prepared] { onPrepared(std::move(*prepared)); }, Qt::QueuedConnection);
+        return [this, prepared] { onPrepared(std::move(*prepared)); };
     };
-    if (const QString threadError = startThread(preparation, onThread); !threadError.isEmpty()) {
+    if (const QString threadError = preparation.startCancelable(onThread); !threadError.isEmpty()) {
         setPhase(Phase::idle);
         Q_EMIT controller->failed(threadError);
     }
@@ -112,7 +109,6 @@ void SweepController::Impl::begin(gossip::SweepPlan first, bool resumes)
 
 void SweepController::Impl::onPrepared(PreparedSweep prepared)
 {
-    preparation.join();
     if (prepared.error) {
         const bool wasStopped = phase == Phase::stopping;
         setPhase(Phase::idle);
@@ -171,7 +167,7 @@ void SweepController::Impl::finish()
 /// Starts the pending estimate unless one is still running; estimates run one at a time.
 void SweepController::Impl::estimateNext()
 {
-    if (estimation.joinable() || !pendingEstimate) {
+    if (estimation.isBusy() || !pendingEstimate) {
         return;
     }
     const auto work = [this, of = *std::exchange(pendingEstimate, std::nullopt)](const std::stop_token& stop) {
@@ -186,18 +182,14 @@ void SweepController::Impl::estimateNext()
         const auto estimate = gossip::estimateSweep(of, sampledRuns, loader(stop), {}, shouldContinue);
         const bool isValid = estimate && !stop.stop_requested();
         const double seconds = isValid ? estimate->seconds * double(all) / double(sampledRuns.size()) : 0.0;
-        QMetaObject::invokeMethod(
-            controller,
-            [this, isValid, seconds] {
-                estimation.join();
-                if (isValid && !pendingEstimate) {
-                    Q_EMIT controller->estimated(seconds);
-                }
-                estimateNext();
-            },
-            Qt::QueuedConnection);
+        return [this, isValid, seconds] {
+            if (isValid && !pendingEstimate) {
+                Q_EMIT controller->estimated(seconds);
+            }
+            estimateNext();
+        };
     };
-    startThread(estimation, work);  // If the thread cannot be created, no estimate is emitted.
+    estimation.startCancelable(work);  // If the thread cannot be created, no estimate is emitted.
 }
 
 SweepController::SweepController(DatasetLoader& data, QObject* parent)
@@ -210,9 +202,7 @@ SweepController::SweepController(DatasetLoader& data, QObject* parent)
 
 SweepController::~SweepController()
 {
-    m_impl->timer.stop();
-    m_impl->preparation.request_stop();
-    m_impl->estimation.request_stop();
+    m_impl->preparation.requestStop();  // A running sweep still loads its data with the token of its preparation.
 }
 
 SweepController::Phase SweepController::phase() const
@@ -243,7 +233,7 @@ bool SweepController::canRunRemaining() const
 
 void SweepController::estimate(const gossip::SweepPlan& plan)
 {
-    m_impl->estimation.request_stop();
+    m_impl->estimation.requestStop();
     m_impl->pendingEstimate = plan;
     m_impl->estimateNext();
 }
@@ -251,7 +241,7 @@ void SweepController::estimate(const gossip::SweepPlan& plan)
 void SweepController::cancelEstimate()
 {
     m_impl->pendingEstimate.reset();
-    m_impl->estimation.request_stop();
+    m_impl->estimation.requestStop();
 }
 
 void SweepController::start(const gossip::SweepPlan& plan)
@@ -311,7 +301,7 @@ void SweepController::resume()
 void SweepController::stop()
 {
     if (m_impl->phase == Phase::preparing) {
-        m_impl->preparation.request_stop();
+        m_impl->preparation.requestStop();
         m_impl->setPhase(Phase::stopping);
     } else if (m_impl->phase == Phase::running || m_impl->phase == Phase::paused) {
         m_impl->sweep->requestStop();
