@@ -2,7 +2,6 @@
 #pragma once
 
 #include <QAbstractTableModel>
-#include <QColor>
 #include <QStringList>
 
 #include <cstdint>
@@ -10,11 +9,6 @@
 #include <vector>
 
 namespace gossip::ui {
-
-/// Returns the heat map color for a fraction from 0 to 1, interpolated between the theme's six color stops.
-QColor heatColor(double share);
-/// Returns black or white, whichever has the higher contrast on \p background.
-QColor heatTextColor(const QColor& background);
 
 /// An off-diagonal entry of a confusion matrix: how many images of one class were predicted as another.
 struct Confusion {

@@ -47,6 +47,11 @@ void PageRail::setPage(Page page)
     m_buttons[std::size_t(page)]->setChecked(true);
 }
 
+void PageRail::hideButton(Page page)
+{
+    m_buttons[std::size_t(page)]->hide();
+}
+
 QString PageRail::title(Page page)
 {
     switch (page) {

@@ -18,6 +18,7 @@ class PageRail : public QWidget {
 public:
     explicit PageRail(QWidget* parent = nullptr);
     void setPage(Page page);
+    void hideButton(Page page);
     [[nodiscard]] static QString title(Page page);
 
 Q_SIGNALS:

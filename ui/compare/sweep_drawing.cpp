@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/sweep_drawing.h"
 
-#include "ui/common/confusion_model.h"
 #include "ui/common/theme/theme.h"
 
 #include <QFontMetricsF>

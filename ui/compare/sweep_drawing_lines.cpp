@@ -3,7 +3,6 @@
 // seeds.
 #include "ui/compare/sweep_drawing.h"
 
-#include "ui/common/confusion_model.h"
 #include "ui/common/theme/theme.h"
 #include "ui/plot_layout/axis_steps.h"
 #include "ui/plot_layout/label_layout.h"

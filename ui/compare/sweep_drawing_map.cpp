@@ -2,7 +2,6 @@
 // Heat map of a sweep over two keys. Each cell is a setting, and a stronger color is a better result.
 #include "ui/compare/sweep_drawing.h"
 
-#include "ui/common/confusion_model.h"
 #include "ui/common/theme/theme.h"
 
 #include <QCoreApplication>

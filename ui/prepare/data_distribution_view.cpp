@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/prepare/data_distribution_view.h"
 
-#include "ui/common/confusion_model.h"
 #include "ui/common/theme/theme.h"
 
 #include <QHelpEvent>

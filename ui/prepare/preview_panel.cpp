@@ -4,6 +4,7 @@
 #include "datasets/catalog/catalog.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/theme/theme.h"
 #include "ui/prepare/class_assignment.h"
 #include "ui/prepare/data_distribution_view.h"
@@ -66,30 +67,22 @@ QStringList workerNames(const gossip::Scenario& scenario)
     return names;
 }
 
-QLabel* makePreviewLabel(QWidget* parent, const QString& role)
-{
-    auto* made = new QLabel(parent);
-    made->setProperty("role", role);
-    made->setWordWrap(true);
-    return made;
-}
-
 }  // namespace
 
 PreviewPanel::PreviewPanel(QWidget* parent)
     : QWidget(parent),
-      m_distributionTitle(makePreviewLabel(this, QStringLiteral("title"))),
-      m_distributionNote(makePreviewLabel(this, QStringLiteral("muted"))),
+      m_distributionTitle(makeRoleLabel(QStringLiteral("title"), this)),
+      m_distributionNote(makeRoleLabel(QStringLiteral("muted"), this)),
       m_distribution(new DataDistributionView(this)),
-      m_skewText(makePreviewLabel(this, QString())),
+      m_skewText(makeRoleLabel(QString(), this)),
       m_skew(new QSlider(Qt::Horizontal, this)),
-      m_assignmentNote(makePreviewLabel(this, QStringLiteral("muted"))),
+      m_assignmentNote(makeRoleLabel(QStringLiteral("muted"), this)),
       m_resetAssignments(new QPushButton(tr("Take back what was given by hand"), this)),
-      m_unused(makePreviewLabel(this, QStringLiteral("warning"))),
-      m_costTitle(makePreviewLabel(this, QStringLiteral("title"))),
-      m_costs(makePreviewLabel(this, QString())),
-      m_spectralGap(makePreviewLabel(this, QString())),
-      m_spectralGapNote(makePreviewLabel(this, QStringLiteral("muted")))
+      m_unused(makeRoleLabel(QStringLiteral("warning"), this)),
+      m_costTitle(makeRoleLabel(QStringLiteral("title"), this)),
+      m_costs(makeRoleLabel(QString(), this)),
+      m_spectralGap(makeRoleLabel(QString(), this)),
+      m_spectralGapNote(makeRoleLabel(QStringLiteral("muted"), this))
 {
     m_costs->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     auto* column = new QVBoxLayout(this);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/initial_value_bars.h"
 
-#include "ui/common/confusion_model.h"
 #include "ui/common/format.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/theme.h"

@@ -3,6 +3,7 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/message_bar.h"
+#include "ui/common/page_rail.h"
 #include "ui/learn/lesson_bar.h"
 #include "ui/plot/time_chart.h"
 #include "ui/shell/actions.h"
@@ -22,8 +23,8 @@ namespace {
 
 bool isRestrictedWidget(const QObject* widget)
 {
-    constexpr std::array kNames = {"page3", "page4",          "page5",           "toResults",    "toRace",
-                                   "goOn",  "otherScenarios", "saveFromPrepare", "dataset.path", "browse"};
+    constexpr std::array kNames = {"toResults",       "toRace",       "goOn",  "otherScenarios",
+                                   "saveFromPrepare", "dataset.path", "browse"};
     return std::any_of(kNames.begin(), kNames.end(),
                        [widget](const char* name) { return widget->objectName() == QLatin1String(name); });
 }
@@ -61,9 +62,12 @@ void LessonLock::hideRestrictedControls()
     const Actions& a = m_window->actions();
     for (QAction* action :
          {a.newScenario, a.open, a.openFolder, a.examples->menuAction(), a.recent->menuAction(), a.save, a.saveAs,
-          a.saveReplay, a.exportModel, a.copyCommand, a.pages[std::size_t(Page::compare)],
-          a.pages[std::size_t(Page::results)], a.pages[std::size_t(Page::learn)], a.presenter, a.tour, a.cluster}) {
+          a.saveReplay, a.exportModel, a.copyCommand, a.presenter, a.tour, a.cluster}) {
         action->setVisible(false);  // This also disables its shortcut.
+    }
+    for (const Page page : {Page::compare, Page::results, Page::learn}) {
+        a.pages[std::size_t(page)]->setVisible(false);
+        m_window->findChild<PageRail*>()->hideButton(page);
     }
     for (QWidget* widget : m_window->findChildren<QWidget*>()) {
         if (isRestrictedWidget(widget)) {

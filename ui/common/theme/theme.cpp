@@ -15,6 +15,7 @@
 #include <QWidget>
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 namespace gossip::ui {
@@ -179,6 +180,15 @@ bool systemIsDark()
     return dark;
 }
 
+/// WCAG 2 relative luminance.
+double luminance(const QColor& color)
+{
+    const auto linear = [](double part) {
+        return part <= 0.03928 ? part / 12.92 : std::pow((part + 0.055) / 1.055, 2.4);
+    };
+    return 0.2126 * linear(color.redF()) + 0.7152 * linear(color.greenF()) + 0.0722 * linear(color.blueF());
+}
+
 }  // namespace
 
 QColor Theme::protocolColor(const std::string& protocolId) const
@@ -276,6 +286,25 @@ const Theme& theme()
 {
     static const Theme exported = readTheme(QStringLiteral("light"));
     return g_exporting ? exported : ThemeStore::instance().theme();
+}
+
+QColor heatColor(double share)
+{
+    const auto& heat = theme().heat;
+    const double place = std::clamp(share, 0.0, 1.0) * double(heat.size() - 1);
+    const std::size_t low = std::min(std::size_t(place), heat.size() - 2);
+    const double part = place - double(low);
+    const auto mix = [part](double a, double b) { return float(a + part * (b - a)); };
+    const QColor& a = heat[low];
+    const QColor& b = heat[low + 1];
+    return QColor::fromRgbF(mix(a.redF(), b.redF()), mix(a.greenF(), b.greenF()), mix(a.blueF(), b.blueF()));
+}
+
+QColor heatTextColor(const QColor& background)
+{
+    // Black and white have equal contrast on a background of luminance √(1.05 · 0.05) − 0.05.
+    constexpr double kEqualContrast = 0.179;
+    return luminance(background) > kEqualContrast ? QColor(Qt::black) : QColor(Qt::white);
 }
 
 ScopedExportTheme::ScopedExportTheme() : m_savedTextScale(std::exchange(g_textScale, 1.0))

@@ -59,6 +59,11 @@ private:
 /// Shorthand for ThemeStore::instance().theme(), except while a ScopedExportTheme exists.
 const Theme& theme();
 
+/// Returns the heat map color for a fraction from 0 to 1, interpolated between the theme's six color stops.
+QColor heatColor(double share);
+/// Returns black or white, whichever has the higher contrast on \p background.
+QColor heatTextColor(const QColor& background);
+
 /// A scope guard for exporting charts. While it exists, theme() returns the light theme and text has its default size,
 /// regardless of the window's settings.
 class ScopedExportTheme {
