@@ -38,10 +38,10 @@ public:
 
 }  // namespace
 
-ClusterDialog* ClusterDialog::showFor(Workspace* lab, QWidget* window)
+ClusterDialog* ClusterDialog::showFor(Workspace* workspace, QWidget* window)
 {
     auto* dialog = window->findChild<ClusterDialog*>();
-    dialog = dialog ? dialog : new ClusterDialog(lab, window);
+    dialog = dialog ? dialog : new ClusterDialog(workspace, window);
     dialog->show();
     dialog->refresh();
     dialog->raise();
@@ -49,7 +49,7 @@ ClusterDialog* ClusterDialog::showFor(Workspace* lab, QWidget* window)
     return dialog;
 }
 
-ClusterDialog::ClusterDialog(Workspace* lab, QWidget* window) : QDialog(window), m_lab(lab)
+ClusterDialog::ClusterDialog(Workspace* workspace, QWidget* window) : QDialog(window), m_workspace(workspace)
 {
     makeButtons();
     layOut();
@@ -97,7 +97,7 @@ void ClusterDialog::makeButtons()
     m_revoke = makeButton("revokePc", [this] { revoke(); });
     m_start = makeButton("startOnPcs", [this] { attachToRun(true); });
     m_watch = makeButton("watchPcs", [this] { attachToRun(false); });
-    m_leave = makeButton("leavePcs", [this] { m_lab->run()->leave(); });
+    m_leave = makeButton("leavePcs", [this] { m_workspace->run()->leave(); });
     m_close = makeButton("closeCluster", [this] { hide(); });
 }
 
@@ -211,7 +211,7 @@ QString ClusterDialog::nextStepText(const gossip::ClusterStatus& status) const
     }
     return status.connectedNodes().empty()
                ? tr("No PC answers now.")
-               : tr("Ready to start “%1”.").arg(scenarioTitle(m_lab->document()->scenario()));
+               : tr("Ready to start “%1”.").arg(scenarioTitle(m_workspace->document()->scenario()));
 }
 
 void ClusterDialog::refresh()
@@ -236,7 +236,7 @@ void ClusterDialog::refresh()
     m_problems->setText(problems.join(QLatin1Char('\n')));
     m_problems->setVisible(!problems.isEmpty());
 
-    const RunSession& run = *m_lab->run();
+    const RunSession& run = *m_workspace->run();
     const bool mayWatch = !run.isActive() && status.roles.observer && !status.connectedNodes().empty();
     for (QWidget* widget : std::initializer_list<QWidget*>{m_create, m_join, m_address}) {
         widget->setEnabled(!run.isDistributed());
@@ -314,7 +314,7 @@ void ClusterDialog::revoke()
 void ClusterDialog::attachToRun(bool startsNewRun)
 {
     const std::optional<gossip::SharedRun> existingRun = startsNewRun ? std::nullopt : m_agent->status().run;
-    const gossip::Scenario& edited = m_lab->document()->scenario();
+    const gossip::Scenario& edited = m_workspace->document()->scenario();
     if (existingRun && existingRun->usesUserDataset && edited.dataset.path.empty()) {
         m_error = tr("That run is on each PC's own data. First drop on the window the pictures that its model is to be "
                      "tested on here.");
@@ -322,12 +322,12 @@ void ClusterDialog::attachToRun(bool startsNewRun)
     }
     m_error.clear();
     hide();  // The main window shows the run, or why it cannot start.
-    if (m_lab->checkCanStart()) {
+    if (m_workspace->checkCanStart()) {
         gossip::Scenario scenario = existingRun ? existingRun->scenario : edited;
         if (existingRun && existingRun->usesUserDataset) {
             scenario.dataset.path = edited.dataset.path;
         }
-        m_lab->run()->attachDistributed(m_agent, scenario, startsNewRun);
+        m_workspace->run()->attachDistributed(m_agent, scenario, startsNewRun);
     }
 }
 

@@ -21,7 +21,7 @@ class ClusterDialog : public QDialog {
     Q_OBJECT
 public:
     /// Shows and raises the dialog of \p window, creating it on first use.
-    static ClusterDialog* showFor(Workspace* lab, QWidget* window);
+    static ClusterDialog* showFor(Workspace* workspace, QWidget* window);
 
     // The actions of the buttons, once a file has been chosen.
     void createCluster(const QString& folder);
@@ -29,7 +29,7 @@ public:
     void invite(const QString& memberFile);  ///< The node is named after the file.
 
 private:
-    ClusterDialog(Workspace* lab, QWidget* window);
+    ClusterDialog(Workspace* workspace, QWidget* window);
     QPushButton* makeButton(const char* name, const std::function<void()>& act);
     void makeButtons();
     void layOut();
@@ -44,7 +44,7 @@ private:
     void revoke();
     void attachToRun(bool startsNewRun);
 
-    Workspace* m_lab;
+    Workspace* m_workspace;
     std::shared_ptr<gossip::NodeAgent> m_agent;
     QString m_memberFile;
     QString m_error;

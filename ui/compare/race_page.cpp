@@ -31,10 +31,10 @@ enum RaceConditionsChoice { usual, asScenario };
 
 }  // namespace
 
-RacePage::RacePage(Workspace* lab, QWidget* parent)
+RacePage::RacePage(Workspace* workspace, QWidget* parent)
     : QWidget(parent),
-      m_lab(lab),
-      m_race(new RaceController(lab->datasetLoader(), this)),
+      m_workspace(workspace),
+      m_race(new RaceController(workspace->datasetLoader(), this)),
       m_protocols(new QPushButton(this)),
       m_protocolMenu(new ProtocolMenu(this)),
       m_conditionsLabel(new QLabel(this)),
@@ -195,7 +195,7 @@ void RacePage::connectRace()
     connect(m_start, &QPushButton::clicked, this, &RacePage::start);
     connect(m_cancel, &QPushButton::clicked, m_race, &RaceController::stop);
     connect(m_race, &RaceController::phaseChanged, this, [this] {
-        m_lab->setBlocker(Workspace::Blocker::race, m_race->isActive());
+        m_workspace->setBlocker(Workspace::Blocker::race, m_race->isActive());
         if (!m_race->isActive() && std::exchange(m_epochsUpdatePending, false)) {
             suggestEpochs();
         }
@@ -215,8 +215,8 @@ void RacePage::connectRace()
     connect(m_protocolMenu, &ProtocolMenu::selectionChanged, this, &RacePage::onOptionsChanged);
     connect(m_conditions, &QComboBox::currentIndexChanged, this, &RacePage::onOptionsChanged);
     connect(m_clock, &QComboBox::currentIndexChanged, this, &RacePage::onOptionsChanged);
-    connect(m_lab->run(), &RunSession::phaseChanged, this, &RacePage::onOptionsChanged);
-    connect(m_lab->document(), &ScenarioDocument::changed, this, [this] {
+    connect(m_workspace->run(), &RunSession::phaseChanged, this, &RacePage::onOptionsChanged);
+    connect(m_workspace->document(), &ScenarioDocument::changed, this, [this] {
         m_epochsUpdatePending = m_race->isActive();
         if (!m_epochsUpdatePending) {
             suggestEpochs();
@@ -229,8 +229,8 @@ void RacePage::connectRace()
 gossip::Scenario RacePage::scenario() const
 {
     gossip::Scenario race = m_conditions->currentIndex() == RaceConditionsChoice::usual
-                                ? gossip::withDefaultRaceConditions(m_lab->document()->scenario())
-                                : m_lab->document()->scenario();
+                                ? gossip::withDefaultRaceConditions(m_workspace->document()->scenario())
+                                : m_workspace->document()->scenario();
     race = gossip::withClock(race, m_clock->currentIndex() == 0 ? gossip::Clock::simulated : gossip::Clock::live);
     race.stop.epochs = m_epochs->value();
     return race;
@@ -239,7 +239,7 @@ gossip::Scenario RacePage::scenario() const
 /// Sets the epoch limit to the edited scenario's if its conditions are selected and it has one, or else to the default.
 void RacePage::suggestEpochs()
 {
-    const gossip::Scenario& edited = m_lab->document()->scenario();
+    const gossip::Scenario& edited = m_workspace->document()->scenario();
     const bool isOwn = m_conditions->currentIndex() == RaceConditionsChoice::asScenario && edited.stop.epochs > 0.0;
     m_epochs->setValue(isOwn ? edited.stop.epochs : gossip::withDefaultRaceConditions(edited).stop.epochs);
 }
@@ -270,14 +270,15 @@ gossip::RaceOptions RacePage::options() const
 
 void RacePage::start()
 {
-    if (!m_lab->checkBlocked(Workspace::Blocker::invalidEntry) && !m_lab->checkBlocked(Workspace::Blocker::sweep)) {
+    if (!m_workspace->checkBlocked(Workspace::Blocker::invalidEntry) &&
+        !m_workspace->checkBlocked(Workspace::Blocker::sweep)) {
         m_race->start(scenario(), options());
     }
 }
 
 void RacePage::compareWithBaselines(const gossip::Scenario& run)
 {
-    if (m_lab->checkBlocked(Workspace::Blocker::sweep)) {
+    if (m_workspace->checkBlocked(Workspace::Blocker::sweep)) {
         return;
     }
     m_protocolMenu->setCheckedIds({run.protocol.id, "isolated", "pooled"});
@@ -300,7 +301,7 @@ QString RacePage::command() const
     for (const std::uint64_t seed : shown.seeds) {
         seeds << QString::number(seed);
     }
-    return commandLine(shownScenario(), m_lab->document()->path(), QStringLiteral("race")) +
+    return commandLine(shownScenario(), m_workspace->document()->path(), QStringLiteral("race")) +
            QLatin1String(" --protocols ") + protocols.join(QLatin1Char(',')) + QLatin1String(" --seeds ") +
            seeds.join(QLatin1Char(','));
 }
@@ -316,11 +317,11 @@ void RacePage::onOptionsChanged()
 void RacePage::refreshControls()
 {
     const bool racing = m_race->isActive();
-    const bool trains = m_lab->document()->scenario().workload == gossip::Workload::training;
+    const bool trains = m_workspace->document()->scenario().workload == gossip::Workload::training;
     const bool hadFocus = m_start->hasFocus() || m_cancel->hasFocus();
     // Disabling a focused button would move the focus.
     m_cancel->setEnabled(m_race->phase() != RaceController::Phase::stopping || hadFocus);
-    m_start->setEnabled(!racing && !m_lab->run()->isActive() && trains && !selectedProtocols().empty());
+    m_start->setEnabled(!racing && !m_workspace->run()->isActive() && trains && !selectedProtocols().empty());
     m_start->setVisible(!racing);
     m_cancel->setVisible(racing);
     if (hadFocus) {
@@ -392,9 +393,9 @@ void RacePage::showVerdict()
     if (racing) {
         m_headline->setText(tr("Who reaches the goal first?"));
     } else if (result == nullptr) {
-        const bool trains = m_lab->document()->scenario().workload == gossip::Workload::training;
+        const bool trains = m_workspace->document()->scenario().workload == gossip::Workload::training;
         m_headline->setText(tr("Let protocols race"));
-        reasons << (m_lab->run()->isActive() ? tr("A run is going on. End it first; then the race has all cores.")
+        reasons << (m_workspace->run()->isActive() ? tr("A run is going on. End it first; then the race has all cores.")
                     : trains ? tr("All learn from the same pictures with the same start and the same faults. Here it "
                                   "will say who was first, by how much, and at what price.")
                              : tr("This workload has no accuracy that could be raced for. Open a scenario that trains "

@@ -30,7 +30,7 @@ class RaceBars;
 class RacePage : public QWidget {
     Q_OBJECT
 public:
-    explicit RacePage(Workspace* lab, QWidget* parent = nullptr);
+    explicit RacePage(Workspace* workspace, QWidget* parent = nullptr);
     ~RacePage() override;
 
     [[nodiscard]] RaceController& race() { return *m_race; }
@@ -75,7 +75,7 @@ private:
     void makeReport();
     [[nodiscard]] QString conditionsText() const;
 
-    Workspace* m_lab;
+    Workspace* m_workspace;
     RaceController* m_race;
     QPushButton* m_protocols;
     ProtocolMenu* m_protocolMenu;

@@ -35,7 +35,7 @@ void RacePage::makeExports()
     m_copyImage =
         menu->addAction(QString(), this, [this] { QGuiApplication::clipboard()->setImage(slide().toImage()); });
     m_copyCommand = menu->addAction(QString(), this, [this] {
-        if (hasRace() || !m_lab->checkBlocked(Workspace::Blocker::invalidEntry)) {
+        if (hasRace() || !m_workspace->checkBlocked(Workspace::Blocker::invalidEntry)) {
             QGuiApplication::clipboard()->setText(command());
         }
     });

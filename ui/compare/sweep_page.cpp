@@ -30,11 +30,11 @@ constexpr std::size_t kMaxReasons = 4;  // Sentences shown below the headline.
 
 }  // namespace
 
-SweepPage::SweepPage(Workspace* lab, QWidget* parent)
+SweepPage::SweepPage(Workspace* workspace, QWidget* parent)
     : QWidget(parent),
-      m_lab(lab),
-      m_sweep(new SweepController(lab->datasetLoader(), this)),
-      m_setup(new SweepSetup(lab, this)),
+      m_workspace(workspace),
+      m_sweep(new SweepController(workspace->datasetLoader(), this)),
+      m_setup(new SweepSetup(workspace, this)),
       m_cost(new QLabel(this)),
       m_start(new QPushButton(this)),
       m_open(new QPushButton(this)),
@@ -201,14 +201,14 @@ void SweepPage::connectAll()
     connect(m_open, &QPushButton::clicked, this, &SweepPage::askForFolder);
     connect(m_stop, &QPushButton::clicked, m_sweep, &SweepController::stop);
     connect(m_goOn, &QPushButton::clicked, this, [this] {
-        if (!m_lab->checkBlocked(Workspace::Blocker::race)) {
+        if (!m_workspace->checkBlocked(Workspace::Blocker::race)) {
             m_sweep->runRemaining();
         }
     });
     connect(m_pause, &QPushButton::clicked, this,
             [this] { m_sweep->phase() == SweepController::Phase::paused ? m_sweep->resume() : m_sweep->pause(); });
     connect(m_sweep, &SweepController::phaseChanged, this, [this] {
-        m_lab->setBlocker(Workspace::Blocker::sweep, m_sweep->isActive());
+        m_workspace->setBlocker(Workspace::Blocker::sweep, m_sweep->isActive());
         refresh();
     });
     connect(m_sweep, &SweepController::updated, this, &SweepPage::onSweepUpdated);
@@ -217,7 +217,7 @@ void SweepPage::connectAll()
         m_estimatedSeconds = seconds;
         showCost();
     });
-    connect(m_lab->run(), &RunSession::phaseChanged, this, &SweepPage::refreshButtons);
+    connect(m_workspace->run(), &RunSession::phaseChanged, this, &SweepPage::refreshButtons);
     connect(m_charts, &QButtonGroup::idClicked, this, &SweepPage::applyChartChoice);
     for (const QComboBox* box : {m_metric, m_across, m_down}) {
         connect(box, &QComboBox::currentIndexChanged, this, &SweepPage::applyChartChoice);
@@ -229,13 +229,13 @@ void SweepPage::connectAll()
 
 bool SweepPage::canStart() const
 {
-    return !m_sweep->isActive() && !m_lab->run()->isActive() && m_setup->plan().has_value();
+    return !m_sweep->isActive() && !m_workspace->run()->isActive() && m_setup->plan().has_value();
 }
 
 void SweepPage::start()
 {
-    if (canStart() && !m_lab->checkBlocked(Workspace::Blocker::invalidEntry) &&
-        !m_lab->checkBlocked(Workspace::Blocker::race) && m_setup->plan()) {
+    if (canStart() && !m_workspace->checkBlocked(Workspace::Blocker::invalidEntry) &&
+        !m_workspace->checkBlocked(Workspace::Blocker::race) && m_setup->plan()) {
         m_estimateDebounce.stop();
         m_sweep->start(*m_setup->plan());
     }
@@ -245,7 +245,7 @@ void SweepPage::start()
 /// nothing else is running. Successive halving is not estimated, as that would mean trying all of its settings.
 void SweepPage::requestTimeEstimate()
 {
-    if (isVisible() && !m_estimatedSeconds && canStart() && !m_lab->hasBlocker(Workspace::Blocker::race) &&
+    if (isVisible() && !m_estimatedSeconds && canStart() && !m_workspace->hasBlocker(Workspace::Blocker::race) &&
         m_setup->plan()->kind != gossip::SweepKind::halving) {
         m_sweep->estimate(*m_setup->plan());
     }
@@ -298,7 +298,7 @@ void SweepPage::refreshButtons()
     m_stop->setVisible(isActive);
     m_stop->setEnabled(phase != SweepController::Phase::stopping);
     m_goOn->setVisible(m_sweep->canRunRemaining());
-    m_goOn->setEnabled(!m_lab->run()->isActive());
+    m_goOn->setEnabled(!m_workspace->run()->isActive());
     if (hadFocus) {  // Disabling a focused button would move the focus.
         (isActive ? m_stop : m_start)->setFocus();
     }

@@ -27,7 +27,7 @@ class SweepSetup;
 class SweepPage : public QWidget {
     Q_OBJECT
 public:
-    explicit SweepPage(Workspace* lab, QWidget* parent = nullptr);
+    explicit SweepPage(Workspace* workspace, QWidget* parent = nullptr);
     ~SweepPage() override;
 
     [[nodiscard]] SweepController& sweep() { return *m_sweep; }
@@ -72,7 +72,7 @@ private:
     void retranslate();
     void updateHelpTexts();
 
-    Workspace* m_lab;
+    Workspace* m_workspace;
     SweepController* m_sweep;
     SweepSetup* m_setup;
     QLabel* m_cost;             ///< Shows the number of runs and their estimated duration.

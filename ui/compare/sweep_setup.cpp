@@ -119,9 +119,9 @@ std::optional<std::string> sweepValuesJson(const QString& text, const SweepKey& 
     return json.empty() ? std::nullopt : std::optional("[" + json + "]");
 }
 
-SweepSetup::SweepSetup(Workspace* lab, QWidget* parent)
+SweepSetup::SweepSetup(Workspace* workspace, QWidget* parent)
     : QWidget(parent),
-      m_lab(lab),
+      m_workspace(workspace),
       m_rowsLayout(new QVBoxLayout),
       m_heading(new QLabel(this)),
       m_add(new QPushButton(this)),
@@ -188,7 +188,7 @@ SweepSetup::SweepSetup(Workspace* lab, QWidget* parent)
     connect(m_epochs, &QDoubleSpinBox::valueChanged, this, &SweepSetup::updatePlan);
     connect(m_seeds, &QSpinBox::valueChanged, this, &SweepSetup::updatePlan);
     connect(m_budget, &QSpinBox::valueChanged, this, &SweepSetup::updatePlan);
-    connect(m_lab->document(), &ScenarioDocument::changed, this, &SweepSetup::onScenarioChanged);
+    connect(m_workspace->document(), &ScenarioDocument::changed, this, &SweepSetup::onScenarioChanged);
     onScenarioChanged();
     onLanguageChange(this, [this] { retranslate(); });
     retranslate();
@@ -277,7 +277,7 @@ void SweepSetup::removeRow(const QWidget* which)
 /// Proposes keys to sweep when another scenario is opened. Edits to the same scenario keep the current rows.
 void SweepSetup::onScenarioChanged()
 {
-    const gossip::Scenario& scenario = m_lab->document()->scenario();
+    const gossip::Scenario& scenario = m_workspace->document()->scenario();
     if (m_rows.empty() || scenario.name != m_proposedFor) {
         m_isUpdatingFields = true;
         m_proposedFor = scenario.name;
@@ -300,8 +300,8 @@ void SweepSetup::onScenarioChanged()
 /// Returns an epoch limit low enough for the whole sweep to finish in a minute or two.
 double SweepSetup::defaultEpochs() const
 {
-    const gossip::Scenario& scenario = m_lab->document()->scenario();
-    const gossip::DatasetPtr held = m_lab->datasetLoader().cached(scenario.dataset);
+    const gossip::Scenario& scenario = m_workspace->document()->scenario();
+    const gossip::DatasetPtr held = m_workspace->datasetLoader().cached(scenario.dataset);
     const double most = kDefaultImagesPerRun / (held != nullptr ? double(held->train.count()) : kAssumedDatasetSize);
     return scenario.stop.epochs > 0.0 ? std::min(scenario.stop.epochs, most) : most;
 }
@@ -333,7 +333,7 @@ std::optional<std::string> SweepSetup::keysJson()
 
 std::string SweepSetup::specification(const std::string& keys) const
 {
-    gossip::Scenario scenario = gossip::withClock(m_lab->document()->scenario(), gossip::Clock::simulated);
+    gossip::Scenario scenario = gossip::withClock(m_workspace->document()->scenario(), gossip::Clock::simulated);
     if (scenario.workload == gossip::Workload::training) {
         scenario.stop.epochs = m_epochs->value();
     }

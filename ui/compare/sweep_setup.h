@@ -27,7 +27,7 @@ class Workspace;
 class SweepSetup : public QWidget {
     Q_OBJECT
 public:
-    explicit SweepSetup(Workspace* lab, QWidget* parent = nullptr);
+    explicit SweepSetup(Workspace* workspace, QWidget* parent = nullptr);
 
     /// Returns the plan for the current entries, or nullopt if they are invalid (see errorText()). The plan is computed
     /// only while the widget is visible.
@@ -63,7 +63,7 @@ private:
     void retranslate();
     void updateHelpTexts();
 
-    Workspace* m_lab;
+    Workspace* m_workspace;
     std::string m_proposedFor;  ///< Name of the scenario for which the rows were proposed.
     std::vector<Row> m_rows;
     QVBoxLayout* m_rowsLayout;

@@ -59,9 +59,9 @@ QProgressBar* progressBar(QWidget* parent)
 
 }  // namespace
 
-ImportPage::ImportPage(Workspace* lab, ImportSession* session, QWidget* parent)
+ImportPage::ImportPage(Workspace* workspace, ImportSession* session, QWidget* parent)
     : QWidget(parent),
-      m_lab(lab),
+      m_workspace(workspace),
       m_session(session)
 {
     setObjectName(QStringLiteral("page"));
@@ -185,9 +185,9 @@ void ImportPage::connectSignals()
 {
     connect(m_session, &ImportSession::changed, this, &ImportPage::refresh);
     connect(m_session, &ImportSession::progressed, this, &ImportPage::showProgress);
-    connect(m_lab, &Workspace::commitRequested, this, &ImportPage::commitEditors);
-    connect(m_lab->document(), &ScenarioDocument::changed, this, [this] {
-        if (m_lab->document()->lastChange() == ScenarioChange::replaced && !m_isWritingToDocument) {
+    connect(m_workspace, &Workspace::commitRequested, this, &ImportPage::commitEditors);
+    connect(m_workspace->document(), &ScenarioDocument::changed, this, [this] {
+        if (m_workspace->document()->lastChange() == ScenarioChange::replaced && !m_isWritingToDocument) {
             deactivate();
         }
     });
@@ -280,7 +280,7 @@ QString ImportPage::blockingReason() const
 
 void ImportPage::updateStartBlocker()
 {
-    m_lab->setBlocker(Workspace::Blocker::data, !blockingReason().isEmpty());
+    m_workspace->setBlocker(Workspace::Blocker::data, !blockingReason().isEmpty());
 }
 
 void ImportPage::commitEditors()
@@ -300,7 +300,7 @@ void ImportPage::writeToDocument()
         return;
     }
     const QScopedValueRollback<bool> handingOver(m_isWritingToDocument, true);
-    ScenarioDocument* document = m_lab->document();
+    ScenarioDocument* document = m_workspace->document();
     if (document->scenario().dataset.path != m_documentDatasetPath) {
         document->replaceWith(shown, tr("Own data"));
     } else {
@@ -408,14 +408,14 @@ void ImportPage::refresh()
     if (!m_ownsScenario || !m_session->isReady() || m_isLoadingFromDocument) {
         return;
     }
-    m_lab->datasetLoader().store(m_session->found()->report.proposal.dataset, m_session->found()->data);
+    m_workspace->datasetLoader().store(m_session->found()->report.proposal.dataset, m_session->found()->data);
     if (std::exchange(m_isOpenedFromDocument, false)) {
         const bool isNew = m_session->history()->count() == 0;
         loadFromDocument();
         if (isNew) {
             m_session->history()->clear();  // The initial state cannot be undone.
         }
-        if (!loadsSameData(m_session->requested().dataset, m_lab->document()->scenario().dataset)) {
+        if (!loadsSameData(m_session->requested().dataset, m_workspace->document()->scenario().dataset)) {
             m_lastSynced.reset();  // The user changed the settings on this page in the meantime.
         }
     }
@@ -425,10 +425,10 @@ void ImportPage::refresh()
 /// A change to the data, such as an image excluded on the Results page, triggers a rescan and can be undone here too.
 void ImportPage::applyExternalEdits()
 {
-    const gossip::DatasetSpec& wanted = m_lab->document()->scenario().dataset;
+    const gossip::DatasetSpec& wanted = m_workspace->document()->scenario().dataset;
     if (!m_session->isImporting(wanted)) {
         m_isOpenedFromDocument = true;
-        m_session->setDatasetSpec(wanted, m_lab->document()->history()->undoText(), documentUndoKey());
+        m_session->setDatasetSpec(wanted, m_workspace->document()->history()->undoText(), documentUndoKey());
     } else if (m_session->isReady()) {
         loadFromDocument();
     }
@@ -437,7 +437,7 @@ void ImportPage::applyExternalEdits()
 void ImportPage::loadFromDocument()
 {
     const QScopedValueRollback<bool> following(m_isLoadingFromDocument, true);
-    m_proposal->loadFromDocument(m_lab->document()->scenario(), m_lab->document()->history()->undoText(),
+    m_proposal->loadFromDocument(m_workspace->document()->scenario(), m_workspace->document()->history()->undoText(),
                                  documentUndoKey());
     m_lastSynced = m_proposal->scenario();
 }
@@ -445,7 +445,7 @@ void ImportPage::loadFromDocument()
 /// Returns a key that merges all changes taken from one document state into a single undo step.
 std::string ImportPage::documentUndoKey() const
 {
-    return "document " + std::to_string(m_lab->document()->history()->index());
+    return "document " + std::to_string(m_workspace->document()->history()->index());
 }
 
 QString ImportPage::countsText() const
@@ -524,7 +524,7 @@ void ImportPage::retranslate()
 void ImportPage::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    if (m_lastSynced && m_lab->document()->scenario().dataset.path == m_documentDatasetPath) {
+    if (m_lastSynced && m_workspace->document()->scenario().dataset.path == m_documentDatasetPath) {
         m_ownsScenario = true;
         applyExternalEdits();
         // Returning here after choosing another scenario reselects this data.

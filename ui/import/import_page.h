@@ -33,8 +33,8 @@ class ImportSplit;
 class ImportPage : public QWidget {
     Q_OBJECT
 public:
-    /// \p lab and \p session must outlive the page.
-    ImportPage(Workspace* lab, ImportSession* session, QWidget* parent = nullptr);
+    /// \p workspace and \p session must outlive the page.
+    ImportPage(Workspace* workspace, ImportSession* session, QWidget* parent = nullptr);
 
     /// Opens the data at \p path.
     /// \param folders  The subfolders to use as classes; empty for all.
@@ -78,7 +78,7 @@ private:
     void retranslate();
     [[nodiscard]] QString countsText() const;
 
-    Workspace* m_lab;
+    Workspace* m_workspace;
     ImportSession* m_session;
     /// The page's scenario at the last synchronization with the document.
     std::optional<gossip::Scenario> m_lastSynced;

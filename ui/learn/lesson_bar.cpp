@@ -62,9 +62,9 @@ QWidget* makeAnswers(QButtonGroup& choice, QWidget* parent)
 
 }  // namespace
 
-LessonBar::LessonBar(Workspace* lab, ScenarioFiles* files, RunBar* runBar, RunPage* page)
+LessonBar::LessonBar(Workspace* workspace, ScenarioFiles* files, RunBar* runBar, RunPage* page)
     : QFrame(page),
-      m_lab(lab),
+      m_workspace(workspace),
       m_files(files),
       m_runBar(runBar),
       m_page(page),
@@ -89,7 +89,7 @@ LessonBar::LessonBar(Workspace* lab, ScenarioFiles* files, RunBar* runBar, RunPa
             refresh();
         }
     });
-    connect(m_run, &QPushButton::clicked, m_lab, &Workspace::start);
+    connect(m_run, &QPushButton::clicked, m_workspace, &Workspace::start);
     connect(m_next, &QPushButton::clicked, this, &LessonBar::next);
     connect(m_startAgain, &QPushButton::clicked, this, &LessonBar::restartStep);
     connect(m_leave, &QPushButton::clicked, this, &LessonBar::leave);
@@ -133,13 +133,15 @@ void LessonBar::layOut()
 
 void LessonBar::connectWorkspace()
 {
-    connect(m_lab->document(), &ScenarioDocument::changed, this, [this] {
-        if (m_lesson && !m_isLocked && !step().keepsExperiment && m_lab->document()->scenario().name != lesson().id) {
+    connect(m_workspace->document(), &ScenarioDocument::changed, this, [this] {
+        if (m_lesson && !m_isLocked && !step().keepsExperiment &&
+            m_workspace->document()->scenario().name != lesson().id) {
             leave();  // Another scenario was opened.
         }
     });
-    connect(m_lab->run(), &RunSession::phaseChanged, this, [this] {
-        if (m_pendingStep && !m_lab->run()->isActive()) {  // Queued, so that other slots see the end of the run first.
+    connect(m_workspace->run(), &RunSession::phaseChanged, this, [this] {
+        if (m_pendingStep &&
+            !m_workspace->run()->isActive()) {  // Queued, so that other slots see the end of the run first.
             const auto enterPendingStep = [this] {
                 if (m_pendingStep) {
                     goToStep(*m_pendingStep);
@@ -149,7 +151,7 @@ void LessonBar::connectWorkspace()
         }
         refresh();
     });
-    connect(m_lab->run(), &RunSession::started, this, [this] {
+    connect(m_workspace->run(), &RunSession::started, this, [this] {
         m_isResultShown = false;
         m_userIntervened = false;
         m_firstMetrics.reset();
@@ -162,7 +164,7 @@ void LessonBar::connectWorkspace()
         m_mark->setMeasuredValue(std::nullopt);
         refresh();
     });
-    connect(m_lab->run(), &RunSession::updated, this, [this](const gossip::RunUpdate& update) {
+    connect(m_workspace->run(), &RunSession::updated, this, [this](const gossip::RunUpdate& update) {
         for (const gossip::Event& event : update.delta.events) {
             m_userIntervened = m_userIntervened || event.kind == "step";  // Single-stepping makes fast workers wait.
         }
@@ -170,7 +172,7 @@ void LessonBar::connectWorkspace()
             m_firstMetrics = update.delta.records.front().metrics;
         }
     });
-    connect(m_lab->run(), &RunSession::ended, this, &LessonBar::showResult);
+    connect(m_workspace->run(), &RunSession::ended, this, &LessonBar::showResult);
 }
 
 void LessonBar::lock()
@@ -186,8 +188,8 @@ void LessonBar::begin(const std::vector<gossip::Lesson>& lessons, int lesson)
         leave();
         m_lessons = lessons;
         m_lesson = lesson;
-        m_paceBefore = m_lab->run()->pace();
-        m_lab->run()->setPace(kPace);
+        m_paceBefore = m_workspace->run()->pace();
+        m_workspace->run()->setPace(kPace);
         show();
         Q_EMIT pageRequested(Page::run);
         enterStep(0);
@@ -215,7 +217,7 @@ void LessonBar::enterStep(int index)
     m_mark->setCurveDuration(step().isDrawn ? untilS : 0.0);
     m_mark->setVisible(onChart);
     if (m_isLocked) {
-        m_lab->document()->history()->clear();  // Undo would open other experiments.
+        m_workspace->document()->history()->clear();  // Undo would open other experiments.
     }
     highlightControl();
     refresh();
@@ -250,10 +252,10 @@ void LessonBar::goToStep(int index)
         return enterStep(index);
     }
     m_pendingStep = index;
-    if (m_lab->run()->isActive()) {
-        return m_lab->run()->stop();
+    if (m_workspace->run()->isActive()) {
+        return m_workspace->run()->stop();
     }
-    m_lab->document()->replaceWith(wanted.scenario, scenarioTitle(wanted.scenario));
+    m_workspace->document()->replaceWith(wanted.scenario, scenarioTitle(wanted.scenario));
     enterStep(index);
 }
 
@@ -293,7 +295,7 @@ void LessonBar::leave()
     m_page->timeAxis()->setPlannedDuration(0.0);
     m_page->accuracyChart()->setReferencesShown(true);
     m_spotlight->turnOff();
-    m_lab->run()->setPace(m_paceBefore);
+    m_workspace->run()->setPace(m_paceBefore);
     hide();
 }
 
@@ -302,12 +304,13 @@ void LessonBar::showResult()
     if (!m_lesson || m_pendingStep) {
         return;
     }
-    const gossip::Summary& summary = *m_lab->run()->summary();
+    const gossip::Summary& summary = *m_workspace->run()->summary();
     m_isResultShown = true;
     m_userIntervened = m_userIntervened || m_page->editor()->hasManualEdits() ||
                        summary.outcome != gossip::RunState::finished ||
-                       gossip::toJson(m_lab->run()->scenario()) != gossip::toJson(step().scenario);
-    m_metrics = gossip::lessonMetrics(m_lab->run()->scenario(), m_firstMetrics.value_or(gossip::MetricsRow()), summary);
+                       gossip::toJson(m_workspace->run()->scenario()) != gossip::toJson(step().scenario);
+    m_metrics =
+        gossip::lessonMetrics(m_workspace->run()->scenario(), m_firstMetrics.value_or(gossip::MetricsRow()), summary);
     m_measured.reset();
     if (const auto found = m_metrics.find(step().observed); found != m_metrics.end()) {
         m_measured = found->second;
@@ -394,7 +397,7 @@ void LessonBar::refresh()
     if (!m_lesson) {
         return;
     }
-    const bool active = m_lab->run()->isActive();
+    const bool active = m_workspace->run()->isActive();
     const bool resultShown = m_isResultShown && !active;
     const bool guessesOnChart = m_mark->isVisibleTo(m_mark->parentWidget());
     const QString question = textInCurrentLanguage(step().question);
@@ -441,7 +444,7 @@ void LessonBar::refreshButtons(bool active, bool resultShown)
                                  : tr("Next lesson"));
     m_run->setVisible(runs && (isOpenQuestion() || !resultShown));
     const bool lacksGuess = !isOpenQuestion() && (step().limits.empty() ? m_isLocked && !m_hasMarkMoved : !guess());
-    m_lab->setBlocker(Workspace::Blocker::guess, m_isLocked && lacksGuess);
+    m_workspace->setBlocker(Workspace::Blocker::guess, m_isLocked && lacksGuess);
     m_run->setEnabled(!active && !lacksGuess);
     m_next->setVisible(resultShown || isOpenQuestion());
     const bool isNextPrimary = resultShown || !runs;  // Only one button is the primary action.

@@ -30,7 +30,7 @@ class Spotlight;
 class LessonBar : public QFrame {
     Q_OBJECT
 public:
-    LessonBar(Workspace* lab, ScenarioFiles* files, RunBar* runBar, RunPage* page);
+    LessonBar(Workspace* workspace, ScenarioFiles* files, RunBar* runBar, RunPage* page);
 
     [[nodiscard]] QString heading() const { return m_heading->text(); }
     [[nodiscard]] QString text() const { return m_text->text(); }
@@ -77,7 +77,7 @@ private:
     void refreshAnswers(bool active, bool resultShown);
     void refreshButtons(bool active, bool resultShown);
 
-    Workspace* m_lab;
+    Workspace* m_workspace;
     ScenarioFiles* m_files;
     RunBar* m_runBar;
     RunPage* m_page;

@@ -133,9 +133,9 @@ void FitLabel::fitFont()
     }
 }
 
-PresenterPage::PresenterPage(Workspace* lab, RunPage* page, QWidget* parent)
+PresenterPage::PresenterPage(Workspace* workspace, RunPage* page, QWidget* parent)
     : QWidget(parent),
-      m_lab(lab),
+      m_workspace(workspace),
       m_page(page),
       m_statusLabel(new FitLabel(kStatusTextPx, true, this)),
       m_body(new QHBoxLayout),
@@ -162,9 +162,9 @@ PresenterPage::PresenterPage(Workspace* lab, RunPage* page, QWidget* parent)
     auto* escape = new QShortcut(Qt::Key_Escape, this);
     escape->setContext(Qt::WidgetWithChildrenShortcut);
     connect(escape, &QShortcut::activated, this, &PresenterPage::leaveRequested);
-    connect(m_lab->run(), &RunSession::updated, this, &PresenterPage::refresh);
-    connect(m_lab->run(), &RunSession::phaseChanged, this, &PresenterPage::refresh);
-    connect(m_lab->document(), &ScenarioDocument::changed, this, &PresenterPage::refresh);
+    connect(m_workspace->run(), &RunSession::updated, this, &PresenterPage::refresh);
+    connect(m_workspace->run(), &RunSession::phaseChanged, this, &PresenterPage::refresh);
+    connect(m_workspace->document(), &ScenarioDocument::changed, this, &PresenterPage::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, [this] {
         if (m_active) {
             scaleViews();  // The global text scale may have changed with the window size.
@@ -295,7 +295,7 @@ void PresenterPage::refresh()
         return;
     }
     const RunHistory& history = *m_page->history();
-    const bool ran = m_lab->run()->engineRun() != nullptr && !history.isEmpty();
+    const bool ran = m_workspace->run()->engineRun() != nullptr && !history.isEmpty();
     const QString scene = ran ? Narrator::sceneCaption(history.scenario(), history.newestFacts()) : QString();
     m_statusLabel->setFittedText(
         scene.isEmpty() ? fitStatusText(m_page->statusText(), m_statusLabel->width(), m_statusLabel->preferredFont())
@@ -319,7 +319,7 @@ void PresenterPage::refreshButtons()
 {
     const FaultStrip& strip = *m_page->strip();
     const QString texts[] = {strip.crashText(), strip.cutText(), strip.restoreText()};
-    const bool underWay = m_lab->run()->isInProgress();
+    const bool underWay = m_workspace->run()->isInProgress();
     const QFont font = unscaledFont(int(std::lround(kPresenterTextPx * screenScale(size()))), false);
     const QFontMetrics metrics(font);
     for (std::size_t i = 0; i < m_faultButtons.size(); ++i) {

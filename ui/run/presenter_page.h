@@ -44,7 +44,7 @@ private:
 class PresenterPage : public QWidget {
     Q_OBJECT
 public:
-    PresenterPage(Workspace* lab, RunPage* page, QWidget* parent = nullptr);
+    PresenterPage(Workspace* workspace, RunPage* page, QWidget* parent = nullptr);
 
     /// Moves the map and the main chart from the run page into this page and enlarges them.
     void enter();
@@ -72,7 +72,7 @@ private:
     void refresh();
     void refreshButtons();
 
-    Workspace* m_lab;
+    Workspace* m_workspace;
     RunPage* m_page;
     FitLabel* m_statusLabel;
     std::array<MetricLabels, 3> m_metrics{};

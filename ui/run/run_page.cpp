@@ -49,11 +49,11 @@ constexpr Px kMaxMapWidth(537);  // 620 px at 1920×1080
 
 }  // namespace
 
-RunPage::RunPage(Workspace* lab, RunHistory* history, QWidget* parent)
+RunPage::RunPage(Workspace* workspace, RunHistory* history, QWidget* parent)
     : QWidget(parent),
-      m_lab(lab),
+      m_workspace(workspace),
       m_history(history),
-      m_editor(new RunEditor(lab, this)),
+      m_editor(new RunEditor(workspace, this)),
       m_metricCards(new MetricCards(this)),
       m_map(new ClusterMap(this)),
       m_statusLabel(new QLabel(this)),
@@ -105,10 +105,10 @@ RunPage::RunPage(Workspace* lab, RunHistory* history, QWidget* parent)
         if (m_editor->setPlannedFaults(faults, what)) {
             return;
         }
-        if (m_lab->run()->isActive()) {
-            m_strip->timeline()->showPlan(m_lab->run()->scenario().faults);
+        if (m_workspace->run()->isActive()) {
+            m_strip->timeline()->showPlan(m_workspace->run()->scenario().faults);
         } else {
-            m_strip->setScenario(m_lab->document()->scenario());
+            m_strip->setScenario(m_workspace->document()->scenario());
         }
     });
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &RunPage::applyTheme);
@@ -119,7 +119,7 @@ RunPage::RunPage(Workspace* lab, RunHistory* history, QWidget* parent)
     connect(&m_hintTimer, &QTimer::timeout, this, &RunPage::refreshStatusText);
     connectWorkspace();
     applyTheme();
-    m_history->reset(m_lab->document()->scenario());
+    m_history->reset(m_workspace->document()->scenario());
     onLanguageChange(this, [this] {
         m_hintTimer.stop();
         m_newValuesButton->setText(tr("Set new numbers"));
@@ -197,7 +197,7 @@ void RunPage::makeMainView()
     connect(m_initialValues, &InitialValueBars::valueStepped, m_editor, &RunEditor::stepInitialValue);
     connect(m_initialValues, &InitialValueBars::valueDragged, m_editor, &RunEditor::setInitialValue);
     connect(m_newValuesButton, &QPushButton::clicked, this,
-            [this] { m_history->reset(m_lab->document()->scenario()); });
+            [this] { m_history->reset(m_workspace->document()->scenario()); });
 }
 
 /// Selects the main view: the accuracy chart for training, otherwise the workers' values. Before an averaging run it
@@ -205,7 +205,7 @@ void RunPage::makeMainView()
 void RunPage::showMainView()
 {
     const gossip::Workload workload = m_history->scenario().workload;
-    const bool averages = workload == gossip::Workload::averaging && !m_lab->run()->isActive();
+    const bool averages = workload == gossip::Workload::averaging && !m_workspace->run()->isActive();
     m_mainView->setCurrentWidget(workload == gossip::Workload::training ? static_cast<QWidget*>(m_accuracy)
                                  : averages && m_history->isEmpty()     ? static_cast<QWidget*>(m_initialValues)
                                                                         : m_values);
@@ -273,29 +273,29 @@ void RunPage::reclaimViews()
 
 void RunPage::connectWorkspace()
 {
-    connect(m_lab->document(), &ScenarioDocument::changed, this, [this] {
-        const ScenarioChange change = m_lab->document()->lastChange();
-        if (m_lab->run()->isActive()) {
+    connect(m_workspace->document(), &ScenarioDocument::changed, this, [this] {
+        const ScenarioChange change = m_workspace->document()->lastChange();
+        if (m_workspace->run()->isActive()) {
             return;
         }
         if (change == ScenarioChange::faultsOrTopology ||
             (change != ScenarioChange::replaced && !m_history->isEmpty())) {
             showNextScenario();
         } else {
-            m_history->reset(m_lab->document()->scenario());
+            m_history->reset(m_workspace->document()->scenario());
         }
     });
     connect(m_history, &RunHistory::wasReset, this, &RunPage::resetViews);
     connect(m_history, &RunHistory::updateAdded, this, &RunPage::apply);
     connect(m_history, &RunHistory::momentChanged, this, &RunPage::showMoment);
-    connect(m_lab->run(), &RunSession::timelineChanged, this,
-            [this] { m_strip->timeline()->showPlan(m_lab->run()->scenario().faults); });
-    connect(m_lab->run(), &RunSession::ended, this, [this] {
-        m_faultsAtRunEnd = m_lab->document()->scenario().faults;
+    connect(m_workspace->run(), &RunSession::timelineChanged, this,
+            [this] { m_strip->timeline()->showPlan(m_workspace->run()->scenario().faults); });
+    connect(m_workspace->run(), &RunSession::ended, this, [this] {
+        m_faultsAtRunEnd = m_workspace->document()->scenario().faults;
         showRecordedFaults();
     });
-    connect(m_lab->run(), &RunSession::phaseChanged, this, [this] {
-        const RunSession& run = *m_lab->run();
+    connect(m_workspace->run(), &RunSession::phaseChanged, this, [this] {
+        const RunSession& run = *m_workspace->run();
         updateLinksEditable();
         showMainView();
         m_strip->timeline()->setEditable(run.isInProgress() ? Timeline::Editable::pending
@@ -309,7 +309,7 @@ void RunPage::connectWorkspace()
 /// until the planned faults change.
 void RunPage::showNextScenario()
 {
-    const gossip::Scenario& next = m_lab->document()->scenario();
+    const gossip::Scenario& next = m_workspace->document()->scenario();
     m_history->backToLive();
     m_strip->setScenario(next);
     updateLinksEditable();
@@ -324,17 +324,17 @@ void RunPage::showNextScenario()
 /// Returns true if the map shows as many workers as the next run will have.
 bool RunPage::mapMatchesNextScenario() const
 {
-    return m_history->scenario().workers.count == m_lab->document()->scenario().workers.count;
+    return m_history->scenario().workers.count == m_workspace->document()->scenario().workers.count;
 }
 
 void RunPage::updateLinksEditable()
 {
-    m_map->setLinksEditable(!m_lab->run()->isActive() && mapMatchesNextScenario());
+    m_map->setLinksEditable(!m_workspace->run()->isActive() && mapMatchesNextScenario());
 }
 
 void RunPage::showRecordedFaults()
 {
-    const RunSession& run = *m_lab->run();
+    const RunSession& run = *m_workspace->run();
     m_strip->timeline()->showRecorded((run.engineRun() ? run.engineRun()->recordedScenario() : run.scenario()).faults,
                                       run.latest().status.timeS);
 }
@@ -363,10 +363,10 @@ void RunPage::resetViews()
     m_drawer->setSelectedWorker(m_map->selectedWorker());
     refreshStatusText();
     loadSampleImages();
-    if (m_lab->run()->isActive()) {
+    if (m_workspace->run()->isActive()) {
         m_map->setFocus();  // The map's keyboard shortcuts apply from now on.
     }
-    const std::shared_ptr<gossip::Run>& live = m_lab->run()->engineRun();
+    const std::shared_ptr<gossip::Run>& live = m_workspace->run()->engineRun();
     if (const auto note = live && live->precision() ? gossip::precisionNote(*live->precision()) : std::nullopt) {
         showHint(engineText(*note));
     }
@@ -433,9 +433,9 @@ void RunPage::refreshStatusText()
     if (m_hintTimer.isActive()) {
         return;
     }
-    const bool loading = m_lab->run()->phase() == RunSession::Phase::loading;
-    const bool before = !m_history->momentS() && (loading || m_lab->run()->phase() == RunSession::Phase::idle);
-    const QString text = before ? Narrator::textBeforeRun(m_lab->document()->scenario(), loading)
+    const bool loading = m_workspace->run()->phase() == RunSession::Phase::loading;
+    const bool before = !m_history->momentS() && (loading || m_workspace->run()->phase() == RunSession::Phase::idle);
+    const QString text = before ? Narrator::textBeforeRun(m_workspace->document()->scenario(), loading)
                                 : Narrator::statusText(m_history->scenario(), m_history->facts());
     if (text != m_statusLabel->text()) {
         m_statusLabel->setText(text);

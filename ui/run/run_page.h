@@ -35,7 +35,7 @@ class ValueChart;
 class RunPage : public QWidget {
     Q_OBJECT
 public:
-    RunPage(Workspace* lab, RunHistory* history, QWidget* parent = nullptr);
+    RunPage(Workspace* workspace, RunHistory* history, QWidget* parent = nullptr);
     ~RunPage() override;
 
     [[nodiscard]] ClusterMap* map() const { return m_map; }
@@ -84,7 +84,7 @@ private:
     void applyTheme();
     void updateLayout();
 
-    Workspace* m_lab;
+    Workspace* m_workspace;
     RunHistory* m_history;
     /// The faults planned when the displayed run ended; nullopt until it has ended.
     std::optional<std::vector<gossip::Fault>> m_faultsAtRunEnd;

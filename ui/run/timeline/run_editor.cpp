@@ -130,12 +130,16 @@ const char* scenarioKeyOfSlider(int slider)
 
 }  // namespace
 
-RunEditor::RunEditor(Workspace* lab, QObject* parent) : QObject(parent), m_lab(lab), m_runStack(new QUndoStack(this))
+RunEditor::RunEditor(Workspace* workspace, QObject* parent)
+    : QObject(parent),
+      m_workspace(workspace),
+      m_runStack(new QUndoStack(this))
 {
-    RunSession* run = m_lab->run();
+    RunSession* run = m_workspace->run();
     connect(m_runStack, &QUndoStack::indexChanged, this, &RunEditor::changed);
     connect(m_runStack, &QUndoStack::indexChanged, this, &RunEditor::runEdited);
-    connect(m_lab->document()->history(), &QUndoStack::indexChanged, this, &RunEditor::changed, Qt::UniqueConnection);
+    connect(m_workspace->document()->history(), &QUndoStack::indexChanged, this, &RunEditor::changed,
+            Qt::UniqueConnection);
     connect(run, &RunSession::phaseChanged, this, &RunEditor::changed);
     connect(run, &RunSession::started, m_runStack, &QUndoStack::clear);
     // Assume that the command just posted activates a fault; the next update corrects this.
@@ -170,9 +174,9 @@ void RunEditor::setForegroundStack(QUndoStack* history)
 
 QUndoStack* RunEditor::activeStack() const
 {
-    const RunSession& run = *m_lab->run();
+    const RunSession& run = *m_workspace->run();
     return m_foregroundStack != nullptr ? m_foregroundStack
-           : !run.isActive()            ? m_lab->document()->history()
+           : !run.isActive()            ? m_workspace->document()->history()
            : run.isInProgress()         ? m_runStack
                                         : nullptr;
 }
@@ -210,7 +214,7 @@ void RunEditor::redo()
 
 void RunEditor::applyCommand(const gossip::Fault& fault)
 {
-    if (m_lab->run()->isInProgress()) {
+    if (m_workspace->run()->isInProgress()) {
         return applyCommands({fault});
     }
     const int slider = mergeIdOf(fault);
@@ -218,7 +222,7 @@ void RunEditor::applyCommand(const gossip::Fault& fault)
         Q_EMIT hintRequested(tr("Nothing runs now.\nStart a run first; then this acts at once."));
         return;
     }
-    const QString description = faultText(fault, m_lab->document()->scenario());
+    const QString description = faultText(fault, m_workspace->document()->scenario());
     editScenario({description, scenarioKeyOfSlider(slider), ScenarioChange::faultsOrTopology},
                  [&fault](gossip::Scenario& scenario) {
                      if (fault.kind == gossip::FaultKind::probability) {
@@ -231,7 +235,7 @@ void RunEditor::applyCommand(const gossip::Fault& fault)
 
 void RunEditor::applyCommands(const std::vector<gossip::Fault>& faults)
 {
-    RunSession* run = m_lab->run();
+    RunSession* run = m_workspace->run();
     if (!run->isInProgress()) {
         return applyCommand(faults.front());  // Emits the hint that no run is in progress.
     }
@@ -248,7 +252,7 @@ void RunEditor::applyCommands(const std::vector<gossip::Fault>& faults)
 
 void RunEditor::restoreLinks(const std::vector<std::uint64_t>& faultIds)
 {
-    RunSession* run = m_lab->run();
+    RunSession* run = m_workspace->run();
     if (run->isInProgress()) {
         m_runStack->push(new RunUndoCommand(run, {run->endFaults(faultIds)}, MergeId::none, tr("Restore the line")));
     }
@@ -256,7 +260,7 @@ void RunEditor::restoreLinks(const std::vector<std::uint64_t>& faultIds)
 
 void RunEditor::restoreAll()
 {
-    RunSession* run = m_lab->run();
+    RunSession* run = m_workspace->run();
     if (run->isInProgress()) {
         m_runStack->push(new RunUndoCommand(run, {run->restoreAll()}, MergeId::restoring, tr("Restore all")));
     }
@@ -264,16 +268,17 @@ void RunEditor::restoreAll()
 
 std::vector<gossip::Fault> RunEditor::pendingFaults() const
 {
-    std::vector<gossip::Fault> faults = m_lab->run()->scenario().faults;
-    std::erase_if(
-        faults, [nowS = m_lab->run()->latest().status.timeS](const gossip::Fault& fault) { return fault.atS <= nowS; });
+    std::vector<gossip::Fault> faults = m_workspace->run()->scenario().faults;
+    std::erase_if(faults, [nowS = m_workspace->run()->latest().status.timeS](const gossip::Fault& fault) {
+        return fault.atS <= nowS;
+    });
     return faults;
 }
 
 bool RunEditor::replan(const std::vector<gossip::Fault>& faults)
 {
     QString error;
-    const bool accepted = m_lab->run()->setTimeline(faults, &error);
+    const bool accepted = m_workspace->run()->setTimeline(faults, &error);
     if (!accepted) {
         Q_EMIT hintRequested(error);
     }
@@ -282,7 +287,7 @@ bool RunEditor::replan(const std::vector<gossip::Fault>& faults)
 
 bool RunEditor::setPlannedFaults(const std::vector<gossip::Fault>& faults, const QString& description)
 {
-    if (m_lab->run()->isInProgress()) {
+    if (m_workspace->run()->isInProgress()) {
         const std::vector<gossip::Fault> before = pendingFaults();
         if (faults == before) {
             return true;
@@ -291,7 +296,7 @@ bool RunEditor::setPlannedFaults(const std::vector<gossip::Fault>& faults, const
             return false;
         }
         const auto reapply = [this](const TimelineUndoCommand::Faults& from, const TimelineUndoCommand::Faults& to) {
-            const bool inTime = firstChangeS(from, to) > m_lab->run()->latest().status.timeS;
+            const bool inTime = firstChangeS(from, to) > m_workspace->run()->latest().status.timeS;
             if (!inTime) {
                 Q_EMIT hintRequested(tr("The time of this entry has come.\nWhat has happened stays."));
             }
@@ -318,7 +323,7 @@ void RunEditor::setInitialValue(int worker, double value)
 void RunEditor::stepInitialValue(int worker, int steps)
 {
     ValueScale scale;
-    for (const double value : gossip::startValues(m_lab->document()->scenario())) {
+    for (const double value : gossip::startValues(m_workspace->document()->scenario())) {
         scale.include(value);
     }
     const double step = scale.step();
@@ -329,7 +334,7 @@ void RunEditor::stepInitialValue(int worker, int steps)
 
 void RunEditor::editInitialValue(int worker, const std::function<double(double)>& change, const std::string& field)
 {
-    const gossip::Scenario& scenario = m_lab->document()->scenario();
+    const gossip::Scenario& scenario = m_workspace->document()->scenario();
     std::vector<double> values = gossip::startValues(scenario);
     double& value = values[std::size_t(worker)];
     value = change(value);
@@ -339,17 +344,17 @@ void RunEditor::editInitialValue(int worker, const std::function<double(double)>
 
 bool RunEditor::editScenario(const ScenarioEdit& edit, const std::function<void(gossip::Scenario&)>& change)
 {
-    if (m_lab->run()->isActive()) {
+    if (m_workspace->run()->isActive()) {
         return false;
     }
-    gossip::Scenario after = m_lab->document()->scenario();
+    gossip::Scenario after = m_workspace->document()->scenario();
     change(after);
     const auto checked = gossip::checkScenario(after);
     if (!checked) {
         Q_EMIT hintRequested(engineText(checked.error()));
         return false;
     }
-    m_lab->document()->edit(*checked, edit);
+    m_workspace->document()->edit(*checked, edit);
     return true;
 }
 

@@ -20,7 +20,7 @@ namespace gossip::ui {
 class RunEditor : public QObject {
     Q_OBJECT
 public:
-    explicit RunEditor(Workspace* lab, QObject* parent = nullptr);
+    explicit RunEditor(Workspace* workspace, QObject* parent = nullptr);
 
     /// Directs undo and redo to the stack of a form in the foreground, even during a run. Pass null to end the
     /// override.
@@ -68,7 +68,7 @@ private:
     void editInitialValue(int worker, const std::function<double(double)>& change, const std::string& field);
     bool editScenario(const ScenarioEdit& edit, const std::function<void(gossip::Scenario&)>& change);
 
-    Workspace* m_lab;
+    Workspace* m_workspace;
     QUndoStack* m_runStack;  ///< The undo stack of the latest run.
     QUndoStack* m_foregroundStack = nullptr;
     bool m_canRestore = false;
