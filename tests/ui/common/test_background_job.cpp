@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/background_job.h"
+
+#include <QSignalSpy>
+#include <QTest>
+
+#include <memory>
+#include <numeric>
+#include <stop_token>
+#include <thread>
+#include <vector>
+
+using gossip::ui::BackgroundJob;
+
+namespace {
+
+void waitForStop(const std::stop_token& stop)
+{
+    while (!stop.stop_requested()) {
+        std::this_thread::yield();
+    }
+}
+
+}  // namespace
+
+class TestBackgroundJob : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void callbacksArriveInOrderOnTheGuiThread();
+    void startRefusesWhileBusy();
+    void aStoppedTaskStillCompletes();
+    void startCancelableDiscardsTheRunningTask();
+    void aCompletionMayStartTheNextTask();
+    void destructionStopsAndDiscards();
+};
+
+void TestBackgroundJob::callbacksArriveInOrderOnTheGuiThread()
+{
+    constexpr int kPosts = 10000;
+    const std::thread::id gui = std::this_thread::get_id();
+    std::thread::id worker = gui;
+    std::vector<int> received;
+    const auto receive = [&](int number) { received.push_back(std::this_thread::get_id() == gui ? number : -1); };
+    BackgroundJob job;
+    const QSignalSpy busy(&job, &BackgroundJob::busyChanged);
+    QVERIFY(job.start([&] {
+        worker = std::this_thread::get_id();
+        for (int i = 0; i < kPosts; ++i) {
+            job.post([&, i] { receive(i); });
+        }
+        return [&] { receive(kPosts); };
+    }));
+    QVERIFY(job.isBusy());
+    QTRY_VERIFY(!job.isBusy());
+    std::vector<int> expected(kPosts + 1);
+    std::iota(expected.begin(), expected.end(), 0);
+    QCOMPARE(received, expected);
+    QVERIFY(worker != gui);
+    QCOMPARE(busy.size(), 2);
+}
+
+void TestBackgroundJob::startRefusesWhileBusy()
+{
+    const auto nothing = [] { return BackgroundJob::Completion(); };
+    BackgroundJob job;
+    QVERIFY(job.start(nothing));
+    QVERIFY(!job.start(nothing));
+    QTRY_VERIFY(!job.isBusy());
+    QVERIFY(job.start(nothing));
+}
+
+void TestBackgroundJob::aStoppedTaskStillCompletes()
+{
+    bool completed = false;
+    BackgroundJob job;
+    const QString error = job.startCancelable([&](const std::stop_token& stop) {
+        waitForStop(stop);
+        return [&] { completed = true; };
+    });
+    QCOMPARE(error, QString());
+    job.requestStop();
+    QTRY_VERIFY(completed);
+}
+
+void TestBackgroundJob::startCancelableDiscardsTheRunningTask()
+{
+    QStringList calls;
+    BackgroundJob job;
+    job.startCancelable([&](const std::stop_token& stop) {
+        job.post([&] { calls << QStringLiteral("old progress"); });
+        waitForStop(stop);
+        return [&] { calls << QStringLiteral("old"); };
+    });
+    job.startCancelable([&](const std::stop_token&) { return [&] { calls << QStringLiteral("new"); }; });
+    QTRY_VERIFY(!job.isBusy());
+    QCOMPARE(calls, QStringList{QStringLiteral("new")});
+}
+
+void TestBackgroundJob::aCompletionMayStartTheNextTask()
+{
+    bool completed = false;
+    BackgroundJob job;
+    const auto second = [&] { return [&] { completed = true; }; };
+    job.start([&] { return [&] { job.start(second); }; });
+    QTRY_VERIFY(completed);
+}
+
+void TestBackgroundJob::destructionStopsAndDiscards()
+{
+    bool returned = false;
+    bool completed = false;
+    auto job = std::make_unique<BackgroundJob>();
+    job->startCancelable([&](const std::stop_token& stop) {
+        waitForStop(stop);
+        returned = true;
+        return [&] { completed = true; };
+    });
+    job.reset();
+    QVERIFY(returned);
+    QCoreApplication::processEvents();
+    QVERIFY(!completed);
+}
+
+QTEST_GUILESS_MAIN(TestBackgroundJob)
+#include "test_background_job.moc"
