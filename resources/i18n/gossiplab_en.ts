@@ -310,7 +310,7 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::Words</name>
+    <name>gossip::ui::FormatTr</name>
     <message numerus="yes">
         <source>%1 and %n more</source>
         <extracomment>%1 is a worker&apos;s name, %n how many others are with it</extracomment>

@@ -6558,7 +6558,7 @@ Hキーで復旧します。</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ControlWords</name>
+    <name>gossip::ui::ManualControlsTr</name>
     <message>
         <source>On every page</source>
         <translation>どのページでも</translation>
@@ -6665,7 +6665,7 @@ Hキーで復旧します。</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::Events</name>
+    <name>gossip::ui::EventLogTr</name>
     <message>
         <source>latency %1 ms</source>
         <translation>遅延 %1 ms</translation>
@@ -7306,7 +7306,7 @@ Bring it back first, or select another one.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::FaultWords</name>
+    <name>gossip::ui::FaultTextTr</name>
     <message>
         <source>%1 down</source>
         <translation>%1 故障</translation>
@@ -7760,7 +7760,7 @@ their mean</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::FinishedRunsView</name>
+    <name>gossip::ui::FinishedRunsTr</name>
     <message>
         <source>all</source>
         <translation>すべて</translation>
@@ -7786,7 +7786,7 @@ their mean</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::GroupsText</name>
+    <name>gossip::ui::GroupsTextTr</name>
     <message>
         <source>“%1” cannot be read. Write a name, a colon and numbers, like A: 0-3; B: 4-7.</source>
         <translation>「%1」を読み取れません。名前、コロン、番号の順に A: 0-3; B: 4-7 のように書いてください。</translation>
@@ -8544,7 +8544,7 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
     </message>
 </context>
 <context>
-    <name>gossip::ui::ImportSample</name>
+    <name>gossip::ui::ImportSampleTr</name>
     <message>
         <source>for learning</source>
         <translation>学習用</translation>
@@ -11316,7 +11316,7 @@ What has happened stays.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::Signs</name>
+    <name>gossip::ui::MapLegendTr</name>
     <message>
         <source>line cut</source>
         <translation>回線断</translation>
@@ -11433,14 +11433,14 @@ What has happened stays.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::SweepFront</name>
+    <name>gossip::ui::ParetoFrontTr</name>
     <message>
         <source>Ringed: no other setting is better in time, traffic and accuracy at once.</source>
         <translation>丸で囲んだもの：時間・通信量・正解率のすべてで上回る設定がほかにありません。</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::SweepMap</name>
+    <name>gossip::ui::SweepHeatMapTr</name>
     <message>
         <source>not reached</source>
         <translation>届かず</translation>
@@ -11456,7 +11456,7 @@ What has happened stays.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::SweepParallel</name>
+    <name>gossip::ui::ParallelCoordinatesTr</name>
     <message>
         <source>Colour: %1</source>
         <translation>色：%1</translation>
@@ -11467,7 +11467,7 @@ What has happened stays.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::SweepView</name>
+    <name>gossip::ui::SweepPresentationTr</name>
     <message>
         <source>%1 s</source>
         <translation>%1秒</translation>
@@ -11947,7 +11947,7 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::Why</name>
+    <name>gossip::ui::RunInsightsTr</name>
     <message>
         <source>Since the cut at %1 the own models of %2 have fallen from %3 to %4: they no longer hear of what only the others see.</source>
         <translation>%1 の回線断から、%2 の手元のモデルは %3 から %4 に下がりました。相手だけが見ているものの情報が届かないためです。</translation>
@@ -12033,7 +12033,7 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::Words</name>
+    <name>gossip::ui::FormatTr</name>
     <message>
         <source>%1 %</source>
         <translation>%1 %</translation>

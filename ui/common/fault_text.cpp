@@ -10,8 +10,8 @@ namespace gossip::ui {
 
 namespace {
 
-struct FaultWords {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::FaultWords)
+struct FaultTextTr {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::FaultTextTr)
 };
 
 QString workersText(const gossip::Scenario& scenario, const std::vector<int>& workers)
@@ -27,10 +27,10 @@ QString linkText(const gossip::Fault& fault, const gossip::Scenario& scenario)
 {
     const bool cut = fault.loss && *fault.loss >= 1.0;
     if (!fault.workers.empty()) {
-        return (cut ? FaultWords::tr("Line of %1 cut") : FaultWords::tr("Line of %1 changed"))
+        return (cut ? FaultTextTr::tr("Line of %1 cut") : FaultTextTr::tr("Line of %1 changed"))
             .arg(workersText(scenario, fault.workers));
     }
-    return (cut ? FaultWords::tr("Line %1 → %2 cut") : FaultWords::tr("Line %1 → %2 changed"))
+    return (cut ? FaultTextTr::tr("Line %1 → %2 cut") : FaultTextTr::tr("Line %1 → %2 changed"))
         .arg(workerText(scenario, fault.from), workerText(scenario, fault.to));
 }
 
@@ -42,25 +42,26 @@ QString faultText(const gossip::Fault& fault, const gossip::Scenario& scenario)
     const QString who = workersText(scenario, fault.workers);
     switch (fault.kind) {
     case FaultKind::crash:
-        return FaultWords::tr("%1 down").arg(who);
+        return FaultTextTr::tr("%1 down").arg(who);
     case FaultKind::rejoin:
-        return FaultWords::tr("%1 back").arg(who);
+        return FaultTextTr::tr("%1 back").arg(who);
     case FaultKind::slow:
-        return fault.factor > 1.0 ? FaultWords::tr("%1 slow").arg(who) : FaultWords::tr("%1 at normal speed").arg(who);
+        return fault.factor > 1.0 ? FaultTextTr::tr("%1 slow").arg(who)
+                                  : FaultTextTr::tr("%1 at normal speed").arg(who);
     case FaultKind::partition:
-        return FaultWords::tr("Line cut");
+        return FaultTextTr::tr("Line cut");
     case FaultKind::heal:
-        return FaultWords::tr("Line joined");
+        return FaultTextTr::tr("Line joined");
     case FaultKind::link:
         return linkText(fault, scenario);
     case FaultKind::network:
-        return FaultWords::tr("Network changed");
+        return FaultTextTr::tr("Network changed");
     case FaultKind::corrupt:
-        return fault.mode == gossip::CorruptMode::noise       ? FaultWords::tr("%1 sends noise").arg(who)
-               : fault.mode == gossip::CorruptMode::labelFlip ? FaultWords::tr("%1 learns swapped labels").arg(who)
-                                                              : FaultWords::tr("%1 sends broken data").arg(who);
+        return fault.mode == gossip::CorruptMode::noise       ? FaultTextTr::tr("%1 sends noise").arg(who)
+               : fault.mode == gossip::CorruptMode::labelFlip ? FaultTextTr::tr("%1 learns swapped labels").arg(who)
+                                                              : FaultTextTr::tr("%1 sends broken data").arg(who);
     case FaultKind::probability:
-        return FaultWords::tr("Exchange %1").arg(percentText(fault.probability, 0));
+        return FaultTextTr::tr("Exchange %1").arg(percentText(fault.probability, 0));
     }
     return {};
 }

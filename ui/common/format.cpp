@@ -20,8 +20,8 @@ namespace {
 constexpr double kMinFractionShownAsPercent = 0.001;  ///< Smaller fractions are shown as powers of two.
 const QString kDash = QStringLiteral("–");
 
-struct Words {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::Words)
+struct FormatTr {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::FormatTr)
 };
 
 }  // namespace
@@ -43,7 +43,7 @@ QString percentText(std::optional<double> fraction, int decimals)
     if (!fraction || !std::isfinite(*fraction)) {
         return kDash;
     }
-    return Words::tr("%1 %").arg(QLocale().toString(100.0 * *fraction, 'f', decimals));
+    return FormatTr::tr("%1 %").arg(QLocale().toString(100.0 * *fraction, 'f', decimals));
 }
 
 QString numberText(std::optional<double> value, int digits)
@@ -56,20 +56,20 @@ QString numberText(std::optional<double> value, int digits)
 
 QString compactPercentText(double fraction)
 {
-    return Words::tr("%1 %").arg(QLocale().toString(100.0 * fraction, 'g', 3));
+    return FormatTr::tr("%1 %").arg(QLocale().toString(100.0 * fraction, 'g', 3));
 }
 
 QString targetAccuracyText(double fraction, gossip::Metric metric)
 {
     //: A goal in balanced accuracy: each class counts the same
-    return metric == gossip::Metric::balancedAccuracy ? Words::tr("%1 (balanced)").arg(compactPercentText(fraction))
+    return metric == gossip::Metric::balancedAccuracy ? FormatTr::tr("%1 (balanced)").arg(compactPercentText(fraction))
                                                       : compactPercentText(fraction);
 }
 
 QString withTestCount(const QString& what, int images)
 {
     //: %1 is an accuracy's name, %n on how many images, or rows of a table, it was measured
-    return images > 0 ? Words::tr("%1 · %Ln tests", nullptr, images).arg(what) : what;
+    return images > 0 ? FormatTr::tr("%1 · %Ln tests", nullptr, images).arg(what) : what;
 }
 
 QString byteCountText(std::uint64_t bytes)
@@ -81,21 +81,21 @@ QString byteCountText(std::uint64_t bytes, std::uint64_t reference)
 {
     const double value = double(bytes);
     if (reference < 1000) {
-        return Words::tr("%1 B").arg(QLocale().toString(qulonglong(bytes)));
+        return FormatTr::tr("%1 B").arg(QLocale().toString(qulonglong(bytes)));
     }
     if (reference < 1000000) {
-        return Words::tr("%1 kB").arg(QLocale().toString(value / 1e3, 'f', 1));
+        return FormatTr::tr("%1 kB").arg(QLocale().toString(value / 1e3, 'f', 1));
     }
     if (reference < 100000000) {
-        return Words::tr("%1 MB").arg(QLocale().toString(value / 1e6, 'f', 1));
+        return FormatTr::tr("%1 MB").arg(QLocale().toString(value / 1e6, 'f', 1));
     }
-    return Words::tr("%1 GB").arg(QLocale().toString(value / 1e9, 'f', 2));
+    return FormatTr::tr("%1 GB").arg(QLocale().toString(value / 1e9, 'f', 2));
 }
 
 QString timeText(double seconds)
 {
     if (seconds < 10.0) {  // Short durations are shown with tenths of a second.
-        return Words::tr("%1 s").arg(
+        return FormatTr::tr("%1 s").arg(
             QLocale().toString(std::floor(10.0 * std::max(0.0, seconds) + 1e-6) / 10.0, 'f', 1));
     }
     return clockText(seconds);
@@ -132,17 +132,17 @@ QString workerStateText(gossip::WorkerState state)
 {
     switch (state) {
     case WorkerState::running:
-        return Words::tr("running");
+        return FormatTr::tr("running");
     case WorkerState::slow:
-        return Words::tr("slow");
+        return FormatTr::tr("slow");
     case WorkerState::crashed:
-        return Words::tr("down");
+        return FormatTr::tr("down");
     case WorkerState::rejoining:
-        return Words::tr("coming back");
+        return FormatTr::tr("coming back");
     case WorkerState::diverged:
-        return Words::tr("diverged");
+        return FormatTr::tr("diverged");
     case WorkerState::waiting:
-        return Words::tr("waiting");
+        return FormatTr::tr("waiting");
     }
     return {};
 }
@@ -151,19 +151,19 @@ QString runStateText(gossip::RunState state)
 {
     switch (state) {
     case RunState::running:
-        return Words::tr("running");
+        return FormatTr::tr("running");
     case RunState::paused:
-        return Words::tr("paused");
+        return FormatTr::tr("paused");
     case RunState::stopping:
-        return Words::tr("ending");
+        return FormatTr::tr("ending");
     case RunState::finished:
-        return Words::tr("finished");
+        return FormatTr::tr("finished");
     case RunState::stopped:
-        return Words::tr("ended by hand");
+        return FormatTr::tr("ended by hand");
     case RunState::stalled:
-        return Words::tr("stood still");
+        return FormatTr::tr("stood still");
     case RunState::failed:
-        return Words::tr("broke off");
+        return FormatTr::tr("broke off");
     }
     return {};
 }
@@ -200,7 +200,7 @@ QString scenarioTitle(const gossip::Scenario& scenario)
 {
     const QString title = textInCurrentLanguage(scenario.title);
     if (title.isEmpty() && scenario.name == gossip::Scenario().name) {
-        return Words::tr("Untitled");
+        return FormatTr::tr("Untitled");
     }
     return title.isEmpty() ? QString::fromStdString(scenario.name) : title;
 }
@@ -209,14 +209,14 @@ QString titleWithDataNote(const gossip::Scenario& scenario)
 {
     const bool synthetic =
         scenario.workload == gossip::Workload::training && gossip::datasets::isSynthetic(scenario.dataset);
-    return synthetic ? Words::tr("%1 (synthetic data)").arg(scenarioTitle(scenario)) : scenarioTitle(scenario);
+    return synthetic ? FormatTr::tr("%1 (synthetic data)").arg(scenarioTitle(scenario)) : scenarioTitle(scenario);
 }
 
 QStringList conditionsOf(const gossip::Scenario& scenario)
 {
     return {titleWithDataNote(scenario), protocolText(scenario.protocol.id),
-            Words::tr("%n worker(s)", nullptr, scenario.workers.count),
-            choiceText("clock", gossip::clockName(scenario.clock)), Words::tr("seed %1").arg(scenario.seed)};
+            FormatTr::tr("%n worker(s)", nullptr, scenario.workers.count),
+            choiceText("clock", gossip::clockName(scenario.clock)), FormatTr::tr("seed %1").arg(scenario.seed)};
 }
 
 QString sceneText(const gossip::Scene& scene)
@@ -232,7 +232,7 @@ QString scenarioDescription(const gossip::Scenario& scenario)
 QString workerText(const gossip::Scenario& scenario, int worker)
 {
     if (worker == gossip::kServerNode) {
-        return Words::tr("the server");
+        return FormatTr::tr("the server");
     }
     return QString::fromStdString(scenario.workerName(worker));
 }
@@ -240,7 +240,7 @@ QString workerText(const gossip::Scenario& scenario, int worker)
 QString siteText(const std::string& group)
 {
     const QString name = QString::fromStdString(group);
-    return name.size() == 1 ? Words::tr("Plant %1").arg(name) : name;
+    return name.size() == 1 ? FormatTr::tr("Plant %1").arg(name) : name;
 }
 
 QString islandText(const std::string& name)
@@ -250,7 +250,7 @@ QString islandText(const std::string& name)
         return members.join(u'+');
     }
     //: %1 is a worker's name, %n how many others are with it
-    return Words::tr("%1 and %n more", nullptr, int(members.size()) - 1).arg(members.front());
+    return FormatTr::tr("%1 and %n more", nullptr, int(members.size()) - 1).arg(members.front());
 }
 
 }  // namespace gossip::ui

@@ -34,7 +34,7 @@ constexpr int kMaxNameValueLength = 32;  // Characters.
 constexpr int kDigits = 15;              // Enough for long seeds, yet prints 100 × 0.07 as 7.
 
 struct FinishedRunsTr {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::FinishedRunsView)
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::FinishedRunsTr)
 };
 
 const QString kNone = QStringLiteral("–");

@@ -27,7 +27,7 @@ constexpr double kDominatedDotRadius = 5.0;
 constexpr double kFrontDotRadius = 9.0;
 
 struct ParetoFrontTr {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::SweepFront)
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::ParetoFrontTr)
 };
 
 class ParetoFrontPainter {

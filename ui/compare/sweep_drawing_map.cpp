@@ -22,7 +22,7 @@ constexpr double kMaxMapCellHeight = 160.0;
 constexpr double kGap = 2.0;
 
 struct SweepHeatMapTr {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::SweepMap)
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::SweepHeatMapTr)
 };
 
 class SweepHeatMapPainter {

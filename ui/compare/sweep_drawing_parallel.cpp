@@ -22,7 +22,7 @@ constexpr int kMaxMetricAxes = 3;
 constexpr double kTickGap = 16.0;
 
 struct ParallelCoordinatesTr {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::SweepParallel)
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::ParallelCoordinatesTr)
 };
 
 class ParallelCoordinatesPainter {

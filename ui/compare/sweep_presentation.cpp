@@ -19,7 +19,7 @@ namespace gossip::ui {
 namespace {
 
 struct SweepPresentationTr {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::SweepView)
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::SweepPresentationTr)
 };
 
 QString secondsText(double value)

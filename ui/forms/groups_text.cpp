@@ -11,8 +11,8 @@ namespace {
 
 constexpr int kMaxGroupMemberIndex = 100000;  // Keeps a huge range from exhausting memory.
 
-struct GroupsText {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::GroupsText)
+struct GroupsTextTr {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::GroupsTextTr)
 };
 
 /// Parses "3" or "0-3" and appends the numbers. Returns false for any other text.
@@ -79,7 +79,7 @@ std::optional<gossip::Groups> groupsFromText(const QString& text, QString* error
             }
         }
         if (!readable) {
-            *error = GroupsText::tr("“%1” cannot be read. Write a name, a colon and numbers, like A: 0-3; B: 4-7.")
+            *error = GroupsTextTr::tr("“%1” cannot be read. Write a name, a colon and numbers, like A: 0-3; B: 4-7.")
                          .arg(part.trimmed());
             return std::nullopt;
         }

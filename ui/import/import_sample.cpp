@@ -17,8 +17,8 @@ namespace gossip::ui {
 namespace {
 
 /// Provides the translation context for this file.
-struct ImportSample {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::ImportSample)
+struct ImportSampleTr {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::ImportSampleTr)
 };
 
 using gossip::datasets::Split;
@@ -69,15 +69,15 @@ QString splitDisplayName(Split part)
 {
     switch (part) {
     case Split::training:
-        return ImportSample::tr("for learning");
+        return ImportSampleTr::tr("for learning");
     case Split::validation:
-        return ImportSample::tr("for the threshold");
+        return ImportSampleTr::tr("for the threshold");
     case Split::test:
-        return ImportSample::tr("for testing");
+        return ImportSampleTr::tr("for testing");
     case Split::excluded:
         break;
     }
-    return ImportSample::tr("left out");
+    return ImportSampleTr::tr("left out");
 }
 
 QString sampleClassText(const gossip::datasets::ImportReport& report, std::size_t sample)

@@ -27,8 +27,8 @@ namespace gossip::ui {
 
 namespace {
 
-struct ControlWords {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::ControlWords)
+struct ManualControlsTr {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::ManualControlsTr)
 };
 
 /// One section of the controls reference, covering one area of the window.
@@ -42,7 +42,7 @@ struct ControlsSection {
 /// Returns the empty sections. The first collects the controls that belong to no other.
 std::vector<ControlsSection> makeControlsSections()
 {
-    return {{ControlWords::tr("On every page")},
+    return {{ManualControlsTr::tr("On every page")},
             {PageRail::title(Page::prepare), {&PreparePage::staticMetaObject}},
             {ImportPage::tr("Own data"), {&ImportPage::staticMetaObject}},
             {PageRail::title(Page::run), {&RunPage::staticMetaObject}},
@@ -128,7 +128,7 @@ QString controlsHtml(const QWidget* window)
                             QStringLiteral("control-%1").arg(++number));
         }
     }
-    sections.push_back({ControlWords::tr("Menus and keys")});
+    sections.push_back({ManualControlsTr::tr("Menus and keys")});
     for (const QAction* action : window->findChild<QMenuBar*>()->actions()) {
         addMenuEntries(sections.back(), action->menu(), {});
     }

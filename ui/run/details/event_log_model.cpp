@@ -16,51 +16,52 @@ namespace gossip::ui {
 namespace {
 
 /// Provides the translation context for the free functions in this file.
-struct Events {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::Events)
+struct EventLogTr {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::EventLogTr)
 };
 
 QString networkChangeText(const gossip::Fault& fault)
 {
     QStringList changes;
     if (fault.latencyMs) {
-        changes << Events::tr("latency %1 ms").arg(numberText(fault.latencyMs));
+        changes << EventLogTr::tr("latency %1 ms").arg(numberText(fault.latencyMs));
     }
     if (fault.jitterMs) {
-        changes << Events::tr("jitter %1 ms").arg(numberText(fault.jitterMs));
+        changes << EventLogTr::tr("jitter %1 ms").arg(numberText(fault.jitterMs));
     }
     if (fault.bandwidthMbps) {
-        changes << (*fault.bandwidthMbps > 0.0 ? Events::tr("bandwidth %1 Mbit/s").arg(numberText(fault.bandwidthMbps))
-                                               : Events::tr("bandwidth unlimited"));
+        changes << (*fault.bandwidthMbps > 0.0
+                        ? EventLogTr::tr("bandwidth %1 Mbit/s").arg(numberText(fault.bandwidthMbps))
+                        : EventLogTr::tr("bandwidth unlimited"));
     }
     if (fault.loss) {
-        changes << Events::tr("message loss %1").arg(percentText(fault.loss, 0));
+        changes << EventLogTr::tr("message loss %1").arg(percentText(fault.loss, 0));
     }
-    return changes.join(Events::tr(", "));
+    return changes.join(EventLogTr::tr(", "));
 }
 
 QString faultStartText(const gossip::Fault& fault)
 {
     switch (fault.kind) {
     case FaultKind::crash:
-        return Events::tr("Went down");
+        return EventLogTr::tr("Went down");
     case FaultKind::rejoin:
-        return Events::tr("Told to come back");
+        return EventLogTr::tr("Told to come back");
     case FaultKind::slow:
-        return fault.factor > 1.0 ? Events::tr("Slowed down to 1/%1").arg(numberText(fault.factor))
-                                  : Events::tr("Back at normal speed");
+        return fault.factor > 1.0 ? EventLogTr::tr("Slowed down to 1/%1").arg(numberText(fault.factor))
+                                  : EventLogTr::tr("Back at normal speed");
     case FaultKind::partition:
-        return Events::tr("The line was cut");
+        return EventLogTr::tr("The line was cut");
     case FaultKind::heal:
-        return Events::tr("The line was repaired");
+        return EventLogTr::tr("The line was repaired");
     case FaultKind::link:
-        return Events::tr("Link changed: %1").arg(networkChangeText(fault));
+        return EventLogTr::tr("Link changed: %1").arg(networkChangeText(fault));
     case FaultKind::network:
-        return Events::tr("Network changed: %1").arg(networkChangeText(fault));
+        return EventLogTr::tr("Network changed: %1").arg(networkChangeText(fault));
     case FaultKind::corrupt:
-        return Events::tr("Sends damaged data");
+        return EventLogTr::tr("Sends damaged data");
     case FaultKind::probability:
-        return Events::tr("Exchange frequency set to %1").arg(percentText(fault.probability, 0));
+        return EventLogTr::tr("Exchange frequency set to %1").arg(percentText(fault.probability, 0));
     }
     return {};
 }
@@ -70,19 +71,19 @@ QString faultEndText(gossip::FaultKind kind)
 {
     switch (kind) {
     case FaultKind::crash:
-        return Events::tr("The outage is over");
+        return EventLogTr::tr("The outage is over");
     case FaultKind::slow:
-        return Events::tr("No longer slowed down");
+        return EventLogTr::tr("No longer slowed down");
     case FaultKind::partition:
-        return Events::tr("The cut is over");
+        return EventLogTr::tr("The cut is over");
     case FaultKind::link:
-        return Events::tr("The link is as before");
+        return EventLogTr::tr("The link is as before");
     case FaultKind::network:
-        return Events::tr("The network is as before");
+        return EventLogTr::tr("The network is as before");
     case FaultKind::corrupt:
-        return Events::tr("No longer sends damaged data");
+        return EventLogTr::tr("No longer sends damaged data");
     case FaultKind::probability:
-        return Events::tr("Exchange frequency as before");
+        return EventLogTr::tr("Exchange frequency as before");
     case FaultKind::rejoin:
     case FaultKind::heal:
         break;  // These have no duration.
@@ -93,28 +94,29 @@ QString faultEndText(gossip::FaultKind kind)
 QString eventKindText(const QString& kind)
 {
     static const QHash<QString, const char*> kTexts = {
-        {QStringLiteral("started"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The run started")},
-        {QStringLiteral("rejoined"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Is back and learns again")},
+        {QStringLiteral("started"), QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "The run started")},
+        {QStringLiteral("rejoined"), QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "Is back and learns again")},
         {QStringLiteral("diverged"),
-         QT_TRANSLATE_NOOP("gossip::ui::Events", "Diverged: its numbers left all bounds; the others go on")},
-        {QStringLiteral("rejected"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Refused a damaged model")},
-        {QStringLiteral("pc-up"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The PC answers and takes part")},
-        {QStringLiteral("pc-silent"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The PC does not answer any more")},
+         QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "Diverged: its numbers left all bounds; the others go on")},
+        {QStringLiteral("rejected"), QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "Refused a damaged model")},
+        {QStringLiteral("pc-up"), QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "The PC answers and takes part")},
+        {QStringLiteral("pc-silent"), QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "The PC does not answer any more")},
         {QStringLiteral("pc-dead"),
-         QT_TRANSLATE_NOOP("gossip::ui::Events", "The PC has been away for long; it may still come back")},
-        {QStringLiteral("pc-cut"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Some PCs do not hear each other")},
-        {QStringLiteral("pc-healed"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The PCs that answer hear each other")},
-        {QStringLiteral("paused"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Paused")},
-        {QStringLiteral("resumed"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Went on")},
-        {QStringLiteral("step"), QT_TRANSLATE_NOOP("gossip::ui::Events", "One step of every worker")},
-        {QStringLiteral("replanned"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The plan of faults was changed")},
-        {QStringLiteral("finished"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The run finished")},
-        {QStringLiteral("stopped"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The run ended")},
-        {QStringLiteral("stalled"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Nobody can go on")},
-        {QStringLiteral("failed"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The run broke off")},
+         QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "The PC has been away for long; it may still come back")},
+        {QStringLiteral("pc-cut"), QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "Some PCs do not hear each other")},
+        {QStringLiteral("pc-healed"),
+         QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "The PCs that answer hear each other")},
+        {QStringLiteral("paused"), QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "Paused")},
+        {QStringLiteral("resumed"), QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "Went on")},
+        {QStringLiteral("step"), QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "One step of every worker")},
+        {QStringLiteral("replanned"), QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "The plan of faults was changed")},
+        {QStringLiteral("finished"), QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "The run finished")},
+        {QStringLiteral("stopped"), QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "The run ended")},
+        {QStringLiteral("stalled"), QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "Nobody can go on")},
+        {QStringLiteral("failed"), QT_TRANSLATE_NOOP("gossip::ui::EventLogTr", "The run broke off")},
     };
     const char* text = kTexts.value(kind);
-    return text ? Events::tr(text) : kind;
+    return text ? EventLogTr::tr(text) : kind;
 }
 
 QString joinWorkerNames(const std::vector<int>& workers, const gossip::Scenario& scenario)
@@ -123,7 +125,7 @@ QString joinWorkerNames(const std::vector<int>& workers, const gossip::Scenario&
     for (int worker : workers) {
         list << workerText(scenario, worker);
     }
-    return list.join(Events::tr(", "));
+    return list.join(EventLogTr::tr(", "));
 }
 
 }  // namespace
@@ -132,7 +134,7 @@ QString eventText(const gossip::Event& event)
 {
     const QString kind = QString::fromStdString(event.kind);
     if (event.counted) {
-        return Events::tr("Workers in its average from now on: %1").arg(*event.counted);
+        return EventLogTr::tr("Workers in its average from now on: %1").arg(*event.counted);
     }
     if (!event.fault) {
         return eventKindText(kind);
@@ -147,10 +149,10 @@ QString eventSubject(const gossip::Event& event, const gossip::Scenario& scenari
     }
     const QString subject = QString::fromStdString(event.subject);
     if (subject == QLatin1String("network")) {
-        return Events::tr("network");
+        return EventLogTr::tr("network");
     }
     if (subject == QLatin1String("run")) {
-        return Events::tr("run");
+        return EventLogTr::tr("run");
     }
     bool isNumber = false;
     const int worker = subject.toInt(&isNumber);

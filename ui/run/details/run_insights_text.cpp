@@ -11,8 +11,8 @@ namespace gossip::ui {
 namespace {
 
 /// Provides the translation context for the free functions in this file.
-struct Why {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::Why)
+struct RunInsightsTr {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::RunInsightsTr)
 };
 
 QString stepRateText(double steps)
@@ -32,27 +32,28 @@ QString accuracyInsightText(const Insight& insight)
     const QString after = percentText(insight.after, 0);
     switch (insight.kind) {
     case Insight::Kind::islandAccuracyFell:
-        return Why::tr("Since the cut at %1 the own models of %2 have fallen from %3 to %4: they no longer hear of "
-                       "what only the others see.")
+        return RunInsightsTr::tr(
+                   "Since the cut at %1 the own models of %2 have fallen from %3 to %4: they no longer hear of "
+                   "what only the others see.")
             .arg(at, name, before, after);
     case Insight::Kind::islandAccuracyStalled:
-        return Why::tr("Since the cut at %1 the own models of %2 have stood still: %3, then %4.")
+        return RunInsightsTr::tr("Since the cut at %1 the own models of %2 have stood still: %3, then %4.")
             .arg(at, name, before, after);
     case Insight::Kind::islandAccuracyRose:
-        return Why::tr("The own models of %2 have gone on rising since the cut at %1: from %3 to %4.")
+        return RunInsightsTr::tr("The own models of %2 have gone on rising since the cut at %1: from %3 to %4.")
             .arg(at, name, before, after);
     case Insight::Kind::recoveredAfterHeal:
-        return Why::
+        return RunInsightsTr::
             tr("Since the repair at %1 the workers' own models have risen from %2 to %3: they learn together again.")
                 .arg(at, before, after);
     case Insight::Kind::accuracyHeldAfterCrash:
-        return Why::tr("%2 went down at %1. The mean model kept its level: %3 before, %4 after.")
+        return RunInsightsTr::tr("%2 went down at %1. The mean model kept its level: %3 before, %4 after.")
             .arg(at, name, before, after);
     case Insight::Kind::accuracyFellAfterCrash:
-        return Why::tr("%2 went down at %1. The mean model has fallen since, from %3 to %4.")
+        return RunInsightsTr::tr("%2 went down at %1. The mean model has fallen since, from %3 to %4.")
             .arg(at, name, before, after);
     default:
-        return Why::
+        return RunInsightsTr::
             tr("Since the network changed at %1, %2 of the messages were lost. The mean model: %3 before, %4 after.")
                 .arg(at, percentText(insight.fraction, 0), before, after);
     }
@@ -67,22 +68,25 @@ QString distanceOrRateInsightText(const Insight& insight)
     const QString after = numberText(insight.after, 2);
     switch (insight.kind) {
     case Insight::Kind::driftApart:
-        return Why::tr("Since the cut at %1 the parts have drifted apart: the divergence rose from %2 to %3.")
+        return RunInsightsTr::tr("Since the cut at %1 the parts have drifted apart: the divergence rose from %2 to %3.")
             .arg(at, before, after);
     case Insight::Kind::learningRateFell:
-        return Why::
+        return RunInsightsTr::
             tr("At %1 the learning rate fell. Smaller steps lead the workers less far apart: divergence %2, then %3.")
                 .arg(at, before, after);
     case Insight::Kind::frequencyChanged:
         return (insight.after > insight.before
-                    ? Why::tr("Since %1 exchange happens after %2 of the steps: the divergence rose from %3 to %4.")
-                    : Why::tr("Since %1 exchange happens after %2 of the steps: the divergence fell from %3 to %4."))
+                    ? RunInsightsTr::tr(
+                          "Since %1 exchange happens after %2 of the steps: the divergence rose from %3 to %4.")
+                    : RunInsightsTr::tr(
+                          "Since %1 exchange happens after %2 of the steps: the divergence fell from %3 to %4."))
             .arg(at, percentText(insight.fraction, 0), before, after);
     case Insight::Kind::othersKeptPace:
-        return Why::tr("%2 became slow at %1, nobody waited: the others made %3 steps a second before, %4 after.")
+        return RunInsightsTr::tr(
+                   "%2 became slow at %1, nobody waited: the others made %3 steps a second before, %4 after.")
             .arg(at, name, stepRateText(insight.before), stepRateText(insight.after));
     default:
-        return Why::tr("%2 became slow at %1 and the others with it: %3 steps a second before, %4 after.")
+        return RunInsightsTr::tr("%2 became slow at %1 and the others with it: %3 steps a second before, %4 after.")
             .arg(at, name, stepRateText(insight.before), stepRateText(insight.after));
     }
 }
@@ -95,17 +99,19 @@ QString insightText(const Insight& insight)
     const QString name = QString::fromStdString(insight.name);
     switch (insight.kind) {
     case Insight::Kind::targetReached:
-        return Why::tr("The mean model reached the goal of %1 at %2, after %3 of traffic.")
+        return RunInsightsTr::tr("The mean model reached the goal of %1 at %2, after %3 of traffic.")
             .arg(percentText(insight.fraction, 0), at, byteCountText(insight.bytes));
     case Insight::Kind::siteLimitPassed:
-        return Why::tr("At %2 the mean model passed %1, the most that one plant's kinds of pictures allow: knowledge "
-                       "of the others has arrived.")
+        return RunInsightsTr::tr(
+                   "At %2 the mean model passed %1, the most that one plant's kinds of pictures allow: knowledge "
+                   "of the others has arrived.")
             .arg(percentText(insight.fraction, 0), at);
     case Insight::Kind::diverged:
-        return Why::tr("The numbers of %1 left all bounds at %2. It stopped, sends nothing and counts no longer.")
+        return RunInsightsTr::tr(
+                   "The numbers of %1 left all bounds at %2. It stopped, sends nothing and counts no longer.")
             .arg(name, at);
     case Insight::Kind::rejected:
-        return Why::tr("%1 refused damaged data of %3 at %2, so its own model is unharmed.")
+        return RunInsightsTr::tr("%1 refused damaged data of %3 at %2, so its own model is unharmed.")
             .arg(name, at, QString::fromStdString(insight.other));
     case Insight::Kind::driftApart:
     case Insight::Kind::learningRateFell:

@@ -25,8 +25,8 @@ constexpr double kMessageRadius = 5.0;
 constexpr double kExampleAccuracy = 0.6;
 
 /// Provides the translation context for the free functions in this file.
-struct Signs {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::Signs)
+struct MapLegendTr {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::MapLegendTr)
 };
 
 MapLegendEntry makeWorkerEntry(const QString& text, const std::function<void(WorkerAppearance&)>& change)
@@ -54,24 +54,25 @@ std::vector<MapLegendEntry> workerLegendEntries()
         entries.push_back(
             makeWorkerEntry(workerStateText(is), [is](WorkerAppearance& appearance) { appearance.state = is; }));
     };
-    entries.push_back(makeWorkerEntry(Signs::tr("running; filled up to its own accuracy"), [](WorkerAppearance&) {}));
-    entries.push_back(makeWorkerEntry(Signs::tr("without pictures: its number, larger ones in a stronger colour"),
+    entries.push_back(
+        makeWorkerEntry(MapLegendTr::tr("running; filled up to its own accuracy"), [](WorkerAppearance&) {}));
+    entries.push_back(makeWorkerEntry(MapLegendTr::tr("without pictures: its number, larger ones in a stronger colour"),
                                       [](WorkerAppearance& appearance) { appearance.value = 60.0; }));
     state(WorkerState::slow);
     state(WorkerState::waiting);
     entries.push_back(
-        makeWorkerEntry(Signs::tr("line cut"), [](WorkerAppearance& appearance) { appearance.cutOff = true; }));
+        makeWorkerEntry(MapLegendTr::tr("line cut"), [](WorkerAppearance& appearance) { appearance.cutOff = true; }));
     state(WorkerState::crashed);
     state(WorkerState::diverged);
     state(WorkerState::rejoining);
-    entries.push_back(
-        makeWorkerEntry(Signs::tr("not started"), [](WorkerAppearance& appearance) { appearance.started = false; }));
-    entries.push_back(makeWorkerEntry(Signs::tr("sends broken data"),
+    entries.push_back(makeWorkerEntry(MapLegendTr::tr("not started"),
+                                      [](WorkerAppearance& appearance) { appearance.started = false; }));
+    entries.push_back(makeWorkerEntry(MapLegendTr::tr("sends broken data"),
                                       [](WorkerAppearance& appearance) { appearance.corrupt = true; }));
     entries.push_back(
-        makeWorkerEntry(Signs::tr("selected"), [](WorkerAppearance& appearance) { appearance.current = true; }));
+        makeWorkerEntry(MapLegendTr::tr("selected"), [](WorkerAppearance& appearance) { appearance.current = true; }));
     entries.push_back(
-        makeWorkerEntry(Signs::tr("server and the messages that wait there"), [](WorkerAppearance& appearance) {
+        makeWorkerEntry(MapLegendTr::tr("server and the messages that wait there"), [](WorkerAppearance& appearance) {
             appearance.server = true;
             appearance.queueLength = 3;
         }));
@@ -85,14 +86,14 @@ std::vector<MapLegendEntry> messageLegendEntries(const QColor& color)
             [is, color](QPainter& painter) { paintMessageMarker(painter, is, QPointF(), kMessageRadius, color); },
             text};
     };
-    return {
-        entry(MessageMarker::model, Signs::tr("a model on its way")),
-        entry(MessageMarker::late, Signs::tr("late, or sent again")),
-        entry(MessageMarker::stale, Signs::tr("stale: the sender has long learned on")),
-        entry(MessageMarker::request, Signs::tr("request")),
-        entry(MessageMarker::reply, Signs::tr("answer")),
-        {[](QPainter& painter) { paintLostMarker(painter, QPointF()); }, Signs::tr("lost")},
-        {[](QPainter& painter) { paintRejectedMarker(painter, QPointF()); }, Signs::tr("rejected by the receiver")}};
+    return {entry(MessageMarker::model, MapLegendTr::tr("a model on its way")),
+            entry(MessageMarker::late, MapLegendTr::tr("late, or sent again")),
+            entry(MessageMarker::stale, MapLegendTr::tr("stale: the sender has long learned on")),
+            entry(MessageMarker::request, MapLegendTr::tr("request")),
+            entry(MessageMarker::reply, MapLegendTr::tr("answer")),
+            {[](QPainter& painter) { paintLostMarker(painter, QPointF()); }, MapLegendTr::tr("lost")},
+            {[](QPainter& painter) { paintRejectedMarker(painter, QPointF()); },
+             MapLegendTr::tr("rejected by the receiver")}};
 }
 
 MapLegend::MapLegend(const QColor& messageColor, QWidget* parent)
