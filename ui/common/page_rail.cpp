@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/page_rail.h"
 
+#include "ui/common/language.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 
-#include <QEvent>
 #include <QVBoxLayout>
 
 namespace gossip::ui {
@@ -38,12 +38,18 @@ PageRail::PageRail(QWidget* parent) : QWidget(parent)
     column->addStretch();
     connect(&m_group, &QButtonGroup::idClicked, this, [this](int id) { Q_EMIT pagePicked(Page(id)); });
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &PageRail::retranslate);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
 void PageRail::setPage(Page page)
 {
     m_buttons[std::size_t(page)]->setChecked(true);
+}
+
+void PageRail::hideButton(Page page)
+{
+    m_buttons[std::size_t(page)]->hide();
 }
 
 QString PageRail::title(Page page)
@@ -61,14 +67,6 @@ QString PageRail::title(Page page)
         return tr("Learn");
     }
     return {};
-}
-
-void PageRail::changeEvent(QEvent* event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
-    QWidget::changeEvent(event);
 }
 
 void PageRail::retranslate()

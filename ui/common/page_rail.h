@@ -18,13 +18,11 @@ class PageRail : public QWidget {
 public:
     explicit PageRail(QWidget* parent = nullptr);
     void setPage(Page page);
+    void hideButton(Page page);
     [[nodiscard]] static QString title(Page page);
 
 Q_SIGNALS:
     void pagePicked(gossip::ui::Page page);
-
-protected:
-    void changeEvent(QEvent* event) override;
 
 private:
     void retranslate();

@@ -30,7 +30,7 @@ class RaceBars;
 class RacePage : public QWidget {
     Q_OBJECT
 public:
-    explicit RacePage(Workspace* lab, QWidget* parent = nullptr);
+    explicit RacePage(Workspace* workspace, QWidget* parent = nullptr);
     ~RacePage() override;
 
     [[nodiscard]] RaceController& race() { return *m_race; }
@@ -52,9 +52,6 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void failed(const QString& sentence);
-
-protected:
-    void changeEvent(QEvent* event) override;
 
 private:
     QWidget* makeControls();
@@ -78,7 +75,7 @@ private:
     void makeReport();
     [[nodiscard]] QString conditionsText() const;
 
-    Workspace* m_lab;
+    Workspace* m_workspace;
     RaceController* m_race;
     QPushButton* m_protocols;
     ProtocolMenu* m_protocolMenu;

@@ -2,7 +2,6 @@
 // Heat map of a sweep over two keys. Each cell is a setting, and a stronger color is a better result.
 #include "ui/compare/sweep_drawing.h"
 
-#include "ui/common/confusion_model.h"
 #include "ui/common/theme/theme.h"
 
 #include <QCoreApplication>
@@ -23,7 +22,7 @@ constexpr double kMaxMapCellHeight = 160.0;
 constexpr double kGap = 2.0;
 
 struct SweepHeatMapTr {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::SweepMap)
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::SweepHeatMapTr)
 };
 
 class SweepHeatMapPainter {

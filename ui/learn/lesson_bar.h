@@ -30,7 +30,7 @@ class Spotlight;
 class LessonBar : public QFrame {
     Q_OBJECT
 public:
-    LessonBar(Workspace* lab, ScenarioFiles* files, RunBar* runBar, RunPage* page);
+    LessonBar(Workspace* workspace, ScenarioFiles* files, RunBar* runBar, RunPage* page);
 
     [[nodiscard]] QString heading() const { return m_heading->text(); }
     [[nodiscard]] QString text() const { return m_text->text(); }
@@ -53,9 +53,6 @@ Q_SIGNALS:
     /// \param guess Encoded as in gossip::Guess::value.
     void guessed(const std::string& step, std::optional<int> guess);
     void measured(const std::string& step, double share);  ///< The step's run finished without interference.
-
-protected:
-    void changeEvent(QEvent* event) override;
 
 private:
     [[nodiscard]] const gossip::Lesson& lesson() const { return m_lessons[std::size_t(*m_lesson)]; }
@@ -80,7 +77,7 @@ private:
     void refreshAnswers(bool active, bool resultShown);
     void refreshButtons(bool active, bool resultShown);
 
-    Workspace* m_lab;
+    Workspace* m_workspace;
     ScenarioFiles* m_files;
     RunBar* m_runBar;
     RunPage* m_page;

@@ -4,6 +4,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
 #include "ui/common/mistake_gallery.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/role.h"
@@ -116,6 +117,7 @@ PredictionPanel::PredictionPanel(RunSession* run, RuleProvider rule, QWidget* pa
     m_detailPane = makeDetailPane();
     row->addWidget(m_detailPane, 2);
     connectControls();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
     refresh();
 }
@@ -245,10 +247,7 @@ void PredictionPanel::startPrediction(const InputLoader& loadInputs, int worker)
     m_canceled = canceled;
     showStatus(tr("The model of this moment is taken …"), true);
     m_progress->setRange(0, 0);
-    const auto postToGui = [this](std::function<void()> callback) {
-        QMetaObject::invokeMethod(this, std::move(callback), Qt::QueuedConnection);
-    };
-    m_job.start([this, postToGui, canceled, loadInputs, worker, chosen = m_ruleProvider(), live = m_run->engineRun(),
+    m_job.start([this, canceled, loadInputs, worker, chosen = m_ruleProvider(), live = m_run->engineRun(),
                  file = openedFolderModelPath(*m_run)]() -> BackgroundJob::Completion {
         const auto model = loadCurrentModel(live, file, worker);
         if (!model) {
@@ -260,9 +259,9 @@ void PredictionPanel::startPrediction(const InputLoader& loadInputs, int worker)
         if (predictor->fileCount() == 0) {
             return [this] { showStatus(tr("There is nothing in it that this model could take."), false); };
         }
-        postToGui([this, predictor] { reset(predictor); });
+        m_job.post([this, predictor] { reset(predictor); });
         predictor->run([&](const std::vector<SamplePrediction>& newest, std::size_t done) {
-            postToGui([this, predictor, newest, done] {
+            m_job.post([this, predictor, newest, done] {
                 if (predictor == m_predictor) {
                     appendPredictions(newest, done);
                 }
@@ -478,14 +477,6 @@ void PredictionPanel::setHelpTexts()
            "wrong thing."));
     m_saliencyClass->setWhatsThis(
         tr("Chooses the class for which the picture shows what speaks. That of the answer is shown first."));
-}
-
-void PredictionPanel::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 void PredictionPanel::dragEnterEvent(QDragEnterEvent* event)

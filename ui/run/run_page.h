@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/common/background_job.h"
 #include "ui/session/run_history.h"
 #include "ui/session/workspace.h"
 
@@ -10,7 +11,6 @@
 #include <QWidget>
 
 #include <optional>
-#include <thread>
 #include <vector>
 
 class QGridLayout;
@@ -35,7 +35,7 @@ class ValueChart;
 class RunPage : public QWidget {
     Q_OBJECT
 public:
-    RunPage(Workspace* lab, RunHistory* history, QWidget* parent = nullptr);
+    RunPage(Workspace* workspace, RunHistory* history, QWidget* parent = nullptr);
     ~RunPage() override;
 
     [[nodiscard]] ClusterMap* map() const { return m_map; }
@@ -61,7 +61,6 @@ Q_SIGNALS:
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
-    void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
@@ -85,7 +84,7 @@ private:
     void applyTheme();
     void updateLayout();
 
-    Workspace* m_lab;
+    Workspace* m_workspace;
     RunHistory* m_history;
     /// The faults planned when the displayed run ended; nullopt until it has ended.
     std::optional<std::vector<gossip::Fault>> m_faultsAtRunEnd;
@@ -111,9 +110,8 @@ private:
     DivergenceChart* m_divergence;
     DetailDrawer* m_drawer;
     FaultStrip* m_strip;
-    QTimer m_hintTimer;  ///< While this timer is active, the status label shows a hint.
-    /// Loads the sample images. Declared last, so that it is joined before the other members are destroyed.
-    std::jthread m_imageLoader;
+    QTimer m_hintTimer;           ///< While this timer is active, the status label shows a hint.
+    BackgroundJob m_imageLoader;  ///< Loads the sample images.
 };
 
 }  // namespace gossip::ui
