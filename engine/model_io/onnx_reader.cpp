@@ -9,8 +9,6 @@
 #include <algorithm>
 #include <cmath>
 #include <cstring>
-#include <functional>
-#include <numeric>
 #include <utility>
 
 namespace gossip::exporters {
@@ -130,24 +128,6 @@ void readMetadataEntry(std::string_view message, Metadata& metadata)
     metadata[std::string(key)] = value;
 }
 
-/// Returns the dimensions of all parameter tensors of \p layers.
-std::vector<std::vector<int>> expectedTensorDims(const std::vector<LayerSpec>& layers,
-                                                 const std::vector<nn::LayerShape>& shapes)
-{
-    std::vector<std::vector<int>> dims;
-    for (std::size_t i = 0; i < layers.size(); ++i) {
-        const LayerSpec& layer = layers[i];
-        if (layer.kind == LayerKind::convolution) {
-            dims.push_back({layer.filters, shapes[i].in.channels, layer.kernel, layer.kernel});
-            dims.push_back({layer.filters});
-        } else if (layer.kind == LayerKind::linear) {
-            dims.push_back({layer.units, int(shapes[i].in.size())});
-            dims.push_back({layer.units});
-        }
-    }
-    return dims;
-}
-
 /// Returns true if the layers, classes and parameters are consistent and within the size limits of a run.
 bool isConsistentModel(const TrainedModel& model)
 {
@@ -158,10 +138,7 @@ bool isConsistentModel(const TrainedModel& model)
         std::size_t(full.height) > nn::kMaxActivations / std::size_t(full.width)) {
         return false;
     }
-    const std::size_t parameters = std::accumulate(
-        shapes->begin(), shapes->end(), std::size_t{0},
-        [](std::size_t sum, const nn::LayerShape& shape) { return sum + shape.weights + shape.biases; });
-    return model.dims == expectedTensorDims(model.layers, *shapes) && model.parameters.size() == parameters &&
+    return hasParameters(model, nn::parameterShapes(*shapes)) &&
            std::size_t(shapes->back().out.channels) == model.classNames.size();
 }
 

@@ -3,16 +3,15 @@
 
 #include "core/version.h"
 #include "model_io/onnx_metadata.h"
+#include "nn/shapes.h"
 
 #include <onnx/checker.h>
 #include <onnx/onnx_pb.h>
 #include <onnx/shape_inference/implementation.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <exception>
-#include <functional>
-#include <numeric>
-#include <optional>
 #include <span>
 #include <utility>
 
@@ -41,8 +40,8 @@ public:
         : m_graph(graph),
           m_model(model),
           m_current(model.isTable ? kTableInputName : kImageInputName),
-          m_shape(model.input),
-          m_flat(model.isTable)
+          m_flat(model.isTable),
+          m_remaining(model.parameters)
     {}
 
     Result<void> build();
@@ -51,29 +50,18 @@ private:
     void addInputsAndOutputs();
     void addCenterCrop();
     void addNormalization();
-    Result<void> addLayer(const LayerSpec& layer);
-    Result<void> addLinear(const LayerSpec& layer);
-    Result<void> addConvolution(const LayerSpec& layer);
-    Result<void> addPooling(const LayerSpec& layer);
-    bool applyWindowToShape(int kernel, int stride, int padding);
+    void addLayer(const LayerSpec& layer, const nn::LayerShape& shape);
     void flattenOnce();
 
-    onnx::NodeProto& addNode(const char* type, std::initializer_list<std::string> constants = {});
+    onnx::NodeProto& addNode(const char* type, const std::vector<std::string>& constants = {});
     void addInitializer(const std::string& name, const Dims& dims, std::span<const float> values);
     void addInitializer(const std::string& name, const Dims& values);
-    /// Adds the next weight and bias tensors as initializers, after checking them against the shape \p weight. Returns
-    /// their names.
-    Result<std::pair<std::string, std::string>> addParameters(const Dims& weight);
-    std::optional<std::span<const float>> nextTensor(const Dims& dims);
 
     onnx::GraphProto& m_graph;
     const TrainedModel& m_model;
-    std::string m_current;     // Name of the latest node's output.
-    ImageShape m_shape;        // Shape of that output for one sample; values × 1 × 1 once flattened.
-    bool m_flat;               // True once the output has the shape N × values.
-    std::size_t m_tensor = 0;  // Index of the next parameter tensor.
-    std::size_t m_offset = 0;  // Offset of that tensor in the parameters.
-    int m_layer = 0;
+    std::string m_current;               // Name of the latest node's output.
+    bool m_flat;                         // True once the output has the shape N × values.
+    std::span<const float> m_remaining;  // The parameters of the layers that have not been added yet.
 };
 
 void addAttribute(onnx::NodeProto& node, const char* name, std::int64_t value)
@@ -106,7 +94,7 @@ void declareFloatTensor(onnx::ValueInfoProto& value, const char* name, const Dim
     }
 }
 
-onnx::NodeProto& GraphBuilder::addNode(const char* type, std::initializer_list<std::string> constants)
+onnx::NodeProto& GraphBuilder::addNode(const char* type, const std::vector<std::string>& constants)
 {
     onnx::NodeProto& node = *m_graph.add_node();
     node.set_op_type(type);
@@ -138,34 +126,6 @@ void GraphBuilder::addInitializer(const std::string& name, const Dims& values)
     tensor.set_data_type(onnx::TensorProto::INT64);
     tensor.add_dims(std::int64_t(values.size()));
     tensor.mutable_int64_data()->Add(values.begin(), values.end());
-}
-
-std::optional<std::span<const float>> GraphBuilder::nextTensor(const Dims& dims)
-{
-    if (m_tensor >= m_model.dims.size() || Dims(m_model.dims[m_tensor].begin(), m_model.dims[m_tensor].end()) != dims) {
-        return std::nullopt;
-    }
-    const auto count = std::size_t(std::accumulate(dims.begin(), dims.end(), std::int64_t{1}, std::multiplies<>()));
-    if (m_offset + count > m_model.parameters.size()) {
-        return std::nullopt;
-    }
-    const std::span<const float> values(m_model.parameters.data() + m_offset, count);
-    ++m_tensor;
-    m_offset += count;
-    return values;
-}
-
-Result<std::pair<std::string, std::string>> GraphBuilder::addParameters(const Dims& weight)
-{
-    const std::string prefix = "layer" + std::to_string(m_layer);
-    const auto weights = nextTensor(weight);
-    const auto biases = weights ? nextTensor({weight[0]}) : std::nullopt;
-    if (!biases) {
-        return onnxExportError("the parameters of layer " + std::to_string(m_layer) + " do not fit its shape");
-    }
-    addInitializer(prefix + ".weight", weight, *weights);
-    addInitializer(prefix + ".bias", {weight[0]}, *biases);
-    return std::pair(prefix + ".weight", prefix + ".bias");
 }
 
 void GraphBuilder::addInputsAndOutputs()
@@ -206,85 +166,33 @@ void GraphBuilder::flattenOnce()
 {
     if (!std::exchange(m_flat, true)) {
         addAttribute(addNode("Flatten"), "axis", 1);
-        m_shape = {int(m_shape.size()), 1, 1};
     }
 }
 
-Result<void> GraphBuilder::addLinear(const LayerSpec& layer)
+void GraphBuilder::addLayer(const LayerSpec& layer, const nn::LayerShape& shape)
 {
-    flattenOnce();
-    const auto names = addParameters({layer.units, m_shape.channels});
-    GOSSIP_TRY(names);
-    addAttribute(addNode("Gemm", {names->first, names->second}), "transB", 1);
-    m_shape.channels = layer.units;
-    return {};
-}
-
-/// Updates the current shape for a sliding window. Returns false if the window does not fit.
-bool GraphBuilder::applyWindowToShape(int kernel, int stride, int padding)
-{
-    const int height = m_shape.height + 2 * padding - kernel;
-    const int width = m_shape.width + 2 * padding - kernel;
-    if (m_flat || kernel < 1 || stride < 1 || height < 0 || width < 0) {
-        return false;
-    }
-    m_shape.height = height / stride + 1;
-    m_shape.width = width / stride + 1;
-    return true;
-}
-
-Result<void> GraphBuilder::addConvolution(const LayerSpec& layer)
-{
-    const auto names = addParameters({layer.filters, m_shape.channels, layer.kernel, layer.kernel});
-    GOSSIP_TRY(names);
-    if (!applyWindowToShape(layer.kernel, layer.stride, layer.padding)) {
-        return onnxExportError("layer " + std::to_string(m_layer) + " does not fit its input");
-    }
-    onnx::NodeProto& node = addNode("Conv", {names->first, names->second});
-    addAttribute(node, "kernel_shape", Dims(2, layer.kernel));
-    addAttribute(node, "strides", Dims(2, layer.stride));
-    addAttribute(node, "pads", Dims(4, layer.padding));
-    m_shape.channels = layer.filters;
-    return {};
-}
-
-Result<void> GraphBuilder::addPooling(const LayerSpec& layer)
-{
-    const int stride = layer.stride > 0 ? layer.stride : layer.kernel;
-    if (!applyWindowToShape(layer.kernel, stride, layer.padding)) {
-        return onnxExportError("layer " + std::to_string(m_layer) + " does not fit its input");
-    }
-    const bool average = layer.kind == LayerKind::averagePool;
-    onnx::NodeProto& node = addNode(average ? "AveragePool" : "MaxPool");
-    addAttribute(node, "kernel_shape", Dims(2, layer.kernel));
-    addAttribute(node, "strides", Dims(2, stride));
-    addAttribute(node, "pads", Dims(4, layer.padding));
-    if (average) {
-        addAttribute(node, "count_include_pad", 1);
-    }
-    return {};
-}
-
-Result<void> GraphBuilder::addLayer(const LayerSpec& layer)
-{
-    switch (layer.kind) {
-    case LayerKind::linear:
-        return addLinear(layer);
-    case LayerKind::convolution:
-        return addConvolution(layer);
-    case LayerKind::relu:
-        addNode("Relu");
-        break;
-    case LayerKind::maxPool:
-    case LayerKind::averagePool:
-        return addPooling(layer);
-    case LayerKind::flatten:
+    const nn::LayerDescriptor& descriptor = nn::descriptorOf(layer.kind);
+    if (descriptor.input == nn::LayerInput::flat) {
         flattenOnce();
-        break;
-    case LayerKind::dropout:
-        break;  // Dropout is active only during training.
     }
-    return {};
+    std::vector<std::string> names;
+    for (const nn::ParameterShape& parameter : shape.parameters) {
+        addInitializer(parameter.name, Dims(parameter.dims.begin(), parameter.dims.end()),
+                       m_remaining.first(parameter.count()));
+        m_remaining = m_remaining.subspan(parameter.count());
+        names.push_back(parameter.name);
+    }
+    if (descriptor.onnx.type == nullptr) {
+        return;
+    }
+    onnx::NodeProto& node = addNode(descriptor.onnx.type, names);
+    for (const nn::OnnxAttribute& attribute : descriptor.onnx.attributes) {
+        if (attribute.member != nullptr) {
+            addAttribute(node, attribute.name, Dims(std::size_t(attribute.repeats), layer.*attribute.member));
+        } else {
+            addAttribute(node, attribute.name, attribute.value);
+        }
+    }
 }
 
 Result<void> GraphBuilder::build()
@@ -298,18 +206,19 @@ Result<void> GraphBuilder::build()
     if (full.channels != cropped.channels || full.height < cropped.height || full.width < cropped.width) {
         return onnxExportError("its first layer takes more than the pictures hold");
     }
+    const auto shapes = nn::layerShapes(m_model.layers, cropped);
+    if (!shapes) {
+        return onnxExportError(shapes.error().str());
+    }
+    if (!hasParameters(m_model, nn::parameterShapes(*shapes))) {
+        return onnxExportError("its parameters do not fit its layers");
+    }
     addInputsAndOutputs();
     addCenterCrop();
     addNormalization();
-    for (const LayerSpec& layer : m_model.layers) {
-        const Result<void> added = addLayer(layer);
-        GOSSIP_TRY(added);
-        ++m_layer;
+    for (std::size_t i = 0; i < shapes->size(); ++i) {
+        addLayer(nn::withDefaults(m_model.layers[i]), (*shapes)[i]);
     }
-    if (m_tensor != m_model.dims.size() || m_offset != m_model.parameters.size()) {
-        return onnxExportError("it has more parameters than its layers take");
-    }
-    flattenOnce();
     m_graph.mutable_node()->rbegin()->set_output(0, kLogitsOutputName);
     m_current = kLogitsOutputName;
     onnx::NodeProto& softmax = addNode("Softmax");
@@ -319,6 +228,12 @@ Result<void> GraphBuilder::build()
 }
 
 }  // namespace
+
+bool hasParameters(const TrainedModel& model, const std::vector<nn::ParameterShape>& expected)
+{
+    return std::ranges::equal(model.dims, expected, {}, {}, &nn::ParameterShape::dims) &&
+           model.parameters.size() == nn::totalCount(expected);
+}
 
 Result<std::string> toOnnx(const TrainedModel& model)
 {

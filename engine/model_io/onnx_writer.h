@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "nn/layer_descriptor.h"
+
 #include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
 #include <gossip/metrics/inspection.h>
@@ -26,6 +28,9 @@ struct TrainedModel {
     std::string preprocessing;  ///< Dataset::preprocessing. Empty unless the model was trained on a user dataset.
     InspectionRule inspection;  ///< Its good class is empty if there is no rule.
 };
+
+/// Returns true if the dimensions and the number of the model's parameters are those of \p expected.
+bool hasParameters(const TrainedModel& model, const std::vector<nn::ParameterShape>& expected);
 
 /// Serializes the model as ONNX (opset 13). The input "pictures" holds N×C×H×W floats from 0 to 255, with a dynamic N;
 /// for tables it is "rows", N×columns. The center crop and the normalization are part of the graph. The outputs are

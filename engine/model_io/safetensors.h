@@ -10,8 +10,8 @@
 namespace gossip::exporters {
 
 /// Serializes the model as safetensors, with the same tensor names ("layer0.weight") and metadata as the ONNX file. The
-/// tensors are f32 in PyTorch layout.
-std::string toSafetensors(const TrainedModel& model);
+/// tensors are f32 in PyTorch layout. Fails if the layers do not fit the input.
+Result<std::string> toSafetensors(const TrainedModel& model);
 
 /// Atomically writes the model to \p path: as safetensors if the extension is .safetensors, and otherwise as ONNX.
 Result<void> writeModel(const TrainedModel& model, const std::string& path);

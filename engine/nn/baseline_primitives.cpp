@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nn/baseline_primitives.h"
 
+#include "nn/layers/pooling.h"
 #include "nn/shapes.h"
 
 namespace gossip::nn {
@@ -43,30 +44,34 @@ public:
 
 private:
     [[nodiscard]] bool isTraining() const { return m_pass == Pass::training; }
-    [[nodiscard]] bool isRelu(std::size_t i) const { return i < m_specs.size() && m_specs[i].kind == LayerKind::relu; }
+    [[nodiscard]] BaselinePrimitive primitiveAt(std::size_t i) const
+    {
+        return i < m_specs.size() ? descriptorOf(m_specs[i].kind).baseline : BaselinePrimitive::none;
+    }
+    [[nodiscard]] bool isRelu(std::size_t i) const { return primitiveAt(i) == BaselinePrimitive::relu; }
+    [[nodiscard]] bool isMaxPooling(std::size_t i) const { return primitiveAt(i) == BaselinePrimitive::maxPooling; }
     [[nodiscard]] bool isPooling(std::size_t i) const
     {
-        return i < m_specs.size() &&
-               (m_specs[i].kind == LayerKind::maxPool || m_specs[i].kind == LayerKind::averagePool);
+        return isMaxPooling(i) || primitiveAt(i) == BaselinePrimitive::averagePooling;
     }
 
     void append(ProgramBuilder& builder, std::size_t i)
     {
-        switch (m_specs[i].kind) {
-        case LayerKind::convolution:
+        switch (primitiveAt(i)) {
+        case BaselinePrimitive::convolution:
             convolution(builder, i);
             break;
-        case LayerKind::linear:
+        case BaselinePrimitive::innerProduct:
             product(builder, i);
             break;
-        case LayerKind::relu:
+        case BaselinePrimitive::relu:
             relu(builder, i);
             break;
-        case LayerKind::maxPool:
-        case LayerKind::averagePool:
+        case BaselinePrimitive::maxPooling:
+        case BaselinePrimitive::averagePooling:
             pooling(builder, i);
             break;
-        default:
+        case BaselinePrimitive::none:
             break;
         }
     }
@@ -171,7 +176,7 @@ private:
     /// cheapest, which is after the pooling if one follows.
     void relu(ProgramBuilder& builder, std::size_t i)
     {
-        if (i == 0 || (m_specs[i - 1].kind != LayerKind::convolution && m_specs[i - 1].kind != LayerKind::linear)) {
+        if (i == 0 || !descriptorOf(m_specs[i - 1].kind).canFuseRelu) {
             const auto forward = reluForward(builder.engine(), m_pass, m_layout);
             run<dnnl::eltwise_forward>(builder, forward, {{DNNL_ARG_SRC, m_layout}, {DNNL_ARG_DST, m_layout}});
         }
@@ -197,13 +202,13 @@ private:
 
     [[nodiscard]] dnnl::pooling_forward::primitive_desc poolingOf(ProgramBuilder& builder, std::size_t i) const
     {
-        const auto describe = m_specs[i].kind == LayerKind::maxPool ? maxPoolingForward : averagePoolingForward;
+        const auto describe = isMaxPooling(i) ? maxPoolingForward : averagePoolingForward;
         return describe(builder.engine(), poolingSizes(i), m_pass, m_layout);
     }
 
     void pooling(ProgramBuilder& builder, std::size_t i)
     {
-        const bool isMax = m_specs[i].kind == LayerKind::maxPool;
+        const bool isMax = isMaxPooling(i);
         const auto forward = poolingOf(builder, i);
         const bool hasOrigins = isMax && isTraining();
         PrimitiveArguments arguments{{DNNL_ARG_SRC, allocateRetained(builder, m_layout)},

@@ -3,12 +3,12 @@
 
 namespace gossip::nn {
 
-Tensor ParameterTable::add(const std::string& name, const std::vector<int>& dims, int fanIn, const Layout& layout)
+Tensor ParameterTable::add(const ParameterShape& shape, const Layout& layout)
 {
     constexpr std::size_t kFloatsPerCacheLine = 16;
     Parameter parameter;
     parameter.layout = layout;
-    parameter.view = {name, dims, m_floats, layout.get_size() / sizeof(float), fanIn};
+    parameter.view = {shape.name, shape.dims, m_floats, layout.get_size() / sizeof(float), shape.fanIn};
     m_floats += (parameter.view.storage + kFloatsPerCacheLine - 1) / kFloatsPerCacheLine * kFloatsPerCacheLine;
     m_all.push_back(parameter);
     return {layout, {MemoryRegion::parameters, parameter.view.offset * sizeof(float)}, nullptr};

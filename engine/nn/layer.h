@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "nn/layer_descriptor.h"
 #include "nn/program.h"
 
+#include <cstdint>
+#include <memory>
 #include <string>
 
 namespace gossip::nn {
@@ -28,10 +31,10 @@ public:
 class ParameterTable {
 public:
     /// Reserves space for a parameter tensor.
-    /// \param dims  the logical dimensions shown to users. \p layout holds the same values but may have other
-    /// dimensions; for example, a linear layer that reads images uses [out][C][H][W].
-    /// \return the tensor in the parameter array; gradientOf() gives the matching tensor in the gradient array
-    Tensor add(const std::string& name, const std::vector<int>& dims, int fanIn, const Layout& layout);
+    /// \param layout  holds the values of \p shape but may have other dimensions; for example, a linear layer that
+    /// reads images uses [out][C][H][W]. \return the tensor in the parameter array; gradientOf() gives the matching
+    /// tensor in the gradient array
+    Tensor add(const ParameterShape& shape, const Layout& layout);
     [[nodiscard]] const std::vector<Parameter>& all() const { return m_all; }
     [[nodiscard]] std::size_t floats() const { return m_floats; }
 
@@ -39,6 +42,30 @@ private:
     std::vector<Parameter> m_all;
     std::size_t m_floats = 0;
 };
+
+/// Counts the Philox blocks that the dropout layers use in one training step. Each layer reserves its own range.
+struct DropoutCounter {
+    std::uint64_t blocksPerStep = 0;
+};
+
+/// The arguments from which a Layer is constructed.
+struct LayerArguments {
+    std::string name;  ///< "layer0", "layer1", …
+    LayerSpec spec;
+    LayerShape shape;
+    /// True for both layers of a fused pair: the first also applies the ReLU, and the ReLU layer provides only the
+    /// backward pass.
+    bool isReluFused;
+    ParameterTable& table;  ///< Outlives the layer.
+    std::shared_ptr<DropoutCounter> dropoutCounter;
+};
+
+/// The LayerDescriptor::make function of the layer class \p T.
+template <class T>
+std::unique_ptr<Layer> makeLayer(const LayerArguments& arguments)
+{
+    return std::make_unique<T>(arguments);
+}
 
 /// Returns the gradient tensor that matches a parameter tensor from ParameterTable::add().
 inline Tensor gradientOf(const Tensor& parameter)

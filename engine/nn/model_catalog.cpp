@@ -136,24 +136,14 @@ std::string knownModels()
     return names;
 }
 
-/// Inserts a flatten layer before the first linear layer if the list has none there.
+/// Inserts a flatten layer before the first layer that reads a flat vector if the list has none there.
 void insertFlatten(std::vector<LayerSpec>& layers)
 {
-    const auto isEither = [](const LayerSpec& layer) {
-        return layer.kind == LayerKind::linear || layer.kind == LayerKind::flatten;
-    };
-    const auto first = std::find_if(layers.begin(), layers.end(), isEither);
-    if (first != layers.end() && first->kind == LayerKind::linear) {
+    const auto first = std::find_if(layers.begin(), layers.end(), [](const LayerSpec& layer) {
+        return nn::descriptorOf(layer.kind).input == nn::LayerInput::flat;
+    });
+    if (first != layers.end() && first->kind != LayerKind::flatten) {
         layers.insert(first, layerOfKind(LayerKind::flatten));
-    }
-}
-
-void resolvePoolingStrides(std::vector<LayerSpec>& layers)
-{
-    for (LayerSpec& layer : layers) {
-        if (layer.kind == LayerKind::maxPool || layer.kind == LayerKind::averagePool) {
-            layer.stride = nn::poolingStride(layer);
-        }
     }
 }
 
@@ -191,20 +181,15 @@ Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageS
         layers.back().units = classes;
     }
     insertFlatten(layers);
-    resolvePoolingStrides(layers);
+    std::transform(layers.begin(), layers.end(), layers.begin(), nn::withDefaults);
     GOSSIP_TRY(nn::layerShapes(layers, input));
     return layers;
 }
 
 std::size_t parameterCount(const std::vector<LayerSpec>& layers, const ImageShape& input)
 {
-    std::size_t count = 0;
-    if (const auto shapes = nn::layerShapes(layers, input)) {
-        for (const nn::LayerShape& shape : *shapes) {
-            count += shape.weights + shape.biases;
-        }
-    }
-    return count;
+    const auto shapes = nn::layerShapes(layers, input);
+    return shapes ? nn::totalCount(nn::parameterShapes(*shapes)) : 0;
 }
 
 }  // namespace gossip

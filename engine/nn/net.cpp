@@ -2,14 +2,10 @@
 #include "nn/net.h"
 
 #include "core/checksum.h"
-#include "nn/layers/convolution.h"
 #include "nn/layers/cross_entropy.h"
-#include "nn/layers/dropout.h"
 #include "nn/layers/fused_convolution.h"
-#include "nn/layers/linear.h"
-#include "nn/layers/pooling.h"
-#include "nn/layers/relu.h"
 #include "nn/net_impl.h"
+#include "nn/shapes.h"
 
 #include <gossip/core/aligned.h>
 #include <gossip/core/philox.h>
@@ -34,12 +30,7 @@ struct IndexedLayer {
 };
 using Layers = std::vector<IndexedLayer>;
 
-bool isProduct(LayerKind kind)
-{
-    return kind == LayerKind::linear || kind == LayerKind::convolution;
-}
-
-/// Creates the Layer objects of a network. A ReLU after a convolution or linear layer is fused into it. If max pooling
+/// Creates the Layer objects of a network. A ReLU is fused into the layer before it if that can fuse it. If max pooling
 /// follows, the backward ReLU moves after the pooling, where the tensors are smaller. This is valid because a maximum
 /// is positive exactly when the value it came from is.
 class LayerFactory {
@@ -72,38 +63,30 @@ private:
         return i < m_specs.size() && m_specs[i].kind == kind;
     }
 
-    void add(std::size_t index, std::unique_ptr<Layer> layer) { m_layers.push_back({int(index), std::move(layer)}); }
+    void add(std::size_t i, bool isReluFused)
+    {
+        if (const auto create = descriptorOf(m_specs[i].kind).make) {
+            m_layers.push_back({int(i), create({"layer" + std::to_string(i), m_specs[i], m_shapes[i], isReluFused,
+                                                m_table, m_counter})});
+        }
+    }
 
+    /// Adds layer \p i and the layers that are fused with it, and advances \p i to the last of them.
     void append(std::size_t& i)
     {
-        const LayerSpec& spec = m_specs[i];
-        const std::string name = "layer" + std::to_string(i);
-        if (spec.kind == LayerKind::convolution && m_usesFusedConvolutions) {
+        if (isKindAt(i, LayerKind::convolution) && m_usesFusedConvolutions) {
             appendFusedConvolution(i);
-        } else if (isProduct(spec.kind)) {
-            const bool fuses = isKindAt(i + 1, LayerKind::relu);
-            if (spec.kind == LayerKind::linear) {
-                add(i, std::make_unique<Linear>(name, spec, m_shapes[i], fuses, m_table));
-            } else {
-                add(i, std::make_unique<Convolution>(name, spec, m_shapes[i], fuses, m_table));
+            return;
+        }
+        const bool fuses = descriptorOf(m_specs[i].kind).canFuseRelu && isKindAt(i + 1, LayerKind::relu);
+        add(i, fuses);
+        if (fuses) {
+            const std::size_t relu = ++i;
+            if (isKindAt(i + 1, LayerKind::maxPool)) {
+                add(++i, false);
             }
-            if (fuses) {
-                const std::size_t relu = ++i;
-                if (isKindAt(i + 1, LayerKind::maxPool)) {
-                    ++i;
-                    add(i, std::make_unique<MaxPooling>(m_specs[i], m_shapes[i]));
-                }
-                add(relu, std::make_unique<Relu>(true));
-            }
-        } else if (spec.kind == LayerKind::relu) {
-            add(i, std::make_unique<Relu>(false));
-        } else if (spec.kind == LayerKind::dropout) {
-            add(i, std::make_unique<Dropout>(spec.rate, m_counter));
-        } else if (spec.kind == LayerKind::maxPool) {
-            add(i, std::make_unique<MaxPooling>(spec, m_shapes[i]));
-        } else if (spec.kind == LayerKind::averagePool) {
-            add(i, std::make_unique<AveragePooling>(spec, m_shapes[i]));
-        }  // Flatten needs no step, because linear layers read images in place.
+            add(relu, true);
+        }
     }
 
     void appendFusedConvolution(std::size_t& i)
@@ -122,7 +105,8 @@ private:
         parts.out = m_shapes[i].out;
         std::fill(m_computedBy.begin() + std::ptrdiff_t(first), m_computedBy.begin() + std::ptrdiff_t(i + 1),
                   int(first));
-        add(first, std::make_unique<FusedConvolution>("layer" + std::to_string(first), parts, m_table));
+        m_layers.push_back(
+            {int(first), std::make_unique<FusedConvolution>("layer" + std::to_string(first), parts, m_table)});
     }
 
     const std::vector<LayerSpec>& m_specs;

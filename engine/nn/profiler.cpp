@@ -3,6 +3,7 @@
 
 #include "nn/baseline_primitives.h"
 #include "nn/executor.h"
+#include "nn/layer_descriptor.h"
 
 #include <gossip/core/philox.h>
 #include <gossip/spec/scenario.h>
@@ -93,12 +94,6 @@ private:
     std::unique_ptr<BoundProgram> m_bound;
     std::vector<ProgramStepTime> m_times;
 };
-
-bool countsTowardLimit(LayerKind kind)
-{
-    return kind == LayerKind::convolution || kind == LayerKind::linear || kind == LayerKind::relu ||
-           kind == LayerKind::maxPool || kind == LayerKind::averagePool;
-}
 
 bool isReorder(const Step& step)
 {
@@ -191,7 +186,7 @@ std::vector<PassTime> Profiler::times() const
         const Candidate& candidate = candidates[row];
         time.layer = int(row / 2);
         time.isBackward = row % 2 == 1;
-        if (candidate.asUsed > 0.0 && countsTowardLimit(m_impl->layers[row / 2].kind)) {
+        if (candidate.asUsed > 0.0 && descriptorOf(m_impl->layers[row / 2].kind).baseline != BaselinePrimitive::none) {
             const bool isFree = candidate.free > 0.0 && candidate.free < candidate.asUsed;
             time.limit = isFree ? candidate.free : candidate.asUsed;
             time.fastest = isFree                ? FastestKernel::oneDnnAnyLayout

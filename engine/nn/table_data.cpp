@@ -2,6 +2,7 @@
 #include <gossip/nn/table_data.h>
 
 #include "data/augment.h"
+#include "nn/layer_descriptor.h"
 
 #include <gossip/nn/model_catalog.h>
 
@@ -15,8 +16,7 @@ namespace {
 
 bool isSpatialLayer(const LayerSpec& layer)
 {
-    return layer.kind == LayerKind::convolution || layer.kind == LayerKind::maxPool ||
-           layer.kind == LayerKind::averagePool;
+    return nn::descriptorOf(layer.kind).input == nn::LayerInput::image;
 }
 
 bool supportsTabularData(const ModelInfo& model)

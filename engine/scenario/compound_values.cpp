@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "scenario/compound_values.h"
 
-#include "spec/enum_names.h"
+#include "nn/layer_descriptor.h"
 
 #include <gossip/core/philox.h>
 #include <gossip/core/utf8.h>
@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cmath>
 #include <set>
+#include <variant>
 
 namespace gossip::scenario {
 
@@ -16,86 +17,62 @@ namespace {
 
 constexpr std::size_t kMaxScheduleEpochs = 100;
 
-/// An integer key of a layer, with the LayerSpec member that it sets and its valid range.
-struct LayerKey {
-    const char* name;
-    int LayerSpec::*member;
-    double minimum;
-    double maximum;
-};
-
-std::vector<LayerKey> layerKeys(LayerKind kind)
-{
-    const LayerKey kernel{"kernel", &LayerSpec::kernel, 1, 64};
-    const LayerKey padding{"padding", &LayerSpec::padding, 0, 64};
-    switch (kind) {
-    case LayerKind::linear:
-        return {{"units", &LayerSpec::units, 1, 65536}};
-    case LayerKind::convolution:
-        return {{"filters", &LayerSpec::filters, 1, 4096}, kernel, {"stride", &LayerSpec::stride, 1, 64}, padding};
-    case LayerKind::maxPool:
-    case LayerKind::averagePool:
-        return {kernel, {"stride", &LayerSpec::stride, 0, 64}, padding};
-    default:
-        return {};
-    }
-}
-
-bool isPooling(LayerKind kind)
-{
-    return kind == LayerKind::maxPool || kind == LayerKind::averagePool;
-}
-
 Json writeLayer(const LayerSpec& layer)
 {
-    Json json{{"kind", nameOf(layer.kind)}};
-    for (const LayerKey& key : layerKeys(layer.kind)) {
-        json[key.name] = layer.*key.member;
-    }
-    if (layer.kind == LayerKind::dropout) {
-        json["rate"] = layer.rate;
+    const nn::LayerDescriptor& descriptor = nn::descriptorOf(layer.kind);
+    Json json{{"kind", descriptor.name}};
+    for (const nn::LayerField& field : descriptor.fields) {
+        std::visit([&](auto member) { json[field.key] = layer.*member; }, field.member);
     }
     return json;
+}
+
+Result<const nn::LayerDescriptor*> readLayerKind(const Json& name, const std::string& path)
+{
+    std::vector<std::string> allowed;
+    for (const nn::LayerDescriptor& descriptor : nn::layerDescriptors()) {
+        if (name == descriptor.name) {
+            return &descriptor;
+        }
+        allowed.emplace_back(descriptor.name);
+    }
+    return notAllowed(path, name, allowed);
 }
 
 Result<void> readLayerValue(const Json& value, const std::string& path, const std::string& name, LayerSpec& layer)
 {
     std::vector<std::string> allowed{"kind"};
-    for (const LayerKey& key : layerKeys(layer.kind)) {
-        allowed.emplace_back(key.name);
-        if (name != key.name) {
+    for (const nn::LayerField& field : nn::descriptorOf(layer.kind).fields) {
+        allowed.emplace_back(field.key);
+        if (name != field.key) {
             continue;
         }
-        const Result<std::int64_t> number = readInteger(value, pathTo(path, name), key.minimum, key.maximum);
-        GOSSIP_TRY(number);
-        layer.*key.member = static_cast<int>(*number);
+        if (const auto* member = std::get_if<int LayerSpec::*>(&field.member)) {
+            const Result<std::int64_t> number = readInteger(value, pathTo(path, name), field.minimum, field.maximum);
+            GOSSIP_TRY(number);
+            layer.*(*member) = static_cast<int>(*number);
+        } else {
+            const Result<double> number = readNumber(value, pathTo(path, name), field.minimum, field.maximum);
+            GOSSIP_TRY(number);
+            layer.*std::get<double LayerSpec::*>(field.member) = *number;
+        }
         return {};
     }
-    if (layer.kind != LayerKind::dropout || name != "rate") {
-        if (layer.kind == LayerKind::dropout) {
-            allowed.emplace_back("rate");
-        }
-        return unknownKey(pathTo(path, name), name, allowed);
-    }
-    const Result<double> rate = readNumber(value, pathTo(path, name), 0.0, 0.99);
-    GOSSIP_TRY(rate);
-    layer.rate = *rate;
-    return {};
+    return unknownKey(pathTo(path, name), name, allowed);
 }
 
 Result<LayerSpec> readLayer(const Json& json, const std::string& path)
 {
     GOSSIP_TRY(requireObject(json, path));
-    const Json kindName = json.value("kind", Json());
-    const std::optional<LayerKind> kind =
-        kindName.is_string() ? enumFromName<LayerKind>(kindName.get<std::string>()) : std::nullopt;
-    if (!kind) {
-        return notAllowed(pathTo(path, "kind"), kindName, allEnumNames<LayerKind>());
-    }
+    const auto kind = readLayerKind(json.value("kind", Json()), pathTo(path, "kind"));
+    GOSSIP_TRY(kind);
+    const nn::LayerDescriptor& descriptor = **kind;
     LayerSpec layer;
-    layer.kind = *kind;
-    if (isPooling(*kind)) {
-        layer.stride = 0;
+    layer.kind = descriptor.kind;
+    for (const nn::LayerField& field : descriptor.fields) {
+        if (field.defaultsTo != nullptr) {
+            layer.*std::get<int LayerSpec::*>(field.member) = 0;
+        }
     }
     for (const auto& [name, value] : json.items()) {
         if (name == "kind") {
@@ -103,22 +80,19 @@ Result<LayerSpec> readLayer(const Json& json, const std::string& path)
         }
         GOSSIP_TRY(readLayerValue(value, path, name, layer));
     }
-    for (const LayerKey& key : layerKeys(*kind)) {
-        if (layer.*key.member < key.minimum) {
-            return error(
-                GOSSIP_TEXT("%1: a layer of kind %2 needs this key; allowed: %3 to %4"),
-                {pathTo(path, key.name), nameOf(*kind), formatForError(key.minimum), formatForError(key.maximum)});
+    for (const nn::LayerField& field : descriptor.fields) {
+        const double value = std::visit([&](auto member) { return double(layer.*member); }, field.member);
+        if (value < field.minimum) {
+            return error(GOSSIP_TEXT("%1: a layer of kind %2 needs this key; allowed: %3 to %4"),
+                         {pathTo(path, field.key), descriptor.name, formatForError(field.minimum),
+                          formatForError(field.maximum)});
+        }
+        if (field.lessThan != nullptr && value >= layer.*field.lessThan) {
+            return outOfRange(pathTo(path, field.key), int(value), field.minimum, layer.*field.lessThan - 1);
         }
     }
-    // A stride of zero and a missing stride both mean "same as the kernel". Normalize both, so that a scenario survives
-    // a write/read round trip unchanged.
-    if (isPooling(*kind) && layer.stride == 0) {
-        layer.stride = layer.kernel;
-    }
-    if (isPooling(*kind) && layer.padding >= layer.kernel) {
-        return outOfRange(pathTo(path, "padding"), layer.padding, 0, layer.kernel - 1);
-    }
-    return layer;
+    // The defaults are spelled out, so that a scenario survives a write/read round trip unchanged.
+    return nn::withDefaults(layer);
 }
 
 Result<std::vector<double>> readNumberList(const Json& list, const std::string& path, double minimum, double maximum)

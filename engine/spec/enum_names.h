@@ -160,17 +160,6 @@ struct EnumNames<Evaluator> {
         {{Evaluator::observer, "observer"}, {Evaluator::local, "local"}}};
 };
 
-template <>
-struct EnumNames<LayerKind> {
-    static constexpr std::array<std::pair<LayerKind, const char*>, 7> kAll{{{LayerKind::linear, "linear"},
-                                                                            {LayerKind::convolution, "convolution"},
-                                                                            {LayerKind::relu, "relu"},
-                                                                            {LayerKind::maxPool, "max-pool"},
-                                                                            {LayerKind::averagePool, "average-pool"},
-                                                                            {LayerKind::flatten, "flatten"},
-                                                                            {LayerKind::dropout, "dropout"}}};
-};
-
 /// Returns the name of an enumerator, or an empty string if it has none.
 template <class E>
 std::string nameOf(E value)

@@ -1,16 +1,41 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nn/layers/convolution.h"
+#include "nn/kernels/product.h"
+#include "nn/layer_table.h"
 
 namespace gossip::nn {
+namespace {
 
-Convolution::Convolution(std::string name, const LayerSpec& spec, const LayerShape& shape, bool relu,
-                         ParameterTable& table)
-    : m_name(std::move(name)),
-      m_spec(spec),
-      m_shape(shape),
-      m_relu(relu),
-      m_table(table)
-{}
+/// Two-dimensional convolution (strictly, cross-correlation) with bias and optional fused ReLU, computed by oneDNN.
+class Convolution final : public Layer {
+public:
+    explicit Convolution(const LayerArguments& arguments)
+        : m_name(arguments.name),
+          m_spec(arguments.spec),
+          m_shape(arguments.shape),
+          m_relu(arguments.isReluFused),
+          m_table(arguments.table)
+    {}
+
+    Tensor forward(ProgramBuilder& builder, const Tensor& src) override;
+    Tensor backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc) override;
+    [[nodiscard]] bool hasParameters() const override { return true; }
+
+private:
+    [[nodiscard]] ProductShape sizes(const ProgramBuilder& builder, const Tensor& src) const;
+    Tensor forwardTraining(ProgramBuilder& builder, const Tensor& src);
+    void backwardWeights(ProgramBuilder& builder, const Tensor& diffDst);
+
+    std::string m_name;
+    LayerSpec m_spec;
+    LayerShape m_shape;
+    bool m_relu;
+    ParameterTable& m_table;
+    ProductParameters m_parameters;
+    dnnl::convolution_forward::primitive_desc m_forward;  ///< Descriptor of the training pass.
+    ProductShape m_sizes;                                 ///< Sizes of the training pass.
+    Layout m_srcLayout;                                   ///< Layout of the previous layer's output.
+    Tensor m_src;                                         ///< The input in the layout that the forward pass used.
+};
 
 ProductShape Convolution::sizes(const ProgramBuilder& builder, const Tensor& src) const
 {
@@ -48,10 +73,8 @@ Tensor Convolution::forwardTraining(ProgramBuilder& builder, const Tensor& src)
         builder.engine(), m_sizes, Pass::training, m_relu,
         {{anyLayout(m_sizes.src, m_sizes.type), anyLayout(m_sizes.weights, m_sizes.type), anyLayout(m_sizes.dst)}});
     builder.recordImplementation(m_name + " forward", m_forward.impl_info_str());
-    m_parameters.weights =
-        m_table.add(m_name + ".weight", {m_spec.filters, m_shape.in.channels, m_spec.kernel, m_spec.kernel},
-                    m_shape.fanIn, masterLayout(m_forward.weights_desc()));
-    m_parameters.bias = m_table.add(m_name + ".bias", {m_spec.filters}, m_shape.fanIn, plainLayout(m_sizes.bias));
+    m_parameters.weights = m_table.add(m_shape.parameters[0], masterLayout(m_forward.weights_desc()));
+    m_parameters.bias = m_table.add(m_shape.parameters[1], plainLayout(m_sizes.bias));
     m_srcLayout = src.layout;
     m_src = builder.reordered(src, m_forward.src_desc());
     return runForward<dnnl::convolution_forward>(builder, m_forward, m_src, m_parameters);
@@ -86,6 +109,34 @@ Tensor Convolution::backward(ProgramBuilder& builder, const Tensor& sums, bool w
                                                    {anySrc, anyWeights, anyLayout(m_sizes.dst, m_sizes.type)}});
     builder.recordImplementation(what, dataPass.impl_info_str());
     return runBackwardData<dnnl::convolution_backward_data>(builder, dataPass, diffDst, m_parameters);
+}
+
+Result<LayerShape> convolutionShape(const LayerContext& context)
+{
+    const LayerSpec& spec = context.spec;
+    GOSSIP_TRY(context.checkRange("filters", spec.filters, 1, kMaxChannels));
+    const Result<ImageShape> out = context.slideWindow(spec.filters, spec.kernel - 1);
+    GOSSIP_TRY(out);
+    return LayerShape{context.in, *out,
+                      context.weightAndBias({spec.filters, context.in.channels, spec.kernel, spec.kernel})};
+}
+
+}  // namespace
+
+LayerDescriptor convolutionDescriptor()
+{
+    return {.kind = LayerKind::convolution,
+            .name = "convolution",
+            .fields = {{"filters", &LayerSpec::filters, 1, 4096},
+                       {"kernel", &LayerSpec::kernel, 1, 64},
+                       {"stride", &LayerSpec::stride, 1, 64},
+                       {"padding", &LayerSpec::padding, 0, 64}},
+            .input = LayerInput::image,
+            .shape = convolutionShape,
+            .make = makeLayer<Convolution>,  // Where it is supported, the network uses FusedConvolution instead.
+            .canFuseRelu = true,
+            .baseline = BaselinePrimitive::convolution,
+            .onnx = onnxWindowOperator("Conv")};
 }
 
 }  // namespace gossip::nn

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nn/layers/dropout.h"
-
 #include "nn/kernels/simd.h"
+#include "nn/layer.h"
+#include "nn/layer_table.h"
 
 #include <gossip/core/philox.h>
 
@@ -95,9 +95,21 @@ private:
     std::size_t m_count;
 };
 
-}  // namespace
+/// Inverted dropout. Training zeroes each value with probability `rate` and divides the others by 1 − rate; inference
+/// does nothing. The mask is a pure function of the step's DropoutKey and the value's position in memory.
+class Dropout final : public Layer {
+public:
+    explicit Dropout(const LayerArguments& arguments) : m_rate(arguments.spec.rate), m_counter(arguments.dropoutCounter)
+    {}
 
-Dropout::Dropout(double rate, std::shared_ptr<DropoutCounter> counter) : m_rate(rate), m_counter(std::move(counter)) {}
+    Tensor forward(ProgramBuilder& builder, const Tensor& src) override;
+    Tensor backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc) override;
+
+private:
+    double m_rate;
+    std::shared_ptr<DropoutCounter> m_counter;  ///< Shared with the kernels; final once the network is compiled.
+    Tensor m_mask;
+};
 
 Tensor Dropout::forward(ProgramBuilder& builder, const Tensor& src)
 {
@@ -120,6 +132,27 @@ Tensor Dropout::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wa
     builder.addStep(std::make_shared<DropoutBackward>(m_mask, gradient));
     m_mask = {};
     return gradient;
+}
+
+Result<LayerShape> dropoutShape(const LayerContext& context)
+{
+    if (!(context.spec.rate >= 0.0 && context.spec.rate < 1.0)) {
+        return error(GOSSIP_TEXT("%1 is %2; allowed is 0 to less than 1 (the share of values dropped)."),
+                     {context.path("rate"), std::to_string(context.spec.rate)});
+    }
+    return LayerShape{context.in, context.in};
+}
+
+}  // namespace
+
+LayerDescriptor dropoutDescriptor()
+{
+    // There is no ONNX node, because dropout is active only during training.
+    return {.kind = LayerKind::dropout,
+            .name = "dropout",
+            .fields = {{"rate", &LayerSpec::rate, 0.0, 0.99}},
+            .shape = dropoutShape,
+            .make = makeLayer<Dropout>};
 }
 
 }  // namespace gossip::nn

@@ -115,9 +115,8 @@ Tensor FusedConvolution::forward(ProgramBuilder& builder, const Tensor& given)
         const Dims dims{spec.filters, s.in.channels, spec.kernel, spec.kernel};
         const Layout weights{dims, dnnl::memory::data_type::f32,
                              s.convOut.kernels.lanes == 16 ? Tag::Ohwi16o : Tag::Ohwi8o};
-        m_weights = m_table.add(m_name + ".weight", {spec.filters, s.in.channels, spec.kernel, spec.kernel},
-                                m_fused.shape.fanIn, weights);
-        m_bias = m_table.add(m_name + ".bias", {spec.filters}, m_fused.shape.fanIn, plainLayout({spec.filters}));
+        m_weights = m_table.add(m_fused.shape.parameters[0], weights);
+        m_bias = m_table.add(m_fused.shape.parameters[1], plainLayout({spec.filters}));
     }
     Tensor dst = builder.allocate(s.out.layout(images));
     const Tensor padded = allocateScratch(builder, s.paddedScratchFloats());

@@ -3,7 +3,6 @@
 
 #include "nn/kernels/simd.h"
 #include "nn/layer.h"
-#include "nn/shapes.h"
 
 #include <optional>
 
@@ -28,7 +27,7 @@ public:
         return operandType == Type::f32 && activeSimdLevel() != SimdLevel::baseline;
     }
 
-    /// \param name  prefix of the parameter names
+    /// \param name  names the layer in Net::implementations()
     FusedConvolution(std::string name, const FusedLayers& parts, ParameterTable& table);
 
     Tensor forward(ProgramBuilder& builder, const Tensor& src) override;

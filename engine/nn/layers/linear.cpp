@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nn/layers/linear.h"
+#include "nn/kernels/product.h"
+#include "nn/layer_table.h"
 
 #include <functional>
 #include <numeric>
@@ -19,15 +20,37 @@ Tensor flattened(const Tensor& src)
     return {plainLayout({dims[0], values}), src.location, src.allocation};
 }
 
-}  // namespace
+/// Fully connected layer with bias and optional fused ReLU. Image inputs are read in place in their current layout,
+/// with weights shaped [out][C][H][W], so flattening costs nothing.
+class Linear final : public Layer {
+public:
+    explicit Linear(const LayerArguments& arguments)
+        : m_name(arguments.name),
+          m_spec(arguments.spec),
+          m_shape(arguments.shape),
+          m_relu(arguments.isReluFused),
+          m_table(arguments.table)
+    {}
 
-Linear::Linear(std::string name, const LayerSpec& spec, const LayerShape& shape, bool relu, ParameterTable& table)
-    : m_name(std::move(name)),
-      m_spec(spec),
-      m_shape(shape),
-      m_relu(relu),
-      m_table(table)
-{}
+    Tensor forward(ProgramBuilder& builder, const Tensor& src) override;
+    Tensor backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc) override;
+    [[nodiscard]] bool hasParameters() const override { return true; }
+
+private:
+    [[nodiscard]] ProductShape sizes(const ProgramBuilder& builder, const Tensor& src) const;
+    Tensor forwardTraining(ProgramBuilder& builder, const Tensor& src);
+
+    std::string m_name;
+    LayerSpec m_spec;
+    LayerShape m_shape;
+    bool m_relu;
+    ParameterTable& m_table;
+    ProductParameters m_parameters;
+    dnnl::inner_product_forward::primitive_desc m_forward;  ///< Descriptor of the training pass.
+    ProductShape m_sizes;                                   ///< Sizes of the training pass.
+    Layout m_srcLayout;                                     ///< Layout of the previous layer's output.
+    Tensor m_src;                                           ///< The input in the layout that the forward pass used.
+};
 
 ProductShape Linear::sizes(const ProgramBuilder& builder, const Tensor& src) const
 {
@@ -67,9 +90,8 @@ Tensor Linear::forwardTraining(ProgramBuilder& builder, const Tensor& src)
                                {{withDataType(src.layout, m_sizes.type), anyWeights, anyDst},
                                 {anyLayout(m_sizes.src, m_sizes.type), anyWeights, anyDst}});
     builder.recordImplementation(m_name + " forward", m_forward.impl_info_str());
-    m_parameters.weights = m_table.add(m_name + ".weight", {m_spec.units, int(m_shape.in.size())}, m_shape.fanIn,
-                                       masterLayout(m_forward.weights_desc()));
-    m_parameters.bias = m_table.add(m_name + ".bias", {m_spec.units}, m_shape.fanIn, plainLayout(m_sizes.bias));
+    m_parameters.weights = m_table.add(m_shape.parameters[0], masterLayout(m_forward.weights_desc()));
+    m_parameters.bias = m_table.add(m_shape.parameters[1], plainLayout(m_sizes.bias));
     m_srcLayout = src.layout;
     m_src = builder.reordered(src, m_forward.src_desc());
     return runForward<dnnl::inner_product_forward>(builder, m_forward, m_src, m_parameters);
@@ -98,6 +120,28 @@ Tensor Linear::backward(ProgramBuilder& builder, const Tensor& sums, bool wantsD
                                                {anyLayout(m_sizes.src), anyWeights, anyDst}});
     builder.recordImplementation(m_name + " backward data", dataPass.impl_info_str());
     return runBackwardData<dnnl::inner_product_backward_data>(builder, dataPass, diffDst, m_parameters);
+}
+
+Result<LayerShape> linearShape(const LayerContext& context)
+{
+    const int units = context.spec.units;
+    GOSSIP_TRY(context.checkRange("units", units, 1, kMaxChannels));
+    return LayerShape{context.in, {units, 1, 1}, context.weightAndBias({units, int(context.in.size())})};
+}
+
+}  // namespace
+
+LayerDescriptor linearDescriptor()
+{
+    return {.kind = LayerKind::linear,
+            .name = "linear",
+            .fields = {{"units", &LayerSpec::units, 1, kMaxChannels}},
+            .input = LayerInput::flat,
+            .shape = linearShape,
+            .make = makeLayer<Linear>,
+            .canFuseRelu = true,
+            .baseline = BaselinePrimitive::innerProduct,
+            .onnx = {"Gemm", {{.name = "transB", .value = 1}}}};
 }
 
 }  // namespace gossip::nn

@@ -3,40 +3,25 @@
 
 namespace gossip::nn {
 
-PoolingShape AveragePooling::sizes(const Tensor& src) const
+int poolingStride(const LayerSpec& layer)
 {
-    const int stride = poolingStride(m_spec);
-    return {{dimsOf(src.layout)[0], m_shape.out.channels, m_shape.out.height, m_shape.out.width},
-            {m_spec.kernel, m_spec.kernel},
-            {stride, stride},
-            {m_spec.padding, m_spec.padding}};
+    return withDefaults(layer).stride;
 }
 
-Tensor AveragePooling::forward(ProgramBuilder& builder, const Tensor& src)
+std::vector<LayerField> poolingFields()
 {
-    const PoolingShape shape = sizes(src);
-    const auto descriptor = averagePoolingForward(builder.engine(), shape, builder.pass(), src.layout);
-    if (builder.isTraining()) {
-        m_forward = descriptor;
-        m_sizes = shape;
-    }
-    Tensor dst = builder.allocate(descriptor.dst_desc());
-    builder.addStep(dnnl::pooling_forward(descriptor), descriptor.scratchpad_desc(),
-                    {{DNNL_ARG_SRC, src}, {DNNL_ARG_DST, dst}});
-    return dst;
+    return {
+        {.key = "kernel", .member = &LayerSpec::kernel, .minimum = 1, .maximum = 64},
+        {.key = "stride", .member = &LayerSpec::stride, .minimum = 0, .maximum = 64, .defaultsTo = &LayerSpec::kernel},
+        {.key = "padding", .member = &LayerSpec::padding, .minimum = 0, .maximum = 64, .lessThan = &LayerSpec::kernel}};
 }
 
-Tensor AveragePooling::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc)
+Result<LayerShape> poolingShape(const LayerContext& context)
 {
-    if (!wantsDiffSrc) {
-        return {};
-    }
-    const auto descriptor = averagePoolingBackward(builder.engine(), m_sizes, m_forward);
-    const Tensor wanted = builder.reordered(diffDst, descriptor.diff_dst_desc());
-    Tensor diffSrc = builder.allocate(descriptor.diff_src_desc());
-    builder.addStep(dnnl::pooling_backward(descriptor), descriptor.scratchpad_desc(),
-                    {{DNNL_ARG_DIFF_DST, wanted}, {DNNL_ARG_DIFF_SRC, diffSrc}});
-    return diffSrc;
+    // With padding of more than half the kernel, some windows would cover no input pixel.
+    const Result<ImageShape> out = context.slideWindow(context.in.channels, context.spec.kernel / 2);
+    GOSSIP_TRY(out);
+    return LayerShape{context.in, *out};
 }
 
 }  // namespace gossip::nn

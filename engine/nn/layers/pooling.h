@@ -1,11 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "nn/layer.h"
-#include "nn/shapes.h"
+#include "nn/layer_descriptor.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
 
 /// Max and average pooling over square windows. Both preserve the layout of their input.
 namespace gossip::nn {
+
+/// Returns the stride of a pooling layer. A stride of 0 means unspecified and defaults to the kernel size.
+int poolingStride(const LayerSpec& layer);
+/// The LayerDescriptor::fields and LayerDescriptor::shape of both kinds of pooling.
+std::vector<LayerField> poolingFields();
+Result<LayerShape> poolingShape(const LayerContext& context);
 
 /// Sizes and memory order of a max pooling. The data consists of planes of pixels with `lanes` contiguous channels
 /// each.
@@ -38,43 +47,6 @@ private:
     void (*m_forward)(const MaxPoolingShape&, std::size_t planes, const float* src, float* dst, ArgmaxIndex* argmax);
     void (*m_backward)(const MaxPoolingShape&, std::size_t planes, const float* diffDst, const ArgmaxIndex* argmax,
                        float* diffSrc);
-};
-
-/// Max pooling layer. Padding never wins, and among equal values the first receives the gradient.
-///
-/// It uses a custom kernel because, without AVX-512, oneDNN writes its workspace byte by byte and took longer on
-/// LeNet-5 than all convolutions together.
-class MaxPooling final : public Layer {
-public:
-    MaxPooling(const LayerSpec& spec, const LayerShape& shape) : m_spec(spec), m_shape(shape) {}
-
-    Tensor forward(ProgramBuilder& builder, const Tensor& src) override;
-    Tensor backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc) override;
-
-private:
-    LayerSpec m_spec;
-    LayerShape m_shape;
-    MaxPoolingShape m_sizes;  ///< Sizes of the training pass.
-    Layout m_srcLayout;
-    Layout m_dstLayout;
-    Tensor m_argmax;  ///< Position of each maximum within its window, 16 bits each.
-};
-
-/// Average pooling layer. Padding counts as zeros, as it does by default in PyTorch.
-class AveragePooling final : public Layer {
-public:
-    AveragePooling(const LayerSpec& spec, const LayerShape& shape) : m_spec(spec), m_shape(shape) {}
-
-    Tensor forward(ProgramBuilder& builder, const Tensor& src) override;
-    Tensor backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc) override;
-
-private:
-    [[nodiscard]] PoolingShape sizes(const Tensor& src) const;
-
-    LayerSpec m_spec;
-    LayerShape m_shape;
-    dnnl::pooling_forward::primitive_desc m_forward;  ///< Descriptor of the training pass.
-    PoolingShape m_sizes;                             ///< Sizes of the training pass.
 };
 
 }  // namespace gossip::nn

@@ -2,6 +2,8 @@
 #include "nn/layers/pooling.h"
 
 #include "nn/kernels/simd.h"
+#include "nn/layer.h"
+#include "nn/layer_table.h"
 
 #include <algorithm>
 #include <limits>
@@ -211,6 +213,61 @@ private:
     MemoryLocation m_diffSrc;
 };
 
+/// Max pooling layer. Padding never wins, and among equal values the first receives the gradient.
+///
+/// It uses a custom kernel because, without AVX-512, oneDNN writes its workspace byte by byte and took longer on
+/// LeNet-5 than all convolutions together.
+class MaxPooling final : public Layer {
+public:
+    explicit MaxPooling(const LayerArguments& arguments) : m_spec(arguments.spec), m_shape(arguments.shape) {}
+
+    Tensor forward(ProgramBuilder& builder, const Tensor& src) override;
+    Tensor backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc) override;
+
+private:
+    LayerSpec m_spec;
+    LayerShape m_shape;
+    MaxPoolingShape m_sizes;  ///< Sizes of the training pass.
+    Layout m_srcLayout;
+    Layout m_dstLayout;
+    Tensor m_argmax;  ///< Position of each maximum within its window, 16 bits each.
+};
+
+Tensor MaxPooling::forward(ProgramBuilder& builder, const Tensor& src)
+{
+    const Dims in = dimsOf(src.layout);
+    const Dims out{in[0], m_shape.out.channels, m_shape.out.height, m_shape.out.width};
+    const PixelOrder order = pixelOrder(src.layout);
+    const Tensor known = builder.reordered(src, order.layout(in));
+    const MaxPoolingShape sizes{order.planes,  order.lanes,           int(in[2]),
+                                int(in[3]),    m_shape.out.height,    m_shape.out.width,
+                                m_spec.kernel, poolingStride(m_spec), m_spec.padding};
+    Tensor dst = builder.allocate(order.layout(out));
+    Tensor argmax;
+    if (builder.isTraining()) {
+        const Dims places{Dims::value_type(dst.layout.get_size() / sizeof(float) * sizeof(ArgmaxIndex))};
+        argmax = builder.allocate({places, dnnl::memory::data_type::u8, Dims{1}});
+        m_argmax = argmax;
+        m_sizes = sizes;
+        m_srcLayout = known.layout;
+        m_dstLayout = dst.layout;
+    }
+    builder.addStep(std::make_shared<MaxPoolingForward>(sizes, known, dst, argmax));
+    return dst;
+}
+
+Tensor MaxPooling::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc)
+{
+    if (!wantsDiffSrc) {
+        return {};
+    }
+    const Tensor wanted = builder.reordered(diffDst, m_dstLayout);
+    Tensor diffSrc = builder.allocate(m_srcLayout);
+    builder.addStep(std::make_shared<MaxPoolingBackward>(m_sizes, wanted, m_argmax, diffSrc));
+    m_argmax = {};
+    return diffSrc;
+}
+
 }  // namespace
 
 MaxPoolingPasses::MaxPoolingPasses(const MaxPoolingShape& sizes, bool isTraining)
@@ -248,39 +305,16 @@ void MaxPoolingPasses::backward(std::size_t planes, const float* diffDst, const 
     m_backward(m_sizes, planes, diffDst, argmax, diffSrc);
 }
 
-Tensor MaxPooling::forward(ProgramBuilder& builder, const Tensor& src)
+LayerDescriptor maxPoolingDescriptor()
 {
-    const Dims in = dimsOf(src.layout);
-    const Dims out{in[0], m_shape.out.channels, m_shape.out.height, m_shape.out.width};
-    const PixelOrder order = pixelOrder(src.layout);
-    const Tensor known = builder.reordered(src, order.layout(in));
-    const MaxPoolingShape sizes{order.planes,  order.lanes,           int(in[2]),
-                                int(in[3]),    m_shape.out.height,    m_shape.out.width,
-                                m_spec.kernel, poolingStride(m_spec), m_spec.padding};
-    Tensor dst = builder.allocate(order.layout(out));
-    Tensor argmax;
-    if (builder.isTraining()) {
-        const Dims places{Dims::value_type(dst.layout.get_size() / sizeof(float) * sizeof(ArgmaxIndex))};
-        argmax = builder.allocate({places, dnnl::memory::data_type::u8, Dims{1}});
-        m_argmax = argmax;
-        m_sizes = sizes;
-        m_srcLayout = known.layout;
-        m_dstLayout = dst.layout;
-    }
-    builder.addStep(std::make_shared<MaxPoolingForward>(sizes, known, dst, argmax));
-    return dst;
-}
-
-Tensor MaxPooling::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc)
-{
-    if (!wantsDiffSrc) {
-        return {};
-    }
-    const Tensor wanted = builder.reordered(diffDst, m_dstLayout);
-    Tensor diffSrc = builder.allocate(m_srcLayout);
-    builder.addStep(std::make_shared<MaxPoolingBackward>(m_sizes, wanted, m_argmax, diffSrc));
-    m_argmax = {};
-    return diffSrc;
+    return {.kind = LayerKind::maxPool,
+            .name = "max-pool",
+            .fields = poolingFields(),
+            .input = LayerInput::image,
+            .shape = poolingShape,
+            .make = makeLayer<MaxPooling>,
+            .baseline = BaselinePrimitive::maxPooling,
+            .onnx = onnxWindowOperator("MaxPool")};
 }
 
 }  // namespace gossip::nn

@@ -1,7 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nn/layers/relu.h"
+#include "nn/layer.h"
+#include "nn/layer_table.h"
 
 namespace gossip::nn {
+namespace {
+
+/// max(x, 0), with gradient 0 at 0. The backward pass needs the output only and works in place.
+class Relu final : public Layer {
+public:
+    explicit Relu(const LayerArguments& arguments) : m_isFused(arguments.isReluFused) {}
+
+    Tensor forward(ProgramBuilder& builder, const Tensor& src) override;
+    Tensor backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc) override;
+
+private:
+    bool m_isFused;
+    Tensor m_dst;
+};
 
 Tensor Relu::forward(ProgramBuilder& builder, const Tensor& src)
 {
@@ -29,6 +44,17 @@ Tensor Relu::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wants
                     {{DNNL_ARG_DST, m_dst}, {DNNL_ARG_DIFF_DST, gradient}, {DNNL_ARG_DIFF_SRC, gradient}});
     m_dst = {};
     return gradient;
+}
+
+}  // namespace
+
+LayerDescriptor reluDescriptor()
+{
+    return {.kind = LayerKind::relu,
+            .name = "relu",
+            .make = makeLayer<Relu>,
+            .baseline = BaselinePrimitive::relu,
+            .onnx = {"Relu"}};
 }
 
 }  // namespace gossip::nn

@@ -71,7 +71,7 @@ double multiplyAddsOfStep(const nn::NetOptions& options)
     double sum = 0.0;
     double first = 0.0;
     for (const nn::LayerShape& layer : *shapes) {
-        const double forward = layer.weights > 0 ? double(layer.out.size()) * layer.fanIn : 0.0;
+        const double forward = layer.parameters.empty() ? 0.0 : double(layer.out.size()) * layer.parameters[0].fanIn;
         first = first == 0.0 ? forward : first;
         sum += forward;
     }
