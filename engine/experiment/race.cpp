@@ -361,9 +361,9 @@ void Race::Impl::writeTables()
         return;
     }
     const std::vector<RaceRun> lanes = currentRuns();
-    Result<void> written = platform::writeFileAtomically(filePath("race.csv"), race::runsCsv(lanes));
+    Result<void> written = platform::writeFileAtomically(filePath(race::runsTable().fileName), race::runsCsv(lanes));
     if (written) {
-        written = platform::writeFileAtomically(filePath("curves.csv"), race::curvesCsv(lanes));
+        written = platform::writeFileAtomically(filePath(race::curvesTable().fileName), race::curvesCsv(lanes));
     }
     if (!written) {
         m_result.failure = written.error();

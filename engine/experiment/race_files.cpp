@@ -16,70 +16,113 @@ namespace gossip {
 
 namespace race {
 
+namespace {
+
+using exporters::CsvBuilder;
+using exporters::CsvColumn;
+using exporters::CsvConversion;
+using exporters::CsvTable;
+
+/// Returns a column of RaceRun::target, which is empty if the run did not reach the target.
+/// \param isFirst  True for the first of these columns, which tells the reader whether there is a target.
+template <class Value>
+CsvColumn<RaceRun> targetColumn(const char* name, Value RacePoint::*member, bool isFirst = false)
+{
+    const auto write = [member](CsvBuilder& csv, const RaceRun& run) {
+        run.target ? csv.field((*run.target).*member) : csv.field("");
+    };
+    const auto read = [member, isFirst](const std::string& field, RaceRun& run) {
+        if (isFirst && !field.empty()) {
+            run.target.emplace();
+        }
+        return !run.target || exporters::parseCsvField(field, (*run.target).*member);
+    };
+    return {name, CsvConversion<RaceRun>{write, read}};
+}
+
+/// Returns a column of the run's last point, which is empty for a failed run. Reading only checks the field, because
+/// the point is also in curves.csv.
+template <class Value>
+CsvColumn<RaceRun> finalColumn(const char* name, Value RacePoint::*member)
+{
+    const auto write = [member](CsvBuilder& csv, const RaceRun& run) {
+        run.outcome != RunState::failed && !run.curve.empty() ? csv.field(run.curve.back().*member) : csv.field("");
+    };
+    const auto read = [](const std::string& field, RaceRun&) {
+        std::optional<double> ignored;
+        return exporters::parseCsvField(field, ignored);
+    };
+    return {name, CsvConversion<RaceRun>{write, read}};
+}
+
+}  // namespace
+
+const CsvTable<RaceRun>& runsTable()
+{
+    static const CsvTable<RaceRun> table{
+        .fileName = "race.csv",
+        .columns = {{"protocol", &RaceRun::protocol},
+                    {"seed", &RaceRun::seed},
+                    exporters::enumColumn("outcome", &RaceRun::outcome),
+                    {"time_s", &RaceRun::timeS},
+                    {"steps", &RaceRun::steps},
+                    {"messages_sent", &RaceRun::messages},
+                    {"bytes_sent", &RaceRun::bytes},
+                    targetColumn("time_to_target_s", &RacePoint::timeS, true),
+                    targetColumn("bytes_to_target", &RacePoint::bytes),
+                    targetColumn("messages_to_target", &RacePoint::messages),
+                    targetColumn("steps_to_target", &RacePoint::steps),
+                    targetColumn("waited_to_target_s", &RacePoint::waitedS),
+                    finalColumn("accuracy", &RacePoint::accuracy),
+                    finalColumn("worker_accuracy_mean", &RacePoint::workerAccuracyMean),
+                    finalColumn("worker_accuracy_min", &RacePoint::workerAccuracyMin),
+                    finalColumn("consensus_distance", &RacePoint::consensusDistance),
+                    {"busiest_node", &RaceRun::busiestNode},
+                    {"busiest_node_bytes", &RaceRun::busiestNodeBytes},
+                    {"bottleneck_node", &RaceRun::bottleneckNode},
+                    {"bottleneck_share", &RaceRun::bottleneckShare},
+                    {"waited_s", &RaceRun::waitedS}}};
+    return table;
+}
+
+const CsvTable<CurveRow>& curvesTable()
+{
+    static const CsvTable<CurveRow> table{.fileName = "curves.csv",
+                                          .columns = {{"protocol", &CurveRow::protocol},
+                                                      {"seed", &CurveRow::seed},
+                                                      {"time_s", &CurveRow::timeS},
+                                                      {"steps", &CurveRow::steps},
+                                                      {"epochs", &CurveRow::epochs},
+                                                      {"messages_sent", &CurveRow::messages},
+                                                      {"bytes_sent", &CurveRow::bytes},
+                                                      {"waited_s", &CurveRow::waitedS},
+                                                      {"accuracy", &CurveRow::accuracy},
+                                                      {"worker_accuracy_mean", &CurveRow::workerAccuracyMean},
+                                                      {"worker_accuracy_min", &CurveRow::workerAccuracyMin},
+                                                      {"consensus_distance", &CurveRow::consensusDistance}}};
+    return table;
+}
+
 std::string runsCsv(const std::vector<RaceRun>& runs)
 {
-    exporters::CsvBuilder csv;
-    const auto empty = [&csv](int fields) {
-        for (int i = 0; i < fields; ++i) {
-            csv.field(std::optional<double>());
-        }
-    };
+    CsvBuilder csv;
     for (const RaceRun& run : runs) {
-        if (run.state != RaceRun::State::ended) {
-            continue;
+        if (run.state == RaceRun::State::ended) {
+            runsTable().append(csv, run);
         }
-        csv.field(run.protocol)
-            .field(run.seed)
-            .field(nameOf(run.outcome))
-            .field(run.timeS)
-            .field(run.steps)
-            .field(run.messages)
-            .field(run.bytes);
-        if (run.target) {
-            const RacePoint& at = *run.target;
-            csv.field(at.timeS).field(at.bytes).field(at.messages).field(at.steps).field(at.waitedS);
-        } else {
-            empty(5);
-        }
-        if (run.outcome != RunState::failed && !run.curve.empty()) {
-            const RacePoint& end = run.curve.back();
-            csv.field(end.accuracy)
-                .field(end.workerAccuracyMean)
-                .field(end.workerAccuracyMin)
-                .field(end.consensusDistance);
-        } else {
-            empty(4);
-        }
-        csv.field(run.busiestNode)
-            .field(run.busiestNodeBytes)
-            .field(run.bottleneckNode)
-            .field(run.bottleneckShare)
-            .field(run.waitedS);
-        csv.endLine();
     }
-    return std::string(kRunsHeader) + "\n" + csv.text();
+    return runsTable().header() + "\n" + csv.text();
 }
 
 std::string curvesCsv(const std::vector<RaceRun>& runs)
 {
-    exporters::CsvBuilder csv;
+    CsvBuilder csv;
     for (const RaceRun& run : runs) {
         for (const RacePoint& point : run.curve) {
-            csv.field(run.protocol)
-                .field(run.seed)
-                .field(point.timeS)
-                .field(point.steps)
-                .field(point.epochs)
-                .field(point.messages);
-            csv.field(point.bytes)
-                .field(point.waitedS)
-                .field(point.accuracy)
-                .field(point.workerAccuracyMean)
-                .field(point.workerAccuracyMin);
-            csv.field(point.consensusDistance).endLine();
+            curvesTable().append(csv, {point, run.protocol, run.seed});
         }
     }
-    return std::string(kCurvesHeader) + "\n" + csv.text();
+    return curvesTable().header() + "\n" + csv.text();
 }
 
 namespace {

@@ -3,9 +3,7 @@
 
 #include "core/files.h"
 #include "experiment/race_files.h"
-#include "metrics/run_state_names.h"
 #include "run_store/csv_reader.h"
-#include "spec/enum_names.h"
 
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/run_files.h>
@@ -15,6 +13,7 @@
 #include <algorithm>
 #include <charconv>
 #include <filesystem>
+#include <optional>
 #include <utility>
 
 namespace gossip {
@@ -23,7 +22,6 @@ namespace {
 
 namespace fs = std::filesystem;
 using exporters::CsvReader;
-using exporters::FieldReader;
 using SortedJson = nlohmann::json;
 
 constexpr std::size_t kMaxRaceRuns = 5000;
@@ -55,8 +53,8 @@ public:
     void readAll()
     {
         readJson();
-        readCsv("race.csv", race::kRunsHeader, [this](FieldReader& in) { return parseRunRow(in); });
-        readCsv("curves.csv", race::kCurvesHeader, [this](FieldReader& in) { return parseCurveRow(in); });
+        readCsv(race::runsTable(), [this](const RaceRun& row) { return addEndedRun(row); });
+        readCsv(race::curvesTable(), [this](const race::CurveRow& row) { return addCurvePoint(row); });
         findStartedRuns();
     }
 
@@ -98,83 +96,45 @@ private:
         m_found.machine = jsonMemberOr(json, "machine", std::string());
     }
 
-    /// Calls \p parseRow for each line of a CSV file until it returns false, which marks the file as damaged.
-    template <class Take>
-    void readCsv(const char* name, const char* header, const Take& parseRow)
+    /// Calls \p addRow for each row of a CSV file. A line that cannot be parsed or added marks the file as damaged.
+    template <class Row, class AddRow>
+    void readCsv(const exporters::CsvTable<Row>& table, const AddRow& addRow)
     {
-        CsvReader reader(raceFilePath(m_folder, name));
+        CsvReader reader(raceFilePath(m_folder, table.fileName));
         if (!reader.isOpen()) {
             return;  // No run has ended yet.
         }
-        bool isValid = reader.next() && reader.isHeader(header);
+        bool isValid = reader.next() && table.isHeader(reader.fields());
         while (isValid && reader.next()) {
-            FieldReader in(reader.fields());
-            isValid = parseRow(in) && in.isDone();
+            const std::optional<Row> row = table.parse(reader.fields());
+            isValid = row && addRow(*row);
         }
         if (!isValid || reader.isMalformed()) {
             m_found.warnings.push_back(
                 {GOSSIP_TEXT("%1, line %2: this is no line that a race writes; it and what follows was left out."),
-                 {name, std::to_string(reader.lineNumber())}});
+                 {table.fileName, std::to_string(reader.lineNumber())}});
         }
     }
 
-    bool parseRunRow(FieldReader& in)
+    bool addEndedRun(const RaceRun& row)
     {
-        const std::string protocol = in.text();
-        RaceRun* const run = findOrAddRun(protocol, in.count());
-        const auto outcome = enumFromName<RunState>(in.text());
-        if (run == nullptr || !outcome) {
+        RaceRun* const run = findOrAddRun(row.protocol, row.seed);
+        if (run == nullptr) {
             return false;
         }
+        *run = row;
         run->state = RaceRun::State::ended;
-        run->outcome = *outcome;
-        run->timeS = in.number();
-        run->steps = in.count();
-        run->messages = in.count();
-        run->bytes = in.count();
-        if (in.isEmpty()) {
-            for (int i = 0; i < 5; ++i) {
-                (void)in.text();
-            }
-        } else {
-            RacePoint& at = run->target.emplace();
-            at.timeS = in.number();
-            at.bytes = in.count();
-            at.messages = in.count();
-            at.steps = in.count();
-            at.waitedS = in.number();
-        }
-        for (int i = 0; i < 4; ++i) {
-            (void)in.optionalNumber();  // These fields repeat the last point in curves.csv.
-        }
-        run->busiestNode = in.text();
-        run->busiestNodeBytes = in.count();
-        run->bottleneckNode = in.text();
-        run->bottleneckShare = in.number();
-        run->waitedS = in.number();
-        return in.ok();
+        return true;
     }
 
-    bool parseCurveRow(FieldReader& in)
+    bool addCurvePoint(const race::CurveRow& row)
     {
-        const std::string protocol = in.text();
-        RaceRun* const run = findOrAddRun(protocol, in.count());
+        RaceRun* const run = findOrAddRun(row.protocol, row.seed);
         if (run == nullptr || ++m_points > kMaxCurvePoints) {
             return false;
         }
-        RacePoint point;
-        point.timeS = in.number();
-        point.steps = in.count();
-        point.epochs = in.number();
-        point.messages = in.count();
-        point.bytes = in.count();
-        point.waitedS = in.number();
-        point.accuracy = in.number();
-        point.workerAccuracyMean = in.optionalNumber();
-        point.workerAccuracyMin = in.optionalNumber();
-        point.consensusDistance = in.optionalNumber();
-        run->curve.push_back(point);
-        return in.ok();
+        run->curve.push_back(row);
+        return true;
     }
 
     /// Finds the runs that an interrupted race had started: each of them has a folder.

@@ -7,6 +7,7 @@
 #include "experiment/sweep_runs.h"
 #include "metrics/run_state_names.h"
 #include "run_store/csv_builder.h"
+#include "run_store/summary_json.h"
 #include "scenario/scenario_document.h"
 #include "spec/enum_names.h"
 
@@ -27,18 +28,6 @@ namespace gossip {
 namespace {
 
 using scenario::Json;
-
-std::optional<double> meanOfJsonArray(const Json* list)
-{
-    if (list == nullptr || !list->is_array() || list->empty()) {
-        return std::nullopt;
-    }
-    double sum = 0.0;
-    for (const Json& each : *list) {
-        sum += each.is_number() ? each.get<double>() : 0.0;
-    }
-    return sum / double(list->size());
-}
 
 void appendMetricFields(exporters::CsvBuilder& csv, const SweepRow& row)
 {
@@ -101,32 +90,24 @@ bool isWithinLimits(const SweepPlan& plan, const SweepSetting& setting)
 
 std::optional<SweepRow> parseSweepRow(const std::string& summaryJson)
 {
-    const Json summary = Json::parse(summaryJson, nullptr, false);
-    const Json* outcome = scenario::findValue(summary, "outcome");
-    const std::optional<RunState> state =
-        outcome != nullptr && outcome->is_string() ? enumFromName<RunState>(outcome->get<std::string>()) : std::nullopt;
-    const bool hasEnded = state == RunState::finished || state == RunState::stalled || state == RunState::failed;
-    const Json* stoppedBy = scenario::findValue(summary, "stopped_by");
-    if (!hasEnded || (stoppedBy != nullptr && *stoppedBy == "error")) {
+    const std::optional<exporters::SummaryFile> file = exporters::parseSummary(summaryJson);
+    if (!file || file->summary.outcome == RunState::stopped || file->summary.stoppedBy == "error") {
         return std::nullopt;
     }
-    const auto number = [&summary](const char* path) {
-        const Json* value = scenario::findValue(summary, path);
-        return value != nullptr && value->is_number() ? std::optional(value->get<double>()) : std::nullopt;
-    };
-    const std::optional<double> waitedS = meanOfJsonArray(scenario::findValue(summary, "waited_s"));
-    const double timeS = number("final.time_s").value_or(0.0);
+    const Summary& summary = file->summary;
+    const MetricsRow& last = summary.final.metrics;
     SweepRow row;
-    row.outcome = *state;
-    row.timeToTargetS = number("time_to_target_s");
-    row.bytesToTarget = number("bytes_to_target");
-    row.testAccuracy = number("final.test_accuracy");
-    row.workerAccuracyMean = number("final.worker_accuracy_mean");
-    row.balancedAccuracy = number("final.balanced_accuracy");
-    row.bytesSent = number("final.bytes_sent");
-    row.consensusDistance = number("final.consensus_distance");
-    row.waitedShare = waitedS && timeS > 0.0 ? std::optional(*waitedS / timeS) : std::nullopt;
-    row.wallS = number("wall_seconds");
+    row.outcome = summary.outcome;
+    row.timeToTargetS = summary.timeToTargetS;
+    row.bytesToTarget = summary.bytesToTarget ? std::optional(double(*summary.bytesToTarget)) : std::nullopt;
+    row.testAccuracy = last.testAccuracy;
+    row.workerAccuracyMean = last.workerAccuracyMean;
+    row.balancedAccuracy = last.balancedAccuracy;
+    row.bytesSent = double(last.bytesSent);
+    row.consensusDistance = last.consensusDistance;
+    row.waitedShare =
+        file->meanWaitedS && last.timeS > 0.0 ? std::optional(*file->meanWaitedS / last.timeS) : std::nullopt;
+    row.wallS = summary.wallSeconds;
     return row;
 }
 

@@ -2,7 +2,7 @@
 #include "experiment/trial_directory.h"
 
 #include "core/files.h"
-#include "run_store/summary_reader.h"
+#include "run_store/summary_json.h"
 #include "scenario/json_document.h"
 
 #include <gossip/run_store/run_files.h>
@@ -39,7 +39,7 @@ TrialDirectory::TrialDirectory(const std::string& sweepFolder, const SweepRun& r
 
 Result<std::optional<SweepRow>> TrialDirectory::readRow(const Scenario& wanted) const
 {
-    const auto summary = platform::readFile(m_folder + "/summary.json", exporters::kMaxSummaryBytes);
+    const auto summary = exporters::readSummaryText(m_folder);
     const std::optional<SweepRow> row = summary ? parseSweepRow(*summary) : std::nullopt;
     if (!row) {
         return std::optional<SweepRow>();

@@ -3,8 +3,8 @@
 // few fields are encoded by hand, because the linked Protocol BufferPool library does not include these message types.
 #include "export/tensorboard_writer.h"
 
-#include "run_store/csv_headers.h"
 #include "run_store/csv_reader.h"
+#include "run_store/run_tables.h"
 
 #include <gossip/core/atomic_file.h>
 #include <gossip/core/string_utils.h>
@@ -131,8 +131,8 @@ Result<std::vector<LocalizedText>> writeTensorBoardEvents(const std::string& fol
 {
     const Result<Scenario> scenario = readFolderScenario(folder);
     GOSSIP_TRY(scenario);
-    CsvReader reader((std::filesystem::path(folder) / "metrics.csv").string());
-    if (!reader.next() || !reader.isHeader(kMetricsHeader)) {
+    CsvReader reader((std::filesystem::path(folder) / metricsTable().fileName).string());
+    if (!reader.next() || !metricsTable().isHeader(reader.fields())) {
         return error(GOSSIP_TEXT("%1 holds no figures of a run (metrics.csv)."), {folder});
     }
     const std::vector<std::string> names = reader.fields();

@@ -2,6 +2,7 @@
 #include "run/checkpoint.h"
 
 #include "core/files.h"
+#include "run/file_marks.h"
 
 #include <gossip/scenario/fields.h>
 #include <gossip/scenario/parser.h>
@@ -99,10 +100,7 @@ std::string Checkpointer::serialize(const std::function<void(StateWriter&)>& sav
     savePrecision(out, m_setup.precision);
     m_setup.fingerprint.save(out);
     out.integer(m_layout);
-    for (const platform::FileMark& mark : m_folder->marks()) {
-        out.integer(mark.size);
-        out.integer(mark.checksum);
-    }
+    saveFileMarks(out, m_folder->marks());
     out.number(wallSeconds());
     save(out);
     std::string state = out.finish();
@@ -144,10 +142,7 @@ Checkpoint::Checkpoint(const std::string& folder, std::string bytes)
     m_precision = loadPrecision(m_reader);
     m_data.load(m_reader);
     m_layout = m_reader.integer<std::uint32_t>();
-    for (platform::FileMark& mark : m_marks) {
-        mark.size = m_reader.integer<std::uint64_t>();
-        mark.checksum = m_reader.integer<std::uint32_t>();
-    }
+    m_marks = loadFileMarks(m_reader);
     m_wallSeconds = m_reader.number(0.0, kMaxTimeS);
 }
 

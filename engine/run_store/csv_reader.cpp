@@ -1,19 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "run_store/csv_reader.h"
 
-#include "run_store/csv_headers.h"
-
 #include <gossip/core/string_utils.h>
 
 #include <charconv>
 #include <cmath>
-#include <limits>
 
 namespace gossip::exporters {
 
 namespace {
 
 constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+
+template <class Integer>
+bool parseWholeInteger(const std::string& field, Integer& value)
+{
+    const auto [end, code] = std::from_chars(field.data(), field.data() + field.size(), value);
+    return code == std::errc() && end == field.data() + field.size();
+}
 
 }  // namespace
 
@@ -80,60 +84,39 @@ bool CsvReader::split(std::string_view text)
     }
 }
 
-bool CsvReader::isHeader(std::string_view names) const
+bool parseCsvField(const std::string& field, std::string& value)
 {
-    std::string joined;
-    for (const std::string& field : m_fields) {
-        joined += (joined.empty() ? "" : ",") + field;
-    }
-    for (const std::string_view added : kAddedColumns) {
-        if (joined != names && names.ends_with(added)) {
-            names.remove_suffix(added.size());
-        }
-    }
-    return joined == names;
+    value = field;
+    return true;
 }
 
-std::string FieldReader::text()
+bool parseCsvField(const std::string& field, double& value)
 {
-    m_ok = m_ok && m_next < m_fields.size();
-    return m_ok ? m_fields[m_next++] : std::string();
+    const std::optional<double> number = parseCsvNumber(field);
+    value = number.value_or(0.0);
+    return number && std::isfinite(value);
 }
 
-double FieldReader::number()
+bool parseCsvField(const std::string& field, std::optional<double>& value)
 {
-    const auto value = parseCsvNumber(text());
-    m_ok = m_ok && value && std::isfinite(*value);
-    return m_ok ? *value : 0.0;
+    value = field.empty() ? std::nullopt : parseCsvNumber(field);
+    return field.empty() || value;
 }
 
-std::optional<double> FieldReader::optionalNumber()
+bool parseCsvField(const std::string& field, std::uint64_t& value)
 {
-    const std::string field = text();
-    if (field.empty()) {
-        return std::nullopt;
-    }
-    const auto value = parseCsvNumber(field);
-    m_ok = m_ok && value;
-    return value;
+    return parseWholeInteger(field, value);
 }
 
-std::uint64_t FieldReader::count()
+bool parseCsvField(const std::string& field, int& value)
 {
-    const std::string field = text();
-    std::uint64_t value = 0;
-    const auto [end, code] = std::from_chars(field.data(), field.data() + field.size(), value);
-    m_ok = m_ok && code == std::errc() && end == field.data() + field.size();
-    return m_ok ? value : 0;
+    return parseWholeInteger(field, value) && value >= 0 && value <= 1'000'000;
 }
 
-std::int64_t FieldReader::integer(std::int64_t minimum, std::int64_t maximum)
+bool parseCsvField(const std::string& field, bool& value)
 {
-    const std::string field = text();
-    std::int64_t value = 0;
-    const auto [end, code] = std::from_chars(field.data(), field.data() + field.size(), value);
-    m_ok = m_ok && code == std::errc() && end == field.data() + field.size() && value >= minimum && value <= maximum;
-    return m_ok ? value : minimum;
+    value = field == "1";
+    return value || field == "0";
 }
 
 }  // namespace gossip::exporters

@@ -29,9 +29,6 @@ public:
     [[nodiscard]] std::size_t lineNumber() const { return m_line; }  ///< Of the current line, counted from 1.
 
     [[nodiscard]] const std::vector<std::string>& fields() const { return m_fields; }
-    /// Returns true if the current line equals the header \p names, or an older version of it that lacks the
-    /// kAddedColumns.
-    [[nodiscard]] bool isHeader(std::string_view names) const;
 
 private:
     bool split(std::string_view text);
@@ -43,26 +40,13 @@ private:
     bool m_malformed = false;
 };
 
-/// Parses the fields of one line in sequence. Once a field fails to parse as the requested type, ok() stays false.
-class FieldReader {
-public:
-    explicit FieldReader(const std::vector<std::string>& fields) : m_fields(fields) {}
-
-    std::string text();
-    double number();                         ///< Requires a finite value.
-    std::optional<double> optionalNumber();  ///< An empty field yields nullopt. "nan" and "inf" are valid values.
-    std::uint64_t count();
-    std::int64_t integer(std::int64_t minimum, std::int64_t maximum);
-    /// Returns true if all fields were consumed and all of them were valid.
-    [[nodiscard]] bool isDone() const { return m_ok && m_next == m_fields.size(); }
-    [[nodiscard]] bool ok() const { return m_ok; }
-    /// Returns true if the next field exists and is empty.
-    [[nodiscard]] bool isEmpty() const { return m_next < m_fields.size() && m_fields[m_next].empty(); }
-
-private:
-    const std::vector<std::string>& m_fields;
-    std::size_t m_next = 0;
-    bool m_ok = true;
-};
+/// Parse one field into \p value. They return false if the field is not a valid value of that type.
+bool parseCsvField(const std::string& field, std::string& value);
+bool parseCsvField(const std::string& field, double& value);  ///< Requires a finite value.
+/// An empty field yields nullopt. "nan" and "inf" are valid values.
+bool parseCsvField(const std::string& field, std::optional<double>& value);
+bool parseCsvField(const std::string& field, std::uint64_t& value);
+bool parseCsvField(const std::string& field, int& value);   ///< Requires a value from 0 to 1,000,000.
+bool parseCsvField(const std::string& field, bool& value);  ///< Requires 0 or 1.
 
 }  // namespace gossip::exporters

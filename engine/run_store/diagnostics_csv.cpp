@@ -8,32 +8,6 @@ namespace gossip::exporters {
 
 namespace {
 
-/// Statistics over all pairs of distinct live workers. They are unset if there is no such pair.
-struct PairDistanceStats {
-    std::optional<double> mean;
-    std::optional<double> largest;
-};
-
-PairDistanceStats pairDistanceStats(const Diagnostics& diagnostics)
-{
-    PairDistanceStats stats;
-    double sum = 0.0;
-    std::size_t pairs = 0;
-    const std::size_t count = diagnostics.workers.size();
-    for (std::size_t at = 0; at < diagnostics.distances.size(); ++at) {
-        const double distance = diagnostics.distances[at];
-        if (at / count < at % count && !std::isnan(distance)) {
-            sum += distance;
-            stats.largest = std::max(stats.largest.value_or(0.0), distance);
-            ++pairs;
-        }
-    }
-    if (pairs > 0) {
-        stats.mean = sum / double(pairs);
-    }
-    return stats;
-}
-
 std::optional<double> unlessNan(float value)
 {
     return std::isnan(value) ? std::nullopt : std::optional(double(value));
@@ -41,56 +15,68 @@ std::optional<double> unlessNan(float value)
 
 }  // namespace
 
-void appendDiagnosticsRow(CsvBuilder& csv, const Diagnostics& diagnostics)
+DiagnosticsRow diagnosticsRow(const Diagnostics& diagnostics)
 {
-    const PairDistanceStats pairs = pairDistanceStats(diagnostics);
-    csv.field(diagnostics.timeS)
-        .field(diagnostics.contraction)
-        .field(diagnostics.predictedContraction)
-        .field(pairs.mean)
-        .field(pairs.largest);
-    csv.field(diagnostics.trajectories ? std::optional(diagnostics.trajectories->explainedVariance) : std::nullopt)
-        .endLine();
-}
-
-void appendLayerRows(CsvBuilder& csv, const Diagnostics& diagnostics)
-{
-    for (const LayerDistance& layer : diagnostics.layers) {
-        csv.field(diagnostics.timeS).field(layer.name).field(layer.parameters).field(layer.distance).endLine();
+    DiagnosticsRow row{diagnostics.timeS, diagnostics.contraction, diagnostics.predictedContraction};
+    double sum = 0.0;
+    std::size_t pairs = 0;
+    const std::size_t count = diagnostics.workers.size();
+    for (std::size_t at = 0; at < diagnostics.distances.size(); ++at) {
+        const double distance = diagnostics.distances[at];
+        if (at / count < at % count && !std::isnan(distance)) {
+            sum += distance;
+            row.largestPairDistance = std::max(row.largestPairDistance.value_or(0.0), distance);
+            ++pairs;
+        }
     }
+    if (pairs > 0) {
+        row.meanPairDistance = sum / double(pairs);
+    }
+    if (diagnostics.trajectories) {
+        row.explainedVariance = diagnostics.trajectories->explainedVariance;
+    }
+    return row;
 }
 
-void appendPairRows(CsvBuilder& csv, const Diagnostics& diagnostics)
+std::vector<LayerRow> layerRows(const Diagnostics& diagnostics)
 {
+    std::vector<LayerRow> rows;
+    rows.reserve(diagnostics.layers.size());
+    for (const LayerDistance& layer : diagnostics.layers) {
+        rows.push_back({diagnostics.timeS, layer.name, layer.parameters, layer.distance});
+    }
+    return rows;
+}
+
+std::vector<PairRow> pairRows(const Diagnostics& diagnostics)
+{
+    std::vector<PairRow> rows;
     const std::size_t count = diagnostics.workers.size();
     for (std::size_t at = 0; at < diagnostics.distances.size(); ++at) {
         const std::size_t from = at / count;
         const std::size_t to = at % count;
-        if (from == to) {
-            continue;
+        if (from != to) {
+            rows.push_back(
+                {diagnostics.workers[from], diagnostics.workers[to], unlessNan(diagnostics.distances[at]),
+                 double(diagnostics.sentPerStep[at]),
+                 diagnostics.expectedPerStep.empty() ? std::nullopt : unlessNan(diagnostics.expectedPerStep[at])});
         }
-        csv.field(diagnostics.workers[from])
-            .field(diagnostics.workers[to])
-            .field(unlessNan(diagnostics.distances[at]))
-            .field(double(diagnostics.sentPerStep[at]));
-        csv.field(diagnostics.expectedPerStep.empty() ? std::nullopt : unlessNan(diagnostics.expectedPerStep[at]))
-            .endLine();
     }
+    return rows;
 }
 
-void appendTrajectoryRows(CsvBuilder& csv, const Diagnostics& diagnostics)
+std::vector<TrajectoryRow> trajectoryRows(const Diagnostics& diagnostics)
 {
+    std::vector<TrajectoryRow> rows;
     const std::size_t count = diagnostics.workers.size();
     for (std::size_t at = 0; at < diagnostics.trajectories->points.size(); ++at) {
         const TrajectoryProjection::Point& point = diagnostics.trajectories->points[at];
         if (!std::isnan(point.x)) {
-            csv.field(diagnostics.trajectories->timesS[at / count])
-                .field(diagnostics.workers[at % count])
-                .field(double(point.x))
-                .field(double(point.y))
-                .endLine();
+            rows.push_back({diagnostics.trajectories->timesS[at / count], diagnostics.workers[at % count],
+                            double(point.x), double(point.y)});
         }
     }
+    return rows;
 }
 
 }  // namespace gossip::exporters

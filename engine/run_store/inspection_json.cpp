@@ -1,24 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "run_store/inspection_json.h"
 
-#include "run_store/summary_reader.h"
+#include "run_store/json_access.h"
 
 #include <algorithm>
 #include <cmath>
-#include <filesystem>
-#include <fstream>
 #include <iterator>
-#include <system_error>
 #include <utility>
 
-namespace gossip {
+namespace gossip::exporters {
 
 namespace {
 
 using Json = nlohmann::ordered_json;
+using SortedJson = nlohmann::json;
 
 constexpr std::size_t kMaxCurvePoints = 10'000;
 constexpr std::uint64_t kMaxPieces = 1'000'000'000;
+
+// The keys that are both written and read back.
+constexpr const char* kGoodClassKey = "good_class";
+constexpr const char* kThresholdKey = "threshold";
+constexpr const char* kTestedKey = "tested";
+constexpr const char* kValidationKey = "validation";
+constexpr const char* kCurveKey = "curve";
+constexpr const char* kDefectsKey = "defects";
+constexpr const char* kGoodKey = "good";
 
 Json proportionJson(const Proportion& proportion)
 {
@@ -31,34 +38,26 @@ Json proportionJson(const Proportion& proportion)
 
 Json piecesJson(const PieceCounts& pieces)
 {
-    return {{"defects", pieces.defects}, {"good", pieces.good}};
-}
-
-/// Returns the member \p key of \p object, or a null value if there is none.
-const Json& valueAt(const Json& object, const char* key)
-{
-    static const Json none;
-    const auto found = object.is_object() ? object.find(key) : object.end();
-    return object.is_object() && found != object.end() ? *found : none;
+    return {{kDefectsKey, pieces.defects}, {kGoodKey, pieces.good}};
 }
 
 /// Reads the values of the `inspection` object and remembers whether any of them was invalid.
 class InspectionJsonReader {
 public:
     [[nodiscard]] bool isValid() const { return m_valid; }
-    std::uint64_t count(const Json& value, std::uint64_t maximum)
+    std::uint64_t count(const SortedJson& value, std::uint64_t maximum)
     {
         require(value.is_number_unsigned() && value.get<std::uint64_t>() <= maximum);
         return m_valid ? value.get<std::uint64_t>() : 0;
     }
-    PieceCounts pieces(const Json& object)
+    PieceCounts pieces(const SortedJson& object)
     {
-        const PieceCounts found{count(valueAt(object, "defects"), kMaxPieces),
-                                count(valueAt(object, "good"), kMaxPieces)};
+        const PieceCounts found{count(memberOrNull(object, kDefectsKey), kMaxPieces),
+                                count(memberOrNull(object, kGoodKey), kMaxPieces)};
         require(found.defects > 0 && found.good > 0);
         return found;
     }
-    ThresholdPoint point(const Json& row, const Inspection& inspection)
+    ThresholdPoint point(const SortedJson& row, const Inspection& inspection)
     {
         require(row.is_array() && row.size() == (inspection.validation ? 5U : 3U) && row[0].is_number());
         if (!m_valid) {
@@ -76,25 +75,27 @@ private:
     bool m_valid = true;
 };
 
-std::optional<Inspection> parseInspectionJson(const Json& json)
+}  // namespace
+
+std::optional<Inspection> parseInspection(const SortedJson& json)
 {
     InspectionJsonReader in;
-    const Json& good = valueAt(json, "good_class");
+    const SortedJson& good = memberOrNull(json, kGoodClassKey);
     in.require(good.is_string());
     Inspection inspection;
-    inspection.test = in.pieces(valueAt(json, "tested"));
-    if (const Json& validation = valueAt(json, "validation"); !validation.is_null()) {
+    inspection.test = in.pieces(memberOrNull(json, kTestedKey));
+    if (const SortedJson& validation = memberOrNull(json, kValidationKey); !validation.is_null()) {
         inspection.validation = in.pieces(validation);
     }
-    const Json& curve = valueAt(json, "curve");
-    const Json& threshold = valueAt(json, "threshold");
+    const SortedJson& curve = memberOrNull(json, kCurveKey);
+    const SortedJson& threshold = memberOrNull(json, kThresholdKey);
     in.require(curve.is_array() && !curve.empty() && curve.size() <= kMaxCurvePoints && threshold.is_number());
     if (!in.isValid()) {
         return std::nullopt;
     }
     inspection.goodClass = good.get<std::string>();
     std::transform(curve.begin(), curve.end(), std::back_inserter(inspection.curve),
-                   [&](const Json& row) { return in.point(row, inspection); });
+                   [&](const SortedJson& row) { return in.point(row, inspection); });
     const auto chosen =
         std::find_if(inspection.curve.begin(), inspection.curve.end(),
                      [at = threshold.get<double>()](const auto& point) { return point.threshold == at; });
@@ -103,9 +104,7 @@ std::optional<Inspection> parseInspectionJson(const Json& json)
     return in.isValid() ? std::optional(std::move(inspection)) : std::nullopt;
 }
 
-}  // namespace
-
-Json exporters::inspectionJson(const Inspection& inspection)
+Json inspectionJson(const Inspection& inspection)
 {
     const ThresholdPoint& point = inspection.point();
     const ThresholdPoint& zeroMiss = inspection.curve[zeroMissIndex(inspection)];
@@ -124,10 +123,10 @@ Json exporters::inspectionJson(const Inspection& inspection)
         sentences.push_back(sentence.str());
     }
     return {
-        {"good_class", inspection.goodClass},
-        {"threshold", point.threshold},
-        {"tested", piecesJson(inspection.test)},
-        {"validation", inspection.validation ? piecesJson(*inspection.validation) : Json()},
+        {kGoodClassKey, inspection.goodClass},
+        {kThresholdKey, point.threshold},
+        {kTestedKey, piecesJson(inspection.test)},
+        {kValidationKey, inspection.validation ? piecesJson(*inspection.validation) : Json()},
         {"misses", proportionJson(inspection.misses(point))},
         {"false_alarms", proportionJson(inspection.falseAlarms(point))},
         {"of_1000", {{"defects", forecast.defects}, {"missed", forecast.missed}, {"to_look_at", forecast.rejected()}}},
@@ -136,20 +135,7 @@ Json exporters::inspectionJson(const Inspection& inspection)
           {"misses", proportionJson(inspection.misses(zeroMiss))},
           {"false_alarms", proportionJson(inspection.falseAlarms(zeroMiss))}}},
         {"conclusions", std::move(sentences)},
-        {"curve", std::move(curve)}};
+        {kCurveKey, std::move(curve)}};
 }
 
-std::optional<Inspection> readInspection(const std::string& folder)
-{
-    const std::filesystem::path path = std::filesystem::path(folder) / "summary.json";
-    std::error_code none;
-    // Also true if the file does not exist.
-    if (std::filesystem::file_size(path, none) > exporters::kMaxSummaryBytes) {
-        return std::nullopt;
-    }
-    std::ifstream file(path, std::ios::binary);
-    const Json json = Json::parse(file, nullptr, false);
-    return parseInspectionJson(valueAt(json, "inspection"));
-}
-
-}  // namespace gossip
+}  // namespace gossip::exporters

@@ -5,9 +5,13 @@
 
 #include <nlohmann/json.hpp>
 
+#include <optional>
+
 namespace gossip::exporters {
 
 /// Returns the `inspection` object of summary.json.
 nlohmann::ordered_json inspectionJson(const Inspection& inspection);
+/// Reads that object back. Returns nullopt if it is not valid.
+std::optional<Inspection> parseInspection(const nlohmann::json& json);
 
 }  // namespace gossip::exporters

@@ -4,16 +4,15 @@
 #include "core/files.h"
 #include "core/folder_lock.h"
 #include "network/event_format.h"
-#include "run_store/csv_headers.h"
 #include "run_store/csv_reader.h"
-#include "run_store/summary_reader.h"
+#include "run_store/run_tables.h"
+#include "run_store/summary_json.h"
 
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/data_path.h>
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <filesystem>
 #include <iterator>
@@ -24,7 +23,7 @@ namespace gossip {
 namespace {
 
 using exporters::CsvReader;
-using exporters::FieldReader;
+using exporters::CsvTable;
 
 constexpr std::size_t kMaxRecords = 20'000;
 constexpr std::size_t kMaxWorkerRows = 400'000;  // About 60 MB.
@@ -34,121 +33,6 @@ constexpr std::size_t kMaxEvents = 20'000;
 constexpr std::size_t kMaxExchanges = 100'000;
 constexpr std::size_t kMaxGroupRows = 200'000;
 constexpr std::size_t kMaxScenarioBytes = 1 << 20;
-
-/// Reads an optional trailing column that older versions did not write.
-std::optional<double> readTrailingOptional(FieldReader& in)
-{
-    return in.isDone() ? std::nullopt : in.optionalNumber();
-}
-
-std::optional<MetricsRow> parseMetricsRow(const std::vector<std::string>& fields)
-{
-    FieldReader in(fields);
-    MetricsRow row;
-    row.timeS = in.number();
-    row.steps = in.count();
-    row.epochs = in.number();
-    for (auto* value : {&row.trainLoss, &row.testLoss, &row.testAccuracy, &row.workerAccuracyMin,
-                        &row.workerAccuracyMean, &row.consensusDistance, &row.relativeConsensusDistance}) {
-        *value = in.optionalNumber();
-    }
-    for (std::uint64_t* value : {&row.messagesSent, &row.messagesDelivered, &row.messagesLost, &row.bytesSent}) {
-        *value = in.count();
-    }
-    row.stalenessMean = in.optionalNumber();
-    row.workersAlive = int(in.integer(0, 1'000'000));
-    row.samplesPerSecond = in.optionalNumber();
-    row.balancedAccuracy = readTrailingOptional(in);
-    row.valueMean = readTrailingOptional(in);
-    return in.isDone() && row.timeS >= 0.0 ? std::optional(row) : std::nullopt;
-}
-
-std::optional<WorkerRow> parseWorkerRow(const std::vector<std::string>& fields, int workers)
-{
-    FieldReader in(fields);
-    WorkerRow row;
-    row.timeS = in.number();
-    row.worker = int(in.integer(0, workers - 1));
-    row.steps = in.count();
-    row.trainLoss = in.optionalNumber();
-    row.distanceToMean = in.optionalNumber();
-    row.sumWeight = in.optionalNumber();
-    row.inbox = int(in.integer(0, 1'000'000));
-    row.staleness = in.optionalNumber();
-    row.alive = in.integer(0, 1) == 1;
-    row.speed = in.number();
-    row.log2SumWeight = in.optionalNumber();
-    row.testAccuracy = in.optionalNumber();
-    row.probability = in.optionalNumber();
-    row.value = readTrailingOptional(in);
-    return in.isDone() ? std::optional(row) : std::nullopt;
-}
-
-std::optional<GroupRow> parseGroupRow(const std::vector<std::string>& fields, int workers)
-{
-    FieldReader in(fields);
-    GroupRow row;
-    row.timeS = in.number();
-    row.group = in.text();
-    std::string members = in.text();
-    row.testAccuracy = in.number();
-    row.balancedAccuracy = readTrailingOptional(in);
-    for (const char* at = members.data(); at < members.data() + members.size();) {
-        int worker = -1;
-        const auto [end, code] = std::from_chars(at, members.data() + members.size(), worker);
-        if (code != std::errc() || worker < 0 || worker >= workers || int(row.workers.size()) >= workers) {
-            return std::nullopt;
-        }
-        row.workers.push_back(worker);
-        at = end + 1;  // Skip the space.
-    }
-    return in.isDone() ? std::optional(row) : std::nullopt;
-}
-
-std::optional<Event> parseEventRow(const std::vector<std::string>& fields)
-{
-    FieldReader in(fields);
-    Event event;
-    event.timeS = in.number();
-    event.kind = in.text();
-    event.subject = in.text();
-    event.detail = in.text();
-    if (!in.isDone()) {
-        return std::nullopt;
-    }
-    exporters::parseEventFields(event);
-    return event;
-}
-
-/// Parses a sender or receiver in exchanges.csv. Older versions wrote the server as the index after the last worker.
-std::optional<int> parseExchangeNode(const std::string& name, int workers)
-{
-    int node = kServerNode;
-    if (name == "server") {
-        return node;
-    }
-    const auto [end, code] = std::from_chars(name.data(), name.data() + name.size(), node);
-    if (code != std::errc() || end != name.data() + name.size() || node < 0 || node > workers) {
-        return std::nullopt;
-    }
-    return node == workers ? kServerNode : node;
-}
-
-std::optional<ExchangeRow> parseExchangeRow(const std::vector<std::string>& fields, int workers)
-{
-    FieldReader in(fields);
-    const auto from = parseExchangeNode(in.text(), workers);
-    const std::string receiver = in.text();
-    const auto to = receiver.empty() ? std::optional(kAllPeers) : parseExchangeNode(receiver, workers);
-    if (!from || !to) {
-        return std::nullopt;
-    }
-    ExchangeRow row{.from = *from, .to = *to};
-    for (std::uint64_t* value : {&row.sent, &row.delivered, &row.lost, &row.bytes}) {
-        *value = in.count();
-    }
-    return in.isDone() ? std::optional(row) : std::nullopt;
-}
 
 /// Reads the CSV files of one run directory into a RunFiles.
 class RunCsvLoader {
@@ -162,27 +46,10 @@ public:
     Result<void> readAll()
     {
         GOSSIP_TRY(readMetrics());
-        readRows("workers.csv", exporters::kWorkersHeader, [this](const auto& fields) {
-            auto row = parseWorkerRow(fields, workers());
-            Record* record = row ? recordAt(row->timeS) : nullptr;
-            if (record != nullptr && int(record->workers.size()) < workers()) {
-                record->workers.push_back(std::move(*row));
-            }
-            return row.has_value();
-        });
-        std::size_t groups = 0;
-        readRows("groups.csv", exporters::kGroupsHeader, [this, &groups](const auto& fields) {
-            auto row = parseGroupRow(fields, workers());
-            Record* record = row ? recordAt(row->timeS) : nullptr;
-            if (record != nullptr && ++groups < kMaxGroupRows && int(record->groups.size()) < workers()) {
-                record->groups.push_back(std::move(*row));
-                record->averagedModelAttainable = false;
-            }
-            return row.has_value();
-        });
-        collectRows("events.csv", exporters::kEventsHeader, parseEventRow, m_files.events, kMaxEvents);
-        const auto exchange = [this](const auto& fields) { return parseExchangeRow(fields, workers()); };
-        collectRows("exchanges.csv", exporters::kExchangesHeader, exchange, m_files.exchanges, kMaxExchanges);
+        readRows(exporters::workersTable(), [this](const WorkerRow& row) { return addWorkerRow(row); });
+        readRows(exporters::groupsTable(), [this](const GroupRow& row) { return addGroupRow(row); });
+        readRows(exporters::eventsTable(), [this](const Event& event) { return addEvent(event); });
+        readRows(exporters::exchangesTable(), [this](const ExchangeRow& row) { return addExchange(row); });
         return {};
     }
 
@@ -197,40 +64,78 @@ private:
              {name, std::to_string(line)}});
     }
 
-    /// Calls \p handleRow with the fields of each line. Stops and reports a malformed line if it returns false.
-    template <class RowHandler>
-    void readRows(const char* name, const char* header, const RowHandler& handleRow)
+    /// Calls \p addRow with each row. Stops and reports a malformed line if it cannot be parsed or \p addRow returns
+    /// false.
+    template <class Row, class AddRow>
+    void readRows(const CsvTable<Row>& table, const AddRow& addRow)
     {
-        CsvReader reader(path(name));
+        CsvReader reader(path(table.fileName));
         if (!reader.isOpen()) {
             return;  // The directory is from an older version, or the run has not written this file yet.
         }
-        bool valid = !reader.next() || reader.isHeader(header);
+        bool valid = !reader.next() || table.isHeader(reader.fields());
         while (valid && reader.next()) {
-            valid = handleRow(reader.fields());
+            const std::optional<Row> row = table.parse(reader.fields());
+            valid = row && addRow(*row);
         }
         if (!valid || reader.isMalformed()) {
-            reportMalformedLine(name, reader.lineNumber());
+            reportMalformedLine(table.fileName, reader.lineNumber());
         }
     }
 
-    template <class Row, class Read>
-    void collectRows(const char* name, const char* header, const Read& read, std::vector<Row>& rows,
-                     std::size_t maxRows)
+    bool addWorkerRow(const WorkerRow& row)
     {
-        readRows(name, header, [&](const auto& fields) {
-            auto row = read(fields);
-            if (row && rows.size() < maxRows) {
-                rows.push_back(std::move(*row));
-            }
-            return row.has_value();
-        });
+        if (row.worker >= workers()) {
+            return false;
+        }
+        Record* record = recordAt(row.timeS);
+        if (record != nullptr && int(record->workers.size()) < workers()) {
+            record->workers.push_back(row);
+        }
+        return true;
+    }
+
+    bool addGroupRow(const GroupRow& row)
+    {
+        if (int(row.workers.size()) > workers() ||
+            std::ranges::any_of(row.workers, [this](int worker) { return worker >= workers(); })) {
+            return false;
+        }
+        Record* record = recordAt(row.timeS);
+        if (record != nullptr && ++m_groupRows < kMaxGroupRows && int(record->groups.size()) < workers()) {
+            record->groups.push_back(row);
+            record->averagedModelAttainable = false;
+        }
+        return true;
+    }
+
+    bool addEvent(const Event& event)
+    {
+        if (m_files.events.size() < kMaxEvents) {
+            exporters::parseEventFields(m_files.events.emplace_back(event));
+        }
+        return true;
+    }
+
+    bool addExchange(ExchangeRow row)
+    {
+        if (row.from == kAllPeers || row.from > workers() || row.to > workers()) {
+            return false;
+        }
+        // Older versions wrote the server as the index after the last worker.
+        row.from = row.from == workers() ? kServerNode : row.from;
+        row.to = row.to == workers() ? kServerNode : row.to;
+        if (m_files.exchanges.size() < kMaxExchanges) {
+            m_files.exchanges.push_back(row);
+        }
+        return true;
     }
 
     Result<void> readMetrics()
     {
-        CsvReader reader(path("metrics.csv"));
-        if (!reader.next() || !reader.isHeader(exporters::kMetricsHeader)) {
+        const CsvTable<MetricsRow>& table = exporters::metricsTable();
+        CsvReader reader(path(table.fileName));
+        if (!reader.next() || !table.isHeader(reader.fields())) {
             return error(GOSSIP_TEXT("%1 has no metrics.csv of a run; choose a folder that a run has written."),
                          {m_folder});
         }
@@ -238,8 +143,8 @@ private:
         bool valid = true;
         std::size_t lines = 0;
         while (valid && lines < kMaxMetricsLines && reader.next()) {
-            const auto row = parseMetricsRow(reader.fields());
-            valid = row && row->timeS > lastS;
+            const auto row = table.parse(reader.fields());
+            valid = row && row->timeS >= 0.0 && row->timeS > lastS;
             if (valid) {
                 lastS = row->timeS;
                 ++lines;
@@ -247,7 +152,7 @@ private:
             }
         }
         if (!valid || reader.isMalformed()) {
-            reportMalformedLine("metrics.csv", reader.lineNumber());
+            reportMalformedLine(table.fileName, reader.lineNumber());
         }
         m_files.droppedRecords = lines - m_files.records.size();
         return {};
@@ -298,7 +203,26 @@ private:
     std::size_t m_maxRecords;
     std::size_t m_stride = 1;
     std::size_t m_rowsInBucket = 0;
+    std::size_t m_groupRows = 0;
 };
+
+/// Adds the contents of summary.json to \p files, whose CSV files have been read, or a warning if it is not valid.
+void addSummary(const std::string& text, RunFiles& files)
+{
+    std::optional<exporters::SummaryFile> read = exporters::parseSummary(text);
+    if (!read) {
+        files.readWarnings.push_back(
+            {GOSSIP_TEXT("%1 is not one that a run writes; it was left out."), {"summary.json"}});
+        return;
+    }
+    // The CSV files hold more of the last record and of the exchanges than the summary does.
+    read->summary.final = files.records.empty() ? Record() : files.records.back();
+    read->summary.exchanges = files.exchanges;
+    files.summary = std::move(read->summary);
+    files.classNames = std::move(read->classNames);
+    files.versions = std::move(read->versions);
+    files.machine = std::move(read->machine);
+}
 
 }  // namespace
 
@@ -341,9 +265,8 @@ Result<RunFiles> readRunFolder(const std::string& folder)
     files.scenario = std::move(*scenario);
     files.scenario.workers.count = effectiveWorkerCount(files.scenario);
     GOSSIP_TRY(RunCsvLoader(folder, files).readAll());
-    if (const auto summary = platform::readFile((std::filesystem::path(folder) / "summary.json").string(),
-                                                exporters::kMaxSummaryBytes)) {
-        exporters::readSummary(*summary, files);
+    if (const auto summary = exporters::readSummaryText(folder)) {
+        addSummary(*summary, files);
     }
     return files;
 }

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "run_store/run_folder.h"
 
+#include "core/checksum.h"
 #include "core/files.h"
 #include "core/folder_lock.h"
 #include "run_store/csv_builder.h"
-#include "run_store/csv_headers.h"
 #include "run_store/diagnostics_csv.h"
 #include "run_store/run_log.h"
+#include "run_store/run_tables.h"
 
 #include <gossip/run_store/summary_writer.h>
 #include <gossip/scenario/data_path.h>
@@ -23,73 +24,13 @@ namespace {
 
 namespace fs = std::filesystem;
 
-void appendCsvRow(CsvBuilder& csv, const MetricsRow& row)
+/// Returns the mark at the end of the last complete line of a file.
+platform::FileMark markAfterLastLine(const std::string& path)
 {
-    csv.field(row.timeS)
-        .field(row.steps)
-        .field(row.epochs)
-        .field(row.trainLoss)
-        .field(row.testLoss)
-        .field(row.testAccuracy);
-    csv.field(row.workerAccuracyMin)
-        .field(row.workerAccuracyMean)
-        .field(row.consensusDistance)
-        .field(row.relativeConsensusDistance);
-    csv.field(row.messagesSent).field(row.messagesDelivered).field(row.messagesLost).field(row.bytesSent);
-    csv.field(row.stalenessMean)
-        .field(row.workersAlive)
-        .field(row.samplesPerSecond)
-        .field(row.balancedAccuracy)
-        .field(row.valueMean)
-        .endLine();
-}
-
-void appendCsvRow(CsvBuilder& csv, const WorkerRow& row)
-{
-    csv.field(row.timeS)
-        .field(row.worker)
-        .field(row.steps)
-        .field(row.trainLoss)
-        .field(row.distanceToMean)
-        .field(row.sumWeight);
-    csv.field(row.inbox).field(row.staleness).field(row.alive ? 1 : 0).field(row.speed);
-    csv.field(row.log2SumWeight).field(row.testAccuracy).field(row.probability).field(row.value).endLine();
-}
-
-void appendCsvRow(CsvBuilder& csv, const GroupRow& row)
-{
-    std::string workers;
-    for (const int worker : row.workers) {
-        workers.append(workers.empty() ? "" : " ").append(std::to_string(worker));
-    }
-    csv.field(row.timeS).field(row.group).field(workers).field(row.testAccuracy).field(row.balancedAccuracy).endLine();
-}
-
-void appendCsvRow(CsvBuilder& csv, const std::pair<double, WeightAccount>& row)
-{
-    const auto& [timeS, account] = row;
-    csv.field(timeS)
-        .field(account.living)
-        .field(account.inFlight)
-        .field(account.givenUp)
-        .field(account.vanished)
-        .endLine();
-}
-
-std::string exchangeNodeName(int node)
-{
-    return node == kAllPeers ? "" : node == kServerNode ? "server" : std::to_string(node);
-}
-
-void appendCsvRow(CsvBuilder& csv, const ExchangeRow& row)
-{
-    csv.field(exchangeNodeName(row.from))
-        .field(exchangeNodeName(row.to))
-        .field(row.sent)
-        .field(row.delivered)
-        .field(row.lost)
-        .field(row.bytes);
-    csv.endLine();
+    constexpr std::size_t kMaxBytes = 64 << 20;
+    std::string text = platform::readFile(path, kMaxBytes).value_or("");
+    text.resize(text.rfind('\n') + 1);  // Without a line ending, npos + 1 is 0.
+    return {text.size(), checksum(text)};
 }
 
 }  // namespace
@@ -146,25 +87,30 @@ struct RunFolder::Impl {
 
     /// Describes one append-only CSV file.
     struct CsvFile {
+        template <class Row>
+        CsvFile(const CsvTable<Row>& table, std::optional<platform::AppendFile>& target)
+            : name(table.fileName),
+              header(table.header()),
+              file(&target)
+        {}
+
         const char* name;
-        const char* header;
+        std::string header;
         std::optional<platform::AppendFile>* file;
     };
     std::vector<CsvFile> files()
     {
-        std::vector<CsvFile> all{{"metrics.csv", kMetricsHeader, &metrics},
-                                 {"workers.csv", kWorkersHeader, &workers},
-                                 {"events.csv", kEventsHeader, &events},
-                                 {"groups.csv", kGroupsHeader, &groups}};
+        std::vector<CsvFile> all{
+            {metricsTable(), metrics}, {workersTable(), workers}, {eventsTable(), events}, {groupsTable(), groups}};
         if (hasDiagnostics) {
-            all.push_back({"instruments.csv", kInstrumentsHeader, &instruments});
-            all.push_back({"layers.csv", kLayersHeader, &layers});
+            all.emplace_back(diagnosticsTable(), instruments);
+            all.emplace_back(layersTable(), layers);
         }
         if (hasTimeline) {
-            all.push_back({"timeline.csv", kTimelineHeader, &timeline});
+            all.emplace_back(timelineTable(), timeline);
         }
         if (hasLedger) {
-            all.push_back({"ledger.csv", kLedgerHeader, &ledger});
+            all.emplace_back(ledgerTable(), ledger);
         }
         return all;
     }
@@ -195,7 +141,7 @@ struct RunFolder::Impl {
                 result = storeOpenedFile(platform::AppendFile::create(file(csvFile.name)), *csvFile.file);
             }
             if (result) {
-                result = (*csvFile.file)->append(std::string(csvFile.header) + "\n");
+                result = (*csvFile.file)->append(csvFile.header + "\n");
             }
         }
         if (result) {
@@ -220,11 +166,11 @@ struct RunFolder::Impl {
 
     /// Appends all \p rows with a single write.
     template <class Row>
-    Result<void> appendLines(platform::AppendFile& target, const std::vector<Row>& rows)
+    Result<void> appendLines(platform::AppendFile& target, const CsvTable<Row>& table, const std::vector<Row>& rows)
     {
         csv.clear();
         for (const Row& row : rows) {
-            appendCsvRow(csv, row);
+            table.append(csv, row);
         }
         return rows.empty() ? Result<void>() : target.append(csv.text());
     }
@@ -268,10 +214,10 @@ bool RunFolder::hasSummary() const
 
 RunFolder::Marks RunFolder::marks() const
 {
-    Marks marks{};
-    const auto files = m_impl->files();
-    std::transform(files.begin(), files.end(), marks.begin(),
-                   [](const Impl::CsvFile& csvFile) { return (*csvFile.file)->mark(); });
+    Marks marks;
+    for (const Impl::CsvFile& csvFile : m_impl->files()) {
+        marks.push_back((*csvFile.file)->mark());
+    }
     return marks;
 }
 
@@ -285,11 +231,14 @@ Result<void> RunFolder::sync()
     return {};
 }
 
-Result<void> RunFolder::resume(const Marks& marks, const Scenario& resolved)
+Result<void> RunFolder::resume(Marks marks, const Scenario& resolved)
 {
     Result<void> result;
     m_impl->configure(resolved);
     const auto files = m_impl->files();
+    while (marks.size() < files.size()) {
+        marks.push_back(markAfterLastLine(m_impl->file(files[marks.size()].name)));
+    }
     for (std::size_t i = 0; i < files.size() && result; ++i) {
         result = platform::AppendFile::verify(m_impl->file(files[i].name), marks[i]);
     }
@@ -316,42 +265,32 @@ Result<void> RunFolder::append(const Record& record)
         return *m_impl->failure;
     }
     // Write metrics.csv last, so that every time it lists already has its rows in the other files.
-    Result<void> result = m_impl->appendLines(*m_impl->workers, record.workers);
+    Result<void> result = m_impl->appendLines(*m_impl->workers, workersTable(), record.workers);
     if (result) {
-        result = m_impl->appendLines(*m_impl->groups, record.groups);
+        result = m_impl->appendLines(*m_impl->groups, groupsTable(), record.groups);
     }
     if (result && record.weights && m_impl->hasLedger) {
-        result = m_impl->appendLines(*m_impl->ledger, std::vector{std::pair(record.metrics.timeS, *record.weights)});
+        result =
+            m_impl->appendLines(*m_impl->ledger, ledgerTable(), {LedgerRow{*record.weights, record.metrics.timeS}});
     }
     if (result && record.diagnostics && m_impl->hasDiagnostics) {
         result = appendDiagnostics(*record.diagnostics);
     }
     if (result) {
-        result = m_impl->appendLines(*m_impl->metrics, std::vector<MetricsRow>{record.metrics});
+        result = m_impl->appendLines(*m_impl->metrics, metricsTable(), {record.metrics});
     }
     return m_impl->latchError(std::move(result));
 }
 
 Result<void> RunFolder::appendDiagnostics(const Diagnostics& diagnostics)
 {
-    CsvBuilder& csv = m_impl->csv;
-    csv.clear();
-    appendLayerRows(csv, diagnostics);
-    Result<void> result = m_impl->layers->append(csv.text());
-    csv.clear();
-    appendDiagnosticsRow(csv, diagnostics);
-    if (result) {
-        result = m_impl->instruments->append(csv.text());
+    GOSSIP_TRY(m_impl->appendLines(*m_impl->layers, layersTable(), layerRows(diagnostics)));
+    GOSSIP_TRY(m_impl->appendLines(*m_impl->instruments, diagnosticsTable(), {diagnosticsRow(diagnostics)}));
+    if (!diagnostics.trajectories) {
+        return {};
     }
-    if (!result || !diagnostics.trajectories) {
-        return result;
-    }
-    csv.clear();
-    appendPairRows(csv, diagnostics);
-    result = writeFile("pairs.csv", std::string(kPairsHeader) + "\n" + csv.text());
-    csv.clear();
-    appendTrajectoryRows(csv, diagnostics);
-    return result ? writeFile("paths.csv", std::string(kPathsHeader) + "\n" + csv.text()) : result;
+    GOSSIP_TRY(writeFile(pairsTable().fileName, pairsTable().text(pairRows(diagnostics))));
+    return writeFile(trajectoriesTable().fileName, trajectoriesTable().text(trajectoryRows(diagnostics)));
 }
 
 Result<void> RunFolder::append(const Event& event)
@@ -361,7 +300,7 @@ Result<void> RunFolder::append(const Event& event)
         return *m_impl->failure;
     }
     m_impl->csv.clear();
-    m_impl->csv.field(event.timeS).field(event.kind).field(event.subject).field(event.detail).endLine();
+    eventsTable().append(m_impl->csv, event);
     return m_impl->latchError(m_impl->events->append(m_impl->csv.text()));
 }
 
@@ -387,11 +326,7 @@ Result<void> RunFolder::append(const std::vector<TimelineSpan>& spans)
 
 Result<void> RunFolder::writeExchanges(const std::vector<ExchangeRow>& rows)
 {
-    m_impl->csv.clear();
-    for (const ExchangeRow& row : rows) {
-        appendCsvRow(m_impl->csv, row);
-    }
-    return writeFile("exchanges.csv", std::string(kExchangesHeader) + "\n" + m_impl->csv.text());
+    return writeFile(exchangesTable().fileName, exchangesTable().text(rows));
 }
 
 Result<void> RunFolder::writeSummary(const Scenario& resolved, const Summary& summary,

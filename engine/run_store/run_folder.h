@@ -11,7 +11,6 @@
 #include <gossip/metrics/records.h>
 #include <gossip/spec/scenario.h>
 
-#include <array>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -46,15 +45,16 @@ public:
     ~RunFolder();
 
     /// The write positions of the append-only CSV files that the run writes, in this order: metrics.csv, workers.csv,
-    /// events.csv, groups.csv and, if enabled, instruments.csv, layers.csv, timeline.csv and ledger.csv. Unused entries
-    /// are empty.
-    using Marks = std::array<platform::FileMark, 7>;
+    /// events.csv, groups.csv and, if enabled, instruments.csv, layers.csv, timeline.csv and ledger.csv.
+    using Marks = std::vector<platform::FileMark>;
     [[nodiscard]] Marks marks() const;
     /// Flushes everything appended so far to disk, so that it survives a power failure.
     Result<void> sync();
     /// Truncates the CSV files at \p marks, removes the summary and the model files of the earlier run, and continues
-    /// appending from there. Fails without changing anything if a file does not match its mark.
-    Result<void> resume(const Marks& marks, const Scenario& resolved);
+    /// appending from there. Fails without changing anything if a file does not match its mark. Surplus marks are
+    /// ignored. A file without a mark keeps all of its complete lines; checkpoints of version 0.2.0 have no mark for an
+    /// eighth file.
+    Result<void> resume(Marks marks, const Scenario& resolved);
     /// Releases the lock after everything has been written, so that the run can be resumed elsewhere.
     void unlock();
 

@@ -1,35 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "run_store/timeline_csv.h"
 
-#include "run_store/csv_headers.h"
 #include "run_store/csv_reader.h"
-#include "spec/enum_names.h"
+#include "run_store/run_tables.h"
 
 #include <cmath>
 #include <filesystem>
 #include <optional>
 #include <system_error>
 
-namespace gossip {
-
-template <>
-struct EnumNames<exporters::Activity> {
-    using Activity = exporters::Activity;
-    static constexpr std::array<std::pair<Activity, const char*>, 6> kAll{{{Activity::step, "step"},
-                                                                           {Activity::wait, "wait"},
-                                                                           {Activity::model, "model"},
-                                                                           {Activity::request, "request"},
-                                                                           {Activity::lost, "lost"},
-                                                                           {Activity::rejected, "rejected"}}};
-};
-
-}  // namespace gossip
-
 namespace gossip::exporters {
 
 namespace {
 
-constexpr const char* kServerName = "server";
 constexpr double kMaxTimelineS = 1e9;
 
 /// Rounds to whole microseconds, the resolution of traces. Otherwise live clocks would fill the file with meaningless
@@ -39,60 +22,38 @@ double roundToMicroseconds(double seconds)
     return std::round(seconds * 1e6) / 1e6;
 }
 
-std::string timelineNodeName(int node, int workers)
-{
-    return node == workers ? kServerName : std::to_string(node);
-}
-
-/// Reads a node field and returns the worker's index, or \p workers for the server.
-int readTimelineNode(FieldReader& in, const std::string& field, int workers)
-{
-    if (field == kServerName) {
-        (void)in.text();
-        return workers;
-    }
-    return int(in.integer(0, workers - 1));
-}
-
 std::optional<TimelineSpan> parseTimelineRow(const std::vector<std::string>& fields, int workers)
 {
-    FieldReader in(fields);
-    TimelineSpan span;
-    span.sinceS = in.number();
-    span.untilS = in.number();
-    if (fields.size() != 5) {
+    std::optional<TimelineSpan> span = timelineTable().parse(fields);
+    if (!span) {
         return std::nullopt;
     }
-    span.node = readTimelineNode(in, fields[2], workers);
-    const std::optional<Activity> activity = enumFromName<Activity>(in.text());
-    span.activity = activity.value_or(Activity::step);
-    const bool isMessage = span.activity != Activity::step && span.activity != Activity::wait;
-    if (isMessage) {
-        span.peer = readTimelineNode(in, fields[4], workers);
-    } else {
-        (void)in.text();
+    const auto isNode = [workers](int node) { return node != kAllPeers && node < workers; };
+    const auto index = [workers](int node) { return node == kServerNode ? workers : node; };
+    const bool isMessage = span->activity != Activity::step && span->activity != Activity::wait;
+    const bool inOrder = span->sinceS >= 0.0 && span->sinceS <= span->untilS && span->untilS <= kMaxTimelineS;
+    if (!inOrder || !isNode(span->node) || (isMessage && !isNode(span->peer))) {
+        return std::nullopt;
     }
-    const bool inOrder = span.sinceS >= 0.0 && span.sinceS <= span.untilS && span.untilS <= kMaxTimelineS;
-    return activity && in.isDone() && inOrder ? std::optional(span) : std::nullopt;
+    span->node = index(span->node);
+    span->peer = isMessage ? index(span->peer) : -1;
+    return span;
 }
 
 }  // namespace
 
 void appendTimelineRow(CsvBuilder& csv, const TimelineSpan& span, int workers)
 {
-    csv.field(roundToMicroseconds(span.sinceS))
-        .field(roundToMicroseconds(span.untilS))
-        .field(timelineNodeName(span.node, workers))
-        .field(nameOf(span.activity))
-        .field(span.peer < 0 ? "" : timelineNodeName(span.peer, workers))
-        .endLine();
+    const auto node = [workers](int index) { return index < 0 ? kAllPeers : index == workers ? kServerNode : index; };
+    timelineTable().append(csv, {roundToMicroseconds(span.sinceS), roundToMicroseconds(span.untilS), node(span.node),
+                                 span.activity, node(span.peer)});
 }
 
 Timeline readTimeline(const std::string& path, int workers)
 {
     Timeline timeline;
     CsvReader reader(path);
-    if (!reader.next() || !reader.isHeader(kTimelineHeader)) {
+    if (!reader.next() || !timelineTable().isHeader(reader.fields())) {
         return timeline;
     }
     while (reader.next()) {

@@ -2,7 +2,7 @@
 #include "metrics/consensus.h"
 #include "metrics/model_distances.h"
 #include "metrics/trajectory_projector.h"
-#include "run_store/csv_headers.h"
+#include "run_store/run_tables.h"
 #include "tests/support/run_files.h"
 
 #include <gossip/core/state_stream.h>
@@ -318,7 +318,7 @@ void TestInstruments::filesSayWhatRecordsSay()
     const auto instruments = rowsOf(folder, "instruments.csv");
     QCOMPARE(layers.size(), update.delta.records.size() + 1);
     QCOMPARE(instruments.size(), update.delta.records.size() + 1);
-    QCOMPARE(instruments[0].join(','), QByteArray(exporters::kInstrumentsHeader));
+    QCOMPARE(instruments[0].join(','), QByteArray::fromStdString(exporters::diagnosticsTable().header()));
     for (std::size_t i = 0; i < update.delta.records.size(); ++i) {
         const auto& taken = update.delta.records[i].diagnostics;
         QVERIFY(taken != nullptr);

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "experiment/race_files.h"
-#include "run_store/csv_headers.h"
+#include "run/file_marks.h"
 #include "run_store/run_folder.h"
+#include "run_store/run_tables.h"
+#include "run_store/summary_json.h"
 
 #include <gossip/run_store/summary_writer.h>
 #include <gossip/scenario/parser.h>
@@ -106,6 +108,10 @@ private Q_SLOTS:
     void firstFailureIsReturnedByEveryLaterCall();
     void aFileThatSomebodyRemovesIsAFailure();
     void killedWriterLeavesWholeLinesButForTheLast();
+    void tablesReadWhatTheyWriteAndOlderLines();
+    void aRunWithEightFilesResumes();
+    void sevenMarksOfAnOldCheckpointAreRead();
+    void summaryReadsBack();
     void summaryHoldsEveryFigureUnderItsName();
     void summaryOfADivergedRunIsStillJson();
     void defaultFolderNamesAreFitForFileSystems();
@@ -167,13 +173,12 @@ void TestRunFolder::theReadmeListsEveryColumn()
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray readme = file.readAll();
     using namespace exporters;
-    for (const QByteArray& header :
-         {QByteArray(kMetricsHeader), QByteArray(kWorkersHeader), QByteArray(kEventsHeader), QByteArray(kGroupsHeader),
-          QByteArray(kExchangesHeader), QByteArray(kInstrumentsHeader), QByteArray(kLayersHeader),
-          QByteArray(kPairsHeader), QByteArray(kPathsHeader), QByteArray(kTimelineHeader),
-          QByteArray::fromStdString(race::runsCsv({})).trimmed(),
-          QByteArray::fromStdString(race::curvesCsv({})).trimmed()}) {
-        QVERIFY2(readme.contains(QByteArray(header).replace(",", ", ")), header.constData());
+    for (const std::string& header :
+         {metricsTable().header(), workersTable().header(), eventsTable().header(), groupsTable().header(),
+          exchangesTable().header(), diagnosticsTable().header(), layersTable().header(), pairsTable().header(),
+          trajectoriesTable().header(), timelineTable().header(), race::runsTable().header(),
+          race::curvesTable().header()}) {
+        QVERIFY2(readme.contains(QByteArray::fromStdString(header).replace(",", ", ")), header.c_str());
     }
 }
 
@@ -328,6 +333,116 @@ void TestRunFolder::killedWriterLeavesWholeLinesButForTheLast()
         }
     }
     QVERIFY2(rows > 1000, "hardly anything was written: the test proved nothing");
+}
+
+void TestRunFolder::tablesReadWhatTheyWriteAndOlderLines()
+{
+    const auto& table = exporters::groupsTable();
+    std::vector<std::string> fields{"0.5", "north", "0 12", "0.25", "0.125"};
+    const std::optional<GroupRow> row = table.parse(fields);
+    QVERIFY(row);
+    QCOMPARE(table.text({*row}),
+             std::string("time_s,group,workers,test_accuracy,balanced_accuracy\n0.5,north,0 12,0.25,0.125\n"));
+    fields.emplace_back("1");
+    QVERIFY(!table.parse(fields));
+    fields.resize(4);
+    QVERIFY(table.parse(fields));
+    QVERIFY(!table.parse(fields)->balancedAccuracy);
+    fields.resize(3);
+    QVERIFY(!table.parse(fields));
+    QVERIFY(!table.parse({"nan", "north", "0", "0.25"}));
+    QVERIFY(!table.parse({"0.5", "north", "0 -1", "0.25"}));
+    QVERIFY(table.isHeader({"time_s", "group", "workers", "test_accuracy"}));
+    QVERIFY(!table.isHeader({"time_s", "group", "workers"}));
+    QVERIFY(!table.isHeader({"time_s", "group", "workers", "balanced_accuracy"}));
+}
+
+void TestRunFolder::aRunWithEightFilesResumes()
+{
+    Scenario scenario;
+    scenario.clock = Clock::distributed;
+    scenario.recordInstruments = true;
+    scenario.recordTimeline = true;
+    const std::string path = file("").toStdString();
+    Record record = someRecord();
+    record.weights = WeightAccount{.living = 1.0};
+    auto folder = RunFolder::create(path, scenario);
+    QVERIFY(folder);
+    QVERIFY((*folder)->append(record));
+    const QByteArray ledger = content("ledger.csv");
+    StateWriter out;
+    saveFileMarks(out, (*folder)->marks());
+    out.number(2.5);
+    const std::string state = out.finish();
+    QVERIFY((*folder)->append(record));
+    folder->reset();
+
+    StateReader in(state);
+    const RunFolder::Marks marks = loadFileMarks(in);
+    QCOMPARE(in.number(), 2.5);
+    QVERIFY(in.end());
+    QCOMPARE(marks.size(), std::size_t(8));
+    const auto resume = [&](const RunFolder::Marks& from) {
+        const auto reopened = RunFolder::reopen(path, LogLevel::off);
+        return reopened && (*reopened)->resume(from, scenario);
+    };
+    QVERIFY(resume(marks));
+    QCOMPARE(content("ledger.csv"), ledger);
+
+    // An old checkpoint has no mark for the ledger, which then loses only a torn last line.
+    QFile torn(file("ledger.csv"));
+    QVERIFY(torn.open(QIODevice::Append));
+    torn.write("0.2,1");
+    torn.close();
+    QVERIFY(resume({marks.begin(), marks.begin() + 7}));
+    QCOMPARE(content("ledger.csv"), ledger);
+}
+
+void TestRunFolder::sevenMarksOfAnOldCheckpointAreRead()
+{
+    StateWriter old;
+    for (int i = 0; i < 7; ++i) {
+        old.integer(std::uint64_t(i == 0 ? 10 : 0));
+        old.integer(std::uint32_t(i == 0 ? 20 : 0));
+    }
+    old.number(2.5);
+    const std::string state = old.finish();
+    StateWriter out;
+    saveFileMarks(out, {platform::FileMark{10, 20}});
+    out.number(2.5);
+    QCOMPARE(out.finish(), state);
+
+    StateReader in(state);
+    QCOMPARE(loadFileMarks(in).size(), std::size_t(7));
+    QCOMPARE(in.number(), 2.5);
+    QVERIFY(in.end());
+}
+
+void TestRunFolder::summaryReadsBack()
+{
+    Summary summary;
+    summary.outcome = RunState::failed;
+    summary.failure = FailureKind::diverged;
+    summary.reason = {"It diverged.", {}};
+    summary.final.metrics.steps = 7;
+    summary.final.metrics.workersAlive = 3;
+    summary.final.metrics.testAccuracy = 0.1 + 0.2;
+    summary.bytesToTarget = 12345678901234567ULL;
+    summary.meanModelAccuracy = 0.5;
+    summary.modelParameters = 99;
+    summary.precision = PrecisionChoice{Precision::bf16, true, 2.0, 1.0};
+    summary.evaluation = Evaluation{0.25, 0.75, {{2, 0}, {1, 1}}};
+    summary.evaluation->balancedAccuracy = 0.625;
+    const std::string text = summaryJson({}, summary, {"good", "bad"});
+    auto read = exporters::parseSummary(text);
+    QVERIFY(read);
+    QCOMPARE(read->summary.classes.size(), std::size_t(2));
+    read->summary.classes.clear();  // The reader computes them from the matrix.
+    QCOMPARE(summaryJson({}, read->summary, read->classNames), text);
+    for (const char* invalid : {"", "[1]", "{}", R"({"outcome": "paused"})"}) {
+        QVERIFY2(!exporters::parseSummary(invalid), invalid);
+    }
+    QVERIFY(exporters::parseSummary(R"({"outcome": "stopped", "final": 3, "target": "x", "class_names": {}})"));
 }
 
 void TestRunFolder::summaryHoldsEveryFigureUnderItsName()

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
 #include "network/event_format.h"
-#include "run_store/csv_headers.h"
+#include "run_store/run_tables.h"
 #include "tests/support/run_files.h"
 
 #include <gossip/run_store/run_files.h>
@@ -277,7 +277,7 @@ void TestRunReader::anInterruptedRunHasNoSummary()
 void TestRunReader::ofVeryLongRunsEvaluationsAreKept()
 {
     const Both both(disturbed());
-    QByteArray bytes(exporters::kMetricsHeader);
+    QByteArray bytes = QByteArray::fromStdString(exporters::metricsTable().header());
     bytes += '\n';
     constexpr int kRows = 90000;
     for (int i = 0; i < kRows; ++i) {

@@ -3,7 +3,7 @@
 #include "experiment/race_files.h"
 #include "experiment/sweep_columns.h"
 #include "metrics/run_state_names.h"
-#include "run_store/csv_headers.h"
+#include "run_store/run_tables.h"
 #include "scenario/keys.h"
 #include "spec/enum_names.h"
 #include "tests/ui/support/window_rig.h"
@@ -86,18 +86,18 @@ QStringList keysOfSummary()
 QMap<QString, QStringList> writtenFiles()
 {
     using namespace gossip::exporters;
-    return {{QStringLiteral("metrics.csv"), columnsOf(kMetricsHeader)},
-            {QStringLiteral("workers.csv"), columnsOf(kWorkersHeader)},
-            {QStringLiteral("events.csv"), columnsOf(kEventsHeader)},
-            {QStringLiteral("groups.csv"), columnsOf(kGroupsHeader)},
-            {QStringLiteral("exchanges.csv"), columnsOf(kExchangesHeader)},
-            {QStringLiteral("instruments.csv"), columnsOf(kInstrumentsHeader)},
-            {QStringLiteral("layers.csv"), columnsOf(kLayersHeader)},
-            {QStringLiteral("pairs.csv"), columnsOf(kPairsHeader)},
-            {QStringLiteral("timeline.csv"), columnsOf(kTimelineHeader)},
-            {QStringLiteral("paths.csv"), columnsOf(kPathsHeader)},
-            {QStringLiteral("race.csv"), columnsOf(gossip::race::kRunsHeader)},
-            {QStringLiteral("curves.csv"), columnsOf(gossip::race::kCurvesHeader)},
+    return {{QStringLiteral("metrics.csv"), columnsOf(metricsTable().header())},
+            {QStringLiteral("workers.csv"), columnsOf(workersTable().header())},
+            {QStringLiteral("events.csv"), columnsOf(eventsTable().header())},
+            {QStringLiteral("groups.csv"), columnsOf(groupsTable().header())},
+            {QStringLiteral("exchanges.csv"), columnsOf(exchangesTable().header())},
+            {QStringLiteral("instruments.csv"), columnsOf(diagnosticsTable().header())},
+            {QStringLiteral("layers.csv"), columnsOf(layersTable().header())},
+            {QStringLiteral("pairs.csv"), columnsOf(pairsTable().header())},
+            {QStringLiteral("timeline.csv"), columnsOf(timelineTable().header())},
+            {QStringLiteral("paths.csv"), columnsOf(trajectoriesTable().header())},
+            {QStringLiteral("race.csv"), columnsOf(gossip::race::runsTable().header())},
+            {QStringLiteral("curves.csv"), columnsOf(gossip::race::curvesTable().header())},
             {QStringLiteral("standings.csv"), columnsOfStandings()},
             {QStringLiteral("sweep.csv"), columnsOfSweep()},
             {QStringLiteral("summary.json"), keysOfSummary()}};

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "run_store/run_tables.h"
+
+#include "spec/enum_names.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace gossip {
+
+template <>
+struct EnumNames<exporters::Activity> {
+    using Activity = exporters::Activity;
+    static constexpr std::array<std::pair<Activity, const char*>, 6> kAll{{{Activity::step, "step"},
+                                                                           {Activity::wait, "wait"},
+                                                                           {Activity::model, "model"},
+                                                                           {Activity::request, "request"},
+                                                                           {Activity::lost, "lost"},
+                                                                           {Activity::rejected, "rejected"}}};
+};
+
+}  // namespace gossip
+
+namespace gossip::exporters {
+
+namespace {
+
+/// Returns a column that holds a worker's index, "server" for kServerNode, or nothing for kAllPeers.
+template <class Row>
+CsvColumn<Row> nodeColumn(const char* name, int Row::*member)
+{
+    const auto write = [member](CsvBuilder& csv, const Row& row) {
+        const int node = row.*member;
+        csv.field(node == kAllPeers ? "" : node == kServerNode ? "server" : std::to_string(node));
+    };
+    const auto read = [member](const std::string& field, Row& row) {
+        row.*member = field.empty() ? kAllPeers : kServerNode;
+        return field.empty() || field == "server" || parseCsvField(field, row.*member);
+    };
+    return {name, CsvConversion<Row>{write, read}};
+}
+
+/// Returns a column that holds the indices of a group's workers, separated by spaces.
+CsvColumn<GroupRow> groupMembersColumn(const char* name)
+{
+    const auto write = [](CsvBuilder& csv, const GroupRow& row) {
+        std::string workers;
+        for (const int worker : row.workers) {
+            workers.append(workers.empty() ? "" : " ").append(std::to_string(worker));
+        }
+        csv.field(workers);
+    };
+    const auto read = [](const std::string& field, GroupRow& row) {
+        for (std::size_t at = 0; at < field.size();) {
+            const std::size_t end = std::min(field.find(' ', at), field.size());
+            if (!parseCsvField(field.substr(at, end - at), row.workers.emplace_back())) {
+                return false;
+            }
+            at = end + 1;
+        }
+        return true;
+    };
+    return {name, CsvConversion<GroupRow>{write, read}};
+}
+
+}  // namespace
+
+const CsvTable<MetricsRow>& metricsTable()
+{
+    static const CsvTable<MetricsRow> table{
+        .fileName = "metrics.csv",
+        .columns = {{"time_s", &MetricsRow::timeS},
+                    {"steps", &MetricsRow::steps},
+                    {"epochs", &MetricsRow::epochs},
+                    {"train_loss", &MetricsRow::trainLoss},
+                    {"test_loss", &MetricsRow::testLoss},
+                    {"test_accuracy", &MetricsRow::testAccuracy},
+                    {"worker_accuracy_min", &MetricsRow::workerAccuracyMin},
+                    {"worker_accuracy_mean", &MetricsRow::workerAccuracyMean},
+                    {"consensus_distance", &MetricsRow::consensusDistance},
+                    {"relative_consensus_distance", &MetricsRow::relativeConsensusDistance},
+                    {"messages_sent", &MetricsRow::messagesSent},
+                    {"messages_delivered", &MetricsRow::messagesDelivered},
+                    {"messages_lost", &MetricsRow::messagesLost},
+                    {"bytes_sent", &MetricsRow::bytesSent},
+                    {"staleness_mean", &MetricsRow::stalenessMean},
+                    {"workers_alive", &MetricsRow::workersAlive},
+                    {"samples_per_second", &MetricsRow::samplesPerSecond},
+                    {"balanced_accuracy", &MetricsRow::balancedAccuracy},
+                    {"value_mean", &MetricsRow::valueMean}},
+        .addedColumns = 2};
+    return table;
+}
+
+const CsvTable<WorkerRow>& workersTable()
+{
+    static const CsvTable<WorkerRow> table{.fileName = "workers.csv",
+                                           .columns = {{"time_s", &WorkerRow::timeS},
+                                                       {"worker", &WorkerRow::worker},
+                                                       {"steps", &WorkerRow::steps},
+                                                       {"train_loss", &WorkerRow::trainLoss},
+                                                       {"distance_to_mean", &WorkerRow::distanceToMean},
+                                                       {"sum_weight", &WorkerRow::sumWeight},
+                                                       {"inbox", &WorkerRow::inbox},
+                                                       {"staleness", &WorkerRow::staleness},
+                                                       {"alive", &WorkerRow::alive},
+                                                       {"speed", &WorkerRow::speed},
+                                                       {"log2_sum_weight", &WorkerRow::log2SumWeight},
+                                                       {"test_accuracy", &WorkerRow::testAccuracy},
+                                                       {"probability", &WorkerRow::probability},
+                                                       {"value", &WorkerRow::value}},
+                                           .addedColumns = 1};
+    return table;
+}
+
+const CsvTable<Event>& eventsTable()
+{
+    static const CsvTable<Event> table{.fileName = "events.csv",
+                                       .columns = {{"time_s", &Event::timeS},
+                                                   {"kind", &Event::kind},
+                                                   {"subject", &Event::subject},
+                                                   {"detail", &Event::detail}}};
+    return table;
+}
+
+const CsvTable<GroupRow>& groupsTable()
+{
+    static const CsvTable<GroupRow> table{.fileName = "groups.csv",
+                                          .columns = {{"time_s", &GroupRow::timeS},
+                                                      {"group", &GroupRow::group},
+                                                      groupMembersColumn("workers"),
+                                                      {"test_accuracy", &GroupRow::testAccuracy},
+                                                      {"balanced_accuracy", &GroupRow::balancedAccuracy}},
+                                          .addedColumns = 1};
+    return table;
+}
+
+const CsvTable<LedgerRow>& ledgerTable()
+{
+    static const CsvTable<LedgerRow> table{.fileName = "ledger.csv",
+                                           .columns = {{"time_s", &LedgerRow::timeS},
+                                                       {"living", &LedgerRow::living},
+                                                       {"in_flight", &LedgerRow::inFlight},
+                                                       {"given_up", &LedgerRow::givenUp},
+                                                       {"vanished", &LedgerRow::vanished}}};
+    return table;
+}
+
+const CsvTable<ExchangeRow>& exchangesTable()
+{
+    static const CsvTable<ExchangeRow> table{.fileName = "exchanges.csv",
+                                             .columns = {nodeColumn("from", &ExchangeRow::from),
+                                                         nodeColumn("to", &ExchangeRow::to),
+                                                         {"sent", &ExchangeRow::sent},
+                                                         {"delivered", &ExchangeRow::delivered},
+                                                         {"lost", &ExchangeRow::lost},
+                                                         {"bytes", &ExchangeRow::bytes}}};
+    return table;
+}
+
+const CsvTable<DiagnosticsRow>& diagnosticsTable()
+{
+    static const CsvTable<DiagnosticsRow> table{
+        .fileName = "instruments.csv",
+        .columns = {{"time_s", &DiagnosticsRow::timeS},
+                    {"contraction_per_round", &DiagnosticsRow::contraction},
+                    {"predicted_contraction_per_round", &DiagnosticsRow::predictedContraction},
+                    {"mean_pair_distance", &DiagnosticsRow::meanPairDistance},
+                    {"largest_pair_distance", &DiagnosticsRow::largestPairDistance},
+                    {"path_share_shown", &DiagnosticsRow::explainedVariance}}};
+    return table;
+}
+
+const CsvTable<LayerRow>& layersTable()
+{
+    static const CsvTable<LayerRow> table{.fileName = "layers.csv",
+                                          .columns = {{"time_s", &LayerRow::timeS},
+                                                      {"layer", &LayerRow::layer},
+                                                      {"parameters", &LayerRow::parameters},
+                                                      {"consensus_distance", &LayerRow::consensusDistance}}};
+    return table;
+}
+
+const CsvTable<PairRow>& pairsTable()
+{
+    static const CsvTable<PairRow> table{.fileName = "pairs.csv",
+                                         .columns = {{"from", &PairRow::from},
+                                                     {"to", &PairRow::to},
+                                                     {"distance", &PairRow::distance},
+                                                     {"sent_per_step", &PairRow::sentPerStep},
+                                                     {"expected_per_step", &PairRow::expectedPerStep}}};
+    return table;
+}
+
+const CsvTable<TrajectoryRow>& trajectoriesTable()
+{
+    static const CsvTable<TrajectoryRow> table{.fileName = "paths.csv",
+                                               .columns = {{"time_s", &TrajectoryRow::timeS},
+                                                           {"worker", &TrajectoryRow::worker},
+                                                           {"x", &TrajectoryRow::x},
+                                                           {"y", &TrajectoryRow::y}}};
+    return table;
+}
+
+const CsvTable<TimelineSpan>& timelineTable()
+{
+    static const CsvTable<TimelineSpan> table{.fileName = "timeline.csv",
+                                              .columns = {{"since_s", &TimelineSpan::sinceS},
+                                                          {"until_s", &TimelineSpan::untilS},
+                                                          nodeColumn("node", &TimelineSpan::node),
+                                                          enumColumn("activity", &TimelineSpan::activity),
+                                                          nodeColumn("peer", &TimelineSpan::peer)}};
+    return table;
+}
+
+}  // namespace gossip::exporters

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "run_store/csv_table.h"
+#include "run_store/diagnostics_csv.h"
+#include "run_store/timeline_csv.h"
+
+#include <gossip/metrics/records.h>
+#include <gossip/network/events.h>
+
+/// The CSV files of a run directory. The tables check each field by itself; checks that need the scenario, such as the
+/// range of worker indices, are up to the caller.
+namespace gossip::exporters {
+
+/// One row of ledger.csv.
+struct LedgerRow : WeightAccount {
+    double timeS = 0.0;
+};
+
+const CsvTable<MetricsRow>& metricsTable();
+const CsvTable<WorkerRow>& workersTable();
+const CsvTable<Event>& eventsTable();
+const CsvTable<GroupRow>& groupsTable();
+const CsvTable<LedgerRow>& ledgerTable();
+const CsvTable<ExchangeRow>& exchangesTable();
+const CsvTable<DiagnosticsRow>& diagnosticsTable();
+const CsvTable<LayerRow>& layersTable();
+const CsvTable<PairRow>& pairsTable();
+const CsvTable<TrajectoryRow>& trajectoriesTable();
+/// In the rows of this table, the server is kServerNode and a missing peer is kAllPeers, as in ExchangeRow.
+const CsvTable<TimelineSpan>& timelineTable();
+
+}  // namespace gossip::exporters
