@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <concepts>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 
 namespace gossip::exporters {
 
@@ -15,7 +15,11 @@ class CsvBuilder {
 public:
     CsvBuilder& field(std::string_view text);
     CsvBuilder& field(double value);
-    CsvBuilder& field(std::integral auto value) { return appendRawField(std::to_string(value)); }
+    template <class Integer>
+    requires std::is_integral_v<Integer> CsvBuilder& field(Integer value)
+    {
+        return appendRawField(std::to_string(value));
+    }
     CsvBuilder& field(const std::optional<double>& value) { return value ? field(*value) : appendRawField({}); }
     void endLine();
 
