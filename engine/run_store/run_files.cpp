@@ -48,7 +48,7 @@ public:
         GOSSIP_TRY(readMetrics());
         readRows(exporters::workersTable(), [this](const WorkerRow& row) { return addWorkerRow(row); });
         readRows(exporters::groupsTable(), [this](const GroupRow& row) { return addGroupRow(row); });
-        readRows(exporters::eventsTable(), [this](const Event& event) { return addEvent(event); });
+        readRows(exporters::eventsTable(), [this](const exporters::EventRow& row) { return addEvent(row); });
         readRows(exporters::exchangesTable(), [this](const ExchangeRow& row) { return addExchange(row); });
         return {};
     }
@@ -109,10 +109,11 @@ private:
         return true;
     }
 
-    bool addEvent(const Event& event)
+    bool addEvent(const exporters::EventRow& row)
     {
         if (m_files.events.size() < kMaxEvents) {
-            exporters::parseEventFields(m_files.events.emplace_back(event));
+            m_files.events.push_back({row.timeS, row.kind, row.subject, row.detail});
+            exporters::parseEventFields(m_files.events.back());
         }
         return true;
     }

@@ -300,7 +300,7 @@ Result<void> RunFolder::append(const Event& event)
         return *m_impl->failure;
     }
     m_impl->csv.clear();
-    eventsTable().append(m_impl->csv, event);
+    eventsTable().append(m_impl->csv, {event.timeS, event.kind, event.subject, event.detail});
     return m_impl->latchError(m_impl->events->append(m_impl->csv.text()));
 }
 

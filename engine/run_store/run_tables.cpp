@@ -114,13 +114,13 @@ const CsvTable<WorkerRow>& workersTable()
     return table;
 }
 
-const CsvTable<Event>& eventsTable()
+const CsvTable<EventRow>& eventsTable()
 {
-    static const CsvTable<Event> table{.fileName = "events.csv",
-                                       .columns = {{"time_s", &Event::timeS},
-                                                   {"kind", &Event::kind},
-                                                   {"subject", &Event::subject},
-                                                   {"detail", &Event::detail}}};
+    static const CsvTable<EventRow> table{.fileName = "events.csv",
+                                          .columns = {{"time_s", &EventRow::timeS},
+                                                      {"kind", &EventRow::kind},
+                                                      {"subject", &EventRow::subject},
+                                                      {"detail", &EventRow::detail}}};
     return table;
 }
 

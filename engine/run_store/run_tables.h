@@ -8,9 +8,19 @@
 #include <gossip/metrics/records.h>
 #include <gossip/network/events.h>
 
+#include <string>
+
 /// The CSV files of a run directory. The tables check each field by itself; checks that need the scenario, such as the
 /// range of worker indices, are up to the caller.
 namespace gossip::exporters {
+
+/// One row of events.csv: an Event as text.
+struct EventRow {
+    double timeS = 0.0;
+    std::string kind;
+    std::string subject;
+    std::string detail;
+};
 
 /// One row of ledger.csv.
 struct LedgerRow : WeightAccount {
@@ -19,7 +29,7 @@ struct LedgerRow : WeightAccount {
 
 const CsvTable<MetricsRow>& metricsTable();
 const CsvTable<WorkerRow>& workersTable();
-const CsvTable<Event>& eventsTable();
+const CsvTable<EventRow>& eventsTable();
 const CsvTable<GroupRow>& groupsTable();
 const CsvTable<LedgerRow>& ledgerTable();
 const CsvTable<ExchangeRow>& exchangesTable();
