@@ -264,7 +264,7 @@ private:
             json["probability"] = real(0, 1);
         }
         if (kind == "partition") {
-            json["groups"] = m_groups && coin() ? Json{"A", "B"} : Json{Json{worker}};
+            json["groups"] = m_groups && coin() ? Json{"A", "B"} : Json::array({Json::array({worker})});
         }
         if (kind == "link") {
             json["from"] = worker;
