@@ -178,57 +178,35 @@ void Cluster::fireTimer(const TimerTicket& ticket, double nowS, Outbox& outbox)
     view.flush();
 }
 
-void Cluster::save(StateWriter& out) const
-{
-    out.section("cluster");
-    out.integer(std::uint64_t(m_nodes.replicas.size()));
-    out.integer(std::uint64_t(m_nodes.work->flatSize()));
-    m_nodes.steps.save(out);
-    m_router.save(out);
-    for (const auto* count : {&m_nodes.rejected, &m_nodes.lostExchangeReplies}) {
-        out.integer(count->load());
-    }
-    out.number(m_nodes.lastProgressS.load());
-    saveInterval(out);
-    m_nodes.ledger.save(out);
-    m_nodes.network.save(out);
-    out.section("disturbances");
-    saveActiveFaults(out, *m_nodes.activeFaults());
-    for (const auto& replica : m_nodes.replicas) {
-        out.section("worker " + std::to_string(replica->id));
-        if (m_nodes.placement.isLocal(replica->id)) {
-            replica->save(out);
-        } else {
-            out.integer(replica->steps.load());
-        }
-    }
-}
-
-void Cluster::load(StateReader& in)
+void Cluster::serialize(Archive& archive)
 {
     const auto nodes = int(m_nodes.replicas.size());
-    in.section("cluster");
-    (void)in.integer<std::uint64_t>(m_nodes.replicas.size(), m_nodes.replicas.size());
-    (void)in.integer<std::uint64_t>(m_nodes.work->flatSize(), m_nodes.work->flatSize());
-    m_nodes.steps.load(in);
-    m_router.load(in);
-    for (auto* count : {&m_nodes.rejected, &m_nodes.lostExchangeReplies}) {
-        *count = in.integer<std::uint64_t>();
+    archive.setArrayPool(m_nodes.arrays);
+    archive.section("cluster");
+    for (const std::size_t expected : {m_nodes.replicas.size(), m_nodes.work->flatSize()}) {
+        std::size_t stored = expected;
+        archive.bounded(stored, expected, expected);
     }
-    m_nodes.lastProgressS = in.number();
-    loadInterval(in);
-    m_nodes.ledger.load(in);
-    m_nodes.network.load(in);
-    in.section("disturbances");
-    auto active = std::make_shared<ActiveFaults>(m_nodes.scenario, server().has_value());
-    loadActiveFaults(in, *active, nodes, server().has_value());
-    m_nodes.setActiveFaults(std::move(active));
+    archive(m_nodes.steps, m_router, m_nodes.rejected, m_nodes.lostExchangeReplies);
+    double lastProgressS = m_nodes.lastProgressS;
+    archive.anyNumber(lastProgressS);
+    serializeInterval(archive);
+    archive(m_nodes.ledger, m_nodes.network);
+    archive.section("disturbances");
+    std::vector<FaultInstance> faults = m_nodes.activeFaults()->all();
+    serializeFaultInstances(archive, faults, nodes, server().has_value());
+    if (archive.isLoading()) {
+        m_nodes.lastProgressS = lastProgressS;
+        auto active = std::make_shared<ActiveFaults>(m_nodes.scenario, server().has_value());
+        active->restore(std::move(faults));
+        m_nodes.setActiveFaults(std::move(active));
+    }
     for (const auto& replica : m_nodes.replicas) {
-        in.section("worker " + std::to_string(replica->id));
+        archive.section("worker " + std::to_string(replica->id));
         if (m_nodes.placement.isLocal(replica->id)) {
-            replica->load(in, m_nodes.arrays, nodes);
+            replica->serialize(archive, nodes);
         } else {
-            replica->steps = in.integer<std::uint64_t>();
+            archive(replica->steps);
         }
     }
 }

@@ -66,12 +66,11 @@ public:
     /// Fires a protocol timer, unless its node has crashed since the timer was set.
     void fireTimer(const TimerTicket& ticket, double nowS, Outbox& outbox);
 
-    /// Saves all state that does not follow from the scenario, so that the run can resume exactly. No gradient may be
-    /// in computation: each worker must be between steps or between computeStep() and finishStep(). Future events are
-    /// saved by the host.
-    void save(StateWriter& out) const;
-    /// Loads into a new cluster of the same scenario (stop limits may differ). Must be called before any other member.
-    void load(StateReader& in);
+    /// Saves or loads all state that does not follow from the scenario, so that the run can resume exactly. Future
+    /// events are left to the host. It also sets the archive's array pool to arrays().
+    /// While saving, no gradient may be in computation: each worker must be between steps or between computeStep() and
+    /// finishStep(). Loading must be the first call on a new cluster of the same scenario (stop limits may differ).
+    void serialize(Archive& archive);
 
 private:
     void handleMessage(Replica& receiver, ModelMessage&& message, ReplicaContext& view) GOSSIP_REQUIRES(receiver.mutex);

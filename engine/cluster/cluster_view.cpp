@@ -256,16 +256,10 @@ void ClusterView::copyParameters(int id, FlatArray& out) const
     out = worker.x;
 }
 
-void ClusterView::saveInterval(StateWriter& out) const
+void ClusterView::serializeInterval(Archive& archive)
 {
-    out.number(m_lastSnapshotS);
-    out.integer(m_stepsAtSnapshot);
-}
-
-void ClusterView::loadInterval(StateReader& in)
-{
-    m_lastSnapshotS = in.number();
-    m_stepsAtSnapshot = in.integer<std::uint64_t>();
+    archive.anyNumber(m_lastSnapshotS);
+    archive(m_stepsAtSnapshot);
 }
 
 }  // namespace gossip

@@ -86,8 +86,7 @@ public:
 protected:
     ClusterView(const ClusterSetup& setup, ClusterHost& host) : m_nodes(setup, host) {}
     ~ClusterView() = default;
-    void saveInterval(StateWriter& out) const;
-    void loadInterval(StateReader& in);
+    void serializeInterval(Archive& archive);
 
     Nodes m_nodes;
 

@@ -160,7 +160,7 @@ bool EventCalendar::mayDeliverMessage() const
     return may;
 }
 
-void EventCalendar::save(StateWriter& out) const
+void EventCalendar::serialize(Archive& archive)
 {
     std::vector<SimEvent> entries;
     m_queue.visit([&](const SimEvent& entry) {
@@ -172,73 +172,52 @@ void EventCalendar::save(StateWriter& out) const
     std::sort(entries.begin(), entries.end(), [](const SimEvent& a, const SimEvent& b) {
         return std::pair(a.time, a.order) < std::pair(b.time, b.order);
     });
-    out.section("agenda");
-    out.integer(m_order);
-    out.integer(std::uint64_t(entries.size()));
-    for (const SimEvent& entry : entries) {
-        out.integer(entry.time);
-        out.integer(entry.order);
-        out.integer(entry.kind);
-        out.integer(carriesMessage(entry) ? 0 : entry.subject);  // For a message, the subject is only a slot index.
-        out.integer(entry.detail);
-        if (carriesMessage(entry)) {
-            const Flight& flight = m_flights[entry.subject];
-            flight.message.save(out);
-            out.number(flight.departure.firstBitS);
-            out.number(flight.departure.durationS);
-            out.number(flight.departure.leftS);
-        }
-    }
-    out.section("timeline");
-    out.integer(std::uint64_t(m_timeline.size()));
-    for (const auto& [time, fault] : m_timeline) {
-        out.integer(time);
-        saveFault(out, fault);
-    }
-}
-
-void EventCalendar::load(StateReader& in, ArrayPool& arrays)
-{
-    in.section("agenda");
-    m_order = in.integer<std::uint64_t>(0, std::uint64_t{1} << 62U);
-    for (std::size_t left = in.count(sizeof(SimEvent)); left > 0 && !in.failed(); --left) {
-        loadEntry(in, arrays);
-    }
-    in.section("timeline");
+    std::vector<std::pair<Ticks, Fault>> timeline(m_timeline.begin(), m_timeline.end());
     const int nodes = m_cluster.workers() + (m_cluster.server() ? 1 : 0);
-    for (std::size_t left = in.count(sizeof(Ticks)); left > 0 && !in.failed(); --left) {
-        const Ticks time = in.integer<Ticks>(0);
-        addTimelineEntry(time, loadFault(in, nodes, m_cluster.server().has_value()));
+
+    archive.section("agenda");
+    archive.bounded(m_order, 0, std::uint64_t{1} << 62U);
+    archive.sequence(entries, [&](SimEvent& entry) { serializeEntry(archive, entry, nodes); });
+    archive.section("timeline");
+    archive.sequence(timeline, [&](std::pair<Ticks, Fault>& timed) {
+        archive.bounded(timed.first, 0, kNever);
+        serializeFault(archive, timed.second, nodes, m_cluster.server().has_value());
+    });
+
+    if (archive.isLoading()) {
+        for (const SimEvent& entry : entries) {
+            m_queue.push(entry);
+        }
+        for (const auto& [time, fault] : timeline) {
+            addTimelineEntry(time, fault);
+        }
     }
 }
 
-void EventCalendar::loadEntry(StateReader& in, ArrayPool& arrays)
+void EventCalendar::serializeEntry(Archive& archive, SimEvent& entry, int nodes)
 {
-    const auto workers = std::uint32_t(m_cluster.workers());
-    const std::uint32_t nodes = workers + (m_cluster.server() ? 1 : 0);
-    SimEvent entry;
-    entry.time = in.integer<Ticks>(0);
-    entry.order = in.integer<std::uint64_t>();
-    entry.kind = in.integer<std::uint32_t>(0, std::uint32_t(EventType::timer));
-    entry.subject = in.integer<std::uint32_t>();
-    entry.detail = in.integer<std::uint64_t>();
-    const EventType kind = EventType(entry.kind);
-    if (carriesMessage(entry)) {
-        Flight flight;
-        flight.message.load(in, arrays, int(nodes));
-        flight.departure.firstBitS = in.number(0.0, kLastTickS);
-        flight.departure.durationS = in.number(0.0, kLastTickS);
-        flight.departure.leftS = in.number(0.0, kLastTickS);
-        entry.subject = storeFlight(std::move(flight));
-    } else {
+    archive.bounded(entry.time, 0, kNever);
+    archive(entry.order);
+    archive.bounded(entry.kind, 0, std::uint32_t(EventType::timer));
+    if (!carriesMessage(entry)) {
+        const EventType kind = EventType(entry.kind);
         const bool ofStep = kind == EventType::stepStart || kind == EventType::stepEnd;
-        const std::uint32_t subjects = kind == EventType::expiry ? 1 : ofStep ? workers : nodes;
-        if (entry.subject >= subjects || kind == EventType::timeline || kind == EventType::stepDue) {
-            in.fail();
-            return;
-        }
+        const int subjects = kind == EventType::expiry ? 1 : ofStep ? m_cluster.workers() : nodes;
+        archive.require(kind != EventType::timeline && kind != EventType::stepDue);
+        archive.bounded(entry.subject, 0, std::uint32_t(subjects - 1));
+        archive(entry.detail);
+        return;
     }
-    m_queue.push(entry);
+    std::uint32_t noSubject = 0;  // For a message, the subject is only a slot index.
+    archive(noSubject, entry.detail);
+    if (archive.isLoading()) {
+        entry.subject = storeFlight({});
+    }
+    Flight& flight = m_flights[entry.subject];
+    flight.message.serialize(archive, nodes);
+    for (double* value : {&flight.departure.firstBitS, &flight.departure.durationS, &flight.departure.leftS}) {
+        archive.bounded(*value, 0.0, kLastTickS);
+    }
 }
 
 }  // namespace gossip

@@ -111,10 +111,9 @@ public:
         });
     }
 
-    /// Saves all events except those that can be reconstructed from the scenario and the workers: the time limit and
-    /// EventType::stepDue.
-    void save(StateWriter& out) const;
-    void load(StateReader& in, ArrayPool& arrays);
+    /// Saves or loads all events except those that can be reconstructed from the scenario and the workers: the time
+    /// limit and EventType::stepDue. Must follow Cluster::serialize().
+    void serialize(Archive& archive);
 
 private:
     // Order values within an instant: timeline entries come first, then fault expiries, then all other events.
@@ -129,7 +128,7 @@ private:
     void prefetch(const Flight& flight, PrefetchDistance nearness) const;
     std::uint32_t storeFlight(Flight&& flight);
     void addTimelineEntry(Ticks time, const Fault& fault);
-    void loadEntry(StateReader& in, ArrayPool& arrays);
+    void serializeEntry(Archive& archive, SimEvent& entry, int nodes);
 
     const Cluster& m_cluster;
     EventQueue m_queue;

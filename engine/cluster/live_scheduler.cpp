@@ -33,10 +33,8 @@ LiveScheduler::LiveScheduler(const ClusterSetup& setup, std::shared_ptr<const nn
 {
     m_threadSetup = std::make_unique<ThreadSetup>(m_arena);
     if (options.saved) {
-        m_cluster.load(*options.saved);
-        options.saved->section("clock");
-        m_clock.catchUp(options.saved->number(0.0, kMaxTimeS));
-        m_calendar.load(*options.saved, m_cluster.arrays());
+        const Lock lock(m_mutex);
+        LiveScheduler::serialize(*options.saved);
     } else {
         m_calendar.setTimeline(setup.scenario.faults, EventCalendar::kBeforeAll);
     }
@@ -622,13 +620,17 @@ void LiveScheduler::runQuiesced(const std::function<void()>& callback)
     m_wake.notifyAll();
 }
 
-void LiveScheduler::save(StateWriter& out) const
+void LiveScheduler::serialize(Archive& archive)
 {
-    m_mutex.assertHeld();  // Locked by runQuiesced().
-    m_cluster.save(out);
-    out.section("clock");
-    out.number(m_clock.now());
-    m_calendar.save(out);
+    m_mutex.assertHeld();  // Locked by runQuiesced() or the constructor.
+    archive(m_cluster);
+    archive.section("clock");
+    double nowS = m_clock.now();
+    archive.seconds(nowS);
+    if (archive.isLoading()) {
+        m_clock.catchUp(nowS);
+    }
+    archive(m_calendar);
 }
 
 void LiveScheduler::visitMessages(const std::function<void(const ModelMessage&)>& visit) const

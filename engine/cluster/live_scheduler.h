@@ -39,7 +39,7 @@ public:
     void runPendingWork() override;
 
     void runQuiesced(const std::function<void()>& callback) override;
-    void save(StateWriter& out) const override;
+    void serialize(Archive& archive) override;
     void visitMessages(const std::function<void(const ModelMessage&)>& visit) const override;
 
     [[nodiscard]] bool isCallerDriven() const override { return false; }

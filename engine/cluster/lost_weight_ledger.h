@@ -19,11 +19,10 @@ public:
         const Lock lock(m_mutex);
         m_lostWeight -= weight.value();
     }
-    void save(StateWriter& out) const override { out.number(lostWeight()); }
-    void load(StateReader& in) override
+    void serialize(Archive& archive) override
     {
         const Lock lock(m_mutex);
-        m_lostWeight = in.number();
+        archive.anyNumber(m_lostWeight);
     }
     [[nodiscard]] double lostWeight() const
     {

@@ -40,8 +40,7 @@ public:
     void recordLoss(WeightLoss reason, const ModelMessage& message);
     void trace(const ModelMessage& message, MessageStatus fate, double arrivesS);
 
-    void save(StateWriter& out) const { out.integer(m_ids.load()); }
-    void load(StateReader& in) { m_ids.set(in.integer<std::uint64_t>()); }
+    void serialize(Archive& archive) { archive(m_ids); }
 
 private:
     bool reclaim(ModelMessage& message);

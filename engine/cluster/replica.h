@@ -34,8 +34,7 @@ struct StepStatistics {
     double stalenessShare = 0.0;
 
     StepStatistics& operator+=(const StepStatistics& more);
-    void save(StateWriter& out) const;
-    void load(StateReader& in);
+    void serialize(Archive& archive);
 };
 
 /// The state of one node: a worker, the server (which has no work and never steps), or a proxy for a node in another
@@ -43,9 +42,8 @@ struct StepStatistics {
 struct alignas(64) Replica {
     Replica(int number, const Scenario& scenario, FlatArray start, std::unique_ptr<LocalWork> ownWork,
             std::unique_ptr<Protocol> ownProtocol, std::atomic<std::uint64_t>& countOfSteps);
-    void save(StateWriter& out) const;
     /// \param nodes  Number of nodes, including the server.
-    void load(StateReader& in, ArrayPool& arrays, int nodes);
+    void serialize(Archive& archive, int nodes);
 
     [[nodiscard]] bool isAlive() const { return state == ReplicaState::running; }
     [[nodiscard]] double waitedUntil(double nowS) const GOSSIP_REQUIRES(mutex)

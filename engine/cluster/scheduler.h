@@ -3,7 +3,7 @@
 
 #include "cluster/cluster.h"
 
-#include <gossip/core/state_stream.h>
+#include <gossip/core/archive.h>
 
 #include <functional>
 #include <memory>
@@ -16,8 +16,8 @@ enum class ClusterEnd { none, limit, seconds, stalled, diverged, requested };
 struct SchedulerOptions {
     int threads = 1;
     bool waitWhenStalled = false;  ///< Keeps a stalled run open, because a user may still revive workers.
-    /// State written by Scheduler::save() to resume from; used only during construction.
-    StateReader* saved = nullptr;
+    /// State written by Scheduler::serialize() to resume from; used only during construction.
+    Archive* saved = nullptr;
 };
 
 /// Drives a cluster on one clock: decides when workers step, when messages arrive and when faults take effect.
@@ -55,10 +55,11 @@ public:
     /// Runs some of the enqueued work, or waits briefly for the threads that are running it.
     virtual void runPendingWork() = 0;
     /// Calls \p callback while the cluster is quiescent, then continues. Blocks for about one step. Of this class,
-    /// \p callback may call only save(), visitMessages() and now().
+    /// \p callback may call only serialize(), visitMessages() and now().
     virtual void runQuiesced(const std::function<void()>& callback) = 0;
-    /// Saves the cluster, the clock and all future events. Call only within runQuiesced().
-    virtual void save(StateWriter& out) const = 0;
+    /// Saves the cluster, the clock and all future events. Call only within runQuiesced(). The constructor uses it to
+    /// load them.
+    virtual void serialize(Archive& archive) = 0;
     /// Calls \p visit with every message in flight or awaiting retransmission. Call only within runQuiesced().
     virtual void visitMessages(const std::function<void(const ModelMessage&)>& visit) const = 0;
     /// Returns true if time advances only inside advance(), as on the simulated clock.

@@ -32,7 +32,8 @@ SimulatedScheduler::SimulatedScheduler(const ClusterSetup& setup, std::shared_pt
             {.ticket = {worker, 0}, .jitter = {setup.scenario.seed, RandomPurpose::jitter, std::uint32_t(worker)}});
     }
     if (options.saved) {
-        load(*options.saved);
+        SimulatedScheduler::serialize(*options.saved);
+        m_mayHaveEnded = true;
     } else {
         m_calendar.setTimeline(setup.scenario.faults, EventCalendar::kBeforeAll);
     }
@@ -528,54 +529,42 @@ void SimulatedScheduler::runQuiesced(const std::function<void()>& callback)
     callback();
 }
 
-void SimulatedScheduler::save(StateWriter& out) const
+void SimulatedScheduler::serialize(Archive& archive)
 {
-    m_cluster.save(out);
-    out.section("virtual time");
-    out.integer(m_now.load());
-    for (const WorkerSchedule& slot : m_schedules) {
-        out.integer(std::uint8_t(slot.phase));
-        out.integer(slot.stepNumber);
-        out.integer(slot.ticket.incarnation);
-        out.number(slot.phase == WorkerPhase::stepping ? double(m_pool.loss(slot.ticket)) : 0.0);
+    archive(m_cluster);
+    archive.section("virtual time");
+    Ticks now = m_now;
+    archive.bounded(now, 0, EventCalendar::kNever);
+    if (archive.isLoading()) {
+        m_now = now;
     }
-    for (const WorkerSchedule& slot : m_schedules) {
-        if (m_jitterSigma > 0.0) {
-            RandomStream before = slot.jitter;  // The pre-drawn jitter factor is drawn again after loading.
-            before.undoNormal();
-            before.save(out);
+    for (WorkerSchedule& slot : m_schedules) {
+        archive.enumeration(slot.phase, WorkerPhase::stepping);
+        archive(slot.stepNumber, slot.ticket.incarnation);
+        const bool isStepping = slot.phase == WorkerPhase::stepping;
+        float loss = isStepping && !archive.isLoading() ? m_pool.loss(slot.ticket) : 0.0F;
+        archive.anyNumber(loss);
+        if (isStepping && archive.isLoading()) {
+            m_pool.restore(slot.ticket, loss);
         }
     }
-    m_calendar.save(out);
+    if (m_jitterSigma > 0.0) {
+        for (WorkerSchedule& slot : m_schedules) {
+            if (archive.isLoading()) {
+                archive(slot.jitter);
+            } else {
+                RandomStream before = slot.jitter;  // The pre-drawn jitter factor is drawn again after loading.
+                before.undoNormal();
+                archive(before);
+            }
+        }
+    }
+    archive(m_calendar);
 }
 
 void SimulatedScheduler::visitMessages(const std::function<void(const ModelMessage&)>& visit) const
 {
     m_calendar.visitMessages([&visit](EventType, const ModelMessage& message) { visit(message); });
-}
-
-void SimulatedScheduler::load(StateReader& in)
-{
-    m_cluster.load(in);
-    in.section("virtual time");
-    m_now = in.integer<Ticks>(0);
-    for (std::size_t worker = 0; worker < m_schedules.size(); ++worker) {
-        WorkerSchedule& slot = m_schedules[worker];
-        slot.phase = WorkerPhase(in.integer<std::uint8_t>(0, std::uint8_t(WorkerPhase::stepping)));
-        slot.stepNumber = in.integer<std::uint32_t>();
-        slot.ticket = {int(worker), in.integer<std::uint64_t>()};
-        const double loss = in.number();
-        if (slot.phase == WorkerPhase::stepping) {
-            m_pool.restore(slot.ticket, float(loss));
-        }
-    }
-    for (WorkerSchedule& slot : m_schedules) {
-        if (m_jitterSigma > 0.0) {
-            slot.jitter.load(in);
-        }
-    }
-    m_calendar.load(in, m_cluster.arrays());
-    m_mayHaveEnded = true;
 }
 
 }  // namespace gossip

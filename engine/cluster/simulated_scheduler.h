@@ -38,7 +38,7 @@ public:
     void advance(double untilS) override;
     void runPendingWork() override { m_pool.runPendingWork(); }
     void runQuiesced(const std::function<void()>& callback) override;
-    void save(StateWriter& out) const override;
+    void serialize(Archive& archive) override;
     void visitMessages(const std::function<void(const ModelMessage&)>& visit) const override;
 
     [[nodiscard]] bool isCallerDriven() const override { return true; }
@@ -96,7 +96,6 @@ private:
     void prefetch(int node, bool isStep, PrefetchDistance nearness) const;
     [[nodiscard]] ClusterEnd currentEndReason() const;
     [[nodiscard]] bool cannotProgress() const;
-    void load(StateReader& in);
     void pollRequests();
     void applyNewTimeline();
     void beginTurns();

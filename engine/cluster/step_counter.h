@@ -3,7 +3,7 @@
 
 #include "core/counter.h"
 
-#include <gossip/core/state_stream.h>
+#include <gossip/core/archive.h>
 
 #include <cstdint>
 
@@ -49,16 +49,7 @@ public:
         return m_limit > 0 && m_started.load() + std::uint64_t(workers) > m_limit;
     }
 
-    void save(StateWriter& out) const
-    {
-        out.integer(m_started.load());
-        out.integer(m_done.load());
-    }
-    void load(StateReader& in)
-    {
-        m_started.set(in.integer<std::uint64_t>());
-        m_done.set(in.integer<std::uint64_t>());
-    }
+    void serialize(Archive& archive) { archive(m_started, m_done); }
 
 private:
     std::uint64_t m_limit;

@@ -87,24 +87,14 @@ public:
         m_updates = 0;
     }
 
-    void save(StateWriter& out, bool computed) const override
+    void serialize(Archive& archive, bool computed) override
     {
-        m_order.save(out);
-        out.floats(m_moments);
-        out.integer(m_updates);
+        archive(m_order);
+        archive.floats(m_moments);
+        archive(m_updates);
         if (computed) {
-            out.floats(m_gradient);
-            out.number(double(m_learningRate));
-        }
-    }
-    void load(StateReader& in, bool computed) override
-    {
-        m_order.load(in);
-        in.floats(m_moments);
-        m_updates = in.integer<std::uint64_t>();
-        if (computed) {
-            in.floats(m_gradient);
-            m_learningRate = float(in.number());
+            archive.floats(m_gradient);
+            archive.anyNumber(m_learningRate);
         }
     }
 
@@ -166,8 +156,7 @@ public:
             addGaussianNoise(x, m_noise);
         }
     }
-    void save(StateWriter& out, bool /*computed*/) const override { m_noise.save(out); }
-    void load(StateReader& in, bool /*computed*/) override { m_noise.load(in); }
+    void serialize(Archive& archive, bool /*computed*/) override { archive(m_noise); }
 
 private:
     bool m_walks;

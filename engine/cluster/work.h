@@ -35,10 +35,9 @@ public:
     virtual void apply(std::span<float> x) = 0;
     /// Resets the optimizer state after a crash.
     virtual void reset() {}
-    /// Saves the state to a checkpoint.
+    /// Saves or loads the state for a checkpoint.
     /// \param computed  True between compute() and apply(), false between steps. It is never called at any other time.
-    virtual void save(StateWriter&, bool /*computed*/) const {}
-    virtual void load(StateReader&, bool /*computed*/) {}
+    virtual void serialize(Archive&, bool /*computed*/) {}
 };
 
 /// Describes a workload (training, pure averaging or a random walk) and creates each worker's LocalWork.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <gossip/core/archive.h>
+
 #include <atomic>
 #include <cstdint>
 
@@ -24,6 +26,7 @@ public:
     void subtract(std::uint64_t amount) { add(0 - amount); }
     void set(std::uint64_t count) { m_count = count; }
     [[nodiscard]] std::uint64_t load() const { return m_count.load(); }
+    void serialize(Archive& archive) { archive(m_count); }
 
 private:
     std::atomic<std::uint64_t> m_count{0};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/core/philox.h>
 
-#include <gossip/core/state_stream.h>
+#include <gossip/core/archive.h>
 
 #include <cmath>
 #include <numbers>
@@ -56,18 +56,16 @@ void RandomStream::skipTo(std::uint64_t block)
     m_left = 0;
 }
 
-void RandomStream::save(StateWriter& out) const
+void RandomStream::serialize(Archive& archive)
 {
-    out.integer(m_left < 0 ? m_block + 1 : m_block);
-    out.integer(std::uint8_t(m_left < 0 ? m_left + 4 : m_left));
-}
-
-void RandomStream::load(StateReader& in)
-{
-    m_block = in.integer<std::uint64_t>();
-    const int left = in.integer<std::uint8_t>(0, 4);
-    skipTo(left > 0 ? m_block - 1 : m_block);  // The previous block may still have unused words.
-    discard((4 - left) % 4);
+    std::uint64_t block = m_left < 0 ? m_block + 1 : m_block;
+    auto left = std::uint8_t(m_left < 0 ? m_left + 4 : m_left);
+    archive(block);
+    archive.bounded(left, 0, 4);
+    if (archive.isLoading()) {
+        skipTo(left > 0 ? block - 1 : block);  // The previous block may still have unused words.
+        discard((4 - left) % 4);
+    }
 }
 
 }  // namespace gossip

@@ -121,32 +121,25 @@ void BatchSampler::next(std::span<std::uint32_t> images)
     m_drawn += images.size();
 }
 
-void BatchSampler::save(StateWriter& out) const
+void BatchSampler::serialize(Archive& archive)
 {
-    out.integer(m_pass);
-    out.integer(std::uint64_t(m_position));
-    out.integer(m_drawn);
+    archive(m_pass);
+    archive.bounded(m_position, 0, m_part.size());
+    archive(m_drawn);
     // Each pass shuffles the previous order, so the order itself is part of the state.
-    for (const std::uint32_t image : m_part) {
-        out.integer(image);
+    std::vector<std::uint32_t> order = m_part;
+    for (std::uint32_t& image : order) {
+        archive(image);
     }
-}
-
-void BatchSampler::load(StateReader& in)
-{
-    std::vector<std::uint32_t> before = m_part;
-    m_pass = in.integer<std::uint64_t>();
-    m_position = in.integer<std::uint64_t>(0, m_part.size());
-    m_drawn = in.integer<std::uint64_t>();
-    for (std::uint32_t& image : m_part) {
-        image = in.integer<std::uint32_t>();
-    }
-    std::sort(before.begin(), before.end());
-    std::vector<std::uint32_t> after = m_part;
-    std::sort(after.begin(), after.end());
-    if (before != after) {
-        in.fail();
-        m_part = std::move(before);
+    if (archive.isLoading()) {
+        const auto sorted = [](std::vector<std::uint32_t> images) {
+            std::sort(images.begin(), images.end());
+            return images;
+        };
+        archive.require(sorted(order) == sorted(m_part));
+        if (!archive.failed()) {
+            m_part = std::move(order);
+        }
     }
 }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <gossip/core/archive.h>
 #include <gossip/core/philox.h>
 #include <gossip/core/result.h>
-#include <gossip/core/state_stream.h>
 #include <gossip/data/dataset.h>
 #include <gossip/spec/scenario.h>
 
@@ -62,8 +62,8 @@ public:
     /// shuffles the part in linear time.
     void next(std::span<std::uint32_t> images);
     [[nodiscard]] std::uint64_t drawn() const { return m_drawn; }  ///< Number of samples drawn so far.
-    void save(StateWriter& out) const;
-    void load(StateReader& in);  ///< The state must come from a sampler with the same part, seed and worker.
+    /// A loaded state must come from a sampler with the same part, seed and worker.
+    void serialize(Archive& archive);
 
 private:
     void shuffle();

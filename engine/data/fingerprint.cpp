@@ -67,21 +67,16 @@ std::string DatasetFingerprint::str() const
     return all;
 }
 
-void DatasetFingerprint::save(StateWriter& out) const
+void DatasetFingerprint::serialize(Archive& archive)
 {
-    out.section("data");
-    out.integer(std::uint8_t(m_fields.size()));
-    for (const std::string& each : m_fields) {
-        out.text(each);
+    archive.section("data");
+    auto count = std::uint8_t(m_fields.size());
+    archive.bounded(count, 0, std::uint8_t(kFingerprintFields.size()));
+    if (archive.isLoading()) {
+        m_fields.resize(count);
     }
-}
-
-void DatasetFingerprint::load(StateReader& in)
-{
-    in.section("data");
-    m_fields.resize(in.integer<std::uint8_t>(0, std::uint8_t(kFingerprintFields.size())));
     for (std::string& each : m_fields) {
-        each = in.text();
+        archive(each);
     }
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/state_stream.h>
+#include <gossip/core/archive.h>
 #include <gossip/data/dataset.h>
 
 #include <optional>
@@ -23,8 +23,7 @@ public:
     [[nodiscard]] Result<void> verifyMatches(const DatasetFingerprint& current, const std::string& folder) const;
     /// Returns a one-line description for summary.json, or an empty string if there is no data.
     [[nodiscard]] std::string str() const;
-    void save(StateWriter& out) const;
-    void load(StateReader& in);
+    void serialize(Archive& archive);
 
 private:
     std::vector<std::string> m_fields;  ///< One entry for each of kFingerprintFields, or empty.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/state_stream.h>
+#include <gossip/core/archive.h>
 #include <gossip/metrics/records.h>
 
 #include <cmath>
@@ -41,26 +41,12 @@ public:
         return std::pow(m_last.distance / m_first->distance, 1.0 / (m_last.round - m_first->round));
     }
 
-    void save(StateWriter& out) const
+    void serialize(Archive& archive)
     {
-        out.flag(m_ended);
-        out.flag(m_first.has_value());
-        if (m_first) {
-            for (const double value : {m_first->round, m_first->distance, m_last.round, m_last.distance}) {
-                out.number(value);
-            }
-        }
-    }
-    void load(StateReader& in)
-    {
-        m_ended = in.flag();
-        m_first.reset();
-        if (in.flag()) {
-            m_first = Point();
-            for (double* value : {&m_first->round, &m_first->distance, &m_last.round, &m_last.distance}) {
-                *value = in.number();
-            }
-        }
+        archive(m_ended);
+        archive.optional(m_first, [&](Point& first) {
+            archive.anyNumber(first.round, first.distance, m_last.round, m_last.distance);
+        });
     }
 
 private:

@@ -171,45 +171,27 @@ TrajectoryProjection TrajectoryProjector::fit()
     return plane;
 }
 
-void TrajectoryProjector::save(StateWriter& out) const
+void TrajectoryProjector::serialize(Archive& archive, std::size_t workers)
 {
-    out.section("paths");
-    out.integer(std::uint64_t(m_stride));
-    out.integer(std::uint64_t(m_offeredCount));
-    for (const Axis& axis : m_axes) {
-        for (const double number : axis) {
-            out.number(number);
-        }
+    archive.section("paths");
+    archive(m_stride, m_offeredCount);
+    if (archive.isLoading()) {
+        m_stride = std::max<std::size_t>(1, m_stride);
     }
-    out.integer(std::uint64_t(m_frames.size()));
-    for (const Frame& frame : m_frames) {
-        out.number(frame.timeS);
-        for (const Sketch& sketch : frame.sketches) {
-            out.floats(sketch);
-        }
-    }
-}
-
-void TrajectoryProjector::load(StateReader& in, std::size_t workers)
-{
-    in.section("paths");
-    m_stride = std::size_t(in.integer<std::uint64_t>());
-    m_stride = std::max<std::size_t>(1, m_stride);
-    m_offeredCount = std::size_t(in.integer<std::uint64_t>());
     for (Axis& axis : m_axes) {
         for (double& number : axis) {
-            number = in.number();
+            archive.anyNumber(number);
         }
     }
-    m_frames.clear();
-    for (std::size_t left = in.count(sizeof(double)); left > 0 && !in.failed(); --left) {
-        Frame& frame = m_frames.emplace_back();
-        frame.timeS = in.number();
-        frame.sketches.resize(workers);
+    archive.sequence(m_frames, [&](Frame& frame) {
+        archive.anyNumber(frame.timeS);
+        if (archive.isLoading()) {
+            frame.sketches.resize(workers);
+        }
         for (Sketch& sketch : frame.sketches) {
-            in.floats(sketch);
+            archive.floats(sketch);
         }
-    }
+    });
 }
 
 }  // namespace gossip::metrics

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/state_stream.h>
+#include <gossip/core/archive.h>
 #include <gossip/metrics/records.h>
 
 #include <array>
@@ -34,9 +34,8 @@ public:
     /// equal. The axes keep their orientation from one fit to the next.
     TrajectoryProjection fit();
 
-    void save(StateWriter& out) const;
     /// \param workers  The number of compared workers.
-    void load(StateReader& in, std::size_t workers);
+    void serialize(Archive& archive, std::size_t workers);
 
 private:
     using Axis = std::array<double, kSketchSize>;

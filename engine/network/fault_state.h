@@ -1,22 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/state_stream.h>
+#include <gossip/core/archive.h>
 #include <gossip/network/active_faults.h>
 
 #include <vector>
 
 namespace gossip {
 
-void saveFault(StateWriter& out, const Fault& fault);
+/// Saves or loads a fault for a checkpoint. Loading fails if it names a node that does not exist.
 /// \param nodes  Number of nodes, including the server.
-Fault loadFault(StateReader& in, int nodes, bool hasServer);
+void serializeFault(Archive& archive, Fault& fault, int nodes, bool hasServer);
 
-void saveFaults(StateWriter& out, const std::vector<Fault>& faults);
-std::vector<Fault> loadFaults(StateReader& in, int nodes, bool hasServer);
-
-void saveActiveFaults(StateWriter& out, const ActiveFaults& activeFaults);
-/// \param activeFaults  Must have been constructed from the same scenario.
-void loadActiveFaults(StateReader& in, ActiveFaults& activeFaults, int nodes, bool hasServer);
+/// Saves or loads what ActiveFaults::all() returns and ActiveFaults::restore() takes.
+void serializeFaultInstances(Archive& archive, std::vector<FaultInstance>& instances, int nodes, bool hasServer);
 
 }  // namespace gossip

@@ -3,9 +3,9 @@
 
 #include "network/network_trace.h"
 
+#include <gossip/core/archive.h>
 #include <gossip/core/mutex.h>
 #include <gossip/core/philox.h>
-#include <gossip/core/state_stream.h>
 #include <gossip/network/active_faults.h>
 
 #include <cstddef>
@@ -87,10 +87,9 @@ public:
     /// [s].
     [[nodiscard]] std::vector<double> busyByNode(double nowS) const;
 
-    void save(StateWriter& out) const;
-    /// Loads the state of a network with the same worker count and seed. Faults are restored separately with
-    /// setActiveFaults().
-    void load(StateReader& in);
+    /// Saves the state, or loads that of a network with the same worker count and seed. Faults are restored separately
+    /// with setActiveFaults().
+    void serialize(Archive& archive);
 
 private:
     [[nodiscard]] NetworkSpec linkNow(int from, int to, double nowS) const GOSSIP_REQUIRES(m_mutex);
@@ -105,8 +104,7 @@ private:
         /// Reserves the resource from \p fromS or as soon as it is free, and returns the start time.
         double serve(double fromS, double durationS);
         [[nodiscard]] double busyUntil(double nowS) const;
-        void save(StateWriter& out) const;
-        void load(StateReader& in);
+        void serialize(Archive& archive);
     };
 
     mutable Mutex m_mutex;

@@ -5,88 +5,41 @@
 
 namespace gossip {
 
-void Membership::save(StateWriter& out) const
+void Membership::serialize(Archive& archive, int nodeCount)
 {
-    out.integer(version);
-    out.integer(rank);
-    nodes.save(out);
+    archive(version, rank);
+    nodes.serialize(archive, nodeCount);
 }
 
-void Membership::load(StateReader& in, int nodeCount)
+void MixingBalance::serialize(Archive& archive)
 {
-    version = in.integer<std::uint32_t>();
-    rank = in.integer<std::uint32_t>();
-    nodes.load(in, nodeCount);
+    archive.parameters(change);
+    archive(skippedCount);
 }
 
-void MixingBalance::save(StateWriter& out) const
+void ModelMessage::serialize(Archive& archive, int nodes)
 {
-    saveFlat(out, change);
-    out.integer(skippedCount);
-}
-
-void MixingBalance::load(StateReader& in, ArrayPool& arrays)
-{
-    loadFlat(in, arrays, change);
-    skippedCount = in.integer<std::uint64_t>();
-}
-
-void ModelMessage::save(StateWriter& out) const
-{
-    out.integer(std::int32_t(from));
-    out.integer(std::int32_t(to));
-    out.flag(bool(parameters));
-    out.integer(std::uint64_t(offset));
-    out.integer(std::uint64_t(count));
+    archive.bounded(from, 0, nodes - 1);
+    archive.bounded(to, 0, nodes - 1);
+    const bool hasValues = archive.flag(parameters != nullptr);
+    if (archive.isLoading()) {
+        parameters = hasValues ? archive.arrayPool().acquire() : nullptr;
+    }
+    const std::size_t size = parameters ? parameters->size() : 0;
+    archive.bounded(offset, 0, size);
+    archive.bounded(count, 0, size - offset);
     if (parameters) {
-        out.floats(values());  // The rest of the array holds stale data.
+        archive.floats(std::span(*parameters).subspan(offset, count));  // The rest of the array holds stale data.
     }
-    weight.save(out);
-    out.integer(std::uint8_t(content));
-    out.integer(kind);
-    out.integer(round);
-    out.integer(tag);
-    out.integer(std::uint8_t(mergePolicy));
-    saveMembership(out, members);
-    out.integer(std::uint64_t(payloadBytes));
-    out.integer(senderStep);
-    out.integer(senderIncarnation);
-    out.integer(id);
-    for (const double value : {sentS, deadlineS, retryS}) {
-        out.number(value);
-    }
-    out.integer(attempts);
-}
-
-void ModelMessage::load(StateReader& in, ArrayPool& arrays, int nodes)
-{
-    from = in.integer<std::int32_t>(0, nodes - 1);
-    to = in.integer<std::int32_t>(0, nodes - 1);
-    parameters = in.flag() ? arrays.acquire() : ArrayPool::PooledArray();
-    const std::uint64_t size = parameters ? parameters->size() : 0;
-    offset = in.integer<std::uint64_t>(0, size);
-    count = in.integer<std::uint64_t>(0, size - offset);
-    if (parameters && !in.failed()) {
-        in.floats(std::span<float>(*parameters).subspan(offset, count));
-    }
-    weight.load(in);
-    content = MessageContent(in.integer<std::uint8_t>(0, std::uint8_t(MessageContent::stateRequest)));
-    if (content == MessageContent::model && (!parameters || count != size)) {  // restoreState() copies the whole array.
-        in.fail();
-    }
-    kind = in.integer<std::uint8_t>();
-    round = in.integer<std::uint32_t>();
-    tag = in.integer<std::uint32_t>();
-    mergePolicy = MergePolicy(in.integer<std::uint8_t>(0, std::uint8_t(MergePolicy::bySum)));
-    members = loadMembership(in, nodes);
-    payloadBytes = in.integer<std::uint64_t>();
-    senderStep = in.integer<std::uint64_t>();
-    senderIncarnation = in.integer<std::uint64_t>();
-    id = in.integer<std::uint64_t>();
-    for (double* value : {&sentS, &deadlineS, &retryS}) {
-        *value = in.number(0.0, kMaxTimeS);
-    }
-    attempts = in.integer<std::uint32_t>();
+    archive(weight);
+    archive.enumeration(content, MessageContent::stateRequest);
+    archive.require(content != MessageContent::model || isWhole());  // restoreState() copies the whole array.
+    archive(kind, round, tag);
+    archive.enumeration(mergePolicy, MergePolicy::bySum);
+    serializeMembership(archive, members, nodes);
+    archive(payloadBytes, senderStep, senderIncarnation, id);
+    archive.seconds(sentS, deadlineS, retryS);
+    archive(attempts);
 }
 
 }  // namespace gossip

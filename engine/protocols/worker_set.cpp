@@ -78,27 +78,15 @@ int WorkerSet::next(int worker) const
     return range == m_ranges.end() ? m_ranges.front().first : range->first;
 }
 
-void WorkerSet::save(StateWriter& out) const
+void WorkerSet::serialize(Archive& archive, int nodes)
 {
-    out.integer(std::uint64_t(m_ranges.size()));
-    for (const Range& range : m_ranges) {
-        out.integer(std::int32_t(range.first));
-        out.integer(std::int32_t(range.end));
-    }
-}
-
-void WorkerSet::load(StateReader& in, int nodes)
-{
-    m_ranges.resize(in.count(2 * sizeof(std::int32_t)));
     int least = 0;
-    for (Range& range : m_ranges) {
-        range.first = in.integer<std::int32_t>(least, nodes - 1);
-        range.end = in.integer<std::int32_t>(range.first + 1, nodes);
+    archive.sequence(m_ranges, [&](Range& range) {
+        archive.bounded(range.first, least, nodes - 1);
+        archive.bounded(range.end, range.first + 1, nodes);
         least = range.end + 1;
-    }
-    if (m_ranges.empty()) {
-        in.fail();
-    }
+    });
+    archive.require(!m_ranges.empty());
 }
 
 }  // namespace gossip

@@ -40,31 +40,24 @@ std::string differingKey(const Scenario& a, const Scenario& b)
     return found == fields.end() ? "scenario" : found->path;
 }
 
-void savePrecision(StateWriter& out, const std::optional<PrecisionChoice>& found)
-{
-    out.flag(found.has_value());
-    if (found) {
-        out.integer(std::uint8_t(found->used));
-        out.flag(found->wasAutomatic);
-        out.number(found->f32Ms);
-        out.number(found->bf16Ms);
-    }
-}
-
-std::optional<PrecisionChoice> loadPrecision(StateReader& in)
-{
-    if (!in.flag()) {
-        return std::nullopt;
-    }
-    PrecisionChoice found;
-    found.used = Precision(in.integer<std::uint8_t>(0, std::uint8_t(Precision::bf16)));
-    found.wasAutomatic = in.flag();
-    found.f32Ms = in.number(0.0, 1000.0 * kMaxTimeS);
-    found.bf16Ms = in.number(0.0, 1000.0 * kMaxTimeS);
-    return found;
-}
-
 }  // namespace
+
+void CheckpointHeader::serialize(Archive& archive)
+{
+    archive.section("run");
+    archive(scenario);
+    archive.optional(precision, [&](PrecisionChoice& choice) {
+        archive.enumeration(choice.used, Precision::bf16);
+        archive(choice.wasAutomatic);
+        archive.bounded(choice.f32Ms, 0.0, 1000.0 * kMaxTimeS);
+        archive.bounded(choice.bf16Ms, 0.0, 1000.0 * kMaxTimeS);
+    });
+    archive(fingerprint, layout);
+    for (platform::FileMark& mark : marks) {
+        archive(mark.size, mark.checksum);
+    }
+    archive.seconds(wallSeconds);
+}
 
 double checkpointDelayS(double everyS, double lastS)
 {
@@ -88,24 +81,17 @@ bool Checkpointer::isDue() const
     return m_folder && everyS > 0.0 && since.count() >= checkpointDelayS(everyS, atLast.count()) && !writing;
 }
 
-std::string Checkpointer::serialize(const std::function<void(StateWriter&)>& save)
+std::string Checkpointer::serialize(const std::function<void(Archive&)>& save)
 {
     m_last = Steady::now();
-    StateWriter out(m_expectedBytes);
-    out.section("run");
     Scenario stored = m_setup.scenario;
     stored.dataset.path.clear();  // The data is identified by its fingerprint.
-    out.text(toJson(stored));
-    savePrecision(out, m_setup.precision);
-    m_setup.fingerprint.save(out);
-    out.integer(m_layout);
-    for (const platform::FileMark& mark : m_folder->marks()) {
-        out.integer(mark.size);
-        out.integer(mark.checksum);
-    }
-    out.number(wallSeconds());
-    save(out);
-    std::string state = out.finish();
+    CheckpointHeader header{toJson(stored), m_setup.precision, m_setup.fingerprint,
+                            m_layout,       m_folder->marks(), wallSeconds()};
+    Archive archive = Archive::forSaving(m_expectedBytes);
+    archive(header);
+    save(archive);
+    std::string state = archive.finish();
     m_expectedBytes = state.size() + state.size() / 16;
     return state;
 }
@@ -137,18 +123,9 @@ double Checkpointer::wallSeconds() const
 Checkpoint::Checkpoint(const std::string& folder, std::string bytes)
     : m_folder(folder),
       m_bytes(std::move(bytes)),
-      m_reader(m_bytes)
+      m_archive(Archive::forLoading(m_bytes))
 {
-    m_reader.section("run");
-    m_scenario = m_reader.text();
-    m_precision = loadPrecision(m_reader);
-    m_data.load(m_reader);
-    m_layout = m_reader.integer<std::uint32_t>();
-    for (platform::FileMark& mark : m_marks) {
-        mark.size = m_reader.integer<std::uint64_t>();
-        mark.checksum = m_reader.integer<std::uint32_t>();
-    }
-    m_wallSeconds = m_reader.number(0.0, kMaxTimeS);
+    m_archive(m_header);
 }
 
 Result<std::unique_ptr<Checkpoint>> Checkpoint::open(const std::string& folder)
@@ -159,7 +136,7 @@ Result<std::unique_ptr<Checkpoint>> Checkpoint::open(const std::string& folder)
     }
     std::string bytes{std::istreambuf_iterator<char>(file), {}};
     std::unique_ptr<Checkpoint> checkpoint(new Checkpoint(folder, std::move(bytes)));
-    if (checkpoint->m_reader.failed()) {
+    if (checkpoint->m_archive.failed()) {
         return checkpoint->finishReading().error();
     }
     return checkpoint;
@@ -167,7 +144,7 @@ Result<std::unique_ptr<Checkpoint>> Checkpoint::open(const std::string& folder)
 
 Result<Scenario> Checkpoint::withSavedMeasurements(Scenario wanted) const
 {
-    const Result<Scenario> saved = parseScenario(m_scenario);
+    const Result<Scenario> saved = parseScenario(m_header.scenario);
     if (saved && wanted.workers.measureStep) {
         wanted.workers.measureStep = false;
         wanted.workers.stepMs = saved->workers.stepMs;
@@ -181,7 +158,7 @@ Result<Scenario> Checkpoint::withSavedMeasurements(Scenario wanted) const
 Result<void> Checkpoint::checkCompatible(const RunSetup& setup) const
 {
     const Scenario& wanted = setup.scenario;
-    Result<Scenario> saved = parseScenario(m_scenario);
+    Result<Scenario> saved = parseScenario(m_header.scenario);
     GOSSIP_TRY(saved);
     const ScheduleSpec& schedule = saved->training.schedule;
     if (schedule.kind == Schedule::cosine && schedule.epochs == 0.0 && saved->stop.epochs != wanted.stop.epochs) {
@@ -199,7 +176,8 @@ Result<void> Checkpoint::checkCompatible(const RunSetup& setup) const
                         "may differ"),
             {m_folder, differingKey(*saved, wanted)});
     }
-    if (Result<void> same = m_data.verifyMatches(setup.fingerprint, m_folder); !same || m_layout == layoutOf(setup)) {
+    if (Result<void> same = m_header.fingerprint.verifyMatches(setup.fingerprint, m_folder);
+        !same || m_header.layout == layoutOf(setup)) {
         return same;
     }
     return error(GOSSIP_TEXT("The run in %1 was made with another kind of processor or another oneDNN, which lay "
@@ -209,7 +187,7 @@ Result<void> Checkpoint::checkCompatible(const RunSetup& setup) const
 
 Result<void> Checkpoint::finishReading()
 {
-    const Result<void> end = m_reader.end();
+    const Result<void> end = m_archive.end();
     if (!end) {
         return error(GOSSIP_TEXT("The run in %1 cannot go on from its checkpoint: %2"), {m_folder, end.error().str()});
     }

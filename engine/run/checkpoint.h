@@ -5,7 +5,7 @@
 #include "run/run_setup.h"
 #include "run_store/run_folder.h"
 
-#include <gossip/core/state_stream.h>
+#include <gossip/core/archive.h>
 
 #include <chrono>
 #include <functional>
@@ -18,6 +18,18 @@ namespace gossip {
 /// there was none). A run that is killed early loses at most half of its progress, and no run loses more than
 /// \p everyS.
 [[nodiscard]] double checkpointDelayS(double everyS, double lastS);
+
+/// The beginning of a checkpoint, which tells what run it belongs to.
+struct CheckpointHeader {
+    std::string scenario;  ///< As JSON, without the location of the data.
+    std::optional<PrecisionChoice> precision;
+    data::DatasetFingerprint fingerprint;
+    std::uint32_t layout = 0;             ///< Checksum of the in-memory parameter layout, or 0 without a network.
+    exporters::RunFolder::Marks marks{};  ///< How much of each record file had been written.
+    double wallSeconds = 0.0;
+
+    void serialize(Archive& archive);
+};
 
 /// Keeps the latest complete state of a run in its folder (checkpoint/state), so that an interrupted run can resume.
 /// The state is serialized in memory and written atomically by a background thread, so a kill leaves either the
@@ -33,7 +45,7 @@ public:
     [[nodiscard]] bool isDue() const;
     /// Serializes a checkpoint in memory: the header, followed by what \p save writes. All records must already be in
     /// the folder's files.
-    [[nodiscard]] std::string serialize(const std::function<void(StateWriter&)>& save);
+    [[nodiscard]] std::string serialize(const std::function<void(Archive&)>& save);
     /// Starts writing \p state in the background. Call it after finish() and before anything else is recorded.
     Result<void> write(std::string state);
     /// Waits until the latest checkpoint has been written.
@@ -53,7 +65,7 @@ private:
     std::future<Result<void>> m_writing;
 };
 
-/// A checkpoint opened for reading. The header has been parsed; the rest of the state is available from reader().
+/// A checkpoint opened for reading. The header has been parsed; the rest of the state is available from archive().
 class Checkpoint {
 public:
     /// Fails if the checkpoint is missing, damaged or in another format.
@@ -64,25 +76,20 @@ public:
     /// Fails unless the scenario, the data and the model layout match those with which the run started. The stop
     /// limits, the checkpoint interval and the location of the data may differ.
     [[nodiscard]] Result<void> checkCompatible(const RunSetup& setup) const;
-    [[nodiscard]] StateReader& reader() { return m_reader; }
+    [[nodiscard]] Archive& archive() { return m_archive; }
     /// Call after loading everything. Fails if the state could not be read correctly.
     [[nodiscard]] Result<void> finishReading();
-    [[nodiscard]] const exporters::RunFolder::Marks& marks() const { return m_marks; }
-    [[nodiscard]] double wallSeconds() const { return m_wallSeconds; }
+    [[nodiscard]] const exporters::RunFolder::Marks& marks() const { return m_header.marks; }
+    [[nodiscard]] double wallSeconds() const { return m_header.wallSeconds; }
     /// Returns the precision as it was determined when the run started.
-    [[nodiscard]] const std::optional<PrecisionChoice>& precision() const { return m_precision; }
+    [[nodiscard]] const std::optional<PrecisionChoice>& precision() const { return m_header.precision; }
 
 private:
     Checkpoint(const std::string& folder, std::string bytes);
     std::string m_folder;
     std::string m_bytes;
-    StateReader m_reader;
-    std::string m_scenario;
-    data::DatasetFingerprint m_data;
-    std::uint32_t m_layout = 0;
-    exporters::RunFolder::Marks m_marks{};
-    double m_wallSeconds = 0.0;
-    std::optional<PrecisionChoice> m_precision;
+    Archive m_archive;
+    CheckpointHeader m_header;
 };
 
 }  // namespace gossip

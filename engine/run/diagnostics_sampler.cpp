@@ -154,27 +154,14 @@ std::optional<double> DiagnosticsSampler::predictContraction()
     return metrics::predictedContraction(faultFree, *m_topology, *m_gap);
 }
 
-void DiagnosticsSampler::save(StateWriter& out) const
+void DiagnosticsSampler::serialize(Archive& archive)
 {
     if (!m_scenario.recordInstruments) {
         return;
     }
-    m_paths.save(out);
-    out.flag(m_last.has_value());
-    out.number(m_last ? m_last->first : 0.0);
-    out.number(m_last ? m_last->second : 0.0);
-}
-
-void DiagnosticsSampler::load(StateReader& in)
-{
-    if (!m_scenario.recordInstruments) {
-        return;
-    }
-    m_paths.load(in, m_compared.size());
-    const bool known = in.flag();
-    const double round = in.number();
-    const double distance = in.number();
-    m_last = known ? std::optional(std::pair(round, distance)) : std::nullopt;
+    m_paths.serialize(archive, m_compared.size());
+    archive.paddedOptional(m_last,
+                           [&](std::pair<double, double>& last) { archive.anyNumber(last.first, last.second); });
 }
 
 }  // namespace gossip

@@ -28,9 +28,8 @@ public:
     /// \param mean  The mean of the live workers' models.
     std::shared_ptr<const Diagnostics> sample(const ClusterSnapshot& snapshot, std::span<const float> mean,
                                               std::optional<double> distance, bool evaluated);
-    /// Saves only if the scenario records diagnostics; otherwise they start afresh.
-    void save(StateWriter& out) const;
-    void load(StateReader& in);
+    /// Saves and loads only if the scenario records diagnostics; otherwise they start afresh.
+    void serialize(Archive& archive);
 
 private:
     void comparePairs(const std::vector<const FlatArray*>& models, const ClusterSnapshot& snapshot,

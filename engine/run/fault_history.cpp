@@ -77,26 +77,13 @@ std::vector<Fault> FaultHistory::timeline(const ActiveFaults& now) const
     return faults;
 }
 
-void FaultHistory::save(StateWriter& out) const
+void FaultHistory::serialize(Archive& archive, int nodes, bool hasServer)
 {
-    out.flag(m_needsDurations);
-    out.integer(std::uint64_t(m_applied.size()));
-    for (const AppliedFault& applied : m_applied) {
-        out.integer(applied.id);
-        out.flag(applied.reactivated);
-        saveFault(out, applied.fault);
-    }
-}
-
-void FaultHistory::load(StateReader& in, int nodes, bool hasServer)
-{
-    m_needsDurations = in.flag();
-    m_applied.clear();
-    for (std::size_t left = in.count(sizeof(std::uint64_t)); left > 0 && !in.failed(); --left) {
-        const auto id = in.integer<std::uint64_t>();
-        const bool reactivated = in.flag();
-        m_applied.push_back({loadFault(in, nodes, hasServer), id, reactivated});
-    }
+    archive(m_needsDurations);
+    archive.sequence(m_applied, [&](AppliedFault& applied) {
+        archive(applied.id, applied.reactivated);
+        serializeFault(archive, applied.fault, nodes, hasServer);
+    });
 }
 
 }  // namespace gossip

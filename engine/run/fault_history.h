@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/state_stream.h>
+#include <gossip/core/archive.h>
 #include <gossip/network/active_faults.h>
 
 #include <cstdint>
@@ -18,9 +18,8 @@ public:
     /// \param now  The run's current faults, which supply the actual durations.
     [[nodiscard]] std::vector<Fault> timeline(const ActiveFaults& now) const;
 
-    void save(StateWriter& out) const;
     /// \param nodes  Number of nodes, including the server.
-    void load(StateReader& in, int nodes, bool hasServer);
+    void serialize(Archive& archive, int nodes, bool hasServer);
 
 private:
     struct AppliedFault {

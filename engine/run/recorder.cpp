@@ -410,63 +410,34 @@ std::string Recorder::nameOfIsland(const std::vector<int>& island) const
     return joined;
 }
 
-void Recorder::save(StateWriter& out) const
+void Recorder::serialize(Archive& archive)
 {
-    out.section("recorder");
-    m_target.save(out);
-    m_consensusRate.save(out);
-    m_diagnostics.save(out);
-    for (const double value : {m_nextRecordS, m_nextEvaluationS, m_cooldownUntilS, m_evaluationCpuSeconds}) {
-        out.number(value);
-    }
-    out.flag(m_averagedModelAccuracy.has_value());
-    out.number(m_averagedModelAccuracy.value_or(0.0));
-    out.flag(m_lastEvaluation.has_value());
-    if (m_lastEvaluation) {
-        out.number(m_lastEvaluation->loss);
-        out.number(m_lastEvaluation->accuracy);
-        out.number(m_lastEvaluation->balancedAccuracy);
-        for (const auto& row : m_lastEvaluation->confusion) {
-            for (const std::uint64_t count : row) {
-                out.integer(count);
-            }
+    archive.section("recorder");
+    archive(m_target, m_consensusRate, m_diagnostics);
+    archive.seconds(m_nextRecordS, m_nextEvaluationS, m_cooldownUntilS, m_evaluationCpuSeconds);
+    archive.paddedOptional(m_averagedModelAccuracy, [&](double& accuracy) { archive.bounded(accuracy, 0.0, 1.0); });
+    archive.optional(m_lastEvaluation, [&](Evaluation& last) {
+        archive.require(m_net != nullptr);
+        if (archive.isLoading() && m_net) {
+            const auto classes = std::size_t(m_net->classes());
+            last.confusion.assign(classes, std::vector<std::uint64_t>(classes));
         }
-        const std::shared_ptr<const BestModel> kept = best();
-        out.number(kept->score);
-        out.floats(kept->parameters);
-    }
-}
-
-void Recorder::load(StateReader& in)
-{
-    in.section("recorder");
-    m_target.load(in);
-    m_consensusRate.load(in);
-    m_diagnostics.load(in);
-    for (double* value : {&m_nextRecordS, &m_nextEvaluationS, &m_cooldownUntilS, &m_evaluationCpuSeconds}) {
-        *value = in.number(0.0, kMaxTimeS);
-    }
-    const bool hasMeanModel = in.flag();
-    const double meanModelAccuracy = in.number(0.0, 1.0);
-    m_averagedModelAccuracy = hasMeanModel ? std::optional(meanModelAccuracy) : std::nullopt;
-    m_lastEvaluation.reset();
-    if (in.flag() && m_net) {
-        const auto classes = std::size_t(m_net->classes());
-        Evaluation& last = m_lastEvaluation.emplace();
-        last.loss = in.number();
-        last.accuracy = in.number(0.0, 1.0);
-        last.balancedAccuracy = in.number(0.0, 1.0);
-        last.confusion.assign(classes, std::vector<std::uint64_t>(classes));
+        archive.anyNumber(last.loss);
+        archive.bounded(last.accuracy, 0.0, 1.0);
+        archive.bounded(last.balancedAccuracy, 0.0, 1.0);
         for (auto& row : last.confusion) {
             for (std::uint64_t& count : row) {
-                count = in.integer<std::uint64_t>();
+                archive(count);
             }
         }
-        BestModel kept{in.number(0.0, 1.0), FlatArray(m_cluster.work().flatSize())};
-        in.floats(kept.parameters);
-        const Lock lock(m_bestMutex);
-        m_best = std::make_shared<const BestModel>(std::move(kept));
-    }
+        BestModel kept = archive.isLoading() ? BestModel{0.0, FlatArray(m_cluster.work().flatSize())} : *best();
+        archive.bounded(kept.score, 0.0, 1.0);
+        archive.floats(kept.parameters);
+        if (archive.isLoading()) {
+            const Lock lock(m_bestMutex);
+            m_best = std::make_shared<const BestModel>(std::move(kept));
+        }
+    });
 }
 
 }  // namespace gossip

@@ -38,14 +38,13 @@ public:
     Result<void> poll();
     /// Returns the time of the next record, in seconds of the run's clock.
     [[nodiscard]] double nextS() const { return std::min(m_nextRecordS, m_nextEvaluationS); }
-    /// Returns true if all records have been published. save() may be called only then, and only within
+    /// Returns true if all records have been published. The state may be saved only then, and only within
     /// Scheduler::runQuiesced().
     [[nodiscard]] bool isFlushed() const { return m_pending.empty(); }
     /// Publishes all pending records, blocking until their evaluations are done.
     void flush() { publish(true); }
-    void save(StateWriter& out) const;
-    /// Replaces recordStart() in a resumed run. Must be followed by resume().
-    void load(StateReader& in);
+    /// Loading replaces recordStart() in a resumed run, and must be followed by resume().
+    void serialize(Archive& archive);
     /// Continues after \p newest, the last record before the checkpoint.
     void resume(const Record& newest);
     /// Takes the final record, with an evaluation, and blocks until it is done. The cluster must have ended.

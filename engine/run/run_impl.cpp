@@ -2,7 +2,6 @@
 #include "run/run_impl.h"
 
 #include "cluster/live_scheduler.h"
-#include "core/serialization.h"
 #include "network/fault_state.h"
 
 #include <gossip/run_store/run_files.h>
@@ -21,7 +20,7 @@ Run::Impl::Impl(RunSetup prepared, std::unique_ptr<exporters::RunFolder> folder,
       m_scheduler(makeScheduler(
           {m_setup.effective, m_setup.work, m_updates, m_ledger,
            m_coordinator ? m_coordinator->placement() : Placement()},
-          m_setup.net, {m_setup.threads, options.waitWhenStalled, checkpoint ? &checkpoint->reader() : nullptr})),
+          m_setup.net, {m_setup.threads, options.waitWhenStalled, checkpoint ? &checkpoint->archive() : nullptr})),
       m_cluster(m_scheduler->cluster()),
       m_recorder(m_setup.scenario, m_cluster, *m_scheduler, m_setup.net, m_setup.data, m_updates, m_folder.get(),
                  m_coordinator.get()),
@@ -32,13 +31,21 @@ Run::Impl::Impl(RunSetup prepared, std::unique_ptr<exporters::RunFolder> folder,
 {
     m_scheduler->setPace(options.pace);
     if (checkpoint) {
-        m_recorder.load(checkpoint->reader());
-        m_updates.load(checkpoint->reader(), m_cluster.workers(), m_cluster.server().has_value());
-        constexpr bool kMayNameServer = true;  // A timeline may name a server that this protocol does not have.
-        m_timeline = loadFaults(checkpoint->reader(), m_setup.scenario.workers.count, kMayNameServer);
-        if (m_coordinator) {
-            transport::deserialize(checkpoint->reader(), m_savedCommandIds);
-        }
+        serialize(checkpoint->archive(), m_savedCommandIds);
+    }
+}
+
+void Run::Impl::serialize(Archive& archive, std::vector<std::uint64_t>& commandIds)
+{
+    archive(m_recorder);
+    m_updates.serialize(archive, m_cluster.workers(), m_cluster.server().has_value());
+    constexpr bool kMayNameServer = true;  // A timeline may name a server that this protocol does not have.
+    const Lock lock(m_timelineMutex);
+    archive.sequence(m_timeline, [&](Fault& fault) {
+        serializeFault(archive, fault, m_setup.scenario.workers.count, kMayNameServer);
+    });
+    if (m_coordinator) {
+        archive(commandIds);
     }
 }
 
@@ -157,14 +164,10 @@ Result<void> Run::Impl::saveState()
     const auto appliedIds = m_coordinator ? m_coordinator->appliedCommandIds() : std::set<std::uint64_t>();
     m_scheduler->runQuiesced([&] {
         saved = writeEvents();
-        state = m_checkpointer.serialize([&](StateWriter& out) {
-            m_scheduler->save(out);
-            m_recorder.save(out);
-            m_updates.save(out);
-            saveFaults(out, timeline());
-            if (m_coordinator) {
-                transport::serialize(out, appliedIds);
-            }
+        state = m_checkpointer.serialize([&](Archive& archive) {
+            std::vector<std::uint64_t> commandIds(appliedIds.begin(), appliedIds.end());
+            m_scheduler->serialize(archive);
+            serialize(archive, commandIds);
         });
     });
     if (m_coordinator && m_coordinator->appliedCommandIds() != appliedIds) {

@@ -47,6 +47,9 @@ struct Run::Impl {
     void controlLoop(bool resumed);
     Result<void> writeEvents();
     Result<void> saveState();
+    /// Saves or loads the part of a checkpoint that follows the scheduler's.
+    /// \param commandIds  The commands that a run on several PCs has applied.
+    void serialize(Archive& archive, std::vector<std::uint64_t>& commandIds);
     double waitAtHorizon();
     void leave();
     /// Issues an instruction to the whole run, across all of its processes.

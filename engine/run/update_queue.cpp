@@ -113,19 +113,15 @@ FaultHistory UpdateQueue::faultHistory() const
     return m_faults;
 }
 
-void UpdateQueue::save(StateWriter& out) const
+void UpdateQueue::serialize(Archive& archive, int nodes, bool hasServer)
 {
-    out.section("fault record");
-    faultHistory().save(out);
-}
-
-void UpdateQueue::load(StateReader& in, int nodes, bool hasServer)
-{
-    in.section("fault record");
+    archive.section("fault record");
     const Lock lock(m_mutex);
-    m_faults.load(in, nodes, hasServer);
-    for (const Event& event : m_events) {  // The live clock may already have produced events.
-        m_faults.record(event);
+    m_faults.serialize(archive, nodes, hasServer);
+    if (archive.isLoading()) {
+        for (const Event& event : m_events) {  // The live clock may already have produced events.
+            m_faults.record(event);
+        }
     }
 }
 

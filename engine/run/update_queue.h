@@ -35,9 +35,9 @@ public:
     /// Returns the nodes' activity spans (steps, waits, messages) since the last call.
     std::vector<exporters::TimelineSpan> takeTimeline();
     [[nodiscard]] FaultHistory faultHistory() const;
-    void save(StateWriter& out) const;  ///< Saves only the fault history; buffered output is not part of the state.
+    /// Saves or loads only the fault history; buffered output is not part of the state.
     /// \param nodes  Number of nodes, including the server.
-    void load(StateReader& in, int nodes, bool hasServer);
+    void serialize(Archive& archive, int nodes, bool hasServer);
 
 private:
     const bool m_keepsTimeline;

@@ -48,18 +48,11 @@ public:
     void add(WeightLoss, const SumWeight& w, std::span<const float> x) override { book(w.value(), x); }
     void restore(const SumWeight& w, std::span<const float> x) override { book(-w.value(), x); }
 
-    void save(StateWriter& out) const override
+    void serialize(Archive& archive) override
     {
-        out.number(weight);
-        for (const double value : weighted) {
-            out.number(value);
-        }
-    }
-    void load(StateReader& in) override
-    {
-        weight = in.number();
+        archive.anyNumber(weight);
         for (double& value : weighted) {
-            value = in.number();
+            archive.anyNumber(value);
         }
     }
 

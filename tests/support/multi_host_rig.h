@@ -114,8 +114,9 @@ public:
     void replace(int host, const std::string& state)
     {
         Process& part = *(parts[std::size_t(host)] = std::make_unique<Process>(*this, host));
-        if (StateReader in(state); !state.empty()) {
-            part.serial.load(in);
+        if (!state.empty()) {
+            Archive in = Archive::forLoading(state);
+            in(part.serial);
         }
         part.inTurn([](const auto& turn) { turn.cluster.lifecycle().setAway(true, turn.nowS, turn.outbox); });
         part.ledger.weight = 0.0;

@@ -62,29 +62,18 @@ public:
     }
     [[nodiscard]] double now() const { return m_nowS; }
 
-    /// The cluster's state and the schedule; between two rounds.
-    void save(StateWriter& out) const
+    /// Saves the cluster's state and the schedule between two rounds, or loads them into a new one of the same
+    /// scenario.
+    void serialize(Archive& archive)
     {
-        m_cluster.save(out);
-        out.section("rounds");
-        out.number(m_nowS);
-        m_random.save(out);
-        for (const int worker : m_order) {
-            out.integer(std::int32_t(worker));
-        }
-        m_agenda.save(out);
-    }
-    /// Into a new one of the same scenario.
-    void load(StateReader& in)
-    {
-        m_cluster.load(in);
-        in.section("rounds");
-        m_nowS = in.number(0.0, kMaxTimeS);
-        m_random.load(in);
+        archive(m_cluster);
+        archive.section("rounds");
+        archive.seconds(m_nowS);
+        archive(m_random);
         for (int& worker : m_order) {
-            worker = in.integer<std::int32_t>(0, m_cluster.workers() - 1);
+            archive.bounded(worker, 0, m_cluster.workers() - 1);
         }
-        m_agenda.load(in, m_cluster.arrays());
+        archive(m_agenda);
     }
 
     /// Calls \p visit with every message on its way, those that wait to be sent again included.

@@ -4,9 +4,9 @@
 #include "core/file_handle.h"
 #include "core/files.h"
 #include "core/folder_lock.h"
-#include "core/serialization.h"
 #include "distributed/node/node_agent_impl.h"
 
+#include <gossip/core/archive.h>
 #include <gossip/run_store/summary_writer.h>
 
 #include <filesystem>
@@ -21,7 +21,13 @@ namespace {
 namespace fs = std::filesystem;
 
 /// An unfinished run as saved on disk: the name of its folder, its encoded manifest and its encoded log entries.
-using SavedRun = std::tuple<std::string, std::string, std::string>;
+struct SavedRun {
+    std::string folder;
+    std::string manifest;
+    std::string log;
+
+    void serialize(Archive& archive) { archive(folder, manifest, log); }
+};
 
 /// The main loop of a node: replies to proposals and takes part in the newest run.
 class NodeService {
@@ -74,7 +80,7 @@ Result<void> NodeService::restoreUnfinishedRun()
         m_options.notify({GOSSIP_TEXT("There is no unfinished run in %1."), {m_options.folder}});
         return {};
     }
-    const auto [folder, first, second] = transport::fromBytes<SavedRun>(*bytes).value_or(SavedRun());
+    const auto [folder, first, second] = fromBytes<SavedRun>(*bytes).value_or(SavedRun());
     const Envelope manifest = decodeEnvelope(first).value_or(Envelope());
     const Envelope orders = decodeEnvelope(second).value_or(Envelope());
     if (!std::holds_alternative<RunManifest>(manifest.payload) || !std::holds_alternative<LogEntries>(orders.payload)) {
@@ -98,8 +104,7 @@ void NodeService::saveUnfinishedRun()
         const std::uint64_t id = m_commandLog->run.id;
         const SavedRun kept{m_runFolder, encodeEnvelope({id, m_commandLog->manifest}),
                             encodeEnvelope({id, m_commandLog->entries()})};
-        if (const Result<void> written = platform::writeFileAtomically(unfinishedRunFile(), transport::toBytes(kept));
-            !written) {
+        if (const Result<void> written = platform::writeFileAtomically(unfinishedRunFile(), toBytes(kept)); !written) {
             m_options.notify(written.error().message);
         }
     }

@@ -1,37 +1,30 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/session/model_codec.h"
 
-#include "core/serialization.h"
 #include "network/compression.h"
 #include "protocols/common/checkpoint_helpers.h"
 
+#include <gossip/core/archive.h>
 #include <gossip/protocols/catalog.h>
 
 #include <algorithm>
-
-namespace gossip {
-
-static constexpr MessageContent lastOf(MessageContent)
-{
-    return MessageContent::stateRequest;
-}
-static constexpr MergePolicy lastOf(MergePolicy)
-{
-    return MergePolicy::bySum;
-}
-
-}  // namespace gossip
 
 namespace gossip::distributed {
 
 namespace {
 
-/// Ties the fields of a ModelMessage that its receiver needs.
-template <class Any>
-auto transmittedFields(Any& m)
+/// Saves or loads the fields of a ModelMessage that its receiver needs.
+void serializeHeader(Archive& archive, ModelMessage& message, int nodes)
 {
-    return std::tie(m.from, m.to, m.offset, m.count, m.weight, m.content, m.kind, m.round, m.tag, m.mergePolicy,
-                    m.senderStep, m.id, m.sentS, m.attempts);
+    archive.bounded(message.from, 0, nodes - 1);
+    archive.bounded(message.to, 0, nodes - 1);
+    archive(message.offset, message.count, message.weight);
+    archive.enumeration(message.content, MessageContent::stateRequest);
+    archive(message.kind, message.round, message.tag);
+    archive.enumeration(message.mergePolicy, MergePolicy::bySum);
+    archive.bounded(message.senderStep, 0, kMaxReportedSteps);
+    archive(message.id, message.sentS, message.attempts);
+    serializeMembership(archive, message.members, nodes);
 }
 
 }  // namespace
@@ -93,10 +86,9 @@ void ModelCodec::decodePlain(std::string_view bytes, Compression compression, st
 
 std::string ModelCodec::encodeHeader(const ModelMessage& message)
 {
-    StateWriter out;
-    transport::serialize(out, transmittedFields(message));
-    saveMembership(out, message.members);
-    return out.finish();
+    Archive archive = Archive::forSaving();
+    serializeHeader(archive, const_cast<ModelMessage&>(message), 0);  // Saving only reads, and ignores the bounds.
+    return archive.finish();
 }
 
 MessageBody ModelCodec::encodeBody(const ModelMessage& message) const
@@ -112,19 +104,16 @@ std::optional<ModelMessage> ModelCodec::decodeMessage(std::string_view header, c
                                                       ArrayPool& arrays) const
 {
     ModelMessage message;
-    StateReader in(header);
-    auto fields = transmittedFields(message);
-    transport::deserialize(in, fields);
-    message.members = loadMembership(in, m_nodes);
+    Archive archive = Archive::forLoading(header);
+    serializeHeader(archive, message, m_nodes);
     // The sender's array may be padded differently.
     message.count = m_usesMemoryLayout || message.count == 0 ? message.count : m_flatSize;
     const bool isWhole = message.count == m_flatSize;
-    const bool hasValidNodes = std::min(message.from, message.to) >= 0 && std::max(message.from, message.to) < m_nodes;
     const bool fits = message.count <= m_flatSize && message.offset <= m_flatSize - message.count &&
                       (isWhole || message.content != MessageContent::model);
     const std::size_t values = isWhole && !m_usesMemoryLayout ? m_parameters : message.count;
-    if (!in.end() || !hasValidNodes || !fits || message.weight.value() > m_nodes ||
-        message.senderStep > kMaxReportedSteps || (body ? body->size() : 0) != wireBytes(values, m_compression)) {
+    if (!archive.end() || !fits || message.weight.value() > m_nodes ||
+        (body ? body->size() : 0) != wireBytes(values, m_compression)) {
         return std::nullopt;
     }
     if (values > 0) {

@@ -1,71 +1,72 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/session/wire_messages.h"
 
-#include "core/serialization.h"
+#include <gossip/core/archive.h>
 
+// The fields of each message in their order on the wire.
 // clang-format off
 namespace gossip {
 
-static constexpr CorruptMode lastOf(CorruptMode) { return CorruptMode::labelFlip; }
-static constexpr FaultKind lastOf(FaultKind) { return FaultKind::probability; }
-static constexpr ReplicaState lastOf(ReplicaState) { return ReplicaState::diverged; }
-static constexpr MessageStatus lastOf(MessageStatus) { return MessageStatus::rejected; }
-static constexpr FlowCommand lastOf(FlowCommand) { return FlowCommand::reached; }
-static constexpr PcState lastOf(PcState) { return PcState::refused; }
-static auto fieldsOf(EndFaults& v) { return std::tie(v.faultIds); }
-static auto fieldsOf(Event& v) { return std::tie(v.kind, v.worker, v.from, v.counted); }
-static auto fieldsOf(ExchangeRow& v) { return std::tie(v.from, v.to, v.sent, v.delivered, v.lost, v.bytes); }
-static auto fieldsOf(Fault& v) { return std::tie(v.atS, v.kind, v.forS, v.workers, v.from, v.to, v.groups, v.factor,
+static void serialize(Archive& a, CorruptMode& v) { a.enumeration(v, CorruptMode::labelFlip); }
+static void serialize(Archive& a, FaultKind& v) { a.enumeration(v, FaultKind::probability); }
+static void serialize(Archive& a, ReplicaState& v) { a.enumeration(v, ReplicaState::diverged); }
+static void serialize(Archive& a, MessageStatus& v) { a.enumeration(v, MessageStatus::rejected); }
+static void serialize(Archive& a, FlowCommand& v) { a.enumeration(v, FlowCommand::reached); }
+static void serialize(Archive& a, PcState& v) { a.enumeration(v, PcState::refused); }
+static void serialize(Archive& a, EndFaults& v) { a(v.faultIds); }
+static void serialize(Archive& a, Event& v) { a(v.kind, v.worker, v.from, v.counted); }
+static void serialize(Archive& a, ExchangeRow& v) { a(v.from, v.to, v.sent, v.delivered, v.lost, v.bytes); }
+static void serialize(Archive& a, Fault& v) { a(v.atS, v.kind, v.forS, v.workers, v.from, v.to, v.groups, v.factor,
     v.latencyMs, v.jitterMs, v.bandwidthMbps, v.loss, v.probability, v.mode); }
-static auto fieldsOf(ImageShape& v) { return std::tie(v.channels, v.height, v.width); }
-static auto fieldsOf(LossSample& v) { return std::tie(v.timeS, v.worker, v.loss, v.beganS); }
-static auto fieldsOf(LocalizedText& v) { return std::tie(v.text, v.arguments); }
-static auto fieldsOf(MessageTrace& v) { return std::tie(v.id, v.from, v.to, v.status, v.sentS, v.arrivesS, v.resent,
+static void serialize(Archive& a, ImageShape& v) { a(v.channels, v.height, v.width); }
+static void serialize(Archive& a, LossSample& v) { a(v.timeS, v.worker, v.loss, v.beganS); }
+static void serialize(Archive& a, LocalizedText& v) { a(v.text, v.arguments); }
+static void serialize(Archive& a, MessageTrace& v) { a(v.id, v.from, v.to, v.status, v.sentS, v.arrivesS, v.resent,
     v.request, v.ageSteps); }
-static auto fieldsOf(NodeReport& v) { return std::tie(v.node, v.state, v.suspended, v.waitedS, v.newestLoss, v.tally, v.inbox,
-    v.weight, v.probability); }
-static auto fieldsOf(PcMetrics& v) { return std::tie(v.state, v.problem, v.residentBytes, v.exchangeBytes,
+static void serialize(Archive& a, NodeReport& v) { a(v.node, v.state, v.suspended, v.waitedS, v.newestLoss, v.tally,
+    v.inbox, v.weight, v.probability); }
+static void serialize(Archive& a, PcMetrics& v) { a(v.state, v.problem, v.residentBytes, v.exchangeBytes,
     v.measuringBytes, v.refused); }
-static auto fieldsOf(RestoreAll&) { return std::tie(); }
-static auto fieldsOf(UndoCommand& v) { return std::tie(v.number); }
+static void serialize(Archive&, RestoreAll&) {}
+static void serialize(Archive& a, UndoCommand& v) { a(v.number); }
 
 }  // namespace gossip
 
 namespace gossip::distributed {
 
-static constexpr SessionPhase lastOf(SessionPhase) { return SessionPhase::left; }
-static auto fieldsOf(ProposalReply& v) { return std::tie(v.profileOrProblem); }
-static auto fieldsOf(WeightBalance& v) { return std::tie(v.initial, v.held, v.gone, v.netSent); }
-static auto fieldsOf(RunManifest& v) { return std::tie(v.serial, v.scenario, v.usesUserDataset, v.data, v.initialNodes,
+static void serialize(Archive& a, SessionPhase& v) { a.enumeration(v, SessionPhase::left); }
+static void serialize(Archive& a, WeightMass& v) { a(v.weight, v.value); }
+static void serialize(Archive& a, WeightBalance& v) { a(v.initial, v.held, v.gone, v.netSent); }
+static void serialize(Archive& a, DatasetProfile& v) { a(v.classes, v.shape, v.columns, v.layout, v.samples,
+    v.scaling.mean, v.scaling.deviation, v.binaryColumns); }
+static void serialize(Archive& a, RunManifest& v) { a(v.serial, v.scenario, v.usesUserDataset, v.data, v.initialNodes,
     v.signature); }
-static auto fieldsOf(DatasetProfile& v) { return std::tie(v.classes, v.shape, v.columns, v.layout, v.samples, v.scaling.mean,
-    v.scaling.deviation, v.binaryColumns); }
-static auto fieldsOf(ObserverDetails& v) { return std::tie(v.exchanges, v.bytesByNode, v.accuracies, v.rejected, v.events,
-    v.losses, v.messages); }
-static auto fieldsOf(Fence& v) { return std::tie(v.number); }
-static auto fieldsOf(Grant& v) { return std::tie(v.number); }
-static auto fieldsOf(Envelope& v) { return std::tie(v.run, v.payload); }
-static auto fieldsOf(SnapshotRequest& v) { return std::tie(v.id, v.wantsModels, v.cut); }
-static auto fieldsOf(WeightMass& v) { return std::tie(v.weight, v.value); }
-static auto fieldsOf(Offer& v) { return std::tie(v.number); }
-static auto fieldsOf(LogEntry& v) { return std::tie(v.id, v.atS, v.command, v.predecessor); }
-static auto fieldsOf(Heartbeat& v) { return std::tie(v.metrics, v.serial, v.logDigest, v.timeS); }
-static auto fieldsOf(Push& v) { return std::tie(v.number, v.oldestUnacknowledged, v.message, v.cut); }
-static auto fieldsOf(Ack& v) { return std::tie(v.seen, v.accepted); }
-static auto fieldsOf(StatusReport& v) { return std::tie(v.phase, v.timeS, v.logDigest, v.stampS, v.echoS, v.unreachableHosts, v.nodes,
-    v.cut, v.steps, v.balance, v.details); }
-static auto fieldsOf(SnapshotReply& v) { return std::tie(v.requestId, v.node, v.balance); }
-static auto fieldsOf(DuplicateNode&) { return std::tie(); }
+static void serialize(Archive& a, ProposalReply& v) { a(v.profileOrProblem); }
+static void serialize(Archive&, DuplicateNode&) {}
+static void serialize(Archive& a, Heartbeat& v) { a(v.metrics, v.serial, v.logDigest, v.timeS); }
+static void serialize(Archive& a, LogEntry& v) { a(v.id, v.atS, v.command, v.predecessor); }
+static void serialize(Archive& a, Push& v) { a(v.number, v.oldestUnacknowledged, v.message, v.cut); }
+static void serialize(Archive& a, Fence& v) { a(v.number); }
+static void serialize(Archive& a, Ack& v) { a(v.seen, v.accepted); }
+static void serialize(Archive& a, Offer& v) { a(v.number); }
+static void serialize(Archive& a, Grant& v) { a(v.number); }
+static void serialize(Archive& a, ObserverDetails& v) { a(v.exchanges, v.bytesByNode, v.accuracies, v.rejected,
+    v.events, v.losses, v.messages); }
+static void serialize(Archive& a, StatusReport& v) { a(v.phase, v.timeS, v.logDigest, v.stampS, v.echoS,
+    v.unreachableHosts, v.nodes, v.cut, v.steps, v.balance, v.details); }
+static void serialize(Archive& a, SnapshotRequest& v) { a(v.id, v.wantsModels, v.cut); }
+static void serialize(Archive& a, SnapshotReply& v) { a(v.requestId, v.node, v.balance); }
+static void serialize(Archive& a, Envelope& v) { a(v.run, v.payload); }
 // clang-format on
 
 std::string encodeEnvelope(const Envelope& header)
 {
-    return transport::toBytes(header);
+    return toBytes(header);
 }
 
 std::optional<Envelope> decodeEnvelope(std::string_view bytes)
 {
-    return transport::fromBytes<Envelope>(bytes);
+    return fromBytes<Envelope>(bytes);
 }
 
 void MessageSender::send(ProcessId to, Payload payload, transport::Lane lane, MessageBody body)

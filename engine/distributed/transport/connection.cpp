@@ -1,29 +1,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/transport/connection.h"
 
-#include "core/serialization.h"
+#include <gossip/core/archive.h>
 
 namespace gossip::transport {
 
-static constexpr Lane lastOf(Lane)
+static void serialize(Archive& archive, KeepAlive& frame)
 {
-    return Lane::bulk;
+    archive(frame.process);
+    archive.enumeration(frame.lane, Lane::bulk);
+    archive(frame.port, frame.listVersion, frame.failedKeyAttempts);
 }
-static auto fieldsOf(KeepAlive& v)
+static void serialize(Archive& archive, MemberListUpdate& frame)
 {
-    return std::tie(v.process, v.lane, v.port, v.listVersion, v.failedKeyAttempts);
+    archive(frame.text);
 }
-static auto fieldsOf(MemberListUpdate& v)
+static void serialize(Archive& archive, AddressBook& frame)
 {
-    return std::tie(v.text);
+    archive(frame.keyByAddress);
 }
-static auto fieldsOf(AddressBook& v)
+static void serialize(Archive& archive, MessageStart& frame)
 {
-    return std::tie(v.keyByAddress);
-}
-static auto fieldsOf(MessageStart& v)
-{
-    return std::tie(v.header, v.bodyBytes);
+    archive(frame.header, frame.bodyBytes);
 }
 
 namespace {

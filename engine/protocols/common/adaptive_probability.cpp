@@ -114,28 +114,13 @@ void AdaptiveProbability::onMix(std::span<const float> x, std::span<const float>
     }
 }
 
-void AdaptiveProbability::save(StateWriter& out) const
+void AdaptiveProbability::serialize(Archive& archive)
 {
-    for (const double value :
-         {m_commanded, m_probability, m_lastStepS, m_stepS, m_messageS, m_queueS, m_tokens, m_earnedS}) {
-        out.number(value);
-    }
-    out.integer(m_steps);
-    out.flag(m_pushed);
-    out.flag(m_hasMixed);
-}
-
-void AdaptiveProbability::load(StateReader& in)
-{
-    m_commanded = in.number(0.0, 1.0);
-    m_probability = in.number(0.0, 1.0);
-    m_lastStepS = in.number(-1.0, kMaxTimeS);
-    for (double* value : {&m_stepS, &m_messageS, &m_queueS, &m_tokens, &m_earnedS}) {
-        *value = in.number(0.0, kMaxTimeS);
-    }
-    m_steps = in.integer<std::uint64_t>();
-    m_pushed = in.flag();
-    m_hasMixed = in.flag();
+    archive.bounded(m_commanded, 0.0, 1.0);
+    archive.bounded(m_probability, 0.0, 1.0);
+    archive.bounded(m_lastStepS, -1.0, kMaxTimeS);
+    archive.seconds(m_stepS, m_messageS, m_queueS, m_tokens, m_earnedS);
+    archive(m_steps, m_pushed, m_hasMixed);
 }
 
 }  // namespace gossip

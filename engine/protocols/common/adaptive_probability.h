@@ -58,8 +58,7 @@ public:
     /// Call just before the received model \p other is mixed into \p x.
     void onMix(std::span<const float> x, std::span<const float> other);
 
-    void save(StateWriter& out) const;
-    void load(StateReader& in);
+    void serialize(Archive& archive);
 
 private:
     void setClamped(double probability);

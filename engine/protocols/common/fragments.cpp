@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "protocols/common/fragments.h"
 
-#include "protocols/common/checkpoint_helpers.h"
-
 #include <numeric>
 #include <utility>
 
@@ -36,35 +34,34 @@ int FragmentInbox::size() const
                            [](int sum, const auto& part) { return sum + int(part.second.size()); });
 }
 
-void FragmentInbox::save(StateWriter& out) const
+void FragmentInbox::serialize(Archive& archive, int nodes)
 {
-    out.integer(std::uint64_t(size()));
-    for (const auto& [offset, part] : m_parts) {
-        for (const auto& [from, fragment] : part) {
-            out.integer(std::uint64_t(offset));
-            out.integer(std::int32_t(from));
-            saveSlice(out, fragment.values);
-            out.integer(fragment.round);
-            out.integer(fragment.tag);
-            out.integer(fragment.senderStep);
+    const std::size_t length = archive.arrayPool().arraySize();
+    const auto serializeFragment = [&](std::size_t& offset, int& from, Fragment& fragment) {
+        archive.bounded(offset, 0, length);
+        archive.bounded(from, 0, nodes - 1);
+        archive(fragment.values, fragment.round, fragment.tag, fragment.senderStep);
+    };
+    // The nested maps are stored as one flat list, so each direction has its own loop.
+    std::size_t left = archive.count(std::size_t(size()));
+    if (!archive.isLoading()) {
+        for (auto& [key, part] : m_parts) {
+            for (auto& [sender, fragment] : part) {
+                std::size_t offset = key;
+                int from = sender;
+                serializeFragment(offset, from, fragment);
+            }
         }
+        return;
     }
-}
-
-void FragmentInbox::load(StateReader& in, ArrayPool& arrays, int nodes)
-{
-    const std::size_t length = arrays.acquire()->size();
-    for (std::size_t left = in.count(1); left > 0 && !in.failed(); --left) {
-        const auto offset = in.integer<std::uint64_t>(0, length);
-        const int from = in.integer<std::int32_t>(0, nodes - 1);
-        Fragment fragment{loadSlice(in), in.integer<std::uint32_t>(), in.integer<std::uint32_t>(),
-                          in.integer<std::uint64_t>()};
+    for (; left > 0 && !archive.failed(); --left) {
+        std::size_t offset = 0;
+        int from = 0;
+        Fragment fragment;
+        serializeFragment(offset, from, fragment);
         BySender& part = m_parts[offset];
         const std::size_t count = fragment.values.size();
-        if (offset + count > length || (!part.empty() && part.begin()->second.values.size() != count)) {
-            in.fail();
-            return clear();
-        }
+        archive.require(offset + count <= length && (part.empty() || part.begin()->second.values.size() == count));
         part[from] = std::move(fragment);
     }
 }

@@ -45,8 +45,7 @@ public:
     void clear() { m_parts.clear(); }
     [[nodiscard]] int size() const;
 
-    void save(StateWriter& out) const;
-    void load(StateReader& in, ArrayPool& arrays, int nodes);
+    void serialize(Archive& archive, int nodes);
 
 private:
     std::map<std::size_t, BySender> m_parts;

@@ -204,33 +204,15 @@ void NeighborRounds::restart(std::uint32_t round)
     m_absent.clear();
 }
 
-void NeighborRounds::save(StateWriter& out) const
+void NeighborRounds::serialize(Archive& archive)
 {
-    out.flag(m_open);
-    out.integer(m_round);
-    out.integer(m_waitCount);
-    saveFlat(out, m_sentParameters);
-    saveMembership(out, m_members);
-    saveMessages(out, m_inbox);
-    saveWorkerNumbers(out, m_absent);
-    m_balance.save(out);
-}
-
-void NeighborRounds::load(StateReader& in, ArrayPool& arrays)
-{
-    restart(0);
-    m_open = in.flag();
-    m_round = in.integer<std::uint32_t>();
-    m_waitCount = in.integer<std::uint64_t>();
-    loadFlat(in, arrays, m_sentParameters);
-    m_members = loadMembership(in, m_workers);
-    loadMessages(in, arrays, m_workers, m_inbox);
-    m_absent = loadWorkerNumbers(in, m_workers);
-    m_balance.load(in, arrays);
-    if (m_open && m_sentParameters.empty()) {
-        in.fail();
-        restart(0);
-    }
+    archive(m_open, m_round, m_waitCount);
+    archive.parameters(m_sentParameters);
+    serializeMembership(archive, m_members, m_workers);
+    serializeMessages(archive, m_inbox, m_workers);
+    archive.boundedSequence(m_absent, 0, m_workers - 1);
+    archive(m_balance);
+    archive.require(!m_open || !m_sentParameters.empty());
 }
 
 }  // namespace gossip

@@ -52,8 +52,7 @@ public:
     [[nodiscard]] int pendingCount() const { return int(m_inbox.size()); }
     [[nodiscard]] const MixingBalance& balance() const { return m_balance; }
 
-    void save(StateWriter& out) const;
-    void load(StateReader& in, ArrayPool& arrays);
+    void serialize(Archive& archive);
 
 private:
     /// Returns the message that counts as the neighbor's parameters for the current round, or null if none has arrived.

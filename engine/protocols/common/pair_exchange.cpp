@@ -206,30 +206,13 @@ void PairExchange::visitPending(const WeightVisitor& visit) const
     }
 }
 
-void PairExchange::save(StateWriter& out) const
+void PairExchange::serialize(Archive& archive)
 {
-    out.flag(m_offerOpen);
-    out.flag(m_waiting);
-    out.integer(std::int32_t(m_partner));
-    out.integer(m_round);
-    out.number(m_offeredS);
-    out.number(m_offerLifetimeS);
-    saveMessages(out, m_inbox);
-}
-
-void PairExchange::load(StateReader& in, ArrayPool& arrays)
-{
-    m_offerOpen = in.flag();
-    m_waiting = in.flag();
-    m_partner = in.integer<std::int32_t>(0, m_workers - 1);
-    m_round = in.integer<std::uint32_t>();
-    m_offeredS = in.number(0.0, kMaxTimeS);
-    m_offerLifetimeS = in.number(0.0, kMaxTimeS);
-    loadMessages(in, arrays, m_workers, m_inbox);
-    if (std::any_of(m_inbox.begin(), m_inbox.end(), [](const ModelMessage& m) { return !m.parameters; })) {
-        in.fail();
-        m_inbox.clear();
-    }
+    archive(m_offerOpen, m_waiting);
+    archive.bounded(m_partner, 0, m_workers - 1);
+    archive(m_round);
+    archive.seconds(m_offeredS, m_offerLifetimeS);
+    serializeMessagesWithValues(archive, m_inbox, m_workers);
 }
 
 }  // namespace gossip

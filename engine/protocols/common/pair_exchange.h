@@ -36,8 +36,7 @@ public:
 
     [[nodiscard]] int pendingModelCount() const override { return int(m_inbox.size()); }
     void visitPending(const WeightVisitor& visit) const override;
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 protected:
     /// Offers the parameters to \p to, provided that the link is free and no answer to an earlier offer may still

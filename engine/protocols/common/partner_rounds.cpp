@@ -201,26 +201,12 @@ void PartnerRounds::onCrash(NodeContext&)
     m_skipped.clear();
 }
 
-void PartnerRounds::save(StateWriter& out) const
+void PartnerRounds::serialize(Archive& archive)
 {
-    out.integer(m_round);
-    out.integer(m_phase);
-    out.flag(m_waiting);
-    out.flag(m_timedOut);
-    out.integer(m_doublings);
-    saveWorkerNumbers(out, m_skipped);
-    saveMessages(out, m_inbox);
-}
-
-void PartnerRounds::load(StateReader& in, ArrayPool& arrays)
-{
-    m_round = in.integer<std::uint32_t>();
-    m_phase = in.integer<std::uint32_t>();
-    m_waiting = in.flag();
-    m_timedOut = in.flag();
-    m_doublings = in.integer<std::uint8_t>(0, kMaxTimeoutDoublings);
-    m_skipped = loadWorkerNumbers(in, m_workers);
-    loadMessages(in, arrays, m_workers, m_inbox);
+    archive(m_round, m_phase, m_waiting, m_timedOut);
+    archive.bounded(m_doublings, 0, kMaxTimeoutDoublings);
+    archive.boundedSequence(m_skipped, 0, m_workers - 1);
+    serializeMessages(archive, m_inbox, m_workers);
 }
 
 }  // namespace gossip

@@ -34,8 +34,7 @@ public:
     void onRestart(NodeContext& context) override;
 
     [[nodiscard]] int pendingModelCount() const override { return int(m_inbox.size()); }
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 protected:
     [[nodiscard]] std::uint32_t round() const { return m_round; }

@@ -2,7 +2,6 @@
 #include "protocols/common/ring_average.h"
 
 #include "core/vector_ops.h"
-#include "protocols/common/checkpoint_helpers.h"
 #include "protocols/common/fragments.h"
 
 #include <algorithm>
@@ -344,48 +343,25 @@ void RingAverage::onRestart(NodeContext& context)
     m_callbacks.onStateReplaced(context, m_callbacks.phase());
 }
 
-void RingAverage::save(StateWriter& out) const
+void RingAverage::serialize(Archive& archive)
 {
-    m_members->save(out);
-    for (const std::uint32_t value : {m_round, m_step, m_stepAtTimer, m_restarts}) {
-        out.integer(value);
+    Membership members = *m_members;
+    members.serialize(archive, m_workers);
+    if (archive.isLoading()) {
+        m_members = std::make_shared<const Membership>(std::move(members));
     }
-    out.flag(m_active);
-    out.integer(m_starts);
-    out.integer(std::int32_t(m_askNext));
-    saveFlat(out, m_work);
-    saveMessages(out, m_early);
-    out.flag(m_state.has_value());
-    if (m_state) {
-        m_state->save(out);
-    }
-}
-
-void RingAverage::load(StateReader& in, ArrayPool& arrays)
-{
-    Membership members;
-    members.load(in, m_workers);
-    for (std::uint32_t* value : {&m_round, &m_step, &m_stepAtTimer, &m_restarts}) {
-        *value = in.integer<std::uint32_t>();
-    }
-    m_active = in.flag();
-    m_starts = in.integer<std::uint64_t>();
-    m_askNext = in.integer<std::int32_t>(-1, m_workers - 1);
-    loadFlat(in, arrays, m_work);
-    loadMessages(in, arrays, m_workers, m_early);
-    m_state.reset();
-    if (in.flag()) {
-        m_state.emplace().load(in, arrays, m_workers);
-    }
-    const bool sound =
-        std::all_of(m_early.begin(), m_early.end(), [](const ModelMessage& m) { return m.members != nullptr; }) &&
-        (!m_state || (m_state->members && m_state->parameters)) && (!m_active || !m_work.empty());
-    if (!sound || in.failed()) {
-        in.fail();
-        onCrash();
-        return;
-    }
-    m_members = std::make_shared<const Membership>(std::move(members));
+    archive(m_round, m_step, m_stepAtTimer, m_restarts, m_active, m_starts);
+    archive.bounded(m_askNext, -1, m_workers - 1);
+    archive.parameters(m_work);
+    archive.require(!m_active || !m_work.empty());
+    archive.sequence(m_early, [&](ModelMessage& message) {
+        message.serialize(archive, m_workers);
+        archive.require(message.members != nullptr);
+    });
+    archive.optional(m_state, [&](ModelMessage& message) {
+        message.serialize(archive, m_workers);
+        archive.require(message.members && message.parameters);
+    });
 }
 
 void RingAverage::onCrash()

@@ -55,8 +55,7 @@ public:
     void answerRejoin(NodeContext& context, int rejoiner);
     void onCrash();
     void onRestart(NodeContext& context);
-    void save(StateWriter& out) const;
-    void load(StateReader& in, ArrayPool& arrays);
+    void serialize(Archive& archive);
 
 private:
     [[nodiscard]] bool isNewer(const Membership& other) const;

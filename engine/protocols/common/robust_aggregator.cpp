@@ -2,7 +2,6 @@
 #include "protocols/common/robust_aggregator.h"
 
 #include "core/vector_ops.h"
-#include "protocols/common/checkpoint_helpers.h"
 
 #include <algorithm>
 #include <cmath>
@@ -115,30 +114,33 @@ bool RobustAggregator::alter(const ReceivedModel& model, std::span<const float> 
     return true;
 }
 
-void RobustAggregator::save(StateWriter& out) const
+void RobustAggregator::serialize(Archive& archive)
 {
-    out.integer(m_alteredCount);
-    saveFlat(out, m_weightedShift);
-    for (const auto& [offset, senders] : m_recentSenders) {
-        for (const SenderEntry& each : senders) {
-            out.flag(true);
-            out.integer(std::uint64_t(offset));
-            out.integer(std::int32_t(each.from));
-            out.number(each.distance);
-            saveSlice(out, each.values);
+    archive(m_alteredCount);
+    archive.parameters(m_weightedShift);
+    const auto serializeEntry = [&](std::size_t& offset, SenderEntry& entry) {
+        archive(offset, entry.from);
+        archive.anyNumber(entry.distance);
+        archive(entry.values);
+    };
+    // The entries are stored as one flat list with a flag before each, so each direction has its own loop.
+    if (archive.isLoading()) {
+        while (archive.flag(false)) {
+            std::size_t offset = 0;
+            SenderEntry entry;
+            serializeEntry(offset, entry);
+            m_recentSenders[offset].push_back(std::move(entry));
+        }
+        return;
+    }
+    for (auto& [key, senders] : m_recentSenders) {
+        for (SenderEntry& entry : senders) {
+            std::size_t offset = key;
+            archive.flag(true);
+            serializeEntry(offset, entry);
         }
     }
-    out.flag(false);
-}
-
-void RobustAggregator::load(StateReader& in, ArrayPool& arrays)
-{
-    m_alteredCount = in.integer<std::uint64_t>();
-    loadFlat(in, arrays, m_weightedShift);
-    while (in.flag()) {
-        Senders& senders = m_recentSenders[in.integer<std::uint64_t>()];
-        senders.push_back({in.integer<std::int32_t>(), in.number(), loadSlice(in)});
-    }
+    archive.flag(false);
 }
 
 }  // namespace gossip

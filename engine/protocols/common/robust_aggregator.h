@@ -39,8 +39,7 @@ public:
     /// Returns Σ w (modified − received), or an empty span if no modified message had a sum-weight.
     [[nodiscard]] std::span<const float> weightedShift() const { return m_weightedShift; }
 
-    void save(StateWriter& out) const;
-    void load(StateReader& in, ArrayPool& arrays);
+    void serialize(Archive& archive);
 
 private:
     struct SenderEntry {

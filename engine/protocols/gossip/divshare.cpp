@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "protocols/gossip/divshare.h"
 
-#include "protocols/common/checkpoint_helpers.h"
-
 #include <numeric>
 #include <utility>
 
@@ -97,29 +95,16 @@ void DivShare::onCrash(NodeContext& context)
     m_queue.clear();
 }
 
-void DivShare::save(StateWriter& out) const
+void DivShare::serialize(Archive& archive)
 {
-    Epidemic::save(out);
-    saveFlat(out, m_model);
-    out.number(m_stepBeganS);
-    out.integer(m_queued);
-    out.integer(std::uint64_t(m_queue.size()));
-    for (const QueuedFragment& each : m_queue) {
-        out.integer(std::int32_t(each.to));
-        out.integer(each.fragment);
-    }
-}
-
-void DivShare::load(StateReader& in, ArrayPool& arrays)
-{
-    Epidemic::load(in, arrays);
-    loadFlat(in, arrays, m_model);
-    m_stepBeganS = in.number(0.0, kMaxTimeS);
-    m_queued = in.integer<std::uint32_t>();
-    m_queue.resize(in.count(sizeof(QueuedFragment)));
-    for (QueuedFragment& each : m_queue) {
-        each = {in.integer<std::int32_t>(0, workers() - 1), in.integer<std::uint32_t>(0, m_fragments - 1)};
-    }
+    Epidemic::serialize(archive);
+    archive.parameters(m_model);
+    archive.seconds(m_stepBeganS);
+    archive(m_queued);
+    archive.sequence(m_queue, [&](QueuedFragment& each) {
+        archive.bounded(each.to, 0, workers() - 1);
+        archive.bounded(each.fragment, 0, m_fragments - 1);
+    });
 }
 
 }  // namespace gossip

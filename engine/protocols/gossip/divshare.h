@@ -23,8 +23,7 @@ public:
     void afterStep(NodeContext& context) override;
     void receive(NodeContext& context, ModelMessage message) override;
     void onCrash(NodeContext& context) override;
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 private:
     struct QueuedFragment {

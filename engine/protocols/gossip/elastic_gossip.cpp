@@ -15,16 +15,10 @@ void ElasticGossip::afterStep(NodeContext& context)
     }
 }
 
-void ElasticGossip::save(StateWriter& out) const
+void ElasticGossip::serialize(Archive& archive)
 {
-    out.number(m_probability);
-    PairExchange::save(out);
-}
-
-void ElasticGossip::load(StateReader& in, ArrayPool& arrays)
-{
-    m_probability = in.number(0.0, 1.0);
-    PairExchange::load(in, arrays);
+    archive.bounded(m_probability, 0.0, 1.0);
+    PairExchange::serialize(archive);
 }
 
 }  // namespace gossip

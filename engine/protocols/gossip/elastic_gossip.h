@@ -21,8 +21,7 @@ public:
     void afterStep(NodeContext& context) override;
     void setProbability(double probability) override { m_probability = probability; }
     [[nodiscard]] std::optional<double> probability() const override { return m_probability; }
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 private:
     [[nodiscard]] bool changesDuringSteps() const override { return false; }

@@ -71,16 +71,10 @@ bool Epidemic::sendState(NodeContext& context, int rejoiner)
     return true;
 }
 
-void Epidemic::save(StateWriter& out) const
+void Epidemic::serialize(Archive& archive)
 {
-    out.integer(m_steps);
-    m_inbox.save(out);
-}
-
-void Epidemic::load(StateReader& in, ArrayPool& arrays)
-{
-    m_steps = in.integer<std::uint64_t>();
-    m_inbox.load(in, arrays, m_workers);
+    archive(m_steps);
+    m_inbox.serialize(archive, m_workers);
 }
 
 }  // namespace gossip

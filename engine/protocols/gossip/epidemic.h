@@ -35,8 +35,7 @@ public:
     void onCrash(NodeContext&) override { m_inbox.clear(); }
 
     [[nodiscard]] int pendingModelCount() const override { return m_inbox.size(); }
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 protected:
     [[nodiscard]] std::uint32_t round() const { return std::uint32_t(m_steps / m_tau); }

@@ -137,34 +137,14 @@ void GoSgd::onRestart(NodeContext& context)
     m_weight = std::exchange(m_weightAtCrash, SumWeight());
 }
 
-void GoSgd::save(StateWriter& out) const
+void GoSgd::serialize(Archive& archive)
 {
-    m_adaptation.save(out);
-    m_weight.save(out);
-    m_weightAtCrash.save(out);
-    out.array(m_inbox);
-    m_inboxWeight.save(out);
-    out.integer(std::uint64_t(m_origins.size()));
-    for (const Origin& origin : m_origins) {
-        out.integer(std::int32_t(origin.from));
-        out.number(origin.senderStep);
-        origin.weight.save(out);
-    }
-}
-
-void GoSgd::load(StateReader& in, ArrayPool& arrays)
-{
-    m_adaptation.load(in);
-    m_weight.load(in);
-    m_weightAtCrash.load(in);
-    m_inbox = in.array(arrays);
-    m_inboxWeight.load(in);
-    m_origins.resize(in.count(sizeof(std::int32_t)));
-    for (Origin& origin : m_origins) {
-        origin.from = in.integer<std::int32_t>(0, m_workers - 1);
-        origin.senderStep = in.number(0.0, 1e18);
-        origin.weight.load(in);
-    }
+    archive(m_adaptation, m_weight, m_weightAtCrash, m_inbox, m_inboxWeight);
+    archive.sequence(m_origins, [&](Origin& origin) {
+        archive.bounded(origin.from, 0, m_workers - 1);
+        archive.bounded(origin.senderStep, 0.0, 1e18);
+        archive(origin.weight);
+    });
 }
 
 void GoSgd::visitPending(const WeightVisitor& visit) const

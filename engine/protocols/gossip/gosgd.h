@@ -32,8 +32,7 @@ public:
     [[nodiscard]] std::optional<SumWeight> sumWeight() const override { return m_weight; }
     void visitPending(const WeightVisitor& visit) const override;
     [[nodiscard]] std::optional<double> probability() const override { return m_adaptation.probability(); }
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
     void prefetch() const override;
 
 protected:

@@ -56,30 +56,16 @@ void GossipAverage::onCrash(NodeContext&)
     clearInbox();
 }
 
-void GossipAverage::save(StateWriter& out) const
+void GossipAverage::serialize(Archive& archive)
 {
-    out.number(m_probability);
-    out.array(m_inbox);
-    out.number(m_share);
-    out.integer(std::uint64_t(m_origins.size()));
-    for (const Origin& origin : m_origins) {
-        out.integer(std::int32_t(origin.from));
-        out.integer(origin.senderStep);
-        out.number(origin.share);
-    }
-}
-
-void GossipAverage::load(StateReader& in, ArrayPool& arrays)
-{
-    m_probability = in.number(0.0, 1.0);
-    m_inbox = in.array(arrays);
-    m_share = in.number(0.0, 1.0);
-    m_origins.resize(in.count(sizeof(std::int32_t)));
-    for (Origin& origin : m_origins) {
-        origin.from = in.integer<std::int32_t>(0, m_workers - 1);
-        origin.senderStep = in.integer<std::uint64_t>();
-        origin.share = in.number(0.0, 1.0);
-    }
+    archive.bounded(m_probability, 0.0, 1.0);
+    archive(m_inbox);
+    archive.bounded(m_share, 0.0, 1.0);
+    archive.sequence(m_origins, [&](Origin& origin) {
+        archive.bounded(origin.from, 0, m_workers - 1);
+        archive(origin.senderStep);
+        archive.bounded(origin.share, 0.0, 1.0);
+    });
 }
 
 void GossipAverage::clearInbox()

@@ -27,8 +27,7 @@ public:
     [[nodiscard]] std::optional<double> probability() const override { return m_probability; }
 
     [[nodiscard]] int pendingModelCount() const override { return m_inbox ? 1 : 0; }
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 private:
     struct Origin {

@@ -246,46 +246,20 @@ void PushSum::visitPending(const WeightVisitor& visit) const
     }
 }
 
-void PushSum::save(StateWriter& out) const
+void PushSum::serialize(Archive& archive)
 {
-    GoSgd::save(out);
-    out.integer(m_round);
-    out.flag(m_waiting);
-    out.integer(std::uint64_t(m_received.size()));
-    for (const auto& [round, from] : m_received) {
-        out.integer(round);
-        out.integer(std::int32_t(from));
-    }
-    out.integer(std::uint64_t(m_firstRounds.size()));
-    for (const auto& [from, round] : m_firstRounds) {
-        out.integer(std::int32_t(from));
-        out.integer(round);
-    }
-    saveFlat(out, m_before);
-    saveMessages(out, m_early);
-}
-
-void PushSum::load(StateReader& in, ArrayPool& arrays)
-{
-    GoSgd::load(in, arrays);
-    m_round = in.integer<std::uint32_t>();
-    m_waiting = in.flag();
-    m_received.clear();
-    for (std::size_t left = in.count(2 * sizeof(std::int32_t)); left > 0 && !in.failed(); --left) {
-        const auto round = in.integer<std::uint32_t>();
-        m_received.insert({round, in.integer<std::int32_t>(0, m_workers - 1)});
-    }
-    m_firstRounds.clear();
-    for (std::size_t left = in.count(2 * sizeof(std::int32_t)); left > 0 && !in.failed(); --left) {
-        const int from = in.integer<std::int32_t>(0, m_workers - 1);
-        m_firstRounds[from] = in.integer<std::uint32_t>();
-    }
-    loadFlat(in, arrays, m_before);
-    loadMessages(in, arrays, m_workers, m_early);
-    if (std::any_of(m_early.begin(), m_early.end(), [](const ModelMessage& m) { return !m.parameters; })) {
-        in.fail();
-        m_early.clear();
-    }
+    GoSgd::serialize(archive);
+    archive(m_round, m_waiting);
+    archive.sequence(m_received, [&](std::pair<std::uint32_t, int>& roundAndSender) {
+        archive(roundAndSender.first);
+        archive.bounded(roundAndSender.second, 0, m_workers - 1);
+    });
+    archive.map(m_firstRounds, [&](int& from, std::uint32_t& round) {
+        archive.bounded(from, 0, m_workers - 1);
+        archive(round);
+    });
+    archive.parameters(m_before);
+    serializeMessagesWithValues(archive, m_early, m_workers);
 }
 
 }  // namespace gossip

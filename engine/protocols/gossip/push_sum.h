@@ -48,8 +48,7 @@ public:
     [[nodiscard]] std::optional<double> probability() const override { return std::nullopt; }
     [[nodiscard]] int pendingModelCount() const override { return GoSgd::pendingModelCount() + int(m_early.size()); }
     void visitPending(const WeightVisitor& visit) const override;
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 private:
     void rescaleUpdate(std::span<float> z) const;

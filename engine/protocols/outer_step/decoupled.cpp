@@ -103,23 +103,13 @@ void DecoupledLearner::onCrash(NodeContext&)
     }
 }
 
-void DecoupledLearner::save(StateWriter& out) const
+void DecoupledLearner::serialize(Archive& archive)
 {
-    out.integer(m_steps);
-    for (const FragmentVersion& each : m_versions) {
-        out.integer(each.merges);
-        out.integer(each.atStep);
-    }
-    m_inbox.save(out);
-}
-
-void DecoupledLearner::load(StateReader& in, ArrayPool& arrays)
-{
-    m_steps = in.integer<std::uint32_t>();
+    archive(m_steps);
     for (FragmentVersion& each : m_versions) {
-        each = {in.integer<std::uint32_t>(), in.integer<std::uint32_t>()};
+        archive(each.merges, each.atStep);
     }
-    m_inbox.load(in, arrays, m_options.workers + 1);
+    m_inbox.serialize(archive, m_options.workers + 1);
 }
 
 void DecoupledServer::receive(NodeContext& context, ModelMessage message)
@@ -182,22 +172,13 @@ void DecoupledServer::onCrash(NodeContext&)
     m_outer.reset();
 }
 
-void DecoupledServer::save(StateWriter& out) const
+void DecoupledServer::serialize(Archive& archive)
 {
-    m_outer.save(out);
-    for (const std::uint32_t merges : m_merges) {
-        out.integer(merges);
-    }
-    m_reports.save(out);
-}
-
-void DecoupledServer::load(StateReader& in, ArrayPool& arrays)
-{
-    m_outer.load(in, arrays);
+    archive(m_outer);
     for (std::uint32_t& merges : m_merges) {
-        merges = in.integer<std::uint32_t>();
+        archive(merges);
     }
-    m_reports.load(in, arrays, m_options.workers);
+    m_reports.serialize(archive, m_options.workers);
 }
 
 }  // namespace gossip

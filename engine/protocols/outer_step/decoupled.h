@@ -48,8 +48,7 @@ public:
     void onCrash(NodeContext& context) override;
 
     [[nodiscard]] int pendingModelCount() const override { return m_inbox.size(); }
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 private:
     struct FragmentVersion {
@@ -81,8 +80,7 @@ public:
     void onCrash(NodeContext& context) override;
 
     [[nodiscard]] int pendingModelCount() const override { return m_reports.size(); }
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 private:
     void merge(NodeContext& context, std::uint8_t fragment);

@@ -17,16 +17,10 @@ void Diloco::onAveraged(NodeContext& context)
     m_outer.applyMomentum(x, x);
 }
 
-void Diloco::save(StateWriter& out) const
+void Diloco::serialize(Archive& archive)
 {
-    LocalSgd::save(out);
-    m_outer.save(out);
-}
-
-void Diloco::load(StateReader& in, ArrayPool& arrays)
-{
-    LocalSgd::load(in, arrays);
-    m_outer.load(in, arrays);
+    LocalSgd::serialize(archive);
+    archive(m_outer);
 }
 
 }  // namespace gossip

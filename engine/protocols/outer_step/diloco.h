@@ -23,8 +23,7 @@ public:
     {}
 
     void mix(NodeContext& context) override;
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 private:
     void onAveraged(NodeContext& context) override;

@@ -72,16 +72,10 @@ void Gasloc::onCrash(NodeContext& context)
     m_outer.reset();
 }
 
-void Gasloc::save(StateWriter& out) const
+void Gasloc::serialize(Archive& archive)
 {
-    PartnerRounds::save(out);
-    m_outer.save(out);
-}
-
-void Gasloc::load(StateReader& in, ArrayPool& arrays)
-{
-    PartnerRounds::load(in, arrays);
-    m_outer.load(in, arrays);
+    PartnerRounds::serialize(archive);
+    archive(m_outer);
 }
 
 }  // namespace gossip

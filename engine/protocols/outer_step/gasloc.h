@@ -39,8 +39,7 @@ public:
 
     void mix(NodeContext& context) override { m_outer.initializeOnce(context.parameters()); }
     void onCrash(NodeContext& context) override;
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 private:
     [[nodiscard]] std::vector<int> senders(const NodeContext& context) const override;

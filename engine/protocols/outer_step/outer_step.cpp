@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "protocols/outer_step/outer_step.h"
 
-#include "protocols/common/checkpoint_helpers.h"
-
 namespace gossip {
 
 void OuterStep::initializeOnce(std::span<const float> x)
@@ -36,16 +34,10 @@ void OuterStep::applyMomentum(std::span<float> x, std::span<const float> u, std:
     }
 }
 
-void OuterStep::save(StateWriter& out) const
+void OuterStep::serialize(Archive& archive)
 {
-    saveFlat(out, m_anchor);
-    saveFlat(out, m_previousU);
-}
-
-void OuterStep::load(StateReader& in, ArrayPool& arrays)
-{
-    loadFlat(in, arrays, m_anchor);
-    loadFlat(in, arrays, m_previousU);
+    archive.parameters(m_anchor);
+    archive.parameters(m_previousU);
 }
 
 }  // namespace gossip

@@ -25,8 +25,7 @@ public:
     /// \param share  Fraction of γ to use.
     void applyMomentum(std::span<float> x, std::span<const float> u, std::size_t offset = 0, float share = 1.0F);
 
-    void save(StateWriter& out) const;
-    void load(StateReader& in, ArrayPool& arrays);
+    void serialize(Archive& archive);
 
 private:
     float m_learningRate;

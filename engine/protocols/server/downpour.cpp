@@ -2,7 +2,6 @@
 #include "protocols/server/downpour.h"
 
 #include "core/vector_ops.h"
-#include "protocols/common/checkpoint_helpers.h"
 
 #include <algorithm>
 
@@ -35,16 +34,10 @@ void Downpour::applyReply(NodeContext& context, std::span<const float> answer, b
     }
 }
 
-void Downpour::save(StateWriter& out) const
+void Downpour::serialize(Archive& archive)
 {
-    ServerClient::save(out);
-    saveFlat(out, m_base);
-}
-
-void Downpour::load(StateReader& in, ArrayPool& arrays)
-{
-    ServerClient::load(in, arrays);
-    loadFlat(in, arrays, m_base);
+    ServerClient::serialize(archive);
+    archive.parameters(m_base);
 }
 
 void DownpourServer::robustifyPush(NodeContext& context, ModelMessage& pushed) const

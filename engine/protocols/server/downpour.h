@@ -15,8 +15,7 @@ public:
     using ServerClient::ServerClient;
     void mix(NodeContext& context) override;
 
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 protected:
     std::span<const float> valuesToPush(NodeContext& context) override;

@@ -2,7 +2,6 @@
 #include "protocols/server/easgd.h"
 
 #include "core/vector_ops.h"
-#include "protocols/common/checkpoint_helpers.h"
 
 namespace gossip {
 
@@ -33,18 +32,14 @@ void Easgd::applyReply(NodeContext& context, std::span<const float> answer, bool
     addScaled(x, answer, -1.0F);
 }
 
-void Easgd::save(StateWriter& out) const
+void Easgd::serialize(Archive& archive)
 {
-    ServerClient::save(out);
-    saveFlat(out, m_before);
-    out.flag(m_useBefore);
-}
-
-void Easgd::load(StateReader& in, ArrayPool& arrays)
-{
-    ServerClient::load(in, arrays);
-    loadFlat(in, arrays, m_before);
-    m_useBefore = in.flag() && !m_before.empty();
+    ServerClient::serialize(archive);
+    archive.parameters(m_before);
+    archive(m_useBefore);
+    if (archive.isLoading() && m_before.empty()) {
+        m_useBefore = false;
+    }
 }
 
 void EasgdServer::handlePush(std::span<float> center, std::span<float> message)

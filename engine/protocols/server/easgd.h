@@ -20,8 +20,7 @@ public:
     void afterStep(NodeContext& context) override;
     void onCrash(NodeContext& context) override;
 
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 protected:
     std::span<const float> valuesToPush(NodeContext& context) override { return context.parameters(); }

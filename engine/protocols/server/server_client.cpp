@@ -88,20 +88,9 @@ void ServerClient::onCrash(NodeContext&)
     m_lateReply.reset();
 }
 
-void ServerClient::save(StateWriter& out) const
+void ServerClient::serialize(Archive& archive)
 {
-    out.integer(m_sinceExchange);
-    out.integer(m_round);
-    out.flag(m_waiting);
-    out.array(m_lateReply);
-}
-
-void ServerClient::load(StateReader& in, ArrayPool& arrays)
-{
-    m_sinceExchange = in.integer<std::uint32_t>();
-    m_round = in.integer<std::uint32_t>();
-    m_waiting = in.flag();
-    m_lateReply = in.array(arrays);
+    archive(m_sinceExchange, m_round, m_waiting, m_lateReply);
 }
 
 void ParameterServer::receive(NodeContext& context, ModelMessage message)

@@ -21,8 +21,7 @@ public:
     void onCrash(NodeContext& context) override;
 
     [[nodiscard]] int pendingModelCount() const override { return m_lateReply ? 1 : 0; }
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 protected:
     /// Returns the values to push. They must stay valid until the message has been copied.

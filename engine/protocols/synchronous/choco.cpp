@@ -286,54 +286,20 @@ int Choco::pendingModelCount() const
                            [](int sum, const auto& link) { return sum + int(link.second.early.size()); });
 }
 
-void Choco::save(StateWriter& out) const
+void Choco::serialize(Archive& archive)
 {
-    saveFlat(out, m_publicCopy);
-    out.integer(m_round);
-    out.flag(m_waiting);
-    out.integer(std::uint64_t(m_needFullCopy.size()));
-    for (const int node : m_needFullCopy) {
-        out.integer(std::int32_t(node));
-    }
-    out.integer(std::uint64_t(m_neighbors.size()));
-    for (const auto& [from, link] : m_neighbors) {
-        out.integer(std::int32_t(from));
-        saveFlat(out, link.copy);
-        out.integer(link.round);
-        out.integer(link.senderStep);
-        saveMessages(out, link.early);
-        out.flag(link.absent);
-    }
-    m_balance.save(out);
-}
-
-void Choco::load(StateReader& in, ArrayPool& arrays)
-{
-    loadFlat(in, arrays, m_publicCopy);
-    m_round = in.integer<std::uint32_t>();
-    m_waiting = in.flag();
-    m_needFullCopy.clear();
-    for (std::size_t left = in.count(sizeof(std::int32_t)); left > 0 && !in.failed(); --left) {
-        m_needFullCopy.insert(in.integer<std::int32_t>(0, m_options.workers - 1));
-    }
-    m_neighbors.clear();
-    for (std::size_t left = in.count(sizeof(std::int32_t)); left > 0 && !in.failed(); --left) {
-        NeighborState& link = m_neighbors[in.integer<std::int32_t>(0, m_options.workers - 1)];
-        loadFlat(in, arrays, link.copy);
-        link.round = in.integer<std::uint32_t>();
-        link.senderStep = in.integer<std::uint64_t>();
-        loadMessages(in, arrays, m_options.workers, link.early);
-        link.absent = in.flag();
-        if (std::any_of(link.early.begin(), link.early.end(), [](const ModelMessage& m) { return !m.parameters; })) {
-            in.fail();
-            link.early.clear();
-        }
-    }
-    m_balance.load(in, arrays);
-    if (m_waiting && m_publicCopy.empty()) {
-        in.fail();
-        m_waiting = false;
-    }
+    archive.parameters(m_publicCopy);
+    archive(m_round, m_waiting);
+    archive.require(!m_waiting || !m_publicCopy.empty());
+    archive.boundedSequence(m_needFullCopy, 0, m_options.workers - 1);
+    archive.map(m_neighbors, [&](int& from, NeighborState& link) {
+        archive.bounded(from, 0, m_options.workers - 1);
+        archive.parameters(link.copy);
+        archive(link.round, link.senderStep);
+        serializeMessagesWithValues(archive, link.early, m_options.workers);
+        archive(link.absent);
+    });
+    archive(m_balance);
 }
 
 }  // namespace gossip

@@ -47,8 +47,7 @@ public:
 
     [[nodiscard]] int pendingModelCount() const override;
     [[nodiscard]] const MixingBalance* mixingBalance() const override { return &m_balance; }
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 private:
     struct NeighborState {

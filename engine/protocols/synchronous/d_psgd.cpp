@@ -158,29 +158,14 @@ void DPsgd::onRestart(NodeContext& context)
     m_rounds.announceRestart(context, m_round, m_group);
 }
 
-void DPsgd::save(StateWriter& out) const
+void DPsgd::serialize(Archive& archive)
 {
-    out.integer(m_round);
-    out.flag(m_waiting);
-    saveMembership(out, m_group);
-    m_reachable.save(out);
-    saveFlat(out, m_pendingState);
-    m_rounds.save(out);
-}
-
-void DPsgd::load(StateReader& in, ArrayPool& arrays)
-{
-    m_round = in.integer<std::uint32_t>();
-    m_waiting = in.flag();
-    auto group = loadMembership(in, m_workers);
-    m_reachable.load(in, m_workers);
-    loadFlat(in, arrays, m_pendingState);
-    m_rounds.load(in, arrays);
-    if (!group) {
-        in.fail();
-        return;
-    }
-    m_group = std::move(group);
+    archive(m_round, m_waiting);
+    serializeMembership(archive, m_group, m_workers);
+    archive.require(m_group != nullptr);
+    m_reachable.serialize(archive, m_workers);
+    archive.parameters(m_pendingState);
+    archive(m_rounds);
 }
 
 }  // namespace gossip

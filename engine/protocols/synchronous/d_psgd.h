@@ -30,8 +30,7 @@ public:
 
     [[nodiscard]] int pendingModelCount() const override { return m_rounds.pendingCount(); }
     [[nodiscard]] const MixingBalance* mixingBalance() const override { return &m_rounds.balance(); }
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 private:
     void updateGroup(NodeContext& context);

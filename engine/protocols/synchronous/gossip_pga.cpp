@@ -101,20 +101,9 @@ void GossipPga::onCrash(NodeContext&)
     m_ring.onCrash();
 }
 
-void GossipPga::save(StateWriter& out) const
+void GossipPga::serialize(Archive& archive)
 {
-    out.integer(m_phase);
-    out.flag(m_mixing);
-    m_neighbors.save(out);
-    m_ring.save(out);
-}
-
-void GossipPga::load(StateReader& in, ArrayPool& arrays)
-{
-    m_phase = in.integer<std::uint32_t>();
-    m_mixing = in.flag();
-    m_neighbors.load(in, arrays);
-    m_ring.load(in, arrays);
+    archive(m_phase, m_mixing, m_neighbors, m_ring);
 }
 
 }  // namespace gossip

@@ -33,8 +33,7 @@ public:
 
     [[nodiscard]] int pendingModelCount() const override { return m_neighbors.pendingCount(); }
     [[nodiscard]] const MixingBalance* mixingBalance() const override { return &m_neighbors.balance(); }
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 private:
     [[nodiscard]] std::uint32_t round() const { return m_ring.round() * m_period + m_phase; }

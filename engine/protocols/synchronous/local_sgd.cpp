@@ -42,16 +42,9 @@ void LocalSgd::resumeAtPhase(NodeContext& context, std::uint32_t phase)
     }
 }
 
-void LocalSgd::save(StateWriter& out) const
+void LocalSgd::serialize(Archive& archive)
 {
-    out.integer(m_phase);
-    m_ring.save(out);
-}
-
-void LocalSgd::load(StateReader& in, ArrayPool& arrays)
-{
-    m_phase = in.integer<std::uint32_t>();
-    m_ring.load(in, arrays);
+    archive(m_phase, m_ring);
 }
 
 }  // namespace gossip

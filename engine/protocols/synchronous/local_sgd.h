@@ -36,8 +36,7 @@ public:
     bool sendState(NodeContext& context, int rejoiner) override;
     void onCrash(NodeContext&) override { m_ring.onCrash(); }
     void onRestart(NodeContext& context) override { m_ring.onRestart(context); }
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 private:
     virtual void onAveraged(NodeContext&) {}  ///< Called when the parameters have become the mean.

@@ -68,20 +68,11 @@ void Relay::onCrash(NodeContext& context)
     m_received.clear();
 }
 
-void Relay::save(StateWriter& out) const
+void Relay::serialize(Archive& archive)
 {
-    PartnerRounds::save(out);
-    saveMessages(out, m_received);
-    out.integer(m_count);
-    out.integer(m_loggedCount);
-}
-
-void Relay::load(StateReader& in, ArrayPool& arrays)
-{
-    PartnerRounds::load(in, arrays);
-    loadMessages(in, arrays, workers(), m_received);
-    m_count = in.integer<std::uint32_t>();
-    m_loggedCount = in.integer<std::uint32_t>();
+    PartnerRounds::serialize(archive);
+    serializeMessages(archive, m_received, workers());
+    archive(m_count, m_loggedCount);
 }
 
 }  // namespace gossip

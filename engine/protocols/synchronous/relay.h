@@ -20,8 +20,7 @@ public:
     Relay(int workers, double timeoutS) : PartnerRounds(1, workers, timeoutS), m_loggedCount(std::uint32_t(workers)) {}
 
     void onCrash(NodeContext& context) override;
-    void save(StateWriter& out) const override;
-    void load(StateReader& in, ArrayPool& arrays) override;
+    void serialize(Archive& archive) override;
 
 private:
     [[nodiscard]] std::vector<int> senders(const NodeContext& context) const override;

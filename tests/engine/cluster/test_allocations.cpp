@@ -201,9 +201,7 @@ void TestExchangeMemory::aWorkerNeedsNoMoreInALargerCluster()
         for (int round = 0; round < 3; ++round) {
             rig.serial.round(nullptr);
         }
-        StateWriter out;
-        rig.serial.save(out);
-        return std::pair(double(made) / workers, double(out.finish().size()) / workers);
+        return std::pair(double(made) / workers, double(toBytes(rig.serial).size()) / workers);
     };
     const auto [madeOfFew, savedOfFew] = needs(100);
     const auto [madeOfMany, savedOfMany] = needs(1000);

@@ -17,18 +17,10 @@ using namespace gossip::test;
 namespace {
 
 template <class Rig>
-std::string stateOf(const Rig& rig)
-{
-    StateWriter out;
-    rig.serial.save(out);
-    return out.finish();
-}
-
-template <class Rig>
 Result<void> restore(Rig& rig, std::string_view bytes)
 {
-    StateReader in(bytes);
-    rig.serial.load(in);
+    Archive in = Archive::forLoading(bytes);
+    in(rig.serial);
     return in.end();
 }
 
@@ -141,14 +133,14 @@ void TestClusterState::aRestoredClusterGoesOnBitForBit()
     SerialRig rig(*checked);
     RandomStream random(seed, RandomPurpose::link, 1000);
     disturb(rig, random, 40 + int(seed) * 7);
-    const std::string saved = stateOf(rig);
+    const std::string saved = toBytes(rig.serial);
     const std::size_t traces = rig.listener.traces.size();
     const std::size_t events = rig.listener.events.size();
 
     SerialRig again(*checked);
     const Result<void> restored = restore(again, saved);
     QVERIFY2(restored, restored ? "" : restored.error().str().c_str());
-    QVERIFY(stateOf(again) == saved);
+    QVERIFY(toBytes(again.serial) == saved);
     QCOMPARE(again.serial.now(), rig.serial.now());
 
     RandomStream same = random;
@@ -157,7 +149,7 @@ void TestClusterState::aRestoredClusterGoesOnBitForBit()
     QVERIFY(bitsOf(again.cluster) == bitsOf(rig.cluster));
     QCOMPARE(tracesFrom(again.listener, 0), tracesFrom(rig.listener, traces));
     QCOMPARE(eventsFrom(again.listener, 0), eventsFrom(rig.listener, events));
-    QVERIFY(stateOf(again) == stateOf(rig));
+    QVERIFY(toBytes(again.serial) == toBytes(rig.serial));
     const MetricsRow mine = again.cluster.snapshot(again.serial.now()).metrics;
     const MetricsRow theirs = rig.cluster.snapshot(rig.serial.now()).metrics;
     QCOMPARE(mine.steps, theirs.steps);
@@ -180,7 +172,7 @@ void TestClusterState::trainingGoesOnBitForBit()
     TrainingRig rig(*setup);
     RandomStream random(4, RandomPurpose::link, 1000);
     disturb(rig, random, 15, &rig.slot);
-    const std::string saved = stateOf(rig);
+    const std::string saved = toBytes(rig.serial);
     TrainingRig again(*setup);
     QVERIFY(restore(again, saved));
     RandomStream same = random;
@@ -197,7 +189,7 @@ void TestClusterState::sumWeightsStillMakeOne()
         RandomStream random(seed, RandomPurpose::link, 1000);
         disturb(rig, random, 120);
         SerialRig again(rig.scenario);
-        QVERIFY(restore(again, stateOf(rig)));
+        QVERIFY(restore(again, toBytes(rig.serial)));
         QVERIFY(again.ledger.weight > 0.0);
         for (int part = 0; part < 5; ++part) {
             QVERIFY(std::abs(again.totalWeight() - 1.0) < 1e-9);
@@ -211,7 +203,7 @@ void TestClusterState::damagedStatesAreRefused()
     SerialRig rig(vectorScenario(Workload::randomWalk, kFaultWorkers, 4, 0.4, 3));
     RandomStream random(3, RandomPurpose::link, 1000);
     disturb(rig, random, 60);
-    const std::string saved = stateOf(rig);
+    const std::string saved = toBytes(rig.serial);
     for (std::size_t length = 0; length < saved.size(); length += 97) {
         SerialRig again(rig.scenario);
         QVERIFY(!restore(again, saved.substr(0, length)));
@@ -228,7 +220,7 @@ void TestClusterState::statesOfOtherClustersAreRefused()
 {
     SerialRig rig(vectorScenario(Workload::randomWalk, 8, 16, 0.4, 3));
     rig.serial.round(nullptr);
-    const std::string saved = stateOf(rig);
+    const std::string saved = toBytes(rig.serial);
     SerialRig fewer(vectorScenario(Workload::randomWalk, 7, 16, 0.4, 3));
     QVERIFY(!restore(fewer, saved));
     SerialRig longer(vectorScenario(Workload::randomWalk, 8, 17, 0.4, 3));

@@ -5,17 +5,21 @@
 #include "network/network.h"
 #include "tests/support/faults.h"
 
+#include <gossip/core/archive.h>
 #include <gossip/core/philox.h>
-#include <gossip/core/state_stream.h>
 #include <gossip/core/sum_weight.h>
 #include <gossip/protocols/protocol.h>
 
 #include <QTest>
 
+#include <array>
 #include <bit>
 #include <cmath>
 #include <limits>
+#include <map>
 #include <numeric>
+#include <set>
+#include <variant>
 
 using namespace gossip;
 
@@ -28,10 +32,10 @@ constexpr std::size_t kChecksumBytes = 4;
 template <class Save, class Load>
 void throughBytes(Save save, Load load)
 {
-    StateWriter out;
+    Archive out = Archive::forSaving();
     save(out);
     const std::string bytes = out.finish();
-    StateReader in(bytes);
+    Archive in = Archive::forLoading(bytes);
     load(in);
     const Result<void> end = in.end();
     QVERIFY2(end, end ? "" : end.error().str().c_str());
@@ -57,31 +61,43 @@ Fault slowness(std::vector<int> workers, double factor)
     return fault;
 }
 
+struct SomeState {
+    std::int64_t number = -5;
+    std::string text = "words";
+    std::vector<std::uint32_t> list = {7, 8, 9};
+
+    void serialize(Archive& archive)
+    {
+        archive.section("first");
+        archive.bounded(number, -10, 10);
+        archive(text);
+        archive.section("second");
+        archive(list);
+    }
+};
+
 std::string someState()
 {
-    StateWriter out;
-    out.section("first");
-    out.integer(std::int64_t(-5));
-    out.text("words");
-    out.section("second");
-    out.integer(std::uint64_t(3));
-    for (const std::uint32_t value : {7U, 8U, 9U}) {
-        out.integer(value);
-    }
-    return out.finish();
+    return toBytes(SomeState());
 }
 
 Result<void> readSomeState(std::string_view bytes)
 {
-    StateReader in(bytes);
-    in.section("first");
-    (void)in.integer<std::int64_t>(-10, 10);
-    (void)in.text();
-    in.section("second");
-    for (std::size_t left = in.count(sizeof(std::uint32_t)); left > 0; --left) {
-        (void)in.integer<std::uint32_t>();
-    }
+    Archive in = Archive::forLoading(bytes);
+    SomeState state;
+    in(state);
     return in.end();
+}
+
+/// Returns true if \p load refuses what was saved of \p value.
+template <class T, class Load>
+bool isRefused(const T& value, Load load)
+{
+    const std::string bytes = toBytes(value);
+    Archive in = Archive::forLoading(bytes);
+    T loaded{};
+    load(in, loaded);
+    return in.failed();
 }
 
 }  // namespace
@@ -90,6 +106,7 @@ class TestState : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void valuesComeBack();
+    void containersComeBack();
     void lentArraysComeBack();
     void everyTruncationAndEveryFlippedBitIsNoticed();
     void anotherVersionIsNamed();
@@ -107,40 +124,68 @@ private Q_SLOTS:
 
 void TestState::valuesComeBack()
 {
-    const std::string text("a\0b\xff", 4);
-    const double numbers[] = {0.0, -0.0, 0.1, -1e308, 5e-324, std::numeric_limits<double>::infinity(), std::nan("7")};
-    const float floats[] = {1.5F, -0.0F, std::numeric_limits<float>::denorm_min()};
-    throughBytes(
-        [&](StateWriter& out) {
-            out.integer(std::numeric_limits<std::int64_t>::min());
-            out.integer(std::uint8_t(200));
-            out.integer(std::int32_t(-2));
-            out.flag(true);
-            out.text(text);
-            for (const double number : numbers) {
-                out.number(number);
+    struct Values {
+        std::int64_t wide = 0;
+        std::uint8_t byte = 0;
+        std::int32_t negative = 0;
+        bool flag = false;
+        std::string text;
+        std::array<double, 7> numbers{};
+        std::array<float, 3> floats{};
+
+        void serialize(Archive& archive)
+        {
+            archive(wide, byte, negative, flag, text);
+            for (double& number : numbers) {
+                archive.anyNumber(number);
             }
-            out.floats(floats);
-        },
-        [&](StateReader& in) {
-            QCOMPARE(in.integer<std::int64_t>(), std::numeric_limits<std::int64_t>::min());
-            QCOMPARE(in.integer<std::uint8_t>(), std::uint8_t(200));
-            QCOMPARE(in.integer<std::int32_t>(), std::int32_t(-2));
-            QVERIFY(in.flag());
-            QCOMPARE(in.text(), text);
-            for (const double number : numbers) {
-                QCOMPARE(std::bit_cast<std::uint64_t>(in.number()), std::bit_cast<std::uint64_t>(number));
-            }
-            float back[3] = {};
-            in.floats(back);
-            for (int i = 0; i < 3; ++i) {
-                QCOMPARE(std::bit_cast<std::uint32_t>(back[i]), std::bit_cast<std::uint32_t>(floats[i]));
-            }
-        });
+            archive.floats(floats);
+        }
+    };
+    const Values values{std::numeric_limits<std::int64_t>::min(),
+                        200,
+                        -2,
+                        true,
+                        std::string("a\0b\xff", 4),
+                        {0.0, -0.0, 0.1, -1e308, 5e-324, std::numeric_limits<double>::infinity(), std::nan("7")},
+                        {1.5F, -0.0F, std::numeric_limits<float>::denorm_min()}};
+    const std::optional<Values> back = fromBytes<Values>(toBytes(values));
+    QVERIFY(back);
+    QCOMPARE(back->wide, values.wide);
+    QCOMPARE(back->byte, values.byte);
+    QCOMPARE(back->negative, values.negative);
+    QVERIFY(back->flag);
+    QCOMPARE(back->text, values.text);
+    for (std::size_t i = 0; i < values.numbers.size(); ++i) {
+        QCOMPARE(std::bit_cast<std::uint64_t>(back->numbers[i]), std::bit_cast<std::uint64_t>(values.numbers[i]));
+    }
+    for (std::size_t i = 0; i < values.floats.size(); ++i) {
+        QCOMPARE(std::bit_cast<std::uint32_t>(back->floats[i]), std::bit_cast<std::uint32_t>(values.floats[i]));
+    }
     // The layout itself, so that it stays the same on every machine.
-    StateWriter out;
-    out.integer(std::uint32_t(0x01020304));
-    QCOMPARE(out.finish().substr(kHeadBytes, 4), std::string("\x04\x03\x02\x01"));
+    QCOMPARE(toBytes(std::uint32_t(0x01020304)).substr(kHeadBytes, 4), std::string("\x04\x03\x02\x01"));
+}
+
+void TestState::containersComeBack()
+{
+    using Nested = std::map<std::string, std::vector<std::optional<std::variant<int, std::string>>>>;
+    const Nested nested = {{"empty", {}}, {"mixed", {-3, std::nullopt, "text"}}};
+    QVERIFY(fromBytes<Nested>(toBytes(nested)) == nested);
+
+    // Loading replaces what was there.
+    std::set<int> members = {1, 3};
+    std::optional<int> missing;
+    const auto serialize = [&](Archive& archive) {
+        archive.boundedSequence(members, 0, 3);
+        archive.paddedOptional(missing, [&](int& value) { archive(value); });
+    };
+    throughBytes(serialize, [&](Archive& in) {
+        members = {2};
+        missing = 5;
+        serialize(in);
+    });
+    QCOMPARE(members, (std::set{1, 3}));
+    QVERIFY(!missing);
 }
 
 void TestState::lentArraysComeBack()
@@ -148,17 +193,17 @@ void TestState::lentArraysComeBack()
     ArrayPool arrays(3);
     ArrayPool::PooledArray lent = arrays.acquire();
     *lent = {1.0F, 2.0F, 3.0F};
-    throughBytes(
-        [&](StateWriter& out) {
-            out.array(lent);
-            out.array(nullptr);
-        },
-        [&](StateReader& in) {
-            const ArrayPool::PooledArray back = in.array(arrays);
-            QVERIFY(back);
-            QVERIFY(*back == *lent);
-            QVERIFY(!in.array(arrays));
-        });
+    ArrayPool::PooledArray none;
+    throughBytes([&](Archive& out) { out(lent, none); },
+                 [&](Archive& in) {
+                     ArrayPool::PooledArray back;
+                     ArrayPool::PooledArray noneBack = arrays.acquire();
+                     in.setArrayPool(arrays);
+                     in(back, noneBack);
+                     QVERIFY(back);
+                     QVERIFY(*back == *lent);
+                     QVERIFY(!noneBack);
+                 });
 }
 
 void TestState::everyTruncationAndEveryFlippedBitIsNoticed()
@@ -188,18 +233,20 @@ void TestState::anotherVersionIsNamed()
 void TestState::hostileSizesAllocateNothing()
 {
     // Counts that the few bytes behind them cannot hold, where a text, a count and floats are expected.
-    for (const std::uint64_t size : {std::uint64_t(5), std::uint64_t(1) << 40, ~std::uint64_t(0)}) {
-        StateWriter out;
-        out.integer(size);
-        out.integer(std::uint32_t(0));
+    for (std::uint64_t size : {std::uint64_t(5), std::uint64_t(1) << 40, ~std::uint64_t(0)}) {
+        Archive out = Archive::forSaving();
+        std::uint32_t rest = 0;
+        out(size, rest);
         const std::string bytes = out.finish();
-        StateReader text(bytes);
-        QVERIFY(text.text().empty());
+        Archive text = Archive::forLoading(bytes);
+        std::string loaded;
+        text(loaded);
+        QVERIFY(loaded.empty());
         QVERIFY(text.failed());
-        StateReader count(bytes);
-        QCOMPARE(count.count(1), std::size_t(0));
+        Archive count = Archive::forLoading(bytes);
+        QCOMPARE(count.count(0), std::size_t(0));
         QVERIFY(count.failed());
-        StateReader floats(bytes);
+        Archive floats = Archive::forLoading(bytes);
         float values[4] = {1.0F, 1.0F, 1.0F, 1.0F};
         floats.floats(values);
         QVERIFY(floats.failed());
@@ -210,36 +257,48 @@ void TestState::hostileSizesAllocateNothing()
 void TestState::theFirstFailureNamesItsPart()
 {
     const std::string bytes = someState();
-    StateReader in(bytes);
+    Archive in = Archive::forLoading(bytes);
     in.section("first");
-    QCOMPARE(in.integer<std::int64_t>(0, 10), std::int64_t(0));  // it is −5
+    SomeState state;
+    in.bounded(state.number, 0, 10);  // it is −5
+    QCOMPARE(state.number, std::int64_t(0));
     in.section("second");
-    QVERIFY(in.text().empty());  // nothing is read any more
+    in(state.text);
+    QVERIFY(state.text.empty());  // nothing is read any more
     QVERIFY(in.end().error().str().find("\"first\"") != std::string::npos);
-    StateReader other(bytes);
+    Archive other = Archive::forLoading(bytes);
     other.section("last");
     QVERIFY(other.end().error().str().find("\"last\"") != std::string::npos);
-    StateReader early(bytes);
+    Archive early = Archive::forLoading(bytes);
     QVERIFY(!early.end());  // something is left
 }
 
 void TestState::impossibleValuesAreRefused()
 {
-    for (const double number : {-1e-9, 1.5, std::nan(""), std::numeric_limits<double>::infinity()}) {
-        StateWriter out;
-        out.number(number);
-        const std::string bytes = out.finish();
-        StateReader in(bytes);
-        QCOMPARE(in.number(0.0, 1.0), 0.0);
+    for (double number : {-1e-9, 1.5, std::nan(""), std::numeric_limits<double>::infinity()}) {
+        const std::string bytes = toBytes(number);
+        Archive in = Archive::forLoading(bytes);
+        in.bounded(number, 0.0, 1.0);
+        QCOMPARE(number, 0.0);
         QVERIFY(in.failed());
     }
-    StateWriter out;
-    out.number(3.0);  // no mantissa
-    out.integer(std::int64_t(0));
+    QVERIFY(!fromBytes<double>(toBytes(std::nan(""))));
+    QVERIFY(!fromBytes<bool>(toBytes(std::uint8_t(2))));
+    QVERIFY(!(fromBytes<std::variant<int, float>>(toBytes(std::variant<bool, float, int>(7)))));
+    QVERIFY(isRefused(-1.0, [](Archive& in, double& time) { in.seconds(time); }));
+    QVERIFY(isRefused(std::vector{0, 4}, [](Archive& in, std::vector<int>& list) { in.boundedSequence(list, 0, 3); }));
+    QVERIFY(isRefused(std::uint8_t(3), [](Archive& in, std::uint8_t&) {
+        MergePolicy policy{};
+        in.enumeration(policy, MergePolicy::bySum);
+    }));
+    Archive out = Archive::forSaving();
+    double noMantissa = 3.0;
+    std::int64_t exponent = 0;
+    out(noMantissa, exponent);
     const std::string bytes = out.finish();
-    StateReader in(bytes);
+    Archive in = Archive::forLoading(bytes);
     SumWeight weight;
-    weight.load(in);
+    in(weight);
     QVERIFY(in.failed());
     QVERIFY(weight.isZero());
 }
@@ -252,7 +311,7 @@ void TestState::aStreamGoesOnAfterAnyNumberOfDraws()
             stream.next();
         }
         RandomStream again(42, RandomPurpose::exchange, 3);
-        throughBytes([&](StateWriter& out) { stream.save(out); }, [&](StateReader& in) { again.load(in); });
+        throughBytes([&](Archive& out) { out(stream); }, [&](Archive& in) { in(again); });
         for (int i = 0; i < 9; ++i) {
             QCOMPARE(again.next(), stream.next());
         }
@@ -266,7 +325,7 @@ void TestState::aTinySumWeightComesBackExactly()
         tiny = tiny.half();
     }
     SumWeight back;
-    throughBytes([&](StateWriter& out) { tiny.save(out); }, [&](StateReader& in) { back.load(in); });
+    throughBytes([&](Archive& out) { out(tiny); }, [&](Archive& in) { in(back); });
     QCOMPARE(back.log2(), tiny.log2());
     QCOMPARE(SumWeight::share(back, tiny), 0.5);
 }
@@ -280,7 +339,7 @@ void TestState::batchesGoOnInTheMiddleOfAPass()
     order.next(batch);
     order.next(batch);  // in the second pass
     data::BatchSampler again(part, 5, 2);
-    throughBytes([&](StateWriter& out) { order.save(out); }, [&](StateReader& in) { again.load(in); });
+    throughBytes([&](Archive& out) { out(order); }, [&](Archive& in) { in(again); });
     QCOMPARE(again.drawn(), std::uint64_t(14));
     std::vector<std::uint32_t> other(7);
     for (int i = 0; i < 10; ++i) {
@@ -292,13 +351,13 @@ void TestState::batchesGoOnInTheMiddleOfAPass()
 
 void TestState::ordersOfOtherImagesAreRefused()
 {
-    const data::BatchSampler order({1, 2, 3}, 5, 2);
-    StateWriter out;
-    order.save(out);
+    data::BatchSampler order({1, 2, 3}, 5, 2);
+    Archive out = Archive::forSaving();
+    out(order);
     const std::string bytes = out.finish();
     data::BatchSampler another({1, 2, 4}, 5, 2);
-    StateReader in(bytes);
-    another.load(in);
+    Archive in = Archive::forLoading(bytes);
+    in(another);
     QVERIFY(in.failed());
     std::vector<std::uint32_t> batch(3);
     another.next(batch);
@@ -327,7 +386,7 @@ void TestState::aNetworkGoesOnUnderItsFaults()
         }
     }
     Network again(NetworkSpec{}, 4, 9);
-    throughBytes([&](StateWriter& out) { network.save(out); }, [&](StateReader& in) { again.load(in); });
+    throughBytes([&](Archive& out) { out(network); }, [&](Archive& in) { in(again); });
     again.setActiveFaults(inForce);
     for (int i = 0; i < 40; ++i) {
         const auto expected = network.depart(i % 4, (i + 2) % 4, 500, 0.05);
@@ -371,14 +430,18 @@ void TestState::faultsAndMessagesComeBack()
 
     ActiveFaults again = calm(3);
     ModelMessage back;
-    const auto save = [&](StateWriter& out) {
-        saveActiveFaults(out, faults);
-        message.save(out);
+    std::vector<FaultInstance> instances = faults.all();
+    const auto save = [&](Archive& out) {
+        serializeFaultInstances(out, instances, 3, false);
+        message.serialize(out, 3);
     };
-    throughBytes(save, [&](StateReader& in) {
-        loadActiveFaults(in, again, 3, false);
-        back.load(in, arrays, 3);
+    std::vector<FaultInstance> loaded;
+    throughBytes(save, [&](Archive& in) {
+        in.setArrayPool(arrays);
+        serializeFaultInstances(in, loaded, 3, false);
+        back.serialize(in, 3);
     });
+    again.restore(loaded);
     QVERIFY(again.all() == faults.all());
     QCOMPARE(again.slowFactor(2), 9.0);
     again.undo(later, 6.0);
@@ -394,12 +457,11 @@ void TestState::faultsAndMessagesComeBack()
     QVERIFY(*back.parameters == *message.parameters);
 
     // The same bytes where there are only two workers: worker 2 does not exist.
-    StateWriter out;
+    Archive out = Archive::forSaving();
     save(out);
     const std::string bytes = out.finish();
-    StateReader in(bytes);
-    again = calm(2);
-    loadActiveFaults(in, again, 2, false);
+    Archive in = Archive::forLoading(bytes);
+    serializeFaultInstances(in, loaded, 2, false);
     QVERIFY(in.failed());
 }
 
@@ -412,18 +474,19 @@ void TestState::theServerIsKnownOnlyWhereThereIsOne()
     faults[2].kind = FaultKind::link;
     faults[2].from = kServerNode;
     faults[2].to = 1;
-    for (const Fault& fault : faults) {
-        StateWriter out;
-        saveFault(out, fault);
+    for (Fault& fault : faults) {
+        Archive out = Archive::forSaving();
+        serializeFault(out, fault, 3, true);
         const std::string bytes = out.finish();
-        StateReader with(bytes);
-        const Fault back = loadFault(with, 3, true);
+        Archive with = Archive::forLoading(bytes);
+        Fault back;
+        serializeFault(with, back, 3, true);
         QVERIFY(with.end());
         QVERIFY(back.workers == fault.workers);
         QVERIFY(back.groups == fault.groups);
         QVERIFY(back.from == fault.from);
-        StateReader without(bytes);
-        (void)loadFault(without, 3, false);
+        Archive without = Archive::forLoading(bytes);
+        serializeFault(without, back, 3, false);
         QVERIFY(without.failed());
     }
 }

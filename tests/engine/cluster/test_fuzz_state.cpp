@@ -15,9 +15,9 @@ constexpr std::size_t kChecksumBytes = 4;
 /// A state with a right head and checksum around any bytes: what only the checks of single values can refuse.
 std::string sealed(std::string_view content)
 {
-    StateWriter out;
-    for (const char byte : content) {
-        out.integer(std::uint8_t(byte));
+    Archive out = Archive::forSaving();
+    for (char byte : content) {
+        out(byte);
     }
     return out.finish();
 }
@@ -26,8 +26,8 @@ std::string sealed(std::string_view content)
 bool survives(const Scenario& scenario, const std::string& bytes)
 {
     SerialRig rig(scenario);
-    StateReader in(bytes);
-    rig.serial.load(in);
+    Archive in = Archive::forLoading(bytes);
+    in(rig.serial);
     if (!in.end()) {
         return false;
     }
@@ -47,9 +47,7 @@ std::string contentAfterFaults(const Scenario& scenario)
         }
         rig.serial.round(nullptr);
     }
-    StateWriter out;
-    rig.serial.save(out);
-    const std::string bytes = out.finish();
+    const std::string bytes = toBytes(rig.serial);
     return bytes.substr(kHeadBytes, bytes.size() - kHeadBytes - kChecksumBytes);
 }
 

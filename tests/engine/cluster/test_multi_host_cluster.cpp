@@ -328,11 +328,9 @@ private Q_SLOTS:
         SplitRig restored = fetchedRig(" workload=random-walk");
         rig.rounds(11);
         for (std::size_t host = 0; host < rig.parts.size(); ++host) {
-            StateWriter out;
-            rig.parts[host]->serial.save(out);
-            const std::string state = out.finish();
-            StateReader in(state);
-            restored.parts[host]->serial.load(in);
+            const std::string state = toBytes(rig.parts[host]->serial);
+            Archive in = Archive::forLoading(state);
+            in(restored.parts[host]->serial);
             QVERIFY(in.end());
         }
         rig.rounds(12);
@@ -382,9 +380,7 @@ private Q_SLOTS:
         std::vector<std::string> states;
         for (const auto& part : rig.parts) {
             rig.rounds(2 + int(rig.scenario.seed));
-            StateWriter out;
-            part->serial.save(out);
-            states.push_back(out.finish());
+            states.push_back(toBytes(part->serial));
         }
         for (int host = 0; host < std::ssize(states); ++host) {
             rig.replace(host, states[std::size_t(host)]);

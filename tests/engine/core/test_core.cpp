@@ -3,9 +3,9 @@
 #include "core/vector_ops.h"
 
 #include <gossip/core/aligned.h>
+#include <gossip/core/archive.h>
 #include <gossip/core/philox.h>
 #include <gossip/core/result.h>
-#include <gossip/core/state_stream.h>
 #include <gossip/core/sum_weight.h>
 
 #include <QTest>
@@ -75,11 +75,6 @@ void TestCore::aStreamContinuesWhereItsBlockSays()
 
 void TestCore::whatIsDiscardedCountsAsDrawn()
 {
-    const auto saved = [](const RandomStream& stream) {
-        StateWriter out;
-        stream.save(out);
-        return out.finish();
-    };
     RandomStream drawn(5, RandomPurpose::link, 2);
     RandomStream sparing = drawn;
     RandomStream choice(1, RandomPurpose::noise, 0);
@@ -89,11 +84,11 @@ void TestCore::whatIsDiscardedCountsAsDrawn()
         for (int word = 0; word < words; ++word) {
             drawn.next();
         }
-        const std::string state = saved(sparing);
-        QCOMPARE(state, saved(drawn));
+        const std::string state = toBytes(sparing);
+        QCOMPARE(state, toBytes(drawn));
         if (choice.below(3) == 0) {
-            StateReader in(state);
-            sparing.load(in);
+            Archive in = Archive::forLoading(state);
+            in(sparing);
         }
         if (choice.below(3) == 0) {
             sparing.normal();

@@ -5,7 +5,7 @@
 #include "run_store/csv_headers.h"
 #include "tests/support/run_files.h"
 
-#include <gossip/core/state_stream.h>
+#include <gossip/core/archive.h>
 #include <gossip/topology/topology.h>
 
 #include <algorithm>
@@ -267,12 +267,12 @@ void TestInstruments::savedPathsGoOnAsIfNeverInterrupted()
             (void)whole.fit();
         }
     }
-    StateWriter out;
-    whole.save(out);
+    Archive out = Archive::forSaving();
+    whole.serialize(out, 3);
     const std::string bytes = out.finish();
-    StateReader in(bytes);
+    Archive in = Archive::forLoading(bytes);
     metrics::TrajectoryProjector resumed;
-    resumed.load(in, 3);
+    resumed.serialize(in, 3);
     QVERIFY(bool(in.end()));
     for (int t = 300; t < 330; ++t) {
         whole.add(t, sketchesOf(walkersAt(t, one, other)));

@@ -50,9 +50,9 @@ void TestWorkerSet::behavesAsAPlainSet()
 
 void TestWorkerSet::everybodyAndASiteTakeTheSameRoom()
 {
-    const auto room = [](const WorkerSet& set) {
-        StateWriter out;
-        set.save(out);
+    const auto room = [](WorkerSet set) {
+        Archive out = Archive::forSaving();
+        set.serialize(out, 1000);
         return out.finish().size();
     };
     WorkerSet site;
@@ -68,21 +68,22 @@ void TestWorkerSet::savedSetsComeBackAndWrongOnesAreRefused()
 {
     WorkerSet set = WorkerSet::allWorkers(3);
     set.insert(7);
-    StateWriter out;
-    set.save(out);
+    Archive out = Archive::forSaving();
+    set.serialize(out, 8);
     const std::string bytes = out.finish();
     for (const int nodes : {8, 7}) {
-        StateReader in(bytes);
+        Archive in = Archive::forLoading(bytes);
         WorkerSet loaded;
-        loaded.load(in, nodes);
+        loaded.serialize(in, nodes);
         QCOMPARE(bool(in.end()), nodes == 8);
         QCOMPARE(loaded == set, nodes == 8);
     }
-    WorkerSet().save(out);
+    out = Archive::forSaving();
+    WorkerSet().serialize(out, 8);
     const std::string nobody = out.finish();
-    StateReader in(nobody);
+    Archive in = Archive::forLoading(nobody);
     WorkerSet loaded;
-    loaded.load(in, 8);
+    loaded.serialize(in, 8);
     QVERIFY(!in.end());
 }
 

@@ -42,6 +42,9 @@ public:
     };
     using PooledArray = std::unique_ptr<FlatArray, Deleter>;
 
+    /// Returns the number of floats in each array.
+    [[nodiscard]] std::size_t arraySize() const { return m_size; }
+
     /// Returns a free array, allocating one if necessary. A reused array keeps its previous contents.
     [[nodiscard]] PooledArray acquire()
     {

@@ -7,8 +7,7 @@
 
 namespace gossip {
 
-class StateReader;
-class StateWriter;
+class Archive;
 
 /// What a random stream is used for. Streams with different purposes never overlap.
 enum class RandomPurpose : std::uint32_t {
@@ -66,8 +65,8 @@ public:
         }
     }
 
-    void save(StateWriter& out) const;  ///< Saves only the position. The owner must know the seed, purpose and worker.
-    void load(StateReader& in);
+    /// Saves or loads only the position. The owner must know the seed, purpose and worker.
+    void serialize(Archive& archive);
 
     using result_type = std::uint32_t;  ///< Makes the class usable with <random> and std::shuffle.
     static constexpr result_type min() { return 0; }

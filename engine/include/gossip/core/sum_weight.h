@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/state_stream.h>
+#include <gossip/core/archive.h>
 
 #include <algorithm>
 #include <bit>
@@ -56,17 +56,12 @@ public:
     [[nodiscard]] double value() const { return scaled(m_mantissa, m_exponent); }
     [[nodiscard]] double log2() const { return std::log2(m_mantissa) + double(m_exponent); }
 
-    void save(StateWriter& out) const
+    void serialize(Archive& archive)
     {
-        out.number(m_mantissa);
-        out.integer(m_exponent);
-    }
-    void load(StateReader& in)
-    {
-        m_mantissa = in.number();
-        m_exponent = in.integer<std::int64_t>(-kMaxExponent, kMaxExponent);
-        if (m_mantissa != 0.0 && !(m_mantissa >= 0.5 && m_mantissa < 1.0)) {
-            in.fail();
+        archive(m_mantissa);
+        archive.bounded(m_exponent, -kMaxExponent, kMaxExponent);
+        archive.require(m_mantissa == 0.0 || (m_mantissa >= 0.5 && m_mantissa < 1.0));
+        if (archive.failed()) {
             *this = SumWeight();
         }
     }

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <gossip/core/aligned.h>
+#include <gossip/core/archive.h>
 #include <gossip/core/philox.h>
-#include <gossip/core/state_stream.h>
 #include <gossip/core/sum_weight.h>
 #include <gossip/protocols/worker_set.h>
 #include <gossip/topology/topology.h>
@@ -61,8 +61,7 @@ struct Membership {
     /// Returns the rank of a model state shared by \p nodes. Larger groups rank higher; between groups of equal size,
     /// the one that contains worker 0 does.
     [[nodiscard]] static std::uint32_t rankOf(const WorkerSet& nodes);
-    void save(StateWriter& out) const;
-    void load(StateReader& in, int nodeCount);
+    void serialize(Archive& archive, int nodeCount);
 };
 
 /// A message that a protocol passes to NodeContext::send(). It is meant for designated initializers:
@@ -123,9 +122,8 @@ struct ModelMessage {
 
     /// Merges another message of the same kind and sender into this one, according to `mergePolicy`.
     void merge(const ModelMessage& other);
-    void save(StateWriter& out) const;
     /// \param nodes  Number of nodes, used to validate node numbers.
-    void load(StateReader& in, ArrayPool& arrays, int nodes);
+    void serialize(Archive& archive, int nodes);
 };
 
 /// A mutable view of parameters received from another node, as input to robust aggregation (NodeContext::robustify()).
@@ -154,8 +152,7 @@ public:
     virtual void add(WeightLoss reason, const SumWeight& weight, std::span<const float> x) = 0;
     /// Reverses add() for a crashed worker that restarts from its own state because it found no peer.
     virtual void restore(const SumWeight& weight, std::span<const float> x) = 0;
-    virtual void save(StateWriter& out) const = 0;
-    virtual void load(StateReader& in) = 0;
+    virtual void serialize(Archive& archive) = 0;
 };
 
 /// The cumulative change that neighbor mixing has made to one worker's parameters. It is tracked when a timeout lets
@@ -168,8 +165,7 @@ struct MixingBalance {
     /// Call begin() before and end() after any code that mixes into \p x.
     void begin(std::span<const float> x);
     void end(std::span<const float> x);
-    void save(StateWriter& out) const;
-    void load(StateReader& in, ArrayPool& arrays);
+    void serialize(Archive& archive);
 };
 
 /// A protocol's access to its own node and to the network; the engine implements it. Valid only during the call that
@@ -280,8 +276,8 @@ public:
 /// engine asks its peers one at a time, and a peer replies in sendState(). The first complete model that arrives is
 /// passed to restoreState(). If no peer replies, onRestart() is called instead.
 ///
-/// For reproducible runs, take time and random numbers only from the NodeContext, and write all mutable state in
-/// save().
+/// For reproducible runs, take time and random numbers only from the NodeContext, and list all mutable state in
+/// serialize().
 ///
 /// Threading: hooks may be called on any engine thread, but calls for the same node never overlap. A hook must not
 /// block; to wait, use NodeContext::suspend().
@@ -346,12 +342,11 @@ public:
     /// Returns the current exchange probability, or nullopt if the protocol has none.
     [[nodiscard]] virtual std::optional<double> probability() const { return std::nullopt; }
 
-    /// Writes all state that does not follow from the scenario to a checkpoint. No gradient is being computed during
-    /// the call, but on the simulated clock a step may be open (after mix() and before afterStep()).
-    virtual void save(StateWriter&) const {}
-    /// Reads what save() wrote into a new instance created for the same scenario. The pool provides arrays of the
-    /// parameters' size. Report invalid data with StateReader::fail().
-    virtual void load(StateReader&, ArrayPool&) {}
+    /// Saves or loads, for a checkpoint, all state that does not follow from the scenario; see Archive for an example.
+    /// It is loaded into a new instance of the same scenario, from a file that may be damaged, so give bounds for every
+    /// value that is used as an index. No gradient is being computed during the call, but on the simulated clock a step
+    /// may be open (after mix() and before afterStep()).
+    virtual void serialize(Archive&) {}
 
     /// Optional performance hint that a step is about to end or a message to arrive. May prefetch memory that the
     /// protocol will then access.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/state_stream.h>
+#include <gossip/core/archive.h>
 
 #include <compare>
 #include <vector>
@@ -26,9 +26,8 @@ public:
     /// A total order. Of two disjoint sets, the one with the lowest member comes first.
     auto operator<=>(const WorkerSet&) const = default;
 
-    void save(StateWriter& out) const;
     /// \param nodes  Number of nodes, for validation. An empty set fails to load.
-    void load(StateReader& in, int nodes);
+    void serialize(Archive& archive, int nodes);
 
 private:
     struct Range {

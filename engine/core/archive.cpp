@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/core/archive.h>
+
+#include "core/checksum.h"
+
+#include <bit>
+#include <cmath>
+#include <cstring>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+constexpr std::string_view kStateMagic = "GossipLabState\r\n";  // The CRLF detects a transfer in text mode.
+constexpr std::size_t kVersionBytes = sizeof(kStateVersion);
+constexpr std::size_t kChecksumBytes = 4;
+
+std::uint64_t fromLittleEndian(std::string_view bytes)
+{
+    std::uint64_t value = 0;
+    for (std::size_t i = bytes.size(); i-- > 0;) {
+        value = value << 8U | std::uint8_t(bytes[i]);
+    }
+    return value;
+}
+
+/// Returns what lies between the header and the checksum, if both are right.
+Result<std::string_view> checkedContent(std::string_view bytes)
+{
+    if (!bytes.starts_with(kStateMagic) || bytes.size() < kStateMagic.size() + kVersionBytes + kChecksumBytes) {
+        return error(GOSSIP_TEXT("it is no saved state"));
+    }
+    const std::uint64_t version = fromLittleEndian(bytes.substr(kStateMagic.size(), kVersionBytes));
+    if (version != kStateVersion) {
+        return error(
+            GOSSIP_TEXT(
+                "its format has the number %1 and this version reads %2; continue with the version that wrote it"),
+            {std::to_string(version), std::to_string(kStateVersion)});
+    }
+    const std::string_view content = bytes.substr(0, bytes.size() - kChecksumBytes);
+    if (fromLittleEndian(bytes.substr(content.size())) != checksum(content)) {
+        return error(GOSSIP_TEXT("it is damaged: its checksum is wrong"));
+    }
+    return content.substr(kStateMagic.size() + kVersionBytes);
+}
+
+}  // namespace
+
+Archive Archive::forSaving(std::size_t expectedBytes)
+{
+    Archive archive(false);
+    archive.m_saved.reserve(expectedBytes);
+    archive.m_saved = kStateMagic;
+    std::uint32_t version = kStateVersion;
+    archive(version);
+    return archive;
+}
+
+Archive Archive::forLoading(std::string_view bytes)
+{
+    Archive archive(true);
+    if (Result<std::string_view> content = checkedContent(bytes)) {
+        archive.m_remaining = *content;
+    } else {
+        archive.m_failure = content.error();
+    }
+    return archive;
+}
+
+std::string Archive::finish()
+{
+    std::uint64_t sum = checksum(m_saved);
+    littleEndian(sum, kChecksumBytes);
+    return std::exchange(m_saved, {});
+}
+
+Result<void> Archive::end()
+{
+    require(m_remaining.empty());
+    return m_failure ? Result<void>(*m_failure) : Result<void>();
+}
+
+void Archive::require(bool condition)
+{
+    if (m_isLoading && !condition) {
+        fail();
+    }
+}
+
+void Archive::fail()
+{
+    if (!m_failure) {
+        m_failure = error(GOSSIP_TEXT("its part \"%1\" is not what it should be"), {m_section});
+    }
+}
+
+void Archive::section(std::string_view name)
+{
+    m_section = name;
+    std::string stored(name);
+    field(stored);
+    require(stored == name);
+}
+
+bool Archive::flag(bool value)
+{
+    auto byte = std::uint8_t(value);
+    bounded(byte, 0, 1);
+    return byte != 0;
+}
+
+std::size_t Archive::count(std::size_t elements, std::size_t bytesEach)
+{
+    field(elements);
+    require(elements <= m_remaining.size() / bytesEach);
+    return failed() ? 0 : elements;
+}
+
+void Archive::floats(std::span<float> values)
+{
+    if constexpr (std::endian::native != std::endian::little) {
+        for (float& value : values) {
+            auto bits = std::bit_cast<std::uint32_t>(value);
+            field(bits);
+            if (m_isLoading && !failed()) {
+                value = std::bit_cast<float>(bits);
+            }
+        }
+    } else if (!m_isLoading) {
+        m_saved.append(reinterpret_cast<const char*>(values.data()), values.size_bytes());
+    } else if (const std::string_view bytes = readBytes(values.size_bytes()); !bytes.empty()) {
+        std::memcpy(values.data(), bytes.data(), bytes.size());
+    }
+}
+
+void Archive::parameters(FlatArray& array)
+{
+    const bool hasValues = flag(!array.empty());
+    if (m_isLoading) {
+        array.resize(hasValues ? arrayPool().arraySize() : 0);
+    }
+    floats(array);
+}
+
+void Archive::field(bool& value)
+{
+    const bool stored = flag(value);
+    if (m_isLoading) {
+        value = stored;
+    }
+}
+
+void Archive::field(double& value)
+{
+    bitsOf(value);
+    if (m_isLoading && !std::isfinite(value)) {
+        fail();
+        value = 0.0;
+    }
+}
+
+void Archive::field(std::string& value)
+{
+    const std::size_t size = count(value.size());
+    if (m_isLoading) {
+        value = readBytes(size);
+    } else {
+        m_saved += value;
+    }
+}
+
+void Archive::field(FlatArray& values)
+{
+    const std::size_t size = count(values.size(), sizeof(float));
+    if (m_isLoading) {
+        values.resize(size);
+    }
+    floats(values);
+}
+
+void Archive::field(ArrayPool::PooledArray& array)
+{
+    const bool hasValues = flag(array != nullptr);
+    if (m_isLoading) {
+        array = hasValues ? arrayPool().acquire() : nullptr;
+    }
+    if (array) {
+        floats(*array);
+    }
+}
+
+void Archive::bitsOf(double& value)
+{
+    auto bits = std::bit_cast<std::uint64_t>(value);
+    littleEndian(bits, sizeof(bits));
+    if (m_isLoading) {
+        value = std::bit_cast<double>(bits);
+    }
+}
+
+void Archive::littleEndian(std::uint64_t& value, std::size_t bytes)
+{
+    if (m_isLoading) {
+        value = fromLittleEndian(readBytes(bytes));
+        return;
+    }
+    for (std::size_t i = 0; i < bytes; ++i) {
+        m_saved += char(std::uint8_t(value >> (8U * i)));
+    }
+}
+
+std::string_view Archive::readBytes(std::size_t bytes)
+{
+    if (m_failure || bytes > m_remaining.size()) {
+        fail();
+        return {};
+    }
+    const std::string_view taken = m_remaining.substr(0, bytes);
+    m_remaining.remove_prefix(bytes);
+    return taken;
+}
+
+}  // namespace gossip
