@@ -3,7 +3,8 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
+#include <string>
+#include <utility>
 
 namespace gossip {
 
@@ -12,33 +13,30 @@ namespace {
 constexpr std::size_t kFixedMarks = 7;
 constexpr const char* kMoreMarksTag = "more marks";
 
-}  // namespace
-
-void saveFileMarks(StateWriter& out, std::vector<platform::FileMark> marks)
+/// Looks ahead with a copy of the archive, which leaves the original where it is.
+bool isTagNext(Archive ahead)
 {
-    marks.resize(std::max(marks.size(), kFixedMarks));
-    for (std::size_t i = 0; i < marks.size(); ++i) {
-        if (i >= kFixedMarks) {
-            out.text(kMoreMarksTag);
-        }
-        out.integer(marks[i].size);
-        out.integer(marks[i].checksum);
-    }
+    std::string text;
+    ahead(text);
+    return text == kMoreMarksTag;
 }
 
-std::vector<platform::FileMark> loadFileMarks(StateReader& in)
+}  // namespace
+
+void serializeFileMarks(Archive& archive, std::vector<platform::FileMark>& marks)
 {
-    const auto skipTag = [&in] {
-        StateReader ahead = in;  // Looking ahead with a copy leaves `in` unchanged if something else follows.
-        return ahead.text() == kMoreMarksTag && in.text() == kMoreMarksTag;
-    };
-    std::vector<platform::FileMark> marks;
-    while (marks.size() < kFixedMarks || skipTag()) {
-        platform::FileMark& mark = marks.emplace_back();
-        mark.size = in.integer<std::uint64_t>();
-        mark.checksum = in.integer<std::uint32_t>();
+    std::vector<platform::FileMark> padded = marks;
+    for (std::size_t i = 0; i < kFixedMarks || (archive.isLoading() ? isTagNext(archive) : i < marks.size()); ++i) {
+        if (i >= kFixedMarks) {
+            std::string tag = kMoreMarksTag;
+            archive(tag);
+        }
+        padded.resize(std::max(padded.size(), i + 1));
+        archive(padded[i].size, padded[i].checksum);
     }
-    return marks;
+    if (archive.isLoading()) {
+        marks = std::move(padded);
+    }
 }
 
 }  // namespace gossip

@@ -3,16 +3,14 @@
 
 #include "core/files.h"
 
-#include <gossip/core/state_stream.h>
+#include <gossip/core/archive.h>
 
 #include <vector>
 
 namespace gossip {
 
-/// Writes the marks of a run's CSV files to a checkpoint. The format has seven places, which are padded with empty
-/// marks. Each further mark is preceded by a tag, so checkpoints with only seven remain valid.
-void saveFileMarks(StateWriter& out, std::vector<platform::FileMark> marks);
-/// Reads what saveFileMarks() wrote, including the padding.
-std::vector<platform::FileMark> loadFileMarks(StateReader& in);
+/// Saves or loads the marks of a run's CSV files. A checkpoint has seven places for them, which are padded with empty
+/// marks and loaded with the padding. Each further mark follows a tag, so checkpoints with only seven remain valid.
+void serializeFileMarks(Archive& archive, std::vector<platform::FileMark>& marks);
 
 }  // namespace gossip

@@ -25,6 +25,18 @@ using Json = nlohmann::json;
 
 namespace {
 
+/// File marks followed by another value, as in a checkpoint.
+struct MarksThenNumber {
+    exporters::RunFolder::Marks marks;
+    double number = 0.0;
+
+    void serialize(Archive& archive)
+    {
+        serializeFileMarks(archive, marks);
+        archive(number);
+    }
+};
+
 /// An independent RFC 4180 parser, which also handles quoted line breaks.
 QList<QStringList> readCsv(const QByteArray& bytes)
 {
@@ -372,17 +384,14 @@ void TestRunFolder::aRunWithEightFilesResumes()
     QVERIFY(folder);
     QVERIFY((*folder)->append(record));
     const QByteArray ledger = content("ledger.csv");
-    StateWriter out;
-    saveFileMarks(out, (*folder)->marks());
-    out.number(2.5);
-    const std::string state = out.finish();
+    const std::string state = toBytes(MarksThenNumber{(*folder)->marks(), 2.5});
     QVERIFY((*folder)->append(record));
     folder->reset();
 
-    StateReader in(state);
-    const RunFolder::Marks marks = loadFileMarks(in);
-    QCOMPARE(in.number(), 2.5);
-    QVERIFY(in.end());
+    const auto loaded = fromBytes<MarksThenNumber>(state);
+    QVERIFY(loaded);
+    QCOMPARE(loaded->number, 2.5);
+    const RunFolder::Marks& marks = loaded->marks;
     QCOMPARE(marks.size(), std::size_t(8));
     const auto resume = [&](const RunFolder::Marks& from) {
         const auto reopened = RunFolder::reopen(path, LogLevel::off);
@@ -402,22 +411,21 @@ void TestRunFolder::aRunWithEightFilesResumes()
 
 void TestRunFolder::sevenMarksOfAnOldCheckpointAreRead()
 {
-    StateWriter old;
+    Archive old = Archive::forSaving();
     for (int i = 0; i < 7; ++i) {
-        old.integer(std::uint64_t(i == 0 ? 10 : 0));
-        old.integer(std::uint32_t(i == 0 ? 20 : 0));
+        std::uint64_t size = i == 0 ? 10 : 0;
+        std::uint32_t checksum = i == 0 ? 20 : 0;
+        old(size, checksum);
     }
-    old.number(2.5);
+    double number = 2.5;
+    old(number);
     const std::string state = old.finish();
-    StateWriter out;
-    saveFileMarks(out, {platform::FileMark{10, 20}});
-    out.number(2.5);
-    QCOMPARE(out.finish(), state);
+    QCOMPARE(toBytes(MarksThenNumber{{platform::FileMark{10, 20}}, number}), state);
 
-    StateReader in(state);
-    QCOMPARE(loadFileMarks(in).size(), std::size_t(7));
-    QCOMPARE(in.number(), 2.5);
-    QVERIFY(in.end());
+    const auto loaded = fromBytes<MarksThenNumber>(state);
+    QVERIFY(loaded);
+    QCOMPARE(loaded->marks.size(), std::size_t(7));
+    QCOMPARE(loaded->number, number);
 }
 
 void TestRunFolder::summaryReadsBack()
