@@ -13,7 +13,7 @@ function(gossip_engine_module name)
 endfunction()
 
 gossip_engine_module(core
-    LIBRARIES ZLIB::ZLIB Threads::Threads)
+    LIBRARIES fmt::fmt ZLIB::ZLIB Threads::Threads)
 gossip_engine_module(spec
     MODULES gossip_core)
 gossip_engine_module(topology

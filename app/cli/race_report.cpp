@@ -4,6 +4,8 @@
 #include "cli/common/terminal_format.h"
 #include "cli/report.h"
 
+#include <gossip/core/format.h>
+
 #include <algorithm>
 
 namespace gossip::cli {
@@ -11,7 +13,7 @@ namespace {
 
 std::string wholePercent(double share)
 {
-    return formatDecimal(100.0 * share, 0);
+    return formatFixed(100.0 * share, 0);
 }
 
 /// Formats the time to the target accuracy and, if some seeds missed it, how many reached it.
@@ -31,16 +33,16 @@ std::string timeCell(const RaceStanding& standing, int width)
 
 std::string standingRow(const RaceStanding& standing)
 {
-    const MetricFormatter size = [](double value) { return formatBytes(std::uint64_t(value)); };
-    return padded(standing.protocol, 16) + timeCell(standing, 22) + seedStatsCell(standing.bytesToTarget, size, 22) +
+    return padded(standing.protocol, 16) + timeCell(standing, 22) +
+           seedStatsCell(standing.bytesToTarget, formatBytes, 22) +
            seedStatsCell(standing.accuracy, formatPercentagePoints, 15) +
            seedStatsCell(standing.workerAccuracyMean, formatPercentagePoints, 15) +
            seedStatsCell(standing.workerAccuracyMin, formatPercentagePoints, 13) +
            seedStatsCell(
-               standing.consensusDistance, [](double value) { return formatDecimal(value, 2); }, 15) +
+               standing.consensusDistance, [](double value) { return formatFixed(value, 2); }, 15) +
            seedStatsCell(standing.waitedShare, wholePercent, 12) +
            seedStatsCell(standing.bottleneckShare, wholePercent, 12) +
-           seedStatsCell(standing.busiestNodeBytes, size, 22) + "\n";
+           seedStatsCell(standing.busiestNodeBytes, formatBytes, 22) + "\n";
 }
 
 std::string standingsHeading(double goal)

@@ -4,6 +4,7 @@
 #include "cli/common/terminal_format.h"
 #include "datasets/catalog/catalog.h"
 
+#include <gossip/core/format.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/metrics/traffic.h>
@@ -90,7 +91,7 @@ std::string inspectionRows(const std::optional<Inspection>& inspection)
                            formatCount(std::uint64_t(std::llround(line.defects))) + " are defective as in the test");
     text += summaryRow("False alarms", proportionText(inspection->falseAlarms(point), "good pieces"));
     if (point.threshold != InspectionRule().threshold) {
-        text += summaryRow("", "Counted by the threshold " + formatDecimal(point.threshold, 3) +
+        text += summaryRow("", "Counted by the threshold " + formatFixed(point.threshold, 3) +
                                    "; the table of classes by the most probable class.");
     }
     for (const LocalizedText& sentence : inspectionConclusions(*inspection, point)) {
@@ -110,8 +111,8 @@ std::string allReduceComparisonText(const Scenario& resolved, const Summary& sum
         return {};
     }
     const std::string ratio = formatRatio(double(metrics.bytesSent) / computed);
-    return ", " + ratio + (ratio.starts_with("1/") ? " of" : " times") + " all-reduce (" +
-           formatBytes(std::uint64_t(computed)) + ", computed)";
+    return ", " + ratio + (ratio.starts_with("1/") ? " of" : " times") + " all-reduce (" + formatBytes(computed) +
+           ", computed)";
 }
 
 /// Formats the traffic expected for the same number of steps without faults. Returns an empty string if the protocol
@@ -121,8 +122,7 @@ std::string expectedTrafficRow(const Summary& summary)
     return summary.expectedMessages == 0.0
                ? ""
                : summaryRow("Expected", formatCount(std::uint64_t(std::llround(summary.expectedMessages))) +
-                                            " messages, " +
-                                            formatBytes(std::uint64_t(std::llround(summary.expectedBytes))) +
+                                            " messages, " + formatBytes(summary.expectedBytes) +
                                             " (computed, without faults)");
 }
 
@@ -136,9 +136,10 @@ std::string targetRow(const Scenario& resolved, const Summary& summary)
     if (!summary.timeToTargetS) {
         return summaryRow(name, "not reached" + measure);
     }
-    return summaryRow(name, formatDecimal(*summary.timeToTargetS, 1) + " s" +
-                                (summary.bytesToTarget ? ", " + formatBytes(*summary.bytesToTarget) + " sent" : "") +
-                                measure);
+    return summaryRow(name,
+                      formatFixed(*summary.timeToTargetS, 1) + " s" +
+                          (summary.bytesToTarget ? ", " + formatBytes(double(*summary.bytesToTarget)) + " sent" : "") +
+                          measure);
 }
 
 /// Formats lost or pending sum-weight and half-completed exchanges. Returns an empty string if everything was
@@ -211,10 +212,9 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
                           (resolved.clock == Clock::simulated ? ", simulated clock: times are virtual"
                                                               : ", " + clockName(resolved.clock) + " clock"));
     text += summaryRow(
-        "Time",
-        formatDecimal(metrics.timeS, 1) + (resolved.clock == Clock::simulated ? " s of virtual time, " : " s, ") +
-            formatCount(metrics.steps) + " steps" +
-            (resolved.workload == Workload::training ? ", " + formatDecimal(metrics.epochs, 2) + " epochs" : ""));
+        "Time", formatFixed(metrics.timeS, 1) + (resolved.clock == Clock::simulated ? " s of virtual time, " : " s, ") +
+                    formatCount(metrics.steps) + " steps" +
+                    (resolved.workload == Workload::training ? ", " + formatFixed(metrics.epochs, 2) + " epochs" : ""));
     text += accuracyRows(summary);
     text += siteRows(summary, data);
     text += inspectionRows(readInspection(folder));
@@ -223,21 +223,21 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
                                                   " (computed from the classes that it holds)");
     }
     if (metrics.consensusDistance) {
-        text += summaryRow("Divergence", formatDecimal(*metrics.consensusDistance, 4) + " (consensus distance)");
+        text += summaryRow("Divergence", formatFixed(*metrics.consensusDistance, 4) + " (consensus distance)");
     }
     if (summary.meanMoved) {
         text += summaryRow("Mean moved",
-                           formatDecimal(*summary.meanMoved, 4) + " by neighbours that were left out (a distance)");
+                           formatFixed(*summary.meanMoved, 4) + " by neighbours that were left out (a distance)");
     }
     text +=
         summaryRow("Messages", formatCount(metrics.messagesSent) + " sent, " + formatCount(metrics.messagesDelivered) +
                                    " delivered, " + formatCount(metrics.messagesLost) + " lost");
-    text +=
-        summaryRow("Traffic", formatBytes(metrics.bytesSent) + " sent" + allReduceComparisonText(resolved, summary));
+    text += summaryRow("Traffic",
+                       formatBytes(double(metrics.bytesSent)) + " sent" + allReduceComparisonText(resolved, summary));
     text += expectedTrafficRow(summary);
     text += incompleteExchangeRows(summary);
     if (const auto& account = summary.weights) {
-        const auto shown = [](double weight) { return formatDecimal(std::abs(weight) < 1e-9 ? 0.0 : weight, 6); };
+        const auto shown = [](double weight) { return formatFixed(std::abs(weight) < 1e-9 ? 0.0 : weight, 6); };
         text += summaryRow("Ledger",
                            shown(account->living) + " living + " + shown(account->inFlight) + " in flight + " +
                                shown(account->givenUp) + " given up + " + shown(account->vanished) + " vanished = " +

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/run_progress_printer.h"
 
-#include "cli/common/terminal_format.h"
+#include <gossip/core/format.h>
 
 #include <cmath>
 #include <cstdio>
@@ -63,25 +63,25 @@ void RunProgressPrinter::updateLatestEvaluation(const std::vector<Record>& recor
 void RunProgressPrinter::printEvent(const Event& event)
 {
     const std::string detail = event.detail.empty() ? "" : " (" + event.detail + ")";
-    m_status.printLine(formatDecimal(event.timeS, 1) + " s: " + event.kind + " " + event.subject + detail);
+    m_status.printLine(formatFixed(event.timeS, 1) + " s: " + event.kind + " " + event.subject + detail);
 }
 
 std::string RunProgressPrinter::statusText(const RunUpdate& update) const
 {
     std::string text =
-        formatDecimal(update.status.timeS, 1) + (m_scenario.clock == Clock::simulated ? " s of virtual time" : " s");
+        formatFixed(update.status.timeS, 1) + (m_scenario.clock == Clock::simulated ? " s of virtual time" : " s");
     if (m_scenario.workload == Workload::training) {
         const double goal = m_scenario.stop.epochs;
-        text += ", epoch " + formatDecimal(update.status.epochs, 2);
+        text += ", epoch " + formatFixed(update.status.epochs, 2);
         if (goal > 0.0) {
-            text += " of " + formatDecimal(goal, goal == std::floor(goal) ? 0 : 2);
+            text += " of " + formatFixed(goal, goal == std::floor(goal) ? 0 : 2);
         }
     } else {
         text += ", " + formatCount(update.status.steps) + " steps";
     }
     text += qualityText();
     if (update.status.standstillS >= kStallWarningS) {
-        return text + ", for " + formatDecimal(update.status.standstillS, 0) +
+        return text + ", for " + formatFixed(update.status.standstillS, 0) +
                " s nobody has stepped and nothing has arrived";
     }
     if (const std::optional<double> left = m_timeLeft.seconds()) {
@@ -96,7 +96,7 @@ std::string RunProgressPrinter::qualityText() const
         return {};
     }
     if (m_scenario.workload != Workload::training) {
-        return ", distance " + formatDecimal(*m_latestEvaluation->metrics.consensusDistance, 4);
+        return ", distance " + formatFixed(*m_latestEvaluation->metrics.consensusDistance, 4);
     }
     const bool isBalanced = m_scenario.evaluation.metric == Metric::balancedAccuracy;
     if (m_latestEvaluation->averagedModelAttainable || m_latestEvaluation->groups.empty()) {

@@ -3,11 +3,11 @@
 
 #include "cli/commands.h"
 #include "cli/common/signals.h"
-#include "cli/common/terminal_format.h"
 #include "cli/status_line.h"
 #include "datasets/catalog/catalog.h"
 #include "datasets/import/frozen_test_set.h"
 
+#include <gossip/core/format.h>
 #include <gossip/core/process.h>
 #include <gossip/scenario/data_path.h>
 #include <gossip/scenario/parser.h>

@@ -4,11 +4,11 @@
 #include "cli/common/terminal_format.h"
 #include "cli/report.h"
 
+#include <gossip/core/format.h>
+
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <array>
-#include <charconv>
 #include <cstdint>
 
 namespace gossip::cli {
@@ -39,19 +39,6 @@ int nameColumnWidth(const std::vector<std::string>& names)
     return int(std::min<std::size_t>(longest, 100)) + 2;
 }
 
-std::string formatByteSize(double value)
-{
-    return formatBytes(std::uint64_t(value));
-}
-
-/// Formats a distance with three significant digits.
-std::string formatDistance(double value)
-{
-    std::array<char, 32> text{};
-    const auto end = std::to_chars(text.data(), text.data() + text.size(), value, std::chars_format::general, 3).ptr;
-    return {text.data(), end};
-}
-
 struct SweepTableColumn {
     std::string heading;
     std::optional<SeedStats> SweepSetting::*metric;
@@ -65,10 +52,10 @@ std::vector<SweepTableColumn> sweepTableColumns(const Scenario& scenario)
     if (scenario.workload == Workload::training) {
         columns = {{formatPercent(scenario.effectiveTargetAccuracy()) + " after [s]", &SweepSetting::timeToTargetS,
                     formatSeconds, 18},
-                   {"traffic until then", &SweepSetting::bytesToTarget, formatByteSize, 21},
+                   {"traffic until then", &SweepSetting::bytesToTarget, formatBytes, 21},
                    {"accuracy %", &SweepSetting::accuracy, formatPercentagePoints, 14}};
     }
-    columns.push_back({"traffic", &SweepSetting::bytesSent, formatByteSize, 21});
+    columns.push_back({"traffic", &SweepSetting::bytesSent, formatBytes, 21});
     columns.push_back({"divergence", &SweepSetting::consensusDistance, formatDistance, 20});
     columns.push_back({"waiting %", &SweepSetting::waitedShare, formatPercentagePoints, 13});
     return columns;
@@ -108,7 +95,7 @@ std::string timeText(const SweepEstimate::Cost& cost)
     if (!cost.seconds) {
         return "until the target";
     }
-    return *cost.seconds < 9.95 ? formatDecimal(*cost.seconds, 1) + " s" : formatDuration(*cost.seconds);
+    return *cost.seconds < 9.95 ? formatFixed(*cost.seconds, 1) + " s" : formatDuration(*cost.seconds);
 }
 
 }  // namespace
@@ -141,12 +128,12 @@ std::string estimateText(const SweepPlan& plan, const std::vector<std::size_t>& 
     std::string text;
     for (std::size_t i = 0; i < runs.size(); ++i) {
         text += padded(names[i], width) + padded(timeText(estimate.runs[i]), 18, true) +
-                padded(formatByteSize(estimate.runs[i].bytes), 12, true) + "\n";
+                padded(formatBytes(estimate.runs[i].bytes), 12, true) + "\n";
     }
     const std::size_t later = plan.totalRuns - plan.runs.size();
     text += later > 0 ? "and " + std::to_string(later) + " runs of the best settings for longer\n" : "";
     return text + std::to_string(runs.size() + later) + " runs, about " + formatDuration(estimate.seconds) + " and " +
-           formatByteSize(estimate.bytes) + ". This is an estimate: " + std::to_string(estimate.tried) + " of " +
+           formatBytes(estimate.bytes) + ". This is an estimate: " + std::to_string(estimate.tried) + " of " +
            std::to_string(estimate.settings) +
            " settings were tried for a moment, on this machine as it is now. Runs that reach a target accuracy end "
            "sooner.\n";

@@ -364,6 +364,11 @@ std::string labelOf(const DatasetSpec& spec)
     return set != nullptr ? set->describe(spec).label : spec.id;
 }
 
+bool areBuiltInClasses(const std::vector<std::string>& names)
+{
+    return std::ranges::any_of(catalog(), [&names](const auto& set) { return set.classNames == names; });
+}
+
 bool isSynthetic(const DatasetSpec& spec)
 {
     const BuiltInDataset* set = findBuiltInDataset(spec.id);

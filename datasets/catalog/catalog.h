@@ -32,6 +32,9 @@ std::vector<DatasetInfo> catalog();
 /// Returns the display name (GOSSIP_TEXT) of a scenario's dataset, or its id if it is not in the catalog.
 std::string labelOf(const DatasetSpec& spec);
 
+/// Returns true if \p names are exactly the classes of a built-in dataset, whose names have translations.
+bool areBuiltInClasses(const std::vector<std::string>& names);
+
 /// Returns true if the program generates the samples. Results on such data are marked as synthetic wherever they are
 /// shown.
 bool isSynthetic(const DatasetSpec& spec);

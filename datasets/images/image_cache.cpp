@@ -98,7 +98,11 @@ std::string serializeCacheJson(const DecodedImages& images)
     nlohmann::json refusals = nlohmann::json::array();
     for (std::size_t i = 0; i < images.metadata.size(); ++i) {
         if (const LocalizedText& refusal = images.metadata[i].rejection; !refusal.text.empty()) {
-            refusals.push_back({i, refusal.text, refusal.arguments});
+            std::vector<std::string> arguments;  // All are literal: numbers, format names and system messages.
+            for (const TextArgument& argument : refusal.arguments) {
+                arguments.push_back(argument.text);
+            }
+            refusals.push_back({i, refusal.text, arguments});
         }
     }
     return nlohmann::json{{"preprocessing", images.preprocessing}, {"refusals", refusals}}.dump();
@@ -111,7 +115,8 @@ void parseCacheJson(const std::string& text, DecodedImages& images)
     json.at("preprocessing").get_to(images.preprocessing);
     for (const nlohmann::json& refusal : json.at("refusals")) {
         ImageMetadata& facts = images.metadata.at(jsonUnsigned(refusal.at(0)));
-        facts.rejection = {refusal.at(1).get<std::string>(), refusal.at(2).get<std::vector<std::string>>()};
+        const auto arguments = refusal.at(2).get<std::vector<std::string>>();
+        facts.rejection = {refusal.at(1).get<std::string>(), {arguments.begin(), arguments.end()}};
     }
 }
 

@@ -358,7 +358,7 @@ Result<std::optional<ImageSource>> openImageList(const SourceTree& named, const 
         ++tried;
         const Result<std::vector<std::uint8_t>> bytes = readTreeFile(*named.tree, i);
         if (!bytes) {
-            return error(GOSSIP_TEXT("%1: %2"), {name, bytes.error().str()});
+            return error(GOSSIP_TEXT("%1: %2"), {name, translatable(bytes.error().str())});
         }
         const Result<CsvTable> table = readCsv(*bytes, name, spec.import.text);
         if (!table) {

@@ -30,7 +30,7 @@ bool isUsed(const SampleReport& sample)
     return sample.reason.text.empty();
 }
 
-void excludeSample(SampleReport& sample, const char* why, std::vector<std::string> arguments = {})
+void excludeSample(SampleReport& sample, const char* why, std::vector<TextArgument> arguments = {})
 {
     sample.part = Split::excluded;
     sample.label = -1;
@@ -66,7 +66,7 @@ public:
 
 private:
     std::vector<SampleReport>& samples() { return m_report.samples; }
-    void reportAssumption(const char* text, std::vector<std::string> arguments = {}, bool serious = false)
+    void reportAssumption(const char* text, std::vector<TextArgument> arguments = {}, bool serious = false)
     {
         m_report.concerns.push_back({DataWarning::Kind::assumed, serious, {text, std::move(arguments)}});
     }

@@ -123,7 +123,7 @@ Json samplesJson(const ImportReport& report)
 
 LocalizedText describeTextFormat(const TextFormat& text)
 {
-    const std::string separator = text.separator == "tab" ? GOSSIP_TEXT("tab") : text.separator;
+    const TextArgument separator = text.separator == "tab" ? translatable(GOSSIP_TEXT("tab")) : text.separator;
     return {
         text.header == "yes"
             ? GOSSIP_TEXT("Read as %1, cells separated by \"%2\", decimal sign \"%3\"; the first row names the columns")

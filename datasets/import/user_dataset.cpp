@@ -91,11 +91,11 @@ Result<void> warnAboutUnreadableImages(const std::vector<ImageFile>& files, cons
     }
     if (!which.empty() && which.size() == all) {
         return error(GOSSIP_TEXT("None of the %1 pictures in %2 could be read; the first one: %3"),
-                     {std::to_string(all), spec.path, decoded.metadata[which.front()].rejection.str()});
+                     {std::to_string(all), spec.path, translatable(decoded.metadata[which.front()].rejection.str())});
     }
     if (!which.empty()) {
-        const std::vector<std::string> counts{std::to_string(which.size()), std::to_string(all),
-                                              std::to_string(all - which.size())};
+        const std::vector<TextArgument> counts{std::to_string(which.size()), std::to_string(all),
+                                               std::to_string(all - which.size())};
         warnings.push_back({DataWarning::Kind::unreadable,
                             which.size() * 10 > all,
                             {GOSSIP_TEXT("Pictures that could not be read: %1 of %2. The other %3 are used"), counts},
@@ -115,7 +115,7 @@ void warnAboutDiscardedColor(const DecodedImages& decoded, const ImportSpec& opt
         }
     }
     if (options.color == ImportColor::automatic && decoded.shape.channels == 1 && !which.empty()) {
-        const std::vector<std::string> counts{std::to_string(which.size()), std::to_string(decoded.metadata.size())};
+        const std::vector<TextArgument> counts{std::to_string(which.size()), std::to_string(decoded.metadata.size())};
         warnings.push_back({DataWarning::Kind::assumed,
                             false,
                             {GOSSIP_TEXT("Pictures with colours: only %1 of %2. All are learnt in grey"), counts},

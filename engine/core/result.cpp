@@ -10,7 +10,7 @@ std::string LocalizedText::str() const
         const bool isPlaceholder = text[i] == '%' && i + 1 < text.size() && text[i + 1] >= '1' && text[i + 1] <= '9';
         const std::size_t number = isPlaceholder ? std::size_t(text[i + 1] - '1') : arguments.size();
         if (number < arguments.size()) {
-            filled += arguments[number];
+            filled += arguments[number].text;
             ++i;
         } else {
             filled += text[i];

@@ -55,7 +55,8 @@ Result<void> DatasetFingerprint::verifyMatches(const DatasetFingerprint& current
         return {};
     }
     return error(GOSSIP_TEXT("The run in %1 was made with other data; its %2 were %3, these are %4"),
-                 {folder, kFingerprintFields[std::size_t(then - m_fields.begin())], *then, *other}, FailureKind::data);
+                 {folder, translatable(kFingerprintFields[std::size_t(then - m_fields.begin())]), *then, *other},
+                 FailureKind::data);
 }
 
 std::string DatasetFingerprint::str() const

@@ -5,11 +5,11 @@
 #include "scenario/scenario_document.h"
 #include "scenario/simple_values.h"
 
+#include <gossip/core/format.h>
 #include <gossip/core/utf8.h>
 #include <gossip/scenario/key_labels.h>
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <cmath>
 #include <set>
@@ -23,10 +23,9 @@ constexpr double kMaxAxisMagnitude = 1e15;
 
 double roundToFourDigits(double value)
 {
-    std::array<char, 32> text{};
-    const auto end = std::to_chars(text.data(), text.data() + text.size(), value, std::chars_format::general, 4).ptr;
+    const std::string text = formatSignificant(value, 4);
     double rounded = value;
-    std::from_chars(text.data(), end, rounded);
+    std::from_chars(text.data(), text.data() + text.size(), rounded);
     return rounded;
 }
 

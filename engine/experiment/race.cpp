@@ -120,7 +120,7 @@ Result<Scenario> raceScenario(const Scenario& scenario, const std::string& proto
     own.seed = seed;
     Result<Scenario> checked = checkScenario(own);
     if (!checked) {
-        return error(GOSSIP_TEXT("For %1: %2"), {protocol, checked.error().str()});
+        return error(GOSSIP_TEXT("For %1: %2"), {protocol, translatable(checked.error().str())});
     }
     return checked;
 }

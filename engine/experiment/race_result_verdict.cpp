@@ -4,8 +4,8 @@
 #include "experiment/race_metrics.h"
 #include "scenario/protocol_overrides.h"
 
+#include <gossip/core/format.h>
 #include <gossip/metrics/derived_metrics.h>
-#include <gossip/metrics/traffic.h>
 #include <gossip/protocols/catalog.h>
 
 #include <algorithm>
@@ -16,10 +16,6 @@ namespace gossip {
 
 namespace {
 
-using race::formatBytes;
-using race::formatPercent;
-using race::formatPercentagePoints;
-using race::formatSeconds;
 using race::isGossip;
 
 using StandingField = std::optional<SeedStats> RaceStanding::*;
@@ -34,9 +30,9 @@ const RaceStanding& findStanding(const Standings& standings, const std::string& 
                          [&](const RaceStanding& s) { return s.protocol == protocol; });
 }
 
-std::string raceProtocolLabel(const std::string& protocol)
+TextArgument raceProtocolLabel(const std::string& protocol)
 {
-    return findProtocol(protocol)->label;
+    return translatable(findProtocol(protocol)->label);
 }
 
 bool contains(const std::vector<std::string>& names, const std::string& name)
@@ -111,7 +107,7 @@ public:
     }
 
 private:
-    [[nodiscard]] std::string goal() const { return formatPercent(m_scenario.effectiveTargetAccuracy()); }
+    [[nodiscard]] std::string goal() const { return formatCompactPercent(m_scenario.effectiveTargetAccuracy()); }
     [[nodiscard]] double mean(const std::string& protocol, StandingField field) const
     {
         return (findStanding(m_standings, protocol).*field)->mean;
@@ -165,7 +161,7 @@ LocalizedText VerdictBuilder::headline() const
         }
         const std::string& best = m_verdict.quality.order.front();
         return {GOSSIP_TEXT("Nobody reached %1. %2 came closest, with %3."),
-                {goal(), raceProtocolLabel(best), formatPercent(accuracyOf(best))}};
+                {goal(), raceProtocolLabel(best), formatCompactPercent(accuracyOf(best))}};
     }
     if (!time.tiedWithFirst.empty()) {
         return tiedHeadline();
@@ -252,9 +248,10 @@ void VerdictBuilder::addReasons()
     const RaceStanding* waiting = most(&RaceStanding::waitedShare);
     const double own = mean(first, &RaceStanding::waitedShare);
     if (waiting != nullptr && waiting->waitedShare->mean >= std::max(kNotableWaitShare, 2.0 * own)) {
-        m_verdict.reasons.push_back({GOSSIP_TEXT("%1 lost %2 of its time waiting for others, %3 lost %4."),
-                                     {raceProtocolLabel(waiting->protocol), formatPercent(waiting->waitedShare->mean),
-                                      raceProtocolLabel(first), formatPercent(own)}});
+        m_verdict.reasons.push_back(
+            {GOSSIP_TEXT("%1 lost %2 of its time waiting for others, %3 lost %4."),
+             {raceProtocolLabel(waiting->protocol), formatCompactPercent(waiting->waitedShare->mean),
+              raceProtocolLabel(first), formatCompactPercent(own)}});
     }
     const RaceStanding* busy = most(&RaceStanding::bottleneckShare);
     if (busy != nullptr && busy->bottleneckShare->mean >= kSaturatedLinkShare) {
@@ -262,7 +259,7 @@ void VerdictBuilder::addReasons()
             {findProtocol(busy->protocol)->hasServer
                  ? GOSSIP_TEXT("With %1 the server's line was in use for %2 of the time.")
                  : GOSSIP_TEXT("With %1 the busiest machine's line was in use for %2 of the time."),
-             {raceProtocolLabel(busy->protocol), formatPercent(busy->bottleneckShare->mean)}});
+             {raceProtocolLabel(busy->protocol), formatCompactPercent(busy->bottleneckShare->mean)}});
     }
 }
 
@@ -285,7 +282,7 @@ void VerdictBuilder::addTradeOffs()
         const std::string& best = m_verdict.quality.order.front();
         m_verdict.tradeOffs.push_back(
             {GOSSIP_TEXT("%1 ends at %2, %3 points below %4."),
-             {raceProtocolLabel(first), formatPercent(accuracyOf(first)),
+             {raceProtocolLabel(first), formatCompactPercent(accuracyOf(first)),
               formatPercentagePoints(accuracyOf(best) - accuracyOf(first)), raceProtocolLabel(best)}});
     }
     if (m_verdict.tradeOffs.empty()) {
@@ -328,12 +325,12 @@ void VerdictBuilder::addAccuracyWinner()
         return;
     }
     const std::string& best = quality.order.front();
-    const std::string accuracy = formatPercent(accuracyOf(best));
+    const std::string accuracy = formatCompactPercent(accuracyOf(best));
     if (!quality.tiedWithFirst.empty()) {
         const std::string& next = quality.tiedWithFirst.front();
         m_verdict.otherWinners.push_back(
             {GOSSIP_TEXT("Best final accuracy: %1 with %2, but %3 (%4) is within the spread of the seeds."),
-             {raceProtocolLabel(best), accuracy, raceProtocolLabel(next), formatPercent(accuracyOf(next))}});
+             {raceProtocolLabel(best), accuracy, raceProtocolLabel(next), formatCompactPercent(accuracyOf(next))}});
     } else {
         m_verdict.otherWinners.push_back(
             {GOSSIP_TEXT("Best final accuracy: %1 with %2."), {raceProtocolLabel(best), accuracy}});
@@ -360,8 +357,8 @@ void VerdictBuilder::addLocalOnlyComparison()
         m_verdict.otherWinners.push_back(
             {GOSSIP_TEXT("On average a machine that learns alone is right on %1 of the test "
                          "pictures, with its own model; with %2 on %3."),
-             {formatPercent(alone->workerAccuracyMean->mean), raceProtocolLabel(together->protocol),
-              formatPercent(together->workerAccuracyMean->mean)}});
+             {formatCompactPercent(alone->workerAccuracyMean->mean), raceProtocolLabel(together->protocol),
+              formatCompactPercent(together->workerAccuracyMean->mean)}});
     }
 }
 
@@ -380,12 +377,12 @@ void VerdictBuilder::addNotes()
         }
         m_verdict.notes.push_back(
             {GOSSIP_TEXT("%1 cannot reach %2 however long it learns: a plant alone comes to %3 at most."),
-             {raceProtocolLabel(standing.protocol), goal(), formatPercent(*limit)}});
+             {raceProtocolLabel(standing.protocol), goal(), formatCompactPercent(*limit)}});
     }
     if (someMissed && m_scenario.stop.epochs > 0.0) {
         m_verdict.notes.push_back(
             {GOSSIP_TEXT("Everybody stopped at epoch %1: with more epochs, others may reach the goal, too."),
-             {race::formatShortest(m_scenario.stop.epochs)}});
+             {formatShortest(m_scenario.stop.epochs)}});
     }
     if (m_scenario.evaluation.metric == Metric::balancedAccuracy) {
         m_verdict.notes.push_back(
@@ -402,19 +399,19 @@ LocalizedText VerdictBuilder::conditions() const
 {
     if (!m_scenario.traces.isEmpty()) {
         return {GOSSIP_TEXT("%1 workers; lines or speeds by the scenario's tables; %2"),
-                {std::to_string(m_scenario.workers.count), m_scenario.clock == Clock::simulated
-                                                               ? GOSSIP_TEXT("virtual time (simulation)")
-                                                               : GOSSIP_TEXT("real time of this PC")}};
+                {std::to_string(m_scenario.workers.count),
+                 translatable(m_scenario.clock == Clock::simulated ? GOSSIP_TEXT("virtual time (simulation)")
+                                                                   : GOSSIP_TEXT("real time of this PC"))}};
     }
     const NetworkSpec& network = m_scenario.network;
-    const std::string bandwidth = network.bandwidthMbps > 0.0 ? race::formatShortest(network.bandwidthMbps) + " Mbit/s"
-                                                              : GOSSIP_TEXT("unlimited");
+    const TextArgument bandwidth = network.bandwidthMbps > 0.0 ? formatShortest(network.bandwidthMbps) + " Mbit/s"
+                                                               : translatable(GOSSIP_TEXT("unlimited"));
     return {
         m_scenario.clock == Clock::simulated
             ? GOSSIP_TEXT("%1 workers; latency %2 ms, bandwidth %3, message loss %4; virtual time (simulated clock)")
             : GOSSIP_TEXT("%1 workers; latency %2 ms, bandwidth %3, message loss %4; real time (live clock)"),
-        {std::to_string(m_scenario.workers.count), race::formatShortest(network.latencyMs), bandwidth,
-         formatPercent(network.loss)}};
+        {std::to_string(m_scenario.workers.count), formatShortest(network.latencyMs), bandwidth,
+         formatCompactPercent(network.loss)}};
 }
 
 }  // namespace

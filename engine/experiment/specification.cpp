@@ -87,7 +87,7 @@ private:
         if (given == nullptr || !(given->is_object() || (given->is_string() && m_findScenario))) {
             return error(GOSSIP_TEXT("scenario: %1 is not allowed; allowed: a scenario's name, its file, or the "
                                      "scenario itself"),
-                         {given == nullptr ? "nothing" : scenario::formatForError(*given)});
+                         {given == nullptr ? translatable(GOSSIP_TEXT("nothing")) : scenario::formatForError(*given)});
         }
         m_result.scenario = *given;
         std::string folder = m_folder;

@@ -164,7 +164,7 @@ Result<void> checkRuns(SweepPlan& plan)
         if (!checked) {
             const std::string setting = sweepSettingText(plan, run);
             return setting.empty() ? checked.error()
-                                   : error(GOSSIP_TEXT("With %1: %2"), {setting, checked.error().str()});
+                                   : error(GOSSIP_TEXT("With %1: %2"), {setting, translatable(checked.error().str())});
         }
         run.protocol = protocol = scenario->protocol.id;
         if (!seen.insert(std::hash<std::string>()(toJson(*scenario))).second) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/sweep_result.h>
 
-#include "experiment/race_metrics.h"
 #include "experiment/sweep_runs.h"
 
+#include <gossip/core/format.h>
 #include <gossip/scenario/key_labels.h>
 
 #include <algorithm>
@@ -15,11 +15,6 @@
 namespace gossip {
 
 namespace {
-
-using race::formatBytes;
-using race::formatPercent;
-using race::formatSeconds;
-using race::formatThreeDigits;
 
 /// Formats the mean and the largest deviation of any seed from it, such as "21.0 ± 1.3".
 template <class Show>
@@ -54,14 +49,14 @@ public:
     }
 
 private:
-    void addFinding(std::string sentence, std::vector<std::string> arguments = {})
+    void addFinding(std::string sentence, std::vector<TextArgument> arguments = {})
     {
         m_findings.push_back({std::move(sentence), std::move(arguments)});
     }
 
-    [[nodiscard]] std::string nameOf(const SweepSetting& setting) const
+    [[nodiscard]] TextArgument nameOf(const SweepSetting& setting) const
     {
-        return sweep::settingName(m_plan, m_plan.runs[setting.run]);
+        return translatable(sweep::settingName(m_plan, m_plan.runs[setting.run]));
     }
 
     void addGoalFindings()
@@ -93,7 +88,7 @@ private:
     void addBestSetting(SweepMeasure measure)
     {
         const SweepSetting& best = m_settings[sweep::rankSettings(m_plan, m_settings, measure).front()];
-        const std::string goal = formatPercent(m_plan.firstScenario.effectiveTargetAccuracy());
+        const std::string goal = formatCompactPercent(m_plan.firstScenario.effectiveTargetAccuracy());
         const std::optional<SeedStats>& metric = best.*sweep::rankingMetric(m_plan, measure).metric;
         if (!metric) {
             if (measure == SweepMeasure::timeToTarget) {
@@ -101,7 +96,7 @@ private:
             }
         } else if (m_plan.firstScenario.workload != Workload::training) {
             addFinding(GOSSIP_TEXT("Closest together at the end: %1, at a distance of %2."),
-                       {nameOf(best), formatSeedStats(*metric, formatThreeDigits)});
+                       {nameOf(best), formatSeedStats(*metric, formatDistance)});
         } else if (measure == SweepMeasure::timeToTarget) {
             addFinding(GOSSIP_TEXT("Soonest at %1: %2, after %3 s."),
                        {goal, nameOf(best), formatSeedStats(*metric, formatSeconds)});
@@ -110,7 +105,7 @@ private:
                        {goal, nameOf(best), formatSeedStats(*metric, formatBytes)});
         } else {
             addFinding(GOSSIP_TEXT("Most accurate at the end: %1, with %2."),
-                       {nameOf(best), formatSeedStats(*metric, formatPercent)});
+                       {nameOf(best), formatSeedStats(*metric, formatCompactPercent)});
         }
     }
 
@@ -189,7 +184,7 @@ private:
             if (tried.size() < 2) {
                 continue;
             }
-            const std::string setTo = sweep::formatKeyValue(key, winner.values[i]);
+            const TextArgument setTo = translatable(sweep::formatKeyValue(key, winner.values[i]));
             if (*value == *tried.begin() && *value > allowed.minimum) {
                 addFinding(GOSSIP_TEXT("%1 is the smallest that was tried: a better one may lie below."), {setTo});
             } else if (*value == *tried.rbegin() && *value < allowed.maximum) {

@@ -4,13 +4,13 @@
 #include "core/files.h"
 #include "core/system_info.h"
 
+#include <gossip/core/format.h>
 #include <gossip/nn/versions.h>
 #include <gossip/scenario/parser.h>
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <cstdio>
 #include <filesystem>
 #include <string_view>
 
@@ -71,9 +71,7 @@ std::string logTail(const std::string& folder)
 std::string memoryText()
 {
     const platform::SystemMemory memory = platform::systemMemory();
-    char text[80];
-    std::snprintf(text, sizeof(text), "%.1f GB, %.1f GB free", memory.total * 1e-9, memory.available * 1e-9);
-    return text;
+    return formatFixed(memory.total * 1e-9, 1) + " GB, " + formatFixed(memory.available * 1e-9, 1) + " GB free";
 }
 
 }  // namespace

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/metrics/derived_metrics.h>
 
+#include <gossip/core/format.h>
 #include <gossip/protocols/catalog.h>
 
 #include <algorithm>
-#include <array>
-#include <charconv>
 #include <map>
 #include <set>
 
@@ -171,28 +170,22 @@ EvaluationSampleCounts evaluationSampleCounts(const EvaluationSpec& evaluation, 
 
 std::optional<LocalizedText> precisionNote(const PrecisionChoice& found)
 {
-    const auto ms = [](double value) {
-        std::array<char, 400> text{};
-        const int digits = value >= 99.95 ? 0 : value >= 9.995 ? 1 : 2;
-        char* const end = text.data() + text.size();
-        return std::string(text.data(), std::to_chars(text.data(), end, value, std::chars_format::fixed, digits).ptr);
-    };
     if (found.wasAutomatic && found.bf16Ms == 0.0) {
         return LocalizedText{GOSSIP_TEXT("f32 was chosen, as this processor does not compute in bf16."), {}};
     }
     if (found.wasAutomatic && found.used == Precision::bf16) {
         return LocalizedText{GOSSIP_TEXT("bf16 was chosen: a step takes %1 ms, in f32 %2 ms."),
-                             {ms(found.bf16Ms), ms(found.f32Ms)}};
+                             {formatSeconds(found.bf16Ms), formatSeconds(found.f32Ms)}};
     }
     if (found.wasAutomatic) {
         return LocalizedText{GOSSIP_TEXT("f32 was chosen: a step takes %1 ms, in bf16 %2 ms."),
-                             {ms(found.f32Ms), ms(found.bf16Ms)}};
+                             {formatSeconds(found.f32Ms), formatSeconds(found.bf16Ms)}};
     }
     if (found.bf16Ms > found.f32Ms) {
         return LocalizedText{
             GOSSIP_TEXT("bf16 is slower than f32 on this processor: a step takes %1 ms instead of %2 ms. "
                         "Set the precision to f32 or auto."),
-            {ms(found.bf16Ms), ms(found.f32Ms)}};
+            {formatSeconds(found.bf16Ms), formatSeconds(found.f32Ms)}};
     }
     return std::nullopt;
 }
@@ -202,16 +195,12 @@ std::optional<LocalizedText> mergeNote(const Summary& summary)
     if (summary.alteredMessages == 0) {
         return std::nullopt;
     }
-    std::array<char, 32> moved{};
-    char* const end = std::to_chars(moved.data(), moved.data() + moved.size(), summary.weightedSumMoved,
-                                    std::chars_format::general, 3)
-                          .ptr;
     return LocalizedText{
         summary.weightedSumMoved > 0.0
             ? GOSSIP_TEXT(
                   "Messages altered by the defence: %1. That moved the weighted sum of the models by a distance of %2.")
             : GOSSIP_TEXT("Messages altered by the defence: %1."),
-        {std::to_string(summary.alteredMessages), std::string(moved.data(), end)}};
+        {std::to_string(summary.alteredMessages), formatDistance(summary.weightedSumMoved)}};
 }
 
 TargetAccuracyMonitor::TargetAccuracyMonitor(const Scenario& scenario)

@@ -2,9 +2,10 @@
 // Confidence intervals for inspection error rates, and the conclusions that the sample sizes support.
 #include <gossip/metrics/inspection.h>
 
+#include <gossip/core/format.h>
+
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
 
 namespace gossip {
 
@@ -13,27 +14,6 @@ namespace {
 constexpr double kZ95 = 1.959963984540054;  // Two-sided 95 % quantile of the standard normal distribution.
 constexpr double kSignificanceLevel = 0.05;
 constexpr double kDesiredMissRate = 0.01;  // The miss rate that users typically ask for.
-
-/// Formats a rate as a percentage with about two significant digits: "43 %", "7.1 %", "0.95 %".
-std::string formatRatePercent(double rate)
-{
-    const double percent = 100.0 * rate;
-    char text[32];
-    std::snprintf(text, sizeof(text), "%.*f %%",
-                  percent >= 9.95 || percent == 0.0 ? 0
-                  : percent >= 0.995                ? 1
-                                                    : 2,
-                  percent);
-    return text;
-}
-
-/// Formats a threshold with two significant digits: "0.5", "0.032".
-std::string formatThreshold(double threshold)
-{
-    char text[32];
-    std::snprintf(text, sizeof(text), "%.2g", threshold);
-    return text;
-}
 
 /// Formats \p count rounded up to a multiple of ten.
 std::string formatRoundedUpCount(std::uint64_t count)
@@ -48,16 +28,16 @@ LocalizedText missRateConclusion(const Proportion& misses)
     const std::uint64_t needed = zeroCountSampleSize(kDesiredMissRate);
     if (misses.count == 0 && misses.total >= needed) {
         return {GOSSIP_TEXT("None of %1 defects was missed: in use it will be fewer than %2 (95 % certain)."),
-                {tested, formatRatePercent(limits.high)}};
+                {tested, formatErrorRate(limits.high)}};
     }
     if (misses.count == 0) {
-        return {GOSSIP_TEXT("None of %1 defects was missed, but in use it may be up to %2 of them. To show that it is "
-                            "below %3, about %4 defects without a miss are needed."),
-                {tested, formatRatePercent(limits.high), formatRatePercent(kDesiredMissRate),
-                 formatRoundedUpCount(needed)}};
+        return {
+            GOSSIP_TEXT("None of %1 defects was missed, but in use it may be up to %2 of them. To show that it is "
+                        "below %3, about %4 defects without a miss are needed."),
+            {tested, formatErrorRate(limits.high), formatErrorRate(kDesiredMissRate), formatRoundedUpCount(needed)}};
     }
     return {GOSSIP_TEXT("Only %1 defects were tested: in use anything from %2 to %3 of the defects may be missed."),
-            {tested, formatRatePercent(limits.low), formatRatePercent(limits.high)}};
+            {tested, formatErrorRate(limits.low), formatErrorRate(limits.high)}};
 }
 
 /// Describes the effect on the test set of the zero-miss threshold, regardless of the split on which that threshold was
@@ -68,7 +48,7 @@ LocalizedText zeroMissAdvice(const Inspection& inspection)
     return {
         GOSSIP_TEXT("To let no defect pass, lower the threshold to %1: among the tested pieces that misses %2 of %3 "
                     "defects, and %4 of %5 good ones are looked at again."),
-        {formatThreshold(careful.threshold), std::to_string(careful.test.misses),
+        {formatSignificant(careful.threshold, 2), std::to_string(careful.test.misses),
          std::to_string(inspection.test.defects), std::to_string(careful.test.falseAlarms),
          std::to_string(inspection.test.good)}};
 }
@@ -86,7 +66,7 @@ LocalizedText thresholdSelectionNote(const Inspection& inspection, const Thresho
         return {
             GOSSIP_TEXT("By %1 other pieces the threshold would be %2. One that is chosen by the figures shown here "
                         "will do a little worse in use."),
-            {others, formatThreshold(proposed)}};
+            {others, formatSignificant(proposed, 2)}};
     }
     if (at.threshold == InspectionRule().threshold) {
         return {
@@ -143,7 +123,7 @@ std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, c
         sentences.push_back(
             {GOSSIP_TEXT("Only %1 good pieces were tested: in use anything from %2 to %3 of the good "
                          "ones may be false alarms."),
-             {std::to_string(falseAlarms.total), formatRatePercent(limits.low), formatRatePercent(limits.high)}});
+             {std::to_string(falseAlarms.total), formatErrorRate(limits.low), formatErrorRate(limits.high)}});
     }
     if (at.test.misses > 0 && at.threshold > inspection.curve[zeroMissIndex(inspection)].threshold) {
         sentences.push_back(zeroMissAdvice(inspection));

@@ -127,12 +127,12 @@ Result<Provenance> readProvenance(std::string_view document, const std::string& 
     const bool isNewer = parseVersion(found.version) > parseVersion(programVersion());
     Result<Scenario> scenario = parseScenario(text);
     if (!scenario && isNewer) {
-        return error(
-            GOSSIP_TEXT("It comes from Gossip Lab %1, which is newer than this one (%2): %3"),
-            {truncateForDisplay(found.version, kMaxProvenanceStringLength), programVersion(), scenario.error().str()});
+        return error(GOSSIP_TEXT("It comes from Gossip Lab %1, which is newer than this one (%2): %3"),
+                     {truncateForDisplay(found.version, kMaxProvenanceStringLength), programVersion(),
+                      translatable(scenario.error().str())});
     }
     if (!scenario) {
-        return error(GOSSIP_TEXT("Its scenario cannot be read: %1"), {scenario.error().str()});
+        return error(GOSSIP_TEXT("Its scenario cannot be read: %1"), {translatable(scenario.error().str())});
     }
     found.scenario = std::move(*scenario);
     makePathAbsolute(found.scenario.dataset, folder);

@@ -8,6 +8,7 @@
 #include "scenario/keys.h"
 #include "scenario/scenario_document.h"
 
+#include <gossip/core/format.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/run_store/run_files.h>
 
@@ -180,7 +181,7 @@ report::Table comparisonTable(const std::vector<ComparedRun>& runs, const Compar
         }
         if (hasAveragingRuns) {
             const std::optional<double>& distance = runs[i].records.back().metrics.consensusDistance;
-            row.cells.push_back(report::verbatim(distance ? race::formatThreeDigits(*distance) : "–"));
+            row.cells.push_back(report::verbatim(distance ? formatDistance(*distance) : "–"));
         }
         table.rows.push_back(std::move(row));
     }

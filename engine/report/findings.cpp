@@ -4,7 +4,7 @@
 #include "experiment/race_metrics.h"
 #include "report/report_format.h"
 
-#include <gossip/metrics/traffic.h>
+#include <gossip/core/format.h>
 
 #include <algorithm>
 #include <cmath>
@@ -22,11 +22,6 @@ constexpr double kStalledStepRateRatio = 0.1;
 constexpr double kHotSpotFactor = 2.0;  // Multiple of a node's share under evenly spread traffic.
 constexpr std::uint64_t kSmallTestSetSize = 300;
 
-std::string formatFindingSeconds(double seconds)
-{
-    return race::formatSeconds(seconds);
-}
-
 }  // namespace
 
 std::vector<LocalizedText> sentencesOf(std::vector<Finding> findings)
@@ -40,7 +35,7 @@ std::vector<LocalizedText> sentencesOf(std::vector<Finding> findings)
 
 Finding describeTarget(const TargetMetrics& metrics)
 {
-    const std::string goal = race::formatPercent(metrics.targetAccuracy);
+    const std::string goal = formatCompactPercent(metrics.targetAccuracy);
     if (!metrics.accuracy) {
         return {{GOSSIP_TEXT("The run ended before anything was measured."), {}}, true};
     }
@@ -50,7 +45,7 @@ Finding describeTarget(const TargetMetrics& metrics)
     }
     if (!metrics.reachedS) {
         return {{GOSSIP_TEXT("The goal of %1 was not reached within %2 s: the model came to %3."),
-                 {goal, formatFindingSeconds(metrics.durationS), accuracy}},
+                 {goal, formatSeconds(metrics.durationS), accuracy}},
                 true};
     }
     return {
@@ -58,7 +53,7 @@ Finding describeTarget(const TargetMetrics& metrics)
              ? GOSSIP_TEXT("The goal of %1 was reached after %2 s of virtual time; at the end %3 of the test pictures "
                            "are recognised.")
              : GOSSIP_TEXT("The goal of %1 was reached after %2 s; at the end %3 of the test pictures are recognised."),
-         {goal, formatFindingSeconds(*metrics.reachedS), accuracy}}};
+         {goal, formatSeconds(*metrics.reachedS), accuracy}}};
 }
 
 std::optional<Finding> describeConsensus(std::optional<double> first, std::optional<double> last)
@@ -71,7 +66,7 @@ std::optional<Finding> describeConsensus(std::optional<double> first, std::optio
         return Finding{
             {GOSSIP_TEXT("The machines have not come closer: at the end they are %1 times as far apart as at "
                          "first."),
-             {race::formatFixed(left, 1)}},
+             {formatFixed(left, 1)}},
             true};
     }
     return Finding{{GOSSIP_TEXT("The machines have come closer: at the end %1 of their first differences is left."),
@@ -84,8 +79,8 @@ std::optional<Finding> describeTraffic(double bytes, double allReduceBytes)
         return std::nullopt;
     }
     const std::string ratio = formatRatio(bytes / allReduceBytes);
-    const std::string sent = race::formatBytes(bytes);
-    const std::string other = race::formatBytes(allReduceBytes);
+    const std::string sent = formatBytes(bytes);
+    const std::string other = formatBytes(allReduceBytes);
     if (ratio == "1") {
         return Finding{
             {GOSSIP_TEXT("The machines sent %1, as much as if all had been averaged after every step."), {sent}}, true};
@@ -125,7 +120,7 @@ Finding describeInspectionErrors(const Proportion& misses, const Proportion& fal
 }
 
 std::optional<LocalizedText> describeTopConfusion(const std::vector<std::vector<std::uint64_t>>& confusion,
-                                                  const std::vector<std::string>& names)
+                                                  const std::vector<TextArgument>& names)
 {
     std::uint64_t most = 0;
     std::size_t truth = 0;
@@ -167,7 +162,7 @@ std::optional<Finding> describeFaults(const std::vector<FaultImpact>& effects)
     return Finding{
         {GOSSIP_TEXT(
              "The others were held up, too: while machines or lines were disturbed, they fell to %1 of their pace."),
-         {race::formatPercent(*least)}},
+         {formatCompactPercent(*least)}},
         true};
 }
 
@@ -177,8 +172,8 @@ std::optional<LocalizedText> describeFaultImpact(const FaultImpact& effect)
     if (!kept) {
         return std::nullopt;
     }
-    const std::string before = race::formatFixed(*effect.stepRateBefore, 1);
-    const std::string during = race::formatFixed(*effect.stepRateDuring, 1);
+    const std::string before = formatFixed(*effect.stepRateBefore, 1);
+    const std::string during = formatFixed(*effect.stepRateDuring, 1);
     if (*kept >= kFullStepRateRatio) {
         return LocalizedText{GOSSIP_TEXT("did not wait"), {}};
     }
@@ -202,15 +197,15 @@ std::optional<LocalizedText> describeRetainedStepRates(std::vector<RetainedStepR
     }
     if (best.share < kFullStepRateRatio) {
         return LocalizedText{GOSSIP_TEXT("Every method was held up: %1 least, at %2 of its pace, %3 most, at %4."),
-                             {protocolLabel(best.protocol), race::formatPercent(best.share),
-                              protocolLabel(worst.protocol), race::formatPercent(worst.share)}};
+                             {protocolLabel(best.protocol), formatCompactPercent(best.share),
+                              protocolLabel(worst.protocol), formatCompactPercent(worst.share)}};
     }
     // Among the protocols that kept their step rate, prefer to name a gossip protocol, as gossip is the report's
     // subject.
     const auto gossip = std::find_if(paces.begin(), paces.end(), [](const RetainedStepRate& pace) {
         return pace.share >= kFullStepRateRatio && race::isGossip(pace.protocol);
     });
-    const std::string first = protocolLabel(gossip != paces.end() ? gossip->protocol : best.protocol);
+    const TextArgument first = protocolLabel(gossip != paces.end() ? gossip->protocol : best.protocol);
     if (worst.share <= kStalledStepRateRatio) {
         return LocalizedText{
             GOSSIP_TEXT("With %1 the other machines learnt on at full pace; with %2 they stood still."),
@@ -218,7 +213,7 @@ std::optional<LocalizedText> describeRetainedStepRates(std::vector<RetainedStepR
     }
     return LocalizedText{
         GOSSIP_TEXT("With %1 the other machines learnt on at full pace; with %2 they fell to %3 of it."),
-        {first, protocolLabel(worst.protocol), race::formatPercent(worst.share)}};
+        {first, protocolLabel(worst.protocol), formatCompactPercent(worst.share)}};
 }
 
 std::vector<LocalizedText> describeGossipLosses(const RaceResult& race)
@@ -247,8 +242,8 @@ std::vector<LocalizedText> describeGossipLosses(const RaceResult& race)
         const std::string& first = race.verdict.traffic.order.front();
         defeats.push_back({GOSSIP_TEXT("Gossip did not send the least: until the goal %1 needed %2, the best gossip, "
                                        "%3, %4."),
-                           {protocolLabel(first), race::formatBytes(meanOf(first, &RaceStanding::bytesToTarget)),
-                            protocolLabel(*gossip), race::formatBytes(meanOf(*gossip, &RaceStanding::bytesToTarget))}});
+                           {protocolLabel(first), formatBytes(meanOf(first, &RaceStanding::bytesToTarget)),
+                            protocolLabel(*gossip), formatBytes(meanOf(*gossip, &RaceStanding::bytesToTarget))}});
     }
     return defeats;
 }
@@ -278,8 +273,8 @@ std::vector<LocalizedText> conclusionsOf(const RaceResult& race)
 
 Finding describeBusiestNode(const BusiestNode& busiest, int nodes, const Scenario& scenario)
 {
-    const std::string name = nodeName(scenario, busiest.node);
-    const std::string share = race::formatPercent(busiest.share);
+    const TextArgument name = nodeName(scenario, busiest.node);
+    const std::string share = formatCompactPercent(busiest.share);
     const double even = 2.0 / double(std::max(nodes, 2));  // Every message involves two nodes.
     if (busiest.node == kServerNode) {
         return {{GOSSIP_TEXT("Everything goes through the server: it takes part in %1 of all messages."), {share}}};

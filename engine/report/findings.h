@@ -51,7 +51,7 @@ Finding describeInspectionErrors(const Proportion& misses, const Proportion& fal
 
 /// Names the most frequently confused pair of classes. Returns nullopt if there are no misclassifications.
 std::optional<LocalizedText> describeTopConfusion(const std::vector<std::vector<std::uint64_t>>& confusion,
-                                                  const std::vector<std::string>& names);
+                                                  const std::vector<TextArgument>& names);
 
 /// States whether faults slowed down the unaffected workers. Returns nullopt if there were no faults or their impact
 /// could not be measured.

@@ -7,6 +7,7 @@
 #include "report/sections.h"
 #include "report/sweep_report.h"
 
+#include <gossip/core/format.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/model_io/model_file.h>
 #include <gossip/scenario/command_line.h>
@@ -71,7 +72,7 @@ std::string commandLineOf(const Scenario& scenario, const std::string& command)
 }
 
 /// Appends a non-empty section about one of several runs, with a note that names the run.
-void addSectionForRun(Document& document, Section section, const RunReportData& run, const std::string& name)
+void addSectionForRun(Document& document, Section section, const RunReportData& run, const TextArgument& name)
 {
     if (!section.blocks.empty()) {
         section.blocks.insert(section.blocks.begin(), Paragraph{Paragraph::Kind::note,
@@ -107,7 +108,7 @@ void addRunWarnings(const RunReportData& run, std::vector<LocalizedText>& warnin
         warnings.push_back(
             {GOSSIP_TEXT("This run broke off, or is still going on. What stands here is what was written "
                          "in its first %1 s."),
-             {race::formatSeconds(run.durationS())}});
+             {formatSeconds(run.durationS())}});
     } else if (run.files.summary->outcome != RunState::finished) {
         warnings.push_back({GOSSIP_TEXT("This run did not come to its planned end:"), {}});
         warnings.push_back(run.files.summary->reason);
@@ -124,7 +125,7 @@ Document buildRunReport(const RunReportData& run, const Options& options)
                                {}},
                       .conditions = {GOSSIP_TEXT("%1 · %2 machines · %3 · seed %4"),
                                      {protocolLabel(scenario.protocol.id), std::to_string(scenario.workers.count),
-                                      clockName(scenario), std::to_string(scenario.seed)}},
+                                      translatable(clockName(scenario)), std::to_string(scenario.seed)}},
                       .question = questionOf(scenario),
                       .background = scenario.description,
                       .warnings = {},
@@ -210,7 +211,7 @@ Document buildRaceReport(const RaceReportData& view, const std::string& folder, 
                          "Which of %1 methods brings %2 machines to %3 soonest, with how little traffic, and how "
                          "good does the model become?"),
                      {std::to_string(race.protocols.size()), std::to_string(scenario.workers.count),
-                      race::formatPercent(race.result.goal)}},
+                      formatCompactPercent(race.result.goal)}},
         .background = scenario.description,
         .warnings = race.warnings,
         .answer = conclusionsOf(race.result),
@@ -287,7 +288,7 @@ Document buildSweepReport(const SweepReportData& view, const std::string& folder
     }
     addSection(document, measuresOf(view));
     if (view.run) {
-        const std::string name = view.nameOf(view.order.front()).str();
+        const TextArgument name = translatable(view.nameOf(view.order.front()).str());
         addSectionForRun(document, errorsSection(*view.run, options), *view.run, name);
         addSectionForRun(document, costsSection({*view.run}, options), *view.run, name);
     }
@@ -388,6 +389,7 @@ Result<ImageGrid> misclassifiedImages(const std::string& folder, const Dataset& 
     if (!((*model)->shape() == data.shape) || (*model)->classNames().size() != data.classNames.size()) {
         return error(GOSSIP_TEXT("The model in %1 learnt from other pictures than these."), {*shown});
     }
+    const bool isBuiltIn = data.preprocessing.empty();  // Only a user's dataset describes its preprocessing.
     ImageGrid wrong{{GOSSIP_TEXT("Wrong, and surest of it"), {}}, data.shape, {}};
     for (const ConfidentMistake& sure : mistakesByConfidence(predictSubsample(**model, data.test), data.test)) {
         if (wrong.images.size() == kMaxReportImages) {
@@ -395,11 +397,11 @@ Result<ImageGrid> misclassifiedImages(const std::string& folder, const Dataset& 
         }
         const std::size_t size = data.shape.size();
         const auto begin = data.test.pixels.begin() + std::ptrdiff_t(size * sure.mistake.image);
-        wrong.images.push_back(
-            {{begin, begin + std::ptrdiff_t(size)},
-             verbatim(data.classNames[std::size_t(sure.mistake.truth)]),
-             {GOSSIP_TEXT("taken for %1, %2 sure"),
-              {data.classNames[std::size_t(sure.mistake.predicted)], formatPercent(double(sure.probability))}}});
+        wrong.images.push_back({{begin, begin + std::ptrdiff_t(size)},
+                                nameMessage(classLabel(data.classNames[std::size_t(sure.mistake.truth)], isBuiltIn)),
+                                {GOSSIP_TEXT("taken for %1, %2 sure"),
+                                 {classLabel(data.classNames[std::size_t(sure.mistake.predicted)], isBuiltIn),
+                                  formatPercent(double(sure.probability))}}});
     }
     return wrong;
 }

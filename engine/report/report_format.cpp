@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/report_format.h"
 
-#include "experiment/race_metrics.h"
-
+#include <gossip/core/format.h>
 #include <gossip/protocols/catalog.h>
 
 #include <algorithm>
@@ -13,37 +12,27 @@ namespace gossip::report {
 
 LocalizedText verbatim(std::string text)
 {
-    return {"%1", {std::move(text)}};
+    return nameMessage(std::move(text));
 }
 
-std::string formatCount(std::uint64_t count)
+LocalizedText nameMessage(TextArgument name)
 {
-    std::string text = std::to_string(count);
-    for (std::size_t at = text.size(); at > 3;) {
-        at -= 3;
-        text.insert(at, ",");
-    }
-    return text;
-}
-
-std::string formatPercent(double share)
-{
-    return race::formatFixed(100.0 * share, 1) + " %";
+    return {"%1", {std::move(name)}};
 }
 
 std::string formatPercentRange(double low, double high)
 {
-    return race::formatFixed(100.0 * low, 1) + "–" + formatPercent(high);
+    return formatPercentagePoints(low) + "–" + formatPercent(high);
 }
 
 LocalizedText secondsMessage(double seconds)
 {
-    return {GOSSIP_TEXT("%1 s"), {race::formatSeconds(seconds)}};
+    return {GOSSIP_TEXT("%1 s"), {formatSeconds(seconds)}};
 }
 
 LocalizedText bytesMessage(double bytes)
 {
-    return verbatim(race::formatBytes(bytes));
+    return verbatim(formatBytes(bytes));
 }
 
 LocalizedText seedStatsMessage(const std::optional<SeedStats>& spread, const std::function<std::string(double)>& text)
@@ -62,10 +51,10 @@ ByteFormatter makeByteFormatter(const std::vector<std::optional<SeedStats>>& amo
     for (const std::optional<SeedStats>& amount : amounts) {
         most = std::max(most, amount ? amount->maximum : 0.0);
     }
-    const race::ByteUnit unit = race::byteUnit(most);
+    const ByteUnit unit = byteUnit(most);
     return {unit.name, [unit](double bytes) {
                 const double value = bytes / unit.bytes;
-                return value < 0.1 ? race::formatThreeDigits(value) : race::formatSeconds(value);
+                return value < 0.1 ? formatSignificant(value, 3) : formatSeconds(value);
             }};
 }
 
@@ -75,7 +64,7 @@ void useByteUnit(BarFigure& bars)
     for (const Bar& bar : bars.bars) {
         longest = std::max({longest, bar.value.value_or(0.0), bar.seedRange.second});
     }
-    const race::ByteUnit unit = race::byteUnit(longest);
+    const ByteUnit unit = byteUnit(longest);
     for (Bar& bar : bars.bars) {
         if (bar.value) {
             *bar.value /= unit.bytes;
@@ -105,30 +94,38 @@ ColorRole colorRoleOf(const std::string& protocol)
     return ColorRole::ink;
 }
 
-std::string protocolLabel(const std::string& protocol)
+TextArgument protocolLabel(const std::string& protocol)
 {
     const ProtocolInfo* info = findProtocol(protocol);
-    return info != nullptr ? info->label : protocol;
+    return info != nullptr ? translatable(info->label) : protocol;
 }
 
-std::string nodeName(const Scenario& scenario, int node)
+TextArgument classLabel(const std::string& name, bool isBuiltIn)
 {
-    return node == kServerNode ? std::string(GOSSIP_TEXT("Server")) : scenario.workerName(node);
+    return isBuiltIn ? translatable(name) : name;
 }
 
-std::string formatNodeNames(const std::vector<int>& nodes, const Scenario& scenario)
+TextArgument nodeName(const Scenario& scenario, int node)
 {
+    return node == kServerNode ? translatable(GOSSIP_TEXT("Server")) : scenario.workerName(node);
+}
+
+TextArgument formatNodeNames(const std::vector<int>& nodes, const Scenario& scenario)
+{
+    if (nodes.size() == 1) {
+        return nodeName(scenario, nodes.front());
+    }
     constexpr std::size_t kShown = 4;
     std::string names;
     for (std::size_t i = 0; i < std::min(nodes.size(), kShown); ++i) {
-        names += (i == 0 ? "" : ", ") + nodeName(scenario, nodes[i]);
+        names += (i == 0 ? "" : ", ") + nodeName(scenario, nodes[i]).text;
     }
     return nodes.size() > kShown ? names + " … (" + std::to_string(nodes.size()) + ")" : names;
 }
 
 LocalizedText faultLabel(const Fault& fault, const Scenario& scenario)
 {
-    const std::string workerNames = formatNodeNames(fault.workers, scenario);
+    const TextArgument workerNames = formatNodeNames(fault.workers, scenario);
     switch (fault.kind) {
     case FaultKind::crash:
         return {GOSSIP_TEXT("Down: %1"), {workerNames}};
@@ -139,7 +136,7 @@ LocalizedText faultLabel(const Fault& fault, const Scenario& scenario)
     case FaultKind::partition:
         return {GOSSIP_TEXT("Line cut"), {}};
     case FaultKind::probability:
-        return {GOSSIP_TEXT("Exchange after %1 of the steps"), {race::formatPercent(fault.probability)}};
+        return {GOSSIP_TEXT("Exchange after %1 of the steps"), {formatCompactPercent(fault.probability)}};
     case FaultKind::link:
     case FaultKind::network:
     case FaultKind::rejoin:
@@ -184,7 +181,7 @@ Axis accuracyAxis(const Scenario& scenario)
 
 LocalizedText targetAccuracyLabel(const Scenario& scenario)
 {
-    return {GOSSIP_TEXT("Goal: %1"), {race::formatPercent(scenario.effectiveTargetAccuracy())}};
+    return {GOSSIP_TEXT("Goal: %1"), {formatCompactPercent(scenario.effectiveTargetAccuracy())}};
 }
 
 }  // namespace gossip::report

@@ -4,7 +4,6 @@
 #include <gossip/experiment/race_result.h>
 #include <gossip/report/report.h>
 
-#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -15,9 +14,9 @@ namespace gossip::report {
 
 /// Wraps text that must not be translated, such as a number or a name given by the user.
 LocalizedText verbatim(std::string text);
+/// Wraps a name, which is translated only if it is marked as translatable.
+LocalizedText nameMessage(TextArgument name);
 
-std::string formatCount(std::uint64_t count);             ///< "12,500"
-std::string formatPercent(double share);                  ///< "84.5 %", always with one decimal.
 std::string formatPercentRange(double low, double high);  ///< "82.8–86.0 %"
 LocalizedText secondsMessage(double seconds);             ///< "2.40 s"
 LocalizedText bytesMessage(double bytes);                 ///< "47.0 MB"
@@ -35,12 +34,14 @@ ByteFormatter makeByteFormatter(const std::vector<std::optional<SeedStats>>& amo
 void useByteUnit(BarFigure& bars);
 
 ColorRole colorRoleOf(const std::string& protocol);
-std::string protocolLabel(const std::string& protocol);
+TextArgument protocolLabel(const std::string& protocol);
+/// Returns a class name, which is translatable only if it belongs to a built-in dataset.
+TextArgument classLabel(const std::string& name, bool isBuiltIn);
 
 /// Returns a worker's name, or the translatable name of the server.
-std::string nodeName(const Scenario& scenario, int node);
+TextArgument nodeName(const Scenario& scenario, int node);
 /// Formats node names as "2, 5". A long list is cut short and followed by its length.
-std::string formatNodeNames(const std::vector<int>& nodes, const Scenario& scenario);
+TextArgument formatNodeNames(const std::vector<int>& nodes, const Scenario& scenario);
 /// Returns a short label for a fault in charts and tables, such as "Down: 2, 5".
 LocalizedText faultLabel(const Fault& fault, const Scenario& scenario);
 ColorRole colorRoleOf(FaultKind kind);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/sections.h"
 
-#include "experiment/race_metrics.h"
 #include "report/report_format.h"
 
+#include <gossip/core/format.h>
 #include <gossip/report/dash_pattern.h>
 
 #include <utility>
@@ -30,14 +30,14 @@ LocalizedText formatMachineTime(double hours)
     if (seconds == 0.0) {
         return {GOSSIP_TEXT("%1 s"), {"0"}};
     }
-    return seconds < 60.0 ? LocalizedText{GOSSIP_TEXT("%1 s"), {race::formatSeconds(seconds)}}
-           : hours < 1.0  ? LocalizedText{GOSSIP_TEXT("%1 min"), {race::formatFixed(60.0 * hours, 1)}}
-                          : LocalizedText{GOSSIP_TEXT("%1 h"), {race::formatFixed(hours, 1)}};
+    return seconds < 60.0 ? LocalizedText{GOSSIP_TEXT("%1 s"), {formatSeconds(seconds)}}
+           : hours < 1.0  ? LocalizedText{GOSSIP_TEXT("%1 min"), {formatFixed(60.0 * hours, 1)}}
+                          : LocalizedText{GOSSIP_TEXT("%1 h"), {formatFixed(hours, 1)}};
 }
 
 std::string formatCostAmount(double amount, const Prices& prices)
 {
-    return race::formatFixed(amount, currencyDecimals(prices.currency)) + " " + prices.currency;
+    return formatFixed(amount, currencyDecimals(prices.currency)) + " " + prices.currency;
 }
 
 Table costTable(const std::vector<RunReportData>& runs, const Prices& prices, bool isPriced)
@@ -55,9 +55,8 @@ Table costTable(const std::vector<RunReportData>& runs, const Prices& prices, bo
     for (const RunReportData& run : runs) {
         const CostEstimate estimate = estimateRunCosts(run, prices);
         const std::string& protocol = run.scenario().protocol.id;
-        Table::Row row{{verbatim(protocolLabel(protocol)), formatMachineTime(estimate.machineHours),
-                        verbatim(race::formatBytes(1e9 * estimate.gigabytes)),
-                        formatMachineTime(estimate.idleMachineHours)},
+        Table::Row row{{nameMessage(protocolLabel(protocol)), formatMachineTime(estimate.machineHours),
+                        verbatim(formatBytes(1e9 * estimate.gigabytes)), formatMachineTime(estimate.idleMachineHours)},
                        runs.size() > 1 ? std::optional(colorRoleOf(protocol)) : std::nullopt,
                        dashPatternOf(protocol)};
         if (isPriced) {

@@ -51,14 +51,14 @@ BusiestNode findBusiestNode(const std::vector<std::vector<std::uint64_t>>& count
 
 MatrixFigure exchangeMatrixOf(const RunReportData& run, std::vector<std::vector<std::uint64_t>> counts)
 {
-    MatrixFigure matrix{.title = verbatim(protocolLabel(run.scenario().protocol.id)),
+    MatrixFigure matrix{.title = nameMessage(protocolLabel(run.scenario().protocol.id)),
                         .rowTitle = {GOSSIP_TEXT("From"), {}},
                         .columnTitle = {GOSSIP_TEXT("To"), {}},
                         .names = {},
                         .counts = std::move(counts)};
     for (int node = 0; node < int(matrix.counts.size()); ++node) {
         const bool isServer = node == run.scenario().workers.count;
-        matrix.names.push_back(verbatim(nodeName(run.scenario(), isServer ? kServerNode : node)));
+        matrix.names.push_back(nameMessage(nodeName(run.scenario(), isServer ? kServerNode : node)));
     }
     return matrix;
 }

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/sections.h"
 
-#include "experiment/race_metrics.h"
 #include "report/findings.h"
 #include "report/report_format.h"
+
+#include <gossip/core/format.h>
 
 #include <algorithm>
 #include <utility>
@@ -20,7 +21,7 @@ LocalizedText formatPercentOrDash(std::optional<double> share)
 }
 
 /// Returns the per-class metrics. With more than kMaxClassRows classes, only those with the lowest recall are listed.
-Table classScoreTable(std::vector<ClassScore> classes)
+Table classScoreTable(std::vector<ClassScore> classes, bool isBuiltIn)
 {
     Table table{.title = {GOSSIP_TEXT("Class by class"), {}},
                 .columns = {{{GOSSIP_TEXT("Class"), {}}},
@@ -37,13 +38,13 @@ Table classScoreTable(std::vector<ClassScore> classes)
         classes.resize(kMaxClassRows);
     }
     for (const ClassScore& score : classes) {
-        table.rows.push_back({{verbatim(score.name), verbatim(formatCount(score.samples)),
+        table.rows.push_back({{nameMessage(classLabel(score.name, isBuiltIn)), verbatim(formatCount(score.samples)),
                                formatPercentOrDash(score.recall), formatPercentOrDash(score.precision)}});
     }
     return table;
 }
 
-MatrixFigure confusionFigureOf(const Evaluation& evaluation, const std::vector<std::string>& names)
+MatrixFigure confusionFigureOf(const Evaluation& evaluation, const std::vector<TextArgument>& names)
 {
     MatrixFigure matrix{.title = {GOSSIP_TEXT("What it is taken for"), {}},
                         .rowTitle = {GOSSIP_TEXT("What it is"), {}},
@@ -51,8 +52,7 @@ MatrixFigure confusionFigureOf(const Evaluation& evaluation, const std::vector<s
                         .names = {},
                         .counts = evaluation.confusion,
                         .marksDiagonal = true};
-    std::transform(names.begin(), names.end(), std::back_inserter(matrix.names),
-                   [](const std::string& name) { return verbatim(name); });
+    std::transform(names.begin(), names.end(), std::back_inserter(matrix.names), nameMessage);
     return matrix;
 }
 
@@ -65,8 +65,7 @@ void addInspection(const Inspection& inspection, const ProductionAssumptions& te
         {describeInspectionErrors(inspection.misses(at), inspection.falseAlarms(at)).sentence,
          {GOSSIP_TEXT("Of 1,000 pieces with %1 defective ones, %2 defects would pass and %3 pieces would be looked at "
                       "again."),
-          {race::formatFixed(line.defects, 0), race::formatFixed(line.missed, 1),
-           race::formatFixed(line.rejected(), 0)}}}});
+          {formatFixed(line.defects, 0), formatFixed(line.missed, 1), formatFixed(line.rejected(), 0)}}}});
     for (const LocalizedText& conclusion : inspectionConclusions(inspection, at)) {
         blocks.emplace_back(Paragraph{Paragraph::Kind::listItem, {conclusion}});
     }
@@ -82,11 +81,16 @@ Section errorsSection(const RunReportData& run, const Options& options)
     }
     if (run.files.summary && run.files.summary->evaluation) {
         const Evaluation& evaluation = *run.files.summary->evaluation;
-        if (const auto worst = describeTopConfusion(evaluation.confusion, run.files.classNames)) {
+        const bool isBuiltIn = options.areBuiltInClasses != nullptr && options.areBuiltInClasses(run.files.classNames);
+        std::vector<TextArgument> names;
+        for (const std::string& name : run.files.classNames) {
+            names.push_back(classLabel(name, isBuiltIn));
+        }
+        if (const auto worst = describeTopConfusion(evaluation.confusion, names)) {
             section.blocks.emplace_back(Paragraph{Paragraph::Kind::plain, {*worst}});
         }
-        section.blocks.emplace_back(classScoreTable(run.files.summary->classes));
-        section.blocks.emplace_back(FigureRow{{confusionFigureOf(evaluation, run.files.classNames)}});
+        section.blocks.emplace_back(classScoreTable(run.files.summary->classes, isBuiltIn));
+        section.blocks.emplace_back(FigureRow{{confusionFigureOf(evaluation, names)}});
     }
     if (!options.images.images.empty()) {
         section.blocks.emplace_back(options.images);

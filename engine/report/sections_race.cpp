@@ -5,6 +5,7 @@
 #include "report/findings.h"
 #include "report/report_format.h"
 
+#include <gossip/core/format.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/report/dash_pattern.h>
 
@@ -51,7 +52,7 @@ BarFigure protocolBars(const RaceFolder& race, const StandingMetric& figure, Val
     BarFigure bars{.title = std::move(title), .x = {std::move(axis)}, .bars = {}};
     for (const RaceStanding& standing : race.result.standings) {
         const std::optional<SeedStats> spread = figure(standing);
-        Bar bar{.name = verbatim(protocolLabel(standing.protocol)),
+        Bar bar{.name = nameMessage(protocolLabel(standing.protocol)),
                 .colorRole = colorRoleOf(standing.protocol),
                 .value = {},
                 .label = {}};
@@ -87,8 +88,8 @@ BarFigure timeBars(const RaceFolder& race)
         return seeds > 0.0 ? sum / seeds : 0.0;
     };
     BarFigure bars = protocolBars(
-        race, [](const RaceStanding& each) { return each.timeToTargetS; }, race::formatSeconds,
-        {GOSSIP_TEXT("Time to %1"), {race::formatPercent(race.result.goal)}}, timeAxis(race.scenario).title, waited);
+        race, [](const RaceStanding& each) { return each.timeToTargetS; }, formatSeconds,
+        {GOSSIP_TEXT("Time to %1"), {formatCompactPercent(race.result.goal)}}, timeAxis(race.scenario).title, waited);
     if (std::any_of(bars.bars.begin(), bars.bars.end(), [](const Bar& bar) { return bar.waited > 0.0; })) {
         bars.hatchingLabel = {GOSSIP_TEXT("hatched: waited for others"), {}};
     }
@@ -106,7 +107,7 @@ LineFigure accuracyCurves(const RaceReportData& view)
                       .targetLine = TargetLine{targetAccuracyLabel(scenario), scenario.effectiveTargetAccuracy()}};
     std::set<std::string> drawn;
     for (const RaceRun& lane : view.race.result.runs) {
-        Line line{verbatim(protocolLabel(lane.protocol)),
+        Line line{nameMessage(protocolLabel(lane.protocol)),
                   colorRoleOf(lane.protocol),
                   {},
                   !drawn.insert(lane.protocol).second,
@@ -177,7 +178,7 @@ Table makeMetricsTable(double goal, bool isReached, const ByteFormatter& bytes)
 {
     Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Method"), {}}}}, .rows = {}};
     if (isReached) {
-        table.columns.push_back({{GOSSIP_TEXT("Time to %1 [s]"), {race::formatPercent(goal)}}, true});
+        table.columns.push_back({{GOSSIP_TEXT("Time to %1 [s]"), {formatCompactPercent(goal)}}, true});
     }
     table.columns.push_back(
         {{isReached ? GOSSIP_TEXT("Data sent until then [%1]") : GOSSIP_TEXT("Data sent in all [%1]"), {bytes.unit}},
@@ -190,17 +191,18 @@ Table makeMetricsTable(double goal, bool isReached, const ByteFormatter& bytes)
 Table::Row makeMetricsRow(const RaceStanding& standing, const std::optional<SeedStats>& sent, bool isReached,
                           const ByteFormatter& bytes)
 {
-    Table::Row row{
-        {verbatim(protocolLabel(standing.protocol))}, colorRoleOf(standing.protocol), dashPatternOf(standing.protocol)};
+    Table::Row row{{nameMessage(protocolLabel(standing.protocol))},
+                   colorRoleOf(standing.protocol),
+                   dashPatternOf(standing.protocol)};
     if (isReached) {
-        row.cells.push_back(standing.timeToTargetS ? seedStatsMessage(standing.timeToTargetS, race::formatSeconds)
+        row.cells.push_back(standing.timeToTargetS ? seedStatsMessage(standing.timeToTargetS, formatSeconds)
                             : standing.runs == 0   ? verbatim("–")
                                                    : LocalizedText{GOSSIP_TEXT("not reached"), {}});
     }
     row.cells.push_back(findProtocol(standing.protocol)->exchanges ? seedStatsMessage(sent, bytes.text)
                                                                    : LocalizedText{GOSSIP_TEXT("nothing"), {}});
-    row.cells.push_back(seedStatsMessage(standing.accuracy, race::formatPercentagePoints));
-    row.cells.push_back(seedStatsMessage(standing.workerAccuracyMean, race::formatPercentagePoints));
+    row.cells.push_back(seedStatsMessage(standing.accuracy, formatPercentagePoints));
+    row.cells.push_back(seedStatsMessage(standing.workerAccuracyMean, formatPercentagePoints));
     return row;
 }
 
@@ -216,13 +218,13 @@ std::vector<KeyMetric> keyMetricsOf(const RaceFolder& race)
         const auto best =
             std::find_if(race.result.standings.begin(), race.result.standings.end(),
                          [&](const RaceStanding& each) { return each.protocol == ranking.order.front(); });
-        const std::string label = protocolLabel(best->protocol);
+        const TextArgument label = protocolLabel(best->protocol);
         facts.push_back({std::move(name), value(((*best).*field)->mean),
                          ranking.tiedWithFirst.empty()
-                             ? verbatim(label)
+                             ? nameMessage(label)
                              : LocalizedText{GOSSIP_TEXT("%1; others within the spread"), {label}}});
     };
-    const std::string goal = race::formatPercent(race.result.goal);
+    const std::string goal = formatCompactPercent(race.result.goal);
     if (verdict.time.order.empty()) {
         facts.push_back(
             {{GOSSIP_TEXT("Time to %1"), {goal}}, {GOSSIP_TEXT("not reached"), {}}, {GOSSIP_TEXT("by no method"), {}}});
@@ -249,9 +251,9 @@ Section metricsSection(const RaceReportData& view)
     if (isReached) {
         bars.figures.emplace_back(timeBars(view.race));
     }
-    BarFigure sent = protocolBars(
-        view.race, [&view](const RaceStanding& each) { return bytesSentBy(view.race, each); }, race::formatBytes,
-        {isReached ? GOSSIP_TEXT("Data sent until then") : GOSSIP_TEXT("Data sent in all"), {}}, {});
+    BarFigure sent =
+        protocolBars(view.race, [&view](const RaceStanding& each) { return bytesSentBy(view.race, each); }, formatBytes,
+                     {isReached ? GOSSIP_TEXT("Data sent until then") : GOSSIP_TEXT("Data sent in all"), {}}, {});
     std::erase_if(sent.bars, [](const Bar& bar) { return bar.value == 0.0; });  // Omit protocols that send nothing.
     if (!sent.bars.empty()) {
         useByteUnit(sent);
@@ -290,7 +292,7 @@ Section faultsSection(const RaceReportData& view)
             paces.push_back({protocol, *kept});
         }
         table.rows.push_back(
-            {{verbatim(protocolLabel(protocol)), verbatim(kept ? race::formatPercent(*kept) : "–"),
+            {{nameMessage(protocolLabel(protocol)), verbatim(kept ? formatCompactPercent(*kept) : "–"),
               share(run.faultImpacts.front().accuracyBefore), share(run.faultImpacts.front().accuracyAfter)},
              colorRoleOf(protocol),
              dashPatternOf(protocol)});
@@ -301,8 +303,8 @@ Section faultsSection(const RaceReportData& view)
     Paragraph what{Paragraph::Kind::plain, {}};
     for (const FaultImpact& effect : view.runs.front().faultImpacts) {
         what.sentences.push_back(faultLabel(effect.fault, view.race.scenario));
-        what.sentences.push_back({GOSSIP_TEXT("(from %1 s to %2 s)."),
-                                  {race::formatSeconds(effect.fromS), race::formatSeconds(effect.toS)}});
+        what.sentences.push_back(
+            {GOSSIP_TEXT("(from %1 s to %2 s)."), {formatSeconds(effect.fromS), formatSeconds(effect.toS)}});
     }
     section.blocks.emplace_back(std::move(what));
     if (const auto sentence = describeRetainedStepRates(std::move(paces))) {

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/sections.h"
 
-#include "experiment/race_metrics.h"
 #include "report/findings.h"
 #include "report/report_format.h"
 
+#include <gossip/core/format.h>
 #include <gossip/distributed/node_agent.h>
 #include <gossip/metrics/derived_metrics.h>
-#include <gossip/metrics/traffic.h>
 #include <gossip/report/dash_pattern.h>
 
 #include <utility>
@@ -88,10 +87,10 @@ BarFigure trafficBars(const RunReportData& run)
         return Bar{.name = std::move(name), .colorRole = tone, .value = bytes, .label = bytesMessage(bytes)};
     };
     const std::string& protocol = run.scenario().protocol.id;
-    BarFigure bars{
-        .title = {GOSSIP_TEXT("Data sent for as many steps"), {}},
-        .x = {},
-        .bars = {bar(verbatim(protocolLabel(protocol)), colorRoleOf(protocol), double(run.lastMetrics().bytesSent))}};
+    BarFigure bars{.title = {GOSSIP_TEXT("Data sent for as many steps"), {}},
+                   .x = {},
+                   .bars = {bar(nameMessage(protocolLabel(protocol)), colorRoleOf(protocol),
+                                double(run.lastMetrics().bytesSent))}};
     if (const double other = run.allReduceBytes(); other > 0.0 && colorRoleOf(protocol) != ColorRole::allReduce) {
         bars.bars.push_back(bar({GOSSIP_TEXT("All-reduce (computed)"), {}}, ColorRole::allReduce, other));
     }
@@ -116,7 +115,7 @@ void addInspectionRows(const Inspection& inspection, std::vector<Table::Row>& ro
         return LocalizedText{GOSSIP_TEXT("%1 of %2 (%3)"),
                              {formatCount(of.count), formatCount(of.total), formatPercent(of.rate())}};
     };
-    const LocalizedText threshold{GOSSIP_TEXT("at threshold %1"), {race::formatFixed(inspection.point().threshold, 2)}};
+    const LocalizedText threshold{GOSSIP_TEXT("at threshold %1"), {formatFixed(inspection.point().threshold, 2)}};
     rows.push_back(
         metricRow({GOSSIP_TEXT("Missed defects"), {}}, share(inspection.misses(inspection.point())), threshold));
     rows.push_back(
@@ -134,18 +133,17 @@ Table runMetricsTable(const RunReportData& run)
                               {}};
     std::vector<Table::Row> rows;
     if (run.targetAccuracy() > 0.0) {
-        rows.push_back(metricRow({GOSSIP_TEXT("Time to %1"), {race::formatPercent(run.targetAccuracy())}},
+        rows.push_back(metricRow({GOSSIP_TEXT("Time to %1"), {formatCompactPercent(run.targetAccuracy())}},
                                  atGoal ? secondsMessage(atGoal->timeS) : LocalizedText{GOSSIP_TEXT("not reached"), {}},
                                  clock));
     }
     if (communicates(scenario.protocol)) {
         if (atGoal) {
             rows.push_back(metricRow({GOSSIP_TEXT("Data sent until then"), {}},
-                                     verbatim(race::formatBytes(double(atGoal->bytes))),
+                                     verbatim(formatBytes(double(atGoal->bytes))),
                                      {GOSSIP_TEXT("headers and repeats included"), {}}));
         }
-        rows.push_back(metricRow({GOSSIP_TEXT("Data sent in all"), {}},
-                                 verbatim(race::formatBytes(double(last.bytesSent))),
+        rows.push_back(metricRow({GOSSIP_TEXT("Data sent in all"), {}}, verbatim(formatBytes(double(last.bytesSent))),
                                  {GOSSIP_TEXT("%1 messages, of which %2 were lost"),
                                   {formatCount(last.messagesSent), formatCount(last.messagesLost)}}));
     }
@@ -212,14 +210,14 @@ std::vector<KeyMetric> keyMetricsOf(const RunReportData& run)
     const auto atGoal = run.targetPoint();
     std::vector<KeyMetric> facts;
     if (run.targetAccuracy() > 0.0) {
-        facts.push_back({{GOSSIP_TEXT("Time to %1"), {race::formatPercent(run.targetAccuracy())}},
+        facts.push_back({{GOSSIP_TEXT("Time to %1"), {formatCompactPercent(run.targetAccuracy())}},
                          atGoal ? secondsMessage(atGoal->timeS) : LocalizedText{GOSSIP_TEXT("not reached"), {}},
                          {scenario.clock == Clock::simulated ? GOSSIP_TEXT("virtual time") : clockName(scenario), {}}});
     }
     const double other = run.allReduceBytes();
     const auto sent = double(run.lastMetrics().bytesSent);
     facts.push_back({{GOSSIP_TEXT("Data sent"), {}},
-                     verbatim(race::formatBytes(sent)),
+                     verbatim(formatBytes(sent)),
                      other > 0.0 && sent > 0.0
                          ? LocalizedText{GOSSIP_TEXT("%1 of all-reduce (computed)"), {formatRatio(sent / other)}}
                          : LocalizedText{GOSSIP_TEXT("%1 messages"), {formatCount(run.lastMetrics().messagesSent)}}});
@@ -276,8 +274,8 @@ Section faultsSection(const RunReportData& run)
     const auto share = [](std::optional<double> value) { return verbatim(value ? formatPercent(*value) : "–"); };
     for (const FaultImpact& effect : run.faultImpacts) {
         table.rows.push_back(
-            {{faultLabel(effect.fault, run.scenario()), verbatim(race::formatSeconds(effect.fromS)),
-              effect.hasEnded ? verbatim(race::formatSeconds(effect.toS)) : LocalizedText{GOSSIP_TEXT("end"), {}},
+            {{faultLabel(effect.fault, run.scenario()), verbatim(formatSeconds(effect.fromS)),
+              effect.hasEnded ? verbatim(formatSeconds(effect.toS)) : LocalizedText{GOSSIP_TEXT("end"), {}},
               share(effect.accuracyBefore), share(effect.accuracyAfter),
               describeFaultImpact(effect).value_or(verbatim("–"))}});
     }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/sections.h"
 
-#include "experiment/race_metrics.h"
 #include "report/findings.h"
 #include "report/report_format.h"
 
+#include <gossip/core/format.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/key_labels.h>
 #include <gossip/scenario/parser.h>
@@ -61,11 +61,11 @@ std::string speedsText(const std::vector<double>& speeds)
     constexpr std::size_t kShown = 16;
     const auto [slowest, fastest] = std::minmax_element(speeds.begin(), speeds.end());
     if (speeds.size() > kShown) {
-        return race::formatShortest(*slowest) + "–" + race::formatShortest(*fastest);
+        return formatShortest(*slowest) + "–" + formatShortest(*fastest);
     }
     std::string text;
     for (const double speed : speeds) {
-        text += (text.empty() ? "" : ", ") + race::formatShortest(speed);
+        text += (text.empty() ? "" : ", ") + formatShortest(speed);
     }
     return text;
 }
@@ -146,8 +146,7 @@ Section settingsSection(const ReproductionInfo& reproduction)
         add(GOSSIP_TEXT("Computer"), verbatim(reproduction.machine));
     }
     if (reproduction.wallSeconds > 0.0) {
-        add(GOSSIP_TEXT("Real time that it took"),
-            {GOSSIP_TEXT("%1 s"), {race::formatSeconds(reproduction.wallSeconds)}});
+        add(GOSSIP_TEXT("Real time that it took"), {GOSSIP_TEXT("%1 s"), {formatSeconds(reproduction.wallSeconds)}});
     }
     if (!origin.rows.empty()) {
         section.blocks.emplace_back(std::move(origin));

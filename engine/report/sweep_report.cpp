@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/sweep_report.h"
 
-#include "experiment/race_metrics.h"
 #include "experiment/sweep_runs.h"
 #include "report/report_format.h"
 
+#include <gossip/core/format.h>
 #include <gossip/scenario/key_labels.h>
 
 #include <algorithm>
@@ -22,7 +22,10 @@ constexpr std::size_t kMaxListedValues = 8;
 /// Formats values as "1 %, 10 %, 100 %", or many numbers as their range and count: "1–20 (20)".
 LocalizedText formatValueList(const std::string& key, const std::vector<std::string>& values, bool areNumbers = true)
 {
-    const auto text = [&key](const std::string& value) { return valueLabel(key, value).str(); };
+    const auto text = [&key](const std::string& value) {
+        const LocalizedText label = valueLabel(key, value);
+        return label.text == "%1" ? label.arguments.front() : translatable(label.str());
+    };
     if (areNumbers && values.size() > kMaxListedValues) {
         return {"%1–%2 (%3)", {text(values.front()), text(values.back()), std::to_string(values.size())}};
     }
@@ -62,7 +65,7 @@ Table::Row limitRow(const std::string& column, double most)
            : column == "bytes_to_target" ? row(GOSSIP_TEXT("Data sent until the goal"), bytesMessage(most))
            : column == "bytes_sent"      ? row(GOSSIP_TEXT("Data sent in all"), bytesMessage(most))
            : column == "waited_share" ? row(GOSSIP_TEXT("Share of time spent waiting"), verbatim(formatPercent(most)))
-                                      : row(GOSSIP_TEXT("Consensus distance"), verbatim(race::formatThreeDigits(most)));
+                                      : row(GOSSIP_TEXT("Consensus distance"), verbatim(formatDistance(most)));
 }
 
 }  // namespace
@@ -76,7 +79,7 @@ std::size_t SweepReportData::settingCount() const
 
 LocalizedText SweepReportData::nameOf(std::size_t settingIndex) const
 {
-    return verbatim(sweep::settingName(plan(), runOf(settingIndex)));
+    return nameMessage(translatable(sweep::settingName(plan(), runOf(settingIndex))));
 }
 
 std::string bestRunFolder(const SweepReportData& view, const std::string& folder)
@@ -135,9 +138,9 @@ std::vector<SweepMetricInfo> sweepMetricsFor(const Scenario& scenario)
                  {GOSSIP_TEXT("Closest together at the end"), {}},
                  distance,
                  distance,
-                 [](double value) { return verbatim(race::formatThreeDigits(value)); }}};
+                 [](double value) { return verbatim(formatDistance(value)); }}};
     }
-    const std::string goal = race::formatPercent(scenario.effectiveTargetAccuracy());
+    const std::string goal = formatCompactPercent(scenario.effectiveTargetAccuracy());
     return {{SweepMeasure::timeToTarget,
              {GOSSIP_TEXT("Soonest at %1"), {goal}},
              {GOSSIP_TEXT("Time to %1"), {goal}},
@@ -193,13 +196,13 @@ LocalizedText conditionsOf(const SweepReportData& view)
     return {areSeveral ? GOSSIP_TEXT("%1 methods · %2 machines · %3 · seeds: %4")
                        : GOSSIP_TEXT("%1 · %2 machines · %3 · seeds: %4"),
             {areSeveral ? std::to_string(plan.protocols.size()) : protocolLabel(scenario.protocol.id), workers,
-             clockName(scenario), formatValueList("seed", seedTextsOf(plan)).str()}};
+             translatable(clockName(scenario)), formatValueList("seed", seedTextsOf(plan)).str()}};
 }
 
 LocalizedText questionOf(const SweepReportData& view)
 {
     const std::string settings = std::to_string(view.settingCount());
-    const std::string goal = race::formatPercent(view.scenario.effectiveTargetAccuracy());
+    const std::string goal = formatCompactPercent(view.scenario.effectiveTargetAccuracy());
     if (view.scenario.workload != Workload::training) {
         return {GOSSIP_TEXT("Which of %1 settings brings the machines closest together?"), {settings}};
     }

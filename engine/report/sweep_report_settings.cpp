@@ -2,10 +2,10 @@
 // The figure and the table that compare the settings of a sweep.
 #include "report/sweep_report.h"
 
-#include "experiment/race_metrics.h"
 #include "experiment/sweep_runs.h"
 #include "report/report_format.h"
 
+#include <gossip/core/format.h>
 #include <gossip/report/dash_pattern.h>
 #include <gossip/scenario/key_labels.h>
 
@@ -163,18 +163,18 @@ std::vector<SettingMetricColumn> settingColumns(const SweepReportData& view)
         return SettingMetricColumn{{title, {texts.unit}}, figure, texts.text};
     };
     if (view.scenario.workload != Workload::training) {
-        return {{{GOSSIP_TEXT("Consensus distance"), {}}, &Setting::consensusDistance, race::formatThreeDigits},
+        return {{{GOSSIP_TEXT("Consensus distance"), {}}, &Setting::consensusDistance, formatDistance},
                 bytes(GOSSIP_TEXT("Data sent in all [%1]"), &Setting::bytesSent)};
     }
     const SettingMetricColumn accuracy{
-        {GOSSIP_TEXT("Accuracy at the end [%]"), {}}, &Setting::accuracy, race::formatPercentagePoints};
+        {GOSSIP_TEXT("Accuracy at the end [%]"), {}}, &Setting::accuracy, formatPercentagePoints};
     if (std::none_of(view.settings.begin(), view.settings.end(),
                      [](const Setting& each) { return each.reached > 0; })) {
         return {accuracy, bytes(GOSSIP_TEXT("Data sent in all [%1]"), &Setting::bytesSent)};
     }
-    return {{{GOSSIP_TEXT("Time to %1 [s]"), {race::formatPercent(view.scenario.effectiveTargetAccuracy())}},
+    return {{{GOSSIP_TEXT("Time to %1 [s]"), {formatCompactPercent(view.scenario.effectiveTargetAccuracy())}},
              &Setting::timeToTargetS,
-             race::formatSeconds},
+             formatSeconds},
             bytes(GOSSIP_TEXT("Data sent until then [%1]"), &Setting::bytesToTarget),
             accuracy};
 }

@@ -3,6 +3,8 @@
 
 #include "report/report_format.h"
 
+#include <gossip/core/format.h>
+
 #include <functional>
 
 namespace gossip::report {

@@ -211,7 +211,8 @@ Result<void> Checkpoint::finishReading()
 {
     const Result<void> end = m_reader.end();
     if (!end) {
-        return error(GOSSIP_TEXT("The run in %1 cannot go on from its checkpoint: %2"), {m_folder, end.error().str()});
+        return error(GOSSIP_TEXT("The run in %1 cannot go on from its checkpoint: %2"),
+                     {m_folder, translatable(end.error().str())});
     }
     return {};
 }

@@ -3,11 +3,11 @@
 
 #include "scenario/json_document.h"
 
+#include <gossip/core/format.h>
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
 #include <filesystem>
 #include <system_error>
 #include <utility>
@@ -19,14 +19,6 @@ namespace {
 namespace fs = std::filesystem;
 using scenario::formatForError;
 using RemedyAction = Remedy::Action;
-
-/// Formats a number with as few digits as a user would type.
-std::string formatRounded(double value, const char* format = "%.3g")
-{
-    char digits[40];
-    std::snprintf(digits, sizeof(digits), format, value);
-    return digits;
-}
 
 /// Returns a folder's size on disk, rounded up to whole megabytes.
 std::string folderMegabytes(const std::string& folder)
@@ -41,17 +33,18 @@ std::string folderMegabytes(const std::string& folder)
 
 std::vector<Remedy> divergenceRemedies(const TrainingSpec& training)
 {
-    const std::string tenth = formatRounded(training.learningRate / 10.0);
+    const std::string tenth = formatSignificant(training.learningRate / 10.0, 3);
     std::vector<Remedy> remedies{{RemedyAction::change,
                                   {GOSSIP_TEXT("Try a tenth of the learning rate"), {}},
                                   {GOSSIP_TEXT("%1 instead of %2."), {tenth, formatForError(training.learningRate)}},
                                   {"training.learning_rate=" + tenth}}};
     if (training.momentum > 0.0 && training.optimizer == Optimizer::sgd) {
-        remedies.push_back({RemedyAction::change,
-                            {GOSSIP_TEXT("Try without momentum"), {}},
-                            {GOSSIP_TEXT("A momentum of %1 makes steps up to %2 times as long."),
-                             {formatForError(training.momentum), formatRounded(1.0 / (1.0 - training.momentum))}},
-                            {"training.momentum=0", "training.nesterov=false"}});
+        remedies.push_back(
+            {RemedyAction::change,
+             {GOSSIP_TEXT("Try without momentum"), {}},
+             {GOSSIP_TEXT("A momentum of %1 makes steps up to %2 times as long."),
+              {formatForError(training.momentum), formatSignificant(1.0 / (1.0 - training.momentum), 3)}},
+             {"training.momentum=0", "training.nesterov=false"}});
     }
     return remedies;
 }

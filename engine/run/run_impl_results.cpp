@@ -141,7 +141,7 @@ void Run::Impl::setOutcome(const Result<void>& recorded)
     if (diverged > 0 && m_summary.outcome != RunState::failed) {
         m_summary.reason = {
             GOSSIP_TEXT("%1 But the training of %2 of %3 workers diverged: try a smaller learning rate."),
-            {m_summary.reason.str(), std::to_string(diverged), std::to_string(workers.size())}};
+            {translatable(m_summary.reason.str()), std::to_string(diverged), std::to_string(workers.size())}};
     }
 }
 

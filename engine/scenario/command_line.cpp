@@ -4,13 +4,12 @@
 #include "core/files.h"
 #include "scenario/json_document.h"
 
+#include <gossip/core/format.h>
 #include <gossip/core/process.h>
 #include <gossip/scenario/data_path.h>
 #include <gossip/scenario/fields.h>
 #include <gossip/scenario/parser.h>
 
-#include <array>
-#include <charconv>
 #include <filesystem>
 #include <string_view>
 #include <vector>
@@ -46,9 +45,7 @@ std::vector<std::string> differingSettings(const Scenario& from, const Scenario&
     const auto parameters = [&settings](const std::string& section, const auto& before, const auto& after) {
         for (const auto& [key, value] : after) {
             if (const auto found = before.find(key); found == before.end() || found->second != value) {
-                std::array<char, 32> text{};
-                const auto end = std::to_chars(text.data(), text.data() + text.size(), value).ptr;
-                settings.push_back(section + "." + key + "=" + std::string(text.data(), end));
+                settings.push_back(section + "." + key + "=" + formatShortest(value));
             }
         }
     };

@@ -3,13 +3,13 @@
 
 #include "scenario/keys.h"
 
+#include <gossip/core/format.h>
 #include <gossip/core/utf8.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/topology/topology_catalog.h>
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <utility>
 #include <vector>
 
@@ -166,14 +166,6 @@ std::string overriddenProtocolId(const std::string& path)
                : "";
 }
 
-std::string percentLabel(double share)
-{
-    std::array<char, 32> text{};
-    const auto end =
-        std::to_chars(text.data(), text.data() + text.size(), 100.0 * share, std::chars_format::general, 4).ptr;
-    return std::string(text.data(), end) + " %";
-}
-
 }  // namespace
 
 FieldInfo describeKey(const std::string& path)
@@ -211,7 +203,8 @@ LocalizedText keyLabel(const std::string& path)
 {
     const std::string label = describeKey(path).label;
     const ProtocolInfo* owner = findProtocol(overriddenProtocolId(path));
-    return owner != nullptr ? LocalizedText{GOSSIP_TEXT("%1: %2"), {owner->label, label}} : LocalizedText{label, {}};
+    return owner != nullptr ? LocalizedText{GOSSIP_TEXT("%1: %2"), {translatable(owner->label), translatable(label)}}
+                            : LocalizedText{label, {}};
 }
 
 bool isPercent(std::string_view path)
@@ -237,18 +230,20 @@ LocalizedText valueLabel(const std::string& path, const std::string& json)
     const FieldInfo key = describeKey(path);
     const Result<scenario::Json> value = scenario::parseStrictJson(json);
     if (value && value->is_number() && isPercent(key.path)) {
-        return {"%1", {percentLabel(value->get<double>())}};
+        return {"%1", {formatSignificant(100.0 * value->get<double>(), 4) + " %"}};
     }
     if (value && *value == 0 && key.path == "network.bandwidth_mbps") {
         return {GOSSIP_TEXT("unlimited"), {}};
     }
     if (value && (value->is_string() || value->is_boolean())) {
-        return {"%1",
-                {choiceLabel(key.path, truncateForDisplay(value->is_string() ? value->get<std::string>() : json,
-                                                          kMaxValueLabelLength))}};
+        const std::string word =
+            truncateForDisplay(value->is_string() ? value->get<std::string>() : json, kMaxValueLabelLength);
+        // Free text is the user's own. The encoding is the only text key with a value that has a label ("auto").
+        const bool isFreeText = key.type == FieldInfo::Type::text && key.path != "dataset.import.encoding";
+        return {"%1", {isFreeText ? word : translatable(choiceLabel(key.path, word))}};
     }
     const std::string text = truncateForDisplay(json, kMaxValueLabelLength);
-    return key.unit.empty() ? LocalizedText{"%1", {text}} : LocalizedText{"%1 %2", {text, key.unit}};
+    return key.unit.empty() ? LocalizedText{"%1", {text}} : LocalizedText{"%1 %2", {text, translatable(key.unit)}};
 }
 
 }  // namespace gossip

@@ -226,7 +226,7 @@ Result<void> applyOverride(Json& document, const std::string& assignment)
     const Result<Json> value = parseOverrideValue(assignment.substr(equals + 1), findKey(path));
     if (!value) {
         return error(GOSSIP_TEXT("%1: the value cannot be taken: %2"),
-                     {truncateForDisplay(path, 200), value.error().str()});
+                     {truncateForDisplay(path, 200), translatable(value.error().str())});
     }
     return overrideValue(document, path, *value);
 }

@@ -19,7 +19,7 @@ constexpr std::string_view kJsonWhitespace = " \t\r\n";
 constexpr std::string_view kJsonTokenDelimiters = " \t\r\n\",:{}[]";
 
 /// Builds an error from \p format, whose placeholders %1 and %2 receive the line and column of the byte offset \p at.
-Error errorAt(std::string_view text, std::size_t at, std::string format, std::vector<std::string> arguments = {})
+Error errorAt(std::string_view text, std::size_t at, std::string format, std::vector<TextArgument> arguments = {})
 {
     const std::string_view before = text.substr(0, at);
     const auto line = 1 + std::count(before.begin(), before.end(), '\n');

@@ -9976,10 +9976,6 @@ messages</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <translation>%1秒</translation>
-    </message>
-    <message>
         <source>Balanced accuracy [%]</source>
         <translation>種類均等の正解率 [%]</translation>
     </message>
@@ -10353,10 +10349,6 @@ messages</source>
     <message>
         <source>Time to %1</source>
         <translation>%1までの時間</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1秒</translation>
     </message>
     <message>
         <source>not reached</source>
@@ -11469,10 +11461,6 @@ What has happened stays.</source>
 <context>
     <name>gossip::ui::SweepView</name>
     <message>
-        <source>%1 s</source>
-        <translation>%1秒</translation>
-    </message>
-    <message>
         <source>Time until %1</source>
         <translation>目標 %1 までの時間</translation>
     </message>
@@ -12034,26 +12022,6 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
 </context>
 <context>
     <name>gossip::ui::Words</name>
-    <message>
-        <source>%1 %</source>
-        <translation>%1 %</translation>
-    </message>
-    <message>
-        <source>%1 B</source>
-        <translation>%1 B</translation>
-    </message>
-    <message>
-        <source>%1 kB</source>
-        <translation>%1 kB</translation>
-    </message>
-    <message>
-        <source>%1 MB</source>
-        <translation>%1 MB</translation>
-    </message>
-    <message>
-        <source>%1 GB</source>
-        <translation>%1 GB</translation>
-    </message>
     <message>
         <source>running</source>
         <translation>稼働中</translation>

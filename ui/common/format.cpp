@@ -4,6 +4,7 @@
 #include "datasets/catalog/catalog.h"
 #include "ui/common/engine_text.h"
 
+#include <gossip/core/format.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/key_labels.h>
 
@@ -24,6 +25,18 @@ struct Words {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::Words)
 };
 
+/// Gives a number that is already rounded, and may be followed by a unit, the separators of the current locale.
+QString withLocale(const std::string& formatted)
+{
+    const QString text = QString::fromStdString(formatted);
+    const QString number = text.section(u' ', 0, 0);
+    if (number.contains(u'e')) {
+        return QString(text).replace(u'.', QLocale().decimalPoint());
+    }
+    const auto decimals = int(number.section(u'.', 1).size());
+    return QLocale().toString(number.toDouble(), 'f', decimals) + text.mid(number.size());
+}
+
 }  // namespace
 
 QString textInCurrentLanguage(const std::map<std::string, std::string>& texts)
@@ -43,7 +56,7 @@ QString percentText(std::optional<double> fraction, int decimals)
     if (!fraction || !std::isfinite(*fraction)) {
         return kDash;
     }
-    return Words::tr("%1 %").arg(QLocale().toString(100.0 * *fraction, 'f', decimals));
+    return withLocale(formatPercent(*fraction, decimals));
 }
 
 QString numberText(std::optional<double> value, int digits)
@@ -51,12 +64,22 @@ QString numberText(std::optional<double> value, int digits)
     if (!value || !std::isfinite(*value)) {
         return kDash;
     }
-    return QLocale().toString(*value, 'g', digits);
+    return withLocale(formatSignificant(*value, digits));
+}
+
+QString fixedText(double value, int decimals)
+{
+    return withLocale(formatFixed(value, decimals));
+}
+
+QString estimateText(double value)
+{
+    return withLocale(formatEstimate(value));
 }
 
 QString compactPercentText(double fraction)
 {
-    return Words::tr("%1 %").arg(QLocale().toString(100.0 * fraction, 'g', 3));
+    return withLocale(formatCompactPercent(fraction));
 }
 
 QString targetAccuracyText(double fraction, gossip::Metric metric)
@@ -79,36 +102,22 @@ QString byteCountText(std::uint64_t bytes)
 
 QString byteCountText(std::uint64_t bytes, std::uint64_t reference)
 {
-    const double value = double(bytes);
-    if (reference < 1000) {
-        return Words::tr("%1 B").arg(QLocale().toString(qulonglong(bytes)));
-    }
-    if (reference < 1000000) {
-        return Words::tr("%1 kB").arg(QLocale().toString(value / 1e3, 'f', 1));
-    }
-    if (reference < 100000000) {
-        return Words::tr("%1 MB").arg(QLocale().toString(value / 1e6, 'f', 1));
-    }
-    return Words::tr("%1 GB").arg(QLocale().toString(value / 1e9, 'f', 2));
+    return withLocale(formatBytesIn(double(bytes), byteUnit(double(reference))));
+}
+
+QString secondsText(double seconds)
+{
+    return Words::tr("%1 s").arg(withLocale(formatSeconds(seconds)));
 }
 
 QString timeText(double seconds)
 {
-    if (seconds < 10.0) {  // Short durations are shown with tenths of a second.
-        return Words::tr("%1 s").arg(
-            QLocale().toString(std::floor(10.0 * std::max(0.0, seconds) + 1e-6) / 10.0, 'f', 1));
-    }
-    return clockText(seconds);
+    return seconds < 10.0 ? Words::tr("%1 s").arg(withLocale(formatElapsedSeconds(seconds))) : clockText(seconds);
 }
 
 QString clockText(double seconds)
 {
-    const qlonglong whole = qlonglong(std::max(0.0, seconds));
-    const auto twoDigits = [](qlonglong number) { return QStringLiteral("%1").arg(number, 2, 10, QLatin1Char('0')); };
-    if (whole < 3600) {
-        return QStringLiteral("%1:%2").arg(whole / 60).arg(twoDigits(whole % 60));
-    }
-    return QStringLiteral("%1:%2:%3").arg(whole / 3600).arg(twoDigits(whole / 60 % 60), twoDigits(whole % 60));
+    return QString::fromStdString(formatStopwatch(seconds));
 }
 
 QString weightText(double log2Weight)
@@ -120,7 +129,7 @@ QString weightText(double log2Weight)
     if (fraction >= kMinFractionShownAsPercent) {
         return percentText(fraction, fraction >= 0.1 ? 1 : 2);
     }
-    QString exponent = QString::number(log2Weight, 'f', 0);
+    QString exponent = QString::fromStdString(formatFixed(log2Weight, 0));
     for (QChar& character : exponent) {  // Convert to superscript characters.
         character =
             character == QLatin1Char('-') ? QChar(0x207B) : QStringLiteral("⁰¹²³⁴⁵⁶⁷⁸⁹").at(character.digitValue());

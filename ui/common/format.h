@@ -13,7 +13,8 @@
 #include <string>
 #include <string_view>
 
-/// Functions that format numbers and names for display in the current language.
+/// Functions that format numbers and names for display in the current language. Numbers are rounded by
+/// <gossip/core/format.h>; this layer only adds the separators of the locale and translated units.
 namespace gossip::ui {
 
 /// Formats a fraction as a percentage, such as "80.7 %". Returns a dash if the value is missing or not finite.
@@ -31,10 +32,18 @@ QString withTestCount(const QString& what, int images);
 /// not finite.
 QString numberText(std::optional<double> value, int digits = 3);
 
-/// Formats a byte count in decimal units, such as "0.29 GB".
+/// Formats a number with exactly \p decimals decimals, such as "1,250.50".
+QString fixedText(double value, int decimals);
+/// Formats a rough number, with one decimal below ten: "2.4", "13".
+QString estimateText(double value);
+
+/// Formats a byte count in decimal units, such as "290.0 MB".
 QString byteCountText(std::uint64_t bytes);
 /// Formats \p bytes in the unit that \p reference would be shown in, so that the two are easy to compare.
 QString byteCountText(std::uint64_t bytes, std::uint64_t reference);
+
+/// Formats a measured time, such as the time to the target accuracy: "2.35 s", "21.0 s", "134 s".
+QString secondsText(double seconds);
 
 /// Formats a duration as "8.4 s", "0:31" or "1:02:03", always rounding down.
 QString timeText(double seconds);

@@ -55,6 +55,7 @@ gossip::Result<void> buildAndWriteReport(const ReportSource& source, const std::
                                     .line = source.line,
                                     .isSynthetic = gossip::datasets::isSynthetic,
                                     .datasetLabel = gossip::datasets::labelOf,
+                                    .areBuiltInClasses = gossip::datasets::areBuiltInClasses,
                                     .images = {}};
     if (withImages) {
         auto images = loadMisclassifiedImages(source);

@@ -7,7 +7,6 @@
 
 #include <QEvent>
 #include <QFontMetricsF>
-#include <QLocale>
 #include <QPainter>
 #include <QPainterPath>
 #include <QPolygonF>
@@ -35,11 +34,6 @@ constexpr double kAxisText = 20.0;
 constexpr QSizeF kLegendBox(20.0, 12.0);
 constexpr int kBarTicks = 6;
 constexpr double kAxisHeadroom = 1.05;  // Axis length relative to the longest bar while the race is running.
-
-QString barSecondsText(double seconds)
-{
-    return RaceBars::tr("%1 s").arg(QLocale().toString(seconds, 'f', seconds < 10.0 ? 1 : 0));
-}
 
 }  // namespace
 
@@ -123,8 +117,7 @@ void RaceBars::updateAccessibleText()
     for (const RaceProgress& bar : m_bars) {
         lines << tr("%1: %2, accuracy of the mean model %3, of the machines' own models %4, %5 sent")
                      .arg(protocolText(bar.protocol),
-                          bar.state == RaceProgress::State::reached ? barSecondsText(bar.seconds)
-                                                                    : tr("goal not reached"),
+                          bar.state == RaceProgress::State::reached ? secondsText(bar.seconds) : tr("goal not reached"),
                           percentText(bar.accuracy), percentText(bar.localAccuracy), byteCountText(bar.bytes));
     }
     setAccessibleName(tr("Race: time to the goal of each protocol"));
@@ -150,7 +143,7 @@ RaceBars::Columns RaceBars::columnsFor(const QSizeF& size) const
     columns.traffic = size.width() - kBarMargin;
     columns.localAccuracy = columns.traffic -
                             std::max(small.horizontalAdvance(tr("Data to the goal")),
-                                     metrics.horizontalAdvance(QStringLiteral("88.88 GB"))) -
+                                     metrics.horizontalAdvance(QStringLiteral("888.8 MB"))) -
                             24.0;
     const auto widthOf = [&](const QString& heading) {
         return std::max(small.horizontalAdvance(heading), metrics.horizontalAdvance(QStringLiteral("88.8 %"))) + 24.0;
@@ -209,7 +202,7 @@ void RaceBars::drawAxis(QPainter& painter, const Columns& columns) const
         painter.drawLine(QPointF(x, kHeading), QPointF(x, bottom));
         painter.setPen(theme().muted);
         painter.drawText(QRectF(x - 50.0, bottom, 100.0, kAxisText), int(Qt::AlignHCenter | Qt::AlignVCenter),
-                         tr("%1 s").arg(QLocale().toString(tick, 'g', 6)));
+                         tr("%1 s").arg(numberText(tick, 6)));
     }
 }
 
@@ -277,7 +270,7 @@ void RaceBars::drawBar(QPainter& painter, const Columns& columns, const RaceProg
 void RaceBars::drawMissed(QPainter& painter, const Columns& columns, const RaceProgress& bar, const QRectF& box) const
 {
     painter.setFont(unscaledFont(12));
-    const QString text = tr("Goal not reached (ended at %1)").arg(barSecondsText(bar.seconds));
+    const QString text = tr("Goal not reached (ended at %1)").arg(secondsText(bar.seconds));
     const double width = QFontMetricsF(painter.font()).horizontalAdvance(text);
     const bool inside = width + 16 < box.width();
     const double left = inside ? box.left() + 8 : std::min(box.right() + 8, columns.right + kFlagWidth - width);
@@ -318,7 +311,7 @@ void RaceBars::drawEnd(QPainter& painter, const Columns& columns, const RaceProg
     }
     painter.setPen(bar.state == RaceProgress::State::reached ? theme().ink : theme().muted);
     painter.drawText(QRectF(end + kEndText, y - 12, kFlagWidth, 24), int(Qt::AlignLeft | Qt::AlignVCenter),
-                     barSecondsText(bar.seconds));
+                     secondsText(bar.seconds));
     if (bar.reached < bar.seeds && bar.state == RaceProgress::State::reached) {
         painter.setFont(unscaledFont(11));
         painter.setPen(theme().muted);

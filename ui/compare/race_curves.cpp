@@ -292,12 +292,12 @@ QString RaceCurves::axisTitle() const
 
 QString RaceCurves::tickText(double value) const
 {
-    return m_axis == RaceAxis::traffic ? byteCountText(std::uint64_t(value)) : QLocale().toString(value, 'g', 6);
+    return m_axis == RaceAxis::traffic ? byteCountText(std::uint64_t(value)) : numberText(value, 6);
 }
 
 QString RaceCurves::hoverText(double value) const
 {
-    return m_axis == RaceAxis::time ? tr("%1 s").arg(QLocale().toString(value, 'f', value < 10.0 ? 1 : 0))
+    return m_axis == RaceAxis::time ? secondsText(value)
                                     : tickText(m_axis == RaceAxis::steps ? std::round(value) : value);
 }
 

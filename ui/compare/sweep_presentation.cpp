@@ -9,7 +9,6 @@
 #include <gossip/scenario/key_labels.h>
 
 #include <QCoreApplication>
-#include <QLocale>
 
 #include <cmath>
 #include <optional>
@@ -21,12 +20,6 @@ namespace {
 struct SweepPresentationTr {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::SweepView)
 };
-
-QString secondsText(double value)
-{
-    return SweepPresentationTr::tr("%1 s").arg(
-        QLocale().toString(value, 'f', value < 10.0 && value != std::round(value) ? 1 : 0));
-}
 
 QString bytesText(double value)
 {

@@ -7,6 +7,7 @@
 #include <QPainter>
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 namespace gossip::ui {
@@ -58,7 +59,7 @@ void GuessHistogram::paintEvent(QPaintEvent*)
         if (isRight) {
             painter.setPen(QPen(colors.ink, 1.0, Qt::DotLine));
             painter.drawLine(QPointF(middle, kTextRow), QPointF(middle, baselineY - high - kTextRow));
-            write(middle, 0.0, tr("Measured: %1").arg(percentText(m_tally.truth, 0)));
+            write(middle, 0.0, tr("Measured: %1").arg(percentText(std::round(100.0 * m_tally.truth) / 100.0, 0)));
         }
         painter.fillRect(QRectF(middle - 0.4 * wide, baselineY - high, 0.8 * wide, high),
                          isRight ? colors.primary : colors.resting);

@@ -6,8 +6,6 @@
 
 #include <gossip/metrics/derived_metrics.h>
 
-#include <QLocale>
-
 #include <algorithm>
 #include <cmath>
 
@@ -230,7 +228,7 @@ QString AccuracyChart::emptyText() const
 
 QString AccuracyChart::valueText(double value) const
 {
-    return tr("%1 %").arg(QLocale().toString(value, 'f', 1));
+    return tr("%1 %").arg(fixedText(value, 1));
 }
 
 QStringList AccuracyChart::labelsToReserve() const

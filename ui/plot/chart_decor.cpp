@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/plot/chart_decor.h"
 
+#include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 #include "ui/plot_layout/label_layout.h"
 
 #include <QFontMetricsF>
-#include <QLocale>
 #include <QPainter>
 
 #include <algorithm>
@@ -223,7 +223,7 @@ void ChartDecor::drawTimeTicks()
         m_painter.drawLine(QPointF(x, plot.bottom()), QPointF(x, plot.bottom() + 3));
         m_painter.setPen(theme().muted);
         m_painter.drawText(QRectF(x - 40 * m_frame.scale, plot.bottom() + 3, 80 * m_frame.scale, 16 * m_frame.scale),
-                           Qt::AlignHCenter | Qt::AlignTop, QLocale().toString(tick, 'g', 6));
+                           Qt::AlignHCenter | Qt::AlignTop, numberText(tick, 6));
     }
 }
 
@@ -300,8 +300,8 @@ void ChartDecor::drawEndedCurveLabels(const std::vector<EndLabel>& labels)
 
 void ChartDecor::drawHover(double timeS, const std::vector<HoverValue>& values, const QStringList& notes)
 {
-    drawHoverReadout(m_frame.x(timeS), m_frame.plot, m_frame.scale, m_painter,
-                     tr("%1 s").arg(QLocale().toString(timeS, 'f', 1)), values, notes);
+    drawHoverReadout(m_frame.x(timeS), m_frame.plot, m_frame.scale, m_painter, tr("%1 s").arg(fixedText(timeS, 1)),
+                     values, notes);
 }
 
 void ChartDecor::drawMomentMarker(double timeS)

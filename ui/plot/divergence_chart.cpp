@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/plot/divergence_chart.h"
 
+#include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 
 #include <gossip/topology/topology.h>
-
-#include <QLocale>
 
 #include <cmath>
 
@@ -60,7 +59,7 @@ QString DivergenceChart::emptyText() const
 }
 QString DivergenceChart::valueText(double value) const
 {
-    return QLocale().toString(value, 'g', 3);
+    return numberText(value, 3);
 }
 
 }  // namespace gossip::ui

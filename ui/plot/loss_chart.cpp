@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/plot/loss_chart.h"
 
-#include <QLocale>
+#include "ui/common/format.h"
 
 namespace gossip::ui {
 
@@ -20,7 +20,7 @@ QString LossChart::emptyText() const
 }
 QString LossChart::valueText(double value) const
 {
-    return QLocale().toString(value, 'f', 3);
+    return fixedText(value, 3);
 }
 
 }  // namespace gossip::ui

@@ -5,6 +5,7 @@
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 
+#include <gossip/core/format.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/protocols/catalog.h>
@@ -45,7 +46,7 @@ QString islandsText(const std::vector<gossip::GroupRow>& islands, const gossip::
     const bool single =
         std::all_of(islands.begin(), islands.end(), [](const auto& island) { return island.workers.size() == 1; });
     const int count = int(islands.size());
-    const auto percent = [](double share) { return QLocale().toString(100.0 * share, 'f', 0); };
+    const auto percent = [](double share) { return fixedText(100.0 * share, 0); };
     //: %1 and %2 are the lowest and highest accuracy
     return (single ? MetricCards::tr("%n alone\n(%1–%2 %)", nullptr, count)
                    : MetricCards::tr("%n parts\n(%1–%2 %)", nullptr, count))

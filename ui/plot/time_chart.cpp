@@ -6,7 +6,6 @@
 
 #include <QEvent>
 #include <QGraphicsLayout>
-#include <QLocale>
 #include <QPainter>
 #include <QPushButton>
 
@@ -372,7 +371,7 @@ void TimeChart::drawBackground(QPainter* painter, const QRectF&)
     ChartDecor decor(*painter, m_frame);
     decor.drawBackground();
     decor.drawGrid(m_fixedTicks.empty() ? m_range.ticks(ChartDecor::kMaxGridLines) : m_fixedTicks,
-                   [](double value) { return QLocale().toString(value, 'g', 6); });
+                   [](double value) { return numberText(value, 6); });
     decor.drawTimeTicks();
     for (const ReferenceLine& line : m_references) {
         decor.drawReferenceLine(line.value, referencePen(line));

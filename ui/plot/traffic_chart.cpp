@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/plot/traffic_chart.h"
 
+#include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 
 #include <gossip/metrics/traffic.h>
-
-#include <QLocale>
 
 namespace gossip::ui {
 namespace {
@@ -50,7 +49,7 @@ QString TrafficChart::emptyText() const
 }
 QString TrafficChart::valueText(double value) const
 {
-    return tr("%1 MB").arg(QLocale().toString(value, 'f', value < 10 ? 2 : 0));
+    return tr("%1 MB").arg(fixedText(value, value < 10 ? 2 : 0));
 }
 QStringList TrafficChart::labelsToReserve() const
 {

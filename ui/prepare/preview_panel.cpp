@@ -330,7 +330,7 @@ void PreviewPanel::showSpectralGap(const gossip::Scenario& scenario)
                                                  "everybody averages with all neighbours, all agree.")
                                             : tr("From 0 to 1, given by the topology. Differences halve in about %1 "
                                                  "rounds in which everybody averages with all neighbours.")
-                                                  .arg(QLocale().toString(rounds, 'f', rounds < 10.0 ? 1 : 0)));
+                                                  .arg(estimateText(rounds)));
 }
 
 }  // namespace gossip::ui

@@ -28,13 +28,19 @@ QString formatLocalizedText(const gossip::LocalizedText& message, const Translat
 {
     // Substitute with the engine's own function, which leaves a "%2" inside an argument untouched.
     gossip::LocalizedText translated{translate(message.text).toStdString(), {}};
-    for (const std::string& argument : message.arguments) {
-        const auto setting = names.find(argument);
-        translated.arguments.push_back(
-            (setting != names.end() ? settingText(setting->second, translate) : translate(argument)).toStdString());
+    const auto isSetting = [&names](const gossip::TextArgument& argument) {
+        return argument.isTranslatable && names.contains(argument.text);
+    };
+    for (const gossip::TextArgument& argument : message.arguments) {
+        if (isSetting(argument)) {
+            translated.arguments.emplace_back(settingText(names.at(argument.text), translate).toStdString());
+        } else {
+            translated.arguments.emplace_back(argument.isTranslatable ? translate(argument.text).toStdString()
+                                                                      : argument.text);
+        }
     }
     QString text = QString::fromStdString(translated.str());
-    if (message.text.starts_with("%1") && !message.arguments.empty() && names.contains(message.arguments.front())) {
+    if (message.text.starts_with("%1") && !message.arguments.empty() && isSetting(message.arguments.front())) {
         text[0] = text.at(0).toUpper();
     }
     return text;

@@ -16,9 +16,8 @@ namespace gossip::ui {
 
 using Translate = std::function<QString(const std::string&)>;  ///< Translates a single source text.
 
-/// Translates an engine message and substitutes its arguments. Arguments are translated too, as they may be engine
-/// texts such as a protocol's label. An argument that is a key of \p names is replaced by the description of that sweep
-/// setting.
+/// Translates an engine message and substitutes its arguments. Literal arguments stay as they are. A translatable
+/// argument is translated or, if it is a key of \p names, replaced by the description of that sweep setting.
 QString formatLocalizedText(const gossip::LocalizedText& message, const Translate& translate,
                             const gossip::SettingLabelMap& names = {});
 

@@ -11,7 +11,6 @@
 #include <QEvent>
 #include <QGridLayout>
 #include <QHBoxLayout>
-#include <QLocale>
 #include <QSettings>
 
 namespace gossip::ui {
@@ -160,8 +159,7 @@ void CostPanel::savePrices()
 QString CostPanel::formatMoney(double amount) const
 {
     return tr("%1 %2", "amount, currency")
-        .arg(QLocale().toString(amount, 'f', gossip::currencyDecimals(m_currency->text().toStdString())),
-             m_currency->text());
+        .arg(fixedText(amount, gossip::currencyDecimals(m_currency->text().toStdString())), m_currency->text());
 }
 
 /// Returns the cost of mistakes per 1,000 pieces, a hint on what to enter first, or an empty string if the data has

@@ -407,7 +407,7 @@ void InspectionPanel::showSelectedThreshold()
     const gossip::ProductionForecast line = *this->lineOutcome();
     m_cards[0]->display(tr("Missed defects"), countOutOfText(m_inspection->misses(point)),
                         rateWithIntervalText(m_inspection->misses(point)));
-    m_cards[1]->display(tr("To look at again"), QLocale().toString(line.rejected(), 'f', 0),
+    m_cards[1]->display(tr("To look at again"), fixedText(line.rejected(), 0),
                         tr("of 1,000 pieces;\n%1 of them defective").arg(percentText(line.precision(), 0)));
     m_cards[2]->display(tr("False alarms"), countOutOfText(m_inspection->falseAlarms(point)),
                         rateWithIntervalText(m_inspection->falseAlarms(point)));

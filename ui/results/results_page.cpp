@@ -359,7 +359,7 @@ void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)
                              : QString();
     m_cards[1]->display(goal > 0.0 ? tr("Time to %1").arg(targetAccuracyText(goal, scenario.evaluation.metric))
                                    : tr("No goal is set"),
-                        reached                            ? tr("%1 s").arg(QLocale().toString(*reached, 'f', 1))
+                        reached                            ? secondsText(*reached)
                         : summary != nullptr && goal > 0.0 ? tr("not reached")
                                                            : QStringLiteral("–"),
                         note);

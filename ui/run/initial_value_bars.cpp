@@ -10,7 +10,6 @@
 #include <QEvent>
 #include <QFontMetricsF>
 #include <QKeyEvent>
-#include <QLocale>
 #include <QPainter>
 #include <QWheelEvent>
 
@@ -109,8 +108,7 @@ void InitialValueBars::paintEvent(QPaintEvent*)
     painter.setRenderHint(QPainter::Antialiasing);
     ChartDecor decor(painter, m_frame);
     decor.drawBackground();
-    decor.drawGrid(m_range.ticks(ChartDecor::kMaxGridLines),
-                   [](double tick) { return QLocale().toString(tick, 'g', 6); });
+    decor.drawGrid(m_range.ticks(ChartDecor::kMaxGridLines), [](double tick) { return numberText(tick, 6); });
     for (int worker = 0; worker < workerCount(); ++worker) {
         paintBar(painter, worker);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/status_line.h"
 
+#include "ui/common/format.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/session/race_controller.h"
@@ -77,7 +78,7 @@ void StatusLine::changeEvent(QEvent* event)
 QString StatusLine::speedText() const
 {
     const auto& speed = m_history->newestFacts().samplesPerSecond;
-    return speed && *speed > 0.0 ? tr("%1 pictures/s").arg(QLocale().toString(*speed, 'f', 0)) : QString();
+    return speed && *speed > 0.0 ? tr("%1 pictures/s").arg(fixedText(*speed, 0)) : QString();
 }
 
 QString StatusLine::folder() const

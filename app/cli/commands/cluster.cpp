@@ -9,6 +9,7 @@
 #include "cli/scenario_file.h"
 #include "datasets/import/import.h"
 
+#include <gossip/core/format.h>
 #include <gossip/core/string_utils.h>
 #include <gossip/run_store/summary_writer.h>
 
@@ -66,7 +67,7 @@ std::string pcTable(const ClusterStatus& status)
         text += padded(pc.name, 16) + " " + padded(pcStateLabel(metrics.state).str(), 18) + padded(pc.host, 16) +
                 padded(formatCount(pc.workers.size()), 8, true);
         for (const std::uint64_t amount : {metrics.residentBytes, metrics.exchangeBytes, metrics.measuringBytes}) {
-            text += padded(pc.heardAgoS ? formatBytes(amount) : "-", 11, true);
+            text += padded(pc.heardAgoS ? formatBytes(double(amount)) : "-", 11, true);
         }
         text += "  " + (metrics.refused.empty() ? "-" : formatRejections(metrics)) + "\n";
         problems += metrics.problem.text.empty() ? "" : metrics.problem.str() + "\n";

@@ -3,6 +3,7 @@
 
 #include "cli/common/terminal_format.h"
 
+#include <gossip/core/format.h>
 #include <gossip/distributed/node_agent.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/inspection.h>
@@ -84,20 +85,17 @@ std::string inspectionText(const std::optional<Inspection>& inspection, const Co
     }
     const ProductionAssumptions& terms = arguments.line;
     const std::string& currency = arguments.prices.currency;
-    const auto money = [&](double amount) {
-        return formatDecimal(amount, currencyDecimals(currency)) + " " + currency;
-    };
+    const auto money = [&](double amount) { return formatFixed(amount, currencyDecimals(currency)) + " " + currency; };
     const ProductionForecast line = forecastProduction(inspection->test, inspection->point().test, terms);
-    std::string text = padded("Of 1,000 pieces", 16) + formatDecimal(line.defects, 1) +
-                       " defective: " + formatDecimal(line.missed, 1) + " missed, " +
-                       formatDecimal(line.rejected(), 1) + " to look at again (" + formatPercent(line.precision()) +
-                       " of them defective)\n";
+    std::string text = padded("Of 1,000 pieces", 16) + formatFixed(line.defects, 1) +
+                       " defective: " + formatFixed(line.missed, 1) + " missed, " + formatFixed(line.rejected(), 1) +
+                       " to look at again (" + formatPercent(line.precision()) + " of them defective)\n";
     if (terms.hasPrices()) {
         text += padded("Mistakes", 16) + money(line.cost) + " at threshold " +
-                formatDecimal(inspection->point().threshold, 2);
+                formatFixed(inspection->point().threshold, 2);
         if (const auto cheapest = cheapestPoint(*inspection, terms)) {
             text += "; cheapest: " + money(forecastProduction(inspection->test, cheapest->test, terms).cost) + " at " +
-                    formatDecimal(cheapest->threshold, 2);
+                    formatFixed(cheapest->threshold, 2);
         }
         text += "\n";
     }
@@ -109,11 +107,11 @@ std::string costText(const RunFiles& run, const CostEstimate& exact, const CostA
     const Prices& prices = arguments.prices;
     const CostEstimate estimate = roundedForDisplay(exact, prices.currency);
     const auto money = [&prices](double amount) {
-        return formatDecimal(amount, currencyDecimals(prices.currency)) + " " + prices.currency;
+        return formatFixed(amount, currencyDecimals(prices.currency)) + " " + prices.currency;
     };
     const auto priced = [&money](double price, double amount) { return price > 0.0 ? ": " + money(amount) : ""; };
     const auto machineTime = [](double hours) { return formatDuration(3600.0 * hours); };
-    const auto gigabytes = [](double value) { return formatBytes(std::uint64_t(std::llround(value * 1e9))); };
+    const auto gigabytes = [](double value) { return formatBytes(std::round(value * 1e9)); };
     const std::string clock = run.scenario.clock == Clock::simulated ? "virtual time" : "real time";
     std::string lines;
     const auto line = [&lines](const std::string& name, const std::string& value) {

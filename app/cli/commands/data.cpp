@@ -7,6 +7,7 @@
 #include "datasets/import/import.h"
 
 #include <gossip/core/atomic_file.h>
+#include <gossip/core/format.h>
 #include <gossip/scenario/data_path.h>
 #include <gossip/scenario/parser.h>
 

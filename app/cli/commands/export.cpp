@@ -7,6 +7,7 @@
 #include "cli/scenario_file.h"
 #include "datasets/import/import.h"
 
+#include <gossip/core/format.h>
 #include <gossip/export/run_export.h>
 #include <gossip/model_io/provenance.h>
 #include <gossip/run_store/run_files.h>

@@ -6,6 +6,7 @@
 #include "cli/scenario_file.h"
 #include "datasets/catalog/lesson_catalog.h"
 
+#include <gossip/core/format.h>
 #include <gossip/lesson/classroom.h>
 #include <gossip/report/worksheet.h>
 

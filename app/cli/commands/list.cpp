@@ -4,6 +4,7 @@
 #include "cli/common/terminal_format.h"
 #include "datasets/catalog/catalog.h"
 
+#include <gossip/core/format.h>
 #include <gossip/nn/model_catalog.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/topology/topology.h>
@@ -149,14 +150,13 @@ std::string listText(const Json& list)
                     ", default " + parameter["default"].dump() + ". " + parameter["help"].get<std::string>() + "\n";
         }
         if (entry.contains("spectral_gap")) {
-            text +=
-                padded("", 22) +
-                (entry.contains("reason") ? entry["reason"].get<std::string>()
-                                          : "Spectral gap with " + entry["workers"].dump() +
-                                                " workers: " + formatDecimal(entry["spectral_gap"].get<double>(), 4) +
-                                                ", " + entry["links"].dump() + " links; differences halve in " +
-                                                formatDecimal(entry["rounds_to_half"].get<double>(), 1) + " rounds") +
-                "\n";
+            text += padded("", 22) +
+                    (entry.contains("reason") ? entry["reason"].get<std::string>()
+                                              : "Spectral gap with " + entry["workers"].dump() +
+                                                    " workers: " + formatFixed(entry["spectral_gap"].get<double>(), 4) +
+                                                    ", " + entry["links"].dump() + " links; differences halve in " +
+                                                    formatFixed(entry["rounds_to_half"].get<double>(), 1) + " rounds") +
+                    "\n";
         }
         if (!entry.value("available", true)) {
             text += padded("", 22) + "Not on this machine. " + entry["where_to_get"].get<std::string>() + "\n";

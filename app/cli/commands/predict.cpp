@@ -7,6 +7,8 @@
 #include "cli/status_line.h"
 #include "datasets/inference/predictor.h"
 
+#include <gossip/core/format.h>
+
 #include <nlohmann/json.hpp>
 
 #include <algorithm>

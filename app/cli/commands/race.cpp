@@ -2,12 +2,12 @@
 #include "cli/commands.h"
 
 #include "cli/common/signals.h"
-#include "cli/common/terminal_format.h"
 #include "cli/poll_until_ended.h"
 #include "cli/race_report.h"
 #include "cli/scenario_file.h"
 #include "cli/status_line.h"
 
+#include <gossip/core/format.h>
 #include <gossip/experiment/race.h>
 #include <gossip/run_store/summary_writer.h>
 
@@ -51,7 +51,7 @@ private:
     }
     [[nodiscard]] std::string stateText(const RaceRun& run) const
     {
-        return formatDecimal(run.timeS, 1) + (m_scenario.clock == Clock::simulated ? " s of virtual time" : " s") +
+        return formatFixed(run.timeS, 1) + (m_scenario.clock == Clock::simulated ? " s of virtual time" : " s") +
                accuracyText(run);
     }
     [[nodiscard]] std::string accuracyText(const RaceRun& run) const
@@ -66,8 +66,8 @@ private:
         if (run.outcome == RunState::failed) {
             return run.reason.str();
         }
-        const std::string goal = run.target ? "goal after " + formatDecimal(run.target->timeS, 1) + " s"
-                                            : "goal not reached (stopped at " + formatDecimal(run.timeS, 1) + " s)";
+        const std::string goal = run.target ? "goal after " + formatFixed(run.target->timeS, 1) + " s"
+                                            : "goal not reached (stopped at " + formatFixed(run.timeS, 1) + " s)";
         return goal + accuracyText(run);
     }
     [[nodiscard]] std::string timeLeft(const std::vector<RaceRun>& runs) const

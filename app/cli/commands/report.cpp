@@ -30,6 +30,7 @@ int reportCommand(const ReportArguments& arguments)
                                                       .line = arguments.line,
                                                       .isSynthetic = datasets::isSynthetic,
                                                       .datasetLabel = datasets::labelOf,
+                                                      .areBuiltInClasses = datasets::areBuiltInClasses,
                                                       .images = std::move(*images)});
     });
 }

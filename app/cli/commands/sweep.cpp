@@ -2,12 +2,12 @@
 #include "cli/commands.h"
 
 #include "cli/common/signals.h"
-#include "cli/common/terminal_format.h"
 #include "cli/poll_until_ended.h"
 #include "cli/scenario_file.h"
 #include "cli/status_line.h"
 #include "cli/sweep_report.h"
 
+#include <gossip/core/format.h>
 #include <gossip/experiment/sweep.h>
 #include <gossip/run_store/summary_writer.h>
 
@@ -67,7 +67,7 @@ public:
         std::string line = std::to_string(now.ended) + " of " + std::to_string(now.total) + " runs";
         if (!now.active.empty()) {
             const SweepProgress::ActiveRun& first = now.active.front();
-            line += ", " + first.name + " at " + formatDecimal(100.0 * first.progress, 0) + " %";
+            line += ", " + first.name + " at " + formatFixed(100.0 * first.progress, 0) + " %";
             line += now.active.size() > 1 ? " and " + std::to_string(now.active.size() - 1) + " more" : "";
         }
         m_status.show(line + (now.secondsLeft ? ", " + formatDuration(*now.secondsLeft) + " left" : ""));
@@ -81,9 +81,9 @@ private:
         if (row.outcome == RunState::failed) {
             return "diverged";
         }
-        const std::string goal = row.timeToTargetS ? "goal after " + formatDecimal(*row.timeToTargetS, 1) + " s, " : "";
+        const std::string goal = row.timeToTargetS ? "goal after " + formatFixed(*row.timeToTargetS, 1) + " s, " : "";
         return goal + (row.testAccuracy ? "accuracy " + formatPercent(*row.testAccuracy)
-                                        : "distance " + formatDecimal(row.consensusDistance.value_or(0.0), 4));
+                                        : "distance " + formatFixed(row.consensusDistance.value_or(0.0), 4));
     }
 
     const Sweep& m_sweep;

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/common/numbers.h"
 
-#include "cli/common/terminal_format.h"
-
+#include <gossip/core/format.h>
 #include <gossip/experiment/race.h>
 
 #include <charconv>
@@ -29,10 +28,9 @@ Result<double> readNumber(const std::string& text, const OptionRange& range)
     const std::optional<double> value = parseFiniteNumber(text);
     if (!value || *value < range.minimum || *value > range.maximum ||
         (range.isInteger && *value != std::floor(*value))) {
-        return error(
-            "%1 is not allowed; allowed: " + std::string(range.isInteger ? "whole numbers" : "numbers such as 1.5") +
-                " from %2 to %3",
-            {text.empty() ? "nothing" : text, formatDecimal(range.minimum, 0), formatDecimal(range.maximum, 0)});
+        return error("%1 is not allowed; allowed: " +
+                         std::string(range.isInteger ? "whole numbers" : "numbers such as 1.5") + " from %2 to %3",
+                     {text.empty() ? "nothing" : text, formatFixed(range.minimum, 0), formatFixed(range.maximum, 0)});
     }
     return *value;
 }

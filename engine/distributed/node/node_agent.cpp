@@ -151,7 +151,7 @@ Result<DatasetProfile> profileDatasetForRun(const CommandLog& commandLog, const 
     const Result<RunSetup> setup = prepareRun(commandLog.run.scenario, std::move(dataset), 1, {},
                                               NodeShare{commandLog.shareOf(host).workers, manifest.usesUserDataset});
     if (!setup) {
-        return error(GOSSIP_TEXT("%1: %2"), {name, setup.error().str()});
+        return error(GOSSIP_TEXT("%1: %2"), {name, translatable(setup.error().str())});
     }
     DatasetProfile profile = setup->data ? profileDataset(*setup->data->dataset) : DatasetProfile();
     profile.layout =

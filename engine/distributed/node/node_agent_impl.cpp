@@ -26,7 +26,7 @@ void sanitizeRemote(std::string& payload)
 void sanitizeRemote(LocalizedText& message)
 {
     sanitizeRemote(message.text);
-    std::ranges::for_each(message.arguments, [](std::string& each) { sanitizeRemote(each); });
+    std::ranges::for_each(message.arguments, [](TextArgument& each) { sanitizeRemote(each.text); });
 }
 
 void sanitizeRemote(PcMetrics& metrics)

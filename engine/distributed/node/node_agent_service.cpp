@@ -248,7 +248,7 @@ void NodeService::notifyChanges()
                 facts.push_back({GOSSIP_TEXT("Connections or messages were refused: %1"), {why}});
             }
         } else if (pc.heardAgoS) {
-            facts.push_back({GOSSIP_TEXT("%1: %2"), {pc.name, pcStateLabel(pc.metrics.state).text}});
+            facts.push_back({GOSSIP_TEXT("%1: %2"), {pc.name, translatable(pcStateLabel(pc.metrics.state).text)}});
         }
     }
     const std::set<std::string> before = std::exchange(m_notified, {});

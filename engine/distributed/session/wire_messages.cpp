@@ -27,6 +27,8 @@ static auto fieldsOf(NodeReport& v) { return std::tie(v.node, v.state, v.suspend
 static auto fieldsOf(PcMetrics& v) { return std::tie(v.state, v.problem, v.residentBytes, v.exchangeBytes,
     v.measuringBytes, v.refused); }
 static auto fieldsOf(RestoreAll&) { return std::tie(); }
+// Only the text of an argument is sent, so every argument that is received is literal.
+static auto fieldsOf(TextArgument& v) { return std::tie(v.text); }
 static auto fieldsOf(UndoCommand& v) { return std::tie(v.number); }
 
 }  // namespace gossip

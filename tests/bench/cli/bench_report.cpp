@@ -3,6 +3,8 @@
 
 #include "cli/common/terminal_format.h"
 
+#include <gossip/core/format.h>
+
 #include <cmath>
 
 namespace gossip::cli {
@@ -17,7 +19,7 @@ std::string benchCell(const std::string& text, int width = 12)
 
 std::string millisecondsCell(double seconds)
 {
-    return benchCell(formatDecimal(seconds * 1e3, seconds < 0.01 ? 3 : 2));
+    return benchCell(formatFixed(seconds * 1e3, seconds < 0.01 ? 3 : 2));
 }
 
 /// Shows "-" for a time of 0, which means that the operation was fused into another layer.
@@ -28,12 +30,12 @@ std::string millisecondsOrDashCell(double seconds)
 
 std::string gigabytesCell(double bytesPerSecond)
 {
-    return benchCell(formatDecimal(bytesPerSecond * 1e-9, 1));
+    return benchCell(formatFixed(bytesPerSecond * 1e-9, 1));
 }
 
 std::string ratioCell(double value)
 {
-    return benchCell(std::isfinite(value) ? formatDecimal(value, 3) : "-");
+    return benchCell(std::isfinite(value) ? formatFixed(value, 3) : "-");
 }
 
 std::string stepTable(const BenchReport& report)
@@ -51,7 +53,7 @@ std::string stepTable(const BenchReport& report)
                 millisecondsCell(step.gatherS) + millisecondsCell(step.updateS) + "\n";
     }
     for (const bench::MultiplyAddRate& rate : report.multiplyAdds) {
-        text += padded(rate.vectors, 24) + "  " + formatDecimal(2e-9 * rate.perSecond, 0) +
+        text += padded(rate.vectors, 24) + "  " + formatFixed(2e-9 * rate.perSecond, 0) +
                 " GFLOP/s of multiplications with addition in registers" +
                 (&rate == &report.multiplyAdds.back() ? ": the physical limit\n" : "\n");
     }
@@ -99,7 +101,7 @@ std::string exchangeTable(const BenchReport& report)
                        benchCell("push") + benchCell("memcpy") + benchCell("ratio") + benchCell("mix") +
                        benchCell("a*x + b*y") + benchCell("ratio") + benchCell("check") + "\n";
     for (const bench::ExchangeThroughput& time : report.exchanges) {
-        text += padded(formatBytes(time.bytes), 24) + gigabytesCell(time.push) + gigabytesCell(time.copy) +
+        text += padded(formatBytes(double(time.bytes)), 24) + gigabytesCell(time.push) + gigabytesCell(time.copy) +
                 ratioCell(time.push / time.copy) + gigabytesCell(time.mix) + gigabytesCell(time.plain) +
                 ratioCell(time.mix / time.plain) + gigabytesCell(time.check) + "\n";
     }
@@ -118,10 +120,10 @@ std::string simulatorTable(const bench::SimulatorThroughput& time)
 std::string gossipText(const bench::GossipCost& cost)
 {
     return "\nGoSGD with easgd-cnn, " + std::to_string(cost.workers) + " workers\n" + padded("", 24) +
-           benchCell("p = 0") + benchCell("p = " + formatDecimal(cost.probability, 1)) + benchCell("cost") +
-           benchCell("of passes") + "\n" + padded("pictures/s", 24) + benchCell(formatDecimal(cost.isolated, 0)) +
-           benchCell(formatDecimal(cost.gossip, 0)) + benchCell(formatPercent(1.0 - cost.gossip / cost.isolated)) +
-           benchCell(formatDecimal(100.0 * cost.exchangeShare, 2) + " %") + "\n";
+           benchCell("p = 0") + benchCell("p = " + formatFixed(cost.probability, 1)) + benchCell("cost") +
+           benchCell("of passes") + "\n" + padded("pictures/s", 24) + benchCell(formatFixed(cost.isolated, 0)) +
+           benchCell(formatFixed(cost.gossip, 0)) + benchCell(formatPercent(1.0 - cost.gossip / cost.isolated)) +
+           benchCell(formatFixed(100.0 * cost.exchangeShare, 2) + " %") + "\n";
 }
 
 std::string scalingTable(const bench::ScalingReport& scaling)
@@ -132,16 +134,16 @@ std::string scalingTable(const bench::ScalingReport& scaling)
     const double one = scaling.rows.front().imagesPerSecond;
     for (const bench::ScalingRow& row : scaling.rows) {
         text += padded(std::to_string(row.workers) + (row.workers == 1 ? " worker" : " workers"), 24) +
-                benchCell(std::to_string(row.threads)) + benchCell(formatDecimal(row.imagesPerSecond, 0)) +
-                ratioCell(row.imagesPerSecond / one) + benchCell(formatDecimal(row.cores, 2)) +
-                benchCell(formatDecimal(row.stepsEach, 1)) + ratioCell(row.fairness) + "\n";
+                benchCell(std::to_string(row.threads)) + benchCell(formatFixed(row.imagesPerSecond, 0)) +
+                ratioCell(row.imagesPerSecond / one) + benchCell(formatFixed(row.cores, 2)) +
+                benchCell(formatFixed(row.stepsEach, 1)) + ratioCell(row.fairness) + "\n";
     }
     return text + padded("bare primitives, a copy on every thread", 48) + ratioCell(scaling.baselineSpeedup) + "\n";
 }
 
 std::string memoryTable(const bench::MemoryReport& memory)
 {
-    const auto size = [](std::size_t value) { return benchCell(formatBytes(value)); };
+    const auto size = [](std::size_t value) { return benchCell(formatBytes(double(value))); };
     return "\nMemory of " + memory.model + ", " + formatCount(memory.parameters) + " parameters\n" + padded("", 24) +
            benchCell("measured") + benchCell("computed") + "\n" + padded("a worker", 24) + size(memory.worker) +
            size(memory.workerComputed) + "\n" + padded("a thread's slot", 24) + size(memory.slot) +
@@ -154,7 +156,7 @@ std::string systemNoiseText(const bench::BackgroundLoad& quiet)
     const bool isQuiet = quiet.spread < 0.02 && quiet.othersCores < 0.05 && quiet.stolenShare < 0.01;
     return "\nThe machine was " + std::string(isQuiet ? "quiet" : "NOT QUIET: repeat when nothing else runs") +
            "\n  a fixed loop took " + formatPercent(quiet.spread) +
-           " longer than at best (median); other processes used " + formatDecimal(quiet.othersCores, 2) +
+           " longer than at best (median); other processes used " + formatFixed(quiet.othersCores, 2) +
            " cores; stolen " + formatPercent(quiet.stolenShare) + "; " + formatCount(quiet.switches) +
            " forced switches in " + formatDuration(quiet.seconds) + "\n";
 }

@@ -2,10 +2,10 @@
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
-#include "cli/common/terminal_format.h"
 #include "tests/bench/cli/bench_report.h"
 #include "tests/bench/engine/bench.h"
 
+#include <gossip/core/format.h>
 #include <gossip/core/process.h>
 
 #include <chrono>
@@ -25,7 +25,7 @@ public:
         const auto now = std::chrono::steady_clock::now();
         const bool isNewStage = what != m_stage;
         if (isNewStage || (m_terminal && now - m_shown >= kBenchRefreshInterval)) {
-            const std::string line = "Measuring (" + formatDecimal(100.0 * share, 0) + " %): " + what;
+            const std::string line = "Measuring (" + formatFixed(100.0 * share, 0) + " %): " + what;
             std::fputs(m_terminal ? ("\r" + line + "\x1b[K").c_str() : (line + "\n").c_str(), stderr);
             std::fflush(stderr);
             m_stage = what;

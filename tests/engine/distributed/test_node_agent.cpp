@@ -428,7 +428,7 @@ private Q_SLOTS:
         a.columns = {7, 8, 9};
         b.columns = {7, 9};
         QCOMPARE(checkCompatible("A", a, "B", b, true).error().message.arguments,
-                 (std::vector<std::string>{"A", "3", "B", "2", "2"}));
+                 (std::vector<TextArgument>{"A", "3", "B", "2", "2"}));
         Socket socket(makeZmqContext(), 0);
         QCOMPARE(
             std::get<Connection::Rejection>(Connection(socket, {}).receiveFrame("gossiplab 1.9 \x1b[", 0, {})).version,

@@ -10,8 +10,6 @@ class TestTraffic : public QObject {
 private Q_SLOTS:
     void allReduceSendsTwoChunksLessThanTwoModelsAStep();
     void modelSizeComesFromTheMessagesWhereTheDataAreUnknown();
-    void ratiosReadAsPeopleSayThem_data();
-    void ratiosReadAsPeopleSayThem();
 };
 
 void TestTraffic::allReduceSendsTwoChunksLessThanTwoModelsAStep()
@@ -29,26 +27,6 @@ void TestTraffic::modelSizeComesFromTheMessagesWhereTheDataAreUnknown()
     scenario.workload = Workload::averaging;
     scenario.dimension = 25;
     QCOMPARE(*modelBytes(scenario, nullptr, 0, 0), 100.0);
-}
-
-void TestTraffic::ratiosReadAsPeopleSayThem_data()
-{
-    QTest::addColumn<double>("ratio");
-    QTest::addColumn<QString>("text");
-    QTest::newRow("an eighteenth") << 0.0556 << "1/18";
-    QTest::newRow("about a third") << 0.3125 << "1/3.2";
-    QTest::newRow("nearly ten") << 0.1002 << "1/10";
-    QTest::newRow("hardly less") << 0.99 << "1";
-    QTest::newRow("equal") << 1.0 << "1";
-    QTest::newRow("more") << 2.41 << "2.4";
-    QTest::newRow("much more") << 12.7 << "13";
-}
-
-void TestTraffic::ratiosReadAsPeopleSayThem()
-{
-    QFETCH(double, ratio);
-    QFETCH(QString, text);
-    QCOMPARE(QString::fromStdString(formatRatio(ratio)), text);
 }
 
 QTEST_APPLESS_MAIN(TestTraffic)

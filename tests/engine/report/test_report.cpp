@@ -241,7 +241,7 @@ void TestReport::aSweepComparesItsSettings()
     QCOMPARE(document.question.str(), std::string("Which of 4 settings reaches 20 % soonest?"));
     QCOMPARE(document.keyMetrics.size(), std::size_t(3));
     // Whoever sets it in type finds what the settings are called.
-    QVERIFY(document.names.contains(document.keyMetrics[0].note.arguments.at(0)));
+    QVERIFY(document.names.contains(document.keyMetrics[0].note.arguments.at(0).text));
 
     const report::Section* settings = find(document, "The settings compared");
     const auto* figures = first<report::FigureRow>(settings);

@@ -246,7 +246,7 @@ void TestRunReader::aDamagedLineEndsItsFileAndIsSaid()
     QVERIFY(bool(read));
     QCOMPARE(read->records.size(), std::size_t(4));
     QCOMPARE(read->readWarnings.size(), std::size_t(1));
-    QCOMPARE(read->readWarnings[0].arguments, (std::vector<std::string>{"metrics.csv", "6"}));
+    QCOMPARE(read->readWarnings[0].arguments, (std::vector<TextArgument>{"metrics.csv", "6"}));
 }
 
 void TestRunReader::aFolderThatIsNoRunIsRefused()

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Reports as files: made, and read back by a program that is not ours.
+#include "datasets/catalog/catalog.h"
 #include "tests/support/report_folders.h"
 #include "ui/common/report_dialog.h"
 #include "ui/report/pagination.h"
 #include "ui/report/pdf_outline.h"
 #include "ui/report/report_file.h"
+#include "ui/report/report_language.h"
 
 #include <gossip/model_io/provenance.h>
 
@@ -79,6 +81,7 @@ private Q_SLOTS:
     void whatCannotBeWrittenIsSaid();
     void theWindowMakesOne();
     void aReportOfNumbersHasNoImages();
+    void onlyBuiltInClassNamesAreTranslated();
 };
 
 void TestReportFiles::aPdfIsReadBackInBothLanguages()
@@ -281,6 +284,37 @@ void TestReportFiles::aReportOfNumbersHasNoImages()
     dialog.generate(path);
     QTRY_VERIFY(!dialog.isBusy());
     QVERIFY2(QFile::exists(path), qPrintable(dialog.statusText()));
+}
+
+void TestReportFiles::onlyBuiltInClassNamesAreTranslated()
+{
+    const QTemporaryDir dir;
+    const auto japanesePage = [&dir](const std::string& name, const DatasetPtr& data) {
+        const std::string folder = dir.path().toStdString() + "/" + name;
+        Scenario scenario = crashing();
+        scenario.stop.seconds = 0.1;
+        (*Run::start(scenario, data, {.folder = folder, .threads = 2}))->wait();
+        report::Options options;
+        options.areBuiltInClasses = datasets::areBuiltInClasses;
+        const Result<void> written = writeReport(*report::buildReport(folder, options), folder + ".html", "ja");
+        return written ? QString::fromUtf8(contentOf(folder + ".html")) : QString();
+    };
+    const ReportLanguage japanese("ja");
+    const QString ring = japanese.text(LocalizedText{"%1", {translatable("ring")}});
+    QCOMPARE(ring, QStringLiteral("輪"));
+    QCOMPARE(japanese.text(LocalizedText{"%1", {"ring"}}), QStringLiteral("ring"));
+
+    const QString builtIn = japanesePage("built-in", stripes());
+    QVERIFY(builtIn.contains(u'>' + japanese.text(LocalizedText{"rising", {}}) + u'<'));
+    QVERIFY(!builtIn.contains(QStringLiteral(">rising<")));
+
+    // The user's class "ring" has the name of a topology, and "rising" that of a built-in class.
+    Dataset own = *stripes();
+    own.classNames[0] = "ring";
+    const QString page = japanesePage("own", std::make_shared<const Dataset>(std::move(own)));
+    QVERIFY(page.contains(QStringLiteral(">ring<")));
+    QVERIFY(page.contains(QStringLiteral(">rising<")));
+    QVERIFY(!page.contains(ring));
 }
 
 QTEST_MAIN(TestReportFiles)

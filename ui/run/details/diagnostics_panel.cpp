@@ -14,7 +14,6 @@
 #include <QEvent>
 #include <QGridLayout>
 #include <QHBoxLayout>
-#include <QLocale>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QStackedWidget>
@@ -41,13 +40,12 @@ QString contractionFactorText(std::optional<double> factor)
     if (!factor) {
         return QStringLiteral("–");
     }
-    const QString times = QLocale().toString(*factor, 'f', 4);
+    const QString times = fixedText(*factor, 4);
     if (*factor >= 1.0) {
         return DiagnosticsPanel::tr("× %1").arg(times);
     }
     const double half = gossip::halfLifeRounds(*factor);
-    return DiagnosticsPanel::tr("× %1, half in %2 rounds")
-        .arg(times, QLocale().toString(half, 'f', half < 10.0 ? 1 : 0));
+    return DiagnosticsPanel::tr("× %1, half in %2 rounds").arg(times, estimateText(half));
 }
 
 }  // namespace

@@ -4,7 +4,6 @@
 #include "ui/common/format.h"
 
 #include <QCoreApplication>
-#include <QLocale>
 
 namespace gossip::ui {
 
@@ -14,11 +13,6 @@ namespace {
 struct Why {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::Why)
 };
-
-QString stepRateText(double steps)
-{
-    return QLocale().toString(steps, 'f', steps < 10.0 ? 1 : 0);
-}
 
 /// Formats the insights about accuracies.
 QString accuracyInsightText(const Insight& insight)
@@ -80,10 +74,10 @@ QString distanceOrRateInsightText(const Insight& insight)
             .arg(at, percentText(insight.fraction, 0), before, after);
     case Insight::Kind::othersKeptPace:
         return Why::tr("%2 became slow at %1, nobody waited: the others made %3 steps a second before, %4 after.")
-            .arg(at, name, stepRateText(insight.before), stepRateText(insight.after));
+            .arg(at, name, estimateText(insight.before), estimateText(insight.after));
     default:
         return Why::tr("%2 became slow at %1 and the others with it: %3 steps a second before, %4 after.")
-            .arg(at, name, stepRateText(insight.before), stepRateText(insight.after));
+            .arg(at, name, estimateText(insight.before), estimateText(insight.after));
     }
 }
 

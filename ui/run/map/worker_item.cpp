@@ -2,6 +2,7 @@
 #include "ui/run/map/worker_item.h"
 
 #include "ui/common/confusion_model.h"
+#include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 
 #include <QFontMetricsF>
@@ -204,7 +205,7 @@ void WorkerItem::paintValue(QPainter& painter, const QColor& background) const
     const double r = m_appearance.radius;
     const double shown = std::round(100.0 * m_appearance.value) / 100.0 + 0.0;  // Adding 0.0 turns -0 into 0.
     const double size = std::abs(shown);
-    QString text = QLocale().toString(shown, 'f', size < 10.0 ? 2 : size < 99.95 ? 1 : 0);
+    QString text = fixedText(shown, size < 10.0 ? 2 : size < 99.95 ? 1 : 0);
     while (text.contains(QLocale().decimalPoint()) && (text.endsWith(u'0') || !text.back().isDigit())) {
         text.chop(1);
     }

@@ -9,7 +9,6 @@
 
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QLocale>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -207,7 +206,7 @@ void FaultStrip::refreshPlaybackRow()
     if (!m_momentS) {
         return;
     }
-    const auto seconds = [](double timeS) { return QLocale().toString(timeS, 'f', 1); };
+    const auto seconds = [](double timeS) { return fixedText(timeS, 1); };
     const bool over = m_runState != gossip::RunState::running && m_runState != gossip::RunState::paused;
     m_playbackLabel->setText(tr("Showing %1 s of %2 s").arg(seconds(*m_momentS), seconds(m_newestS)));
     m_playbackNote->setText(over                                     ? tr("The run is over; this is how it was then.")
@@ -349,7 +348,7 @@ void FaultStrip::retranslate()
                             tr("How often a worker sends its model after a step (exchange probability p)."),
                             [](double value) { return percentText(value, value > 0.0 && value < 0.01 ? 1 : 0); });
     m_latency->setTexts(tr("Latency"), tr("How long every message is on its way."),
-                        [](double value) { return tr("%1 ms").arg(QLocale().toString(value, 'f', 0)); });
+                        [](double value) { return tr("%1 ms").arg(fixedText(value, 0)); });
     m_loss->setTexts(tr("Lost messages"), tr("Share of the messages that never arrive."),
                      [](double value) { return percentText(value, 0); });
     m_toLive->setAccessibleName(tr("Back to live (End)"));

@@ -9,7 +9,6 @@
 
 #include <QFontMetricsF>
 #include <QHelpEvent>
-#include <QLocale>
 #include <QPainter>
 #include <QToolTip>
 
@@ -91,7 +90,7 @@ double tickStep(double endS)
 
 QString tickText(double seconds, double endS)
 {
-    return endS < 10.0 ? Timeline::tr("%1 s").arg(QLocale().toString(seconds, 'g', 3)) : clockText(seconds);
+    return endS < 10.0 ? Timeline::tr("%1 s").arg(numberText(seconds, 3)) : clockText(seconds);
 }
 
 }  // namespace

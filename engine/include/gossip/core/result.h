@@ -24,11 +24,32 @@
 
 namespace gossip {
 
+/// An argument of a LocalizedText. A string converts to a literal argument, which reads the same in every language, as
+/// numbers, paths and the user's names must. Use translatable() for the program's own texts.
+struct TextArgument {
+    TextArgument(std::string literal = {}) : text(std::move(literal)) {}
+    TextArgument(const char* literal) : text(literal) {}
+
+    bool operator==(const TextArgument&) const = default;
+
+    std::string text;
+    bool isTranslatable = false;
+};
+
+/// Returns an argument that is translated along with its message. \p text is an English text that is marked with
+/// GOSSIP_TEXT somewhere, such as a protocol's label; any other text is shown unchanged.
+[[nodiscard]] inline TextArgument translatable(std::string text)
+{
+    TextArgument argument(std::move(text));
+    argument.isTranslatable = true;
+    return argument;
+}
+
 /// A user-facing message, stored as an English template with the placeholders %1…%9 and their arguments.
-/// The command line prints str(); the GUI translates `text` first.
+/// The command line prints str(); the GUI translates `text` and the translatable arguments first.
 struct LocalizedText {
     std::string text;
-    std::vector<std::string> arguments;
+    std::vector<TextArgument> arguments;
 
     /// Returns the English text with the arguments substituted.
     [[nodiscard]] std::string str() const;
@@ -46,7 +67,7 @@ struct Error {
 };
 
 /// Creates an Error from a template marked with GOSSIP_TEXT and its arguments.
-[[nodiscard]] inline Error error(std::string text, std::vector<std::string> arguments = {},
+[[nodiscard]] inline Error error(std::string text, std::vector<TextArgument> arguments = {},
                                  FailureKind kind = FailureKind::other)
 {
     return Error{LocalizedText{std::move(text), std::move(arguments)}, kind};

@@ -23,7 +23,7 @@ using SettingLabel = std::vector<NamedValue>;
 /// several or if there is nothing else to show.
 SettingLabel sweepSettingLabel(const SweepPlan& plan, const SweepRun& run);
 
-/// Maps the setting names that occur as arguments in sweepFindings() to their user-facing labels.
+/// Maps the setting names that occur as translatable arguments in sweepFindings() to their user-facing labels.
 using SettingLabelMap = std::map<std::string, SettingLabel>;
 SettingLabelMap sweepSettingLabels(const SweepPlan& plan, const std::vector<SweepRow>& rows);
 

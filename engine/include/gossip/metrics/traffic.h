@@ -7,7 +7,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <string>
 
 /// Estimates of network traffic, for comparing what a run sent with what other protocols would send for the same steps.
 /// The values are computed, not measured, and are marked as such wherever they are shown.
@@ -22,8 +21,5 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
 /// Returns the bytes that ring all-reduce would send for \p steps steps, summed over all workers. Per step, a worker
 /// sends 2(M−1) chunks of 1/M of the model, each with a 64-byte header. The result is 0 for a single worker.
 double allReduceBytes(int workers, double modelBytes, std::uint64_t steps);
-
-/// Formats a ratio for display, such as "1/18", "1/3.2", "2.4" or "13". A ratio close to one yields "1".
-std::string formatRatio(double ratio);
 
 }  // namespace gossip

@@ -207,6 +207,8 @@ struct Options {
     bool (*isSynthetic)(const DatasetSpec& data) = nullptr;
     /// Set to datasets::datasetLabel(), for the same reason.
     std::string (*datasetLabel)(const DatasetSpec& data) = nullptr;
+    /// Set to datasets::areBuiltInClasses(). Only such class names are translated.
+    bool (*areBuiltInClasses)(const std::vector<std::string>& names) = nullptr;
     ImageGrid images;  ///< The result of misclassifiedImages() if the report should show them; otherwise empty.
 };
 
