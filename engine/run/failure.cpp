@@ -95,10 +95,10 @@ LocalizedText describeFailure(const Scenario& scenario, const Summary& summary)
                 {std::to_string(end.steps), formatForError(scenario.training.learningRate)}};
     case FailureKind::diskFull:
         return {GOSSIP_TEXT("The disk was full after %1 s. What the run had recorded until then is kept."),
-                {formatRounded(end.timeS, "%.1f")}};
+                {formatFixed(end.timeS, 1)}};
     case FailureKind::folder:
         return {GOSSIP_TEXT("After %1 s nothing more could be written into the run's folder."),
-                {formatRounded(end.timeS, "%.1f")}};
+                {formatFixed(end.timeS, 1)}};
     default:
         return summary.reason;
     }
