@@ -8,6 +8,7 @@
 #include "cli/shared_options.h"
 #include "datasets/catalog/lesson_catalog.h"
 
+#include <gossip/core/format.h>
 #include <gossip/lesson/classroom.h>
 #include <gossip/report/worksheet.h>
 

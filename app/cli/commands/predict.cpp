@@ -9,6 +9,7 @@
 #include "datasets/inference/predictor.h"
 
 #include <CLI/CLI.hpp>
+#include <gossip/core/format.h>
 #include <nlohmann/json.hpp>
 
 #include <algorithm>

@@ -242,7 +242,7 @@ void TestReport::aSweepComparesItsSettings()
     QCOMPARE(document.question.str(), std::string("Which of 4 settings reaches 20 % soonest?"));
     QCOMPARE(document.keyMetrics.size(), std::size_t(3));
     // The document carries the display names of the settings for the renderer.
-    QVERIFY(document.names.contains(document.keyMetrics[0].note.arguments.at(0)));
+    QVERIFY(document.names.contains(document.keyMetrics[0].note.arguments.at(0).text));
 
     const report::Section* settings = find(document, "The settings compared");
     const auto* figures = first<report::FigureRow>(settings);
