@@ -3,6 +3,8 @@
 
 #include "cli/common/terminal_format.h"
 
+#include <gossip/network/event_format.h>
+
 #include <cmath>
 #include <cstdio>
 
@@ -30,7 +32,7 @@ void RunProgressPrinter::update(const RunUpdate& update)
     m_timeLeft.update(update.status, TimeLeft::Clock::now());
     updateLatestEvaluation(update.delta.records);
     for (const Event& event : update.delta.events) {
-        if (event.fault || event.kind == "diverged" || event.kind.starts_with("pc-")) {
+        if (event.fault || event.kind == EventKind::diverged || isPcEvent(event)) {
             printEvent(event);
         }
     }
@@ -63,7 +65,7 @@ void RunProgressPrinter::updateLatestEvaluation(const std::vector<Record>& recor
 void RunProgressPrinter::printEvent(const Event& event)
 {
     const std::string detail = event.detail.empty() ? "" : " (" + event.detail + ")";
-    m_status.printLine(formatDecimal(event.timeS, 1) + " s: " + event.kind + " " + event.subject + detail);
+    m_status.printLine(formatDecimal(event.timeS, 1) + " s: " + eventKindName(event) + " " + event.subject + detail);
 }
 
 std::string RunProgressPrinter::statusText(const RunUpdate& update) const

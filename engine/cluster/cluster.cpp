@@ -2,8 +2,9 @@
 #include "cluster/cluster.h"
 
 #include "core/vector_ops.h"
-#include "network/event_format.h"
 #include "network/fault_state.h"
+
+#include <gossip/network/event_format.h>
 
 #include <cmath>
 #include <memory>
@@ -157,8 +158,8 @@ void Cluster::reject(Replica& receiver, ModelMessage&& message, ReplicaContext& 
     m_router.recordLoss(WeightLoss::rejected, message);
     ++m_nodes.rejected;
     if (receiver.rejectedFrom.insert(message.from).second) {  // Log only the first rejection per sender.
-        m_nodes.listener.onEvent(exporters::makeWorkerEvent(view.nowS(), "rejected", m_nodes.scenarioId(receiver.id),
-                                                            m_nodes.scenarioId(message.from)));
+        m_nodes.listener.onEvent(makeWorkerEvent(view.nowS(), EventKind::rejected, m_nodes.scenarioId(receiver.id),
+                                                 m_nodes.scenarioId(message.from)));
     }
     if (receiver.state == ReplicaState::running) {
         receiver.protocol->onRejected(view, std::move(message));

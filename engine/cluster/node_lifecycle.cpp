@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/node_lifecycle.h"
 
-#include "network/event_format.h"
-
+#include <gossip/network/event_format.h>
 #include <gossip/protocols/catalog.h>
 
 #include <algorithm>
@@ -64,8 +63,7 @@ ActiveFaults::Change NodeLifecycle::injectFault(const Fault& fault, double nowS,
 {
     const auto mutate = [&](ActiveFaults& all) {
         ActiveFaults::Change change = all.apply(fault, nowS);
-        m_nodes.listener.onEvent(
-            exporters::makeFaultBeginEvent(fault, nowS, change.begun.empty() ? 0 : change.begun.front()));
+        m_nodes.listener.onEvent(makeFaultBeginEvent(fault, nowS, change.begun.empty() ? 0 : change.begun.front()));
         return change;
     };
     return changeFaults(mutate, fault.kind == FaultKind::rejoin ? fault.workers : std::vector<int>(), nowS, outbox);
@@ -135,10 +133,10 @@ void NodeLifecycle::setAway(bool isAway, double nowS, Outbox& outbox)
 void NodeLifecycle::logChange(const ActiveFaults& now, const ActiveFaults::Change& change)
 {
     for (const std::uint64_t id : change.ended) {
-        m_nodes.listener.onEvent(exporters::makeFaultEndEvent(*now.find(id)));
+        m_nodes.listener.onEvent(makeFaultEndEvent(*now.find(id)));
     }
     for (const std::uint64_t id : change.begun) {
-        m_nodes.listener.onEvent(exporters::makeFaultResumeEvent(*now.find(id)));
+        m_nodes.listener.onEvent(makeFaultResumeEvent(*now.find(id)));
     }
 }
 
@@ -192,7 +190,7 @@ void NodeLifecycle::takeDown(Replica& worker, ReplicaState newState, double nowS
 void NodeLifecycle::diverge(Replica& worker, double nowS)
 {
     takeDown(worker, ReplicaState::diverged, nowS);
-    m_nodes.listener.onEvent(exporters::makeWorkerEvent(nowS, "diverged", m_nodes.scenarioId(worker.id)));
+    m_nodes.listener.onEvent(makeWorkerEvent(nowS, EventKind::diverged, m_nodes.scenarioId(worker.id)));
 }
 
 void NodeLifecycle::rejoin(Replica& worker, double nowS, Outbox& outbox)
@@ -293,8 +291,7 @@ void NodeLifecycle::finishRejoin(Replica& worker, ReplicaContext& view, std::opt
         worker.work->reset();
     }
     view.makeRunnable();
-    m_nodes.listener.onEvent(
-        exporters::makeWorkerEvent(view.nowS(), "rejoined", m_nodes.scenarioId(worker.id), helper));
+    m_nodes.listener.onEvent(makeWorkerEvent(view.nowS(), EventKind::rejoined, m_nodes.scenarioId(worker.id), helper));
 }
 
 }  // namespace gossip

@@ -3,7 +3,8 @@
 
 #include "core/vector_ops.h"
 #include "network/compression.h"
-#include "network/event_format.h"
+
+#include <gossip/network/event_format.h>
 
 #include <algorithm>
 #include <cmath>
@@ -109,7 +110,7 @@ void ReplicaContext::robustify(const ReceivedModel& received, std::span<const fl
 
 void ReplicaContext::reportContributorCount(std::uint32_t workers)
 {
-    m_nodes.listener.onEvent(exporters::makeCountedEvent(m_nowS, m_replica.id, int(workers)));
+    m_nodes.listener.onEvent(makeCountedEvent(m_nowS, m_replica.id, int(workers)));
 }
 
 void ReplicaContext::suspend()

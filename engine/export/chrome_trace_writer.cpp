@@ -9,6 +9,7 @@
 #include <gossip/core/atomic_file.h>
 #include <gossip/model_io/provenance.h>
 #include <gossip/network/active_faults.h>
+#include <gossip/network/event_format.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/run_files.h>
 
@@ -69,9 +70,10 @@ std::vector<TraceSlice> downtimes(const RunFiles& run)
             }
         }
         const int eventNode = event.worker == kServerNode ? workers : event.worker.value_or(-1);
-        if (event.kind == "diverged" && eventNode >= 0) {
+        if (event.kind == EventKind::diverged && eventNode >= 0) {
             downSince.try_emplace(eventNode, event.timeS);
-        } else if (const auto down = downSince.find(eventNode); event.kind == "rejoined" && down != downSince.end()) {
+        } else if (const auto down = downSince.find(eventNode);
+                   event.kind == EventKind::rejoined && down != downSince.end()) {
             all.push_back({down->second, event.timeS, eventNode, "is down"});
             downSince.erase(down);
         }
@@ -129,7 +131,7 @@ public:
 
     void add(const Event& event)
     {
-        const std::string name = event.kind + (event.subject == "run" ? "" : " " + event.subject);
+        const std::string name = eventKindName(event) + (event.subject == "run" ? "" : " " + event.subject);
         m_events.push_back({event.timeS, Rank::slices, 'i', 0, internName(name)});
     }
 

@@ -52,8 +52,8 @@ void CostEstimator::add(const Event& event)
 {
     m_faults.replay(event);
     const int eventNode = event.worker == kServerNode ? m_workers : event.worker.value_or(-1);
-    if (eventNode >= 0 && eventNode < int(m_isDown.size()) && event.kind != "rejected") {
-        m_isDown[std::size_t(eventNode)] = event.kind == "diverged";
+    if (eventNode >= 0 && eventNode < int(m_isDown.size()) && event.kind != EventKind::rejected) {
+        m_isDown[std::size_t(eventNode)] = event.kind == EventKind::diverged;
     }
     if (const FaultInstance* outage = m_outages.update(event)) {
         for (const int named : outage->fault.workers) {

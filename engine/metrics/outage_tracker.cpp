@@ -7,20 +7,21 @@ namespace gossip {
 
 const FaultInstance* OutageTracker::update(const Event& event)
 {
-    const bool isPartitionEvent = event.kind == "pc-cut" || event.kind == "pc-healed";
+    const bool isPartitionEvent = event.kind == EventKind::pcCut || event.kind == EventKind::pcHealed;
     const auto host = std::ranges::find(m_hosts, event.subject, &Groups::value_type::first);
     if (!isPartitionEvent && host == m_hosts.end()) {
         return nullptr;
     }
     const std::string name = isPartitionEvent ? "" : event.subject;
-    if ((event.kind == "pc-cut" || event.kind == "pc-silent") && m_ongoing.try_emplace(name, m_all.size()).second) {
+    if ((event.kind == EventKind::pcCut || event.kind == EventKind::pcSilent) &&
+        m_ongoing.try_emplace(name, m_all.size()).second) {
         Fault& fault = m_all.emplace_back().fault;
         fault.atS = event.timeS;
         fault.kind = isPartitionEvent ? FaultKind::partition : FaultKind::crash;
         fault.workers = isPartitionEvent ? std::vector<int>() : host->second;
         return &m_all.back();
     }
-    if ((event.kind == "pc-healed" || event.kind == "pc-up") && m_ongoing.contains(name)) {
+    if ((event.kind == EventKind::pcHealed || event.kind == EventKind::pcUp) && m_ongoing.contains(name)) {
         FaultInstance& ended = m_all[m_ongoing.extract(name).mapped()];
         ended.endedS = event.timeS;
         return &ended;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/network/active_faults.h>
 
+#include <gossip/spec/fault_kinds.h>
+
 #include <algorithm>
 #include <array>
 #include <functional>
@@ -27,7 +29,7 @@ bool changesLinkSettings(const Fault& fault, const NetworkSpec& spec)
 
 bool affectsLinks(FaultKind kind)
 {
-    return kind == FaultKind::link || kind == FaultKind::network;
+    return faultKindInfo(kind).target == FaultTarget::links;
 }
 
 bool containsNode(const std::vector<int>& nodes, int node)
@@ -35,10 +37,15 @@ bool containsNode(const std::vector<int>& nodes, int node)
     return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
 }
 
-/// Returns true if a worker fault affects \p node. A probability fault without workers affects all of them.
+/// Returns true for a change of a protocol setting that lists no workers.
+bool affectsAllWorkers(const Fault& fault)
+{
+    return faultKindInfo(fault.kind).target == FaultTarget::protocol && fault.workers.empty();
+}
+
 bool affectsNode(const Fault& fault, int node)
 {
-    return containsNode(fault.workers, node) || (fault.kind == FaultKind::probability && fault.workers.empty());
+    return containsNode(fault.workers, node) || affectsAllWorkers(fault);
 }
 
 /// Returns true if \p before has no visible effect while \p later is active.
@@ -47,7 +54,7 @@ bool fullyOverrides(const Fault& later, const Fault& before)
     if (later.kind != before.kind) {
         return false;
     }
-    if (later.kind == FaultKind::partition) {
+    if (faultKindInfo(later.kind).target == FaultTarget::connectivity) {
         return true;
     }
     if (affectsLinks(later.kind)) {
@@ -56,8 +63,7 @@ bool fullyOverrides(const Fault& later, const Fault& before)
                    return (later.*setting.first).has_value() || !(before.*setting.first).has_value();
                });
     }
-    const bool everybody = later.kind == FaultKind::probability && later.workers.empty();
-    return everybody ||
+    return affectsAllWorkers(later) ||
            (!before.workers.empty() && std::all_of(before.workers.begin(), before.workers.end(),
                                                    [&](int node) { return containsNode(later.workers, node); }));
 }
@@ -89,21 +95,16 @@ ActiveFaults::Change ActiveFaults::apply(const Fault& fault, double nowS)
 {
     pruneEnded();
     Change change;
-    switch (fault.kind) {
-    case FaultKind::rejoin:
-        endFor(FaultKind::crash, fault.workers, nowS, change);
-        endFor(FaultKind::corrupt, fault.workers, nowS, change);
-        break;
-    case FaultKind::heal:
-        endIf([](const Fault& other) { return other.kind == FaultKind::partition; }, nowS, change);
-        break;
-    case FaultKind::slow:
-        if (fault.factor <= 1.0) {
-            endFor(FaultKind::slow, fault.workers, nowS, change);
-            break;
+    const FaultKindInfo& info = faultKindInfo(fault.kind);
+    if (isRecovery(fault)) {
+        for (const FaultKind ended : info.ends) {
+            if (info.takes(FaultField::workers)) {
+                endFor(ended, fault.workers, nowS, change);
+            } else {
+                endIf([ended](const Fault& other) { return other.kind == ended; }, nowS, change);
+            }
         }
-        [[fallthrough]];
-    default:
+    } else {
         begin(fault, nowS, change);
     }
     refresh();
@@ -285,7 +286,7 @@ std::optional<Fault> ActiveFaults::restrictedToExistingNodes(const Fault& fault)
         std::erase_if(group, missing);
     }
     const bool named = !fault.workers.empty();
-    const bool oneLink = fault.kind == FaultKind::link && !named;
+    const bool oneLink = faultKindInfo(fault.kind).takes(FaultField::direction) && !named;
     if ((named && fitted.workers.empty()) || (oneLink && (missing(fault.from) || missing(fault.to)))) {
         return std::nullopt;
     }
@@ -401,8 +402,9 @@ void ActiveFaults::overlay(const Fault& fault)
             set(m_links[keyOf(nodeOf(fault.from), nodeOf(fault.to))], fault);
         }
         return;
-    default:
-        return;
+    case FaultKind::rejoin:
+    case FaultKind::heal:
+        return;  // Recoveries are never active.
     }
 }
 

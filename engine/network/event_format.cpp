@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "network/event_format.h"
+#include <gossip/network/event_format.h>
 
 #include "spec/enum_names.h"
 
 #include <gossip/core/string_utils.h>
+#include <gossip/spec/fault_kinds.h>
 
 #include <algorithm>
 #include <array>
@@ -12,13 +13,33 @@
 #include <string_view>
 #include <utility>
 
-namespace gossip::exporters {
+namespace gossip {
 
 namespace {
 
 constexpr int kNodeIndexLimit = 1'000'000;
 constexpr std::string_view kServerSubject = "server";
 constexpr std::string_view kNetworkSubject = "network";
+
+constexpr std::array<std::pair<EventKind, std::string_view>, 18> kEventKindNames = {
+    {{EventKind::started, "started"},
+     {EventKind::paused, "paused"},
+     {EventKind::resumed, "resumed"},
+     {EventKind::step, "step"},
+     {EventKind::replanned, "replanned"},
+     {EventKind::finished, "finished"},
+     {EventKind::stopped, "stopped"},
+     {EventKind::stalled, "stalled"},
+     {EventKind::failed, "failed"},
+     {EventKind::rejoined, "rejoined"},
+     {EventKind::diverged, "diverged"},
+     {EventKind::rejected, "rejected"},
+     {EventKind::counted, "counted"},
+     {EventKind::pcUp, "pc-up"},
+     {EventKind::pcSilent, "pc-silent"},
+     {EventKind::pcDead, "pc-dead"},
+     {EventKind::pcCut, "pc-cut"},
+     {EventKind::pcHealed, "pc-healed"}}};
 
 /// The suffixes of a fault event's kind, by phase.
 constexpr std::array<std::pair<Event::Phase, std::string_view>, 2> kPhaseSuffixes = {
@@ -46,6 +67,11 @@ std::string formatEventNumber(double value)
     return {digits.data(), written.ptr};
 }
 
+std::string nodeText(int node)
+{
+    return node == kServerNode ? std::string(kServerSubject) : std::to_string(node);
+}
+
 std::string joinNodes(const std::vector<int>& nodes)
 {
     std::string text;
@@ -70,14 +96,15 @@ void appendDetail(std::string& detail, std::string_view key, const std::string& 
 
 std::string formatFaultSettings(const Fault& fault)
 {
+    const FaultKindInfo& info = faultKindInfo(fault.kind);
     std::string detail;
-    if (fault.kind == FaultKind::slow) {
+    if (info.takes(FaultField::factor)) {
         appendDetail(detail, "factor", formatEventNumber(fault.factor));
     }
-    if (fault.kind == FaultKind::probability) {
+    if (info.takes(FaultField::probability)) {
         appendDetail(detail, "probability", formatEventNumber(fault.probability));
     }
-    if (fault.kind == FaultKind::corrupt) {
+    if (info.takes(FaultField::mode)) {
         appendDetail(detail, "mode", nameOf(fault.mode));
     }
     for (const auto& group : fault.groups) {
@@ -95,10 +122,7 @@ Event makeFaultEvent(const Fault& fault, double timeS, Event::Phase phase, std::
 {
     Event event;
     event.timeS = timeS;
-    event.kind = nameOf(fault.kind);
-    for (const auto& [each, suffix] : kPhaseSuffixes) {
-        event.kind += each == phase ? suffix : "";
-    }
+    event.kind = EventKind::fault;
     event.subject = subjectOf(fault);
     event.detail = phase == Event::Phase::ends ? "" : formatFaultSettings(fault);
     if (id > 0) {
@@ -206,24 +230,60 @@ bool readSetting(std::string_view key, std::string_view value, Event& event, Fau
     return false;
 }
 
-void parseFaultEventFields(Event& event, FaultKind kind)
+/// Returns \p event as a fault event, or nullopt if \p name is not that of a fault event or a field is malformed.
+std::optional<Event> parseFaultEvent(Event event, std::string_view name)
 {
-    Fault fault;
-    fault.kind = kind;
+    for (const auto& [phase, suffix] : kPhaseSuffixes) {
+        if (name.ends_with(suffix)) {
+            name.remove_suffix(suffix.size());
+            event.phase = phase;
+        }
+    }
+    const std::optional<FaultKind> kind = findFaultKind(name);
+    if (!kind) {
+        return std::nullopt;
+    }
+    event.kind = EventKind::fault;
+    Fault& fault = event.fault.emplace();
+    fault.kind = *kind;
     fault.atS = event.timeS;
     const bool read =
         readSubject(event.subject, fault) && forEachToken(event.detail, ';', [&](std::string_view part) {
             const std::size_t equals = std::min(part.find('='), part.size());
             return equals < part.size() && readSetting(part.substr(0, equals), part.substr(equals + 1), event, fault);
         });
-    event.fault = read ? std::optional(fault) : std::nullopt;
+    return read ? std::optional(std::move(event)) : std::nullopt;
 }
 
 }  // namespace
 
-std::string nodeText(int node)
+std::string eventKindName(const Event& event)
 {
-    return node == kServerNode ? std::string(kServerSubject) : std::to_string(node);
+    if (!event.fault) {
+        return event.kind == EventKind::unknown ? event.unknownKind : eventKindName(event.kind);
+    }
+    std::string name = faultKindInfo(event.fault->kind).name;
+    for (const auto& [phase, suffix] : kPhaseSuffixes) {
+        name += phase == event.phase ? suffix : "";
+    }
+    return name;
+}
+
+std::string eventKindName(EventKind kind)
+{
+    const auto found = std::ranges::find(kEventKindNames, kind, [](const auto& entry) { return entry.first; });
+    return std::string(found == kEventKindNames.end() ? "" : found->second);
+}
+
+EventKind parseEventKind(std::string_view name)
+{
+    const auto found = std::ranges::find(kEventKindNames, name, [](const auto& entry) { return entry.second; });
+    return found == kEventKindNames.end() ? EventKind::unknown : found->first;
+}
+
+bool isPcEvent(const Event& event)
+{
+    return eventKindName(event).starts_with("pc-");
 }
 
 Event makeFaultBeginEvent(const Fault& fault, double nowS, std::uint64_t id)
@@ -243,10 +303,10 @@ Event makeFaultResumeEvent(const FaultInstance& fault)
     return makeFaultEvent(fault.fault, fault.fault.atS, Event::Phase::resumes, fault.id, fault.continues);
 }
 
-Event makeWorkerEvent(double nowS, std::string kind, int worker, std::optional<int> from)
+Event makeWorkerEvent(double nowS, EventKind kind, int worker, std::optional<int> from)
 {
-    const std::string alone = kind == "rejoined" ? "alone" : "";
-    Event event{nowS, std::move(kind), nodeText(worker), from ? "from=" + nodeText(*from) : alone};
+    const std::string alone = kind == EventKind::rejoined ? "alone" : "";
+    Event event{nowS, kind, nodeText(worker), from ? "from=" + nodeText(*from) : alone};
     event.worker = worker;
     event.from = from;
     return event;
@@ -254,36 +314,29 @@ Event makeWorkerEvent(double nowS, std::string kind, int worker, std::optional<i
 
 Event makeCountedEvent(double nowS, int worker, int counted)
 {
-    Event event{nowS, "counted", nodeText(worker), "workers=" + std::to_string(counted)};
-    parseEventFields(event);
-    return event;
+    return parseEvent(nowS, eventKindName(EventKind::counted), nodeText(worker), "workers=" + std::to_string(counted));
 }
 
-void parseEventFields(Event& event)
+Event parseEvent(double timeS, const std::string& kind, std::string subject, std::string detail)
 {
-    if (event.kind == "counted") {
+    constexpr std::string_view kFrom = "from=";
+    Event event{timeS, parseEventKind(kind), std::move(subject), std::move(detail)};
+    if (event.kind == EventKind::counted) {
         event.worker = parseEventNode(event.subject);
         event.counted = parseEventNode(std::string_view(event.detail).substr(event.detail.find('=') + 1));
-        return;
-    }
-    constexpr std::string_view kFrom = "from=";
-    if (event.kind == "rejoined" || event.kind == "diverged" || event.kind == "rejected") {
+    } else if (event.kind == EventKind::rejoined || event.kind == EventKind::diverged ||
+               event.kind == EventKind::rejected) {
         event.worker = parseEventNode(event.subject);
         event.from = event.detail.starts_with(kFrom)
                          ? parseEventNode(std::string_view(event.detail).substr(kFrom.size()))
                          : std::nullopt;
-        return;
-    }
-    std::string_view kind = event.kind;
-    for (const auto& [phase, suffix] : kPhaseSuffixes) {
-        if (kind.ends_with(suffix)) {
-            kind.remove_suffix(suffix.size());
-            event.phase = phase;
+    } else if (event.kind == EventKind::unknown) {
+        if (std::optional<Event> faultEvent = parseFaultEvent(event, kind)) {
+            return *std::move(faultEvent);
         }
+        event.unknownKind = kind;
     }
-    if (const auto known = enumFromName<FaultKind>(std::string(kind))) {
-        parseFaultEventFields(event, *known);
-    }
+    return event;
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "network/fault_state.h"
 
+#include <gossip/spec/fault_kinds.h>
+
 #include <utility>
 
 namespace gossip {
@@ -62,7 +64,7 @@ Fault loadFault(StateReader& in, int nodes, bool hasServer)
     const int least = hasServer ? kServerNode : 0;
     Fault fault;
     fault.atS = in.number(0.0, kMaxTimeS);
-    fault.kind = FaultKind(in.integer<std::uint8_t>(0, std::uint8_t(FaultKind::probability)));
+    fault.kind = FaultKind(in.integer<std::uint8_t>(0, std::uint8_t(faultKinds().back().kind)));
     visitOptional(fault, [&](std::optional<double>& value) {
         const bool given = in.flag();
         const double number = in.number(0.0, kMaxTimeS);

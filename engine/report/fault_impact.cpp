@@ -4,6 +4,7 @@
 #include <gossip/metrics/outage_tracker.h>
 #include <gossip/network/active_faults.h>
 #include <gossip/protocols/catalog.h>
+#include <gossip/spec/fault_kinds.h>
 
 #include <algorithm>
 #include <utility>
@@ -62,7 +63,7 @@ std::vector<int> unaffectedWorkers(const Fault& fault, int workers)
     std::vector<int> others;
     for (int worker = 0; worker < workers; ++worker) {
         const bool isAffected = std::find(fault.workers.begin(), fault.workers.end(), worker) != fault.workers.end();
-        if (!isAffected || fault.kind == FaultKind::link) {
+        if (!isAffected || faultKindInfo(fault.kind).target == FaultTarget::links) {
             others.push_back(worker);
         }
     }

@@ -4,6 +4,7 @@
 #include "experiment/race_metrics.h"
 
 #include <gossip/protocols/catalog.h>
+#include <gossip/spec/fault_kinds.h>
 
 #include <algorithm>
 #include <utility>
@@ -128,38 +129,18 @@ std::string formatNodeNames(const std::vector<int>& nodes, const Scenario& scena
 
 LocalizedText faultLabel(const Fault& fault, const Scenario& scenario)
 {
-    const std::string workerNames = formatNodeNames(fault.workers, scenario);
-    switch (fault.kind) {
-    case FaultKind::crash:
-        return {GOSSIP_TEXT("Down: %1"), {workerNames}};
-    case FaultKind::slow:
-        return {GOSSIP_TEXT("Slow: %1"), {workerNames}};
-    case FaultKind::corrupt:
-        return {GOSSIP_TEXT("Sends corrupt data: %1"), {workerNames}};
-    case FaultKind::partition:
-        return {GOSSIP_TEXT("Line cut"), {}};
-    case FaultKind::probability:
-        return {GOSSIP_TEXT("Exchange after %1 of the steps"), {race::formatPercent(fault.probability)}};
-    case FaultKind::link:
-    case FaultKind::network:
-    case FaultKind::rejoin:
-    case FaultKind::heal:
-        break;
-    }
-    return {GOSSIP_TEXT("Network disturbed"), {}};
+    const FaultKindInfo& info = faultKindInfo(fault.kind);
+    return {info.texts.band,
+            {info.takes(FaultField::probability) ? race::formatPercent(fault.probability)
+                                                 : formatNodeNames(fault.workers, scenario)}};
 }
 
 ColorRole colorRoleOf(FaultKind kind)
 {
-    switch (kind) {
-    case FaultKind::crash:
-    case FaultKind::corrupt:
-        return ColorRole::failed;
-    case FaultKind::partition:
-        return ColorRole::cut;
-    default:
-        return ColorRole::slow;
-    }
+    const FaultStyle style = faultKindInfo(kind).style;
+    return style == FaultStyle::failure ? ColorRole::failed
+           : style == FaultStyle::cut   ? ColorRole::cut
+                                        : ColorRole::slow;
 }
 
 std::string clockName(const Scenario& scenario)

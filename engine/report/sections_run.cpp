@@ -9,6 +9,7 @@
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/report/dash_pattern.h>
+#include <gossip/spec/fault_kinds.h>
 
 #include <utility>
 
@@ -240,7 +241,7 @@ std::vector<FaultSpan> faultSpansOf(const RunReportData& run)
 {
     std::vector<FaultSpan> stretches;
     for (const FaultImpact& effect : run.faultImpacts) {
-        if (effect.fault.kind != FaultKind::probability) {  // A probability change is a setting, not a failure.
+        if (faultKindInfo(effect.fault.kind).target != FaultTarget::protocol) {  // A changed setting is no failure.
             stretches.push_back(
                 {faultLabel(effect.fault, run.scenario()), colorRoleOf(effect.fault.kind), effect.fromS, effect.toS});
         }

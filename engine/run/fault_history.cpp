@@ -3,6 +3,8 @@
 
 #include "network/fault_state.h"
 
+#include <gossip/spec/fault_kinds.h>
+
 #include <optional>
 
 namespace gossip {
@@ -24,7 +26,7 @@ Fault remainderOf(const FaultInstance& instance, double fromS)
 /// Returns true if the precedence between the two faults matters.
 bool faultsInteract(const Fault& a, const Fault& b)
 {
-    const auto isOfLinks = [](FaultKind kind) { return kind == FaultKind::link || kind == FaultKind::network; };
+    const auto isOfLinks = [](FaultKind kind) { return faultKindInfo(kind).target == FaultTarget::links; };
     return a.kind == b.kind || (isOfLinks(a.kind) && isOfLinks(b.kind));
 }
 

@@ -179,7 +179,7 @@ void Run::Impl::controlLoop(bool resumed)
         m_coordinator->join();
     }
     if (!resumed) {
-        logRun("started",
+        logRun(EventKind::started,
                "protocol=" + m_setup.scenario.protocol.id + ";seed=" + std::to_string(m_setup.scenario.seed));
         m_recorder.recordStart();
     }
@@ -275,12 +275,12 @@ void Run::Impl::apply(FlowCommand flow)
     switch (flow) {
     case FlowCommand::pause:
         m_scheduler->pause();
-        return logRun("paused");
+        return logRun(EventKind::paused);
     case FlowCommand::resume:
-        logRun("resumed");
+        logRun(EventKind::resumed);
         return m_scheduler->resume();
     case FlowCommand::step:
-        logRun("step");
+        logRun(EventKind::step);
         return m_scheduler->singleStep();
     case FlowCommand::stop:
         return leave();
@@ -289,7 +289,7 @@ void Run::Impl::apply(FlowCommand flow)
     }
 }
 
-void Run::Impl::logRun(const std::string& kind, const std::string& detail)
+void Run::Impl::logRun(EventKind kind, const std::string& detail)
 {
     m_updates.onEvent({m_scheduler->now(), kind, "run", detail});
 }
@@ -303,7 +303,7 @@ std::vector<Fault> Run::Impl::timeline() const
 void Run::Impl::setTimeline(std::vector<Fault> faults)
 {
     m_scheduler->setTimeline(applicableFaults(faults, m_setup.effective));
-    logRun("replanned");
+    logRun(EventKind::replanned);
     const Lock lock(m_timelineMutex);
     m_timeline = std::move(faults);
 }

@@ -62,7 +62,7 @@ struct Run::Impl {
     Result<void> writeModel(const std::string& name, ModelChoice choice, const InspectionRule& rule);
     void setOutcome(const Result<void>& recorded);
     [[nodiscard]] std::vector<std::string> classNames() const;
-    void logRun(const std::string& kind, const std::string& detail = {});
+    void logRun(EventKind kind, const std::string& detail = {});
     [[nodiscard]] Result<FlatArray> parametersOf(ModelChoice choice) const;
     [[nodiscard]] Result<exporters::TrainedModel> modelOf(ModelChoice choice, const InspectionRule& rule) const;
     [[nodiscard]] Result<Evaluation> evaluate(ModelChoice choice, const EvaluateOptions& options) const;

@@ -68,10 +68,10 @@ void Run::Impl::finalize(const Result<void>& recorded)
     m_summary.threads = m_setup.threads;
     m_summary.data = m_setup.fingerprint.str();
     setOutcome(outcome);
-    logRun(m_summary.outcome == RunState::finished  ? "finished"
-           : m_summary.outcome == RunState::stalled ? "stalled"
-           : m_summary.outcome == RunState::failed  ? "failed"
-                                                    : "stopped",
+    logRun(m_summary.outcome == RunState::finished  ? EventKind::finished
+           : m_summary.outcome == RunState::stalled ? EventKind::stalled
+           : m_summary.outcome == RunState::failed  ? EventKind::failed
+                                                    : EventKind::stopped,
            "by=" + m_summary.stoppedBy);
     if (outcome) {
         outcome = writeResults();

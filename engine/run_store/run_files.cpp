@@ -3,11 +3,11 @@
 
 #include "core/files.h"
 #include "core/folder_lock.h"
-#include "network/event_format.h"
 #include "run_store/csv_headers.h"
 #include "run_store/csv_reader.h"
 #include "run_store/summary_reader.h"
 
+#include <gossip/network/event_format.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/data_path.h>
 #include <gossip/scenario/parser.h>
@@ -108,16 +108,11 @@ std::optional<GroupRow> parseGroupRow(const std::vector<std::string>& fields, in
 std::optional<Event> parseEventRow(const std::vector<std::string>& fields)
 {
     FieldReader in(fields);
-    Event event;
-    event.timeS = in.number();
-    event.kind = in.text();
-    event.subject = in.text();
-    event.detail = in.text();
-    if (!in.isDone()) {
-        return std::nullopt;
-    }
-    exporters::parseEventFields(event);
-    return event;
+    const double timeS = in.number();
+    const std::string kind = in.text();
+    const std::string subject = in.text();
+    const std::string detail = in.text();
+    return in.isDone() ? std::optional(parseEvent(timeS, kind, subject, detail)) : std::nullopt;
 }
 
 /// Parses a sender or receiver in exchanges.csv. Older versions wrote the server as the index after the last worker.

@@ -8,6 +8,7 @@
 #include "run_store/diagnostics_csv.h"
 #include "run_store/run_log.h"
 
+#include <gossip/network/event_format.h>
 #include <gossip/run_store/summary_writer.h>
 #include <gossip/scenario/data_path.h>
 
@@ -361,7 +362,7 @@ Result<void> RunFolder::append(const Event& event)
         return *m_impl->failure;
     }
     m_impl->csv.clear();
-    m_impl->csv.field(event.timeS).field(event.kind).field(event.subject).field(event.detail).endLine();
+    m_impl->csv.field(event.timeS).field(eventKindName(event)).field(event.subject).field(event.detail).endLine();
     return m_impl->latchError(m_impl->events->append(m_impl->csv.text()));
 }
 

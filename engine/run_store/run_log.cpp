@@ -6,6 +6,7 @@
 #include "metrics/run_state_names.h"
 #include "spec/enum_names.h"
 
+#include <gossip/network/event_format.h>
 #include <gossip/nn/versions.h>
 
 #include <nlohmann/json.hpp>
@@ -52,11 +53,17 @@ void addDetail(Json& line, std::string_view detail)
     }
 }
 
+bool endsRun(EventKind kind)
+{
+    return kind == EventKind::finished || kind == EventKind::stopped || kind == EventKind::stalled ||
+           kind == EventKind::failed;
+}
+
 level_enum levelOf(const Event& event)
 {
-    return event.kind == "step"                                   ? level_enum::debug
-           : event.kind == "diverged" || event.kind == "rejected" ? level_enum::warn
-                                                                  : level_enum::info;
+    return event.kind == EventKind::step                                            ? level_enum::debug
+           : event.kind == EventKind::diverged || event.kind == EventKind::rejected ? level_enum::warn
+                                                                                    : level_enum::info;
 }
 
 }  // namespace
@@ -108,10 +115,14 @@ RunLog::~RunLog() = default;
 void RunLog::add(const Event& event)
 {
     const bool isOfRun = event.subject == "run";
-    if (isOfRun && enumFromName<RunState>(event.kind) >= RunState::finished) {
+    if (isOfRun && endsRun(event.kind)) {
         return;  // addSummary() logs the end in more detail.
     }
-    Json line{{"time_s", event.timeS}, {"what", (isOfRun ? "run." : event.fault ? "fault." : "worker.") + event.kind}};
+    Json line{{"time_s", event.timeS},
+              {"what", (isOfRun       ? "run."
+                        : event.fault ? "fault."
+                                      : "worker.") +
+                           eventKindName(event)}};
     if (!isOfRun) {
         line["subject"] = event.subject;
     }

@@ -3,7 +3,11 @@
 
 #include "spec/enum_names.h"
 
+#include <gossip/spec/fault_kinds.h>
+
 #include <algorithm>
+#include <iterator>
+#include <map>
 #include <set>
 
 namespace gossip::scenario {
@@ -13,35 +17,23 @@ namespace {
 constexpr std::size_t kMaxFaults = 10000;
 constexpr double kMaxDelayMs = 60000;
 
-/// The keys that a fault kind accepts besides `at_s` and `kind`. The first `requiredCount` of them are mandatory.
-struct FaultSchema {
-    std::vector<std::string> keys;
-    std::size_t requiredCount = 0;
-};
-
-FaultSchema faultSchemaOf(FaultKind kind)
+/// Returns the JSON keys of \p fields, in order.
+std::vector<std::string> faultKeysOf(const std::vector<FaultField>& fields)
 {
-    switch (kind) {
-    case FaultKind::crash:
-        return {{"workers", "for_s"}, 1};
-    case FaultKind::rejoin:
-        return {{"workers"}, 1};
-    case FaultKind::slow:
-        return {{"workers", "factor", "for_s"}, 2};
-    case FaultKind::partition:
-        return {{"groups", "for_s"}, 1};
-    case FaultKind::heal:
-        return {};
-    case FaultKind::link:
-        return {{"workers", "from", "to", "latency_ms", "jitter_ms", "bandwidth_mbps", "loss", "for_s"}, 0};
-    case FaultKind::network:
-        return {{"latency_ms", "jitter_ms", "bandwidth_mbps", "loss", "for_s"}, 0};
-    case FaultKind::corrupt:
-        return {{"workers", "mode", "for_s"}, 1};
-    case FaultKind::probability:
-        return {{"probability", "workers", "for_s"}, 1};
+    static const std::map<FaultField, std::vector<std::string>> kKeys{
+        {FaultField::workers, {"workers"}},
+        {FaultField::direction, {"from", "to"}},
+        {FaultField::groups, {"groups"}},
+        {FaultField::factor, {"factor"}},
+        {FaultField::linkSettings, {"latency_ms", "jitter_ms", "bandwidth_mbps", "loss"}},
+        {FaultField::probability, {"probability"}},
+        {FaultField::mode, {"mode"}},
+        {FaultField::duration, {"for_s"}}};
+    std::vector<std::string> keys;
+    for (const FaultField field : fields) {
+        std::ranges::copy(kKeys.at(field), std::back_inserter(keys));
     }
-    return {};
+    return keys;
 }
 
 /// Parses and validates one entry of the fault schedule.
@@ -99,25 +91,28 @@ bool isServerNodeJson(const Json& value)
 Result<void> FaultReader::readKindAndCheckKeys()
 {
     const Json* kindName = find("kind");
-    const std::optional<FaultKind> kind = kindName != nullptr && kindName->is_string()
-                                              ? enumFromName<FaultKind>(kindName->get<std::string>())
-                                              : std::nullopt;
+    const std::optional<FaultKind> kind =
+        kindName != nullptr && kindName->is_string() ? findFaultKind(kindName->get<std::string>()) : std::nullopt;
     if (!kind) {
-        return notAllowed(pathTo(path, "kind"), kindName == nullptr ? Json() : *kindName, allEnumNames<FaultKind>());
+        std::vector<std::string> names;
+        for (const FaultKindInfo& info : faultKinds()) {
+            names.emplace_back(info.name);
+        }
+        return notAllowed(pathTo(path, "kind"), kindName == nullptr ? Json() : *kindName, names);
     }
     fault.kind = *kind;
-    const FaultSchema schema = faultSchemaOf(*kind);
+    const FaultKindInfo& info = faultKindInfo(*kind);
     std::vector<std::string> allowed{"at_s", "kind"};
-    allowed.insert(allowed.end(), schema.keys.begin(), schema.keys.end());
+    std::ranges::copy(faultKeysOf(info.required), std::back_inserter(allowed));
+    std::ranges::copy(faultKeysOf(info.optional), std::back_inserter(allowed));
     for (const auto& [key, value] : json.items()) {
         if (std::find(allowed.begin(), allowed.end(), key) == allowed.end()) {
             return unknownKey(pathTo(path, key), key, allowed);
         }
     }
-    for (std::size_t i = 0; i < schema.requiredCount; ++i) {
-        if (find(schema.keys[i]) == nullptr) {
-            return error(GOSSIP_TEXT("%1: a fault of kind %2 needs this key"),
-                         {pathTo(path, schema.keys[i]), nameOf(*kind)});
+    for (const std::string& key : faultKeysOf(info.required)) {
+        if (find(key) == nullptr) {
+            return error(GOSSIP_TEXT("%1: a fault of kind %2 needs this key"), {pathTo(path, key), info.name});
         }
     }
     return {};
@@ -244,7 +239,7 @@ Result<void> FaultReader::readLinkValues()
     if (!fault.latencyMs && !fault.jitterMs && !fault.bandwidthMbps && !fault.loss) {
         return error(
             GOSSIP_TEXT("%1: a fault of kind %2 needs at least one of latency_ms, jitter_ms, bandwidth_mbps, loss"),
-            {path, nameOf(fault.kind)});
+            {path, faultKindInfo(fault.kind).name});
     }
     return {};
 }
@@ -273,10 +268,11 @@ Result<Fault> FaultReader::read()
                             &FaultReader::readScalarValues}) {
         GOSSIP_TRY((this->*part)());
     }
-    if (fault.kind == FaultKind::link) {
+    const FaultKindInfo& info = faultKindInfo(fault.kind);
+    if (info.takes(FaultField::direction)) {
         GOSSIP_TRY(readDirection());
     }
-    if (fault.kind == FaultKind::link || fault.kind == FaultKind::network) {
+    if (info.takes(FaultField::linkSettings)) {
         GOSSIP_TRY(readLinkValues());
     }
     return fault;
@@ -303,39 +299,35 @@ Json nodesToJson(const std::vector<int>& nodes)
 
 Json writeFault(const Fault& fault)
 {
-    const FaultSchema schema = faultSchemaOf(fault.kind);
-    const auto takes = [&](const char* key) {
-        return std::find(schema.keys.begin(), schema.keys.end(), key) != schema.keys.end();
-    };
-    Json json{{"at_s", fault.atS}, {"kind", nameOf(fault.kind)}};
+    const FaultKindInfo& info = faultKindInfo(fault.kind);
+    Json json{{"at_s", fault.atS}, {"kind", info.name}};
     // A mandatory list is written even if it is empty, so that the reader reports the error.
-    const bool needsWorkers = schema.requiredCount > 0 && schema.keys.front() == "workers";
-    if (takes("workers") && (needsWorkers || !fault.workers.empty())) {
+    if (info.takes(FaultField::workers) && (info.needs(FaultField::workers) || !fault.workers.empty())) {
         json["workers"] = nodesToJson(fault.workers);
     }
-    if (takes("from") && (fault.from != -2 || fault.to != -2)) {
+    if (info.takes(FaultField::direction) && (fault.from != -2 || fault.to != -2)) {
         json["from"] = nodeToJson(fault.from);
         json["to"] = nodeToJson(fault.to);
     }
-    if (takes("groups")) {
+    if (info.takes(FaultField::groups)) {
         json["groups"] = fault.groups;
     }
-    if (takes("factor")) {
+    if (info.takes(FaultField::factor)) {
         json["factor"] = fault.factor;
     }
-    if (takes("latency_ms")) {
+    if (info.takes(FaultField::linkSettings)) {
         writeIfPresent(json, "latency_ms", fault.latencyMs);
         writeIfPresent(json, "jitter_ms", fault.jitterMs);
         writeIfPresent(json, "bandwidth_mbps", fault.bandwidthMbps);
         writeIfPresent(json, "loss", fault.loss);
     }
-    if (takes("probability")) {
+    if (info.takes(FaultField::probability)) {
         json["probability"] = fault.probability;
     }
-    if (takes("mode")) {
+    if (info.takes(FaultField::mode)) {
         json["mode"] = nameOf(fault.mode);
     }
-    if (takes("for_s")) {
+    if (info.takes(FaultField::duration)) {
         writeIfPresent(json, "for_s", fault.forS);
     }
     return json;

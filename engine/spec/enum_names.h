@@ -105,19 +105,6 @@ struct EnumNames<Precision> {
 };
 
 template <>
-struct EnumNames<FaultKind> {
-    static constexpr std::array<std::pair<FaultKind, const char*>, 9> kAll{{{FaultKind::crash, "crash"},
-                                                                            {FaultKind::rejoin, "rejoin"},
-                                                                            {FaultKind::slow, "slow"},
-                                                                            {FaultKind::partition, "partition"},
-                                                                            {FaultKind::heal, "heal"},
-                                                                            {FaultKind::link, "link"},
-                                                                            {FaultKind::network, "network"},
-                                                                            {FaultKind::corrupt, "corrupt"},
-                                                                            {FaultKind::probability, "probability"}}};
-};
-
-template <>
 struct EnumNames<CorruptMode> {
     static constexpr std::array<std::pair<CorruptMode, const char*>, 5> kAll{{{CorruptMode::nan, "nan"},
                                                                               {CorruptMode::noise, "noise"},

@@ -3675,6 +3675,186 @@
         <translation>回線の乱れ</translation>
     </message>
     <message>
+        <source>Crash</source>
+        <translation>故障させる</translation>
+    </message>
+    <message>
+        <source>Crash %1</source>
+        <translation>%1を故障させる</translation>
+    </message>
+    <message>
+        <source>%1 down</source>
+        <translation>%1 故障</translation>
+    </message>
+    <message>
+        <source>Went down</source>
+        <translation>故障しました</translation>
+    </message>
+    <message>
+        <source>The outage is over</source>
+        <translation>故障が終わりました</translation>
+    </message>
+    <message>
+        <source>Bring back</source>
+        <translation>復帰させる</translation>
+    </message>
+    <message>
+        <source>Bring %1 back</source>
+        <translation>%1を復帰させる</translation>
+    </message>
+    <message>
+        <source>%1 back</source>
+        <translation>%1 復帰</translation>
+    </message>
+    <message>
+        <source>Told to come back</source>
+        <translation>復帰を指示しました</translation>
+    </message>
+    <message>
+        <source>Slow down</source>
+        <translation>遅くする</translation>
+    </message>
+    <message>
+        <source>Slow %1 down</source>
+        <translation>%1を遅くする</translation>
+    </message>
+    <message>
+        <source>%1 slow</source>
+        <translation>%1 低速</translation>
+    </message>
+    <message>
+        <source>Slowed down to 1/%1</source>
+        <translation>速さが1/%1になりました</translation>
+    </message>
+    <message>
+        <source>No longer slowed down</source>
+        <translation>元の速さに戻りました</translation>
+    </message>
+    <message>
+        <source>Cut the line between parts</source>
+        <translation>組の間の回線を切る</translation>
+    </message>
+    <message>
+        <source>Cut the line between the groups</source>
+        <translation>拠点の間の回線を切る</translation>
+    </message>
+    <message>
+        <source>The line was cut</source>
+        <translation>回線が切れました</translation>
+    </message>
+    <message>
+        <source>The cut is over</source>
+        <translation>回線が元に戻りました</translation>
+    </message>
+    <message>
+        <source>Restore the line</source>
+        <translation>回線を復旧</translation>
+    </message>
+    <message>
+        <source>Line joined</source>
+        <translation>回線復旧</translation>
+    </message>
+    <message>
+        <source>The line was repaired</source>
+        <translation>回線が復旧しました</translation>
+    </message>
+    <message>
+        <source>Disturb lines</source>
+        <translation>特定の回線を悪くする</translation>
+    </message>
+    <message>
+        <source>Cut the line of %1</source>
+        <translation>%1の回線を切る</translation>
+    </message>
+    <message>
+        <source>Line of %1 changed</source>
+        <translation>%1の回線を変更</translation>
+    </message>
+    <message>
+        <source>Link changed: %1</source>
+        <translation>回線（リンク）の変更：%1</translation>
+    </message>
+    <message>
+        <source>The link is as before</source>
+        <translation>回線（リンク）が元に戻りました</translation>
+    </message>
+    <message>
+        <source>Change the network</source>
+        <translation>回線の状態を変える</translation>
+    </message>
+    <message>
+        <source>Network changed</source>
+        <translation>回線を変更</translation>
+    </message>
+    <message>
+        <source>Network changed: %1</source>
+        <translation>回線の変更：%1</translation>
+    </message>
+    <message>
+        <source>The network is as before</source>
+        <translation>回線の設定が元に戻りました</translation>
+    </message>
+    <message>
+        <source>Send broken data</source>
+        <translation>壊れたデータを送る</translation>
+    </message>
+    <message>
+        <source>%1 sends broken data</source>
+        <translation>%1 壊れたデータを送信</translation>
+    </message>
+    <message>
+        <source>Sends damaged data</source>
+        <translation>壊れたデータを送っています</translation>
+    </message>
+    <message>
+        <source>No longer sends damaged data</source>
+        <translation>壊れたデータの送信が止まりました</translation>
+    </message>
+    <message>
+        <source>Change the exchange frequency</source>
+        <translation>情報交換の頻度を変える</translation>
+    </message>
+    <message>
+        <source>Exchange %1</source>
+        <translation>情報交換 %1</translation>
+    </message>
+    <message>
+        <source>Exchange frequency set to %1</source>
+        <translation>情報交換の頻度を%1にしました</translation>
+    </message>
+    <message>
+        <source>Exchange frequency as before</source>
+        <translation>情報交換の頻度が元に戻りました</translation>
+    </message>
+    <message>
+        <source>%1 at normal speed</source>
+        <translation>%1 元の速さ</translation>
+    </message>
+    <message>
+        <source>Back at normal speed</source>
+        <translation>元の速さに戻りました</translation>
+    </message>
+    <message>
+        <source>Line %1 → %2 cut</source>
+        <translation>%1→%2の回線を切断</translation>
+    </message>
+    <message>
+        <source>Line %1 → %2 changed</source>
+        <translation>%1→%2の回線を変更</translation>
+    </message>
+    <message>
+        <source>Line of %1 cut</source>
+        <translation>%1の回線を切断</translation>
+    </message>
+    <message>
+        <source>%1 sends noise</source>
+        <translation>%1が雑音を送信</translation>
+    </message>
+    <message>
+        <source>%1 learns swapped labels</source>
+        <translation>%1 が入れ替えたラベルで学習</translation>
+    </message>
+    <message>
         <source>Virtual time [s]</source>
         <translation>仮想時間［秒］</translation>
     </message>
@@ -5931,26 +6111,6 @@
         <translation>%1秒</translation>
     </message>
     <message>
-        <source>Down: %1</source>
-        <translation>故障中：%1</translation>
-    </message>
-    <message>
-        <source>Slow: %1</source>
-        <translation>低速：%1</translation>
-    </message>
-    <message>
-        <source>Sends corrupt data: %1</source>
-        <translation>壊れたデータを送信：%1</translation>
-    </message>
-    <message>
-        <source>Line cut</source>
-        <translation>回線断</translation>
-    </message>
-    <message>
-        <source>Network disturbed</source>
-        <translation>回線の乱れ</translation>
-    </message>
-    <message>
         <source>, </source>
         <comment>between names</comment>
         <translation>、</translation>
@@ -6691,46 +6851,6 @@ Hキーで復旧します。</translation>
         <translation>、</translation>
     </message>
     <message>
-        <source>Went down</source>
-        <translation>故障しました</translation>
-    </message>
-    <message>
-        <source>Told to come back</source>
-        <translation>復帰を指示しました</translation>
-    </message>
-    <message>
-        <source>Slowed down to 1/%1</source>
-        <translation>速さが1/%1になりました</translation>
-    </message>
-    <message>
-        <source>Back at normal speed</source>
-        <translation>元の速さに戻りました</translation>
-    </message>
-    <message>
-        <source>The line was cut</source>
-        <translation>回線が切れました</translation>
-    </message>
-    <message>
-        <source>The line was repaired</source>
-        <translation>回線が復旧しました</translation>
-    </message>
-    <message>
-        <source>Link changed: %1</source>
-        <translation>回線（リンク）の変更：%1</translation>
-    </message>
-    <message>
-        <source>Network changed: %1</source>
-        <translation>回線の変更：%1</translation>
-    </message>
-    <message>
-        <source>Sends damaged data</source>
-        <translation>壊れたデータを送っています</translation>
-    </message>
-    <message>
-        <source>Exchange frequency set to %1</source>
-        <translation>情報交換の頻度を%1にしました</translation>
-    </message>
-    <message>
         <source>The run started</source>
         <translation>実験を始めました</translation>
     </message>
@@ -6785,34 +6905,6 @@ Hキーで復旧します。</translation>
     <message>
         <source>The plan of faults was changed</source>
         <translation>障害の予定を変えました</translation>
-    </message>
-    <message>
-        <source>The outage is over</source>
-        <translation>故障が終わりました</translation>
-    </message>
-    <message>
-        <source>No longer slowed down</source>
-        <translation>元の速さに戻りました</translation>
-    </message>
-    <message>
-        <source>The cut is over</source>
-        <translation>回線が元に戻りました</translation>
-    </message>
-    <message>
-        <source>The link is as before</source>
-        <translation>回線（リンク）が元に戻りました</translation>
-    </message>
-    <message>
-        <source>The network is as before</source>
-        <translation>回線の設定が元に戻りました</translation>
-    </message>
-    <message>
-        <source>No longer sends damaged data</source>
-        <translation>壊れたデータの送信が止まりました</translation>
-    </message>
-    <message>
-        <source>Exchange frequency as before</source>
-        <translation>情報交換の頻度が元に戻りました</translation>
     </message>
     <message>
         <source>Workers in its average from now on: %1</source>
@@ -7018,42 +7110,6 @@ Hキーで復旧します。</translation>
     <message>
         <source>Cancel</source>
         <translation>キャンセル</translation>
-    </message>
-    <message>
-        <source>Crash</source>
-        <translation>故障させる</translation>
-    </message>
-    <message>
-        <source>Bring back</source>
-        <translation>復帰させる</translation>
-    </message>
-    <message>
-        <source>Slow down</source>
-        <translation>遅くする</translation>
-    </message>
-    <message>
-        <source>Send broken data</source>
-        <translation>壊れたデータを送る</translation>
-    </message>
-    <message>
-        <source>Cut the line between parts</source>
-        <translation>組の間の回線を切る</translation>
-    </message>
-    <message>
-        <source>Restore the line</source>
-        <translation>回線を復旧</translation>
-    </message>
-    <message>
-        <source>Disturb lines</source>
-        <translation>特定の回線を悪くする</translation>
-    </message>
-    <message>
-        <source>Change the network</source>
-        <translation>回線の状態を変える</translation>
-    </message>
-    <message>
-        <source>Change the exchange frequency</source>
-        <translation>情報交換の頻度を変える</translation>
     </message>
     <message>
         <source>What happens</source>
@@ -7303,69 +7359,6 @@ Hキーで復旧します。</translation>
 Bring it back first, or select another one.</source>
         <translation>%1は停止中です。
 先に復帰させるか、ほかの1台を選んでください。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::FaultWords</name>
-    <message>
-        <source>%1 down</source>
-        <translation>%1 故障</translation>
-    </message>
-    <message>
-        <source>%1 back</source>
-        <translation>%1 復帰</translation>
-    </message>
-    <message>
-        <source>%1 slow</source>
-        <translation>%1 低速</translation>
-    </message>
-    <message>
-        <source>%1 at normal speed</source>
-        <translation>%1 元の速さ</translation>
-    </message>
-    <message>
-        <source>Line cut</source>
-        <translation>回線断</translation>
-    </message>
-    <message>
-        <source>Line joined</source>
-        <translation>回線復旧</translation>
-    </message>
-    <message>
-        <source>Line of %1 changed</source>
-        <translation>%1の回線を変更</translation>
-    </message>
-    <message>
-        <source>Network changed</source>
-        <translation>回線を変更</translation>
-    </message>
-    <message>
-        <source>%1 sends broken data</source>
-        <translation>%1 壊れたデータを送信</translation>
-    </message>
-    <message>
-        <source>Exchange %1</source>
-        <translation>情報交換 %1</translation>
-    </message>
-    <message>
-        <source>Line of %1 cut</source>
-        <translation>%1の回線を切断</translation>
-    </message>
-    <message>
-        <source>Line %1 → %2 cut</source>
-        <translation>%1→%2の回線を切断</translation>
-    </message>
-    <message>
-        <source>Line %1 → %2 changed</source>
-        <translation>%1→%2の回線を変更</translation>
-    </message>
-    <message>
-        <source>%1 sends noise</source>
-        <translation>%1が雑音を送信</translation>
-    </message>
-    <message>
-        <source>%1 learns swapped labels</source>
-        <translation>%1 が入れ替えたラベルで学習</translation>
     </message>
 </context>
 <context>
@@ -11659,42 +11652,6 @@ What has happened stays.</source>
     <message>
         <source>Plan for %1</source>
         <translation>%1に予定</translation>
-    </message>
-    <message>
-        <source>Crash %1</source>
-        <translation>%1を故障させる</translation>
-    </message>
-    <message>
-        <source>Bring %1 back</source>
-        <translation>%1を復帰させる</translation>
-    </message>
-    <message>
-        <source>Slow %1 down</source>
-        <translation>%1を遅くする</translation>
-    </message>
-    <message>
-        <source>%1 sends broken data</source>
-        <translation>%1が壊れたデータを送る</translation>
-    </message>
-    <message>
-        <source>Cut the line of %1</source>
-        <translation>%1の回線を切る</translation>
-    </message>
-    <message>
-        <source>Cut the line between the groups</source>
-        <translation>拠点の間の回線を切る</translation>
-    </message>
-    <message>
-        <source>Restore the line</source>
-        <translation>回線を復旧</translation>
-    </message>
-    <message>
-        <source>Change the network</source>
-        <translation>回線の状態を変える</translation>
-    </message>
-    <message>
-        <source>Change the exchange frequency</source>
-        <translation>情報交換の頻度を変える</translation>
     </message>
     <message>
         <source>What has happened stays; undo plays the opposite.</source>

@@ -50,7 +50,9 @@ inline Fault randomFault(RandomStream& random, bool corrupts, bool server = fals
     case FaultKind::probability:
         fault.probability = random.uniform();
         break;
-    default:
+    case FaultKind::crash:
+    case FaultKind::rejoin:
+    case FaultKind::corrupt:
         break;
     }
     return fault;

@@ -3,6 +3,7 @@
 
 #include "tests/support/run_files.h"
 
+#include <gossip/network/event_format.h>
 #include <gossip/run/run.h>
 
 #include <algorithm>
@@ -60,7 +61,7 @@ struct Watcher {
     }
     [[nodiscard]] bool saw(const std::string& kind) const
     {
-        return std::any_of(events.begin(), events.end(), [&](const Event& e) { return e.kind == kind; });
+        return std::any_of(events.begin(), events.end(), [&](const Event& e) { return eventKindName(e) == kind; });
     }
     [[nodiscard]] std::optional<Record> newestEvaluated() const
     {

@@ -1,68 +1,39 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/fault_text.h"
 
+#include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 
-#include <QCoreApplication>
+#include <gossip/spec/fault_kinds.h>
+
 #include <QStringList>
 
 namespace gossip::ui {
 
-namespace {
-
-struct FaultWords {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::FaultWords)
-};
-
-QString workersText(const gossip::Scenario& scenario, const std::vector<int>& workers)
+QString filledFaultText(const char* text, const QStringList& arguments)
 {
-    QStringList names;
-    for (const int worker : workers) {
-        names << workerText(scenario, worker);
+    gossip::LocalizedText translated{engineText(text).toStdString(), {}};
+    for (const QString& argument : arguments) {
+        translated.arguments.push_back(argument.toStdString());
     }
-    return names.join(QStringLiteral(", "));
+    return QString::fromStdString(translated.str());
 }
-
-QString linkText(const gossip::Fault& fault, const gossip::Scenario& scenario)
-{
-    const bool cut = fault.loss && *fault.loss >= 1.0;
-    if (!fault.workers.empty()) {
-        return (cut ? FaultWords::tr("Line of %1 cut") : FaultWords::tr("Line of %1 changed"))
-            .arg(workersText(scenario, fault.workers));
-    }
-    return (cut ? FaultWords::tr("Line %1 → %2 cut") : FaultWords::tr("Line %1 → %2 changed"))
-        .arg(workerText(scenario, fault.from), workerText(scenario, fault.to));
-}
-
-}  // namespace
 
 QString faultText(const gossip::Fault& fault, const gossip::Scenario& scenario)
 {
-    using gossip::FaultKind;
-    const QString who = workersText(scenario, fault.workers);
-    switch (fault.kind) {
-    case FaultKind::crash:
-        return FaultWords::tr("%1 down").arg(who);
-    case FaultKind::rejoin:
-        return FaultWords::tr("%1 back").arg(who);
-    case FaultKind::slow:
-        return fault.factor > 1.0 ? FaultWords::tr("%1 slow").arg(who) : FaultWords::tr("%1 at normal speed").arg(who);
-    case FaultKind::partition:
-        return FaultWords::tr("Line cut");
-    case FaultKind::heal:
-        return FaultWords::tr("Line joined");
-    case FaultKind::link:
-        return linkText(fault, scenario);
-    case FaultKind::network:
-        return FaultWords::tr("Network changed");
-    case FaultKind::corrupt:
-        return fault.mode == gossip::CorruptMode::noise       ? FaultWords::tr("%1 sends noise").arg(who)
-               : fault.mode == gossip::CorruptMode::labelFlip ? FaultWords::tr("%1 learns swapped labels").arg(who)
-                                                              : FaultWords::tr("%1 sends broken data").arg(who);
-    case FaultKind::probability:
-        return FaultWords::tr("Exchange %1").arg(percentText(fault.probability, 0));
+    const gossip::FaultKindInfo& info = gossip::faultKindInfo(fault.kind);
+    const char* text = gossip::faultTextsOf(fault).mark;
+    if (info.takes(gossip::FaultField::probability)) {
+        return filledFaultText(text, {percentText(fault.probability, 0)});
     }
-    return {};
+    if (info.takes(gossip::FaultField::direction) && fault.workers.empty()) {
+        return filledFaultText(text, {workerText(scenario, fault.from), workerText(scenario, fault.to)});
+    }
+    QStringList names;
+    for (const int worker : fault.workers) {
+        names << workerText(scenario, worker);
+    }
+    return filledFaultText(text, {names.join(QStringLiteral(", "))});
 }
 
 }  // namespace gossip::ui

@@ -163,7 +163,8 @@ void LessonBar::connectWorkspace()
     });
     connect(m_lab->run(), &RunSession::updated, this, [this](const gossip::RunUpdate& update) {
         for (const gossip::Event& event : update.delta.events) {
-            m_userIntervened = m_userIntervened || event.kind == "step";  // Single-stepping makes fast workers wait.
+            // Single-stepping makes fast workers wait.
+            m_userIntervened = m_userIntervened || event.kind == gossip::EventKind::step;
         }
         if (!m_firstMetrics && !update.delta.records.empty()) {
             m_firstMetrics = update.delta.records.front().metrics;

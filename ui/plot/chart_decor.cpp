@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/plot/chart_decor.h"
 
+#include "ui/common/fault_text.h"
 #include "ui/common/theme/theme.h"
 #include "ui/plot_layout/label_layout.h"
+
+#include <gossip/spec/fault_kinds.h>
 
 #include <QFontMetricsF>
 #include <QLocale>
@@ -31,19 +34,19 @@ QColor colorWithAlpha(QColor color, double alpha)
     return color;
 }
 
-QColor faultColor(FaultKind kind)
+QColor faultColor(FaultStyle style)
 {
-    switch (kind) {
-    case FaultKind::crash:
-    case FaultKind::corrupt:
+    switch (style) {
+    case FaultStyle::failure:
         return theme().failed;
-    case FaultKind::slow:
+    case FaultStyle::slowdown:
         return theme().slow;
-    case FaultKind::partition:
+    case FaultStyle::cut:
         return theme().cut;
-    default:
-        return theme().resting;
+    case FaultStyle::neutral:
+        break;
     }
+    return theme().resting;
 }
 
 }  // namespace
@@ -150,7 +153,8 @@ void ChartDecor::drawFaults(const std::vector<FaultBand>& bands, const std::vect
 void ChartDecor::drawStrip(const ChartFaultStrip& stretch, const QString& name)
 {
     const double scale = m_frame.scale;
-    const QColor color = faultColor(stretch.kind);
+    const FaultStyle style = faultKindInfo(stretch.kind).style;
+    const QColor color = faultColor(style);
     const double left = std::max(m_frame.x(stretch.beginS), m_frame.plot.left() - 1.0);
     const double right = std::max(left + 2.0, m_frame.x(stretch.endS));
     const QRectF place(left, m_frame.plot.top() + (stretch.row - 1) * kStripHeight * scale, right - left,
@@ -158,7 +162,7 @@ void ChartDecor::drawStrip(const ChartFaultStrip& stretch, const QString& name)
     m_painter.fillRect(place, theme().panel);  // An opaque base keeps curves and grid from showing through the label.
     m_painter.fillRect(place, colorWithAlpha(color, theme().dark ? 0.30 : 0.18));
     m_painter.fillRect(QRectF(place.topLeft(), QSizeF(std::min(3.0 * scale, place.width()), place.height())), color);
-    if (stretch.kind == FaultKind::partition) {
+    if (style == FaultStyle::cut) {
         m_painter.setPen(QPen(color, 2.0 * scale, Qt::DashLine, Qt::FlatCap));
         m_painter.drawLine(place.bottomLeft(), QPointF(left, m_frame.plot.bottom()));
     } else {
@@ -333,18 +337,7 @@ double ChartDecor::labelWidth(const QString& text, double scale)
 
 QString ChartDecor::faultName(FaultKind kind, const QString& workers)
 {
-    switch (kind) {
-    case FaultKind::crash:
-        return tr("Down: %1").arg(workers);
-    case FaultKind::slow:
-        return tr("Slow: %1").arg(workers);
-    case FaultKind::corrupt:
-        return tr("Sends corrupt data: %1").arg(workers);
-    case FaultKind::partition:
-        return tr("Line cut");
-    default:
-        return tr("Network disturbed");
-    }
+    return filledFaultText(faultKindInfo(kind).texts.band, {workers});
 }
 
 }  // namespace gossip::ui

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/plot/fault_bands.h"
 
+#include <gossip/spec/fault_kinds.h>
+
 #include <algorithm>
 #include <tuple>
 
@@ -11,12 +13,11 @@ std::vector<FaultBand> faultBands(const ActiveFaults& faults, const OutageTracke
     std::vector<FaultBand> all;
     for (const FaultInstance& one : outages.combinedWith(faults)) {
         const Fault& fault = one.fault;
-        const bool ofWorkers =
-            fault.kind == FaultKind::crash || fault.kind == FaultKind::slow || fault.kind == FaultKind::corrupt;
-        if (fault.kind == FaultKind::probability) {
+        const FaultTarget target = faultKindInfo(fault.kind).target;
+        if (target == FaultTarget::protocol) {
             continue;
         }
-        for (const int worker : ofWorkers ? fault.workers : std::vector{kServerNode}) {
+        for (const int worker : target == FaultTarget::workers ? fault.workers : std::vector{kServerNode}) {
             all.push_back({fault.kind, worker, fault.atS, one.untilS()});
         }
     }

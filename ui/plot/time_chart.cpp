@@ -75,7 +75,7 @@ void TimeChart::setScenario(const gossip::Scenario& scenario)
 void TimeChart::apply(const gossip::RunUpdate& update)
 {
     for (const gossip::Event& event : update.delta.events) {
-        if (event.kind == "diverged" && event.worker) {
+        if (event.kind == gossip::EventKind::diverged && event.worker) {
             m_marks.push_back({*event.worker, event.timeS});
         }
         if (m_outages.update(event) != nullptr) {

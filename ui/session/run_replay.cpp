@@ -91,9 +91,9 @@ void RunReplay::applyEvent(const gossip::Event& event)
     if (event.fault) {
         m_activeFaults.replay(event);
         m_sharedFaults.reset();
-    } else if (event.worker && event.kind == "diverged") {
+    } else if (event.worker && event.kind == gossip::EventKind::diverged) {
         m_diverged.insert(*event.worker);
-    } else if (event.worker && event.kind == "rejoined") {
+    } else if (event.worker && event.kind == gossip::EventKind::rejoined) {
         m_diverged.erase(*event.worker);
     }
 }

@@ -102,7 +102,7 @@ void DistributedSession::join()
     m_lastFullyConnectedS = steadyS();
     for (int host = 0; host < int(m_hosts.size()); ++host) {
         if (host != m_role.host && !m_hosts[std::size_t(host)].isUp()) {
-            m_run->listener.onEvent({m_run->scheduler.now(), "pc-silent", nameOf(host), {}});
+            m_run->listener.onEvent({m_run->scheduler.now(), EventKind::pcSilent, nameOf(host), {}});
         }
     }
 }
@@ -273,7 +273,8 @@ void DistributedSession::detectPartition()
     m_lastFullyConnectedS = (there & unheard) == 0 ? steadyS() : m_lastFullyConnectedS;
     if (const bool apart = steadyS() - m_lastFullyConnectedS > spec().silentS / 2;
         std::exchange(m_isPartitioned, apart) != apart) {
-        m_run->listener.onEvent({m_run->scheduler.now(), apart ? "pc-cut" : "pc-healed", "network", {}});
+        m_run->listener.onEvent(
+            {m_run->scheduler.now(), apart ? EventKind::pcCut : EventKind::pcHealed, "network", {}});
     }
 }
 
@@ -296,8 +297,10 @@ void DistributedSession::setHostState(int hostIndex, PcState state)
     }
     m_reportedLiving.clear();
     if (isNews) {
-        m_run->listener.onEvent(
-            {m_run->scheduler.now(), "pc-" + (host.isUp() ? "up" : gossip::nameOf(state)), nameOf(hostIndex), {}});
+        const EventKind kind = host.isUp()              ? EventKind::pcUp
+                               : state == PcState::dead ? EventKind::pcDead
+                                                        : EventKind::pcSilent;
+        m_run->listener.onEvent({m_run->scheduler.now(), kind, nameOf(hostIndex), {}});
     }
 }
 

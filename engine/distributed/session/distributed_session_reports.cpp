@@ -2,7 +2,8 @@
 #include "distributed/session/distributed_session.h"
 
 #include "cluster/live_scheduler.h"
-#include "network/event_format.h"
+
+#include <gossip/network/event_format.h>
 
 #include <algorithm>
 
@@ -22,8 +23,8 @@ bool isValidMessageTime(double seconds)
 /// Returns true for the events that are forwarded to observers. Every process logs all other events itself.
 bool isWorkerEvent(const Event& event)
 {
-    return event.worker && (event.kind == "rejoined" || event.kind == "diverged" || event.kind == "rejected" ||
-                            (event.kind == "counted" && event.counted));
+    return event.worker && (event.kind == EventKind::rejoined || event.kind == EventKind::diverged ||
+                            event.kind == EventKind::rejected || (event.kind == EventKind::counted && event.counted));
 }
 
 template <class Item>
@@ -253,8 +254,8 @@ void DistributedSession::forwardToListener(const ObserverDetails& details)
     ClusterListener& listener = m_run->listener;
     const double nowS = m_run->scheduler.now();  // Use the time of arrival, so that events stay in order.
     for (const Event& event : details.events) {
-        listener.onEvent(event.counted ? exporters::makeCountedEvent(nowS, *event.worker, *event.counted)
-                                       : exporters::makeWorkerEvent(nowS, event.kind, *event.worker, event.from));
+        listener.onEvent(event.counted ? makeCountedEvent(nowS, *event.worker, *event.counted)
+                                       : makeWorkerEvent(nowS, event.kind, *event.worker, event.from));
     }
     for (const LossSample& sample : details.losses) {
         listener.onLoss(sample);

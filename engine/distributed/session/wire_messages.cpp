@@ -3,15 +3,21 @@
 
 #include "core/serialization.h"
 
+#include <gossip/network/event_format.h>
+#include <gossip/spec/fault_kinds.h>
+
 // clang-format off
 namespace gossip {
 
 static constexpr CorruptMode lastOf(CorruptMode) { return CorruptMode::labelFlip; }
-static constexpr FaultKind lastOf(FaultKind) { return FaultKind::probability; }
+static FaultKind lastOf(FaultKind) { return faultKinds().back().kind; }
 static constexpr ReplicaState lastOf(ReplicaState) { return ReplicaState::diverged; }
 static constexpr MessageStatus lastOf(MessageStatus) { return MessageStatus::rejected; }
 static constexpr FlowCommand lastOf(FlowCommand) { return FlowCommand::reached; }
 static constexpr PcState lastOf(PcState) { return PcState::refused; }
+// The kind of an event is sent by name. The receiver rejects a report that contains an unknown one.
+static void serialize(StateWriter& out, EventKind kind) { out.text(eventKindName(kind)); }
+static void deserialize(StateReader& in, EventKind& kind) { kind = parseEventKind(in.text()); }
 static auto fieldsOf(EndFaults& v) { return std::tie(v.faultIds); }
 static auto fieldsOf(Event& v) { return std::tie(v.kind, v.worker, v.from, v.counted); }
 static auto fieldsOf(ExchangeRow& v) { return std::tie(v.from, v.to, v.sent, v.delivered, v.lost, v.bytes); }

@@ -5,6 +5,7 @@
 #include "tests/support/cluster_rig.h"
 #include "tests/support/random_fault.h"
 
+#include <gossip/network/event_format.h>
 #include <gossip/protocols/catalog.h>
 
 #include <QTest>
@@ -80,7 +81,7 @@ std::vector<std::string> eventsFrom(const Listener& listener, std::size_t first)
     std::vector<std::string> texts;
     for (std::size_t i = first; i < listener.events.size(); ++i) {
         const Event& event = listener.events[i];
-        texts.push_back(std::to_string(event.timeS) + event.kind + event.subject + event.detail);
+        texts.push_back(std::to_string(event.timeS) + eventKindName(event) + event.subject + event.detail);
     }
     return texts;
 }

@@ -3,6 +3,8 @@
 #include "tests/support/cluster_rig.h"
 #include "tests/support/faults.h"
 
+#include <gossip/network/event_format.h>
+
 #include <QtTest>
 
 #include <atomic>
@@ -182,7 +184,7 @@ void TestLiveSchedule::commandsDoNotWaitForWhatIsDue()
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
     made.set_value(&live);
     QTRY_COMPARE(listener.eventsSoFar(), std::size_t(11));
-    QCOMPARE(listener.events[1].kind, std::string("crash"));
+    QCOMPARE(eventKindName(listener.events[1]), std::string("crash"));
 }
 
 void TestLiveSchedule::workersTakeTurns_data()

@@ -6,6 +6,7 @@
 #include "tests/support/simulated_rig.h"
 #include "tests/support/simulated_runs.h"
 
+#include <gossip/network/event_format.h>
 #include <gossip/scenario/parser.h>
 
 #include <QElapsedTimer>
@@ -165,7 +166,7 @@ void TestSimulated::aChangedTimelineOutlivesACheckpoint()
     run->drain(update);
     QStringList crashes;
     for (const Event& event : update.delta.events) {
-        if (event.kind == "crash") {
+        if (eventKindName(event) == "crash") {
             crashes << QStringLiteral("%1@%2").arg(QString::fromStdString(event.subject)).arg(event.timeS);
         }
     }

@@ -387,13 +387,13 @@ private Q_SLOTS:
     void outagesLastFromWhenTheyAreNoticed()
     {
         OutageTracker outages(*makeDistributedScenario(endless(), {"A", "network"}));
-        for (const Event& event : std::vector<Event>{{1, "pc-up", "A", ""},
-                                                     {2, "pc-silent", "network", ""},
-                                                     {3, "pc-cut", "network", ""},
-                                                     {4, "pc-silent", "network", ""},
-                                                     {5, "pc-dead", "network", ""},
-                                                     {6, "pc-up", "network", ""},
-                                                     {7, "pc-silent", "X", ""}}) {
+        for (const Event& event : std::vector<Event>{{1, EventKind::pcUp, "A", ""},
+                                                     {2, EventKind::pcSilent, "network", ""},
+                                                     {3, EventKind::pcCut, "network", ""},
+                                                     {4, EventKind::pcSilent, "network", ""},
+                                                     {5, EventKind::pcDead, "network", ""},
+                                                     {6, EventKind::pcUp, "network", ""},
+                                                     {7, EventKind::pcSilent, "X", ""}}) {
             outages.update(event);
         }
         const std::vector<FaultInstance> all = outages.combinedWith({});
@@ -525,8 +525,8 @@ private Q_SLOTS:
             fault.forS = 0.1;
             StatusReport detailed = Insider::report();
             detailed.balance = WeightBalance{0.5, {0.5}, 0.0, {{1, {0.1}}}};
-            detailed.details =
-                ObserverDetails{{{2, 0}}, {0, 0, 0, 0}, {{2, 0.5}}, 0, {{0.0, "rejoined", "", ""}}, {{0.0, 2}}, {{}}};
+            detailed.details = ObserverDetails{
+                {{2, 0}}, {0, 0, 0, 0}, {{2, 0.5}}, 0, {{0.0, EventKind::rejoined, "", ""}}, {{0.0, 2}}, {{}}};
             detailed.details->events.front().worker = 2;
             int rounds = 0;
             QVERIFY(rogue.until([&] {

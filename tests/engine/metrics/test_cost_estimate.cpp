@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "network/event_format.h"
 #include "tests/support/faults.h"
 
 #include <gossip/metrics/cost_estimate.h>
+#include <gossip/network/event_format.h>
 
 #include <QTest>
 
@@ -49,7 +49,7 @@ Event acts(double timeS, FaultKind kind, std::vector<int> workers = {})
     if (kind == FaultKind::partition) {
         fault.groups = {{0}};
     }
-    return exporters::makeFaultBeginEvent(fault, timeS, 0);
+    return makeFaultBeginEvent(fault, timeS, 0);
 }
 
 bool near(double a, double b)
@@ -96,10 +96,10 @@ void TestBusiness::whatStoodStillIsTheCostOfAnOutage()
     CostEstimator meter(of(4));
     meter.add(acts(901.0, FaultKind::crash, {1, 2}));
     meter.add(acts(1800.0, FaultKind::rejoin, {1, 2}));
-    meter.add(exporters::makeWorkerEvent(1801.0, "rejoined", 1));
-    meter.add(exporters::makeWorkerEvent(1801.0, "rejoined", 2));
-    meter.add(exporters::makeWorkerEvent(2000.0, "diverged", 3));
-    meter.add(exporters::makeWorkerEvent(2900.0, "rejoined", 3));
+    meter.add(makeWorkerEvent(1801.0, EventKind::rejoined, 1));
+    meter.add(makeWorkerEvent(1801.0, EventKind::rejoined, 2));
+    meter.add(makeWorkerEvent(2000.0, EventKind::diverged, 3));
+    meter.add(makeWorkerEvent(2900.0, EventKind::rejoined, 3));
     meter.add(at(3600.0, 0));
     const CostEstimate business = meter.result({60.0, 0.0, "JPY"}, nullptr);
     QVERIFY(near(business.idleMachineHours, 0.75));
@@ -126,7 +126,7 @@ void TestBusiness::whoWaitsBecauseOfAFaultStandsStillToo()
     CostEstimator meter(of(4));
     meter.add(acts(105.0, FaultKind::crash, {1}));
     meter.add(acts(205.0, FaultKind::rejoin, {1}));
-    meter.add(exporters::makeWorkerEvent(205.0, "rejoined", 1));
+    meter.add(makeWorkerEvent(205.0, EventKind::rejoined, 1));
     // All wait for worker 1, and once more from 300 on when nothing is wrong.
     for (int i = 0; i <= 40; ++i) {
         const int waited = std::clamp(i - 11, 0, 9) + std::clamp(i - 30, 0, 5);

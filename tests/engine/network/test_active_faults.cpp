@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "network/event_format.h"
 #include "tests/support/faults.h"
 #include "tests/support/random_fault.h"
 
 #include <gossip/network/active_faults.h>
+#include <gossip/network/event_format.h>
 
 #include <QTest>
 
@@ -124,19 +124,17 @@ Fault anyFault(RandomStream& random)
 /// What a run folder keeps of an event.
 Event readBack(const Event& event)
 {
-    Event read{event.timeS, event.kind, event.subject, event.detail};
-    exporters::parseEventFields(read);
-    return read;
+    return parseEvent(event.timeS, eventKindName(event), event.subject, event.detail);
 }
 
 std::vector<Event> eventsOf(const ActiveFaults& now, const ActiveFaults::Change& change)
 {
     std::vector<Event> events;
     for (const std::uint64_t id : change.ended) {
-        events.push_back(exporters::makeFaultEndEvent(*now.find(id)));
+        events.push_back(makeFaultEndEvent(*now.find(id)));
     }
     for (const std::uint64_t id : change.begun) {
-        events.push_back(exporters::makeFaultResumeEvent(*now.find(id)));
+        events.push_back(makeFaultResumeEvent(*now.find(id)));
     }
     return events;
 }
@@ -362,8 +360,7 @@ private Q_SLOTS:
                 if (what < 6) {
                     const Fault fault = anyFault(random);
                     last = all.apply(fault, nowS);
-                    events.push_back(
-                        exporters::makeFaultBeginEvent(fault, nowS, last.begun.empty() ? 0 : last.begun.front()));
+                    events.push_back(makeFaultBeginEvent(fault, nowS, last.begun.empty() ? 0 : last.begun.front()));
                 } else {
                     last = what == 6 ? all.undo(last, nowS) : all.endAll(nowS);
                     const std::vector<Event> told = eventsOf(all, last);
@@ -381,7 +378,7 @@ private Q_SLOTS:
     {
         ActiveFaults read(eight(), false);
         const auto take = [&](double timeS, const char* kind, const char* subject, const char* detail) {
-            read.replay(readBack({timeS, kind, subject, detail}));
+            read.replay(parseEvent(timeS, kind, subject, detail));
         };
         take(1.0, "slow", "0 2", "factor=4;for_s=1.5");
         take(1.2, "partition", "network", "group=0 1;group=2 3;for_s=1");
@@ -406,7 +403,7 @@ private Q_SLOTS:
                                                      {"link", "server>2", "loss=1"},
                                                      {"partition", "network", "group=77"},
                                                      {"slow", "3", "factor=nan"}}) {
-            read.replay(readBack({1.0, kind, subject, detail}));
+            read.replay(parseEvent(1.0, kind, subject, detail));
         }
         QVERIFY(!read.isPartitioned());
         QVERIFY(!read.hasLinkFaults());

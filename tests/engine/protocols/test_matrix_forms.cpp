@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/matrix_forms.h"
 
+#include <gossip/network/event_format.h>
+
 #include <QTest>
 
 using namespace gossip;
@@ -293,8 +295,9 @@ void TestProtocolForms::serverMayCrash()
     QVERIFY(rig.cluster.isAlive(*rig.cluster.server()));
     QCOMPARE(rig.cluster.islands().size(), std::size_t(1));
     QVERIFY(rig.cluster.network().totals().delivered > before + 100);
-    QVERIFY(std::any_of(rig.listener.events.begin(), rig.listener.events.end(),
-                        [](const Event& event) { return event.kind == "crash" && event.subject == "server"; }));
+    QVERIFY(std::any_of(rig.listener.events.begin(), rig.listener.events.end(), [](const Event& event) {
+        return eventKindName(event) == "crash" && event.subject == "server";
+    }));
 }
 
 QTEST_GUILESS_MAIN(TestProtocolForms)

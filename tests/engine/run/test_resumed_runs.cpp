@@ -200,7 +200,7 @@ void TestResumedRuns::whoeverWatchesSeesOneRun()
         QCOMPARE(update.delta.records[i].workers.size(), std::size_t(5));
     }
     QCOMPARE(qsizetype(update.delta.events.size()), contentOf(folder() + "/events.csv").count('\n') - 1);
-    QCOMPARE(update.delta.events.front().kind, std::string("started"));
+    QCOMPARE(update.delta.events.front().kind, EventKind::started);
     QVERIFY(update.delta.events[1].fault.has_value());
 }
 

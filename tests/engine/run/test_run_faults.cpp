@@ -3,6 +3,7 @@
 #include "tests/support/faults.h"
 #include "tests/support/watched_run.h"
 
+#include <gossip/network/event_format.h>
 #include <gossip/scenario/parser.h>
 
 #include <QTest>
@@ -43,8 +44,8 @@ void TestRunFaults::aCrashStopsNobodyAndARejoinerTakesAPeersParameters()
     QCOMPARE(watcher.update.status.workers[1].steps, stepsOfCrashed);
     run->post(faultOf(FaultKind::rejoin, {1}));
     QVERIFY(watcher.until([&] { return watcher.update.status.workers[1].steps > stepsOfCrashed; }));
-    const auto rejoined =
-        std::find_if(watcher.events.begin(), watcher.events.end(), [](const Event& e) { return e.kind == "rejoined"; });
+    const auto rejoined = std::find_if(watcher.events.begin(), watcher.events.end(),
+                                       [](const Event& e) { return e.kind == EventKind::rejoined; });
     QVERIFY(rejoined != watcher.events.end());
     QVERIFY2(rejoined->detail.starts_with("from="), rejoined->detail.c_str());
 }
@@ -112,8 +113,8 @@ void TestRunFaults::timelineActsAtItsTimes()
     Watcher watcher(*run);
     watcher.until([] { return true; });
     const auto timeOf = [&](const std::string& kind) {
-        const auto found =
-            std::find_if(watcher.events.begin(), watcher.events.end(), [&](const Event& e) { return e.kind == kind; });
+        const auto found = std::find_if(watcher.events.begin(), watcher.events.end(),
+                                        [&](const Event& e) { return eventKindName(e) == kind; });
         return found == watcher.events.end() ? -1.0 : found->timeS;
     };
     // Never before its time; how long after is the machine's affair.

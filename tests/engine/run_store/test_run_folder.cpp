@@ -3,6 +3,7 @@
 #include "run_store/csv_headers.h"
 #include "run_store/run_folder.h"
 
+#include <gossip/network/event_format.h>
 #include <gossip/run_store/summary_writer.h>
 #include <gossip/scenario/parser.h>
 
@@ -208,8 +209,8 @@ void TestRunFolder::textWithCommasQuotesAndLineBreaksReadsBack()
 {
     const auto folder = create();
     QVERIFY(folder);
-    QVERIFY(folder->append(Event{1.5, "slow", "3", "factor=2,by=\"person\"\nline", {}}));
-    QVERIFY(folder->append(Event{2.0, "crash", "工場", "", {}}));
+    QVERIFY(folder->append(parseEvent(1.5, "slow", "3", "factor=2,by=\"person\"\nline")));
+    QVERIFY(folder->append(parseEvent(2.0, "crash", "工場", "")));
     QVERIFY(folder->append(someRecord()));
     const auto events = readCsv(content("events.csv"));
     QCOMPARE(events.size(), 3);
@@ -305,7 +306,7 @@ void TestRunFolder::killedWriterLeavesWholeLinesButForTheLast()
         if (child == 0) {
             const auto folder = create();
             for (;;) {
-                if (!folder || !folder->append(someRecord()) || !folder->append(Event{0.5, "crash", "1", "a,b", {}})) {
+                if (!folder || !folder->append(someRecord()) || !folder->append(parseEvent(0.5, "crash", "1", "a,b"))) {
                     _exit(1);
                 }
             }

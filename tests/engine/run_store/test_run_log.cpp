@@ -2,6 +2,8 @@
 #include "run_store/run_log.h"
 #include "tests/support/file_size_limit.h"
 
+#include <gossip/network/event_format.h>
+
 #include <QtTest>
 #include <nlohmann/json.hpp>
 
@@ -47,18 +49,16 @@ private:
 void TestRunLog::everyLineTellsWhenWhatAndTheNumbers()
 {
     const auto log = open(LogLevel::debug);
-    log->add(Event{0.0, "started", "run", "protocol=gosgd;seed=7"});
-    Event cut{1.5, "partition", "", "group=0 1;group=2 3;id=4"};
-    cut.fault = Fault();
-    log->add(cut);
-    log->add(Event{2.0, "diverged", "3", ""});
+    log->add(Event{0.0, EventKind::started, "run", "protocol=gosgd;seed=7"});
+    log->add(parseEvent(1.5, "partition", "", "group=0 1;group=2 3;id=4"));
+    log->add(Event{2.0, EventKind::diverged, "3", ""});
     MetricsRow row;
     row.timeS = 2.5;
     log->add(row);  // nothing was evaluated
     row.testAccuracy = 0.75;
     row.testLoss = std::numeric_limits<double>::quiet_NaN();
     log->add(row);
-    log->add(Event{3.0, "failed", "run", "by=divergence"});  // the end is told once
+    log->add(Event{3.0, EventKind::failed, "run", "by=divergence"});  // the end is told once
     Summary summary;
     summary.outcome = RunState::failed;
     summary.failure = FailureKind::diverged;
@@ -93,7 +93,7 @@ void TestRunLog::everyLineTellsWhenWhatAndTheNumbers()
 void TestRunLog::anyTextIsOneLineOfJson()
 {
     const std::string odd = "{} %v \"quoted\"\n\\ \xff 工場";
-    open()->add(Event{0.0, odd, "run", "key=" + odd});
+    open()->add(parseEvent(0.0, odd, "run", "key=" + odd));
     QCOMPARE(lines().size(), std::size_t(2));
     QVERIFY(lines()[1].at("key").get<std::string>().starts_with("{} %v \"quoted\"\n\\ "));
 }
@@ -117,8 +117,8 @@ void TestRunLog::theLevelDecidesWhatIsTold()
     MetricsRow row;
     row.testAccuracy = 0.5;
     log->add(row);
-    log->add(Event{0.0, "paused", "run", ""});
-    log->add(Event{0.0, "rejected", "1", "from=2"});
+    log->add(Event{0.0, EventKind::paused, "run", ""});
+    log->add(Event{0.0, EventKind::rejected, "1", "from=2"});
     Summary summary;
     summary.outcome = RunState::failed;
     log->addSummary(summary);
@@ -144,7 +144,7 @@ void TestRunLog::itsFilesAreBoundedAndTheNewestStays()
     const std::string detail = "text=" + std::string(10'000, 'x');
     const auto log = open();
     for (int i = 0; i < kLines; ++i) {
-        log->add(Event{double(i), "paused", "run", detail});
+        log->add(Event{double(i), EventKind::paused, "run", detail});
     }
     const QStringList files = QDir(m_folder->path()).entryList(QDir::Files, QDir::Name);
     QCOMPARE(files, (QStringList{QStringLiteral("log.1.jsonl"), QStringLiteral("log.jsonl")}));
@@ -162,7 +162,7 @@ void TestRunLog::withoutRoomNothingIsToldAndNothingHappens()
     {
         const test::FileSizeLimit full(rlim_t(QFileInfo(m_folder->filePath(QStringLiteral("log.jsonl"))).size()));
         for (int i = 0; i < 100; ++i) {
-            log->add(Event{0.0, "paused", "run", std::string(1000, 'x')});
+            log->add(Event{0.0, EventKind::paused, "run", std::string(1000, 'x')});
         }
     }
     QCOMPARE(lines().size(), before);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
-#include "network/event_format.h"
 #include "run_store/csv_headers.h"
 #include "tests/support/run_files.h"
 
+#include <gossip/network/event_format.h>
 #include <gossip/run_store/run_files.h>
 #include <gossip/scenario/parser.h>
 
@@ -201,9 +201,10 @@ void TestRunReader::eventsTellTheirFaultsAgain()
         const Event& a = both.events[i];
         const Event& b = read->events[i];
         QCOMPARE(b.kind, a.kind);
+        QCOMPARE(eventKindName(b), eventKindName(a));
         QCOMPARE(b.timeS, a.timeS);
         QCOMPARE(b.detail, a.detail);
-        QVERIFY2(a.fault.has_value() == b.fault.has_value(), a.kind.c_str());
+        QVERIFY2(a.fault.has_value() == b.fault.has_value(), eventKindName(a).c_str());
         if (!a.fault) {
             continue;
         }
@@ -214,7 +215,7 @@ void TestRunReader::eventsTellTheirFaultsAgain()
             QCOMPARE(b.fault->kind, a.fault->kind);
             QCOMPARE(b.fault->workers, a.fault->workers);
         } else {
-            QVERIFY2(sameFault(*b.fault, *a.fault), (a.kind + " " + a.subject + " " + a.detail).c_str());
+            QVERIFY2(sameFault(*b.fault, *a.fault), (eventKindName(a) + " " + a.subject + " " + a.detail).c_str());
         }
     }
     QVERIFY(faults >= 9);
@@ -299,9 +300,7 @@ void TestRunReader::ofVeryLongRunsEvaluationsAreKept()
 void TestRunReader::textsThatNoRunWritesAreNoFaults()
 {
     const auto fault = [](const char* kind, const char* subject, const char* detail) {
-        Event event{1.0, kind, subject, detail};
-        exporters::parseEventFields(event);
-        return event.fault;
+        return parseEvent(1.0, kind, subject, detail).fault;
     };
     QVERIFY(fault("crash", "3", "").has_value());
     QVERIFY(fault("link", "server>2", "latency_ms=5").has_value());

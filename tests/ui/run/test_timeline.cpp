@@ -10,6 +10,7 @@
 #include "ui/session/workspace.h"
 
 #include <gossip/scenario/parser.h>
+#include <gossip/spec/fault_kinds.h>
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -221,7 +222,7 @@ void TestTimeline::everyKindIsPlannedByTheMenu()
         QVERIFY2(checkScenario(with), qPrintable(offers[i]->text()));
         QVERIFY(plan[1].workers.empty() || plan[1].workers == std::vector<int>{6});
     }
-    QCOMPARE(seen.size(), std::size_t(9));
+    QCOMPARE(seen.size(), gossip::faultKinds().size());
 }
 
 void TestTimeline::aClickOnTheLineOffersThePlan()
@@ -266,7 +267,7 @@ void TestTimeline::whatIsToComeIsEditedWhileARunGoesOn()
     timeline.setScenario(scenario);
     timeline.setEditable(Timeline::Editable::pending);
     RunUpdate update = fake::updateAt(scenario, 40.0);
-    update.delta.events = {fake::eventOf(20.0, scenario.faults[0], "crash")};
+    update.delta.events = {fake::eventOf(20.0, scenario.faults[0])};
     timeline.apply(update);
     QSignalSpy spy(&timeline, &Timeline::planEdited);
     QSignalSpy hints(&timeline, &Timeline::hintRequested);
@@ -320,7 +321,7 @@ void TestTimeline::anEntryThatActsWhileItIsDraggedHasHappened()
     QCOMPARE(timeline.marks().size(), std::size_t(1));  // the crash at 20 s never came: nobody told of it
     QVERIFY(timeline.marks()[0].fault.atS > 70.0);
     update = fake::updateAt(scenario, 50.1);
-    update.delta.events = {fake::eventOf(50.0, scenario.faults[1], "slow")};
+    update.delta.events = {fake::eventOf(50.0, scenario.faults[1])};
     timeline.apply(update);
     QTest::mouseRelease(&timeline, Qt::LeftButton, {}, signOf(timeline, 80));
     QVERIFY(spy.isEmpty());
@@ -377,8 +378,8 @@ void TestTimeline::whatHappenedBecomesThePlanWithTheFirstEdit()
     timeline.setScenario(scenario);
     timeline.setEditable(Timeline::Editable::pending);
     RunUpdate update = fake::updateAt(scenario, 40.0);
-    update.delta.events = {fake::eventOf(20.0, scenario.faults[0], "crash"),
-                           fake::eventOf(35.0, fake::cutBetweenSites(scenario), "partition")};
+    update.delta.events = {fake::eventOf(20.0, scenario.faults[0]),
+                           fake::eventOf(35.0, fake::cutBetweenSites(scenario))};
     timeline.apply(update);
     QCOMPARE(timeline.marks().size(), std::size_t(3));
     QVERIFY(timeline.marks()[0].past);

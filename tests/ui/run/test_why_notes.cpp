@@ -61,7 +61,7 @@ public:
             gossip::fake::cutOff(update, m_scenario, is.ownA, is.ownB);
         }
         for (const gossip::Fault& fault : faults) {  // a moment after the record
-            update.delta.events.push_back(gossip::fake::eventOf(m_timeS + 0.1, fault, "fault"));
+            update.delta.events.push_back(gossip::fake::eventOf(m_timeS + 0.1, fault));
         }
         for (const Insight& note : m_finder.apply(update)) {
             m_notes.push_back(note);

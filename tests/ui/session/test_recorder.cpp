@@ -110,8 +110,7 @@ void TestRecorder::aMomentHasWhatWasKnownThenAndNothingLater()
     for (int i = 0; i <= 100; ++i) {
         auto update = gossip::fake::updateAt(scenario, 0.1 * i, i % 4 == 0);
         if (i == 50) {
-            update.delta.events.push_back(
-                gossip::fake::eventOf(5.0, gossip::fake::cutBetweenSites(scenario), "partition"));
+            update.delta.events.push_back(gossip::fake::eventOf(5.0, gossip::fake::cutBetweenSites(scenario)));
         }
         update.status.workers[3].state = i >= 60 ? gossip::WorkerState::crashed : gossip::WorkerState::running;
         recording.add(update, factsAt(0.1 * i));
@@ -404,8 +403,8 @@ void TestRecorder::afterATimedFaultTheReplayedNetworkIsAsTheSliderHadSetIt()
     gossip::Fault timed = gossip::fake::faultOf(gossip::FaultKind::network);
     timed.loss = 0.5;
     timed.forS = 2.0;
-    files.events = {gossip::fake::eventOf(0.5, slider, "network"), gossip::fake::eventOf(2.5, timed, "network"),
-                    gossip::fake::eventOf(4.5, gossip::fake::faultOf(gossip::FaultKind::network), "network-end")};
+    files.events = {gossip::fake::eventOf(0.5, slider), gossip::fake::eventOf(2.5, timed),
+                    gossip::fake::eventOf(4.5, gossip::fake::faultOf(gossip::FaultKind::network))};
     files.events.back().phase = gossip::Event::Phase::ends;
     RunReplay replay(files, gossip::RunState::finished);
     gossip::RunUpdate update;
@@ -430,7 +429,7 @@ void TestRecorder::longRunsAreReplayedInFewUpdatesWithNothingLeftOut()
                 {i + 0.5, "slow", "3", {}, gossip::fake::faultOf(gossip::FaultKind::slow, {3}, 4.0)});
         }
     }
-    files.events.push_back({1e6, "stopped", "run", {}, {}});
+    files.events.push_back({1e6, gossip::EventKind::stopped, "run", {}, {}});
     const std::size_t events = files.events.size();
     RunReplay replay(files, gossip::RunState::stopped);
     gossip::RunUpdate update;

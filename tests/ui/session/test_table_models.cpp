@@ -8,6 +8,7 @@
 #include "ui/run/details/worker_table_model.h"
 
 #include <gossip/metrics/class_scores.h>
+#include <gossip/spec/fault_kinds.h>
 
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>
@@ -160,7 +161,7 @@ void TestModels::eventsOnlyGrowAtTheEndAndStayBounded()
     for (int i = 0; i < 60; ++i) {
         std::vector<gossip::Event> events(100);
         for (int k = 0; k < 100; ++k) {
-            events[std::size_t(k)] = {double(100 * i + k), "rejected", "0", "", std::nullopt};
+            events[std::size_t(k)] = {double(100 * i + k), gossip::EventKind::rejected, "0", "", std::nullopt};
         }
         model.append(events);
     }
@@ -173,20 +174,21 @@ void TestModels::eventsOnlyGrowAtTheEndAndStayBounded()
 void TestModels::everyFaultAndItsEndHaveTheirOwnWords()
 {
     QSet<QString> texts;
-    using Kind = gossip::FaultKind;
-    for (const Kind kind : {Kind::crash, Kind::rejoin, Kind::slow, Kind::partition, Kind::heal, Kind::link,
-                            Kind::network, Kind::corrupt, Kind::probability}) {
+    qsizetype expected = 0;
+    for (const gossip::FaultKindInfo& info : gossip::faultKinds()) {
         gossip::Event event;
         event.fault = gossip::Fault{};
-        event.fault->kind = kind;
+        event.fault->kind = info.kind;
+        ++expected;
         QVERIFY(!eventText(event).isEmpty());
         texts << eventText(event);
-        if (kind != Kind::rejoin && kind != Kind::heal) {  // they do not last
+        if (info.takes(gossip::FaultField::duration)) {
+            ++expected;
             event.phase = gossip::Event::Phase::ends;
             texts << eventText(event);
         }
     }
-    QCOMPARE(texts.size(), 16);
+    QCOMPARE(texts.size(), expected);
 }
 
 void TestModels::subjectsAreWorkersNames()

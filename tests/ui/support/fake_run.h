@@ -89,13 +89,12 @@ inline RunUpdate updateAfter(const RunUpdate& before, const Scenario& scenario, 
     return update;
 }
 
-inline Event eventOf(double timeS, const Fault& fault, const std::string& kind)
+inline Event eventOf(double timeS, const Fault& fault)
 {
     Event event;
     event.timeS = timeS;
-    event.kind = kind;
+    event.kind = EventKind::fault;
     event.fault = fault;
-    event.phase = kind.ends_with("-end") ? Event::Phase::ends : Event::Phase::begins;
     return event;
 }
 
@@ -105,7 +104,7 @@ inline void act(RunUpdate& update, const Fault& fault)
     auto since = std::make_shared<ActiveFaults>(*update.status.faults);
     since->apply(fault, update.status.timeS);
     update.status.faults = std::move(since);
-    update.delta.events.push_back(eventOf(update.status.timeS, fault, "fault"));
+    update.delta.events.push_back(eventOf(update.status.timeS, fault));
 }
 
 inline Fault cutBetweenSites(const Scenario& scenario)

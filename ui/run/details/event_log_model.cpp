@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/details/event_log_model.h"
 
+#include "ui/common/fault_text.h"
 #include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 
+#include <gossip/network/event_format.h>
+#include <gossip/spec/fault_kinds.h>
+
 #include <QCoreApplication>
-#include <QHash>
 #include <QLocale>
 
 #include <algorithm>
@@ -39,82 +42,59 @@ QString networkChangeText(const gossip::Fault& fault)
     return changes.join(Events::tr(", "));
 }
 
-QString faultStartText(const gossip::Fault& fault)
+QString faultEventText(const gossip::Fault& fault, gossip::Event::Phase phase)
 {
-    switch (fault.kind) {
-    case FaultKind::crash:
-        return Events::tr("Went down");
-    case FaultKind::rejoin:
-        return Events::tr("Told to come back");
-    case FaultKind::slow:
-        return fault.factor > 1.0 ? Events::tr("Slowed down to 1/%1").arg(numberText(fault.factor))
-                                  : Events::tr("Back at normal speed");
-    case FaultKind::partition:
-        return Events::tr("The line was cut");
-    case FaultKind::heal:
-        return Events::tr("The line was repaired");
-    case FaultKind::link:
-        return Events::tr("Link changed: %1").arg(networkChangeText(fault));
-    case FaultKind::network:
-        return Events::tr("Network changed: %1").arg(networkChangeText(fault));
-    case FaultKind::corrupt:
-        return Events::tr("Sends damaged data");
-    case FaultKind::probability:
-        return Events::tr("Exchange frequency set to %1").arg(percentText(fault.probability, 0));
-    }
-    return {};
+    const gossip::FaultKindInfo& info = gossip::faultKindInfo(fault.kind);
+    const gossip::FaultTexts texts = gossip::faultTextsOf(fault);
+    const QString settings = info.takes(FaultField::factor)        ? numberText(fault.factor)
+                             : info.takes(FaultField::probability) ? percentText(fault.probability, 0)
+                                                                   : networkChangeText(fault);
+    return filledFaultText(phase == gossip::Event::Phase::ends ? texts.ended : texts.began, {settings});
 }
 
-/// Describes the end of a fault. It has no parameters, because the previous state is simply restored.
-QString faultEndText(gossip::FaultKind kind)
+QString eventKindText(const gossip::Event& event)
 {
-    switch (kind) {
-    case FaultKind::crash:
-        return Events::tr("The outage is over");
-    case FaultKind::slow:
-        return Events::tr("No longer slowed down");
-    case FaultKind::partition:
-        return Events::tr("The cut is over");
-    case FaultKind::link:
-        return Events::tr("The link is as before");
-    case FaultKind::network:
-        return Events::tr("The network is as before");
-    case FaultKind::corrupt:
-        return Events::tr("No longer sends damaged data");
-    case FaultKind::probability:
-        return Events::tr("Exchange frequency as before");
-    case FaultKind::rejoin:
-    case FaultKind::heal:
-        break;  // These have no duration.
+    switch (event.kind) {
+    case EventKind::started:
+        return Events::tr("The run started");
+    case EventKind::rejoined:
+        return Events::tr("Is back and learns again");
+    case EventKind::diverged:
+        return Events::tr("Diverged: its numbers left all bounds; the others go on");
+    case EventKind::rejected:
+        return Events::tr("Refused a damaged model");
+    case EventKind::pcUp:
+        return Events::tr("The PC answers and takes part");
+    case EventKind::pcSilent:
+        return Events::tr("The PC does not answer any more");
+    case EventKind::pcDead:
+        return Events::tr("The PC has been away for long; it may still come back");
+    case EventKind::pcCut:
+        return Events::tr("Some PCs do not hear each other");
+    case EventKind::pcHealed:
+        return Events::tr("The PCs that answer hear each other");
+    case EventKind::paused:
+        return Events::tr("Paused");
+    case EventKind::resumed:
+        return Events::tr("Went on");
+    case EventKind::step:
+        return Events::tr("One step of every worker");
+    case EventKind::replanned:
+        return Events::tr("The plan of faults was changed");
+    case EventKind::finished:
+        return Events::tr("The run finished");
+    case EventKind::stopped:
+        return Events::tr("The run ended");
+    case EventKind::stalled:
+        return Events::tr("Nobody can go on");
+    case EventKind::failed:
+        return Events::tr("The run broke off");
+    case EventKind::unknown:
+    case EventKind::fault:
+    case EventKind::counted:
+        break;  // These have no fixed text.
     }
-    return {};
-}
-
-QString eventKindText(const QString& kind)
-{
-    static const QHash<QString, const char*> kTexts = {
-        {QStringLiteral("started"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The run started")},
-        {QStringLiteral("rejoined"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Is back and learns again")},
-        {QStringLiteral("diverged"),
-         QT_TRANSLATE_NOOP("gossip::ui::Events", "Diverged: its numbers left all bounds; the others go on")},
-        {QStringLiteral("rejected"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Refused a damaged model")},
-        {QStringLiteral("pc-up"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The PC answers and takes part")},
-        {QStringLiteral("pc-silent"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The PC does not answer any more")},
-        {QStringLiteral("pc-dead"),
-         QT_TRANSLATE_NOOP("gossip::ui::Events", "The PC has been away for long; it may still come back")},
-        {QStringLiteral("pc-cut"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Some PCs do not hear each other")},
-        {QStringLiteral("pc-healed"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The PCs that answer hear each other")},
-        {QStringLiteral("paused"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Paused")},
-        {QStringLiteral("resumed"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Went on")},
-        {QStringLiteral("step"), QT_TRANSLATE_NOOP("gossip::ui::Events", "One step of every worker")},
-        {QStringLiteral("replanned"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The plan of faults was changed")},
-        {QStringLiteral("finished"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The run finished")},
-        {QStringLiteral("stopped"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The run ended")},
-        {QStringLiteral("stalled"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Nobody can go on")},
-        {QStringLiteral("failed"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The run broke off")},
-    };
-    const char* text = kTexts.value(kind);
-    return text ? Events::tr(text) : kind;
+    return QString::fromStdString(gossip::eventKindName(event));
 }
 
 QString joinWorkerNames(const std::vector<int>& workers, const gossip::Scenario& scenario)
@@ -130,14 +110,10 @@ QString joinWorkerNames(const std::vector<int>& workers, const gossip::Scenario&
 
 QString eventText(const gossip::Event& event)
 {
-    const QString kind = QString::fromStdString(event.kind);
     if (event.counted) {
         return Events::tr("Workers in its average from now on: %1").arg(*event.counted);
     }
-    if (!event.fault) {
-        return eventKindText(kind);
-    }
-    return event.phase == gossip::Event::Phase::ends ? faultEndText(event.fault->kind) : faultStartText(*event.fault);
+    return event.fault ? faultEventText(*event.fault, event.phase) : eventKindText(event);
 }
 
 QString eventSubject(const gossip::Event& event, const gossip::Scenario& scenario)
@@ -154,7 +130,7 @@ QString eventSubject(const gossip::Event& event, const gossip::Scenario& scenari
     }
     bool isNumber = false;
     const int worker = subject.toInt(&isNumber);
-    return isNumber && !event.kind.starts_with("pc-") ? workerText(scenario, worker) : subject;
+    return isNumber && !gossip::isPcEvent(event) ? workerText(scenario, worker) : subject;
 }
 
 void EventLogModel::begin(const gossip::Scenario& scenario)
@@ -217,9 +193,10 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const
     }
     const gossip::Event& event = m_events[std::size_t(index.row())];
     if (role == Qt::ToolTipRole) {
-        return QString::fromStdString(event.kind + (event.detail.empty() ? "" : ": " + event.detail));
+        return QString::fromStdString(gossip::eventKindName(event) + (event.detail.empty() ? "" : ": " + event.detail));
     }
-    if (role == Qt::ForegroundRole && (event.kind == "diverged" || event.kind == "failed")) {
+    if (role == Qt::ForegroundRole &&
+        (event.kind == gossip::EventKind::diverged || event.kind == gossip::EventKind::failed)) {
         return theme().failedText;
     }
     if (role != Qt::DisplayRole) {

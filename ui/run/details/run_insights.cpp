@@ -67,9 +67,9 @@ std::vector<Insight> InsightDetector::apply(const gossip::RunUpdate& update)
 
 void InsightDetector::process(const gossip::Event& event)
 {
-    if (event.kind == "diverged" || event.kind == "rejected") {
+    if (event.kind == gossip::EventKind::diverged || event.kind == gossip::EventKind::rejected) {
         Insight insight;
-        insight.kind = event.kind == "diverged" ? Insight::Kind::diverged : Insight::Kind::rejected;
+        insight.kind = event.kind == gossip::EventKind::diverged ? Insight::Kind::diverged : Insight::Kind::rejected;
         insight.atS = insight.observedS = event.timeS;
         insight.name = m_scenario.workerName(event.worker.value_or(gossip::kServerNode));
         if (event.from) {
@@ -112,8 +112,10 @@ void InsightDetector::process(const gossip::Event& event)
             beginObserving(PendingChange::Type::slow, event.timeS, fault);
         }
         return;
-    default:
-        return;
+    case gossip::FaultKind::rejoin:
+    case gossip::FaultKind::link:
+    case gossip::FaultKind::corrupt:
+        return;  // There is no insight about their effect.
     }
 }
 

@@ -7,6 +7,7 @@
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/fields.h>
 #include <gossip/scenario/parser.h>
+#include <gossip/spec/fault_kinds.h>
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -32,19 +33,9 @@ constexpr double kSpinBoxLimit = 1e9;  // The real ranges are checked and report
 constexpr const char* kLossPath = "network.loss";
 constexpr int kNodesHeight = 132;  // px; the list scrolls
 
-bool targetsNodes(FaultKind kind)
+bool targetsNodes(const FaultKindInfo& info)
 {
-    return kind != FaultKind::heal && kind != FaultKind::network;
-}
-
-bool hasDuration(FaultKind kind)
-{
-    return kind != FaultKind::rejoin && kind != FaultKind::heal;
-}
-
-bool hasNetworkParameters(FaultKind kind)
-{
-    return kind == FaultKind::link || kind == FaultKind::network;
+    return info.takes(FaultField::workers) || info.takes(FaultField::groups);
 }
 
 }  // namespace
@@ -130,18 +121,8 @@ FaultEditor::OptionalField FaultEditor::addOptionalRow(const char* name, const Q
 void FaultEditor::makeKindAndTimeFields()
 {
     m_kind = new QComboBox(this);
-    const std::initializer_list<std::pair<FaultKind, QString>> kinds{
-        {FaultKind::crash, tr("Crash")},
-        {FaultKind::rejoin, tr("Bring back")},
-        {FaultKind::slow, tr("Slow down")},
-        {FaultKind::corrupt, tr("Send broken data")},
-        {FaultKind::partition, tr("Cut the line between parts")},
-        {FaultKind::heal, tr("Restore the line")},
-        {FaultKind::link, tr("Disturb lines")},
-        {FaultKind::network, tr("Change the network")},
-        {FaultKind::probability, tr("Change the exchange frequency")}};
-    for (const auto& [kind, text] : kinds) {
-        m_kind->addItem(text, int(kind));
+    for (const FaultKind kind : faultKindsByTarget()) {
+        m_kind->addItem(engineText(faultKindInfo(kind).texts.label), int(kind));
     }
     connect(m_kind, &QComboBox::currentIndexChanged, this, &FaultEditor::updateVisibleRows);
     addRow("kind", tr("What happens"), m_kind, tr("What this entry does to the run. The fields below follow it."));
@@ -205,7 +186,7 @@ void FaultEditor::fillFields()
     m_ends->setChecked(m_original.forS.has_value());
     m_duration->setEnabled(m_ends->isChecked());
     m_duration->setValue(m_original.forS.value_or(10.0));
-    m_factor->setValue(m_original.kind == FaultKind::slow ? m_original.factor : 4.0);
+    m_factor->setValue(faultKindInfo(m_original.kind).takes(FaultField::factor) ? m_original.factor : 4.0);
     m_mode->setCurrentIndex(m_mode->findData(int(m_original.mode)));
     m_probability->setValue(100.0 * m_original.probability);
     const auto fill = [](const OptionalField& field, const std::optional<double>& value, double usual) {
@@ -223,10 +204,11 @@ void FaultEditor::fillFields()
 
 void FaultEditor::fillNodes()
 {
+    const FaultKindInfo& info = faultKindInfo(m_original.kind);
     std::vector<int> chosen = m_original.workers;
-    if (m_original.kind == FaultKind::partition && !m_original.groups.empty()) {
+    if (info.takes(FaultField::groups) && !m_original.groups.empty()) {
         chosen = m_original.groups.front();
-    } else if (m_original.kind == FaultKind::link && chosen.empty()) {
+    } else if (info.takes(FaultField::direction) && chosen.empty()) {
         chosen = {m_original.from, m_original.to};
     }
     const auto add = [&](int node) {
@@ -267,40 +249,42 @@ void FaultEditor::updateVisibleRows()
     if (!m_ready) {
         return;
     }
+    const FaultKindInfo& info = faultKindInfo(kind());
     const auto show = [this](QWidget* field, bool shown) { m_form->setRowVisible(field, shown); };
-    show(m_duration, hasDuration(kind()));
-    show(m_factor, kind() == FaultKind::slow);
-    show(m_mode, kind() == FaultKind::corrupt);
-    show(m_probability, kind() == FaultKind::probability);
+    show(m_duration, info.takes(FaultField::duration));
+    show(m_factor, info.takes(FaultField::factor));
+    show(m_mode, info.takes(FaultField::mode));
+    show(m_probability, info.takes(FaultField::probability));
     for (const OptionalField& each : {m_latency, m_jitter, m_bandwidth, m_loss}) {
-        show(each.value, hasNetworkParameters(kind()));
+        show(each.value, info.takes(FaultField::linkSettings));
     }
-    show(m_nodes, targetsNodes(kind()));
+    show(m_nodes, targetsNodes(info));
     validate();
     adjustSize();
 }
 
 Fault FaultEditor::fault() const
 {
+    const FaultKindInfo& info = faultKindInfo(kind());
     Fault edited;
     edited.kind = kind();
     edited.atS = m_at->value();
-    if (hasDuration(edited.kind) && m_ends->isChecked()) {
+    if (info.takes(FaultField::duration) && m_ends->isChecked()) {
         edited.forS = m_duration->value();
     }
-    if (edited.kind == FaultKind::slow) {
+    if (info.takes(FaultField::factor)) {
         edited.factor = m_factor->value();
     }
-    if (edited.kind == FaultKind::corrupt) {
+    if (info.takes(FaultField::mode)) {
         edited.mode = gossip::CorruptMode(m_mode->currentData().toInt());
     }
-    if (edited.kind == FaultKind::probability) {
+    if (info.takes(FaultField::probability)) {
         edited.probability = m_probability->value() / 100.0;
     }
-    if (hasNetworkParameters(edited.kind)) {
+    if (info.takes(FaultField::linkSettings)) {
         readNetwork(edited);
     }
-    if (targetsNodes(edited.kind)) {
+    if (targetsNodes(info)) {
         readNodes(edited);
     }
     return edited;
@@ -326,7 +310,7 @@ void FaultEditor::readNodes(Fault& fault) const
 {
     const std::vector<int> nodes = checkedNodes();
     const bool same = fault.kind == m_original.kind && nodes == m_originalNodes;
-    if (fault.kind == FaultKind::partition) {
+    if (faultKindInfo(fault.kind).takes(FaultField::groups)) {
         fault.groups = same ? m_original.groups : std::vector<std::vector<int>>{nodes};
     } else if (same && m_original.workers.empty()) {
         fault.from = m_original.from;

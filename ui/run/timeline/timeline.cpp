@@ -7,6 +7,8 @@
 #include "ui/common/theme/theme.h"
 #include "ui/plot_layout/label_layout.h"
 
+#include <gossip/spec/fault_kinds.h>
+
 #include <QFontMetricsF>
 #include <QHelpEvent>
 #include <QLocale>
@@ -29,20 +31,20 @@ constexpr double kEventMatchToleranceS = 1.0;  // An event this close to a plann
 
 IconShape faultIcon(const gossip::Fault& fault)
 {
-    switch (fault.kind) {
-    case gossip::FaultKind::crash:
-    case gossip::FaultKind::corrupt:
-        return IconShape::crash;
-    case gossip::FaultKind::slow:
-        return fault.factor > 1.0 ? IconShape::slow : IconShape::restore;
-    case gossip::FaultKind::partition:
-        return IconShape::cut;
-    case gossip::FaultKind::rejoin:
-    case gossip::FaultKind::heal:
+    if (gossip::isRecovery(fault)) {
         return IconShape::restore;
-    default:
-        return IconShape::prepare;
     }
+    switch (gossip::faultKindInfo(fault.kind).style) {
+    case gossip::FaultStyle::failure:
+        return IconShape::crash;
+    case gossip::FaultStyle::slowdown:
+        return IconShape::slow;
+    case gossip::FaultStyle::cut:
+        return IconShape::cut;
+    case gossip::FaultStyle::neutral:
+        break;
+    }
+    return IconShape::prepare;
 }
 
 QColor faultMarkColor(const gossip::Fault& fault)

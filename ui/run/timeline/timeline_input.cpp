@@ -8,6 +8,8 @@
 #include "ui/run/map/map_commands.h"
 #include "ui/run/timeline/fault_editor.h"
 
+#include <gossip/spec/fault_kinds.h>
+
 #include <QApplication>
 #include <QContextMenuEvent>
 #include <QKeyEvent>
@@ -15,6 +17,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
 
 namespace gossip::ui {
 
@@ -30,15 +33,43 @@ constexpr double kInsertLeadTimeS = 5.0;
 constexpr double kDefaultFaultDurationS = 10.0;
 constexpr double kMinFaultDurationS = 0.1;
 
-Fault makePlannedFault(FaultKind kind, double atS, std::vector<int> workers = {})
+/// Returns true if the menu offers \p kind for the selected worker rather than for the whole cluster.
+bool isPlannedForOneWorker(FaultKind kind)
 {
+    const FaultKindInfo& info = faultKindInfo(kind);
+    return info.takes(FaultField::workers) && info.target != FaultTarget::protocol;
+}
+
+/// Returns a fault with typical settings, or nullopt if \p kind does not apply to the scenario's protocol.
+std::optional<Fault> makePlannedFault(FaultKind kind, double atS, int worker, const gossip::Scenario& scenario)
+{
+    const FaultKindInfo& info = faultKindInfo(kind);
     Fault fault;
     fault.kind = kind;
     fault.atS = atS;
-    fault.workers = std::move(workers);
-    const bool lasts = kind != FaultKind::rejoin && kind != FaultKind::heal && kind != FaultKind::probability;
-    if (lasts) {
+    if (isPlannedForOneWorker(kind)) {
+        fault.workers = {worker};
+    }
+    if (info.takes(FaultField::groups)) {
+        fault.groups = defaultPartitionCommand(scenario).groups;
+    }
+    if (info.takes(FaultField::duration) && info.target != FaultTarget::protocol) {
         fault.forS = kDefaultFaultDurationS;
+    }
+    if (info.takes(FaultField::factor)) {
+        fault.factor = 4.0;
+    }
+    if (info.takes(FaultField::linkSettings) && isPlannedForOneWorker(kind)) {
+        fault.loss = 1.0;
+    } else if (info.takes(FaultField::linkSettings)) {
+        fault.latencyMs = 200.0;
+    }
+    if (info.takes(FaultField::probability)) {
+        const std::optional<double> initial = gossip::initialExchangeProbability(scenario.protocol);
+        if (!initial) {
+            return std::nullopt;
+        }
+        fault.probability = *initial;
     }
     return fault;
 }
@@ -276,33 +307,13 @@ std::unique_ptr<QMenu> Timeline::makeMenu(double timeS)
         menu->addSeparator();
     }
     addMenuHeading(*menu, tr("Plan for %1").arg(timeText(timeS)));
-    const QString workerName = workerText(m_scenario, m_worker);
-    Fault cut = defaultPartitionCommand(m_scenario);
-    cut.atS = timeS;
-    cut.forS = kDefaultFaultDurationS;
-    Fault slow = makePlannedFault(FaultKind::slow, timeS, {m_worker});
-    slow.factor = 4.0;
-    Fault link = makePlannedFault(FaultKind::link, timeS, {m_worker});
-    link.loss = 1.0;
-    Fault network = makePlannedFault(FaultKind::network, timeS);
-    network.latencyMs = 200.0;
-    Fault probability = makePlannedFault(FaultKind::probability, timeS);
-    const auto initialProbability = gossip::initialExchangeProbability(m_scenario.protocol);
-    const bool gossips = initialProbability.has_value();
-    probability.probability = initialProbability.value_or(0.0);
-    const auto offer = [&](const QString& text, const Fault& fault) {
-        menu->addAction(text, this, [this, fault] { addMark(fault); });
-    };
-    offer(tr("Crash %1").arg(workerName), makePlannedFault(FaultKind::crash, timeS, {m_worker}));
-    offer(tr("Bring %1 back").arg(workerName), makePlannedFault(FaultKind::rejoin, timeS, {m_worker}));
-    offer(tr("Slow %1 down").arg(workerName), slow);
-    offer(tr("%1 sends broken data").arg(workerName), makePlannedFault(FaultKind::corrupt, timeS, {m_worker}));
-    offer(tr("Cut the line of %1").arg(workerName), link);
-    offer(tr("Cut the line between the groups"), cut);
-    offer(tr("Restore the line"), makePlannedFault(FaultKind::heal, timeS));
-    offer(tr("Change the network"), network);
-    if (gossips) {
-        offer(tr("Change the exchange frequency"), probability);
+    std::vector<FaultKind> kinds = faultKindsByTarget();
+    std::ranges::stable_partition(kinds, isPlannedForOneWorker);
+    for (const FaultKind kind : kinds) {
+        if (const std::optional<Fault> fault = makePlannedFault(kind, timeS, m_worker, m_scenario)) {
+            const QString text = filledFaultText(faultKindInfo(kind).texts.menu, {workerText(m_scenario, m_worker)});
+            menu->addAction(text, this, [this, fault] { addMark(*fault); });
+        }
     }
     return menu;
 }

@@ -10,23 +10,47 @@
 /// What happens during a run: events, messages and the totals per link. Times are seconds on the run's clock.
 namespace gossip {
 
-/// One row of events.csv, together with its parsed meaning. The values of `kind` are:
-/// - Run events (subject "run"): started, paused, resumed, step, replanned (the fault schedule changed), and the final
-///   states finished, stopped, stalled and failed.
-/// - Fault events: the fault's kind when it takes effect (crash, rejoin, slow, partition, heal, link, network, corrupt,
-///   probability). The suffix "-end" marks a lasting fault that expired or was undone, and "-again" marks that such an
-///   end was undone. A fault that another one ends implicitly (a crash by a rejoin, a slider's value by the next value)
-///   gets no row; ActiveFaults derives that.
-/// - Worker events: rejoined (detail from=PEER or alone), diverged, rejected (detail from=SENDER; only the first per
-///   sender) and counted (detail workers=N).
-/// - Events about another PC (subject: its name): pc-up, pc-silent, pc-dead.
-/// - Events about PCs that an observer can reach but that cannot all reach each other (subject "network"): pc-cut,
-///   pc-healed.
+/// What an event reports. The names in files are defined in event_format.cpp.
+enum class EventKind {
+    unknown,  ///< A row of events.csv that this version cannot interpret.
+    /// A fault takes effect, ends or resumes; see Event::fault and Event::phase. A fault that another one ends
+    /// implicitly (a crash by a rejoin, a slider's value by the next value) gets no event; ActiveFaults derives that.
+    fault,
+
+    // Run events have the subject "run".
+    started,
+    paused,
+    resumed,
+    step,
+    replanned,  ///< The fault schedule changed.
+    finished,
+    stopped,
+    stalled,
+    failed,
+
+    // Worker events have the worker as their subject.
+    rejoined,  ///< The detail is from=PEER or alone.
+    diverged,
+    rejected,  ///< The detail is from=SENDER. Only the first rejection per sender is reported.
+    counted,   ///< The detail is workers=N; see Event::counted.
+
+    // Events about another PC have its name as their subject.
+    pcUp,
+    pcSilent,
+    pcDead,
+
+    // Events about PCs that an observer can reach, but that cannot all reach each other, have the subject "network".
+    pcCut,
+    pcHealed
+};
+
+/// One row of events.csv, together with its parsed meaning.
 struct Event {
+    /// A lasting fault ends when it expires or is undone, and resumes when that end is undone.
     enum class Phase { begins, ends, resumes };
 
     double timeS = 0.0;
-    std::string kind;
+    EventKind kind = EventKind::unknown;
     std::string subject;  ///< Worker indices separated by spaces, FROM>TO, "network" or "run".
     std::string detail;   ///< Machine-readable key=value pairs separated by semicolons.
 
@@ -37,8 +61,9 @@ struct Event {
     std::uint64_t resumedId = 0;     ///< For Phase::resumes: the id of the fault whose end was undone.
     std::optional<int> worker = {};  ///< Worker events: the worker, or kServerNode for the server.
     std::optional<int> from = {};    ///< Worker events: the peer.
-    /// For "counted" (RelaySGD): the number of workers that the worker averages over from now on.
+    /// For EventKind::counted (RelaySGD): the number of workers that the worker averages over from now on.
     std::optional<int> counted = {};
+    std::string unknownKind = {};  ///< For EventKind::unknown: the kind as it was read, so that it can be shown.
 };
 
 /// The value of ExchangeRow::to in a row that totals everything a node sent.

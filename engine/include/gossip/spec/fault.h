@@ -7,6 +7,8 @@
 /// The entries of a scenario's `faults` timeline.
 namespace gossip {
 
+/// Each kind has a row in the table of fault_kinds.h. Checkpoints and wire messages store the numeric values, so new
+/// kinds go at the end.
 enum class FaultKind { crash, rejoin, slow, partition, heal, link, network, corrupt, probability };
 enum class CorruptMode { nan, noise, signFlip, scale, labelFlip };
 
@@ -15,13 +17,12 @@ enum class CorruptMode { nan, noise, signFlip, scale, labelFlip };
 inline constexpr int kServerNode = -1;
 
 /// An injected fault: an entry of the scenario's fault schedule, or a command given during the run. For a command,
-/// `atS` is the time at which it took effect.
+/// `atS` is the time at which it took effect. FaultKindInfo says which of the other members a kind uses.
 struct Fault {
     double atS = 0.0;
     FaultKind kind = FaultKind::crash;
     std::optional<double> forS;  ///< Duration after which the fault ends automatically.
-    /// The affected workers, for crash, rejoin, slow, corrupt, probability (empty means all) and link (all their
-    /// links).
+    /// The affected workers. For `probability`, empty means all; for `link`, all their links are affected.
     std::vector<int> workers;
     int from = -2;  ///< For `link`: the single direction from → to. -2 means not set.
     int to = -2;
