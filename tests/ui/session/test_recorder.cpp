@@ -426,7 +426,7 @@ void TestRecorder::longRunsAreReplayedInFewUpdatesWithNothingLeftOut()
         files.records.push_back(gossip::fake::updateAt(files.scenario, i).delta.records.front());
         if (i % 100 == 0) {
             files.events.push_back(
-                {i + 0.5, "slow", "3", {}, gossip::fake::faultOf(gossip::FaultKind::slow, {3}, 4.0)});
+                {i + 0.5, gossip::EventKind::fault, "3", {}, gossip::fake::faultOf(gossip::FaultKind::slow, {3}, 4.0)});
         }
     }
     files.events.push_back({1e6, gossip::EventKind::stopped, "run", {}, {}});

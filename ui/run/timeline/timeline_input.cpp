@@ -308,7 +308,7 @@ std::unique_ptr<QMenu> Timeline::makeMenu(double timeS)
     }
     addMenuHeading(*menu, tr("Plan for %1").arg(timeText(timeS)));
     std::vector<FaultKind> kinds = faultKindsByTarget();
-    std::ranges::stable_partition(kinds, isPlannedForOneWorker);
+    std::stable_partition(kinds.begin(), kinds.end(), isPlannedForOneWorker);
     for (const FaultKind kind : kinds) {
         if (const std::optional<Fault> fault = makePlannedFault(kind, timeS, m_worker, m_scenario)) {
             const QString text = filledFaultText(faultKindInfo(kind).texts.menu, {workerText(m_scenario, m_worker)});
