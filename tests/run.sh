@@ -48,11 +48,11 @@ check_format() {
     fi
 }
 
-# build PRESET
+# build PRESET [CMAKE OPTION]...
 build() {
     heading "build $1"
     cmake --preset "$1" --log-level=WARNING >/dev/null
-    cmake --build --preset "$1"
+    cmake --build --preset "$@"
 }
 
 # run_tests PRESET [CTEST OPTION]...
@@ -88,7 +88,7 @@ if [[ $stress == yes ]]; then
 fi
 
 if [[ $full == yes ]]; then
-    build dev   # Finds missing includes, which a unity build hides.
+    build dev --target gossiplab gossiplab-cli gossiplab-bench   # Finds missing includes, which a unity build hides.
 
     export GOSSIP_TEST_SEEDS=2   # Fewer random cases, because sanitized code is about ten times slower.
     build asan

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "network/fault_state.h"
 
+#include <gossip/spec/fault_kinds.h>
 #include <optional>
 
 namespace gossip {
@@ -15,7 +16,7 @@ void serializeFault(Archive& archive, Fault& fault, int nodes, bool hasServer)
 {
     const int least = hasServer ? kServerNode : 0;
     archive.seconds(fault.atS);
-    archive.enumeration(fault.kind, FaultKind::probability);
+    archive.enumeration(fault.kind, faultKinds().back().kind);
     for (std::optional<double>* setting :
          {&fault.forS, &fault.latencyMs, &fault.jitterMs, &fault.bandwidthMbps, &fault.loss}) {
         archive.paddedOptional(*setting, [&](double& value) { archive.bounded(value, 0.0, kMaxTimeS); });

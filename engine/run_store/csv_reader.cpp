@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "run_store/csv_reader.h"
 
-
 #include <gossip/core/csv_splitter.h>
 #include <gossip/core/string_utils.h>
 

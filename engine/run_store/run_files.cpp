@@ -3,11 +3,11 @@
 
 #include "core/files.h"
 #include "core/folder_lock.h"
-#include "network/event_format.h"
 #include "run_store/csv_reader.h"
 #include "run_store/run_tables.h"
 #include "run_store/summary_json.h"
 
+#include <gossip/network/event_format.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/data_path.h>
 #include <gossip/scenario/parser.h>
@@ -112,8 +112,7 @@ private:
     bool addEvent(const exporters::EventRow& row)
     {
         if (m_files.events.size() < kMaxEvents) {
-            m_files.events.push_back({row.timeS, row.kind, row.subject, row.detail});
-            exporters::parseEventFields(m_files.events.back());
+            m_files.events.push_back(parseEvent(row.timeS, row.kind, row.subject, row.detail));
         }
         return true;
     }

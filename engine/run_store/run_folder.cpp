@@ -9,6 +9,7 @@
 #include "run_store/run_log.h"
 #include "run_store/run_tables.h"
 
+#include <gossip/network/event_format.h>
 #include <gossip/run_store/summary_writer.h>
 #include <gossip/scenario/data_path.h>
 
@@ -300,7 +301,7 @@ Result<void> RunFolder::append(const Event& event)
         return *m_impl->failure;
     }
     m_impl->csv.clear();
-    eventsTable().append(m_impl->csv, {event.timeS, event.kind, event.subject, event.detail});
+    eventsTable().append(m_impl->csv, {event.timeS, eventKindName(event), event.subject, event.detail});
     return m_impl->latchError(m_impl->events->append(m_impl->csv.text()));
 }
 

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/session/wire_messages.h"
+#include <gossip/network/event_format.h>
+#include <gossip/spec/fault_kinds.h>
 
 #include <gossip/core/archive.h>
 
@@ -8,11 +10,14 @@
 namespace gossip {
 
 static void serialize(Archive& a, CorruptMode& v) { a.enumeration(v, CorruptMode::labelFlip); }
-static void serialize(Archive& a, FaultKind& v) { a.enumeration(v, FaultKind::probability); }
+static void serialize(Archive& a, FaultKind& v) { a.enumeration(v, faultKinds().back().kind); }
 static void serialize(Archive& a, ReplicaState& v) { a.enumeration(v, ReplicaState::diverged); }
 static void serialize(Archive& a, MessageStatus& v) { a.enumeration(v, MessageStatus::rejected); }
 static void serialize(Archive& a, FlowCommand& v) { a.enumeration(v, FlowCommand::reached); }
 static void serialize(Archive& a, PcState& v) { a.enumeration(v, PcState::refused); }
+// The kind of an event is sent by name. The receiver rejects a report that contains an unknown one.
+static void serialize(Archive& a, EventKind& v) { std::string name = eventKindName(v); a(name);
+    if (a.isLoading()) { v = parseEventKind(name); } }
 static void serialize(Archive& a, EndFaults& v) { a(v.faultIds); }
 static void serialize(Archive& a, Event& v) { a(v.kind, v.worker, v.from, v.counted); }
 static void serialize(Archive& a, ExchangeRow& v) { a(v.from, v.to, v.sent, v.delivered, v.lost, v.bytes); }
