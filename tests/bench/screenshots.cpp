@@ -50,9 +50,9 @@ constexpr double kEpochs = 8.0;  // about 55 s of the run
 /// Logical px: 1920×1080 at 200 %, 1366×768 at 125 %, the smallest window, and larger screens at 100 %.
 const QList<QSize> kSizes{{960, 540}, {1092, 614}, {1180, 680}, {1280, 800}, {1920, 1080}, {3840, 2160}};
 
-class Photographer {
+class ScreenshotTaker {
 public:
-    Photographer(Stage& stage, MainWindow& window, const QString& folder, const QStringList& wanted)
+    ScreenshotTaker(BenchApplication& stage, MainWindow& window, const QString& folder, const QStringList& wanted)
         : m_stage(stage),
           m_window(window),
           m_folder(folder)
@@ -118,7 +118,7 @@ private:
         return images;
     }
 
-    Stage& m_stage;
+    BenchApplication& m_stage;
     MainWindow& m_window;
     QDir m_folder;
     QList<QRegularExpression> m_wanted;
@@ -151,7 +151,7 @@ void goTo(MainWindow& window, double timeS)
     window.workspace().run()->setPace(0.02);
 }
 
-void photographRun(MainWindow& window, Photographer& camera)
+void captureRunViews(MainWindow& window, ScreenshotTaker& camera)
 {
     QString why;
     if (!window.workspace().document()->open(bundledPath(QStringLiteral("scenarios/two-plants.json")), &why)) {
@@ -199,7 +199,7 @@ void photographRun(MainWindow& window, Photographer& camera)
     camera.take(QStringLiteral("results"), [&] { window.setPage(Page::results); });
 }
 
-void photographLesson(MainWindow& window, Photographer& camera)
+void captureLessonViews(MainWindow& window, ScreenshotTaker& camera)
 {
     camera.take(QStringLiteral("learn"), [&] { window.setPage(Page::learn); });
     window.findChildren<QPushButton*>(QStringLiteral("beginLesson")).at(3)->click();
@@ -210,7 +210,7 @@ void photographLesson(MainWindow& window, Photographer& camera)
     window.findChild<LessonBar*>()->leave();
 }
 
-void photographRace(MainWindow& window, Photographer& camera)
+void captureRaceViews(MainWindow& window, ScreenshotTaker& camera)
 {
     auto* page = window.findChild<RacePage*>();
     // Uses generated images so that the runs take only seconds. The page looks the same for any dataset.
@@ -229,7 +229,7 @@ void photographRace(MainWindow& window, Photographer& camera)
 }
 
 /// Captures the previews of some augmentation settings, then undoes them so that the run uses the proposed settings.
-void photographVariations(MainWindow& window, Photographer& camera)
+void captureAugmentationViews(MainWindow& window, ScreenshotTaker& camera)
 {
     auto* page = window.findChild<ImportPage*>();
     const auto field = [page](const char* path) { return page->findChild<FieldEditor*>(QLatin1String(path)); };
@@ -250,19 +250,19 @@ void photographVariations(MainWindow& window, Photographer& camera)
 }
 
 /// Captures the steps from dropping a folder of images to the results of training on it.
-void photographOwnData(MainWindow& window, Photographer& camera)
+void captureUserDatasetViews(MainWindow& window, ScreenshotTaker& camera)
 {
-    const OwnData own;
+    const ExampleUserDataset exampleData;
     const auto* session = window.findChild<ImportSession*>();
     const auto open = [&](const QString& path) {
         window.openAtStart(path);
         until([&] { return session->isReady(); });
     };
-    open(own.table());
+    open(exampleData.table());
     camera.take(QStringLiteral("import-table"));
-    open(own.images());
+    open(exampleData.images());
     camera.take(QStringLiteral("import"));
-    photographVariations(window, camera);
+    captureAugmentationViews(window, camera);
     window.findChild<QPushButton*>(QStringLiteral("importNearCopies"))->click();
     camera.take(QStringLiteral("near-copies"));
     if (!camera.wantsAny({QStringLiteral("inspection"), QStringLiteral("mistakes"), QStringLiteral("try")})) {
@@ -277,9 +277,9 @@ void photographOwnData(MainWindow& window, Photographer& camera)
     camera.take(QStringLiteral("inspection"), [&] { tabs->setCurrentIndex(1); });
     camera.take(QStringLiteral("mistakes"), [&] { tabs->setCurrentIndex(2); });
     tabs->setCurrentIndex(3);
-    auto* trying = window.findChild<PredictionPanel*>();
-    trying->predictFiles({own.newPieces()});
-    until([&] { return !trying->isBusy(); });
+    auto* predictionPanel = window.findChild<PredictionPanel*>();
+    predictionPanel->predictFiles({exampleData.newPieces()});
+    until([&] { return !predictionPanel->isBusy(); });
     camera.take(QStringLiteral("try"));
 }
 
@@ -287,7 +287,7 @@ void photographOwnData(MainWindow& window, Photographer& camera)
 
 int main(int argc, char** argv)
 {
-    Stage stage(argc, argv);
+    BenchApplication stage(argc, argv);
     const QStringList arguments = QApplication::arguments();
     if (arguments.size() < 2 || !QDir().mkpath(arguments[1])) {
         std::fprintf(stderr, "usage: screenshots FOLDER [PICTURE]...\n");
@@ -297,24 +297,24 @@ int main(int argc, char** argv)
     window.openAtStart({});
     window.resize(1280, 800);
     window.show();
-    Photographer camera(stage, window, arguments[1], arguments.mid(2));
+    ScreenshotTaker camera(stage, window, arguments[1], arguments.mid(2));
     QTest::qWait(kSettleMs);
     camera.take(QStringLiteral("prepare"), [&] { window.setPage(Page::prepare); });
     if (camera.wantsAny({QStringLiteral("learn"), QStringLiteral("lesson")})) {
-        photographLesson(window, camera);
+        captureLessonViews(window, camera);
     }
     if (camera.wantsAny({QStringLiteral("run"), QStringLiteral("cut"), QStringLiteral("presenter"),
                          QStringLiteral("instruments"), QStringLiteral("lens"), QStringLiteral("look-back"),
                          QStringLiteral("results")})) {
-        photographRun(window, camera);
+        captureRunViews(window, camera);
     }
     if (camera.wantsAny({QStringLiteral("race"), QStringLiteral("race-curves")})) {
-        photographRace(window, camera);
+        captureRaceViews(window, camera);
     }
     if (camera.wantsAny({QStringLiteral("import-table"), QStringLiteral("import"), QStringLiteral("variations"),
                          QStringLiteral("near-copies"), QStringLiteral("inspection"), QStringLiteral("mistakes"),
                          QStringLiteral("try")})) {
-        photographOwnData(window, camera);
+        captureUserDatasetViews(window, camera);
     }
     return 0;
 }

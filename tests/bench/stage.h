@@ -10,9 +10,9 @@
 namespace gossip::ui {
 
 /// A temporary home folder, so that a benchmark does not touch the user's settings and runs.
-class OwnHome {
+class BenchHomeFolder {
 public:
-    OwnHome()
+    BenchHomeFolder()
     {
         qputenv("HOME", m_folder.path().toLocal8Bit());
         qputenv("XDG_CONFIG_HOME", m_folder.path().toLocal8Bit());
@@ -24,10 +24,10 @@ private:
 };
 
 /// The objects that the main window depends on.
-struct Stage {
-    Stage(int& argc, char** argv) : application(argc, argv) {}
+struct BenchApplication {
+    BenchApplication(int& argc, char** argv) : application(argc, argv) {}
 
-    OwnHome home;
+    BenchHomeFolder home;
     QApplication application;
     Language language;
     ThemeStore themes;

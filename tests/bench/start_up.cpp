@@ -53,22 +53,22 @@ bool hasPoints(const TimeChart& chart)
 /// Invokes a callback after the next paint event for which \p isIt is true.
 class FirstPaint : public QObject {
 public:
-    FirstPaint(QWidget* watched, std::function<bool()> isIt, std::function<void()> then)
-        : m_isIt(std::move(isIt)),
+    FirstPaint(QWidget* watched, std::function<bool()> isAwaitedPaint, std::function<void()> then)
+        : m_isAwaitedPaint(std::move(isAwaitedPaint)),
           m_then(std::move(then))
     {
         watched->installEventFilter(this);
     }
     bool eventFilter(QObject*, QEvent* event) override
     {
-        if (event->type() == QEvent::Paint && m_then && m_isIt()) {
+        if (event->type() == QEvent::Paint && m_then && m_isAwaitedPaint()) {
             QTimer::singleShot(0, this, std::exchange(m_then, nullptr));
         }
         return false;
     }
 
 private:
-    std::function<bool()> m_isIt;
+    std::function<bool()> m_isAwaitedPaint;
     std::function<void()> m_then;
 };
 
@@ -109,8 +109,8 @@ public:
         m_window.workspace().start();
         m_paints.clear();
         for (const TimeChart* chart : m_window.findChildren<TimeChart*>()) {
-            const auto isIt = [this, chart] { return m_started && hasPoints(*chart); };
-            m_paints.push_back(std::make_unique<FirstPaint>(chart->viewport(), isIt, [this] { drawn(); }));
+            const auto isAwaitedPaint = [this, chart] { return m_started && hasPoints(*chart); };
+            m_paints.push_back(std::make_unique<FirstPaint>(chart->viewport(), isAwaitedPaint, [this] { drawn(); }));
         }
     }
 
@@ -118,7 +118,7 @@ private:
     void drawn()
     {
         if (!std::exchange(m_started, false)) {
-            return;  // another chart was first
+            return;  // Another chart was painted first.
         }
         const double ms = double(m_clock.nsecsElapsed()) * 1e-6;
         if (m_count == 1) {
@@ -131,7 +131,7 @@ private:
 
     MainWindow& m_window;
     QElapsedTimer m_clock;
-    std::vector<std::unique_ptr<FirstPaint>> m_paints;  ///< one a chart
+    std::vector<std::unique_ptr<FirstPaint>> m_paints;  ///< Holds one paint watcher per chart.
     int m_count = 0;
     bool m_started = false;  ///< True from the start of a run until its first point is drawn.
     double m_best = 1e9;
@@ -141,7 +141,7 @@ private:
 
 int main(int argc, char** argv)
 {
-    Stage stage(argc, argv);
+    BenchApplication stage(argc, argv);
     MainWindow window(stage.language);
     window.openAtStart({});
     Runs runs(window);

@@ -19,10 +19,10 @@ class TestBench : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void interruptPrintsWhatIsThereAsJsonAlone();
+    void interruptPrintsPartialResultsAsJson();
 };
 
-void TestBench::interruptPrintsWhatIsThereAsJsonAlone()
+void TestBench::interruptPrintsPartialResultsAsJson()
 {
     QProcess process;
     process.start(QStringLiteral(GOSSIP_BIN_DIR "/gossiplab-bench"),
@@ -39,7 +39,7 @@ void TestBench::interruptPrintsWhatIsThereAsJsonAlone()
     QCOMPARE(json[QStringLiteral("complete")].toBool(true), false);
     QCOMPARE(json[QStringLiteral("threads")].toInt(), 1);
     QVERIFY(json[QStringLiteral("quiet")][QStringLiteral("seconds")].toDouble() > 0.0);
-    QVERIFY(json[QStringLiteral("memory")].isNull());  // interrupted in the middle of it
+    QVERIFY(json[QStringLiteral("memory")].isNull());  // This measurement was interrupted.
     QVERIFY(json[QStringLiteral("bf16")].isBool());
     QVERIFY(json[QStringLiteral("steps")].isArray());
     QCOMPARE(json[QStringLiteral("steps")].toArray().size(), 0);

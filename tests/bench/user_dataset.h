@@ -17,33 +17,33 @@ namespace gossip::ui {
 
 /// Creates example user data for the import page: images of the synthetic "surface" dataset in folders by site and
 /// class, some stray files, and a generated table. The path appears in screenshots, so it has a plain name.
-class OwnData {
+class ExampleUserDataset {
 public:
-    OwnData() : m_folder(QDir::temp().filePath(QStringLiteral("synthetic")))
+    ExampleUserDataset() : m_folder(QDir::temp().filePath(QStringLiteral("synthetic")))
     {
         m_folder.removeRecursively();
         gossip::SurfaceSpec spec;
         spec.count = 2400;
         const gossip::Dataset data = gossip::datasets::makeSurface(spec);
         for (std::size_t i = 0; i < data.train.count(); ++i) {
-            write(data, data.train, i, placeOf(data, data.train, i));
+            write(data, data.train, i, folderOfSample(data, data.train, i));
         }
         for (std::size_t i = 0; i < data.test.count(); ++i) {
             write(data, data.test, i, QStringLiteral("new pieces"));
         }
-        leaveBehind();
+        addFlawedFiles();
         writeTable();
     }
-    ~OwnData() { m_folder.removeRecursively(); }
-    OwnData(const OwnData&) = delete;
-    OwnData& operator=(const OwnData&) = delete;
+    ~ExampleUserDataset() { m_folder.removeRecursively(); }
+    ExampleUserDataset(const ExampleUserDataset&) = delete;
+    ExampleUserDataset& operator=(const ExampleUserDataset&) = delete;
 
     [[nodiscard]] QString images() const { return m_folder.filePath(QStringLiteral("surfaces")); }
     [[nodiscard]] QString newPieces() const { return m_folder.filePath(QStringLiteral("new pieces")); }
     [[nodiscard]] QString table() const { return m_folder.filePath(QStringLiteral("machines.csv")); }
 
 private:
-    static QString placeOf(const gossip::Dataset& data, const gossip::LabeledSamples& part, std::size_t number)
+    static QString folderOfSample(const gossip::Dataset& data, const gossip::LabeledSamples& part, std::size_t number)
     {
         return QStringLiteral("surfaces/%1/%2")
             .arg(QString::fromStdString(data.groupNames[part.groups[number]]),
@@ -59,7 +59,7 @@ private:
         }
     }
     /// Adds slightly brighter near-duplicates of some images, and one truncated file.
-    void leaveBehind() const
+    void addFlawedFiles() const
     {
         const QDir good(images() + QStringLiteral("/A/good"));
         const QStringList names = good.entryList(QDir::Files, QDir::Name);

@@ -59,7 +59,7 @@ public:
         }
         if (watched == m_clicked && event->type() == QEvent::Paint && m_released) {
             m_released = false;
-            answersMs.push_back(nowMs() - postedMs.load());
+            clickLatenciesMs.push_back(nowMs() - postedMs.load());
         }
         return false;
     }
@@ -67,8 +67,8 @@ public:
 
     std::atomic<double> postedMs{0.0};
     std::vector<double> frames;
-    std::vector<double> answersMs;
-    bool isPainted = false;  ///< in its present size
+    std::vector<double> clickLatenciesMs;
+    bool isPainted = false;  ///< True once the widget has been painted at its current size.
 
 private:
     QWidget* m_painted;
@@ -96,8 +96,8 @@ std::optional<double> paintedAfterMs(const MainWindow& window, const Observer& o
     constexpr double kPatienceMs = 5000.0;
     QCoreApplication::processEvents();
     const int before = window.width();
-    QTimer patience;  // Wakes the loop below if no other event arrives.
-    patience.start(std::chrono::milliseconds(100));
+    QTimer wakeUpTimer;  // Wakes the loop below if no other event arrives.
+    wakeUpTimer.start(std::chrono::milliseconds(100));
     const double beginMs = observer.nowMs();
     enlarge();
     while (window.width() <= before || !observer.isPainted) {
@@ -106,12 +106,12 @@ std::optional<double> paintedAfterMs(const MainWindow& window, const Observer& o
         }
         QCoreApplication::processEvents(QEventLoop::AllEvents | QEventLoop::WaitForMoreEvents);
     }
-    return observer.nowMs() - beginMs;  // an event is over when all is painted
+    return observer.nowMs() - beginMs;  // Painting is complete once the event has been processed.
 }
 
 void wait(std::chrono::milliseconds time)
 {
-    QTimer::singleShot(time, Qt::PreciseTimer, qApp, [] { QCoreApplication::exit(); });  // not quit(): it ends the run
+    QTimer::singleShot(time, Qt::PreciseTimer, qApp, [] { QCoreApplication::exit(); });  // quit() would end the run.
     QApplication::exec();
 }
 
@@ -120,7 +120,7 @@ struct Evaluations {
     int count = 0;
     double oldestS = 0.0;
 
-    void look(const gossip::RunUpdate& update)
+    void addUpdate(const gossip::RunUpdate& update)
     {
         for (const gossip::Record& record : update.delta.records) {
             if (record.metrics.testAccuracy) {
@@ -139,10 +139,10 @@ void measure(MainWindow& window, Observer& observer, QAbstractButton* button, co
     const std::optional<double> firstPaintMs = paintedAfterMs(window, observer, enlarge);
     wait(std::chrono::seconds(1));
     observer.frames.clear();
-    observer.answersMs.clear();
+    observer.clickLatenciesMs.clear();
     Evaluations evaluations;
     const auto watching = QObject::connect(&run, &RunSession::updated, &window,
-                                           [&](const gossip::RunUpdate& update) { evaluations.look(update); });
+                                           [&](const gossip::RunUpdate& update) { evaluations.addUpdate(update); });
     const std::uint64_t steps = run.latest().status.steps;
     const double beginS = run.latest().status.timeS;
     {
@@ -161,7 +161,8 @@ void measure(MainWindow& window, Observer& observer, QAbstractButton* button, co
     }
     std::printf("%4d×%-4d %11.0f %9.1f %8.1f %10.1f %8.1f %12.1f %11.0f %5d %11.2f\n", window.width(), window.height(),
                 firstPaintMs.value_or(NAN), double(observer.frames.size()) / seconds, quantile(gaps, 0.95),
-                quantile(gaps, 1.0), quantile(observer.answersMs, 0.95), quantile(observer.answersMs, 1.0),
+                quantile(gaps, 1.0), quantile(observer.clickLatenciesMs, 0.95),
+                quantile(observer.clickLatenciesMs, 1.0),
                 double(run.latest().status.steps - steps) * run.scenario().training.batch /
                     (run.latest().status.timeS - beginS),
                 evaluations.count, evaluations.oldestS);
@@ -172,7 +173,7 @@ void measure(MainWindow& window, Observer& observer, QAbstractButton* button, co
 
 int main(int argc, char** argv)
 {
-    Stage stage(argc, argv);
+    BenchApplication stage(argc, argv);
     MainWindow window(stage.language);
     const int workers = argc > 1 ? std::atoi(argv[1]) : 64;
     const int seconds = argc > 2 ? std::atoi(argv[2]) : 20;
@@ -205,7 +206,7 @@ int main(int argc, char** argv)
     QObject::connect(window.workspace().run(), &RunSession::started, &window, [] { QCoreApplication::exit(); });
     window.workspace().start();
     QApplication::exec();
-    wait(std::chrono::seconds(3));  // the first evaluation and the caches are not what is measured
+    wait(std::chrono::seconds(3));  // Skips the first evaluation and the cache warm-up.
     std::printf(
         "           first paint    frames  between frames [ms]  click to repaint [ms]              evaluations\n"
         "window            [ms]  a second     95 %%    longest     95 %%      longest  pictures/s  done  oldest [s]\n");

@@ -56,14 +56,14 @@ void middleware(benchmark::State& state)
             }
         }
     });
-    int underWay = 0;
+    int modelsInFlight = 0;
     timeModels(state, [&] {
-        for (; underWay < state.range(1); ++underWay) {
+        for (; modelsInFlight < state.range(1); ++modelsInFlight) {
             for (std::size_t first = 0; first < model->size(); first += frameBytes) {
                 from.send({}, std::string_view(*model).substr(first, frameBytes), model);
             }
         }
-        for (--underWay; from.receive().empty();) {
+        for (--modelsInFlight; from.receive().empty();) {
             Socket::waitFor({&from}, 1.0);
         }
     });
@@ -74,34 +74,38 @@ struct Pc {
         : other(1 - number),
           mesh(std::move(*Mesh::open(options))),
           codec(scenario, nullptr),
-          courier({*mesh}, {0, 1}, 2),
-          serial({scenario, makeWorkFactory(scenario, nullptr, nullptr), listener, ledger, {{0, 1}, number, &courier}})
+          reliableChannel({*mesh}, {0, 1}, 2),
+          serial({scenario,
+                  makeWorkFactory(scenario, nullptr, nullptr),
+                  listener,
+                  ledger,
+                  {{0, 1}, number, &reliableChannel}})
     {
         mesh->maxBodyBytes = codec.maxBodyBytes();
     }
-    ~Pc() { courier.close(); }
-    void turn()
+    ~Pc() { reliableChannel.close(); }
+    void pollOnce()
     {
         const auto arrivals = mesh->receive(0.02);
         Outbox none;
         const distributed::ReliableChannel::CallContext now{serial.cluster(), codec, 0.0, none};
         if (const auto contacts = mesh->connectedPeers(); !contacts.empty() && !std::exchange(isUp, true)) {
-            courier.onHostUp(other, contacts.begin()->first, now);
+            reliableChannel.onHostUp(other, contacts.begin()->first, now);
         }
         for (const auto& [from, message] : arrivals) {
-            courier.handleMessage(
+            reliableChannel.handleMessage(
                 other, from.process,
                 std::get<distributed::ChannelMessage>(distributed::decodeEnvelope(message.header)->payload),
                 message.body, now);
         }
-        courier.processOutgoing(now);
+        reliableChannel.processOutgoing(now);
     }
 
     int other;
     bool isUp = false;
     std::unique_ptr<Mesh> mesh;
     distributed::ModelCodec codec;
-    distributed::ReliableChannel courier;
+    distributed::ReliableChannel reliableChannel;
     test::Listener listener;
     test::FullLedger ledger{0};
     test::SerialScheduler serial;
@@ -159,11 +163,11 @@ void push(benchmark::State& state)
     std::filesystem::remove_all(net);
     const std::jthread receiver([&](const std::stop_token& stop) {
         while (!stop.stop_requested()) {
-            to.turn();
+            to.pollOnce();
         }
     });
     while (!from.isUp) {
-        from.turn();
+        from.pollOnce();
     }
     Cluster& cluster = from.serial.cluster();
     std::uint64_t sent = 0;
@@ -175,10 +179,10 @@ void push(benchmark::State& state)
             message.parameters = cluster.arrays().acquire();
             message.count = message.parameters->size();
             message.payloadBytes = std::size_t(state.range(0));
-            from.courier.send(std::move(message));
+            from.reliableChannel.send(std::move(message));
         }
         for (++arrived; cluster.network().totals().delivered < arrived;) {
-            from.turn();
+            from.pollOnce();
         }
     });
 }

@@ -13,7 +13,7 @@ using namespace gossip;
 static constexpr const char* kSource = "source";
 
 /// Returns the path of the only cache file.
-static QString keptFile()
+static QString cacheFilePath()
 {
     const QDir cache(fuzz::ownFolder().filePath(QStringLiteral("gossiplab")));
     return cache.filePath(cache.entryList(QDir::Files).value(0));
@@ -30,7 +30,7 @@ std::vector<QByteArray> fuzz::seeds()
     images.pixels.resize(12, 7);
     images.preprocessing = "{}";
     must(bool(datasets::writeImageCache(kSource, 7, images)));
-    QFile file(keptFile());
+    QFile file(cacheFilePath());
     must(file.open(QIODevice::ReadOnly));
     return {file.readAll().chopped(4)};
 }
@@ -43,10 +43,10 @@ static bool isSound(const datasets::DecodedImages& images, std::size_t files)
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
-    static const QByteArray seed = fuzz::seeds().front();  // makes the file, which has a name of its own
-    static const std::string name = "gossiplab/" + QFileInfo(keptFile()).fileName().toStdString();
+    static const QByteArray seed = fuzz::seeds().front();  // Creates the cache file.
+    static const std::string name = "gossiplab/" + QFileInfo(cacheFilePath()).fileName().toStdString();
     // Requests what the header claims and supplies a valid checksum, because the reader would otherwise stop there.
-    std::array<std::uint64_t, 3> head{};  // format, key, files
+    std::array<std::uint64_t, 3> head{};  // The header holds the format, the key and the file count.
     std::memcpy(head.data(), data, std::min(size, sizeof(head)));
     const auto sum = std::uint32_t(crc32_z(0, data, size));
     std::vector<std::uint8_t> content(data, data + size);

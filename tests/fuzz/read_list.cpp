@@ -35,8 +35,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         for (const datasets::ImageFile& file : (*source)->files->files()) {
             fuzz::must(!file.foundClass.empty() && fuzz::isOneLine(file.foundClass) && fuzz::isOneLine(file.group));
         }
-        for (const datasets::DataWarning& concern : (*source)->warnings) {
-            fuzz::mustBeOneSentence(concern.text);
+        for (const datasets::DataWarning& dataWarning : (*source)->warnings) {
+            fuzz::mustBeOneSentence(dataWarning.text);
         }
         fuzz::must((*source)->lots.size() == (*source)->files->files().size());
     }

@@ -16,8 +16,8 @@ std::vector<QByteArray> fuzz::seeds()
     QByteArray png;
     QBuffer buffer(&png);
     must(image.save(&buffer, "PNG"));
-    const ownfiles::Files files{{"docProps/core.xml", "abc"}};
-    return {png, ownfiles::zip(files), ownfiles::zip(files, {.packed = false})};
+    const user_files::Files files{{"docProps/core.xml", "abc"}};
+    return {png, user_files::zip(files), user_files::zip(files, {.packed = false})};
 }
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)

@@ -15,9 +15,10 @@ constexpr std::string_view kTable = "length,place,class\n1.5,north,ok\n2,south,n
 
 std::vector<QByteArray> fuzz::seeds()
 {
-    return {QByteArray::fromStdString(test::learntFrom(QByteArray(kTable.data(), kTable.size())).preprocessing),
-            QByteArray::fromStdString(datasets::defaultPreprocessing({3, 4, 4})),
-            R"({"kind":"pictures","height":4,"width":5,"colour":"grey","fit":"cut","range":[0,4095]})"};
+    return {
+        QByteArray::fromStdString(test::trainingSetFromTable(QByteArray(kTable.data(), kTable.size())).preprocessing),
+        QByteArray::fromStdString(datasets::defaultPreprocessing({3, 4, 4})),
+        R"({"kind":"pictures","height":4,"width":5,"colour":"grey","fit":"cut","range":[0,4095]})"};
 }
 
 /// Parses the preprocessing description of a model file and applies it to one image and one table.

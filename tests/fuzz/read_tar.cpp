@@ -8,13 +8,13 @@ using namespace gossip;
 
 std::vector<QByteArray> fuzz::seeds()
 {
-    const ownfiles::Files files = ownfiles::images("ok", 2, 1) + ownfiles::images("ng", 2, 2);
-    return {ownfiles::tar(files), idxfiles::gzip(ownfiles::tar(files)),
-            ownfiles::tar({{"\x83\x5C/\x95\x5C.png", "x"}, {"b/", ""}})};
+    const user_files::Files files = user_files::images("ok", 2, 1) + user_files::images("ng", 2, 2);
+    return {user_files::tar(files), idxfiles::gzip(user_files::tar(files)),
+            user_files::tar({{"\x83\x5C/\x95\x5C.png", "x"}, {"b/", ""}})};
 }
 
 /// Repairs the header checksums, because most mutations break one and the reader would stop there.
-static void mendHeaders(std::vector<std::uint8_t>& tar)
+static void repairHeaderChecksums(std::vector<std::uint8_t>& tar)
 {
     constexpr std::size_t kBlock = 512;
     constexpr std::size_t kSum = 148;
@@ -31,7 +31,7 @@ static void mendHeaders(std::vector<std::uint8_t>& tar)
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     std::vector<std::uint8_t> tar(data, data + size);
-    mendHeaders(tar);
+    repairHeaderChecksums(tar);
     fuzz::readArchive(fuzz::written("a.tar", tar));
     return 0;
 }

@@ -6,9 +6,9 @@ using namespace gossip;
 
 std::vector<QByteArray> fuzz::seeds()
 {
-    const ownfiles::Files files = ownfiles::images("ok", 2, 1) + ownfiles::images("ng", 2, 2);
-    return {ownfiles::zip(files), ownfiles::zip(files, {.packed = false}),
-            ownfiles::zip({{"\x83\x5C\\\x95\x5C.png", "x"}, {"b/", ""}})};
+    const user_files::Files files = user_files::images("ok", 2, 1) + user_files::images("ng", 2, 2);
+    return {user_files::zip(files), user_files::zip(files, {.packed = false}),
+            user_files::zip({{"\x83\x5C\\\x95\x5C.png", "x"}, {"b/", ""}})};
 }
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)

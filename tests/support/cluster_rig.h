@@ -99,7 +99,7 @@ struct SerialRig {
     {
         SumWeight sum;
         cluster.visitWeights([&](const SumWeight& w, std::span<const float>) { sum += w; });
-        serial.visitFlying([&](const ModelMessage& m) { sum += m.weight; });
+        serial.visitMessagesInFlight([&](const ModelMessage& m) { sum += m.weight; });
         return sum.value() + ledger.weight;
     }
     /// Returns Σ w·x over the same places as totalWeight().
@@ -112,7 +112,7 @@ struct SerialRig {
             }
         };
         cluster.visitWeights(add);
-        serial.visitFlying([&](const ModelMessage& m) {
+        serial.visitMessagesInFlight([&](const ModelMessage& m) {
             if (m.parameters) {
                 add(m.weight, *m.parameters);
             }

@@ -19,8 +19,8 @@ inline Fault faultOf(FaultKind kind, std::vector<int> workers = {}, double facto
 }
 
 /// Returns the faults that are active after the given ones have been applied in order.
-inline std::shared_ptr<const ActiveFaults> inForce(const NetworkSpec& network, int workers,
-                                                   const std::vector<Fault>& faults)
+inline std::shared_ptr<const ActiveFaults> activeFaultsOf(const NetworkSpec& network, int workers,
+                                                          const std::vector<Fault>& faults)
 {
     auto all = std::make_shared<ActiveFaults>(network, workers, false);
     for (const Fault& fault : faults) {
@@ -30,15 +30,15 @@ inline std::shared_ptr<const ActiveFaults> inForce(const NetworkSpec& network, i
 }
 
 /// Returns the commands that end all faults of a cluster and restart every crashed node.
-inline std::vector<Fault> mendingFaults(int workers, bool server)
+inline std::vector<Fault> recoveryFaults(int workers, bool server)
 {
     Fault good = faultOf(FaultKind::network);
     good.latencyMs = good.jitterMs = good.bandwidthMbps = good.loss = 0.0;
-    Fault everybody = faultOf(FaultKind::rejoin);
+    Fault rejoinAll = faultOf(FaultKind::rejoin);
     for (int worker = server ? kServerNode : 0; worker < workers; ++worker) {
-        everybody.workers.push_back(worker);
+        rejoinAll.workers.push_back(worker);
     }
-    return {faultOf(FaultKind::heal), good, everybody};
+    return {faultOf(FaultKind::heal), good, rejoinAll};
 }
 
 }  // namespace gossip::test

@@ -49,7 +49,7 @@ inline Fault randomLiveFault(RandomStream& random, bool server)
 }
 
 /// Posts \p faults random faults at random intervals, mixed with pauses and single steps.
-inline void disturb(Run& run, RandomStream& random, int faults, bool server)
+inline void postRandomFaults(Run& run, RandomStream& random, int faults, bool server)
 {
     RunUpdate update;
     for (int i = 0; i < faults; ++i) {
@@ -65,10 +65,10 @@ inline void disturb(Run& run, RandomStream& random, int faults, bool server)
 }
 
 /// Ends all faults and restarts every crashed node.
-inline void mend(Run& run, bool server)
+inline void recoverFromAllFaults(Run& run, bool server)
 {
     for (int time = 0; time < 2; ++time) {
-        for (const Fault& fault : mendingFaults(kFaultWorkers, server)) {
+        for (const Fault& fault : recoveryFaults(kFaultWorkers, server)) {
             run.post(fault);
         }
         if (time == 0) {
@@ -80,7 +80,7 @@ inline void mend(Run& run, bool server)
 
 /// Waits up to 20 s until every worker has made \p more steps or has diverged, as corrupted workers may.
 /// \return false on a timeout
-inline bool everybodySteps(Run& run, std::uint64_t more)
+inline bool waitUntilAllWorkersStep(Run& run, std::uint64_t more)
 {
     RunUpdate update;
     run.drain(update);
@@ -110,9 +110,9 @@ inline QString surviveLiveFaults(const std::string& protocol, std::uint64_t seed
     run->drain(update);
     const bool server = update.status.server.has_value();
     RandomStream random(seed, RandomPurpose::link, 7);
-    disturb(*run, random, faults, server);
-    mend(*run, server);
-    if (!everybodySteps(*run, 5)) {
+    postRandomFaults(*run, random, faults, server);
+    recoverFromAllFaults(*run, server);
+    if (!waitUntilAllWorkersStep(*run, 5)) {
         return QStringLiteral("a living worker never stepped again");
     }
     run->requestStop();

@@ -16,11 +16,11 @@ namespace gossip::test {
 class SplitRig {
 public:
     using ProcessId = transport::ProcessId;
-    struct Travelling {
+    struct InTransit {
         ProcessId from;
         int host;  ///< The sending host.
         ProcessId to;
-        transport::WireMessage letter;
+        transport::WireMessage wireMessage;
     };
 
     struct Process : transport::Wire {
@@ -29,18 +29,18 @@ public:
               host(number),
               id(++owner.m_processes),
               ledger(rig.m_work->flatSize()),
-              courier({*this}, rig.m_hostOf, rig.scenario.nodes.inboxModels),
-              serial({rig.scenario, rig.m_work, listener, ledger, {rig.m_hostOf, host, &courier}}),
+              reliableChannel({*this}, rig.m_hostOf, rig.scenario.nodes.inboxModels),
+              serial({rig.scenario, rig.m_work, listener, ledger, {rig.m_hostOf, host, &reliableChannel}}),
               cluster(serial.cluster())
         {}
-        ~Process() override { courier.close(); }
-        void send(ProcessId to, transport::Lane, transport::WireMessage letter) override
+        ~Process() override { reliableChannel.close(); }
+        void send(ProcessId to, transport::Lane, transport::WireMessage wireMessage) override
         {
-            rig.letters.push_back({id, host, to, std::move(letter)});
+            rig.inTransit.push_back({id, host, to, std::move(wireMessage)});
         }
         void wake() override {}
         template <class Act>
-        void inTurn(const Act& act)
+        void withCallContext(const Act& act)
         {
             serial.intervene([&](Outbox& outbox) {
                 act(distributed::ReliableChannel::CallContext{cluster, rig.codec, serial.now(), outbox});
@@ -50,7 +50,7 @@ public:
         void visitWeights(const WeightVisitor& visit) const
         {
             cluster.visitWeights(visit);
-            serial.visitFlying([&](const ModelMessage& message) { visit(message.weight, message.values()); });
+            serial.visitMessagesInFlight([&](const ModelMessage& message) { visit(message.weight, message.values()); });
         }
 
         SplitRig& rig;
@@ -58,11 +58,11 @@ public:
         const ProcessId id;
         Listener listener;
         FullLedger ledger;
-        distributed::ReliableChannel courier;
+        distributed::ReliableChannel reliableChannel;
         SerialScheduler serial;
         Cluster& cluster;
         double initial = 0.0;
-        std::map<int, ProcessId> sees;
+        std::map<int, ProcessId> knownProcesses;
     };
 
     /// Places node n on host n mod \p count, or blocks of \p together consecutive nodes on the same host.
@@ -80,18 +80,18 @@ public:
             parts.push_back(std::make_unique<Process>(*this, host));
             parts.back()->initial = 1.0 / count;
         }
-        tell();
-        carry();
+        exchangeHostStatus();
+        deliverInTransit();
     }
 
     void round()
     {
-        tell();
+        exchangeHostStatus();
         for (const auto& part : parts) {
-            part->courier.resendControlMessages();
+            part->reliableChannel.resendControlMessages();
             part->serial.round(nullptr);
         }
-        carry();
+        deliverInTransit();
     }
     void rounds(int count)
     {
@@ -119,27 +119,27 @@ public:
             Archive in = Archive::forLoading(state);
             in(part.serial);
         }
-        part.inTurn([](const auto& turn) { turn.cluster.lifecycle().setAway(true, turn.nowS, turn.outbox); });
+        part.withCallContext([](const auto& turn) { turn.cluster.lifecycle().setAway(true, turn.nowS, turn.outbox); });
         part.ledger.weight = 0.0;
     }
     void join(int host)
     {
-        tell();
-        parts[std::size_t(host)]->inTurn(
+        exchangeHostStatus();
+        parts[std::size_t(host)]->withCallContext(
             [](const auto& turn) { turn.cluster.lifecycle().setAway(false, turn.nowS, turn.outbox); });
     }
     /// Repairs the links and delivers all messages without running another step.
     void rest()
     {
-        mishap = 0.0;
+        faultProbability = 0.0;
         cutOff = stopped = -1;
-        tell();
+        exchangeHostStatus();
         do {
-            carry();
+            deliverInTransit();
             for (const auto& part : parts) {
-                part->courier.resendControlMessages();
+                part->reliableChannel.resendControlMessages();
             }
-        } while (!letters.empty());
+        } while (!inTransit.empty());
     }
 
     [[nodiscard]] WeightAccount account() const { return distributed::computeWeightAccount(balances()); }
@@ -149,7 +149,7 @@ public:
         for (const auto& part : parts) {
             distributed::WeightBalance& balance = all[part->id] = {part->initial, {}, part->ledger.weight, {}};
             part->visitWeights([&](const SumWeight& weight, auto x) { balance.held.add(weight.value(), x); });
-            part->courier.addToBalance(balance);
+            part->reliableChannel.addToBalance(balance);
         }
         return all;
     }
@@ -166,34 +166,34 @@ public:
 
     const Scenario scenario;
     const distributed::ModelCodec codec;
-    std::vector<Travelling> letters;
+    std::vector<InTransit> inTransit;
     std::vector<std::unique_ptr<Process>> parts;
-    double mishap = 0.0;  ///< Probability of each of loss, delay and duplication of a wire message.
-    int cutOff = -1;      ///< A disconnected host; the other hosts know of it.
-    int stopped = -1;     ///< A host that reads no messages, unknown to the others.
+    double faultProbability = 0.0;  ///< Probability of each of loss, delay and duplication of a wire message.
+    int cutOff = -1;                ///< A disconnected host; the other hosts know of it.
+    int stopped = -1;               ///< A host that reads no messages, unknown to the others.
     std::map<std::string, int> refused;
-    std::function<void(Travelling&)> onTheWay = [](Travelling&) {};
+    std::function<void(InTransit&)> beforeDelivery = [](InTransit&) {};
 
 private:
-    void tell()
+    void exchangeHostStatus()
     {
         for (const auto& part : parts) {
             for (const auto& other : parts) {
                 if (other != part) {
-                    part->inTurn([&](const auto& turn) { hear(*part, *other, turn); });
+                    part->withCallContext([&](const auto& turn) { receiveHostStatus(*part, *other, turn); });
                 }
             }
         }
     }
-    void hear(Process& part, Process& other, const distributed::ReliableChannel::CallContext& turn) const
+    void receiveHostStatus(Process& part, Process& other, const distributed::ReliableChannel::CallContext& turn) const
     {
         if (part.host == cutOff || other.host == cutOff) {
-            part.sees.erase(other.host);
+            part.knownProcesses.erase(other.host);
             part.cluster.directory().markHostDown(other.host);
-            return part.courier.onHostDown(other.host, turn);
+            return part.reliableChannel.onHostDown(other.host, turn);
         }
-        if (std::exchange(part.sees[other.host], other.id) != other.id) {
-            part.courier.onHostUp(other.host, other.id, turn);
+        if (std::exchange(part.knownProcesses[other.host], other.id) != other.id) {
+            part.reliableChannel.onHostUp(other.host, other.id, turn);
         }
         for (const NodeReport& report : other.cluster.directory().localReports(turn.nowS)) {
             part.cluster.directory().updateProxy(report, 0, turn.nowS);
@@ -203,24 +203,25 @@ private:
             part.cluster.directory().updateSteps(int(node), steps[node], turn.nowS);
         }
     }
-    void carry()
+    void deliverInTransit()
     {
-        std::vector<Travelling> late;
+        std::vector<InTransit> late;
         for (int hop = 0; hop < 100; ++hop) {
             for (const auto& part : parts) {
-                part->inTurn([&](const auto& turn) { part->courier.processOutgoing(turn); });
+                part->withCallContext([&](const auto& turn) { part->reliableChannel.processOutgoing(turn); });
             }
-            if (letters.empty()) {
+            if (inTransit.empty()) {
                 break;
             }
-            for (Travelling& each : std::exchange(letters, {})) {
+            for (InTransit& each : std::exchange(inTransit, {})) {
                 const auto to =
                     std::find_if(parts.begin(), parts.end(), [&](const auto& part) { return part->id == each.to; });
-                if (to == parts.end() || each.host == cutOff || (*to)->host == cutOff || m_random.uniform() < mishap) {
+                if (to == parts.end() || each.host == cutOff || (*to)->host == cutOff ||
+                    m_random.uniform() < faultProbability) {
                     continue;
                 }
-                const bool isLate = (*to)->host == stopped || m_random.uniform() < mishap;
-                if (isLate || m_random.uniform() < mishap) {
+                const bool isLate = (*to)->host == stopped || m_random.uniform() < faultProbability;
+                if (isLate || m_random.uniform() < faultProbability) {
                     late.push_back(each);
                 }
                 if (!isLate) {
@@ -228,15 +229,16 @@ private:
                 }
             }
         }
-        letters.insert(letters.begin(), late.begin(), late.end());
+        inTransit.insert(inTransit.begin(), late.begin(), late.end());
     }
-    void deliver(Travelling& each, Process& to)
+    void deliver(InTransit& each, Process& to)
     {
-        onTheWay(each);
+        beforeDelivery(each);
         const auto dispatch =
-            std::get<distributed::ChannelMessage>(distributed::decodeEnvelope(each.letter.header)->payload);
-        to.inTurn([&](const auto& turn) {
-            if (const char* why = to.courier.handleMessage(each.host, each.from, dispatch, each.letter.body, turn)) {
+            std::get<distributed::ChannelMessage>(distributed::decodeEnvelope(each.wireMessage.header)->payload);
+        to.withCallContext([&](const auto& turn) {
+            if (const char* why =
+                    to.reliableChannel.handleMessage(each.host, each.from, dispatch, each.wireMessage.body, turn)) {
                 ++refused[why];
             }
         });

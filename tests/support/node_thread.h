@@ -24,7 +24,7 @@ struct NodeThread {
           })
     {}
 
-    [[nodiscard]] PcMetrics figures() const
+    [[nodiscard]] PcMetrics pcMetrics() const
     {
         const ClusterStatus status = station->status();
         return std::ranges::find(status.pcs, status.self, &PcStatus::name)->metrics;

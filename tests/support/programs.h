@@ -13,7 +13,7 @@
 /// Runs the built command-line program as a separate process.
 namespace gossip::test {
 
-inline constexpr int kPatienceMs = 60000;
+inline constexpr int kProgramTimeoutMs = 60000;
 
 struct Ended {
     int code = -1;
@@ -32,7 +32,7 @@ inline Ended runProgram(const QString& command, const QStringList& arguments,
     QProcess process;
     process.setProcessEnvironment(environment);
     process.start(command, arguments);
-    if (!process.waitForFinished(kPatienceMs) || process.exitStatus() != QProcess::NormalExit) {
+    if (!process.waitForFinished(kProgramTimeoutMs) || process.exitStatus() != QProcess::NormalExit) {
         process.kill();
         process.waitForFinished();
         return {-1, QString(),

@@ -103,7 +103,7 @@ inline QString surviveRandomFaults(const Scenario& scenario, int rounds)
             return QStringLiteral("round %1: messages are missing").arg(round);
         }
     }
-    std::vector<Fault> mending = mendingFaults(kWorkers, rig.cluster.server().has_value());
+    std::vector<Fault> mending = recoveryFaults(kWorkers, rig.cluster.server().has_value());
     mending.push_back(faultOf(FaultKind::probability));
     mending.back().probability = 0.5;
     // The faults are ended twice, because the end of a timed fault may bring back an earlier one.

@@ -20,7 +20,7 @@ class SerialScheduler : private ClusterHost {
 public:
     explicit SerialScheduler(const ClusterSetup& setup)
         : m_cluster(setup, *this),
-          m_agenda(m_cluster),
+          m_calendar(m_cluster),
           m_random(setup.scenario.seed, RandomPurpose::scheduler, std::uint32_t(m_cluster.workers())),
           m_order(std::size_t(m_cluster.workers()))
     {
@@ -32,9 +32,9 @@ public:
     void round(nn::ExecutionSlot* slot)
     {
         m_nowS += 1.0;
-        while (m_agenda.nextTime() <= toTicks(m_nowS)) {
+        while (m_calendar.nextTime() <= toTicks(m_nowS)) {
             Outbox outbox;
-            dispatch(m_agenda.pop(), m_cluster, m_nowS, outbox, m_withAgenda);
+            dispatch(m_calendar.pop(), m_cluster, m_nowS, outbox, m_calendarAccess);
             flushOutbox(outbox);
         }
         for (std::size_t i = m_order.size(); i > 1; --i) {
@@ -49,7 +49,7 @@ public:
     void applyCommand(const Fault& fault)
     {
         Outbox outbox;
-        apply({fault}, m_cluster, m_nowS, outbox, m_withAgenda);
+        apply({fault}, m_cluster, m_nowS, outbox, m_calendarAccess);
         flushOutbox(outbox);
     }
     /// Works like the LiveScheduler function of the same name.
@@ -73,20 +73,20 @@ public:
         for (int& worker : m_order) {
             archive.bounded(worker, 0, m_cluster.workers() - 1);
         }
-        archive(m_agenda);
+        archive(m_calendar);
     }
 
     /// Calls \p visit for every message in flight, including those that await retransmission.
     template <class Visit>
-    void visitFlying(Visit visit) const
+    void visitMessagesInFlight(Visit visit) const
     {
-        m_agenda.visitMessages([&](EventType, const ModelMessage& message) { visit(message); });
+        m_calendar.visitMessages([&](EventType, const ModelMessage& message) { visit(message); });
     }
     /// Returns the number of messages in flight, excluding those that await retransmission.
     [[nodiscard]] std::size_t inFlight() const
     {
         std::size_t count = 0;
-        m_agenda.visitMessages(
+        m_calendar.visitMessages(
             [&](EventType kind, const ModelMessage&) { count += kind == EventType::resend ? 0 : 1; });
         return count;
     }
@@ -95,12 +95,12 @@ private:
     void onRunnable(int) override {}  // Every round checks all workers anyway.
     void scheduleResend(ModelMessage message, double atS) override
     {
-        m_agenda.add(toTicks(atS), EventType::resend, Flight{std::move(message), {}});
+        m_calendar.add(toTicks(atS), EventType::resend, Flight{std::move(message), {}});
     }
-    void scheduleTimer(const TimerTicket& ticket, double atS) override { m_agenda.add(toTicks(atS), ticket); }
+    void scheduleTimer(const TimerTicket& ticket, double atS) override { m_calendar.add(toTicks(atS), ticket); }
     void scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS) override
     {
-        m_agenda.add(toTicks(untilS), EventType::rejoinTimeout, std::uint32_t(ticket.node), ticket.incarnation);
+        m_calendar.add(toTicks(untilS), EventType::rejoinTimeout, std::uint32_t(ticket.node), ticket.incarnation);
     }
 
     void step(int worker, nn::ExecutionSlot* slot)
@@ -127,7 +127,7 @@ private:
                 if (deliveredS <= m_nowS) {
                     m_cluster.deliver(std::move(flight->message), m_nowS, answers);
                 } else {
-                    m_agenda.add(toTicks(deliveredS), EventType::arrival, std::move(*flight));
+                    m_calendar.add(toTicks(deliveredS), EventType::arrival, std::move(*flight));
                 }
             }
             outbox = std::move(answers);
@@ -135,8 +135,8 @@ private:
     }
 
     Cluster m_cluster;
-    EventCalendar m_agenda;
-    UnlockedCalendarAccess m_withAgenda{m_agenda};
+    EventCalendar m_calendar;
+    UnlockedCalendarAccess m_calendarAccess{m_calendar};
     RandomStream m_random;
     std::vector<int> m_order;
     double m_nowS = 0.0;

@@ -24,7 +24,7 @@ namespace {
 QList<QByteArrayList> rowsOf(const QString& path)
 {
     QByteArrayList lines = contentOf(path).split('\n');
-    lines.removeLast();  // what follows the last line end: nothing, or a torn line
+    lines.removeLast();  // The last element is empty or an incomplete line.
     QList<QByteArrayList> rows;
     for (const QByteArray& line : lines) {
         rows << line.split(',');
@@ -49,24 +49,24 @@ private Q_SLOTS:
     void badDataIsOneSentenceAndExitTwo_data();
     void badDataIsOneSentenceAndExitTwo();
     void foldersThatCannotTakeARunAreRefused();
-    void aFullDiskIsSaidAndFailsTheRun();
-    void aFailedRunSaysWhatToTry();
-    void diagnosticsTellOfARunWithoutItsPlace();
-    void helpAndVersionTellNoPathsOfTheBuild();
+    void aFullDiskIsReportedAndFailsTheRun();
+    void aFailedRunSuggestsAFix();
+    void diagnosticsDescribeARunWithoutItsPath();
+    void helpAndVersionContainNoBuildPaths();
     void listsAreComplete_data();
     void listsAreComplete();
-    void topologiesTellTheirSpectralGap();
-    void aRunTellsWhatItShouldHaveSent();
-    void aRunTellsWhatAGroupAloneCouldReach();
+    void topologiesListTheirSpectralGap();
+    void aRunReportsItsExpectedTraffic();
+    void aRunReportsTheAccuracyLimitOfOneSite();
     void aRingExchangesWithNeighborsOnly();
-    void whatDidNotArriveIsSaid();
+    void effectsOfLostMessagesAreReported();
     void aFullStandardOutputIsNotSuccess();
     void aScenarioThatLinksToItselfIsRefused();
     void aRunWhoseFolderIsRemovedFails();
     void aShortRunWritesEveryFile();
     void croppedImagesTrainFromFolderAndArchive_data();
     void croppedImagesTrainFromFolderAndArchive();
-    void jsonSummaryIsTheFilesAndAlone();
+    void jsonOutputEqualsTheSummaryFile();
     void settingsAndSeedReachTheScenario();
     void shippedScenariosAreReadableByName();
     void interruptStopsCleanlyWithEverythingWritten_data();
@@ -238,7 +238,7 @@ void TestCli::foldersThatCannotTakeARunAreRefused()
     QVERIFY2(unwritable.err.count(QLatin1Char('\n')) == 1, qPrintable(unwritable.err));
 }
 
-void TestCli::aFullDiskIsSaidAndFailsTheRun()
+void TestCli::aFullDiskIsReportedAndFailsTheRun()
 {
 #ifndef Q_OS_UNIX
     QSKIP("needs a shell that limits the size of files");
@@ -251,18 +251,18 @@ void TestCli::aFullDiskIsSaidAndFailsTheRun()
                                             program()});
     QCOMPARE(ended.code, 1);
     QVERIFY2(ended.err.contains(QStringLiteral("full/")), qPrintable(ended.err));
-    QVERIFY(rowsOf(QStringLiteral("full/workers.csv")).size() > 10);  // what was recorded before
+    QVERIFY(rowsOf(QStringLiteral("full/workers.csv")).size() > 10);  // Earlier records are preserved.
 }
 
-void TestCli::aFailedRunSaysWhatToTry()
+void TestCli::aFailedRunSuggestsAFix()
 {
     const Ended ended = cli({"run", "small.json", "--quiet", "--out", "r", "--log-level", "debug", "--set",
                              "training.learning_rate=100", "--set", "training.momentum=0.9"});
     QCOMPARE(ended.code, 1);
-    const QStringList told = ended.err.split(QLatin1Char('\n'), Qt::SkipEmptyParts);
-    QCOMPARE(told.size(), 3);
-    QVERIFY2(told[0].contains(QStringLiteral("diverged after ")), qPrintable(told[0]));
-    QCOMPARE(told[1],
+    const QStringList errorLines = ended.err.split(QLatin1Char('\n'), Qt::SkipEmptyParts);
+    QCOMPARE(errorLines.size(), 3);
+    QVERIFY2(errorLines[0].contains(QStringLiteral("diverged after ")), qPrintable(errorLines[0]));
+    QCOMPARE(errorLines[1],
              QStringLiteral("gossiplab-cli: Try a tenth of the learning rate (--set training.learning_rate=10): "
                             "10 instead of 100."));
     QCOMPARE(jsonFile(QStringLiteral("r/summary.json"))[QStringLiteral("failure")], QJsonValue("diverged"));
@@ -271,7 +271,7 @@ void TestCli::aFailedRunSaysWhatToTry()
     QVERIFY2(log.contains("\"failure\":\"diverged\""), log.constData());
 }
 
-void TestCli::diagnosticsTellOfARunWithoutItsPlace()
+void TestCli::diagnosticsDescribeARunWithoutItsPath()
 {
     QCOMPARE(cli({"run", "small.json", "--quiet", "--out", "r", "--set", "stop.steps=4"}).code, 0);
     const Ended ended = cli({"diagnostics", QDir::current().absoluteFilePath(QStringLiteral("r"))});
@@ -283,7 +283,7 @@ void TestCli::diagnosticsTellOfARunWithoutItsPlace()
     QCOMPARE(cli({"diagnostics"}).code, 0);
 }
 
-void TestCli::helpAndVersionTellNoPathsOfTheBuild()
+void TestCli::helpAndVersionContainNoBuildPaths()
 {
     for (const QStringList& arguments : {QStringList{"--help"}, QStringList{"run", "--help"},
                                          QStringList{"list", "--help"}, QStringList{"--version"}}) {
@@ -329,7 +329,7 @@ void TestCli::listsAreComplete()
     }
 }
 
-void TestCli::aRunTellsWhatItShouldHaveSent()
+void TestCli::aRunReportsItsExpectedTraffic()
 {
     // Two all-reduce workers make 100 steps each. Each step sends 2 chunks: half of a 40-byte model and a 64-byte
     // header.
@@ -343,7 +343,7 @@ void TestCli::aRunTellsWhatItShouldHaveSent()
                  .out.contains(QStringLiteral("Expected")));
 }
 
-void TestCli::aRunTellsWhatAGroupAloneCouldReach()
+void TestCli::aRunReportsTheAccuracyLimitOfOneSite()
 {
     const QString groups = QStringLiteral("workers.groups={\"A\": [0, 1], \"B\": [2, 3]}");
     const QString classes =
@@ -353,7 +353,7 @@ void TestCli::aRunTellsWhatAGroupAloneCouldReach()
     QVERIFY(!cli({"run", "small.json", "--quiet", "--out", "mixed"}).out.contains(QStringLiteral("One group alone")));
 }
 
-void TestCli::topologiesTellTheirSpectralGap()
+void TestCli::topologiesListTheirSpectralGap()
 {
     // Closed forms: ring (2/3)(1 − cos(2π/16)), star 1/16, torus 4 × 4 and exponential 0.4.
     const QMap<QString, double> expected{{"complete", 1.0},    {"ring", 0.0507469783},        {"torus", 0.4},
@@ -399,7 +399,7 @@ void TestCli::aRingExchangesWithNeighborsOnly()
     QVERIFY2(measured < 1.0, qPrintable(QString::number(measured)));
 }
 
-void TestCli::whatDidNotArriveIsSaid()
+void TestCli::effectsOfLostMessagesAreReported()
 {
     const auto endOf = [](const char* protocol, const char* loss) {
         return cli({"run", "averaging", "--quiet", "--out", QUuid::createUuid().toString(), "--set", "clock=simulated",
@@ -441,7 +441,7 @@ void TestCli::aRunWhoseFolderIsRemovedFails()
     QProcess process;
     startEndless(process);
     QDir(at(QStringLiteral("r"))).removeRecursively();
-    QVERIFY(process.waitForFinished(kPatienceMs));
+    QVERIFY(process.waitForFinished(kProgramTimeoutMs));
     QCOMPARE(process.exitCode(), 1);
     QVERIFY(QString::fromUtf8(process.readAllStandardError()).contains(QStringLiteral("removed")));
 }
@@ -499,7 +499,7 @@ void TestCli::croppedImagesTrainFromFolderAndArchive()
              "the paper's network for 28 x 28 has 351,946 parameters");
 }
 
-void TestCli::jsonSummaryIsTheFilesAndAlone()
+void TestCli::jsonOutputEqualsTheSummaryFile()
 {
     const Ended ended = cli({"run", "small.json", "--json", "--quiet", "--out", "r"});
     QCOMPARE(ended.code, 0);
@@ -542,7 +542,7 @@ void TestCli::shippedScenariosAreReadableByName()
 void TestCli::startEndless(QProcess& process)
 {
     process.start(program(), {"run", "small.json", "--out", "r", "--set", "stop.steps=0", "--set", "stop.seconds=600"});
-    QTRY_VERIFY_WITH_TIMEOUT(rowsOf(QStringLiteral("r/metrics.csv")).size() > 8, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(rowsOf(QStringLiteral("r/metrics.csv")).size() > 8, kProgramTimeoutMs);
 }
 
 void TestCli::interruptStopsCleanlyWithEverythingWritten_data()
@@ -558,7 +558,7 @@ void TestCli::interruptStopsCleanlyWithEverythingWritten()
     QProcess process;
     startEndless(process);
     QCOMPARE(::kill(pid_t(process.processId()), signal), 0);
-    QVERIFY(process.waitForFinished(kPatienceMs));
+    QVERIFY(process.waitForFinished(kProgramTimeoutMs));
     QCOMPARE(process.exitStatus(), QProcess::NormalExit);
     QCOMPARE(process.exitCode(), 0);
     QCOMPARE(jsonFile(QStringLiteral("r/summary.json"))[QStringLiteral("outcome")].toString(),
@@ -573,7 +573,7 @@ void TestCli::killLeavesWhatWasRecordedReadable()
     startEndless(process);
     const auto before = rowsOf(QStringLiteral("r/metrics.csv")).size();
     process.kill();  // signal 9
-    QVERIFY(process.waitForFinished(kPatienceMs));
+    QVERIFY(process.waitForFinished(kProgramTimeoutMs));
     QVERIFY(gossip::parseScenario(contentOf(QStringLiteral("r/scenario.json")).toStdString()));
     const auto metrics = rowsOf(QStringLiteral("r/metrics.csv"));
     QVERIFY(metrics.size() >= before);

@@ -24,19 +24,19 @@ QByteArray cli(const QStringList& arguments, int* code)
 }  // namespace
 
 /// Tests the `gossiplab-cli cost` command.
-class TestCost : public QObject {
+class TestCliCost : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void costsAreThoseOfTheFiles();
-    void whereACutStopsAllTheyStandStill();
-    void anInspectionsMistakesHaveTheirPriceOnOnesOwnLine();
-    void whatIsNoRunFolderIsRefused();
+    void workersBlockedByAPartitionCountAsIdle();
+    void inspectionErrorsArePricedAtTheGivenDefectRate();
+    void invalidFolderOrPriceIsRejected();
 
 private:
     QTemporaryDir m_folder;
 };
 
-void TestCost::costsAreThoseOfTheFiles()
+void TestCliCost::costsAreThoseOfTheFiles()
 {
     // Four workers run for 100 simulated seconds. One is down from 20 to 60 s. The network is partitioned from 70.2 to
     // 82.2 s; both times lie between two records, and neither coincides with an evaluation.
@@ -53,15 +53,15 @@ void TestCost::costsAreThoseOfTheFiles()
     const QString run = m_folder.filePath(QStringLiteral("run"));
     cli({QStringLiteral("run"), scenario, QStringLiteral("--out"), run, QStringLiteral("--quiet")}, &code);
     QCOMPARE(code, 0);
-    const QJsonObject told =
+    const QJsonObject output =
         QJsonDocument::fromJson(cli({QStringLiteral("cost"), run, QStringLiteral("--machine-hour"),
                                      QStringLiteral("3600"), QStringLiteral("--gigabyte"), QStringLiteral("1000000"),
                                      QStringLiteral("--currency"), QStringLiteral("EUR"), QStringLiteral("--json")},
                                     &code))
             .object();
     QCOMPARE(code, 0);
-    QCOMPARE(told.value(QLatin1String("currency")).toString(), QStringLiteral("EUR"));
-    const auto number = [&told](const char* key) { return told.value(QLatin1String(key)).toDouble(-1.0); };
+    QCOMPARE(output.value(QLatin1String("currency")).toString(), QStringLiteral("EUR"));
+    const auto number = [&output](const char* key) { return output.value(QLatin1String(key)).toDouble(-1.0); };
     QVERIFY(std::abs(number("seconds") - 100.0) < 1e-6);
     QVERIFY2(std::abs(number("idle_cost") - 40.0) < 1e-6, qPrintable(QString::number(number("idle_cost"))));
     QVERIFY(std::abs(number("machine_cost") + number("idle_cost") - 400.0) < 1e-6);
@@ -74,12 +74,12 @@ void TestCost::costsAreThoseOfTheFiles()
     const auto column = rows.front().split(',').indexOf("bytes_sent");
     QVERIFY(column > 0);
     QVERIFY(std::abs(number("traffic_cost") - rows.back().split(',').at(column).toDouble() / 1000.0) < 1e-6);
-    QVERIFY(told.value(QLatin1String("seconds_to_target")).isNull());
+    QVERIFY(output.value(QLatin1String("seconds_to_target")).isNull());
     const QByteArray text = cli({QStringLiteral("cost"), run}, &code);
     QVERIFY2(code == 0, text.constData());
     QVERIFY2(text.contains("Outages"), text.constData());
     QVERIFY2(!text.contains("JPY"), text.constData());
-    QVERIFY2(!text.contains("Goal"), text.constData());  // no price and no goal was given
+    QVERIFY2(!text.contains("Goal"), text.constData());  // No price and no target accuracy were given.
     // The workers were up for 360 seconds in total.
     const QByteArray yen = cli({QStringLiteral("cost"), run, QStringLiteral("--machine-hour"), QStringLiteral("33.4"),
                                 QStringLiteral("--gigabyte"), QStringLiteral("10")},
@@ -90,7 +90,7 @@ void TestCost::costsAreThoseOfTheFiles()
     QVERIFY2(yen.contains(" 3 JPY\nOutages"), yen.constData());
 }
 
-void TestCost::whereACutStopsAllTheyStandStill()
+void TestCliCost::workersBlockedByAPartitionCountAsIdle()
 {
     int code = -1;
     const QString run = m_folder.filePath(QStringLiteral("stopped"));
@@ -101,8 +101,8 @@ void TestCost::whereACutStopsAllTheyStandStill()
                                 R"(faults=[{"at_s":0,"kind":"partition","groups":[[0,1,2,3]],"for_s":10}])"}) {
         arguments << QStringLiteral("--set") << QLatin1String(setting);
     }
-    const QByteArray told = cli(arguments, &code);
-    QVERIFY2(code == 0, told.constData());
+    const QByteArray output = cli(arguments, &code);
+    QVERIFY2(code == 0, output.constData());
     // Times have the one-second resolution of the records. Every worker finished a step in the first second.
     const QByteArray cost = cli({QStringLiteral("cost"), run, QStringLiteral("--machine-hour"), QStringLiteral("3600"),
                                  QStringLiteral("--currency"), QStringLiteral("JPY")},
@@ -110,7 +110,7 @@ void TestCost::whereACutStopsAllTheyStandStill()
     QVERIFY2(cost.contains("Outages         10 s; machines stood still for 1 min 12 s: 72 JPY"), cost.constData());
 }
 
-void TestCost::anInspectionsMistakesHaveTheirPriceOnOnesOwnLine()
+void TestCliCost::inspectionErrorsArePricedAtTheGivenDefectRate()
 {
     int code = -1;
     const QString run = m_folder.filePath(QStringLiteral("inspected"));
@@ -120,9 +120,9 @@ void TestCost::anInspectionsMistakesHaveTheirPriceOnOnesOwnLine()
     file.write(R"({"dataset": {"id": "stripes", "import": {"good_class": "rising"}}, "model": {"id": "softmax"},
         "workers": {"count": 2}, "clock": "simulated", "stop": {"epochs": 1}})");
     file.close();
-    const QByteArray told = cli({"run", scenario, "--out", run, "--quiet"}, &code);
-    QVERIFY2(code == 0, told.constData());
-    QVERIFY2(told.startsWith("untitled (synthetic data)\n"), told.constData());
+    const QByteArray output = cli({"run", scenario, "--out", run, "--quiet"}, &code);
+    QVERIFY2(code == 0, output.constData());
+    QVERIFY2(output.startsWith("untitled (synthetic data)\n"), output.constData());
     QFile summary(run + QStringLiteral("/summary.json"));
     QVERIFY(summary.open(QIODevice::ReadOnly));
     const QJsonObject inspection =
@@ -132,16 +132,16 @@ void TestCost::anInspectionsMistakesHaveTheirPriceOnOnesOwnLine()
     };
     const QStringList priced{"cost",          run, "--defects-per-thousand", "10", "--missed-defect", "1000",
                              "--false-alarm", "2"};
-    const QJsonObject line = QJsonDocument::fromJson(cli(priced + QStringList("--json"), &code))
-                                 .object()
-                                 .value(QLatin1String("of_1000"))
-                                 .toObject();
+    const QJsonObject perThousand = QJsonDocument::fromJson(cli(priced + QStringList("--json"), &code))
+                                        .object()
+                                        .value(QLatin1String("of_1000"))
+                                        .toObject();
     QCOMPARE(code, 0);
     const double missed = 10.0 * rate("misses");
     const double alarms = 990.0 * rate("false_alarms");
-    QVERIFY(std::abs(line.value(QLatin1String("missed")).toDouble(-1.0) - missed) < 1e-6);
-    QVERIFY(std::abs(line.value(QLatin1String("to_look_at")).toDouble(-1.0) - (10.0 - missed + alarms)) < 1e-6);
-    const double cost = line.value(QLatin1String("cost")).toDouble(-1.0);
+    QVERIFY(std::abs(perThousand.value(QLatin1String("missed")).toDouble(-1.0) - missed) < 1e-6);
+    QVERIFY(std::abs(perThousand.value(QLatin1String("to_look_at")).toDouble(-1.0) - (10.0 - missed + alarms)) < 1e-6);
+    const double cost = perThousand.value(QLatin1String("cost")).toDouble(-1.0);
     QVERIFY(std::abs(cost - (1000.0 * missed + 2.0 * alarms)) < 1e-6);
     const QByteArray text = cli(priced, &code);
     QVERIFY2(text.contains("Of 1,000 pieces 10.0 defective: "), text.constData());
@@ -149,7 +149,7 @@ void TestCost::anInspectionsMistakesHaveTheirPriceOnOnesOwnLine()
     QVERIFY(!cli({"cost", run}, &code).contains("threshold"));  // no price was given
 }
 
-void TestCost::whatIsNoRunFolderIsRefused()
+void TestCliCost::invalidFolderOrPriceIsRejected()
 {
     int code = -1;
     QVERIFY(!cli({QStringLiteral("cost"), m_folder.filePath(QStringLiteral("nothing"))}, &code).isEmpty());
@@ -158,5 +158,5 @@ void TestCost::whatIsNoRunFolderIsRefused()
     QCOMPARE(code, 2);
 }
 
-QTEST_GUILESS_MAIN(TestCost)
+QTEST_GUILESS_MAIN(TestCliCost)
 #include "test_cli_cost.moc"

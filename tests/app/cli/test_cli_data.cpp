@@ -11,14 +11,14 @@
 using namespace gossip;
 
 /// Tests inspecting user images, and the first run on them, from the command line.
-class TestData : public QObject {
+class TestCliData : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void init();
-    void theReportSaysWhatMattersFirst();
-    void theProposedScenarioRunsAndGoesOn();
+    void theReportListsWarningsFirst();
+    void theProposedScenarioRunsAndResumes();
     void twoProgramsMayOpenOneFolderAtOnce();
-    void whatCannotBeReadIsOneSentence();
+    void aMissingPathGivesOneError();
 
 private:
     [[nodiscard]] test::Ended run(const QStringList& arguments) const { return test::cli(arguments, m_environment); }
@@ -28,17 +28,17 @@ private:
     QString m_data;
 };
 
-void TestData::init()
+void TestCliData::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     m_data = m_folder->filePath(QStringLiteral("our pictures"));
     m_environment.insert(QStringLiteral("XDG_DATA_HOME"), m_folder->filePath(QStringLiteral("share")));
     m_environment.insert(QStringLiteral("XDG_CACHE_HOME"), m_folder->filePath(QStringLiteral("cache")));
-    ownfiles::write(m_data, ownfiles::images("A/ok", 60, 1) + ownfiles::images("A/ng", 40, 2, 100) +
-                                ownfiles::images("B/ok", 60, 3) + ownfiles::images("B/ng", 40, 4, 100));
+    user_files::write(m_data, user_files::images("A/ok", 60, 1) + user_files::images("A/ng", 40, 2, 100) +
+                                  user_files::images("B/ok", 60, 3) + user_files::images("B/ng", 40, 4, 100));
 }
 
-void TestData::theReportSaysWhatMattersFirst()
+void TestCliData::theReportListsWarningsFirst()
 {
     const QString csv = m_folder->filePath(QStringLiteral("where.csv"));
     const test::Ended ended = run({QStringLiteral("data"), m_data, QStringLiteral("--csv"), csv});
@@ -55,7 +55,7 @@ void TestData::theReportSaysWhatMattersFirst()
     QCOMPARE(QJsonDocument::fromJson(json.out.toUtf8()).object()[QStringLiteral("samples")].toArray().size(), 200);
 }
 
-void TestData::theProposedScenarioRunsAndGoesOn()
+void TestCliData::theProposedScenarioRunsAndResumes()
 {
     const QString scenario = m_folder->filePath(QStringLiteral("ours.json"));
     QCOMPARE(run({QStringLiteral("data"), m_data, QStringLiteral("--scenario"), scenario}).code, 0);
@@ -75,7 +75,7 @@ void TestData::theProposedScenarioRunsAndGoesOn()
     QVERIFY2(further.code == 0, qPrintable(further.err));
 }
 
-void TestData::twoProgramsMayOpenOneFolderAtOnce()
+void TestCliData::twoProgramsMayOpenOneFolderAtOnce()
 {
     QDir cache(m_folder->filePath(QStringLiteral("cache")));
     const QStringList arguments{QStringLiteral("data"), m_data, QStringLiteral("--json"), QStringLiteral("--quiet")};
@@ -89,7 +89,7 @@ void TestData::twoProgramsMayOpenOneFolderAtOnce()
             program.start(test::program(), arguments);
         }
         for (QProcess& program : programs) {
-            QVERIFY(program.waitForFinished(test::kPatienceMs));
+            QVERIFY(program.waitForFinished(test::kProgramTimeoutMs));
             QCOMPARE(program.exitCode(), 0);
             QCOMPARE(QString::fromUtf8(program.readAllStandardOutput()), alone);
         }
@@ -98,7 +98,7 @@ void TestData::twoProgramsMayOpenOneFolderAtOnce()
     }
 }
 
-void TestData::whatCannotBeReadIsOneSentence()
+void TestCliData::aMissingPathGivesOneError()
 {
     const test::Ended ended = run({QStringLiteral("data"), m_folder->filePath(QStringLiteral("nowhere"))});
     QCOMPARE(ended.code, 2);
@@ -108,5 +108,5 @@ void TestData::whatCannotBeReadIsOneSentence()
         QStringLiteral("gossiplab-cli: dataset.path: there is no folder or file %1/nowhere\n").arg(m_folder->path()));
 }
 
-QTEST_GUILESS_MAIN(TestData)
+QTEST_GUILESS_MAIN(TestCliData)
 #include "test_cli_data.moc"

@@ -9,21 +9,21 @@
 using namespace gossip;
 
 /// Tests the export formats with independent readers, and the provenance that each exported file records.
-class TestExport : public QObject {
+class TestCliExport : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
     void everyTableIsASheetWithNumbersAndCharts();
-    void tensorBoardGetsEveryFigure();
+    void tensorBoardGetsEveryMetric();
     void tensorsHaveTheirNames();
-    void theTraceShowsWhoWaitedForWhom_data();
-    void theTraceShowsWhoWaitedForWhom();
+    void theTraceShowsWaitsBetweenWorkers_data();
+    void theTraceShowsWaitsBetweenWorkers();
     void aWorkersModelComesFromTheSavedState();
-    void everyFileTellsItsScenario_data();
-    void everyFileTellsItsScenario();
-    void foldersAndTablesTellTheirs();
-    void whatCannotBeDoneIsOneSentence_data();
-    void whatCannotBeDoneIsOneSentence();
+    void everyFileEmbedsItsScenario_data();
+    void everyFileEmbedsItsScenario();
+    void foldersAndTablesShowTheirScenario();
+    void invalidRequestsGiveOneError_data();
+    void invalidRequestsGiveOneError();
 
 private:
     [[nodiscard]] QString at(const QString& name) const { return m_dir.filePath(name); }
@@ -36,7 +36,7 @@ private:
     QString m_python = QStandardPaths::findExecutable(QStringLiteral("python3"), {QStringLiteral("/usr/bin")});
 };
 
-void TestExport::run(const QString& folder, const QStringList& settings) const
+void TestCliExport::run(const QString& folder, const QStringList& settings) const
 {
     QStringList arguments{QStringLiteral("run"), at(QStringLiteral("small.json")), QStringLiteral("--quiet"),
                           QStringLiteral("--out"), at(folder)};
@@ -48,7 +48,7 @@ void TestExport::run(const QString& folder, const QStringList& settings) const
 }
 
 /// Exports a run and returns what an independent reader finds in the file.
-QJsonObject TestExport::exported(const QString& folder, const QString& file) const
+QJsonObject TestCliExport::exported(const QString& folder, const QString& file) const
 {
     const test::Ended written = test::cli({QStringLiteral("export"), at(folder), at(file)});
     if (written.code != 0) {
@@ -63,7 +63,7 @@ QJsonObject TestExport::exported(const QString& folder, const QString& file) con
     return QJsonDocument::fromJson(read.out.toUtf8()).object();
 }
 
-void TestExport::initTestCase()
+void TestCliExport::initTestCase()
 {
     if (m_python.isEmpty()) {
         QSKIP("python3 is not installed");
@@ -76,7 +76,7 @@ void TestExport::initTestCase()
                                    QStringLiteral("network.latency_ms=3"), QStringLiteral("network.loss=0.2")});
 }
 
-void TestExport::everyTableIsASheetWithNumbersAndCharts()
+void TestCliExport::everyTableIsASheetWithNumbersAndCharts()
 {
     const QJsonObject book = exported(QStringLiteral("gossip"), QStringLiteral("a.xlsx"));
     const QJsonObject sheets = book[QStringLiteral("sheets")].toObject();
@@ -102,7 +102,7 @@ void TestExport::everyTableIsASheetWithNumbersAndCharts()
     QVERIFY(book[QStringLiteral("comments")].toString().startsWith(QStringLiteral("{\"gossiplab\":")));
 }
 
-void TestExport::tensorBoardGetsEveryFigure()
+void TestCliExport::tensorBoardGetsEveryMetric()
 {
     const QJsonObject events = exported(QStringLiteral("gossip"), QStringLiteral("a.tfevents"));
     QCOMPARE(events[QStringLiteral("version")].toString(), QStringLiteral("brain.Event:2"));
@@ -120,11 +120,11 @@ void TestExport::tensorBoardGetsEveryFigure()
     QCOMPARE(scalars[QStringLiteral("test_accuracy")].toArray().size(), evaluated);
 }
 
-void TestExport::tensorsHaveTheirNames()
+void TestCliExport::tensorsHaveTheirNames()
 {
     const QJsonObject model = exported(QStringLiteral("gossip"), QStringLiteral("a.safetensors"));
     const QJsonObject tensors = model[QStringLiteral("tensors")].toObject();
-    QCOMPARE(tensors.size(), 6);  // of mlp's three layers
+    QCOMPARE(tensors.size(), 6);  // The MLP has three layers, each with weights and biases.
     QVERIFY(tensors.contains(QStringLiteral("layer0.weight")) || tensors.contains(QStringLiteral("layer1.weight")));
     const QJsonObject metadata = model[QStringLiteral("metadata")].toObject();
     QCOMPARE(metadata[QStringLiteral("format")].toString(), QStringLiteral("pt"));
@@ -134,14 +134,14 @@ void TestExport::tensorsHaveTheirNames()
     QCOMPARE(test::contentOf(capitals), test::contentOf(at(QStringLiteral("a.safetensors"))));
 }
 
-void TestExport::theTraceShowsWhoWaitedForWhom_data()
+void TestCliExport::theTraceShowsWaitsBetweenWorkers_data()
 {
     QTest::addColumn<QString>("clock");
     QTest::newRow("virtual time") << QStringLiteral("simulated");
     QTest::newRow("real time") << QStringLiteral("live");
 }
 
-void TestExport::theTraceShowsWhoWaitedForWhom()
+void TestCliExport::theTraceShowsWaitsBetweenWorkers()
 {
     QFETCH(QString, clock);
     // Worker 3 is a straggler for which all-reduce makes the others wait. Later, worker 1 crashes.
@@ -157,7 +157,7 @@ void TestExport::theTraceShowsWhoWaitedForWhom()
     QVERIFY2(slices[QStringLiteral("worker 0 computes")].toInt() > 2, all);
     QVERIFY2(slices[QStringLiteral("worker 1 is down")].toInt() == 1, all);
     QVERIFY2(all.contains("\"worker 0 waits"), all);
-    if (clock == QLatin1String("simulated")) {  // though its neighbor in the ring sends it the last message
+    if (clock == QLatin1String("simulated")) {  // Waits are blamed on the straggler, not the neighbor.
         QVERIFY2(slices[QStringLiteral("worker 1 waits for worker 3")].toInt() > 2, all);
         QVERIFY2(slices[QStringLiteral("worker 2 waits for worker 3")].toInt() > 5, all);
     }
@@ -166,7 +166,7 @@ void TestExport::theTraceShowsWhoWaitedForWhom()
     QVERIFY(trace[QStringLiteral("marks")].toArray().contains(QStringLiteral("crash 1")));
 }
 
-void TestExport::aWorkersModelComesFromTheSavedState()
+void TestCliExport::aWorkersModelComesFromTheSavedState()
 {
     const auto model = [this](const QString& which) {
         const QString file = at(QStringLiteral("%1.onnx").arg(which));
@@ -187,7 +187,7 @@ void TestExport::aWorkersModelComesFromTheSavedState()
     QVERIFY(model(QStringLiteral("4")).contains("no worker 4"));
 }
 
-void TestExport::everyFileTellsItsScenario_data()
+void TestCliExport::everyFileEmbedsItsScenario_data()
 {
     QTest::addColumn<QString>("ending");
     for (const char* ending : {"xlsx", "onnx", "safetensors", "tfevents", "json"}) {
@@ -195,7 +195,7 @@ void TestExport::everyFileTellsItsScenario_data()
     }
 }
 
-void TestExport::everyFileTellsItsScenario()
+void TestCliExport::everyFileEmbedsItsScenario()
 {
     QFETCH(QString, ending);
     const QString file = at(QStringLiteral("told.") + ending);
@@ -213,13 +213,13 @@ void TestExport::everyFileTellsItsScenario()
     QVERIFY(changed.open(QIODevice::WriteOnly));
     QVERIFY(changed.write(bytes) == bytes.size());
     changed.close();
-    const test::Ended told = test::cli({QStringLiteral("show"), file});
-    QCOMPARE(told.code, 1);
-    QVERIFY(told.out.contains(QStringLiteral("0.3")));
-    QVERIFY2(told.err.contains(QStringLiteral("was changed")), qPrintable(told.err));
+    const test::Ended tampered = test::cli({QStringLiteral("show"), file});
+    QCOMPARE(tampered.code, 1);
+    QVERIFY(tampered.out.contains(QStringLiteral("0.3")));
+    QVERIFY2(tampered.err.contains(QStringLiteral("was changed")), qPrintable(tampered.err));
 }
 
-void TestExport::foldersAndTablesTellTheirs()
+void TestCliExport::foldersAndTablesShowTheirScenario()
 {
     for (const char* path : {"gossip", "gossip/metrics.csv"}) {
         const test::Ended shown = test::cli({QStringLiteral("show"), at(QLatin1String(path))});
@@ -228,7 +228,7 @@ void TestExport::foldersAndTablesTellTheirs()
     }
 }
 
-void TestExport::whatCannotBeDoneIsOneSentence_data()
+void TestCliExport::invalidRequestsGiveOneError_data()
 {
     QTest::addColumn<QStringList>("arguments");
     QTest::addColumn<QString>("says");
@@ -245,7 +245,7 @@ void TestExport::whatCannotBeDoneIsOneSentence_data()
                               << QStringLiteral("mean, best");
 }
 
-void TestExport::whatCannotBeDoneIsOneSentence()
+void TestCliExport::invalidRequestsGiveOneError()
 {
     QFETCH(QStringList, arguments);
     QFETCH(QString, says);
@@ -256,5 +256,5 @@ void TestExport::whatCannotBeDoneIsOneSentence()
     QVERIFY2(ended.err.contains(says), qPrintable(ended.err));
 }
 
-QTEST_GUILESS_MAIN(TestExport)
+QTEST_GUILESS_MAIN(TestCliExport)
 #include "test_cli_export.moc"

@@ -61,25 +61,25 @@ QStringList linesOf(const Ended& ended)
 }  // namespace
 
 /// Tests the `predict` command on image and table files, end to end.
-class TestPredict : public QObject {
+class TestCliPredict : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void initTestCase();
-    void answersAreThoseToTheSameImagesOfTheSet();
+    void filePredictionsMatchDatasetPredictions();
     void aFolderGivesEveryImageAndNothingElse();
-    void archivesAreLookedThrough();
-    void whatCannotBeReadIsToldAndTheRestGoesOn();
+    void archivesGiveTheSameOutputAsFolders();
+    void unreadableFilesAreReportedAndSkipped();
     void verdictsFollowTheThreshold();
-    void rowsOfATableAreAnswered();
-    void whatIsNoModelOrHoldsNothingIsBadInput();
+    void tableRowsArePredicted();
+    void invalidModelOrEmptyInputIsRejected();
 
 private:
     QTemporaryDir m_folder;
     QString m_model;
 };
 
-void TestPredict::initTestCase()
+void TestCliPredict::initTestCase()
 {
     QVERIFY2(QFile::exists(test::program()), "build the target gossiplab-cli first");
     QVERIFY(QDir::setCurrent(m_folder.path()));
@@ -89,7 +89,7 @@ void TestPredict::initTestCase()
     }
 }
 
-void TestPredict::answersAreThoseToTheSameImagesOfTheSet()
+void TestCliPredict::filePredictionsMatchDatasetPredictions()
 {
     const auto model = ModelFile::read(m_model.toStdString());
     QVERIFY2(bool(model), model ? "" : model.error().str().c_str());
@@ -112,10 +112,10 @@ void TestPredict::answersAreThoseToTheSameImagesOfTheSet()
     }
 }
 
-void TestPredict::aFolderGivesEveryImageAndNothingElse()
+void TestCliPredict::aFolderGivesEveryImageAndNothingElse()
 {
-    for (const char* lying : {"Thumbs.db", ".DS_Store", "read me.txt", "__MACOSX/._000.pgm", ".hidden/x.pgm"}) {
-        write(QStringLiteral("pictures/") + QLatin1String(lying), "no picture");
+    for (const char* strayFile : {"Thumbs.db", ".DS_Store", "read me.txt", "__MACOSX/._000.pgm", ".hidden/x.pgm"}) {
+        write(QStringLiteral("pictures/") + QLatin1String(strayFile), "no picture");
     }
     const Ended ended = cli({"predict", m_model, "pictures", "--csv", "--quiet"});
     QCOMPARE(ended.err, QString());
@@ -135,7 +135,7 @@ void TestPredict::aFolderGivesEveryImageAndNothingElse()
     QCOMPARE(names, sorted);
 }
 
-void TestPredict::archivesAreLookedThrough()
+void TestCliPredict::archivesGiveTheSameOutputAsFolders()
 {
     QCOMPARE(test::shell(QStringLiteral("tar czf pictures.tar.gz --exclude='[T.r_]*' pictures")).code, 0);
     const Ended folder = cli({"predict", m_model, "pictures", "--quiet"});
@@ -146,7 +146,7 @@ void TestPredict::archivesAreLookedThrough()
              folder.out);
 }
 
-void TestPredict::whatCannotBeReadIsToldAndTheRestGoesOn()
+void TestCliPredict::unreadableFilesAreReportedAndSkipped()
 {
     write(QStringLiteral("some/a.png"), "\x89PNG\r\n\x1A\n and nothing more");
     write(QStringLiteral("some/b.pgm"), pgm(0));
@@ -162,15 +162,15 @@ void TestPredict::whatCannotBeReadIsToldAndTheRestGoesOn()
     QCOMPARE(linesOf(csv).size(), 4);
 }
 
-void TestPredict::verdictsFollowTheThreshold()
+void TestCliPredict::verdictsFollowTheThreshold()
 {
-    const QString own = m_folder.filePath(QStringLiteral("own.onnx"));
-    QVERIFY(QFile::copy(m_model, own));
+    const QString modelCopy = m_folder.filePath(QStringLiteral("own.onnx"));
+    QVERIFY(QFile::copy(m_model, modelCopy));
     const Ended without = cli({"predict", m_model, "pictures", "--threshold", "0.5"});
     QCOMPARE(without.code, 2);
-    QVERIFY(bool(ModelFile::setInspection(own.toStdString(), {stripes()->classNames[1], 0.3})));
+    QVERIFY(bool(ModelFile::setInspection(modelCopy.toStdString(), {stripes()->classNames[1], 0.3})));
     const auto count = [&](const QStringList& more, const char* verdict) {
-        return linesOf(cli(QStringList{"predict", own, "pictures", "--quiet"} + more))
+        return linesOf(cli(QStringList{"predict", modelCopy, "pictures", "--quiet"} + more))
             .filter(QLatin1String(verdict))
             .size();
     };
@@ -180,7 +180,7 @@ void TestPredict::verdictsFollowTheThreshold()
     QCOMPARE(count({}, "OK  "), kImages - asStored);
     QCOMPARE(count({"--threshold", "0.3"}, "NG  "), asStored);
     QCOMPARE(count({"--threshold", "0"}, "NG  "), kImages);
-    const Ended json = cli({"predict", own, "pictures", "--json", "--threshold", "0.9"});
+    const Ended json = cli({"predict", modelCopy, "pictures", "--json", "--threshold", "0.9"});
     const QJsonObject document = QJsonDocument::fromJson(json.out.toUtf8()).object();
     QCOMPARE(document.value("threshold").toDouble(), 0.9);
     for (const auto& each : document.value("answers").toArray()) {
@@ -190,7 +190,7 @@ void TestPredict::verdictsFollowTheThreshold()
     }
 }
 
-void TestPredict::rowsOfATableAreAnswered()
+void TestCliPredict::tableRowsArePredicted()
 {
     QByteArray csv = "width,colour,class\n";
     for (int i = 0; i < 400; ++i) {
@@ -225,7 +225,7 @@ void TestPredict::rowsOfATableAreAnswered()
                             "file,row,"));
 }
 
-void TestPredict::whatIsNoModelOrHoldsNothingIsBadInput()
+void TestCliPredict::invalidModelOrEmptyInputIsRejected()
 {
     const auto refused = [](const QStringList& arguments, const char* reason) {
         const Ended ended = cli(QStringList{"predict"} + arguments);
@@ -241,5 +241,5 @@ void TestPredict::whatIsNoModelOrHoldsNothingIsBadInput()
     QVERIFY(refused({m_model, "empty"}, "There is nothing in empty"));
 }
 
-QTEST_GUILESS_MAIN(TestPredict)
+QTEST_GUILESS_MAIN(TestCliPredict)
 #include "test_cli_predict.moc"

@@ -18,45 +18,45 @@
 using namespace gossip::test;
 
 #ifdef GOSSIP_SANITIZERS
-constexpr bool kSanitizers = true;  // they start threads of their own
+constexpr bool kSanitizers = true;  // Sanitizers start their own threads.
 #else
 constexpr bool kSanitizers = false;
 #endif
 
 /// Tests the command-line program in unusual environments: closed streams, broken pipes, signals, resource limits,
 /// locales, paths that are not UTF-8, and locations other than the build folder.
-class TestProcess : public QObject {
+class TestCliProcess : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void init();
-    void closedStreamsLeaveTheirNumbersToNoFile_data();
-    void closedStreamsLeaveTheirNumbersToNoFile();
-    void aReaderWhoLeavesEndsNoRun();
-    void aProcessThatStandsStillStopsItsClock();
-    void aRequestToEndIsHeardWhileTheScenarioIsAwaited();
+    void closedStreamDescriptorsAreNotReused_data();
+    void closedStreamDescriptorsAreNotReused();
+    void aBrokenPipeDoesNotEndTheRun();
+    void aSuspendedProcessStopsItsClock();
+    void sigtermWorksWhileReadingTheScenario();
     void refusedThreadsAreOneSentence_data();
     void refusedThreadsAreOneSentence();
     void everyLocaleReadsAndPrintsTheSame();
     void pathsOfAnyBytesWorkFromStartToResume();
-    void aProcessorThatLaysModelsOutDifferentlyDoesNotGoOn();
+    void resumeRejectsADifferentModelLayout();
     void aTildeIsTheHomeFolder();
-    void modelsDoNotTellWhereTheDataWere();
-    void noFileTellsWhoseTheDataAre();
+    void modelsDoNotContainTheDataPath();
+    void noFileContainsTheHomePath();
     void installedItFindsItsScenariosWithoutTheSources();
 
 private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-void TestProcess::init()
+void TestCliProcess::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     idxfiles::write(QDir(m_folder->path()), QStringLiteral("small.json"), kSmallRun);
     QVERIFY(QDir::setCurrent(m_folder->path()));
 }
 
-void TestProcess::closedStreamsLeaveTheirNumbersToNoFile_data()
+void TestCliProcess::closedStreamDescriptorsAreNotReused_data()
 {
     QTest::addColumn<QString>("closed");
     for (const char* closed : {"<&-", ">&-", "2>&-", "<&- >&- 2>&-"}) {
@@ -64,7 +64,7 @@ void TestProcess::closedStreamsLeaveTheirNumbersToNoFile_data()
     }
 }
 
-void TestProcess::closedStreamsLeaveTheirNumbersToNoFile()
+void TestCliProcess::closedStreamDescriptorsAreNotReused()
 {
     QFETCH(QString, closed);
     QCOMPARE(shell(QStringLiteral("exec \"$0\" run small.json --out r ") + closed).code, 0);
@@ -81,29 +81,29 @@ void TestProcess::closedStreamsLeaveTheirNumbersToNoFile()
              QStringLiteral("finished"));
 }
 
-void TestProcess::aReaderWhoLeavesEndsNoRun()
+void TestCliProcess::aBrokenPipeDoesNotEndTheRun()
 {
     // The reader closes the pipe after the first line of progress.
     const Ended ended = shell(QStringLiteral("{ \"$0\" run small.json --out r; echo $? > code; } 2>&1 | head -1"));
     QCOMPARE(ended.out.count(QLatin1Char('\n')), 1);
-    QTRY_COMPARE_WITH_TIMEOUT(contentOf(QStringLiteral("code")), QByteArray("0\n"), kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(contentOf(QStringLiteral("code")), QByteArray("0\n"), kProgramTimeoutMs);
     QCOMPARE(jsonFile(QStringLiteral("r/summary.json")).value(QStringLiteral("outcome")).toString(),
              QStringLiteral("finished"));
 }
 
-void TestProcess::aProcessThatStandsStillStopsItsClock()
+void TestCliProcess::aSuspendedProcessStopsItsClock()
 {
     QProcess process;
     process.start(program(), {"run", "small.json", "--out", "r", "--quiet", "--set", R"(stop={"seconds": 1000})",
                               "--set", "workers.step_ms=10"});
-    QTRY_VERIFY_WITH_TIMEOUT(contentOf(QStringLiteral("r/metrics.csv")).count('\n') > 3, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(contentOf(QStringLiteral("r/metrics.csv")).count('\n') > 3, kProgramTimeoutMs);
     const auto pid = pid_t(process.processId());
     ::kill(pid, SIGSTOP);
     // Elapsed real time is under test: the run must not count the time for which its process is suspended.
     QTest::qSleep(3000);
     ::kill(pid, SIGCONT);
     ::kill(pid, SIGINT);
-    QVERIFY(process.waitForFinished(kPatienceMs));
+    QVERIFY(process.waitForFinished(kProgramTimeoutMs));
     const QJsonObject summary = jsonFile(QStringLiteral("r/summary.json"));
     const double countedS =
         summary.value(QStringLiteral("final")).toObject().value(QStringLiteral("time_s")).toDouble();
@@ -112,7 +112,7 @@ void TestProcess::aProcessThatStandsStillStopsItsClock()
              qPrintable(QString::number(countedS)));
 }
 
-void TestProcess::aRequestToEndIsHeardWhileTheScenarioIsAwaited()
+void TestCliProcess::sigtermWorksWhileReadingTheScenario()
 {
     for (const QStringList& command : {QStringList{"run"}, QStringList{"race", "--protocols", "gosgd"}}) {
         const QString pipe = command.first() + QStringLiteral(".pipe");
@@ -120,23 +120,23 @@ void TestProcess::aRequestToEndIsHeardWhileTheScenarioIsAwaited()
         QProcess process;
         process.start(program(), command + QStringList{"--out", "r", pipe});
         int writer = -1;  // Opens once the pipe has a reader.
-        QTRY_VERIFY_WITH_TIMEOUT((writer = ::open(qPrintable(pipe), O_WRONLY | O_NONBLOCK)) >= 0, kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT((writer = ::open(qPrintable(pipe), O_WRONLY | O_NONBLOCK)) >= 0, kProgramTimeoutMs);
         ::kill(pid_t(process.processId()), SIGTERM);
-        const bool heard = process.waitForFinished(kPatienceMs);
+        const bool hasExited = process.waitForFinished(kProgramTimeoutMs);
         ::close(writer);
-        QVERIFY(heard);
+        QVERIFY(hasExited);
         QVERIFY(!QFile::exists(QStringLiteral("r")));
     }
 }
 
-void TestProcess::refusedThreadsAreOneSentence_data()
+void TestCliProcess::refusedThreadsAreOneSentence_data()
 {
     QTest::addColumn<QString>("clock");
     QTest::newRow("live clock") << "live";
     QTest::newRow("simulated clock") << "simulated";
 }
 
-void TestProcess::refusedThreadsAreOneSentence()
+void TestCliProcess::refusedThreadsAreOneSentence()
 {
     if (kSanitizers) {
         QSKIP("sanitizers start threads of their own");
@@ -175,7 +175,7 @@ void TestProcess::refusedThreadsAreOneSentence()
     QVERIFY((done > 0 || !root));
 }
 
-void TestProcess::everyLocaleReadsAndPrintsTheSame()
+void TestCliProcess::everyLocaleReadsAndPrintsTheSame()
 {
     const Ended made = shell(QStringLiteral("localedef -i de_DE -f UTF-8 ./de_DE.UTF-8"));
     if (!QFile::exists(QStringLiteral("de_DE.UTF-8/LC_NUMERIC"))) {
@@ -205,7 +205,7 @@ void TestProcess::everyLocaleReadsAndPrintsTheSame()
     }
 }
 
-void TestProcess::pathsOfAnyBytesWorkFromStartToResume()
+void TestCliProcess::pathsOfAnyBytesWorkFromStartToResume()
 {
     // The folder name is "café" in Latin-1, which is not valid UTF-8.
     const Ended ended =
@@ -222,7 +222,7 @@ void TestProcess::pathsOfAnyBytesWorkFromStartToResume()
     QVERIFY(rows[rows.size() - 2].split(',')[1].toInt() >= 500);
 }
 
-void TestProcess::aProcessorThatLaysModelsOutDifferentlyDoesNotGoOn()
+void TestCliProcess::resumeRejectsADifferentModelLayout()
 {
     if (gossip::nn::activeSimdLevel() != gossip::nn::SimdLevel::avx512) {
         QSKIP("needs a processor with AVX-512, which can play one without");
@@ -237,7 +237,7 @@ void TestProcess::aProcessorThatLaysModelsOutDifferentlyDoesNotGoOn()
     QCOMPARE(ended.code, 2);
 }
 
-void TestProcess::aTildeIsTheHomeFolder()
+void TestCliProcess::aTildeIsTheHomeFolder()
 {
     idxfiles::writeDataset(QDir(m_folder->filePath(QStringLiteral("parts"))));
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
@@ -248,7 +248,7 @@ void TestProcess::aTildeIsTheHomeFolder()
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
 }
 
-void TestProcess::modelsDoNotTellWhereTheDataWere()
+void TestCliProcess::modelsDoNotContainTheDataPath()
 {
     idxfiles::writeDataset(QDir(m_folder->filePath(QStringLiteral("home of Ms Suzuki/parts"))));
     const Ended ended =
@@ -260,7 +260,7 @@ void TestProcess::modelsDoNotTellWhereTheDataWere()
     QVERIFY(!model.contains("Suzuki"));
 }
 
-void TestProcess::noFileTellsWhoseTheDataAre()
+void TestCliProcess::noFileContainsTheHomePath()
 {
     const QString home = m_folder->filePath(QStringLiteral("home of Ms Suzuki"));
     idxfiles::writeDataset(QDir(home + QStringLiteral("/parts")));
@@ -291,7 +291,7 @@ void TestProcess::noFileTellsWhoseTheDataAre()
     QVERIFY(files > 30);
 }
 
-void TestProcess::installedItFindsItsScenariosWithoutTheSources()
+void TestCliProcess::installedItFindsItsScenariosWithoutTheSources()
 {
     const Ended installed = runProgram(
         QStringLiteral("cmake"), {"--install", GOSSIP_BIN_DIR "/..", "--prefix", "there", "--component", "command"});
@@ -308,5 +308,5 @@ void TestProcess::installedItFindsItsScenariosWithoutTheSources()
     QCOMPARE(runProgram(moved, {"run", "averaging"}).code, 2);
 }
 
-QTEST_GUILESS_MAIN(TestProcess)
+QTEST_GUILESS_MAIN(TestCliProcess)
 #include "test_cli_process.moc"

@@ -35,16 +35,16 @@ QByteArray contentOf(const QString& path)
 }  // namespace
 
 /// Tests the `gossiplab-cli race` command.
-class TestRaceCommand : public QObject {
+class TestCliRace : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void init();
     void aRacePrintsItsTableAndWritesItsFolder();
-    void jsonIsTheFileAndAlone();
+    void jsonOutputEqualsTheResultFile();
     void badInputIsOneSentenceAndExitTwo_data();
     void badInputIsOneSentenceAndExitTwo();
-    void interruptWritesWhatThereIs();
-    void aRaceThatNobodyFinishesFails();
+    void interruptWritesPartialResults();
+    void aRaceWhoseRunsAllDivergeFails();
 
 private:
     [[nodiscard]] QString at(const QString& name) const { return m_folder->filePath(name); }
@@ -53,7 +53,7 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-void TestRaceCommand::init()
+void TestCliRace::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     QFile file(at(QStringLiteral("small.json")));
@@ -61,7 +61,7 @@ void TestRaceCommand::init()
     QVERIFY(file.write(kSmall) > 0);
 }
 
-Ended TestRaceCommand::race(const QStringList& arguments)
+Ended TestCliRace::race(const QStringList& arguments)
 {
     QProcess process;
     process.setWorkingDirectory(m_folder->path());
@@ -75,7 +75,7 @@ Ended TestRaceCommand::race(const QStringList& arguments)
             QString::fromUtf8(process.readAllStandardError())};
 }
 
-void TestRaceCommand::aRacePrintsItsTableAndWritesItsFolder()
+void TestCliRace::aRacePrintsItsTableAndWritesItsFolder()
 {
     const Ended ended = race({"small.json", "--protocols", "gosgd,easgd", "--seeds", "1,2", "--out", at("out"), "--set",
                               "protocol_overrides.easgd.tau=3"});
@@ -90,16 +90,16 @@ void TestRaceCommand::aRacePrintsItsTableAndWritesItsFolder()
                              "runs/easgd-2/summary.json"}) {
         QVERIFY2(!contentOf(at(QStringLiteral("out/") + QLatin1String(name))).isEmpty(), name);
     }
-    const auto own = QJsonDocument::fromJson(contentOf(at("out/runs/easgd-1/scenario.json"))).object();
-    QCOMPARE(own["protocol"].toObject()["tau"].toInt(), 3);
+    const auto runScenario = QJsonDocument::fromJson(contentOf(at("out/runs/easgd-1/scenario.json"))).object();
+    QCOMPARE(runScenario["protocol"].toObject()["tau"].toInt(), 3);
     QVERIFY(QJsonDocument::fromJson(contentOf(at("out/scenario.json")))
                 .object()["protocol_overrides"]
                 .toObject()
                 .contains(QStringLiteral("easgd")));
-    QCOMPARE(race({"small.json", "--protocols", "gosgd", "--out", at("out")}).code, 2);  // never overwrites
+    QCOMPARE(race({"small.json", "--protocols", "gosgd", "--out", at("out")}).code, 2);  // It is never overwritten.
 }
 
-void TestRaceCommand::jsonIsTheFileAndAlone()
+void TestCliRace::jsonOutputEqualsTheResultFile()
 {
     const Ended ended = race({"small.json", "--protocols", "gosgd,isolated", "--out", "here", "--json", "--quiet"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
@@ -111,7 +111,7 @@ void TestRaceCommand::jsonIsTheFileAndAlone()
     QVERIFY2(named.out.contains(QStringLiteral("Written to runs/small-race-")), qPrintable(named.out));
 }
 
-void TestRaceCommand::badInputIsOneSentenceAndExitTwo_data()
+void TestCliRace::badInputIsOneSentenceAndExitTwo_data()
 {
     QTest::addColumn<QStringList>("arguments");
     QTest::addColumn<QString>("part");
@@ -133,7 +133,7 @@ void TestRaceCommand::badInputIsOneSentenceAndExitTwo_data()
                                     << "/proc/no";
 }
 
-void TestRaceCommand::badInputIsOneSentenceAndExitTwo()
+void TestCliRace::badInputIsOneSentenceAndExitTwo()
 {
     QFETCH(QStringList, arguments);
     QFETCH(QString, part);
@@ -144,7 +144,7 @@ void TestRaceCommand::badInputIsOneSentenceAndExitTwo()
     QVERIFY2(ended.err.count(u'\n') == 1, qPrintable(ended.err));
 }
 
-void TestRaceCommand::interruptWritesWhatThereIs()
+void TestCliRace::interruptWritesPartialResults()
 {
     QProcess process;
     process.start(QStringLiteral(GOSSIP_BIN_DIR "/gossiplab-cli"),
@@ -162,7 +162,7 @@ void TestRaceCommand::interruptWritesWhatThereIs()
                 .contains(QStringLiteral("The race was stopped before all runs came to their end.")));
 }
 
-void TestRaceCommand::aRaceThatNobodyFinishesFails()
+void TestCliRace::aRaceWhoseRunsAllDivergeFails()
 {
     const Ended ended = race({"small.json", "--protocols", "gosgd", "--set", "training.learning_rate=100", "--set",
                               "training.momentum=0.99", "--out", at("out"), "--quiet"});
@@ -171,5 +171,5 @@ void TestRaceCommand::aRaceThatNobodyFinishesFails()
     QVERIFY(contentOf(at("out/race.csv")).contains("\ngosgd,1,failed,"));
 }
 
-QTEST_GUILESS_MAIN(TestRaceCommand)
+QTEST_GUILESS_MAIN(TestCliRace)
 #include "test_cli_race.moc"

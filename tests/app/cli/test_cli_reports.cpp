@@ -24,21 +24,21 @@ QProcessEnvironment server(const char* language)
 
 }  // namespace
 
-class TestReports : public QObject {
+class TestCliReports : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
     void aServerMakesReportsInBothLanguages();
-    void aLessonGoesOnPaperAndItsGuessesAreCounted();
+    void aLessonIsExportedAndItsGuessesAreCounted();
     void aSweepsFolderGivesAReport();
-    void whatIsNoFolderOrNoReportIsRefused();
+    void invalidReportArgumentsAreRejected();
 
 private:
     QTemporaryDir m_folder;
     QString m_run = m_folder.filePath(QStringLiteral("run"));
 };
 
-void TestReports::initTestCase()
+void TestCliReports::initTestCase()
 {
     const Ended run = cli({QStringLiteral("run"), QStringLiteral("averaging"), QStringLiteral("--set"),
                            QStringLiteral("clock=simulated"), QStringLiteral("--set"), QStringLiteral("stop.steps=200"),
@@ -48,7 +48,7 @@ void TestReports::initTestCase()
     QVERIFY2(report.code == 0, qPrintable(report.err));
 }
 
-void TestReports::aServerMakesReportsInBothLanguages()
+void TestCliReports::aServerMakesReportsInBothLanguages()
 {
     const QString page = m_folder.filePath(QStringLiteral("page.html"));
     const auto languageWith = [&](const QStringList& options, const char* system) {
@@ -65,7 +65,7 @@ void TestReports::aServerMakesReportsInBothLanguages()
     QVERIFY(contentOf(pdf).startsWith("%PDF-"));
 }
 
-void TestReports::aLessonGoesOnPaperAndItsGuessesAreCounted()
+void TestCliReports::aLessonIsExportedAndItsGuessesAreCounted()
 {
     const QString page = m_folder.filePath(QStringLiteral("sheet.html"));
     for (const bool isTeachers : {false, true}) {
@@ -82,7 +82,7 @@ void TestReports::aLessonGoesOnPaperAndItsGuessesAreCounted()
     QVERIFY(cli(count).out.contains("1  Those of all alike  <- measured"));
 }
 
-void TestReports::aSweepsFolderGivesAReport()
+void TestCliReports::aSweepsFolderGivesAReport()
 {
     QFile specification(m_folder.filePath(QStringLiteral("sweep.json")));
     QVERIFY(specification.open(QIODevice::WriteOnly));
@@ -99,7 +99,7 @@ void TestReports::aSweepsFolderGivesAReport()
     QVERIFY(contentOf(page).contains("Search among 2 settings"));
 }
 
-void TestReports::whatIsNoFolderOrNoReportIsRefused()
+void TestCliReports::invalidReportArgumentsAreRejected()
 {
     const QString pdf = m_folder.filePath(QStringLiteral("none.pdf"));
     QCOMPARE(cli({QStringLiteral("report"), m_folder.filePath(QStringLiteral("nothing")), pdf}).code, 2);
@@ -109,5 +109,5 @@ void TestReports::whatIsNoFolderOrNoReportIsRefused()
     QVERIFY(!QFile::exists(pdf));
 }
 
-QTEST_GUILESS_MAIN(TestReports)
+QTEST_GUILESS_MAIN(TestCliReports)
 #include "test_cli_reports.moc"

@@ -73,23 +73,23 @@ QList<QByteArrayList> rowsOf(const QString& path)
 }  // namespace
 
 /// Tests that interrupted runs resume from their latest checkpoint, whenever they were killed.
-class TestResume : public QObject {
+class TestCliResume : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void init();
-    void aKilledRunGoesOnToItsEnd();
-    void aRunKilledInItsFirstSecondsGoesOn();
+    void aKilledRunResumesAndFinishes();
+    void aRunKilledInItsFirstSecondsResumes();
     void aRunKilledAgainAndAgainLosesAndRepeatsNothing();
     void aSimulatedRunEndsAsIfNeverInterrupted();
-    void aStoppedRunGoesOn();
-    void aFinishedRunSaysSoAndGoesOnWithAHigherLimit();
-    void aRunWithMeasuredStepsGoesOnWithItsOwnNumber();
-    void whoeverWritesAFolderKeepsOthersOut();
-    void ofManyThatStartAtOnceOneHasTheFolder();
-    void aFolderTellsHowItsRunWasLeft();
+    void aStoppedRunResumes();
+    void aFinishedRunResumesOnlyWithAHigherLimit();
+    void aResumedRunKeepsItsMeasuredStepTime();
+    void aFolderIsLockedWhileBeingWritten();
+    void onlyOneConcurrentProcessGetsTheFolder();
+    void folderStateReflectsHowTheRunEnded();
     void dataThatMovedAreFoundAndOthersRefused();
-    void whatCannotGoOnIsOneSentenceAndExitTwo_data();
-    void whatCannotGoOnIsOneSentenceAndExitTwo();
+    void aFailedResumeGivesOneErrorAndExitTwo_data();
+    void aFailedResumeGivesOneErrorAndExitTwo();
 
 private:
     [[nodiscard]] QString at(const QString& name) const { return m_folder->filePath(name); }
@@ -101,13 +101,13 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-void TestResume::init()
+void TestCliResume::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     write(at(QStringLiteral("scenario.json")), kScenario);
 }
 
-void TestResume::runAndEnd(const QStringList& arguments, int runMs, int signal)
+void TestCliResume::runAndEnd(const QStringList& arguments, int runMs, int signal)
 {
     QProcess process;
     process.start(QStringLiteral(GOSSIP_BIN_DIR "/gossiplab-cli"), arguments);
@@ -119,7 +119,7 @@ void TestResume::runAndEnd(const QStringList& arguments, int runMs, int signal)
     }
 }
 
-void TestResume::checkFiles(int steps)
+void TestCliResume::checkFiles(int steps)
 {
     const QList<QByteArrayList> metrics = rowsOf(at(QStringLiteral("run/metrics.csv")));
     QVERIFY(metrics.size() > 5);
@@ -160,7 +160,7 @@ void TestResume::checkFiles(int steps)
     QCOMPARE(summary.value(QLatin1String("outcome")).toString(), QStringLiteral("finished"));
 }
 
-void TestResume::aKilledRunGoesOnToItsEnd()
+void TestCliResume::aKilledRunResumesAndFinishes()
 {
     runAndEnd({QStringLiteral("run"), at(QStringLiteral("scenario.json")), QStringLiteral("--out"),
                at(QStringLiteral("run")), QStringLiteral("--quiet")},
@@ -172,7 +172,7 @@ void TestResume::aKilledRunGoesOnToItsEnd()
     checkFiles(kSteps);
 }
 
-void TestResume::aRunKilledInItsFirstSecondsGoesOn()
+void TestCliResume::aRunKilledInItsFirstSecondsResumes()
 {
     const QStringList rarely{QStringLiteral("--set"), QStringLiteral("checkpoint.every_s=3600"),
                              QStringLiteral("--quiet"), QStringLiteral("--set")};
@@ -187,7 +187,7 @@ void TestResume::aRunKilledInItsFirstSecondsGoesOn()
     checkFiles(8000);
 }
 
-void TestResume::aRunKilledAgainAndAgainLosesAndRepeatsNothing()
+void TestCliResume::aRunKilledAgainAndAgainLosesAndRepeatsNothing()
 {
     runAndEnd({QStringLiteral("run"), at(QStringLiteral("scenario.json")), QStringLiteral("--out"),
                at(QStringLiteral("run")), QStringLiteral("--quiet")},
@@ -205,7 +205,7 @@ void TestResume::aRunKilledAgainAndAgainLosesAndRepeatsNothing()
     checkFiles(kSteps);
 }
 
-void TestResume::aSimulatedRunEndsAsIfNeverInterrupted()
+void TestCliResume::aSimulatedRunEndsAsIfNeverInterrupted()
 {
     const auto run = [this](const char* folder) {
         return QStringList{QStringLiteral("run"),
@@ -243,7 +243,7 @@ void TestResume::aSimulatedRunEndsAsIfNeverInterrupted()
     }
 }
 
-void TestResume::aStoppedRunGoesOn()
+void TestCliResume::aStoppedRunResumes()
 {
     runAndEnd({QStringLiteral("run"), at(QStringLiteral("scenario.json")), QStringLiteral("--out"),
                at(QStringLiteral("run")), QStringLiteral("--quiet")},
@@ -256,7 +256,7 @@ void TestResume::aStoppedRunGoesOn()
     QVERIFY(!contentOf(at(QStringLiteral("run/events.csv"))).contains("stopped"));
 }
 
-void TestResume::aFinishedRunSaysSoAndGoesOnWithAHigherLimit()
+void TestCliResume::aFinishedRunResumesOnlyWithAHigherLimit()
 {
     const QStringList again{QStringLiteral("run"), at(QStringLiteral("run")), QStringLiteral("--resume"),
                             QStringLiteral("--quiet")};
@@ -268,7 +268,7 @@ void TestResume::aFinishedRunSaysSoAndGoesOnWithAHigherLimit()
     QCOMPARE(finished.code, 2);
     QVERIFY2(finished.err.contains(QLatin1String("is finished")), qPrintable(finished.err));
     QVERIFY(contentOf(at(QStringLiteral("run/metrics.csv"))) == metrics);  // untouched
-    QVERIFY(QFile::remove(at(QStringLiteral("run/summary.json"))));        // as if it had been killed just before
+    QVERIFY(QFile::remove(at(QStringLiteral("run/summary.json"))));        // Simulates a kill just before the end.
     const Ended completed = cli(again);
     QVERIFY2(completed.code == 0, qPrintable(completed.err));
     checkFiles(kSteps);
@@ -279,7 +279,7 @@ void TestResume::aFinishedRunSaysSoAndGoesOnWithAHigherLimit()
     checkFiles(4500);
 }
 
-void TestResume::aRunWithMeasuredStepsGoesOnWithItsOwnNumber()
+void TestCliResume::aResumedRunKeepsItsMeasuredStepTime()
 {
     const auto run = [this](const char* steps, const QStringList& more) {
         return QStringList{QStringLiteral("run"),
@@ -311,7 +311,7 @@ void TestResume::aRunWithMeasuredStepsGoesOnWithItsOwnNumber()
     QCOMPARE(metrics.last()[1].toInt(), 2000);
 }
 
-void TestResume::whoeverWritesAFolderKeepsOthersOut()
+void TestCliResume::aFolderIsLockedWhileBeingWritten()
 {
     const QString folder = at(QStringLiteral("run"));
     const QStringList run{
@@ -338,7 +338,7 @@ void TestResume::whoeverWritesAFolderKeepsOthersOut()
     }
 }
 
-void TestResume::ofManyThatStartAtOnceOneHasTheFolder()
+void TestCliResume::onlyOneConcurrentProcessGetsTheFolder()
 {
     constexpr int kPrograms = 8;
     std::vector<std::unique_ptr<QProcess>> programs;
@@ -352,11 +352,12 @@ void TestResume::ofManyThatStartAtOnceOneHasTheFolder()
     QList<int> winners;
     for (int i = 0; i < kPrograms; ++i) {
         QVERIFY(programs[std::size_t(i)]->waitForFinished(kPatienceMs));
-        const QByteArray told = programs[std::size_t(i)]->readAllStandardError();
+        const QByteArray errorOutput = programs[std::size_t(i)]->readAllStandardError();
         if (programs[std::size_t(i)]->exitCode() == 0) {
             winners << i;
         } else {
-            QVERIFY2(told.contains("is being written by") || told.contains("is not empty"), told.constData());
+            QVERIFY2(errorOutput.contains("is being written by") || errorOutput.contains("is not empty"),
+                     errorOutput.constData());
         }
     }
     QCOMPARE(winners.size(), 1);
@@ -368,7 +369,7 @@ void TestResume::ofManyThatStartAtOnceOneHasTheFolder()
     checkFiles(kSteps);
 }
 
-void TestResume::aFolderTellsHowItsRunWasLeft()
+void TestCliResume::folderStateReflectsHowTheRunEnded()
 {
     const std::string folder = at(QStringLiteral("run")).toStdString();
     QCOMPARE(gossip::runFolderState(folder), gossip::RunFolderState::none);
@@ -382,7 +383,7 @@ void TestResume::aFolderTellsHowItsRunWasLeft()
     process.kill();
     QVERIFY(process.waitForFinished());
     QCOMPARE(gossip::runFolderState(folder), gossip::RunFolderState::unsaved);
-    QVERIFY(gossip::readRunFolder(folder)->records.size() >= 3);  // there is something to look at
+    QVERIFY(gossip::readRunFolder(folder)->records.size() >= 3);  // The records are still readable.
 
     QVERIFY(QDir(at(QStringLiteral("run"))).removeRecursively());
     runAndEnd({QStringLiteral("run"), at(QStringLiteral("scenario.json")), QStringLiteral("--out"),
@@ -395,7 +396,7 @@ void TestResume::aFolderTellsHowItsRunWasLeft()
     QCOMPARE(gossip::runFolderState(folder), gossip::RunFolderState::finished);
 }
 
-void TestResume::dataThatMovedAreFoundAndOthersRefused()
+void TestCliResume::dataThatMovedAreFoundAndOthersRefused()
 {
     const auto run = [](const QStringList& what) {
         return cli(QStringList{QStringLiteral("run")} + what +
@@ -424,7 +425,7 @@ void TestResume::dataThatMovedAreFoundAndOthersRefused()
     QCOMPARE(rowsOf(at(QStringLiteral("run/metrics.csv"))).last()[1].toInt(), 800);
 }
 
-void TestResume::whatCannotGoOnIsOneSentenceAndExitTwo_data()
+void TestCliResume::aFailedResumeGivesOneErrorAndExitTwo_data()
 {
     QTest::addColumn<QStringList>("arguments");
     QTest::addColumn<QString>("sentence");
@@ -450,7 +451,7 @@ void TestResume::whatCannotGoOnIsOneSentenceAndExitTwo_data()
     QTest::newRow("lines gone") << QStringList{QStringLiteral("short"), resume} << QStringLiteral("shorter");
 }
 
-void TestResume::whatCannotGoOnIsOneSentenceAndExitTwo()
+void TestCliResume::aFailedResumeGivesOneErrorAndExitTwo()
 {
     QFETCH(QStringList, arguments);
     QFETCH(QString, sentence);
@@ -487,5 +488,5 @@ void TestResume::whatCannotGoOnIsOneSentenceAndExitTwo()
     QCOMPARE(ended.err.count(QLatin1Char('\n')), 1);
 }
 
-QTEST_GUILESS_MAIN(TestResume)
+QTEST_GUILESS_MAIN(TestCliResume)
 #include "test_cli_resume.moc"

@@ -18,20 +18,20 @@ using namespace gossip::test;
 namespace {
 
 /// A sweep of nine runs of a few tenths of a second each, with frequent checkpoints.
-const char* const kNine =
+const char* const kNineRunSweep =
     R"({"scenario": "small.json", "seeds": [1, 2, 3], "keys": {"protocol.probability": [0.1, 0.5, 1]}})";
 
 }  // namespace
 
 /// Tests the `gossiplab-cli sweep` command.
-class TestSweepCommand : public QObject {
+class TestCliSweep : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void init();
     void aSweepPrintsItsTableAndWritesItsFolder();
     void aDryRunListsTheRunsAndWritesNothing();
-    void jsonIsAlone();
-    void interruptSaysHowToGoOn();
+    void jsonOutputContainsOnlyJson();
+    void interruptPrintsTheResumeCommand();
     void aSweepWhoseRunsAllDivergeFails();
     void badInputIsOneSentenceAndExitTwo_data();
     void badInputIsOneSentenceAndExitTwo();
@@ -54,14 +54,14 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-void TestSweepCommand::init()
+void TestCliSweep::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     write("small.json", QByteArray::fromStdString(kSmallScenario).replace("\"goal\": 0.5", "\"goal\": 0.2"));
-    write("nine.json", kNine);
+    write("nine.json", kNineRunSweep);
 }
 
-void TestSweepCommand::aSweepPrintsItsTableAndWritesItsFolder()
+void TestCliSweep::aSweepPrintsItsTableAndWritesItsFolder()
 {
     const Ended ended = sweep({at("nine.json"), "--out", at("out"), "--workers", "2"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
@@ -72,13 +72,13 @@ void TestSweepCommand::aSweepPrintsItsTableAndWritesItsFolder()
     QVERIFY2(ended.err.contains(QStringLiteral("9-gosgd-3: ")), qPrintable(ended.err));
     QCOMPARE(contentOf(at("out/sweep.csv")).count('\n'), 10);
     QVERIFY(!contentOf(at("out/runs/4-gosgd-1/metrics.csv")).isEmpty());
-    QCOMPARE(sweep({at("nine.json"), "--out", at("out")}).code, 2);  // never overwrites
+    QCOMPARE(sweep({at("nine.json"), "--out", at("out")}).code, 2);  // It is never overwritten.
     const Ended shown = sweep({at("out")});
     QCOMPARE(shown.code, 0);
     QCOMPARE(shown.out, ended.out);
 }
 
-void TestSweepCommand::aDryRunListsTheRunsAndWritesNothing()
+void TestCliSweep::aDryRunListsTheRunsAndWritesNothing()
 {
     const Ended ended = sweep({at("nine.json"), "--out", at("out"), "--dry-run", "--shard", "2/3", "--quiet"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
@@ -90,7 +90,7 @@ void TestSweepCommand::aDryRunListsTheRunsAndWritesNothing()
              (QStringList{"nine.json", "small.json"}));
 }
 
-void TestSweepCommand::jsonIsAlone()
+void TestCliSweep::jsonOutputContainsOnlyJson()
 {
     const Ended ended = sweep({at("nine.json"), "--out", at("out"), "--json", "--quiet"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
@@ -103,14 +103,14 @@ void TestSweepCommand::jsonIsAlone()
     QVERIFY(!all["best"].toObject()["run"].toString().isEmpty());
 }
 
-void TestSweepCommand::interruptSaysHowToGoOn()
+void TestCliSweep::interruptPrintsTheResumeCommand()
 {
     write("long.json", R"({"scenario": "small.json", "keys": {"stop.steps": [200, 1000000000]}})");
     QProcess process;
     process.start(program(), {"sweep", at("long.json"), "--out", at("out"), "--quiet"});
-    QTRY_VERIFY_WITH_TIMEOUT(contentOf(at("out/runs/2-gosgd-1/metrics.csv")).count('\n') > 3, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(contentOf(at("out/runs/2-gosgd-1/metrics.csv")).count('\n') > 3, kProgramTimeoutMs);
     QCOMPARE(::kill(pid_t(process.processId()), SIGINT), 0);
-    QVERIFY(process.waitForFinished(kPatienceMs));
+    QVERIFY(process.waitForFinished(kProgramTimeoutMs));
     QCOMPARE(process.exitCode(), 0);
     const QString out = QString::fromUtf8(process.readAllStandardOutput());
     QVERIFY2(out.contains(QStringLiteral("1 of 2 runs have ended; gossiplab-cli sweep %1 --resume").arg(at("out"))),
@@ -118,7 +118,7 @@ void TestSweepCommand::interruptSaysHowToGoOn()
     QCOMPARE(contentOf(at("out/sweep.csv")).count('\n'), 2);
 }
 
-void TestSweepCommand::aSweepWhoseRunsAllDivergeFails()
+void TestCliSweep::aSweepWhoseRunsAllDivergeFails()
 {
     write("wild.json",
           R"({"scenario": "small.json", "keys": {"training.learning_rate": [100], "training.momentum": [0.99]}})");
@@ -129,7 +129,7 @@ void TestSweepCommand::aSweepWhoseRunsAllDivergeFails()
     QVERIFY(contentOf(at("out/sweep.csv")).contains(",failed,"));
 }
 
-void TestSweepCommand::badInputIsOneSentenceAndExitTwo_data()
+void TestCliSweep::badInputIsOneSentenceAndExitTwo_data()
 {
     QTest::addColumn<QStringList>("arguments");
     QTest::addColumn<QString>("part");
@@ -145,7 +145,7 @@ void TestSweepCommand::badInputIsOneSentenceAndExitTwo_data()
     QTest::newRow("no such scenario") << QStringList{"lost.json"} << "There is no scenario file lost";
 }
 
-void TestSweepCommand::badInputIsOneSentenceAndExitTwo()
+void TestCliSweep::badInputIsOneSentenceAndExitTwo()
 {
     QFETCH(QStringList, arguments);
     QFETCH(QString, part);
@@ -160,7 +160,7 @@ void TestSweepCommand::badInputIsOneSentenceAndExitTwo()
     QVERIFY2(ended.err.count(u'\n') == 1, qPrintable(ended.err));
 }
 
-void TestSweepCommand::theHelpsExampleIsASpecification()
+void TestCliSweep::theHelpsExampleIsASpecification()
 {
     const QString help = sweep({"--help"}).out;
     const qsizetype begin = help.indexOf(QStringLiteral("{\"scenario\": \"paper-setting\""));
@@ -178,7 +178,7 @@ void TestSweepCommand::theHelpsExampleIsASpecification()
 }
 
 /// Kills the sweep four times, or GOSSIP_KILLS times, as in test_many_sweep_kills.
-void TestSweepCommand::killedAgainAndAgainItEndsAsIfNeverKilled()
+void TestCliSweep::killedAgainAndAgainItEndsAsIfNeverKilled()
 {
     bool isGiven = false;
     const int wanted = qEnvironmentVariableIntValue("GOSSIP_KILLS", &isGiven);
@@ -198,7 +198,7 @@ void TestSweepCommand::killedAgainAndAgainItEndsAsIfNeverKilled()
         process.start(program(), again);
         if (!process.waitForFinished(int(random.bounded(30, 400)))) {
             process.kill();
-            QVERIFY(process.waitForFinished(kPatienceMs));
+            QVERIFY(process.waitForFinished(kProgramTimeoutMs));
             ++killed;
         } else {
             QCOMPARE(process.exitCode(), 0);
@@ -212,5 +212,5 @@ void TestSweepCommand::killedAgainAndAgainItEndsAsIfNeverKilled()
              qPrintable(QStringLiteral("seed %1").arg(seed)));
 }
 
-QTEST_GUILESS_MAIN(TestSweepCommand)
+QTEST_GUILESS_MAIN(TestCliSweep)
 #include "test_cli_sweep.moc"

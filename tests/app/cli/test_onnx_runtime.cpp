@@ -32,17 +32,17 @@ bool hasOnnxRuntime()
 }
 
 /// A model with random parameters, its images, and what our own forward pass makes of them.
-struct Trial {
+struct ReferenceCase {
     exporters::TrainedModel model;
-    std::vector<float> images;  ///< 0–255, of the model's `sampleShape`
+    std::vector<float> images;  ///< Pixel values from 0 to 255, in the model's `sampleShape`.
     std::vector<float> logits;
     int classes = 0;
 };
 
-std::vector<float> standardised(const Trial& trial)
+std::vector<float> standardised(const ReferenceCase& reference)
 {
-    const ImageShape& whole = trial.model.sampleShape;
-    const ImageShape& part = trial.model.input;
+    const ImageShape& whole = reference.model.sampleShape;
+    const ImageShape& part = reference.model.input;
     std::vector<float> scaled;
     for (int plane = 0; plane < kImages * whole.channels; ++plane) {
         const auto channel = std::size_t(plane % whole.channels);
@@ -50,15 +50,16 @@ std::vector<float> standardised(const Trial& trial)
             for (int x = 0; x < part.width; ++x) {
                 const int row = y + (whole.height - part.height) / 2;
                 const int column = x + (whole.width - part.width) / 2;
-                const float pixel = trial.images[std::size_t((plane * whole.height + row) * whole.width + column)];
-                scaled.push_back((pixel - trial.model.mean[channel]) / trial.model.deviation[channel]);
+                const float pixel = reference.images[std::size_t((plane * whole.height + row) * whole.width + column)];
+                scaled.push_back((pixel - reference.model.mean[channel]) / reference.model.deviation[channel]);
             }
         }
     }
     return scaled;
 }
 
-Trial makeTrial(const std::vector<LayerSpec>& layers, const ImageShape& images, const ImageShape& input, int classes)
+ReferenceCase makeReferenceCase(const std::vector<LayerSpec>& layers, const ImageShape& images, const ImageShape& input,
+                                int classes)
 {
     nn::useOneThread();
     const auto net = nn::Net::compile({.layers = layers, .input = input, .batch = 4, .inferenceBatch = kImages});
@@ -67,32 +68,32 @@ Trial makeTrial(const std::vector<LayerSpec>& layers, const ImageShape& images, 
     }
     FlatArray flat((*net)->flatSize(), 0.0F);
     (*net)->initialize(5, flat);
-    Trial trial;
-    trial.classes = classes;
-    trial.model.layers = layers;
-    trial.model.sampleShape = images;
-    trial.model.input = input;
+    ReferenceCase reference;
+    reference.classes = classes;
+    reference.model.layers = layers;
+    reference.model.sampleShape = images;
+    reference.model.input = input;
     for (const nn::ParameterView& view : (*net)->parameters()) {
-        trial.model.dims.push_back(view.dims);
+        reference.model.dims.push_back(view.dims);
     }
-    trial.model.parameters.resize((*net)->parameterCount());
-    (*net)->exportPlain(flat, trial.model.parameters);
+    reference.model.parameters.resize((*net)->parameterCount());
+    (*net)->exportPlain(flat, reference.model.parameters);
     RandomStream random(9, RandomPurpose::noise, 0);
     for (int channel = 0; channel < input.channels; ++channel) {
-        trial.model.mean.push_back(float(100 + 20 * channel));
-        trial.model.deviation.push_back(float(50 + 10 * channel));
+        reference.model.mean.push_back(float(100 + 20 * channel));
+        reference.model.deviation.push_back(float(50 + 10 * channel));
     }
     for (int i = 0; i < classes; ++i) {
-        trial.model.classNames.push_back("class " + std::to_string(i));
+        reference.model.classNames.push_back("class " + std::to_string(i));
     }
-    trial.images.resize(images.size() * kImages);
-    std::generate(trial.images.begin(), trial.images.end(), [&] { return float(random.below(256)); });
+    reference.images.resize(images.size() * kImages);
+    std::generate(reference.images.begin(), reference.images.end(), [&] { return float(random.below(256)); });
     nn::ExecutionSlot slot(*net);
-    const std::vector<float> scaled = standardised(trial);
+    const std::vector<float> scaled = standardised(reference);
     std::copy(scaled.begin(), scaled.end(), slot.inferenceInput().begin());
     const auto logits = slot.infer(flat, kImages);
-    trial.logits.assign(logits.begin(), logits.end());
-    return trial;
+    reference.logits.assign(logits.begin(), logits.end());
+    return reference;
 }
 
 bool save(const QString& path, const char* bytes, std::size_t count)
@@ -193,9 +194,9 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs()
         }
         layers = named(id.section(QLatin1Char(' '), 0, 0).toLatin1().constData(), input, classes);
     }
-    Trial trial = makeTrial(layers, images, input, classes);
-    trial.model.isTable = id.endsWith(QLatin1String("table"));
-    const auto bytes = exporters::toOnnx(trial.model);
+    ReferenceCase reference = makeReferenceCase(layers, images, input, classes);
+    reference.model.isTable = id.endsWith(QLatin1String("table"));
+    const auto bytes = exporters::toOnnx(reference.model);
     QVERIFY2(bytes, bytes ? "" : bytes.error().str().c_str());
 
     QTemporaryDir folder;
@@ -203,7 +204,8 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs()
     const QString given = folder.filePath(QStringLiteral("images"));
     const QString out = folder.filePath(QStringLiteral("out"));
     QVERIFY(save(model, bytes->data(), bytes->size()));
-    QVERIFY(save(given, reinterpret_cast<const char*>(trial.images.data()), trial.images.size() * sizeof(float)));
+    QVERIFY(
+        save(given, reinterpret_cast<const char*>(reference.images.data()), reference.images.size() * sizeof(float)));
     QProcess python;
     python.start(pythonWithOnnxRuntime(), {QStringLiteral(GOSSIP_SOURCE_DIR "/tests/support/run_onnx.py"), model, given,
                                            QString::number(images.channels), QString::number(images.height),
@@ -215,17 +217,18 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs()
     QFile result(out);
     QVERIFY(result.open(QIODevice::ReadOnly));
     const QByteArray raw = result.readAll();
-    const std::size_t values = trial.logits.size();
+    const std::size_t values = reference.logits.size();
     QCOMPARE(values, std::size_t(kImages * classes));
     QCOMPARE(std::size_t(raw.size()), (2 * values + std::size_t(classes)) * sizeof(float));
-    std::vector<float> theirs(std::size_t(raw.size()) / sizeof(float));
-    std::memcpy(theirs.data(), raw.constData(), std::size_t(raw.size()));
-    const auto [low, high] = std::minmax_element(trial.logits.begin(), trial.logits.end());
+    std::vector<float> runtimeOutputs(std::size_t(raw.size()) / sizeof(float));
+    std::memcpy(runtimeOutputs.data(), raw.constData(), std::size_t(raw.size()));
+    const auto [low, high] = std::minmax_element(reference.logits.begin(), reference.logits.end());
     QVERIFY2(*high - *low > 0.05F, "our outputs hardly differ from each other: agreement would mean nothing");
-    QVERIFY(largestDifference(theirs.data(), trial.logits.data(), values) < kTolerance);
-    QVERIFY(largestDifference(theirs.data() + values, softmax(trial.logits, std::size_t(classes)).data(), values) <
+    QVERIFY(largestDifference(runtimeOutputs.data(), reference.logits.data(), values) < kTolerance);
+    QVERIFY(largestDifference(runtimeOutputs.data() + values, softmax(reference.logits, std::size_t(classes)).data(),
+                              values) < kTolerance);
+    QVERIFY(largestDifference(runtimeOutputs.data() + 2 * values, reference.logits.data(), std::size_t(classes)) <
             kTolerance);
-    QVERIFY(largestDifference(theirs.data() + 2 * values, trial.logits.data(), std::size_t(classes)) < kTolerance);
 }
 
 QTEST_GUILESS_MAIN(TestOnnxRuntime)

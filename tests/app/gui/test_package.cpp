@@ -18,15 +18,15 @@ class TestPackage : public QObject {
 private Q_SLOTS:
     void initTestCase();
     void programsFindTheirFilesWhereverTheyAreMoved();
-    void theWindowSaysWhichFilesAreMissing();
+    void theWindowReportsMissingFiles();
     void noPathOfTheSourcesOrTheBuildIsInstalled();
-    void oneVersionStandsEverywhere();
+    void theVersionIsTheSameEverywhere();
     void manualsNameEveryOptionAndNoOther_data();
     void manualsNameEveryOptionAndNoOther();
     void completionAsksTheProgram();
     void theDesktopFilesAreValid();
-    void ofAllFilesOnlyOursOpenWithTheLab();
-    void theDebianPackageIsWithoutFault();
+    void theMimeTypeMatchesOnlyScenarioFiles();
+    void theDebianPackagePassesLintian();
 
 private:
     [[nodiscard]] QString installed(const char* file) const { return m_folder.filePath(QLatin1String(file)); }
@@ -75,13 +75,13 @@ void TestPackage::programsFindTheirFilesWhereverTheyAreMoved()
     QProcess window;
     window.start(installed("bin/gossiplab"), {installed("run")});
     const QDir recovery(installed("home/gossiplab/recovery"));  // Shows that the window has started.
-    QTRY_VERIFY_WITH_TIMEOUT(!recovery.isEmpty() || window.state() == QProcess::NotRunning, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!recovery.isEmpty() || window.state() == QProcess::NotRunning, kProgramTimeoutMs);
     QVERIFY2(window.state() == QProcess::Running, window.readAllStandardError().constData());
     window.kill();
     window.waitForFinished();
 }
 
-void TestPackage::theWindowSaysWhichFilesAreMissing()
+void TestPackage::theWindowReportsMissingFiles()
 {
     QVERIFY(QDir(m_folder.path()).mkpath(QStringLiteral("alone/bin")));
     QVERIFY(QFile::copy(installed("bin/gossiplab"), installed("alone/bin/gossiplab")));
@@ -102,7 +102,7 @@ void TestPackage::noPathOfTheSourcesOrTheBuildIsInstalled()
     }
 }
 
-void TestPackage::oneVersionStandsEverywhere()
+void TestPackage::theVersionIsTheSameEverywhere()
 {
     const QString version = runProgram(installed("bin/gossiplab"), words("--version")).out.trimmed();
     QVERIFY(version.startsWith(QStringLiteral("gossiplab ")));
@@ -137,7 +137,7 @@ void TestPackage::manualsNameEveryOptionAndNoOther()
     QFETCH(QString, help);
     QString text = shell(QStringLiteral("zcat \"$0\""), manual).out;
     QStringList named = optionsIn(text.replace(QLatin1String("\\-"), QLatin1String("-")));
-    named.removeOne(QStringLiteral("--platform"));  // Qt's own, named as an example
+    named.removeOne(QStringLiteral("--platform"));  // The manual mentions this Qt option as an example.
     QVERIFY(named.size() > 2);
     QCOMPARE(named, optionsIn(help));
 }
@@ -179,14 +179,14 @@ void TestPackage::theDesktopFilesAreValid()
         runProgram(QStringLiteral("appstreamcli"),
                    words("validate --no-net") << installed("share/metainfo/org.gossiplab.gossiplab.metainfo.xml"));
     // AppStream 1.0 warns that the project has no home page yet (see app/cmake/package.cmake).
-    const QString& told = metainfo.out;
+    const QString& validatorOutput = metainfo.out;
     const bool lacksOnlyThat =
-        told.contains(QStringLiteral("url-homepage-missing")) &&
-        told.count(QRegularExpression(QStringLiteral("^[EW]: "), QRegularExpression::MultilineOption)) == 1;
+        validatorOutput.contains(QStringLiteral("url-homepage-missing")) &&
+        validatorOutput.count(QRegularExpression(QStringLiteral("^[EW]: "), QRegularExpression::MultilineOption)) == 1;
     QVERIFY2(metainfo.code == 0 || lacksOnlyThat, qPrintable(metainfo.out));
 }
 
-void TestPackage::ofAllFilesOnlyOursOpenWithTheLab()
+void TestPackage::theMimeTypeMatchesOnlyScenarioFiles()
 {
     const QString system = QStringLiteral("/usr/share/mime/packages/freedesktop.org.xml");
     if (QStandardPaths::findExecutable(QStringLiteral("update-mime-database")).isEmpty() || !QFile::exists(system)) {
@@ -199,7 +199,7 @@ void TestPackage::ofAllFilesOnlyOursOpenWithTheLab()
     qputenv("XDG_DATA_DIRS", installed("share").toLocal8Bit());
     const auto typeOf = [](const QString& file) { return QMimeDatabase().mimeTypeForFile(file).name(); };
 
-    static const QRegularExpression claimed(QStringLiteral("\nMimeType=([^;\n]+);\n"));  // one
+    static const QRegularExpression claimed(QStringLiteral("\nMimeType=([^;\n]+);\n"));  // Expects exactly one type.
     const QString entry = QString::fromUtf8(contentOf(installed("share/applications/gossiplab.desktop")));
     const QString ours = claimed.match(entry).captured(1);
     QVERIFY(!ours.isEmpty());
@@ -207,7 +207,7 @@ void TestPackage::ofAllFilesOnlyOursOpenWithTheLab()
     QCOMPARE(typeOf(QStringLiteral(GOSSIP_SOURCE_DIR "/CMakePresets.json")), QStringLiteral("application/json"));
 }
 
-void TestPackage::theDebianPackageIsWithoutFault()
+void TestPackage::theDebianPackagePassesLintian()
 {
     if (QStandardPaths::findExecutable(QStringLiteral("lintian")).isEmpty()) {
         QSKIP("lintian is not installed");
@@ -225,12 +225,13 @@ void TestPackage::theDebianPackageIsWithoutFault()
     QVERIFY(contents.contains(QStringLiteral("/usr/bin/gossiplab-cli\n")));
     QVERIFY(!contents.contains(QStringLiteral("/usr/include/")));
     QVERIFY(!contents.contains(QStringLiteral("/usr/lib/")));
-    Ended judged = runProgram(QStringLiteral("lintian"), words("--allow-root --fail-on none")
-                                                             << installed("package/") + packages.first());
+    Ended lintianResult = runProgram(QStringLiteral("lintian"), words("--allow-root --fail-on none")
+                                                                    << installed("package/") + packages.first());
     // theDesktopFilesAreValid() checks the AppStream warnings individually.
-    judged.out.remove(QRegularExpression(QStringLiteral("W: gossiplab: appstream-metadata-validation-failed .*\n")));
-    QVERIFY2(judged.code == 0, qPrintable(judged.out + judged.err));
-    QVERIFY2(judged.out.isEmpty(), qPrintable(judged.out + judged.err));
+    lintianResult.out.remove(
+        QRegularExpression(QStringLiteral("W: gossiplab: appstream-metadata-validation-failed .*\n")));
+    QVERIFY2(lintianResult.code == 0, qPrintable(lintianResult.out + lintianResult.err));
+    QVERIFY2(lintianResult.out.isEmpty(), qPrintable(lintianResult.out + lintianResult.err));
 }
 
 QTEST_GUILESS_MAIN(TestPackage)

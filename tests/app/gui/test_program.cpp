@@ -16,9 +16,9 @@ class TestProgram : public QObject {
 
 private Q_SLOTS:
     void initTestCase();
-    void closedStreamsLeaveTheirNumbersToNoFile();
+    void closedStreamDescriptorsAreNotReused();
     void refusedThreadsAreOneSentence();
-    void aRequestToEndIsHeardAndEndsInGoodOrder();
+    void sigtermShutsDownCleanly();
 
 private:
     const QString m_window = QStringLiteral(GOSSIP_BIN_DIR "/gossiplab");
@@ -32,7 +32,7 @@ void TestProgram::initTestCase()
     qputenv("XDG_CONFIG_HOME", m_home.path().toLocal8Bit());
 }
 
-void TestProgram::closedStreamsLeaveTheirNumbersToNoFile()
+void TestProgram::closedStreamDescriptorsAreNotReused()
 {
     if (!QFile::exists(QStringLiteral("/proc/self/fd"))) {
         QSKIP("there is no /proc here that tells a process's files");
@@ -44,9 +44,10 @@ void TestProgram::closedStreamsLeaveTheirNumbersToNoFile()
     const auto file = [&process](const QString& name) {
         return QFileInfo(QStringLiteral("/proc/%1/%2").arg(process.processId()).arg(name)).symLinkTarget();
     };
-    QTRY_COMPARE_WITH_TIMEOUT(file(QStringLiteral("exe")), QFileInfo(m_window).canonicalFilePath(), kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(file(QStringLiteral("exe")), QFileInfo(m_window).canonicalFilePath(), kProgramTimeoutMs);
     for (int stream = 0; stream <= 2; ++stream) {
-        QTRY_COMPARE_WITH_TIMEOUT(file(QStringLiteral("fd/%1").arg(stream)), QStringLiteral("/dev/null"), kPatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(file(QStringLiteral("fd/%1").arg(stream)), QStringLiteral("/dev/null"),
+                                  kProgramTimeoutMs);
     }
     process.kill();
     process.waitForFinished();
@@ -68,7 +69,7 @@ void TestProgram::refusedThreadsAreOneSentence()
     QVERIFY2(ended.err.count(QLatin1Char('\n')) == 1, qPrintable(ended.err));
 }
 
-void TestProgram::aRequestToEndIsHeardAndEndsInGoodOrder()
+void TestProgram::sigtermShutsDownCleanly()
 {
     QDir recovery(m_home.filePath(QStringLiteral("gossiplab/recovery")));
     recovery.removeRecursively();  // Left by killed processes.
@@ -76,9 +77,9 @@ void TestProgram::aRequestToEndIsHeardAndEndsInGoodOrder()
     process.start(m_window, {QStringLiteral("averaging")});
     QVERIFY(process.waitForStarted());
     // The signal handlers are installed before the window locks its recovery file.
-    QTRY_VERIFY_WITH_TIMEOUT(!QDir(recovery.path()).entryList({QStringLiteral("*.lock")}).isEmpty(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!QDir(recovery.path()).entryList({QStringLiteral("*.lock")}).isEmpty(), kProgramTimeoutMs);
     process.terminate();
-    QVERIFY(process.waitForFinished(kPatienceMs));
+    QVERIFY(process.waitForFinished(kProgramTimeoutMs));
     QCOMPARE(process.exitStatus(), QProcess::NormalExit);
     QCOMPARE(process.exitCode(), 0);
     QVERIFY(QDir(recovery.path()).entryList(QDir::Files).isEmpty());

@@ -18,8 +18,8 @@ class TestCifar10 : public QObject {
 
 private Q_SLOTS:
     void init();
-    void everyPlaceGivesTheSameImages_data();
-    void everyPlaceGivesTheSameImages();
+    void everyContainerGivesTheSameImages_data();
+    void everyContainerGivesTheSameImages();
     void limitsKeepTheFirstImages_data();
     void limitsKeepTheFirstImages();
     void classNamesComeFromTheirFile();
@@ -27,8 +27,8 @@ private Q_SLOTS:
     void badFilesAreOneSentence();
     void hostileArchivesAreOneSentence_data();
     void hostileArchivesAreOneSentence();
-    void otherFormsOfCifarAreToldApart_data();
-    void otherFormsOfCifarAreToldApart();
+    void otherCifarVariantsAreIdentified_data();
+    void otherCifarVariantsAreIdentified();
     void linksAndForeignNamesAreNotFollowed();
     void cancellingStopsTheLoad();
     void catalogueFindsFolderAndArchive_data();
@@ -84,7 +84,7 @@ void TestCifar10::compareWithTruth(const Dataset& data, int trainLimit)
     QCOMPARE(data.test.pixels.size(), data.test.count() * 3072);
 }
 
-void TestCifar10::everyPlaceGivesTheSameImages_data()
+void TestCifar10::everyContainerGivesTheSameImages_data()
 {
     QTest::addColumn<QString>("path");
     QTest::addColumn<QString>("id");
@@ -102,7 +102,7 @@ void TestCifar10::everyPlaceGivesTheSameImages_data()
                                             << "other";
 }
 
-void TestCifar10::everyPlaceGivesTheSameImages()
+void TestCifar10::everyContainerGivesTheSameImages()
 {
     QFETCH(QString, path);
     QFETCH(QString, id);
@@ -120,7 +120,7 @@ void TestCifar10::everyPlaceGivesTheSameImages()
     QCOMPARE((*data)->test.count(), std::size_t(cifarfiles::kTestCount));
     QCOMPARE((*data)->classNames, datasets::cifarClassNames());
     compareWithTruth(**data);
-    QCOMPARE(folder.entryList(QDir::AllEntries | QDir::NoDotAndDotDot).size(), 6);  // nothing was unpacked beside them
+    QCOMPARE(folder.entryList(QDir::AllEntries | QDir::NoDotAndDotDot).size(), 6);  // No files were extracted.
 }
 
 void TestCifar10::limitsKeepTheFirstImages_data()
@@ -165,7 +165,7 @@ void TestCifar10::classNamesComeFromTheirFile()
 void TestCifar10::badFilesAreOneSentence_data()
 {
     QTest::addColumn<QString>("file");
-    QTest::addColumn<QByteArray>("content");  // null: the file is missing
+    QTest::addColumn<QByteArray>("content");  // Null means that the file is missing.
     QTest::addColumn<QString>("sentence");
     const QString records = QStringLiteral(
         "%1/data_batch_2.bin is no batch of CIFAR-10: it must hold 1 to 10000 whole records of 3073 bytes; "
@@ -258,7 +258,7 @@ void TestCifar10::hostileArchivesAreOneSentence()
     QCOMPARE(QDir(m_folder->path()).entryList(QDir::AllEntries | QDir::NoDotAndDotDot), QStringList{"a.tar.gz"});
 }
 
-void TestCifar10::otherFormsOfCifarAreToldApart_data()
+void TestCifar10::otherCifarVariantsAreIdentified_data()
 {
     QTest::addColumn<QString>("name");
     QTest::addColumn<QStringList>("files");
@@ -276,7 +276,7 @@ void TestCifar10::otherFormsOfCifarAreToldApart_data()
                                        << hundred;
 }
 
-void TestCifar10::otherFormsOfCifarAreToldApart()
+void TestCifar10::otherCifarVariantsAreIdentified()
 {
     QFETCH(QString, name);
     QFETCH(QStringList, files);
@@ -351,7 +351,7 @@ void TestCifar10::catalogueFindsFolderAndArchive()
     const auto absent = datasets::load(wanted);
     const auto all = datasets::catalog();
     const auto set = std::find_if(all.begin(), all.end(), [](const auto& info) { return info.id == "cifar-10"; });
-    const QString toldPlace = QString::fromStdString(set->installHint.str());
+    const QString installHintText = QString::fromStdString(set->installHint.str());
     const bool before = available();
     const QString path = at("gossiplab/datasets/" + place);
     QDir().mkpath(QFileInfo(path).path());
@@ -371,7 +371,7 @@ void TestCifar10::catalogueFindsFolderAndArchive()
              QStringLiteral("CIFAR-10 was not found. Put cifar-10-binary.tar.gz or the folder cifar-10-batches-bin "
                             "into %1, or say in dataset.path where it is.")
                  .arg(at("gossiplab/datasets")));
-    QVERIFY2(toldPlace.contains(at("gossiplab/datasets")), qPrintable(toldPlace));
+    QVERIFY2(installHintText.contains(at("gossiplab/datasets")), qPrintable(installHintText));
     QVERIFY(after);
     QVERIFY2(data, data ? "" : data.error().str().c_str());
     QCOMPARE((*data)->id, std::string("cifar-10"));

@@ -14,8 +14,8 @@ class TestFuzzCifar10 : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void damagedSetsLoadSoundOrFailWithOneSentence_data();
-    void damagedSetsLoadSoundOrFailWithOneSentence();
+    void damagedSetsLoadValidDataOrGiveOneError_data();
+    void damagedSetsLoadValidDataOrGiveOneError();
 };
 
 namespace {
@@ -35,7 +35,7 @@ const test::DamageStyle kStyle{
 
 }  // namespace
 
-void TestFuzzCifar10::damagedSetsLoadSoundOrFailWithOneSentence_data()
+void TestFuzzCifar10::damagedSetsLoadValidDataOrGiveOneError_data()
 {
     QTest::addColumn<QString>("file");
     QTest::addColumn<bool>("packed");
@@ -45,7 +45,7 @@ void TestFuzzCifar10::damagedSetsLoadSoundOrFailWithOneSentence_data()
     QTest::newRow("names") << "batches.meta.txt" << false;
 }
 
-void TestFuzzCifar10::damagedSetsLoadSoundOrFailWithOneSentence()
+void TestFuzzCifar10::damagedSetsLoadValidDataOrGiveOneError()
 {
     QFETCH(QString, file);
     QFETCH(bool, packed);

@@ -14,8 +14,8 @@ class TestFuzzIdx : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void damagedFilesLoadSoundOrFailWithOneSentence_data();
-    void damagedFilesLoadSoundOrFailWithOneSentence();
+    void damagedFilesLoadValidDataOrGiveOneError_data();
+    void damagedFilesLoadValidDataOrGiveOneError();
 };
 
 namespace {
@@ -34,7 +34,7 @@ const test::DamageStyle kStyle{
 
 }  // namespace
 
-void TestFuzzIdx::damagedFilesLoadSoundOrFailWithOneSentence_data()
+void TestFuzzIdx::damagedFilesLoadValidDataOrGiveOneError_data()
 {
     QTest::addColumn<QString>("file");
     QTest::addColumn<bool>("packed");
@@ -45,7 +45,7 @@ void TestFuzzIdx::damagedFilesLoadSoundOrFailWithOneSentence_data()
     }
 }
 
-void TestFuzzIdx::damagedFilesLoadSoundOrFailWithOneSentence()
+void TestFuzzIdx::damagedFilesLoadValidDataOrGiveOneError()
 {
     QFETCH(QString, file);
     QFETCH(bool, packed);

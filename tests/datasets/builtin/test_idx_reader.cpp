@@ -25,27 +25,27 @@ private Q_SLOTS:
     void labelsReadBack();
     void gzipOfSeveralMembersIsOneContent();
     void zerosBehindAGzipMemberArePadding();
-    void relativesOfTheFormatAreTheSameContent();
+    void formatVariantsGiveTheSameContent();
     void aLimitReadsTheFirstImagesOnly();
     void hostileImagesAreOneSentence_data();
     void hostileImagesAreOneSentence();
     void hostileLabelsAreOneSentence_data();
     void hostileLabelsAreOneSentence();
-    void whatIsNoReadableFileIsOneSentence();
+    void unreadablePathsGiveOneError();
     void theHeadersClaimIsCheckedBeforeMemoryIsTaken();
-    void aBombIsUnpackedNoFurtherThanItsHeaderSays();
+    void aGzipBombIsReadOnlyToItsDeclaredSize();
     void aFolderLoadsWithClassesNamedByNumbers();
     void limitsKeepTheFirstOfEachPart();
     void foldersThatDoNotFitTogetherAreOneSentence_data();
     void foldersThatDoNotFitTogetherAreOneSentence();
-    void relativesOfMnistLoadUnderTheirNames_data();
-    void relativesOfMnistLoadUnderTheirNames();
+    void mnistVariantsLoadUnderTheirNames_data();
+    void mnistVariantsLoadUnderTheirNames();
     void pytorchsFoldersLoad_data();
     void pytorchsFoldersLoad();
-    void ofSeveralDataSetsOneIsNamed();
+    void ambiguousFoldersRequireAChoice();
     void aLabelOutOfRangeOfFashionMnistIsOneSentence();
     void theFolderOfTheEnvironmentComesFirst();
-    void loadingCanBeCancelledAndTellsItsShare();
+    void loadingReportsProgressAndCanBeCancelled();
     void anUnknownDatasetIsOneSentence();
     void fashionMnistIsTheRealOne();
 
@@ -114,7 +114,7 @@ void TestIdxReader::gzipOfSeveralMembersIsOneContent()
 void TestIdxReader::zerosBehindAGzipMemberArePadding()
 {
     const QByteArray content = idxfiles::images(7, 3, 4);
-    const QByteArray zeros(100000, '\0');  // more than is read at once
+    const QByteArray zeros(100000, '\0');  // This is larger than the read buffer.
     for (const QByteArray& packed : {idxfiles::gzip(content) + zeros, idxfiles::gzip(content.left(9)) + zeros +
                                                                           idxfiles::gzip(content.mid(9)) + zeros}) {
         const auto images = readIdxImages(idxfiles::write(folder(), QStringLiteral("p.gz"), packed).toStdString());
@@ -123,7 +123,7 @@ void TestIdxReader::zerosBehindAGzipMemberArePadding()
     }
 }
 
-void TestIdxReader::relativesOfTheFormatAreTheSameContent()
+void TestIdxReader::formatVariantsGiveTheSameContent()
 {
     using namespace idxfiles;
     const auto at = [this](const QByteArray& content) {
@@ -237,7 +237,7 @@ void TestIdxReader::hostileLabelsAreOneSentence()
     QVERIFY2(sentence.contains(path), qPrintable(sentence));
 }
 
-void TestIdxReader::whatIsNoReadableFileIsOneSentence()
+void TestIdxReader::unreadablePathsGiveOneError()
 {
     const auto failure = [](const QString& path) {
         const auto images = readIdxImages(path.toStdString());
@@ -246,7 +246,7 @@ void TestIdxReader::whatIsNoReadableFileIsOneSentence()
     QVERIFY(failure(folder().filePath(QStringLiteral("nothing"))).startsWith(QStringLiteral("There is no file")));
     QVERIFY(failure(folder().path()).endsWith(QStringLiteral("is not a file")));
 #ifdef Q_OS_UNIX
-    QVERIFY(failure(QStringLiteral("/dev/zero")).contains(QStringLiteral("is not a file")));  // would never end
+    QVERIFY(failure(QStringLiteral("/dev/zero")).contains(QStringLiteral("is not a file")));  // It has no end.
 #endif
 }
 
@@ -265,7 +265,7 @@ void TestIdxReader::theHeadersClaimIsCheckedBeforeMemoryIsTaken()
         large.error().str().c_str());
 }
 
-void TestIdxReader::aBombIsUnpackedNoFurtherThanItsHeaderSays()
+void TestIdxReader::aGzipBombIsReadOnlyToItsDeclaredSize()
 {
     // 20 MB of zeros behind a header that claims four images. The packed data are cut off at their end: a reader that
     // unpacked them all would complain about that instead.
@@ -299,13 +299,13 @@ void TestIdxReader::limitsKeepTheFirstOfEachPart()
     DatasetSpec spec;
     spec.path = folder().path().toStdString();
     spec.trainLimit = 5;
-    spec.testLimit = 1000;  // more than there are: all
+    spec.testLimit = 1000;  // A limit above the image count keeps all images.
     const auto data = load(spec);
     QVERIFY(data);
     QCOMPARE((*data)->train.labels, (std::vector<std::uint16_t>{0, 1, 2, 3, 4}));
     QCOMPARE((*data)->train.pixels.size(), std::size_t(150));
     QCOMPARE((*data)->train.pixels.back(), std::uint8_t(149));
-    QCOMPARE((*data)->classNames.size(), std::size_t(10));  // of the whole file
+    QCOMPARE((*data)->classNames.size(), std::size_t(10));  // Classes come from the whole file.
     QCOMPARE((*data)->test.count(), std::size_t(20));
 }
 
@@ -313,7 +313,7 @@ void TestIdxReader::foldersThatDoNotFitTogetherAreOneSentence_data()
 {
     using namespace idxfiles;
     QTest::addColumn<QString>("file");
-    QTest::addColumn<QByteArray>("content");  // empty: the file is removed
+    QTest::addColumn<QByteArray>("content");  // Empty means that the file is removed.
     QTest::addColumn<QString>("reason");
     const auto testImages = QStringLiteral("t10k-images-idx3-ubyte");
     const auto testLabels = QStringLiteral("t10k-labels-idx1-ubyte");
@@ -345,9 +345,9 @@ void TestIdxReader::foldersThatDoNotFitTogetherAreOneSentence()
     QVERIFY2(sentence.contains(folder().path()), qPrintable(sentence));
 }
 
-void TestIdxReader::relativesOfMnistLoadUnderTheirNames_data()
+void TestIdxReader::mnistVariantsLoadUnderTheirNames_data()
 {
-    QTest::addColumn<QString>("training");  // "%1": images or labels
+    QTest::addColumn<QString>("training");  // "%1" stands for "images" or "labels".
     QTest::addColumn<QString>("testing");
     QTest::newRow("MNIST") << "train-%1-idx3-ubyte"
                            << "t10k-%1-idx3-ubyte.gz";
@@ -359,7 +359,7 @@ void TestIdxReader::relativesOfMnistLoadUnderTheirNames_data()
                             << "qmnist-test-%1-idx2-int.gz";
 }
 
-void TestIdxReader::relativesOfMnistLoadUnderTheirNames()
+void TestIdxReader::mnistVariantsLoadUnderTheirNames()
 {
     using namespace idxfiles;
     QFETCH(QString, training);
@@ -376,9 +376,9 @@ void TestIdxReader::relativesOfMnistLoadUnderTheirNames()
     QCOMPARE((*data)->train.count(), std::size_t(40));
     QCOMPARE((*data)->test.labels[12], std::uint16_t(2));
     // EMNIST stores its images in column-major order.
-    const bool onItsSide = training.startsWith(QLatin1String("emnist"));
-    QCOMPARE((*data)->shape, onItsSide ? (ImageShape{1, 5, 6}) : (ImageShape{1, 6, 5}));
-    QCOMPARE((*data)->train.pixels[30 + 1], std::uint8_t(onItsSide ? 30 + 5 : 30 + 1));
+    const bool isTransposed = training.startsWith(QLatin1String("emnist"));
+    QCOMPARE((*data)->shape, isTransposed ? (ImageShape{1, 5, 6}) : (ImageShape{1, 6, 5}));
+    QCOMPARE((*data)->train.pixels[30 + 1], std::uint8_t(isTransposed ? 30 + 5 : 30 + 1));
 }
 
 void TestIdxReader::pytorchsFoldersLoad_data()
@@ -400,7 +400,7 @@ void TestIdxReader::pytorchsFoldersLoad()
     QCOMPARE((*data)->train.count(), std::size_t(40));
 }
 
-void TestIdxReader::ofSeveralDataSetsOneIsNamed()
+void TestIdxReader::ambiguousFoldersRequireAChoice()
 {
     const QDir raw(folder().filePath(QStringLiteral("EMNIST/raw")));
     idxfiles::writeDataset(raw);
@@ -455,7 +455,7 @@ void TestIdxReader::theFolderOfTheEnvironmentComesFirst()
     QVERIFY(known[0].available);
 }
 
-void TestIdxReader::loadingCanBeCancelledAndTellsItsShare()
+void TestIdxReader::loadingReportsProgressAndCanBeCancelled()
 {
     idxfiles::writeDataset(folder());
     DatasetSpec spec;

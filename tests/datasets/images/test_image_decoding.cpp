@@ -19,37 +19,38 @@ using images::written;
 using Sample = std::vector<std::uint8_t>;
 
 /// Tests decoding image files into samples, including the unusual files that have broken other programs.
-class TestImages : public QObject {
+class TestImageDecoding : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void camerasThatWereTurned_data();
-    void camerasThatWereTurned();
+    void exifOrientationIsApplied_data();
+    void exifOrientationIsApplied();
     void everyKindGivesTheSameColors_data();
     void everyKindGivesTheSameColors();
-    void printersColors_data();
-    void printersColors();
+    void cmykAndYcckAreConverted_data();
+    void cmykAndYcckAreConverted();
     void transparentPixelsLieOnWhite();
-    void theKindIsToldByTheContent_data();
-    void theKindIsToldByTheContent();
-    void whatCannotBeReadIsOneSentence_data();
-    void whatCannotBeReadIsOneSentence();
+    void theFormatIsDetectedFromTheContent_data();
+    void theFormatIsDetectedFromTheContent();
+    void unreadableImagesGiveOneError_data();
+    void unreadableImagesGiveOneError();
     void wholeImagesWithoutTheirEndMarkerAreRead();
     void lineScansAreLargerThanQtAllows();
-    void largePhotographsAreMadeSmallerOnTheWay();
+    void largePhotographsAreDownscaledWhileDecoding();
     void sixteenBitsKeepTheirRange_data();
     void sixteenBitsKeepTheirRange();
     void scalingIsTheMeanOverArea_data();
     void scalingIsTheMeanOverArea();
-    void otherShapes_data();
-    void otherShapes();
-    void onlyWhatWasWrittenIsTakenForPreprocessing_data();
-    void onlyWhatWasWrittenIsTakenForPreprocessing();
+    void fitModesHandleOtherAspectRatios_data();
+    void fitModesHandleOtherAspectRatios();
+    void invalidPreprocessingIsRejected_data();
+    void invalidPreprocessingIsRejected();
 };
 
 namespace {
 
-std::string how(int height, int width, const char* color, const char* fit = "stretch", int black = 0, int white = 65535)
+std::string preprocessingJson(int height, int width, const char* color, const char* fit = "stretch", int black = 0,
+                              int white = 65535)
 {
     return QStringLiteral(R"({"kind": "pictures", "height": %1, "width": %2, "colour": "%3", "fit": "%4",)"
                           R"( "range": [%5, %6]})")
@@ -70,7 +71,7 @@ Sample sampleOf(const QByteArray& file, const std::string& preprocessing)
 
 QString refusalOf(const QByteArray& file)
 {
-    const auto sample = datasets::applyPreprocessing(how(8, 8, "rgb"), bytesOf(file));
+    const auto sample = datasets::applyPreprocessing(preprocessingJson(8, 8, "rgb"), bytesOf(file));
     return sample ? QStringLiteral("read") : QString::fromStdString(sample.error().str());
 }
 
@@ -81,7 +82,7 @@ bool isNear(const Sample& sample, const Sample& wanted, int tolerance)
 }
 
 /// Adds an EXIF orientation to a JPEG file.
-QByteArray held(const QByteArray& jpeg, char orientation)
+QByteArray withExifOrientation(const QByteArray& jpeg, char orientation)
 {
     QByteArray exif = QByteArray("\xFF\xE1\0\x22"
                                  "Exif\0\0"
@@ -104,11 +105,11 @@ QByteArray chunk(const QByteArray& type, const QByteArray& content)
     return size + type + content + sum;
 }
 
-constexpr int kBehindHeader = 33;  ///< of a PNG file
+constexpr int kPngHeaderEnd = 33;  ///< The offset of the first byte after a PNG file's header chunk.
 
 }  // namespace
 
-void TestImages::camerasThatWereTurned_data()
+void TestImageDecoding::exifOrientationIsApplied_data()
 {
     QTest::addColumn<int>("orientation");
     QTest::addColumn<Sample>("upright");  // top left, top right, bottom left, bottom right
@@ -124,7 +125,7 @@ void TestImages::camerasThatWereTurned_data()
     QTest::newRow("left, bottom") << 8 << Sample{90, 210, 30, 150};
 }
 
-void TestImages::camerasThatWereTurned()
+void TestImageDecoding::exifOrientationIsApplied()
 {
     QFETCH(int, orientation);
     QFETCH(Sample, upright);
@@ -134,18 +135,18 @@ void TestImages::camerasThatWereTurned()
         std::fill_n(stored.scanLine(y) + 16, 16, uchar(y < 8 ? 90 : 210));
     }
     const QByteArray jpeg = written(stored, "jpeg");
-    const QByteArray file = orientation == 0 ? jpeg : held(jpeg, char(orientation));
-    QVERIFY(isNear(sampleOf(file, how(2, 2, "grey")), upright, 1));
+    const QByteArray file = orientation == 0 ? jpeg : withExifOrientation(jpeg, char(orientation));
+    QVERIFY(isNear(sampleOf(file, preprocessingJson(2, 2, "grey")), upright, 1));
     const auto content = bytesOf(file);
     const auto image = datasets::ImageDecoder::open(content);
     QVERIFY(image);
     QCOMPARE((*image)->size(), (orientation < 5 ? datasets::ImageSize{16, 32} : datasets::ImageSize{32, 16}));
 }
 
-void TestImages::everyKindGivesTheSameColors_data()
+void TestImageDecoding::everyKindGivesTheSameColors_data()
 {
     QTest::addColumn<QByteArray>("file");
-    QTest::addColumn<Sample>("colour");
+    QTest::addColumn<Sample>("color");
     QTest::addColumn<int>("tolerance");
     const Sample color{200, 100, 50};
     const Sample gray{60, 60, 60};
@@ -189,31 +190,31 @@ void TestImages::everyKindGivesTheSameColors_data()
     profile.replace(8, 16, QByteArray("\x02\x40\0\0mntrGRAYXYZ ", 16)).replace(36, 4, "acsp");
     const QByteArray png = written(plain, "png");
     QTest::newRow("png, with a profile for grey")
-        << png.left(kBehindHeader) + chunk("iCCP", QByteArray("grey\0\0", 6) + qCompress(profile).mid(4)) +
-               png.mid(kBehindHeader)
+        << png.left(kPngHeaderEnd) + chunk("iCCP", QByteArray("grey\0\0", 6) + qCompress(profile).mid(4)) +
+               png.mid(kPngHeaderEnd)
         << color << 0;
 }
 
-void TestImages::everyKindGivesTheSameColors()
+void TestImageDecoding::everyKindGivesTheSameColors()
 {
     QFETCH(QByteArray, file);
     QFETCH(Sample, color);
     QFETCH(int, tolerance);
     QVERIFY(!file.isEmpty());
-    QVERIFY(isNear(sampleOf(file, how(1, 1, "rgb")), color, tolerance));
+    QVERIFY(isNear(sampleOf(file, preprocessingJson(1, 1, "rgb")), color, tolerance));
     // ITU-R BT.601
     const int brightness = (299 * color[0] + 587 * color[1] + 114 * color[2] + 500) / 1000;
-    QVERIFY(isNear(sampleOf(file, how(1, 1, "grey")), {std::uint8_t(brightness)}, tolerance));
+    QVERIFY(isNear(sampleOf(file, preprocessingJson(1, 1, "grey")), {std::uint8_t(brightness)}, tolerance));
 }
 
-void TestImages::printersColors_data()
+void TestImageDecoding::cmykAndYcckAreConverted_data()
 {
     QTest::addColumn<QByteArray>("file");
-    QTest::addColumn<Sample>("colour");
+    QTest::addColumn<Sample>("color");
     QFile stored(QStringLiteral(GOSSIP_TEST_DATA "/ycck.jpg"));  // left half 200, 100, 50
     QVERIFY(stored.open(QIODevice::ReadOnly));
     const QByteArray ycck = stored.readAll();
-    constexpr int kTransform = 17;  // in Adobe's segment, which is the first and 16 bytes long
+    constexpr int kTransform = 17;  // The offset of the color transform flag in the Adobe segment.
     // The same values read as CMYK: the color's Y, Cb and Cr, each darkened by K.
     const Sample asInk{76, 142, 46};
     QTest::newRow("YCCK") << ycck << Sample{200, 100, 50};
@@ -221,26 +222,27 @@ void TestImages::printersColors_data()
     QTest::newRow("CMYK, not marked") << ycck.left(2) + ycck.mid(18) << asInk;
 }
 
-void TestImages::printersColors()
+void TestImageDecoding::cmykAndYcckAreConverted()
 {
     QFETCH(QByteArray, file);
     QFETCH(Sample, color);
-    const Sample sample = sampleOf(file, how(1, 2, "rgb"));
+    const Sample sample = sampleOf(file, preprocessingJson(1, 2, "rgb"));
     QCOMPARE(sample.size(), std::size_t(6));
     QVERIFY(isNear({sample[0], sample[2], sample[4]}, color, 3));
 }
 
-void TestImages::transparentPixelsLieOnWhite()
+void TestImageDecoding::transparentPixelsLieOnWhite()
 {
     QImage ink(4, 4, QImage::Format_ARGB32);
     ink.fill(qRgba(0, 0, 0, 0));
-    QCOMPARE(sampleOf(written(ink, "png"), how(1, 1, "grey")), (Sample{255}));
+    QCOMPARE(sampleOf(written(ink, "png"), preprocessingJson(1, 1, "grey")), (Sample{255}));
     ink.fill(qRgba(0, 0, 0, 51));
-    QCOMPARE(sampleOf(written(ink, "png"), how(1, 1, "grey")), (Sample{204}));
-    QCOMPARE(sampleOf(written(ink.convertToFormat(QImage::Format_RGBA64), "png"), how(1, 1, "grey")), (Sample{204}));
+    QCOMPARE(sampleOf(written(ink, "png"), preprocessingJson(1, 1, "grey")), (Sample{204}));
+    QCOMPARE(sampleOf(written(ink.convertToFormat(QImage::Format_RGBA64), "png"), preprocessingJson(1, 1, "grey")),
+             (Sample{204}));
 }
 
-void TestImages::theKindIsToldByTheContent_data()
+void TestImageDecoding::theFormatIsDetectedFromTheContent_data()
 {
     QTest::addColumn<QByteArray>("file");
     QTest::newRow("png") << written(images::colourful(8, 8), "png");
@@ -248,10 +250,10 @@ void TestImages::theKindIsToldByTheContent_data()
     QTest::newRow("packed once more by a web server") << idxfiles::gzip(written(images::colourful(8, 8), "png"));
 }
 
-void TestImages::theKindIsToldByTheContent()
+void TestImageDecoding::theFormatIsDetectedFromTheContent()
 {
     QFETCH(QByteArray, file);
-    const Sample sample = sampleOf(file, how(8, 8, "rgb"));
+    const Sample sample = sampleOf(file, preprocessingJson(8, 8, "rgb"));
     QCOMPARE(sample.size(), std::size_t(192));
     const QImage image = images::colourful(8, 8);
     for (int i = 0; i < 64; ++i) {
@@ -260,7 +262,7 @@ void TestImages::theKindIsToldByTheContent()
     }
 }
 
-void TestImages::whatCannotBeReadIsOneSentence_data()
+void TestImageDecoding::unreadableImagesGiveOneError_data()
 {
     QTest::addColumn<QByteArray>("file");
     QTest::addColumn<QString>("sentence");
@@ -299,7 +301,7 @@ void TestImages::whatCannotBeReadIsOneSentence_data()
            "into pieces";
 }
 
-void TestImages::whatCannotBeReadIsOneSentence()
+void TestImageDecoding::unreadableImagesGiveOneError()
 {
     QFETCH(QByteArray, file);
     QFETCH(QString, sentence);
@@ -311,39 +313,39 @@ void TestImages::whatCannotBeReadIsOneSentence()
     }
 }
 
-void TestImages::wholeImagesWithoutTheirEndMarkerAreRead()
+void TestImageDecoding::wholeImagesWithoutTheirEndMarkerAreRead()
 {
     const QByteArray whole = written(images::colourful(64, 48), "jpeg");
-    const std::string same = how(48, 64, "rgb");
+    const std::string same = preprocessingJson(48, 64, "rgb");
     QCOMPARE(sampleOf(whole.chopped(2), same), sampleOf(whole, same));
     QCOMPARE(sampleOf(whole + QByteArray(100, '\0'), same), sampleOf(whole, same));
 }
 
-void TestImages::lineScansAreLargerThanQtAllows()
+void TestImageDecoding::lineScansAreLargerThanQtAllows()
 {
     QImage scan(45000, 1000, QImage::Format_Grayscale8);  // Qt counts 4 bytes a pixel and allows 128 MB
     scan.fill(77);
-    QCOMPARE(sampleOf(written(scan, "bmp"), how(2, 2, "grey")), Sample(4, 77));
+    QCOMPARE(sampleOf(written(scan, "bmp"), preprocessingJson(2, 2, "grey")), Sample(4, 77));
 }
 
-void TestImages::largePhotographsAreMadeSmallerOnTheWay()
+void TestImageDecoding::largePhotographsAreDownscaledWhileDecoding()
 {
     QImage photograph(3001, 2003, QImage::Format_Grayscale8);
     for (int y = 0; y < photograph.height(); ++y) {
         std::fill_n(photograph.scanLine(y), photograph.width(), uchar(y < photograph.height() / 2 ? 40 : 200));
     }
-    const auto content = bytesOf(held(written(photograph, "jpeg", 90), 6));
+    const auto content = bytesOf(withExifOrientation(written(photograph, "jpeg", 90), 6));
     const auto image = datasets::ImageDecoder::open(content);
     QVERIFY(image);
     QVERIFY((*image)->decode());
     QCOMPARE((*image)->size(), (datasets::ImageSize{3001, 2003}));
     QCOMPARE((*image)->decodedSize(), (datasets::ImageSize{1500, 1001}));
-    const auto sample = datasets::applyPreprocessing(how(2, 2, "grey"), content);
+    const auto sample = datasets::applyPreprocessing(preprocessingJson(2, 2, "grey"), content);
     QVERIFY(sample);
-    QVERIFY(isNear(*sample, {200, 40, 200, 40}, 1));  // turned: what was above is on the right
+    QVERIFY(isNear(*sample, {200, 40, 200, 40}, 1));  // The rotation moves the top half to the right.
 }
 
-void TestImages::sixteenBitsKeepTheirRange_data()
+void TestImageDecoding::sixteenBitsKeepTheirRange_data()
 {
     QTest::addColumn<int>("value");
     QTest::addColumn<int>("sample");
@@ -354,7 +356,7 @@ void TestImages::sixteenBitsKeepTheirRange_data()
     QTest::newRow("above") << 65535 << 255;
 }
 
-void TestImages::sixteenBitsKeepTheirRange()
+void TestImageDecoding::sixteenBitsKeepTheirRange()
 {
     QFETCH(int, value);
     QFETCH(int, sample);
@@ -363,11 +365,12 @@ void TestImages::sixteenBitsKeepTheirRange()
         std::fill_n(reinterpret_cast<quint16*>(image.scanLine(y)), 2, quint16(value));
     }
     for (const char* kind : {"png", "tiff"}) {
-        QCOMPARE(sampleOf(written(image, kind), how(1, 1, "grey", "pad", 100, 4100)), Sample{std::uint8_t(sample)});
+        QCOMPARE(sampleOf(written(image, kind), preprocessingJson(1, 1, "grey", "pad", 100, 4100)),
+                 Sample{std::uint8_t(sample)});
     }
 }
 
-void TestImages::scalingIsTheMeanOverArea_data()
+void TestImageDecoding::scalingIsTheMeanOverArea_data()
 {
     QTest::addColumn<int>("from");
     QTest::addColumn<int>("to");
@@ -377,7 +380,7 @@ void TestImages::scalingIsTheMeanOverArea_data()
     }
 }
 
-void TestImages::scalingIsTheMeanOverArea()
+void TestImageDecoding::scalingIsTheMeanOverArea()
 {
     QFETCH(int, from);
     QFETCH(int, to);
@@ -402,7 +405,7 @@ void TestImages::scalingIsTheMeanOverArea()
     }
 }
 
-void TestImages::otherShapes_data()
+void TestImageDecoding::fitModesHandleOtherAspectRatios_data()
 {
     QTest::addColumn<QString>("fit");
     QTest::addColumn<int>("height");
@@ -418,7 +421,7 @@ void TestImages::otherShapes_data()
                                         << Sample{0, 25, 75, 125, 175, 160, 80, 40, 0, 25, 75, 125, 175, 160, 80, 40};
 }
 
-void TestImages::otherShapes()
+void TestImageDecoding::fitModesHandleOtherAspectRatios()
 {
     QFETCH(QString, fit);
     QFETCH(int, height);
@@ -428,10 +431,11 @@ void TestImages::otherShapes()
     for (int y = 0; y < 2; ++y) {
         std::copy_n(std::initializer_list<uchar>{0, 100, 200, 40}.begin(), 4, image.scanLine(y));
     }
-    QCOMPARE(sampleOf(written(image, "png"), how(height, width, "grey", fit.toLatin1().constData())), sample);
+    QCOMPARE(sampleOf(written(image, "png"), preprocessingJson(height, width, "grey", fit.toLatin1().constData())),
+             sample);
 }
 
-void TestImages::onlyWhatWasWrittenIsTakenForPreprocessing_data()
+void TestImageDecoding::invalidPreprocessingIsRejected_data()
 {
     QTest::addColumn<QString>("text");
     const QString good = QString::fromStdString(datasets::defaultPreprocessing({3, 32, 48}));
@@ -451,7 +455,7 @@ void TestImages::onlyWhatWasWrittenIsTakenForPreprocessing_data()
     QTest::newRow("something more") << QString(good).replace(QStringLiteral("{"), QStringLiteral("{\"new\": 1, "));
 }
 
-void TestImages::onlyWhatWasWrittenIsTakenForPreprocessing()
+void TestImageDecoding::invalidPreprocessingIsRejected()
 {
     QFETCH(QString, text);
     const auto file = bytesOf(written(images::colourful(8, 8), "png"));
@@ -463,5 +467,5 @@ void TestImages::onlyWhatWasWrittenIsTakenForPreprocessing()
              std::string("How the pictures were prepared is written in a way that this version does not know"));
 }
 
-QTEST_GUILESS_MAIN(TestImages)
+QTEST_GUILESS_MAIN(TestImageDecoding)
 #include "test_image_decoding.moc"

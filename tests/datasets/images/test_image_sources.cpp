@@ -14,18 +14,18 @@
 
 using namespace gossip;
 using datasets::ImageSource;
-using ownfiles::File;
-using ownfiles::Files;
+using user_files::File;
+using user_files::Files;
 
 /// Tests how folders, lists and archives of user images are listed, before any image is decoded. Labels such as "B1.4"
 /// identify cases that have broken other programs.
-class TestOwnSources : public QObject {
+class TestImageSources : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
-    void cleanup() { std::filesystem::remove_all(at("data").toStdString()); }  // Qt cannot name all of it
-    void namesAreComposedAsUnicodeSays();
+    void cleanup() { std::filesystem::remove_all(at("data").toStdString()); }  // Qt fails on non-UTF-8 names.
+    void namesAreNormalizedToNfc();
     void namesAreNotChangedOtherwise();
     void aGzippedListNeedsMemoryForItsContentOnly();
     void everyLayoutIsRecognised_data();
@@ -34,17 +34,17 @@ private Q_SLOTS:
     void listsOfAnyKindNameTheirImages();
     void contentsComeInTheirOrderFromEveryContainer_data();
     void contentsComeInTheirOrderFromEveryContainer();
-    void namesOfJapaneseArchivesAreReadBeforeTheirPathsAre_data();
-    void namesOfJapaneseArchivesAreReadBeforeTheirPathsAre();
-    void whatIsNoSourceIsOneSentence_data();
-    void whatIsNoSourceIsOneSentence();
-    void damagedFilesInAnArchiveAreToldOneByOne_data();
-    void damagedFilesInAnArchiveAreToldOneByOne();
-    void linksAreFollowedButNotRound();
-    void filesThatVanishAreTold();
-    void whatIsClosedIsTold();
+    void shiftJisNamesAreDecodedBeforePathsAreSplit_data();
+    void shiftJisNamesAreDecodedBeforePathsAreSplit();
+    void invalidSourcesGiveOneError_data();
+    void invalidSourcesGiveOneError();
+    void damagedArchiveEntriesAreReportedIndividually_data();
+    void damagedArchiveEntriesAreReportedIndividually();
+    void symlinksAreFollowedWithoutCycles();
+    void deletedFilesAreReported();
+    void permissionErrorsAreReported();
     void aMillionFilesAreRefusedOrListedInBoundedMemory();
-    void lookingThroughCanBeCancelled();
+    void scanningCanBeCancelled();
 
 private:
     [[nodiscard]] QString at(const QString& name) const { return m_folder->filePath(name); }
@@ -61,7 +61,7 @@ private:
 namespace {
 
 /// Returns one line per image: "name: class, site, split".
-QString told(const ImageSource& source)
+QString listingTextOf(const ImageSource& source)
 {
     QStringList lines;
     for (const datasets::ImageFile& file : source.files->files()) {
@@ -93,7 +93,7 @@ Files named(std::initializer_list<const char*> names)
 
 }  // namespace
 
-void TestOwnSources::namesAreComposedAsUnicodeSays()
+void TestImageSources::namesAreNormalizedToNfc()
 {
     // Compares with Qt's independent Unicode tables: every decomposable character, and combining marks in random order.
     for (char32_t character = 0x80; character < 0x2FA20; ++character) {
@@ -120,14 +120,14 @@ void TestOwnSources::namesAreComposedAsUnicodeSays()
 }
 
 /// Frozen test sets hold these names. Full NFC would replace the first three.
-void TestOwnSources::namesAreNotChangedOtherwise()
+void TestImageSources::namesAreNotChangedOtherwise()
 {
     for (const std::string name : {"\u212B", "\uFA19", "\u0958", "\u0915\u093C", "\u30AB\u3099\xFF", "\xED\xA0\x80"}) {
         QCOMPARE(datasets::normalizeNfc(name), name);
     }
 }
 
-void TestOwnSources::aGzippedListNeedsMemoryForItsContentOnly()
+void TestImageSources::aGzippedListNeedsMemoryForItsContentOnly()
 {
     const auto peakKb = [] {
         rusage usage{};
@@ -144,7 +144,7 @@ void TestOwnSources::aGzippedListNeedsMemoryForItsContentOnly()
     QVERIFY(peakKb() - before < 100'000);
 }
 
-void TestOwnSources::everyLayoutIsRecognised_data()
+void TestImageSources::everyLayoutIsRecognised_data()
 {
     QTest::addColumn<Files>("files");
     QTest::addColumn<QString>("expected");
@@ -196,15 +196,15 @@ void TestOwnSources::everyLayoutIsRecognised_data()
     row("names of no encoding", named({"\x81\xFF\xFE/1.png", "ok/1.png"}), "");
 }
 
-void TestOwnSources::everyLayoutIsRecognised()
+void TestImageSources::everyLayoutIsRecognised()
 {
     QFETCH(Files, files);
     QFETCH(QString, expected);
-    ownfiles::write(at("data"), files);
+    user_files::write(at("data"), files);
     const auto source = open(at("data"));
     QVERIFY2(source, source ? "" : source.error().str().c_str());
     if (!expected.isEmpty()) {
-        QCOMPARE(told(*source), expected);
+        QCOMPARE(listingTextOf(*source), expected);
     }
     // The same holds for archives whose top level is the folder itself.
     Files inFolder;
@@ -213,17 +213,17 @@ void TestOwnSources::everyLayoutIsRecognised()
         inFolder.append(file);
     }
     const QDir folder(m_folder->path());
-    const QString once = told(*source);
-    for (const QString& archive : {idxfiles::write(folder, "a.zip", ownfiles::zip(inFolder)),
-                                   idxfiles::write(folder, "a.tar", ownfiles::tar(inFolder)),
-                                   idxfiles::write(folder, "a.tgz", idxfiles::gzip(ownfiles::tar(inFolder)))}) {
+    const QString once = listingTextOf(*source);
+    for (const QString& archive : {idxfiles::write(folder, "a.zip", user_files::zip(inFolder)),
+                                   idxfiles::write(folder, "a.tar", user_files::tar(inFolder)),
+                                   idxfiles::write(folder, "a.tgz", idxfiles::gzip(user_files::tar(inFolder)))}) {
         const auto packed = open(archive);
         QVERIFY2(packed, packed ? "" : packed.error().str().c_str());
-        QCOMPARE(told(*packed).remove(QStringLiteral("data/")), once);
+        QCOMPARE(listingTextOf(*packed).remove(QStringLiteral("data/")), once);
     }
 }
 
-void TestOwnSources::listsOfAnyKindNameTheirImages_data()
+void TestImageSources::listsOfAnyKindNameTheirImages_data()
 {
     QTest::addColumn<QByteArray>("list");
     QTest::addColumn<QString>("expected");
@@ -253,23 +253,23 @@ void TestOwnSources::listsOfAnyKindNameTheirImages_data()
                                                          "img/部品3.png: - it is not in the list");
 }
 
-void TestOwnSources::listsOfAnyKindNameTheirImages()
+void TestImageSources::listsOfAnyKindNameTheirImages()
 {
     QFETCH(QByteArray, list);
     QFETCH(QString, expected);
     Files files = named({"img/1.png", "img/2.png", "img/部品3.png"});
     files.append({"labels.csv", list});
-    ownfiles::write(at("data"), files);
-    const QString archive = idxfiles::write(QDir(m_folder->path()), "a.zip", ownfiles::zip(files));
+    user_files::write(at("data"), files);
+    const QString archive = idxfiles::write(QDir(m_folder->path()), "a.zip", user_files::zip(files));
     for (const QString& path : {at("data"), at("data/labels.csv"), archive}) {
         const auto source = open(path);
         QVERIFY2(source, source ? "" : source.error().str().c_str());
         QCOMPARE(int(source->kind), int(datasets::SourceKind::list));
-        QCOMPARE(told(*source), expected);
+        QCOMPARE(listingTextOf(*source), expected);
     }
 }
 
-void TestOwnSources::contentsComeInTheirOrderFromEveryContainer_data()
+void TestImageSources::contentsComeInTheirOrderFromEveryContainer_data()
 {
     QTest::addColumn<QString>("path");
     for (const char* path : {"data", "a.zip", "stored.zip", "a.tar", "a.tar.gz"}) {
@@ -277,17 +277,17 @@ void TestOwnSources::contentsComeInTheirOrderFromEveryContainer_data()
     }
 }
 
-void TestOwnSources::contentsComeInTheirOrderFromEveryContainer()
+void TestImageSources::contentsComeInTheirOrderFromEveryContainer()
 {
     QFETCH(QString, path);
-    Files files = ownfiles::images("b", 3, 1) + ownfiles::images("a", 3, 2);
+    Files files = user_files::images("b", 3, 1) + user_files::images("a", 3, 2);
     std::swap(files[0], files[5]);
     const QDir folder(m_folder->path());
-    ownfiles::write(at("data"), files);
-    idxfiles::write(folder, "a.zip", "a program that unpacks itself" + ownfiles::zip(files));
-    idxfiles::write(folder, "stored.zip", ownfiles::zip(files, {.packed = false}));
-    idxfiles::write(folder, "a.tar", ownfiles::tar(files));
-    idxfiles::write(folder, "a.tar.gz", idxfiles::gzip(ownfiles::tar(files)));
+    user_files::write(at("data"), files);
+    idxfiles::write(folder, "a.zip", "a program that unpacks itself" + user_files::zip(files));
+    idxfiles::write(folder, "stored.zip", user_files::zip(files, {.packed = false}));
+    idxfiles::write(folder, "a.tar", user_files::tar(files));
+    idxfiles::write(folder, "a.tar.gz", idxfiles::gzip(user_files::tar(files)));
     const auto source = open(at(path));
     QVERIFY2(source, source ? "" : source.error().str().c_str());
     std::set<std::size_t> seen;
@@ -309,7 +309,7 @@ void TestOwnSources::contentsComeInTheirOrderFromEveryContainer()
     QCOMPARE(calls, 2);
 }
 
-void TestOwnSources::namesOfJapaneseArchivesAreReadBeforeTheirPathsAre_data()
+void TestImageSources::shiftJisNamesAreDecodedBeforePathsAreSplit_data()
 {
     QTest::addColumn<bool>("zip");
     QTest::newRow("B1.17 zip") << true;
@@ -317,37 +317,37 @@ void TestOwnSources::namesOfJapaneseArchivesAreReadBeforeTheirPathsAre_data()
 }
 
 /// The second byte of ソ, 表 and 能 is that of a backslash.
-void TestOwnSources::namesOfJapaneseArchivesAreReadBeforeTheirPathsAre()
+void TestImageSources::shiftJisNamesAreDecodedBeforePathsAreSplit()
 {
     QFETCH(bool, zip);
     const Files files = named({"\x83\x5C\x94\x5C/\x95\x5C.png", "ok/\x83\x5C.png"});
     const QString path =
-        idxfiles::write(QDir(m_folder->path()), "a", zip ? ownfiles::zip(files) : ownfiles::tar(files));
+        idxfiles::write(QDir(m_folder->path()), "a", zip ? user_files::zip(files) : user_files::tar(files));
     const auto source = open(path);
     QVERIFY2(source, source ? "" : source.error().str().c_str());
-    QCOMPARE(told(*source), QStringLiteral("ok/ソ.png: ok\nソ能/表.png: ソ能"));
+    QCOMPARE(listingTextOf(*source), QStringLiteral("ok/ソ.png: ok\nソ能/表.png: ソ能"));
 }
 
-void TestOwnSources::whatIsNoSourceIsOneSentence_data()
+void TestImageSources::invalidSourcesGiveOneError_data()
 {
-    QTest::addColumn<QByteArray>("content");  // null: a folder without images
+    QTest::addColumn<QByteArray>("content");  // Null stands for a folder without images.
     QTest::addColumn<QString>("sentence");
-    const QByteArray good = ownfiles::zip(ownfiles::images("a", 2, 1) + ownfiles::images("b", 2, 2));
+    const QByteArray good = user_files::zip(user_files::images("a", 2, 1) + user_files::images("b", 2, 2));
     const QString damaged =
         QStringLiteral("%1 is no zip archive, or it is damaged or cut off; copy or download it again");
     const QString none = QStringLiteral(
         "dataset.path: %1 holds no data set that is known. Put the pictures of each class into a folder of its "
         "own, or add a list (CSV) with a column of file names and one of classes");
     QTest::newRow("B1.24 an empty folder") << QByteArray() << none;
-    QTest::newRow("an empty zip") << ownfiles::zip({}) << none;
-    QTest::newRow("pictures without folders") << ownfiles::zip(named({"1.png", "2.png"})) << none;
+    QTest::newRow("an empty zip") << user_files::zip({}) << none;
+    QTest::newRow("pictures without folders") << user_files::zip(named({"1.png", "2.png"})) << none;
     QTest::newRow("a list without a class")
-        << ownfiles::zip(named({"1.png"}) + Files{File{"list.csv", "file,label\n1.png,\n"}}) << none;
-    QTest::newRow("out of the archive") << ownfiles::zip(named({"../../a/1.png", "/../b/2.png"})) << none;
-    QTest::newRow("links") << ownfiles::zip(named({"a/1.png", "b/1.png"}), {.attributes = 0xA1FF}) << none;
+        << user_files::zip(named({"1.png"}) + Files{File{"list.csv", "file,label\n1.png,\n"}}) << none;
+    QTest::newRow("out of the archive") << user_files::zip(named({"../../a/1.png", "/../b/2.png"})) << none;
+    QTest::newRow("links") << user_files::zip(named({"a/1.png", "b/1.png"}), {.attributes = 0xA1FF}) << none;
     QTest::newRow("cut off") << good.chopped(30) << damaged;
     QTest::newRow("only its first bytes") << QByteArray("PK\3\4") << damaged;
-    QTest::newRow("a bomb") << ownfiles::zip(named({"a/1.png", "b/1.png"}), {.claimedSize = 0xFFFFFF00})
+    QTest::newRow("a bomb") << user_files::zip(named({"a/1.png", "b/1.png"}), {.claimedSize = 0xFFFFFF00})
                             << "%1 claims to hold more than can be in it; it is damaged or a trap";
     QTest::newRow("something else")
         << QByteArray("Rar!\x1A\7\1") + QByteArray(1000, 'x')
@@ -355,7 +355,7 @@ void TestOwnSources::whatIsNoSourceIsOneSentence_data()
            "choose the folder";
 }
 
-void TestOwnSources::whatIsNoSourceIsOneSentence()
+void TestImageSources::invalidSourcesGiveOneError()
 {
     QFETCH(QByteArray, content);
     QFETCH(QString, sentence);
@@ -370,23 +370,23 @@ void TestOwnSources::whatIsNoSourceIsOneSentence()
     QCOMPARE(QString::fromStdString(source.error().str()), sentence.arg(path));
 }
 
-void TestOwnSources::damagedFilesInAnArchiveAreToldOneByOne_data()
+void TestImageSources::damagedArchiveEntriesAreReportedIndividually_data()
 {
     QTest::addColumn<QByteArray>("archive");
     QTest::addColumn<QString>("sentence");
-    const Files files = ownfiles::images("a", 1, 1) + ownfiles::images("b", 1, 2);
+    const Files files = user_files::images("a", 1, 1) + user_files::images("b", 1, 2);
     const QString damaged = QStringLiteral("its data in the archive are damaged; copy or download the archive again");
-    QTest::newRow("a flipped bit") << ownfiles::zip(files, {.packed = false}).replace(100, 1, "\xFF") << damaged;
-    QTest::newRow("another size") << ownfiles::zip(files, {.claimedSize = 5}) << damaged;
-    QTest::newRow("a password") << ownfiles::zip(files, {.flags = 1})
+    QTest::newRow("a flipped bit") << user_files::zip(files, {.packed = false}).replace(100, 1, "\xFF") << damaged;
+    QTest::newRow("another size") << user_files::zip(files, {.claimedSize = 5}) << damaged;
+    QTest::newRow("a password") << user_files::zip(files, {.flags = 1})
                                 << "it is locked with a password; unpack the archive and choose the folder";
     QTest::newRow("another method")
-        << ownfiles::zip(files, {.otherMethod = 14})
+        << user_files::zip(files, {.otherMethod = 14})
         << "it is packed in a way that is not read (method 14); unpack the archive and choose "
            "the folder";
 }
 
-void TestOwnSources::damagedFilesInAnArchiveAreToldOneByOne()
+void TestImageSources::damagedArchiveEntriesAreReportedIndividually()
 {
     QFETCH(QByteArray, archive);
     QFETCH(QString, sentence);
@@ -400,22 +400,22 @@ void TestOwnSources::damagedFilesInAnArchiveAreToldOneByOne()
     QCOMPARE(why, sentence);
 }
 
-void TestOwnSources::linksAreFollowedButNotRound()
+void TestImageSources::symlinksAreFollowedWithoutCycles()
 {
     namespace fs = std::filesystem;
-    ownfiles::write(at("elsewhere"), named({"1.png"}));
-    ownfiles::write(at("data"), named({"ok/1.png", "ng/1.png"}));
+    user_files::write(at("elsewhere"), named({"1.png"}));
+    user_files::write(at("data"), named({"ok/1.png", "ng/1.png"}));
     fs::create_directory_symlink(at("elsewhere").toStdString(), at("data/dent").toStdString());
     fs::create_directory_symlink(at("data").toStdString(), at("data/ok/round").toStdString());
     fs::create_symlink(at("nowhere").toStdString(), at("data/ok/2.png").toStdString());
     const auto source = open(at("data"));
     QVERIFY2(source, source ? "" : source.error().str().c_str());
-    QCOMPARE(told(*source), QStringLiteral("dent/1.png: dent\nng/1.png: ng\nok/1.png: ok"));
+    QCOMPARE(listingTextOf(*source), QStringLiteral("dent/1.png: dent\nng/1.png: ng\nok/1.png: ok"));
 }
 
-void TestOwnSources::filesThatVanishAreTold()
+void TestImageSources::deletedFilesAreReported()
 {
-    ownfiles::write(at("data"), named({"ok/1.png", "ng/1.png"}));
+    user_files::write(at("data"), named({"ok/1.png", "ng/1.png"}));
     const auto source = open(at("data"));
     QVERIFY(source);
     QFile::remove(at("data/ng/1.png"));
@@ -427,9 +427,9 @@ void TestOwnSources::filesThatVanishAreTold()
     QCOMPARE(why, QStringLiteral("it cannot be read: No such file or directory"));
 }
 
-void TestOwnSources::whatIsClosedIsTold()
+void TestImageSources::permissionErrorsAreReported()
 {
-    ownfiles::write(at("data"), named({"ok/1.png", "ng/1.png", "dent/1.png"}));
+    user_files::write(at("data"), named({"ok/1.png", "ng/1.png", "dent/1.png"}));
     const auto allow = [this](const QString& name, unsigned rights) {
         std::filesystem::permissions(at(name).toStdString(), std::filesystem::perms(rights));
     };
@@ -452,21 +452,22 @@ void TestOwnSources::whatIsClosedIsTold()
         QSKIP("Root may read everything and cannot be nobody here: what closed folders do was not tested");
     }
     QVERIFY(source);
-    QCOMPARE(told(*source), QStringLiteral("ng/1.png: ng\nok/1.png: ok\n(dent)"));
+    QCOMPARE(listingTextOf(*source), QStringLiteral("ng/1.png: ng\nok/1.png: ok\n(dent)"));
     QVERIFY(source->warnings.back().serious);
     QCOMPARE(QString::fromStdString(source->warnings.back().text.str()),
              QStringLiteral("The folder dent cannot be read: Permission denied"));
     QCOMPARE(why, QStringLiteral("it cannot be read: Permission denied"));
 }
 
-void TestOwnSources::aMillionFilesAreRefusedOrListedInBoundedMemory()
+void TestImageSources::aMillionFilesAreRefusedOrListedInBoundedMemory()
 {
-    const QByteArray entry = ownfiles::zip({{"a/1.png", ""}}, {.packed = false}).mid(30 + 7, 46 + 7);  // of the list
+    const QByteArray entry =
+        user_files::zip({{"a/1.png", ""}}, {.packed = false}).mid(30 + 7, 46 + 7);  // A directory entry.
     QVERIFY(entry.startsWith("PK\1\2"));
     const std::size_t many = datasets::kMaxEntries + 1;
     const QByteArray list = entry.repeated(qsizetype(many));
     // More than 65,535 files need the ZIP64 record.
-    const auto large = ownfiles::little<std::uint64_t>;
+    const auto large = user_files::littleEndianBytes<std::uint64_t>;
     const QByteArray end = QByteArray("PK\6\6") + large(44) + QByteArray(12, '\0') + large(many) + large(many) +
                            large(std::uint64_t(list.size())) + large(0) + QByteArray("PK\6\7") + QByteArray(4, '\0') +
                            large(std::uint64_t(list.size())) + QByteArray(4, '\0') + QByteArray("PK\5\6") +
@@ -477,14 +478,14 @@ void TestOwnSources::aMillionFilesAreRefusedOrListedInBoundedMemory()
     QCOMPARE(QString::fromStdString(source.error().str()), path + QStringLiteral(" holds more than 1000000 files"));
 }
 
-void TestOwnSources::lookingThroughCanBeCancelled()
+void TestImageSources::scanningCanBeCancelled()
 {
     Files files;
     for (int i = 0; i < 1100; ++i) {
         files.append(File{"ok/" + QByteArray::number(i) + ".png", "x"});
     }
-    ownfiles::write(at("data"), files);
-    idxfiles::write(QDir(m_folder->path()), "a.tar", ownfiles::tar(files));
+    user_files::write(at("data"), files);
+    idxfiles::write(QDir(m_folder->path()), "a.tar", user_files::tar(files));
     for (const char* name : {"data", "a.tar"}) {
         DatasetSpec spec;
         spec.path = at(name).toStdString();
@@ -494,5 +495,5 @@ void TestOwnSources::lookingThroughCanBeCancelled()
     }
 }
 
-QTEST_GUILESS_MAIN(TestOwnSources)
+QTEST_GUILESS_MAIN(TestImageSources)
 #include "test_image_sources.moc"

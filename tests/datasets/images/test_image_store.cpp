@@ -38,26 +38,26 @@ private Q_SLOTS:
     void sizeIsProposedFromWhatIsThere_data();
     void sizeIsProposedFromWhatIsThere();
     void colorIsProposedFromWhatIsThere();
-    void filesInHandTakeBoundedMemory();
+    void concurrentDecodingUsesBoundedMemory();
     void cameraDataAreScaledByTheirOwnRange();
-    void copiesAreKnownByTheirPixels();
-    void nearCopiesDifferInFewBits();
-    void brightnessAndSharpnessAreWhatTheyAreCalled();
-    void whatCannotBeReadDoesNotStopTheRest();
+    void duplicatesAreDetectedByPixelHash();
+    void nearDuplicatesDifferInFewHashBits();
+    void brightnessAndSharpnessMatchKnownValues();
+    void unreadableFilesDoNotStopDecoding();
     void cancellingEndsIt();
     void secondOpeningReadsNoImage();
-    void anyChangeIsReadAnew_data();
-    void anyChangeIsReadAnew();
-    void damagedCacheIsReadAnew();
+    void anyChangeInvalidatesTheCache_data();
+    void anyChangeInvalidatesTheCache();
+    void aDamagedCacheIsRebuilt();
     void programKilledWhileWritingLeavesNothingToRead();
     void fullDiskOnlyMeansNoCache();
-    void oldestSourcesMakeRoom();
+    void leastRecentlyUsedSourcesAreEvicted();
     void severalProgramsMayOpenTheSameSource();
 
 private:
     [[nodiscard]] QDir cache() const { return QDir(m_folder->filePath(QStringLiteral("gossiplab"))); }
     /// Returns the path of the cache file, or an empty string unless there is exactly one.
-    [[nodiscard]] QString kept() const
+    [[nodiscard]] QString cacheFilePath() const
     {
         const QStringList files = cache().entryList({QStringLiteral("*.pictures")}, QDir::Files);
         return files.size() == 1 ? cache().filePath(files.front()) : QString();
@@ -70,9 +70,10 @@ namespace {
 
 const std::string kSource = "/some/where/検査";
 
-DecodedImages decoded(const MemoryFiles& files, const ImportSpec& how = {}, const std::string& source = kSource)
+DecodedImages decoded(const MemoryFiles& files, const ImportSpec& importOptions = {},
+                      const std::string& source = kSource)
 {
-    auto images = datasets::decodeImages(files, source, how, {});
+    auto images = datasets::decodeImages(files, source, importOptions, {});
     return images ? std::move(*images) : (qWarning("%s", images.error().str().c_str()), DecodedImages());
 }
 
@@ -117,7 +118,7 @@ void TestImageStore::init()
 
 void TestImageStore::importingIsPreprocessingBitForBit_data()
 {
-    QTest::addColumn<int>("colour");
+    QTest::addColumn<int>("color");
     QTest::addColumn<int>("fit");
     QTest::addColumn<int>("range");
     for (const auto& [name, color] :
@@ -133,15 +134,15 @@ void TestImageStore::importingIsPreprocessingBitForBit()
     QFETCH(int, color);
     QFETCH(int, fit);
     QFETCH(int, range);
-    ImportSpec how;
-    how.height = 24;
-    how.width = 28;
-    how.color = ImportColor(color);
-    how.fit = ImportFit(fit);
-    how.range = ImportRange(range);
+    ImportSpec importOptions;
+    importOptions.height = 24;
+    importOptions.width = 28;
+    importOptions.color = ImportColor(color);
+    importOptions.fit = ImportFit(fit);
+    importOptions.range = ImportRange(range);
     const MemoryFiles files = mixedFiles();
-    const DecodedImages images = decoded(files, how);
-    QCOMPARE(images.shape, (ImageShape{how.color == ImportColor::gray ? 1 : 3, 24, 28}));
+    const DecodedImages images = decoded(files, importOptions);
+    QCOMPARE(images.shape, (ImageShape{importOptions.color == ImportColor::gray ? 1 : 3, 24, 28}));
     QCOMPARE(images.metadata.size(), files.files().size());
     for (std::size_t i = 0; i < images.metadata.size(); ++i) {
         const auto sample = datasets::applyPreprocessing(images.preprocessing, images::bytesOf(files.content(i)));
@@ -197,58 +198,58 @@ void TestImageStore::colorIsProposedFromWhatIsThere()
         QCOMPARE(sampleAt(colored, i), thrice);
     }
 
-    files.add("broken", "no picture");  // does not count
+    files.add("broken", "no picture");  // Unreadable files are not counted.
     QCOMPARE(decoded(files).shape.channels, 3);
     files.add("another", written(colourful(16, 16).convertToFormat(QImage::Format_Grayscale8), "png"));
     const DecodedImages stray = decoded(files);
     QCOMPARE(stray.shape.channels, 1);
-    ImportSpec how;
-    how.color = ImportColor::gray;
-    QVERIFY(stray.pixels == decoded(files, how).pixels);
+    ImportSpec importOptions;
+    importOptions.color = ImportColor::gray;
+    QVERIFY(stray.pixels == decoded(files, importOptions).pixels);
 }
 
 /// Each file needs more than half of the memory budget, so only one can be decoded at a time.
-void TestImageStore::filesInHandTakeBoundedMemory()
+void TestImageStore::concurrentDecodingUsesBoundedMemory()
 {
-    std::atomic<int> inHand = 0;
-    std::atomic<int> most = 0;
-    datasets::DecodePool crew(
+    std::atomic<int> activeDecodes = 0;
+    std::atomic<int> peakDecodes = 0;
+    datasets::DecodePool decodePool(
         [&](std::size_t /*number*/, const std::vector<std::uint8_t>& /*content*/) {
-            most = std::max(int(most), ++inHand);
-            for (int look = 0; look < 50 && inHand < 2; ++look) {  // Gives a second file time to start.
+            peakDecodes = std::max(int(peakDecodes), ++activeDecodes);
+            for (int attempt = 0; attempt < 50 && activeDecodes < 2; ++attempt) {  // Gives a second file time to start.
                 std::this_thread::sleep_for(std::chrono::milliseconds(1));
             }
-            --inHand;
+            --activeDecodes;
         },
         100);
     const std::size_t bytes = 60 * std::max(1U, std::thread::hardware_concurrency());
     for (std::size_t number = 0; number < 4; ++number) {
-        crew.add(number, std::vector<std::uint8_t>(bytes));
+        decodePool.add(number, std::vector<std::uint8_t>(bytes));
     }
-    crew.finish();
-    QCOMPARE(int(most), 1);
+    decodePool.finish();
+    QCOMPARE(int(peakDecodes), 1);
 }
 
 void TestImageStore::cameraDataAreScaledByTheirOwnRange()
 {
     MemoryFiles files;
-    for (const int value : {64, 1023, 4095}) {  // 12 bits in files of 16
+    for (const int value : {64, 1023, 4095}) {  // These are 12-bit values in 16-bit files.
         QImage image(16, 16, QImage::Format_Grayscale16);
         for (int y = 0; y < 16; ++y) {
             std::fill_n(reinterpret_cast<quint16*>(image.scanLine(y)), 16, quint16(value));
         }
         files.add(std::to_string(value), written(image, value == 1023 ? "tiff" : "png"));
     }
-    const DecodedImages own = decoded(files);
-    QCOMPARE(sampleAt(own, 0).front(), std::uint8_t(0));
-    QCOMPARE(sampleAt(own, 1).front(), std::uint8_t(61));  // (1023 − 64) / (4095 − 64), the same for all
-    QCOMPARE(sampleAt(own, 2).front(), std::uint8_t(255));
-    ImportSpec how;
-    how.range = ImportRange::full;
-    QCOMPARE(sampleAt(decoded(files, how), 2).front(), std::uint8_t(16));
+    const DecodedImages autoRanged = decoded(files);
+    QCOMPARE(sampleAt(autoRanged, 0).front(), std::uint8_t(0));
+    QCOMPARE(sampleAt(autoRanged, 1).front(), std::uint8_t(61));  // (1023 − 64) / (4095 − 64), the same for all
+    QCOMPARE(sampleAt(autoRanged, 2).front(), std::uint8_t(255));
+    ImportSpec importOptions;
+    importOptions.range = ImportRange::full;
+    QCOMPARE(sampleAt(decoded(files, importOptions), 2).front(), std::uint8_t(16));
 }
 
-void TestImageStore::copiesAreKnownByTheirPixels()
+void TestImageStore::duplicatesAreDetectedByPixelHash()
 {
     const QImage gray = colourful(50, 40).convertToFormat(QImage::Format_Grayscale8);
     QImage changed = gray;
@@ -266,7 +267,7 @@ void TestImageStore::copiesAreKnownByTheirPixels()
     QVERIFY(facts[4].contentHash != facts[0].contentHash);
 }
 
-void TestImageStore::nearCopiesDifferInFewBits()
+void TestImageStore::nearDuplicatesDifferInFewHashBits()
 {
     // Smooth shapes, as in photographs.
     const auto photograph = [](int seed) {
@@ -282,7 +283,7 @@ void TestImageStore::nearCopiesDifferInFewBits()
     QVERIFY(std::popcount(facts[0].perceptualHash ^ facts[2].perceptualHash) > 12);
 }
 
-void TestImageStore::brightnessAndSharpnessAreWhatTheyAreCalled()
+void TestImageStore::brightnessAndSharpnessMatchKnownValues()
 {
     QImage board(18, 18, QImage::Format_Grayscale8);
     for (int y = 0; y < 18; ++y) {
@@ -302,7 +303,7 @@ void TestImageStore::brightnessAndSharpnessAreWhatTheyAreCalled()
     QVERIFY(facts[1].sharpness < 1e-9F);
 }
 
-void TestImageStore::whatCannotBeReadDoesNotStopTheRest()
+void TestImageStore::unreadableFilesDoNotStopDecoding()
 {
     MemoryFiles files = mixedFiles();
     files.lose(1);
@@ -312,7 +313,7 @@ void TestImageStore::whatCannotBeReadDoesNotStopTheRest()
     QCOMPARE(std::count_if(images.metadata.begin(), images.metadata.end(),
                            [](const auto& facts) { return facts.rejection.text.empty(); }),
              5);
-    QVERIFY(kept().isEmpty());  // the lost file may be back next time
+    QVERIFY(cacheFilePath().isEmpty());  // the lost file may be back next time
 }
 
 void TestImageStore::cancellingEndsIt()
@@ -323,8 +324,8 @@ void TestImageStore::cancellingEndsIt()
     }
     const auto images = datasets::decodeImages(files, kSource, {}, [](double /*share*/) { return false; });
     QVERIFY(!images);
-    QVERIFY(files.reads() < 200);  // some were looked at for their size
-    QVERIFY(kept().isEmpty());
+    QVERIFY(files.reads() < 200);  // Some files were read to choose the image size.
+    QVERIFY(cacheFilePath().isEmpty());
 }
 
 void TestImageStore::secondOpeningReadsNoImage()
@@ -335,12 +336,12 @@ void TestImageStore::secondOpeningReadsNoImage()
     const int reads = files.reads();
     QVERIFY(areEqual(decoded(files), first));
     QCOMPARE(files.reads(), reads);
-    QVERIFY(cache().removeRecursively());  // safe at any time
+    QVERIFY(cache().removeRecursively());  // The cache may be deleted at any time.
     QVERIFY(areEqual(decoded(files), first));
     QVERIFY(files.reads() > reads);
 }
 
-void TestImageStore::anyChangeIsReadAnew_data()
+void TestImageStore::anyChangeInvalidatesTheCache_data()
 {
     QTest::addColumn<int>("change");
     QTest::newRow("a file is newer") << 0;
@@ -350,12 +351,12 @@ void TestImageStore::anyChangeIsReadAnew_data()
     QTest::newRow("another colour") << 4;
 }
 
-void TestImageStore::anyChangeIsReadAnew()
+void TestImageStore::anyChangeInvalidatesTheCache()
 {
     QFETCH(int, change);
     MemoryFiles files = mixedFiles();
     decoded(files);
-    ImportSpec how;
+    ImportSpec importOptions;
     switch (change) {
     case 0:
         files.touch(0);
@@ -364,33 +365,33 @@ void TestImageStore::anyChangeIsReadAnew()
         files.add("z.png", written(colourful(9, 9), "png"));
         break;
     case 2:
-        how.height = how.width = 20;
+        importOptions.height = importOptions.width = 20;
         break;
     case 3:
-        how.fit = ImportFit::cut;
+        importOptions.fit = ImportFit::cut;
         break;
     default:
-        how.color = ImportColor::gray;
+        importOptions.color = ImportColor::gray;
         break;
     }
     const int reads = files.reads();
-    decoded(files, how);
+    decoded(files, importOptions);
     QVERIFY(files.reads() > reads);
-    QVERIFY(!kept().isEmpty());  // in place of the old one
+    QVERIFY(!cacheFilePath().isEmpty());  // The new cache file has replaced the old one.
 }
 
-void TestImageStore::damagedCacheIsReadAnew()
+void TestImageStore::aDamagedCacheIsRebuilt()
 {
     const MemoryFiles files = mixedFiles();
     const DecodedImages first = decoded(files);
     const auto content = [&] {
-        QFile file(kept());
+        QFile file(cacheFilePath());
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     };
     const QByteArray whole = content();
     const auto isReadAnewFrom = [&](const QByteArray& damaged) {
         {
-            QFile file(kept());
+            QFile file(cacheFilePath());
             file.open(QIODevice::WriteOnly);
             file.write(damaged);
         }
@@ -421,11 +422,11 @@ void TestImageStore::programKilledWhileWritingLeavesNothingToRead()
     QCOMPARE(waitpid(child, &status, 0), child);
     QVERIFY(WIFSIGNALED(status));
     QCOMPARE(cache().entryList({QStringLiteral("*.part")}, QDir::Files).size(), 1);
-    QVERIFY(kept().isEmpty());
+    QVERIFY(cacheFilePath().isEmpty());
     const int reads = files.reads();
     QVERIFY(!decoded(files).pixels.empty());
     QVERIFY(files.reads() > reads);
-    QVERIFY(!kept().isEmpty());
+    QVERIFY(!cacheFilePath().isEmpty());
 
     QFile left(cache().filePath(cache().entryList({QStringLiteral("*.part")}, QDir::Files).front()));
     QVERIFY(left.open(QIODevice::ReadWrite));
@@ -452,10 +453,10 @@ void TestImageStore::fullDiskOnlyMeansNoCache()
     QVERIFY(cache().entryList(QDir::Files).isEmpty());
 }
 
-void TestImageStore::oldestSourcesMakeRoom()
+void TestImageStore::leastRecentlyUsedSourcesAreEvicted()
 {
     const DecodedImages images = decoded(mixedFiles());
-    const auto bytes = std::uint64_t(QFileInfo(kept()).size());
+    const auto bytes = std::uint64_t(QFileInfo(cacheFilePath()).size());
     QVERIFY(cache().removeRecursively());
     const auto ageFiles = [this] {
         for (const auto& file : std::filesystem::directory_iterator(cache().path().toStdString())) {
@@ -472,7 +473,7 @@ void TestImageStore::oldestSourcesMakeRoom()
     ageFiles();
     QVERIFY(keep("b"));
     ageFiles();
-    QVERIFY(isKept("a"));  // opened again: "b" is now the oldest
+    QVERIFY(isKept("a"));  // Reading "a" makes "b" the least recently used.
     ageFiles();
     QVERIFY(keep("c"));
     QVERIFY(isKept("a"));
@@ -484,7 +485,7 @@ void TestImageStore::severalProgramsMayOpenTheSameSource()
 {
     const MemoryFiles files = mixedFiles();
     const DecodedImages wanted = decoded(files);
-    const QString name = kept();
+    const QString name = cacheFilePath();
     std::atomic<int> right = 0;
     std::vector<std::thread> threads;
     for (int i = 0; i < 4; ++i) {
@@ -499,7 +500,7 @@ void TestImageStore::severalProgramsMayOpenTheSameSource()
         thread.join();
     }
     QCOMPARE(int(right), 40);
-    QVERIFY(!kept().isEmpty());
+    QVERIFY(!cacheFilePath().isEmpty());
     QVERIFY(cache().entryList({QStringLiteral("*.part")}, QDir::Files).isEmpty());
 }
 

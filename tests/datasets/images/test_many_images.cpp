@@ -28,8 +28,8 @@ class TestManyImages : public QObject {
 private Q_SLOTS:
     void init();
     void photographsOfTwentyMegapixels();
-    void packedOnes();
-    void manySmallOnes();
+    void highlyCompressedImages();
+    void manySmallImages();
     void aMillionNames();
 
 private:
@@ -43,7 +43,7 @@ private:
 namespace {
 
 /// Returns the memory in use, in bytes, and resets the peak.
-std::size_t memoryFromNowOn()
+std::size_t resetPeakAndGetMemory()
 {
     QFile peak(QStringLiteral("/proc/self/clear_refs"));
     if (!peak.open(QIODevice::WriteOnly) || peak.write("5") != 1) {
@@ -65,7 +65,7 @@ std::size_t TestManyImages::imported(std::size_t images) const
 {
     Result<Scenario> scenario = parseScenario("{}", {});
     scenario->dataset.path = data().path().toStdString();
-    const std::size_t before = memoryFromNowOn();
+    const std::size_t before = resetPeakAndGetMemory();
     for (const char* time : {"first", "second"}) {
         QElapsedTimer timer;
         timer.start();
@@ -93,7 +93,7 @@ void TestManyImages::photographsOfTwentyMegapixels()
         }
         const QByteArray folder = i % 2 == 0 ? "ok/" : "ng/";
         const QByteArray name = folder + QByteArray::number(i);
-        ownfiles::write(data(), {{name + ".jpg", images::written(photograph, "jpeg", 90)}});
+        user_files::write(data(), {{name + ".jpg", images::written(photograph, "jpeg", 90)}});
         const std::string file = data().filePath(QString::fromLatin1(name)).toStdString();
         for (int copy = 1; copy < 100; ++copy) {
             std::filesystem::create_hard_link(file + ".jpg", file + "-" + std::to_string(copy) + ".jpg");
@@ -102,15 +102,15 @@ void TestManyImages::photographsOfTwentyMegapixels()
     QVERIFY(imported(2000) < std::size_t{400} << 20U);
 }
 
-void TestManyImages::manySmallOnes()
+void TestManyImages::manySmallImages()
 {
     for (int i = 0; i < 60000; ++i) {
-        QImage image = images::colourful(32, 32, i);  // repeats itself after 256
+        QImage image = images::colourful(32, 32, i);  // The pattern repeats after 256 seeds.
         for (int place = 0; place < 16 * 16; ++place) {
             image.setPixel(place % 16, place / 16, qRgb(i / 256, i / 256, i / 256));
         }
-        ownfiles::write(data(), {{"class " + QByteArray::number(i % 10) + "/" + QByteArray::number(i) + ".jpg",
-                                  images::written(image, "jpeg", 90)}});
+        user_files::write(data(), {{"class " + QByteArray::number(i % 10) + "/" + QByteArray::number(i) + ".jpg",
+                                    images::written(image, "jpeg", 90)}});
     }
     constexpr std::size_t kSamples = std::size_t(60000) * 3 * 32 * 32;
     QVERIFY(imported(60000) < 3 * kSamples);
@@ -119,7 +119,7 @@ void TestManyImages::manySmallOnes()
 void TestManyImages::aMillionNames()
 {
     datasets::ListingBuilder builder;
-    const std::size_t before = memoryFromNowOn();
+    const std::size_t before = resetPeakAndGetMemory();
     const auto add = [&](std::size_t i) {
         return builder.addFile((i % 2 == 0 ? "ok/" : "ng/") + std::to_string(i) + ".png", 1, 1, i);
     };
@@ -142,14 +142,14 @@ void TestManyImages::aMillionNames()
 }
 
 /// Each file has a few kilobytes that expand to 190 MB, and needs as much again for decoding.
-void TestManyImages::packedOnes()
+void TestManyImages::highlyCompressedImages()
 {
     constexpr int kSide = 14000;
     for (int i = 0; i < 4; ++i) {
         QByteArray content = "P5 14000 14000 255\n";
         content.append(qsizetype(kSide) * kSide, char(0x40 + i));
-        ownfiles::write(data(),
-                        {{(i % 2 == 0 ? "ok/" : "ng/") + QByteArray::number(i) + ".pgm", idxfiles::gzip(content)}});
+        user_files::write(data(),
+                          {{(i % 2 == 0 ? "ok/" : "ng/") + QByteArray::number(i) + ".pgm", idxfiles::gzip(content)}});
     }
     QVERIFY(imported(4) < std::size_t{600} << 20U);
 }

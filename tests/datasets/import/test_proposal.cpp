@@ -13,9 +13,9 @@ using namespace gossip;
 class TestProposal : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void theSameSeedGivesTheSameFigures();
-    void smallSetsAreLearntOftener_data();
-    void smallSetsAreLearntOftener();
+    void theProposedScenarioIsReproducible();
+    void smallDatasetsGetMoreEpochs_data();
+    void smallDatasetsGetMoreEpochs();
 };
 
 namespace {
@@ -35,9 +35,9 @@ Scenario proposed(std::size_t samples, const Scenario& base = {})
 
 }  // namespace
 
-void TestProposal::theSameSeedGivesTheSameFigures()
+void TestProposal::theProposedScenarioIsReproducible()
 {
-    Scenario live;  // as the one that is open when a folder is dropped
+    Scenario live;  // Stands for the scenario that is open when a folder is dropped.
     live.clock = Clock::live;
     live.workers.stepMs = 30.0;
     const Scenario scenario = proposed(1000, live);
@@ -47,7 +47,7 @@ void TestProposal::theSameSeedGivesTheSameFigures()
     QVERIFY(scenario.training.schedule.kind == Schedule::cosine);
 }
 
-void TestProposal::smallSetsAreLearntOftener_data()
+void TestProposal::smallDatasetsGetMoreEpochs_data()
 {
     QTest::addColumn<int>("samples");
     QTest::addColumn<double>("epochs");
@@ -56,7 +56,7 @@ void TestProposal::smallSetsAreLearntOftener_data()
     QTest::newRow("large") << 60000 << 10.0;
 }
 
-void TestProposal::smallSetsAreLearntOftener()
+void TestProposal::smallDatasetsGetMoreEpochs()
 {
     QFETCH(int, samples);
     QFETCH(double, epochs);

@@ -20,16 +20,16 @@ class TestProposedSplit : public QObject {
 private Q_SLOTS:
     void init();
     void enoughDefectsAreHeldBackForTheThreshold();
-    void whereAThresholdIsOfNoUseNothingIsHeldBack_data();
-    void whereAThresholdIsOfNoUseNothingIsHeldBack();
+    void noValidationSplitWithoutAUsefulThreshold_data();
+    void noValidationSplitWithoutAUsefulThreshold();
 
 private:
-    [[nodiscard]] ImportResult looked(const ownfiles::Files& files, ValidationPolicy holding) const
+    [[nodiscard]] ImportResult writeAndInspect(const user_files::Files& files, ValidationPolicy validationPolicy) const
     {
-        ownfiles::write(m_folder->filePath(QStringLiteral("data")), files);
+        user_files::write(m_folder->filePath(QStringLiteral("data")), files);
         Scenario asked;
         asked.dataset.path = m_folder->filePath(QStringLiteral("data")).toStdString();
-        Result<ImportResult> import = inspectDataset(*checkScenario(asked), {}, holding);
+        Result<ImportResult> import = inspectDataset(*checkScenario(asked), {}, validationPolicy);
         if (!import) {
             qFatal("%s", import.error().str().c_str());
         }
@@ -48,9 +48,9 @@ void TestProposedSplit::init()
 
 void TestProposedSplit::enoughDefectsAreHeldBackForTheThreshold()
 {
-    const ownfiles::Files files =
-        ownfiles::images("good", 200, 1) + ownfiles::images("dent", 120, 2) + ownfiles::images("scratch", 100, 3);
-    const ImportResult import = looked(files, ValidationPolicy::proposed);
+    const user_files::Files files =
+        user_files::images("good", 200, 1) + user_files::images("dent", 120, 2) + user_files::images("scratch", 100, 3);
+    const ImportResult import = writeAndInspect(files, ValidationPolicy::proposed);
     const DatasetSpec& spec = import.report.proposal.dataset;
     QCOMPARE(spec.split.validationShare, kValidationShare);
     std::uint64_t defects = 0;
@@ -61,21 +61,21 @@ void TestProposedSplit::enoughDefectsAreHeldBackForTheThreshold()
     const Result<DatasetPtr> loaded = load(spec);
     QVERIFY2(bool(loaded), loaded ? "" : loaded.error().str().c_str());
     QCOMPARE((*loaded)->validation.names, import.data->validation.names);
-    QVERIFY(looked({}, ValidationPolicy::fromScenario).data->validation.names.empty());
+    QVERIFY(writeAndInspect({}, ValidationPolicy::fromScenario).data->validation.names.empty());
 }
 
-void TestProposedSplit::whereAThresholdIsOfNoUseNothingIsHeldBack_data()
+void TestProposedSplit::noValidationSplitWithoutAUsefulThreshold_data()
 {
-    QTest::addColumn<ownfiles::Files>("files");
-    QTest::newRow("too few defects") << ownfiles::images("good", 260, 1) + ownfiles::images("dent", 190, 2);
-    QTest::newRow("too few good pieces") << ownfiles::images("good", 190, 1) + ownfiles::images("dent", 260, 2);
-    QTest::newRow("nothing is good") << ownfiles::images("cat", 220, 1) + ownfiles::images("dog", 220, 2);
+    QTest::addColumn<user_files::Files>("files");
+    QTest::newRow("too few defects") << user_files::images("good", 260, 1) + user_files::images("dent", 190, 2);
+    QTest::newRow("too few good pieces") << user_files::images("good", 190, 1) + user_files::images("dent", 260, 2);
+    QTest::newRow("nothing is good") << user_files::images("cat", 220, 1) + user_files::images("dog", 220, 2);
 }
 
-void TestProposedSplit::whereAThresholdIsOfNoUseNothingIsHeldBack()
+void TestProposedSplit::noValidationSplitWithoutAUsefulThreshold()
 {
-    QFETCH(ownfiles::Files, files);
-    const ImportResult import = looked(files, ValidationPolicy::proposed);
+    QFETCH(user_files::Files, files);
+    const ImportResult import = writeAndInspect(files, ValidationPolicy::proposed);
     QCOMPARE(import.report.proposal.dataset.split.validationShare, 0.0);
     QVERIFY(import.data->validation.labels.empty());
 }

@@ -30,8 +30,8 @@
 
 using namespace gossip;
 using namespace gossip::datasets;
-using ownfiles::File;
-using ownfiles::Files;
+using user_files::File;
+using user_files::Files;
 
 namespace {
 
@@ -44,7 +44,7 @@ std::size_t countOf(const ImportReport& report, Split part)
 }
 
 /// Returns the report's message of the given kind, or an empty string.
-QString said(const ImportReport& report, Kind kind)
+QString warningTextOf(const ImportReport& report, Kind kind)
 {
     const auto found = std::find_if(report.concerns.begin(), report.concerns.end(),
                                     [kind](const DataWarning& each) { return each.kind == kind; });
@@ -57,7 +57,7 @@ std::set<std::string> namesOf(const LabeledSamples& images)
 }
 
 /// Maps each image name to its split, or to the reason why it was excluded.
-std::map<std::string, std::string> places(const ImportReport& report)
+std::map<std::string, std::string> splitsByName(const ImportReport& report)
 {
     std::map<std::string, std::string> found;
     for (const SampleReport& sample : report.samples) {
@@ -72,36 +72,36 @@ std::map<std::string, std::string> places(const ImportReport& report)
 }  // namespace
 
 /// Tests importing user images: the split into training and test images, the warnings, and the proposed scenario.
-class TestOwnImport : public QObject {
+class TestUserImport : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void init();
-    void everyImageHasOnePlace();
+    void everyImageIsInExactlyOneSplit();
     void loadingGivesTheSameData();
-    void givenPartsStayAndTheirLeaksAreToldAndLeftOut();
-    void partsWithOneClassToLearnFromAreMixedAnew();
+    void givenSplitsAreKeptAndLeaksExcluded();
+    void aSingleClassTrainingSplitIsRedrawn();
     void classesAreMergedAndLeftOut();
     void limitsKeepTheProportions();
-    void whatIsLeftOutForGoodIsNotToldAgain();
+    void excludedSamplesAreNotReportedAgain();
     void lotsStayOnOneSide_data();
     void lotsStayOnOneSide();
-    void lotsOnBothSidesAreTold_data();
-    void lotsOnBothSidesAreTold();
-    void copiesAndContradictionsAreTold();
-    void contradictionsAreFoundAmongWhatIsUsed();
-    void aFewColorsInGrayAreTold();
-    void whatCannotBeLearntIsOneSentence_data();
-    void whatCannotBeLearntIsOneSentence();
-    void aTestSetThatWasLookedAtKeepsItsMembers();
-    void aLimitKeepsWhatWasLookedAt();
+    void lotsInBothSplitsAreReported_data();
+    void lotsInBothSplitsAreReported();
+    void duplicatesAndLabelConflictsAreReported();
+    void labelConflictsAreFoundAmongUsedImages();
+    void aFewColorImagesAmongGrayAreReported();
+    void unusableDatasetsGiveOneError_data();
+    void unusableDatasetsGiveOneError();
+    void aFrozenTestSetKeepsItsMembers();
+    void aLimitKeepsTheFrozenTestSet();
     void aMovedFolderKeepsItsTestSet();
-    void programsAtOnceForgetNoTestSet();
+    void concurrentFreezesLoseNoTestImages();
     void filesMayChangeWhileTheyAreRead_data();
     void filesMayChangeWhileTheyAreRead();
-    void whatAloneTellsTheClassesIsFoundOut_data();
-    void whatAloneTellsTheClassesIsFoundOut();
-    void nearCopiesAreThoseOfANaiveSearch();
+    void shortcutFeaturesAreDetected_data();
+    void shortcutFeaturesAreDetected();
+    void nearDuplicatesMatchANaiveSearch();
     void proposalsAreScenariosThatStart();
     void theReportIsCsvAndJson();
 
@@ -115,7 +115,7 @@ private:
         made->dataset.path = m_folder->filePath(QStringLiteral("data")).toStdString();
         return *made;
     }
-    void write(const Files& files) const { ownfiles::write(m_folder->filePath(QStringLiteral("data")), files); }
+    void write(const Files& files) const { user_files::write(m_folder->filePath(QStringLiteral("data")), files); }
     /// Inspects the dataset and aborts the test if that fails.
     [[nodiscard]] ImportResult inspected(const std::vector<std::string>& settings = {}) const
     {
@@ -129,17 +129,17 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-void TestOwnImport::init()
+void TestUserImport::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     qputenv("XDG_DATA_HOME", m_folder->filePath(QStringLiteral("share")).toUtf8());
     qputenv("XDG_CACHE_HOME", m_folder->filePath(QStringLiteral("cache")).toUtf8());
 }
 
-void TestOwnImport::everyImageHasOnePlace()
+void TestUserImport::everyImageIsInExactlyOneSplit()
 {
-    write(ownfiles::images("A/ok", 30, 1) + ownfiles::images("A/ng", 10, 2) + ownfiles::images("B/ok", 20, 3) +
-          ownfiles::images("B/ng", 10, 4) + Files{{"A/ok/broken.png", "no picture"}, {"logo.png", "x"}});
+    write(user_files::images("A/ok", 30, 1) + user_files::images("A/ng", 10, 2) + user_files::images("B/ok", 20, 3) +
+          user_files::images("B/ng", 10, 4) + Files{{"A/ok/broken.png", "no picture"}, {"logo.png", "x"}});
     const ImportResult import = inspected({"dataset.split.validation_share=0.1"});
     const ImportReport& report = import.report;
     const Dataset& data = *import.data;
@@ -167,13 +167,13 @@ void TestOwnImport::everyImageHasOnePlace()
         QCOMPARE(data.classNames[std::size_t(sample.label)], sample.foundClass);
         QCOMPARE(part.pixels.size(), part.count() * data.shape.size());
     }
-    QCOMPARE(said(report, Kind::unreadable),
+    QCOMPARE(warningTextOf(report, Kind::unreadable),
              QStringLiteral("Pictures that could not be read: 1 of 71. The other 70 are used"));
 }
 
-void TestOwnImport::loadingGivesTheSameData()
+void TestUserImport::loadingGivesTheSameData()
 {
-    write(ownfiles::images("ok", 12, 1) + ownfiles::images("ng", 12, 2));
+    write(user_files::images("ok", 12, 1) + user_files::images("ng", 12, 2));
     const ImportResult import = inspected();
     const auto loaded = load(scenario().dataset);
     QVERIFY2(loaded, loaded ? "" : loaded.error().str().c_str());
@@ -184,47 +184,48 @@ void TestOwnImport::loadingGivesTheSameData()
     QVERIFY((*loaded)->test.names == import.data->test.names);
 }
 
-void TestOwnImport::givenPartsStayAndTheirLeaksAreToldAndLeftOut()
+void TestUserImport::givenSplitsAreKeptAndLeaksExcluded()
 {
-    Files files = ownfiles::images("train/ok", 10, 1) + ownfiles::images("train/ng", 10, 2) +
-                  ownfiles::images("test/ok", 5, 3) + ownfiles::images("test/ng", 5, 4);
+    Files files = user_files::images("train/ok", 10, 1) + user_files::images("train/ng", 10, 2) +
+                  user_files::images("test/ok", 5, 3) + user_files::images("test/ng", 5, 4);
     files.append(File{"train/ng/again.pgm", files.back().content});
     write(files);
     const ImportResult import = inspected();
     QCOMPARE(import.data->train.count(), std::size_t(20));
     QCOMPARE(import.data->test.count(), std::size_t(10));
-    QCOMPARE(places(import.report)["train/ng/again.pgm"],
+    QCOMPARE(splitsByName(import.report)["train/ng/again.pgm"],
              std::string("a copy of it is on the other side of the split"));
-    QVERIFY(said(import.report, Kind::leak).startsWith("The same content for training and for testing: 1 times."));
+    QVERIFY(
+        warningTextOf(import.report, Kind::leak).startsWith("The same content for training and for testing: 1 times."));
     const ImportResult mixed = inspected({"dataset.split.kind=random"});
     QCOMPARE(mixed.data->test.count() + mixed.data->train.count(), std::size_t(31));  // Duplicates stay together.
-    QVERIFY(said(mixed.report, Kind::leak).isEmpty());
+    QVERIFY(warningTextOf(mixed.report, Kind::leak).isEmpty());
 }
 
-void TestOwnImport::partsWithOneClassToLearnFromAreMixedAnew()
+void TestUserImport::aSingleClassTrainingSplitIsRedrawn()
 {
-    write(ownfiles::images("train/good", 20, 1) + ownfiles::images("test/good", 5, 2) +
-          ownfiles::images("test/dent", 10, 3));
+    write(user_files::images("train/good", 20, 1) + user_files::images("test/good", 5, 2) +
+          user_files::images("test/dent", 10, 3));
     const ImportResult import = inspected();
     QVERIFY(import.report.classes[0].training > 0);
     QVERIFY(import.report.classes[1].training > 0);
-    QVERIFY(said(import.report, Kind::assumed).startsWith("The training part has only one class"));
+    QVERIFY(warningTextOf(import.report, Kind::assumed).startsWith("The training part has only one class"));
 }
 
-void TestOwnImport::classesAreMergedAndLeftOut()
+void TestUserImport::classesAreMergedAndLeftOut()
 {
-    write(ownfiles::images("good", 20, 1) + ownfiles::images("dent", 10, 2) + ownfiles::images("stain", 10, 3) +
-          ownfiles::images("other", 10, 4));
+    write(user_files::images("good", 20, 1) + user_files::images("dent", 10, 2) + user_files::images("stain", 10, 3) +
+          user_files::images("other", 10, 4));
     const ImportResult all = inspected();
     const ImportResult merged = inspected({R"(dataset.import.classes={"NG": ["stain", "dent"], "OK": ["good"]})",
                                            R"(dataset.import.exclude=["good/3.pgm"])"});
     QVERIFY(merged.data->classNames == (std::vector<std::string>{"NG", "OK"}));
     QCOMPARE(merged.report.goodClass, std::string("OK"));
-    std::map<std::string, std::string> where = places(merged.report);
-    const std::map<std::string, std::string> before = places(all.report);
+    std::map<std::string, std::string> where = splitsByName(merged.report);
+    const std::map<std::string, std::string> before = splitsByName(all.report);
     QCOMPARE(where["other/1.pgm"], std::string("its class is left out"));
     QCOMPARE(where["good/3.pgm"], std::string("left out by hand"));
-    for (const auto& [name, place] : before) {  // the same images are for testing whatever is made of them
+    for (const auto& [name, place] : before) {  // Merging classes does not change any image's split.
         QVERIFY(name.starts_with("other") || name == "good/3.pgm" || where[name] == place);
     }
     Result<ImportResult> unknown =
@@ -236,9 +237,9 @@ void TestOwnImport::classesAreMergedAndLeftOut()
                             "\"stain\""));
 }
 
-void TestOwnImport::limitsKeepTheProportions()
+void TestUserImport::limitsKeepTheProportions()
 {
-    write(ownfiles::images("a", 75, 1) + ownfiles::images("b", 25, 2));
+    write(user_files::images("a", 75, 1) + user_files::images("b", 25, 2));
     const ImportResult import = inspected({"dataset.train_limit=40", "dataset.test_limit=8"});
     QCOMPARE(import.data->train.count(), std::size_t(40));
     QCOMPARE(import.report.classes[0].training, std::size_t(30));
@@ -246,34 +247,35 @@ void TestOwnImport::limitsKeepTheProportions()
     QCOMPARE(countOf(import.report, Split::excluded), std::size_t(52));
 }
 
-void TestOwnImport::whatIsLeftOutForGoodIsNotToldAgain()
+void TestUserImport::excludedSamplesAreNotReportedAgain()
 {
-    write(ownfiles::images("ok", 10, 1) + ownfiles::images("ng", 10, 2) +
+    write(user_files::images("ok", 10, 1) + user_files::images("ng", 10, 2) +
           Files{{"ok/broken.png", "no picture"}, {"ng/broken.png", "none either"}});
-    QVERIFY(said(inspected().report, Kind::unreadable).startsWith("Pictures that could not be read: 2 of 22."));
+    QVERIFY(
+        warningTextOf(inspected().report, Kind::unreadable).startsWith("Pictures that could not be read: 2 of 22."));
     const ImportReport one = inspected({R"(dataset.import.exclude=["ok/broken.png"])"}).report;
-    QCOMPARE(said(one, Kind::unreadable),
+    QCOMPARE(warningTextOf(one, Kind::unreadable),
              QStringLiteral("Pictures that could not be read: 1 of 21. The other 20 are used"));
     const ImportReport none = inspected({R"(dataset.import.exclude=["ok/broken.png", "ng/broken.png"])"}).report;
-    QVERIFY(said(none, Kind::unreadable).isEmpty());
-    QCOMPARE(places(none)["ok/broken.png"], std::string("left out by hand"));
+    QVERIFY(warningTextOf(none, Kind::unreadable).isEmpty());
+    QCOMPARE(splitsByName(none)["ok/broken.png"], std::string("left out by hand"));
 
     write(Files{{"../rows.csv", "x,class\n5,a\n2,b\n9,a\n4,b\n7,a\n1,b\n8,a,torn\n"}});
     Scenario table = scenario();
     table.dataset.path = m_folder->filePath(QStringLiteral("rows.csv")).toStdString();
     const Result<ImportResult> torn = inspectDataset(table);
     QVERIFY2(torn, torn ? "" : torn.error().str().c_str());
-    QVERIFY(!said(torn->report, Kind::unreadable).isEmpty());
+    QVERIFY(!warningTextOf(torn->report, Kind::unreadable).isEmpty());
     table.dataset.import.exclude = {"row 8"};
     const Result<ImportResult> settled = inspectDataset(table);
     QVERIFY(settled);
-    QVERIFY(said(settled->report, Kind::unreadable).isEmpty());
-    QCOMPARE(places(settled->report)["row 8"], std::string("left out by hand"));
+    QVERIFY(warningTextOf(settled->report, Kind::unreadable).isEmpty());
+    QCOMPARE(splitsByName(settled->report)["row 8"], std::string("left out by hand"));
 }
 
-void TestOwnImport::lotsStayOnOneSide_data()
+void TestUserImport::lotsStayOnOneSide_data()
 {
-    QTest::addColumn<QString>("place");  // of image %3 of class %1 and lot %2
+    QTest::addColumn<QString>("place");  // The path of image %3 of class %1 and lot %2.
     QTest::addColumn<bool>("listed");
     QTest::addColumn<QString>("from");
     QTest::newRow("days below classes") << "%1/2024-01-%2/%3.pgm" << false << "folder";
@@ -285,7 +287,7 @@ void TestOwnImport::lotsStayOnOneSide_data()
 }
 
 /// A lot contains good and defective parts. Either all of them are test images or none.
-void TestOwnImport::lotsStayOnOneSide()
+void TestUserImport::lotsStayOnOneSide()
 {
     QFETCH(QString, place);
     QFETCH(bool, listed);
@@ -299,7 +301,7 @@ void TestOwnImport::lotsStayOnOneSide()
         const QString lot = QString::number(10 + i / 8);
         QString name = place.arg(label, lot).replace(QStringLiteral("%3"), QString::number(site));
         name.replace(QStringLiteral("train"), site < 2 ? QStringLiteral("train") : QStringLiteral("test"));
-        files.append({name.toUtf8(), ownfiles::image(i)});
+        files.append({name.toUtf8(), user_files::image(i)});
         list += name.toUtf8() + "," + label.toUtf8() + "\n";
         lotOf[name.toStdString()] = place.startsWith(QStringLiteral("plant")) ? lot + QString::number(site) : lot;
     }
@@ -316,12 +318,12 @@ void TestOwnImport::lotsStayOnOneSide()
         QVERIFY2(!parts.contains(Split::excluded), qPrintable(lot));
     }
     QCOMPARE(countOf(import.report, Split::test), std::size_t(16));
-    QVERIFY(said(import.report, Kind::leak).isEmpty());
+    QVERIFY(warningTextOf(import.report, Kind::leak).isEmpty());
 }
 
-void TestOwnImport::lotsOnBothSidesAreTold_data()
+void TestUserImport::lotsInBothSplitsAreReported_data()
 {
-    QTest::addColumn<QString>("place");  // of image %2 of lot %1
+    QTest::addColumn<QString>("place");  // The path of image %2 of lot %1.
     QTest::addColumn<QStringList>("settings");
     QTest::addColumn<QString>("lot");
     QTest::newRow("folders") << "2024-01-0%1/%2.pgm" << QStringList() << "2024-01-02";
@@ -334,7 +336,7 @@ void TestOwnImport::lotsOnBothSidesAreTold_data()
 }
 
 /// The source itself assigns lots 1 and 2 to training, and lots 2 and 3 to testing.
-void TestOwnImport::lotsOnBothSidesAreTold()
+void TestUserImport::lotsInBothSplitsAreReported()
 {
     QFETCH(QString, place);
     QFETCH(QStringList, settings);
@@ -347,7 +349,7 @@ void TestOwnImport::lotsOnBothSidesAreTold()
         const int number = i < 20 ? 1 + i / 10 : i / 10;
         QString name = part + '/' + label + '/' + place.arg(number).arg(i);
         name.replace(QStringLiteral("OK/dent"), QStringLiteral("OK"));
-        files.append({name.toUtf8(), ownfiles::image(i)});
+        files.append({name.toUtf8(), user_files::image(i)});
         list += (name + ',' + label + ',' + part + ",L%1\n").arg(number).toUtf8();
     }
     write(files + (lot == QStringLiteral("L2") ? Files{{"labels.csv", list}} : Files()));
@@ -360,57 +362,57 @@ void TestOwnImport::lotsOnBothSidesAreTold()
     const QString sentence =
         QStringLiteral("Parts, lots or days for training and for testing at once: 1, such as %1. What belongs together "
                        "looks alike, so the test will look better than the line: split by groups");
-    QCOMPARE(said(report, Kind::leak), lot.isEmpty() ? QString() : sentence.arg(lot));
+    QCOMPARE(warningTextOf(report, Kind::leak), lot.isEmpty() ? QString() : sentence.arg(lot));
 }
 
-void TestOwnImport::copiesAndContradictionsAreTold()
+void TestUserImport::duplicatesAndLabelConflictsAreReported()
 {
-    Files files = ownfiles::images("a", 20, 1) + ownfiles::images("b", 20, 2);
+    Files files = user_files::images("a", 20, 1) + user_files::images("b", 20, 2);
     files.append(File{"a/copy.pgm", files[3].content});
     files.append(File{"b/wrong.pgm", files[5].content});
-    files.append(File{"c/1.pgm", ownfiles::image(99)});
+    files.append(File{"c/1.pgm", user_files::image(99)});
     files.append(File{"d/", {}});
     write(files);
     const ImportReport report = inspected().report;
-    QVERIFY(said(report, Kind::copies).startsWith("Copies of others: 1."));
-    QVERIFY(said(report, Kind::conflict).startsWith("The same content in two classes: 1 times."));
-    QVERIFY(said(report, Kind::smallClass).startsWith("The class c has only one example"));
-    QCOMPARE(said(report, Kind::emptyClass), QStringLiteral("Classes without a picture: \"d\""));
+    QVERIFY(warningTextOf(report, Kind::copies).startsWith("Copies of others: 1."));
+    QVERIFY(warningTextOf(report, Kind::conflict).startsWith("The same content in two classes: 1 times."));
+    QVERIFY(warningTextOf(report, Kind::smallClass).startsWith("The class c has only one example"));
+    QCOMPARE(warningTextOf(report, Kind::emptyClass), QStringLiteral("Classes without a picture: \"d\""));
     QVERIFY(report.concerns.front().serious);
     QVERIFY(!report.concerns.back().serious);
     QCOMPARE(report.classes.back().name, std::string("d"));
-    for (const DataWarning& concern : report.concerns) {
-        if (concern.kind == Kind::conflict) {
-            QCOMPARE(report.samples[concern.samples[0]].name, std::string("a/5.pgm"));
-            QCOMPARE(report.samples[concern.samples[1]].name, std::string("b/wrong.pgm"));
+    for (const DataWarning& dataWarning : report.concerns) {
+        if (dataWarning.kind == Kind::conflict) {
+            QCOMPARE(report.samples[dataWarning.samples[0]].name, std::string("a/5.pgm"));
+            QCOMPARE(report.samples[dataWarning.samples[1]].name, std::string("b/wrong.pgm"));
         }
     }
 }
 
-void TestOwnImport::contradictionsAreFoundAmongWhatIsUsed()
+void TestUserImport::labelConflictsAreFoundAmongUsedImages()
 {
-    Files files = ownfiles::images("a", 20, 1) + ownfiles::images("b", 20, 2) + ownfiles::images("c", 20, 3);
+    Files files = user_files::images("a", 20, 1) + user_files::images("b", 20, 2) + user_files::images("c", 20, 3);
     files.append(File{"b/again.pgm", files[3].content});
     files.append(File{"c/again.pgm", files[3].content});
     write(files);
     const ImportReport report = inspected({R"(dataset.import.exclude=["a/3.pgm"])"}).report;
-    QVERIFY(said(report, Kind::conflict).startsWith("The same content in two classes: 1 times."));
+    QVERIFY(warningTextOf(report, Kind::conflict).startsWith("The same content in two classes: 1 times."));
     QVERIFY(report.samples[report.concerns.front().samples[0]].name == "b/again.pgm");
 }
 
-void TestOwnImport::aFewColorsInGrayAreTold()
+void TestUserImport::aFewColorImagesAmongGrayAreReported()
 {
-    Files files = ownfiles::images("a", 30, 1) + ownfiles::images("b", 30, 2);
+    Files files = user_files::images("a", 30, 1) + user_files::images("b", 30, 2);
     files.append(File{"b/stray.ppm", "P6 16 16 255\n" + QByteArray("\x80\x10\x20").repeated(256)});
     write(files);
     const ImportResult import = inspected();
     QCOMPARE(import.data->shape.channels, 1);
-    QCOMPARE(said(import.report, Kind::assumed),
+    QCOMPARE(warningTextOf(import.report, Kind::assumed),
              QStringLiteral("Pictures with colours: only 1 of 61. All are learnt in grey"));
-    QVERIFY(said(inspected({"dataset.import.colour=grey"}).report, Kind::assumed).isEmpty());
+    QVERIFY(warningTextOf(inspected({"dataset.import.colour=grey"}).report, Kind::assumed).isEmpty());
 }
 
-void TestOwnImport::whatCannotBeLearntIsOneSentence_data()
+void TestUserImport::unusableDatasetsGiveOneError_data()
 {
     QTest::addColumn<QStringList>("folders");
     QTest::addColumn<QString>("setting");
@@ -435,13 +437,13 @@ void TestOwnImport::whatCannotBeLearntIsOneSentence_data()
            "and give a pattern that fits the files' names";
 }
 
-void TestOwnImport::whatCannotBeLearntIsOneSentence()
+void TestUserImport::unusableDatasetsGiveOneError()
 {
     QFETCH(QStringList, folders);
     QFETCH(QString, setting);
     QFETCH(QString, sentence);
     for (int i = 0; i < folders.size(); ++i) {
-        write(ownfiles::images(folders[i].toUtf8(), 5, i));
+        write(user_files::images(folders[i].toUtf8(), 5, i));
     }
     const Scenario asked = scenario({setting.toStdString()});
     const Result<ImportResult> import = inspectDataset(asked);
@@ -450,22 +452,22 @@ void TestOwnImport::whatCannotBeLearntIsOneSentence()
              sentence.replace(QStringLiteral("%1"), QString::fromStdString(asked.dataset.path)));
 }
 
-void TestOwnImport::aTestSetThatWasLookedAtKeepsItsMembers()
+void TestUserImport::aFrozenTestSetKeepsItsMembers()
 {
-    write(ownfiles::images("a", 50, 1) + ownfiles::images("b", 50, 2));
+    write(user_files::images("a", 50, 1) + user_files::images("b", 50, 2));
     const Scenario asked = scenario();
     const auto first = load(asked.dataset);
     QVERIFY(first);
     QVERIFY(loadFrozenTestSet(asked.dataset).empty());
     QVERIFY(freezeTestSet(asked.dataset, **first));
-    write(ownfiles::images("a/new", 60, 5));
+    write(user_files::images("a/new", 60, 5));
     const ImportResult later = inspected();
     const std::set<std::string> now = namesOf(later.data->test);
     for (const std::string& name : (*first)->test.names) {
         QVERIFY2(now.contains(name), name.c_str());
     }
     QVERIFY(now.size() > (*first)->test.count());
-    QVERIFY(loadFrozenTestSet(scenario({"dataset.split.seed=2"}).dataset).empty());  // another split, another test
+    QVERIFY(loadFrozenTestSet(scenario({"dataset.split.seed=2"}).dataset).empty());  // A new seed has no frozen set.
     // A damaged file is treated as missing.
     const QDir kept(m_folder->filePath(QStringLiteral("share/gossiplab/tested")));
     QCOMPARE(kept.entryList(QDir::Files).size(), 1);
@@ -473,21 +475,21 @@ void TestOwnImport::aTestSetThatWasLookedAtKeepsItsMembers()
     QVERIFY(loadFrozenTestSet(asked.dataset).empty());
 }
 
-void TestOwnImport::aLimitKeepsWhatWasLookedAt()
+void TestUserImport::aLimitKeepsTheFrozenTestSet()
 {
-    write(ownfiles::images("a", 50, 1) + ownfiles::images("b", 50, 2));
+    write(user_files::images("a", 50, 1) + user_files::images("b", 50, 2));
     const Scenario asked = scenario({"dataset.test_limit=8"});
     const auto first = load(asked.dataset);
     QVERIFY(first);
     QVERIFY(freezeTestSet(asked.dataset, **first));
-    write(ownfiles::images("a/new", 300, 5));
+    write(user_files::images("a/new", 300, 5));
     const ImportResult later = inspected({"dataset.test_limit=8"});
     QVERIFY(namesOf(later.data->test) == namesOf((*first)->test));
 }
 
-void TestOwnImport::aMovedFolderKeepsItsTestSet()
+void TestUserImport::aMovedFolderKeepsItsTestSet()
 {
-    write(ownfiles::images("a", 50, 1) + ownfiles::images("b", 50, 2));
+    write(user_files::images("a", 50, 1) + user_files::images("b", 50, 2));
     Scenario asked = scenario();
     const auto first = load(asked.dataset);
     QVERIFY(first);
@@ -509,7 +511,7 @@ void TestOwnImport::aMovedFolderKeepsItsTestSet()
     }
 }
 
-void TestOwnImport::programsAtOnceForgetNoTestSet()
+void TestUserImport::concurrentFreezesLoseNoTestImages()
 {
     const DatasetSpec spec = scenario().dataset;
     constexpr int kPrograms = 8;
@@ -529,23 +531,23 @@ void TestOwnImport::programsAtOnceForgetNoTestSet()
     QCOMPARE(loadFrozenTestSet(spec).size(), std::size_t(kPrograms + 1));
 }
 
-void TestOwnImport::filesMayChangeWhileTheyAreRead_data()
+void TestUserImport::filesMayChangeWhileTheyAreRead_data()
 {
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<QString>("sentence");
     const QString changed = QStringLiteral("it was changed while the folder was read; open the folder again");
-    QTest::newRow("another picture") << ownfiles::image(77) << changed;
-    QTest::newRow("half of it") << ownfiles::image(5).chopped(100) << changed;
+    QTest::newRow("another picture") << user_files::image(77) << changed;
+    QTest::newRow("half of it") << user_files::image(5).chopped(100) << changed;
     QTest::newRow("gone") << QByteArray() << QStringLiteral("it cannot be read: No such file or directory");
     QTest::newRow("a pipe, and nobody writes")
         << QByteArray("pipe") << QStringLiteral("it cannot be read: Operation not supported");
 }
 
-void TestOwnImport::filesMayChangeWhileTheyAreRead()
+void TestUserImport::filesMayChangeWhileTheyAreRead()
 {
     QFETCH(QByteArray, content);
     QFETCH(QString, sentence);
-    const Files files = ownfiles::images("ng", 20, 1) + ownfiles::images("ok", 20, 2);
+    const Files files = user_files::images("ng", 20, 1) + user_files::images("ok", 20, 2);
     write(files);
     const std::filesystem::path file = m_folder->filePath(QStringLiteral("data/ok/5.pgm")).toStdString();
     const auto time = std::filesystem::last_write_time(file) - std::chrono::hours(1);
@@ -564,7 +566,7 @@ void TestOwnImport::filesMayChangeWhileTheyAreRead()
         return true;
     });
     QVERIFY2(import, import ? "" : import.error().str().c_str());
-    QCOMPARE(QString::fromStdString(places(import->report)["ok/5.pgm"]), sentence);
+    QCOMPARE(QString::fromStdString(splitsByName(import->report)["ok/5.pgm"]), sentence);
     QCOMPARE(countOf(import->report, Split::excluded), std::size_t(1));
     // The file is restored with its old modification time. The cache must still give its real content.
     std::filesystem::remove(file);
@@ -576,7 +578,7 @@ void TestOwnImport::filesMayChangeWhileTheyAreRead()
     QVERIFY(next.data->train.pixels == inspected().data->train.pixels);
 }
 
-void TestOwnImport::whatAloneTellsTheClassesIsFoundOut_data()
+void TestUserImport::shortcutFeaturesAreDetected_data()
 {
     // The property in which the two classes differ, by three standard deviations.
     QTest::addColumn<float>("brighter");
@@ -592,7 +594,7 @@ void TestOwnImport::whatAloneTellsTheClassesIsFoundOut_data()
     QTest::newRow("folders copied one after the other") << 0.0F << 1.0F << 0 << 0.001 << QString();
 }
 
-void TestOwnImport::whatAloneTellsTheClassesIsFoundOut()
+void TestUserImport::shortcutFeaturesAreDetected()
 {
     constexpr double kDay = 86400e9;  // [ns]
     QFETCH(float, brighter);
@@ -631,13 +633,13 @@ void TestOwnImport::whatAloneTellsTheClassesIsFoundOut()
     }
 }
 
-void TestOwnImport::nearCopiesAreThoseOfANaiveSearch()
+void TestUserImport::nearDuplicatesMatchANaiveSearch()
 {
     ImportReport report;
     std::mt19937_64 random(7);
     for (std::size_t i = 0; i < 400; ++i) {
         SampleReport sample;
-        sample.label = i % 10 == 0 ? -1 : 0;  // left out: not looked at
+        sample.label = i % 10 == 0 ? -1 : 0;  // Label -1 marks an excluded sample, which the search skips.
         sample.perceptualHash = random();
         if (i > 0 && i % 3 == 0) {
             sample.perceptualHash = report.samples[random() % i].perceptualHash;
@@ -668,10 +670,10 @@ void TestOwnImport::nearCopiesAreThoseOfANaiveSearch()
     QCOMPARE(findNearDuplicates(report, 15, 5).size(), std::size_t(5));
 }
 
-void TestOwnImport::proposalsAreScenariosThatStart()
+void TestUserImport::proposalsAreScenariosThatStart()
 {
-    write(ownfiles::images("A/ok", 200, 1) + ownfiles::images("A/ng", 20, 2) + ownfiles::images("B/ok", 100, 3) +
-          ownfiles::images("B/ng", 10, 4));
+    write(user_files::images("A/ok", 200, 1) + user_files::images("A/ng", 20, 2) + user_files::images("B/ok", 100, 3) +
+          user_files::images("B/ng", 10, 4));
     Scenario base = scenario();
     base.title["en"] = "Another story";
     base.workers.count = 3;
@@ -694,12 +696,13 @@ void TestOwnImport::proposalsAreScenariosThatStart()
     QCOMPARE(int(proposal.evaluation.metric), int(Metric::balancedAccuracy));
 }
 
-void TestOwnImport::theReportIsCsvAndJson()
+void TestUserImport::theReportIsCsvAndJson()
 {
-    write(ownfiles::images("a", 10, 1) + ownfiles::images("b", 10, 2) + Files{{"b/=1,\"x\".pgm", ownfiles::image(77)}});
+    write(user_files::images("a", 10, 1) + user_files::images("b", 10, 2) +
+          Files{{"b/=1,\"x\".pgm", user_files::image(77)}});
     const ImportReport report = inspected().report;
     const QStringList lines = QString::fromStdString(splitAssignmentCsv(report)).split(QLatin1Char('\n'));
-    QVERIFY(splitAssignmentCsv(report).starts_with("\xEF\xBB\xBFname,"));  // else Excel garbles Japanese
+    QVERIFY(splitAssignmentCsv(report).starts_with("\xEF\xBB\xBFname,"));  // Excel needs the byte order mark.
     QCOMPARE(lines.size(), 23);
     QCOMPARE(lines.first(), QStringLiteral("name,class,group,part,reason"));
     QVERIFY(lines[21].startsWith("\"b/=1,\"\"x\"\".pgm\",b,,t"));
@@ -709,5 +712,5 @@ void TestOwnImport::theReportIsCsvAndJson()
     QVERIFY(parseScenario(QJsonDocument(json["proposal"].toObject()).toJson().toStdString()));
 }
 
-QTEST_GUILESS_MAIN(TestOwnImport)
+QTEST_GUILESS_MAIN(TestUserImport)
 #include "test_user_import.moc"

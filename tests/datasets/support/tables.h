@@ -24,7 +24,7 @@ inline Result<datasets::CsvTable> readCsv(const QByteArray& text, const TextForm
 }
 
 /// Converts a table to a dataset in which every usable row is a training sample.
-inline Dataset learntFrom(const datasets::CsvTable& table, datasets::TableSamples found)
+inline Dataset trainingSetFromTable(const datasets::CsvTable& table, datasets::TableSamples found)
 {
     Dataset data;
     for (datasets::SampleReport& sample : found.samples) {
@@ -39,18 +39,18 @@ inline Dataset learntFrom(const datasets::CsvTable& table, datasets::TableSample
 }
 
 /// Parses \p csv and converts it likewise. Aborts the test if that fails.
-inline Dataset learntFrom(const QByteArray& csv, const DatasetSpec& spec = {})
+inline Dataset trainingSetFromTable(const QByteArray& csv, const DatasetSpec& spec = {})
 {
     const auto table = readCsv(csv);
     auto found = table ? datasets::analyzeTable(*table, "a.csv", spec) : Result<datasets::TableSamples>(table.error());
     if (!found) {
         qFatal("%s", found.error().str().c_str());
     }
-    return learntFrom(*table, std::move(*found));
+    return trainingSetFromTable(*table, std::move(*found));
 }
 
 /// Returns a table whose class depends on column x, with a noise column and an irrelevant categorical column.
-inline QByteArray machineTable(int rows, unsigned seed)
+inline QByteArray syntheticCsvTable(int rows, unsigned seed)
 {
     std::mt19937 random(seed);
     QByteArray csv = "x,noise,shift,class\n";

@@ -14,7 +14,7 @@
 #include <fstream>
 
 /// Builds small folders and archives of user images.
-namespace ownfiles {
+namespace user_files {
 
 struct File {
     QByteArray name;  ///< Relative path, as the raw bytes of the file system or archive.
@@ -58,7 +58,7 @@ inline void write(const QDir& folder, const Files& files)
 }
 
 template <class Number>
-QByteArray little(Number value)
+QByteArray littleEndianBytes(Number value)
 {
     QByteArray bytes;
     for (std::size_t i = 0; i < sizeof(Number); ++i) {
@@ -89,18 +89,20 @@ inline QByteArray zip(const Files& files, const ZipTraits& traits = {})
         const auto sum =
             std::uint32_t(crc32(0, reinterpret_cast<const Bytef*>(file.content.data()), uInt(file.content.size())));
         const std::uint32_t size = traits.claimedSize != 0 ? traits.claimedSize : std::uint32_t(file.content.size());
-        const QByteArray common = little(std::uint16_t(20)) + little(traits.flags) + little(method) +
-                                  little(std::uint16_t(0)) + little(std::uint16_t(0x5A21)) + little(sum) +
-                                  little(std::uint32_t(content.size())) + little(size) +
-                                  little(std::uint16_t(file.name.size())) + little(std::uint16_t(0));
-        list += QByteArray("PK\1\2") + little(std::uint16_t(0x0314)) + common + little(std::uint16_t(0)) +
-                little(std::uint32_t(0)) + little(std::uint32_t(traits.attributes << 16U)) +
-                little(std::uint32_t(all.size())) + file.name;
+        const QByteArray common =
+            littleEndianBytes(std::uint16_t(20)) + littleEndianBytes(traits.flags) + littleEndianBytes(method) +
+            littleEndianBytes(std::uint16_t(0)) + littleEndianBytes(std::uint16_t(0x5A21)) + littleEndianBytes(sum) +
+            littleEndianBytes(std::uint32_t(content.size())) + littleEndianBytes(size) +
+            littleEndianBytes(std::uint16_t(file.name.size())) + littleEndianBytes(std::uint16_t(0));
+        list += QByteArray("PK\1\2") + littleEndianBytes(std::uint16_t(0x0314)) + common +
+                littleEndianBytes(std::uint16_t(0)) + littleEndianBytes(std::uint32_t(0)) +
+                littleEndianBytes(std::uint32_t(traits.attributes << 16U)) +
+                littleEndianBytes(std::uint32_t(all.size())) + file.name;
         all += QByteArray("PK\3\4") + common + file.name + content;
     }
-    return all + list + QByteArray("PK\5\6") + QByteArray(4, '\0') + little(std::uint16_t(files.size())) +
-           little(std::uint16_t(files.size())) + little(std::uint32_t(list.size())) +
-           little(std::uint32_t(all.size())) + little(std::uint16_t(0));
+    return all + list + QByteArray("PK\5\6") + QByteArray(4, '\0') + littleEndianBytes(std::uint16_t(files.size())) +
+           littleEndianBytes(std::uint16_t(files.size())) + littleEndianBytes(std::uint32_t(list.size())) +
+           littleEndianBytes(std::uint32_t(all.size())) + littleEndianBytes(std::uint16_t(0));
 }
 
 inline QByteArray tar(const Files& files)
@@ -113,4 +115,4 @@ inline QByteArray tar(const Files& files)
     return bytes + cifarfiles::tarEnd();
 }
 
-}  // namespace ownfiles
+}  // namespace user_files

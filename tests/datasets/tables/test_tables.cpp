@@ -13,12 +13,12 @@
 
 using namespace gossip;
 using namespace gossip::datasets;
-using test::learntFrom;
-using test::machineTable;
+using test::syntheticCsvTable;
+using test::trainingSetFromTable;
 
 namespace {
 
-/// "name|name/cell|cell/…"
+/// Formats a table as "name|name/cell|cell/…".
 QString shown(const CsvTable& table)
 {
     QStringList lines;
@@ -73,7 +73,7 @@ QString columnsFor(const TableSamples& samples, ColumnReport::Role role)
     return names.join(',');
 }
 
-std::vector<std::string> concernsOf(const TableSamples& samples, DataWarning::Kind kind)
+std::vector<std::string> warningTextsOf(const TableSamples& samples, DataWarning::Kind kind)
 {
     std::vector<std::string> texts;
     for (const DataWarning& concern : samples.warnings) {
@@ -92,28 +92,28 @@ class TestTables : public QObject {
 
 private Q_SLOTS:
     void cellsAreTrimmedOfWideSpaces();
-    void readsWhatSpreadsheetsAndMachinesWrite_data();
-    void readsWhatSpreadsheetsAndMachinesWrite();
-    void knowsEncodings_data();
-    void knowsEncodings();
-    void refusesWithTheLine_data();
-    void refusesWithTheLine();
+    void readsCommonCsvDialects_data();
+    void readsCommonCsvDialects();
+    void detectsEncodings_data();
+    void detectsEncodings();
+    void parseErrorsNameTheLine_data();
+    void parseErrorsNameTheLine();
     void readsNumbersAsTheyAreWritten_data();
     void readsNumbersAsTheyAreWritten();
     void rowsAreNumberedAsInASpreadsheet();
     void samplesEqualTheNaiveOnes();
-    void takesColumnsForWhatTheyAre_data();
-    void takesColumnsForWhatTheyAre();
+    void infersColumnRoles_data();
+    void infersColumnRoles();
     void leavesOutRowsWithTheirReason();
     void fillsOrDropsMissingValues();
-    void warnsOfAColumnThatTellsTheClass();
+    void warnsOfTargetLeakage();
     void doesNotWarnOfChance();
     void refusesTablesThatCannotBeLearnt_data();
     void refusesTablesThatCannotBeLearnt();
     void readsFiles();
 };
 
-void TestTables::readsWhatSpreadsheetsAndMachinesWrite_data()
+void TestTables::readsCommonCsvDialects_data()
 {
     QTest::addColumn<QByteArray>("csv");
     QTest::addColumn<QString>("table");
@@ -153,7 +153,7 @@ void TestTables::readsWhatSpreadsheetsAndMachinesWrite_data()
         "a|b|c|d|e/1|2|3|4|5/6|7|8|9|0");
 }
 
-void TestTables::readsWhatSpreadsheetsAndMachinesWrite()
+void TestTables::readsCommonCsvDialects()
 {
     QFETCH(QByteArray, csv);
     QFETCH(QString, table);
@@ -166,7 +166,7 @@ void TestTables::readsWhatSpreadsheetsAndMachinesWrite()
     }
 }
 
-void TestTables::knowsEncodings_data()
+void TestTables::detectsEncodings_data()
 {
     QTest::addColumn<QByteArray>("csv");
     QTest::addColumn<std::string>("asked");
@@ -213,7 +213,7 @@ void TestTables::knowsEncodings_data()
     row("as people call it", hex("89b7935f") + ",b\n1,2\n", "CP932", "温点|b", "Shift_JIS");
 }
 
-void TestTables::knowsEncodings()
+void TestTables::detectsEncodings()
 {
     QFETCH(QByteArray, csv);
     QFETCH(std::string, asked);
@@ -226,7 +226,7 @@ void TestTables::knowsEncodings()
     QCOMPARE(table->encodingAssumed, asked == "auto" && encoding.starts_with("CP"));
 }
 
-void TestTables::refusesWithTheLine_data()
+void TestTables::parseErrorsNameTheLine_data()
 {
     QTest::addColumn<QByteArray>("csv");
     QTest::addColumn<std::string>("encoding");
@@ -249,7 +249,7 @@ void TestTables::refusesWithTheLine_data()
     row("another encoding", "a,b\n1,\xB0\n", "line 2: these bytes are no text in the encoding UTF-8", "UTF-8");
 }
 
-void TestTables::refusesWithTheLine()
+void TestTables::parseErrorsNameTheLine()
 {
     QFETCH(QByteArray, csv);
     QFETCH(std::string, encoding);
@@ -262,7 +262,7 @@ void TestTables::refusesWithTheLine()
 void TestTables::readsNumbersAsTheyAreWritten_data()
 {
     QTest::addColumn<QString>("cell");
-    QTest::addColumn<double>("withPoint");  // NaN: no number
+    QTest::addColumn<double>("withPoint");  // NaN means that the cell is not a number.
     QTest::addColumn<double>("withComma");
     const double none = std::numeric_limits<double>::quiet_NaN();
     const auto row = [](const char* cell, double withPoint, double withComma) {
@@ -332,9 +332,9 @@ void TestTables::rowsAreNumberedAsInASpreadsheet()
 
 void TestTables::samplesEqualTheNaiveOnes()
 {
-    const QByteArray csv = machineTable(300, 1);
+    const QByteArray csv = syntheticCsvTable(300, 1);
     const TableSamples samples = samplesFrom(csv);
-    const Dataset data = learntFrom(csv);
+    const Dataset data = trainingSetFromTable(csv);
     QCOMPARE(data.train.count(), std::size_t(300));
     QCOMPARE(data.shape.size(), std::size_t(5));
     QCOMPARE(samples.foundClasses, (std::vector<std::string>{"bad", "good"}));
@@ -352,7 +352,7 @@ void TestTables::samplesEqualTheNaiveOnes()
     QCOMPARE(std::set(samples.contentHashes.begin(), samples.contentHashes.end()).size(), std::size_t(300));
 }
 
-void TestTables::takesColumnsForWhatTheyAre_data()
+void TestTables::infersColumnRoles_data()
 {
     QTest::addColumn<QByteArray>("csv");
     QTest::addColumn<QString>("label");
@@ -393,7 +393,7 @@ void TestTables::takesColumnsForWhatTheyAre_data()
     row("remark,count,same,empty,class", "class", "count", "", "remark,same,empty");
 }
 
-void TestTables::takesColumnsForWhatTheyAre()
+void TestTables::infersColumnRoles()
 {
     QFETCH(QByteArray, csv);
     QFETCH(QString, label);
@@ -413,7 +413,7 @@ void TestTables::takesColumnsForWhatTheyAre()
         const TableSamples less = samplesFrom(csv, named);
         QCOMPARE(columnsFor(less, Role::label), label);
         QCOMPARE(columnsFor(less, Role::excluded), categories);
-        QVERIFY(less.warnings.size() < samples.warnings.size());  // nothing was assumed about the class
+        QVERIFY(less.warnings.size() < samples.warnings.size());  // The label column was not guessed.
     }
 }
 
@@ -428,7 +428,7 @@ void TestTables::leavesOutRowsWithTheirReason()
     QCOMPARE(samples.groupNames, (std::vector<std::string>{"north", "south"}));
     QCOMPARE(samples.samples[4].group, 1);
     QCOMPARE(samples.splitNames, (std::vector<std::string>{"train", "test", "train", "", "test"}));
-    const std::vector<std::string> torn = concernsOf(samples, DataWarning::Kind::unreadable);
+    const std::vector<std::string> torn = warningTextsOf(samples, DataWarning::Kind::unreadable);
     QCOMPARE(torn.size(), std::size_t(1));
 
     DatasetSpec byLot;
@@ -452,12 +452,12 @@ void TestTables::fillsOrDropsMissingValues()
     QCOMPARE(filled.sample.size(), std::size_t(33));
     QCOMPARE(filled.columns[0].missing, std::size_t(3));
     QCOMPARE(filled.columns[1].missing, std::size_t(1));
-    const std::vector<float> values = learntFrom(csv).train.values;
+    const std::vector<float> values = trainingSetFromTable(csv).train.values;
     const std::vector<float> last(values.end() - 9, values.end());
     const float median = (14.0F * 14.0F + 15.0F * 15.0F) / 2.0F;
     QCOMPARE(last, (std::vector<float>{median, 0, 1, median, 1, 0, median, 0, 1}));
-    const auto told = concernsOf(filled, DataWarning::Kind::assumed);
-    QVERIFY(std::any_of(told.begin(), told.end(), [](const std::string& text) {
+    const auto warningTexts = warningTextsOf(filled, DataWarning::Kind::assumed);
+    QVERIFY(std::any_of(warningTexts.begin(), warningTexts.end(), [](const std::string& text) {
         return text ==
                "Cells of the column \"x\" that are no numbers count as empty: 1, the first is \"broken\" in row 34";
     }));
@@ -469,7 +469,7 @@ void TestTables::fillsOrDropsMissingValues()
     QCOMPARE(dropped.samples[30].reason.str(), std::string("\"x\" is missing"));
 }
 
-void TestTables::warnsOfAColumnThatTellsTheClass()
+void TestTables::warnsOfTargetLeakage()
 {
     // 5 % of the rows are bad. Two columns leak the class: "repair" is filled in for most bad rows, and "grade" renames
     // it.
@@ -483,12 +483,15 @@ void TestTables::warnsOfAColumnThatTellsTheClass()
                ',' + QByteArray::number(bad ? 900 + i % 97 : i % 800) + (bad ? ",bad\n" : ",good\n");
     }
     const TableSamples samples = samplesFrom(csv);
-    const std::vector<std::string> told = concernsOf(samples, DataWarning::Kind::tellingColumn);
-    QCOMPARE(told.size(), std::size_t(3));
-    QVERIFY2(told[0].starts_with("Wherever the column \"repair\" says \"done\", the class is \"bad\" (33 of 50 rows"),
-             told[0].c_str());
-    QVERIFY2(told[1].starts_with("The column \"grade\" alone tells the class of 1000 of 1000 rows"), told[1].c_str());
-    QVERIFY2(told[2].starts_with("The column \"score\" alone tells the class of 1000 of 1000 rows"), told[2].c_str());
+    const std::vector<std::string> warningTexts = warningTextsOf(samples, DataWarning::Kind::tellingColumn);
+    QCOMPARE(warningTexts.size(), std::size_t(3));
+    QVERIFY2(warningTexts[0].starts_with(
+                 "Wherever the column \"repair\" says \"done\", the class is \"bad\" (33 of 50 rows"),
+             warningTexts[0].c_str());
+    QVERIFY2(warningTexts[1].starts_with("The column \"grade\" alone tells the class of 1000 of 1000 rows"),
+             warningTexts[1].c_str());
+    QVERIFY2(warningTexts[2].starts_with("The column \"score\" alone tells the class of 1000 of 1000 rows"),
+             warningTexts[2].c_str());
 }
 
 void TestTables::doesNotWarnOfChance()
@@ -508,7 +511,7 @@ void TestTables::doesNotWarnOfChance()
             csv += row < 2 ? "pq"[row] : "pq"[random() % 2];
             csv += '\n';
         }
-        warnings += concernsOf(samplesFrom(csv), DataWarning::Kind::tellingColumn).size();
+        warnings += warningTextsOf(samplesFrom(csv), DataWarning::Kind::tellingColumn).size();
     }
     QVERIFY2(warnings <= 2, qPrintable(QString::number(warnings)));
 }
@@ -548,7 +551,7 @@ void TestTables::refusesTablesThatCannotBeLearnt()
 void TestTables::readsFiles()
 {
     const QTemporaryDir folder;
-    const QByteArray csv = machineTable(20, 5);
+    const QByteArray csv = syntheticCsvTable(20, 5);
     QFile file(folder.filePath("parts.csv"));
     QVERIFY(file.open(QIODevice::WriteOnly));
     QVERIFY(file.write(csv) == csv.size());

@@ -9,14 +9,14 @@
 using namespace gossip;
 
 /// Tests how much memory exchanges allocate, and that queued messages stay bounded.
-class TestExchangeMemory : public QObject {
+class TestAllocations : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void steadyExchangeAllocatesNoArrays();
     void whatIsAllocatedDoesNotGrowWithTheModel();
     void pausedReceiverHoldsOneModelAndThePoolStaysSmall();
-    void aCutHoldsOneModelForEachSender();
+    void aPartitionHoldsOneModelPerSender();
     void slowLinksHoldFewModels_data();
     void slowLinksHoldFewModels();
     void aWorkerNeedsNoMoreInALargerCluster_data();
@@ -54,19 +54,19 @@ Allocated duringSteadyExchange(int dimension)
 
 }  // namespace
 
-void TestExchangeMemory::steadyExchangeAllocatesNoArrays()
+void TestAllocations::steadyExchangeAllocatesNoArrays()
 {
     const Allocated allocated = duringSteadyExchange(100'000);
     qInfo("%zu bytes a step", allocated.bytes / (kRounds * kWorkers));
     QCOMPARE(allocated.arrays, std::size_t(0));
 }
 
-void TestExchangeMemory::whatIsAllocatedDoesNotGrowWithTheModel()
+void TestAllocations::whatIsAllocatedDoesNotGrowWithTheModel()
 {
     QCOMPARE(duringSteadyExchange(50'000).bytes, duringSteadyExchange(200'000).bytes);
 }
 
-void TestExchangeMemory::pausedReceiverHoldsOneModelAndThePoolStaysSmall()
+void TestAllocations::pausedReceiverHoldsOneModelAndThePoolStaysSmall()
 {
     constexpr int kDimension = 100'000;
     constexpr int kPushes = 1000;
@@ -93,7 +93,7 @@ void TestExchangeMemory::pausedReceiverHoldsOneModelAndThePoolStaysSmall()
     QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-12);
 }
 
-void TestExchangeMemory::aCutHoldsOneModelForEachSender()
+void TestAllocations::aPartitionHoldsOneModelPerSender()
 {
     constexpr int kDimension = 10'000;
     Scenario scenario = test::vectorScenario(Workload::averaging, kWorkers, kDimension, 1.0, 7);
@@ -111,7 +111,7 @@ void TestExchangeMemory::aCutHoldsOneModelForEachSender()
     const std::size_t arrays = g_watched - before;
     g_watchedSize = SIZE_MAX;
     QVERIFY2(arrays <= kWorkers + 2 * kWorkers, qPrintable(QString::number(arrays)));  // Includes those in flight.
-    QVERIFY(rig.cluster.weightAwaitingResend() > 0.5);  // nearly all of it has been sent across
+    QVERIFY(rig.cluster.weightAwaitingResend() > 0.5);  // Most weight was sent across the partition.
     QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-9);
     cut.kind = FaultKind::heal;
     rig.serial.applyCommand(cut);
@@ -122,11 +122,11 @@ void TestExchangeMemory::aCutHoldsOneModelForEachSender()
     QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-9);
 }
 
-void TestExchangeMemory::slowLinksHoldFewModels_data()
+void TestAllocations::slowLinksHoldFewModels_data()
 {
     QTest::addColumn<QString>("protocol");
     QTest::addColumn<double>("serverMs");
-    QTest::addColumn<int>("most");  // models that are on their way, of eight workers
+    QTest::addColumn<int>("most");  // Maximum models in flight among eight workers.
     for (const char* protocol : {"gosgd", "gossip-average", "push-sum"}) {
         QTest::newRow(protocol) << protocol << 0.0 << 2 * kWorkers;
     }
@@ -134,7 +134,7 @@ void TestExchangeMemory::slowLinksHoldFewModels_data()
         QTest::newRow(protocol) << protocol << 0.0 << 4 * kWorkers;  // Requests and replies.
     }
     for (const auto& [protocol, each] : {std::pair("epidemic", 2), std::pair("divshare", 16), std::pair("relay", 2),
-                                         std::pair("gasloc", 1), std::pair("decoupled", 8)}) {  // messages a round
+                                         std::pair("gasloc", 1), std::pair("decoupled", 8)}) {  // Messages per round.
         QTest::newRow(protocol) << protocol << 0.0 << 3 * each * kWorkers;
     }
     QTest::newRow("easgd, slow server") << "easgd" << 5000.0 << 4 * kWorkers;
@@ -145,7 +145,7 @@ void TestExchangeMemory::slowLinksHoldFewModels_data()
     QTest::newRow("push-sum, in step") << "push-sum, in step" << 0.0 << 2 * kWorkers;
 }
 
-void TestExchangeMemory::slowLinksHoldFewModels()
+void TestAllocations::slowLinksHoldFewModels()
 {
     QFETCH(QString, protocol);
     QFETCH(double, serverMs);
@@ -160,7 +160,7 @@ void TestExchangeMemory::slowLinksHoldFewModels()
             scenario.protocol.parameters[parameter.key] = 1.0;
         }
     }
-    scenario.network.bandwidthMbps = serverMs > 0.0 ? 0.0 : 0.001;  // half a minute a model; a step takes a second
+    scenario.network.bandwidthMbps = serverMs > 0.0 ? 0.0 : 0.001;  // 30 s per model, 1 s per step.
     scenario.network.serverMs = serverMs;
     test::SerialRig rig(*checkScenario(scenario));
     std::size_t atMost = 0;
@@ -168,7 +168,7 @@ void TestExchangeMemory::slowLinksHoldFewModels()
         rig.listener.traces.clear();
         rig.serial.round(nullptr);
         std::size_t flying = 0;
-        rig.serial.visitFlying([&](const ModelMessage& message) { flying += message.parameters ? 1 : 0; });
+        rig.serial.visitMessagesInFlight([&](const ModelMessage& message) { flying += message.parameters ? 1 : 0; });
         atMost = std::max(atMost, flying);
     }
     QVERIFY2(atMost >= kWorkers, qPrintable(QString::number(atMost)));
@@ -176,7 +176,7 @@ void TestExchangeMemory::slowLinksHoldFewModels()
     QVERIFY(rig.cluster.network().totals().delivered > 60);
 }
 
-void TestExchangeMemory::aWorkerNeedsNoMoreInALargerCluster_data()
+void TestAllocations::aWorkerNeedsNoMoreInALargerCluster_data()
 {
     QTest::addColumn<QString>("protocol");
     for (const ProtocolInfo& info : protocols()) {
@@ -186,10 +186,10 @@ void TestExchangeMemory::aWorkerNeedsNoMoreInALargerCluster_data()
     }
 }
 
-void TestExchangeMemory::aWorkerNeedsNoMoreInALargerCluster()
+void TestAllocations::aWorkerNeedsNoMoreInALargerCluster()
 {
     QFETCH(QString, protocol);
-    const auto needs = [&](int workers) {  // bytes a worker: to make it, and saved after some rounds
+    const auto needs = [&](int workers) {  // Returns bytes per worker: allocated, and checkpointed.
         Scenario scenario = test::vectorScenario(Workload::averaging, workers, 10, 1.0, 7);
         scenario.protocol.id = protocol.toStdString();
         scenario.protocol.parameters.clear();
@@ -210,5 +210,5 @@ void TestExchangeMemory::aWorkerNeedsNoMoreInALargerCluster()
     QVERIFY(savedOfMany < 1.1 * savedOfFew);
 }
 
-QTEST_GUILESS_MAIN(TestExchangeMemory)
+QTEST_GUILESS_MAIN(TestAllocations)
 #include "test_allocations.moc"

@@ -27,7 +27,7 @@ Result<void> restore(Rig& rig, std::string_view bytes)
 
 /// Runs some rounds under faults that depend only on \p random.
 template <class Rig>
-void disturb(Rig& rig, RandomStream& random, int rounds, nn::ExecutionSlot* slot = nullptr)
+void runWithRandomFaults(Rig& rig, RandomStream& random, int rounds, nn::ExecutionSlot* slot = nullptr)
 {
     for (int round = 0; round < rounds; ++round) {
         if (random.below(6) == 0) {
@@ -95,18 +95,18 @@ struct TrainingRig {
 }  // namespace
 
 /// Tests that a cluster that is saved and loaded into a new one continues exactly like the original.
-class TestClusterState : public QObject {
+class TestCheckpointRoundTrip : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aRestoredClusterGoesOnBitForBit_data();
-    void aRestoredClusterGoesOnBitForBit();
-    void trainingGoesOnBitForBit();
+    void aRestoredClusterContinuesBitForBit_data();
+    void aRestoredClusterContinuesBitForBit();
+    void trainingContinuesBitForBit();
     void sumWeightsStillMakeOne();
     void damagedStatesAreRefused();
     void statesOfOtherClustersAreRefused();
 };
 
-void TestClusterState::aRestoredClusterGoesOnBitForBit_data()
+void TestCheckpointRoundTrip::aRestoredClusterContinuesBitForBit_data()
 {
     QTest::addColumn<QString>("protocol");
     QTest::addColumn<quint64>("seed");
@@ -117,7 +117,7 @@ void TestClusterState::aRestoredClusterGoesOnBitForBit_data()
     }
 }
 
-void TestClusterState::aRestoredClusterGoesOnBitForBit()
+void TestCheckpointRoundTrip::aRestoredClusterContinuesBitForBit()
 {
     QFETCH(QString, protocol);
     QFETCH(quint64, seed);
@@ -133,7 +133,7 @@ void TestClusterState::aRestoredClusterGoesOnBitForBit()
     QVERIFY(checked);
     SerialRig rig(*checked);
     RandomStream random(seed, RandomPurpose::link, 1000);
-    disturb(rig, random, 40 + int(seed) * 7);
+    runWithRandomFaults(rig, random, 40 + int(seed) * 7);
     const std::string saved = toBytes(rig.serial);
     const std::size_t traces = rig.listener.traces.size();
     const std::size_t events = rig.listener.events.size();
@@ -145,8 +145,8 @@ void TestClusterState::aRestoredClusterGoesOnBitForBit()
     QCOMPARE(again.serial.now(), rig.serial.now());
 
     RandomStream same = random;
-    disturb(rig, random, 100);
-    disturb(again, same, 100);
+    runWithRandomFaults(rig, random, 100);
+    runWithRandomFaults(again, same, 100);
     QVERIFY(bitsOf(again.cluster) == bitsOf(rig.cluster));
     QCOMPARE(tracesFrom(again.listener, 0), tracesFrom(rig.listener, traces));
     QCOMPARE(eventsFrom(again.listener, 0), eventsFrom(rig.listener, events));
@@ -159,7 +159,7 @@ void TestClusterState::aRestoredClusterGoesOnBitForBit()
     QVERIFY(mine.messagesLost == theirs.messagesLost);
 }
 
-void TestClusterState::trainingGoesOnBitForBit()
+void TestCheckpointRoundTrip::trainingContinuesBitForBit()
 {
     const Result<Scenario> scenario =
         parseScenario(R"({"schema_version": 1, "dataset": {"id": "stripes"}, "model": {"id": "mlp"},
@@ -172,38 +172,38 @@ void TestClusterState::trainingGoesOnBitForBit()
     QVERIFY(setup);
     TrainingRig rig(*setup);
     RandomStream random(4, RandomPurpose::link, 1000);
-    disturb(rig, random, 15, &rig.slot);
+    runWithRandomFaults(rig, random, 15, &rig.slot);
     const std::string saved = toBytes(rig.serial);
     TrainingRig again(*setup);
     QVERIFY(restore(again, saved));
     RandomStream same = random;
-    disturb(rig, random, 10, &rig.slot);
-    disturb(again, same, 10, &again.slot);
+    runWithRandomFaults(rig, random, 10, &rig.slot);
+    runWithRandomFaults(again, same, 10, &again.slot);
     QVERIFY(rig.cluster.stepsDone() > 60);
     QVERIFY(bitsOf(again.cluster) == bitsOf(rig.cluster));
 }
 
-void TestClusterState::sumWeightsStillMakeOne()
+void TestCheckpointRoundTrip::sumWeightsStillMakeOne()
 {
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
         SerialRig rig(vectorScenario(Workload::randomWalk, kFaultWorkers, 16, 0.4, seed));
         RandomStream random(seed, RandomPurpose::link, 1000);
-        disturb(rig, random, 120);
+        runWithRandomFaults(rig, random, 120);
         SerialRig again(rig.scenario);
         QVERIFY(restore(again, toBytes(rig.serial)));
         QVERIFY(again.ledger.weight > 0.0);
         for (int part = 0; part < 5; ++part) {
             QVERIFY(std::abs(again.totalWeight() - 1.0) < 1e-9);
-            disturb(again, random, 20);
+            runWithRandomFaults(again, random, 20);
         }
     }
 }
 
-void TestClusterState::damagedStatesAreRefused()
+void TestCheckpointRoundTrip::damagedStatesAreRefused()
 {
     SerialRig rig(vectorScenario(Workload::randomWalk, kFaultWorkers, 4, 0.4, 3));
     RandomStream random(3, RandomPurpose::link, 1000);
-    disturb(rig, random, 60);
+    runWithRandomFaults(rig, random, 60);
     const std::string saved = toBytes(rig.serial);
     for (std::size_t length = 0; length < saved.size(); length += 97) {
         SerialRig again(rig.scenario);
@@ -217,7 +217,7 @@ void TestClusterState::damagedStatesAreRefused()
     }
 }
 
-void TestClusterState::statesOfOtherClustersAreRefused()
+void TestCheckpointRoundTrip::statesOfOtherClustersAreRefused()
 {
     SerialRig rig(vectorScenario(Workload::randomWalk, 8, 16, 0.4, 3));
     rig.serial.round(nullptr);
@@ -228,5 +228,5 @@ void TestClusterState::statesOfOtherClustersAreRefused()
     QVERIFY(!restore(longer, saved));
 }
 
-QTEST_GUILESS_MAIN(TestClusterState)
+QTEST_GUILESS_MAIN(TestCheckpointRoundTrip)
 #include "test_checkpoint_round_trip.moc"

@@ -103,27 +103,27 @@ bool isRefused(const T& value, Load load)
 }  // namespace
 
 /// Tests the checkpoint serializer and the saved state of individual components.
-class TestState : public QObject {
+class TestCheckpointState : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void valuesComeBack();
+    void valuesRoundTrip();
     void containersComeBack();
-    void lentArraysComeBack();
+    void pooledArraysRoundTrip();
     void everyTruncationAndEveryFlippedBitIsNoticed();
     void anotherVersionIsNamed();
     void hostileSizesAllocateNothing();
     void theFirstFailureNamesItsPart();
     void impossibleValuesAreRefused();
-    void aStreamGoesOnAfterAnyNumberOfDraws();
-    void aTinySumWeightComesBackExactly();
-    void batchesGoOnInTheMiddleOfAPass();
+    void aStreamResumesAfterAnyNumberOfDraws();
+    void aTinySumWeightRoundTripsExactly();
+    void batchesResumeInMidEpoch();
     void ordersOfOtherImagesAreRefused();
-    void aNetworkGoesOnUnderItsFaults();
-    void faultsAndMessagesComeBack();
+    void aNetworkResumesUnderItsFaults();
+    void faultsAndMessagesRoundTrip();
     void theServerIsKnownOnlyWhereThereIsOne();
 };
 
-void TestState::valuesComeBack()
+void TestCheckpointState::valuesRoundTrip()
 {
     struct Values {
         std::int64_t wide = 0;
@@ -167,7 +167,7 @@ void TestState::valuesComeBack()
     QCOMPARE(toBytes(std::uint32_t(0x01020304)).substr(kHeadBytes, 4), std::string("\x04\x03\x02\x01"));
 }
 
-void TestState::containersComeBack()
+void TestCheckpointState::containersComeBack()
 {
     using Nested = std::map<std::string, std::vector<std::optional<std::variant<int, std::string>>>>;
     const Nested nested = {{"empty", {}}, {"mixed", {-3, std::nullopt, "text"}}};
@@ -189,7 +189,7 @@ void TestState::containersComeBack()
     QVERIFY(!missing);
 }
 
-void TestState::lentArraysComeBack()
+void TestCheckpointState::pooledArraysRoundTrip()
 {
     ArrayPool arrays(3);
     ArrayPool::PooledArray lent = arrays.acquire();
@@ -207,7 +207,7 @@ void TestState::lentArraysComeBack()
                  });
 }
 
-void TestState::everyTruncationAndEveryFlippedBitIsNoticed()
+void TestCheckpointState::everyTruncationAndEveryFlippedBitIsNoticed()
 {
     const std::string whole = someState();
     QVERIFY(readSomeState(whole));
@@ -222,7 +222,7 @@ void TestState::everyTruncationAndEveryFlippedBitIsNoticed()
     QVERIFY(!readSomeState(whole + '\0'));
 }
 
-void TestState::anotherVersionIsNamed()
+void TestCheckpointState::anotherVersionIsNamed()
 {
     std::string newer = someState();
     newer[kHeadBytes - 4] = 77;
@@ -231,7 +231,7 @@ void TestState::anotherVersionIsNamed()
     QVERIFY(read.error().str().find("77") != std::string::npos);
 }
 
-void TestState::hostileSizesAllocateNothing()
+void TestCheckpointState::hostileSizesAllocateNothing()
 {
     // The counts exceed the remaining bytes. They are read as a text length, as a count and as an array size.
     for (std::uint64_t size : {std::uint64_t(5), std::uint64_t(1) << 40, ~std::uint64_t(0)}) {
@@ -255,17 +255,17 @@ void TestState::hostileSizesAllocateNothing()
     }
 }
 
-void TestState::theFirstFailureNamesItsPart()
+void TestCheckpointState::theFirstFailureNamesItsPart()
 {
     const std::string bytes = someState();
     Archive in = Archive::forLoading(bytes);
     in.section("first");
     SomeState state;
-    in.bounded(state.number, 0, 10);  // it is −5
+    in.bounded(state.number, 0, 10);  // The saved value is −5.
     QCOMPARE(state.number, std::int64_t(0));
     in.section("second");
     in(state.text);
-    QVERIFY(state.text.empty());  // nothing is read any more
+    QVERIFY(state.text.empty());  // Nothing is read after the first failure.
     QVERIFY(in.end().error().str().find("\"first\"") != std::string::npos);
     Archive other = Archive::forLoading(bytes);
     other.section("last");
@@ -274,7 +274,7 @@ void TestState::theFirstFailureNamesItsPart()
     QVERIFY(!early.end());  // Unread bytes remain.
 }
 
-void TestState::impossibleValuesAreRefused()
+void TestCheckpointState::impossibleValuesAreRefused()
 {
     for (double number : {-1e-9, 1.5, std::nan(""), std::numeric_limits<double>::infinity()}) {
         const std::string bytes = toBytes(number);
@@ -304,7 +304,7 @@ void TestState::impossibleValuesAreRefused()
     QVERIFY(weight.isZero());
 }
 
-void TestState::aStreamGoesOnAfterAnyNumberOfDraws()
+void TestCheckpointState::aStreamResumesAfterAnyNumberOfDraws()
 {
     for (int draws = 0; draws < 9; ++draws) {
         RandomStream stream(42, RandomPurpose::exchange, 3);
@@ -319,7 +319,7 @@ void TestState::aStreamGoesOnAfterAnyNumberOfDraws()
     }
 }
 
-void TestState::aTinySumWeightComesBackExactly()
+void TestCheckpointState::aTinySumWeightRoundTripsExactly()
 {
     SumWeight tiny(0.3);
     for (int i = 0; i < 5000; ++i) {
@@ -331,7 +331,7 @@ void TestState::aTinySumWeightComesBackExactly()
     QCOMPARE(SumWeight::share(back, tiny), 0.5);
 }
 
-void TestState::batchesGoOnInTheMiddleOfAPass()
+void TestCheckpointState::batchesResumeInMidEpoch()
 {
     std::vector<std::uint32_t> part(10);
     std::iota(part.begin(), part.end(), 100U);
@@ -350,7 +350,7 @@ void TestState::batchesGoOnInTheMiddleOfAPass()
     }
 }
 
-void TestState::ordersOfOtherImagesAreRefused()
+void TestCheckpointState::ordersOfOtherImagesAreRefused()
 {
     data::BatchSampler order({1, 2, 3}, 5, 2);
     Archive out = Archive::forSaving();
@@ -365,7 +365,7 @@ void TestState::ordersOfOtherImagesAreRefused()
     QVERIFY(std::is_permutation(batch.begin(), batch.end(), std::vector<std::uint32_t>{1, 2, 4}.begin()));
 }
 
-void TestState::aNetworkGoesOnUnderItsFaults()
+void TestCheckpointState::aNetworkResumesUnderItsFaults()
 {
     NetworkSpec base;
     base.latencyMs = 5.0;
@@ -373,10 +373,10 @@ void TestState::aNetworkGoesOnUnderItsFaults()
     base.bandwidthMbps = 1.0;
     base.loss = 0.2;
     Network network(base, 4, 9);
-    const auto inForce = test::inForce(
+    const auto activeFaultsOf = test::activeFaultsOf(
         base, 4,
         {faultOf(FaultKind::network, {}, &Fault::latencyMs, 8.0), faultOf(FaultKind::link, {1}, &Fault::loss, 0.5)});
-    network.setActiveFaults(inForce);
+    network.setActiveFaults(activeFaultsOf);
     for (int i = 0; i < 20; ++i) {
         const auto departure = network.depart(i % 4, (i + 1) % 4, 1000, 0.001 * i);
         if (departure.lost) {
@@ -388,7 +388,7 @@ void TestState::aNetworkGoesOnUnderItsFaults()
     }
     Network again(NetworkSpec{}, 4, 9);
     throughBytes([&](Archive& out) { out(network); }, [&](Archive& in) { in(again); });
-    again.setActiveFaults(inForce);
+    again.setActiveFaults(activeFaultsOf);
     for (int i = 0; i < 40; ++i) {
         const auto expected = network.depart(i % 4, (i + 2) % 4, 500, 0.05);
         const auto departure = again.depart(i % 4, (i + 2) % 4, 500, 0.05);
@@ -406,7 +406,7 @@ void TestState::aNetworkGoesOnUnderItsFaults()
     QCOMPARE(again.exchanges()[3].delivered, network.exchanges()[3].delivered);
 }
 
-void TestState::faultsAndMessagesComeBack()
+void TestCheckpointState::faultsAndMessagesRoundTrip()
 {
     const auto calm = [](int workers) { return ActiveFaults(NetworkSpec(), workers, false); };
     ActiveFaults faults = calm(3);
@@ -466,7 +466,7 @@ void TestState::faultsAndMessagesComeBack()
     QVERIFY(in.failed());
 }
 
-void TestState::theServerIsKnownOnlyWhereThereIsOne()
+void TestCheckpointState::theServerIsKnownOnlyWhereThereIsOne()
 {
     std::vector<Fault> faults(3);
     faults[0].workers = {0, kServerNode};
@@ -492,5 +492,5 @@ void TestState::theServerIsKnownOnlyWhereThereIsOne()
     }
 }
 
-QTEST_GUILESS_MAIN(TestState)
+QTEST_GUILESS_MAIN(TestCheckpointState)
 #include "test_checkpoint_state.moc"

@@ -10,12 +10,12 @@ using namespace gossip::test;
 class TestClusterFaults : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aCutMayNameTheServer();
+    void aPartitionMayNameTheServer();
 };
 
-void TestClusterFaults::aCutMayNameTheServer()
+void TestClusterFaults::aPartitionMayNameTheServer()
 {
-    constexpr int kServer = 4;  // its node number
+    constexpr int kServer = 4;  // The server's node number.
     Scenario scenario = vectorScenario(Workload::averaging, kServer, 6, 0.5, 3);
     scenario.protocol.id = "easgd";
     scenario.protocol.parameters.clear();

@@ -21,14 +21,14 @@ using gossip::test::faultOf;
 namespace {
 
 /// Counts the steps that compute concurrently.
-struct Crowd {
+struct ConcurrencyCounter {
     std::atomic<int> now{0};
     std::atomic<int> most{0};
     int wanted = 1;  ///< Steps wait until this many have run concurrently.
 };
 
 /// A listener that is deliberately slow, so that steps would overtake an event unless the scheduler waits for it.
-class Dawdler : public test::Listener {
+class SlowListener : public test::Listener {
 public:
     void onEvent(const Event& event) override
     {
@@ -38,7 +38,7 @@ public:
 };
 
 /// A listener that posts a command as soon as it receives the first event.
-class Commander : public test::Listener {
+class CommandPostingListener : public test::Listener {
 public:
     void onEvent(const Event& event) override
     {
@@ -56,29 +56,29 @@ using Wake = std::function<void(LiveScheduler&)>;
 /// Steps that take a moment and change nothing.
 class CountingWork : public LocalWork {
 public:
-    explicit CountingWork(Crowd& crowd) : m_crowd(crowd) {}
+    explicit CountingWork(ConcurrencyCounter& concurrency) : m_concurrency(concurrency) {}
     void prepareStep(const StepInput&) override {}
     float compute(std::span<const float>, nn::ExecutionSlot*) override
     {
-        const int now = ++m_crowd.now;
-        for (int most = m_crowd.most; most < now && !m_crowd.most.compare_exchange_weak(most, now);) {}
+        const int now = ++m_concurrency.now;
+        for (int most = m_concurrency.most; most < now && !m_concurrency.most.compare_exchange_weak(most, now);) {}
         // A busy computer may start threads late, so a step waits until the wanted concurrency has been reached once.
-        const auto patience = std::chrono::steady_clock::now() + std::chrono::seconds(20);
+        const auto waitDeadline = std::chrono::steady_clock::now() + std::chrono::seconds(20);
         do {
             std::this_thread::sleep_for(std::chrono::milliseconds(1));
-        } while (m_crowd.most < m_crowd.wanted && std::chrono::steady_clock::now() < patience);
-        --m_crowd.now;
+        } while (m_concurrency.most < m_concurrency.wanted && std::chrono::steady_clock::now() < waitDeadline);
+        --m_concurrency.now;
         return 0.0F;
     }
     void apply(std::span<float>) override {}
 
 private:
-    Crowd& m_crowd;
+    ConcurrencyCounter& m_concurrency;
 };
 
 class CountingWorkFactory : public WorkFactory {
 public:
-    explicit CountingWorkFactory(Crowd& crowd) : m_crowd(crowd) {}
+    explicit CountingWorkFactory(ConcurrencyCounter& concurrency) : m_concurrency(concurrency) {}
     [[nodiscard]] std::size_t flatSize() const override { return 16; }
     [[nodiscard]] std::size_t parameterCount() const override { return 16; }
     [[nodiscard]] int samplesPerStep() const override { return 0; }
@@ -86,27 +86,27 @@ public:
     void initialize(int, std::span<float>) const override {}
     [[nodiscard]] std::unique_ptr<LocalWork> makeLocal(int) const override
     {
-        return std::make_unique<CountingWork>(m_crowd);
+        return std::make_unique<CountingWork>(m_concurrency);
     }
 
 private:
-    Crowd& m_crowd;
+    ConcurrencyCounter& m_concurrency;
 };
 
 struct Outcome {
-    std::vector<std::uint64_t> steps;  ///< of every worker
+    std::vector<std::uint64_t> steps;  ///< Steps made by each worker.
     int mostAtOnce = 0;
 };
 
 Outcome runOn(int workers, int threads, std::uint64_t stepsEach)
 {
-    Crowd crowd;
-    crowd.wanted = threads;
+    ConcurrencyCounter concurrency;
+    concurrency.wanted = threads;
     Scenario scenario = test::vectorScenario(Workload::averaging, workers, 16, 0.5, 3);
     scenario.stop.steps = stepsEach * std::uint64_t(workers);
     test::Listener listener;
     test::FullLedger ledger(16);
-    const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(crowd);
+    const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(concurrency);
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = threads});
     live.start();
     while (!live.ended()) {
@@ -116,7 +116,7 @@ Outcome runOn(int workers, int threads, std::uint64_t stepsEach)
     for (const WorkerStatus& status : live.cluster().statuses()) {
         outcome.steps.push_back(status.steps);
     }
-    outcome.mostAtOnce = crowd.most;
+    outcome.mostAtOnce = concurrency.most;
     return outcome;
 }
 
@@ -127,19 +127,19 @@ class TestLiveSchedule : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void whatStandsAtTimeZeroComesBeforeTheFirstStep_data();
-    void whatStandsAtTimeZeroComesBeforeTheFirstStep();
+    void faultsAtTimeZeroPrecedeTheFirstStep_data();
+    void faultsAtTimeZeroPrecedeTheFirstStep();
     void commandsDoNotWaitForWhatIsDue();
     void workersTakeTurns_data();
     void workersTakeTurns();
-    void whoWaitsForASlowWorkerMakesItNoSlower();
-    void aSleeperStepsAsSoonAsItMay_data();
-    void aSleeperStepsAsSoonAsItMay();
+    void waitingForAStragglerDoesNotSlowItFurther();
+    void aSleepingWorkerWakesWhenItsDelayEnds_data();
+    void aSleepingWorkerWakesWhenItsDelayEnds();
     void asManyThreadsAsAskedForAndNotOneMore_data();
     void asManyThreadsAsAskedForAndNotOneMore();
 };
 
-void TestLiveSchedule::whatStandsAtTimeZeroComesBeforeTheFirstStep_data()
+void TestLiveSchedule::faultsAtTimeZeroPrecedeTheFirstStep_data()
 {
     QTest::addColumn<Begin>("begin");
     QTest::newRow("start") << Begin(&LiveScheduler::start);
@@ -147,10 +147,10 @@ void TestLiveSchedule::whatStandsAtTimeZeroComesBeforeTheFirstStep_data()
     QTest::newRow("single step") << Begin(&LiveScheduler::singleStep);
 }
 
-void TestLiveSchedule::whatStandsAtTimeZeroComesBeforeTheFirstStep()
+void TestLiveSchedule::faultsAtTimeZeroPrecedeTheFirstStep()
 {
     QFETCH(Begin, begin);
-    Crowd crowd;
+    ConcurrencyCounter concurrency;
     Scenario scenario = test::vectorScenario(Workload::averaging, 3, 16, 0.5, 3);
     scenario.stop.steps = 20;
     for (const int worker : {0, 2}) {
@@ -158,9 +158,9 @@ void TestLiveSchedule::whatStandsAtTimeZeroComesBeforeTheFirstStep()
         crash.workers = {worker};
         scenario.faults.push_back(crash);
     }
-    Dawdler listener;
+    SlowListener listener;
     test::FullLedger ledger(16);
-    const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(crowd);
+    const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(concurrency);
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
     (live.*begin)();
     QTRY_VERIFY(live.ended() || live.isPaused());
@@ -172,12 +172,12 @@ void TestLiveSchedule::whatStandsAtTimeZeroComesBeforeTheFirstStep()
 
 void TestLiveSchedule::commandsDoNotWaitForWhatIsDue()
 {
-    Crowd crowd;
+    ConcurrencyCounter concurrency;
     Scenario scenario = test::vectorScenario(Workload::averaging, 3, 16, 0.5, 3);
     scenario.faults.resize(10, faultOf(FaultKind::heal));  // all at time zero
-    Commander listener;
+    CommandPostingListener listener;
     test::FullLedger ledger(16);
-    const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(crowd);
+    const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(concurrency);
     std::promise<LiveScheduler*> made;
     listener.command = [where = made.get_future().share()] { where.get()->post({faultOf(FaultKind::crash, {1})}); };
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
@@ -202,12 +202,12 @@ void TestLiveSchedule::workersTakeTurns()
     QCOMPARE(outcome.steps, std::vector<std::uint64_t>(std::size_t(workers), kEach));
 }
 
-void TestLiveSchedule::whoWaitsForASlowWorkerMakesItNoSlower()
+void TestLiveSchedule::waitingForAStragglerDoesNotSlowItFurther()
 {
     // With all-reduce, a straggler that is four times slower makes all workers four times slower. If its slowdown were
     // relative to the workers that wait for it, each round would be longer than the last, and 60 rounds would take
     // days.
-    Crowd crowd;
+    ConcurrencyCounter concurrency;
     Scenario scenario = test::vectorScenario(Workload::averaging, 4, 16, 0.5, 3);
     scenario.protocol.id = "allreduce";
     scenario.protocol.parameters.clear();
@@ -217,14 +217,14 @@ void TestLiveSchedule::whoWaitsForASlowWorkerMakesItNoSlower()
     scenario.stop.steps = 60 * 4;
     test::Listener listener;
     test::FullLedger ledger(16);
-    const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(crowd);
+    const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(concurrency);
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
     live.start();
     QTRY_VERIFY_WITH_TIMEOUT(live.ended(), 30000);
     QCOMPARE(live.endReason(), ClusterEnd::limit);
 }
 
-void TestLiveSchedule::aSleeperStepsAsSoonAsItMay_data()
+void TestLiveSchedule::aSleepingWorkerWakesWhenItsDelayEnds_data()
 {
     QTest::addColumn<Wake>("wake");
     QTest::newRow("not slow any more") << Wake(
@@ -241,16 +241,16 @@ void TestLiveSchedule::aSleeperStepsAsSoonAsItMay_data()
     });
 }
 
-void TestLiveSchedule::aSleeperStepsAsSoonAsItMay()
+void TestLiveSchedule::aSleepingWorkerWakesWhenItsDelayEnds()
 {
     QFETCH(Wake, wake);
-    Crowd crowd;
+    ConcurrencyCounter concurrency;
     Scenario scenario = test::vectorScenario(Workload::averaging, 2, 16, 0.5, 3);
     scenario.workers.stepMs = 10.0;
-    scenario.faults = {faultOf(FaultKind::slow, {0}, 1e5)};  // a quarter of an hour a step
+    scenario.faults = {faultOf(FaultKind::slow, {0}, 1e5)};  // A step takes about 17 minutes.
     test::Listener listener;
     test::FullLedger ledger(16);
-    const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(crowd);
+    const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(concurrency);
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
     live.start();
     const auto stepsOf = [&](int worker) { return live.cluster().statuses()[std::size_t(worker)].steps; };

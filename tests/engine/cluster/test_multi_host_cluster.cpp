@@ -47,7 +47,7 @@ const QStringList kWeighted{"protocol.probability=0.4", "protocol.probability=0.
                             "protocol.id=push-sum", "protocol.id=push-sum protocol.overlap=1 topology.id=exponential",
                             "protocol.id=push-sum network.delivery=best-effort protocol.timeout_s=1"};
 
-QStringList offered()
+QStringList multiHostProtocols()
 {
     QStringList all;
     for (const ProtocolInfo& protocol : protocols()) {
@@ -109,9 +109,9 @@ double totalOf(const WeightAccount& account)
 }
 
 template <class Kind>
-std::optional<Kind> contentOf(const SplitRig::Travelling& each)
+std::optional<Kind> contentOf(const SplitRig::InTransit& each)
 {
-    const auto dispatch = std::get<ChannelMessage>(decodeEnvelope(each.letter.header)->payload);
+    const auto dispatch = std::get<ChannelMessage>(decodeEnvelope(each.wireMessage.header)->payload);
     return std::holds_alternative<Kind>(dispatch) ? std::optional(std::get<Kind>(dispatch)) : std::nullopt;
 }
 
@@ -163,15 +163,15 @@ void forge(ModelMessage& message, ArrayPool& arrays, RandomStream& random)
 }  // namespace
 
 /// Tests the protocols on a cluster that is split over two and four hosts.
-class TestSplitCluster : public QObject {
+class TestMultiHostCluster : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void noWeightIsLostWhateverTheLinesDo_data() { addRows(kWeighted, 5); }
-    void noWeightIsLostWhateverTheLinesDo()
+    void noWeightIsLostOnUnreliableLinks_data() { addRows(kWeighted, 5); }
+    void noWeightIsLostOnUnreliableLinks()
     {
         SplitRig rig = fetchedRig();
         const double before = weightedSum(rig);
-        rig.mishap = 0.15;
+        rig.faultProbability = 0.15;
         for (int round = 0; round < 200; ++round) {
             rig.cutOff = round % 30 > 22 ? round / 30 % int(rig.parts.size()) : -1;
             rig.round();
@@ -190,7 +190,7 @@ private Q_SLOTS:
     {
         SplitRig rig = fetchedRig();
         RandomStream random(rig.scenario.seed, RandomPurpose::link, 1000);
-        rig.mishap = 0.1;
+        rig.faultProbability = 0.1;
         for (int round = 0; round < 300; ++round) {
             if (random.below(8) == 0) {
                 rig.apply(randomFault(random, true));
@@ -222,7 +222,7 @@ private Q_SLOTS:
         QVERIFY(std::abs(rig.account().living + held - 1.0) < 1e-12);
     }
 
-    void inStepItIsTheSameAsOneProcess_data()
+    void synchronousProtocolsMatchASingleProcess_data()
     {
         addRows({"protocol.id=allreduce", "protocol.id=local-sgd protocol.tau=3", "protocol.id=d-psgd topology.id=ring",
                  "protocol.id=gossip-pga topology.id=ring", "protocol.id=push-sum", "protocol.id=diloco protocol.tau=3",
@@ -230,7 +230,7 @@ private Q_SLOTS:
                  "protocol.id=allreduce network.compression=bf16"},
                 1);
     }
-    void inStepItIsTheSameAsOneProcess()
+    void synchronousProtocolsMatchASingleProcess()
     {
         SplitRig split = fetchedRig(" workload=random-walk");
         SerialRig whole(split.scenario);
@@ -266,7 +266,7 @@ private Q_SLOTS:
     }
 
     /// test_protocol_invariants checks the traffic of a single process against the formulas.
-    void trafficIsThatOfOneProcess_data() { addRows(offered(), 1); }
+    void trafficIsThatOfOneProcess_data() { addRows(multiHostProtocols(), 1); }
     void trafficIsThatOfOneProcess()
     {
         SplitRig rig = fetchedRig(" workload=random-walk topology.id=ring");
@@ -287,8 +287,9 @@ private Q_SLOTS:
 
     void averagingEndsAtTheMeanOfTheStart_data()
     {
-        addRows(offered().filter(QRegularExpression("=(gosgd|push-sum|elastic-gossip|ad-psgd|easgd|eamsgd|downpour|"
-                                                    "allreduce|local-sgd|d-psgd|gossip-pga)( |$)")),
+        addRows(multiHostProtocols().filter(
+                    QRegularExpression("=(gosgd|push-sum|elastic-gossip|ad-psgd|easgd|eamsgd|downpour|"
+                                       "allreduce|local-sgd|d-psgd|gossip-pga)( |$)")),
                 1);
     }
     void averagingEndsAtTheMeanOfTheStart()
@@ -302,8 +303,8 @@ private Q_SLOTS:
         QVERIFY(std::abs(double(rig.models().front().front()) - sumOf(start).front() / kWorkers) < 1e-4);
     }
 
-    void everybodyGoesOnAfterRandomFaults_data() { addRows(offered(), 2); }
-    void everybodyGoesOnAfterRandomFaults()
+    void allWorkersResumeAfterRandomFaults_data() { addRows(multiHostProtocols(), 2); }
+    void allWorkersResumeAfterRandomFaults()
     {
         SplitRig rig = fetchedRig(" protocol.timeout_s=2 workload_options.dimension=5");
         const bool hasServer = rig.holderOf(0).server().has_value();
@@ -313,7 +314,7 @@ private Q_SLOTS:
             rig.rounds(5);
         }
         for (int again = 0; again < 2; ++again) {  // The end of a timed fault may bring back an earlier one.
-            std::ranges::for_each(mendingFaults(kWorkers, hasServer), [&](const Fault& fault) { rig.apply(fault); });
+            std::ranges::for_each(recoveryFaults(kWorkers, hasServer), [&](const Fault& fault) { rig.apply(fault); });
             rig.rounds(40);
         }
         QVERIFY(allStep(rig));
@@ -321,8 +322,8 @@ private Q_SLOTS:
         QCOMPARE(rig.refused["malformed"], 0);  // No valid message is rejected.
     }
 
-    void aRestoredPartGoesOnBitForBit_data() { addRows(offered(), 1); }
-    void aRestoredPartGoesOnBitForBit()
+    void aRestoredHostContinuesBitForBit_data() { addRows(multiHostProtocols(), 1); }
+    void aRestoredHostContinuesBitForBit()
     {
         SplitRig rig = fetchedRig(" workload=random-walk");
         SplitRig restored = fetchedRig(" workload=random-walk");
@@ -338,12 +339,12 @@ private Q_SLOTS:
         QCOMPARE(restored.models(), rig.models());
     }
 
-    void everyProtocolAgreesAfterBadLinesACutAndAKill_data() { addRows(offered(), 3); }
-    void everyProtocolAgreesAfterBadLinesACutAndAKill()
+    void everyProtocolConvergesAfterLossPartitionAndKill_data() { addRows(multiHostProtocols(), 3); }
+    void everyProtocolConvergesAfterLossPartitionAndKill()
     {
         SplitRig rig = fetchedRig();
         const double before = widthOf(rig);
-        rig.mishap = 0.05;
+        rig.faultProbability = 0.05;
         rig.rounds(10);
         rig.cutOff = 1;
         rig.rounds(10);
@@ -356,11 +357,11 @@ private Q_SLOTS:
         QCOMPARE(rig.refused["malformed"], 0);
     }
 
-    void nobodyComesBackUntrained_data()
+    void noWorkerRejoinsUntrained_data()
     {
-        addRows(offered().replaceInStrings("protocol.id", "topology.id=ring protocol.id"), 2);
+        addRows(multiHostProtocols().replaceInStrings("protocol.id", "topology.id=ring protocol.id"), 2);
     }
-    void nobodyComesBackUntrained()
+    void noWorkerRejoinsUntrained()
     {
         QFETCH(QString, settings);
         QFETCH(int, parts);
@@ -373,8 +374,8 @@ private Q_SLOTS:
                                      [](const Event& event) { return event.detail == "alone"; }));
     }
 
-    void allGoOnFromStatesOfDifferentAge_data() { addRows(offered(), 2); }
-    void allGoOnFromStatesOfDifferentAge()
+    void hostsResumeFromStatesOfDifferentAge_data() { addRows(multiHostProtocols(), 2); }
+    void hostsResumeFromStatesOfDifferentAge()
     {
         SplitRig rig = fetchedRig();
         std::vector<std::string> states;
@@ -395,7 +396,9 @@ private Q_SLOTS:
     /// This test finds most defects only under AddressSanitizer.
     void forgedMessagesBreakNoProtocol_data()
     {
-        addRows(offered() + offered().replaceInStrings("protocol.id", "protocol.merge=clip protocol.id"), 4);
+        addRows(multiHostProtocols() +
+                    multiHostProtocols().replaceInStrings("protocol.id", "protocol.merge=clip protocol.id"),
+                4);
     }
     void forgedMessagesBreakNoProtocol()
     {
@@ -406,13 +409,13 @@ private Q_SLOTS:
         RandomStream random(seed, RandomPurpose::link, 1000);
         ArrayPool arrays(24);
         int forged = 0;
-        rig.onTheWay = [&](SplitRig::Travelling& each) {
+        rig.beforeDelivery = [&](SplitRig::InTransit& each) {
             auto push = contentOf<Push>(each);
-            auto message = push ? rig.codec.decodeMessage(push->message, each.letter.body, arrays) : std::nullopt;
+            auto message = push ? rig.codec.decodeMessage(push->message, each.wireMessage.body, arrays) : std::nullopt;
             for (; message && random.below(3) == 0; ++forged) {
                 forge(*message, arrays, random);
                 push->message = ModelCodec::encodeHeader(*message);
-                each.letter = {encodeEnvelope({0, *push}), rig.codec.encodeBody(*message)};
+                each.wireMessage = {encodeEnvelope({0, *push}), rig.codec.encodeBody(*message)};
             }
         };
         for (int life = 0; life < 6; ++life) {
@@ -428,10 +431,10 @@ private Q_SLOTS:
         rig.stopped = 1;
         rig.rounds(12);
         for (int worker = 0; worker < kWorkers; worker += 2) {
-            QCOMPARE(rig.parts[0]->courier.queuedCount(worker), 1);
+            QCOMPARE(rig.parts[0]->reliableChannel.queuedCount(worker), 1);
         }
         QCOMPARE(rig.parts[0]->cluster.network().totals().sent, 12U * 4U);  // No worker is blocked from sending.
-        QVERIFY(std::ranges::none_of(rig.letters, [](const auto& each) { return bool(each.letter.body); }));
+        QVERIFY(std::ranges::none_of(rig.inTransit, [](const auto& each) { return bool(each.wireMessage.body); }));
         rig.rest();
         QVERIFY(std::abs(rig.account().living - 1.0) < 1e-12);
     }
@@ -443,22 +446,22 @@ private Q_SLOTS:
                      4);
         std::map<ProcessId, int> coming;
         int most = 0;
-        rig.onTheWay = [&](SplitRig::Travelling& each) {
+        rig.beforeDelivery = [&](SplitRig::InTransit& each) {
             coming[each.to] -= contentOf<Push>(each) ? 1 : 0;
             most = std::max(most, coming[each.from] += contentOf<Grant>(each) ? 1 : 0);
         };
         rig.rounds(4);
         QCOMPARE(most, 1);
-        rig.mishap = 0.3;  // A lost offer or grant must not block the slot.
+        rig.faultProbability = 0.3;  // A lost offer or grant must not block the slot.
         for (int round = 0; round < 12; ++round) {
             rig.cutOff = round % 6;
             rig.round();
         }
         rig.rest();
-        QVERIFY(std::ranges::all_of(rig.parts, [](const auto& part) { return part->courier.isIdle(); }));
+        QVERIFY(std::ranges::all_of(rig.parts, [](const auto& part) { return part->reliableChannel.isIdle(); }));
         QVERIFY(std::abs(rig.account().living - 1.0) < 1e-12);
     }
 };
 
-QTEST_GUILESS_MAIN(TestSplitCluster)
+QTEST_GUILESS_MAIN(TestMultiHostCluster)
 #include "test_multi_host_cluster.moc"

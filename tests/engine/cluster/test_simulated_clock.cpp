@@ -33,7 +33,7 @@ Fault planned(double timeS, FaultKind kind, int worker)
 }  // namespace
 
 /// Tests the simulated clock: event times are exact, and the files do not depend on the computer or its load.
-class TestSimulated : public QObject {
+class TestSimulatedClock : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void filesDoNotDependOnThreadsNorOnTheRun_data();
@@ -42,24 +42,24 @@ private Q_SLOTS:
     void aChangedTimelineIsTheOneThatActs();
     void aChangedTimelineOutlivesACheckpoint();
     void stepsTakeExactlyTheirTime();
-    void deliveredModelsTellTheirAge();
+    void deliveredModelsReportTheirAge();
     void aSlowFaultCountsFromTheNextStepOn();
     void jitterHasMeanOneAndChangesNoOtherDraw();
     void speedsAndJitterAreDrawnApart();
-    void messagesTakeLatencyAndTheirPlaceOnTheLine();
+    void messagesIncurLatencyAndQueueOnTheLink();
     void whatArrivesAtAnInstantIsThereWhenStepsStart();
     void eventsOfOneInstantKeepTheirOrder();
     void eventsComeInOrderWhateverIsPushedMeanwhile();
-    void eventsAreToldOfBeforeTheirTurn();
+    void eventsArePrefetchedBeforeTheirTurn();
     void aCrashDropsTheStepInFlightAtOnce();
     void twoWorkersThatAlwaysExchangeAgreeAtOnce();
-    void randomWalkSpreadsAsTheOracleSays();
+    void randomWalkSpreadMatchesTheReference();
     void sumWeightsAndLedgerMakeOneUnderRandomFaults();
     void aMeasuredStepIsWrittenDown();
     void manySoftmaxWorkersLearn();
 };
 
-void TestSimulated::filesDoNotDependOnThreadsNorOnTheRun_data()
+void TestSimulatedClock::filesDoNotDependOnThreadsNorOnTheRun_data()
 {
     QTest::addColumn<bool>("trains");
     QTest::addColumn<int>("seed");
@@ -69,7 +69,7 @@ void TestSimulated::filesDoNotDependOnThreadsNorOnTheRun_data()
     }
 }
 
-void TestSimulated::filesDoNotDependOnThreadsNorOnTheRun()
+void TestSimulatedClock::filesDoNotDependOnThreadsNorOnTheRun()
 {
     QFETCH(bool, trains);
     QFETCH(int, seed);
@@ -92,7 +92,7 @@ void TestSimulated::filesDoNotDependOnThreadsNorOnTheRun()
     compare(filesOf(scenario, 2), first);
 }
 
-void TestSimulated::commandsAndTheirReplayLeaveTheSameFiles()
+void TestSimulatedClock::commandsAndTheirReplayLeaveTheSameFiles()
 {
     Scenario scenario = scenarioFrom(kTraining, {"stop.seconds=6"});
     const QTemporaryDir dir;
@@ -115,7 +115,7 @@ void TestSimulated::commandsAndTheirReplayLeaveTheSameFiles()
 }
 
 /// A run whose timeline is changed at 2 s equals a run that had the changed timeline from the start.
-void TestSimulated::aChangedTimelineIsTheOneThatActs()
+void TestSimulatedClock::aChangedTimelineIsTheOneThatActs()
 {
     Scenario scenario = scenarioFrom(kTraining, {"stop.seconds=6"});
     const Fault early = planned(1.0, FaultKind::crash, 2);
@@ -145,7 +145,7 @@ void TestSimulated::aChangedTimelineIsTheOneThatActs()
     compare(actual, expected);
 }
 
-void TestSimulated::aChangedTimelineOutlivesACheckpoint()
+void TestSimulatedClock::aChangedTimelineOutlivesACheckpoint()
 {
     Scenario scenario = simulated(Workload::averaging, 4, 0.2);
     scenario.faults = {planned(3.0, FaultKind::crash, 1)};
@@ -174,10 +174,10 @@ void TestSimulated::aChangedTimelineOutlivesACheckpoint()
     QCOMPARE(crashes, QStringList{QStringLiteral("3@2")});
 }
 
-void TestSimulated::deliveredModelsTellTheirAge()
+void TestSimulatedClock::deliveredModelsReportTheirAge()
 {
     Scenario scenario = simulated(Workload::averaging, 4, 1.0);
-    scenario.network.latencyMs = 95.0;  // steps of 10 ms: nine of them end on the way
+    scenario.network.latencyMs = 95.0;  // Nine steps of 10 ms end while a message is in flight.
     SimulatedRig rig(scenario);
     rig.runTo(1.0);
     int delivered = 0;
@@ -188,7 +188,7 @@ void TestSimulated::deliveredModelsTellTheirAge()
     QVERIFY2(delivered > 300, qPrintable(QString::number(delivered)));
 }
 
-void TestSimulated::stepsTakeExactlyTheirTime()
+void TestSimulatedClock::stepsTakeExactlyTheirTime()
 {
     Scenario scenario = simulated(Workload::averaging, 3, 0.0);
     scenario.workers.speed = {1.0, 0.25, 2.0};
@@ -200,7 +200,7 @@ void TestSimulated::stepsTakeExactlyTheirTime()
     QCOMPARE(rig.stepsOf(2), 200U);
 }
 
-void TestSimulated::aSlowFaultCountsFromTheNextStepOn()
+void TestSimulatedClock::aSlowFaultCountsFromTheNextStepOn()
 {
     Scenario scenario = simulated(Workload::averaging, 2, 0.0);
     Fault slow;
@@ -218,7 +218,7 @@ void TestSimulated::aSlowFaultCountsFromTheNextStepOn()
     QCOMPARE(rig.stepsOf(1), 11U + 10U + 49U);
 }
 
-void TestSimulated::jitterHasMeanOneAndChangesNoOtherDraw()
+void TestSimulatedClock::jitterHasMeanOneAndChangesNoOtherDraw()
 {
     Scenario scenario = simulated(Workload::averaging, 4, 0.0);
     scenario.workers.stepJitter = 0.5;
@@ -231,7 +231,7 @@ void TestSimulated::jitterHasMeanOneAndChangesNoOtherDraw()
     QVERIFY(rig.stepsOf(0) != rig.stepsOf(1));
 }
 
-void TestSimulated::speedsAndJitterAreDrawnApart()
+void TestSimulatedClock::speedsAndJitterAreDrawnApart()
 {
     SimulatedRig rig(scenarioFrom(R"({"schema_version": 1, "workload": "averaging", "clock": "simulated",
         "workers": {"count": 64, "step_ms": 10, "speed": {"kind": "lognormal", "sigma": 0.3}, "step_jitter": 0.3}})"));
@@ -244,7 +244,7 @@ void TestSimulated::speedsAndJitterAreDrawnApart()
     QVERIFY2(over < 48, qPrintable(QString::number(over)));
 }
 
-void TestSimulated::messagesTakeLatencyAndTheirPlaceOnTheLine()
+void TestSimulatedClock::messagesIncurLatencyAndQueueOnTheLink()
 {
     Scenario scenario = simulated(Workload::averaging, 2, 1.0);
     scenario.dimension = 1000;
@@ -262,17 +262,17 @@ void TestSimulated::messagesTakeLatencyAndTheirPlaceOnTheLine()
     QVERIFY(arrived.size() > 8);
     const double bytes = double(rig.cluster.network().totals().bytes) / double(rig.cluster.network().totals().sent);
     QVERIFY(bytes >= 4064.0);
-    const double lineS = 8.0 * bytes / 2e6;
+    const double transmissionS = 8.0 * bytes / 2e6;
     for (std::size_t k = 0; k < arrived.size(); ++k) {
         // One message may queue while another is being transmitted. The next is sent at the end of the first step after
         // one of them has arrived.
         const double step = k < 2 ? double(k + 1) : std::ceil(arrived[k - 2].arrivesS / 0.01);
         QVERIFY(std::abs(arrived[k].sentS - 0.01 * step) < 1e-9);
-        QVERIFY(std::abs(arrived[k].arrivesS - (0.01 + double(k + 1) * lineS + 0.002)) < 2e-8);
+        QVERIFY(std::abs(arrived[k].arrivesS - (0.01 + double(k + 1) * transmissionS + 0.002)) < 2e-8);
     }
 }
 
-void TestSimulated::whatArrivesAtAnInstantIsThereWhenStepsStart()
+void TestSimulatedClock::whatArrivesAtAnInstantIsThereWhenStepsStart()
 {
     Scenario scenario = simulated(Workload::averaging, 2, 1.0);
     scenario.network.latencyMs = 10.0;  // exactly a step
@@ -283,12 +283,12 @@ void TestSimulated::whatArrivesAtAnInstantIsThereWhenStepsStart()
     rig.runTo(0.02);
     rig.cluster.copyParameters(0, x[2]);
     for (std::size_t i = 0; i < x[2].size();
-         ++i) {  // a quarter of the first push against an eighth left after the second
+         ++i) {  // The received push weighs 1/4, and the worker has 1/8 left after its second push.
         QVERIFY(std::abs(x[2][i] - (x[0][i] + 2.0F * x[1][i]) / 3.0F) < 1e-6F);
     }
 }
 
-void TestSimulated::eventsOfOneInstantKeepTheirOrder()
+void TestSimulatedClock::eventsOfOneInstantKeepTheirOrder()
 {
     EventQueue queue;
     RandomStream random(3, RandomPurpose::noise, 0);
@@ -310,7 +310,7 @@ void TestSimulated::eventsOfOneInstantKeepTheirOrder()
     QVERIFY(order > 6000);
 }
 
-void TestSimulated::eventsComeInOrderWhateverIsPushedMeanwhile()
+void TestSimulatedClock::eventsComeInOrderWhateverIsPushedMeanwhile()
 {
     for (std::uint32_t seed = 1; seed <= 100; ++seed) {
         RandomStream random(seed, RandomPurpose::noise, 0);
@@ -324,7 +324,7 @@ void TestSimulated::eventsComeInOrderWhateverIsPushedMeanwhile()
                 std::erase_if(expected, [](const auto& event) { return event.second % 7 == 0; });
             }
             if (expected.size() <= least || random.below(2) == 0) {
-                const std::uint32_t distance = std::uint32_t{1} << random.below(31);  // at once to seconds away
+                const std::uint32_t distance = std::uint32_t{1} << random.below(31);  // From 1 ns to about 1 s.
                 const Ticks time = random.below(4) == 0 ? now : now + random.below(distance);
                 queue.push({time, order, 0, 0, 0});
                 expected.emplace(time, order);
@@ -342,7 +342,7 @@ void TestSimulated::eventsComeInOrderWhateverIsPushedMeanwhile()
     }
 }
 
-void TestSimulated::eventsAreToldOfBeforeTheirTurn()
+void TestSimulatedClock::eventsArePrefetchedBeforeTheirTurn()
 {
     constexpr std::uint32_t kEvents = 5000;
     EventQueue queue;
@@ -350,18 +350,18 @@ void TestSimulated::eventsAreToldOfBeforeTheirTurn()
     for (std::uint32_t i = 0; i < kEvents; ++i) {
         queue.push({1 + random.below(1'000'000), i, 0, i, 0});
     }
-    std::vector<std::vector<std::uint32_t>> toldAt(kEvents);
+    std::vector<std::vector<std::uint32_t>> predictedTurns(kEvents);
     for (std::uint32_t turn = 0; turn < 4000; ++turn) {
         const SimEvent event = queue.pop([&](const SimEvent& near, PrefetchDistance nearness) {
-            toldAt[near.subject].push_back(turn + std::uint32_t(nearness));
+            predictedTurns[near.subject].push_back(turn + std::uint32_t(nearness));
         });
         if (turn >= std::uint32_t(PrefetchDistance::far)) {
-            QCOMPARE(toldAt[event.subject], std::vector<std::uint32_t>(3, turn));
+            QCOMPARE(predictedTurns[event.subject], std::vector<std::uint32_t>(3, turn));
         }
     }
 }
 
-void TestSimulated::aCrashDropsTheStepInFlightAtOnce()
+void TestSimulatedClock::aCrashDropsTheStepInFlightAtOnce()
 {
     Scenario scenario = simulated(Workload::averaging, 2, 0.0);
     Fault crash;
@@ -372,10 +372,10 @@ void TestSimulated::aCrashDropsTheStepInFlightAtOnce()
     SimulatedRig rig(scenario);
     rig.runTo(1.0);
     QCOMPARE(rig.stepsOf(0), 100U);
-    QCOMPARE(rig.stepsOf(1), 10U + 89U);  // the eleventh began at 0.1 s; after it steps begin at 0.107 s
+    QCOMPARE(rig.stepsOf(1), 10U + 89U);  // Step 11 is dropped; stepping resumes at 0.107 s.
 }
 
-void TestSimulated::twoWorkersThatAlwaysExchangeAgreeAtOnce()
+void TestSimulatedClock::twoWorkersThatAlwaysExchangeAgreeAtOnce()
 {
     // Both push half of equal weights, so each mixes ½ and ½ at the start of its second step.
     SimulatedRig rig(simulated(Workload::averaging, 2, 1.0));
@@ -389,7 +389,7 @@ void TestSimulated::twoWorkersThatAlwaysExchangeAgreeAtOnce()
     }
 }
 
-void TestSimulated::randomWalkSpreadsAsTheOracleSays()
+void TestSimulatedClock::randomWalkSpreadMatchesTheReference()
 {
     // The expected values are the steady state of E‖xᵢ − x̄‖²/d for 8 workers with GoSGD push, from a separate
     // simulation.
@@ -418,7 +418,7 @@ void TestSimulated::randomWalkSpreadsAsTheOracleSays()
     }
 }
 
-void TestSimulated::sumWeightsAndLedgerMakeOneUnderRandomFaults()
+void TestSimulatedClock::sumWeightsAndLedgerMakeOneUnderRandomFaults()
 {
     for (std::uint64_t seed = 0; seed < std::uint64_t(test::seeds(40)); ++seed) {
         Scenario scenario = simulated(Workload::averaging, 8, 0.5, seed);
@@ -444,7 +444,7 @@ void TestSimulated::sumWeightsAndLedgerMakeOneUnderRandomFaults()
     }
 }
 
-void TestSimulated::aMeasuredStepIsWrittenDown()
+void TestSimulatedClock::aMeasuredStepIsWrittenDown()
 {
     const auto run = startRun(scenarioFrom(kTraining, {"workers.step_ms=measure", "stop.seconds=0", "stop.steps=50"}));
     run->wait();
@@ -456,7 +456,7 @@ void TestSimulated::aMeasuredStepIsWrittenDown()
     QCOMPARE(filesOf(run->scenario(), 1), filesOf(run->scenario(), 2));
 }
 
-void TestSimulated::manySoftmaxWorkersLearn()
+void TestSimulatedClock::manySoftmaxWorkersLearn()
 {
     // A linear model cannot learn stripes of arbitrary angle and position, but it can learn Fashion-MNIST.
     const Scenario scenario =
@@ -474,5 +474,5 @@ void TestSimulated::manySoftmaxWorkersLearn()
              qPrintable(QString::number(*summary.final.metrics.testAccuracy)));
 }
 
-QTEST_GUILESS_MAIN(TestSimulated)
+QTEST_GUILESS_MAIN(TestSimulatedClock)
 #include "test_simulated_clock.moc"

@@ -11,20 +11,20 @@ using namespace gossip;
 using namespace gossip::test;
 
 /// Tests pausing, single steps, pacing and stop conditions on the simulated clock.
-class TestSimulatedCourse : public QObject {
+class TestSimulatedSchedule : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void pausesPaceAndDrainingChangeNothing();
     void singleStepsAreOneStepOfEveryWorker_data();
     void singleStepsAreOneStepOfEveryWorker();
-    void aSingleStepEndsWhereNobodyCanStep();
+    void aSingleStepEndsWhenNoWorkerCanStep();
     void endsAreExact();
     void everyInstantHasOneRecord();
     void withAWatcherAStalledRunWaits();
     void aPaceIsKept();
 };
 
-void TestSimulatedCourse::pausesPaceAndDrainingChangeNothing()
+void TestSimulatedSchedule::pausesPaceAndDrainingChangeNothing()
 {
     const Scenario scenario = scenarioFrom(kTraining);
     const CsvFiles undisturbed = filesOf(scenario, 1);
@@ -44,7 +44,7 @@ void TestSimulatedCourse::pausesPaceAndDrainingChangeNothing()
     compare(disturbed, undisturbed);
 }
 
-void TestSimulatedCourse::singleStepsAreOneStepOfEveryWorker_data()
+void TestSimulatedSchedule::singleStepsAreOneStepOfEveryWorker_data()
 {
     QTest::addColumn<QString>("protocol");
     QTest::addColumn<double>("latencyMs");
@@ -53,7 +53,7 @@ void TestSimulatedCourse::singleStepsAreOneStepOfEveryWorker_data()
     QTest::newRow("all wait for the server") << "easgd" << 30.0;
 }
 
-void TestSimulatedCourse::singleStepsAreOneStepOfEveryWorker()
+void TestSimulatedSchedule::singleStepsAreOneStepOfEveryWorker()
 {
     QFETCH(QString, protocol);
     QFETCH(double, latencyMs);
@@ -86,7 +86,7 @@ void TestSimulatedCourse::singleStepsAreOneStepOfEveryWorker()
     }
 }
 
-void TestSimulatedCourse::aSingleStepEndsWhereNobodyCanStep()
+void TestSimulatedSchedule::aSingleStepEndsWhenNoWorkerCanStep()
 {
     Scenario scenario = simulated(Workload::averaging, 3, 0.3);
     scenario.protocol.id = "allreduce";
@@ -117,7 +117,7 @@ void TestSimulatedCourse::aSingleStepEndsWhereNobodyCanStep()
     QCOMPARE(update.status.workers[2].steps, std::uint64_t(2));
 }
 
-void TestSimulatedCourse::endsAreExact()
+void TestSimulatedSchedule::endsAreExact()
 {
     Scenario scenario = simulated(Workload::averaging, 5, 0.5);
     scenario.stop.steps = 1003;
@@ -148,7 +148,7 @@ void TestSimulatedCourse::endsAreExact()
     QCOMPARE(*summary.timeToTargetS + 0.5, summary.final.metrics.timeS);
 }
 
-void TestSimulatedCourse::everyInstantHasOneRecord()
+void TestSimulatedSchedule::everyInstantHasOneRecord()
 {
     const QTemporaryDir dir;
     const auto timesOf = [&dir](const char* name) {
@@ -172,7 +172,7 @@ void TestSimulatedCourse::everyInstantHasOneRecord()
     QCOMPARE(timesOf("stopped"), (QList<QByteArray>{"0", "0.25", "0.250000001"}));
 }
 
-void TestSimulatedCourse::withAWatcherAStalledRunWaits()
+void TestSimulatedSchedule::withAWatcherAStalledRunWaits()
 {
     Scenario scenario = simulated(Workload::averaging, 3, 0.2);
     Fault crash;
@@ -195,7 +195,7 @@ void TestSimulatedCourse::withAWatcherAStalledRunWaits()
     QCOMPARE(run->wait().final.metrics.workersAlive, 3);
 }
 
-void TestSimulatedCourse::aPaceIsKept()
+void TestSimulatedSchedule::aPaceIsKept()
 {
     Scenario scenario = simulated(Workload::averaging, 2, 0.2);
     scenario.stop.seconds = 1e6;
@@ -215,5 +215,5 @@ void TestSimulatedCourse::aPaceIsKept()
     run->requestStop();
 }
 
-QTEST_GUILESS_MAIN(TestSimulatedCourse)
+QTEST_GUILESS_MAIN(TestSimulatedSchedule)
 #include "test_simulated_schedule.moc"

@@ -25,7 +25,7 @@ private Q_SLOTS:
     void philoxGivesThePublishedAnswers();
     void streamsOfDifferentKeysDiffer();
     void aStreamContinuesWhereItsBlockSays();
-    void whatIsDiscardedCountsAsDrawn();
+    void discardedWordsCountAsDrawn();
     void boundedDrawsAreUniform();
     void normalsHaveMeanZeroAndVarianceOne();
     void sumWeightsAddLikeDoubles();
@@ -33,8 +33,8 @@ private Q_SLOTS:
     void mixingMatchesANaiveLoop();
     void nonFiniteValuesAreFoundAnywhere();
     void pooledArraysAreAlignedAndComeBack();
-    void messagesFillTheirGaps();
-    void roundingUpForgivesTheArithmetic();
+    void messagesFillTheirPlaceholders();
+    void roundingUpToleratesRoundingErrors();
 };
 
 void TestCore::philoxGivesThePublishedAnswers()
@@ -74,29 +74,29 @@ void TestCore::aStreamContinuesWhereItsBlockSays()
     }
 }
 
-void TestCore::whatIsDiscardedCountsAsDrawn()
+void TestCore::discardedWordsCountAsDrawn()
 {
     RandomStream drawn(5, RandomPurpose::link, 2);
-    RandomStream sparing = drawn;
+    RandomStream discarding = drawn;
     RandomStream choice(1, RandomPurpose::noise, 0);
     for (int i = 0; i < 500; ++i) {
         const auto words = int(choice.below(10));
-        sparing.discard(words);
+        discarding.discard(words);
         for (int word = 0; word < words; ++word) {
             drawn.next();
         }
-        const std::string state = toBytes(sparing);
+        const std::string state = toBytes(discarding);
         QCOMPARE(state, toBytes(drawn));
         if (choice.below(3) == 0) {
             Archive in = Archive::forLoading(state);
-            in(sparing);
+            in(discarding);
         }
         if (choice.below(3) == 0) {
-            sparing.normal();
-            sparing.undoNormal();
+            discarding.normal();
+            discarding.undoNormal();
         }
         if (choice.below(2) == 0) {
-            QCOMPARE(sparing.next(), drawn.next());
+            QCOMPARE(discarding.next(), drawn.next());
         }
     }
 }
@@ -135,7 +135,7 @@ void TestCore::sumWeightsAddLikeDoubles()
     for (int i = 0; i < 1000; ++i) {
         const double a = stream.uniform();
         const double b = std::ldexp(stream.uniform(), -int(stream.below(i % 2 == 0 ? 3 : 1060)));
-        QVERIFY((SumWeight(a) + SumWeight(b)).value() == a + b);  // to the bit
+        QVERIFY((SumWeight(a) + SumWeight(b)).value() == a + b);  // The sum is bit-exact.
         QCOMPARE(SumWeight(a).half().value(), a / 2.0);
         QVERIFY(std::abs(SumWeight::share(SumWeight(a), SumWeight(b)) - a / (a + b)) < 1e-15);
     }
@@ -207,12 +207,12 @@ void TestCore::pooledArraysAreAlignedAndComeBack()
     QCOMPARE(pool.acquire()->data(), first);
 }
 
-void TestCore::messagesFillTheirGaps()
+void TestCore::messagesFillTheirPlaceholders()
 {
     QCOMPARE(error("%2 before %1, 100 % and %3", {"one", "two"}).str(), std::string("two before one, 100 % and %3"));
 }
 
-void TestCore::roundingUpForgivesTheArithmetic()
+void TestCore::roundingUpToleratesRoundingErrors()
 {
     // Converts epochs with two decimals to steps and compares with exact integer arithmetic.
     for (const std::uint64_t samples : {6000U, 60000U, 50000U, 997U}) {

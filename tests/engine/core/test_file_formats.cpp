@@ -15,7 +15,7 @@
 #include <thread>
 
 using namespace gossip;
-using ownfiles::little;
+using user_files::littleEndianBytes;
 
 namespace {
 
@@ -33,11 +33,12 @@ bool holds(const Content& content, const QByteArray& expected)
 /// Returns an archive whose central directory lists its only file \p times times, and claims \p claimed entries.
 QByteArray overlappingZip(const QByteArray& content, int times, int claimed)
 {
-    const QByteArray single = ownfiles::zip({{"a", content}}).chopped(22);
+    const QByteArray single = user_files::zip({{"a", content}}).chopped(22);
     const QByteArray data = single.chopped(47);
     const QByteArray directory = single.right(47).repeated(times);
-    return data + directory + QByteArray("PK\5\6") + QByteArray(4, '\0') + little(std::uint16_t(claimed)).repeated(2) +
-           little(std::uint32_t(directory.size())) + little(std::uint32_t(data.size())) + QByteArray(2, '\0');
+    return data + directory + QByteArray("PK\5\6") + QByteArray(4, '\0') +
+           littleEndianBytes(std::uint16_t(claimed)).repeated(2) + littleEndianBytes(std::uint32_t(directory.size())) +
+           littleEndianBytes(std::uint32_t(data.size())) + QByteArray(2, '\0');
 }
 
 }  // namespace
@@ -142,7 +143,7 @@ void TestFileFormats::zipEntriesKeepTheirRawNamesAndTimes()
     tzset();
     const auto restore = qScopeGuard([] { qunsetenv("TZ"); });
     const auto archive =
-        ZipArchive::open(written("prefix" + ownfiles::zip({{"\x95\x5C", "abc"}, {"b", ""}}) + "end"), 2);
+        ZipArchive::open(written("prefix" + user_files::zip({{"\x95\x5C", "abc"}, {"b", ""}}) + "end"), 2);
     QVERIFY(archive);
     const ZipEntry& entry = (*archive)->entries().front();
     QCOMPARE(std::string(entry.name), std::string("\x95\x5C"));
@@ -158,22 +159,22 @@ void TestFileFormats::hostileZipDirectoriesAreRefused()
     QVERIFY(refusal(overlappingZip("x", 100, 1), 2).endsWith("holds more than 2 files"));
     QVERIFY(refusal(overlappingZip("x", 65537, 1), 65536).endsWith("holds more than 65536 files"));
     // libzip would also load the directory of the first end record.
-    QVERIFY(refusal(overlappingZip("x", 100, 100) + ownfiles::zip({}), 2).endsWith("holds more than 2 files"));
+    QVERIFY(refusal(overlappingZip("x", 100, 100) + user_files::zip({}), 2).endsWith("holds more than 2 files"));
     QVERIFY(refusal(overlappingZip(QByteArray(1'000'000, 'x'), 10, 10), 10).endsWith("damaged or a trap"));
     QVERIFY(refusal("", 10).contains("is no zip archive"));
 }
 
 void TestFileFormats::zipContentMustMatchItsEntry()
 {
-    const ownfiles::Files files{{"a", "content"}};
-    QCOMPARE(exporters::readZipMember(written(ownfiles::zip(files)), "a", 7).value_or(""), std::string("content"));
-    QVERIFY(!exporters::readZipMember(written(ownfiles::zip(files)), "a", 6));
-    QVERIFY(!exporters::readZipMember(written(ownfiles::zip(files)), "b", 7));
+    const user_files::Files files{{"a", "content"}};
+    QCOMPARE(exporters::readZipMember(written(user_files::zip(files)), "a", 7).value_or(""), std::string("content"));
+    QVERIFY(!exporters::readZipMember(written(user_files::zip(files)), "a", 6));
+    QVERIFY(!exporters::readZipMember(written(user_files::zip(files)), "b", 7));
     for (const bool packed : {false, true}) {
-        QByteArray wrongChecksum = ownfiles::zip(files, {.packed = packed});
+        QByteArray wrongChecksum = user_files::zip(files, {.packed = packed});
         ++wrongChecksum[wrongChecksum.indexOf("PK\1\2") + 16];
-        for (const QByteArray& bytes : {wrongChecksum, ownfiles::zip(files, {.packed = packed, .claimedSize = 6}),
-                                        ownfiles::zip(files, {.packed = packed, .claimedSize = 8})}) {
+        for (const QByteArray& bytes : {wrongChecksum, user_files::zip(files, {.packed = packed, .claimedSize = 6}),
+                                        user_files::zip(files, {.packed = packed, .claimedSize = 8})}) {
             const auto archive = ZipArchive::open(written(bytes), 1);
             QVERIFY(archive);
             QVERIFY(!(*archive)->read(0));
@@ -183,8 +184,9 @@ void TestFileFormats::zipContentMustMatchItsEntry()
 
 void TestFileFormats::zipArchivesAreReadFromSeveralThreads()
 {
-    const ownfiles::Files files = ownfiles::images("a", 200, 1) + ownfiles::Files{{"large", QByteArray(5 << 20, 'x')}};
-    const auto archive = ZipArchive::open(written(ownfiles::zip(files)), 1000);
+    const user_files::Files files =
+        user_files::images("a", 200, 1) + user_files::Files{{"large", QByteArray(5 << 20, 'x')}};
+    const auto archive = ZipArchive::open(written(user_files::zip(files)), 1000);
     QVERIFY(archive);
     std::atomic<qsizetype> right = 0;
     std::vector<std::jthread> threads(4);

@@ -56,7 +56,7 @@ void TestNormal::tailsAndMomentsAreThoseOfANormal()
         fourth += value * value * value * value;
         beyondTwo += std::abs(value) > 2.0 ? 1.0 : 0.0;
     }
-    const double n = double(x.size());  // five standard errors each
+    const double n = double(x.size());  // Each tolerance is five standard errors.
     QVERIFY(std::abs(sum / n) < 0.005);
     QVERIFY(std::abs(squares / n - 1.0) < 0.0071);
     QVERIFY(std::abs(fourth / n - 3.0) < 0.049);

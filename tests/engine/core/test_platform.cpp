@@ -38,13 +38,13 @@ private Q_SLOTS:
     void failedAtomicWriteKeepsTheOldContent();
     void unwritablePlaceIsNamedWithTheCause();
     void appendFileRefusesAnExistingFile();
-    void fullDiskTakesTheTornPieceBack();
+    void fullDiskRollsBackAPartialAppend();
     void aLockedFolderIsRefusedAndTheOwnerNamed();
     void aLockEndsWithItsProcessHoweverThatEnds();
     void programsThatAreStartedDoNotInheritALock();
     void lowerPriorityTouchesOnlyTheCallingThread();
     void threadTimeCountsOnlyItsOwnThread();
-    void machineNameTellsTheCores();
+    void cpuDescriptionIncludesTheCoreCount();
 
 private:
     std::string path(const char* name) const { return m_folder.filePath(QString::fromLatin1(name)).toStdString(); }
@@ -90,7 +90,7 @@ void TestPlatform::appendFileRefusesAnExistingFile()
     QCOMPARE(content(QString::fromStdString(path("there"))), QByteArray("precious"));
 }
 
-void TestPlatform::fullDiskTakesTheTornPieceBack()
+void TestPlatform::fullDiskRollsBackAPartialAppend()
 {
     auto file = platform::AppendFile::create(path("rows.csv"));
     QVERIFY(file);
@@ -186,7 +186,7 @@ void TestPlatform::threadTimeCountsOnlyItsOwnThread()
     QVERIFY(platform::threadCpuSeconds() - start < 0.05);
 }
 
-void TestPlatform::machineNameTellsTheCores()
+void TestPlatform::cpuDescriptionIncludesTheCoreCount()
 {
     const int cores = platform::coreCount();
     QVERIFY(cores >= 1);

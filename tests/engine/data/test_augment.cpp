@@ -30,7 +30,7 @@ LabeledSamples someImages(const ImageShape& shape, int count)
 /// One color plane as rows. The reference implementation applies each augmentation as a separate step.
 using Plane = std::vector<std::vector<int>>;
 
-Plane moved(const Plane& from, const Augmentation& look, int height, int width)
+Plane moved(const Plane& from, const Augmentation& augmentation, int height, int width)
 {
     const auto at = [&](int y, int x) {
         const auto row = std::size_t(std::clamp(y, 0, int(from.size()) - 1));
@@ -39,8 +39,8 @@ Plane moved(const Plane& from, const Augmentation& look, int height, int width)
     Plane window(std::size_t(height), std::vector<int>(std::size_t(width), 0));
     for (int y = 0; y < height; ++y) {
         for (int x = 0; x < width; ++x) {
-            window[std::size_t(y)][std::size_t(x)] =
-                at(look.crop.top + y - look.shiftDown, look.crop.left + x - look.shiftRight);
+            window[std::size_t(y)][std::size_t(x)] = at(augmentation.crop.top + y - augmentation.shiftDown,
+                                                        augmentation.crop.left + x - augmentation.shiftRight);
         }
     }
     return window;
@@ -57,30 +57,30 @@ Plane turnedClockwise(const Plane& from)
     return turned;
 }
 
-int changedLevel(int value, const Augmentation& look)
+int changedLevel(int value, const Augmentation& augmentation)
 {
-    const double level = (value - 127.5) * look.contrast + 127.5 + look.brightness * 255.0;
+    const double level = (value - 127.5) * augmentation.contrast + 127.5 + augmentation.brightness * 255.0;
     return int(std::floor(std::min(255.0, std::max(0.0, level)) + 0.5));
 }
 
 /// Applies an augmentation to a plane, step by step.
-Plane seen(Plane plane, const Augmentation& look, const ImageShape& window)
+Plane augmentedPlane(Plane plane, const Augmentation& augmentation, const ImageShape& window)
 {
-    plane = moved(plane, look, window.height, window.width);
-    if (look.crop.mirrored) {
+    plane = moved(plane, augmentation, window.height, window.width);
+    if (augmentation.crop.mirrored) {
         for (std::vector<int>& row : plane) {
             std::reverse(row.begin(), row.end());
         }
     }
-    if (look.flipVertical) {
+    if (augmentation.flipVertical) {
         std::reverse(plane.begin(), plane.end());
     }
-    for (int turn = 0; turn < look.quarterTurns; ++turn) {
+    for (int turn = 0; turn < augmentation.quarterTurns; ++turn) {
         plane = turnedClockwise(plane);
     }
     for (std::vector<int>& row : plane) {
         for (int& value : row) {
-            value = changedLevel(value, look);
+            value = changedLevel(value, augmentation);
         }
     }
     return plane;
@@ -110,9 +110,9 @@ AugmentSpec everything()
 std::vector<Augmentation> drawn(const AugmentSpec& augment, std::uint64_t seed = 1, std::uint32_t worker = 2,
                                 std::uint64_t step = 3, std::size_t count = 64)
 {
-    std::vector<Augmentation> looks(count);
-    data::drawAugmentations(augment, {1, 10, 11}, {1, 8, 8}, seed, worker, step, looks);
-    return looks;
+    std::vector<Augmentation> augmentations(count);
+    data::drawAugmentations(augment, {1, 10, 11}, {1, 8, 8}, seed, worker, step, augmentations);
+    return augmentations;
 }
 
 }  // namespace
@@ -122,36 +122,36 @@ class TestAugment : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyLookIsThatOfPlainSteps();
-    void aPlainLookIsWhatGatherCopies();
-    void viewsStayThoseWithoutOtherSettings();
+    void augmentationsMatchTheReference();
+    void cropOnlyAugmentationMatchesGather();
+    void cropsDoNotDependOnOtherSettings();
     void noSettingChangesWhatAnotherDraws();
     void drawsDependOnSeedWorkerAndStepOnly();
     void drawsCoverTheirRangesEvenly();
     void previewsAreWhatTrainingSees();
-    void whatDoesNotFitIsRefusedInASentence_data();
-    void whatDoesNotFitIsRefusedInASentence();
+    void invalidSettingsAreRejected_data();
+    void invalidSettingsAreRejected();
 };
 
-void TestAugment::everyLookIsThatOfPlainSteps()
+void TestAugment::augmentationsMatchTheReference()
 {
     const ImageShape shape{2, 10, 11};
     const ImageShape window{2, 8, 8};
     const LabeledSamples images = someImages(shape, 5);
     const data::Standardization scaling{{10.0F, 120.5F}, {3.0F, 50.0F}};
-    const std::vector<Augmentation> looks = drawn(everything(), 7, 0, 0, 200);
+    const std::vector<Augmentation> augmentations = drawn(everything(), 7, 0, 0, 200);
     std::vector<std::uint32_t> indices;
-    for (std::size_t i = 0; i < looks.size(); ++i) {
+    for (std::size_t i = 0; i < augmentations.size(); ++i) {
         indices.push_back(std::uint32_t(i % 5));
     }
-    std::vector<float> out(looks.size() * window.size() + 1, -77.0F);
+    std::vector<float> out(augmentations.size() * window.size() + 1, -77.0F);
     data::Augmenter augmenter(shape, window);
-    augmenter(images, indices, looks, scaling, std::span(out).first(out.size() - 1));
+    augmenter(images, indices, augmentations, scaling, std::span(out).first(out.size() - 1));
     const float* got = out.data();
-    for (std::size_t i = 0; i < looks.size(); ++i) {
+    for (std::size_t i = 0; i < augmentations.size(); ++i) {
         for (std::size_t channel = 0; channel < 2; ++channel) {
             const std::uint8_t* pixels = images.pixels.data() + indices[i] * shape.size() + channel * 110;
-            for (const std::vector<int>& row : seen(planeOf(pixels, shape), looks[i], window)) {
+            for (const std::vector<int>& row : augmentedPlane(planeOf(pixels, shape), augmentations[i], window)) {
                 for (const int value : row) {
                     QCOMPARE(*got++, (float(value) - scaling.mean[channel]) / scaling.deviation[channel]);
                 }
@@ -161,7 +161,7 @@ void TestAugment::everyLookIsThatOfPlainSteps()
     QCOMPARE(out.back(), -77.0F);
 }
 
-void TestAugment::aPlainLookIsWhatGatherCopies()
+void TestAugment::cropOnlyAugmentationMatchesGather()
 {
     const ImageShape shape{3, 9, 13};
     const ImageShape window{3, 6, 11};
@@ -169,27 +169,27 @@ void TestAugment::aPlainLookIsWhatGatherCopies()
     const data::Standardization scaling{{10.0F, 120.5F, 99.0F}, {3.0F, 50.0F, 7.0F}};
     const std::vector<std::uint32_t> indices{3, 0, 1};
     const std::vector<data::ImageCrop> views{{0, 0, false}, {3, 2, true}, {1, 1, false}};
-    std::vector<Augmentation> looks(3);
-    std::transform(views.begin(), views.end(), looks.begin(), [](const data::ImageCrop& view) {
-        Augmentation look;
-        look.crop = view;
-        return look;
+    std::vector<Augmentation> augmentations(3);
+    std::transform(views.begin(), views.end(), augmentations.begin(), [](const data::ImageCrop& view) {
+        Augmentation augmentation;
+        augmentation.crop = view;
+        return augmentation;
     });
     std::vector<float> gathered(3 * window.size());
     std::vector<float> augmented(3 * window.size());
     data::BatchGatherer(shape, window, scaling)(images, indices, views, gathered);
-    data::Augmenter(shape, window)(images, indices, looks, scaling, augmented);
+    data::Augmenter(shape, window)(images, indices, augmentations, scaling, augmented);
     QVERIFY(gathered == augmented);
 }
 
-void TestAugment::viewsStayThoseWithoutOtherSettings()
+void TestAugment::cropsDoNotDependOnOtherSettings()
 {
     // Enabling another augmentation does not change the crops and flips that are drawn.
     std::vector<data::ImageCrop> views(64);
     data::drawCrops({1, 10, 11}, {1, 8, 8}, true, 1, 2, 3, views);
-    const std::vector<Augmentation> looks = drawn(everything());
+    const std::vector<Augmentation> augmentations = drawn(everything());
     for (std::size_t i = 0; i < views.size(); ++i) {
-        QCOMPARE(looks[i].crop, views[i]);
+        QCOMPARE(augmentations[i].crop, views[i]);
     }
 }
 
@@ -227,25 +227,25 @@ void TestAugment::drawsDependOnSeedWorkerAndStepOnly()
 void TestAugment::drawsCoverTheirRangesEvenly()
 {
     constexpr int kDraws = 20000;
-    const std::vector<Augmentation> looks = drawn(everything(), 5, 0, 0, kDraws);
+    const std::vector<Augmentation> augmentations = drawn(everything(), 5, 0, 0, kDraws);
     std::map<int, int> turns;
     std::map<std::pair<int, int>, int> shifts;
     double upsideDown = 0.0;
     double contrast = 0.0;
     double squares = 0.0;
     std::set<bool> signs;
-    for (const Augmentation& look : looks) {
-        ++turns[look.quarterTurns];
-        ++shifts[{look.shiftDown, look.shiftRight}];
-        upsideDown += look.flipVertical ? 1.0 : 0.0;
-        contrast += look.contrast;
-        squares += look.brightness * look.brightness;
-        signs.insert(look.brightness > 0.0);
-        QVERIFY(look.contrast >= 0.5);
-        QVERIFY(look.contrast <= 1.5);
-        QVERIFY(std::abs(look.brightness) <= 0.3);
-        QVERIFY(std::abs(look.shiftDown) <= 3);
-        QVERIFY(std::abs(look.shiftRight) <= 3);
+    for (const Augmentation& augmentation : augmentations) {
+        ++turns[augmentation.quarterTurns];
+        ++shifts[{augmentation.shiftDown, augmentation.shiftRight}];
+        upsideDown += augmentation.flipVertical ? 1.0 : 0.0;
+        contrast += augmentation.contrast;
+        squares += augmentation.brightness * augmentation.brightness;
+        signs.insert(augmentation.brightness > 0.0);
+        QVERIFY(augmentation.contrast >= 0.5);
+        QVERIFY(augmentation.contrast <= 1.5);
+        QVERIFY(std::abs(augmentation.brightness) <= 0.3);
+        QVERIFY(std::abs(augmentation.shiftDown) <= 3);
+        QVERIFY(std::abs(augmentation.shiftRight) <= 3);
     }
     const auto isEven = [](const auto& counts, std::size_t cells) {
         const double expected = double(kDraws) / double(cells);
@@ -269,9 +269,9 @@ void TestAugment::previewsAreWhatTrainingSees()
     QVERIFY(previews);
     QCOMPARE(previews->count(), std::size_t(12));
     QCOMPARE(previews->shape, (ImageShape{1, 8, 8}));
-    const std::vector<Augmentation> looks = drawn(everything(), 1, 0, 0, 12);
+    const std::vector<Augmentation> augmentations = drawn(everything(), 1, 0, 0, 12);
     std::vector<float> trained(12 * 64);
-    data::Augmenter(shape, previews->shape)(images, std::vector<std::uint32_t>(12, 0), looks, {{0.0F}, {1.0F}},
+    data::Augmenter(shape, previews->shape)(images, std::vector<std::uint32_t>(12, 0), augmentations, {{0.0F}, {1.0F}},
                                             trained);
     QVERIFY(std::equal(trained.begin(), trained.end(), previews->pixels.begin()));
     QVERIFY(augmentedPreviews(everything(), images.pixels, shape, 12, 2)->pixels != previews->pixels);
@@ -280,33 +280,34 @@ void TestAugment::previewsAreWhatTrainingSees()
     QVERIFY(std::equal(images.pixels.begin(), images.pixels.end(), plain->pixels.begin() + 110));
 }
 
-void TestAugment::whatDoesNotFitIsRefusedInASentence_data()
+void TestAugment::invalidSettingsAreRejected_data()
 {
     QTest::addColumn<int>("crop");
     QTest::addColumn<bool>("turns");
     QTest::addColumn<int>("shift");
-    QTest::addColumn<QString>("said");
+    QTest::addColumn<QString>("expectedError");
     QTest::newRow("square") << 0 << true << 0 << "pictures of 11 × 10 pixels are not square";
     QTest::newRow("squares cut out of it") << 8 << true << 4 << "";
     QTest::newRow("shift") << 0 << false << 6 << "training.augment.shift: 6 would leave little";
     QTest::newRow("crop") << 11 << false << 0 << "training.augment.crop: 11 is not possible";
 }
 
-void TestAugment::whatDoesNotFitIsRefusedInASentence()
+void TestAugment::invalidSettingsAreRejected()
 {
     QFETCH(int, crop);
     QFETCH(bool, turns);
     QFETCH(int, shift);
-    QFETCH(QString, said);
+    QFETCH(QString, expectedError);
     const ImageShape shape{1, 10, 11};
     AugmentSpec augment;
     augment.crop = crop;
     augment.quarterTurns = turns;
     augment.shift = shift;
     const auto previews = augmentedPreviews(augment, someImages(shape, 1).pixels, shape, 1);
-    QCOMPARE(bool(previews), said.isEmpty());
+    QCOMPARE(bool(previews), expectedError.isEmpty());
     if (!previews) {
-        QVERIFY2(previews.error().str().find(said.toStdString()) != std::string::npos, previews.error().str().c_str());
+        QVERIFY2(previews.error().str().find(expectedError.toStdString()) != std::string::npos,
+                 previews.error().str().c_str());
     }
     QVERIFY(!augmentedPreviews({}, std::vector<std::uint8_t>(3), shape, 1));
 }

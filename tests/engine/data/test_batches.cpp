@@ -71,8 +71,8 @@ private Q_SLOTS:
     void gatherCutsAndMirrorsLikeTheNaiveLoop();
     void gatherTakesTheCenterForTesting_data();
     void gatherTakesTheCenterForTesting();
-    void viewsAreSpreadEvenly();
-    void viewsDependOnSeedWorkerAndStepOnly();
+    void cropsAreUniformlyDistributed();
+    void cropsDependOnSeedWorkerAndStepOnly();
 };
 
 void TestBatches::noiseChangesExactlyTheShareAskedForToOtherClasses()
@@ -113,13 +113,13 @@ void TestBatches::singleWorkersHaveNoiseOfTheirOwn()
     scenario.workers.count = 4;
     scenario.dataset.labelNoise = 0.1;
     scenario.dataset.labelNoiseByWorker = {{1, 0.5}, {2, 0.0}};
-    const auto told = data::trainingLabels(scenario, dataset);
-    QVERIFY(told);
+    const auto assignedLabels = data::trainingLabels(scenario, dataset);
+    QVERIFY(assignedLabels);
     const auto parts = *data::partition(scenario, dataset, 4);
     const std::vector<double> shares{0.1, 0.5, 0.0, 0.1};
     for (std::size_t worker = 0; worker < 4; ++worker) {
         const auto wrong = std::count_if(parts[worker].begin(), parts[worker].end(), [&](std::uint32_t image) {
-            return (*told)[image] != dataset.train.labels[image];
+            return (*assignedLabels)[image] != dataset.train.labels[image];
         });
         QCOMPARE(double(wrong), std::round(shares[worker] * double(parts[worker].size())));
     }
@@ -251,7 +251,7 @@ void TestBatches::everyPassIsAPermutationOfThePart()
         std::sort(drawn.begin(), drawn.end());
         QVERIFY(drawn == part);
     }
-    QVERIFY(arrangements.size() > 45);  // of 5040: really shuffled each pass
+    QVERIFY(arrangements.size() > 45);  // Each pass draws one of 5040 orders.
     QCOMPARE(order.drawn(), std::uint64_t(350));
 }
 
@@ -369,7 +369,7 @@ void TestBatches::gatherTakesTheCenterForTesting()
     QVERIFY(center == placed);
 }
 
-void TestBatches::viewsAreSpreadEvenly()
+void TestBatches::cropsAreUniformlyDistributed()
 {
     // 25 places of a 28-window in 32 pixels, each mirrored or not: 50 cells, 1000 expected in each.
     constexpr int kDraws = 50000;
@@ -395,7 +395,7 @@ void TestBatches::viewsAreSpreadEvenly()
     QVERIFY2(chiSquare < 85.4, qPrintable(QString::number(chiSquare)));
 }
 
-void TestBatches::viewsDependOnSeedWorkerAndStepOnly()
+void TestBatches::cropsDependOnSeedWorkerAndStepOnly()
 {
     const auto drawn = [](std::uint64_t seed, std::uint32_t worker, std::uint64_t step, bool flip = true) {
         std::vector<data::ImageCrop> views(64);

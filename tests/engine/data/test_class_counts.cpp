@@ -12,12 +12,12 @@ using namespace gossip;
 class TestClassCounts : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void countsAreThoseOfTheDivisionThatARunUses();
+    void countsMatchThePartitionOfARun();
     void pooledDataAreAllWithOneWorker();
-    void aDivisionThatCannotBeIsRefused();
+    void anImpossiblePartitionIsRejected();
 };
 
-void TestClassCounts::countsAreThoseOfTheDivisionThatARunUses()
+void TestClassCounts::countsMatchThePartitionOfARun()
 {
     std::vector<std::uint16_t> labels(1000);
     for (std::size_t i = 0; i < labels.size(); ++i) {
@@ -46,7 +46,7 @@ void TestClassCounts::pooledDataAreAllWithOneWorker()
     scenario.protocol = {"pooled", {}, {}};
     scenario.dataset.partition.kind = PartitionKind::labels;
     const std::vector<std::uint16_t> labels{0, 1, 2, 2};
-    for (const int workers : {8, 1}) {  // as it is written, and as a run's folder is read
+    for (const int workers : {8, 1}) {  // A scenario has 8; a loaded run has 1.
         scenario.workers.count = workers;
         QCOMPARE(effectiveWorkerCount(scenario), 1);
         const auto counts = classCounts(scenario, labels, 3);
@@ -55,7 +55,7 @@ void TestClassCounts::pooledDataAreAllWithOneWorker()
     }
 }
 
-void TestClassCounts::aDivisionThatCannotBeIsRefused()
+void TestClassCounts::anImpossiblePartitionIsRejected()
 {
     Scenario scenario;  // eight workers
     const std::vector<std::uint16_t> labels{0, 1, 2};

@@ -137,14 +137,14 @@ private Q_SLOTS:
     void quantityFollowsThePowerLaw();
     void groupsHoldOnlyTheirClassesAndShareThemEqually();
     void aClassOfTwoGroupsIsDividedAmongBoth();
-    void aClassOfNoGroupIsUsedByNobody();
+    void aClassOfNoSiteIsUnused();
     void everySiteKeepsItsOwnSamplesAndSharesThemEvenly();
-    void sitesThatDoNotFitTheDataAreSentences();
+    void sitesThatDoNotFitTheDataAreRejected();
     void classesGivenByHandGoToTheirHoldersAndTheOthersStay_data() { everyImageIsInExactlyOnePart_data(); }
     void classesGivenByHandGoToTheirHoldersAndTheOthersStay();
-    void whatNobodyHoldsIsTold();
+    void unusedClassesAreReported();
     void pooledDataAreOnePart();
-    void impossibleDivisionsAreSentences();
+    void impossiblePartitionsAreRejected();
 };
 
 void TestPartition::everyImageIsInExactlyOnePart_data()
@@ -363,7 +363,7 @@ void TestPartition::aClassOfTwoGroupsIsDividedAmongBoth()
     QCOMPARE(counts, std::set<std::size_t>{5});  // 40 images of class 0 among all eight
 }
 
-void TestPartition::aClassOfNoGroupIsUsedByNobody()
+void TestPartition::aClassOfNoSiteIsUnused()
 {
     const auto labels = unevenLabels();
     Scenario scenario = twoSites(1);
@@ -404,7 +404,7 @@ void TestPartition::everySiteKeepsItsOwnSamplesAndSharesThemEvenly()
     }
 }
 
-void TestPartition::sitesThatDoNotFitTheDataAreSentences()
+void TestPartition::sitesThatDoNotFitTheDataAreRejected()
 {
     const Dataset dataset = threeOrigins(unevenLabels());
     const auto failure = [](const Scenario& scenario, const Dataset& data) {
@@ -446,23 +446,23 @@ void TestPartition::classesGivenByHandGoToTheirHoldersAndTheOthersStay()
     QVERIFY(data::partition(scenario, dataset, 8).error().str().find("class 10 does not exist") != std::string::npos);
 }
 
-void TestPartition::whatNobodyHoldsIsTold()
+void TestPartition::unusedClassesAreReported()
 {
     const auto labels = unevenLabels();
     std::vector<std::string> names(kClasses, "class");
     names[9] = "cat";
     Scenario scenario = twoSites(1);
-    const auto told = [&] {
+    const auto warningText = [&] {
         const auto unused = unusedClassesWarning(*gossip::classCounts(scenario, labels, kClasses), labels, names);
         return unused ? QString::fromStdString(unused->str()) : QString();
     };
-    QCOMPARE(told(), QString());
+    QCOMPARE(warningText(), QString());
     scenario.dataset.partition.classes[1].second = {5, 6, 7, 8};
-    QCOMPARE(told(), QStringLiteral("Nobody holds \"cat\": %1 of %2 training pictures are not used.")
-                         .arg(std::count(labels.begin(), labels.end(), 9))
-                         .arg(labels.size()));
+    QCOMPARE(warningText(), QStringLiteral("Nobody holds \"cat\": %1 of %2 training pictures are not used.")
+                                .arg(std::count(labels.begin(), labels.end(), 9))
+                                .arg(labels.size()));
     scenario.dataset.partition.holders = {{9, {0}}};
-    QCOMPARE(told(), QString());
+    QCOMPARE(warningText(), QString());
 }
 
 void TestPartition::pooledDataAreOnePart()
@@ -476,7 +476,7 @@ void TestPartition::pooledDataAreOnePart()
     QCOMPARE(parts->front().size(), labels.size());
 }
 
-void TestPartition::impossibleDivisionsAreSentences()
+void TestPartition::impossiblePartitionsAreRejected()
 {
     const auto labels = unevenLabels();
     const auto failure = [&](const Scenario& scenario, int workers) {

@@ -13,18 +13,18 @@ using namespace gossip;
 using namespace gossip::datasets;
 
 /// Property tests of the split into training and test samples, on random datasets.
-class TestSplit : public QObject {
+class TestPartitionProperties : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void splitsHoldForRandomSets_data();
     void splitsHoldForRandomSets();
     void aSplitFollowsNamesAndSeedOnly();
-    void whatIsAddedLaterMovesFew();
-    void patternsFindLotsOrSayWhatIsWrong();
+    void addingSamplesReassignsFewOthers();
+    void patternsFindLotsOrReportAnError();
 };
 
-void TestSplit::splitsHoldForRandomSets_data()
+void TestPartitionProperties::splitsHoldForRandomSets_data()
 {
     QTest::addColumn<int>("seed");
     for (int seed = 0; seed < 200; ++seed) {
@@ -34,7 +34,7 @@ void TestSplit::splitsHoldForRandomSets_data()
 
 /// For any mix of duplicates, lots and predefined splits, no duplicate or lot is in two splits, and only duplicates of
 /// a sample in another split are excluded.
-void TestSplit::splitsHoldForRandomSets()
+void TestPartitionProperties::splitsHoldForRandomSets()
 {
     QFETCH(int, seed);
     std::mt19937 random{std::uint32_t(seed)};
@@ -85,7 +85,7 @@ void TestSplit::splitsHoldForRandomSets()
     }
 }
 
-void TestSplit::aSplitFollowsNamesAndSeedOnly()
+void TestPartitionProperties::aSplitFollowsNamesAndSeedOnly()
 {
     std::vector<std::string> names;
     for (int i = 0; i < 400; ++i) {
@@ -120,7 +120,7 @@ void TestSplit::aSplitFollowsNamesAndSeedOnly()
     QCOMPARE(other.size(), first.size());
 }
 
-void TestSplit::whatIsAddedLaterMovesFew()
+void TestPartitionProperties::addingSamplesReassignsFewOthers()
 {
     std::vector<std::string> names;
     for (int i = 0; i < 1000; ++i) {
@@ -149,7 +149,7 @@ void TestSplit::whatIsAddedLaterMovesFew()
     }
 }
 
-void TestSplit::patternsFindLotsOrSayWhatIsWrong()
+void TestPartitionProperties::patternsFindLotsOrReportAnError()
 {
     const std::vector<std::string> names{"ok/lot7_01.png", "ok/lot7_02.png", "ng/x.png"};
     const auto groups = groupsByPattern(names, "(lot[0-9]+)_");
@@ -165,5 +165,5 @@ void TestSplit::patternsFindLotsOrSayWhatIsWrong()
     QVERIFY(groupsByPattern(std::vector<std::string>{std::string(5000, 'a') + "b"}, "^((?:a+)+)$"));
 }
 
-QTEST_GUILESS_MAIN(TestSplit)
+QTEST_GUILESS_MAIN(TestPartitionProperties)
 #include "test_partition_properties.moc"

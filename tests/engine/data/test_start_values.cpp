@@ -35,8 +35,8 @@ class TestStartValues : public QObject {
 private Q_SLOTS:
     void patternsAreWhatTheirNamesSay();
     void numbersByHandAreTaken();
-    void workersHoldWhatIsSaid();
-    void atRandomIsAsItAlwaysWas();
+    void workersHoldTheirStartValues();
+    void randomStartValuesComeFromTheInitStream();
     void numbersFollowTheNumberOfWorkers();
     void aPatternTakesThePlaceOfNumbersByHand();
 };
@@ -57,21 +57,21 @@ void TestStartValues::numbersByHandAreTaken()
     QCOMPARE(startValues(*parseScenario(toJson(scenario))), startValues(scenario));
 }
 
-void TestStartValues::workersHoldWhatIsSaid()
+void TestStartValues::workersHoldTheirStartValues()
 {
     for (const char* start : {R"("random")", R"("camps")", "[1, 2, 3, 4, 5]"}) {
         const SerialRig rig(starting(start));
-        const Values said = startValues(rig.scenario);
+        const Values expectedValues = startValues(rig.scenario);
         FlatArray x;
         for (int worker = 0; worker < 5; ++worker) {
             rig.cluster.copyParameters(worker, x);
-            QCOMPARE(double(x.front()), said[std::size_t(worker)]);
+            QCOMPARE(double(x.front()), expectedValues[std::size_t(worker)]);
             QCOMPARE(x.back() == x.front(), rig.scenario.start != StartPattern::random || start[0] == '[');
         }
     }
 }
 
-void TestStartValues::atRandomIsAsItAlwaysWas()
+void TestStartValues::randomStartValuesComeFromTheInitStream()
 {
     const SerialRig rig(starting(R"("random")"));
     FlatArray x;

@@ -84,7 +84,7 @@ struct Insider {
         return QTest::qWaitFor(
             [&] {
                 for (const Mesh::ReceivedMessage& arrival : mesh->receive(0.0)) {
-                    heard += arrival.message.header + (arrival.message.body ? *arrival.message.body : "");
+                    receivedBytes += arrival.message.header + (arrival.message.body ? *arrival.message.body : "");
                     const Envelope head = *decodeEnvelope(arrival.message.header);
                     newest[head.payload.index()] = arrival.message;
                     run = head.run;
@@ -93,35 +93,35 @@ struct Insider {
             },
             kWaitMs);
     }
-    void send(const WireMessage& letter)
+    void send(const WireMessage& wireMessage)
     {
         for (const auto& [process, contact] : mesh->connectedPeers()) {
-            mesh->send(process, Lane::control, letter);
+            mesh->send(process, Lane::control, wireMessage);
         }
     }
-    void say(const Payload& text) { send({encodeEnvelope({run, text})}); }
+    void sendPayload(const Payload& text) { send({encodeEnvelope({run, text})}); }
     [[nodiscard]] bool has(const Payload& kind) const { return newest.contains(kind.index()); }
     /// Returns a status report from the node that hosts workers 2 and 3.
     static StatusReport report()
     {
-        StatusReport told;
-        told.stampS = steadyS();
-        told.steps.resize(4);
-        told.nodes.emplace_back().node = 2;
-        told.nodes.emplace_back().node = 3;
-        return told;
+        StatusReport statusReport;
+        statusReport.stampS = steadyS();
+        statusReport.steps.resize(4);
+        statusReport.nodes.emplace_back().node = 2;
+        statusReport.nodes.emplace_back().node = 3;
+        return statusReport;
     }
 
     std::unique_ptr<Mesh> mesh;
     std::uint64_t run = 0;
-    std::string heard;
+    std::string receivedBytes;
     std::map<std::size_t, WireMessage> newest;
 };
 
 /// Damages a message and repairs its checksum.
 std::string mutated(std::string bytes, RandomStream& random)
 {
-    constexpr std::uint32_t kKept = 28;  // format and run
+    constexpr std::uint32_t kKept = 28;  // The format header and the run ID stay intact.
     bytes.resize(bytes.size() - 4);
     do {
         bytes[kKept + random.below(std::uint32_t(bytes.size()) - kKept)] =
@@ -134,10 +134,10 @@ std::string mutated(std::string bytes, RandomStream& random)
 }  // namespace
 
 /// Tests membership, the state that nodes agree on, and NodeAgent on real sockets. test_pcs.py tests whole processes.
-class TestStation : public QObject {
+class TestNodeAgent : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void keysAreTheirUsersAloneAndNeverWrittenOver()
+    void keyFilesArePrivateAndNeverOverwritten()
     {
         using std::filesystem::perms;
         const Site site;
@@ -170,7 +170,7 @@ private Q_SLOTS:
         }
     }
 
-    void whoIsRevokedOrExpiredIsNotAdmitted()
+    void revokedOrExpiredMembersAreNotAdmitted()
     {
         const Site site;
         QVERIFY(revokeMember(site.net, "A"));
@@ -183,7 +183,7 @@ private Q_SLOTS:
         }
     }
 
-    void aScenarioIsRefusedWithTheKeyThatCannotBe()
+    void aRefusedScenarioNamesTheInvalidKey()
     {
         for (const std::string setting :
              {"network.latency_ms=5", "workers.count=200", "nodes.silent_s=40",
@@ -233,32 +233,32 @@ private Q_SLOTS:
         }
     }
 
-    void anOrderWaitsForTheOneBeforeIt()
+    void aLogEntryWaitsForItsPredecessor()
     {
-        const RunManifest charter{1, toJson(*makeDistributedScenario(endless(), {"A"}))};
-        const auto giver = *CommandLog::create(1, charter);
-        const auto cutOff = *CommandLog::create(1, charter);
-        QVERIFY(giver->issue(1.0, FlowCommand::pause));
-        QVERIFY(giver->issue(1.0, FlowCommand::resume));
+        const RunManifest runManifest{1, toJson(*makeDistributedScenario(endless(), {"A"}))};
+        const auto issuingLog = *CommandLog::create(1, runManifest);
+        const auto cutOff = *CommandLog::create(1, runManifest);
+        QVERIFY(issuingLog->issue(1.0, FlowCommand::pause));
+        QVERIFY(issuingLog->issue(1.0, FlowCommand::resume));
         for (const std::size_t comes : {1, 0, 1}) {
-            QVERIFY(cutOff->add(giver->entries()[comes]));
+            QVERIFY(cutOff->add(issuingLog->entries()[comes]));
         }
-        QCOMPARE(cutOff->entries().back().id, giver->entries().back().id);
+        QCOMPARE(cutOff->entries().back().id, issuingLog->entries().back().id);
     }
 
-    void onlyAControllersCharterBeginsARun()
+    void onlyAControllersManifestStartsARun()
     {
         const Site site;
         QVERIFY(inviteMember(site.net, {"C", {.controller = false}}, site.file("C")));
         const NodeThread a(site.file("A"), {});
         Insider worker(site.file("C"), a, 0);
         const auto passOn = [&](const Signer& signer) {
-            RunManifest charter{1, toJson(*makeDistributedScenario(endless(), {"A"})), false, {}, {{"C", 1}}};
-            charter.signature = signer.sign(encodeEnvelope({7, charter}));
-            worker.send({encodeEnvelope({7, charter})});
+            RunManifest runManifest{1, toJson(*makeDistributedScenario(endless(), {"A"})), false, {}, {{"C", 1}}};
+            runManifest.signature = signer.sign(encodeEnvelope({7, runManifest}));
+            worker.send({encodeEnvelope({7, runManifest})});
         };
         QVERIFY(
-            worker.until([&] { return passOn(worker.mesh->signer()), a.figures().refused.contains("not-allowed"); }));
+            worker.until([&] { return passOn(worker.mesh->signer()), a.pcMetrics().refused.contains("not-allowed"); }));
         QVERIFY(!a.station->status().run);
         passOn(Signer(MemberFile::read(site.file("B"))->secret));
         QVERIFY(worker.until([&] { return a.station->status().run.has_value(); }));
@@ -374,7 +374,7 @@ private Q_SLOTS:
         for (const auto& cutAndHeld : {std::pair(5U, 0.5), {6U, 0.625}}) {
             SnapshotReply last;
             QVERIFY(b.until([&] {
-                b.say(SnapshotRequest{cutAndHeld.first, false, cutAndHeld.first});
+                b.sendPayload(SnapshotRequest{cutAndHeld.first, false, cutAndHeld.first});
                 last = b.has(SnapshotReply())
                            ? std::get<SnapshotReply>(
                                  decodeEnvelope(b.newest[Payload(SnapshotReply()).index()].header)->payload)
@@ -471,45 +471,45 @@ private Q_SLOTS:
             QVERIFY(insider.until([&] {
                 for (const Payload& text :
                      {Payload(Heartbeat()), Payload(Insider::report()), Payload(SnapshotRequest{randomId(), !port})}) {
-                    insider.say(text);
+                    insider.sendPayload(text);
                 }
                 return insider.has(RunManifest()) && insider.has(StatusReport()) && insider.has(SnapshotReply()) &&
                        (!port || insider.has(ChannelMessage()));
             }));
-            QVERIFY(insider.heard.find("schema_version") != std::string::npos);
-            QCOMPARE(insider.heard.find("secret"), std::string::npos);
+            QVERIFY(insider.receivedBytes.find("schema_version") != std::string::npos);
+            QCOMPARE(insider.receivedBytes.find("secret"), std::string::npos);
             for (auto pixel = data->train.pixels.begin(); pixel != data->train.pixels.end(); pixel += 8) {
-                QCOMPARE(insider.heard.find(std::string(pixel, pixel + 8)), std::string::npos);
+                QCOMPARE(insider.receivedBytes.find(std::string(pixel, pixel + 8)), std::string::npos);
             }
         }
     }
 
-    void aMemberIsHeldToItsRoleAndToTheForms()
+    void aMemberIsHeldToItsRoleAndTheWireFormat()
     {
         const Site site;
         const NodeThread a(site.file("A"), {});
         QVERIFY(site.owner({a.address})->start(endless({"nodes.evaluation=local"}), kAlways));
-        QTRY_VERIFY_WITH_TIMEOUT(a.figures().state == PcState::running, kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(a.pcMetrics().state == PcState::running, kWaitMs);
         QVERIFY(inviteMember(site.net, {"guest", {.worker = false, .controller = false}}, site.file("guest")));
         Insider guest(site.file("guest"), a);
         QVERIFY(guest.until([&] { return guest.run != 0 && !guest.mesh->connectedPeers().empty(); }));
-        guest.say(LogEntries{{1, 0.0, FlowCommand::stop}});
-        guest.say(RunManifest());
-        guest.say(SnapshotRequest{1, true});
-        guest.say(Push());
+        guest.sendPayload(LogEntries{{1, 0.0, FlowCommand::stop}});
+        guest.sendPayload(RunManifest());
+        guest.sendPayload(SnapshotRequest{1, true});
+        guest.sendPayload(Push());
         guest.send({"rubbish"});
         guest.send({encodeEnvelope({guest.run + 1, Push()})});
         guest.send({"", std::make_shared<const std::string>(1 << 20, 'x')});
         const std::string expected = "malformed 1, not-allowed 4, other-scenario 1, oversized 1";
-        QVERIFY2(guest.until([&] { return formatRejections(a.figures()).starts_with(expected); }),
-                 formatRejections(a.figures()).c_str());
-        QVERIFY(a.figures().state == PcState::running);
+        QVERIFY2(guest.until([&] { return formatRejections(a.pcMetrics()).starts_with(expected); }),
+                 formatRejections(a.pcMetrics()).c_str());
+        QVERIFY(a.pcMetrics().state == PcState::running);
         QVERIFY(!guest.has(SnapshotReply()));
     }
 
     /// A node that hosts workers is trusted, so its damaged messages may end the run. They must not crash a node or an
     /// observer.
-    void mutatedLettersBreakNobody()
+    void mutatedMessagesCrashNoNode()
     {
         for (int seed = 1; seed <= seeds(4); ++seed) {
             const Site site;
@@ -545,7 +545,7 @@ private Q_SLOTS:
                 }
                 return ++rounds > 100;
             }));
-            QVERIFY(rogue.until([&] { return a.figures().refused["malformed"] > 100; }));
+            QVERIFY(rogue.until([&] { return a.pcMetrics().refused["malformed"] > 100; }));
             rogue.mesh.reset();
             run->requestStop();
             QVERIFY(run->wait().outcome != RunState::failed);
@@ -553,5 +553,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestStation)
+QTEST_GUILESS_MAIN(TestNodeAgent)
 #include "test_node_agent.moc"

@@ -38,13 +38,13 @@ std::string whatIsWrong(const Result<SweepPlan>& plan)
 }  // namespace
 
 /// Fuzzes the sweep parser: a damaged specification is rejected or survives a round trip.
-class FuzzSweep : public QObject {
+class TestFuzzSweep : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void damagedSpecificationsAreRefusedOrReadBack();
 };
 
-void FuzzSweep::damagedSpecificationsAreRefusedOrReadBack()
+void TestFuzzSweep::damagedSpecificationsAreRefusedOrReadBack()
 {
     bool isGiven = false;
     const int wanted = qEnvironmentVariableIntValue("GOSSIP_FUZZ_ROUNDS", &isGiven);
@@ -67,5 +67,5 @@ void FuzzSweep::damagedSpecificationsAreRefusedOrReadBack()
     QVERIFY(rounds < 100 || (accepted > rounds / 50 && accepted < rounds * 19 / 20));
 }
 
-QTEST_GUILESS_MAIN(FuzzSweep)
+QTEST_GUILESS_MAIN(TestFuzzSweep)
 #include "test_fuzz_sweep.moc"

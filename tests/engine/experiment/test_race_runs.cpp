@@ -25,7 +25,7 @@ const char* const kSmall =
     "network": {"latency_ms": 2, "bandwidth_mbps": 200}, "stop": {"seconds": 1.5}, "faults": [{"at_s": 0.5, "kind": "crash", "workers": [1], "for_s": 0.3}],
     "recording": {"every_s": 0.1}, "evaluation": {"every_s": 0.1, "samples": 100, "worker_samples": 20, "goal": 0.5}})";
 
-const std::vector<std::string> kSome = {"gosgd", "easgd", "allreduce", "isolated"};
+const std::vector<std::string> kRacedProtocols = {"gosgd", "easgd", "allreduce", "isolated"};
 
 std::unique_ptr<Race> started(const Scenario& scenario, const RaceOptions& options)
 {
@@ -69,23 +69,23 @@ std::string refusal(const Scenario& scenario, const RaceOptions& options, Datase
 class TestRaceRuns : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void filesDoNotDependOnThreadsNorOnTurns();
+    void filesDoNotDependOnThreadsOrScheduling();
     void allStartAlikeAndFailAlike();
-    void aLaneIsTheRunOfItsScenario();
+    void aRaceRunEqualsAStandaloneRun();
     void overridesReachTheirProtocolOnly();
     void aRunGoesNoFurtherThanItsHorizon();
-    void sideBySideLanesGoOnTogether();
+    void sideBySideRunsAdvanceTogether();
     void aStoppedRaceLeavesWhatItHas();
-    void aRaceStoppedBetweenSeedsSaysSo();
+    void aRaceStoppedBetweenSeedsIsReportedAsIncomplete();
     void aDestroyedRaceEnds();
     void divergenceIsAResult();
     void aFewTestImagesDecideNothing();
-    void whoIsAloneIsJudgedOnTheSameImages();
+    void localOnlyModelsAreEvaluatedOnTheSameImages();
     void theLiveClockRacesToo();
     void badInputIsRefusedWithASentence();
 };
 
-void TestRaceRuns::filesDoNotDependOnThreadsNorOnTurns()
+void TestRaceRuns::filesDoNotDependOnThreadsOrScheduling()
 {
     const QTemporaryDir dir;
     const Scenario scenario = scenarioFrom(kSmall);
@@ -95,9 +95,11 @@ void TestRaceRuns::filesDoNotDependOnThreadsNorOnTurns()
     int number = 0;
     for (const auto& [threads, together] : {std::pair(1, false), std::pair(2, false), std::pair(2, true)}) {
         const std::string folder = dir.filePath(QString::number(++number)).toStdString();
-        const auto race = started(
-            scenario,
-            {.protocols = kSome, .seeds = {3, 1}, .folder = folder, .threads = threads, .sideBySide = together});
+        const auto race = started(scenario, {.protocols = kRacedProtocols,
+                                             .seeds = {3, 1},
+                                             .folder = folder,
+                                             .threads = threads,
+                                             .sideBySide = together});
         const RaceResult& result = race->wait();
         QVERIFY(result.isComplete);
         QVERIFY(!result.failure);
@@ -129,9 +131,9 @@ void TestRaceRuns::allStartAlikeAndFailAlike()
 {
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("race")).toStdString();
-    started(scenarioFrom(kSmall), {.protocols = kSome, .seeds = {}, .folder = folder, .threads = 2})->wait();
+    started(scenarioFrom(kSmall), {.protocols = kRacedProtocols, .seeds = {}, .folder = folder, .threads = 2})->wait();
     QList<QByteArrayList> first;
-    for (const std::string& protocol : kSome) {
+    for (const std::string& protocol : kRacedProtocols) {
         const std::string run = folder + "/runs/" + protocol + "-1";
         // Loss and accuracy before the first step are equal for all protocols, which share parameters and test images.
         const QByteArrayList start = rowsOf(contentOf(run + "/metrics.csv"))[1].mid(0, 10);
@@ -149,21 +151,21 @@ void TestRaceRuns::allStartAlikeAndFailAlike()
         started(scenarioFrom(kSmall, {"protocol.probability=0", "faults=[]"}),
                 {.protocols = {"gosgd", "isolated", "gossip-average"}, .seeds = {}, .folder = {}, .threads = 2});
     const RaceResult& result = race->wait();
-    for (const RaceRun& lane : result.runs) {
-        QCOMPARE(lane.curve.size(), result.runs[0].curve.size());
-        QCOMPARE(lane.steps, result.runs[0].steps);
-        QVERIFY(lane.curve.back().accuracy == result.runs[0].curve.back().accuracy);
-        QVERIFY(lane.curve.back().consensusDistance == result.runs[0].curve.back().consensusDistance);
+    for (const RaceRun& raceRun : result.runs) {
+        QCOMPARE(raceRun.curve.size(), result.runs[0].curve.size());
+        QCOMPARE(raceRun.steps, result.runs[0].steps);
+        QVERIFY(raceRun.curve.back().accuracy == result.runs[0].curve.back().accuracy);
+        QVERIFY(raceRun.curve.back().consensusDistance == result.runs[0].curve.back().consensusDistance);
     }
 }
 
-void TestRaceRuns::aLaneIsTheRunOfItsScenario()
+void TestRaceRuns::aRaceRunEqualsAStandaloneRun()
 {
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("race")).toStdString();
     const Scenario scenario = scenarioFrom(kSmall, {"protocol_overrides.easgd.tau=3"});
     const auto race = started(scenario, {.protocols = {"easgd"}, .seeds = {5}, .folder = folder, .threads = 1});
-    const RaceRun lane = race->wait().runs[0];
+    const RaceRun raceRun = race->wait().runs[0];
     const Result<Scenario> own = raceScenario(scenario, "easgd", 5);
     QVERIFY(own);
     QVERIFY(own->protocol.parameters.at("tau") == 3.0);
@@ -171,14 +173,14 @@ void TestRaceRuns::aLaneIsTheRunOfItsScenario()
     QVERIFY(own->protocolOverrides.empty());
     QVERIFY(filesOf(*own, 2) == csvFiles(folder + "/runs/easgd-5"));
     const auto summary = nlohmann::json::parse(contentOf(folder + "/runs/easgd-5/summary.json").toStdString());
-    QVERIFY(lane.target.has_value());
-    QCOMPARE(summary.at("time_to_target_s").get<double>(), lane.target->timeS);
-    QCOMPARE(summary.at("bytes_to_target").get<std::uint64_t>(), lane.target->bytes);
-    QCOMPARE(summary.at("final").at("bytes_sent").get<std::uint64_t>(), lane.bytes);
+    QVERIFY(raceRun.target.has_value());
+    QCOMPARE(summary.at("time_to_target_s").get<double>(), raceRun.target->timeS);
+    QCOMPARE(summary.at("bytes_to_target").get<std::uint64_t>(), raceRun.target->bytes);
+    QCOMPARE(summary.at("final").at("bytes_sent").get<std::uint64_t>(), raceRun.bytes);
     const auto bytes = summary.at("bytes_by_node").get<std::vector<std::uint64_t>>();
-    QCOMPARE(lane.busiestNodeBytes, *std::max_element(bytes.begin(), bytes.end()));
-    QVERIFY(lane.bottleneckShare > 0.0);
-    QVERIFY(lane.bottleneckShare <= 1.0);
+    QCOMPARE(raceRun.busiestNodeBytes, *std::max_element(bytes.begin(), bytes.end()));
+    QVERIFY(raceRun.bottleneckShare > 0.0);
+    QVERIFY(raceRun.bottleneckShare <= 1.0);
 }
 
 void TestRaceRuns::overridesReachTheirProtocolOnly()
@@ -228,31 +230,32 @@ void TestRaceRuns::aRunGoesNoFurtherThanItsHorizon()
     startRun(scenarioFrom(kSmall), {.folder = {}, .threads = 1, .horizonS = 0.0});
 }
 
-void TestRaceRuns::sideBySideLanesGoOnTogether()
+void TestRaceRuns::sideBySideRunsAdvanceTogether()
 {
     const Scenario scenario = scenarioFrom(kSmall, {"stop.seconds=20", "training.batch=64"});
     const auto race = started(
         scenario,
         {.protocols = {"gosgd", "easgd", "isolated"}, .seeds = {1, 2}, .folder = {}, .threads = 1, .sideBySide = true});
     double widest = 0.0;
-    int looks = 0;
-    while (!race->hasEnded() && looks < 20) {
-        const std::vector<RaceRun> lanes = race->runs();
-        QCOMPARE(lanes.size(), std::size_t(6));
-        const bool allRun = std::all_of(lanes.begin(), lanes.begin() + 3,
-                                        [](const RaceRun& lane) { return lane.state == RaceRun::State::running; });
-        if (allRun && lanes[2].timeS > 1.0) {
-            ++looks;
-            widest = std::max(widest, lanes[0].timeS / lanes[2].timeS);
-            QVERIFY(lanes[0].timeS >= lanes[2].timeS);
-            QCOMPARE(lanes[3].state, RaceRun::State::queued);
-            QVERIFY(lanes[0].progress > 0.0);
-            QVERIFY(lanes[0].progress < 1.0);
-            QVERIFY(!lanes[0].curve.empty());
+    int pollCount = 0;
+    while (!race->hasEnded() && pollCount < 20) {
+        const std::vector<RaceRun> raceRuns = race->runs();
+        QCOMPARE(raceRuns.size(), std::size_t(6));
+        const bool allRun = std::all_of(raceRuns.begin(), raceRuns.begin() + 3, [](const RaceRun& raceRun) {
+            return raceRun.state == RaceRun::State::running;
+        });
+        if (allRun && raceRuns[2].timeS > 1.0) {
+            ++pollCount;
+            widest = std::max(widest, raceRuns[0].timeS / raceRuns[2].timeS);
+            QVERIFY(raceRuns[0].timeS >= raceRuns[2].timeS);
+            QCOMPARE(raceRuns[3].state, RaceRun::State::queued);
+            QVERIFY(raceRuns[0].progress > 0.0);
+            QVERIFY(raceRuns[0].progress < 1.0);
+            QVERIFY(!raceRuns[0].curve.empty());
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(2));
     }
-    QVERIFY(looks > 0);
+    QVERIFY(pollCount > 0);
     // A time slice at most doubles a run's time. Steps in progress end slightly after the slice.
     QVERIFY2(widest < 2.1, qPrintable(QString::number(widest)));
 }
@@ -262,7 +265,7 @@ void TestRaceRuns::aStoppedRaceLeavesWhatItHas()
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("race")).toStdString();
     const auto race = started(scenarioFrom(kSmall, {"stop.seconds=100000"}),
-                              {.protocols = kSome, .seeds = {1, 2}, .folder = folder, .threads = 2});
+                              {.protocols = kRacedProtocols, .seeds = {1, 2}, .folder = folder, .threads = 2});
     while (race->runs()[0].curve.size() < 3) {
         std::this_thread::sleep_for(std::chrono::milliseconds(5));
     }
@@ -281,11 +284,11 @@ void TestRaceRuns::aStoppedRaceLeavesWhatItHas()
     QVERIFY(!nlohmann::json::parse(contentOf(folder + "/race.json").toStdString()).at("is_complete").get<bool>());
 }
 
-void TestRaceRuns::aRaceStoppedBetweenSeedsSaysSo()
+void TestRaceRuns::aRaceStoppedBetweenSeedsIsReportedAsIncomplete()
 {
-    const auto race =
-        started(scenarioFrom(kSmall), {.protocols = kSome, .seeds = {1, 2, 3, 4}, .folder = {}, .threads = 1});
-    while (race->runs()[kSome.size() - 1].state != RaceRun::State::ended) {
+    const auto race = started(scenarioFrom(kSmall),
+                              {.protocols = kRacedProtocols, .seeds = {1, 2, 3, 4}, .folder = {}, .threads = 1});
+    while (race->runs()[kRacedProtocols.size() - 1].state != RaceRun::State::ended) {
         std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
     race->requestStop();
@@ -302,7 +305,7 @@ void TestRaceRuns::aRaceStoppedBetweenSeedsSaysSo()
 void TestRaceRuns::aDestroyedRaceEnds()
 {
     started(scenarioFrom(kSmall, {"stop.seconds=100000"}),
-            {.protocols = kSome, .seeds = {1, 2}, .folder = {}, .threads = 2, .sideBySide = true});
+            {.protocols = kRacedProtocols, .seeds = {1, 2}, .folder = {}, .threads = 2, .sideBySide = true});
 }
 
 void TestRaceRuns::divergenceIsAResult()
@@ -322,8 +325,8 @@ void TestRaceRuns::divergenceIsAResult()
 
 void TestRaceRuns::aFewTestImagesDecideNothing()
 {
-    const auto isSaid = [](const char* sentence, const std::vector<std::string>& settings,
-                           const std::vector<std::uint64_t>& seeds) {
+    const auto hasNote = [](const char* sentence, const std::vector<std::string>& settings,
+                            const std::vector<std::uint64_t>& seeds) {
         const auto race = started(scenarioFrom(kSmall, settings),
                                   {.protocols = {"gosgd", "allreduce"}, .seeds = seeds, .folder = {}, .threads = 2});
         const std::vector<LocalizedText>& notes = race->wait().verdict.notes;
@@ -331,15 +334,15 @@ void TestRaceRuns::aFewTestImagesDecideNothing()
             return note.str().find(sentence) != std::string::npos;
         });
     };
-    const char* const kNobody = "nobody can tell which is better";
-    QVERIFY(isSaid(kNobody, {"evaluation.samples=12"}, {1}));
-    QVERIFY(!isSaid(kNobody, {"evaluation.samples=12"}, {1, 2}));  // The spread over seeds covers it.
+    const char* const kInconclusive = "nobody can tell which is better";
+    QVERIFY(hasNote(kInconclusive, {"evaluation.samples=12"}, {1}));
+    QVERIFY(!hasNote(kInconclusive, {"evaluation.samples=12"}, {1, 2}));  // The spread over seeds covers it.
     // A protocol that hardly learns is worse on every image.
-    QVERIFY(isSaid("is better than All in step (all-reduce), and not by chance",
-                   {"evaluation.samples=0", "protocol_overrides.allreduce.learning_rate=0"}, {1}));
+    QVERIFY(hasNote("is better than All in step (all-reduce), and not by chance",
+                    {"evaluation.samples=0", "protocol_overrides.allreduce.learning_rate=0"}, {1}));
 }
 
-void TestRaceRuns::whoIsAloneIsJudgedOnTheSameImages()
+void TestRaceRuns::localOnlyModelsAreEvaluatedOnTheSameImages()
 {
     const auto curveWith = [](const std::string& setting) {
         const auto race = started(scenarioFrom(kSmall, {setting}),
@@ -363,11 +366,11 @@ void TestRaceRuns::theLiveClockRacesToo()
         scenario, {.protocols = {"gosgd", "allreduce"}, .seeds = {}, .folder = {}, .threads = 2, .sideBySide = true});
     const RaceResult& result = race->wait();
     QVERIFY(result.isComplete);
-    for (const RaceRun& lane : result.runs) {
-        QCOMPARE(lane.outcome, RunState::finished);
-        QCOMPARE(lane.steps, std::uint64_t(300));
-        QVERIFY(lane.progress == 1.0);
-        QVERIFY(!lane.curve.empty());
+    for (const RaceRun& raceRun : result.runs) {
+        QCOMPARE(raceRun.outcome, RunState::finished);
+        QCOMPARE(raceRun.steps, std::uint64_t(300));
+        QVERIFY(raceRun.progress == 1.0);
+        QVERIFY(!raceRun.curve.empty());
     }
 }
 

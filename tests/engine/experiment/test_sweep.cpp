@@ -38,7 +38,7 @@ void hasSentence(const Texts& texts, const std::string& wanted)
     QVERIFY2(std::find(texts.begin(), texts.end(), wanted) != texts.end(), (wanted + "\nis not in\n" + all).c_str());
 }
 
-const char* const kRates = R"("keys": {"protocol.probability": [0.1, 0.2, 0.4]})";
+const char* const kProbabilityKeys = R"("keys": {"protocol.probability": [0.1, 0.2, 0.4]})";
 
 }  // namespace
 
@@ -48,23 +48,23 @@ class TestSweep : public QObject {
 private Q_SLOTS:
     void aGridHasEveryValueWithEveryOther();
     void tiedKeysChangeTogether();
-    void aKeyForAllCountsBeforeWhatTheScenarioSetsForOne();
+    void aSweptKeyTakesPrecedenceOverProtocolOverrides();
     void rangesAreEvenAndKeepToWholeNumbers();
     void sobolsFirstPointsAreTheKnownOnes();
     void randomSettingsDifferAndFillTheRange();
     void refusals_data();
     void refusals();
     void aSweepFileReadsBackAsItsPlan();
-    void sharesAreTheWholeAndNothingTwice();
+    void shardsCoverEveryRunExactlyOnce();
     void aRowFollowsFromASummary();
     void theTableHasTheColumnsOfTheContract();
     void theBestIsNamedWithItsSpread();
-    void whatIsNotClearIsSaidToBe();
+    void inconclusiveResultsAreReported();
     void withoutAccuraciesTheClosestWorkersAreBest();
-    void theEdgeOfWhatWasTriedIsTold();
+    void aBestValueAtTheEdgeOfTheRangeIsReported();
     void limitsLeaveOutWhatExceedsThem();
-    void theFrontHasWhatNothingBeats();
-    void halvingLetsTheBestThirdGoOn();
+    void theParetoFrontHasTheUndominatedSettings();
+    void halvingPromotesTheBestThird();
 };
 
 void TestSweep::aGridHasEveryValueWithEveryOther()
@@ -104,13 +104,14 @@ void TestSweep::tiedKeysChangeTogether()
     QCOMPARE(parameter(4, "tau"), 100.0);
     QCOMPARE(sweepSettingText(plan, plan.runs[0]), std::string("protocol.probability 0.01"));
     QCOMPARE(sweepSettingText(plan, plan.runs[3]), std::string("tau 3"));
-    QVERIFY(plan.runs[5].values[2].empty());  // the second entry says nothing of it
+    QVERIFY(plan.runs[5].values[2].empty());  // The second entry does not set this key.
     QCOMPARE(plan.duplicateRuns, std::size_t(0));
-    const SweepPlan idle = planOf(smallSweep(std::string(R"("protocols": ["gosgd", "isolated"], )") + kRates));
+    const SweepPlan idle =
+        planOf(smallSweep(std::string(R"("protocols": ["gosgd", "isolated"], )") + kProbabilityKeys));
     QCOMPARE(idle.duplicateRuns, std::size_t(2));  // Isolated has no probability.
 }
 
-void TestSweep::aKeyForAllCountsBeforeWhatTheScenarioSetsForOne()
+void TestSweep::aSweptKeyTakesPrecedenceOverProtocolOverrides()
 {
     const std::string scenario =
         R"({"dataset": {"id": "stripes"}, "protocol_overrides": {"local-sgd": {"tau": 10, "momentum": 0.5}}})";
@@ -172,10 +173,10 @@ void TestSweep::randomSettingsDifferAndFillTheRange()
     }
     QCOMPARE(settings.size(), std::size_t(10));
     QVERIFY(small >= 8);
-    QVERIFY(small <= 12);  // half of a logarithmic range
+    QVERIFY(small <= 12);  // About half lie below the logarithmic midpoint.
     const SweepPlan few =
         planOf(smallSweep(R"("kind": "random", "budget_runs": 20, "keys": {"training.batch": [8, 16]})"));
-    QCOMPARE(few.runs.size(), std::size_t(2));  // there are no more
+    QCOMPARE(few.runs.size(), std::size_t(2));  // Only two distinct settings exist.
 }
 
 void TestSweep::refusals_data()
@@ -226,9 +227,10 @@ void TestSweep::refusals_data()
     row("keys of a list", smallSweep(R"("kind": "list", "keys": {})"), "keys: a list has its keys in runs");
     row("empty list", smallSweep(R"("kind": "list", "runs": [])"), "runs: a list needs them");
     row("no run", smallSweep(R"("kind": "list", "runs": [3])"), "runs[0]: 3 is not an object");
-    row("no budget", smallSweep(std::string(R"("kind": "random", )") + kRates),
+    row("no budget", smallSweep(std::string(R"("kind": "random", )") + kProbabilityKeys),
         "budget_runs: null is not a whole number");
-    row("small budget", smallSweep(std::string(R"("kind": "random", "budget_runs": 2, "seeds": [1, 2, 3], )") + kRates),
+    row("small budget",
+        smallSweep(std::string(R"("kind": "random", "budget_runs": 2, "seeds": [1, 2, 3], )") + kProbabilityKeys),
         "budget_runs: 2 is too little for so many protocols and seeds");
     row("budget of a grid", smallSweep(R"("budget_runs": 2)"), "budget_runs: only the kinds random and halving");
     row("nothing to choose", smallSweep(R"("kind": "random", "budget_runs": 2)"),
@@ -248,8 +250,8 @@ void TestSweep::refusals()
     QFETCH(QString, sentence);
     const Result<SweepPlan> plan = tryPlan(json.toStdString());
     QVERIFY(!plan);
-    const QString said = QString::fromStdString(plan.error().str());
-    QVERIFY2(said.contains(sentence), qPrintable(said));
+    const QString errorText = QString::fromStdString(plan.error().str());
+    QVERIFY2(errorText.contains(sentence), qPrintable(errorText));
 }
 
 void TestSweep::aSweepFileReadsBackAsItsPlan()
@@ -272,10 +274,10 @@ void TestSweep::aSweepFileReadsBackAsItsPlan()
     }
 }
 
-void TestSweep::sharesAreTheWholeAndNothingTwice()
+void TestSweep::shardsCoverEveryRunExactlyOnce()
 {
-    const SweepPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2, 3], )") + kRates));
-    QCOMPARE(runsOfShard(plan, 1, 1), (std::vector<std::size_t>{0, 3, 6, 1, 4, 7, 2, 5, 8}));  // every setting first
+    const SweepPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2, 3], )") + kProbabilityKeys));
+    QCOMPARE(runsOfShard(plan, 1, 1), (std::vector<std::size_t>{0, 3, 6, 1, 4, 7, 2, 5, 8}));  // Ordered by seed.
     std::multiset<std::size_t> all;
     for (int shard = 1; shard <= 4; ++shard) {
         const std::vector<std::size_t> share = runsOfShard(plan, shard, 4);
@@ -303,7 +305,7 @@ void TestSweep::aRowFollowsFromASummary()
     QCOMPARE(row->outcome, RunState::finished);
     QCOMPARE(row->timeToTargetS, std::optional(2.25));
     QCOMPARE(row->bytesToTarget, std::optional(1e6));
-    QVERIFY(row->testAccuracy == 0.1 + 0.2);  // to the last bit
+    QVERIFY(row->testAccuracy == 0.1 + 0.2);  // The value is bit-exact.
     QCOMPARE(row->balancedAccuracy, std::optional(0.25));
     QCOMPARE(row->bytesSent, std::optional(3e6));
     QVERIFY(!row->workerAccuracyMean);
@@ -314,7 +316,7 @@ void TestSweep::aRowFollowsFromASummary()
     summary.outcome = RunState::stopped;
     QVERIFY(!parseSweepRow(summaryJson(scenario, summary, {})));
     summary.outcome = RunState::failed;
-    summary.stoppedBy = "error";  // the disk was full: no result
+    summary.stoppedBy = "error";  // An error such as a full disk gives no result.
     QVERIFY(!parseSweepRow(summaryJson(scenario, summary, {})));
     summary.stoppedBy = "divergence";
     QVERIFY(parseSweepRow(summaryJson(scenario, summary, {})));
@@ -339,21 +341,21 @@ void TestSweep::theTableHasTheColumnsOfTheContract()
 
 void TestSweep::theBestIsNamedWithItsSpread()
 {
-    const SweepPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2], )") + kRates));
+    const SweepPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2], )") + kProbabilityKeys));
     const Texts found = sentences(plan, {rowOf(0, 30, 1e6, 0.9), rowOf(1, 32, 1e6, 0.9), rowOf(2, 20, 2e6, 0.8),
                                          rowOf(3, 22, 2e6, 0.8), rowOf(4, 10, 3e6, 0.7), rowOf(5, 0, 0, 0.4)});
     hasSentence(
         found,
-        "Soonest at 50 %: gosgd (protocol.probability 0.2), after 21.0 ± 1.00 s.");  // not 0.4, which once missed
+        "Soonest at 50 %: gosgd (protocol.probability 0.2), after 21.0 ± 1.00 s.");  // With 0.4, one seed missed.
     hasSentence(found, "Least traffic until 50 %: gosgd (protocol.probability 0.1), with 1.0 MB ± 0 B.");
     hasSentence(found, "Most accurate at the end: gosgd (protocol.probability 0.1), with 90 % ± 0 %.");
     hasSentence(sentences(plan, {rowOf(0, 0, 0, 0.3)}), "No setting reached 50 %.");
     hasSentence(sentences(plan, {}), "No run has come to its end yet.");
 }
 
-void TestSweep::whatIsNotClearIsSaidToBe()
+void TestSweep::inconclusiveResultsAreReported()
 {
-    const SweepPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2], )") + kRates));
+    const SweepPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2], )") + kProbabilityKeys));
     const auto with = [&](double other) {
         return sentences(plan, {rowOf(0, 30, 1, 0.9), rowOf(1, 30, 1, 0.9), rowOf(2, 20, 1, 0.8), rowOf(3, 24, 1, 0.8),
                                 rowOf(4, other, 1, 0.7), rowOf(5, 30, 1, 0.7)});
@@ -361,7 +363,7 @@ void TestSweep::whatIsNotClearIsSaidToBe()
     hasSentence(with(24.5), "That is clear: no other setting comes within the spread of its seeds.");
     hasSentence(with(24.0), "That is not clear. Other settings within the spread of its seeds: 1.");
     hasSentence(with(19.0), "With 1 of 2 seeds alone the same setting comes first.");
-    const SweepPlan one = planOf(smallSweep(kRates));
+    const SweepPlan one = planOf(smallSweep(kProbabilityKeys));
     hasSentence(sentences(one, {rowOf(0, 1, 1, 1), rowOf(1, 2, 1, 1)}),
                 "One seed does not show what is chance: run the best settings with several.");
 }
@@ -381,7 +383,7 @@ void TestSweep::withoutAccuraciesTheClosestWorkersAreBest()
     QCOMPARE(found.size(), std::size_t(2));
 }
 
-void TestSweep::theEdgeOfWhatWasTriedIsTold()
+void TestSweep::aBestValueAtTheEdgeOfTheRangeIsReported()
 {
     const auto best = [](const std::string& values, std::size_t run) {
         const SweepPlan plan = planOf(smallSweep("\"keys\": {\"protocol.probability\": " + values + "}"));
@@ -395,7 +397,7 @@ void TestSweep::theEdgeOfWhatWasTriedIsTold()
                 "protocol.probability 0.1 is the smallest that was tried: a better one may lie below.");
     hasSentence(best("[0.1, 0.2, 0.4]", 2),
                 "protocol.probability 0.4 is the largest that was tried: a better one may lie above.");
-    for (const Texts& inside : {best("[0.1, 0.2, 0.4]", 1), best("[0.1, 0.2, 1]", 2)}) {  // above 1 there is nothing
+    for (const Texts& inside : {best("[0.1, 0.2, 0.4]", 1), best("[0.1, 0.2, 1]", 2)}) {  // 1 is the maximum.
         QVERIFY(std::none_of(inside.begin(), inside.end(),
                              [](const std::string& text) { return text.find("was tried") != std::string::npos; }));
     }
@@ -403,8 +405,8 @@ void TestSweep::theEdgeOfWhatWasTriedIsTold()
 
 void TestSweep::limitsLeaveOutWhatExceedsThem()
 {
-    const SweepPlan plan =
-        planOf(smallSweep(std::string(R"("goal": {"best": "accuracy", "at_most": {"bytes_sent": 4e6}}, )") + kRates));
+    const SweepPlan plan = planOf(smallSweep(
+        std::string(R"("goal": {"best": "accuracy", "at_most": {"bytes_sent": 4e6}}, )") + kProbabilityKeys));
     const std::vector<SweepRow> rows{rowOf(0, 9, 1e6, 0.7), rowOf(1, 9, 2e6, 0.8), rowOf(2, 9, 2.1e6, 0.9)};
     QCOMPARE(bestSetting(plan, sweepSettings(plan, rows)), std::optional<std::size_t>(1));
     QCOMPARE(sentences(plan, rows).front(),
@@ -412,7 +414,7 @@ void TestSweep::limitsLeaveOutWhatExceedsThem()
     hasSentence(sentences(plan, {rows[2]}), "No setting keeps to the limits of the goal.");
 }
 
-void TestSweep::theFrontHasWhatNothingBeats()
+void TestSweep::theParetoFrontHasTheUndominatedSettings()
 {
     const SweepPlan plan = planOf(smallSweep(R"("keys": {"protocol.probability": [0.1, 0.2, 0.3, 0.4, 0.5, 0.6]})"));
     const std::vector<SweepRow> rows{rowOf(0, 9, 3e6, 0.7), rowOf(1, 5, 5e6, 0.7),
@@ -422,11 +424,11 @@ void TestSweep::theFrontHasWhatNothingBeats()
     QCOMPARE(sweepParetoFront(sweepSettings(plan, rows)), (std::vector<std::size_t>{1, 4, 0, 3}));
 }
 
-void TestSweep::halvingLetsTheBestThirdGoOn()
+void TestSweep::halvingPromotesTheBestThird()
 {
     SweepPlan plan = planOf(smallSweep(R"("kind": "halving", "budget_runs": 5, "seeds": [1, 2, 3], "keys": {
         "protocol.probability": {"from": 0.01, "to": 1, "scale": "log"}})"));
-    QCOMPARE(plan.runs.size(), std::size_t(9));  // 9/9 + 3/3 + 3 of the one that is left
+    QCOMPARE(plan.runs.size(), std::size_t(9));  // The budget of 5 is 9/9 + 3/3 + 3 full runs.
     QCOMPARE(plan.totalRuns, std::size_t(15));
     QCOMPARE(plan.keys, (Texts{"protocol.probability", "stop.steps"}));
     QCOMPARE(sweepScenario(plan, plan.runs[0])->stop.steps, std::uint64_t(23));

@@ -22,7 +22,7 @@ using gossip::test::withoutWallTime;
 
 namespace {
 
-const char* const kTwelve =
+const char* const kTwelveRuns =
     R"("protocols": ["gosgd", "easgd"], "seeds": [1, 2], "keys": {"protocol.probability": [0.1, 0.5, 1]},
     "goal": {"best": "accuracy"})";
 
@@ -44,14 +44,14 @@ class TestSweepRuns : public QObject {
 private Q_SLOTS:
     void initTestCase();
     void sideBySideIsTheSame();
-    void sharesPutTogetherAreTheWhole();
-    void aStoppedSweepGoesOn();
-    void aRunThatBrokeOffGoesOnFromItsCheckpoint();
-    void aRunThatGoesOnIsLookedAtFromItsFirstMoment();
-    void figuresAloneAreTheSame();
+    void mergedShardsEqualTheWholeSweep();
+    void aStoppedSweepResumes();
+    void anInterruptedRunResumesFromItsCheckpoint();
+    void aResumedRunIsPolledFromTheStart();
+    void keepingOnlyMetricsGivesTheSameTable();
     void aPausedSweepStandsStill();
     void otherRunsAndSpecificationsAreRefused();
-    void aRunThatCannotBeDoneIsToldAndTheOthersGoOn();
+    void anInvalidRunIsReportedAndTheOthersContinue();
     void halvingIsTheSameAfterAStop();
     void halvingFindsWhatTheWholeGridHas();
     void anEstimateNamesEveryRun();
@@ -74,7 +74,7 @@ private:
     }
 
     QTemporaryDir m_folder;
-    SweepPlan m_plan = planOf(smallSweep(kTwelve));
+    SweepPlan m_plan = planOf(smallSweep(kTwelveRuns));
     QByteArray m_expected;
 };
 
@@ -100,7 +100,7 @@ void TestSweepRuns::sideBySideIsTheSame()
     QCOMPARE(table("three"), m_expected);
 }
 
-void TestSweepRuns::sharesPutTogetherAreTheWhole()
+void TestSweepRuns::mergedShardsEqualTheWholeSweep()
 {
     QVERIFY(!run(m_plan, {.shard = 1, .shards = 2}, "first").isComplete);
     run(m_plan, {.shard = 2, .shards = 2}, "second");
@@ -117,7 +117,7 @@ void TestSweepRuns::sharesPutTogetherAreTheWhole()
     QCOMPARE(table("first"), m_expected);
 }
 
-void TestSweepRuns::aStoppedSweepGoesOn()
+void TestSweepRuns::aStoppedSweepResumes()
 {
     for (int i = 0; table("stopped") != m_expected; ++i) {
         QVERIFY2(i < 100, "it does not come to its end");
@@ -126,7 +126,7 @@ void TestSweepRuns::aStoppedSweepGoesOn()
         QVERIFY2(sweep, sweep ? "" : sweep.error().str().c_str());
         const std::size_t before = (*sweep)->rows().size();
         QTRY_VERIFY((*sweep)->hasEnded() || (*sweep)->rows().size() > before);
-        (*sweep)->requestStop();  // in the middle of others
+        (*sweep)->requestStop();  // Other runs are still in progress.
         const SweepOutcome& outcome = (*sweep)->wait();
         QVERIFY(outcome.problems.empty());
         QVERIFY(!outcome.failure);
@@ -134,7 +134,7 @@ void TestSweepRuns::aStoppedSweepGoesOn()
     }
 }
 
-void TestSweepRuns::aRunThatBrokeOffGoesOnFromItsCheckpoint()
+void TestSweepRuns::anInterruptedRunResumesFromItsCheckpoint()
 {
     const SweepPlan endless = planOf(smallSweep(R"("keys": {"stop.steps": [1000000000]})"));
     double before = 0.0;
@@ -143,21 +143,21 @@ void TestSweepRuns::aRunThatBrokeOffGoesOnFromItsCheckpoint()
             Sweep::start(endless, load, {.folder = at("endless"), .resume = true, .threads = 1});
         QVERIFY(sweep);
         double timeS = 0.0;
-        const auto hasGoneOn = [&] {
+        const auto hasAdvanced = [&] {
             const SweepProgress now = (*sweep)->progress();
             timeS = now.active.empty() ? 0.0 : now.active.front().timeS;
             return timeS > 0.0;
         };
-        QTRY_VERIFY(hasGoneOn());
+        QTRY_VERIFY(hasAdvanced());
         QVERIFY2(timeS >= before, qPrintable(QStringLiteral("at %1 s after %2 s").arg(timeS).arg(before)));
-        QTRY_VERIFY(hasGoneOn() && timeS > 20.0);
+        QTRY_VERIFY(hasAdvanced() && timeS > 20.0);
         before = timeS;
         (*sweep)->requestStop();
         QVERIFY((*sweep)->wait().rows.empty());
     }
 }
 
-void TestSweepRuns::aRunThatGoesOnIsLookedAtFromItsFirstMoment()
+void TestSweepRuns::aResumedRunIsPolledFromTheStart()
 {
     const SweepPlan endless = planOf(smallSweep(R"("keys": {"stop.steps": [1000000000]})"));
     const SweepRun& only = endless.runs.front();
@@ -169,23 +169,23 @@ void TestSweepRuns::aRunThatGoesOnIsLookedAtFromItsFirstMoment()
         QVERIFY(run);
         RunUpdate begun;
         (*run)->drain(begun);
-        QVERIFY(begun.status.timeS >= 2.0 * i);  // where the first one was stopped
-        std::vector<double> looks;               // Each is a chance to cancel.
+        QVERIFY(begun.status.timeS >= 2.0 * i);  // The second run resumes where the first stopped.
+        std::vector<double> pollTimes;           // Each is a chance to cancel.
         sweep::runToEnd(**run, [&](const RunUpdate& update) {
-            looks.push_back(update.status.timeS - begun.status.timeS);
-            if (looks.back() > 2.0) {
+            pollTimes.push_back(update.status.timeS - begun.status.timeS);
+            if (pollTimes.back() > 2.0) {
                 (*run)->requestStop();
             }
         });
-        QVERIFY(!looks.empty());
-        QVERIFY(looks.front() > 0.0);
-        QVERIFY(looks.front() < 0.02);
+        QVERIFY(!pollTimes.empty());
+        QVERIFY(pollTimes.front() > 0.0);
+        QVERIFY(pollTimes.front() < 0.02);
     }
 }
 
-void TestSweepRuns::figuresAloneAreTheSame()
+void TestSweepRuns::keepingOnlyMetricsGivesTheSameTable()
 {
-    const SweepPlan plan = planOf(smallSweep(std::string(kTwelve) + R"(, "keep": "figures")"));
+    const SweepPlan plan = planOf(smallSweep(std::string(kTwelveRuns) + R"(, "keep": "figures")"));
     run(plan, {}, "figures");
     QCOMPARE(table("figures"), m_expected);
     QCOMPARE(QDir(QString::fromStdString(at("figures/runs/01-gosgd-1"))).entryList(QDir::Files | QDir::Hidden),
@@ -236,14 +236,14 @@ void TestSweepRuns::otherRunsAndSpecificationsAreRefused()
         R"("protocols": ["gosgd", "easgd"], "seeds": [1, 2], "keys": {"protocol.probability": [0.2, 0.5, 1]})"));
     QVERIFY(QDir().mkpath(QString::fromStdString(at("mixed"))));
     QVERIFY(QFile::link(QString::fromStdString(at("whole/runs")), QString::fromStdString(at("mixed/runs"))));
-    const std::string said = refusal(alike, {.folder = at("mixed"), .resume = true});
-    QVERIFY2(said.find("01-gosgd-1 holds a run of another sweep") != std::string::npos, said.c_str());
+    const std::string errorText = refusal(alike, {.folder = at("mixed"), .resume = true});
+    QVERIFY2(errorText.find("01-gosgd-1 holds a run of another sweep") != std::string::npos, errorText.c_str());
     QVERIFY(refusal(m_plan, {.folder = at("x"), .shard = 3, .shards = 2}).find("shard: 3 is not allowed") !=
             std::string::npos);
     QVERIFY(!QDir(QString::fromStdString(at("x"))).exists());
 }
 
-void TestSweepRuns::aRunThatCannotBeDoneIsToldAndTheOthersGoOn()
+void TestSweepRuns::anInvalidRunIsReportedAndTheOthersContinue()
 {
     // The error appears only when the dataset is loaded, because its images are smaller than the crop.
     const SweepPlan plan = planOf(smallSweep(R"("keys": {"training.augment.crop": [0, 100]})"));

@@ -16,8 +16,8 @@ class TestFuzzExports : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
-    void damagedFilesTellTheirScenarioOrAreRefused_data();
-    void damagedFilesTellTheirScenarioOrAreRefused();
+    void damagedFilesYieldAScenarioOrAreRefused_data();
+    void damagedFilesYieldAScenarioOrAreRefused();
     void damagedTimelinesGiveAWholeTraceOrNone();
 
 private:
@@ -59,7 +59,7 @@ void TestFuzzExports::initTestCase()
     test::startRun(scenario, {.folder = at("run")})->wait();
 }
 
-void TestFuzzExports::damagedFilesTellTheirScenarioOrAreRefused_data()
+void TestFuzzExports::damagedFilesYieldAScenarioOrAreRefused_data()
 {
     QTest::addColumn<QByteArray>("name");
     for (const char* name : {"a.xlsx", "a.safetensors", "a.tfevents"}) {
@@ -67,7 +67,7 @@ void TestFuzzExports::damagedFilesTellTheirScenarioOrAreRefused_data()
     }
 }
 
-void TestFuzzExports::damagedFilesTellTheirScenarioOrAreRefused()
+void TestFuzzExports::damagedFilesYieldAScenarioOrAreRefused()
 {
     QFETCH(const QByteArray, name);
     const std::string path = at(name.constData());

@@ -8,14 +8,14 @@
 using namespace gossip;
 
 /// Tests the system report, which lists versions, the computer, settings and recent messages.
-class TestDiagnostics : public QObject {
+class TestSystemReport : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void versionsMachineSettingsAndNewestMessagesAreThere();
-    void noPathIsTold();
+    void listsVersionsHardwareSettingsAndNewestMessages();
+    void noPathIsRevealed();
 };
 
-void TestDiagnostics::versionsMachineSettingsAndNewestMessagesAreThere()
+void TestSystemReport::listsVersionsHardwareSettingsAndNewestMessages()
 {
     const QTemporaryDir folder;
     QFile log(folder.filePath(QStringLiteral("log.jsonl")));
@@ -42,7 +42,7 @@ void TestDiagnostics::versionsMachineSettingsAndNewestMessagesAreThere()
     QVERIFY(supportReportText({.folder = folder.path().toStdString()}).find("Log") == std::string::npos);
 }
 
-void TestDiagnostics::noPathIsTold()
+void TestSystemReport::noPathIsRevealed()
 {
     const QTemporaryDir base(QDir::tempPath() + QStringLiteral("/Taro, secret plan (2)-XXXXXX"));
     const QString folder = base.filePath(QStringLiteral("our runs/run-1"));
@@ -70,5 +70,5 @@ void TestDiagnostics::noPathIsTold()
     }
 }
 
-QTEST_GUILESS_MAIN(TestDiagnostics)
+QTEST_GUILESS_MAIN(TestSystemReport)
 #include "test_system_report.moc"

@@ -22,7 +22,7 @@ Lesson shippedLesson(const std::string& id)
     return *readLesson(GOSSIP_SOURCE_DIR "/resources/lessons/" + id);
 }
 
-std::string wordsOf(const report::Document& document)
+std::string documentText(const report::Document& document)
 {
     std::string all;
     for (const report::Section& section : document.sections) {
@@ -44,12 +44,12 @@ class TestClassroom : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void init() { m_folder.emplace(); }
-    void thirtyPupilsAreOneHistogram();
+    void thirtyStudentsMakeOneHistogram();
     void whatCannotBeTrustedIsLeftOut();
-    void otherWordsAreTheSameLesson();
-    void rubbishWithARightChecksumIsRefusedOrSound();
+    void aRewordedLessonIsTheSameLesson();
+    void corruptFilesWithAValidChecksumAreRefusedOrValid();
     void onlyTheTeachersSheetHasAnswers();
-    void answersRepeatAndCanBeGivenUp();
+    void answersAreReproducibleAndCanBeCanceled();
 
 private:
     [[nodiscard]] std::string folder() const { return m_folder->path().toStdString(); }
@@ -62,7 +62,7 @@ private:
     std::optional<QTemporaryDir> m_folder;
 };
 
-void TestClassroom::thirtyPupilsAreOneHistogram()
+void TestClassroom::thirtyStudentsMakeOneHistogram()
 {
     for (int i = 0; i < 30; ++i) {
         StudentGuesses guesses{std::to_string(i), {{"rarely", {71 + i, 0.296}}, {"often", {std::nullopt, 0.87}}}};
@@ -75,7 +75,7 @@ void TestClassroom::thirtyPupilsAreOneHistogram()
     QCOMPARE(all.students, 30);
     QCOMPARE(all.confirmed, 20);
     QCOMPARE(all.steps[0].counts, (std::vector{0, 0, 0, 0, 0, 0, 0, 9, 10, 11}));
-    QCOMPARE(binName(m_lesson.steps[0], all.steps[0].correctBin).at("en"), "30–39");  // it is shown as 30 %
+    QCOMPARE(binName(m_lesson.steps[0], all.steps[0].correctBin).at("en"), "30–39");  // 29.6 % is shown as 30 %.
     QCOMPARE(all.steps[1].counts, std::vector<int>(10));
     QCOMPARE(all.steps[2].counts, (std::vector{7, 7, 6}));
     QCOMPARE(all.steps[2].correctBin, 0U);
@@ -107,16 +107,16 @@ void TestClassroom::whatCannotBeTrustedIsLeftOut()
     }
 }
 
-void TestClassroom::otherWordsAreTheSameLesson()
+void TestClassroom::aRewordedLessonIsTheSameLesson()
 {
     Lesson reworded = m_lesson;
     reworded.steps[0].scenario.description["en"] = "In other words";
-    reworded.steps.pop_back();  // an open question
+    reworded.steps.pop_back();  // The last step is an open question.
     QVERIFY(submitGuesses(reworded, {"a"}, folder()));
     QCOMPARE(tally().students, 1);
 }
 
-void TestClassroom::rubbishWithARightChecksumIsRefusedOrSound()
+void TestClassroom::corruptFilesWithAValidChecksumAreRefusedOrValid()
 {
     using Json = nlohmann::ordered_json;
     const std::string file =
@@ -145,24 +145,25 @@ void TestClassroom::rubbishWithARightChecksumIsRefusedOrSound()
 void TestClassroom::onlyTheTeachersSheetHasAnswers()
 {
     for (const char* language : {"en", "ja"}) {
-        const auto pupils = QString::fromStdString(wordsOf(report::worksheetOf(m_lesson, language)));
-        const auto teachers = QString::fromStdString(wordsOf(report::answerSheetOf(m_lesson, m_answers, language)));
+        const auto studentSheet = QString::fromStdString(documentText(report::worksheetOf(m_lesson, language)));
+        const auto teacherSheet =
+            QString::fromStdString(documentText(report::answerSheetOf(m_lesson, m_answers, language)));
         for (const LessonStep& step : m_lesson.steps) {
             const auto question = QString::fromStdString(step.question.at(language));
-            QVERIFY(pupils.contains(question));
-            QVERIFY(teachers.contains(question));
+            QVERIFY(studentSheet.contains(question));
+            QVERIFY(teacherSheet.contains(question));
         }
         const QString reason = QString::fromStdString(m_lesson.steps[1].explanation.at(language))
                                    .replace("{accuracy_mean}", "87 %")
                                    .replace("{rarely}", "30 %");
-        QVERIFY(teachers.contains(reason));
-        QVERIFY(!pupils.contains(reason.right(15)));
-        QVERIFY(teachers.contains("29.6 %"));
-        QVERIFY(pupils.contains("https://arxiv.org/abs/1611.09726"));
+        QVERIFY(teacherSheet.contains(reason));
+        QVERIFY(!studentSheet.contains(reason.right(15)));
+        QVERIFY(teacherSheet.contains("29.6 %"));
+        QVERIFY(studentSheet.contains("https://arxiv.org/abs/1611.09726"));
     }
 }
 
-void TestClassroom::answersRepeatAndCanBeGivenUp()
+void TestClassroom::answersAreReproducibleAndCanBeCanceled()
 {
     Lesson lesson = shippedLesson("03-push");
     const LessonAnswers answers = *computeLessonAnswers(lesson, {.load = {}, .seeds = 2});

@@ -40,13 +40,13 @@ std::string whatIsWrong(const Result<Lesson>& lesson)
 }  // namespace
 
 /// Fuzzes the lesson reader: a damaged folder is rejected or gives a valid lesson.
-class FuzzLesson : public QObject {
+class TestFuzzLesson : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void damagedFoldersAreRefusedOrSound();
 };
 
-void FuzzLesson::damagedFoldersAreRefusedOrSound()
+void TestFuzzLesson::damagedFoldersAreRefusedOrSound()
 {
     bool isGiven = false;
     const int wanted = qEnvironmentVariableIntValue("GOSSIP_FUZZ_ROUNDS", &isGiven);
@@ -83,5 +83,5 @@ void FuzzLesson::damagedFoldersAreRefusedOrSound()
     QVERIFY(rounds < 100 || (accepted > rounds / 50 && accepted < rounds * 19 / 20));
 }
 
-QTEST_GUILESS_MAIN(FuzzLesson)
+QTEST_GUILESS_MAIN(TestFuzzLesson)
 #include "test_fuzz_lesson.moc"

@@ -20,13 +20,13 @@ private Q_SLOTS:
     void init();
     void everyShippedLessonIsSound();
     void aStepIsTheExperimentWithItsChanges();
-    void mistakesAreToldWithTheirPlace_data();
-    void mistakesAreToldWithTheirPlace();
+    void errorsAreReportedWithTheirLocation_data();
+    void errorsAreReportedWithTheirLocation();
     void oneLanguageIsEnough();
-    void whatIsNoFileIsNotRead();
-    void gapsAreFilled();
+    void onlyRegularFilesAreRead();
+    void placeholdersAreFilled();
     void answersLieBetweenLimits();
-    void dataInOnePlaceAreLearntByOneMachine();
+    void centralizedTrainingCountsOneWorker();
 
 private:
     [[nodiscard]] QString file(const QString& name) const { return m_folder->filePath(name); }
@@ -103,7 +103,7 @@ void TestLesson::aStepIsTheExperimentWithItsChanges()
     QVERIFY(parseScenario(toJson(often.scenario)));
 }
 
-void TestLesson::mistakesAreToldWithTheirPlace_data()
+void TestLesson::errorsAreReportedWithTheirLocation_data()
 {
     QTest::addColumn<QString>("name");
     QTest::addColumn<QByteArray>("before");
@@ -143,7 +143,7 @@ void TestLesson::mistakesAreToldWithTheirPlace_data()
     row("Shift_JIS", "ja.md", "今度は", "\x8d\xa1", "ja.md, line 19: this is no plain text");
 }
 
-void TestLesson::mistakesAreToldWithTheirPlace()
+void TestLesson::errorsAreReportedWithTheirLocation()
 {
     QFETCH(QString, name);
     QFETCH(QByteArray, before);
@@ -165,17 +165,17 @@ void TestLesson::oneLanguageIsEnough()
     QVERIFY(!read());
 }
 
-void TestLesson::whatIsNoFileIsNotRead()
+void TestLesson::onlyRegularFilesAreRead()
 {
     QVERIFY(QFile::remove(file(QStringLiteral("lesson.json"))));
-    QCOMPARE(mkfifo(file(QStringLiteral("lesson.json")).toLocal8Bit().constData(), 0600), 0);  // would never end
+    QCOMPARE(mkfifo(file(QStringLiteral("lesson.json")).toLocal8Bit().constData(), 0600), 0);  // Reading would block.
     const Result<Lesson> lesson = read();
     QVERIFY(!lesson);
     QVERIFY(lesson.error().str().starts_with("lesson.json cannot be read"));
     QVERIFY(!readLesson("/nowhere"));
 }
 
-void TestLesson::gapsAreFilled()
+void TestLesson::placeholdersAreFilled()
 {
     const auto twice = [](const std::string& gap) { return gap + gap; };
     QCOMPARE(fillPlaceholders("{a} of {b}.", twice), std::string("aa of bb."));
@@ -192,7 +192,7 @@ void TestLesson::answersLieBetweenLimits()
     QCOMPARE(correctAnswerIndex(step, 1.0), std::size_t(2));
 }
 
-void TestLesson::dataInOnePlaceAreLearntByOneMachine()
+void TestLesson::centralizedTrainingCountsOneWorker()
 {
     Scenario scenario;
     scenario.protocol.id = "pooled";

@@ -21,14 +21,14 @@ private Q_SLOTS:
     void initTestCase();
     void answersDoNotDependOnTheSeed();
     void noNumberIsTheObviousOne();
-    void stepsCompareAsTheirReasonsSay_data();
-    void stepsCompareAsTheirReasonsSay();
+    void stepsCompareAsTheirExplanationsClaim_data();
+    void stepsCompareAsTheirExplanationsClaim();
 
 private:
-    using Measured = std::array<double, 3>;  ///< by seed
+    using ValuesBySeed = std::array<double, 3>;  ///< Holds one value per seed.
 
     std::vector<Lesson> m_lessons;
-    std::map<std::string, Measured> m_answers;  ///< by "lesson/step"
+    std::map<std::string, ValuesBySeed> m_answers;  ///< The key is "lesson/step".
 };
 
 void TestLessonAnswers::initTestCase()
@@ -48,7 +48,7 @@ void TestLessonAnswers::initTestCase()
             if (!step.hasAnswer()) {
                 continue;  // The student chooses the scenario here.
             }
-            Measured& measured = m_answers[lesson->id + "/" + step.id];
+            ValuesBySeed& measured = m_answers[lesson->id + "/" + step.id];
             for (std::size_t i = 0; i < measured.size(); ++i) {
                 measured[i] = answers->at(step.id)[i].at(step.observed);
             }
@@ -100,7 +100,7 @@ void TestLessonAnswers::noNumberIsTheObviousOne()
     QVERIFY(obvious.size() <= 2);
 }
 
-void TestLessonAnswers::stepsCompareAsTheirReasonsSay_data()
+void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim_data()
 {
     QTest::addColumn<double>("apart");  // The minimum difference for every seed.
     const auto row = [](const char* less, double apart, const char* more) {
@@ -122,12 +122,12 @@ void TestLessonAnswers::stepsCompareAsTheirReasonsSay_data()
     row("09-data/one", 0.3, "09-data/wrong");
 }
 
-void TestLessonAnswers::stepsCompareAsTheirReasonsSay()
+void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim()
 {
     QFETCH(double, apart);
     const QList<QByteArray> pair = QByteArray(QTest::currentDataTag()).replace(" < ", "<").split('<');
-    const Measured& less = m_answers.at(pair[0].toStdString());
-    const Measured& more = m_answers.at(pair[1].toStdString());
+    const ValuesBySeed& less = m_answers.at(pair[0].toStdString());
+    const ValuesBySeed& more = m_answers.at(pair[1].toStdString());
     for (std::size_t i = 0; i < less.size(); ++i) {
         QVERIFY2(more[i] - less[i] > apart, qPrintable(QStringLiteral("%1 and %2").arg(less[i]).arg(more[i])));
     }

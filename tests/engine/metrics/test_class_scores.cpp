@@ -15,7 +15,7 @@ class TestClassScores : public QObject {
 
 private Q_SLOTS:
     void countsOneClassAgainstAllOthers();
-    void whatWasNeverSeenOrSaidStaysEmpty();
+    void undefinedMetricsStayEmpty();
     void emptyMatrixGivesNoScores();
     void balancedAccuracyCountsEveryClassTheSame();
 };
@@ -35,7 +35,7 @@ void TestClassScores::countsOneClassAgainstAllOthers()
     QCOMPARE(*scores[2].missRate, 4.0 / 6.0);
 }
 
-void TestClassScores::whatWasNeverSeenOrSaidStaysEmpty()
+void TestClassScores::undefinedMetricsStayEmpty()
 {
     // Class 1 has no images and is never predicted. All images belong to class 0.
     const auto scores = classScores({{5, 0}, {0, 0}}, {"only"});

@@ -36,14 +36,14 @@ Record at(double timeS, const std::vector<std::uint64_t>& steps)
     return record;
 }
 
-Scenario of(int workers)
+Scenario scenarioWithWorkers(int workers)
 {
     Scenario scenario;
     scenario.workers.count = workers;
     return scenario;
 }
 
-Event acts(double timeS, FaultKind kind, std::vector<int> workers = {})
+Event faultEventAt(double timeS, FaultKind kind, std::vector<int> workers = {})
 {
     Fault fault = test::faultOf(kind, std::move(workers));
     if (kind == FaultKind::partition) {
@@ -60,155 +60,155 @@ bool near(double a, double b)
 }  // namespace
 
 /// Tests the cost estimate of a run: computing time, traffic and downtime.
-class TestBusiness : public QObject {
+class TestCostEstimate : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aRunWithoutTroubleCostsMachinesAndTraffic();
-    void whatStoodStillIsTheCostOfAnOutage();
-    void aCutIsAnOutageThatCostsNoMachineTime();
-    void whoWaitsBecauseOfAFaultStandsStillToo();
-    void whoTakesLongForAStepStandsNotStill();
-    void aServerIsAMachine();
-    void theGoalIsPricedUpToItsMoment();
+    void aFaultFreeRunCostsComputeAndTraffic();
+    void idleTimeIsTheCostOfAnOutage();
+    void aPartitionIsAnOutageWithoutIdleTime();
+    void workersBlockedByAFaultAreIdle();
+    void slowWorkersAreNotIdle();
+    void aServerCostsAsMuchAsAWorker();
+    void costToTargetEndsWhenTheTargetIsReached();
     void withoutPricesNothingCosts();
     void shownPartsAddUpAndYenHaveNoDecimals();
 };
 
-void TestBusiness::aRunWithoutTroubleCostsMachinesAndTraffic()
+void TestCostEstimate::aFaultFreeRunCostsComputeAndTraffic()
 {
-    CostEstimator meter(of(4));
-    meter.add(at(0.0, 0));
-    meter.add(at(1800.0, 1'000'000'000));
-    meter.add(at(3600.0, 2'500'000'000));
-    const CostEstimate business = meter.result({50.0, 10.0, "JPY"}, nullptr);
-    QVERIFY(near(business.machineHours, 4.0));
-    QVERIFY(near(business.machineCost, 200.0));
-    QVERIFY(near(business.gigabytes, 2.5));
-    QVERIFY(near(business.trafficCost, 25.0));
-    QVERIFY(near(business.cost(), 225.0));
-    QVERIFY(business.outageSeconds == 0.0);
-    QVERIFY(business.idleCost == 0.0);
-    QVERIFY(!business.secondsToTarget);
-    QVERIFY(!business.costToTarget);
+    CostEstimator estimator(scenarioWithWorkers(4));
+    estimator.add(at(0.0, 0));
+    estimator.add(at(1800.0, 1'000'000'000));
+    estimator.add(at(3600.0, 2'500'000'000));
+    const CostEstimate estimate = estimator.result({50.0, 10.0, "JPY"}, nullptr);
+    QVERIFY(near(estimate.machineHours, 4.0));
+    QVERIFY(near(estimate.machineCost, 200.0));
+    QVERIFY(near(estimate.gigabytes, 2.5));
+    QVERIFY(near(estimate.trafficCost, 25.0));
+    QVERIFY(near(estimate.cost(), 225.0));
+    QVERIFY(estimate.outageSeconds == 0.0);
+    QVERIFY(estimate.idleCost == 0.0);
+    QVERIFY(!estimate.secondsToTarget);
+    QVERIFY(!estimate.costToTarget);
 }
 
-void TestBusiness::whatStoodStillIsTheCostOfAnOutage()
+void TestCostEstimate::idleTimeIsTheCostOfAnOutage()
 {
-    CostEstimator meter(of(4));
-    meter.add(acts(901.0, FaultKind::crash, {1, 2}));
-    meter.add(acts(1800.0, FaultKind::rejoin, {1, 2}));
-    meter.add(makeWorkerEvent(1801.0, EventKind::rejoined, 1));
-    meter.add(makeWorkerEvent(1801.0, EventKind::rejoined, 2));
-    meter.add(makeWorkerEvent(2000.0, EventKind::diverged, 3));
-    meter.add(makeWorkerEvent(2900.0, EventKind::rejoined, 3));
-    meter.add(at(3600.0, 0));
-    const CostEstimate business = meter.result({60.0, 0.0, "JPY"}, nullptr);
-    QVERIFY(near(business.idleMachineHours, 0.75));
-    QVERIFY(near(business.idleCost, 45.0));
-    QVERIFY(near(business.machineHours, 3.25));
-    QVERIFY(near(business.outageSeconds, 1800.0));
+    CostEstimator estimator(scenarioWithWorkers(4));
+    estimator.add(faultEventAt(901.0, FaultKind::crash, {1, 2}));
+    estimator.add(faultEventAt(1800.0, FaultKind::rejoin, {1, 2}));
+    estimator.add(makeWorkerEvent(1801.0, EventKind::rejoined, 1));
+    estimator.add(makeWorkerEvent(1801.0, EventKind::rejoined, 2));
+    estimator.add(makeWorkerEvent(2000.0, EventKind::diverged, 3));
+    estimator.add(makeWorkerEvent(2900.0, EventKind::rejoined, 3));
+    estimator.add(at(3600.0, 0));
+    const CostEstimate estimate = estimator.result({60.0, 0.0, "JPY"}, nullptr);
+    QVERIFY(near(estimate.idleMachineHours, 0.75));
+    QVERIFY(near(estimate.idleCost, 45.0));
+    QVERIFY(near(estimate.machineHours, 3.25));
+    QVERIFY(near(estimate.outageSeconds, 1800.0));
 }
 
-void TestBusiness::aCutIsAnOutageThatCostsNoMachineTime()
+void TestCostEstimate::aPartitionIsAnOutageWithoutIdleTime()
 {
-    CostEstimator meter(of(3));
-    meter.add(acts(2.5, FaultKind::partition));
-    meter.add(acts(14.5, FaultKind::heal));
-    meter.add(acts(20.0, FaultKind::crash, {0}));
-    meter.add(acts(21.0, FaultKind::partition));  // Separates no live workers.
-    meter.add(at(30.0, 0));
-    const CostEstimate business = meter.result({60.0, 0.0, "JPY"}, nullptr);
-    QVERIFY(near(business.outageSeconds, 12.0 + 10.0));
-    QVERIFY(near(business.idleMachineHours, 10.0 / 3600.0));
+    CostEstimator estimator(scenarioWithWorkers(3));
+    estimator.add(faultEventAt(2.5, FaultKind::partition));
+    estimator.add(faultEventAt(14.5, FaultKind::heal));
+    estimator.add(faultEventAt(20.0, FaultKind::crash, {0}));
+    estimator.add(faultEventAt(21.0, FaultKind::partition));  // Separates no live workers.
+    estimator.add(at(30.0, 0));
+    const CostEstimate estimate = estimator.result({60.0, 0.0, "JPY"}, nullptr);
+    QVERIFY(near(estimate.outageSeconds, 12.0 + 10.0));
+    QVERIFY(near(estimate.idleMachineHours, 10.0 / 3600.0));
 }
 
-void TestBusiness::whoWaitsBecauseOfAFaultStandsStillToo()
+void TestCostEstimate::workersBlockedByAFaultAreIdle()
 {
-    CostEstimator meter(of(4));
-    meter.add(acts(105.0, FaultKind::crash, {1}));
-    meter.add(acts(205.0, FaultKind::rejoin, {1}));
-    meter.add(makeWorkerEvent(205.0, EventKind::rejoined, 1));
+    CostEstimator estimator(scenarioWithWorkers(4));
+    estimator.add(faultEventAt(105.0, FaultKind::crash, {1}));
+    estimator.add(faultEventAt(205.0, FaultKind::rejoin, {1}));
+    estimator.add(makeWorkerEvent(205.0, EventKind::rejoined, 1));
     // All workers wait for worker 1, and wait again from 300 s on, when no fault is active.
     for (int i = 0; i <= 40; ++i) {
         const int waited = std::clamp(i - 11, 0, 9) + std::clamp(i - 30, 0, 5);
         Record record = at(10.0 * i, std::vector<std::uint64_t>(4, std::uint64_t(100 * (i - waited))));
         record.workers[1].alive = i <= 10 || i > 20;
-        meter.add(record);
+        estimator.add(record);
     }
-    const CostEstimate business = meter.result({3600.0, 0.0, "JPY"}, nullptr);
-    QVERIFY2(near(business.idleCost, 100.0 + 3 * 90.0), std::to_string(business.idleCost).c_str());
-    QVERIFY(near(business.machineCost, 4 * 400.0 - 100.0));
-    QVERIFY(near(business.outageSeconds, 100.0));
+    const CostEstimate estimate = estimator.result({3600.0, 0.0, "JPY"}, nullptr);
+    QVERIFY2(near(estimate.idleCost, 100.0 + 3 * 90.0), std::to_string(estimate.idleCost).c_str());
+    QVERIFY(near(estimate.machineCost, 4 * 400.0 - 100.0));
+    QVERIFY(near(estimate.outageSeconds, 100.0));
 }
 
-void TestBusiness::whoTakesLongForAStepStandsNotStill()
+void TestCostEstimate::slowWorkersAreNotIdle()
 {
-    CostEstimator meter(of(2));
-    meter.add(acts(100.0, FaultKind::partition));
+    CostEstimator estimator(scenarioWithWorkers(2));
+    estimator.add(faultEventAt(100.0, FaultKind::partition));
     for (int i = 0; i <= 200; ++i) {  // a step in 5 s, and one in 2 s
-        meter.add(at(i, {std::uint64_t(i / 5), std::uint64_t(i / 2)}));
+        estimator.add(at(i, {std::uint64_t(i / 5), std::uint64_t(i / 2)}));
     }
-    const CostEstimate business = meter.result({60.0, 0.0, "JPY"}, nullptr);
-    QVERIFY(near(business.outageSeconds, 100.0));
-    QVERIFY(business.idleCost == 0.0);
+    const CostEstimate estimate = estimator.result({60.0, 0.0, "JPY"}, nullptr);
+    QVERIFY(near(estimate.outageSeconds, 100.0));
+    QVERIFY(estimate.idleCost == 0.0);
 }
 
-void TestBusiness::aServerIsAMachine()
+void TestCostEstimate::aServerCostsAsMuchAsAWorker()
 {
-    Scenario scenario = of(8);
+    Scenario scenario = scenarioWithWorkers(8);
     scenario.protocol.id = "easgd";
-    CostEstimator meter(scenario);
-    meter.add(acts(1800.0, FaultKind::crash, {kServerNode}));
-    meter.add(at(3600.0, 0));
-    const CostEstimate business = meter.result({100.0, 0.0, "JPY"}, nullptr);
-    QVERIFY(near(business.machineHours, 8.5));
-    QVERIFY(near(business.idleCost, 50.0));
+    CostEstimator estimator(scenario);
+    estimator.add(faultEventAt(1800.0, FaultKind::crash, {kServerNode}));
+    estimator.add(at(3600.0, 0));
+    const CostEstimate estimate = estimator.result({100.0, 0.0, "JPY"}, nullptr);
+    QVERIFY(near(estimate.machineHours, 8.5));
+    QVERIFY(near(estimate.idleCost, 50.0));
 }
 
-void TestBusiness::theGoalIsPricedUpToItsMoment()
+void TestCostEstimate::costToTargetEndsWhenTheTargetIsReached()
 {
-    CostEstimator meter(of(2));
+    CostEstimator estimator(scenarioWithWorkers(2));
     for (int i = 0; i <= 10; ++i) {
-        meter.add(at(360.0 * i, std::uint64_t(i) * 1'000'000'000));
+        estimator.add(at(360.0 * i, std::uint64_t(i) * 1'000'000'000));
     }
     Summary summary;
     summary.timeToTargetS = 1800.0;
     summary.bytesToTarget = 5'000'000'000;
-    const CostEstimate business = meter.result({100.0, 2.0, "EUR"}, &summary);
-    QVERIFY(business.secondsToTarget == 1800.0);
-    QVERIFY(business.gigabytesToTarget == 5.0);
-    QVERIFY(business.costToTarget);
-    QVERIFY(near(*business.costToTarget, 110.0));  // an hour of machines, 5 GB
-    QVERIFY(near(business.cost(), 220.0));
+    const CostEstimate estimate = estimator.result({100.0, 2.0, "EUR"}, &summary);
+    QVERIFY(estimate.secondsToTarget == 1800.0);
+    QVERIFY(estimate.gigabytesToTarget == 5.0);
+    QVERIFY(estimate.costToTarget);
+    QVERIFY(near(*estimate.costToTarget, 110.0));  // One worker-hour plus 5 GB.
+    QVERIFY(near(estimate.cost(), 220.0));
 }
 
-void TestBusiness::withoutPricesNothingCosts()
+void TestCostEstimate::withoutPricesNothingCosts()
 {
-    CostEstimator meter(of(2));
-    meter.add(acts(50.0, FaultKind::crash, {1}));
-    meter.add(at(100.0, 7));
-    const CostEstimate business = meter.result({}, nullptr);
-    QVERIFY(business.cost() == 0.0);
-    QVERIFY(business.idleCost == 0.0);
-    QVERIFY(business.machineHours > 0.0);
+    CostEstimator estimator(scenarioWithWorkers(2));
+    estimator.add(faultEventAt(50.0, FaultKind::crash, {1}));
+    estimator.add(at(100.0, 7));
+    const CostEstimate estimate = estimator.result({}, nullptr);
+    QVERIFY(estimate.cost() == 0.0);
+    QVERIFY(estimate.idleCost == 0.0);
+    QVERIFY(estimate.machineHours > 0.0);
 }
 
-void TestBusiness::shownPartsAddUpAndYenHaveNoDecimals()
+void TestCostEstimate::shownPartsAddUpAndYenHaveNoDecimals()
 {
-    CostEstimate business;
-    business.machineCost = 3.334;
-    business.trafficCost = 0.004;
-    business.costToTarget = business.cost();
-    const CostEstimate dollars = roundedForDisplay(business, "USD");
+    CostEstimate estimate;
+    estimate.machineCost = 3.334;
+    estimate.trafficCost = 0.004;
+    estimate.costToTarget = estimate.cost();
+    const CostEstimate dollars = roundedForDisplay(estimate, "USD");
     QVERIFY(near(dollars.machineCost, 3.33));
     QVERIFY(dollars.trafficCost == 0.0);
     QVERIFY(near(dollars.cost(), 3.33));
     QVERIFY(dollars.costToTarget == dollars.cost());
     for (const char* yen : {"JPY", "円"}) {
         QVERIFY(currencyDecimals(yen) == 0);
-        QVERIFY(roundedForDisplay(business, yen).cost() == 3.0);
+        QVERIFY(roundedForDisplay(estimate, yen).cost() == 3.0);
     }
 }
 
-QTEST_GUILESS_MAIN(TestBusiness)
+QTEST_GUILESS_MAIN(TestCostEstimate)
 #include "test_cost_estimate.moc"

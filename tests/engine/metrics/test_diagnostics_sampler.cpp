@@ -79,14 +79,14 @@ std::vector<QList<QByteArray>> rowsOf(const std::string& folder, const char* nam
     for (const QByteArray& line : contentOf(folder + "/" + name).split('\n')) {
         rows.push_back(line.split(','));
     }
-    rows.pop_back();  // behind the last line's end
+    rows.pop_back();  // Drops the empty row after the final newline.
     return rows;
 }
 
 }  // namespace
 
 /// Tests the diagnostics that are sampled during a run, and their files.
-class TestInstruments : public QObject {
+class TestDiagnosticsSampler : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void brokenModelsDoNotAgree();
@@ -95,15 +95,15 @@ private Q_SLOTS:
     void chosenWorkersAreEvenlySpread();
     void sketchesKeepDistancesInTheMean();
     void aWalkOnAPlaneIsShownWhole();
-    void pathsKeepTheirSenseAndStayBounded();
-    void savedPathsGoOnAsIfNeverInterrupted();
+    void trajectoriesKeepTheirOrientationAndStayBounded();
+    void savedTrajectoriesResumeExactly();
     void expectedExchangesAddUpToTheProbability();
-    void filesSayWhatRecordsSay();
+    void filesMatchTheRecords();
     void filesDoNotDependOnThreadsAndSurviveResuming();
     void withoutBeingAskedNothingIsComputed();
 };
 
-void TestInstruments::brokenModelsDoNotAgree()
+void TestDiagnosticsSampler::brokenModelsDoNotAgree()
 {
     const std::vector<FlatArray> equal{{1.0F, 2.0F}, {1.0F, 2.0F}};
     QCOMPARE(metrics::consensus(equal, equal.front()).relative, 0.0);
@@ -116,7 +116,7 @@ void TestInstruments::brokenModelsDoNotAgree()
     }
 }
 
-void TestInstruments::layersAddUpToTheWhole()
+void TestDiagnosticsSampler::layersAddUpToTheWhole()
 {
     std::mt19937 random(1);
     std::vector<FlatArray> models;
@@ -146,7 +146,7 @@ void TestInstruments::layersAddUpToTheWhole()
     QVERIFY(std::abs(std::sqrt(sum) - whole) < 1e-6 * whole);
 }
 
-void TestInstruments::pairsAreWhatLoopsFind()
+void TestDiagnosticsSampler::pairsAreWhatLoopsFind()
 {
     std::mt19937 random(2);
     const std::vector<FlatArray> models{randomModel(333, random), randomModel(333, random), randomModel(333, random)};
@@ -165,7 +165,7 @@ void TestInstruments::pairsAreWhatLoopsFind()
     }
 }
 
-void TestInstruments::chosenWorkersAreEvenlySpread()
+void TestDiagnosticsSampler::chosenWorkersAreEvenlySpread()
 {
     QCOMPARE(metrics::comparedWorkers(3, 64), (std::vector<int>{0, 1, 2}));
     const auto chosen = metrics::comparedWorkers(1000, 64);
@@ -178,7 +178,7 @@ void TestInstruments::chosenWorkersAreEvenlySpread()
     QVERIFY(chosen.back() < 1000);
 }
 
-void TestInstruments::sketchesKeepDistancesInTheMean()
+void TestDiagnosticsSampler::sketchesKeepDistancesInTheMean()
 {
     std::mt19937 random(3);
     double ratios = 0.0;
@@ -199,7 +199,7 @@ void TestInstruments::sketchesKeepDistancesInTheMean()
              qPrintable(QString::number(ratios / kPairs)));
 }
 
-void TestInstruments::aWalkOnAPlaneIsShownWhole()
+void TestDiagnosticsSampler::aWalkOnAPlaneIsShownWhole()
 {
     std::mt19937 random(4);
     const FlatArray one = randomModel(5000, random);
@@ -218,13 +218,13 @@ void TestInstruments::aWalkOnAPlaneIsShownWhole()
         const double shown = distanceOf(plane.points[worker], plane.points[60 + worker]);
         const double real = distanceOf(first[worker], last[worker]);
         QVERIFY2(std::abs(shown / real - 1.0) < 0.35,
-                 qPrintable(QString::number(shown / real)));  // one sketch: 18 % on the square
+                 qPrintable(QString::number(shown / real)));  // A sketch's squared distance has an 18 % error.
     }
     // The second worker walks between the two others.
     QVERIFY(distanceOf(plane.points[60], plane.points[62]) > 1.9 * distanceOf(plane.points[60], plane.points[61]));
 }
 
-void TestInstruments::pathsKeepTheirSenseAndStayBounded()
+void TestDiagnosticsSampler::trajectoriesKeepTheirOrientationAndStayBounded()
 {
     std::mt19937 random(5);
     const FlatArray one = randomModel(800, random);
@@ -244,7 +244,7 @@ void TestInstruments::pathsKeepTheirSenseAndStayBounded()
         TrajectoryProjection now = paths.fit();
         QVERIFY(now.timesS.size() <= metrics::TrajectoryProjector::kMaxFrames);
         QCOMPARE(now.timesS.front(), 0.0);
-        if (!before.points.empty()) {  // the third worker's way from the first to the newest instant points as before
+        if (!before.points.empty()) {  // The third worker's trajectory keeps its direction between fits.
             const std::size_t end = (before.timesS.size() - 1) * 3 + 2;
             const double dx = double(before.points[end].x - before.points[2].x) *
                               double(now.points[(now.timesS.size() - 1) * 3 + 2].x - now.points[2].x);
@@ -256,7 +256,7 @@ void TestInstruments::pathsKeepTheirSenseAndStayBounded()
     QVERIFY(before.timesS.back() > 1400.0);
 }
 
-void TestInstruments::savedPathsGoOnAsIfNeverInterrupted()
+void TestDiagnosticsSampler::savedTrajectoriesResumeExactly()
 {
     std::mt19937 random(6);
     const FlatArray one = randomModel(640, random);
@@ -288,7 +288,7 @@ void TestInstruments::savedPathsGoOnAsIfNeverInterrupted()
     }
 }
 
-void TestInstruments::expectedExchangesAddUpToTheProbability()
+void TestDiagnosticsSampler::expectedExchangesAddUpToTheProbability()
 {
     for (const char* id : {"complete", "ring", "star", "torus", "exponential", "one-peer-exponential"}) {
         TopologySpec spec;
@@ -307,7 +307,7 @@ void TestInstruments::expectedExchangesAddUpToTheProbability()
     }
 }
 
-void TestInstruments::filesSayWhatRecordsSay()
+void TestDiagnosticsSampler::filesMatchTheRecords()
 {
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
@@ -316,10 +316,10 @@ void TestInstruments::filesSayWhatRecordsSay()
     RunUpdate update;
     run->drain(update);
     const auto layers = rowsOf(folder, "layers.csv");
-    const auto instruments = rowsOf(folder, "instruments.csv");
+    const auto diagnosticsRows = rowsOf(folder, "instruments.csv");
     QCOMPARE(layers.size(), update.delta.records.size() + 1);
-    QCOMPARE(instruments.size(), update.delta.records.size() + 1);
-    QCOMPARE(instruments[0].join(','), QByteArray::fromStdString(exporters::diagnosticsTable().header()));
+    QCOMPARE(diagnosticsRows.size(), update.delta.records.size() + 1);
+    QCOMPARE(diagnosticsRows[0].join(','), QByteArray::fromStdString(exporters::diagnosticsTable().header()));
     for (std::size_t i = 0; i < update.delta.records.size(); ++i) {
         const auto& taken = update.delta.records[i].diagnostics;
         QVERIFY(taken != nullptr);
@@ -327,9 +327,9 @@ void TestInstruments::filesSayWhatRecordsSay()
         QVERIFY(std::abs(taken->layers.at(0).distance - *update.delta.records[i].metrics.consensusDistance) <
                 1e-6 * (1.0 + *update.delta.records[i].metrics.consensusDistance));
         QCOMPARE(layers[i + 1][3].toDouble(), taken->layers[0].distance);
-        QCOMPARE(instruments[i + 1][1].isEmpty(), !taken->contraction.has_value());
+        QCOMPARE(diagnosticsRows[i + 1][1].isEmpty(), !taken->contraction.has_value());
         if (taken->contraction) {
-            QCOMPARE(instruments[i + 1][1].toDouble(), *taken->contraction);
+            QCOMPARE(diagnosticsRows[i + 1][1].toDouble(), *taken->contraction);
         }
         QVERIFY(taken->predictedContraction);
         QVERIFY(*taken->predictedContraction < 1.0);
@@ -351,7 +351,7 @@ void TestInstruments::filesSayWhatRecordsSay()
     QCOMPARE(rowsOf(folder, "paths.csv").size(), 1 + last.trajectories->points.size());
 }
 
-void TestInstruments::filesDoNotDependOnThreadsAndSurviveResuming()
+void TestDiagnosticsSampler::filesDoNotDependOnThreadsAndSurviveResuming()
 {
     const std::vector<const char*> names{"instruments.csv", "layers.csv", "pairs.csv", "paths.csv", "metrics.csv"};
     const auto training = [](const char* seconds) {
@@ -375,7 +375,7 @@ void TestInstruments::filesDoNotDependOnThreadsAndSurviveResuming()
     }
 }
 
-void TestInstruments::withoutBeingAskedNothingIsComputed()
+void TestDiagnosticsSampler::withoutBeingAskedNothingIsComputed()
 {
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
@@ -398,5 +398,5 @@ void TestInstruments::withoutBeingAskedNothingIsComputed()
                         [](const Record& record) { return record.diagnostics != nullptr; }));
 }
 
-QTEST_GUILESS_MAIN(TestInstruments)
+QTEST_GUILESS_MAIN(TestDiagnosticsSampler)
 #include "test_diagnostics_sampler.moc"

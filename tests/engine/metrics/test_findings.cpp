@@ -46,15 +46,15 @@ private Q_SLOTS:
     void protocolsBelongToTheFamilyOfWhatTheyDo();
     void theLimitOfOneSiteCountsTestImages();
     void aSiteKnowsTheClassesAmongItsOwnSamples();
-    void onlyWhoLearnsAloneHasALimit();
+    void onlyLocalTrainingHasAnAccuracyLimit();
     void anIslandIsItsGroupEvenWhileSomeOfItAreDown();
-    void aGoalIsReachedWhenTheNextEvaluationConfirmsIt();
-    void aGoalGoesByTheChosenMeasure();
-    void whoHasNoGoalNeverReachesIt();
+    void theTargetIsReachedWhenTheNextEvaluationConfirmsIt();
+    void theTargetUsesTheChosenMetric();
+    void aDisabledTargetIsNeverReached();
     void aFieldsRangeIsTheOneThatTheScenarioTakes();
     void accuraciesAreMeasuredOnSoManyImages();
-    void precisionIsSettledByTimeAndTold_data();
-    void precisionIsSettledByTimeAndTold();
+    void precisionIsChosenByTimingAndReported_data();
+    void precisionIsChosenByTimingAndReported();
 };
 
 void TestFindings::protocolsBelongToTheFamilyOfWhatTheyDo()
@@ -73,7 +73,7 @@ void TestFindings::theLimitOfOneSiteCountsTestImages()
     auto dataset = std::make_shared<Dataset>();
     dataset->test.labels = {0, 1, 2, 3, 5, 5, 6, 7, 8, 9};  // four of site A's classes, six of site B's
     QCOMPARE(*singleSiteAccuracyLimit(scenario, dataset), 0.6);
-    scenario.dataset.partition.holders = {{4, {7}}, {0, {1, 5}}};  // B has them now, and one of them also A
+    scenario.dataset.partition.holders = {{4, {7}}, {0, {1, 5}}};  // Class 4 moves to B; class 0 is shared.
     QCOMPARE(*singleSiteAccuracyLimit(scenario, dataset), 0.7);
     scenario.dataset.partition.kind = PartitionKind::iid;
     QVERIFY(!singleSiteAccuracyLimit(scenario, dataset));
@@ -94,7 +94,7 @@ void TestFindings::aSiteKnowsTheClassesAmongItsOwnSamples()
     QVERIFY(!singleSiteAccuracyLimit(scenario, dataset));
 }
 
-void TestFindings::onlyWhoLearnsAloneHasALimit()
+void TestFindings::onlyLocalTrainingHasAnAccuracyLimit()
 {
     Scenario scenario = twoSites();
     const auto limitOf = [&](const char* protocol) {
@@ -123,7 +123,7 @@ void TestFindings::anIslandIsItsGroupEvenWhileSomeOfItAreDown()
     QVERIFY(!islandsMatchGroups({{0, 4}, {1, 5}}, Scenario()));
 }
 
-void TestFindings::aGoalIsReachedWhenTheNextEvaluationConfirmsIt()
+void TestFindings::theTargetIsReachedWhenTheNextEvaluationConfirmsIt()
 {
     TargetAccuracyMonitor watch(twoSites());
     QCOMPARE(watch.target(), 0.8);
@@ -138,7 +138,7 @@ void TestFindings::aGoalIsReachedWhenTheNextEvaluationConfirmsIt()
     QCOMPARE(watch.reached()->timeS, 14.0);
 }
 
-void TestFindings::aGoalGoesByTheChosenMeasure()
+void TestFindings::theTargetUsesTheChosenMetric()
 {
     Scenario scenario = twoSites();
     scenario.evaluation.metric = Metric::balancedAccuracy;
@@ -156,7 +156,7 @@ void TestFindings::aGoalGoesByTheChosenMeasure()
     QCOMPARE(watch.reached()->timeS, 3.0);
 }
 
-void TestFindings::whoHasNoGoalNeverReachesIt()
+void TestFindings::aDisabledTargetIsNeverReached()
 {
     Scenario scenario = twoSites();
     scenario.evaluation.goal = 0.0;
@@ -191,7 +191,7 @@ void TestFindings::accuraciesAreMeasuredOnSoManyImages()
     QCOMPARE(evaluationSampleCounts(evaluation, 600).localModels, 600);
 }
 
-void TestFindings::precisionIsSettledByTimeAndTold_data()
+void TestFindings::precisionIsChosenByTimingAndReported_data()
 {
     QTest::addColumn<Precision>("wanted");
     QTest::addColumn<bool>("hasBf16");
@@ -213,7 +213,7 @@ void TestFindings::precisionIsSettledByTimeAndTold_data()
                                    << "f32 was chosen, as this processor does not compute in bf16.";
 }
 
-void TestFindings::precisionIsSettledByTimeAndTold()
+void TestFindings::precisionIsChosenByTimingAndReported()
 {
     QFETCH(Precision, wanted);
     QFETCH(bool, hasBf16);
@@ -228,8 +228,8 @@ void TestFindings::precisionIsSettledByTimeAndTold()
     QCOMPARE(measured, isComparable ? 1 : 0);
     QTEST(wanted, "used");
     QVERIFY(!found || found->used == wanted);
-    const std::optional<LocalizedText> told = found ? precisionNote(*found) : std::nullopt;
-    QCOMPARE(told ? QString::fromStdString(told->str()) : QString(), note);
+    const std::optional<LocalizedText> reportedNote = found ? precisionNote(*found) : std::nullopt;
+    QCOMPARE(reportedNote ? QString::fromStdString(reportedNote->str()) : QString(), note);
 }
 
 QTEST_GUILESS_MAIN(TestFindings)

@@ -21,57 +21,57 @@ struct Piece {
     float score;
     bool isDefect;
 };
-using Pile = std::vector<Piece>;
+using ScoredPieces = std::vector<Piece>;
 
-constexpr int kGood = 1;  // of three classes
+constexpr int kGood = 1;  // The index of the good class among three.
 
-LabeledSamples labelsOf(const Pile& pile)
+LabeledSamples labelsOf(const ScoredPieces& pieces)
 {
     LabeledSamples part;
-    for (const Piece& piece : pile) {
+    for (const Piece& piece : pieces) {
         part.labels.push_back(piece.isDefect ? 2 : kGood);
     }
     return part;
 }
 
 /// Returns the predictions in a permuted order, as an evaluation does.
-Evaluation answersTo(const Pile& pile)
+Evaluation predictionsFor(const ScoredPieces& pieces)
 {
     Evaluation answers;
-    for (std::size_t i = pile.size(); i-- > 0;) {
+    for (std::size_t i = pieces.size(); i-- > 0;) {
         answers.sampleIndices.push_back(std::uint32_t(i));
         answers.probabilities.insert(answers.probabilities.end(),
-                                     {0.25F * pile[i].score, 1.0F - pile[i].score, 0.75F * pile[i].score});
+                                     {0.25F * pieces[i].score, 1.0F - pieces[i].score, 0.75F * pieces[i].score});
     }
     return answers;
 }
 
-Inspection inspected(const Pile& test, const Pile& validation = {})
+Inspection inspected(const ScoredPieces& test, const ScoredPieces& validation = {})
 {
     Dataset data;
     data.classNames = {"dent", "good", "scratch"};
     data.test = labelsOf(test);
     data.validation = labelsOf(validation);
-    return *computeInspection(data, kGood, answersTo(test), answersTo(validation));
+    return *computeInspection(data, kGood, predictionsFor(test), predictionsFor(validation));
 }
 
 /// Returns the scores of a model that is right more often than not.
-Pile randomPile(std::mt19937& random, int size)
+ScoredPieces randomPieces(std::mt19937& random, int size)
 {
     std::uniform_real_distribution<float> share(0.0F, 1.0F);
-    Pile pile{{0.5F, true}, {0.25F, false}};
-    while (int(pile.size()) < size) {
+    ScoredPieces pieces{{0.5F, true}, {0.25F, false}};
+    while (int(pieces.size()) < size) {
         const bool isDefect = share(random) < 0.3F;
         const float score = 0.7F * share(random) + (isDefect ? 0.3F : 0.0F);
-        pile.push_back({std::round(score * 64.0F) / 64.0F, isDefect});  // some are equal
+        pieces.push_back({std::round(score * 64.0F) / 64.0F, isDefect});  // some are equal
     }
-    return pile;
+    return pieces;
 }
 
-InspectionErrors counted(const Pile& pile, double threshold)
+InspectionErrors counted(const ScoredPieces& pieces, double threshold)
 {
     InspectionErrors wrong;
-    for (const Piece& piece : pile) {
+    for (const Piece& piece : pieces) {
         const bool sortedOut = double(piece.score) >= threshold;
         wrong.misses += piece.isDefect && !sortedOut ? 1 : 0;
         wrong.falseAlarms += !piece.isDefect && sortedOut ? 1 : 0;
@@ -90,9 +90,9 @@ bool isNear(double value, double wanted, double within)
 class TestInspection : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void limitsAreWhereTheCountBecomesRare();
+    void wilsonLimitsSolveTheirEquation();
     void withoutAHitTheLimitIsAsTabulated();
-    void theGoodClassIsTheOnlyOneThatSaysSo();
+    void theGoodClassIsFoundByItsName();
     void aPieceIsAsDefectiveAsAllOtherClassesTogether();
     void everyPointOfTheCurveCountsRight();
     void theCheapestThresholdIsCheaperThanAllOthers();
@@ -100,17 +100,17 @@ private Q_SLOTS:
     void aLongCurveIsShortAndKeepsWhatMatters();
     void theThresholdIsChosenByOtherImagesThanItIsJudgedBy();
     void byFewPiecesNoThresholdIsChosen();
-    void whoseDefectsAreRareGetsMostlyFalseAlarms();
-    void sentencesSayWhatSoManyPiecesShow();
-    void pairedModelsAreJudgedLikeCoins();
+    void rareDefectsGiveMostlyFalseAlarms();
+    void conclusionsDependOnTheSampleSize();
+    void mcNemarTestMatchesTheBinomialDistribution();
     void onlyImagesThatBothLookedAtAreCompared();
     void theSurestMistakesComeFirst();
     void aRunFolderGivesItBack();
-    void whatNoRunWritesIsNoInspection();
+    void malformedSummariesGiveNoInspection();
 };
 
 /// Wilson's limits solve (p̂ − p)² = z² p (1 − p) / n.
-void TestInspection::limitsAreWhereTheCountBecomesRare()
+void TestInspection::wilsonLimitsSolveTheirEquation()
 {
     constexpr double kSquare = 1.959964 * 1.959964;
     for (const Proportion share :
@@ -146,7 +146,7 @@ void TestInspection::withoutAHitTheLimitIsAsTabulated()
     QCOMPARE(confidenceIntervalOf({1, 50}).high, wilsonInterval({1, 50}).high);
 }
 
-void TestInspection::theGoodClassIsTheOnlyOneThatSaysSo()
+void TestInspection::theGoodClassIsFoundByItsName()
 {
     const std::vector<std::string> surface{"scratch", "Good", "dent"};
     QCOMPARE(findGoodClass(surface, ""), std::optional(1));
@@ -173,13 +173,13 @@ void TestInspection::everyPointOfTheCurveCountsRight()
 {
     std::mt19937 random(1);
     for (int i = 0; i < test::seeds(50); ++i) {
-        const Pile pile = randomPile(random, 10 + i);
-        const Inspection inspection = inspected(pile);
+        const ScoredPieces pieces = randomPieces(random, 10 + i);
+        const Inspection inspection = inspected(pieces);
         double before = -1.0;
         for (const ThresholdPoint& point : inspection.curve) {
             QVERIFY(point.threshold > before);
             before = point.threshold;
-            QVERIFY(point.test == counted(pile, point.threshold));
+            QVERIFY(point.test == counted(pieces, point.threshold));
             QVERIFY(point.selection == point.test);
         }
         QCOMPARE(inspection.point().threshold, 0.5);
@@ -191,21 +191,22 @@ void TestInspection::theCheapestThresholdIsCheaperThanAllOthers()
     std::mt19937 random(2);
     std::uniform_real_distribution<double> price(0.01, 100.0);
     for (int i = 0; i < test::seeds(100); ++i) {
-        const Pile pile = randomPile(random, 400);
-        const Inspection inspection = inspected(pile);
+        const ScoredPieces pieces = randomPieces(random, 400);
+        const Inspection inspection = inspected(pieces);
         const ProductionAssumptions terms{1000.0 * price(random) / 101.0, price(random), price(random)};
-        const auto costOf = [&](const InspectionErrors& wrong) {  // of 1,000 pieces
+        const auto costOf = [&](const InspectionErrors& wrong) {  // Returns the cost per 1,000 pieces.
             const double missed = terms.defectsPerThousand * double(wrong.misses) / double(inspection.test.defects);
             const double alarms =
                 (1000.0 - terms.defectsPerThousand) * double(wrong.falseAlarms) / double(inspection.test.good);
             return missed * terms.missPrice + alarms * terms.falseAlarmPrice;
         };
-        double least = costOf(counted(pile, 2.0));  // Nothing is rejected.
-        if (pile.end() != std::find_if(pile.begin(), pile.end(), [](const Piece& piece) { return piece.score >= 1; })) {
+        double least = costOf(counted(pieces, 2.0));  // Nothing is rejected.
+        if (pieces.end() !=
+            std::find_if(pieces.begin(), pieces.end(), [](const Piece& piece) { return piece.score >= 1; })) {
             least = INFINITY;  // No threshold up to 1 passes it.
         }
-        for (const Piece& piece : pile) {
-            least = std::min(least, costOf(counted(pile, piece.score)));
+        for (const Piece& piece : pieces) {
+            least = std::min(least, costOf(counted(pieces, piece.score)));
         }
         const ThresholdPoint& found = inspection.curve[lowestCostIndex(inspection, terms)];
         QVERIFY2(costOf(found.test) <= least * (1.0 + 1e-12),
@@ -217,14 +218,14 @@ void TestInspection::withoutMissCostsTheFewestFalseAlarms()
 {
     std::mt19937 random(3);
     for (int i = 0; i < test::seeds(50); ++i) {
-        const Pile pile = randomPile(random, 300);
-        const Inspection inspection = inspected(pile);
+        const ScoredPieces pieces = randomPieces(random, 300);
+        const Inspection inspection = inspected(pieces);
         const ThresholdPoint& found = inspection.curve[zeroMissIndex(inspection)];
-        float lowest = 1.0F;  // score of a defect
-        for (const Piece& piece : pile) {
+        float lowest = 1.0F;  // The lowest score of any defect.
+        for (const Piece& piece : pieces) {
             lowest = piece.isDefect ? std::min(lowest, piece.score) : lowest;
         }
-        QVERIFY((found.test == InspectionErrors{0, counted(pile, lowest).falseAlarms}));
+        QVERIFY((found.test == InspectionErrors{0, counted(pieces, lowest).falseAlarms}));
     }
 }
 
@@ -232,11 +233,11 @@ void TestInspection::aLongCurveIsShortAndKeepsWhatMatters()
 {
     std::mt19937 random(4);
     std::uniform_real_distribution<float> share(0.0F, 1.0F);
-    Pile pile;
+    ScoredPieces pieces;
     for (int i = 0; i < 20000; ++i) {
-        pile.push_back({share(random), i % 2 == 0});  // Random scores.
+        pieces.push_back({share(random), i % 2 == 0});  // Random scores.
     }
-    const Inspection inspection = inspected(pile);
+    const Inspection inspection = inspected(pieces);
     QVERIFY2(inspection.curve.size() <= 250, qPrintable(QString::number(inspection.curve.size())));
     QCOMPARE(inspection.curve.front().threshold, 0.0);
     QCOMPARE(inspection.curve.front().test.falseAlarms, 10000U);
@@ -245,8 +246,8 @@ void TestInspection::aLongCurveIsShortAndKeepsWhatMatters()
 
 void TestInspection::theThresholdIsChosenByOtherImagesThanItIsJudgedBy()
 {
-    Pile validation;
-    Pile test;
+    ScoredPieces validation;
+    ScoredPieces test;
     for (int i = 0; i < 40; ++i) {  // Separable between 0.2 and 0.4; test defects score lower.
         validation.push_back({0.2F, false});
         validation.push_back({0.4F, true});
@@ -265,8 +266,8 @@ void TestInspection::theThresholdIsChosenByOtherImagesThanItIsJudgedBy()
 
 void TestInspection::byFewPiecesNoThresholdIsChosen()
 {
-    const Pile test{{0.1F, false}, {0.3F, true}};
-    Pile validation(30, {0.1F, false});
+    const ScoredPieces test{{0.1F, false}, {0.3F, true}};
+    ScoredPieces validation(30, {0.1F, false});
     validation.insert(validation.end(), 29, {0.3F, true});
     QVERIFY(!inspected(test, validation).validation);
     QCOMPARE(inspected(test, validation).point().threshold, 0.5);
@@ -274,13 +275,13 @@ void TestInspection::byFewPiecesNoThresholdIsChosen()
     QVERIFY(inspected(test, validation).validation.has_value());
     QVERIFY(isNear(inspected(test, validation).point().threshold, 0.2, 1e-6));
 
-    Dataset data;  // without a defect nothing can be said
+    Dataset data;  // A test set without defects gives no inspection.
     data.classNames = {"dent", "good", "scratch"};
     data.test = labelsOf({{0.1F, false}});
-    QVERIFY(!computeInspection(data, kGood, answersTo({{0.1F, false}})));
+    QVERIFY(!computeInspection(data, kGood, predictionsFor({{0.1F, false}})));
 }
 
-void TestInspection::whoseDefectsAreRareGetsMostlyFalseAlarms()
+void TestInspection::rareDefectsGiveMostlyFalseAlarms()
 {
     const PieceCounts tried{100, 100};
     const InspectionErrors wrong{5, 5};  // 95 % found, 5 % false alarms
@@ -297,24 +298,24 @@ void TestInspection::whoseDefectsAreRareGetsMostlyFalseAlarms()
     QCOMPARE(forecastProduction({1, 1}, {1, 0}, {}).precision(), 0.0);
 }
 
-void TestInspection::sentencesSayWhatSoManyPiecesShow()
+void TestInspection::conclusionsDependOnTheSampleSize()
 {
     const auto sentences = [](int defects, int missed, int good) {
-        Pile pile(std::size_t(good), {0.1F, false});
-        pile.insert(pile.end(), std::size_t(defects - missed), {0.9F, true});
-        pile.insert(pile.end(), std::size_t(missed), {0.2F, true});
-        const Inspection inspection = inspected(pile);
-        QStringList said;
+        ScoredPieces pieces(std::size_t(good), {0.1F, false});
+        pieces.insert(pieces.end(), std::size_t(defects - missed), {0.9F, true});
+        pieces.insert(pieces.end(), std::size_t(missed), {0.2F, true});
+        const Inspection inspection = inspected(pieces);
+        QStringList conclusionTexts;
         for (const LocalizedText& sentence : inspectionConclusions(inspection, inspection.point())) {
-            said << QString::fromStdString(sentence.str());
+            conclusionTexts << QString::fromStdString(sentence.str());
         }
-        return said;
+        return conclusionTexts;
     };
     QVERIFY(sentences(50, 0, 100).front().contains(QStringLiteral("up to 5.8 %")));
     QVERIFY(sentences(298, 0, 100).front().contains(QStringLiteral("below 1.0 %, about 300 defects")));
     QVERIFY(sentences(299, 0, 100).front().contains(QStringLiteral("fewer than 1.0 %")));
     QVERIFY(sentences(29, 1, 100).front().startsWith(QStringLiteral("Only 29 defects were tested")));
-    QCOMPARE(sentences(30, 0, 30).size(), 3);  // and about the threshold, and what the ranges are of
+    QCOMPARE(sentences(30, 0, 30).size(), 3);  // Includes notes on the threshold and intervals.
     QCOMPARE(sentences(30, 1, 30).size(), 3);
     QVERIFY(
         sentences(30, 1, 30).front().startsWith(QStringLiteral("To let no defect pass, lower the threshold to 0.15")));
@@ -323,7 +324,7 @@ void TestInspection::sentencesSayWhatSoManyPiecesShow()
 }
 
 /// Pascal's triangle gives the exact binomial probabilities for n coin flips.
-void TestInspection::pairedModelsAreJudgedLikeCoins()
+void TestInspection::mcNemarTestMatchesTheBinomialDistribution()
 {
     std::vector<double> row{1.0};
     for (std::uint64_t n = 0; n <= 40; ++n) {
@@ -358,7 +359,7 @@ void TestInspection::onlyImagesThatBothLookedAtAreCompared()
     images.labels = {0, 1, 0, 1};
     Evaluation first;
     first.sampleIndices = {3, 2, 1, 0};
-    first.probabilities = {0.1F, 0.9F, 0.8F, 0.2F, 0.3F, 0.7F, 0.9F, 0.1F};  // all right
+    first.probabilities = {0.1F, 0.9F, 0.8F, 0.2F, 0.3F, 0.7F, 0.9F, 0.1F};  // All are correct.
     Evaluation second;
     second.sampleIndices = {3, 2};
     second.probabilities = {0.8F, 0.2F, 0.8F, 0.2F};  // wrong, right
@@ -388,8 +389,8 @@ void TestInspection::aRunFolderGivesItBack()
     const QTemporaryDir dir;
     const std::string folder = dir.path().toStdString();
     QVERIFY(!readInspection(folder));
-    for (const Pile& validation : {Pile(), randomPile(random, 300)}) {
-        const Inspection inspection = inspected(randomPile(random, 200), validation);
+    for (const ScoredPieces& validation : {ScoredPieces(), randomPieces(random, 300)}) {
+        const Inspection inspection = inspected(randomPieces(random, 200), validation);
         QFile file(dir.filePath(QStringLiteral("summary.json")));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(summaryJson({}, {}, {}, inspection).c_str());
@@ -404,7 +405,7 @@ void TestInspection::aRunFolderGivesItBack()
     }
 }
 
-void TestInspection::whatNoRunWritesIsNoInspection()
+void TestInspection::malformedSummariesGiveNoInspection()
 {
     const QTemporaryDir dir;
     const QByteArray whole =

@@ -17,7 +17,7 @@ class TestFuzzModelFile : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void damagedModelsAnswerOrAreRefusedWithOneSentence();
+    void damagedModelsPredictOrAreRefusedWithOneSentence();
 };
 
 namespace {
@@ -52,7 +52,7 @@ const test::DamageStyle kStyle{
 };
 
 /// Returns true if a loaded model can make a prediction.
-bool answers(const ModelFile& model)
+bool canPredict(const ModelFile& model)
 {
     LabeledSamples sample;
     sample.labels = {0};
@@ -64,7 +64,7 @@ bool answers(const ModelFile& model)
 
 }  // namespace
 
-void TestFuzzModelFile::damagedModelsAnswerOrAreRefusedWithOneSentence()
+void TestFuzzModelFile::damagedModelsPredictOrAreRefusedWithOneSentence()
 {
     const QTemporaryDir folder;
     const QString path = folder.filePath(QStringLiteral("m.onnx"));
@@ -82,7 +82,7 @@ void TestFuzzModelFile::damagedModelsAnswerOrAreRefusedWithOneSentence()
         const auto model = ModelFile::read(path.toStdString());
         const std::string sentence = model ? std::string() : model.error().str();
         const bool sound =
-            model ? answers(**model)
+            model ? canPredict(**model)
                   : sentence.find(path.toStdString()) != std::string::npos && sentence.find('\n') == std::string::npos;
         QVERIFY2(sound,
                  qPrintable(QStringLiteral("GOSSIP_FUZZ_SEED=%1: %2").arg(seed).arg(QString::fromStdString(sentence))));

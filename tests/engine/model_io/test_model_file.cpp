@@ -62,16 +62,16 @@ std::string bytesOf(const TrainedModel& model)
 
 /// Returns the file as another program would save it after a change, with or without a valid checksum.
 template <class Change>
-std::string changed(const std::string& bytes, const Change& change, bool seals)
+std::string changed(const std::string& bytes, const Change& change, bool withValidChecksum)
 {
     onnx::ModelProto proto;
     if (!proto.ParseFromString(bytes)) {
         qFatal("not an ONNX file");
     }
-    proto.mutable_metadata_props()->RemoveLast();  // the checksum
+    proto.mutable_metadata_props()->RemoveLast();  // The last entry is the checksum.
     change(proto);
     const std::string saved = proto.SerializeAsString();
-    return seals ? saved + exporters::checksumTrailer(saved) : saved;
+    return withValidChecksum ? saved + exporters::checksumTrailer(saved) : saved;
 }
 
 std::string& entryOf(onnx::ModelProto& proto, const std::string& key)
@@ -101,17 +101,17 @@ class TestModelFile : public QObject {
 
 private Q_SLOTS:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
-    void aFileGivesBackTheValueThatItWasMadeOf();
-    void answersAreThoseOfTheRun_data();
-    void answersAreThoseOfTheRun();
+    void aModelSurvivesARoundTrip();
+    void predictionsMatchThoseOfTheRun_data();
+    void predictionsMatchThoseOfTheRun();
     void theRunsFolderHasItsThreshold();
     void anotherThresholdLeavesTheRestAlone();
-    void whatIsNotOurModelAsItWasWrittenIsRefused_data();
-    void whatIsNotOurModelAsItWasWrittenIsRefused();
+    void foreignOrModifiedModelsAreRefused_data();
+    void foreignOrModifiedModelsAreRefused();
     void filesThatCannotBeModelsAreNotRead();
-    void whatCoveringTakesFromALinearModelIsItsWeights();
-    void whatSpeaksForAClassIsWhereItsWeightIs();
-    void manyThreadsAskAtOnce();
+    void occlusionOfALinearModelMatchesItsWeights();
+    void evidenceForAClassIsWhereItsWeightIs();
+    void manyThreadsPredictConcurrently();
 
 private:
     [[nodiscard]] std::string file() const { return m_folder->filePath(QStringLiteral("m.onnx")).toStdString(); }
@@ -127,7 +127,7 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-void TestModelFile::aFileGivesBackTheValueThatItWasMadeOf()
+void TestModelFile::aModelSurvivesARoundTrip()
 {
     const TrainedModel model = linearModel();
     const std::string bytes = bytesOf(model);
@@ -147,7 +147,7 @@ void TestModelFile::aFileGivesBackTheValueThatItWasMadeOf()
     QCOMPARE(bytesOf(*back), bytes);
 }
 
-void TestModelFile::answersAreThoseOfTheRun_data()
+void TestModelFile::predictionsMatchThoseOfTheRun_data()
 {
     QTest::addColumn<QString>("model");
     QTest::newRow("mlp") << R"(, "model": {"id": "mlp"})";
@@ -156,7 +156,7 @@ void TestModelFile::answersAreThoseOfTheRun_data()
         {"kind": "dropout"}, {"kind": "average-pool", "kernel": 2, "stride": 1}, {"kind": "linear", "units": 4}]})";
 }
 
-void TestModelFile::answersAreThoseOfTheRun()
+void TestModelFile::predictionsMatchThoseOfTheRun()
 {
     QFETCH(QString, model);
     Scenario scenario = scenarioFrom(toJson(training(R"(, "stop": {"steps": 100})")), {});
@@ -217,7 +217,7 @@ void TestModelFile::anotherThresholdLeavesTheRestAlone()
     QVERIFY(!ModelFile::setInspection(file() + "x", {}));
 }
 
-void TestModelFile::whatIsNotOurModelAsItWasWrittenIsRefused_data()
+void TestModelFile::foreignOrModifiedModelsAreRefused_data()
 {
     QTest::addColumn<QByteArray>("bytes");
     QTest::addColumn<QString>("reason");
@@ -284,7 +284,7 @@ void TestModelFile::whatIsNotOurModelAsItWasWrittenIsRefused_data()
     row("diverged", bytesOf(diverged), "diverged: it has no answers");
 }
 
-void TestModelFile::whatIsNotOurModelAsItWasWrittenIsRefused()
+void TestModelFile::foreignOrModifiedModelsAreRefused()
 {
     QFETCH(QByteArray, bytes);
     QFETCH(QString, reason);
@@ -309,7 +309,7 @@ void TestModelFile::filesThatCannotBeModelsAreNotRead()
     QVERIFY2(model.error().str().find("larger than any model") != std::string::npos, model.error().str().c_str());
 }
 
-void TestModelFile::whatCoveringTakesFromALinearModelIsItsWeights()
+void TestModelFile::occlusionOfALinearModelMatchesItsWeights()
 {
     const TrainedModel model = linearModel();
     write(file(), bytesOf(model));
@@ -343,18 +343,18 @@ void TestModelFile::whatCoveringTakesFromALinearModelIsItsWeights()
             QCOMPARE(map.pixels[std::size_t(patch.top * 6 + patch.left)], patch.drop);
         }
         QCOMPARE(map.pixels.size(), std::size_t(54));
-        QCOMPARE(map.pixels.front(), 0.0F);  // the network does not see the corner
+        QCOMPARE(map.pixels.front(), 0.0F);  // The corner is outside the crop.
         QCOMPARE(map.pixels.back(), 0.0F);
     }
 }
 
-void TestModelFile::whatSpeaksForAClassIsWhereItsWeightIs()
+void TestModelFile::evidenceForAClassIsWhereItsWeightIs()
 {
     TrainedModel model = linearModel();
     model.sampleShape = model.input = {1, 30, 40};
     model.dims = {{3, 1200}, {3}};
     model.parameters.assign(3603, 0.0F);
-    model.parameters[1200 + 17 * 40 + 39] = 2.0F;  // of the second class, at the right edge
+    model.parameters[1200 + 17 * 40 + 39] = 2.0F;  // A weight of the second class, at the right edge.
     model.mean = {0.0F};
     model.deviation = {1.0F};
     write(file(), bytesOf(model));
@@ -369,7 +369,7 @@ void TestModelFile::whatSpeaksForAClassIsWhereItsWeightIs()
     QVERIFY(read()->explain(white, 0, 2).pixels[17 * 40 + 39] < 0.0F);  // Evidence against class 3.
 }
 
-void TestModelFile::manyThreadsAskAtOnce()
+void TestModelFile::manyThreadsPredictConcurrently()
 {
     write(file(), bytesOf(linearModel()));
     const ModelFilePtr model = read();

@@ -38,13 +38,13 @@ class TestProvenance : public QObject {
 
 private Q_SLOTS:
     void scenarioComesBackUnchanged();
-    void textCanStandInAnyFormat();
-    void ownDataAreFoundFromAnotherFolder();
-    void changesAreTold_data();
-    void changesAreTold();
-    void newerVersionsAreTold();
-    void itIsFoundWhereverItStands_data();
-    void itIsFoundWhereverItStands();
+    void textCanBeEmbeddedInAnyFormat();
+    void aUserDatasetIsFoundFromAnotherFolder();
+    void changesAreReported_data();
+    void changesAreReported();
+    void newerVersionsAreReported();
+    void provenanceIsFoundAtAnyOffset_data();
+    void provenanceIsFoundAtAnyOffset();
     void otherTextsAreRefused_data();
     void otherTextsAreRefused();
 };
@@ -58,7 +58,7 @@ void TestProvenance::scenarioComesBackUnchanged()
     QVERIFY(!provenanceWarning(*found));
 }
 
-void TestProvenance::textCanStandInAnyFormat()
+void TestProvenance::textCanBeEmbeddedInAnyFormat()
 {
     const std::string text = provenanceJson(someScenario(), "/tmp");
     QVERIFY(text.starts_with("{\"gossiplab\":"));
@@ -67,7 +67,7 @@ void TestProvenance::textCanStandInAnyFormat()
     QVERIFY(provenanceXmp(text).find(text) != std::string::npos);
 }
 
-void TestProvenance::ownDataAreFoundFromAnotherFolder()
+void TestProvenance::aUserDatasetIsFoundFromAnotherFolder()
 {
     Scenario scenario = someScenario();
     scenario.dataset.path = "/data/here/pictures";
@@ -78,7 +78,7 @@ void TestProvenance::ownDataAreFoundFromAnotherFolder()
     QCOMPARE(found->scenario.dataset.path, std::string("/elsewhere/pictures"));
 }
 
-void TestProvenance::changesAreTold_data()
+void TestProvenance::changesAreReported_data()
 {
     QTest::addColumn<QString>("from");
     QTest::addColumn<QString>("to");
@@ -92,7 +92,7 @@ void TestProvenance::changesAreTold_data()
                               << "\"checksum\":\"0";
 }
 
-void TestProvenance::changesAreTold()
+void TestProvenance::changesAreReported()
 {
     QFETCH(QString, from);
     QFETCH(QString, to);
@@ -103,7 +103,7 @@ void TestProvenance::changesAreTold()
     QVERIFY(provenanceWarning(*found)->str().find("changed") != std::string::npos);
 }
 
-void TestProvenance::newerVersionsAreTold()
+void TestProvenance::newerVersionsAreReported()
 {
     const std::string newer =
         replaced(replaced(provenanceJson(someScenario(), "/tmp"), "{\"gossiplab\":\"", "{\"gossiplab\":\"99."),
@@ -113,18 +113,18 @@ void TestProvenance::newerVersionsAreTold()
     QVERIFY2(found.error().str().find("newer") != std::string::npos, found.error().str().c_str());
 }
 
-void TestProvenance::itIsFoundWhereverItStands_data()
+void TestProvenance::provenanceIsFoundAtAnyOffset_data()
 {
     QTest::addColumn<int>("before");
     QTest::addColumn<bool>("quoted");
-    constexpr int kMebibyte = 1 << 20;  // files are read in pieces of that
+    constexpr int kMebibyte = 1 << 20;  // Files are read in chunks of this size.
     for (const int before : {0, kMebibyte - 5, kMebibyte, 3 * kMebibyte - 900}) {
         QTest::addRow("behind %d bytes", before) << before << false;
         QTest::addRow("inside JSON behind %d bytes", before) << before << true;
     }
 }
 
-void TestProvenance::itIsFoundWhereverItStands()
+void TestProvenance::provenanceIsFoundAtAnyOffset()
 {
     QFETCH(int, before);
     QFETCH(bool, quoted);

@@ -18,7 +18,7 @@ using test::faultOf;
 
 namespace {
 
-Scenario eight()
+Scenario eightWorkers()
 {
     Scenario scenario;
     scenario.workers.count = test::kFaultWorkers;
@@ -75,10 +75,10 @@ std::array<double, 4> settingsOf(const NetworkSpec& link)
 }
 
 /// Reference implementation: computes a link's settings by applying the faults one after the other.
-NetworkSpec laidOverEachOther(const ActiveFaults& faults, int from, int to)
+NetworkSpec referenceLinkSettings(const ActiveFaults& faults, int from, int to)
 {
     const auto isOf = [](int name, int node) { return name == (node == test::kFaultWorkers ? kServerNode : node); };
-    NetworkSpec spec = eight().network;
+    NetworkSpec spec = eightWorkers().network;
     for (const FaultInstance& each : faults.active()) {
         const Fault& fault = each.fault;
         const bool touches = fault.kind == FaultKind::network ||
@@ -96,7 +96,7 @@ NetworkSpec laidOverEachOther(const ActiveFaults& faults, int from, int to)
 }
 
 /// Returns all effective settings of every worker and link, for comparison.
-std::vector<double> inForce(const ActiveFaults& faults)
+std::vector<double> effectiveSettings(const ActiveFaults& faults)
 {
     std::vector<double> all(faults.sides().begin(), faults.sides().end());
     for (int a = 0; a <= test::kFaultWorkers; ++a) {
@@ -142,12 +142,12 @@ std::vector<Event> eventsOf(const ActiveFaults& now, const ActiveFaults::Change&
 }  // namespace
 
 /// Tests how ActiveFaults combines overlapping faults and ends them.
-class TestFaults : public QObject {
+class TestActiveFaults : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theLatestWinsAndWhatWasBeforeIsBack()
     {
-        ActiveFaults all(eight(), false);
+        ActiveFaults all(eightWorkers(), false);
         all.apply(faultOf(FaultKind::slow, {3}, 2.0), 1.0);
         const auto four = all.apply(timed(faultOf(FaultKind::slow, {3}, 4.0), 5.0), 2.0);
         QCOMPARE(all.slowFactor(3), 4.0);
@@ -158,7 +158,7 @@ private Q_SLOTS:
 
     void theEndOfATimedCutLeavesLaterOnes()
     {
-        ActiveFaults all(eight(), false);
+        ActiveFaults all(eightWorkers(), false);
         const auto first = all.apply(timed(cut({0, 1}), 5.0), 1.0);
         const auto second = all.apply(timed(cut({0, 1, 2}), 5.0), 4.0);
         all.end(first.begun, 6.0);
@@ -169,7 +169,7 @@ private Q_SLOTS:
 
     void theEndOfATimedCrashAfterARejoinLeavesALaterCrash()
     {
-        ActiveFaults all(eight(), false);
+        ActiveFaults all(eightWorkers(), false);
         const auto first = all.apply(timed(faultOf(FaultKind::crash, {2}), 5.0), 1.0);
         all.apply(faultOf(FaultKind::rejoin, {2}), 2.0);
         QVERIFY(!all.isDown(2));
@@ -178,17 +178,17 @@ private Q_SLOTS:
         QVERIFY(all.isDown(2));
     }
 
-    void everyLinkIsAsTheLatestFaultsThatTouchItSay()
+    void everyLinkFollowsItsLatestFaults()
     {
         for (std::uint32_t seed = 1; seed <= 20; ++seed) {
             RandomStream random(seed, RandomPurpose::link, 5);
-            ActiveFaults all(eight(), true);
+            ActiveFaults all(eightWorkers(), true);
             for (int i = 0; i < 100; ++i) {
                 all.apply(randomLinkFault(random), double(i));
                 all.end({random.below(std::uint32_t(i) + 1)}, double(i));
                 for (int from = 0; from <= test::kFaultWorkers; ++from) {
                     for (int to = 0; to <= test::kFaultWorkers; ++to) {
-                        QVERIFY2(settingsOf(all.link(from, to)) == settingsOf(laidOverEachOther(all, from, to)),
+                        QVERIFY2(settingsOf(all.link(from, to)) == settingsOf(referenceLinkSettings(all, from, to)),
                                  qPrintable(QStringLiteral("seed %1, fault %2").arg(seed).arg(i)));
                     }
                 }
@@ -198,7 +198,7 @@ private Q_SLOTS:
 
     void rejoiningSomeDividesAFault()
     {
-        ActiveFaults all(eight(), false);
+        ActiveFaults all(eightWorkers(), false);
         all.apply(faultOf(FaultKind::crash, {0, 1, 2}), 1.0);
         all.apply(faultOf(FaultKind::rejoin, {1}), 3.0);
         QCOMPARE(all.all().size(), std::size_t(2));
@@ -208,9 +208,9 @@ private Q_SLOTS:
         QCOMPARE(all.all()[1].endedS, 3.0);
     }
 
-    void aPartThatWasTakenUpAgainKeepsItsPlace()
+    void aResumedFaultKeepsItsPrecedence()
     {
-        ActiveFaults all(eight(), false);
+        ActiveFaults all(eightWorkers(), false);
         all.apply(faultOf(FaultKind::slow, {0, 1}, 4.0), 1.0);
         all.apply(timed(faultOf(FaultKind::slow, {1}, 2.0), 100.0), 2.0);
         const auto normal = all.apply(faultOf(FaultKind::slow, {1}, 1.0), 3.0);
@@ -222,16 +222,16 @@ private Q_SLOTS:
 
     void aSliderOutlastsATimedFaultBelowIt()
     {
-        ActiveFaults all(eight(), false);
+        ActiveFaults all(eightWorkers(), false);
         const auto slow = all.apply(timed(latency(50.0), 10.0), 1.0);
-        all.apply(latency(50.0), 2.0);  // A temporary fault.
+        all.apply(latency(50.0), 2.0);  // This fault is permanent.
         all.end(slow.begun, 11.0);
         QCOMPARE(all.network().latencyMs, 50.0);
     }
 
     void aNetworkSettingCoversSingleLinksToo()
     {
-        ActiveFaults all(eight(), false);
+        ActiveFaults all(eightWorkers(), false);
         Fault link = faultOf(FaultKind::link);
         link.from = 0;
         link.to = 1;
@@ -248,7 +248,7 @@ private Q_SLOTS:
 
     void aSliderThatIsMovedBackLeavesNothing()
     {
-        ActiveFaults all(eight(), false);
+        ActiveFaults all(eightWorkers(), false);
         for (int i = 1; i < 100; ++i) {
             all.apply(latency(i), i);
         }
@@ -259,7 +259,7 @@ private Q_SLOTS:
 
     void theServerIsCutOffWithItsSide()
     {
-        ActiveFaults all(eight(), true);
+        ActiveFaults all(eightWorkers(), true);
         Fault fault = cut({0, 1});
         all.apply(fault, 1.0);
         QVERIFY(!all.isPartitionedBetween(0, test::kFaultWorkers));  // Unlisted nodes join worker 0's side.
@@ -271,35 +271,36 @@ private Q_SLOTS:
 
     void restoringAllLeavesTheUndisturbedScenarioAndUndoWhatWasBefore()
     {
-        const std::vector<double> calm = inForce(ActiveFaults(eight(), true));
+        const std::vector<double> faultFree = effectiveSettings(ActiveFaults(eightWorkers(), true));
         for (std::uint32_t seed = 1; seed <= 300; ++seed) {
             RandomStream random(seed, RandomPurpose::exchange, 0);
-            ActiveFaults all(eight(), true);
+            ActiveFaults all(eightWorkers(), true);
             for (int i = 1; i <= 30; ++i) {
                 for (const FaultInstance& due : all.active()) {
                     if (due.untilS() <= i) {
                         all.end({due.id}, due.untilS());
                     }
                 }
-                const std::vector<double> before = inForce(all);
+                const std::vector<double> before = effectiveSettings(all);
                 const Fault fault = anyFault(random);
                 const auto change = all.apply(fault, i);
                 ActiveFaults undone = all;
                 undone.undo(change, i);
-                QVERIFY2(inForce(undone) == before, qPrintable(QStringLiteral("seed %1, fault %2").arg(seed).arg(i)));
+                QVERIFY2(effectiveSettings(undone) == before,
+                         qPrintable(QStringLiteral("seed %1, fault %2").arg(seed).arg(i)));
                 ActiveFaults restored = all;
                 const auto everything = restored.endAll(i);
-                QVERIFY2(inForce(restored) == calm, qPrintable(QStringLiteral("seed %1").arg(seed)));
+                QVERIFY2(effectiveSettings(restored) == faultFree, qPrintable(QStringLiteral("seed %1").arg(seed)));
                 restored.undo(everything, i);
-                QVERIFY2(inForce(restored) == inForce(all),
+                QVERIFY2(effectiveSettings(restored) == effectiveSettings(all),
                          qPrintable(QStringLiteral("seed %1, after %2").arg(seed).arg(i)));
             }
         }
     }
 
-    void anOldOneThatEndsLateIsFoundAndOfTheOthersTheNewestAreKept()
+    void theMostRecentlyEndedFaultsAreKept()
     {
-        ActiveFaults all(eight(), false);
+        ActiveFaults all(eightWorkers(), false);
         const std::uint64_t old = all.apply(faultOf(FaultKind::crash, {0}), 0.0).begun.front();
         for (std::size_t i = 1; i <= ActiveFaults::kMaxEnded + 100; ++i) {
             all.end(all.apply(faultOf(FaultKind::crash, {1}), double(i)).begun, double(i));
@@ -317,22 +318,22 @@ private Q_SLOTS:
     {
         for (std::uint32_t seed = 1; seed <= 300; ++seed) {
             RandomStream random(seed, RandomPurpose::exchange, 1);
-            ActiveFaults all(eight(), true);
+            ActiveFaults all(eightWorkers(), true);
             std::vector<std::pair<std::vector<double>, ActiveFaults::Change>> done;
             double nowS = 0.0;
             for (int i = 0; i < 20; ++i) {
                 nowS += 0.01;  // nothing ends by itself meanwhile
-                const std::vector<double> before = inForce(all);
+                const std::vector<double> before = effectiveSettings(all);
                 done.emplace_back(before, random.below(6) == 0 ? all.endAll(nowS) : all.apply(anyFault(random), nowS));
                 if (random.below(3) == 0) {  // Undo, then redo.
                     const auto undone = all.undo(done.back().second, nowS + 0.002);
-                    QVERIFY(inForce(all) == before);
+                    QVERIFY(effectiveSettings(all) == before);
                     done.back().second = all.undo(undone, nowS + 0.004);
                 }
             }
             for (auto last = done.rbegin(); last != done.rend(); ++last) {
                 all.undo(last->second, nowS += 0.01);
-                QVERIFY2(inForce(all) == last->first,
+                QVERIFY2(effectiveSettings(all) == last->first,
                          qPrintable(QStringLiteral("seed %1, act %2").arg(seed).arg(done.rend() - last)));
             }
             QVERIFY(all.active().empty());
@@ -344,8 +345,8 @@ private Q_SLOTS:
     {
         for (std::uint32_t seed = 1; seed <= 200; ++seed) {
             RandomStream random(seed, RandomPurpose::exchange, 2);
-            ActiveFaults all(eight(), true);
-            ActiveFaults read(eight(), true);
+            ActiveFaults all(eightWorkers(), true);
+            ActiveFaults read(eightWorkers(), true);
             ActiveFaults::Change last;
             for (int i = 1; i <= 40; ++i) {
                 const double nowS = i / 3.0;
@@ -353,8 +354,8 @@ private Q_SLOTS:
                 for (const FaultInstance& due : all.active()) {
                     if (due.untilS() <= nowS) {
                         const auto ended = all.end({due.id}, due.untilS());
-                        const std::vector<Event> told = eventsOf(all, ended);
-                        events.insert(events.end(), told.begin(), told.end());
+                        const std::vector<Event> newEvents = eventsOf(all, ended);
+                        events.insert(events.end(), newEvents.begin(), newEvents.end());
                     }
                 }
                 const std::uint32_t what = random.below(8);
@@ -364,8 +365,8 @@ private Q_SLOTS:
                     events.push_back(makeFaultBeginEvent(fault, nowS, last.begun.empty() ? 0 : last.begun.front()));
                 } else {
                     last = what == 6 ? all.undo(last, nowS) : all.endAll(nowS);
-                    const std::vector<Event> told = eventsOf(all, last);
-                    events.insert(events.end(), told.begin(), told.end());
+                    const std::vector<Event> newEvents = eventsOf(all, last);
+                    events.insert(events.end(), newEvents.begin(), newEvents.end());
                 }
                 for (const Event& event : events) {
                     read.replay(readBack(event));
@@ -375,9 +376,9 @@ private Q_SLOTS:
         }
     }
 
-    void foldersOfBeforeAreUnderstood()
+    void legacyEventsAreReplayed()
     {
-        ActiveFaults read(eight(), false);
+        ActiveFaults read(eightWorkers(), false);
         const auto take = [&](double timeS, const char* kind, const char* subject, const char* detail) {
             read.replay(parseEvent(timeS, kind, subject, detail));
         };
@@ -393,9 +394,9 @@ private Q_SLOTS:
         QVERIFY(read.active().empty());
     }
 
-    void textsThatNoRunWritesDisturbNothing()
+    void invalidEventsAreIgnored()
     {
-        ActiveFaults read(eight(), false);
+        ActiveFaults read(eightWorkers(), false);
         for (const auto& [kind, subject, detail] :
              std::vector<std::array<const char*, 3>>{{"crash", "999999", ""},
                                                      {"crash-end", "3", "id=7"},
@@ -413,5 +414,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestFaults)
+QTEST_GUILESS_MAIN(TestActiveFaults)
 #include "test_active_faults.moc"

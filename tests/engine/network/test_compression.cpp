@@ -66,7 +66,7 @@ void TestCompression::bf16()
     for (std::size_t i = 0; i < 5; ++i) {
         QCOMPARE(exact[i], before[i]);  // eight bits are enough for these
     }
-    std::vector<float> ties = {1.00390625F, 1.01171875F};  // half way: to the even neighbor
+    std::vector<float> ties = {1.00390625F, 1.01171875F};  // Ties round to even.
     quantizeInPlace(ties, Compression::bf16);
     QCOMPARE(ties[0], 1.0F);
     QCOMPARE(ties[1], 1.015625F);
@@ -212,7 +212,7 @@ void TestCompression::sumWeightsStayExactAndTheMeanWithinBounds()
     QFETCH(int, compression);
     SerialRig rig(compressed(qPrintable(id), Compression(compression), 5));
     const std::vector<double> start = rig.totalWeighted();
-    double bound = 1e-5;  // of float32's own rounding
+    double bound = 1e-5;  // Allows for float32 rounding.
     for (int round = 0; round < 100; ++round) {
         double heaviest = 0.0;
         rig.cluster.visitWeights(
@@ -233,7 +233,7 @@ void TestCompression::sumWeightsStayExactAndTheMeanWithinBounds()
         QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-12);  // weights are not rounded
         QVERIFY2(largestGap(start, rig.totalWeighted()) <= bound, qPrintable(QString::number(bound)));
     }
-    QCOMPARE(largestGap(start, rig.totalWeighted()) > 1e-5, compression != 0);  // and rounding does move it
+    QCOMPARE(largestGap(start, rig.totalWeighted()) > 1e-5, compression != 0);  // Rounding shifts the sum.
     QVERIFY(spread(models(rig)) < (compression == 2 ? 1.0 : 0.5));
 }
 
@@ -244,7 +244,7 @@ void TestCompression::pairsKeepTheMeanWithinBounds()
     double bound = 1e-4;
     for (int round = 0; round < 100; ++round) {
         const std::vector<FlatArray> now = models(rig);
-        float apart = 0.0F;  // an answer is at most half of what two are apart
+        float apart = 0.0F;  // A reply is at most half the difference between two models.
         for (std::size_t c = 0; c < now.front().size(); ++c) {
             const auto [low, high] = std::minmax_element(
                 now.begin(), now.end(), [c](const FlatArray& a, const FlatArray& b) { return a[c] < b[c]; });

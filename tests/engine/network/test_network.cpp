@@ -7,8 +7,8 @@
 #include <cmath>
 
 using namespace gossip;
+using gossip::test::activeFaultsOf;
 using gossip::test::faultOf;
-using gossip::test::inForce;
 
 /// Tests the link model of Network against closed-form results.
 class TestNetwork : public QObject {
@@ -20,7 +20,7 @@ private Q_SLOTS:
     void latencyAndBandwidthAddUp();
     void anUplinkSerialisesWhatItsNodeSends();
     void aDownlinkSerialisesWhatItsNodeReceives();
-    void whatIsOnALinkOrWaitsForOneIsCounted();
+    void messagesInFlightAreCounted();
     void lossHasItsRateAndStillOccupiesTheUplink();
     void jitterIsHalfNormal();
     void strengthZeroIsExactlyNoFault();
@@ -72,7 +72,7 @@ void TestNetwork::aDownlinkSerialisesWhatItsNodeReceives()
     QCOMPARE(network.arrive(1, 2, second), 2.0);
 }
 
-void TestNetwork::whatIsOnALinkOrWaitsForOneIsCounted()
+void TestNetwork::messagesInFlightAreCounted()
 {
     NetworkSpec spec;
     spec.bandwidthMbps = 8.0;
@@ -134,15 +134,15 @@ void TestNetwork::strengthZeroIsExactlyNoFault()
     spec.loss = 0.3;
     spec.jitterMs = 5.0;
     Network plain(spec, 2, 9);
-    Network disturbed(spec, 2, 9);
+    Network faulted(spec, 2, 9);
     Fault silence = faultOf(FaultKind::network);
     silence.loss = 0.0;
     for (int i = 0; i < 300; ++i) {
         if (i == 100 || i == 101) {
-            disturbed.setActiveFaults(inForce(spec, 2, i == 100 ? std::vector{silence} : std::vector<Fault>()));
+            faulted.setActiveFaults(activeFaultsOf(spec, 2, i == 100 ? std::vector{silence} : std::vector<Fault>()));
         }
         const auto a = plain.depart(0, 1, 100, i);
-        const auto b = disturbed.depart(0, 1, 100, i);
+        const auto b = faulted.depart(0, 1, 100, i);
         QCOMPARE(b.firstBitS, a.firstBitS);
         QVERIFY(i == 100 || b.lost == a.lost);
     }
@@ -153,12 +153,12 @@ void TestNetwork::aCutLosesOnlyWhatCrossesIt()
     Network network({}, 4, 1);
     Fault cut = faultOf(FaultKind::partition);
     cut.groups = {{0, 1}};
-    network.setActiveFaults(inForce({}, 4, {cut}));
+    network.setActiveFaults(activeFaultsOf({}, 4, {cut}));
     QVERIFY(!network.depart(0, 1, 1, 0.0).lost);
     QVERIFY(!network.depart(2, 3, 1, 0.0).lost);
     QVERIFY(network.depart(0, 2, 1, 0.0).lost);
     QVERIFY(network.depart(3, 1, 1, 0.0).lost);
-    network.setActiveFaults(inForce({}, 4, {}));
+    network.setActiveFaults(activeFaultsOf({}, 4, {}));
     QVERIFY(!network.depart(0, 2, 1, 0.0).lost);
 }
 
@@ -172,7 +172,7 @@ void TestNetwork::aLinkFaultTouchesOnlyItsLink()
     Fault allOfNode = faultOf(FaultKind::link);
     allOfNode.workers = {2};
     allOfNode.latencyMs = 500.0;
-    network.setActiveFaults(inForce({}, 3, {oneWay, allOfNode}));
+    network.setActiveFaults(activeFaultsOf({}, 3, {oneWay, allOfNode}));
     QCOMPARE(network.depart(0, 1, 1, 0.0).firstBitS, 1.0);
     QCOMPARE(network.depart(1, 0, 1, 0.0).firstBitS, 0.0);
     QCOMPARE(network.depart(2, 0, 1, 0.0).firstBitS, 0.5);
@@ -250,10 +250,10 @@ void TestNetwork::theServersQueueIsWhatHasReachedItAndIsNotHandled()
     QCOMPARE(network.waitingAtServer(0.15), 3);
     QCOMPARE(network.waitingAtServer(0.409), 1);
     QCOMPARE(network.waitingAtServer(0.42), 0);
-    const auto late = network.depart(0, kServer, 1000, 1.0);  // forgets those that are long handled
+    const auto late = network.depart(0, kServer, 1000, 1.0);  // Drops handled messages from the queue.
     QCOMPARE(network.arrive(0, kServer, late), 1.11);
     QCOMPARE(network.waitingAtServer(1.05), 1);
-    (void)network.arrive(0, 1, network.depart(0, 1, 1000, 1.0));  // to a worker: not the server's
+    (void)network.arrive(0, 1, network.depart(0, 1, 1000, 1.0));  // This bypasses the server.
     QCOMPARE(network.waitingAtServer(1.05), 1);
 }
 

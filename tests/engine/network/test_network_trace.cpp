@@ -20,18 +20,18 @@ const std::string kSites = R"(workers.groups={"A": [0, 1, 2, 3], "B": [4, 5, 6]}
 }  // namespace
 
 /// Tests measured networks: tables of links and speeds, and links that change over time.
-class TestMeasured : public QObject {
+class TestNetworkTrace : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void messagesTakeAsLongAsTheTablesSay();
     void stepsTakeAsLongAsTheTraceSays();
-    void linksMove();
+    void theTopologyChangesOverTime();
     void aFileBecomesPartOfTheScenario();
-    void mistakesAreToldWithTheirLine();
+    void errorsIncludeTheLineNumber();
     void damagedTablesAreRefusedOrSound();
 };
 
-void TestMeasured::messagesTakeAsLongAsTheTablesSay()
+void TestNetworkTrace::messagesTakeAsLongAsTheTablesSay()
 {
     const DriftingRig rig({kSites, "protocol.probability=1", "network.latency_ms=1",
                            R"(network.matrix=["from,to,latency_ms,bandwidth_mbps", "A,B,20,0.96", "0,4,5,", "4,0,7,"])",
@@ -48,7 +48,7 @@ void TestMeasured::messagesTakeAsLongAsTheTablesSay()
     }
 }
 
-void TestMeasured::stepsTakeAsLongAsTheTraceSays()
+void TestNetworkTrace::stepsTakeAsLongAsTheTraceSays()
 {
     const DriftingRig rig({kSites, R"(workers.trace=["time_s,worker,speed", "0.2,B,0.25", "0.6,B,1", "0,6,0.5"])"});
     QCOMPARE(rig.stepsOf(0), 100);
@@ -56,7 +56,7 @@ void TestMeasured::stepsTakeAsLongAsTheTraceSays()
     QCOMPARE(rig.stepsOf(6), 50);
 }
 
-void TestMeasured::linksMove()
+void TestNetworkTrace::theTopologyChangesOverTime()
 {
     const std::string changes =
         R"(topology_changes=[{"at_s": 0.305, "id": "star"}, {"at_s": 0.605, "id": "complete"}])";
@@ -73,7 +73,7 @@ void TestMeasured::linksMove()
     QVERIFY(!parseScenario(R"({"topology_changes": [{"at_s": 1, "id": "edges", "edges": [[0, 1]]}]})"));
 }
 
-void TestMeasured::aFileBecomesPartOfTheScenario()
+void TestNetworkTrace::aFileBecomesPartOfTheScenario()
 {
     const QTemporaryDir dir;
     const std::string folder = dir.path().toStdString();
@@ -86,21 +86,21 @@ void TestMeasured::aFileBecomesPartOfTheScenario()
     QVERIFY(!parseScenario(R"({"network": {"matrix": "/dev/zero"}})", {}, folder));
 }
 
-void TestMeasured::mistakesAreToldWithTheirLine()
+void TestNetworkTrace::errorsIncludeTheLineNumber()
 {
-    for (const auto& [lines, told] :
+    for (const auto& [lines, expectedError] :
          std::map<std::string, std::string>{{R"("from;to")", "line 1: the column \"from;to\" is not known"},
                                             {R"("loss,loss")", "line 1: the column \"loss\""},
                                             {R"("from,loss", "", "1")", "line 3: there are 1 cells"},
                                             {R"("from,loss", "8,0")", "line 2: nobody is called \"8\""},
                                             {R"("loss", "nan")", "line 2: loss = nan is not allowed"},
                                             {R"("latency_ms", "5ms")", "line 2: latency_ms = 5ms is not allowed"}}) {
-        const std::string said = parseScenario("{}", {"network.matrix=[" + lines + "]"}).error().str();
-        QVERIFY2(said.starts_with("network.matrix, " + told), said.c_str());
+        const std::string errorText = parseScenario("{}", {"network.matrix=[" + lines + "]"}).error().str();
+        QVERIFY2(errorText.starts_with("network.matrix, " + expectedError), errorText.c_str());
     }
 }
 
-void TestMeasured::damagedTablesAreRefusedOrSound()
+void TestNetworkTrace::damagedTablesAreRefusedOrSound()
 {
     const std::string valid =
         R"({"network": {"trace": ["time_s,from,to,loss,latency_ms", "0,1,2,0.5,3", "2.5,,server,,40"]},
@@ -114,5 +114,5 @@ void TestMeasured::damagedTablesAreRefusedOrSound()
     }
 }
 
-QTEST_GUILESS_MAIN(TestMeasured)
+QTEST_GUILESS_MAIN(TestNetworkTrace)
 #include "test_network_trace.moc"

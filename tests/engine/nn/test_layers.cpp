@@ -249,9 +249,9 @@ private Q_SLOTS:
     void gradientsAreTheSlopesOfTheLoss();
     void casesAreComputedAsTheyAreNamed();
     void classWeightsAreFactorsOnTheLoss();
-    void aWeightIsWorthSoManyCopies();
+    void aClassWeightEqualsDuplicatingSamples();
     void paddingOfTheGradientIsZero();
-    void comparatorRefusesNothingAndNoticesLittle();
+    void comparatorRejectsZerosAndDetectsSmallErrors();
 
 private:
     void addCases()
@@ -368,7 +368,7 @@ void TestLayers::classWeightsAreFactorsOnTheLoss()
     QVERIFY2(failure.isEmpty(), qPrintable(failure));
 }
 
-void TestLayers::aWeightIsWorthSoManyCopies()
+void TestLayers::aClassWeightEqualsDuplicatingSamples()
 {
     // A weight of 3 for class 1 equals having each of its samples three times. The weights average 1 over the samples,
     // so the step size is the same too.
@@ -399,7 +399,7 @@ void TestLayers::paddingOfTheGradientIsZero()
     QCOMPARE(zeros, bench.m_net->flatSize() - bench.m_net->parameterCount());
 }
 
-void TestLayers::comparatorRefusesNothingAndNoticesLittle()
+void TestLayers::comparatorRejectsZerosAndDetectsSmallErrors()
 {
     const std::vector<float> zero(4, 0.0F);
     const std::vector<double> nothing(4, 0.0);

@@ -30,7 +30,7 @@ std::vector<LayerSpec> named(const char* id, const ImageShape& input, int classe
 }  // namespace
 
 /// Tests the layers and parameter counts of the built-in models.
-class TestModels : public QObject {
+class TestNamedModels : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
@@ -48,7 +48,7 @@ private Q_SLOTS:
     void versionsNameEveryLibrary();
 };
 
-void TestModels::namedModelsHaveTheirPublishedSizes()
+void TestNamedModels::namedModelsHaveTheirPublishedSizes()
 {
     QCOMPARE(parameterCount(named("softmax", {1, 28, 28}, 10), {1, 28, 28}), std::size_t(7'850));
     QCOMPARE(parameterCount(named("mlp", {1, 28, 28}, 10), {1, 28, 28}), std::size_t(235'146));
@@ -56,7 +56,7 @@ void TestModels::namedModelsHaveTheirPublishedSizes()
     QCOMPARE(parameterCount(named("easgd-cnn", {3, 28, 28}, 10), {3, 28, 28}), std::size_t(351'946));
 }
 
-void TestModels::namedModelsFollowTheData()
+void TestNamedModels::namedModelsFollowTheData()
 {
     const auto layers = named("lenet5", {3, 32, 32}, 7);
     QCOMPARE(layers.back().units, 7);
@@ -64,14 +64,14 @@ void TestModels::namedModelsFollowTheData()
     QCOMPARE(parameterCount(layers, {3, 32, 32}), std::size_t(456 + 2'416 + 69'240 + 10'164 + 595));
 }
 
-void TestModels::dropoutStandsBeforeTheLastLayerOfEasgdCnn()
+void TestNamedModels::dropoutStandsBeforeTheLastLayerOfEasgdCnn()
 {
     const auto layers = named("easgd-cnn", {3, 28, 28}, 10);
     QCOMPARE(int(layers[layers.size() - 2].kind), int(LayerKind::dropout));
     QCOMPARE(layers[layers.size() - 2].rate, 0.5);
 }
 
-void TestModels::smallCnnGrowsWithTheImages_data()
+void TestNamedModels::smallCnnGrowsWithTheImages_data()
 {
     QTest::addColumn<int>("height");
     QTest::addColumn<int>("width");
@@ -84,7 +84,7 @@ void TestModels::smallCnnGrowsWithTheImages_data()
     QTest::newRow("long") << 16 << 64 << QList<int>{16, 32, 64, 128};
 }
 
-void TestModels::smallCnnGrowsWithTheImages()
+void TestNamedModels::smallCnnGrowsWithTheImages()
 {
     QFETCH(int, height);
     QFETCH(int, width);
@@ -101,10 +101,10 @@ void TestModels::smallCnnGrowsWithTheImages()
     QCOMPARE(found, filters);
     QCOMPARE(layers.back().units, 2);
     QCOMPARE(int(layers[layers.size() - 2].kind), int(LayerKind::dropout));
-    QVERIFY(parameterCount(layers, input) < 800'000);  // what each message carries
+    QVERIFY(parameterCount(layers, input) < 800'000);  // This bounds the message size.
 }
 
-void TestModels::everyNamedModelCompilesForItsData()
+void TestNamedModels::everyNamedModelCompilesForItsData()
 {
     nn::useOneThread();
     for (const ModelInfo& model : models()) {
@@ -118,7 +118,7 @@ void TestModels::everyNamedModelCompilesForItsData()
     }
 }
 
-void TestModels::flattenIsInsertedWhereItIsMeant()
+void TestNamedModels::flattenIsInsertedWhereItIsMeant()
 {
     const auto layers = *resolve({convolution(3, 3), layerOf(LayerKind::relu), linear(5), linear(10)});
     QCOMPARE(layers.size(), std::size_t(5));
@@ -126,7 +126,7 @@ void TestModels::flattenIsInsertedWhereItIsMeant()
     QCOMPARE(*resolve(layers), layers);  // Resolving is idempotent.
 }
 
-void TestModels::poolingStrideIsSpelledOut()
+void TestNamedModels::poolingStrideIsSpelledOut()
 {
     const auto layers =
         *resolve({pooling(LayerKind::maxPool, 3, 0), pooling(LayerKind::averagePool, 2, 1), linear(10)});
@@ -134,10 +134,10 @@ void TestModels::poolingStrideIsSpelledOut()
     QCOMPARE(layers[1].stride, 1);
 }
 
-void TestModels::unfittingLayersAreRefusedWithTheirPlace_data()
+void TestNamedModels::unfittingLayersAreRefusedWithTheirPlace_data()
 {
     QTest::addColumn<std::vector<LayerSpec>>("layers");
-    QTest::addColumn<QString>("said");
+    QTest::addColumn<QString>("expectedError");
     const LayerSpec relu = layerOf(LayerKind::relu);
     const LayerSpec flatten = layerOf(LayerKind::flatten);
     LayerSpec dropAll = layerOf(LayerKind::dropout);
@@ -169,19 +169,19 @@ void TestModels::unfittingLayersAreRefusedWithTheirPlace_data()
     QTest::newRow("a thousand layers") << Layers(1'000, linear(10)) << "1 to 100";
 }
 
-void TestModels::unfittingLayersAreRefusedWithTheirPlace()
+void TestNamedModels::unfittingLayersAreRefusedWithTheirPlace()
 {
     QFETCH(std::vector<LayerSpec>, layers);
-    QFETCH(QString, said);
+    QFETCH(QString, expectedError);
     const auto resolved = resolve(layers);
     QVERIFY(!resolved);
-    const QString sentence = QString::fromStdString(resolved.error().str());
-    QVERIFY2(sentence.contains(said), qPrintable(sentence));
-    QVERIFY2(!sentence.contains('%'), qPrintable(sentence));  // No placeholder is left.
+    const QString errorText = QString::fromStdString(resolved.error().str());
+    QVERIFY2(errorText.contains(expectedError), qPrintable(errorText));
+    QVERIFY2(!errorText.contains('%'), qPrintable(errorText));  // No placeholder is left.
     QCOMPARE(parameterCount(layers, {1, 28, 28}), std::size_t(0));
 }
 
-void TestModels::unknownNamesAreRefusedWithTheKnownOnes()
+void TestNamedModels::unknownNamesAreRefusedWithTheKnownOnes()
 {
     ModelSpec model;
     model.id = "resnet";
@@ -190,7 +190,7 @@ void TestModels::unknownNamesAreRefusedWithTheKnownOnes()
     QVERIFY(resolved.error().str().find("softmax, mlp, lenet5, easgd-cnn, small-cnn") != std::string::npos);
 }
 
-void TestModels::versionsNameEveryLibrary()
+void TestNamedModels::versionsNameEveryLibrary()
 {
     const QString text = QString::fromStdString(versions());
     QVERIFY2(QRegularExpression("^gossiplab \\d+\\.\\d+\\.\\d+, oneDNN \\d+\\.\\d+\\.\\d+, TBB \\d{4}(\\.\\d+){1,2}$")
@@ -199,5 +199,5 @@ void TestModels::versionsNameEveryLibrary()
              qPrintable(text));
 }
 
-QTEST_GUILESS_MAIN(TestModels)
+QTEST_GUILESS_MAIN(TestNamedModels)
 #include "test_named_models.moc"

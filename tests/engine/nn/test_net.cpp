@@ -100,10 +100,10 @@ private Q_SLOTS:
     void dropoutDropsItsShareAndScalesTheRest();
     void dropoutPassesBackWhatItPassedOn();
     void dropoutMasksDependOnTheirKeyOnly();
-    void dropoutLayersDrawApart();
-    void dropoutRestsInInference();
+    void dropoutLayersAreIndependent();
+    void dropoutIsDisabledInInference();
     void tooLargeBatchesAreRefused();
-    void convolutionsAreOwnWhereVectorsAreWide();
+    void customConvolutionsAreUsedWithWideSimd();
     void bf16FollowsF32OrIsRefused_data();
     void bf16FollowsF32OrIsRefused();
 };
@@ -258,7 +258,7 @@ void TestNet::dropoutMasksDependOnTheirKeyOnly()
     QCOMPARE(net.mask({1, 2, 3}), mask);
 }
 
-void TestNet::dropoutLayersDrawApart()
+void TestNet::dropoutLayersAreIndependent()
 {
     // Two masks that each keep half let a quarter through if they are independent, and half if they are identical.
     MaskedNet net(0.5, 2);
@@ -267,7 +267,7 @@ void TestNet::dropoutLayersDrawApart()
     QVERIFY(std::abs(double(passed) - kHidden * 0.25) < 4.0 * std::sqrt(kHidden * 0.25 * 0.75));
 }
 
-void TestNet::dropoutRestsInInference()
+void TestNet::dropoutIsDisabledInInference()
 {
     MaskedNet net(0.5);
     QCOMPARE(net.inferred(), 1.0F);  // kHidden ones, each times 1 / kHidden
@@ -282,7 +282,7 @@ void TestNet::tooLargeBatchesAreRefused()
 }
 
 /// Without this check, the tests of the custom convolution kernels might all have been testing oneDNN.
-void TestNet::convolutionsAreOwnWhereVectorsAreWide()
+void TestNet::customConvolutionsAreUsedWithWideSimd()
 {
     const auto net = *nn::Net::compile({{convolution(6, 5, 1, 2), convolution(8, 3), linear(4)}, {3, 9, 9}, 3, 2});
     const std::vector<std::string> passes = net->implementations();

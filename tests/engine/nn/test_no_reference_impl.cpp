@@ -17,8 +17,8 @@ private Q_SLOTS:
     void initTestCase() { nn::useOneThread(); }
     void productsOfNamedModelsAreOptimised_data();
     void productsOfNamedModelsAreOptimised();
-    void ownDataOfAnySizeAreOptimised_data();
-    void ownDataOfAnySizeAreOptimised();
+    void userImagesOfAnySizeAreOptimised_data();
+    void userImagesOfAnySizeAreOptimised();
     void referenceNamesAreRecognised();
 
 private:
@@ -46,7 +46,7 @@ void TestNoReferenceImpl::productsOfNamedModelsAreOptimised()
     }
 }
 
-void TestNoReferenceImpl::ownDataOfAnySizeAreOptimised_data()
+void TestNoReferenceImpl::userImagesOfAnySizeAreOptimised_data()
 {
     QTest::addColumn<int>("channels");
     QTest::addColumn<int>("side");
@@ -57,7 +57,7 @@ void TestNoReferenceImpl::ownDataOfAnySizeAreOptimised_data()
     }
 }
 
-void TestNoReferenceImpl::ownDataOfAnySizeAreOptimised()
+void TestNoReferenceImpl::userImagesOfAnySizeAreOptimised()
 {
     QFETCH(int, channels);
     QFETCH(int, side);

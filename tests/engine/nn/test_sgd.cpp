@@ -153,7 +153,7 @@ void TestSgd::cosineEndsAtItsOwnEpochOrAtTheStop()
     QVERIFY(std::abs(nn::learningRateAt(spec, 4.0, 0.0, 8.0) - 1.0) < 1e-12);
     QVERIFY(std::abs(nn::learningRateAt(spec, 2.0, 0.0, 8.0) - (1.0 + std::sqrt(0.5))) < 1e-12);
     QCOMPARE(nn::learningRateAt(spec, 8.0, 0.0, 8.0), 0.0);
-    QCOMPARE(nn::learningRateAt(spec, 9.0, 0.0, 8.0), 0.0);  // not up again
+    QCOMPARE(nn::learningRateAt(spec, 9.0, 0.0, 8.0), 0.0);  // The rate stays at zero.
     spec.schedule.epochs = 4.0;
     QCOMPARE(nn::learningRateAt(spec, 4.0, 0.0, 8.0), 0.0);
 }

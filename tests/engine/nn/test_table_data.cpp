@@ -14,8 +14,8 @@
 
 using namespace gossip;
 using namespace gossip::datasets;
-using test::learntFrom;
-using test::machineTable;
+using test::syntheticCsvTable;
+using test::trainingSetFromTable;
 
 namespace {
 
@@ -55,13 +55,13 @@ class TestTableData : public QObject {
 
 private Q_SLOTS:
     void init();
-    void onlyTheTrainingPartTeaches();
+    void preprocessingIsFittedOnTheTrainingSplitOnly();
     void oneTableIsFoundWhereverItIs_data();
     void oneTableIsFoundWhereverItIs();
     void severalTablesAreNamed();
-    void howItWasReadIsToldAndCanBeChanged();
+    void theTextFormatIsReportedAndCanBeOverridden();
     void anotherTableIsTreatedAlike();
-    void doubtIsDecidedAsInTraining();
+    void ambiguousRowsUseTheTrainingFormat();
     void aTableOfOtherColumnsIsRefused();
     void hostilePreprocessingIsRefused_data();
     void hostilePreprocessingIsRefused();
@@ -74,7 +74,7 @@ private:
         scenario->dataset.path = m_folder->filePath(QString::fromUtf8(name)).toStdString();
         return inspectDataset(*scenario);
     }
-    void write(const ownfiles::Files& files) const { ownfiles::write(m_folder->path(), files); }
+    void write(const user_files::Files& files) const { user_files::write(m_folder->path(), files); }
 
     std::unique_ptr<QTemporaryDir> m_folder;
 };
@@ -86,7 +86,7 @@ void TestTableData::init()
     qputenv("XDG_CACHE_HOME", m_folder->filePath(QStringLiteral("cache")).toUtf8());
 }
 
-void TestTableData::onlyTheTrainingPartTeaches()
+void TestTableData::preprocessingIsFittedOnTheTrainingSplitOnly()
 {
     write({{"a.csv", splitTable("7,k")}, {"b.csv", splitTable("900,new")}, {"c.csv", splitTable(",")}});
     const auto first = inspected("a.csv");
@@ -122,15 +122,15 @@ void TestTableData::oneTableIsFoundWhereverItIs_data()
 void TestTableData::oneTableIsFoundWhereverItIs()
 {
     QFETCH(QByteArray, name);
-    const QByteArray csv = machineTable(60, 1);
+    const QByteArray csv = syntheticCsvTable(60, 1);
     const QByteArray packed = idxfiles::gzip(csv);
-    const QByteArray tar = ownfiles::tar({{"parts/all.csv", csv}, {"parts/read me.txt", "text"}});
+    const QByteArray tar = user_files::tar({{"parts/all.csv", csv}, {"parts/read me.txt", "text"}});
     write({{"parts.csv", csv},
            {"parts.csv.gz", packed},
            {"folder/parts/all.csv", csv},
            {"folder/read me.txt", "text"},
            {"packed/all.csv.gz", packed},
-           {"parts.zip", ownfiles::zip({{"all.csv", csv}})},
+           {"parts.zip", user_files::zip({{"all.csv", csv}})},
            {"parts.tar", tar},
            {"parts.tar.gz", idxfiles::gzip(tar)}});
     const auto import = inspected(name);
@@ -143,7 +143,7 @@ void TestTableData::oneTableIsFoundWhereverItIs()
 
 void TestTableData::severalTablesAreNamed()
 {
-    write({{"folder/a.csv", machineTable(60, 1)}, {"folder/b.csv", machineTable(60, 2)}});
+    write({{"folder/a.csv", syntheticCsvTable(60, 1)}, {"folder/b.csv", syntheticCsvTable(60, 2)}});
     const auto several = inspected("folder");
     QVERIFY(!several);
     QVERIFY2(
@@ -152,7 +152,7 @@ void TestTableData::severalTablesAreNamed()
         several.error().str().c_str());
 }
 
-void TestTableData::howItWasReadIsToldAndCanBeChanged()
+void TestTableData::theTextFormatIsReportedAndCanBeOverridden()
 {
     QByteArray csv = "1;2,5;a\n";
     for (int row = 0; row < 40; ++row) {
@@ -176,8 +176,8 @@ void TestTableData::howItWasReadIsToldAndCanBeChanged()
 
 void TestTableData::anotherTableIsTreatedAlike()
 {
-    const QByteArray csv = machineTable(100, 3);
-    const Dataset learnt = learntFrom(csv);
+    const QByteArray csv = syntheticCsvTable(100, 3);
+    const Dataset learnt = trainingSetFromTable(csv);
     const auto again = prepared(learnt, csv);
     QVERIFY(again);
     QVERIFY(again->samples.values == learnt.train.values);
@@ -196,14 +196,14 @@ void TestTableData::anotherTableIsTreatedAlike()
 }
 
 /// A few rows may be ambiguous, so they are parsed in the format that was detected for the training table.
-void TestTableData::doubtIsDecidedAsInTraining()
+void TestTableData::ambiguousRowsUseTheTrainingFormat()
 {
     QByteArray csv = "x;side;class\n";
     for (int row = 0; row < 30; ++row) {  // 表 and 裏 in Shift_JIS
         csv += QByteArray::number(row * row % 31) + (row % 2 == 0 ? ",5;\x95\x5C;" : ",5;\x97\xA0;") +
                (row % 3 == 0 ? "a\n" : "b\n");
     }
-    const Dataset learnt = learntFrom(csv);
+    const Dataset learnt = trainingSetFromTable(csv);
     QCOMPARE(valuesOf(learnt, "x;side\n1.234;\x95\x5C\n"), (std::vector<float>{1234.0F, 1, 0}));
     // Older models do not record the format of their table.
     Dataset older = learnt;
@@ -211,13 +211,13 @@ void TestTableData::doubtIsDecidedAsInTraining()
     older.preprocessing.erase(text, older.preprocessing.find("\"columns\"") - text);
     QCOMPARE(valuesOf(older, "x;side\n1.234;\x95\x5C\n"), (std::vector<float>{1.234F, 0, 0}));
 
-    const Dataset nameless = learntFrom("u,v,a\nu,w,b\nt,w,a\nt,v,b\nu,v,a\nt,v,b\n");
+    const Dataset nameless = trainingSetFromTable("u,v,a\nu,w,b\nt,w,a\nt,v,b\nu,v,a\nt,v,b\n");
     QCOMPARE(valuesOf(nameless, "t,v\n"), (std::vector<float>{1, 0, 1, 0}));
 }
 
 void TestTableData::aTableOfOtherColumnsIsRefused()
 {
-    const Dataset learnt = learntFrom(machineTable(50, 3));
+    const Dataset learnt = trainingSetFromTable(syntheticCsvTable(50, 3));
     for (const auto& [csv, column] : {std::pair("x,shift\n1,A\n", "noise"), std::pair("1\n2\n", "x")}) {
         const auto rows = prepared(learnt, csv);
         QVERIFY(!rows);

@@ -46,13 +46,13 @@ private Q_SLOTS:
     void withoutItNothingChanges();
     void consensusHoldsTheWantedDistance_data();
     void consensusHoldsTheWantedDistance();
-    void networkFillsEachWorkersOwnLine();
-    void networkTakesTheMostOfAFreeLine();
+    void networkModeFillsEachWorkersLink();
+    void networkModeUsesTheMaximumOnAnIdleLink();
     void scheduleGoesEvenlyInItsLogarithm_data();
     void scheduleGoesEvenlyInItsLogarithm();
-    void commandsAreWhatItGoesOnFrom();
+    void adaptationContinuesFromCommandedValues();
     void onlyProtocolsWithAProbabilityRecordOne();
-    void wordsInScenarios();
+    void namedChoicesAreParsedAndWritten();
 };
 
 void TestAdaptation::withoutItNothingChanges()
@@ -97,7 +97,7 @@ void TestAdaptation::consensusHoldsTheWantedDistance()
     QVERIFY(fixedLate < 0.85 * fixedEarly);
 }
 
-void TestAdaptation::networkFillsEachWorkersOwnLine()
+void TestAdaptation::networkModeFillsEachWorkersLink()
 {
     Scenario scenario =
         scenarioOf("gosgd", {{"probability", 0.02}, {"adapt", kNetwork}, {"p_max", 1.0}}, Workload::randomWalk, 3);
@@ -116,7 +116,7 @@ void TestAdaptation::networkFillsEachWorkersOwnLine()
     QVERIFY(*rows[0].probability > 0.3);
 }
 
-void TestAdaptation::networkTakesTheMostOfAFreeLine()
+void TestAdaptation::networkModeUsesTheMaximumOnAnIdleLink()
 {
     SerialRig rig(scenarioOf("gosgd", {{"adapt", kNetwork}, {"p_max", 0.7}}, Workload::randomWalk, 3));
     for (const WorkerRow& row : rowsAfter(rig, 50)) {
@@ -144,7 +144,7 @@ void TestAdaptation::scheduleGoesEvenlyInItsLogarithm()
     QVERIFY(std::abs(*rowsAfter(rig, 50)[0].probability - last) < 1e-9);
 }
 
-void TestAdaptation::commandsAreWhatItGoesOnFrom()
+void TestAdaptation::adaptationContinuesFromCommandedValues()
 {
     SerialRig rig(
         scenarioOf("gosgd", {{"probability", 0.1}, {"adapt", kNetwork}, {"p_max", 0.5}}, Workload::randomWalk, 5));
@@ -157,7 +157,7 @@ void TestAdaptation::commandsAreWhatItGoesOnFrom()
     off.workers = {0};
     off.forS = 10.0;
     rig.serial.applyCommand(off);
-    QCOMPARE(rowsAfter(rig, 5)[0].probability, std::optional(0.0));  // 0 stays
+    QCOMPARE(rowsAfter(rig, 5)[0].probability, std::optional(0.0));  // A probability of 0 is not adapted.
     QCOMPARE(rowsAfter(rig, 10)[0].probability, std::optional(0.5));
 }
 
@@ -172,7 +172,7 @@ void TestAdaptation::onlyProtocolsWithAProbabilityRecordOne()
     }
 }
 
-void TestAdaptation::wordsInScenarios()
+void TestAdaptation::namedChoicesAreParsedAndWritten()
 {
     const Result<Scenario> scenario =
         parseScenario(R"({"schema_version": 1, "protocol": {"id": "gosgd", "adapt": "network"}})");

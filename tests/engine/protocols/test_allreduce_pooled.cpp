@@ -18,7 +18,7 @@ namespace {
 constexpr int kWorkers = 4;
 constexpr int kBatch = 8;
 constexpr int kSteps = 20;
-constexpr int kImages = 160;  // 40 a worker: the steps go through them exactly four times
+constexpr int kImages = 160;  // Each worker has 40 images and trains for exactly four epochs.
 
 struct TrainingRig {
     explicit TrainingRig(const RunSetup& setup)
@@ -83,21 +83,21 @@ std::shared_ptr<Dataset> asPooledDraws(const Dataset& set, const RunSetup& setup
 }  // namespace
 
 /// Tests that all-reduce with M workers and batch size b equals one worker with batch size M·b on the same samples.
-class TestAllReducePooled : public QObject {
+class TestAllreducePooled : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void allReduceIsPooled_data();
     void allReduceIsPooled();
 };
 
-void TestAllReducePooled::allReduceIsPooled_data()
+void TestAllreducePooled::allReduceIsPooled_data()
 {
     QTest::addColumn<QString>("id");
     QTest::newRow("all-reduce") << "allreduce";
     QTest::newRow("gossip-pga, an average in every step") << "gossip-pga";
 }
 
-void TestAllReducePooled::allReduceIsPooled()
+void TestAllreducePooled::allReduceIsPooled()
 {
     QFETCH(QString, id);
     const std::shared_ptr<Dataset> set = stripes();
@@ -137,5 +137,5 @@ void TestAllReducePooled::allReduceIsPooled()
     }
 }
 
-QTEST_GUILESS_MAIN(TestAllReducePooled)
+QTEST_GUILESS_MAIN(TestAllreducePooled)
 #include "test_allreduce_pooled.moc"

@@ -239,7 +239,7 @@ void TestGosgd::weightsNeverUnderflowUnderEndlessLoss()
     FlatArray b;
     rig.cluster.copyParameters(0, a);
     rig.cluster.copyParameters(1, b);
-    QVERIFY(squaredDistance(a, b) < 1e-6);  // they still mix as well as ever
+    QVERIFY(squaredDistance(a, b) < 1e-6);  // The models still converge.
 }
 
 void TestGosgd::sameSeedGivesTheSameBits()
@@ -279,7 +279,7 @@ void TestGosgd::isolatedWorkersNeverSend()
         rig.serial.round(nullptr);
     }
     QCOMPARE(rig.cluster.network().totals().sent, 0U);
-    QVERIFY(rig.cluster.isRunnable(2));  // it came back by itself, alone
+    QVERIFY(rig.cluster.isRunnable(2));  // It restarted without copying a peer's state.
     QCOMPARE(rig.cluster.islands().size(), std::size_t(kWorkers));
 }
 

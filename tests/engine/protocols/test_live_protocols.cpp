@@ -14,9 +14,9 @@ class TestLiveProtocols : public QObject {
 private Q_SLOTS:
     void learns_data();
     void learns();
-    void goesOnAfterFaults_data() { learns_data(); }
-    void goesOnAfterFaults();
-    void nobodyComesBackToARunThatHasFailed();
+    void recoversFromFaults_data() { learns_data(); }
+    void recoversFromFaults();
+    void noWorkerRejoinsAFailedRun();
 };
 
 void TestLiveProtocols::learns_data()
@@ -48,21 +48,21 @@ void TestLiveProtocols::learns()
     QCOMPARE(end.messagesDelivered, end.messagesSent);  // a faultless network
 }
 
-void TestLiveProtocols::goesOnAfterFaults()
+void TestLiveProtocols::recoversFromFaults()
 {
     QFETCH(QString, id);
     const QString trouble = surviveLiveFaults(id.toStdString(), 1, 40);
     QVERIFY2(trouble.isEmpty(), qPrintable(trouble));
 }
 
-void TestLiveProtocols::nobodyComesBackToARunThatHasFailed()
+void TestLiveProtocols::noWorkerRejoinsAFailedRun()
 {
     Scenario scenario = liveScenario("eamsgd");
     scenario.training.learningRate = 10.0;
     scenario.training.weightDecay = 1.0;  // every step multiplies the parameters by −9
     const auto run = startRun(scenario, {.folder = {}, .threads = 3});
     QCOMPARE(run->wait().outcome, RunState::failed);
-    mend(*run, true);
+    recoverFromAllFaults(*run, true);
     RunUpdate update;
     run->drain(update);
     for (const WorkerStatus& worker : update.status.workers) {

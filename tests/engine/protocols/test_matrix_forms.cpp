@@ -16,7 +16,7 @@ constexpr double kTolerance = 2e-6;
 
 /// Compares each protocol's exchange with its matrix form X ← K X on small vectors without gradients. Also tests
 /// reliable delivery, waiting and the server.
-class TestProtocolForms : public QObject {
+class TestMatrixForms : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void halfAverage();
@@ -29,26 +29,26 @@ private Q_SLOTS:
     void lostMessagesAreSentAgain();
     void waitsEndByTimeOut();
     void barrierStallsUntilTheCrashedOneIsBack();
-    void barrierWithTimeOutGoesOnWithoutTheCrashedOne();
+    void barrierWithTimeoutContinuesAcrossAPartition();
     void serverHandlesOneMessageAtATime();
     void serverMayCrash();
 };
 
-void TestProtocolForms::halfAverage()
+void TestMatrixForms::halfAverage()
 {
     SerialRig rig(scenarioOf("gossip-average", {{"probability", 1.0}}, Workload::averaging, 4, 2, 6));
     const std::vector<FlatArray> start = models(rig);
     rig.serial.round(nullptr);
     const auto pushes = delivered(rig.listener);
     QCOMPARE(pushes.size(), std::size_t(2));
-    const auto [s, r] = pushes.front();  // mixed before its receiver stepped; the second one still waits
+    const auto [s, r] = pushes.front();  // Only the first push has been mixed in so far.
     Matrix k = identity(2);
     k[std::size_t(r)][std::size_t(r)] = 0.5;
     k[std::size_t(r)][std::size_t(s)] = 0.5;
     QVERIFY(gap(product(k, rowsOf(start)), models(rig)) < kTolerance);
 }
 
-void TestProtocolForms::pairs_data()
+void TestMatrixForms::pairs_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<double>("rate");
@@ -57,7 +57,7 @@ void TestProtocolForms::pairs_data()
     QTest::newRow("ad-psgd") << "ad-psgd" << 0.5;
 }
 
-void TestProtocolForms::pairs()
+void TestMatrixForms::pairs()
 {
     QFETCH(QString, id);
     QFETCH(double, rate);
@@ -71,7 +71,7 @@ void TestProtocolForms::pairs()
         rig.listener.traces.clear();
         rig.serial.round(nullptr);
         Rows x = rowsOf(before);
-        const auto messages = delivered(rig.listener);  // offer and answer in turn
+        const auto messages = delivered(rig.listener);  // Offers and replies alternate.
         for (std::size_t m = 0; m + 1 < messages.size(); m += 2) {
             const auto i = std::size_t(messages[m].first);
             const auto j = std::size_t(messages[m].second);
@@ -85,7 +85,7 @@ void TestProtocolForms::pairs()
     }
 }
 
-void TestProtocolForms::mean_data()
+void TestMatrixForms::mean_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<int>("every");
@@ -93,7 +93,7 @@ void TestProtocolForms::mean_data()
     QTest::newRow("local SGD") << "local-sgd" << 3;
 }
 
-void TestProtocolForms::mean()
+void TestMatrixForms::mean()
 {
     QFETCH(QString, id);
     QFETCH(int, every);
@@ -121,7 +121,7 @@ void TestProtocolForms::mean()
     }
 }
 
-void TestProtocolForms::elasticServer()
+void TestMatrixForms::elasticServer()
 {
     constexpr double kAlpha = 0.3;
     SerialRig rig(scenarioOf("easgd", {{"tau", 1.0}, {"alpha", kAlpha}}, Workload::averaging, 7, 4, 6));
@@ -141,7 +141,7 @@ void TestProtocolForms::elasticServer()
     }
 }
 
-void TestProtocolForms::downpourServer()
+void TestMatrixForms::downpourServer()
 {
     SerialRig rig(scenarioOf("downpour", {{"tau", 1.0}}, Workload::randomWalk, 8, 4, 6));
     SerialRig alone(scenarioOf("isolated", {}, Workload::randomWalk, 8, 4, 6));
@@ -162,7 +162,7 @@ void TestProtocolForms::downpourServer()
     QVERIFY(gap(expected, models(rig)) < kTolerance);
 }
 
-void TestProtocolForms::lostMessagesAreSentAgain()
+void TestMatrixForms::lostMessagesAreSentAgain()
 {
     Scenario scenario = scenarioOf("elastic-gossip", {{"probability", 0.5}}, Workload::averaging, 9);
     scenario.network.loss = 0.5;
@@ -183,22 +183,22 @@ void TestProtocolForms::lostMessagesAreSentAgain()
                         [](const MessageTrace& t) { return t.resent; }));
 
     scenario.network.delivery = Delivery::bestEffort;
-    SerialRig careless(scenario);
+    SerialRig bestEffortRig(scenario);
     for (int round = 0; round < 50; ++round) {
-        careless.serial.round(nullptr);
+        bestEffortRig.serial.round(nullptr);
     }
-    QVERIFY(std::none_of(careless.listener.traces.begin(), careless.listener.traces.end(),
+    QVERIFY(std::none_of(bestEffortRig.listener.traces.begin(), bestEffortRig.listener.traces.end(),
                          [](const MessageTrace& t) { return t.resent; }));
 }
 
-void TestProtocolForms::waitsEndByTimeOut()
+void TestMatrixForms::waitsEndByTimeOut()
 {
     Scenario scenario = scenarioOf("elastic-gossip", {{"probability", 1.0}}, Workload::averaging, 9);
     scenario.network.loss = 1.0;
     scenario.network.delivery = Delivery::bestEffort;
     scenario.protocol.timeoutS = 4.0;
     SerialRig rig(scenario);
-    for (int round = 0; round < 40; ++round) {  // of one second
+    for (int round = 0; round < 40; ++round) {  // Each round lasts one second.
         rig.serial.round(nullptr);
     }
     const ClusterSnapshot snapshot = rig.cluster.snapshot(rig.serial.now());
@@ -209,7 +209,7 @@ void TestProtocolForms::waitsEndByTimeOut()
     }
 }
 
-void TestProtocolForms::barrierStallsUntilTheCrashedOneIsBack()
+void TestMatrixForms::barrierStallsUntilTheCrashedOneIsBack()
 {
     SerialRig rig(scenarioOf("allreduce", {}, Workload::randomWalk, 10));
     const auto run = [&](int rounds) {
@@ -235,7 +235,7 @@ void TestProtocolForms::barrierStallsUntilTheCrashedOneIsBack()
     QVERIFY(rig.cluster.snapshot(rig.serial.now()).rows[0].waitedS >= 30.0);
 }
 
-void TestProtocolForms::barrierWithTimeOutGoesOnWithoutTheCrashedOne()
+void TestMatrixForms::barrierWithTimeoutContinuesAcrossAPartition()
 {
     Scenario scenario = scenarioOf("allreduce", {}, Workload::randomWalk, 10);
     scenario.protocol.timeoutS = 2.0;
@@ -257,7 +257,7 @@ void TestProtocolForms::barrierWithTimeOutGoesOnWithoutTheCrashedOne()
     QVERIFY(spread(models(rig)) < 1e-4);
 }
 
-void TestProtocolForms::serverHandlesOneMessageAtATime()
+void TestMatrixForms::serverHandlesOneMessageAtATime()
 {
     NetworkSpec spec;
     spec.serverMs = 30.0;
@@ -271,10 +271,10 @@ void TestProtocolForms::serverHandlesOneMessageAtATime()
         QCOMPARE(handled[i], 1.0 + 0.03 * double(i + 1));
     }
     const auto back = network.depart(4, 0, 100, 2.0);
-    QCOMPARE(network.arrive(4, 0, back), 2.0);  // workers take no time
+    QCOMPARE(network.arrive(4, 0, back), 2.0);  // Workers have no processing delay.
 }
 
-void TestProtocolForms::serverMayCrash()
+void TestMatrixForms::serverMayCrash()
 {
     SerialRig rig(scenarioOf("easgd", {{"tau", 2.0}}, Workload::averaging, 11));
     Fault crash = faultOf(FaultKind::crash);
@@ -300,5 +300,5 @@ void TestProtocolForms::serverMayCrash()
     }));
 }
 
-QTEST_GUILESS_MAIN(TestProtocolForms)
+QTEST_GUILESS_MAIN(TestMatrixForms)
 #include "test_matrix_forms.moc"

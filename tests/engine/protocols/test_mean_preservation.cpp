@@ -49,7 +49,7 @@ double spread(const Record& record)
 
 /// Tests that exchanges bring the workers' values together and preserve their mean, unless the protocol or the network
 /// is lossy.
-class TestKeptMean : public QObject {
+class TestMeanPreservation : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void exchangesKeepIt_data();
@@ -58,7 +58,7 @@ private Q_SLOTS:
     void whereSomethingIsLostItMoves();
 };
 
-void TestKeptMean::exchangesKeepIt_data()
+void TestMeanPreservation::exchangesKeepIt_data()
 {
     QTest::addColumn<QString>("settings");
     QTest::newRow("gosgd") << "protocol.id=gosgd protocol.probability=0.3";
@@ -75,7 +75,7 @@ void TestKeptMean::exchangesKeepIt_data()
     QTest::newRow("allreduce") << "protocol.id=allreduce";
 }
 
-void TestKeptMean::exchangesKeepIt()
+void TestMeanPreservation::exchangesKeepIt()
 {
     QFETCH(QString, settings);
     for (const quint64 seed : {1, 2, 3}) {
@@ -87,14 +87,14 @@ void TestKeptMean::exchangesKeepIt()
     }
 }
 
-void TestKeptMean::whereSomethingIsLostItMoves_data()
+void TestMeanPreservation::whereSomethingIsLostItMoves_data()
 {
     QTest::addColumn<QString>("settings");
     QTest::newRow("one-way averages") << "protocol.id=gossip-average protocol.probability=0.3";
     QTest::newRow("lost messages") << "protocol.id=gosgd protocol.probability=0.3 network.loss=0.5";
 }
 
-void TestKeptMean::whereSomethingIsLostItMoves()
+void TestMeanPreservation::whereSomethingIsLostItMoves()
 {
     QFETCH(QString, settings);
     for (const quint64 seed : {1, 2, 3}) {
@@ -103,5 +103,5 @@ void TestKeptMean::whereSomethingIsLostItMoves()
     }
 }
 
-QTEST_GUILESS_MAIN(TestKeptMean)
+QTEST_GUILESS_MAIN(TestMeanPreservation)
 #include "test_mean_preservation.moc"

@@ -150,8 +150,8 @@ private Q_SLOTS:
     void pushSumKeepsItsWeightsOnRegularGraphs_data();
     void pushSumKeepsItsWeightsOnRegularGraphs();
     void overlappedPushSumNeverWaits();
-    void dPsgdAfterACutTakesTheLargerGroups_data();
-    void dPsgdAfterACutTakesTheLargerGroups();
+    void dPsgdAdoptsTheLargerGroupsModelAfterAPartition_data();
+    void dPsgdAdoptsTheLargerGroupsModelAfterAPartition();
     void barriersStallUntilTheCrashedOneIsBack_data();
     void barriersStallUntilTheCrashedOneIsBack();
 };
@@ -244,7 +244,7 @@ void TestNeighborProtocols::choco()
 void TestNeighborProtocols::chocoChoosesAmongParametersOnly_data()
 {
     QTest::addColumn<int>("compressor");
-    QTest::addColumn<std::size_t>("payload");  // of a difference
+    QTest::addColumn<std::size_t>("payload");  // Bytes of one compressed difference.
     QTest::newRow("top-k") << 1 << std::size_t(4 * 8);
     QTest::newRow("int8") << 2 << std::size_t(40 + 4);
 }
@@ -261,7 +261,7 @@ void TestNeighborProtocols::chocoChoosesAmongParametersOnly()
     test::Listener listener;
     test::FullLedger ledger(64);
     test::SerialScheduler serial({scenario, std::make_shared<PaddedVectors>(40, 64), listener, ledger});
-    serial.round(nullptr);  // whole copies
+    serial.round(nullptr);  // The first round sends uncompressed models.
     const Network::Totals before = serial.cluster().network().totals();
     serial.round(nullptr);
     const Network::Totals after = serial.cluster().network().totals();
@@ -392,7 +392,7 @@ void TestNeighborProtocols::overlappedPushSumNeverWaits()
     }
 }
 
-void TestNeighborProtocols::dPsgdAfterACutTakesTheLargerGroups_data()
+void TestNeighborProtocols::dPsgdAdoptsTheLargerGroupsModelAfterAPartition_data()
 {
     QTest::addColumn<QString>("topology");
     QTest::addColumn<bool>("largerHasWorker0");
@@ -402,7 +402,7 @@ void TestNeighborProtocols::dPsgdAfterACutTakesTheLargerGroups_data()
     }
 }
 
-void TestNeighborProtocols::dPsgdAfterACutTakesTheLargerGroups()
+void TestNeighborProtocols::dPsgdAdoptsTheLargerGroupsModelAfterAPartition()
 {
     QFETCH(QString, topology);
     QFETCH(bool, largerHasWorker0);

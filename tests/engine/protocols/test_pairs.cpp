@@ -110,7 +110,7 @@ Scenario four(const std::string& id)
     return *checkScenario(scenario);
 }
 
-Fault randomCut(RandomStream& random, int workers)
+Fault randomPartitionFault(RandomStream& random, int workers)
 {
     Fault cut = faultOf(FaultKind::partition);
     cut.groups.emplace_back(1U + random.below(std::uint32_t(workers) - 1U));
@@ -125,17 +125,17 @@ Fault randomCut(RandomStream& random, int workers)
 class TestPairs : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void timeOutsShorterThanTheLineKeepTheMean_data();
-    void timeOutsShorterThanTheLineKeepTheMean();
+    void timeoutsShorterThanTheLatencyKeepTheMean_data();
+    void timeoutsShorterThanTheLatencyKeepTheMean();
     void bothMoveOrNoneOnAnyNetwork();
     void bothMoveOrNoneOnTheLiveClock_data();
     void bothMoveOrNoneOnTheLiveClock();
     void lostHalvesAreCounted();
     void aDeadLinkHoldsOneModel();
-    void nobodyWaitsForTheDead();
+    void noWorkerWaitsForCrashedPeers();
 };
 
-void TestPairs::timeOutsShorterThanTheLineKeepTheMean_data()
+void TestPairs::timeoutsShorterThanTheLatencyKeepTheMean_data()
 {
     QTest::addColumn<QString>("protocol");
     QTest::newRow("elastic-gossip") << R"({"id": "elastic-gossip", "probability": 0.3, "timeout_s": 0.02})";
@@ -144,7 +144,7 @@ void TestPairs::timeOutsShorterThanTheLineKeepTheMean_data()
     QTest::newRow("ad-psgd, usual time-out") << R"({"id": "ad-psgd"})";
 }
 
-void TestPairs::timeOutsShorterThanTheLineKeepTheMean()
+void TestPairs::timeoutsShorterThanTheLatencyKeepTheMean()
 {
     QFETCH(QString, protocol);
     SimulatedRig rig(scenarioFrom(R"({"schema_version": 1, "workload": "averaging", "clock": "simulated",
@@ -181,7 +181,7 @@ void TestPairs::bothMoveOrNoneOnAnyNetwork()
             const double gap = largestGap(before, sumOfAll(rig));
             QVERIFY2(gap < 2e-5 * apart, fail("the sum moved by", gap));
             if (random.below(30) == 0) {
-                rig.simulated.post({randomCut(random, rig.cluster.workers())});
+                rig.simulated.post({randomPartitionFault(random, rig.cluster.workers())});
             }
         }
         rig.runTo(60.0);
@@ -256,7 +256,7 @@ void TestPairs::aDeadLinkHoldsOneModel()
     QVERIFY(largestGap(before, sumOfWorkers(rig.cluster)) < 1e-5);
 }
 
-void TestPairs::nobodyWaitsForTheDead()
+void TestPairs::noWorkerWaitsForCrashedPeers()
 {
     for (const char* id : {"ad-psgd", "elastic-gossip"}) {
         SimulatedRig rig(four(id));

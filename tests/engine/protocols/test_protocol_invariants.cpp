@@ -38,7 +38,7 @@ double steadyDivergence(const Scenario& scenario, int rounds)
 }  // namespace
 
 /// Tests every protocol's conserved sum, traffic and steady state, and that it always recovers from faults.
-class TestProtocols : public QObject {
+class TestProtocolInvariants : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void steadyDivergenceOfTheRandomWalk_data();
@@ -51,13 +51,13 @@ private Q_SLOTS:
     void sumStaysWhereNothingIsLost();
     void averagingThroughAServerEndsAtTheMean_data();
     void averagingThroughAServerEndsAtTheMean();
-    void everybodyGoesOnAfterRandomFaults_data();
-    void everybodyGoesOnAfterRandomFaults();
+    void allWorkersResumeAfterRandomFaults_data();
+    void allWorkersResumeAfterRandomFaults();
     void whatOvertakesAGreetingIsKept();
-    void rubbishIsNotAskedForWithoutEnd();
+    void corruptStateIsNotRequestedForever();
 };
 
-void TestProtocols::steadyDivergenceOfTheRandomWalk_data()
+void TestProtocolInvariants::steadyDivergenceOfTheRandomWalk_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<QString>("key");
@@ -81,7 +81,7 @@ void TestProtocols::steadyDivergenceOfTheRandomWalk_data()
                                 << "" << 0.0 << 0.0;
 }
 
-void TestProtocols::steadyDivergenceOfTheRandomWalk()
+void TestProtocolInvariants::steadyDivergenceOfTheRandomWalk()
 {
     QFETCH(QString, id);
     QFETCH(QString, key);
@@ -97,13 +97,13 @@ void TestProtocols::steadyDivergenceOfTheRandomWalk()
     QVERIFY2(std::abs(measured - expected) <= 0.06 * expected, qPrintable(QString::number(measured)));
 }
 
-void TestProtocols::messagesOfAStep_data()
+void TestProtocolInvariants::messagesOfAStep_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<QString>("key");
     QTest::addColumn<double>("value");
-    QTest::addColumn<double>("messages");  ///< sent for each step of a worker
-    QTest::addColumn<double>("numbers");   ///< parameters sent for each, in models
+    QTest::addColumn<double>("messages");  ///< Messages per worker step.
+    QTest::addColumn<double>("numbers");   ///< Payload per worker step, in model sizes.
     QTest::newRow("gosgd") << "gosgd"
                            << "probability" << 0.25 << 0.25 << 0.25;
     QTest::newRow("gossip-average") << "gossip-average"
@@ -138,7 +138,7 @@ void TestProtocols::messagesOfAStep_data()
                                 << "compressor" << 0.0 << 7.0 << 7.0;
 }
 
-void TestProtocols::messagesOfAStep()
+void TestProtocolInvariants::messagesOfAStep()
 {
     QFETCH(QString, id);
     QFETCH(QString, key);
@@ -169,7 +169,7 @@ void TestProtocols::messagesOfAStep()
     QVERIFY2(std::abs(expected.bytes - bytes) < 1e-6, qPrintable(QString::number(expected.bytes)));
 }
 
-void TestProtocols::trafficIsAsExpectedOnEveryGraph_data()
+void TestProtocolInvariants::trafficIsAsExpectedOnEveryGraph_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<QString>("graph");
@@ -180,7 +180,7 @@ void TestProtocols::trafficIsAsExpectedOnEveryGraph_data()
     }
 }
 
-void TestProtocols::trafficIsAsExpectedOnEveryGraph()
+void TestProtocolInvariants::trafficIsAsExpectedOnEveryGraph()
 {
     QFETCH(QString, id);
     QFETCH(QString, graph);
@@ -202,7 +202,7 @@ void TestProtocols::trafficIsAsExpectedOnEveryGraph()
              qPrintable(QStringLiteral("%1 bytes, expected %2").arg(bytes).arg(expected.bytes)));
 }
 
-void TestProtocols::sumStaysWhereNothingIsLost_data()
+void TestProtocolInvariants::sumStaysWhereNothingIsLost_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<double>("latencyMs");
@@ -217,7 +217,7 @@ void TestProtocols::sumStaysWhereNothingIsLost_data()
     }
 }
 
-void TestProtocols::sumStaysWhereNothingIsLost()
+void TestProtocolInvariants::sumStaysWhereNothingIsLost()
 {
     QFETCH(QString, id);
     QFETCH(double, latencyMs);
@@ -240,11 +240,11 @@ void TestProtocols::sumStaysWhereNothingIsLost()
         QCOMPARE(rig.cluster.network().totals().lost, 0U);
         const double gap = largestGap(before, sumOf(models(rig)));
         QVERIFY2(gap < 1e-4, qPrintable(QString::number(gap)));
-        QVERIFY(spread(models(rig)) < 0.5 * apart);  // and it did move them
+        QVERIFY(spread(models(rig)) < 0.5 * apart);  // The models did converge.
     }
 }
 
-void TestProtocols::averagingThroughAServerEndsAtTheMean_data()
+void TestProtocolInvariants::averagingThroughAServerEndsAtTheMean_data()
 {
     QTest::addColumn<QString>("id");
     for (const char* id : {"easgd", "eamsgd", "downpour"}) {
@@ -252,12 +252,12 @@ void TestProtocols::averagingThroughAServerEndsAtTheMean_data()
     }
 }
 
-void TestProtocols::averagingThroughAServerEndsAtTheMean()
+void TestProtocolInvariants::averagingThroughAServerEndsAtTheMean()
 {
     QFETCH(QString, id);
     SerialRig rig(scenarioOf(id.toStdString(), often(id), Workload::averaging, 3));
     std::vector<FlatArray> start = models(rig);
-    start.pop_back();  // the server's
+    start.pop_back();  // Drops the server's model.
     const std::vector<double> sum = sumOf(start);
     for (int round = 0; round < 3000; ++round) {
         rig.serial.round(nullptr);
@@ -269,7 +269,7 @@ void TestProtocols::averagingThroughAServerEndsAtTheMean()
     }
 }
 
-void TestProtocols::everybodyGoesOnAfterRandomFaults_data()
+void TestProtocolInvariants::allWorkersResumeAfterRandomFaults_data()
 {
     QTest::addColumn<QString>("id");
     for (const ProtocolInfo& info : protocols()) {
@@ -279,7 +279,7 @@ void TestProtocols::everybodyGoesOnAfterRandomFaults_data()
     }
 }
 
-void TestProtocols::everybodyGoesOnAfterRandomFaults()
+void TestProtocolInvariants::allWorkersResumeAfterRandomFaults()
 {
     QFETCH(QString, id);
     constexpr std::array kCompressions = {Compression::none, Compression::bf16, Compression::int8};
@@ -301,7 +301,7 @@ void TestProtocols::everybodyGoesOnAfterRandomFaults()
 
 /// Replays two schedules in which a restarted worker's messages overtake its greeting. In one, so do messages from
 /// before its crash.
-void TestProtocols::whatOvertakesAGreetingIsKept()
+void TestProtocolInvariants::whatOvertakesAGreetingIsKept()
 {
     for (const std::uint64_t seed : {1015, 1957}) {
         const QString trouble = surviveRandomFaults(
@@ -312,7 +312,7 @@ void TestProtocols::whatOvertakesAGreetingIsKept()
 
 /// Replays two schedules in which every worker that a restarted one could copy its state from is Byzantine and answers
 /// at once.
-void TestProtocols::rubbishIsNotAskedForWithoutEnd()
+void TestProtocolInvariants::corruptStateIsNotRequestedForever()
 {
     for (const auto& [id, seed] : {std::pair("allreduce", 3696), std::pair("gossip-pga", 6056)}) {
         Scenario scenario = scenarioOf(id, often(id), Workload::averaging, std::uint64_t(seed), kWorkers, 8);
@@ -322,5 +322,5 @@ void TestProtocols::rubbishIsNotAskedForWithoutEnd()
     }
 }
 
-QTEST_GUILESS_MAIN(TestProtocols)
+QTEST_GUILESS_MAIN(TestProtocolInvariants)
 #include "test_protocol_invariants.moc"

@@ -25,7 +25,7 @@ std::string set(const std::string& key, Number value)
 }
 
 /// Adds latency, reordering and retransmission to the settings, without timeouts.
-Settings onBadLines(Settings settings, int seed)
+Settings onUnreliableLinks(Settings settings, int seed)
 {
     settings.insert(settings.end(), {set("seed", seed), "workers.step_jitter=0.5", "network.jitter_ms=15",
                                      "network.loss=0.2", "protocol.timeout_s=0", "stop.seconds=25"});
@@ -69,7 +69,7 @@ double contractionOf(Settings settings)
 }  // namespace
 
 /// Tests DiLoCo and its variants, Epidemic Learning, DivShare and RelaySGD against their closed-form properties.
-class TestRivals : public QObject {
+class TestRecentProtocols : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theMeanFollowsTheOuterOptimiser();
@@ -79,19 +79,19 @@ private Q_SLOTS:
     void onlyTheOraclesEpidemicKeepsTheMean();
     void oneFragmentIsEpidemicLearning();
     void fragmentsHoldEveryNumberOnce();
-    void whatASlowLineDoesNotTakeIsDropped();
+    void fragmentsBeyondASlowLinksCapacityAreDropped();
     void aFullQuorumIsDilocoBitForBit();
     void aQuorumWaitsForItsGraceTimeOnly();
     void learnersNeverWaitAndDriftApartWithoutTheirServer();
     void relayedMeansAreExactButLate();
-    void behindACutTheCountsFreeze();
+    void relayCountsFreezeDuringAPartition();
     void afterFaultsAllAgreeAgain();
-    void whoWaitsForEverIsNotLeftWaiting();
-    void linesSlowerThanRoundsAndTimeOutsStillMix();
+    void workersWithoutATimeoutDoNotDeadlock();
+    void linksSlowerThanRoundsAndTimeoutsStillMix();
     void aBudgetIsNeverExceeded();
 };
 
-void TestRivals::theMeanFollowsTheOuterOptimiser()
+void TestRecentProtocols::theMeanFollowsTheOuterOptimiser()
 {
     constexpr int kTau = 3;
     const std::vector<Settings> all = {
@@ -106,7 +106,7 @@ void TestRivals::theMeanFollowsTheOuterOptimiser()
             const int workers = 5 + seed;
             settings.insert(settings.end(),
                             {set("workers.count", workers), set("protocol.tau", kTau), "protocol.outer_momentum=0.6"});
-            const DriftingRig rig(onBadLines(settings, seed));
+            const DriftingRig rig(onUnreliableLinks(settings, seed));
             double theta = meanOver(workers, [](int worker) { return driftOf(worker, -1, 0); });
             double velocity = 0.0;
             for (int step = 0; step < 10 * kTau; step += kTau) {  // torch.optim.SGD(lr=0.7, momentum=0.6)
@@ -122,10 +122,10 @@ void TestRivals::theMeanFollowsTheOuterOptimiser()
 }
 
 /// Compares with the whole matrix form, because the mean would be correct even without any mixing.
-void TestRivals::gaslocOnARingIsItsMatrixForm()
+void TestRecentProtocols::gaslocOnARingIsItsMatrixForm()
 {
-    const DriftingRig rig(
-        onBadLines({"protocol.id=gasloc", "protocol.partners=neighbours", "topology.id=ring", "protocol.tau=1"}, 1));
+    const DriftingRig rig(onUnreliableLinks(
+        {"protocol.id=gasloc", "protocol.partners=neighbours", "topology.id=ring", "protocol.tau=1"}, 1));
     const auto u = [&](int worker, int round) {
         return round < 0 ? rig.at(worker, 0) : rig.at(worker % 8, round) + 0.7 * driftOf(worker % 8, round, 0);
     };
@@ -137,7 +137,7 @@ void TestRivals::gaslocOnARingIsItsMatrixForm()
     }
 }
 
-void TestRivals::pairsShrinkTheSpreadAsPredicted()
+void TestRecentProtocols::pairsShrinkTheSpreadAsPredicted()
 {
     for (const double eta : {0.3, 0.7, 1.0}) {
         const double measured =
@@ -148,7 +148,7 @@ void TestRivals::pairsShrinkTheSpreadAsPredicted()
     }
 }
 
-void TestRivals::epidemicsShrinkTheSpreadAsPredicted()
+void TestRecentProtocols::epidemicsShrinkTheSpreadAsPredicted()
 {
     for (const double s : {2.0, 7.0}) {
         const std::map<std::string, double> all = {{"local", (1.0 - std::pow(1.0 - s / 15.0, 16.0)) / s - 1.0 / 15.0},
@@ -162,7 +162,7 @@ void TestRivals::epidemicsShrinkTheSpreadAsPredicted()
     }
 }
 
-void TestRivals::onlyTheOraclesEpidemicKeepsTheMean()
+void TestRecentProtocols::onlyTheOraclesEpidemicKeepsTheMean()
 {
     const auto left = [](const char* draw) {
         return spreadAt(DriftingRig({"workload=averaging", "protocol.id=epidemic", "protocol.tau=1", draw}), 90);
@@ -171,7 +171,7 @@ void TestRivals::onlyTheOraclesEpidemicKeepsTheMean()
     QVERIFY(left("protocol.draw=local") > 1e-2);
 }
 
-void TestRivals::oneFragmentIsEpidemicLearning()
+void TestRecentProtocols::oneFragmentIsEpidemicLearning()
 {
     for (int seed = 1; seed <= seeds(5); ++seed) {
         const DriftingRig whole(
@@ -182,16 +182,16 @@ void TestRivals::oneFragmentIsEpidemicLearning()
     }
 }
 
-void TestRivals::fragmentsHoldEveryNumberOnce()
+void TestRecentProtocols::fragmentsHoldEveryNumberOnce()
 {
-    for (const int fragments : {5, 12, 64}) {  // everybody gets all of them: the exact mean
+    for (const int fragments : {5, 12, 64}) {  // Every worker receives every fragment, so the mean is exact.
         const DriftingRig rig({"workload=averaging", "protocol.id=divshare", "protocol.tau=1", "protocol.receivers=7",
                                set("protocol.fragments", fragments), "stop.seconds=0.025"});
         QVERIFY(spreadAt(rig, 1) < 1e-10);
     }
 }
 
-void TestRivals::whatASlowLineDoesNotTakeIsDropped()
+void TestRecentProtocols::fragmentsBeyondASlowLinksCapacityAreDropped()
 {
     // A fragment of 80 bytes takes 20 ms: five of a round's twelve get through.
     const DriftingRig rig({"protocol.id=divshare", "protocol.fragments=3", "protocol.receivers=4",
@@ -203,7 +203,7 @@ void TestRivals::whatASlowLineDoesNotTakeIsDropped()
     }
 }
 
-void TestRivals::aFullQuorumIsDilocoBitForBit()
+void TestRecentProtocols::aFullQuorumIsDilocoBitForBit()
 {
     for (const int workers : {2, 7, 8, 13}) {
         const DriftingRig ring({"protocol.id=diloco", "protocol.tau=4", set("workers.count", workers)}, Start::alike);
@@ -215,9 +215,9 @@ void TestRivals::aFullQuorumIsDilocoBitForBit()
     }
 }
 
-void TestRivals::aQuorumWaitsForItsGraceTimeOnly()
+void TestRecentProtocols::aQuorumWaitsForItsGraceTimeOnly()
 {
-    const auto merged = [](const char* grace, int reporters) {  // the last one reports 25 ms after the others
+    const auto merged = [](const char* grace, int reporters) {  // The last worker reports 25 ms late.
         const DriftingRig rig({"workload=averaging", "protocol.id=decoupled", "workers.count=4",
                                "workers.speed=[1,1,1,0.8]", "protocol.tau=10", "protocol.fragments=1",
                                "protocol.outer_rate=1", "protocol.outer_momentum=0", grace});
@@ -227,7 +227,7 @@ void TestRivals::aQuorumWaitsForItsGraceTimeOnly()
     QVERIFY(merged("protocol.grace_ms=30", 4));
 }
 
-void TestRivals::learnersNeverWaitAndDriftApartWithoutTheirServer()
+void TestRecentProtocols::learnersNeverWaitAndDriftApartWithoutTheirServer()
 {
     const DriftingRig rig(
         {"protocol.id=decoupled", "protocol.tau=8", "network.jitter_ms=5", "network.loss=0.2", "stop.seconds=12",
@@ -238,7 +238,7 @@ void TestRivals::learnersNeverWaitAndDriftApartWithoutTheirServer()
     QVERIFY(apart(990) > 10.0 * apart(1190));
 }
 
-void TestRivals::relayedMeansAreExactButLate()
+void TestRecentProtocols::relayedMeansAreExactButLate()
 {
     constexpr int kNodes = 9;
     for (int seed = 1; seed <= seeds(6); ++seed) {
@@ -255,7 +255,7 @@ void TestRivals::relayedMeansAreExactButLate()
         const std::string tree =
             seed == 1 ? "{}" : R"({"id": "edges", "edges": [)" + edges.join(u',').toStdString() + "]}";
         const DriftingRig rig(
-            onBadLines({"protocol.id=relay", set("workers.count", kNodes), "topology=" + tree}, seed));
+            onUnreliableLinks({"protocol.id=relay", set("workers.count", kNodes), "topology=" + tree}, seed));
         for (int k = kNodes * kNodes; k < 40 * kNodes; ++k) {
             const double expected = meanOver(kNodes, [&](int other) {
                 const int then = k / kNodes - std::max(distance[k % kNodes][other] - 1, 0);
@@ -267,7 +267,7 @@ void TestRivals::relayedMeansAreExactButLate()
     }
 }
 
-void TestRivals::behindACutTheCountsFreeze()
+void TestRecentProtocols::relayCountsFreezeDuringAPartition()
 {
     const DriftingRig rig({"protocol.id=relay", "stop.seconds=6", "workers.step_jitter=0.2",
                            R"(faults=[{"at_s": 1, "kind": "partition", "groups": [[0, 1, 2, 3, 7]], "for_s": 3}])"});
@@ -280,12 +280,12 @@ void TestRivals::behindACutTheCountsFreeze()
         }
         return counts;
     };
-    QCOMPARE(countsAt(3.9), (std::vector{5, 5, 5, 5, 1, 1, 1, 5}));  // 4, 5 and 6 could talk, but not along the tree
+    QCOMPARE(countsAt(3.9), (std::vector{5, 5, 5, 5, 1, 1, 1, 5}));  // No tree edge joins 4, 5 and 6.
     QCOMPARE(countsAt(6.0), std::vector<int>(8, 8));
 }
 
 /// It is not enough that all workers step again: those that were separated must also return to the same round.
-void TestRivals::afterFaultsAllAgreeAgain()
+void TestRecentProtocols::afterFaultsAllAgreeAgain()
 {
     for (const char* id : {"diloco", "gasloc", "noloco", "relay", "decoupled", "epidemic", "divshare"}) {
         for (int seed = 1; seed <= seeds(5); ++seed) {
@@ -304,7 +304,7 @@ void TestRivals::afterFaultsAllAgreeAgain()
     }
 }
 
-void TestRivals::whoWaitsForEverIsNotLeftWaiting()
+void TestRecentProtocols::workersWithoutATimeoutDoNotDeadlock()
 {
     const std::vector<Settings> all = {
         {"protocol.id=relay"},
@@ -333,7 +333,7 @@ void TestRivals::whoWaitsForEverIsNotLeftWaiting()
     }
 }
 
-void TestRivals::linesSlowerThanRoundsAndTimeOutsStillMix()
+void TestRecentProtocols::linksSlowerThanRoundsAndTimeoutsStillMix()
 {
     const DriftingRig pairs(
         {"workload=averaging", "protocol.id=gasloc", "protocol.tau=5", "network.latency_ms=1500", "stop.seconds=100"});
@@ -343,7 +343,7 @@ void TestRivals::linesSlowerThanRoundsAndTimeOutsStillMix()
     QVERIFY(squaredNorm(server.held[0].back()) < 12 * 3000);  // At most a single random walk.
 }
 
-void TestRivals::aBudgetIsNeverExceeded()
+void TestRecentProtocols::aBudgetIsNeverExceeded()
 {
     constexpr double kPerSecond = 5.0;  // messages of 120 bytes
     for (int seed = 1; seed <= seeds(5); ++seed) {
@@ -371,5 +371,5 @@ void TestRivals::aBudgetIsNeverExceeded()
     QVERIFY(!parseScenario("{}", {"protocol.adapt=tokens", "network.delivery=reliable"}));
 }
 
-QTEST_GUILESS_MAIN(TestRivals)
+QTEST_GUILESS_MAIN(TestRecentProtocols)
 #include "test_recent_protocols.moc"

@@ -11,14 +11,14 @@ using namespace gossip::test;
 
 namespace {
 
-std::string rotten(const std::string& mode, const std::string& workers = "[0]")
+std::string byzantineFaultSetting(const std::string& mode, const std::string& workers = "[0]")
 {
     return R"(faults=[{"kind": "corrupt", "workers": )" + workers + R"(, "mode": ")" + mode + R"("}])";
 }
 
 /// Returns what robust aggregation makes of each value, each from a different sender, at a worker that holds 0.
-std::vector<float> vetted(const RobustAggregator::Options& options, const std::vector<std::pair<int, float>>& sent,
-                          std::uint32_t summed = 1)
+std::vector<float> robustifiedValues(const RobustAggregator::Options& options,
+                                     const std::vector<std::pair<int, float>>& sent, std::uint32_t summed = 1)
 {
     RobustAggregator merge(options);
     std::vector<float> taken;
@@ -32,71 +32,72 @@ std::vector<float> vetted(const RobustAggregator::Options& options, const std::v
 }  // namespace
 
 /// Tests Byzantine workers and the robust aggregation rules of protocol.merge.
-class TestDefences : public QObject {
+class TestRobustAggregation : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void rulesByHand();
     void noMessageMovesAModelByMoreThanTheRadius_data();
     void noMessageMovesAModelByMoreThanTheRadius();
     void noPushMovesDownpoursServerByMoreThanTheRadius();
-    void aRadiusWithoutEndIsPlainGossip();
+    void aHugeClipRadiusIsPlainGossip();
     void aRingTakesOverOnlyTheDefenceThatItHas();
     void sumsAreClippedToAGivenRadiusOnly();
     void whatADefenceDoesToTheWeightedSumIsCounted();
-    void rottenWorkersSendWhatTheirModeSays();
+    void byzantineWorkersSendAccordingToTheirMode();
     void swappedLabelsAreLearntByAdamw();
 };
 
-void TestDefences::rulesByHand()
+void TestRobustAggregation::rulesByHand()
 {
     using Kind = RobustAggregator::Kind;
     const std::vector<std::pair<int, float>> sent = {{1, 2.0F},  {2, -4.0F}, {3, 1e15F},
                                                      {3, 90.0F}, {4, 7.0F},  {5, 5.0F}};
-    QCOMPARE(vetted({Kind::clip, 3.0}, sent), (std::vector{2.0F, -3.0F, 3.0F, 3.0F, 3.0F, 3.0F}));
-    QCOMPARE(vetted({Kind::clip, 3.0}, sent, 2), (std::vector{2.0F, -4.0F, 6.0F, 6.0F, 6.0F, 5.0F}));
-    QCOMPARE(vetted({Kind::clip}, sent), (std::vector{2.0F, -2.0F, 4.0F, 4.0F, 7.0F, 5.0F}));
-    QCOMPARE(vetted({Kind::median}, sent), (std::vector{1.0F, 0.0F, 1.0F, 1.0F, 2.0F, 5.0F}));
-    QCOMPARE(vetted({Kind::trimmed}, sent), (std::vector{1.0F, 0.0F, 1.0F, 1.0F, 3.0F, 4.0F}));
+    QCOMPARE(robustifiedValues({Kind::clip, 3.0}, sent), (std::vector{2.0F, -3.0F, 3.0F, 3.0F, 3.0F, 3.0F}));
+    QCOMPARE(robustifiedValues({Kind::clip, 3.0}, sent, 2), (std::vector{2.0F, -4.0F, 6.0F, 6.0F, 6.0F, 5.0F}));
+    QCOMPARE(robustifiedValues({Kind::clip}, sent), (std::vector{2.0F, -2.0F, 4.0F, 4.0F, 7.0F, 5.0F}));
+    QCOMPARE(robustifiedValues({Kind::median}, sent), (std::vector{1.0F, 0.0F, 1.0F, 1.0F, 2.0F, 5.0F}));
+    QCOMPARE(robustifiedValues({Kind::trimmed}, sent), (std::vector{1.0F, 0.0F, 1.0F, 1.0F, 3.0F, 4.0F}));
 }
 
-void TestDefences::noMessageMovesAModelByMoreThanTheRadius_data()
+void TestRobustAggregation::noMessageMovesAModelByMoreThanTheRadius_data()
 {
-    QTest::addColumn<double>("weight");  // of one message at most
-    for (const auto& [id, weight] :
-         std::vector<std::pair<const char*, double>>{{"gosgd", 1.0},
-                                                     {"push-sum", 1.0},
-                                                     {"gossip-average", 0.5},
-                                                     {"elastic-gossip", 0.5},
-                                                     {"ad-psgd", 0.5},
-                                                     {"epidemic", 0.5},
-                                                     {"divshare", 0.5},
-                                                     {"d-psgd", 0.5},
-                                                     {"choco", 0.5},
-                                                     {"gossip-pga", 1.0},
-                                                     {"relay", 7.0 / 8},
-                                                     {"allreduce", 1.0},
-                                                     {"local-sgd", 1.0},
+    QTest::addColumn<double>("weight");  // The largest mixing weight of one message.
+    for (const auto& [id, weight] : std::vector<std::pair<const char*, double>>{
+             {"gosgd", 1.0},
+             {"push-sum", 1.0},
+             {"gossip-average", 0.5},
+             {"elastic-gossip", 0.5},
+             {"ad-psgd", 0.5},
+             {"epidemic", 0.5},
+             {"divshare", 0.5},
+             {"d-psgd", 0.5},
+             {"choco", 0.5},
+             {"gossip-pga", 1.0},
+             {"relay", 7.0 / 8},
+             {"allreduce", 1.0},
+             {"local-sgd", 1.0},
 
-                                                     {"diloco", 0.7 / (1 - 0.9)},
-                                                     {"easgd", 0.9 / 8},
-                                                     {"eamsgd", 0.9 / 8},
-                                                     {"gasloc", 0.5 / (1 - 0.3)},
-                                                     {"noloco", 0.35 / (1 - 0.5)},
-                                                     {"decoupled", 0.7 / (1 - 0.5)}}) {  // momentum repeats a move
+             {"diloco", 0.7 / (1 - 0.9)},
+             {"easgd", 0.9 / 8},
+             {"eamsgd", 0.9 / 8},
+             {"gasloc", 0.5 / (1 - 0.3)},
+             {"noloco", 0.35 / (1 - 0.5)},
+             {"decoupled", 0.7 / (1 - 0.5)}}) {  // Momentum amplifies an update.
         QTest::newRow(id) << weight;
     }
 }
 
-void TestDefences::noMessageMovesAModelByMoreThanTheRadius()
+void TestRobustAggregation::noMessageMovesAModelByMoreThanTheRadius()
 {
     QFETCH(double, weight);
     constexpr double kRadius = 1e-4;
     const auto moves = [](const std::string& merge, const char* mode) {
         const DriftingRig rig({"workload=averaging", std::string("protocol.id=") + QTest::currentDataTag(),
                                "protocol.merge=" + merge, "protocol.clip_radius=0.0001", "topology.id=erdos-renyi",
-                               "network.loss=0.1", "network.jitter_ms=5", "stop.seconds=3", rotten(mode, "[0, 1, 2]")},
+                               "network.loss=0.1", "network.jitter_ms=5", "stop.seconds=3",
+                               byzantineFaultSetting(mode, "[0, 1, 2]")},
                               DriftingRig::Start::alike);
-        double most = 0.0;  // for each message that a worker, or its server, got
+        double most = 0.0;  // Largest movement per message that a worker or its server received.
         for (int worker = 3; worker < 8; ++worker) {
             const auto got =
                 std::count_if(rig.listener.traces.begin(), rig.listener.traces.end(), [&](const MessageTrace& each) {
@@ -117,17 +118,17 @@ void TestDefences::noMessageMovesAModelByMoreThanTheRadius()
 
 /// Downpour pushes updates, so the workload must produce some. A single worker starts every step from the server's
 /// model.
-void TestDefences::noPushMovesDownpoursServerByMoreThanTheRadius()
+void TestRobustAggregation::noPushMovesDownpoursServerByMoreThanTheRadius()
 {
     const DriftingRig rig({"protocol.id=downpour", "workers.count=1", "protocol.merge=clip", "protocol.clip_radius=0.1",
-                           rotten("scale")});
+                           byzantineFaultSetting("scale")});
     QVERIFY(rig.stepsOf(0) > 50);
     for (std::size_t step = 1; step < rig.held[0].size(); ++step) {
         QVERIFY(std::abs(std::sqrt(squaredDistance(rig.held[0][step], rig.held[0][step - 1])) - 0.1) < 1e-4);
     }
 }
 
-void TestDefences::aRadiusWithoutEndIsPlainGossip()
+void TestRobustAggregation::aHugeClipRadiusIsPlainGossip()
 {
     for (const ProtocolInfo& info : protocols()) {
         const std::string id = "protocol.id=" + info.id;
@@ -137,7 +138,7 @@ void TestDefences::aRadiusWithoutEndIsPlainGossip()
     }
 }
 
-void TestDefences::aRingTakesOverOnlyTheDefenceThatItHas()
+void TestRobustAggregation::aRingTakesOverOnlyTheDefenceThatItHas()
 {
     for (const auto& [had, has] : {std::pair("clip", R"("clip")"), std::pair("median", R"("none")")}) {
         Scenario scenario = scenarioFrom("{}", {std::string("protocol.merge=") + had});
@@ -146,7 +147,7 @@ void TestDefences::aRingTakesOverOnlyTheDefenceThatItHas()
     }
 }
 
-void TestDefences::sumsAreClippedToAGivenRadiusOnly()
+void TestRobustAggregation::sumsAreClippedToAGivenRadiusOnly()
 {
     for (const std::string id : {"allreduce", "gossip-pga", "relay"}) {
         DriftingRig rig({"protocol.id=" + id, "protocol.merge=clip", "protocol.timeout_s=0.05",
@@ -155,7 +156,7 @@ void TestDefences::sumsAreClippedToAGivenRadiusOnly()
     }
 }
 
-void TestDefences::whatADefenceDoesToTheWeightedSumIsCounted()
+void TestRobustAggregation::whatADefenceDoesToTheWeightedSumIsCounted()
 {
     for (const double kind : {1.0, 2.0, 3.0}) {
         Scenario scenario = scenarioOf("gosgd", {{"probability", 0.3}, {"merge", kind}}, Workload::averaging, 1);
@@ -177,23 +178,23 @@ void TestDefences::whatADefenceDoesToTheWeightedSumIsCounted()
     }
 }
 
-void TestDefences::rottenWorkersSendWhatTheirModeSays()
+void TestRobustAggregation::byzantineWorkersSendAccordingToTheirMode()
 {
     for (const auto& [mode, factor] :
          {std::pair("sign-flip", -1.0), std::pair("scale", 10.0), std::pair("label-flip", 1.0)}) {
         const DriftingRig rig({"workload=averaging", "workers.count=2", "protocol.id=gossip-average",
-                               "protocol.probability=1", rotten(mode)});
+                               "protocol.probability=1", byzantineFaultSetting(mode)});
         QVERIFY(std::abs(rig.at(1, 1) - (rig.at(1, 0) + factor * rig.at(0, 0)) / 2.0) < 1e-5);
     }
 }
 
-void TestDefences::swappedLabelsAreLearntByAdamw()
+void TestRobustAggregation::swappedLabelsAreLearntByAdamw()
 {
     const auto run = startRun(scenarioFrom(
         R"({"clock": "simulated", "dataset": {"id": "stripes"}, "workers": {"count": 1}, "stop": {"steps": 400},
         "model": {"layers": [{"kind": "linear", "units": 32}, {"kind": "relu"}, {"kind": "linear", "units": 4}]},
         "training": {"optimizer": "adamw", "learning_rate": 0.003}})",
-        {rotten("label-flip")}));
+        {byzantineFaultSetting("label-flip")}));
     run->wait();
     const auto confusion = run->evaluate({})->confusion;
     for (std::size_t truth = 0; truth < 4; ++truth) {
@@ -201,5 +202,5 @@ void TestDefences::swappedLabelsAreLearntByAdamw()
     }
 }
 
-QTEST_GUILESS_MAIN(TestDefences)
+QTEST_GUILESS_MAIN(TestRobustAggregation)
 #include "test_robust_aggregation.moc"

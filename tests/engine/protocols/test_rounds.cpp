@@ -17,16 +17,16 @@ using namespace gossip::test;
 namespace {
 
 /// The values at the start of every step, indexed by [worker][step][element].
-using Courses = std::vector<std::vector<std::vector<float>>>;
+using Trajectories = std::vector<std::vector<std::vector<float>>>;
 
 /// Wraps a workload and records the points at which gradients are computed.
 class Recorded : public WorkFactory {
 public:
-    Recorded(const Scenario& scenario, Courses& courses)
+    Recorded(const Scenario& scenario, Trajectories& trajectories)
         : m_inner(makeWorkFactory(scenario, nullptr, nullptr)),
-          m_courses(courses)
+          m_trajectories(trajectories)
     {
-        m_courses.resize(std::size_t(scenario.workers.count));
+        m_trajectories.resize(std::size_t(scenario.workers.count));
     }
     [[nodiscard]] std::size_t flatSize() const override { return m_inner->flatSize(); }
     [[nodiscard]] std::size_t parameterCount() const override { return m_inner->parameterCount(); }
@@ -35,38 +35,38 @@ public:
     void initialize(int worker, std::span<float> x) const override { m_inner->initialize(worker, x); }
     [[nodiscard]] std::unique_ptr<LocalWork> makeLocal(int worker) const override
     {
-        return std::make_unique<Local>(m_inner->makeLocal(worker), m_courses[std::size_t(worker)]);
+        return std::make_unique<Local>(m_inner->makeLocal(worker), m_trajectories[std::size_t(worker)]);
     }
 
 private:
     class Local : public LocalWork {
     public:
-        Local(std::unique_ptr<LocalWork> inner, Courses::value_type& course)
+        Local(std::unique_ptr<LocalWork> inner, Trajectories::value_type& trajectory)
             : m_inner(std::move(inner)),
-              m_course(course)
+              m_trajectory(trajectory)
         {}
         void prepareStep(const StepInput& input) override { m_inner->prepareStep(input); }
         float compute(std::span<const float> x, nn::ExecutionSlot* slot) override
         {
-            m_course.emplace_back(x.begin(), x.end());
+            m_trajectory.emplace_back(x.begin(), x.end());
             return m_inner->compute(x, slot);
         }
         void apply(std::span<float> x) override { m_inner->apply(x); }
 
     private:
         std::unique_ptr<LocalWork> m_inner;
-        Courses::value_type& m_course;
+        Trajectories::value_type& m_trajectory;
     };
 
     std::shared_ptr<const WorkFactory> m_inner;
-    Courses& m_courses;
+    Trajectories& m_trajectories;
 };
 
 struct Outcome {
-    Courses courses;
+    Trajectories trajectories;
     Rows last;                        ///< the parameters at the end
     std::optional<double> meanMoved;  ///< As reported by the engine.
-    double timeS = 0.0;               ///< that it took
+    double timeS = 0.0;               ///< Simulated duration of the run.
 };
 
 /// Runs a vector workload on the simulated clock until every worker has made \p steps steps or the time is up.
@@ -74,14 +74,14 @@ Outcome run(const Scenario& scenario, std::size_t steps, double longestS)
 {
     Outcome outcome;
     Listener listener;
-    const auto work = std::make_shared<Recorded>(scenario, outcome.courses);
+    const auto work = std::make_shared<Recorded>(scenario, outcome.trajectories);
     FullLedger ledger(work->flatSize());
     SimulatedScheduler simulated({scenario, work, listener, ledger}, nullptr, {.threads = 1});
     const Cluster& cluster = simulated.cluster();
     simulated.start();
     const auto areDone = [&] {
-        return std::all_of(outcome.courses.begin(), outcome.courses.end(),
-                           [steps](const auto& course) { return course.size() > steps; });
+        return std::all_of(outcome.trajectories.begin(), outcome.trajectories.end(),
+                           [steps](const auto& trajectory) { return trajectory.size() > steps; });
     };
     for (double untilS = 0.1; untilS < longestS && !areDone(); untilS += 0.1) {
         while (toTicks(simulated.now()) < toTicks(untilS) && !simulated.ended()) {
@@ -150,11 +150,11 @@ double distance(const std::vector<double>& a, const std::vector<double>& b)
     return std::sqrt(sum);
 }
 
-Rows firstOf(const Courses& courses)
+Rows firstOf(const Trajectories& trajectories)
 {
     Rows rows;
-    for (const auto& course : courses) {
-        rows.emplace_back(course.front().begin(), course.front().end());
+    for (const auto& trajectory : trajectories) {
+        rows.emplace_back(trajectory.front().begin(), trajectory.front().end());
     }
     return rows;
 }
@@ -182,10 +182,10 @@ private Q_SLOTS:
     void everyStepIsThatOfANetworkWithoutFaults();
     void lateMessagesLeaveTheMeanAlone_data();
     void lateMessagesLeaveTheMeanAlone();
-    void whoIsLeftOutMovesTheMeanAsTold_data();
-    void whoIsLeftOutMovesTheMeanAsTold();
-    void everybodyGoesOnAfterCrashesWithoutATimeOut_data();
-    void everybodyGoesOnAfterCrashesWithoutATimeOut();
+    void skippedNeighborsMoveTheMeanAsReported_data();
+    void skippedNeighborsMoveTheMeanAsReported();
+    void allWorkersResumeAfterCrashesWithoutATimeout_data();
+    void allWorkersResumeAfterCrashesWithoutATimeout();
 };
 
 void TestRounds::everyStepIsThatOfANetworkWithoutFaults_data()
@@ -217,12 +217,12 @@ void TestRounds::everyStepIsThatOfANetworkWithoutFaults()
         disturb(scenario, random);
         const Outcome rough = run(scenario, kSteps, 1000.0);
         QVERIFY(rough.timeS > calm.timeS);
-        for (std::size_t worker = 0; worker < calm.courses.size(); ++worker) {
-            QVERIFY(calm.courses[worker].size() > kSteps);
-            QVERIFY2(rough.courses[worker].size() > kSteps,
+        for (std::size_t worker = 0; worker < calm.trajectories.size(); ++worker) {
+            QVERIFY(calm.trajectories[worker].size() > kSteps);
+            QVERIFY2(rough.trajectories[worker].size() > kSteps,
                      qPrintable(QStringLiteral("seed %1: worker %2 stands still").arg(seed).arg(worker)));
             for (std::size_t step = 0; step <= kSteps; ++step) {
-                QVERIFY2(rough.courses[worker][step] == calm.courses[worker][step],
+                QVERIFY2(rough.trajectories[worker][step] == calm.trajectories[worker][step],
                          qPrintable(
                              QStringLiteral("seed %1: step %2 of worker %3 differs").arg(seed).arg(step).arg(worker)));
             }
@@ -244,7 +244,7 @@ void TestRounds::lateMessagesLeaveTheMeanAlone()
     const QByteArray json = contentOf(std::string(GOSSIP_TEST_DATA) + "/cases/" + file.toStdString() + ".json");
     const Scenario scenario = scenarioFrom(json.toStdString());
     const Outcome outcome = run(scenario, 1000, scenario.stop.seconds);
-    Rows x = firstOf(outcome.courses);
+    Rows x = firstOf(outcome.trajectories);
     const std::vector<double> mean = meanOf(x).front();
     double spread = 0.0;
     for (const std::vector<double>& row : x) {
@@ -254,14 +254,14 @@ void TestRounds::lateMessagesLeaveTheMeanAlone()
     for (std::size_t step = 1; step < 30; ++step) {
         x = ringMixed(x);
         for (std::size_t worker = 0; worker < x.size(); ++worker) {
-            const std::vector<float>& found = outcome.courses[worker].at(step);
+            const std::vector<float>& found = outcome.trajectories[worker].at(step);
             QVERIFY2(distance(x[worker], {found.begin(), found.end()}) < 1e-5 * spread,
                      qPrintable(QStringLiteral("step %1 of worker %2").arg(step).arg(worker)));
         }
     }
 }
 
-void TestRounds::whoIsLeftOutMovesTheMeanAsTold_data()
+void TestRounds::skippedNeighborsMoveTheMeanAsReported_data()
 {
     QTest::addColumn<QString>("protocol");
     for (const char* protocol : {"d-psgd", "gossip-pga", "choco"}) {
@@ -269,7 +269,7 @@ void TestRounds::whoIsLeftOutMovesTheMeanAsTold_data()
     }
 }
 
-void TestRounds::whoIsLeftOutMovesTheMeanAsTold()
+void TestRounds::skippedNeighborsMoveTheMeanAsReported()
 {
     QFETCH(QString, protocol);
     Scenario scenario = lockstep(protocol.toStdString(), "ring", 1, 8);
@@ -282,14 +282,14 @@ void TestRounds::whoIsLeftOutMovesTheMeanAsTold()
     scenario.network.latencyMs = 5.0;
     scenario.network.jitterMs = 20.0;
     const Outcome outcome = run(scenario, 300, 100.0);
-    const double moved = distance(meanOf(firstOf(outcome.courses)).front(), meanOf(outcome.last).front());
+    const double moved = distance(meanOf(firstOf(outcome.trajectories)).front(), meanOf(outcome.last).front());
     qInfo("moved by %.5f, told %.5f", moved, outcome.meanMoved.value_or(0.0));
     QVERIFY(moved > 1e-3);
     QVERIFY(outcome.meanMoved);
     QVERIFY(std::abs(*outcome.meanMoved - moved) < 1e-3 * moved);
 }
 
-void TestRounds::everybodyGoesOnAfterCrashesWithoutATimeOut_data()
+void TestRounds::allWorkersResumeAfterCrashesWithoutATimeout_data()
 {
     QTest::addColumn<QString>("protocol");
     for (const char* protocol : {"d-psgd", "gossip-pga", "choco", "push-sum"}) {
@@ -297,7 +297,7 @@ void TestRounds::everybodyGoesOnAfterCrashesWithoutATimeOut_data()
     }
 }
 
-void TestRounds::everybodyGoesOnAfterCrashesWithoutATimeOut()
+void TestRounds::allWorkersResumeAfterCrashesWithoutATimeout()
 {
     QFETCH(QString, protocol);
     for (std::uint64_t seed = 1; seed <= std::uint64_t(seeds(60)); ++seed) {

@@ -15,7 +15,7 @@ class TestWorkerSet : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void behavesAsAPlainSet();
-    void everybodyAndASiteTakeTheSameRoom();
+    void contiguousRangesSerializeToTheSameSize();
     void savedSetsComeBackAndWrongOnesAreRefused();
 };
 
@@ -48,9 +48,9 @@ void TestWorkerSet::behavesAsAPlainSet()
     }
 }
 
-void TestWorkerSet::everybodyAndASiteTakeTheSameRoom()
+void TestWorkerSet::contiguousRangesSerializeToTheSameSize()
 {
-    const auto room = [](WorkerSet set) {
+    const auto serializedSizeOf = [](WorkerSet set) {
         Archive out = Archive::forSaving();
         set.serialize(out, 1000);
         return out.finish().size();
@@ -59,9 +59,9 @@ void TestWorkerSet::everybodyAndASiteTakeTheSameRoom()
     for (int worker = 400; worker < 900; ++worker) {
         site.insert(worker);
     }
-    QCOMPARE(room(WorkerSet::allWorkers(1000)), room(WorkerSet::allWorkers(8)));
-    QCOMPARE(room(site), room(WorkerSet::allWorkers(8)));
-    QVERIFY(WorkerSet::allWorkers(8) < site);  // it has the lowest number
+    QCOMPARE(serializedSizeOf(WorkerSet::allWorkers(1000)), serializedSizeOf(WorkerSet::allWorkers(8)));
+    QCOMPARE(serializedSizeOf(site), serializedSizeOf(WorkerSet::allWorkers(8)));
+    QVERIFY(WorkerSet::allWorkers(8) < site);  // The set with the lowest worker number sorts first.
 }
 
 void TestWorkerSet::savedSetsComeBackAndWrongOnesAreRefused()
@@ -80,8 +80,8 @@ void TestWorkerSet::savedSetsComeBackAndWrongOnesAreRefused()
     }
     out = Archive::forSaving();
     WorkerSet().serialize(out, 8);
-    const std::string nobody = out.finish();
-    Archive in = Archive::forLoading(nobody);
+    const std::string emptySetBytes = out.finish();
+    Archive in = Archive::forLoading(emptySetBytes);
     WorkerSet loaded;
     loaded.serialize(in, 8);
     QVERIFY(!in.end());

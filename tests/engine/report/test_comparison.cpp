@@ -48,7 +48,7 @@ std::string cell(const Comparison& comparison, std::size_t run, const char* colu
                                   : comparison.table.rows.at(run).cells.at(std::size_t(found - columns.begin())).str();
 }
 
-bool isSaid(const Comparison& comparison, const char* beginning)
+bool hasCaveat(const Comparison& comparison, const char* beginning)
 {
     return std::any_of(comparison.caveats.begin(), comparison.caveats.end(),
                        [beginning](const LocalizedText& caution) { return caution.str().starts_with(beginning); });
@@ -63,12 +63,12 @@ private Q_SLOTS:
     void keysThatDifferAreFound_data();
     void keysThatDifferAreFound();
     void runsAreFoundOnceWhereverTheyLie();
-    void whatBrokeOffCountsAsFarAsItGoes();
-    void noMoreThanCanBeToldApart();
-    void aRaceHasTheSameFiguresRunByRun();
-    void allAreTimedByTheLowestGoal();
-    void whatCannotBeComparedIsSaid();
-    void numbersWithoutTrainingHaveTheirDistance();
+    void anInterruptedRunIsComparedAsFarAsItGot();
+    void theNumberOfComparedRunsIsLimited();
+    void aRaceHasTheSameMetricsRunByRun();
+    void allRunsAreTimedToTheLowestTarget();
+    void incomparableRunsGetACaveat();
+    void averagingRunsShowTheirConsensusDistance();
 };
 
 void TestComparison::keysThatDifferAreFound_data()
@@ -116,12 +116,12 @@ void TestComparison::runsAreFoundOnceWhereverTheyLie()
     QCOMPARE(found.runs[1].scenario.protocol.id, std::string("gosgd"));
     QVERIFY(found.runs[0].outcome == RunState::finished);
     QVERIFY(!found.runs[0].testSetId.empty());
-    QCOMPARE(found.errors.size(), std::size_t(1));  // the folder around them
+    QCOMPARE(found.errors.size(), std::size_t(1));  // The parent folder is not a run.
     QVERIFY(found.errors[0].str().starts_with(dir.path().toStdString()));
     QVERIFY(findRuns({link}, {found.runs[0].folder}).runs.empty());
 }
 
-void TestComparison::whatBrokeOffCountsAsFarAsItGoes()
+void TestComparison::anInterruptedRunIsComparedAsFarAsItGot()
 {
     const QTemporaryDir dir;
     const std::string folder = runIn(dir, crashing());
@@ -136,7 +136,7 @@ void TestComparison::whatBrokeOffCountsAsFarAsItGoes()
     QVERIFY(cell(compareRuns(found.runs), 0, "Accuracy at the end [%]") != "–");
 }
 
-void TestComparison::noMoreThanCanBeToldApart()
+void TestComparison::theNumberOfComparedRunsIsLimited()
 {
     const QTemporaryDir dir;
     const std::string run = runIn(dir, crashing());
@@ -151,10 +151,10 @@ void TestComparison::noMoreThanCanBeToldApart()
     QCOMPARE(findRuns({run}, known).runs.size(), std::size_t(1));
 }
 
-void TestComparison::aRaceHasTheSameFiguresRunByRun()
+void TestComparison::aRaceHasTheSameMetricsRunByRun()
 {
     const QTemporaryDir dir;
-    const std::string race = raceIn(dir, {"allreduce", "gosgd"}, {1});  // as their folders are sorted
+    const std::string race = raceIn(dir, {"allreduce", "gosgd"}, {1});  // Listed in folder order.
     const Result<report::Document> document = report::buildReport(race);
     QVERIFY(document);
     const auto section = std::find_if(document->sections.begin(), document->sections.end(),
@@ -171,7 +171,7 @@ void TestComparison::aRaceHasTheSameFiguresRunByRun()
     QVERIFY(comparison.caveats.empty());
 }
 
-void TestComparison::allAreTimedByTheLowestGoal()
+void TestComparison::allRunsAreTimedToTheLowestTarget()
 {
     const Comparison comparison = compareRuns(
         {runOf(small({"evaluation.goal=0.75"})), runOf(small({"evaluation.goal=0.55"})), runOf(small(), 3.0)});
@@ -182,23 +182,23 @@ void TestComparison::allAreTimedByTheLowestGoal()
     QCOMPARE(cell(comparison, 2, "Data sent in all [MB]"), std::string("3.00"));
 }
 
-void TestComparison::whatCannotBeComparedIsSaid()
+void TestComparison::incomparableRunsGetACaveat()
 {
     const ComparedRun live = runOf(small());
     const ComparedRun simulated = runOf(small({"clock=simulated"}));
     ComparedRun other = runOf(small({"clock=simulated"}), 9.0, "100 (CRC 2)");
     QVERIFY(compareRuns({live}).caveats.empty());
     QVERIFY(compareRuns({simulated, simulated}).caveats.empty());
-    QVERIFY(isSaid(compareRuns({live, live}), "Seconds do not compare speeds"));
-    QVERIFY(isSaid(compareRuns({simulated, live}), "Seconds cannot be compared"));
-    QVERIFY(isSaid(compareRuns({simulated, other}), "Accuracy cannot be compared"));
+    QVERIFY(hasCaveat(compareRuns({live, live}), "Seconds do not compare speeds"));
+    QVERIFY(hasCaveat(compareRuns({simulated, live}), "Seconds cannot be compared"));
+    QVERIFY(hasCaveat(compareRuns({simulated, other}), "Accuracy cannot be compared"));
     other.testSetId.clear();  // Interrupted, but on the same dataset.
     QVERIFY(compareRuns({simulated, other}).caveats.empty());
     other.scenario.dataset.id = "digits";
-    QVERIFY(isSaid(compareRuns({simulated, other}), "Accuracy cannot be compared"));
+    QVERIFY(hasCaveat(compareRuns({simulated, other}), "Accuracy cannot be compared"));
 }
 
-void TestComparison::numbersWithoutTrainingHaveTheirDistance()
+void TestComparison::averagingRunsShowTheirConsensusDistance()
 {
     ComparedRun run = runOf(small({"workload=averaging", "clock=simulated"}));
     for (Record& record : run.records) {

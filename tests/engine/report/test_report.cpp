@@ -85,19 +85,19 @@ class TestReport : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aRunBecomesADocument();
-    void aRunThatBrokeOffSaysSo();
+    void anInterruptedRunGetsAWarning();
     void pricesAreNeverInvented();
     void averagingHasNoAccuracy();
     void aRaceIsReadBack();
-    void aRaceThatBrokeOffSaysSo();
+    void anInterruptedRaceGetsAWarning();
     void damagedRacesAreReadAsFarAsTheyGo();
     void aSweepComparesItsSettings();
-    void aSweepThatBrokeOffSaysSo();
-    void howManyThingsDifferDecidesTheFigure_data();
-    void howManyThingsDifferDecidesTheFigure();
-    void aGoalThatNobodyReachedIsSaidToBe();
-    void ofFiguresOnlyThereIsAReportButNoImage();
-    void wrongImagesComeOnlyWhenAskedFor();
+    void anInterruptedSweepGetsAWarning();
+    void theNumberOfSweptKeysDecidesTheChart_data();
+    void theNumberOfSweptKeysDecidesTheChart();
+    void anUnreachedTargetIsReported();
+    void aMetricsOnlySweepHasAReportButNoImages();
+    void misclassifiedImagesAreIncludedOnlyOnRequest();
     void otherFoldersAreRefused();
 };
 
@@ -130,7 +130,7 @@ void TestReport::aRunBecomesADocument()
     QCOMPARE(valueOf(made, "protocol.probability"), std::string("30 %"));
 }
 
-void TestReport::aRunThatBrokeOffSaysSo()
+void TestReport::anInterruptedRunGetsAWarning()
 {
     const QTemporaryDir dir;
     const std::string folder = runIn(dir, crashing());
@@ -190,7 +190,7 @@ void TestReport::aRaceIsReadBack()
     QCOMPARE(exchanges->figures.size(), std::size_t(2));
 }
 
-void TestReport::aRaceThatBrokeOffSaysSo()
+void TestReport::anInterruptedRaceGetsAWarning()
 {
     const QTemporaryDir dir;
     const std::string folder = raceIn(dir, {"gosgd", "isolated"}, {1});
@@ -273,7 +273,7 @@ void TestReport::aSweepComparesItsSettings()
     QVERIFY2(wrong, wrong ? "" : wrong.error().str().c_str());
 }
 
-void TestReport::aSweepThatBrokeOffSaysSo()
+void TestReport::anInterruptedSweepGetsAWarning()
 {
     const QTemporaryDir dir;
     const std::string folder = sweepIn(dir, smallSweep(kTwoKeys));
@@ -290,10 +290,10 @@ void TestReport::aSweepThatBrokeOffSaysSo()
     QVERIFY(!report::buildReport(folder));
 }
 
-void TestReport::howManyThingsDifferDecidesTheFigure_data()
+void TestReport::theNumberOfSweptKeysDecidesTheChart_data()
 {
     QTest::addColumn<QString>("rest");
-    QTest::addColumn<int>("columns");  // that say what is set
+    QTest::addColumn<int>("columns");  // The number of table columns that show settings.
     QTest::addColumn<bool>("isMap");
     QTest::newRow("one key") << QStringLiteral(R"("keys": {"training.batch": [8, 16]})") << 1 << false;
     QTest::newRow("a key and protocols")
@@ -310,7 +310,7 @@ void TestReport::howManyThingsDifferDecidesTheFigure_data()
                             << 2 << false;
 }
 
-void TestReport::howManyThingsDifferDecidesTheFigure()
+void TestReport::theNumberOfSweptKeysDecidesTheChart()
 {
     QFETCH(QString, rest);
     QFETCH(int, columns);
@@ -325,7 +325,7 @@ void TestReport::howManyThingsDifferDecidesTheFigure()
     QVERIFY(isWhole(document));
 }
 
-void TestReport::aGoalThatNobodyReachedIsSaidToBe()
+void TestReport::anUnreachedTargetIsReported()
 {
     const QTemporaryDir dir;
     const report::Document document =
@@ -337,7 +337,7 @@ void TestReport::aGoalThatNobodyReachedIsSaidToBe()
     QCOMPARE(first<report::Table>(settings)->columns.at(2).title.str(), std::string("Accuracy at the end [%]"));
 }
 
-void TestReport::ofFiguresOnlyThereIsAReportButNoImage()
+void TestReport::aMetricsOnlySweepHasAReportButNoImages()
 {
     const QTemporaryDir dir;
     const std::string folder = sweepIn(dir, smallSweep(R"("keep": "figures", "keys": {"network.loss": [0, 0.5]})"));
@@ -347,7 +347,7 @@ void TestReport::ofFiguresOnlyThereIsAReportButNoImage()
     QVERIFY(!report::misclassifiedImages(folder, *stripes()));
 }
 
-void TestReport::wrongImagesComeOnlyWhenAskedFor()
+void TestReport::misclassifiedImagesAreIncludedOnlyOnRequest()
 {
     const QTemporaryDir dir;
     const std::string folder = runIn(dir, crashing());

@@ -17,14 +17,14 @@ SeedStats spread(double mean, double minimum, double maximum)
     return {3, mean, minimum, maximum};
 }
 
-RaceStanding standing(const std::string& protocol, double seconds, double bytes, double accuracy, double wavering)
+RaceStanding standing(const std::string& protocol, double seconds, double bytes, double accuracy, double halfRange)
 {
     RaceStanding made;
     made.protocol = protocol;
     made.runs = made.reached = 3;
-    made.timeToTargetS = spread(seconds, seconds - wavering, seconds + wavering);
+    made.timeToTargetS = spread(seconds, seconds - halfRange, seconds + halfRange);
     made.bytesToTarget = spread(bytes, bytes, bytes);
-    made.accuracy = spread(accuracy, accuracy - wavering / 100.0, accuracy + wavering / 100.0);
+    made.accuracy = spread(accuracy, accuracy - halfRange / 100.0, accuracy + halfRange / 100.0);
     made.waitedShare = spread(0.0, 0.0, 0.0);
     made.bottleneckShare = spread(0.0, 0.0, 0.0);
     return made;
@@ -47,7 +47,7 @@ FaultImpact effectWith(double before, double during)
     return effect;
 }
 
-bool says(const LocalizedText& message, const char* part)
+bool containsText(const LocalizedText& message, const char* part)
 {
     return QString::fromStdString(message.str()).contains(QString::fromUtf8(part));
 }
@@ -57,68 +57,68 @@ bool says(const LocalizedText& message, const char* part)
 class TestReportFindings : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aGoalThatWasNotReachedIsADefeat();
-    void trafficTurnsADefeatWhereItIsNoLess();
-    void ownModelsAreToldOnlyWhereTheyAreWeaker();
-    void nobodyWaitsUpToATenth();
-    void withoutAFaultNothingIsSaidOfFaults();
+    void aMissedTargetIsANegativeFinding();
+    void trafficIsANegativeFindingUnlessItIsLower();
+    void localModelsAreMentionedOnlyIfWeaker();
+    void aSlowdownOfUpToATenthIsNotWaiting();
+    void withoutFaultsThereIsNoFaultFinding();
     void defeatsOfGossipComeFirst();
-    void withinTheSpreadNobodyIsBeaten();
-    void whoWaitsIsNamed();
+    void aDifferenceWithinTheSpreadIsNotALoss();
+    void protocolsThatWaitAreNamed();
     void aHotSpotIsOneFromTwiceTheEvenShare();
     void fewImagesAreCalledFew();
     void oneSeedIsNotASpread();
-    void whatIsAllRightHasNoMistake();
+    void aPerfectModelHasNoTopConfusion();
     void averagingIsJudgedByItsDistance();
     void anAxisOfBytesHasAUnitThatSuitsIt();
 };
 
-void TestReportFindings::aGoalThatWasNotReachedIsADefeat()
+void TestReportFindings::aMissedTargetIsANegativeFinding()
 {
-    TargetMetrics figures{.targetAccuracy = 0.8, .reachedS = 2.5, .durationS = 4.0, .accuracy = 0.85};
-    QVERIFY(!describeTarget(figures).isNegative);
-    QCOMPARE(describeTarget(figures).sentence.str(),
+    TargetMetrics targetMetrics{.targetAccuracy = 0.8, .reachedS = 2.5, .durationS = 4.0, .accuracy = 0.85};
+    QVERIFY(!describeTarget(targetMetrics).isNegative);
+    QCOMPARE(describeTarget(targetMetrics).sentence.str(),
              std::string("The goal of 80 % was reached after 2.50 s of virtual time; "
                          "at the end 85.0 % of the test pictures are recognised."));
-    figures.reachedS.reset();
-    QVERIFY(describeTarget(figures).isNegative);
-    QVERIFY(says(describeTarget(figures).sentence, "not reached within 4.00 s"));
-    figures.targetAccuracy = 0.0;
-    QVERIFY(!describeTarget(figures).isNegative);
-    figures.accuracy.reset();
-    QVERIFY(says(describeTarget(figures).sentence, "before anything was measured"));
+    targetMetrics.reachedS.reset();
+    QVERIFY(describeTarget(targetMetrics).isNegative);
+    QVERIFY(containsText(describeTarget(targetMetrics).sentence, "not reached within 4.00 s"));
+    targetMetrics.targetAccuracy = 0.0;
+    QVERIFY(!describeTarget(targetMetrics).isNegative);
+    targetMetrics.accuracy.reset();
+    QVERIFY(containsText(describeTarget(targetMetrics).sentence, "before anything was measured"));
 }
 
-void TestReportFindings::trafficTurnsADefeatWhereItIsNoLess()
+void TestReportFindings::trafficIsANegativeFindingUnlessItIsLower()
 {
     QVERIFY(!describeTraffic(0.0, 5e6));
     QVERIFY(!describeTraffic(5e6, 0.0));
     QVERIFY(!describeTraffic(1e6, 5e6)->isNegative);
-    QVERIFY(says(describeTraffic(1e6, 5e6)->sentence, "1/5"));
+    QVERIFY(containsText(describeTraffic(1e6, 5e6)->sentence, "1/5"));
     QVERIFY(describeTraffic(5e6, 5e6)->isNegative);
     QVERIFY(describeTraffic(10e6, 5e6)->isNegative);
-    QVERIFY(says(describeTraffic(10e6, 5e6)->sentence, "2 times"));
+    QVERIFY(containsText(describeTraffic(10e6, 5e6)->sentence, "2 times"));
 }
 
-void TestReportFindings::ownModelsAreToldOnlyWhereTheyAreWeaker()
+void TestReportFindings::localModelsAreMentionedOnlyIfWeaker()
 {
     QVERIFY(!describeLocalModels(0.8, 0.79, 0.7));
     QVERIFY(describeLocalModels(0.8, 0.775, 0.7));
     QVERIFY(!describeLocalModels(0.8, std::nullopt, std::nullopt));
 }
 
-void TestReportFindings::nobodyWaitsUpToATenth()
+void TestReportFindings::aSlowdownOfUpToATenthIsNotWaiting()
 {
     QVERIFY(!describeFaults({effectWith(10.0, 9.0)})->isNegative);
     const auto slower = describeFaults({effectWith(10.0, 10.0), effectWith(10.0, 8.9)});
     QVERIFY(slower->isNegative);
-    QVERIFY(says(slower->sentence, "89 %"));
-    QVERIFY(says(*describeFaultImpact(effectWith(10.0, 9.0)), "did not wait"));
-    QVERIFY(says(*describeFaultImpact(effectWith(10.0, 5.0)), "slowed down"));
-    QVERIFY(says(*describeFaultImpact(effectWith(10.0, 1.0)), "stood still"));
+    QVERIFY(containsText(slower->sentence, "89 %"));
+    QVERIFY(containsText(*describeFaultImpact(effectWith(10.0, 9.0)), "did not wait"));
+    QVERIFY(containsText(*describeFaultImpact(effectWith(10.0, 5.0)), "slowed down"));
+    QVERIFY(containsText(*describeFaultImpact(effectWith(10.0, 1.0)), "stood still"));
 }
 
-void TestReportFindings::withoutAFaultNothingIsSaidOfFaults()
+void TestReportFindings::withoutFaultsThereIsNoFaultFinding()
 {
     QVERIFY(!describeFaults({}));
     QVERIFY(!describeFaults({FaultImpact{}}));  // Too short to measure step rates.
@@ -132,23 +132,23 @@ void TestReportFindings::defeatsOfGossipComeFirst()
         raceOf({standing("gosgd", 2.0, 9e6, 0.80, 0.1), standing("local-sgd", 4.0, 3e6, 0.90, 0.1)});
     const std::vector<LocalizedText> answer = conclusionsOf(race);
     QVERIFY(answer.size() >= 3);
-    QVERIFY2(says(answer[0], "Gossip was not the most accurate"), answer[0].str().c_str());
-    QVERIFY2(says(answer[1], "Gossip did not send the least"), answer[1].str().c_str());
-    QVERIFY2(says(answer[2], "was the fastest"), answer[2].str().c_str());
+    QVERIFY2(containsText(answer[0], "Gossip was not the most accurate"), answer[0].str().c_str());
+    QVERIFY2(containsText(answer[1], "Gossip did not send the least"), answer[1].str().c_str());
+    QVERIFY2(containsText(answer[2], "was the fastest"), answer[2].str().c_str());
 
     // If the protocol is also slower, the race's headline already says so.
     const std::vector<LocalizedText> slower =
         conclusionsOf(raceOf({standing("gosgd", 4.0, 9e6, 0.80, 0.1), standing("local-sgd", 2.0, 3e6, 0.90, 0.1)}));
-    QVERIFY2(says(slower[0], "Gossip was not the fastest"), slower[0].str().c_str());
+    QVERIFY2(containsText(slower[0], "Gossip was not the fastest"), slower[0].str().c_str());
 
     QVERIFY(describeGossipLosses(raceOf({standing("gosgd", 2.0, 1e6, 0.9, 0.1), standing("easgd", 4.0, 3e6, 0.8, 0.1)}))
                 .empty());
 }
 
-void TestReportFindings::withinTheSpreadNobodyIsBeaten()
+void TestReportFindings::aDifferenceWithinTheSpreadIsNotALoss()
 {
-    const auto raceWith = [](double wavering) {
-        return raceOf({standing("gosgd", 2.0, 1e6, 0.80, wavering), standing("local-sgd", 4.0, 3e6, 0.82, wavering)});
+    const auto raceWith = [](double halfRange) {
+        return raceOf({standing("gosgd", 2.0, 1e6, 0.80, halfRange), standing("local-sgd", 4.0, 3e6, 0.82, halfRange)});
     };
     QCOMPARE(describeGossipLosses(raceWith(0.9)).size(), std::size_t(1));
     QVERIFY(describeGossipLosses(raceWith(1.1)).empty());
@@ -159,18 +159,18 @@ void TestReportFindings::withinTheSpreadNobodyIsBeaten()
     missed.reached = 0;
     const std::vector<LocalizedText> answer =
         conclusionsOf(raceOf({missed, standing("local-sgd", 4.0, 3e6, 0.8, 0.0)}));
-    QVERIFY2(says(answer.front(), "Gossip did not get there"), answer.front().str().c_str());
+    QVERIFY2(containsText(answer.front(), "Gossip did not get there"), answer.front().str().c_str());
 }
 
-void TestReportFindings::whoWaitsIsNamed()
+void TestReportFindings::protocolsThatWaitAreNamed()
 {
     QVERIFY(!describeRetainedStepRates({{"gosgd", 1.0}}));
-    QVERIFY(says(*describeRetainedStepRates({{"gosgd", 1.0}, {"easgd", 0.9}}), "No method had to wait"));
-    QVERIFY(says(
+    QVERIFY(containsText(*describeRetainedStepRates({{"gosgd", 1.0}, {"easgd", 0.9}}), "No method had to wait"));
+    QVERIFY(containsText(
         *describeRetainedStepRates({{"allreduce", 0.1}, {"easgd", 1.1}, {"gosgd", 0.9}}),
         "With Gossip (GoSGD) the other machines learnt on at full pace; with All in step (all-reduce) they stood"));
-    QVERIFY(says(*describeRetainedStepRates({{"allreduce", 0.11}, {"gosgd", 0.9}}), "fell to 11 %"));
-    QVERIFY(says(*describeRetainedStepRates({{"allreduce", 0.1}, {"gosgd", 0.8}}), "Every method was held up"));
+    QVERIFY(containsText(*describeRetainedStepRates({{"allreduce", 0.11}, {"gosgd", 0.9}}), "fell to 11 %"));
+    QVERIFY(containsText(*describeRetainedStepRates({{"allreduce", 0.1}, {"gosgd", 0.8}}), "Every method was held up"));
 }
 
 void TestReportFindings::aHotSpotIsOneFromTwiceTheEvenShare()
@@ -178,29 +178,29 @@ void TestReportFindings::aHotSpotIsOneFromTwiceTheEvenShare()
     const Scenario scenario = *parseScenario(R"({"schema_version": 1})");
     QVERIFY(!describeBusiestNode({3, 0.49}, 8, scenario).isNegative);
     QVERIFY(describeBusiestNode({3, 0.5}, 8, scenario).isNegative);
-    QVERIFY(says(describeBusiestNode({kServerNode, 1.0}, 9, scenario).sentence, "server"));
+    QVERIFY(containsText(describeBusiestNode({kServerNode, 1.0}, 9, scenario).sentence, "server"));
 }
 
 void TestReportFindings::fewImagesAreCalledFew()
 {
-    QVERIFY(says(describeSampleSize(0.9, 299), "Only 299"));
-    QVERIFY(!says(describeSampleSize(0.9, 300), "Only"));
-    QVERIFY(says(describeSampleSize(0.9, 2000), "88.6–91.2 %"));
+    QVERIFY(containsText(describeSampleSize(0.9, 299), "Only 299"));
+    QVERIFY(!containsText(describeSampleSize(0.9, 300), "Only"));
+    QVERIFY(containsText(describeSampleSize(0.9, 2000), "88.6–91.2 %"));
 }
 
 void TestReportFindings::oneSeedIsNotASpread()
 {
-    QVERIFY(says(describeSeedCount(1), "Only one seed"));
-    QVERIFY(says(describeSeedCount(2), "2 seeds"));
+    QVERIFY(containsText(describeSeedCount(1), "Only one seed"));
+    QVERIFY(containsText(describeSeedCount(2), "2 seeds"));
 }
 
-void TestReportFindings::whatIsAllRightHasNoMistake()
+void TestReportFindings::aPerfectModelHasNoTopConfusion()
 {
     QVERIFY(!describeTopConfusion({{5, 0}, {0, 5}}, {"good", "bad"}));
     QCOMPARE(describeTopConfusion({{5, 0}, {2, 3}}, {"good", "bad"})->str(),
              std::string("The most frequent mistake: “bad” taken for “good”, 2 times of 5."));
-    QVERIFY(says(describeInspectionErrors({0, 20}, {1, 10}).sentence, "None of the 20 defects"));
-    QVERIFY(says(describeInspectionErrors({1, 20}, {1, 10}).sentence, "Of 20 defects 1"));
+    QVERIFY(containsText(describeInspectionErrors({0, 20}, {1, 10}).sentence, "None of the 20 defects"));
+    QVERIFY(containsText(describeInspectionErrors({1, 20}, {1, 10}).sentence, "Of 20 defects 1"));
 }
 
 void TestReportFindings::averagingIsJudgedByItsDistance()
@@ -209,7 +209,7 @@ void TestReportFindings::averagingIsJudgedByItsDistance()
     QVERIFY(!describeConsensus(0.0, 1.0));
     QVERIFY(describeConsensus(2.0, 2.0)->isNegative);
     QVERIFY(!describeConsensus(2.0, 1.0)->isNegative);
-    QVERIFY(says(describeConsensus(2.0, 1.0)->sentence, "50.0 %"));
+    QVERIFY(containsText(describeConsensus(2.0, 1.0)->sentence, "50.0 %"));
 }
 
 void TestReportFindings::anAxisOfBytesHasAUnitThatSuitsIt()

@@ -12,10 +12,10 @@ class TestEvaluationJob : public QObject {
 
 private Q_SLOTS:
     void initTestCase() { nn::useOneThread(); }
-    void itHurriesWhenItIsBehindAndCanBeInTime();
+    void isBehindOnlyIfItCanStillCatchUp();
 };
 
-void TestEvaluationJob::itHurriesWhenItIsBehindAndCanBeInTime()
+void TestEvaluationJob::isBehindOnlyIfItCanStillCatchUp()
 {
     const auto setup =
         prepareRun(bench::scenarioOf(bench::kLenet5, 1, 0.0), bench::makeRandomDataset(bench::kLenet5, 100, 200), 1);
@@ -28,11 +28,11 @@ void TestEvaluationJob::itHurriesWhenItIsBehindAndCanBeInTime()
     const double wholeS = 4.0 * job.cpuSeconds();
     QVERIFY(wholeS > 0.0);
 
-    const double roomyS = 10.0 * wholeS;
-    QVERIFY(!job.isBehind(0.0, roomyS, 1));  // The simulated clock stands still.
-    QVERIFY(!job.isBehind(0.1 * roomyS, roomyS, 1));
-    QVERIFY(job.isBehind(0.25 * roomyS, roomyS, 1));
-    QVERIFY(!job.isBehind(wholeS, wholeS, 1));  // it would leave training no time
+    const double longIntervalS = 10.0 * wholeS;
+    QVERIFY(!job.isBehind(0.0, longIntervalS, 1));  // The simulated clock stands still.
+    QVERIFY(!job.isBehind(0.1 * longIntervalS, longIntervalS, 1));
+    QVERIFY(job.isBehind(0.25 * longIntervalS, longIntervalS, 1));
+    QVERIFY(!job.isBehind(wholeS, wholeS, 1));  // Catching up would leave no time for training.
     QVERIFY(job.isBehind(wholeS, wholeS, 4));
 }
 

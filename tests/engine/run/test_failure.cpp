@@ -18,15 +18,15 @@ using namespace gossip::test;
 class TestFailure : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aRateThatIsTooLargeIsADivergence();
-    void aFullDiskIsToldByTheFolderAndLeavesAWayOn();
+    void tooLargeLearningRateIsReportedAsDivergence();
+    void aFullDiskIsRecordedAndTheRunCanResume();
     void aRemovedFolderAsksForAnother();
     void aRunThatCannotFitIntoMemoryDoesNotBegin();
-    void missingAndOtherDataAreSaidToBeSo();
-    void onlyWhatIsAllowedIsAdvised();
+    void missingOrChangedDataAreReported();
+    void onlyValidRemediesAreSuggested();
 };
 
-void TestFailure::aRateThatIsTooLargeIsADivergence()
+void TestFailure::tooLargeLearningRateIsReportedAsDivergence()
 {
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
@@ -51,7 +51,7 @@ void TestFailure::aRateThatIsTooLargeIsADivergence()
     QCOMPARE(remedies[1].reason.str(), std::string("A momentum of 0.9 makes steps up to 10 times as long."));
 }
 
-void TestFailure::aFullDiskIsToldByTheFolderAndLeavesAWayOn()
+void TestFailure::aFullDiskIsRecordedAndTheRunCanResume()
 {
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
@@ -70,7 +70,7 @@ void TestFailure::aFullDiskIsToldByTheFolderAndLeavesAWayOn()
     QCOMPARE(summary.failure, FailureKind::diskFull);
     const Result<gossip::RunFiles> files = readRunFolder(folder);
     QVERIFY(files);
-    QVERIFY(files->summary);  // there was room for that
+    QVERIFY(files->summary);  // The summary still fitted on the disk.
     QCOMPARE(files->summary->failure, FailureKind::diskFull);
     QVERIFY(describeFailure(files->scenario, *files->summary).str().starts_with("The disk was full after "));
     QVERIFY(contentOf(folder + "/log.jsonl").contains(R"("failure":"disk_full")"));
@@ -102,7 +102,7 @@ void TestFailure::aRunThatCannotFitIntoMemoryDoesNotBegin()
     const Scenario scenario = scenarioFrom(
         toJson(training()), {R"(model={"layers": [{"kind": "linear", "units": 9000}, {"kind": "linear", "units": 9000},
                                                   {"kind": "linear", "units": 4}]})",
-                             "workers.count=1000"});  // 80 million parameters each
+                             "workers.count=1000"});  // Each worker has 80 million parameters.
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
     const auto run = Run::start(scenario, stripes(), {.folder = folder});
@@ -115,7 +115,7 @@ void TestFailure::aRunThatCannotFitIntoMemoryDoesNotBegin()
     QCOMPARE(scenarioFrom(toJson(scenario), remedies[1].settings).training.batch, 8);
 }
 
-void TestFailure::missingAndOtherDataAreSaidToBeSo()
+void TestFailure::missingOrChangedDataAreReported()
 {
     DatasetSpec spec;
     spec.path = "/no/such/folder";
@@ -137,7 +137,7 @@ void TestFailure::missingAndOtherDataAreSaidToBeSo()
     QCOMPARE(resumed.error().kind, FailureKind::data);
 }
 
-void TestFailure::onlyWhatIsAllowedIsAdvised()
+void TestFailure::onlyValidRemediesAreSuggested()
 {
     Scenario scenario;
     scenario.workers.count = 2;

@@ -37,8 +37,8 @@ CsvFiles filesIn(const std::string& folder)
     files.erase("log.jsonl");
     if (QByteArray& summary = files["summary.json"]; !summary.isEmpty()) {
         auto json = nlohmann::json::parse(summary.toStdString());
-        for (const char* ofTheMachine : {"wall_seconds", "evaluation_share", "threads"}) {
-            json.erase(ofTheMachine);
+        for (const char* hostDependentKey : {"wall_seconds", "evaluation_share", "threads"}) {
+            json.erase(hostDependentKey);
         }
         summary = QByteArray::fromStdString(json.dump(1));
     }
@@ -63,17 +63,17 @@ private Q_SLOTS:
     void init();
     void aRaisedLimitLeavesTheFilesOfALongerRun_data();
     void aRaisedLimitLeavesTheFilesOfALongerRun();
-    void aRunStoppedAtAnyTimeGoesOnAsIfItHadNot_data();
-    void aRunStoppedAtAnyTimeGoesOnAsIfItHadNot();
+    void aRunStoppedAtAnyTimeResumesIdentically_data();
+    void aRunStoppedAtAnyTimeResumesIdentically();
     void messagesMayCarryEmptyParts();
-    void whoeverWatchesSeesOneRun();
+    void anObserverOfAResumedRunGetsTheWholeHistory();
     void aFinishedRunIsLeftAlone();
     void aFolderOfAnEarlierReleaseGoesOn();
-    void theDataMayLieElsewhereButNotBeOthers();
+    void theDatasetMayMoveButNotChange();
     void aLimitThatShapesTheLearningRateCannotChange();
     void aChosenPrecisionStays();
-    void aFileSavedByAnotherProgramIsRefusedAndNothingTorn_data();
-    void aFileSavedByAnotherProgramIsRefusedAndNothingTorn();
+    void aFileSavedByAnotherProgramIsRefusedAndLeftIntact_data();
+    void aFileSavedByAnotherProgramIsRefusedAndLeftIntact();
 
 private:
     [[nodiscard]] std::string folder() const { return m_dir->filePath(QStringLiteral("run")).toStdString(); }
@@ -144,7 +144,7 @@ void TestResumedRuns::aRaisedLimitLeavesTheFilesOfALongerRun()
     compare(filesIn(folder()), longer);
 }
 
-void TestResumedRuns::aRunStoppedAtAnyTimeGoesOnAsIfItHadNot_data()
+void TestResumedRuns::aRunStoppedAtAnyTimeResumesIdentically_data()
 {
     QTest::addColumn<std::string>("protocol");
     for (const ProtocolInfo& protocol : protocols()) {
@@ -152,7 +152,7 @@ void TestResumedRuns::aRunStoppedAtAnyTimeGoesOnAsIfItHadNot_data()
     }
 }
 
-void TestResumedRuns::aRunStoppedAtAnyTimeGoesOnAsIfItHadNot()
+void TestResumedRuns::aRunStoppedAtAnyTimeResumesIdentically()
 {
     QFETCH(std::string, protocol);
     const Scenario scenario = scenarioFrom(kTraining, {"protocol.id=" + protocol, "stop.seconds=1"});
@@ -189,7 +189,7 @@ void TestResumedRuns::messagesMayCarryEmptyParts()
     }
 }
 
-void TestResumedRuns::whoeverWatchesSeesOneRun()
+void TestResumedRuns::anObserverOfAResumedRunGetsTheWholeHistory()
 {
     const auto scenario = [](const char* seconds) { return scenarioFrom(kTraining, {seconds}); };
     startRun(scenario("stop.seconds=0.6"), {.folder = folder(), .threads = 1})->wait();
@@ -213,8 +213,8 @@ void TestResumedRuns::aFinishedRunIsLeftAlone()
     startRun(scenarioFrom(kTraining, {"stop.steps=203"}), {.folder = folder(), .threads = 1})->wait();
     const CsvFiles files = filesIn(folder());
     for (const char* limit : {"stop.steps=203", "stop.steps=100", "stop.epochs=2.03"}) {
-        const std::string told = refusal(scenarioFrom(kTraining, {"stop.steps=203", limit}));
-        QVERIFY2(told.find("is finished") != std::string::npos, told.c_str());
+        const std::string reported = refusal(scenarioFrom(kTraining, {"stop.steps=203", limit}));
+        QVERIFY2(reported.find("is finished") != std::string::npos, reported.c_str());
     }
     compare(filesIn(folder()), files);
     QCOMPARE(refusal(scenarioFrom(kTraining, {"stop.steps=204"})), std::string());  // Fewer extra steps than workers.
@@ -248,13 +248,13 @@ void TestResumedRuns::aFolderOfAnEarlierReleaseGoesOn()
     }
 }
 
-void TestResumedRuns::theDataMayLieElsewhereButNotBeOthers()
+void TestResumedRuns::theDatasetMayMoveButNotChange()
 {
     startRun(scenarioFrom(kTraining, {"stop.steps=100"}), {.folder = folder(), .threads = 1})->wait();
     Scenario scenario = scenarioFrom(kTraining, {"stop.steps=200"});
     scenario.dataset.id = "elsewhere";
     scenario.dataset.path = "/another/place";
-    const auto told = [&](const auto& change) {
+    const auto reported = [&](const auto& change) {
         auto others = std::make_shared<Dataset>(*stripes());
         change(*others);
         return refusal(scenario, others);
@@ -263,16 +263,16 @@ void TestResumedRuns::theDataMayLieElsewhereButNotBeOthers()
         QVERIFY2(sentence.find("was made with other data") != std::string::npos, sentence.c_str());
         QVERIFY2(sentence.find(part) != std::string::npos, sentence.c_str());
     };
-    expect(told([](Dataset& data) {
+    expect(reported([](Dataset& data) {
                for (std::uint8_t& pixel : data.train.pixels) {
                    pixel = std::uint8_t(255 - pixel);
                }
            }),
            "training data were 2000");
-    expect(told([](Dataset& data) { std::swap(data.train.labels.front(), data.train.labels[1]); }),
+    expect(reported([](Dataset& data) { std::swap(data.train.labels.front(), data.train.labels[1]); }),
            "training data were 2000");
-    expect(told([](Dataset& data) { ++data.test.pixels.back(); }), "test data were 500");
-    expect(told([](Dataset& data) { std::swap(data.classNames[0], data.classNames[1]); }), "classes were 4");
+    expect(reported([](Dataset& data) { ++data.test.pixels.back(); }), "test data were 500");
+    expect(reported([](Dataset& data) { std::swap(data.classNames[0], data.classNames[1]); }), "classes were 4");
     QCOMPARE(refusal(scenario), std::string());
     QVERIFY(contentOf(folder() + "/scenario.json").contains("/another/place"));
 }
@@ -283,8 +283,8 @@ void TestResumedRuns::aLimitThatShapesTheLearningRateCannotChange()
         return scenarioFrom(kTraining, {"training.schedule.kind=cosine", epochs, end});
     };
     startRun(scenario("stop.epochs=1", "training.schedule.epochs=0"), {.folder = folder(), .threads = 1})->wait();
-    const std::string told = refusal(scenario("stop.epochs=2", "training.schedule.epochs=0"));
-    QVERIFY2(told.find("falls to 0 at stop.epochs") != std::string::npos, told.c_str());
+    const std::string reported = refusal(scenario("stop.epochs=2", "training.schedule.epochs=0"));
+    QVERIFY2(reported.find("falls to 0 at stop.epochs") != std::string::npos, reported.c_str());
 }
 
 /// A resumed run keeps the precision that was chosen at its start, and the timings that justified it.
@@ -295,8 +295,8 @@ void TestResumedRuns::aChosenPrecisionStays()
                                   {.folder = folder(), .threads = 1, .resume = resume});
         run->wait();
         const std::string used = fieldValue(run->scenario(), "training.precision");
-        auto told = nlohmann::json::parse(contentOf(folder() + "/summary.json").toStdString()).at("precision");
-        return std::pair(used, told);
+        auto reported = nlohmann::json::parse(contentOf(folder() + "/summary.json").toStdString()).at("precision");
+        return std::pair(used, reported);
     };
     const auto first = precisionAfter("stop.steps=20", false);
     QVERIFY(first.first == "\"f32\"" || first.first == "\"bf16\"");
@@ -305,7 +305,7 @@ void TestResumedRuns::aChosenPrecisionStays()
     QVERIFY(readRunFolder(folder())->summary->precision->wasAutomatic);
 }
 
-void TestResumedRuns::aFileSavedByAnotherProgramIsRefusedAndNothingTorn_data()
+void TestResumedRuns::aFileSavedByAnotherProgramIsRefusedAndLeftIntact_data()
 {
     QTest::addColumn<QString>("name");
     QTest::addColumn<bool>("withMark");
@@ -314,7 +314,7 @@ void TestResumedRuns::aFileSavedByAnotherProgramIsRefusedAndNothingTorn_data()
     QTest::newRow("the last of the files") << QStringLiteral("groups.csv") << false;
 }
 
-void TestResumedRuns::aFileSavedByAnotherProgramIsRefusedAndNothingTorn()
+void TestResumedRuns::aFileSavedByAnotherProgramIsRefusedAndLeftIntact()
 {
     QFETCH(QString, name);
     QFETCH(bool, withMark);
@@ -332,9 +332,9 @@ void TestResumedRuns::aFileSavedByAnotherProgramIsRefusedAndNothingTorn()
     QVERIFY(read);
     QVERIFY(read->readWarnings.empty());
     QCOMPARE(read->records.size(), records);
-    const std::string told = refusal(scenarioFrom(kTraining, {"stop.seconds=1.2"}));
-    QVERIFY2(told.find(name.toStdString() + ": it was changed after the run had written it") != std::string::npos,
-             told.c_str());
+    const std::string reported = refusal(scenarioFrom(kTraining, {"stop.seconds=1.2"}));
+    QVERIFY2(reported.find(name.toStdString() + ": it was changed after the run had written it") != std::string::npos,
+             reported.c_str());
     compare(filesIn(folder()), files);
     QVERIFY(QFile::exists(m_dir->filePath(QStringLiteral("run/summary.json"))));
 }

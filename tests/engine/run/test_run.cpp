@@ -64,9 +64,9 @@ class TestRun : public QObject {
 private Q_SLOTS:
     void augmentationDependsOnTheSeedOnly();
     void stopsAtExactlyTheSetNumberOfSteps();
-    void whoDivergedIsSaidWhereTheRunIsSaidToBeFinished();
+    void aFinishedRunReportsDivergedWorkers();
     void learnsASmallDataSetAndLeavesEveryFile();
-    void theEndIsOneInstant();
+    void finalEventRecordAndStatusShareOneTime();
     void aTableIsLearntAsImagesAre();
     void whatOnlyImagesHaveIsRefusedForATable_data();
     void whatOnlyImagesHaveIsRefusedForATable();
@@ -75,13 +75,13 @@ private Q_SLOTS:
     void oneStepIsOneStepOfEveryWorker();
     void pacedWorkersKeepTheirPace();
     void divergenceFailsTheRunWithAReason();
-    void pooledIsOneWorkerWithEverything();
-    void modelsLeaveARunningRun();
-    void mistakesAreTheFirstImagesThatTheModelTakesForSomethingElse();
-    void anEvaluationTellsItsProgressAndCanBeGivenUp();
-    void probabilitiesAreThoseThatTheAnswersComeFrom();
-    void aFewOfSomebodysFilesAreTakenFromAllOfThem();
-    void withAGoodClassARunTellsWhatALineWouldSee();
+    void centralizedTrainingIsOneWorkerWithAllData();
+    void modelsCanBeExportedDuringARun();
+    void mistakesAreTheFirstMisclassifiedImages();
+    void anEvaluationReportsProgressAndCanBeCanceled();
+    void probabilitiesMatchTheConfusionMatrix();
+    void aSubsetOfUserFilesIsSampledFromAllOfThem();
+    void withAGoodClassARunWritesInspectionMetrics();
     void endsWhenTheTargetIsConfirmed();
     void refusesAFolderThatIsNotEmpty();
     void destroyedWhileRunningLeavesNothingBehind();
@@ -100,7 +100,7 @@ void TestRun::stopsAtExactlyTheSetNumberOfSteps()
     QCOMPARE(summary.final.metrics.messagesDelivered, summary.final.metrics.messagesSent);
 }
 
-void TestRun::whoDivergedIsSaidWhereTheRunIsSaidToBeFinished()
+void TestRun::aFinishedRunReportsDivergedWorkers()
 {
     // Three workers diverge within their first steps. The fourth has not finished a step when the time is up.
     const Scenario scenario =
@@ -141,13 +141,13 @@ void TestRun::learnsASmallDataSetAndLeavesEveryFile()
     QCOMPARE((lines(written.filePath(QStringLiteral("workers.csv"))).size() - 1), (metrics.size() - 1) * 4);
 }
 
-void TestRun::theEndIsOneInstant()
+void TestRun::finalEventRecordAndStatusShareOneTime()
 {
     const auto run = startRun(training(R"(, "stop": {"epochs": 100000})"));
     Watcher watcher(*run);
     QVERIFY(watcher.until([&] { return watcher.update.status.steps > 20; }));
     run->requestStop();
-    const double endS = run->wait().final.metrics.timeS;  // its evaluation came later
+    const double endS = run->wait().final.metrics.timeS;  // The final evaluation ran after this time.
     QVERIFY(watcher.until([&] { return watcher.saw("stopped"); }));
     QCOMPARE(watcher.events.back().timeS, endS);
     QCOMPARE(watcher.records.back().metrics.timeS, endS);
@@ -221,7 +221,7 @@ void TestRun::pausedRunsStandStill()
     QVERIFY(watcher.until([&] { return watcher.update.status.steps > 20; }));
     run->pause();
     QVERIFY(watcher.until(
-        [&] { return watcher.update.status.state == RunState::paused; }));  // the steps in flight are done
+        [&] { return watcher.update.status.state == RunState::paused; }));  // The steps in progress have finished.
     const std::uint64_t steps = watcher.update.status.steps;
     const double timeS = watcher.update.status.timeS;
     // Elapsed real time is under test: the live clock must not count it during a pause.
@@ -263,7 +263,7 @@ void TestRun::pacedWorkersKeepTheirPace()
     const Summary& summary = run->wait();
     QCOMPARE(summary.stoppedBy, std::string("seconds"));
     for (const WorkerRow& row : summary.final.workers) {
-        QVERIFY2(row.steps <= 61, qPrintable(QString::number(row.steps)));  // never faster than asked
+        QVERIFY2(row.steps <= 61, qPrintable(QString::number(row.steps)));  // No worker exceeds its configured pace.
     }
 }
 
@@ -279,7 +279,7 @@ void TestRun::divergenceFailsTheRunWithAReason()
     QCOMPARE(summary.final.metrics.workersAlive, 0);
 }
 
-void TestRun::pooledIsOneWorkerWithEverything()
+void TestRun::centralizedTrainingIsOneWorkerWithAllData()
 {
     Scenario scenario = training(R"(, "stop": {"epochs": 4})");
     scenario.protocol = {.id = "pooled", .timeoutS = 1.0, .parameters = {{"batch_multiple", 2.0}}};
@@ -287,11 +287,11 @@ void TestRun::pooledIsOneWorkerWithEverything()
     const Summary& summary = run->wait();
     QCOMPARE(summary.final.workers.size(), std::size_t(1));
     QCOMPARE(summary.final.metrics.messagesSent, 0U);
-    QCOMPARE(run->scenario().training.batch, 16);  // as it was written, so that it can be run again
+    QCOMPARE(run->scenario().training.batch, 16);  // The scenario is unchanged, so it can be rerun.
     QCOMPARE(summary.final.metrics.steps, std::uint64_t(std::ceil(4.0 * double(stripes()->train.count()) / 32.0)));
 }
 
-void TestRun::modelsLeaveARunningRun()
+void TestRun::modelsCanBeExportedDuringARun()
 {
     QTemporaryDir dir;
     const auto run = startRun(training(R"(, "stop": {"epochs": 100000})"));
@@ -310,7 +310,7 @@ void TestRun::modelsLeaveARunningRun()
     QVERIFY(!run->exportModel(dir.filePath(QStringLiteral("no/such/folder.onnx")).toStdString(), {}));
 }
 
-void TestRun::mistakesAreTheFirstImagesThatTheModelTakesForSomethingElse()
+void TestRun::mistakesAreTheFirstMisclassifiedImages()
 {
     const auto run = startRun(training(R"(, "stop": {"steps": 40})"));
     run->wait();
@@ -337,7 +337,7 @@ void TestRun::mistakesAreTheFirstImagesThatTheModelTakesForSomethingElse()
     QVERIFY(run->evaluate({1})->mistakes.empty());
 }
 
-void TestRun::anEvaluationTellsItsProgressAndCanBeGivenUp()
+void TestRun::anEvaluationReportsProgressAndCanBeCanceled()
 {
     const auto run = startRun(training(R"(, "stop": {"steps": 4})"));
     run->wait();
@@ -352,7 +352,7 @@ void TestRun::anEvaluationTellsItsProgressAndCanBeGivenUp()
     QVERIFY(!run->evaluate({}, {.samples = 0, .mistakes = 0, .progress = [](double) { return false; }}));
 }
 
-void TestRun::probabilitiesAreThoseThatTheAnswersComeFrom()
+void TestRun::probabilitiesMatchTheConfusionMatrix()
 {
     const auto run = startRun(training(R"(, "stop": {"steps": 40})"));
     QVERIFY(!run->wait().evaluation->probabilities.empty());
@@ -376,7 +376,7 @@ void TestRun::probabilitiesAreThoseThatTheAnswersComeFrom()
     QVERIFY(!run->evaluate({}, {.onValidation = true}));  // Stripes has no validation split.
 }
 
-void TestRun::aFewOfSomebodysFilesAreTakenFromAllOfThem()
+void TestRun::aSubsetOfUserFilesIsSampledFromAllOfThem()
 {
     auto data = std::make_shared<Dataset>(*stripes());
     const std::size_t count = data->test.count();
@@ -392,10 +392,10 @@ void TestRun::aFewOfSomebodysFilesAreTakenFromAllOfThem()
     QVERIFY2(std::size_t(late) < count / 6, qPrintable(QString::number(late)));
 }
 
-void TestRun::withAGoodClassARunTellsWhatALineWouldSee()
+void TestRun::withAGoodClassARunWritesInspectionMetrics()
 {
     auto data = std::make_shared<Dataset>(*stripes());
-    const std::size_t half = data->test.count() / 2;  // every class in turn
+    const std::size_t half = data->test.count() / 2;  // The classes alternate, so both halves have all of them.
     data->validation.labels.assign(data->test.labels.begin() + std::ptrdiff_t(half), data->test.labels.end());
     data->validation.pixels.assign(data->test.pixels.begin() + std::ptrdiff_t(half * data->shape.size()),
                                    data->test.pixels.end());
@@ -408,15 +408,15 @@ void TestRun::withAGoodClassARunTellsWhatALineWouldSee()
     const auto run = Run::start(scenario, data, {.folder = folder});
     QVERIFY2(bool(run), run ? "" : run.error().str().c_str());
     const Summary& summary = (*run)->wait();
-    const auto told = readInspection(folder);
-    QVERIFY(told.has_value());
+    const auto storedInspection = readInspection(folder);
+    QVERIFY(storedInspection.has_value());
     const auto validation = (*run)->evaluate({}, {.onValidation = true, .probabilities = true});
     QVERIFY(bool(validation));
     const auto expected = computeInspection(*data, 2, *summary.evaluation, *validation);
-    QVERIFY(told->curve == expected->curve);
-    QVERIFY(told->selectedIndex == expected->selectedIndex);
-    QVERIFY(told->validation == expected->validation);
-    QCOMPARE(told->test.defects, std::uint64_t(half - half / 4));
+    QVERIFY(storedInspection->curve == expected->curve);
+    QVERIFY(storedInspection->selectedIndex == expected->selectedIndex);
+    QVERIFY(storedInspection->validation == expected->validation);
+    QCOMPARE(storedInspection->test.defects, std::uint64_t(half - half / 4));
 
     scenario.dataset.import.goodClass = "round";
     const auto refused = Run::start(scenario, data, {});

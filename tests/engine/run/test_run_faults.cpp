@@ -19,20 +19,20 @@ using namespace gossip::test;
 class TestRunFaults : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aCrashStopsNobodyAndARejoinerTakesAPeersParameters();
-    void aWorkerAloneGoesOnFromItsOwnState();
+    void othersSurviveACrashAndARejoinerTakesAPeersParameters();
+    void aWorkerWithoutPeersRejoinsWithItsOwnState();
     void slowingOneWorkerSlowsOnlyThatOne();
-    void aCutMakesIslandsAndHealingEndsThem();
+    void aPartitionMakesIslandsAndHealingEndsThem();
     void timelineActsAtItsTimes();
-    void withNobodyLeftTheRunIsStalled();
+    void withAllWorkersCrashedTheRunIsStalled();
     void withAWatcherAStalledRunWaits();
-    void waitingForAnswersOnTheirWayIsNoStall();
+    void waitingForRepliesInFlightIsNotAStall();
     void corruptParametersAreRejectedAndCounted();
     void commandsBecomeAScenarioThatReplaysThem();
     void aChangedTimelineActsInARunningRun();
 };
 
-void TestRunFaults::aCrashStopsNobodyAndARejoinerTakesAPeersParameters()
+void TestRunFaults::othersSurviveACrashAndARejoinerTakesAPeersParameters()
 {
     const auto run = startRun(vectors(4, 1.0, 0.2));
     Watcher watcher(*run);
@@ -50,7 +50,7 @@ void TestRunFaults::aCrashStopsNobodyAndARejoinerTakesAPeersParameters()
     QVERIFY2(rejoined->detail.starts_with("from="), rejoined->detail.c_str());
 }
 
-void TestRunFaults::aWorkerAloneGoesOnFromItsOwnState()
+void TestRunFaults::aWorkerWithoutPeersRejoinsWithItsOwnState()
 {
     Scenario scenario = vectors(2, 1.0, 0.5);
     const auto run = startRun(scenario, {.folder = {}, .threads = 0, .waitWhenStalled = true});
@@ -78,7 +78,7 @@ void TestRunFaults::slowingOneWorkerSlowsOnlyThatOne()
     QCOMPARE(watcher.update.status.workers[2].speed, 0.25);
 }
 
-void TestRunFaults::aCutMakesIslandsAndHealingEndsThem()
+void TestRunFaults::aPartitionMakesIslandsAndHealingEndsThem()
 {
     const auto run = startRun(training(R"(, "stop": {"epochs": 100000})"));
     Watcher watcher(*run);
@@ -125,7 +125,7 @@ void TestRunFaults::timelineActsAtItsTimes()
     QVERIFY(watcher.saw("rejoined"));
 }
 
-void TestRunFaults::withNobodyLeftTheRunIsStalled()
+void TestRunFaults::withAllWorkersCrashedTheRunIsStalled()
 {
     Scenario scenario = vectors(3, 1.0, 0.2);
     Fault crash = faultOf(FaultKind::crash, {0, 1, 2});
@@ -149,12 +149,12 @@ void TestRunFaults::withAWatcherAStalledRunWaits()
     }));
 }
 
-void TestRunFaults::waitingForAnswersOnTheirWayIsNoStall()
+void TestRunFaults::waitingForRepliesInFlightIsNotAStall()
 {
     Scenario scenario = vectors(2, 1.0, 0.2);
     scenario.protocol.id = "easgd";
     scenario.protocol.parameters = {{"tau", 1.0}};
-    scenario.network.latencyMs = 100.0;  // nearly always both wait for the server
+    scenario.network.latencyMs = 100.0;  // Both workers nearly always wait for the server.
     const auto run = startRun(scenario, {.folder = {}, .threads = 0, .waitWhenStalled = true});
     Watcher watcher(*run);
     QVERIFY(watcher.until([&] {

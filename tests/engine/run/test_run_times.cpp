@@ -33,8 +33,8 @@ class TestRunTimes : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theNearestLimitCounts();
-    void whatWasDoneBeforeAndPausesSayNothing();
-    void withoutALimitNobodyKnows();
+    void earlierProgressAndPausesAreIgnored();
+    void withoutALimitThereIsNoEstimate();
     void aKilledRunLosesHalfAtMost();
 };
 
@@ -47,21 +47,21 @@ void TestRunTimes::theNearestLimitCounts()
     left.update(statusAt(0.0, 0), at(100));
     QVERIFY(!left.seconds());
     left.update(statusAt(2.0, 500), at(110));
-    QCOMPARE(*left.seconds(), 10.0);  // by steps; the epochs would take 40
+    QCOMPARE(*left.seconds(), 10.0);  // The step limit decides; the epoch limit would take 40 s.
 }
 
-void TestRunTimes::whatWasDoneBeforeAndPausesSayNothing()
+void TestRunTimes::earlierProgressAndPausesAreIgnored()
 {
     StopSpec stop;
     stop.epochs = 10.0;
     TimeLeft left(stop);
-    left.update(statusAt(6.0, 0), at(0));  // resumed
+    left.update(statusAt(6.0, 0), at(0));  // The run was resumed at epoch 6.
     left.update(statusAt(7.0, 0), at(10));
     left.update(statusAt(7.0, 0, RunState::paused), at(1000));
     QCOMPARE(*left.seconds(), 30.0);
 }
 
-void TestRunTimes::withoutALimitNobodyKnows()
+void TestRunTimes::withoutALimitThereIsNoEstimate()
 {
     TimeLeft left;
     left.update(statusAt(0.0, 0), at(0));

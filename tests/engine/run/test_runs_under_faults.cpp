@@ -27,7 +27,7 @@ const char* const kBarrier =
     "model": {"id": "softmax"}, "training": {"batch": 8}, "protocol": {"id": "allreduce"}, "clock": "simulated",
     "evaluation": {"every_s": 1, "samples": 50, "worker_samples": 20}, "stop": {"steps": 100000}})";
 
-Fault cut(double atS, std::optional<double> forS = {})
+Fault partitionAt(double atS, std::optional<double> forS = {})
 {
     Fault fault = faultOf(FaultKind::partition);
     fault.groups = {{0, 1, 2, 3}, {4, 5, 6, 7}};
@@ -86,30 +86,30 @@ void addClocks()
 }  // namespace
 
 /// Tests the active faults of a run: from the timeline, from commands, after undo, and in its files.
-class TestDisturbedRuns : public QObject {
+class TestRunsUnderFaults : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theEndOfATimedFaultLeavesLaterOnes_data() { addClocks(); }
     void theEndOfATimedFaultLeavesLaterOnes();
-    void aCutLastsWhileAnyOfItsFaultsDoes();
+    void aPartitionLastsWhileAnyOfItsFaultsIsActive();
     void aLastingDeadLinkStallsABarrier_data() { addClocks(); }
     void aLastingDeadLinkStallsABarrier();
     void aWatchedStallMakesNoTimePassAndEndsWithARestore();
-    void aStandstillIsAFactWhileItLasts();
-    void whoHasOnlyDeadLinksIsAnIsland();
-    void whatIsTakenBackWasNever();
-    void oneOfSeveralIsEndedBeforeItsTime();
-    void takingBackAReturnOfWhoWasNeverDownCrashesNobody();
-    void recordedRunsRepeatWhatWasTakenBack_data();
-    void recordedRunsRepeatWhatWasTakenBack();
+    void aStandstillIsReportedWhileItLasts();
+    void aWorkerWithOnlyDeadLinksIsAnIsland();
+    void undoRestoresThePreviousFaults();
+    void oneOfSeveralFaultsCanBeEndedEarly();
+    void undoingTheRejoinOfARunningWorkerDoesNotCrashIt();
+    void recordedRunsReplayUndoneCommands_data();
+    void recordedRunsReplayUndoneCommands();
 };
 
-void TestDisturbedRuns::theEndOfATimedFaultLeavesLaterOnes()
+void TestRunsUnderFaults::theEndOfATimedFaultLeavesLaterOnes()
 {
     QFETCH(Clock, clock);
-    const auto run =
-        startRun(onClock(clock, {cut(1, 5), planned(FaultKind::crash, 1, {2}, 5), planned(FaultKind::heal, 2),
-                                 planned(FaultKind::rejoin, 2, {2}), cut(4), planned(FaultKind::crash, 4, {2})}));
+    const auto run = startRun(
+        onClock(clock, {partitionAt(1, 5), planned(FaultKind::crash, 1, {2}, 5), planned(FaultKind::heal, 2),
+                        planned(FaultKind::rejoin, 2, {2}), partitionAt(4), planned(FaultKind::crash, 4, {2})}));
     run->wait();
     const RunStatus now = statusOf(*run);
     QVERIFY(now.faults->isPartitionedBetween(0, 7));
@@ -118,9 +118,10 @@ void TestDisturbedRuns::theEndOfATimedFaultLeavesLaterOnes()
     QCOMPARE(now.faults->active().size(), std::size_t(2));
 }
 
-void TestDisturbedRuns::aCutLastsWhileAnyOfItsFaultsDoes()
+void TestRunsUnderFaults::aPartitionLastsWhileAnyOfItsFaultsIsActive()
 {
-    const auto run = startRun(onClock(Clock::simulated, {cut(1, 5), cut(4, 5)}), {.folder = {}, .horizonS = 0.5});
+    const auto run =
+        startRun(onClock(Clock::simulated, {partitionAt(1, 5), partitionAt(4, 5)}), {.folder = {}, .horizonS = 0.5});
     for (const auto& [atS, islands] :
          std::vector<std::pair<double, std::size_t>>{{0.9, 1}, {1.1, 2}, {5.0, 2}, {6.1, 2}, {8.9, 2}, {9.1, 1}}) {
         QVERIFY(run->runUntil(atS));
@@ -128,7 +129,7 @@ void TestDisturbedRuns::aCutLastsWhileAnyOfItsFaultsDoes()
     }
 }
 
-void TestDisturbedRuns::aLastingDeadLinkStallsABarrier()
+void TestRunsUnderFaults::aLastingDeadLinkStallsABarrier()
 {
     QFETCH(Clock, clock);
     Scenario scenario = scenarioFrom(kBarrier);
@@ -137,7 +138,7 @@ void TestDisturbedRuns::aLastingDeadLinkStallsABarrier()
     QCOMPARE(startRun(scenario)->wait().outcome, RunState::stalled);
 }
 
-void TestDisturbedRuns::aWatchedStallMakesNoTimePassAndEndsWithARestore()
+void TestRunsUnderFaults::aWatchedStallMakesNoTimePassAndEndsWithARestore()
 {
     Scenario scenario = scenarioFrom(kBarrier);
     scenario.faults = {deadLink()};
@@ -151,7 +152,7 @@ void TestDisturbedRuns::aWatchedStallMakesNoTimePassAndEndsWithARestore()
     QTRY_VERIFY_WITH_TIMEOUT(statusOf(*run).steps > stalled.steps + 40, 20000);
 }
 
-void TestDisturbedRuns::aStandstillIsAFactWhileItLasts()
+void TestRunsUnderFaults::aStandstillIsReportedWhileItLasts()
 {
     Scenario scenario = scenarioFrom(kBarrier);
     Fault apart = faultOf(FaultKind::partition);
@@ -169,7 +170,7 @@ void TestDisturbedRuns::aStandstillIsAFactWhileItLasts()
     QCOMPARE(statusOf(*run).standstillS, 0.0);
 }
 
-void TestDisturbedRuns::whoHasOnlyDeadLinksIsAnIsland()
+void TestRunsUnderFaults::aWorkerWithOnlyDeadLinksIsAnIsland()
 {
     Fault links = faultOf(FaultKind::link, {3});
     links.loss = 1.0;
@@ -179,9 +180,9 @@ void TestDisturbedRuns::whoHasOnlyDeadLinksIsAnIsland()
     QCOMPARE(statusOf(*run).islands, (std::vector<std::vector<int>>{{0, 1, 2, 4, 5, 6, 7}, {3}}));
 }
 
-void TestDisturbedRuns::whatIsTakenBackWasNever()
+void TestRunsUnderFaults::undoRestoresThePreviousFaults()
 {
-    const auto run = startRun(onClock(Clock::simulated, {cut(1)}), {.folder = {}, .horizonS = 0.5});
+    const auto run = startRun(onClock(Clock::simulated, {partitionAt(1)}), {.folder = {}, .horizonS = 0.5});
     QVERIFY(run->runUntil(2.0));
     const std::uint64_t healed = run->post(faultOf(FaultKind::heal));
     const std::uint64_t slowed = run->post(faultOf(FaultKind::slow, {5}, 4.0));
@@ -205,7 +206,7 @@ void TestDisturbedRuns::whatIsTakenBackWasNever()
     QCOMPARE(statusOf(*run).islands.size(), std::size_t(1));
 }
 
-void TestDisturbedRuns::oneOfSeveralIsEndedBeforeItsTime()
+void TestRunsUnderFaults::oneOfSeveralFaultsCanBeEndedEarly()
 {
     Fault dead = faultOf(FaultKind::link, {3});
     dead.loss = 1.0;
@@ -222,11 +223,11 @@ void TestDisturbedRuns::oneOfSeveralIsEndedBeforeItsTime()
     run->undo(ended);
     QVERIFY(run->runUntil(4.0));
     QVERIFY(!statusOf(*run).faults->canDeliver(3, 0));
-    QVERIFY(run->runUntil(11.0));  // and it ends when it would have
+    QVERIFY(run->runUntil(11.0));  // The restored fault keeps its original end time.
     QVERIFY(statusOf(*run).faults->canDeliver(3, 0));
 }
 
-void TestDisturbedRuns::takingBackAReturnOfWhoWasNeverDownCrashesNobody()
+void TestRunsUnderFaults::undoingTheRejoinOfARunningWorkerDoesNotCrashIt()
 {
     const auto run = startRun(onClock(Clock::simulated, {}), {.folder = {}, .horizonS = 0.5});
     QVERIFY(run->runUntil(1.0));
@@ -237,7 +238,7 @@ void TestDisturbedRuns::takingBackAReturnOfWhoWasNeverDownCrashesNobody()
     QCOMPARE(statusOf(*run).workers[1].state, WorkerState::running);
 }
 
-void TestDisturbedRuns::recordedRunsRepeatWhatWasTakenBack_data()
+void TestRunsUnderFaults::recordedRunsReplayUndoneCommands_data()
 {
     QTest::addColumn<int>("seed");
     for (int seed = 1; seed <= test::seeds(20); ++seed) {
@@ -247,7 +248,7 @@ void TestDisturbedRuns::recordedRunsRepeatWhatWasTakenBack_data()
 
 /// Posts random commands, undoes some and sometimes restores everything. The folder's events must give the run's active
 /// faults, and replaying the recorded scenario must give the same files except for events.csv.
-void TestDisturbedRuns::recordedRunsRepeatWhatWasTakenBack()
+void TestRunsUnderFaults::recordedRunsReplayUndoneCommands()
 {
     QFETCH(int, seed);
     RandomStream random(std::uint64_t(seed), RandomPurpose::noise, 4);
@@ -287,5 +288,5 @@ void TestDisturbedRuns::recordedRunsRepeatWhatWasTakenBack()
     }
 }
 
-QTEST_GUILESS_MAIN(TestDisturbedRuns)
+QTEST_GUILESS_MAIN(TestRunsUnderFaults)
 #include "test_runs_under_faults.moc"

@@ -20,7 +20,7 @@ const std::vector<const char*> kFiles = {"metrics.csv",   "workers.csv",  "event
 /// Damages a file randomly: changes, removes or duplicates bytes, or inserts extreme numbers.
 QByteArray damaged(QByteArray bytes, std::mt19937_64& random)
 {
-    static const std::vector<QByteArray> kEdges = {
+    static const std::vector<QByteArray> kEdgeCases = {
         "nan",  "-1",   "1e400", "-inf", "18446744073709551616", "9999999999",
         "\"",   ",,,,", "\n",    "\r\n", QByteArray("\0\0", 2),  "[[[[[[[[",
         "null", "0x10", " 1",    "1 "};
@@ -38,7 +38,7 @@ QByteArray damaged(QByteArray bytes, std::mt19937_64& random)
             bytes.insert(at, bytes.mid(qsizetype(random() % size), qsizetype(random() % 300)));
             break;
         case 3:
-            bytes.insert(at, kEdges[random() % kEdges.size()]);
+            bytes.insert(at, kEdgeCases[random() % kEdgeCases.size()]);
             break;
         default:
             bytes.truncate(at);
@@ -58,7 +58,7 @@ class TestFuzzRunFolder : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void damagedFoldersAreReadOrRefused();
-    void aLineWithoutEndIsNoMemory();
+    void aHugeLineIsSkippedWithAWarning();
 };
 
 void TestFuzzRunFolder::damagedFoldersAreReadOrRefused()
@@ -115,7 +115,7 @@ void TestFuzzRunFolder::damagedFoldersAreReadOrRefused()
     QVERIFY2(readable * 6 > rounds, "many damages must leave something to read");
 }
 
-void TestFuzzRunFolder::aLineWithoutEndIsNoMemory()
+void TestFuzzRunFolder::aHugeLineIsSkippedWithAWarning()
 {
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();

@@ -64,7 +64,7 @@ QList<QStringList> readCsv(const QByteArray& bytes)
             field += c;
         }
     }
-    rows.removeLast();  // after the last line's end
+    rows.removeLast();  // Drops the empty row after the final newline.
     return rows;
 }
 
@@ -120,13 +120,13 @@ private Q_SLOTS:
     void folderThatHoldsSomethingIsRefusedUntouched();
     void unwritableFolderIsRefusedAndLeavesNothing();
     void firstFailureIsReturnedByEveryLaterCall();
-    void aFileThatSomebodyRemovesIsAFailure();
+    void aRemovedFileIsAFailure();
     void killedWriterLeavesWholeLinesButForTheLast();
     void tablesReadWhatTheyWriteAndOlderLines();
     void aRunWithEightFilesResumes();
     void sevenMarksOfAnOldCheckpointAreRead();
     void summaryReadsBack();
-    void summaryHoldsEveryFigureUnderItsName();
+    void summaryHoldsEveryMetricUnderItsName();
     void summaryOfADivergedRunIsStillJson();
     void defaultFolderNamesAreFitForFileSystems();
 
@@ -295,7 +295,7 @@ void TestRunFolder::firstFailureIsReturnedByEveryLaterCall()
     }
 }
 
-void TestRunFolder::aFileThatSomebodyRemovesIsAFailure()
+void TestRunFolder::aRemovedFileIsAFailure()
 {
     const auto folder = create();
     QVERIFY(folder);
@@ -456,7 +456,7 @@ void TestRunFolder::summaryReadsBack()
     QVERIFY(exporters::parseSummary(R"({"outcome": "stopped", "final": 3, "target": "x", "class_names": {}})"));
 }
 
-void TestRunFolder::summaryHoldsEveryFigureUnderItsName()
+void TestRunFolder::summaryHoldsEveryMetricUnderItsName()
 {
     Scenario scenario;
     scenario.name = "工場";

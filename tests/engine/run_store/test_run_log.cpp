@@ -18,13 +18,13 @@ class TestRunLog : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void init() { QVERIFY((m_folder = std::make_unique<QTemporaryDir>())->isValid()); }
-    void everyLineTellsWhenWhatAndTheNumbers();
+    void everyLineHasTimeKindAndValues();
     void anyTextIsOneLineOfJson();
-    void theLevelDecidesWhatIsTold_data();
-    void theLevelDecidesWhatIsTold();
-    void whoGoesOnAppends();
+    void theLevelDecidesWhatIsLogged_data();
+    void theLevelDecidesWhatIsLogged();
+    void reopeningAppends();
     void itsFilesAreBoundedAndTheNewestStays();
-    void withoutRoomNothingIsToldAndNothingHappens();
+    void aFullDiskDropsEntriesSilently();
 
 private:
     [[nodiscard]] std::unique_ptr<RunLog> open(LogLevel level = LogLevel::info) const
@@ -47,7 +47,7 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-void TestRunLog::everyLineTellsWhenWhatAndTheNumbers()
+void TestRunLog::everyLineHasTimeKindAndValues()
 {
     const auto log = open(LogLevel::debug);
     log->add(Event{0.0, EventKind::started, "run", "protocol=gosgd;seed=7"});
@@ -55,40 +55,40 @@ void TestRunLog::everyLineTellsWhenWhatAndTheNumbers()
     log->add(Event{2.0, EventKind::diverged, "3", ""});
     MetricsRow row;
     row.timeS = 2.5;
-    log->add(row);  // nothing was evaluated
+    log->add(row);  // A row without an evaluation is not logged.
     row.testAccuracy = 0.75;
     row.testLoss = std::numeric_limits<double>::quiet_NaN();
     log->add(row);
-    log->add(Event{3.0, EventKind::failed, "run", "by=divergence"});  // the end is told once
+    log->add(Event{3.0, EventKind::failed, "run", "by=divergence"});  // Only the summary logs the end.
     Summary summary;
     summary.outcome = RunState::failed;
     summary.failure = FailureKind::diverged;
     summary.reason = {"After %1 steps", {"12"}};
     log->addSummary(summary);
 
-    const std::vector<Json> told = lines();
-    QCOMPARE(told.size(), std::size_t(6));
-    for (const Json& line : told) {
+    const std::vector<Json> logEntries = lines();
+    QCOMPARE(logEntries.size(), std::size_t(6));
+    for (const Json& line : logEntries) {
         const auto at = QDateTime::fromString(QString::fromStdString(line.at("at")), Qt::ISODateWithMs);
         QVERIFY(std::abs(at.msecsTo(QDateTime::currentDateTimeUtc())) < 3'600'000);
     }
-    QCOMPARE(told[0].at("what"), Json("program.began"));
-    QCOMPARE(told[0].at("scenario"), Json("a3a6bf43"));  // CRC-32 of {}
-    QCOMPARE(told[1].at("what"), Json("run.started"));
-    QCOMPARE(told[1].at("protocol"), Json("gosgd"));
-    QCOMPARE(told[1].at("seed"), Json(7));
-    QCOMPARE(told[2].at("what"), Json("fault.partition"));
-    QCOMPARE(told[2].at("time_s"), Json(1.5));
-    QCOMPARE(told[2].at("group"), Json("0 1 | 2 3"));
-    QCOMPARE(told[3].at("what"), Json("worker.diverged"));
-    QCOMPARE(told[3].at("subject"), Json("3"));
-    QCOMPARE(told[3].at("level"), Json("warning"));
-    QCOMPARE(told[4].at("test_accuracy"), Json(0.75));
-    QCOMPARE(told[4].at("test_loss"), Json());
-    QCOMPARE(told[5].at("what"), Json("run.ended"));
-    QCOMPARE(told[5].at("level"), Json("error"));
-    QCOMPARE(told[5].at("failure"), Json("diverged"));
-    QCOMPARE(told[5].at("reason"), Json("After 12 steps"));
+    QCOMPARE(logEntries[0].at("what"), Json("program.began"));
+    QCOMPARE(logEntries[0].at("scenario"), Json("a3a6bf43"));  // CRC-32 of {}
+    QCOMPARE(logEntries[1].at("what"), Json("run.started"));
+    QCOMPARE(logEntries[1].at("protocol"), Json("gosgd"));
+    QCOMPARE(logEntries[1].at("seed"), Json(7));
+    QCOMPARE(logEntries[2].at("what"), Json("fault.partition"));
+    QCOMPARE(logEntries[2].at("time_s"), Json(1.5));
+    QCOMPARE(logEntries[2].at("group"), Json("0 1 | 2 3"));
+    QCOMPARE(logEntries[3].at("what"), Json("worker.diverged"));
+    QCOMPARE(logEntries[3].at("subject"), Json("3"));
+    QCOMPARE(logEntries[3].at("level"), Json("warning"));
+    QCOMPARE(logEntries[4].at("test_accuracy"), Json(0.75));
+    QCOMPARE(logEntries[4].at("test_loss"), Json());
+    QCOMPARE(logEntries[5].at("what"), Json("run.ended"));
+    QCOMPARE(logEntries[5].at("level"), Json("error"));
+    QCOMPARE(logEntries[5].at("failure"), Json("diverged"));
+    QCOMPARE(logEntries[5].at("reason"), Json("After 12 steps"));
 }
 
 void TestRunLog::anyTextIsOneLineOfJson()
@@ -99,7 +99,7 @@ void TestRunLog::anyTextIsOneLineOfJson()
     QVERIFY(lines()[1].at("key").get<std::string>().starts_with("{} %v \"quoted\"\n\\ "));
 }
 
-void TestRunLog::theLevelDecidesWhatIsTold_data()
+void TestRunLog::theLevelDecidesWhatIsLogged_data()
 {
     QTest::addColumn<int>("level");
     QTest::addColumn<int>("count");
@@ -110,7 +110,7 @@ void TestRunLog::theLevelDecidesWhatIsTold_data()
     QTest::newRow("off") << int(LogLevel::off) << 0;
 }
 
-void TestRunLog::theLevelDecidesWhatIsTold()
+void TestRunLog::theLevelDecidesWhatIsLogged()
 {
     QFETCH(int, level);
     QFETCH(int, count);
@@ -127,7 +127,7 @@ void TestRunLog::theLevelDecidesWhatIsTold()
     QCOMPARE(m_folder->isValid() && QFile::exists(m_folder->filePath(QStringLiteral("log.jsonl"))), count > 0);
 }
 
-void TestRunLog::whoGoesOnAppends()
+void TestRunLog::reopeningAppends()
 {
     open()->addSummary(Summary());
     open()->addSummary(Summary());
@@ -156,7 +156,7 @@ void TestRunLog::itsFilesAreBoundedAndTheNewestStays()
     QCOMPARE(lines("log.1.jsonl").back().at("time_s").get<double>() + 1.0, lines().front().at("time_s").get<double>());
 }
 
-void TestRunLog::withoutRoomNothingIsToldAndNothingHappens()
+void TestRunLog::aFullDiskDropsEntriesSilently()
 {
     const auto log = open();
     const std::size_t before = lines().size();

@@ -18,7 +18,7 @@ using namespace gossip::test;
 namespace {
 
 /// Returns a scenario on the simulated clock with two sites, a partition, a crash and a straggler.
-Scenario disturbed()
+Scenario scenarioWithFaults()
 {
     return scenarioFrom(
         R"({"schema_version": 1, "name": "read me", "dataset": {"id": "stripes"}, "model": {"id": "softmax"},
@@ -35,14 +35,14 @@ Scenario disturbed()
 }
 
 /// What an observer received during a run, and the folder that the run wrote.
-struct Both {
+struct ObservedRun {
     QTemporaryDir dir;
     std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
     std::vector<Record> records;
     std::vector<Event> events;
     Summary summary;
 
-    explicit Both(const Scenario& scenario)
+    explicit ObservedRun(const Scenario& scenario)
     {
         const auto run = startRun(scenario, {.folder = folder, .threads = 2});
         summary = run->wait();
@@ -82,25 +82,25 @@ private Q_SLOTS:
     void whatAWatcherGotIsReadBack();
     void foldersOfEarlierVersionsAreRead();
     void theServerHasOneName();
-    void eventsTellTheirFaultsAgain();
+    void faultsAreParsedBackFromEvents();
     void aTornLastLineIsLeftOut();
-    void aDamagedLineEndsItsFileAndIsSaid();
+    void aDamagedLineEndsItsFileWithAWarning();
     void aFolderThatIsNoRunIsRefused();
     void anInterruptedRunHasNoSummary();
     void ofVeryLongRunsEvaluationsAreKept();
-    void textsThatNoRunWritesAreNoFaults();
+    void malformedEventsAreNotParsedAsFaults();
 };
 
 void TestRunReader::whatAWatcherGotIsReadBack()
 {
-    const Both both(disturbed());
-    const auto read = readRunFolder(both.folder);
+    const ObservedRun observedRun(scenarioWithFaults());
+    const auto read = readRunFolder(observedRun.folder);
     QVERIFY2(bool(read), read ? "" : read.error().str().c_str());
     QVERIFY(read->readWarnings.empty());
     QCOMPARE(read->droppedRecords, std::size_t(0));
-    QCOMPARE(read->records.size(), both.records.size());
-    for (std::size_t i = 0; i < both.records.size(); ++i) {
-        const Record& a = both.records[i];
+    QCOMPARE(read->records.size(), observedRun.records.size());
+    for (std::size_t i = 0; i < observedRun.records.size(); ++i) {
+        const Record& a = observedRun.records[i];
         const Record& b = read->records[i];
         QCOMPARE(b.metrics.timeS, a.metrics.timeS);
         QCOMPARE(b.metrics.steps, a.metrics.steps);
@@ -131,50 +131,50 @@ void TestRunReader::whatAWatcherGotIsReadBack()
         }
     }
     QVERIFY(read->summary.has_value());
-    QCOMPARE(read->summary->outcome, both.summary.outcome);
-    QCOMPARE(read->summary->stoppedBy, both.summary.stoppedBy);
-    QCOMPARE(read->summary->evaluation->accuracy, both.summary.evaluation->accuracy);
-    QCOMPARE(read->summary->evaluation->balancedAccuracy, both.summary.evaluation->balancedAccuracy);
-    QCOMPARE(read->summary->evaluation->confusion, both.summary.evaluation->confusion);
-    QCOMPARE(read->summary->classes.size(), both.summary.classes.size());
+    QCOMPARE(read->summary->outcome, observedRun.summary.outcome);
+    QCOMPARE(read->summary->stoppedBy, observedRun.summary.stoppedBy);
+    QCOMPARE(read->summary->evaluation->accuracy, observedRun.summary.evaluation->accuracy);
+    QCOMPARE(read->summary->evaluation->balancedAccuracy, observedRun.summary.evaluation->balancedAccuracy);
+    QCOMPARE(read->summary->evaluation->confusion, observedRun.summary.evaluation->confusion);
+    QCOMPARE(read->summary->classes.size(), observedRun.summary.classes.size());
     QCOMPARE(read->classNames, stripes()->classNames);
-    QCOMPARE(read->exchanges.size(), both.summary.exchanges.size());
-    QCOMPARE(read->exchanges.front().sent, both.summary.exchanges.front().sent);
-    QCOMPARE(toJson(read->scenario), contentOf(both.folder + "/scenario.json").toStdString());
+    QCOMPARE(read->exchanges.size(), observedRun.summary.exchanges.size());
+    QCOMPARE(read->exchanges.front().sent, observedRun.summary.exchanges.front().sent);
+    QCOMPARE(toJson(read->scenario), contentOf(observedRun.folder + "/scenario.json").toStdString());
 }
 
 void TestRunReader::foldersOfEarlierVersionsAreRead()
 {
-    const Both both(disturbed());
+    const ObservedRun observedRun(scenarioWithFaults());
     for (const auto& [name, columns] :
          {std::pair("metrics.csv", 2), std::pair("workers.csv", 1), std::pair("groups.csv", 1)}) {
-        QList<QByteArray> lines = contentOf(both.folder + "/" + name).split('\n');
+        QList<QByteArray> lines = contentOf(observedRun.folder + "/" + name).split('\n');
         for (QByteArray& line : lines) {
-            for (int column = 0; column < columns; ++column) {  // the last ones, which they lacked
+            for (int column = 0; column < columns; ++column) {  // Earlier versions lacked the last columns.
                 line.truncate(std::max(qsizetype(0), line.lastIndexOf(',')));
             }
         }
-        both.write(name, lines.join('\n'));
+        observedRun.write(name, lines.join('\n'));
     }
-    QByteArray summary = contentOf(both.folder + "/summary.json");
-    both.write("summary.json", summary.replace("\"balanced_accuracy\"", "\"unknown\""));
-    const auto read = readRunFolder(both.folder);
+    QByteArray summary = contentOf(observedRun.folder + "/summary.json");
+    observedRun.write("summary.json", summary.replace("\"balanced_accuracy\"", "\"unknown\""));
+    const auto read = readRunFolder(observedRun.folder);
     QVERIFY(bool(read));
     QVERIFY(read->readWarnings.empty());
-    QCOMPARE(read->records.size(), both.records.size());
+    QCOMPARE(read->records.size(), observedRun.records.size());
     QVERIFY(read->records.back().metrics.testAccuracy);
     QVERIFY(!read->records.back().metrics.balancedAccuracy);
     QVERIFY(std::any_of(read->records.begin(), read->records.end(), [](const Record& r) { return !r.groups.empty(); }));
-    const double expected = both.summary.evaluation->balancedAccuracy;  // worked out from the matrix
+    const double expected = observedRun.summary.evaluation->balancedAccuracy;  // The reader recomputes it.
     QVERIFY(std::abs(read->summary->evaluation->balancedAccuracy - expected) < 1e-12);
 }
 
 void TestRunReader::theServerHasOneName()
 {
-    const Both both(scenarioFrom(R"({"schema_version": 1, "workload": "averaging", "clock": "simulated",
+    const ObservedRun observedRun(scenarioFrom(R"({"schema_version": 1, "workload": "averaging", "clock": "simulated",
         "workers": {"count": 2}, "protocol": {"id": "easgd", "tau": 1}, "stop": {"seconds": 1}})"));
-    const auto pairsOf = [&both] {
-        const auto read = readRunFolder(both.folder);
+    const auto pairsOf = [&observedRun] {
+        const auto read = readRunFolder(observedRun.folder);
         std::vector<std::pair<int, int>> pairs;
         for (const ExchangeRow& row : read->exchanges) {
             pairs.emplace_back(row.from, row.to);
@@ -183,23 +183,23 @@ void TestRunReader::theServerHasOneName()
     };
     const std::vector<std::pair<int, int>> expected{
         {0, kServerNode}, {1, kServerNode}, {kServerNode, 0}, {kServerNode, 1}};
-    const QByteArray written = contentOf(both.folder + "/exchanges.csv");
+    const QByteArray written = contentOf(observedRun.folder + "/exchanges.csv");
     QVERIFY2(written.contains("\n0,server,"), written.constData());
     QVERIFY2(written.contains("\nserver,1,"), written.constData());
     QCOMPARE(pairsOf(), expected);
-    both.write("exchanges.csv", QByteArray(written).replace("server", "2"));  // as earlier versions wrote it
+    observedRun.write("exchanges.csv", QByteArray(written).replace("server", "2"));  // Earlier versions wrote a number.
     QCOMPARE(pairsOf(), expected);
 }
 
-void TestRunReader::eventsTellTheirFaultsAgain()
+void TestRunReader::faultsAreParsedBackFromEvents()
 {
-    const Both both(disturbed());
-    const auto read = readRunFolder(both.folder);
+    const ObservedRun observedRun(scenarioWithFaults());
+    const auto read = readRunFolder(observedRun.folder);
     QVERIFY(bool(read));
-    QCOMPARE(read->events.size(), both.events.size());
+    QCOMPARE(read->events.size(), observedRun.events.size());
     int faults = 0;
-    for (std::size_t i = 0; i < both.events.size(); ++i) {
-        const Event& a = both.events[i];
+    for (std::size_t i = 0; i < observedRun.events.size(); ++i) {
+        const Event& a = observedRun.events[i];
         const Event& b = read->events[i];
         QCOMPARE(b.kind, a.kind);
         QCOMPARE(eventKindName(b), eventKindName(a));
@@ -212,7 +212,7 @@ void TestRunReader::eventsTellTheirFaultsAgain()
         ++faults;
         QVERIFY(b.phase == a.phase);
         QVERIFY(b.id == a.id);
-        if (a.phase == Event::Phase::ends) {  // its settings stand in the event that began it
+        if (a.phase == Event::Phase::ends) {  // Only the start event holds the fault's settings.
             QCOMPARE(b.fault->kind, a.fault->kind);
             QCOMPARE(b.fault->workers, a.fault->workers);
         } else {
@@ -224,27 +224,27 @@ void TestRunReader::eventsTellTheirFaultsAgain()
 
 void TestRunReader::aTornLastLineIsLeftOut()
 {
-    const Both both(disturbed());
+    const ObservedRun observedRun(scenarioWithFaults());
     for (const char* name : {"metrics.csv", "workers.csv", "events.csv", "groups.csv", "exchanges.csv"}) {
-        QByteArray bytes = contentOf(both.folder + "/" + name);
+        QByteArray bytes = contentOf(observedRun.folder + "/" + name);
         bytes.chop(3);
-        both.write(name, bytes);
+        observedRun.write(name, bytes);
     }
-    const auto read = readRunFolder(both.folder);
+    const auto read = readRunFolder(observedRun.folder);
     QVERIFY(bool(read));
     QVERIFY(read->readWarnings.empty());
-    QCOMPARE(read->records.size(), both.records.size() - 1);
-    QCOMPARE(read->events.size(), both.events.size() - 1);
+    QCOMPARE(read->records.size(), observedRun.records.size() - 1);
+    QCOMPARE(read->events.size(), observedRun.events.size() - 1);
 }
 
-void TestRunReader::aDamagedLineEndsItsFileAndIsSaid()
+void TestRunReader::aDamagedLineEndsItsFileWithAWarning()
 {
-    const Both both(disturbed());
-    QByteArray bytes = contentOf(both.folder + "/metrics.csv");
+    const ObservedRun observedRun(scenarioWithFaults());
+    QByteArray bytes = contentOf(observedRun.folder + "/metrics.csv");
     QList<QByteArray> lines = bytes.split('\n');
     lines[5] = "1,2,three";
-    both.write("metrics.csv", lines.join('\n'));
-    const auto read = readRunFolder(both.folder);
+    observedRun.write("metrics.csv", lines.join('\n'));
+    const auto read = readRunFolder(observedRun.folder);
     QVERIFY(bool(read));
     QCOMPARE(read->records.size(), std::size_t(4));
     QCOMPARE(read->readWarnings.size(), std::size_t(1));
@@ -257,36 +257,36 @@ void TestRunReader::aFolderThatIsNoRunIsRefused()
     const auto nothing = readRunFolder(dir.path().toStdString());
     QVERIFY(!nothing);
     QVERIFY(nothing.error().str().find(dir.path().toStdString()) != std::string::npos);
-    const Both both(disturbed());
-    both.write("metrics.csv", "time,loss\n1,2\n");
-    QVERIFY(!readRunFolder(both.folder));
-    both.write("scenario.json", "{");
-    QVERIFY(!readRunFolder(both.folder));
+    const ObservedRun observedRun(scenarioWithFaults());
+    observedRun.write("metrics.csv", "time,loss\n1,2\n");
+    QVERIFY(!readRunFolder(observedRun.folder));
+    observedRun.write("scenario.json", "{");
+    QVERIFY(!readRunFolder(observedRun.folder));
 }
 
 void TestRunReader::anInterruptedRunHasNoSummary()
 {
-    const Both both(disturbed());
-    QVERIFY(QFile::remove(QString::fromStdString(both.folder + "/summary.json")));
-    const auto read = readRunFolder(both.folder);
+    const ObservedRun observedRun(scenarioWithFaults());
+    QVERIFY(QFile::remove(QString::fromStdString(observedRun.folder + "/summary.json")));
+    const auto read = readRunFolder(observedRun.folder);
     QVERIFY(bool(read));
     QVERIFY(!read->summary);
     QVERIFY(read->readWarnings.empty());
-    both.write("summary.json", "[1, 2");
-    QCOMPARE(readRunFolder(both.folder)->readWarnings.size(), std::size_t(1));
+    observedRun.write("summary.json", "[1, 2");
+    QCOMPARE(readRunFolder(observedRun.folder)->readWarnings.size(), std::size_t(1));
 }
 
 void TestRunReader::ofVeryLongRunsEvaluationsAreKept()
 {
-    const Both both(disturbed());
+    const ObservedRun observedRun(scenarioWithFaults());
     QByteArray bytes = QByteArray::fromStdString(exporters::metricsTable().header());
     bytes += '\n';
     constexpr int kRows = 90000;
     for (int i = 0; i < kRows; ++i) {
         bytes += QByteArray::number(i) + ",1,0,,," + (i % 16 == 3 ? "0.5" : "") + ",,,,,0,0,0,0,,4,\n";
     }
-    both.write("metrics.csv", bytes);
-    const auto read = readRunFolder(both.folder);
+    observedRun.write("metrics.csv", bytes);
+    const auto read = readRunFolder(observedRun.folder);
     QVERIFY(bool(read));
     QVERIFY(read->records.size() <= 20000);
     QVERIFY(read->records.size() > 5000);
@@ -298,7 +298,7 @@ void TestRunReader::ofVeryLongRunsEvaluationsAreKept()
                            [](const Record& a, const Record& b) { return a.metrics.timeS < b.metrics.timeS; }));
 }
 
-void TestRunReader::textsThatNoRunWritesAreNoFaults()
+void TestRunReader::malformedEventsAreNotParsedAsFaults()
 {
     const auto fault = [](const char* kind, const char* subject, const char* detail) {
         return parseEvent(1.0, kind, subject, detail).fault;

@@ -15,31 +15,31 @@ using exporters::TimelineSpan;
 using exporters::WaitAttribution;
 
 /// Tests the timeline file, which records each node's activities, and the analysis of which node delayed which.
-class TestTimeline : public QObject {
+class TestTimelineFile : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void linesReadBack();
     void aFullFileEndsAtTheSameLineHoweverItIsWritten();
     void inARingTheSlowestIsWaitedFor_data();
     void inARingTheSlowestIsWaitedFor();
-    void whoAnswersAtOnceIsStillWaitedFor();
+    void aPeerThatRepliesAtOnceIsStillTheCause();
     void aServerIsWaitedForItself();
-    void aTimeOutHasNobody();
+    void aTimeoutIsAttributedToNoNode();
 };
 
 namespace {
 
 /// Writes the spans to a run folder in batches and reads them back.
-exporters::Timeline written(const std::vector<TimelineSpan>& stretches, std::size_t together)
+exporters::Timeline written(const std::vector<TimelineSpan>& spansToWrite, std::size_t spansPerBatch)
 {
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
     Scenario scenario;
     scenario.recordTimeline = true;
     auto run = exporters::RunFolder::create(folder, scenario);
-    for (std::size_t at = 0; at < stretches.size(); at += together) {
-        const auto begin = stretches.begin() + std::ptrdiff_t(at);
-        const auto end = stretches.begin() + std::ptrdiff_t(std::min(at + together, stretches.size()));
+    for (std::size_t at = 0; at < spansToWrite.size(); at += spansPerBatch) {
+        const auto begin = spansToWrite.begin() + std::ptrdiff_t(at);
+        const auto end = spansToWrite.begin() + std::ptrdiff_t(std::min(at + spansPerBatch, spansToWrite.size()));
         if (!(*run)->append(std::vector<TimelineSpan>(begin, end))) {
             return {};
         }
@@ -49,11 +49,11 @@ exporters::Timeline written(const std::vector<TimelineSpan>& stretches, std::siz
 
 }  // namespace
 
-void TestTimeline::linesReadBack()
+void TestTimelineFile::linesReadBack()
 {
     const std::vector<TimelineSpan> all{{0.0, 0.0105, 3, Activity::step},
                                         {0.0105, 0.25, 3, Activity::wait},
-                                        {0.1, 0.25, 8, Activity::model, 3},  // from the server
+                                        {0.1, 0.25, 8, Activity::model, 3},  // Node 8 is the server.
                                         {0.2, 0.3, 0, Activity::lost, 7}};
     const exporters::Timeline timeline = written(all, 2);
     QCOMPARE(timeline.spans.size(), all.size());
@@ -68,7 +68,7 @@ void TestTimeline::linesReadBack()
     }
 }
 
-void TestTimeline::aFullFileEndsAtTheSameLineHoweverItIsWritten()
+void TestTimelineFile::aFullFileEndsAtTheSameLineHoweverItIsWritten()
 {
     const std::vector<TimelineSpan> many(700'000, {1.0, 2.0, 1, Activity::step});
     const exporters::Timeline atOnce = written(many, many.size());
@@ -77,14 +77,14 @@ void TestTimeline::aFullFileEndsAtTheSameLineHoweverItIsWritten()
     QCOMPARE(written(many, 9'973).spans.size(), atOnce.spans.size());
 }
 
-void TestTimeline::inARingTheSlowestIsWaitedFor_data()
+void TestTimelineFile::inARingTheSlowestIsWaitedFor_data()
 {
     QTest::addColumn<double>("latencyS");
     QTest::newRow("far") << 0.01;
     QTest::newRow("no distance") << 0.0;
 }
 
-void TestTimeline::inARingTheSlowestIsWaitedFor()
+void TestTimelineFile::inARingTheSlowestIsWaitedFor()
 {
     QFETCH(double, latencyS);
     // Worker 2 is the last of four to finish computing, and its message travels twice around the ring.
@@ -98,32 +98,32 @@ void TestTimeline::inARingTheSlowestIsWaitedFor()
         all.push_back({atS, atS + latencyS, (2 + hop) % 4, Activity::model, (3 + hop) % 4});
         atS += latencyS;
     }
-    const WaitAttribution awaited(all, 4);
-    QCOMPARE(awaited.causeOf({0.1, atS, 0, Activity::wait}).value_or(-1), 2);
+    const WaitAttribution attribution(all, 4);
+    QCOMPARE(attribution.causeOf({0.1, atS, 0, Activity::wait}).value_or(-1), 2);
 }
 
-void TestTimeline::whoAnswersAtOnceIsStillWaitedFor()
+void TestTimelineFile::aPeerThatRepliesAtOnceIsStillTheCause()
 {
-    const WaitAttribution awaited(
+    const WaitAttribution attribution(
         {{0.0, 0.1, 0, Activity::step}, {0.1, 0.2, 0, Activity::model, 1}, {0.2, 0.3, 1, Activity::model, 0}}, 2);
-    QCOMPARE(awaited.causeOf({0.1, 0.3, 0, Activity::wait}).value_or(-1), 1);
+    QCOMPARE(attribution.causeOf({0.1, 0.3, 0, Activity::wait}).value_or(-1), 1);
 }
 
-void TestTimeline::aServerIsWaitedForItself()
+void TestTimelineFile::aServerIsWaitedForItself()
 {
-    const WaitAttribution awaited({{0.0, 0.1, 0, Activity::step},
-                                   {0.05, 0.15, 1, Activity::model, 2},
-                                   {0.1, 0.2, 0, Activity::model, 2},
-                                   {0.2, 0.3, 2, Activity::model, 0}},
-                                  2);
-    QCOMPARE(awaited.causeOf({0.1, 0.3, 0, Activity::wait}).value_or(-1), 2);
+    const WaitAttribution attribution({{0.0, 0.1, 0, Activity::step},
+                                       {0.05, 0.15, 1, Activity::model, 2},
+                                       {0.1, 0.2, 0, Activity::model, 2},
+                                       {0.2, 0.3, 2, Activity::model, 0}},
+                                      2);
+    QCOMPARE(attribution.causeOf({0.1, 0.3, 0, Activity::wait}).value_or(-1), 2);
 }
 
-void TestTimeline::aTimeOutHasNobody()
+void TestTimelineFile::aTimeoutIsAttributedToNoNode()
 {
-    const WaitAttribution awaited({{0.0, 0.1, 0, Activity::step}, {0.1, 0.2, 1, Activity::lost, 0}}, 2);
-    QVERIFY(!awaited.causeOf({0.1, 0.2, 0, Activity::wait}));
+    const WaitAttribution attribution({{0.0, 0.1, 0, Activity::step}, {0.1, 0.2, 1, Activity::lost, 0}}, 2);
+    QVERIFY(!attribution.causeOf({0.1, 0.2, 0, Activity::wait}));
 }
 
-QTEST_GUILESS_MAIN(TestTimeline)
+QTEST_GUILESS_MAIN(TestTimelineFile)
 #include "test_timeline_file.moc"

@@ -30,16 +30,16 @@ std::uint64_t firstSeed()
 }
 
 /// Checks the invariants that hold for any input. Returns the violated one, or an empty string.
-std::string whatIsWrong(const Result<Scenario>& result)
+std::string violatedInvariant(const Result<Scenario>& result)
 {
     if (!result) {
-        const QString sentence = QString::fromUtf8(result.error().str().c_str());
+        const QString errorText = QString::fromUtf8(result.error().str().c_str());
         const auto bad = [](QChar c) { return c.category() == QChar::Other_Control; };
-        if (sentence.isEmpty() || sentence.size() > 2000 || sentence.toStdString() != result.error().str()) {
+        if (errorText.isEmpty() || errorText.size() > 2000 || errorText.toStdString() != result.error().str()) {
             return "the sentence is empty, too long or not UTF-8: " + result.error().str();
         }
-        return std::any_of(sentence.begin(), sentence.end(), bad) ? "control characters in: " + result.error().str()
-                                                                  : "";
+        return std::any_of(errorText.begin(), errorText.end(), bad) ? "control characters in: " + result.error().str()
+                                                                    : "";
     }
     const std::string written = toJson(*result);
     const Result<Scenario> again = parseScenario(written);
@@ -56,14 +56,14 @@ std::string whatIsWrong(const Result<Scenario>& result)
 }  // namespace
 
 /// Fuzzes the scenario parser: a damaged document is rejected or survives a round trip.
-class FuzzScenario : public QObject {
+class TestFuzzScenario : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void damagedDocumentsAreRefusedOrReadBack();
     void anyOverrideAndAnyFieldIsRefusedOrReadBack();
 };
 
-void FuzzScenario::damagedDocumentsAreRefusedOrReadBack()
+void TestFuzzScenario::damagedDocumentsAreRefusedOrReadBack()
 {
     int accepted = 0;
     const int count = rounds();
@@ -74,7 +74,7 @@ void FuzzScenario::damagedDocumentsAreRefusedOrReadBack()
         const std::string text = random.coin() ? mutateStructure(valid, random) : mutateBytes(valid.dump(), random);
         const Result<Scenario> result = parseScenario(text);
         accepted += result ? 1 : 0;
-        const std::string wrong = whatIsWrong(result);
+        const std::string wrong = violatedInvariant(result);
         QVERIFY2(wrong.empty(), qPrintable(QStringLiteral("GOSSIP_FUZZ_SEED=%1 GOSSIP_FUZZ_ROUNDS=1: %2\n%3")
                                                .arg(seed)
                                                .arg(QString::fromStdString(wrong), QString::fromUtf8(text.c_str()))));
@@ -84,7 +84,7 @@ void FuzzScenario::damagedDocumentsAreRefusedOrReadBack()
     QVERIFY(count < 100 || (accepted > count / 20 && accepted < count * 19 / 20));
 }
 
-void FuzzScenario::anyOverrideAndAnyFieldIsRefusedOrReadBack()
+void TestFuzzScenario::anyOverrideAndAnyFieldIsRefusedOrReadBack()
 {
     const std::vector<FieldInfo>& fields = scenarioFields();
     const int count = rounds();
@@ -97,11 +97,11 @@ void FuzzScenario::anyOverrideAndAnyFieldIsRefusedOrReadBack()
         const std::string value = oddValue(random).dump();
         const std::string assignment = random.coin() ? path + "=" + value : mutateBytes(path + "=" + value, random);
         const Result<Scenario> overridden = parseScenario(valid, {assignment});
-        std::string wrong = whatIsWrong(overridden);
+        std::string wrong = violatedInvariant(overridden);
         Result<Scenario> edited = parseScenario(valid);
         if (const Result<void> set = setFieldValue(*edited, path, value); wrong.empty() && set) {
             ++accepted;
-            wrong = whatIsWrong(edited);
+            wrong = violatedInvariant(edited);
         }
         QVERIFY2(wrong.empty(),
                  qPrintable(QStringLiteral("GOSSIP_FUZZ_SEED=%1 GOSSIP_FUZZ_ROUNDS=1: %2\n%3")
@@ -112,5 +112,5 @@ void FuzzScenario::anyOverrideAndAnyFieldIsRefusedOrReadBack()
     QVERIFY(count < 100 || (accepted > count / 20 && accepted < count * 19 / 20));
 }
 
-QTEST_GUILESS_MAIN(FuzzScenario)
+QTEST_GUILESS_MAIN(TestFuzzScenario)
 #include "test_fuzz_scenario.moc"

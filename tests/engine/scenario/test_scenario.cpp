@@ -19,7 +19,7 @@ using tests::Json;
 
 namespace {
 
-QString sentence(const Result<Scenario>& result)
+QString errorTextOf(const Result<Scenario>& result)
 {
     return result ? QString() : QString::fromStdString(result.error().str());
 }
@@ -59,7 +59,7 @@ private Q_SLOTS:
     void overridesThatCannotBeAreRefused_data();
     void overridesThatCannotBeAreRefused();
     void singleWorkersAndClassesHaveValuesOfTheirOwn();
-    void racesMayBeSetForSingleProtocols();
+    void settingsCanBeOverriddenPerProtocol();
     void anotherProtocolDropsTheOldOnesParameters();
     void lognormalSpeedsAreNumbersThatTheSeedFixes();
     void aScenarioInMemoryIsCheckedToo();
@@ -238,7 +238,7 @@ void TestScenario::refusals()
 {
     QFETCH(QByteArray, json);
     QFETCH(QString, expected);
-    QCOMPARE(sentence(parseScenario(json.toStdString())), expected);
+    QCOMPARE(errorTextOf(parseScenario(json.toStdString())), expected);
 }
 
 void TestScenario::shippedScenariosReadBackAsTheyWereWritten_data()
@@ -256,7 +256,7 @@ void TestScenario::shippedScenariosReadBackAsTheyWereWritten()
 {
     QFETCH(QString, name);
     const Result<Scenario> scenario = parseScenario(shipped(name));
-    QCOMPARE(sentence(scenario), QString());
+    QCOMPARE(errorTextOf(scenario), QString());
     const std::string written = toJson(*scenario);
     QCOMPARE(toJson(parsed(written)), written);
     for (const char* language : {"en", "ja"}) {
@@ -306,7 +306,7 @@ void TestScenario::randomScenariosReadBackAsTheyWereWritten()
         const std::string written = toJson(*scenario);
         QCOMPARE(toJson(parsed(written)), written);
         const Result<Scenario> checked = checkScenario(*scenario);
-        QCOMPARE(sentence(checked), QString());
+        QCOMPARE(errorTextOf(checked), QString());
         QCOMPARE(toJson(*checked), written);
         different.insert(written);
     }
@@ -319,7 +319,7 @@ void TestScenario::overridesLieOverTheDocument()
                                              {"training.batch=64", "protocol.probability=0.02", "workers.step_ms=0",
                                               "name=other", "faults=[{\"kind\": \"heal\"}]", "faults=[]",
                                               "network.loss=1e-3", "evaluation.goal=0.5", "title.en=a = b"});
-    QCOMPARE(sentence(s), QString());
+    QCOMPARE(errorTextOf(s), QString());
     QCOMPARE(s->training.batch, 64);
     QCOMPARE(s->protocol.parameters.at("probability"), 0.02);
     QCOMPARE(s->workers.stepMs, 0.0);
@@ -331,7 +331,7 @@ void TestScenario::overridesLieOverTheDocument()
     QCOMPARE(parseScenario("{}", {"protocol.id=isolated"})->protocol.id, std::string("isolated"));
     const Result<Scenario> named =
         parseScenario(R"({"model": {"layers": [{"kind": "linear", "units": 10}]}})", {"model.id=mlp"});
-    QCOMPARE(sentence(named), QString());
+    QCOMPARE(errorTextOf(named), QString());
     QVERIFY(named->model.id == "mlp");
     QVERIFY(named->model.layers.empty());
 }
@@ -398,16 +398,16 @@ void TestScenario::overridesThatCannotBeAreRefused()
 {
     QFETCH(QString, assignment);
     QFETCH(QString, expected);
-    QCOMPARE(sentence(parseScenario(R"({"training": {"batch": 8}})", {assignment.toStdString()})), expected);
+    QCOMPARE(errorTextOf(parseScenario(R"({"training": {"batch": 8}})", {assignment.toStdString()})), expected);
 }
 
 void TestScenario::anotherProtocolDropsTheOldOnesParameters()
 {
     const std::string sites = shipped(QStringLiteral("two-plants.json"));
     const Result<Scenario> isolated = parseScenario(sites, {"protocol.id=isolated"});
-    QCOMPARE(sentence(isolated), QString());
+    QCOMPARE(errorTextOf(isolated), QString());
     QVERIFY(isolated->protocol.parameters.empty());
-    QCOMPARE(sentence(parseScenario(sites, {"protocol.id=isolated", "protocol.probability=0.1"})),
+    QCOMPARE(errorTextOf(parseScenario(sites, {"protocol.id=isolated", "protocol.probability=0.1"})),
              QStringLiteral("protocol.probability: this key is not known; allowed: id, timeout_s"));
     Scenario form = parsed(sites);
     QVERIFY(setFieldValue(form, "protocol.id", "\"pooled\""));
@@ -417,20 +417,20 @@ void TestScenario::anotherProtocolDropsTheOldOnesParameters()
     QCOMPARE(fieldValue(form, "protocol.batch_multiple"), std::string("8"));
 }
 
-void TestScenario::racesMayBeSetForSingleProtocols()
+void TestScenario::settingsCanBeOverriddenPerProtocol()
 {
     const Result<Scenario> s =
         parseScenario(R"({"protocol_overrides": {"eamsgd": {"momentum": 0.5}}})",
                       {"protocol_overrides.easgd.learning_rate=0.05", "protocol_overrides.easgd.nesterov=true",
                        "protocol_overrides.easgd.tau=7", "protocol_overrides.allreduce.timeout_s=3"});
-    QCOMPARE(sentence(s), QString());
+    QCOMPARE(errorTextOf(s), QString());
     const ProtocolOverrides expected = {{"eamsgd", {{"momentum", 0.5}}},
                                         {"easgd", {{"learning_rate", 0.05}, {"nesterov", 1.0}, {"tau", 7.0}}},
                                         {"allreduce", {{"timeout_s", 3.0}}}};
     QVERIFY(s->protocolOverrides == expected);
     QVERIFY(parsed(toJson(*s)).protocolOverrides == expected);
     QVERIFY(s->training.learningRate == 0.1);  // Overrides do not apply to a plain run.
-    const QString unknown = sentence(parseScenario(R"({"protocol_overrides": {"easgb": {}}})"));
+    const QString unknown = errorTextOf(parseScenario(R"({"protocol_overrides": {"easgb": {}}})"));
     QVERIFY2(unknown.startsWith(
                  QStringLiteral("protocol_overrides.easgb: this key is not known; nearest: easgd; allowed: gosgd, ")),
              qPrintable(unknown));
@@ -473,22 +473,22 @@ void TestScenario::aScenarioInMemoryIsCheckedToo()
     QVERIFY(checkScenario(Scenario()));
     Scenario s;
     s.training.learningRate = std::numeric_limits<double>::quiet_NaN();
-    QCOMPARE(sentence(checkScenario(s)),
+    QCOMPARE(errorTextOf(checkScenario(s)),
              QStringLiteral("training.learning_rate: NaN is not a number; allowed: 0 to 100"));
     s = {};
     s.name = "\xff";
-    QCOMPARE(sentence(checkScenario(s)),
+    QCOMPARE(errorTextOf(checkScenario(s)),
              QStringLiteral("name: this text is not valid UTF-8; allowed: UTF-8, also in names of files and folders"));
     s = {};
     s.workers.groups = {{"A", {0}}, {"A", {1}}};
-    QCOMPARE(sentence(checkScenario(s)), QStringLiteral("workers.groups.A: this key is given twice; allowed: once"));
+    QCOMPARE(errorTextOf(checkScenario(s)), QStringLiteral("workers.groups.A: this key is given twice; allowed: once"));
     s = {};
     s.seed = std::numeric_limits<std::uint64_t>::max();
-    QCOMPARE(sentence(checkScenario(s)),
+    QCOMPARE(errorTextOf(checkScenario(s)),
              QStringLiteral("seed: 18446744073709551615 is not allowed; allowed: 0 to 9007199254740991"));
     s = {};
     s.faults.resize(1);
-    QCOMPARE(sentence(checkScenario(s)),
+    QCOMPARE(errorTextOf(checkScenario(s)),
              QStringLiteral("faults[0].workers: this list is empty; allowed: at least one number"));
 }
 

@@ -41,7 +41,7 @@ class TestScenarioFields : public QObject {
 private Q_SLOTS:
     void theFieldTableCoversEverySimpleKey();
     void fieldsDescribeThemselves();
-    void peopleReadKeysAndValuesInTheirOwnWords();
+    void keysAndValuesHaveReadableLabels();
     void fieldsReadAndSetEveryValueAtTheirBounds();
     void aFieldBeyondItsBoundsIsRefusedAndNothingChanges();
     void namesGroupsAndSpeedsFollowTheNumberOfWorkers();
@@ -78,7 +78,7 @@ void TestScenarioFields::fieldsDescribeThemselves()
     }
 }
 
-void TestScenarioFields::peopleReadKeysAndValuesInTheirOwnWords()
+void TestScenarioFields::keysAndValuesHaveReadableLabels()
 {
     const auto value = [](const char* path, const char* json) { return valueLabel(path, json).str(); };
     QCOMPARE(value("dataset.partition.kind", "\"iid\""), std::string("even (IID)"));

@@ -101,7 +101,7 @@ void TestTopology::neighborsOfEach()
     QCOMPARE(listed(graph("ring", 5).out(0)), (std::vector<int>{1, 4}));
     QCOMPARE(listed(graph("ring", 2).out(0)), (std::vector<int>{1}));
     QCOMPARE(listed(graph("torus", 9).out(4)), (std::vector<int>{1, 3, 5, 7}));
-    QCOMPARE(listed(graph("torus", 8).out(0)), (std::vector<int>{1, 3, 4}));  // 2 × 4: up and down are one
+    QCOMPARE(listed(graph("torus", 8).out(0)), (std::vector<int>{1, 3, 4}));  // 2 × 4: up and down coincide.
     QCOMPARE(listed(graph("exponential", 8).out(7)), (std::vector<int>{0, 1, 3}));
     QCOMPARE(listed(graph("exponential", 8).in(0)), (std::vector<int>{7, 6, 4}));
     QCOMPARE(listed(graph("star", 4).out(0)), (std::vector<int>{1, 2, 3}));

@@ -21,7 +21,7 @@ namespace {
 
 constexpr int kNodes = 6;
 
-Scenario on(const std::string& id, std::vector<std::pair<int, int>> edges = {})
+Scenario scenarioOnTopology(const std::string& id, std::vector<std::pair<int, int>> edges = {})
 {
     Scenario scenario = vectorScenario(Workload::averaging, kNodes, 8, 1.0, 5);
     scenario.topology.id = id;
@@ -61,11 +61,11 @@ private Q_SLOTS:
     void onePeerTakesTurns();
     void islandsFollowTheLinks();
     void oneWayIslands();
-    void rejoinersAskWhoMaySendToThem();
+    void rejoiningWorkersAskTheirInNeighbors();
     void workersAgreeAboutAsFastAsPredicted_data();
     void workersAgreeAboutAsFastAsPredicted();
-    void neighborsInStepAgreeAsFastAsTheGapSays_data();
-    void neighborsInStepAgreeAsFastAsTheGapSays();
+    void dPsgdConvergesAtTheSpectralGapRate_data();
+    void dPsgdConvergesAtTheSpectralGapRate();
     void predictsOnlyWhereItHolds();
 };
 
@@ -80,7 +80,7 @@ void TestTopologyRuns::messagesFollowTheLinks_data()
 void TestTopologyRuns::messagesFollowTheLinks()
 {
     QFETCH(QString, id);
-    SerialRig rig(on(id.toStdString()));
+    SerialRig rig(scenarioOnTopology(id.toStdString()));
     const Topology topology = *Topology::make(rig.scenario.topology, kNodes, rig.scenario.seed);
     for (int round = 0; round < 200; ++round) {
         rig.serial.round(nullptr);
@@ -91,13 +91,13 @@ void TestTopologyRuns::messagesFollowTheLinks()
                  qPrintable(QStringLiteral("%1 → %2").arg(trace.from).arg(trace.to)));
         used.emplace(trace.from, trace.to);
     }
-    QCOMPARE(used.size(), std::size_t(topology.linkCount()));  // each of them in 200 rounds
+    QCOMPARE(used.size(), std::size_t(topology.linkCount()));  // Every link was used.
     QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-12);
 }
 
 void TestTopologyRuns::onePeerTakesTurns()
 {
-    SerialRig rig(on("one-peer-exponential"));
+    SerialRig rig(scenarioOnTopology("one-peer-exponential"));
     for (int round = 0; round < 30; ++round) {
         rig.serial.round(nullptr);
     }
@@ -119,11 +119,11 @@ void TestTopologyRuns::onePeerTakesTurns()
 
 void TestTopologyRuns::islandsFollowTheLinks()
 {
-    SerialRig ring(on("ring"));
+    SerialRig ring(scenarioOnTopology("ring"));
     QCOMPARE(ring.cluster.islands().size(), std::size_t(1));
     ring.serial.applyCommand(faultOf(FaultKind::crash, {0, 3}));
     QCOMPARE(ring.cluster.islands(), (std::vector<std::vector<int>>{{1, 2}, {4, 5}}));
-    SerialRig star(on("star"));
+    SerialRig star(scenarioOnTopology("star"));
     star.serial.applyCommand(faultOf(FaultKind::crash, {0}));
     QCOMPARE(star.cluster.islands().size(), std::size_t(kNodes - 1));
 }
@@ -131,15 +131,15 @@ void TestTopologyRuns::islandsFollowTheLinks()
 void TestTopologyRuns::oneWayIslands()
 {
     // A directed cycle with one bidirectional pair. Without worker 3, only that pair is still strongly connected.
-    SerialRig rig(on("edges", {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}, {1, 0}}));
+    SerialRig rig(scenarioOnTopology("edges", {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}, {1, 0}}));
     QCOMPARE(rig.cluster.islands().size(), std::size_t(1));
     rig.serial.applyCommand(faultOf(FaultKind::crash, {3}));
     QCOMPARE(rig.cluster.islands(), (std::vector<std::vector<int>>{{0, 1}, {2}, {4}, {5}}));
 }
 
-void TestTopologyRuns::rejoinersAskWhoMaySendToThem()
+void TestTopologyRuns::rejoiningWorkersAskTheirInNeighbors()
 {
-    SerialRig rig(on("edges", {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}}));
+    SerialRig rig(scenarioOnTopology("edges", {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}}));
     rig.serial.applyCommand(faultOf(FaultKind::crash, {2}));
     rig.serial.round(nullptr);
     rig.listener.traces.clear();
@@ -191,7 +191,7 @@ void TestTopologyRuns::workersAgreeAboutAsFastAsPredicted()
     QVERIFY2(ratio < 2.0, qPrintable(QString::number(ratio)));
 }
 
-void TestTopologyRuns::neighborsInStepAgreeAsFastAsTheGapSays_data()
+void TestTopologyRuns::dPsgdConvergesAtTheSpectralGapRate_data()
 {
     QTest::addColumn<QString>("id");
     for (const char* id : {"ring", "torus", "star", "exponential", "erdos-renyi"}) {
@@ -199,7 +199,7 @@ void TestTopologyRuns::neighborsInStepAgreeAsFastAsTheGapSays_data()
     }
 }
 
-void TestTopologyRuns::neighborsInStepAgreeAsFastAsTheGapSays()
+void TestTopologyRuns::dPsgdConvergesAtTheSpectralGapRate()
 {
     QFETCH(QString, id);
     Scenario scenario = scenarioOf("d-psgd", {}, Workload::averaging, 3, 16, 60);
@@ -210,7 +210,7 @@ void TestTopologyRuns::neighborsInStepAgreeAsFastAsTheGapSays()
     QVERIFY(predicted);
     QVERIFY(*predicted > 0.0);
     SerialRig rig(scenario);
-    const std::optional<double> measured = measuredRate(rig, 8, 1);  // the slowest mode is all that is left then
+    const std::optional<double> measured = measuredRate(rig, 8, 1);  // Only the slowest mode remains.
     QVERIFY(measured);
     const double ratio = std::log(*measured) / std::log(*predicted);
     QVERIFY2(ratio > 0.95, qPrintable(QString::number(ratio)));
@@ -223,24 +223,24 @@ void TestTopologyRuns::predictsOnlyWhereItHolds()
         const Topology topology = *Topology::make(scenario.topology, scenario.workers.count, scenario.seed);
         return metrics::predictedContraction(scenario, topology, spectralGap(topology));
     };
-    QVERIFY(predicted(on("ring")));
+    QVERIFY(predicted(scenarioOnTopology("ring")));
     for (const char* id : {"star", "exponential", "one-peer-exponential"}) {
-        QVERIFY2(!predicted(on(id)), id);
+        QVERIFY2(!predicted(scenarioOnTopology(id)), id);
     }
-    QVERIFY(!predicted(on("edges", {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}})));
-    Scenario other = on("ring");
+    QVERIFY(!predicted(scenarioOnTopology("edges", {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}})));
+    Scenario other = scenarioOnTopology("ring");
     other.workload = Workload::randomWalk;
     QVERIFY(!predicted(other));
-    other = on("ring");
+    other = scenarioOnTopology("ring");
     other.network.loss = 0.1;
     QVERIFY(!predicted(other));
-    other = on("ring");
+    other = scenarioOnTopology("ring");
     other.faults = {faultOf(FaultKind::crash, {0})};
     QVERIFY(!predicted(other));
-    other = on("ring");
+    other = scenarioOnTopology("ring");
     other.protocol = {"isolated", other.protocol.timeoutS, {}};
     QVERIFY(!predicted(other));
-    other = on("complete");
+    other = scenarioOnTopology("complete");
     other.workers.count = 1;
     QVERIFY(!predicted(other));
 }

@@ -14,7 +14,7 @@ constexpr int kWaitMs = 60000;
 }
 
 /// Tests setting up a cluster of several PCs, and starting a run on it, from the window.
-class TestSeveralPcs : public QObject {
+class TestClusterDialog : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void fromNothingToARunThatOutlivesItsWindow()
@@ -23,17 +23,19 @@ private Q_SLOTS:
         WindowRig rig;
         ClusterDialog* dialog = nullptr;
         const auto button = [&](const char* name) { return dialog->findChild<QPushButton*>(QLatin1String(name)); };
-        const auto told = [&](const char* name) { return dialog->findChild<QLabel*>(QLatin1String(name))->text(); };
+        const auto textOfLabel = [&](const char* name) {
+            return dialog->findChild<QLabel*>(QLatin1String(name))->text();
+        };
         const auto openDialog = [&] {
             rig.window->actions().cluster->trigger();
             dialog = rig.window->findChild<ClusterDialog*>();
         };
         const auto stateOf = [&](std::size_t worker) {
-            const auto& workers = rig.lab().run()->latest().status.workers;
+            const auto& workers = rig.workspace().run()->latest().status.workers;
             return workers.empty() ? std::nullopt : std::optional(workers[worker].state);
         };
         rig.open();
-        rig.lab().document()->setScenario(endlessScenario());
+        rig.workspace().document()->setScenario(endlessScenario());
         openDialog();
         QVERIFY(!button("invitePc")->isEnabled());
         QVERIFY(!button("startOnPcs")->isEnabled());
@@ -41,22 +43,22 @@ private Q_SLOTS:
         for (const char* file : {"A.member", "B.member", "B.member"}) {
             dialog->invite(folder.filePath(QLatin1String(file)));
         }
-        QVERIFY(told("clusterProblems").contains(QStringLiteral("member already")));
-        QTRY_VERIFY(told("nextStep").contains(QStringLiteral("gossiplab-cli node --join A.member")));
+        QVERIFY(textOfLabel("clusterProblems").contains(QStringLiteral("member already")));
+        QTRY_VERIFY(textOfLabel("nextStep").contains(QStringLiteral("gossiplab-cli node --join A.member")));
 
         const gossip::DatasetPtr data = *gossip::datasets::load(endlessScenario().dataset, {});
         const NodeThread a(folder.filePath(QStringLiteral("A.member")).toStdString(), {}, data);
         std::optional<NodeThread> b(std::in_place, folder.filePath(QStringLiteral("B.member")).toStdString(),
                                     std::vector{a.address}, data);
         QTest::keyClicks(dialog->findChild<QLineEdit*>(), QString::fromStdString(a.address) + u'\r');
-        QTRY_VERIFY_WITH_TIMEOUT(told("nextStep").startsWith(QStringLiteral("Ready")), kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(textOfLabel("nextStep").startsWith(QStringLiteral("Ready")), kWaitMs);
         button("startOnPcs")->click();
         QTRY_VERIFY_WITH_TIMEOUT(stateOf(3) == gossip::WorkerState::running, kWaitMs);
         rig.window->actions().cut->trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(rig.lab().run()->latest().status.islands.size(), 2U, kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(rig.workspace().run()->latest().status.islands.size(), 2U, kWaitMs);
         openDialog();
         button("leavePcs")->click();
-        QTRY_VERIFY_WITH_TIMEOUT(!rig.lab().run()->isActive(), kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!rig.workspace().run()->isActive(), kWaitMs);
 
         rig.open(QStringLiteral("ja"));
         openDialog();
@@ -67,18 +69,19 @@ private Q_SLOTS:
         QVERIFY(!button("invitePc")->isEnabled());
         button("watchPcs")->click();
         QTRY_VERIFY_WITH_TIMEOUT(stateOf(3) == gossip::WorkerState::running &&
-                                     rig.lab().run()->latest().status.faults->isPartitioned(),
+                                     rig.workspace().run()->latest().status.faults->isPartitioned(),
                                  kWaitMs);
         b.reset();
         QTRY_VERIFY_WITH_TIMEOUT(stateOf(3) == gossip::WorkerState::crashed, kWaitMs);
         const auto* chart = rig.window->findChild<RunPage*>()->findChild<AccuracyChart*>();
         QTRY_COMPARE(std::ranges::count(chart->bands(), 3, &FaultBand::worker), 1);
         rig.window->actions().stop->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(!rig.lab().run()->isActive() && a.figures().state == gossip::PcState::ended, kWaitMs);
-        QVERIFY(QFile::exists(rig.lab().run()->folder() + QStringLiteral("/model.onnx")));
-        QVERIFY(gossip::readRunFolder(rig.lab().run()->folder().toStdString())->readWarnings.empty());
+        QTRY_VERIFY_WITH_TIMEOUT(!rig.workspace().run()->isActive() && a.pcMetrics().state == gossip::PcState::ended,
+                                 kWaitMs);
+        QVERIFY(QFile::exists(rig.workspace().run()->folder() + QStringLiteral("/model.onnx")));
+        QVERIFY(gossip::readRunFolder(rig.workspace().run()->folder().toStdString())->readWarnings.empty());
     }
 };
 
-QTEST_MAIN(TestSeveralPcs)
+QTEST_MAIN(TestClusterDialog)
 #include "test_cluster_dialog.moc"

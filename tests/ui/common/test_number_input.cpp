@@ -20,7 +20,7 @@ using namespace gossip::ui;
 
 namespace {
 
-constexpr int kPatienceMs = 20000;
+constexpr int kWaitTimeoutMs = 20000;
 
 gossip::Scenario averaging(const char* more = "")
 {
@@ -39,7 +39,7 @@ gossip::Scenario averaging(const char* more = "")
 }  // namespace
 
 /// Tests the vector workloads in the main window: their values are displayed and can be set before a run.
-class TestNumbers : public QObject {
+class TestNumberInput : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void init()
@@ -55,7 +55,7 @@ private Q_SLOTS:
     void sumWeightsShowTheirPair();
 
 private:
-    [[nodiscard]] ScenarioDocument* document() { return m_rig.lab().document(); }
+    [[nodiscard]] ScenarioDocument* document() { return m_rig.workspace().document(); }
     [[nodiscard]] std::vector<double> numbers() { return gossip::startValues(document()->scenario()); }
     [[nodiscard]] RunPage& page() { return m_rig.window->runPage(); }
     [[nodiscard]] InitialValueBars* bars() { return page().findChild<InitialValueBars*>(); }
@@ -63,12 +63,12 @@ private:
     WindowRig m_rig;
 };
 
-void TestNumbers::aDraggedBarIsOneEdit()
+void TestNumberInput::aDraggedBarIsOneEdit()
 {
     QCOMPARE(page().mainView()->currentWidget(), static_cast<QWidget*>(bars()));
     const int before = document()->history()->count();
-    const QPoint top = bars()->barTop(3).toPoint();                 // 75
-    const QPoint middle(top.x(), bars()->barTop(2).toPoint().y());  // 50
+    const QPoint top = bars()->barTop(3).toPoint();                 // This bar's value is 75.
+    const QPoint middle(top.x(), bars()->barTop(2).toPoint().y());  // This is the height of 50.
     QTest::mousePress(bars(), Qt::LeftButton, {}, top);
     for (int y = top.y(); y < middle.y(); y += 5) {
         QTest::mouseMove(bars(), {top.x(), y});
@@ -84,7 +84,7 @@ void TestNumbers::aDraggedBarIsOneEdit()
     QCOMPARE(page().map()->workerItem(3).appearance().value, 75.0);
 }
 
-void TestNumbers::smallStepsOfOneNumberAreOneEdit()
+void TestNumberInput::smallStepsOfOneNumberAreOneEdit()
 {
     const int before = document()->history()->count();
     bars()->setFocus();
@@ -102,7 +102,7 @@ void TestNumbers::smallStepsOfOneNumberAreOneEdit()
     QCOMPARE(numbers()[1], 25.0);
 }
 
-void TestNumbers::numbersAreTypedInTheForm()
+void TestNumberInput::numbersAreTypedInTheForm()
 {
     const auto typed = [this](const char* text) { return withField(document()->scenario(), kNumbersPath, text); };
     QCOMPARE(gossip::startValues(*typed("\"1, 2, 3, 4.5, -5\"")), (std::vector<double>{1, 2, 3, 4.5, -5}));
@@ -116,17 +116,19 @@ void TestNumbers::numbersAreTypedInTheForm()
     QVERIFY(emptied->startValues.empty());
 }
 
-void TestNumbers::theRunShowsNumbersWhereOthersShowAccuracy()
+void TestNumberInput::theRunShowsNumbersWhereOthersShowAccuracy()
 {
     auto* chart = page().findChild<ValueChart*>();
     auto* again = page().findChild<QPushButton*>(QStringLiteral("newNumbers"));
     QVERIFY(again->isHidden());
-    m_rig.lab().start();
+    m_rig.workspace().start();
     QTRY_COMPARE(page().mainView()->currentWidget(), static_cast<QWidget*>(chart));
-    QTRY_VERIFY_WITH_TIMEOUT(!m_rig.lab().run()->isActive() && m_rig.lab().run()->summary(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_rig.workspace().run()->isActive() && m_rig.workspace().run()->summary(),
+                             kWaitTimeoutMs);
     QTRY_VERIFY(!again->isHidden());
     QVERIFY(chart->table().size() > 20);
-    QVERIFY(std::abs(page().map()->workerItem(4).appearance().value - 50.0) < 25.0);  // the extreme is gone
+    QVERIFY(std::abs(page().map()->workerItem(4).appearance().value - 50.0) <
+            25.0);  // The value has moved toward the mean.
     again->click();
     QCOMPARE(page().mainView()->currentWidget(), static_cast<QWidget*>(bars()));
     QCOMPARE(page().map()->workerItem(4).appearance().value, 100.0);
@@ -135,18 +137,18 @@ void TestNumbers::theRunShowsNumbersWhereOthersShowAccuracy()
     QCOMPARE(page().mainView()->currentWidget(), static_cast<QWidget*>(page().accuracyChart()));
 }
 
-void TestNumbers::sumWeightsShowTheirPair()
+void TestNumberInput::sumWeightsShowTheirPair()
 {
     const auto* held = m_rig.window->findChild<QLabel*>(QStringLiteral("heldNumber"));
-    m_rig.lab().start();
-    QTRY_VERIFY_WITH_TIMEOUT(held->text().contains(QStringLiteral("w·x")), kPatienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(!m_rig.lab().run()->isActive(), kPatienceMs);
+    m_rig.workspace().start();
+    QTRY_VERIFY_WITH_TIMEOUT(held->text().contains(QStringLiteral("w·x")), kWaitTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_rig.workspace().run()->isActive(), kWaitTimeoutMs);
     document()->setScenario(averaging(R"(, "topology": {"id": "ring"})"));
     document()->setScenario(*withField(document()->scenario(), "protocol.id", "\"d-psgd\""));
-    m_rig.lab().start();
+    m_rig.workspace().start();
     QTRY_VERIFY_WITH_TIMEOUT(
-        held->text().contains(QStringLiteral("x = ")) && !held->text().contains(QStringLiteral("w·x")), kPatienceMs);
+        held->text().contains(QStringLiteral("x = ")) && !held->text().contains(QStringLiteral("w·x")), kWaitTimeoutMs);
 }
 
-QTEST_MAIN(TestNumbers)
+QTEST_MAIN(TestNumberInput)
 #include "test_number_input.moc"

@@ -38,7 +38,7 @@ constexpr double kDifference = 12.0;
 const QStringList kSeries = QStringLiteral("gossip allReduce server localSgd isolated pooled").split(QLatin1Char(' '));
 const QStringList kStates = QStringLiteral("running slow failed cut resting").split(QLatin1Char(' '));
 
-const std::vector<std::pair<const char*, Matrix>> kEyes = {
+const std::vector<std::pair<const char*, Matrix>> kColorVisionTypes = {
     {"all three cones", {{{1, 0, 0}, {0, 1, 0}, {0, 0, 1}}}},
     {"protanopia",
      {{{0.152286, 1.052583, -0.204868}, {0.114503, 0.786281, 0.099216}, {-0.003882, -0.048116, 1.051998}}}},
@@ -65,7 +65,7 @@ Vector times(const Matrix& m, const Vector& v)
 }
 
 /// CIELAB, D65.
-Vector lab(Vector rgb)
+Vector toCielab(Vector rgb)
 {
     for (double& part : rgb) {
         part = std::clamp(part, 0.0, 1.0);
@@ -125,7 +125,7 @@ QJsonObject readThemes()
     return file.open(QIODevice::ReadOnly) ? QJsonDocument::fromJson(file.readAll()).object() : QJsonObject();
 }
 
-QImage paper(int side)
+QImage blankImage(int side)
 {
     QImage image(side, side, QImage::Format_RGB32);
     image.fill(theme().panel);
@@ -148,22 +148,22 @@ double differentShare(const QImage& one, const QImage& two)
 
 }  // namespace
 
-class TestLook : public QObject {
+class TestTheme : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
     void theFormulaGivesThePublishedDifferences();
     void textsAndShapesStandOut_data() { themes(); }
     void textsAndShapesStandOut();
-    void colorsDifferForEveryEye_data();
-    void colorsDifferForEveryEye();
-    void everyProtocolHasALineOfItsOwn();
-    void everyWorkerStateIsToldApartInGrays_data() { themes(); }
-    void everyWorkerStateIsToldApartInGrays();
-    void everyMessageStateIsToldApartInGrays_data() { themes(); }
-    void everyMessageStateIsToldApartInGrays();
-    void theLegendTellsAllSignsApart_data() { themes(); }
-    void theLegendTellsAllSignsApart();
+    void colorsDifferForEveryColorVisionType_data();
+    void colorsDifferForEveryColorVisionType();
+    void everyProtocolHasADistinctPen();
+    void workerStatesDifferInGrayscale_data() { themes(); }
+    void workerStatesDifferInGrayscale();
+    void messageStatesDifferInGrayscale_data() { themes(); }
+    void messageStatesDifferInGrayscale();
+    void allLegendSymbolsDiffer_data() { themes(); }
+    void allLegendSymbolsDiffer();
 
 private:
     static void themes();
@@ -174,7 +174,7 @@ private:
     std::unique_ptr<ThemeStore> m_themes;
 };
 
-void TestLook::initTestCase()
+void TestTheme::initTestCase()
 {
     QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_folder.path());
     m_themes = std::make_unique<ThemeStore>();
@@ -183,14 +183,14 @@ void TestLook::initTestCase()
     QVERIFY(m_colors.contains(QLatin1String("dark")));
 }
 
-void TestLook::themes()
+void TestTheme::themes()
 {
     QTest::addColumn<QString>("theme");
     QTest::newRow("light") << QStringLiteral("light");
     QTest::newRow("dark") << QStringLiteral("dark");
 }
 
-QColor TestLook::color(const QString& theme, const QString& role) const
+QColor TestTheme::color(const QString& theme, const QString& role) const
 {
     const QColor found(m_colors.value(theme).toObject().value(role).toString());
     if (!found.isValid()) {
@@ -199,7 +199,7 @@ QColor TestLook::color(const QString& theme, const QString& role) const
     return found;
 }
 
-void TestLook::theFormulaGivesThePublishedDifferences()
+void TestTheme::theFormulaGivesThePublishedDifferences()
 {
     const std::vector<std::tuple<Vector, Vector, double>> table = {
         {{50.0, 2.6772, -79.7751}, {50.0, 0.0, -82.7485}, 2.0425},
@@ -215,7 +215,7 @@ void TestLook::theFormulaGivesThePublishedDifferences()
     QVERIFY(std::abs(contrast(Qt::black, Qt::white) - 21.0) < 1e-9);
 }
 
-void TestLook::textsAndShapesStandOut()
+void TestTheme::textsAndShapesStandOut()
 {
     QFETCH(QString, theme);
     const auto check = [&](const QString& role, const QString& ground, double least) {
@@ -234,27 +234,28 @@ void TestLook::textsAndShapesStandOut()
     }
 }
 
-void TestLook::colorsDifferForEveryEye_data()
+void TestTheme::colorsDifferForEveryColorVisionType_data()
 {
     QTest::addColumn<QString>("theme");
     QTest::addColumn<int>("eye");
     for (const char* theme : {"light", "dark"}) {
-        for (int eye = 0; eye < int(kEyes.size()); ++eye) {
-            QTest::addRow("%s, %s", theme, kEyes[std::size_t(eye)].first) << QString::fromLatin1(theme) << eye;
+        for (int eye = 0; eye < int(kColorVisionTypes.size()); ++eye) {
+            QTest::addRow("%s, %s", theme, kColorVisionTypes[std::size_t(eye)].first)
+                << QString::fromLatin1(theme) << eye;
         }
     }
 }
 
-void TestLook::colorsDifferForEveryEye()
+void TestTheme::colorsDifferForEveryColorVisionType()
 {
     QFETCH(QString, theme);
     QFETCH(int, eye);
-    const Matrix& seen = kEyes[std::size_t(eye)].second;
+    const Matrix& seen = kColorVisionTypes[std::size_t(eye)].second;
     for (const QStringList& set : {kSeries, kStates}) {
         for (int i = 0; i < set.size(); ++i) {
             for (int j = 0; j < i; ++j) {
-                const double is = difference(lab(times(seen, linear(color(theme, set[i])))),
-                                             lab(times(seen, linear(color(theme, set[j])))));
+                const double is = difference(toCielab(times(seen, linear(color(theme, set[i])))),
+                                             toCielab(times(seen, linear(color(theme, set[j])))));
                 QVERIFY2(is >= kDifference, qPrintable(QStringLiteral("%1, %2: %3").arg(set[i], set[j]).arg(is)));
             }
         }
@@ -263,11 +264,11 @@ void TestLook::colorsDifferForEveryEye()
 
 /// Protocols differ by their family's color, which the test above checks, or by a line style that shows in a short
 /// legend sample.
-void TestLook::everyProtocolHasALineOfItsOwn()
+void TestTheme::everyProtocolHasADistinctPen()
 {
     constexpr int kSample = 28;  // px
     const auto sampleOf = [](const std::string& id) {
-        QImage image = paper(kSample).copy(0, 0, kSample, 1);
+        QImage image = blankImage(kSample).copy(0, 0, kSample, 1);
         QPainter painter(&image);
         painter.setPen(theme().protocolPen(id));
         painter.drawLine(QLineF(0.0, 0.5, kSample, 0.5));
@@ -283,7 +284,7 @@ void TestLook::everyProtocolHasALineOfItsOwn()
     }
 }
 
-void TestLook::everyWorkerStateIsToldApartInGrays()
+void TestTheme::workerStatesDifferInGrayscale()
 {
     QFETCH(QString, theme);
     m_themes->setChoice(theme == QLatin1String("dark") ? ThemeChoice::dark : ThemeChoice::light);
@@ -298,7 +299,7 @@ void TestLook::everyWorkerStateIsToldApartInGrays()
         change(look);
         WorkerItem item(0);
         item.setAppearance(look);
-        QImage image = paper(84);
+        QImage image = blankImage(84);
         QPainter painter(&image);
         painter.translate(42, 42);
         item.paint(&painter, nullptr, nullptr);
@@ -332,7 +333,7 @@ void TestLook::everyWorkerStateIsToldApartInGrays()
     }
 }
 
-void TestLook::everyMessageStateIsToldApartInGrays()
+void TestTheme::messageStatesDifferInGrayscale()
 {
     QFETCH(QString, theme);
     m_themes->setChoice(theme == QLatin1String("dark") ? ThemeChoice::dark : ThemeChoice::light);
@@ -346,21 +347,21 @@ void TestLook::everyMessageStateIsToldApartInGrays()
         trace.id = 1;
         trace.from = 0;
         trace.to = 1;
-        MessageAnimator book;
-        book.setServer(server);
-        book.add({trace}, 0.0);
+        MessageAnimator animator;
+        animator.setServer(server);
+        animator.add({trace}, 0.0);
         double now = 0.0;
-        while (now < 10.0 && !book.isEmpty() && (book.messages().front().phase != phase || now < 0.15)) {
-            book.advance(now += 0.01);
+        while (now < 10.0 && !animator.isEmpty() && (animator.messages().front().phase != phase || now < 0.15)) {
+            animator.advance(now += 0.01);
         }
-        QVERIFY2(!book.isEmpty(), name);
-        MessageLayer layer(book, layout);
+        QVERIFY2(!animator.isEmpty(), name);
+        MessageLayer layer(animator, layout);
         layer.setBounds(QRectF(-150, -50, 300, 100));
         layer.setColor(gossip::ui::theme().gossip);
         layer.setNow(now);
-        QImage image = paper(24);
+        QImage image = blankImage(24);
         QPainter painter(&image);
-        painter.translate(QPointF(12, 12) - layer.position(book.messages().front()));
+        painter.translate(QPointF(12, 12) - layer.position(animator.messages().front()));
         layer.paint(&painter, nullptr, nullptr);
         images.emplace_back(name, image);
     };
@@ -393,14 +394,14 @@ void TestLook::everyMessageStateIsToldApartInGrays()
     }
 }
 
-void TestLook::theLegendTellsAllSignsApart()
+void TestTheme::allLegendSymbolsDiffer()
 {
     QFETCH(QString, theme);
     m_themes->setChoice(theme == QLatin1String("dark") ? ThemeChoice::dark : ThemeChoice::light);
     const auto images = [](const std::vector<MapLegendEntry>& signs) {
         std::vector<std::pair<QString, QImage>> drawn;
         for (const MapLegendEntry& sign : signs) {
-            QImage image = paper(int(2 * kLegendSymbolRadius));
+            QImage image = blankImage(int(2 * kLegendSymbolRadius));
             QPainter painter(&image);
             painter.translate(kLegendSymbolRadius, kLegendSymbolRadius);
             sign.paint(painter);
@@ -408,13 +409,13 @@ void TestLook::theLegendTellsAllSignsApart()
         }
         return drawn;
     };
-    const auto machines = images(workerLegendEntries());
+    const auto nodeSymbols = images(workerLegendEntries());
     const auto messages = images(messageLegendEntries(gossip::ui::theme().gossip));
     // The nodes are six worker states plus: with a value, not started, disconnected, corrupt data, selected, and
     // server. The messages are five kinds plus lost and rejected.
-    QVERIFY(machines.size() == 12);
+    QVERIFY(nodeSymbols.size() == 12);
     QVERIFY(messages.size() == 7);
-    for (const auto& drawn : {machines, messages}) {
+    for (const auto& drawn : {nodeSymbols, messages}) {
         for (std::size_t i = 0; i < drawn.size(); ++i) {
             for (std::size_t j = 0; j < i; ++j) {
                 const double share = differentShare(drawn[i].second, drawn[j].second);
@@ -426,5 +427,5 @@ void TestLook::theLegendTellsAllSignsApart()
     }
 }
 
-QTEST_MAIN(TestLook)
+QTEST_MAIN(TestTheme)
 #include "test_theme.moc"

@@ -47,16 +47,16 @@ QList<Entry> entriesOf(const QString& path)
 }
 
 /// Returns the sorted placeholders of a text: "%1 of %2" gives "%1%2".
-QString gapsOf(const QString& text)
+QString placeholdersOf(const QString& text)
 {
-    static const QRegularExpression gap(QStringLiteral("%([1-9]|n)"));
-    QStringList gaps;
-    for (auto found = gap.globalMatch(text); found.hasNext();) {
-        gaps << found.next().captured();
+    static const QRegularExpression placeholderPattern(QStringLiteral("%([1-9]|n)"));
+    QStringList placeholders;
+    for (auto found = placeholderPattern.globalMatch(text); found.hasNext();) {
+        placeholders << found.next().captured();
     }
-    gaps.removeDuplicates();
-    gaps.sort();
-    return gaps.join(QString());
+    placeholders.removeDuplicates();
+    placeholders.sort();
+    return placeholders.join(QString());
 }
 
 }  // namespace
@@ -66,9 +66,9 @@ class TestTranslations : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void everyTextOfTheSourcesIsInTheFileAndFinished();
-    void gapsAndLineBreaksSurviveTranslation();
+    void placeholdersAndLineBreaksSurviveTranslation();
     void bannedWordsAreNotUsed();
-    void eachThingHasOneWord();
+    void terminologyIsConsistent();
     void theCompiledFileIsInTheProgram();
 
 private:
@@ -148,13 +148,14 @@ void TestTranslations::everyTextOfTheSourcesIsInTheFileAndFinished()
     QVERIFY2(unfinished.isEmpty(), qPrintable(unfinished.join(QLatin1Char('\n'))));
 }
 
-void TestTranslations::gapsAndLineBreaksSurviveTranslation()
+void TestTranslations::placeholdersAndLineBreaksSurviveTranslation()
 {
     const QList<Entry> entries = entriesOf(m_folder + QStringLiteral("gossiplab_ja.ts"));
     QVERIFY(!entries.isEmpty());
     for (const Entry& entry : entries) {
         const QString text = entry.translations.value(0);
-        QVERIFY2(gapsOf(text) == gapsOf(entry.source), qPrintable(entry.source + QStringLiteral(" → ") + text));
+        QVERIFY2(placeholdersOf(text) == placeholdersOf(entry.source),
+                 qPrintable(entry.source + QStringLiteral(" → ") + text));
         QVERIFY2(text.count(QLatin1Char('\n')) <= entry.source.count(QLatin1Char('\n')), qPrintable(text));
     }
 }
@@ -170,7 +171,7 @@ void TestTranslations::bannedWordsAreNotUsed()
     }
 }
 
-void TestTranslations::eachThingHasOneWord()
+void TestTranslations::terminologyIsConsistent()
 {
     // Former synonyms that must no longer be used.
     const QStringList others = {

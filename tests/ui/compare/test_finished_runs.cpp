@@ -30,7 +30,7 @@ using namespace gossip::ui;
 
 namespace {
 
-constexpr int kPatienceMs = 60000;
+constexpr int kWaitTimeoutMs = 60000;
 
 gossip::ComparedRun runOf(const char* folder, const std::vector<std::string>& settings)
 {
@@ -43,7 +43,7 @@ gossip::ComparedRun runOf(const char* folder, const std::vector<std::string>& se
     for (int i = 0; i < 9; ++i) {
         gossip::Record& record = run.records.emplace_back();
         record.metrics.timeS = i;
-        record.metrics.testAccuracy = i == 4 ? 0.9 : 0.5;  // one that is far out
+        record.metrics.testAccuracy = i == 4 ? 0.9 : 0.5;  // One value is an outlier.
         record.metrics.trainLoss = 2.0;
     }
     return run;
@@ -61,13 +61,13 @@ class TestFinishedRuns : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
-    void runsAreCalledByWhatTellsThemApart();
-    void settingsSpeakTheWordsOfTheForm();
-    void linesAreSmoothedBeforeWhatWasMeasured();
-    void aDozenRunsAreToldApart();
+    void runsAreNamedByTheirDifferingSettings();
+    void settingsUseTheLabelsOfTheForm();
+    void smoothedCurvesAreDrawnWithTheRawValues();
+    void aDozenRunsGetDistinctPens();
     void droppedFoldersStandSideBySide();
     void aFolderOfManyRunsOpensWhereItBelongs();
-    void resultsLeadToOthers();
+    void theResultsPageOpensAComparison();
     void allIsLegibleInEveryLanguage_data();
     void allIsLegibleInEveryLanguage();
     void cleanup() { m_rig.close(); }
@@ -98,7 +98,7 @@ void TestFinishedRuns::initTestCase()
     }
 }
 
-void TestFinishedRuns::runsAreCalledByWhatTellsThemApart()
+void TestFinishedRuns::runsAreNamedByTheirDifferingSettings()
 {
     const auto gossip = runOf("/runs/a", {"protocol.probability=0.1"});
     const auto often = runOf("/runs/b", {"protocol.probability=0.5"});
@@ -115,7 +115,7 @@ void TestFinishedRuns::runsAreCalledByWhatTellsThemApart()
     QCOMPARE(namesOf({others, runOf("/x/e", {})}), (QStringList{QStringLiteral("Seed 7"), QStringLiteral("Seed 1")}));
 }
 
-void TestFinishedRuns::settingsSpeakTheWordsOfTheForm()
+void TestFinishedRuns::settingsUseTheLabelsOfTheForm()
 {
     const std::vector<RunSetting> settings = differingSettings(
         {runOf("/a", {"network.bandwidth_mbps=100", "seed=20261222", "dataset.partition.kind=dirichlet",
@@ -135,7 +135,7 @@ void TestFinishedRuns::settingsSpeakTheWordsOfTheForm()
     QCOMPARE(of("recording.timeline"), QStringLiteral("Record who waited for whom|no|yes"));
 }
 
-void TestFinishedRuns::linesAreSmoothedBeforeWhatWasMeasured()
+void TestFinishedRuns::smoothedCurvesAreDrawnWithTheRawValues()
 {
     const std::vector<gossip::ComparedRun> runs{runOf("/a", {})};
     const auto lines =
@@ -155,7 +155,7 @@ void TestFinishedRuns::linesAreSmoothedBeforeWhatWasMeasured()
     QVERIFY(both != curves.grab().toImage());
 }
 
-void TestFinishedRuns::aDozenRunsAreToldApart()
+void TestFinishedRuns::aDozenRunsGetDistinctPens()
 {
     std::vector<gossip::ComparedRun> runs(gossip::kMaxComparedRuns, runOf("/a", {}));
     runs[5].scenario.protocol.id = "allreduce";
@@ -170,7 +170,7 @@ void TestFinishedRuns::aDozenRunsAreToldApart()
     }
     QCOMPARE(looks.size(), runs.size());
     QCOMPARE(lines[0].pen().color(), theme().gossip);
-    QCOMPARE(lines[5].pen().color(), theme().allReduce);  // as in every race
+    QCOMPARE(lines[5].pen().color(), theme().allReduce);  // The protocol keeps its usual color.
     runs[7].scenario.seed = 2;
     const auto seeds = runLines(runs, names, PlottedMetric::accuracy, RaceAxis::time, gossip::Metric::accuracy);
     QCOMPARE(seeds[7].pen(), seeds[0].pen());  // Seeds share one pen.
@@ -185,7 +185,7 @@ void TestFinishedRuns::droppedFoldersStandSideBySide()
     drop({m_often, m_rarely, broken});
     QCOMPARE(m_rig.window->page(), Page::compare);
     QCOMPARE(find<QTabWidget>("compareTabs")->currentIndex(), 2);
-    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kWaitTimeoutMs);
     QVERIFY2(message().contains(broken), qPrintable(message()));
 
     auto* table = find<QTableWidget>("finishedRuns");
@@ -201,7 +201,7 @@ void TestFinishedRuns::droppedFoldersStandSideBySide()
     QCOMPARE(curves->labelRects(curves->size()).size(), std::size_t(2));
     const double wholeS = curves->valueAt(1.0);
     find<QComboBox>("finishedAxis")->setCurrentIndex(int(RaceAxis::traffic));
-    QVERIFY(curves->valueAt(1.0) > 100.0 * wholeS);  // bytes
+    QVERIFY(curves->valueAt(1.0) > 100.0 * wholeS);  // The axis now counts bytes.
 
     const QString png = m_files.filePath(QStringLiteral("chart.png"));
     QVERIFY(page().slide().savePng(png));
@@ -219,8 +219,8 @@ void TestFinishedRuns::droppedFoldersStandSideBySide()
     QTest::mouseClick(find<QAbstractButton>("finishedRemove"), Qt::LeftButton);
     QVERIFY(page().runs().empty());
     QVERIFY(!curves->isVisible());
-    drop({m_rarely});  // the page is in front
-    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(1), kPatienceMs);
+    drop({m_rarely});  // The visible page takes a single folder too.
+    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(1), kWaitTimeoutMs);
 }
 
 void TestFinishedRuns::aFolderOfManyRunsOpensWhereItBelongs()
@@ -240,20 +240,20 @@ void TestFinishedRuns::aFolderOfManyRunsOpensWhereItBelongs()
     QVERIFY(m_rig.window->page() == Page::compare);
     QVERIFY(tabs->currentIndex() == 1);
     const SweepController& shown = m_rig.window->findChild<SweepPage*>()->sweep();
-    QTRY_COMPARE_WITH_TIMEOUT(shown.rows().size(), std::size_t(2), kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(shown.rows().size(), std::size_t(2), kWaitTimeoutMs);
     m_rig.window->setPage(Page::run);
     drop({race});
     QVERIFY(m_rig.window->page() == Page::compare);
     QVERIFY(tabs->currentIndex() == 2);
-    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kPatienceMs);
-    QCOMPARE(m_rig.lab().document()->scenario().name, std::string("crashing"));
+    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kWaitTimeoutMs);
+    QCOMPARE(m_rig.workspace().document()->scenario().name, std::string("crashing"));
 }
 
-void TestFinishedRuns::resultsLeadToOthers()
+void TestFinishedRuns::theResultsPageOpensAComparison()
 {
     m_rig.open();
-    m_rig.lab().run()->open(m_often);
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    m_rig.workspace().run()->open(m_often);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
     m_rig.window->setPage(Page::results);
     QTimer::singleShot(0, this, [this] {
         auto* dialog = m_rig.window->findChild<QFileDialog*>();
@@ -262,11 +262,11 @@ void TestFinishedRuns::resultsLeadToOthers()
         QMetaObject::invokeMethod(dialog, "accept");
     });
     QTest::mouseClick(find<QAbstractButton>("compareWithRuns"), Qt::LeftButton);
-    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kWaitTimeoutMs);
     QVERIFY(page().isVisible());
     QTest::keyClick(find<QTableWidget>("finishedRuns"), Qt::Key_Down);
     QTest::keyClick(find<QTableWidget>("finishedRuns"), Qt::Key_Return);
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->folder(), m_rarely, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->folder(), m_rarely, kWaitTimeoutMs);
     QCOMPARE(m_rig.window->page(), Page::results);
 }
 
@@ -282,7 +282,7 @@ void TestFinishedRuns::allIsLegibleInEveryLanguage()
     QFETCH(QString, language);
     m_rig.open(language);
     drop({m_often, m_rarely});
-    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kWaitTimeoutMs);
     QTRY_VERIFY2(clippedTexts(m_rig.window.get()).isEmpty(), qPrintable(clippedTexts(m_rig.window.get()).join(u'\n')));
     const auto* table = find<QTableWidget>("finishedRuns");
     QTRY_VERIFY(table->viewport()->height() >= table->rowViewportPosition(1) + table->rowHeight(1));

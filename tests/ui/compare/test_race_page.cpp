@@ -31,7 +31,7 @@ using gossip::test::progressOf;
 
 namespace {
 
-constexpr int kPatienceMs = 120000;
+constexpr int kWaitTimeoutMs = 120000;
 using LaneState = gossip::RaceRun::State;
 
 /// Returns a scenario whose race takes only seconds.
@@ -61,14 +61,14 @@ class TestRacePage : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
-    void whoMissedTheGoalIsToldApartFromWhoIsUnderWay();
+    void aMissedTargetLooksDifferentFromARunInProgress();
     void theFastestIsOnTopAndOthersKeepTheirPlaces();
     void computingIsSolidAndWaitingHatched();
     void namesAtTheCurvesEndsDoNotOverlap();
     void aLiveScenarioIsRacedInVirtualTimeUnlessAsked();
     void aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine();
-    void aRunIsComparedWithMachinesThatLearnAlone();
-    void aRaceCanBeCancelledAndThePageMayGo();
+    void aRunIsComparedWithTheBaselines();
+    void aRaceCanBeCanceledAndThePageDestroyed();
 
 private:
     template <class Widget>
@@ -91,7 +91,7 @@ void TestRacePage::initTestCase()
     m_themes = std::make_unique<ThemeStore>();
 }
 
-void TestRacePage::whoMissedTheGoalIsToldApartFromWhoIsUnderWay()
+void TestRacePage::aMissedTargetLooksDifferentFromARunInProgress()
 {
     const gossip::RaceProgress missed = progressOf({laneOf("isolated", LaneState::ended, 40.0)});
     QVERIFY(missed.state == gossip::RaceProgress::State::missed);
@@ -106,7 +106,7 @@ void TestRacePage::whoMissedTheGoalIsToldApartFromWhoIsUnderWay()
     const QImage one = under.grab().toImage(), two = over.grab().toImage();
     const QRect strip(0, 30, one.width(), one.height() - 30);
     QVERIFY(pixelsOf(one, theme().isolated, strip) > 3000);
-    QVERIFY(pixelsOf(two, theme().isolated, strip) < 1000);  // dashed and empty
+    QVERIFY(pixelsOf(two, theme().isolated, strip) < 1000);  // The bar is only a dashed outline.
     QVERIFY(over.accessibleDescription().contains(QStringLiteral("goal not reached")));
 }
 
@@ -161,7 +161,7 @@ void TestRacePage::namesAtTheCurvesEndsDoNotOverlap()
     RaceCurves curves;
     std::vector<RaceCurves::Line> lines;
     for (const char* protocol : {"gosgd", "easgd", "allreduce", "isolated", "local-sgd"}) {
-        lines.push_back({protocol, true, {{0.0, 0.1}, {10.0, 0.8}}});  // all end at one place
+        lines.push_back({protocol, true, {{0.0, 0.1}, {10.0, 0.8}}});  // All curves end at the same point.
     }
     curves.setLines(RaceAxis::time, 0.8, lines);
     const std::vector<QRectF> places = curves.labelRects({700, 400});
@@ -176,9 +176,9 @@ void TestRacePage::namesAtTheCurvesEndsDoNotOverlap()
 
 void TestRacePage::aLiveScenarioIsRacedInVirtualTimeUnlessAsked()
 {
-    Workspace lab;
-    lab.document()->setScenario(small());
-    RacePage page(&lab);
+    Workspace workspace;
+    workspace.document()->setScenario(small());
+    RacePage page(&workspace);
     QCOMPARE(page.scenario().clock, gossip::Clock::simulated);
     const QString gray = find<QLabel>(page, "raceGrey")->text();
     QVERIFY2(gray.contains(QStringLiteral("virtual time")), qPrintable(gray));
@@ -193,15 +193,15 @@ void TestRacePage::aLiveScenarioIsRacedInVirtualTimeUnlessAsked()
 
 void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
 {
-    Workspace lab;
-    lab.document()->setScenario(small());
-    RacePage page(&lab);
+    Workspace workspace;
+    workspace.document()->setScenario(small());
+    RacePage page(&workspace);
     page.resize(1180, 700);
     page.show();
     const QString command = page.command();
     QTest::mouseClick(find<QAbstractButton>(page, "raceStart"), Qt::LeftButton);
     QVERIFY(page.race().isActive());
-    QTRY_VERIFY_WITH_TIMEOUT(!page.race().isActive(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!page.race().isActive(), kWaitTimeoutMs);
     const gossip::RaceResult* result = page.race().result();
     QVERIFY(result != nullptr);
     QVERIFY(result->isComplete);
@@ -231,7 +231,7 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
     button->click();
     auto* report = page.findChild<ReportDialog*>();
     report->generate(m_folder.filePath(QStringLiteral("race.html")));
-    QTRY_VERIFY_WITH_TIMEOUT(!report->isBusy(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!report->isBusy(), kWaitTimeoutMs);
     QVERIFY2(QFile::exists(m_folder.filePath(QStringLiteral("race.html"))), qPrintable(report->statusText()));
 
     // The same race from the command line gives bit-identical times.
@@ -242,7 +242,7 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
     shell.setProcessEnvironment(environment);
     shell.setWorkingDirectory(m_folder.path());
     shell.start(QStringLiteral("/bin/sh"), {QStringLiteral("-c"), command + QStringLiteral(" --out again")});
-    QVERIFY(shell.waitForFinished(kPatienceMs));
+    QVERIFY(shell.waitForFinished(kWaitTimeoutMs));
     QVERIFY2(shell.exitCode() == 0, shell.readAllStandardError().constData());
     const QString own = QString::fromStdString(page.race().options().folder);
     const QStringList files = QDir(own).entryList({QStringLiteral("*.csv")}, QDir::Files);
@@ -255,14 +255,14 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
     }
 }
 
-void TestRacePage::aRunIsComparedWithMachinesThatLearnAlone()
+void TestRacePage::aRunIsComparedWithTheBaselines()
 {
-    Workspace lab;
-    RacePage page(&lab);
-    gossip::Scenario run = small();  // the document has another one by now
+    Workspace workspace;
+    RacePage page(&workspace);
+    gossip::Scenario run = small();  // This differs from the document's scenario.
     run.seed = 5;
     page.compareWithBaselines(run);
-    QTRY_VERIFY_WITH_TIMEOUT(page.race().result() != nullptr, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(page.race().result() != nullptr, kWaitTimeoutMs);
     const gossip::RaceResult& result = *page.race().result();
     QVERIFY(result.isComplete);
     QCOMPARE(page.selectedProtocols().size(), std::size_t(3));
@@ -276,27 +276,27 @@ void TestRacePage::aRunIsComparedWithMachinesThatLearnAlone()
     }));
 }
 
-void TestRacePage::aRaceCanBeCancelledAndThePageMayGo()
+void TestRacePage::aRaceCanBeCanceledAndThePageDestroyed()
 {
-    Workspace lab;
+    Workspace workspace;
     gossip::Scenario scenario = small();
     scenario.stop.epochs = 500.0;
-    lab.document()->setScenario(scenario);
-    auto page = std::make_unique<RacePage>(&lab);
+    workspace.document()->setScenario(scenario);
+    auto page = std::make_unique<RacePage>(&workspace);
     page->show();
     find<QComboBox>(*page, "raceConditions")->setCurrentIndex(1);
     find<QDoubleSpinBox>(*page, "raceEpochs")->setValue(500.0);
     QTest::mouseClick(find<QAbstractButton>(*page, "raceStart"), Qt::LeftButton);
-    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceController::Phase::racing, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceController::Phase::racing, kWaitTimeoutMs);
     QVERIFY(!find<QAbstractButton>(*page, "raceProtocols")->isEnabled());
-    QTRY_VERIFY_WITH_TIMEOUT(!page->race().lanes().empty() && page->race().lanes().front().steps > 0, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!page->race().lanes().empty() && page->race().lanes().front().steps > 0, kWaitTimeoutMs);
     QTest::mouseClick(find<QAbstractButton>(*page, "raceCancel"), Qt::LeftButton);
-    QTRY_VERIFY_WITH_TIMEOUT(!page->race().isActive(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!page->race().isActive(), kWaitTimeoutMs);
     QVERIFY(!page->race().result()->isComplete);
     QTest::mouseClick(find<QAbstractButton>(*page, "raceStart"), Qt::LeftButton);
-    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceController::Phase::racing, kPatienceMs);
-    page.reset();  // with a race under way
-    QVERIFY(!lab.run()->isActive());
+    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceController::Phase::racing, kWaitTimeoutMs);
+    page.reset();  // Destroy the page during a comparison.
+    QVERIFY(!workspace.run()->isActive());
 }
 
 QTEST_MAIN(TestRacePage)

@@ -35,14 +35,14 @@ using gossip::test::smallSweep;
 
 namespace {
 
-constexpr int kPatienceMs = 120000;
+constexpr int kWaitTimeoutMs = 120000;
 
 gossip::Scenario small()
 {
     return *gossip::parseScenario(gossip::test::kSmallScenario);
 }
 
-/// Two keys with two values each; one setting never reached the goal.
+/// Two keys with two values each; one setting never reached the target accuracy.
 const char* const kFour = R"("keys": {"protocol.probability": [0.1, 1], "network.loss": [0.2, 0]})";
 const std::vector<gossip::SweepRow> kRows = {rowOf(0, 9.0, 2e6, 0.7), rowOf(1, 8.0, 2e6, 0.8), rowOf(2, 5.0, 9e6, 0.7),
                                              rowOf(3, 0.0, 0.0, 0.3)};
@@ -50,20 +50,20 @@ const std::vector<gossip::SweepRow> kRows = {rowOf(0, 9.0, 2e6, 0.7), rowOf(1, 8
 }  // namespace
 
 /// Tests the page that sets up sweeps and shows their results.
-class TestSearchPage : public QObject {
+class TestSweepPage : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void typedValuesAreAListOrARange_data();
     void typedValuesAreAListOrARange();
     void theTableHasOnlyWhatDiffersInOrder();
-    void aMeanOfTheLuckyOnesIsNone();
-    void findingsSpeakOfKeysByTheirNames();
-    void everyImageShowsEverySettingThatItCan_data();
-    void everyImageShowsEverySettingThatItCan();
+    void noMeanTimeIsShownIfASeedMissedTheTarget();
+    void findingsUseTheLabelsOfKeys();
+    void everyChartShowsEverySettingThatItCan_data();
+    void everyChartShowsEverySettingThatItCan();
     void theScenarioProposesWhatToVary();
-    void whatCannotBeSearchedIsSaidAndNotStarted();
-    void aSearchRunsAndItsCellsOpenTheirRuns();
-    void aSearchThatWasStoppedGoesOnAndOpensAgain();
+    void anInvalidSweepIsExplainedAndNotStarted();
+    void aSweepRunsAndItsCellsOpenTheirRuns();
+    void aStoppedSweepCanBeReopenedAndResumed();
     void cleanup() { m_rig.close(); }
 
 private:
@@ -72,19 +72,19 @@ private:
     {
         return m_rig.window->findChild<Widget*>(QLatin1String(name));
     }
-    SweepPage& openSearch(const gossip::Scenario& scenario);
+    SweepPage& openSweepPage(const gossip::Scenario& scenario);
     void type(int row, const QString& values);
 
     QTemporaryDir m_files;
     WindowRig m_rig;
 };
 
-SweepPage& TestSearchPage::openSearch(const gossip::Scenario& scenario)
+SweepPage& TestSweepPage::openSweepPage(const gossip::Scenario& scenario)
 {
     m_rig.open();
     const QString path = m_files.filePath(QStringLiteral("small.json"));
     QString why;
-    if (!writeScenario(scenario, path, &why) || !m_rig.lab().document()->open(path, &why)) {
+    if (!writeScenario(scenario, path, &why) || !m_rig.workspace().document()->open(path, &why)) {
         qFatal("%s", qPrintable(why));
     }
     m_rig.window->setPage(Page::compare);
@@ -92,14 +92,14 @@ SweepPage& TestSearchPage::openSearch(const gossip::Scenario& scenario)
     return *m_rig.window->findChild<SweepPage*>();
 }
 
-void TestSearchPage::type(int row, const QString& values)
+void TestSweepPage::type(int row, const QString& values)
 {
     auto* line = m_rig.window->findChildren<QLineEdit*>(QStringLiteral("searchValues")).at(row);
     line->selectAll();
     QTest::keyClicks(line, values);
 }
 
-void TestSearchPage::typedValuesAreAListOrARange_data()
+void TestSweepPage::typedValuesAreAListOrARange_data()
 {
     QTest::addColumn<QString>("typed");
     QTest::addColumn<bool>("percent");
@@ -115,7 +115,7 @@ void TestSearchPage::typedValuesAreAListOrARange_data()
     QTest::newRow("nothing") << QStringLiteral(" , ") << false << QStringLiteral("");
 }
 
-void TestSearchPage::typedValuesAreAListOrARange()
+void TestSweepPage::typedValuesAreAListOrARange()
 {
     QFETCH(QString, typed);
     QFETCH(bool, percent);
@@ -123,7 +123,7 @@ void TestSearchPage::typedValuesAreAListOrARange()
     QCOMPARE(QString::fromStdString(sweepValuesJson(typed, {"key", {}, {}, percent}, 5).value_or("")), json);
 }
 
-void TestSearchPage::theTableHasOnlyWhatDiffersInOrder()
+void TestSweepPage::theTableHasOnlyWhatDiffersInOrder()
 {
     const gossip::SweepPlan plan = planOf(smallSweep(
         R"("seeds": [1, 2], "protocols": ["gosgd"], "keys": {"training.batch": [8], "network.loss": [0.2, 0]})"));
@@ -135,7 +135,7 @@ void TestSearchPage::theTableHasOnlyWhatDiffersInOrder()
     QCOMPARE(table.points[0].metrics[0]->mean, 8.0);
 }
 
-void TestSearchPage::aMeanOfTheLuckyOnesIsNone()
+void TestSweepPage::noMeanTimeIsShownIfASeedMissedTheTarget()
 {
     const gossip::SweepPlan plan = planOf(smallSweep(R"("seeds": [1, 2], "keys": {"network.loss": [0, 0.2]})"));
     const SweepTable table = sweepTable(
@@ -145,7 +145,7 @@ void TestSearchPage::aMeanOfTheLuckyOnesIsNone()
     QVERIFY(sweepValue(table.points[1], 2));
 }
 
-void TestSearchPage::findingsSpeakOfKeysByTheirNames()
+void TestSweepPage::findingsUseTheLabelsOfKeys()
 {
     const gossip::SweepPlan plan = planOf(smallSweep(kFour));
     const QStringList sentences = sweepSentences(plan, kRows);
@@ -154,7 +154,7 @@ void TestSearchPage::findingsSpeakOfKeysByTheirNames()
     QVERIFY2(!sentences.join(u' ').contains(QStringLiteral("protocol.")), qPrintable(sentences.join(u'\n')));
 }
 
-void TestSearchPage::everyImageShowsEverySettingThatItCan_data()
+void TestSweepPage::everyChartShowsEverySettingThatItCan_data()
 {
     QTest::addColumn<int>("chart");
     QTest::addColumn<int>("shown");
@@ -164,7 +164,7 @@ void TestSearchPage::everyImageShowsEverySettingThatItCan_data()
     QTest::newRow("parallel") << int(SweepChart::parallel) << 4;
 }
 
-void TestSearchPage::everyImageShowsEverySettingThatItCan()
+void TestSweepPage::everyChartShowsEverySettingThatItCan()
 {
     QFETCH(int, chart);
     QFETCH(int, shown);
@@ -186,9 +186,9 @@ void TestSearchPage::everyImageShowsEverySettingThatItCan()
     QCOMPARE(picked.size(), 1);
 }
 
-void TestSearchPage::theScenarioProposesWhatToVary()
+void TestSweepPage::theScenarioProposesWhatToVary()
 {
-    openSearch(small());
+    openSweepPage(small());
     const auto* setup = m_rig.window->findChild<SweepSetup*>();
     QVERIFY2(setup->plan(), qPrintable(setup->errorText()));
     QCOMPARE(setup->plan()->keys, (std::vector<std::string>{"protocol.probability", "network.loss"}));
@@ -206,13 +206,13 @@ void TestSearchPage::theScenarioProposesWhatToVary()
     QCOMPARE(setup->plan()->runs.size(), std::size_t(12));
     find<QComboBox>("searchKind")->setCurrentIndex(2);
     QCOMPARE(setup->plan()->kind, gossip::SweepKind::halving);
-    QVERIFY(setup->plan()->runs.size() > 12);  // for a shorter time
+    QVERIFY(setup->plan()->runs.size() > 12);  // Successive halving starts more, shorter runs.
     find<QComboBox>("searchKind")->setCurrentIndex(0);
     type(0, QStringLiteral("10"));
     type(1, QStringLiteral("0"));
     type(2, QStringLiteral("0.05"));
     // The estimated duration appears before the sweep is started.
-    QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("searchCost")->text().contains(QStringLiteral("about")), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("searchCost")->text().contains(QStringLiteral("about")), kWaitTimeoutMs);
     m_rig.window->setPage(Page::prepare);
     find<QSpinBox>("searchSeeds")->setValue(2);
     QVERIFY(!setup->plan());  // Planning is deferred while the page is hidden.
@@ -221,9 +221,9 @@ void TestSearchPage::theScenarioProposesWhatToVary()
     QVERIFY(setup->plan()->seeds.size() == 2);
 }
 
-void TestSearchPage::whatCannotBeSearchedIsSaidAndNotStarted()
+void TestSweepPage::anInvalidSweepIsExplainedAndNotStarted()
 {
-    openSearch(small());
+    openSweepPage(small());
     type(0, QStringLiteral("150"));
     QVERIFY(!find<QAbstractButton>("searchStart")->isEnabled());
     QVERIFY(find<QLabel>("searchCost")->text().contains(QStringLiteral("1.5")));
@@ -241,17 +241,17 @@ void TestSearchPage::whatCannotBeSearchedIsSaidAndNotStarted()
     QCOMPARE(m_rig.window->findChildren<QLineEdit*>(QStringLiteral("searchValues")).size(), 3);
 }
 
-void TestSearchPage::aSearchRunsAndItsCellsOpenTheirRuns()
+void TestSweepPage::aSweepRunsAndItsCellsOpenTheirRuns()
 {
-    SweepPage& page = openSearch(small());
+    SweepPage& page = openSweepPage(small());
     type(0, QStringLiteral("10, 100"));
     type(1, QStringLiteral("0, 50"));
     QTest::mouseClick(find<QAbstractButton>("searchStart"), Qt::LeftButton);
     QVERIFY(page.sweep().isActive());
-    QVERIFY(m_rig.lab().hasBlocker(Workspace::Blocker::sweep));
-    QTRY_VERIFY_WITH_TIMEOUT(!page.sweep().isActive(), kPatienceMs);
+    QVERIFY(m_rig.workspace().hasBlocker(Workspace::Blocker::sweep));
+    QTRY_VERIFY_WITH_TIMEOUT(!page.sweep().isActive(), kWaitTimeoutMs);
     QCOMPARE(page.sweep().rows().size(), std::size_t(4));
-    QVERIFY(!m_rig.lab().hasBlocker(Workspace::Blocker::sweep));
+    QVERIFY(!m_rig.workspace().hasBlocker(Workspace::Blocker::sweep));
     QCOMPARE(find<QLabel>("searchHeadline")->text(), sweepSentences(*page.sweep().plan(), page.sweep().rows()).front());
 
     const QString png = m_files.filePath(QStringLiteral("a.png"));
@@ -275,7 +275,7 @@ void TestSearchPage::aSearchRunsAndItsCellsOpenTheirRuns()
     auto* report = page.findChild<ReportDialog*>();
     const QString html = m_files.filePath(QStringLiteral("search.html"));
     report->generate(html);
-    QTRY_VERIFY_WITH_TIMEOUT(!report->isBusy(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!report->isBusy(), kWaitTimeoutMs);
     QVERIFY2(QFile::exists(html), qPrintable(report->statusText()));
     report->close();
 
@@ -285,38 +285,38 @@ void TestSearchPage::aSearchRunsAndItsCellsOpenTheirRuns()
     QTest::mouseMove(image, cell);
     QTRY_VERIFY(find<QLabel>("searchPointed")->text().contains(QStringLiteral("100 %")));
     QTest::mouseClick(image, Qt::LeftButton, {}, cell);
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
     QCOMPARE(m_rig.window->page(), Page::results);
-    QVERIFY(m_rig.lab().run()->folder().endsWith(QString::fromStdString(page.sweep().plan()->runs[2].name)));
+    QVERIFY(m_rig.workspace().run()->folder().endsWith(QString::fromStdString(page.sweep().plan()->runs[2].name)));
 }
 
-void TestSearchPage::aSearchThatWasStoppedGoesOnAndOpensAgain()
+void TestSweepPage::aStoppedSweepCanBeReopenedAndResumed()
 {
     gossip::Scenario longer = small();
     longer.stop.steps = 0;
     longer.stop.epochs = 500.0;
-    SweepPage& page = openSearch(longer);
+    SweepPage& page = openSweepPage(longer);
     find<QDoubleSpinBox>("searchEpochs")->setValue(500.0);
     type(0, QStringLiteral("10, 100"));
     type(1, QStringLiteral("0"));
     QTest::mouseClick(find<QAbstractButton>("searchStart"), Qt::LeftButton);
-    QTRY_COMPARE_WITH_TIMEOUT(page.sweep().phase(), SweepController::Phase::running, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(page.sweep().phase(), SweepController::Phase::running, kWaitTimeoutMs);
     QTest::mouseClick(find<QAbstractButton>("searchPause"), Qt::LeftButton);
     QCOMPARE(page.sweep().phase(), SweepController::Phase::paused);
     QTest::mouseClick(find<QAbstractButton>("searchStop"), Qt::LeftButton);
-    QTRY_VERIFY_WITH_TIMEOUT(!page.sweep().isActive(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!page.sweep().isActive(), kWaitTimeoutMs);
     QVERIFY(page.sweep().canRunRemaining());
     QVERIFY(page.sweep().rows().size() < 2);
 
     const QString folder = page.sweep().folder();
-    SweepPage& other = openSearch(small());
+    SweepPage& other = openSweepPage(small());
     QVERIFY(!find<QAbstractButton>("searchGoOn")->isVisible());
     other.sweep().open(folder);
-    QTRY_VERIFY_WITH_TIMEOUT(find<QAbstractButton>("searchGoOn")->isVisible(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(find<QAbstractButton>("searchGoOn")->isVisible(), kWaitTimeoutMs);
     QTest::mouseClick(find<QAbstractButton>("searchGoOn"), Qt::LeftButton);
-    QTRY_VERIFY_WITH_TIMEOUT(!other.sweep().isActive() && other.sweep().rows().size() == 2, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!other.sweep().isActive() && other.sweep().rows().size() == 2, kWaitTimeoutMs);
     QVERIFY(!other.sweep().canRunRemaining());
 }
 
-QTEST_MAIN(TestSearchPage)
+QTEST_MAIN(TestSweepPage)
 #include "test_sweep_page.moc"

@@ -38,7 +38,7 @@ using namespace gossip::ui;
 
 namespace {
 
-constexpr int kPatienceMs = 60000;
+constexpr int kWaitTimeoutMs = 60000;
 
 /// Returns a vector scenario on the simulated clock, whose runs write identical files.
 gossip::Scenario quick()
@@ -75,31 +75,31 @@ private Q_SLOTS:
     void initTestCase();
     void init();
     void cleanup();
-    void theCopiedLineRepeatsWhatTheWindowRan();
-    void theCopiedLineRepeatsWhatWasDisturbed();
+    void theCopiedCommandReproducesTheRun();
+    void theCopiedCommandIncludesInjectedFaults();
     void savingKeepsTheFinishedRunInSight();
-    void aLineNamesFilesAndShippedScenariosWithWhatWasChanged();
+    void theCommandNamesTheScenarioAndItsOverrides();
     void everyQuotedWordReachesTheShellAsItWas();
-    void changesOfAWindowThatVanishedAreOffered();
+    void changesOfACrashedWindowAreOffered();
     void aWindowClosedInGoodOrderLeavesNothing();
     void aWindowThatIsStillThereIsLeftAlone();
     void unsavedChangesAreAskedForBeforeTheyAreLost();
     void filesAreOpenedByDropping();
     void anExportedFileOpensItsScenario();
-    void whatIsNoScenarioIsRefusedWithItsPlaceAndARemedy_data();
-    void whatIsNoScenarioIsRefusedWithItsPlaceAndARemedy();
+    void invalidFilesAreRejectedWithPathAndReason_data();
+    void invalidFilesAreRejectedWithPathAndReason();
     void aResumedRunLooksLikeOneRun();
     void aRunKilledBeforeItsStateWasSavedIsLookedAtOrStartsAgain();
-    void aBrokenRecordingOfSeveralPcsLeadsBackToThem();
+    void anInterruptedDistributedRunOffersTheClusterDialog();
 
 private:
     void openWindow();
-    [[nodiscard]] Workspace& lab() { return m_window->workspace(); }
+    [[nodiscard]] Workspace& currentWorkspace() { return m_window->workspace(); }
     void drop(const QString& path) { dropFiles(*m_window, {path}); }
     void press(const QString& text);
-    QString runLine(const QString& line);
+    QString runShellCommand(const QString& line);
     QString killedRun(const QByteArray& json, const QString& file, int records);
-    QString vanishedWindow(const QByteArray& content);
+    QString writeOrphanedRecoveryFile(const QByteArray& content);
 
     QTemporaryDir m_folder;
     std::unique_ptr<Language> m_language;
@@ -138,7 +138,7 @@ void TestDocuments::cleanup()
 }
 
 /// Runs a shell command in an empty folder and returns the run folder that it created.
-QString TestDocuments::runLine(const QString& line)
+QString TestDocuments::runShellCommand(const QString& line)
 {
     const QString folder = m_folder.filePath(QStringLiteral("cli-%1").arg(QDir(m_folder.path()).count()));
     QDir().mkpath(folder);
@@ -149,7 +149,7 @@ QString TestDocuments::runLine(const QString& line)
     shell.setProcessEnvironment(environment);
     shell.setWorkingDirectory(folder);
     shell.start(QStringLiteral("/bin/sh"), {QStringLiteral("-c"), line});
-    if (!shell.waitForFinished(kPatienceMs) || shell.exitCode() != 0) {
+    if (!shell.waitForFinished(kWaitTimeoutMs) || shell.exitCode() != 0) {
         qWarning("%s\n%s", qPrintable(line), shell.readAllStandardError().constData());
         return {};
     }
@@ -157,16 +157,16 @@ QString TestDocuments::runLine(const QString& line)
     return runs.size() == 1 ? folder + QStringLiteral("/runs/") + runs.front() : QString();
 }
 
-void TestDocuments::theCopiedLineRepeatsWhatTheWindowRan()
+void TestDocuments::theCopiedCommandReproducesTheRun()
 {
-    lab().document()->setScenario(quick());
+    currentWorkspace().document()->setScenario(quick());
     m_window->actions().start->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
     m_window->actions().copyCommand->trigger();
-    const QString folder = runLine(QApplication::clipboard()->text());
+    const QString folder = runShellCommand(QApplication::clipboard()->text());
     QVERIFY(!folder.isEmpty());
     for (const char* file : {"/scenario.json", "/metrics.csv", "/workers.csv", "/events.csv"}) {
-        const QByteArray own = contentOf(lab().run()->folder() + QLatin1String(file));
+        const QByteArray own = contentOf(currentWorkspace().run()->folder() + QLatin1String(file));
         QVERIFY2(own.size() > 50, file);
         const QByteArray repeated = contentOf(folder + QLatin1String(file));
         const QList<QByteArray> one = own.split('\n'), two = repeated.split('\n');
@@ -177,66 +177,67 @@ void TestDocuments::theCopiedLineRepeatsWhatTheWindowRan()
     }
 }
 
-void TestDocuments::theCopiedLineRepeatsWhatWasDisturbed()
+void TestDocuments::theCopiedCommandIncludesInjectedFaults()
 {
     gossip::Scenario scenario = quick();
     scenario.stop = {};
     scenario.stop.seconds = 1e6;
-    lab().document()->setScenario(scenario);
+    currentWorkspace().document()->setScenario(scenario);
     m_window->actions().step->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::paused, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::paused, kWaitTimeoutMs);
     gossip::Fault crash;
     crash.kind = gossip::FaultKind::crash;
     crash.workers = {2};
     m_window->runPage().editor()->applyCommand(crash);
-    m_window->actions().step->trigger();  // it acts with the next event
+    m_window->actions().step->trigger();  // The fault applies at the next event.
     const auto isCrashed = [this] {
-        const std::vector<gossip::Fault> faults = lab().run()->engineRun()->recordedScenario().faults;
+        const std::vector<gossip::Fault> faults = currentWorkspace().run()->engineRun()->recordedScenario().faults;
         return std::any_of(faults.begin(), faults.end(),
                            [](const gossip::Fault& fault) { return fault.kind == gossip::FaultKind::crash; });
     };
-    QTRY_VERIFY_WITH_TIMEOUT(isCrashed(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(isCrashed(), kWaitTimeoutMs);
     m_window->actions().copyCommand->trigger();
     const QString line = QApplication::clipboard()->text();
     QVERIFY2(line.contains(QStringLiteral("\"crash\"")), qPrintable(line));
     m_window->actions().stop->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
 }
 
 void TestDocuments::savingKeepsTheFinishedRunInSight()
 {
-    lab().document()->setScenario(quick());
+    currentWorkspace().document()->setScenario(quick());
     m_window->actions().start->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
     const RunPage& page = m_window->runPage();
     QTRY_VERIFY(!page.history()->isEmpty());
     const QString sentence = page.statusText();
     QString why;
-    QVERIFY2(lab().document()->save(m_folder.filePath(QStringLiteral("kept.json")), &why), qPrintable(why));
+    QVERIFY2(currentWorkspace().document()->save(m_folder.filePath(QStringLiteral("kept.json")), &why),
+             qPrintable(why));
     QVERIFY(!m_window->isWindowModified());
-    QCOMPARE(lab().run()->phase(), RunSession::Phase::ended);
+    QCOMPARE(currentWorkspace().run()->phase(), RunSession::Phase::ended);
     QCOMPARE(page.statusText(), sentence);
     QVERIFY(!page.history()->isEmpty());
 }
 
-void TestDocuments::aLineNamesFilesAndShippedScenariosWithWhatWasChanged()
+void TestDocuments::theCommandNamesTheScenarioAndItsOverrides()
 {
     m_window->actions().copyCommand->trigger();
     QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("gossiplab-cli run two-plants"));
-    gossip::Scenario scenario = lab().document()->scenario();
+    gossip::Scenario scenario = currentWorkspace().document()->scenario();
     scenario.protocol.parameters["probability"] = 0.25;
     scenario.seed = 7;
-    lab().document()->setScenario(scenario);
+    currentWorkspace().document()->setScenario(scenario);
     m_window->actions().copyCommand->trigger();
     QCOMPARE(QApplication::clipboard()->text(),
              QStringLiteral("gossiplab-cli run two-plants --set seed=7 --set protocol.probability=0.25"));
     const QString path = m_folder.filePath(QStringLiteral("with blank.json"));
     QString why;
-    QVERIFY2(lab().document()->save(path, &why), qPrintable(why));
+    QVERIFY2(currentWorkspace().document()->save(path, &why), qPrintable(why));
     m_window->actions().copyCommand->trigger();
     QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("gossiplab-cli run '%1'").arg(path));
     scenario.workers.names[0] = "another";  // --set cannot change one list element.
-    lab().document()->setScenario(scenario);
+    currentWorkspace().document()->setScenario(scenario);
     m_window->actions().copyCommand->trigger();
     QVERIFY(QApplication::clipboard()->text().startsWith(QStringLiteral("printf %s '{")));
 }
@@ -249,13 +250,13 @@ void TestDocuments::everyQuotedWordReachesTheShellAsItWas()
         QProcess shell;
         shell.start(QStringLiteral("/bin/sh"),
                     {QStringLiteral("-c"), QStringLiteral("printf %s ") + shellQuoted(word)});
-        QVERIFY(shell.waitForFinished(kPatienceMs));
+        QVERIFY(shell.waitForFinished(kWaitTimeoutMs));
         QCOMPARE(QString::fromUtf8(shell.readAllStandardOutput()), word);
     }
 }
 
 /// Creates the recovery file of a window whose process has died, and returns its path.
-QString TestDocuments::vanishedWindow(const QByteArray& content)
+QString TestDocuments::writeOrphanedRecoveryFile(const QByteArray& content)
 {
     QProcess gone;
     gone.start(QStringLiteral("/bin/true"), QStringList());
@@ -269,34 +270,35 @@ QString TestDocuments::vanishedWindow(const QByteArray& content)
     return path;
 }
 
-void TestDocuments::changesOfAWindowThatVanishedAreOffered()
+void TestDocuments::changesOfACrashedWindowAreOffered()
 {
-    gossip::Scenario scenario = lab().document()->scenario();
+    gossip::Scenario scenario = currentWorkspace().document()->scenario();
     scenario.seed = 4711;
-    lab().document()->setScenario(scenario);
+    currentWorkspace().document()->setScenario(scenario);
     const QDir folder(QFileInfo(QSettings().fileName()).absolutePath() + QStringLiteral("/recovery"));
-    QTRY_COMPARE_WITH_TIMEOUT(folder.entryList({QStringLiteral("*.json")}).size(), 1, kPatienceMs);  // saved by itself
+    QTRY_COMPARE_WITH_TIMEOUT(folder.entryList({QStringLiteral("*.json")}).size(), 1,
+                              kWaitTimeoutMs);  // Wait for the autosave.
     const QByteArray kept = contentOf(folder.filePath(folder.entryList({QStringLiteral("*.json")}).front()));
     m_window.reset();
     QVERIFY(folder.entryList({QStringLiteral("*.json")}).isEmpty());
-    const QString file = vanishedWindow(kept);
+    const QString file = writeOrphanedRecoveryFile(kept);
     openWindow();
     QVERIFY(m_window->messageBar().isVisible());
-    QVERIFY(lab().document()->scenario().seed != 4711);
+    QVERIFY(currentWorkspace().document()->scenario().seed != 4711);
     press(QStringLiteral("Bring them back"));
-    QCOMPARE(lab().document()->scenario().seed, std::uint64_t(4711));
-    QVERIFY(lab().document()->isModified());
+    QCOMPARE(currentWorkspace().document()->scenario().seed, std::uint64_t(4711));
+    QVERIFY(currentWorkspace().document()->isModified());
     QVERIFY(m_window->isWindowModified());
     QVERIFY(!m_window->messageBar().isVisible());
     QVERIFY(!QFile::exists(file));
     m_window.reset();
-    vanishedWindow(kept);
+    writeOrphanedRecoveryFile(kept);
     openWindow();
     press(QStringLiteral("Drop them"));
     QVERIFY(!m_window->messageBar().isVisible());
     QVERIFY(!QFile::exists(file));
-    QVERIFY(!lab().document()->isModified());
-    vanishedWindow("not JSON at all");
+    QVERIFY(!currentWorkspace().document()->isModified());
+    writeOrphanedRecoveryFile("not JSON at all");
     openWindow();
     QVERIFY(!m_window->messageBar().isVisible());
     QVERIFY(!QFile::exists(file));
@@ -314,22 +316,22 @@ void TestDocuments::press(const QString& text)
 
 void TestDocuments::aWindowClosedInGoodOrderLeavesNothing()
 {
-    gossip::Scenario scenario = lab().document()->scenario();
+    gossip::Scenario scenario = currentWorkspace().document()->scenario();
     scenario.seed = 12;
-    lab().document()->setScenario(scenario);
+    currentWorkspace().document()->setScenario(scenario);
     const QDir folder(QFileInfo(QSettings().fileName()).absolutePath() + QStringLiteral("/recovery"));
-    QTRY_COMPARE_WITH_TIMEOUT(folder.entryList({QStringLiteral("*.json")}).size(), 1, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(folder.entryList({QStringLiteral("*.json")}).size(), 1, kWaitTimeoutMs);
     m_window.reset();
     QCOMPARE(folder.entryList(QDir::Files), QStringList());
 }
 
 void TestDocuments::aWindowThatIsStillThereIsLeftAlone()
 {
-    gossip::Scenario scenario = lab().document()->scenario();
+    gossip::Scenario scenario = currentWorkspace().document()->scenario();
     scenario.seed = 12;
-    lab().document()->setScenario(scenario);
+    currentWorkspace().document()->setScenario(scenario);
     const QDir folder(QFileInfo(QSettings().fileName()).absolutePath() + QStringLiteral("/recovery"));
-    QTRY_COMPARE_WITH_TIMEOUT(folder.entryList({QStringLiteral("*.json")}).size(), 1, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(folder.entryList({QStringLiteral("*.json")}).size(), 1, kWaitTimeoutMs);
     MainWindow second(*m_language);
     second.openAtStart({});
     second.show();
@@ -339,9 +341,9 @@ void TestDocuments::aWindowThatIsStillThereIsLeftAlone()
 void TestDocuments::unsavedChangesAreAskedForBeforeTheyAreLost()
 {
     QVERIFY(!m_window->isWindowModified());
-    gossip::Scenario scenario = lab().document()->scenario();
+    gossip::Scenario scenario = currentWorkspace().document()->scenario();
     scenario.seed = 99;
-    lab().document()->setScenario(scenario);
+    currentWorkspace().document()->setScenario(scenario);
     QVERIFY(m_window->isWindowModified());
     const auto answer = [](const QString& text) {
         QTimer::singleShot(200, qApp, [text] {
@@ -358,7 +360,7 @@ void TestDocuments::unsavedChangesAreAskedForBeforeTheyAreLost()
     answer(QStringLiteral("Go back"));
     m_window->close();
     QVERIFY(m_window->isVisible());
-    QVERIFY(lab().document()->isModified());
+    QVERIFY(currentWorkspace().document()->isModified());
     answer(QStringLiteral("Do not save"));
     m_window->close();
     QVERIFY(!m_window->isVisible());
@@ -372,8 +374,8 @@ void TestDocuments::filesAreOpenedByDropping()
     const QString scenario = m_folder.filePath(QStringLiteral("dropped.json"));
     write(scenario, R"({"schema_version": 1, "name": "dropped"})");
     drop(scenario);
-    QCOMPARE(lab().document()->scenario().name, std::string("dropped"));
-    QCOMPARE(lab().document()->path(), scenario);
+    QCOMPARE(currentWorkspace().document()->scenario().name, std::string("dropped"));
+    QCOMPARE(currentWorkspace().document()->path(), scenario);
     const QString run = m_folder.filePath(QStringLiteral("a run"));
     QDir().mkpath(run + QStringLiteral("/checkpoint"));
     write(run + QStringLiteral("/scenario.json"), R"({"schema_version": 1, "name": "of-a-run"})");
@@ -383,15 +385,16 @@ void TestDocuments::filesAreOpenedByDropping()
         }
         drop(scenario);
         drop(run + QLatin1String(file));
-        QVERIFY2(lab().document()->scenario().name == "of-a-run", file);
-        QTRY_VERIFY_WITH_TIMEOUT(!lab().run()->isActive(), kPatienceMs);  // its files are read
+        QVERIFY2(currentWorkspace().document()->scenario().name == "of-a-run", file);
+        QTRY_VERIFY_WITH_TIMEOUT(!currentWorkspace().run()->isActive(),
+                                 kWaitTimeoutMs);  // Wait until the run has loaded.
     }
     const QString other = m_folder.filePath(QStringLiteral("photo.png"));
     write(other, "x");
     drop(other);
     QVERIFY(m_window->messageBar().isVisible());
     QVERIFY(m_window->messageBar().message().contains(QStringLiteral("photo.png")));
-    QCOMPARE(lab().document()->scenario().name, std::string("of-a-run"));
+    QCOMPARE(currentWorkspace().document()->scenario().name, std::string("of-a-run"));
 }
 
 void TestDocuments::anExportedFileOpensItsScenario()
@@ -400,21 +403,22 @@ void TestDocuments::anExportedFileOpensItsScenario()
     const QByteArray origin = QByteArray::fromStdString(gossip::provenanceJson(quick(), m_folder.path().toStdString()));
     write(file, "<svg><metadata id=\"gossiplab\">" + origin + "</metadata></svg>");
     drop(file);
-    QCOMPARE(gossip::toJson(lab().document()->scenario()), gossip::toJson(*gossip::checkScenario(quick())));
-    QVERIFY(lab().document()->path().isEmpty());  // Saving must not overwrite the image.
+    QCOMPARE(gossip::toJson(currentWorkspace().document()->scenario()),
+             gossip::toJson(*gossip::checkScenario(quick())));
+    QVERIFY(currentWorkspace().document()->path().isEmpty());  // Saving must not overwrite the image.
     QVERIFY(!m_window->messageBar().isVisible());
     write(file, "<svg>" + QByteArray(origin).replace("\"steps\":400", "\"steps\":500") + "</svg>");
     drop(file);
-    QCOMPARE(lab().document()->scenario().stop.steps, std::uint64_t(500));
+    QCOMPARE(currentWorkspace().document()->scenario().stop.steps, std::uint64_t(500));
     QVERIFY2(m_window->messageBar().message().contains(QStringLiteral("changed")),
              qPrintable(m_window->messageBar().message()));
     m_window->openAtStart({});
-    QVERIFY(lab().document()->scenario().stop.steps != 500);
+    QVERIFY(currentWorkspace().document()->scenario().stop.steps != 500);
     m_window->openAtStart(file);
-    QCOMPARE(lab().document()->scenario().stop.steps, std::uint64_t(500));
+    QCOMPARE(currentWorkspace().document()->scenario().stop.steps, std::uint64_t(500));
 }
 
-void TestDocuments::whatIsNoScenarioIsRefusedWithItsPlaceAndARemedy_data()
+void TestDocuments::invalidFilesAreRejectedWithPathAndReason_data()
 {
     QTest::addColumn<QString>("name");
     for (const char* name :
@@ -423,7 +427,7 @@ void TestDocuments::whatIsNoScenarioIsRefusedWithItsPlaceAndARemedy_data()
     }
 }
 
-void TestDocuments::whatIsNoScenarioIsRefusedWithItsPlaceAndARemedy()
+void TestDocuments::invalidFilesAreRejectedWithPathAndReason()
 {
     QFETCH(const QString, name);
     const QString path = m_folder.filePath(name);
@@ -446,16 +450,16 @@ void TestDocuments::whatIsNoScenarioIsRefusedWithItsPlaceAndARemedy()
         QVERIFY(sparse.open(QIODevice::WriteOnly));
         QVERIFY(sparse.resize(qint64(2) << 30));
     }
-    const std::string before = gossip::toJson(lab().document()->scenario());
+    const std::string before = gossip::toJson(currentWorkspace().document()->scenario());
     QElapsedTimer took;
     took.start();
     drop(path);
-    QVERIFY2(took.elapsed() < kPatienceMs, qPrintable(name));
-    const QString said = m_window->messageBar().message();
+    QVERIFY2(took.elapsed() < kWaitTimeoutMs, qPrintable(name));
+    const QString shownMessage = m_window->messageBar().message();
     QVERIFY(m_window->messageBar().isVisible());
-    QVERIFY2(said.contains(name), qPrintable(said));
-    QVERIFY2(said.size() > path.size() + 30, qPrintable(said));  // Gives a reason too.
-    QCOMPARE(gossip::toJson(lab().document()->scenario()), before);
+    QVERIFY2(shownMessage.contains(name), qPrintable(shownMessage));
+    QVERIFY2(shownMessage.size() > path.size() + 30, qPrintable(shownMessage));  // Gives a reason too.
+    QCOMPARE(gossip::toJson(currentWorkspace().document()->scenario()), before);
     QFile::remove(path);
 }
 
@@ -471,7 +475,7 @@ QString TestDocuments::killedRun(const QByteArray& json, const QString& file, in
     const auto isFarEnough = [&] {
         return QFile::exists(folder + file) && contentOf(folder + QStringLiteral("/metrics.csv")).count('\n') > records;
     };
-    [&] { QTRY_VERIFY_WITH_TIMEOUT(isFarEnough(), kPatienceMs); }();
+    [&] { QTRY_VERIFY_WITH_TIMEOUT(isFarEnough(), kWaitTimeoutMs); }();
     cli.kill();
     cli.waitForFinished();
     return folder;
@@ -487,19 +491,19 @@ void TestDocuments::aResumedRunLooksLikeOneRun()
     const auto before = gossip::readRunFolder(folder.toStdString());
     QVERIFY(before);
     QVERIFY(before->records.size() >= 20);
-    gossip::TargetAccuracyMonitor goal(before->scenario);
+    gossip::TargetAccuracyMonitor targetMonitor(before->scenario);
     for (const gossip::Record& record : before->records) {
-        goal.add(record);
+        targetMonitor.add(record);
     }
-    QVERIFY(goal.reached().has_value());
+    QVERIFY(targetMonitor.reached().has_value());
     drop(folder);
     press(QStringLiteral("Go on with it"));
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::running, kPatienceMs);
-    QCOMPARE(lab().run()->folder(), folder);
+    QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::running, kWaitTimeoutMs);
+    QCOMPARE(currentWorkspace().run()->folder(), folder);
     RunHistory& history = *m_window->runPage().history();
     const double killedS = before->records.back().metrics.timeS;
-    QTRY_VERIFY_WITH_TIMEOUT(history.newestS() > killedS, kPatienceMs);
-    QCOMPARE(*history.facts().targetReachedS, goal.reached()->timeS);
+    QTRY_VERIFY_WITH_TIMEOUT(history.newestS() > killedS, kWaitTimeoutMs);
+    QCOMPARE(*history.facts().targetReachedS, targetMonitor.reached()->timeS);
     QCOMPARE(history.workers().accuracy(1).front().x(), before->records.front().metrics.timeS);
     history.lookBack(0.6);
     QVERIFY(history.momentS());
@@ -507,8 +511,8 @@ void TestDocuments::aResumedRunLooksLikeOneRun()
     QVERIFY(history.facts().timeS > 0.3);
     QVERIFY(history.facts().accuracy.has_value());
     m_window->actions().stop->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    QCOMPARE(*lab().run()->summary()->timeToTargetS, goal.reached()->timeS);
+    QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
+    QCOMPARE(*currentWorkspace().run()->summary()->timeToTargetS, targetMonitor.reached()->timeS);
     QVERIFY(!wasInterrupted(runFolderState(folder)));
 }
 
@@ -521,19 +525,19 @@ void TestDocuments::aRunKilledBeforeItsStateWasSavedIsLookedAtOrStartsAgain()
     QVERIFY(!QFile::exists(folder + QStringLiteral("/checkpoint/state")));
     drop(folder);
     press(QStringLiteral("Look at it"));
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    QVERIFY(lab().run()->latest().status.timeS > 0.2);
-    QVERIFY(lab().run()->engineRun() == nullptr);
+    QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
+    QVERIFY(currentWorkspace().run()->latest().status.timeS > 0.2);
+    QVERIFY(currentWorkspace().run()->engineRun() == nullptr);
     const QString now = m_window->runPage().statusText();
     QVERIFY2(now.contains(QStringLiteral("broke off at")), qPrintable(now));
     drop(folder);
     press(QStringLiteral("Start again"));
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::running, kPatienceMs);
-    QVERIFY(lab().run()->folder() != folder);
-    QCOMPARE(lab().run()->scenario().name, std::string("early"));
+    QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::running, kWaitTimeoutMs);
+    QVERIFY(currentWorkspace().run()->folder() != folder);
+    QCOMPARE(currentWorkspace().run()->scenario().name, std::string("early"));
 }
 
-void TestDocuments::aBrokenRecordingOfSeveralPcsLeadsBackToThem()
+void TestDocuments::anInterruptedDistributedRunOffersTheClusterDialog()
 {
     const QString folder = killedRun(
         R"({"schema_version": 1, "workload": "averaging", "workers": {"count": 4, "step_ms": 5},

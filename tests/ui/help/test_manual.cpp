@@ -122,7 +122,7 @@ class TestManual : public QObject {
 private Q_SLOTS:
     void everythingHasItsEntry_data();
     void everythingHasItsEntry();
-    void bothLanguagesTellTheSame();
+    void bothLanguagesHaveTheSameSections();
     void searchFindsWordsInAnyScript();
     void f1LeadsToTheControl();
     void itIsWrittenAsWebPages();
@@ -150,7 +150,8 @@ void TestManual::settingsAndProtocols(const Manual& manual)
 {
     for (const gossip::scenario::Key& key : gossip::scenario::keys()) {
         const QString path = QString::fromStdString(key.info.path);
-        const bool isWhole = path == QLatin1String("protocol") || path == QLatin1String("topology");  // told in parts
+        const bool isWhole =
+            path == QLatin1String("protocol") || path == QLatin1String("topology");  // Documented per subkey.
         if (!isWhole && find(manual, QStringLiteral("settings.html#") + path) == nullptr) {
             m_missing << QStringLiteral("setting ") + path;
         }
@@ -183,9 +184,9 @@ void TestManual::columns(const Manual& manual)
 {
     const QMap<QString, QStringList> files = writtenFiles();
     for (auto file = files.begin(); file != files.end(); ++file) {
-        const QString told = htmlBelow(manual, QStringLiteral("files.html"), file.key());
+        const QString sectionHtml = htmlBelow(manual, QStringLiteral("files.html"), file.key());
         for (const QString& column : file.value()) {
-            if (!told.contains(QStringLiteral("<code>%1</code>").arg(column))) {
+            if (!sectionHtml.contains(QStringLiteral("<code>%1</code>").arg(column))) {
                 m_missing << file.key() + QLatin1Char(' ') + column;
             }
         }
@@ -256,7 +257,7 @@ void TestManual::everythingHasItsEntry()
     QVERIFY2(m_missing.isEmpty(), qPrintable(m_missing.join(QLatin1Char('\n'))));
 }
 
-void TestManual::bothLanguagesTellTheSame()
+void TestManual::bothLanguagesHaveTheSameSections()
 {
     m_rig.open(QStringLiteral("en"));
     const QStringList english = writtenPlaces(Manual(controlsHtml(m_rig.window.get())));

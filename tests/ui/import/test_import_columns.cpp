@@ -23,7 +23,7 @@ using namespace gossip::ui;
 
 namespace {
 
-constexpr int kPatienceMs = 30000;
+constexpr int kWaitTimeoutMs = 30000;
 
 }  // namespace
 
@@ -35,8 +35,8 @@ private Q_SLOTS:
     void cleanup();
 
     void theFirstRowsAreShownAsTheyWereRead();
-    void howTheyWereReadCanBeChanged();
-    void columnsAreChosenWhereTheyStand();
+    void parsingOptionsCanBeChanged();
+    void columnsAreExcludedAndIncludedInTheTable();
     void noTextIsCutOff_data();
     void noTextIsCutOff();
 
@@ -44,9 +44,9 @@ private:
     /// Opens a table of 40 rows.
     /// \param head  the table's first row
     void open(const QByteArray& head);
-    [[nodiscard]] bool settles() const
+    [[nodiscard]] bool waitUntilReady() const
     {
-        return QTest::qWaitFor([this] { return m_session->isReady() && !m_session->isInspecting(); }, kPatienceMs);
+        return QTest::qWaitFor([this] { return m_session->isReady() && !m_session->isInspecting(); }, kWaitTimeoutMs);
     }
     [[nodiscard]] QString cell(int row, int column) const
     {
@@ -57,7 +57,7 @@ private:
     {
         return m_columns->view().model()->headerData(column, Qt::Horizontal).toString();
     }
-    [[nodiscard]] bool says(const char* words) const
+    [[nodiscard]] bool showsText(const char* words) const
     {
         const auto labels = m_columns->findChildren<QLabel*>();
         return std::any_of(labels.begin(), labels.end(),
@@ -110,7 +110,7 @@ void TestImportColumns::open(const QByteArray& head)
     Scenario asked;
     asked.dataset.path = file.fileName().toStdString();
     m_session->open(asked);
-    QVERIFY2(settles(), qPrintable(m_session->failure()));
+    QVERIFY2(waitUntilReady(), qPrintable(m_session->failure()));
     m_columns->resize(820, 300);
     m_columns->show();
 }
@@ -125,40 +125,40 @@ void TestImportColumns::theFirstRowsAreShownAsTheyWereRead()
     QCOMPARE(cell(ImportColumnModel::FirstRow, 0), QStringLiteral("0,5"));
     QCOMPARE(cell(ImportColumnModel::FirstRow + 2, 0), QStringLiteral("4,5"));
     QCOMPARE(cell(ImportColumnModel::FirstRow + 1, 1), QStringLiteral("down"));
-    QVERIFY(says("Read as CP932, cells separated by \";\", decimal sign \",\"; the first row names the columns"));
+    QVERIFY(showsText("Read as CP932, cells separated by \";\", decimal sign \",\"; the first row names the columns"));
 }
 
-void TestImportColumns::howTheyWereReadCanBeChanged()
+void TestImportColumns::parsingOptionsCanBeChanged()
 {
     open("7,5;up;3;OK\n");
-    QVERIFY(says("the first row is data already"));
+    QVERIFY(showsText("the first row is data already"));
     QCOMPARE(name(3), QStringLiteral("column 4"));
     m_columns->view().selectColumn(1);
     m_columns->findChild<QPushButton*>(QStringLiteral("importLabel"))->click();
-    QVERIFY(settles());
+    QVERIFY(waitUntilReady());
     QCOMPARE(cell(ImportColumnModel::Role, 1), QStringLiteral("the class"));
     m_columns->findChild<QPushButton*>(QStringLiteral("importReading"))->click();
     QVERIFY(m_columns->findChild<ImportFields*>()->isVisible());
     choose("dataset.import.header", "yes");
-    QVERIFY2(settles(), qPrintable(m_session->failure()));
+    QVERIFY2(waitUntilReady(), qPrintable(m_session->failure()));
     QCOMPARE(name(3), QStringLiteral("OK"));
     QCOMPARE(cell(ImportColumnModel::FirstRow, 0), QStringLiteral("0,5"));
     choose("dataset.import.header", "no");
     choose("dataset.import.separator", "tab");
     QCOMPARE(m_session->requested().dataset.import.text.separator, std::string("tab"));
-    QVERIFY(QTest::qWaitFor([this] { return !m_session->isInspecting(); }, kPatienceMs));
-    QVERIFY(!m_session->failure().isEmpty());  // there are no tabs in it
+    QVERIFY(QTest::qWaitFor([this] { return !m_session->isInspecting(); }, kWaitTimeoutMs));
+    QVERIFY(!m_session->failure().isEmpty());  // The file contains no tabs.
     m_session->history()->undo();
-    QVERIFY(settles());
+    QVERIFY(waitUntilReady());
     QCOMPARE(name(3), QStringLiteral("column 4"));
 }
 
-void TestImportColumns::columnsAreChosenWhereTheyStand()
+void TestImportColumns::columnsAreExcludedAndIncludedInTheTable()
 {
     open("x;side;count;class\n");
     const auto press = [this](const char* button) {
         m_columns->findChild<QPushButton*>(QLatin1String(button))->click();
-        return settles();
+        return waitUntilReady();
     };
     m_columns->view().selectColumn(1);
     QVERIFY(press("importColumnOut"));
@@ -180,8 +180,8 @@ void TestImportColumns::noTextIsCutOff_data()
 void TestImportColumns::noTextIsCutOff()
 {
     QFETCH(QString, language);
-    Language spoken;
-    spoken.setChoice(language);
+    Language uiLanguage;
+    uiLanguage.setChoice(language);
     open("x;side;count;class\n");
     for (const bool differently : {false, true}) {
         m_columns->findChild<QPushButton*>(QStringLiteral("importReading"))->setChecked(differently);
@@ -192,7 +192,7 @@ void TestImportColumns::noTextIsCutOff()
         const QWidget* button = m_columns->findChild<QPushButton*>(QStringLiteral("importLabel"));
         QVERIFY(m_columns->view().geometry().bottom() < button->geometry().top());
     }
-    spoken.setChoice(QStringLiteral("en"));
+    uiLanguage.setChoice(QStringLiteral("en"));
 }
 
 QTEST_MAIN(TestImportColumns)

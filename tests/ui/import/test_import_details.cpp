@@ -28,7 +28,7 @@ namespace {
 constexpr int kPatienceMs = ImportRig::kPatienceMs;
 constexpr auto kFlip = "training.augment.flip";
 constexpr auto kBrightness = "training.augment.brightness";
-constexpr auto kHeldBack = "dataset.split.validation_share";
+constexpr auto kValidationSharePath = "dataset.split.validation_share";
 
 }  // namespace
 
@@ -38,19 +38,19 @@ private Q_SLOTS:
     void cleanup() { m_rig.close(); }
 
     void nearCopiesAreFoundWithoutAWarning();
-    void everySettingShowsWhatItAloneDoes();
+    void everyAugmentationIsPreviewedSeparately();
     void unreadableFilesAreLeftOutForGood();
-    void whereEachOneWentCanBeSaved();
+    void splitAssignmentsCanBeSaved();
     void aPatternShowsThePartsThatItFinds();
-    void laterLooksTellHowLongTheyTake();
-    void aShareForTheThresholdIsProposedUntilSomebodyDecides();
+    void reinspectionShowsTheRemainingTime();
+    void aValidationShareIsProposedUntilTheUserSetsOne();
 
 private:
     FieldEditor* field(const char* path) { return m_rig.find<FieldEditor>(path); }
     void choose(const char* path, const char* value);
     /// Returns the first pixel of each of the twelve previews of an augmentation setting.
     std::set<QRgb> shades(const char* path);
-    [[nodiscard]] bool says(const QString& text) const;
+    [[nodiscard]] bool showsText(const QString& text) const;
 
     ImportRig m_rig;
 };
@@ -70,7 +70,7 @@ std::set<QRgb> TestImportDetails::shades(const char* path)
     return seen;
 }
 
-bool TestImportDetails::says(const QString& text) const
+bool TestImportDetails::showsText(const QString& text) const
 {
     const QList<QLabel*> labels = m_rig.page->findChildren<QLabel*>();
     return std::any_of(labels.begin(), labels.end(),
@@ -79,10 +79,10 @@ bool TestImportDetails::says(const QString& text) const
 
 void TestImportDetails::nearCopiesAreFoundWithoutAWarning()
 {
-    fake::OwnData own;
-    own.likeness = {0, 0b1, (1 << 15) - 1};  // 1, 14 and 15 bits lie between them
+    fake::UserDatasetSpec own;
+    own.perceptualHashes = {0, 0b1, (1 << 15) - 1};  // The Hamming distances are 1, 14 and 15.
     m_rig.open(own);
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     QVERIFY(m_rig.session->found()->report.concerns.empty());
     m_rig.find<QPushButton>("importNearCopies")->click();
     const ImportGallery& gallery = m_rig.page->findChild<ImportImages*>()->gallery();
@@ -92,17 +92,17 @@ void TestImportDetails::nearCopiesAreFoundWithoutAWarning()
     auto* slider = m_rig.find<QSlider>("importAlike");
     slider->setValue(14);
     QTRY_COMPARE_WITH_TIMEOUT(gallery.samples(), (Samples{0, 1, 1, 2}), kPatienceMs);
-    slider->setValue(slider->maximum());  // every step of the slider counts, the last one too
+    slider->setValue(slider->maximum());  // The slider's maximum also has an effect.
     QTRY_COMPARE_WITH_TIMEOUT(gallery.samples(), (Samples{0, 1, 1, 2, 0, 2}), kPatienceMs);
     QCOMPARE(slider->maximum(), 15);
     slider->setValue(0);
     QTRY_VERIFY_WITH_TIMEOUT(gallery.samples().empty(), kPatienceMs);
 }
 
-void TestImportDetails::everySettingShowsWhatItAloneDoes()
+void TestImportDetails::everyAugmentationIsPreviewedSeparately()
 {
     m_rig.open({});
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     auto* other = m_rig.find<QPushButton>("importOtherPicture");
     QVERIFY(shades(kFlip).empty());
     QVERIFY(shades(kBrightness).empty());
@@ -113,7 +113,7 @@ void TestImportDetails::everySettingShowsWhatItAloneDoes()
     QCOMPARE(m_rig.find<AugmentationPreview>(kFlip)->previews().size(),
              std::size_t(AugmentationPreview::kPreviewCount));
     const std::set<QRgb> first = shades(kFlip);
-    QCOMPARE(first.size(), std::size_t(1));  // mirrored, a plain gray stays what it is, whatever the lamps do
+    QCOMPARE(first.size(), std::size_t(1));  // The flip preview ignores the brightness setting.
     QVERIFY(shades(kBrightness).size() > 3);
     QVERIFY(shades("training.augment.contrast").empty());
     other->click();
@@ -123,22 +123,22 @@ void TestImportDetails::everySettingShowsWhatItAloneDoes()
 
 void TestImportDetails::unreadableFilesAreLeftOutForGood()
 {
-    fake::OwnData own;
+    fake::UserDatasetSpec own;
     own.concerns = {{DataWarning::Kind::unreadable, false, {"2 pictures could not be read.", {}}, {3, 25}}};
     m_rig.open(own);
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     m_rig.find<QPushButton>("importLeaveUnreadable")->click();
     QCOMPARE(m_rig.import().exclude, (std::vector<std::string>{"good/3.png", "scratch/5.png"}));
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     QVERIFY(m_rig.session->isReady());
-    QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));
-    QCOMPARE(m_rig.lab->document()->scenario().dataset.import.exclude, m_rig.import().exclude);
+    QVERIFY(!m_rig.workspace->checkBlocked(Workspace::Blocker::data));
+    QCOMPARE(m_rig.workspace->document()->scenario().dataset.import.exclude, m_rig.import().exclude);
 }
 
-void TestImportDetails::whereEachOneWentCanBeSaved()
+void TestImportDetails::splitAssignmentsCanBeSaved()
 {
     m_rig.open({});
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     m_rig.find<QPushButton>("importWhere")->click();
     const auto* places = m_rig.page->findChild<ImportAssignments*>();
     const QString path = m_rig.folder.filePath(QStringLiteral("where.csv"));
@@ -147,7 +147,7 @@ void TestImportDetails::whereEachOneWentCanBeSaved()
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray table = file.readAll();
     QCOMPARE(table, QByteArray::fromStdString(datasets::splitAssignmentCsv(m_rig.session->found()->report)));
-    QCOMPARE(table.count('\n'), 41);  // all of them, whatever is shown
+    QCOMPARE(table.count('\n'), 41);  // The file has a header and all 40 samples.
     const QString why = places->save(QStringLiteral("/proc/nowhere/where.csv"));
     QVERIFY2(why.contains(QStringLiteral("cannot be written")), qPrintable(why));
 }
@@ -155,64 +155,64 @@ void TestImportDetails::whereEachOneWentCanBeSaved()
 void TestImportDetails::aPatternShowsThePartsThatItFinds()
 {
     m_rig.open({});
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     const auto* lots = m_rig.find<QLabel>("importLots");
     m_rig.find<QPushButton>("importSplit")->click();
     QVERIFY(!lots->isVisible());
     choose("dataset.split.kind", "group");
     choose("dataset.split.group_from", "pattern");
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     QVERIFY(lots->isVisible());
     auto* pattern = qobject_cast<QLineEdit*>(field("dataset.split.pattern")->editor());
-    pattern->setText(QStringLiteral("^([0-2])\\."));  // while it is typed: nothing is entered yet
+    pattern->setText(QStringLiteral("^([0-2])\\."));  // The edit is not committed yet.
     QTRY_COMPARE_WITH_TIMEOUT(
         lots->text(), QStringLiteral("3 part(s) found: 0 (3), 1 (3), 2 (3) (31 name(s) without one)"), kPatienceMs);
     pattern->setText(QStringLiteral("^([a-z"));
     QTRY_VERIFY_WITH_TIMEOUT(lots->text().contains(QStringLiteral("no regular expression")), kPatienceMs);
     QVERIFY(m_rig.session->requested().dataset.split.pattern != pattern->text().toStdString());
-    QVERIFY(says(QStringLiteral("Pictures of one part or lot stay on one side")));
+    QVERIFY(showsText(QStringLiteral("Pictures of one part or lot stay on one side")));
 }
 
-void TestImportDetails::laterLooksTellHowLongTheyTake()
+void TestImportDetails::reinspectionShowsTheRemainingTime()
 {
     m_rig.open({});
-    QVERIFY(m_rig.settles());
-    m_rig.waits = true;
+    QVERIFY(m_rig.waitForInspection());
+    m_rig.blocksInspection = true;
     m_rig.session->reinspect();
-    QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral(" left. Everything stays on this PC.")), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(showsText(QStringLiteral(" left. Everything stays on this PC.")), kPatienceMs);
     QVERIFY(
         ImportNotice::remainingTimeText(*m_rig.session, 1.0).startsWith(QStringLiteral("Almost done")));  // not "0.0 s"
-    m_rig.waits = false;
-    QVERIFY(m_rig.settles());
-    QVERIFY(!says(QStringLiteral(" left. ")));
+    m_rig.blocksInspection = false;
+    QVERIFY(m_rig.waitForInspection());
+    QVERIFY(!showsText(QStringLiteral(" left. ")));
 }
 
-void TestImportDetails::aShareForTheThresholdIsProposedUntilSomebodyDecides()
+void TestImportDetails::aValidationShareIsProposedUntilTheUserSetsOne()
 {
-    fake::OwnData own;
+    fake::UserDatasetSpec own;
     own.proposedShare = 0.15;
     m_rig.open(own);
-    QVERIFY(m_rig.settles());
-    QVERIFY(says(QStringLiteral("24 for learning, 8 to set the threshold, 8 held back for testing")));
-    QCOMPARE(field(kHeldBack)->value(), std::string("0.15"));
-    m_rig.find<QPushButton>("importOkOrNot")->click();  // what is known to be good may be another one now
+    QVERIFY(m_rig.waitForInspection());
+    QVERIFY(showsText(QStringLiteral("24 for learning, 8 to set the threshold, 8 held back for testing")));
+    QCOMPARE(field(kValidationSharePath)->value(), std::string("0.15"));
+    m_rig.find<QPushButton>("importOkOrNot")->click();  // This triggers a new inspection.
     m_rig.own.proposedShare = 0.2;
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     QCOMPARE(m_rig.session->requested().dataset.split.validationShare, 0.2);
-    QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));
-    const DatasetSpec& taken = m_rig.lab->document()->scenario().dataset;
+    QVERIFY(!m_rig.workspace->checkBlocked(Workspace::Blocker::data));
+    const DatasetSpec& taken = m_rig.workspace->document()->scenario().dataset;
     QCOMPARE(taken.split.validationShare, 0.2);
-    QCOMPARE(m_rig.lab->datasetLoader().cached(taken), m_rig.session->found()->data);
+    QCOMPARE(m_rig.workspace->datasetLoader().cached(taken), m_rig.session->found()->data);
 
-    field(kHeldBack)->enterText(QStringLiteral("0"));
-    QVERIFY(m_rig.settles());
+    field(kValidationSharePath)->enterText(QStringLiteral("0"));
+    QVERIFY(m_rig.waitForInspection());
     m_rig.session->reinspect();
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     QCOMPARE(m_rig.session->requested().dataset.split.validationShare, 0.0);
     QVERIFY(m_rig.session->found()->data->validation.labels.empty());
     m_rig.session->history()->undo();
     m_rig.session->history()->undo();
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     QCOMPARE(m_rig.session->requested().dataset.split.validationShare, 0.2);
 }
 

@@ -50,19 +50,19 @@ private Q_SLOTS:
     void cleanup() { m_rig.close(); }
 
     void classesAreMergedLeftOutAndTakenApart();
-    void onlyTheNewestWishIsLookedAt();
-    void aLookThatIsGivenUpLeavesWhatWasFound();
-    void whatCannotBeUsedSaysWhyAndCanBeUndone();
-    void whatHasGoneCanBeFoundAgain();
-    void seriousConcernsComeFirst();
+    void onlyTheNewestRequestIsInspected();
+    void aCanceledInspectionKeepsThePreviousResult();
+    void anUnusableSelectionIsExplainedAndCanBeUndone();
+    void aMissingFolderCanBeLocatedAgain();
+    void seriousWarningsComeFirst();
     void droppingAClassOnAnotherMergesThem();
     void aTickLeavesAClassOut();
     void manyClassesBecomeTwo();
     void whatIsLeftOutGoesIntoTheScenario();
     void startingTakesWhatThePageShows();
-    void nothingStartsBeforeTheDataWereLookedThrough();
+    void nothingStartsBeforeTheInspectionEnds();
     void settingsMadeElsewhereStay();
-    void everyFileSaysWhereItWent();
+    void everyFileIsListedWithItsSplit();
     void sixtyThousandImagesAreShownAsTheyAreSeen();
     void noTextIsCutOff_data();
     void noTextIsCutOff();
@@ -84,48 +84,48 @@ void TestImportPage::classesAreMergedLeftOutAndTakenApart()
     setClasses(import, unmergeClasses(now(), {"dent", "good"}), found);
     QCOMPARE(textOf(import.classes), QStringLiteral("good: good; scratch: scratch; dent: dent"));
     setClasses(import, unmergeClasses(now(), {"stain"}), found);
-    QVERIFY(import.classes.empty());  // all as they are found
+    QVERIFY(import.classes.empty());  // No class is merged or excluded.
 
     import.goodClass = kOkClassName;
     setClasses(import, binaryClasses(now(), {"good", "stain"}), found);
     QCOMPARE(textOf(import.classes), QStringLiteral("OK: good, stain; NG: scratch, dent"));
     QCOMPARE(import.goodClass, std::string(kOkClassName));
     setClasses(import, unmergeClasses(now(), {"good", "stain"}), found);
-    QVERIFY(import.goodClass.empty());  // there is no class of that name any more
+    QVERIFY(import.goodClass.empty());  // The OK class no longer exists.
 
-    import.classes = {{"a", { "gone" }}, { "b", { "dent", "gone" } }};  // as a file written for other data may say
+    import.classes = {{"a", { "gone" }}, { "b", { "dent", "gone" } }};  // The dataset has no class "gone".
     QCOMPARE(textOf(now()), QStringLiteral("b: dent"));
 }
 
-void TestImportPage::onlyTheNewestWishIsLookedAt()
+void TestImportPage::onlyTheNewestRequestIsInspected()
 {
-    m_rig.waits = true;
+    m_rig.blocksInspection = true;
     m_rig.open({});
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.looks.load(), 1, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.inspectionCount.load(), 1, kPatienceMs);
     DatasetSpec dataset = m_rig.session->requested().dataset;
     for (int side = 16; side < 26; ++side) {
         dataset.import.height = dataset.import.width = side;
         m_rig.session->setDatasetSpec(dataset, QStringLiteral("size"), "size");
     }
-    QCOMPARE(m_rig.session->history()->count(), 1);  // one field in a row is one step
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.looks.load(), 2, kPatienceMs);
-    m_rig.waits = false;
-    QVERIFY(m_rig.settles());
+    QCOMPARE(m_rig.session->history()->count(), 1);  // Consecutive edits of one field are one undo step.
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.inspectionCount.load(), 2, kPatienceMs);
+    m_rig.blocksInspection = false;
+    QVERIFY(m_rig.waitForInspection());
     QVERIFY(m_rig.session->isReady());
-    QCOMPARE(m_rig.looks.load(), 2);
+    QCOMPARE(m_rig.inspectionCount.load(), 2);
     QCOMPARE(m_rig.session->found()->report.proposal.dataset.import.height, 25);
 }
 
-void TestImportPage::aLookThatIsGivenUpLeavesWhatWasFound()
+void TestImportPage::aCanceledInspectionKeepsThePreviousResult()
 {
     m_rig.open({});
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     const ImportSession::ImportPtr before = m_rig.session->found();
-    m_rig.waits = true;
+    m_rig.blocksInspection = true;
     m_rig.find<QTreeView>("importClasses")
         ->model()
         ->setData(m_rig.find<QTreeView>("importClasses")->model()->index(2, 0), Qt::Unchecked, Qt::CheckStateRole);
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.looks.load(), 2, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.inspectionCount.load(), 2, kPatienceMs);
     QVERIFY(!m_rig.session->isReady());
     m_rig.session->cancel();
     QVERIFY(m_rig.session->isReady());
@@ -133,12 +133,12 @@ void TestImportPage::aLookThatIsGivenUpLeavesWhatWasFound()
     QVERIFY(m_rig.import().classes.empty());
     m_rig.session->history()->redo();
     QVERIFY(!m_rig.import().classes.empty());
-    m_rig.waits = false;
-    QVERIFY(m_rig.settles());
+    m_rig.blocksInspection = false;
+    QVERIFY(m_rig.waitForInspection());
     QVERIFY(m_rig.session->isReady());
     QVERIFY(m_rig.session->found() != before);
 
-    m_rig.waits = true;  // The first inspection has no earlier result.
+    m_rig.blocksInspection = true;  // The first inspection has no earlier result.
     m_rig.page->open(m_rig.folder.path() + QStringLiteral("/other"));
     m_rig.session->cancel();
     QVERIFY(m_rig.session->isEmpty());
@@ -146,16 +146,16 @@ void TestImportPage::aLookThatIsGivenUpLeavesWhatWasFound()
     QVERIFY(m_rig.find<QPushButton>("importFolder")->isVisible());
 }
 
-void TestImportPage::whatCannotBeUsedSaysWhyAndCanBeUndone()
+void TestImportPage::anUnusableSelectionIsExplainedAndCanBeUndone()
 {
-    fake::OwnData own;
+    fake::UserDatasetSpec own;
     own.classes = {{"good", 10}, {"bad", 10}};
     m_rig.open(own);
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     auto* view = m_rig.find<QTreeView>("importClasses");
     view->model()->setData(view->model()->index(1, 0), Qt::Unchecked, Qt::CheckStateRole);
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.session->failure().isEmpty(), kPatienceMs);
-    QVERIFY(m_rig.session->found() != nullptr);  // still shown
+    QVERIFY(m_rig.session->found() != nullptr);  // The previous result is still shown.
     QVERIFY(!m_rig.find<QPushButton>("importLearn")->isEnabled());
     QVERIFY(m_rig.page->blockingReason().contains(QStringLiteral("only one class")));
     m_rig.session->history()->undo();
@@ -167,30 +167,30 @@ void TestImportPage::whatCannotBeUsedSaysWhyAndCanBeUndone()
     QVERIFY(!m_rig.session->failure().isEmpty());
 }
 
-void TestImportPage::whatHasGoneCanBeFoundAgain()
+void TestImportPage::aMissingFolderCanBeLocatedAgain()
 {
     m_rig.open({});
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     m_rig.own.classes.resize(1);  // The inspection fails.
     m_rig.page->open(m_rig.folder.path() + QStringLiteral("/unplugged"));
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     QVERIFY(m_rig.find<QPushButton>("importFindAgain")->isVisible());
     QVERIFY(!m_rig.find<QPushButton>("importFolder")->isVisible());
-    m_rig.page->open(m_rig.folder.path());  // is there, and still of no use
-    QVERIFY(m_rig.settles());
+    m_rig.page->open(m_rig.folder.path());  // This folder exists but is also unusable.
+    QVERIFY(m_rig.waitForInspection());
     QVERIFY(!m_rig.find<QPushButton>("importFindAgain")->isVisible());
     QVERIFY(m_rig.find<QPushButton>("importFolder")->isVisible());
     QVERIFY(m_rig.find<QPushButton>("importLookAgain")->isVisible());
 }
 
-void TestImportPage::seriousConcernsComeFirst()
+void TestImportPage::seriousWarningsComeFirst()
 {
-    fake::OwnData own;
+    fake::UserDatasetSpec own;
     own.concerns = {{DataWarning::Kind::smallClass, false, {"dent has only 10 pictures.", {}}, {}},
                     {DataWarning::Kind::leak, true, {"2 pictures are in both parts.", {}}, {0, 4}},
                     {DataWarning::Kind::nearCopies, false, {"2 pictures look alike.", {}}, {1, 2}}};
     m_rig.open(own);
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     const auto* concerns = m_rig.page->findChild<ImportWarnings*>();
     const auto lines = [concerns] {
         QStringList seen;
@@ -201,7 +201,7 @@ void TestImportPage::seriousConcernsComeFirst()
         }
         return seen;
     };
-    QTRY_COMPARE(lines().size(), 4);  // with the title
+    QTRY_COMPARE(lines().size(), 4);  // The count includes the title.
     QCOMPARE(lines().at(1), QStringLiteral("2 pictures are in both parts."));
     const QList<QPushButton*> shows = concerns->findChildren<QPushButton*>(QStringLiteral("importShow"));
     QCOMPARE(shows.size(), 2);
@@ -217,14 +217,14 @@ void TestImportPage::seriousConcernsComeFirst()
 void TestImportPage::droppingAClassOnAnotherMergesThem()
 {
     m_rig.open({});
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     ImportClassModel& model = m_rig.page->findChild<ImportClasses*>()->model();
     const std::unique_ptr<QMimeData> dragged(model.mimeData({model.index(2, 0)}));
     QVERIFY(model.dropMimeData(dragged.get(), Qt::CopyAction, -1, -1, model.index(1, 0)));
     QTRY_COMPARE(textOf(m_rig.import().classes), QStringLiteral("good: good; dent + scratch: scratch, dent"));
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     QCOMPARE(model.rowCount(), 2);
-    QCOMPARE(model.rowCount(model.index(1, 0)), 2);  // its members stand below it
+    QCOMPARE(model.rowCount(model.index(1, 0)), 2);  // The merged classes are child rows.
     QCOMPARE(model.index(1, ImportClassModel::Images).data().toInt(), 20);
     QVERIFY(model.setData(model.index(1, 0), QStringLiteral("  defect "), Qt::EditRole));
     QTRY_COMPARE(textOf(m_rig.import().classes), QStringLiteral("good: good; defect: scratch, dent"));
@@ -245,15 +245,15 @@ void TestImportPage::droppingAClassOnAnotherMergesThem()
 void TestImportPage::aTickLeavesAClassOut()
 {
     m_rig.open({});
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     auto* view = m_rig.find<QTreeView>("importClasses");
     view->setFocus();
     view->setCurrentIndex(view->model()->index(1, 0));
     QTest::keyClick(view, Qt::Key_Space);
     QTRY_COMPARE(textOf(m_rig.import().classes), QStringLiteral("good: good; dent: dent"));
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     QCOMPARE(m_rig.session->found()->report.classNames.size(), std::size_t(2));
-    const QModelIndex out = view->model()->index(2, 0);  // behind the others, with what it had
+    const QModelIndex out = view->model()->index(2, 0);  // The excluded class is listed last.
     QCOMPARE(out.data().toString(), QStringLiteral("scratch"));
     QCOMPARE(out.siblingAtColumn(ImportClassModel::Images).data().toInt(), 10);
     view->setCurrentIndex(out);
@@ -264,22 +264,22 @@ void TestImportPage::aTickLeavesAClassOut()
 void TestImportPage::manyClassesBecomeTwo()
 {
     m_rig.open({});
-    QVERIFY(m_rig.settles());
-    QVERIFY(m_rig.find<QPushButton>("importOkOrNot")->isEnabled());  // "good" is known to be good
+    QVERIFY(m_rig.waitForInspection());
+    QVERIFY(m_rig.find<QPushButton>("importOkOrNot")->isEnabled());  // The good class was detected.
     m_rig.find<QPushButton>("importOkOrNot")->click();
     QCOMPARE(textOf(m_rig.import().classes), QStringLiteral("OK: good; NG: scratch, dent"));
     QCOMPARE(m_rig.import().goodClass, std::string("OK"));
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     QCOMPARE(m_rig.session->found()->report.classes.size(), std::size_t(2));
     QCOMPARE(m_rig.session->found()->report.classes[1].training, std::size_t(16));
 }
 
 void TestImportPage::whatIsLeftOutGoesIntoTheScenario()
 {
-    fake::OwnData own;
+    fake::UserDatasetSpec own;
     own.concerns = {{DataWarning::Kind::copies, false, {"Copies.", {}}, {3, 5}}};
     m_rig.open(own);
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     m_rig.page->findChild<ImportWarnings*>()->findChild<QPushButton*>(QStringLiteral("importShow"))->click();
     auto* gallery = m_rig.page->findChild<ImportGallery*>();
     QTest::keyClick(gallery, Qt::Key_Home);
@@ -287,7 +287,7 @@ void TestImportPage::whatIsLeftOutGoesIntoTheScenario()
     QCOMPARE(gallery->selectedSamples(), (std::vector<std::size_t>{5}));
     QTest::keyClick(gallery, Qt::Key_Delete);
     QCOMPARE(m_rig.import().exclude, std::vector<std::string>{"good/5.png"});
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     QCOMPARE(m_rig.session->found()->report.samples[5].part, datasets::Split::excluded);
     m_rig.session->history()->undo();
     QVERIFY(m_rig.import().exclude.empty());
@@ -296,76 +296,77 @@ void TestImportPage::whatIsLeftOutGoesIntoTheScenario()
 void TestImportPage::startingTakesWhatThePageShows()
 {
     m_rig.open({});
-    QVERIFY(m_rig.settles());
-    QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));  // Commits the input, as Start does.
-    const Scenario& scenario = m_rig.lab->document()->scenario();
+    QVERIFY(m_rig.waitForInspection());
+    QVERIFY(!m_rig.workspace->checkBlocked(Workspace::Blocker::data));  // Commits the input, as Start does.
+    const Scenario& scenario = m_rig.workspace->document()->scenario();
     QCOMPARE(scenario.dataset.path, m_rig.folder.path().toStdString());
     QCOMPARE(scenario.training.batch, 16);
-    QCOMPARE(m_rig.lab->datasetLoader().cached(scenario.dataset),
-             m_rig.session->found()->data);  // nothing is read twice
-    m_rig.lab->document()->history()->undo();
-    QVERIFY(m_rig.lab->document()->scenario().dataset.path.empty());
+    QCOMPARE(m_rig.workspace->datasetLoader().cached(scenario.dataset),
+             m_rig.session->found()->data);  // The inspected data is reused.
+    m_rig.workspace->document()->history()->undo();
+    QVERIFY(m_rig.workspace->document()->scenario().dataset.path.empty());
 
     m_rig.page->hide();  // A hidden import page no longer affects the scenario.
-    QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));
-    QVERIFY(m_rig.lab->document()->scenario().dataset.path.empty());
+    QVERIFY(!m_rig.workspace->checkBlocked(Workspace::Blocker::data));
+    QVERIFY(m_rig.workspace->document()->scenario().dataset.path.empty());
 }
 
-void TestImportPage::nothingStartsBeforeTheDataWereLookedThrough()
+void TestImportPage::nothingStartsBeforeTheInspectionEnds()
 {
-    m_rig.waits = true;
+    m_rig.blocksInspection = true;
     m_rig.open({});
-    const QSignalSpy refused(m_rig.lab.get(), &Workspace::refused);
-    m_rig.lab->start();
+    const QSignalSpy refused(m_rig.workspace.get(), &Workspace::refused);
+    m_rig.workspace->start();
     QCOMPARE(refused.count(), 1);
     QVERIFY(!m_rig.page->blockingReason().isEmpty());
-    QVERIFY(!m_rig.lab->run()->isActive());
-    const QSignalSpy cleared(m_rig.lab.get(), &Workspace::blockerCleared);
-    m_rig.waits = false;
-    QVERIFY(m_rig.settles());
+    QVERIFY(!m_rig.workspace->run()->isActive());
+    const QSignalSpy cleared(m_rig.workspace.get(), &Workspace::blockerCleared);
+    m_rig.blocksInspection = false;
+    QVERIFY(m_rig.waitForInspection());
     QCOMPARE(cleared.count(), 1);
 }
 
 void TestImportPage::settingsMadeElsewhereStay()
 {
     m_rig.open({});
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     m_rig.find<QPushButton>("importSettings")->click();
     m_rig.page->hide();
-    Scenario changed = m_rig.lab->document()->scenario();
+    Scenario changed = m_rig.workspace->document()->scenario();
     changed.training.batch = 64;
     changed.network.latencyMs = 12.0;
-    m_rig.lab->document()->edit(changed, {QStringLiteral("by the form"), {}});
+    m_rig.workspace->document()->edit(changed, {QStringLiteral("by the form"), {}});
     m_rig.page->show();
-    QCOMPARE(m_rig.page->findChild<ImportProposal*>()->scenario().training.batch, 64);  // shown here, too
+    QCOMPARE(m_rig.page->findChild<ImportProposal*>()->scenario().training.batch,
+             64);  // The import page shows the edit too.
     m_rig.find<QPushButton>("importOkOrNot")->click();
-    QVERIFY(m_rig.settles());
-    QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));
-    QCOMPARE(m_rig.lab->document()->scenario().training.batch, 64);
-    QCOMPARE(m_rig.lab->document()->scenario().network.latencyMs, 12.0);
+    QVERIFY(m_rig.waitForInspection());
+    QVERIFY(!m_rig.workspace->checkBlocked(Workspace::Blocker::data));
+    QCOMPARE(m_rig.workspace->document()->scenario().training.batch, 64);
+    QCOMPARE(m_rig.workspace->document()->scenario().network.latencyMs, 12.0);
 }
 
-void TestImportPage::everyFileSaysWhereItWent()
+void TestImportPage::everyFileIsListedWithItsSplit()
 {
     m_rig.open({});
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     m_rig.find<QPushButton>("importWhere")->click();
     ImportAssignmentModel& model = m_rig.page->findChild<ImportAssignments*>()->model();
     QCOMPARE(model.rowCount(), 40);
     QTest::keyClicks(m_rig.find<QLineEdit>("importFind"), QStringLiteral("test SCRATCH"));
-    QCOMPARE(model.rowCount(), 2);  // all words, anywhere, in any case
+    QCOMPARE(model.rowCount(), 2);  // All words must match, ignoring case.
     QCOMPARE(model.index(0, ImportAssignmentModel::Name).data().toString(), QStringLiteral("scratch/4.png"));
 }
 
 void TestImportPage::sixtyThousandImagesAreShownAsTheyAreSeen()
 {
-    fake::OwnData own;
+    fake::UserDatasetSpec own;
     own.classes.clear();
     for (int i = 0; i < 100; ++i) {
         own.classes.emplace_back("class " + std::to_string(i), 600);
     }
     m_rig.open(own);
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     auto* images = m_rig.page->findChild<ImportImages*>();
     gossip::ui::ClassNameList all;
     for (const auto& [name, count] : own.classes) {
@@ -374,7 +375,7 @@ void TestImportPage::sixtyThousandImagesAreShownAsTheyAreSeen()
     images->showClasses(m_rig.session->found(), QStringLiteral("all"), all);
     ImportGallery& gallery = images->gallery();
     QCOMPARE(gallery.samples().size(), std::size_t(60000));
-    gallery.setParent(nullptr);  // a window of its own: the page shows its overview
+    gallery.setParent(nullptr);  // Detach the gallery, which the page currently hides.
     gallery.resize(800, 500);
     gallery.show();
     QTest::keyClick(&gallery, Qt::Key_End);
@@ -406,9 +407,9 @@ void TestImportPage::noTextIsCutOff()
 {
     QFETCH(QString, language);
     QFETCH(int, classes);
-    Language spoken;
-    spoken.setChoice(language);
-    fake::OwnData own;
+    Language uiLanguage;
+    uiLanguage.setChoice(language);
+    fake::UserDatasetSpec own;
     own.classes.clear();
     for (int i = 0; i < classes; ++i) {
         own.classes.emplace_back(
@@ -418,7 +419,7 @@ void TestImportPage::noTextIsCutOff()
     own.concerns = {{DataWarning::Kind::leak, true, {"2 pictures are in both parts.", {}}, {0, 4}},
                     {DataWarning::Kind::unreadable, false, {"3 of 1,200 pictures could not be read.", {}}, {1, 2}}};
     m_rig.open(own);
-    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.waitForInspection());
     for (const QSize size : {QSize(1108, 584), QSize(1208, 704), QSize(1848, 984)}) {
         m_rig.page->resize(size);
         for (const char* view : {"", "importSplit", "importWhere", "importPictures"}) {
@@ -443,7 +444,7 @@ void TestImportPage::noTextIsCutOff()
             }
         }
     }
-    spoken.setChoice(QStringLiteral("en"));
+    uiLanguage.setChoice(QStringLiteral("en"));
 }
 
 QTEST_MAIN(TestImportPage)

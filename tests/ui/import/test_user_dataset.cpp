@@ -15,13 +15,13 @@ using namespace gossip::ui;
 
 namespace {
 
-constexpr int kPatienceMs = 60000;
+constexpr int kWaitTimeoutMs = 60000;
 constexpr int kImages = 40;  // of each class
 constexpr int kSide = 20;    // px
 
 }  // namespace
 
-class TestOwnData : public QObject {
+class TestUserDataset : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
@@ -31,9 +31,9 @@ private Q_SLOTS:
     void aDroppedFolderIsLearntWithF5();
     void aFolderGivenAtStartIsShown();
     void foldersSideBySideAreTheClasses();
-    void whatHoldsNoDataSaysSoOnThePage();
+    void anEmptyFolderIsReportedOnThePage();
     void theFormLeadsToTheDataAndBack();
-    void undoIsAboutWhatIsInFront();
+    void undoAppliesToTheVisiblePage();
 
 private:
     void drop(const QStringList& paths) { dropFiles(*m_rig.window, paths); }
@@ -43,7 +43,7 @@ private:
     {
         return m_rig.window->findChild<Widget*>(QLatin1String(name));
     }
-    [[nodiscard]] const gossip::Scenario& document() { return m_rig.lab().document()->scenario(); }
+    [[nodiscard]] const gossip::Scenario& document() { return m_rig.workspace().document()->scenario(); }
 
     WindowRig m_rig;
     QTemporaryDir m_folder;
@@ -51,7 +51,7 @@ private:
 };
 
 /// Each class has its own brightness, with some noise.
-void TestOwnData::initTestCase()
+void TestUserDataset::initTestCase()
 {
     for (int number = 0; number < int(m_classes.size()); ++number) {
         QVERIFY(QDir(m_folder.path()).mkpath(m_classes[number]));
@@ -68,27 +68,27 @@ void TestOwnData::initTestCase()
 }
 
 /// Returns true once the import page is current and its inspection has finished.
-bool TestOwnData::isShown() const
+bool TestUserDataset::isShown() const
 {
     const auto* page = m_rig.window->findChild<ImportPage*>();
     const auto* session = m_rig.window->findChild<ImportSession*>();
-    return page->isVisible() && QTest::qWaitFor([session] { return !session->isInspecting(); }, kPatienceMs) &&
+    return page->isVisible() && QTest::qWaitFor([session] { return !session->isInspecting(); }, kWaitTimeoutMs) &&
            session->isReady();
 }
 
-void TestOwnData::aDroppedFolderIsLearntWithF5()
+void TestUserDataset::aDroppedFolderIsLearntWithF5()
 {
     drop({m_folder.path()});
     QVERIFY(isShown());
     m_rig.window->actions().start->trigger();  // F5
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::running, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::running, kWaitTimeoutMs);
     QCOMPARE(m_rig.window->page(), Page::run);
     QCOMPARE(document().dataset.path, m_folder.path().toStdString());
-    const gossip::DatasetPtr dataset = m_rig.lab().run()->dataset();
+    const gossip::DatasetPtr dataset = m_rig.workspace().run()->dataset();
     QCOMPARE(dataset->classNames.size(), std::size_t(3));
     QCOMPARE(dataset->train.count() + dataset->test.count(), std::size_t(3 * kImages));
     m_rig.window->actions().stop->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
     m_rig.window->setPage(Page::results);
     const auto* scores = find<QTableView>("scoreTable");
     QStringList named;
@@ -99,37 +99,37 @@ void TestOwnData::aDroppedFolderIsLearntWithF5()
         QVERIFY2(named.contains(name), qPrintable(named.join(QLatin1Char('\n'))));
     }
     m_rig.window->setPage(Page::prepare);
-    QVERIFY(isShown());  // as it was left
+    QVERIFY(isShown());  // The import page is still open.
 }
 
-void TestOwnData::aFolderGivenAtStartIsShown()
+void TestUserDataset::aFolderGivenAtStartIsShown()
 {
     m_rig.window->openAtStart(m_folder.path());
     QVERIFY(isShown());
     QCOMPARE(document().dataset.path, m_folder.path().toStdString());
 }
 
-void TestOwnData::foldersSideBySideAreTheClasses()
+void TestUserDataset::foldersSideBySideAreTheClasses()
 {
     drop({m_folder.filePath(m_classes[0]), m_folder.filePath(m_classes[2])});
     QVERIFY(isShown());
     QCOMPARE(find<ImportSession>("importSession")->found()->report.classNames.size(), std::size_t(2));
 }
 
-void TestOwnData::whatHoldsNoDataSaysSoOnThePage()
+void TestUserDataset::anEmptyFolderIsReportedOnThePage()
 {
     const QTemporaryDir empty;
     drop({empty.path()});
     const auto* session = find<ImportSession>("importSession");
-    QTRY_VERIFY_WITH_TIMEOUT(!session->failure().isEmpty(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!session->failure().isEmpty(), kWaitTimeoutMs);
     QVERIFY(find<QPushButton>("importFolder")->isVisible());
     QVERIFY(!m_rig.window->messageBar().isVisible());
     m_rig.window->actions().start->trigger();  // Unusable data gives a message.
-    QVERIFY(!m_rig.lab().run()->isActive());
+    QVERIFY(!m_rig.workspace().run()->isActive());
     QCOMPARE(m_rig.window->messageBar().message(), session->failure());
 }
 
-void TestOwnData::theFormLeadsToTheDataAndBack()
+void TestUserDataset::theFormLeadsToTheDataAndBack()
 {
     m_rig.window->setPage(Page::prepare);
     find<QPushButton>("ownData")->click();
@@ -148,7 +148,7 @@ void TestOwnData::theFormLeadsToTheDataAndBack()
     QVERIFY(isShown());
 }
 
-void TestOwnData::undoIsAboutWhatIsInFront()
+void TestUserDataset::undoAppliesToTheVisiblePage()
 {
     drop({m_folder.path()});
     QVERIFY(isShown());
@@ -158,8 +158,8 @@ void TestOwnData::undoIsAboutWhatIsInFront()
     m_rig.window->actions().undo->trigger();
     QVERIFY(session->requested().dataset.import.classes.empty());
     QVERIFY(m_rig.window->actions().redo->isEnabled());
-    QVERIFY(!m_rig.lab().document()->history()->canRedo());
+    QVERIFY(!m_rig.workspace().document()->history()->canRedo());
 }
 
-QTEST_MAIN(TestOwnData)
+QTEST_MAIN(TestUserDataset)
 #include "test_user_dataset.moc"

@@ -27,7 +27,7 @@ namespace {
 
 constexpr int kRunMs = 60000;
 
-bool isSaid(const QWidget& page, const QString& text)
+bool showsText(const QWidget& page, const QString& text)
 {
     const auto labels = page.findChildren<QLabel*>();
     return std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) { return label->text().contains(text); });
@@ -35,32 +35,32 @@ bool isSaid(const QWidget& page, const QString& text)
 
 }  // namespace
 
-class TestOwnNumbers : public QObject {
+class TestUserTable : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
     void init();
     void cleanup();
 
-    void theCurveShowsWhatTheFiguresSay();
-    void classesSayWhichThresholdIsNotTheirs();
+    void theCurveMatchesTheMetrics();
+    void aNoteAppearsWhenTheThresholdsDiffer();
     void theWholeGoodClassIsRead();
-    void whatMistakesCostComesBeforeRent();
+    void errorCostsComeBeforeComputeCosts();
     void rowsOfATableShowTheirValues();
     void mergedClassesAreCalledByAllTheirMembers();
-    void nothingIsCalledOkThatWasTakenApart();
+    void unmergingRestoresTheGoodClassName();
 
 private:
     void run(const std::vector<std::string>& settings);
 
     std::unique_ptr<ThemeStore> m_theme;
     std::unique_ptr<QTemporaryDir> m_folder;
-    std::unique_ptr<Workspace> m_lab;
+    std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<RunHistory> m_history;
     std::unique_ptr<ResultsPage> m_page;
 };
 
-void TestOwnNumbers::initTestCase()
+void TestUserTable::initTestCase()
 {
     QStandardPaths::setTestModeEnabled(true);
     QCoreApplication::setOrganizationName(QStringLiteral("gossiplab-tests"));
@@ -68,42 +68,42 @@ void TestOwnNumbers::initTestCase()
     m_theme = std::make_unique<ThemeStore>();
 }
 
-void TestOwnNumbers::init()
+void TestUserTable::init()
 {
     QSettings().clear();
     m_folder = std::make_unique<QTemporaryDir>();
     QSettings().setValue(QStringLiteral("runs folder"), m_folder->path());
-    m_lab = std::make_unique<Workspace>();
-    m_history = std::make_unique<RunHistory>(m_lab->run());
-    m_page = std::make_unique<ResultsPage>(m_history.get(), m_lab->document());
+    m_workspace = std::make_unique<Workspace>();
+    m_history = std::make_unique<RunHistory>(m_workspace->run());
+    m_page = std::make_unique<ResultsPage>(m_history.get(), m_workspace->document());
     m_page->resize(1208, 704);
     m_page->show();
 }
 
-void TestOwnNumbers::cleanup()
+void TestUserTable::cleanup()
 {
     m_page.reset();
     m_history.reset();
-    m_lab.reset();
+    m_workspace.reset();
     m_folder.reset();
 }
 
-void TestOwnNumbers::run(const std::vector<std::string>& settings)
+void TestUserTable::run(const std::vector<std::string>& settings)
 {
     const auto scenario = gossip::parseScenario(R"({"dataset": {"id": "stripes"}, "model": {"id": "softmax"},
         "workers": {"count": 2}, "stop": {"steps": 20}})",
                                                 settings);
     QVERIFY2(bool(scenario), scenario ? "" : scenario.error().str().c_str());
-    m_lab->document()->setScenario(*scenario);
-    QSignalSpy ended(m_lab->run(), &RunSession::ended);
-    m_lab->start();
+    m_workspace->document()->setScenario(*scenario);
+    QSignalSpy ended(m_workspace->run(), &RunSession::ended);
+    m_workspace->start();
     QVERIFY(ended.wait(kRunMs));
     const auto* panel = m_page->findChild<InspectionPanel*>();
     QTRY_VERIFY_WITH_TIMEOUT(panel->inspection().has_value(), kRunMs);
 }
 
 /// The threshold may be chosen on other samples, but the marker on the curve must match the metrics beside it.
-void TestOwnNumbers::theCurveShowsWhatTheFiguresSay()
+void TestUserTable::theCurveMatchesTheMetrics()
 {
     gossip::Inspection inspection;
     inspection.test = {200, 100};
@@ -120,16 +120,16 @@ void TestOwnNumbers::theCurveShowsWhatTheFiguresSay()
     QVERIFY(chart.positionOf(1).y() < alone[1].y());
 }
 
-void TestOwnNumbers::classesSayWhichThresholdIsNotTheirs()
+void TestUserTable::aNoteAppearsWhenTheThresholdsDiffer()
 {
     run({"dataset.import.good_class=rising"});
     const QString other = QStringLiteral("“Good or defective” counts by the threshold");
-    QVERIFY(!isSaid(*m_page, other));  // it is that of both
+    QVERIFY(!showsText(*m_page, other));  // Both views use the same threshold so far.
     m_page->findChild<QSlider*>(QStringLiteral("threshold"))->setValue(0);
-    QVERIFY(isSaid(*m_page, other));
+    QVERIFY(showsText(*m_page, other));
 }
 
-void TestOwnNumbers::theWholeGoodClassIsRead()
+void TestUserTable::theWholeGoodClassIsRead()
 {
     run({"dataset.import.good_class=rising"});
     auto* names = m_page->findChild<QComboBox*>(QStringLiteral("goodClass"));
@@ -139,7 +139,7 @@ void TestOwnNumbers::theWholeGoodClassIsRead()
     QVERIFY(names->sizeHint().width() > names->fontMetrics().horizontalAdvance(longer));
 }
 
-void TestOwnNumbers::whatMistakesCostComesBeforeRent()
+void TestUserTable::errorCostsComeBeforeComputeCosts()
 {
     run({"dataset.import.good_class=rising"});
     const auto* costs = m_page->findChild<CostPanel*>();
@@ -154,18 +154,18 @@ void TestOwnNumbers::whatMistakesCostComesBeforeRent()
     for (const double cost : {line.cost, 20.0 * 200.0}) {  // with this model, and without any inspection
         QVERIFY2(first.contains(QLocale().toString(cost, 'f', 2) + QStringLiteral(" USD")), qPrintable(first));
     }
-    const auto isRentShown = [costs] {
+    const auto isComputeCostShown = [costs] {
         const auto labels = costs->findChildren<QLabel*>();
         return std::any_of(labels.begin(), labels.end(), [](const QLabel* label) {
             return label->isVisibleTo(label->parentWidget()) && label->text().startsWith(QLatin1String("Data sent"));
         });
     };
-    QVERIFY(!isRentShown());  // No hourly price is set.
+    QVERIFY(!isComputeCostShown());  // No hourly price is set.
     setPrice("priceHour", 60.0);
-    QVERIFY(isRentShown());
+    QVERIFY(isComputeCostShown());
 }
 
-void TestOwnNumbers::rowsOfATableShowTheirValues()
+void TestUserTable::rowsOfATableShowTheirValues()
 {
     auto data = std::make_shared<gossip::Dataset>();
     data->classNames = {"0", "1"};
@@ -178,14 +178,14 @@ void TestOwnNumbers::rowsOfATableShowTheirValues()
     gossip::Evaluation answers;
     answers.sampleIndices = {0, 1};
     answers.probabilities = {1.0F, 0.0F, 0.25F, 0.75F};
-    MistakesPanel panel(m_lab->run(), m_lab->document(), nullptr);
+    MistakesPanel panel(m_workspace->run(), m_workspace->document(), nullptr);
     panel.setEvaluation(answers, data);
     const auto* rows = panel.findChild<QListWidget*>();
     QCOMPARE(rows->count(), 1);
     QCOMPARE(rows->item(0)->text(), QStringLiteral("Row 17: 0 → 1, 75.0 % sure\nTorque 40.1, Type M"));
 }
 
-void TestOwnNumbers::mergedClassesAreCalledByAllTheirMembers()
+void TestUserTable::mergedClassesAreCalledByAllTheirMembers()
 {
     const gossip::ui::ClassNameList found = {"Cracking", "Hot-Spot", "No-Anomaly", "Shadow", "Vegetation"};
     gossip::ImportSpec import;
@@ -199,12 +199,12 @@ void TestOwnNumbers::mergedClassesAreCalledByAllTheirMembers()
     QCOMPARE(first(), std::string("Cracking + 3"));
     setClasses(import, unmergeClasses(now(), {"Shadow", "Vegetation"}), found);
     QCOMPARE(first(), std::string("Cracking + Hot-Spot"));
-    setClasses(import, moveToClass(now(), {"Cracking", "Hot-Spot"}, "hot"), found);  // a person's own word
+    setClasses(import, moveToClass(now(), {"Cracking", "Hot-Spot"}, "hot"), found);  // The user names the class.
     setClasses(import, mergeClasses(now(), {"Shadow"}, "hot"), found);
     QCOMPARE(first(), std::string("hot"));
 }
 
-void TestOwnNumbers::nothingIsCalledOkThatWasTakenApart()
+void TestUserTable::unmergingRestoresTheGoodClassName()
 {
     const gossip::ui::ClassNameList found = {"Cracking", "Hot-Spot", "intakt"};
     gossip::ImportSpec import;
@@ -212,9 +212,9 @@ void TestOwnNumbers::nothingIsCalledOkThatWasTakenApart()
     setClasses(import, binaryClasses(activeClasses(import, found), {"intakt"}), found);
     QCOMPARE(import.goodClass, std::string(kOkClassName));
     setClasses(import, unmergeClasses(activeClasses(import, found), {"Cracking", "Hot-Spot"}), found);
-    QVERIFY(import.classes.empty());  // all as they are found
+    QVERIFY(import.classes.empty());  // No class is merged or excluded.
     QCOMPARE(import.goodClass, std::string("intakt"));
 }
 
-QTEST_MAIN(TestOwnNumbers)
+QTEST_MAIN(TestUserTable)
 #include "test_user_table.moc"

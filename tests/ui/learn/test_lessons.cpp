@@ -47,14 +47,14 @@ private Q_SLOTS:
     void whatAStepPointsAtIsThere();
     void aGuessIsDraggedAndMovedByKeys();
     void anAnswerIsChosenBeforeTheRun();
-    void theBarTellsHowFarOffAndWhyAndLeadsOn();
-    void whoHadAHandInItIsTold();
+    void theBarShowsTheErrorAndExplanationThenAdvances();
+    void manualInterventionIsReported();
     void startAgainEndsTheRunFirst();
     void oneControlIsLitAndNoneIsLocked();
     void leavingUndoesEverything();
     void whatWasOpenComesBack();
-    void theLastLessonGoesOnWithOwnData();
-    void ownLessonsAppearAndMistakesAreTold();
+    void theLastLessonContinuesWithAUserDataset();
+    void userLessonsAppearAndErrorsAreReported();
     void nothingMovesAndNothingIsCutOff_data();
     void nothingMovesAndNothingIsCutOff();
     void cleanup() { m_rig.close(); }
@@ -63,7 +63,7 @@ private:
     void begin(int lesson);
     void runToTheEnd();
     void dragTo(int percent);
-    [[nodiscard]] Workspace& lab() { return m_rig.lab(); }
+    [[nodiscard]] Workspace& workspace() { return m_rig.workspace(); }
     template <class Widget>
     Widget* find(const char* name = "")
     {
@@ -80,7 +80,7 @@ private:
     }
     [[nodiscard]] LessonBar& bar() { return *find<LessonBar>("lesson"); }
     [[nodiscard]] GuessMark& mark() { return *find<GuessMark>("guess"); }
-    [[nodiscard]] bool isRunning() { return lab().run()->phase() == RunSession::Phase::running; }
+    [[nodiscard]] bool isRunning() { return workspace().run()->phase() == RunSession::Phase::running; }
 
     QTemporaryDir m_home;
     const std::vector<gossip::Lesson> m_lessons = readLessons().all;
@@ -104,9 +104,9 @@ void TestLessons::runToTheEnd()
         return QList{page.map()->geometry(), page.accuracyChart()->geometry(), page.strip()->geometry()};
     };
     const auto before = places();
-    lab().run()->setPace(0.0);
+    workspace().run()->setPace(0.0);
     press("lessonRun");
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     processPendingEvents();
     QCOMPARE(places(), before);  // No text changes the layout.
 }
@@ -136,9 +136,9 @@ void TestLessons::theCardsBeginTheirLessons()
         QCOMPARE(mark().isVisible(), first.limits.empty());
         QVERIFY(bar().heading().endsWith(scenarioDescription(first.scenario)));
         QVERIFY(bar().text().startsWith(textInCurrentLanguage(first.question)));
-        QCOMPARE(gossip::toJson(lab().document()->scenario()), gossip::toJson(first.scenario));
-        QVERIFY(!lab().document()->isModified());
-        QCOMPARE(lab().run()->pace(), 1.0);
+        QCOMPARE(gossip::toJson(workspace().document()->scenario()), gossip::toJson(first.scenario));
+        QVERIFY(!workspace().document()->isModified());
+        QCOMPARE(workspace().run()->pace(), 1.0);
     }
 }
 
@@ -163,7 +163,7 @@ void TestLessons::aGuessIsDraggedAndMovedByKeys()
         const double onScale =
             100.0 * (plot.bottom() - mark().mapToParent(QPoint(0, mark().flag().bottom() + 1)).y()) / plot.height();
         QVERIFY2(std::abs(onScale - mark().value()) < 1.0,
-                 qPrintable(QString::number(onScale)));  // it stands where it says
+                 qPrintable(QString::number(onScale)));  // The position matches the value.
     }
     mark().setValue(55);
     mark().setFocus();
@@ -207,22 +207,23 @@ void TestLessons::anAnswerIsChosenBeforeTheRun()
     press("lessonNext");
     choose(0);
     runToTheEnd();
-    QVERIFY2(bar().text().contains(QStringLiteral("17 % with eight")), qPrintable(bar().text()));  // of the step before
+    QVERIFY2(bar().text().contains(QStringLiteral("17 % with eight")),
+             qPrintable(bar().text()));  // From the previous step.
 }
 
-void TestLessons::theBarTellsHowFarOffAndWhyAndLeadsOn()
+void TestLessons::theBarShowsTheErrorAndExplanationThenAdvances()
 {
     begin(kDigits);
     const gossip::Lesson& lesson = m_lessons[kDigits];
     for (int i = 0; i < int(lesson.steps.size()); ++i) {
         const gossip::LessonStep& step = lesson.steps[std::size_t(i)];
         QVERIFY(bar().heading().startsWith(QStringLiteral("%1/%2").arg(i + 1).arg(lesson.steps.size())));
-        QCOMPARE(gossip::toJson(lab().document()->scenario()), gossip::toJson(step.scenario));
+        QCOMPARE(gossip::toJson(workspace().document()->scenario()), gossip::toJson(step.scenario));
         QVERIFY(mark().isEnabled());
         QCOMPARE(find<QPushButton>("lessonNext")->isVisible(), step.explanation.empty());
         mark().setValue(2);
         runToTheEnd();
-        const int measured = qRound(100.0 * *lab().run()->summary()->final.metrics.workerAccuracyMean);
+        const int measured = qRound(100.0 * *workspace().run()->summary()->final.metrics.workerAccuracyMean);
         QCOMPARE(bar().heading(),
                  QStringLiteral("%1 points higher than you guessed: %2 %, not 2 %.").arg(measured - 2).arg(measured));
         QCOMPARE(bar().text() == textInCurrentLanguage(step.question), step.explanation.empty());
@@ -230,16 +231,16 @@ void TestLessons::theBarTellsHowFarOffAndWhyAndLeadsOn()
         QCOMPARE(find<QPushButton>("lessonRun")->isVisible(), step.explanation.empty());
         press("lessonNext");
     }
-    QCOMPARE(lab().document()->scenario().name, m_lessons[kDigits + 1].id);
+    QCOMPARE(workspace().document()->scenario().name, m_lessons[kDigits + 1].id);
 }
 
-void TestLessons::whoHadAHandInItIsTold()
+void TestLessons::manualInterventionIsReported()
 {
     begin(kDigits);
     press("lessonRun");
-    QTRY_VERIFY_WITH_TIMEOUT(isRunning() && lab().run()->latest().status.steps > 20, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(isRunning() && workspace().run()->latest().status.steps > 20, kPatienceMs);
     m_rig.window->actions().stop->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     QVERIFY(bar().heading().contains(QStringLiteral("than you guessed")));
     QVERIFY(bar().text().startsWith(QStringLiteral("You had a hand in this run")));
 }
@@ -248,11 +249,11 @@ void TestLessons::startAgainEndsTheRunFirst()
 {
     begin(kDigits);
     press("lessonRun");
-    QTRY_VERIFY_WITH_TIMEOUT(isRunning() && lab().run()->latest().status.steps > 20, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(isRunning() && workspace().run()->latest().status.steps > 20, kPatienceMs);
     QVERIFY(!mark().isEnabled());
     QVERIFY(!find<QPushButton>("lessonRun")->isEnabled());
     press("lessonAgain");
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::idle, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(workspace().run()->phase(), RunSession::Phase::idle, kPatienceMs);
     QVERIFY(mark().isEnabled());
     QVERIFY(find<QPushButton>("lessonRun")->isEnabled());
     QVERIFY(bar().text().startsWith(textInCurrentLanguage(m_lessons[kDigits].steps[0].question)));
@@ -279,10 +280,11 @@ void TestLessons::oneControlIsLitAndNoneIsLocked()
         QVERIFY2(effect != nullptr, name);
         QVERIFY2(effect->opacity() == Spotlight::kDimmedOpacity, name);
     }
-    press("start");  // a dimmed control works as ever
-    QTRY_VERIFY_WITH_TIMEOUT(isRunning() && lab().run()->latest().status.steps > 20, kPatienceMs);
+    press("start");  // A dimmed control still works.
+    QTRY_VERIFY_WITH_TIMEOUT(isRunning() && workspace().run()->latest().status.steps > 20, kPatienceMs);
     press("crash");
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.workers[1].state, gossip::WorkerState::crashed, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(workspace().run()->latest().status.workers[1].state, gossip::WorkerState::crashed,
+                              kPatienceMs);
     m_rig.language().setChoice(QStringLiteral("ja"));
     QTRY_VERIFY(ring->geometry().contains(around()));
     QTRY_VERIFY(bar().text().startsWith(QString::fromStdString(m_lessons[kGossip].steps[0].question.at("ja"))));
@@ -292,7 +294,7 @@ void TestLessons::oneControlIsLitAndNoneIsLocked()
 void TestLessons::leavingUndoesEverything()
 {
     m_rig.open();
-    lab().run()->setPace(5.0);
+    workspace().run()->setPace(5.0);
     const int before = m_rig.window->runPage().accuracyChart()->height();
     begin(kGossip);
     press("lessonRun");
@@ -301,34 +303,34 @@ void TestLessons::leavingUndoesEverything()
     QVERIFY(!bar().isVisible());
     QVERIFY(!mark().isVisible());
     QVERIFY(!find<Spotlight>("spotlight")->isVisible());
-    QCOMPARE(lab().run()->pace(), 5.0);
+    QCOMPARE(workspace().run()->pace(), 5.0);
     for (const QWidget* widget : m_rig.window->findChildren<QWidget*>()) {
         QVERIFY2(widget->graphicsEffect() == nullptr, qPrintable(widget->objectName()));
     }
     QTRY_COMPARE(m_rig.window->runPage().accuracyChart()->height(), before);
     QVERIFY(isRunning());  // The run continues after leaving the lesson.
-    lab().run()->stop();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    workspace().run()->stop();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     begin(kNumbers);
-    lab().document()->setScenario(endlessScenario());  // another experiment is no lesson any more
+    workspace().document()->setScenario(endlessScenario());  // Another scenario ends the lesson.
     QVERIFY(!bar().isVisible());
     QVERIFY(!mark().isVisible());
-    QCOMPARE(lab().run()->pace(), 5.0);
+    QCOMPARE(workspace().run()->pace(), 5.0);
 }
 
 void TestLessons::whatWasOpenComesBack()
 {
     m_rig.open();
-    lab().document()->setScenario(endlessScenario());
+    workspace().document()->setScenario(endlessScenario());
     begin(kNumbers);
-    QCOMPARE(lab().document()->scenario().name, m_lessons[kNumbers].id);
-    lab().document()->history()->undo();
-    QCOMPARE(lab().document()->scenario().name, std::string("small"));
-    QVERIFY(lab().document()->isModified());
+    QCOMPARE(workspace().document()->scenario().name, m_lessons[kNumbers].id);
+    workspace().document()->history()->undo();
+    QCOMPARE(workspace().document()->scenario().name, std::string("small"));
+    QVERIFY(workspace().document()->isModified());
     QVERIFY(!bar().isVisible());
 }
 
-void TestLessons::theLastLessonGoesOnWithOwnData()
+void TestLessons::theLastLessonContinuesWithAUserDataset()
 {
     begin(int(m_lessons.size()) - 1);
     runToTheEnd();
@@ -336,22 +338,22 @@ void TestLessons::theLastLessonGoesOnWithOwnData()
     gossip::Scenario own = endlessScenario();
     own.clock = gossip::Clock::simulated;
     own.stop.seconds = 1.0;
-    lab().document()->setScenario(own);
+    workspace().document()->setScenario(own);
     QVERIFY(bar().isVisible());
     QVERIFY(mark().isVisible());
     runToTheEnd();
     QVERIFY(bar().heading().contains(QStringLiteral("you guessed")));
     press("lessonNext");
-    QCOMPARE(lab().document()->scenario().name, own.name);
-    QCOMPARE(lab().run()->phase(), RunSession::Phase::ended);  // its results are what is talked about
+    QCOMPARE(workspace().document()->scenario().name, own.name);
+    QCOMPARE(workspace().run()->phase(), RunSession::Phase::ended);  // This step discusses the run's results.
     QVERIFY(!find<QPushButton>("lessonRun")->isVisible());
     press("lessonNext");
-    press("lessonNext");  // there is none: all lessons
+    press("lessonNext");  // The last step returns to the lesson list.
     QCOMPARE(m_rig.window->page(), Page::learn);
     QVERIFY(!bar().isVisibleTo(&m_rig.window->runPage()));
 }
 
-void TestLessons::ownLessonsAppearAndMistakesAreTold()
+void TestLessons::userLessonsAppearAndErrorsAreReported()
 {
     for (const char* name : {"mine", "broken"}) {
         const QDir own(userLessonsFolder() + QLatin1Char('/') + QLatin1String(name));
@@ -365,15 +367,15 @@ void TestLessons::ownLessonsAppearAndMistakesAreTold()
     m_rig.open();
     m_rig.window->setPage(Page::learn);
     QCOMPARE(cards().size(), qsizetype(m_lessons.size()) + 1);
-    QStringList said;
+    QStringList labelTexts;
     for (const QLabel* label : find<LearnPage>()->findChildren<QLabel*>()) {
-        said << label->text();
+        labelTexts << label->text();
     }
-    QVERIFY(said.join(QLatin1Char('\n')).contains(QStringLiteral("broken: scenario.json cannot be read")));
+    QVERIFY(labelTexts.join(QLatin1Char('\n')).contains(QStringLiteral("broken: scenario.json cannot be read")));
     QTest::mouseClick(cards().last(), Qt::LeftButton);
-    QCOMPARE(lab().document()->scenario().name, std::string("mine"));
+    QCOMPARE(workspace().document()->scenario().name, std::string("mine"));
     QVERIFY(QDir(userLessonsFolder()).removeRecursively());
-    m_rig.window->setPage(Page::learn);  // read anew
+    m_rig.window->setPage(Page::learn);  // Reloads the lessons.
     QCOMPARE(cards().size(), qsizetype(m_lessons.size()));
 }
 

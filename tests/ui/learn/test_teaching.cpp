@@ -39,7 +39,7 @@ private Q_SLOTS:
     void firstGuessesReachTheTeacher();
     void aLockedWindowHasNoWayOut();
     void nothingRunsBeforeItsGuess();
-    void aFolderThatTakesNothingIsTold();
+    void anUnwritableFolderIsReported();
     void sheetsAreWrittenOrCancelled();
     void aDroppedLessonStandsBesideTheOthers();
     void aGuessIsDrawn();
@@ -68,11 +68,11 @@ void TestTeaching::init()
 
 void TestTeaching::answerAndRun(int answer)
 {
-    QTRY_COMPARE(m_rig.lab().run()->phase(), RunSession::Phase::idle);
+    QTRY_COMPARE(m_rig.workspace().run()->phase(), RunSession::Phase::idle);
     m_rig.window->findChildren<QAbstractButton*>(QStringLiteral("lessonAnswer"))[answer]->click();
-    m_rig.lab().run()->setPace(0.0);
+    m_rig.workspace().run()->setPace(0.0);
     find("lessonRun")->click();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
 }
 
 void TestTeaching::firstGuessesReachTheTeacher()
@@ -128,9 +128,9 @@ void TestTeaching::aLockedWindowHasNoWayOut()
             QVERIFY2(!find<QWidget>(name)->isVisible(), name);
         }
     }
-    gossip::Scenario renamed = m_rig.lab().document()->scenario();
+    gossip::Scenario renamed = m_rig.workspace().document()->scenario();
     renamed.name = "mine";
-    m_rig.lab().document()->setScenario(renamed);
+    m_rig.workspace().document()->setScenario(renamed);
     QVERIFY(!find<LessonBar>()->isHidden());
     QVERIFY(window.close());
     QCOMPARE(asked, QStringList());
@@ -139,20 +139,20 @@ void TestTeaching::aLockedWindowHasNoWayOut()
 void TestTeaching::nothingRunsBeforeItsGuess()
 {
     m_rig.window->lockTo(lessonCalled("04-one-machine"), m_folder->path());
-    m_rig.lab().start();
-    m_rig.lab().step();
-    QVERIFY(!m_rig.lab().run()->isActive());
+    m_rig.workspace().start();
+    m_rig.workspace().step();
+    QVERIFY(!m_rig.workspace().run()->isActive());
     QVERIFY(!find("lessonRun")->isEnabled());
     QTest::keyClick(find<GuessMark>(), Qt::Key_Up);
-    m_rig.lab().step();  // which changes the run
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::paused, kPatienceMs);
-    m_rig.lab().run()->setPace(0.0);
+    m_rig.workspace().step();  // Stepping counts as an intervention.
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::paused, kPatienceMs);
+    m_rig.workspace().run()->setPace(0.0);
     m_rig.window->actions().start->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     QVERIFY(find<LessonBar>()->text().startsWith(QStringLiteral("You had a hand")));
 }
 
-void TestTeaching::aFolderThatTakesNothingIsTold()
+void TestTeaching::anUnwritableFolderIsReported()
 {
     m_rig.window->lockTo(lessonCalled("03-push"), QStringLiteral("/dev/null/class"));
     answerAndRun(0);
@@ -189,7 +189,7 @@ void TestTeaching::aDroppedLessonStandsBesideTheOthers()
         const auto cards = m_rig.window->findChildren<QPushButton*>(QStringLiteral("beginLesson"));
         QCOMPARE(cards.size(), 11);
         cards.last()->click();
-        QCOMPARE(m_rig.lab().document()->scenario().name, "mine");
+        QCOMPARE(m_rig.workspace().document()->scenario().name, "mine");
     }
 }
 
@@ -227,7 +227,7 @@ void TestTeaching::thePredictedLineIsThatOfTheRing()
 
 void TestTeaching::theTourEndsWithACutByHand()
 {
-    m_rig.lab().document()->setScenario(endlessScenario());
+    m_rig.workspace().document()->setScenario(endlessScenario());
     m_rig.window->startTourOnFirstLaunch();
     const TourBar& tour = *find<TourBar>();
     const auto pressWhatIsLit = [this] {
@@ -237,8 +237,8 @@ void TestTeaching::theTourEndsWithACutByHand()
     };
     pressWhatIsLit();
     QTRY_COMPARE_WITH_TIMEOUT(tour.currentStep(), TourBar::Step::watch, kPatienceMs);
-    m_rig.lab().run()->stop();  // The run to partition is gone.
-    QTRY_VERIFY_WITH_TIMEOUT(!m_rig.lab().run()->isActive(), kPatienceMs);
+    m_rig.workspace().run()->stop();  // The run to partition is gone.
+    QTRY_VERIFY_WITH_TIMEOUT(!m_rig.workspace().run()->isActive(), kPatienceMs);
     QCOMPARE(tour.currentStep(), TourBar::Step::start);
     pressWhatIsLit();
     QTRY_VERIFY_WITH_TIMEOUT(find("tourNext")->isVisible() && find("cut")->isEnabled(), kPatienceMs);
@@ -264,7 +264,7 @@ void TestTeaching::theTourIsOfferedOnceAndSkippedAtOnce()
     m_rig.window->actions().tour->trigger();
     QVERIFY(tour.isVisible());
     QVERIFY(find<LessonBar>()->isHidden());
-    QCOMPARE(m_rig.lab().document()->scenario().name, "two-plants");
+    QCOMPARE(m_rig.workspace().document()->scenario().name, "two-plants");
     m_rig.window->beginLesson(lessonCalled("03-push"));
     QVERIFY(tour.isHidden());
 }

@@ -87,14 +87,14 @@ private Q_SLOTS:
     void bandsOfTimedFaultsKnowTheirEnd();
     void movesOfASliderAreOneBand();
     void restoringEverythingLeavesNothingShaded();
-    void timeAxisFollowsUntilAPersonLooksCloser();
-    void meanThatNobodyCouldFormIsNotDrawnAsTheMeanModel();
-    void islandsAreRecordedOnlyDuringTheCut();
-    void linesKeepTheirNamesAfterTheRepair();
+    void timeAxisFollowsUntilTheUserZooms();
+    void anUnattainableAveragedModelIsDrawnDifferently();
+    void islandsAreRecordedOnlyDuringThePartition();
+    void curvesKeepTheirLabelsAfterReconnection();
     void everyIslandsSampleLooksDifferent();
-    void aBalloonSaysWhatWasKnownThen();
-    void nobodyWaitsForWhatIsNeverMeasured();
-    void aDistanceOfZeroIsSaidWhereItCannotBeDrawn();
+    void theTooltipShowsTheValueKnownAtThatTime();
+    void thePlaceholderExplainsThatAccuracyIsNeverMeasured();
+    void aDistanceOfZeroIsShownAsText();
     void aShortRunFillsItsAxis();
     void hiddenChartsDrawNothing();
     void drawnPointsStayWithinBudget();
@@ -181,7 +181,7 @@ void TestCharts::nearestValueIsNotInventedInAGap()
     buffer.append(2.0, 3.0);
     QCOMPARE(buffer.asOf(0.4)->y(), 1.0);
     QVERIFY(!buffer.asOf(1.1));
-    QVERIFY(!buffer.asOf(1.9));  // not known yet
+    QVERIFY(!buffer.asOf(1.9));  // The next value is not known yet.
     QCOMPARE(buffer.asOf(2.1)->y(), 3.0);
     QCOMPARE(buffer.lastValue(1.9)->y(), 1.0);
 }
@@ -286,7 +286,7 @@ void TestCharts::labelsWithRoomDoNotMove()
 {
     QCOMPARE(placeLabels({120.0, 40.0, 80.0}, 16.0, 0.0, 200.0), (std::vector<double>{120.0, 40.0, 80.0}));
     const auto met = placeLabels({100.0, 100.0}, 16.0, 0.0, 200.0);
-    QCOMPARE(met[0] + met[1], 200.0);  // both give way equally
+    QCOMPARE(met[0] + met[1], 200.0);  // Both labels move equally far.
 }
 
 void TestCharts::bandsBeginAndEndWithTheirFaults()
@@ -294,7 +294,7 @@ void TestCharts::bandsBeginAndEndWithTheirFaults()
     const Scenario scenario = fake::twoSites();
     ActiveFaults all(scenario, false);
     all.apply(fake::faultOf(FaultKind::crash, {2, 5}), 3.0);
-    all.apply(fake::cutBetweenSites(scenario), 4.0);
+    all.apply(fake::partitionBetweenSites(scenario), 4.0);
     all.apply(fake::faultOf(FaultKind::slow, {1}, 4.0), 5.0);
     all.apply(fake::faultOf(FaultKind::corrupt, {5}), 5.5);
     QCOMPARE(faultBands(all), (std::vector<FaultBand>{{FaultKind::crash, 2, 3.0, INFINITY},
@@ -341,8 +341,8 @@ void TestCharts::restoringEverythingLeavesNothingShaded()
     RunUpdate update = fake::updateAt(scenario, 2.0);
     Fault link = fake::faultOf(FaultKind::link, {3});
     link.loss = 1.0;
-    for (const Fault& fault : {link, fake::faultOf(FaultKind::crash, {1}), fake::cutBetweenSites(scenario)}) {
-        fake::act(update, fault);
+    for (const Fault& fault : {link, fake::faultOf(FaultKind::crash, {1}), fake::partitionBetweenSites(scenario)}) {
+        fake::injectFault(update, fault);
     }
     chart.apply(update);
     QCOMPARE(chart.bands().size(), std::size_t(3));
@@ -358,12 +358,12 @@ void TestCharts::restoringEverythingLeavesNothingShaded()
     }
 }
 
-void TestCharts::timeAxisFollowsUntilAPersonLooksCloser()
+void TestCharts::timeAxisFollowsUntilTheUserZooms()
 {
     TimeAxis axis;
     axis.zoom(0.5, 2.0);
     axis.pan(1.0);
-    QVERIFY(axis.isFollowing());  // nothing was recorded yet
+    QVERIFY(axis.isFollowing());  // Nothing has been recorded yet.
     axis.setNewest(50.0);
     QVERIFY(axis.toS() >= 50.0);
     QVERIFY(axis.toS() < 55.0);
@@ -382,10 +382,10 @@ void TestCharts::timeAxisFollowsUntilAPersonLooksCloser()
     QVERIFY(axis.toS() >= 80.0);
     axis.zoom(0.5, 20.0);
     axis.zoom(10.0, 20.0);
-    QVERIFY(axis.isFollowing());  // all is shown again
+    QVERIFY(axis.isFollowing());  // The whole run is visible again.
 }
 
-void TestCharts::meanThatNobodyCouldFormIsNotDrawnAsTheMeanModel()
+void TestCharts::anUnattainableAveragedModelIsDrawnDifferently()
 {
     TimeAxis axis;
     AccuracyChart chart(&axis);
@@ -415,7 +415,7 @@ void TestCharts::meanThatNobodyCouldFormIsNotDrawnAsTheMeanModel()
     QCOMPARE(lastTimeOf(false), 20.0);
 }
 
-void TestCharts::islandsAreRecordedOnlyDuringTheCut()
+void TestCharts::islandsAreRecordedOnlyDuringThePartition()
 {
     TimeAxis axis;
     AccuracyChart chart(&axis);
@@ -434,7 +434,7 @@ void TestCharts::islandsAreRecordedOnlyDuringTheCut()
     QCOMPARE(column(chart, QStringLiteral("test_accuracy_percent")).size(), 10);
 }
 
-void TestCharts::linesKeepTheirNamesAfterTheRepair()
+void TestCharts::curvesKeepTheirLabelsAfterReconnection()
 {
     const Scenario scenario = fake::twoSites();
     TimeAxis axis;
@@ -475,7 +475,7 @@ void TestCharts::everyIslandsSampleLooksDifferent()
     }
 }
 
-void TestCharts::aBalloonSaysWhatWasKnownThen()
+void TestCharts::theTooltipShowsTheValueKnownAtThatTime()
 {
     const Scenario scenario = fake::twoSites();
     TimeAxis axis;
@@ -492,7 +492,7 @@ void TestCharts::aBalloonSaysWhatWasKnownThen()
     QVERIFY(chart.hoverValues(2.5).empty());  // In the future.
 }
 
-void TestCharts::nobodyWaitsForWhatIsNeverMeasured()
+void TestCharts::thePlaceholderExplainsThatAccuracyIsNeverMeasured()
 {
     Scenario scenario = fake::noGroups(4);
     TimeAxis axis;
@@ -507,7 +507,7 @@ void TestCharts::nobodyWaitsForWhatIsNeverMeasured()
     QVERIFY(chart.placeholderText().contains(QStringLiteral("no accuracy")));
 }
 
-void TestCharts::aDistanceOfZeroIsSaidWhereItCannotBeDrawn()
+void TestCharts::aDistanceOfZeroIsShownAsText()
 {
     const Scenario scenario = fake::twoSites();
     TimeAxis axis;
@@ -598,7 +598,7 @@ void TestCharts::everyNumberHasALineAndTheirMeanToo()
     };
     QTRY_COMPARE(completeLines(), 9);
     QCOMPARE(column(chart, QStringLiteral("value_mean")), QStringList(4, QStringLiteral("-2")));
-    QCOMPARE(chart.endLabels().size(), std::size_t(1));  // level, and named
+    QCOMPARE(chart.endLabels().size(), std::size_t(1));  // Only the mean has a label.
     QCOMPARE(chart.placeholderText(), QString());
 }
 
@@ -617,7 +617,7 @@ void TestCharts::figuresAreWrittenAsPngSvgAndCsv()
 {
     QTemporaryDir folder;
     TimeAxis axis;
-    AccuracyChart chart(&axis);  // never shown: the results page writes figures without a screen
+    AccuracyChart chart(&axis);  // Export must work for a chart that is never shown.
     const Scenario scenario = fake::twoSites();
     chart.setScenario(scenario);
     chart.resize(780, 300);
@@ -637,7 +637,7 @@ void TestCharts::figuresAreWrittenAsPngSvgAndCsv()
     chart.copyImage();
     QCOMPARE(QGuiApplication::clipboard()->image().size(), QSize(2560, 1440));
     const QImage image(folder.filePath(QStringLiteral("a.png")));
-    QCOMPARE(image.size(), QSize(2560, 1440));  // a slide, whatever the chart's size in the window
+    QCOMPARE(image.size(), QSize(2560, 1440));  // The export size is independent of the widget's size.
     int blue = 0;
     for (int y = 0; y < image.height(); ++y) {
         for (int x = 0; x < image.width(); ++x) {

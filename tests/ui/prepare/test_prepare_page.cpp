@@ -49,17 +49,17 @@ private Q_SLOTS:
 
     void everyNumberIsRefusedOutsideItsRangeAndTakenInside();
     void everyChoiceThatIsOfferedIsTakenOrExplained();
-    void refusalSaysTheRangeAndWhatWasEntered();
+    void theErrorShowsTheRangeAndTheInput();
     void sharesAreTypedAsPercent();
     void fullWidthDigitsAreUnderstood();
     void shippedScenarioFillsTheForm();
     void fewerWorkersKeepSitesNamesAndClassesTogether();
-    void sitesThatDataKnowKeepTheirNames();
+    void sitesFromTheDatasetKeepTheirNames();
     void dividingDataBySiteMakesSites();
     void noEditByHandLosesAnImage();
     void aClassIsDraggedToAWorkerOrItsSite();
-    void whoWouldBeLeftWithNothingKeepsItsClass();
-    void steppedRateKnowsWhenToDrop();
+    void anEditThatLeavesAWorkerWithoutDataIsRejected();
+    void aStepScheduleGetsDefaultEpochs();
     void dataCanBeChosenAsFolderOrArchive();
     void topologiesBringTheirOwnFields();
     void workersThatBreakTheTopologyAreRefusedInSight();
@@ -69,35 +69,35 @@ private Q_SLOTS:
     void fieldsThatDoNotCountAreHidden();
     void resetBringsBackTheDefault();
     void replacedEditsCanBeBroughtBack();
-    void savingIsToldToTheWindow();
+    void theSaveButtonEmitsSaveRequested();
     void nothingBeginsWhileAnEntryIsNotAllowed();
     void anotherScenarioForgetsWhatWasRefused();
-    void whatIsBeingTypedCountsWhenSomebodyStarts();
+    void pendingInputIsCommittedOnStart();
     void aRefusedEntryOutlivesOtherEditsButNotAnotherScenario();
-    void whatIsMendedIsToldToWhoeverWasRefused();
+    void correctingAnEntryEmitsBlockerCleared();
     void aRangeIsTheOneThatTheScenarioTakes();
     void everyRangeIsWholeBesideItsField_data();
     void everyRangeIsWholeBesideItsField();
     void editsAreUndoneFieldByField();
     void aChosenScenarioIsOneStepAndBringsItsFileBack();
     void aPressedCardIsChosenThoughOthersMove();
-    void undoIsTheFieldsWhileSomethingIsTyped();
-    void theMarkedSectionIsWhereThePersonIs();
+    void theFieldHandlesUndoWhileTyping();
+    void theMarkedSectionFollowsScrollingAndFocus();
 
 private:
     void type(FieldEditor* editor, const QString& text);
     void open(const QString& name);
 
     std::unique_ptr<ThemeStore> m_theme;
-    std::unique_ptr<Workspace> m_lab;
+    std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<PreparePage> m_page;
 };
 
 void TestPreparePage::init()
 {
-    m_lab = std::make_unique<Workspace>();
+    m_workspace = std::make_unique<Workspace>();
     open(QStringLiteral("two-plants"));
-    m_page = std::make_unique<PreparePage>(m_lab.get());
+    m_page = std::make_unique<PreparePage>(m_workspace.get());
     m_page->resize(1208, 704);
     m_page->show();
 }
@@ -105,13 +105,13 @@ void TestPreparePage::init()
 void TestPreparePage::cleanup()
 {
     m_page.reset();
-    m_lab.reset();
+    m_workspace.reset();
 }
 
 void TestPreparePage::open(const QString& name)
 {
     QString why;
-    QVERIFY2(m_lab->document()->open(bundledPath(QStringLiteral("scenarios/%1.json").arg(name)), &why),
+    QVERIFY2(m_workspace->document()->open(bundledPath(QStringLiteral("scenarios/%1.json").arg(name)), &why),
              qPrintable(why));
 }
 
@@ -127,43 +127,43 @@ void TestPreparePage::type(FieldEditor* editor, const QString& text)
 void TestPreparePage::everyNumberIsRefusedOutsideItsRangeAndTakenInside()
 {
     int checked = 0;
-    for (const FormField& field : formFields(m_lab->document()->scenario())) {
+    for (const FormField& field : formFields(m_workspace->document()->scenario())) {
         FieldEditor* editor = m_page->editor(field.info.path);
         if (editor == nullptr || (field.info.type != Type::number && field.info.type != Type::integer)) {
             continue;
         }
-        const std::string before = formValue(m_lab->document()->scenario(), field.info.path);
+        const std::string before = formValue(m_workspace->document()->scenario(), field.info.path);
         const double over = field.info.maximum * (field.percent ? 100.0 : 1.0) * 2.0 + 1.0;
         type(editor, QString::number(over, 'f', 0));
         QVERIFY2(!editor->errorText().isEmpty(), field.info.path.c_str());
-        QCOMPARE(formValue(m_lab->document()->scenario(), field.info.path), before);
+        QCOMPARE(formValue(m_workspace->document()->scenario(), field.info.path), before);
         type(editor, QStringLiteral("many"));
         QVERIFY2(!editor->errorText().isEmpty(), field.info.path.c_str());
-        QCOMPARE(formValue(m_lab->document()->scenario(), field.info.path), before);
+        QCOMPARE(formValue(m_workspace->document()->scenario(), field.info.path), before);
         ++checked;
     }
     QVERIFY(checked >= 20);
     type(m_page->editor("training.batch"), QStringLiteral("48"));
-    QCOMPARE(m_lab->document()->scenario().training.batch, 48);
+    QCOMPARE(m_workspace->document()->scenario().training.batch, 48);
     type(m_page->editor("network.latency_ms"), QStringLiteral("12.5"));
-    QCOMPARE(m_lab->document()->scenario().network.latencyMs, 12.5);
+    QCOMPARE(m_workspace->document()->scenario().network.latencyMs, 12.5);
     QVERIFY(m_page->editor("network.latency_ms")->errorText().isEmpty());
 }
 
 void TestPreparePage::everyChoiceThatIsOfferedIsTakenOrExplained()
 {
-    const gossip::Scenario start = m_lab->document()->scenario();
+    const gossip::Scenario start = m_workspace->document()->scenario();
     for (const FormField& field : formFields(start)) {
         if (field.info.type != Type::choice || m_page->editor(field.info.path) == nullptr) {
             continue;
         }
         for (const std::string& choice : field.info.choices) {
-            m_lab->document()->setScenario(start);
+            m_workspace->document()->setScenario(start);
             auto* box = qobject_cast<QComboBox*>(m_page->editor(field.info.path)->editor());
             const int index = box->findData(QString::fromStdString(choice));
             QVERIFY2(index >= 0, choice.c_str());
             Q_EMIT box->activated(index);
-            const bool taken = formValue(m_lab->document()->scenario(), field.info.path) == '"' + choice + '"';
+            const bool taken = formValue(m_workspace->document()->scenario(), field.info.path) == '"' + choice + '"';
             FieldEditor* editor = m_page->editor(field.info.path);
             QVERIFY2(taken || !editor->errorText().isEmpty(), (field.info.path + "=" + choice).c_str());
             QCoreApplication::sendPostedEvents();  // Otherwise each deleted widget scans the whole queue.
@@ -172,7 +172,7 @@ void TestPreparePage::everyChoiceThatIsOfferedIsTakenOrExplained()
     }
 }
 
-void TestPreparePage::refusalSaysTheRangeAndWhatWasEntered()
+void TestPreparePage::theErrorShowsTheRangeAndTheInput()
 {
     FieldEditor* editor = m_page->editor("protocol.probability");
     type(editor, QStringLiteral("150"));
@@ -186,16 +186,16 @@ void TestPreparePage::refusalSaysTheRangeAndWhatWasEntered()
 void TestPreparePage::sharesAreTypedAsPercent()
 {
     type(m_page->editor("protocol.probability"), QStringLiteral("7 %"));
-    QCOMPARE(m_lab->document()->scenario().protocol.parameters.at("probability"), 0.07);
+    QCOMPARE(m_workspace->document()->scenario().protocol.parameters.at("probability"), 0.07);
     QCOMPARE(qobject_cast<QLineEdit*>(m_page->editor("protocol.probability")->editor())->text(), QStringLiteral("7"));
     type(m_page->editor("network.loss"), QStringLiteral("2.5"));
-    QCOMPARE(m_lab->document()->scenario().network.loss, 0.025);
+    QCOMPARE(m_workspace->document()->scenario().network.loss, 0.025);
 }
 
 void TestPreparePage::fullWidthDigitsAreUnderstood()
 {
     type(m_page->editor("training.batch"), QString::fromUtf8("６４"));
-    QCOMPARE(m_lab->document()->scenario().training.batch, 64);
+    QCOMPARE(m_workspace->document()->scenario().training.batch, 64);
 }
 
 void TestPreparePage::shippedScenarioFillsTheForm()
@@ -205,36 +205,36 @@ void TestPreparePage::shippedScenarioFillsTheForm()
     QVERIFY(list->count() >= 5);
     for (int row = 0; row < list->count(); ++row) {
         if (!list->item(row)->flags().testFlag(Qt::ItemIsEnabled)) {
-            continue;  // a heading
+            continue;  // Skip headings.
         }
         Q_EMIT list->itemClicked(list->item(row));
-        QVERIFY(!m_lab->document()->isModified());
+        QVERIFY(!m_workspace->document()->isModified());
         QCOMPARE(list->currentRow(), row);
-        for (const FormField& field : formFields(m_lab->document()->scenario())) {
+        for (const FormField& field : formFields(m_workspace->document()->scenario())) {
             FieldEditor* editor = m_page->editor(field.info.path);
             if (editor == nullptr || field.info.type != Type::integer) {
                 continue;
             }
             QCOMPARE(qobject_cast<QLineEdit*>(editor->editor())->text().toStdString(),
-                     formValue(m_lab->document()->scenario(), field.info.path));
+                     formValue(m_workspace->document()->scenario(), field.info.path));
         }
     }
 }
 
 void TestPreparePage::fewerWorkersKeepSitesNamesAndClassesTogether()
 {
-    const auto classes = m_lab->document()->scenario().dataset.partition.classes;
+    const auto classes = m_workspace->document()->scenario().dataset.partition.classes;
     type(m_page->editor("workers.count"), QStringLiteral("6"));
-    const gossip::Scenario& now = m_lab->document()->scenario();
+    const gossip::Scenario& now = m_workspace->document()->scenario();
     QCOMPARE(now.workers.count, 6);
     QCOMPARE(now.workers.groups, (gossip::Groups{{"A", {0, 1, 2}}, {"B", {3, 4, 5}}}));
     QCOMPARE(now.workers.names, (std::vector<std::string>{"A-1", "A-2", "A-3", "B-1", "B-2", "B-3"}));
     QCOMPARE(now.dataset.partition.classes, classes);
 }
 
-void TestPreparePage::sitesThatDataKnowKeepTheirNames()
+void TestPreparePage::sitesFromTheDatasetKeepTheirNames()
 {
-    gossip::Scenario scenario = m_lab->document()->scenario();
+    gossip::Scenario scenario = m_workspace->document()->scenario();
     scenario.workers.groups = {{"Kyoto", {0, 1, 2, 3}}, {"Osaka", {4, 5, 6, 7}}};
     scenario.dataset.partition.kind = gossip::PartitionKind::sites;
     scenario.dataset.partition.classes.clear();
@@ -248,8 +248,8 @@ void TestPreparePage::sitesThatDataKnowKeepTheirNames()
 void TestPreparePage::dividingDataBySiteMakesSites()
 {
     open(QStringLiteral("iid-reference"));
-    QVERIFY(m_lab->document()->scenario().workers.groups.empty());
-    const auto changed = withField(m_lab->document()->scenario(), "dataset.partition.kind", "\"groups\"");
+    QVERIFY(m_workspace->document()->scenario().workers.groups.empty());
+    const auto changed = withField(m_workspace->document()->scenario(), "dataset.partition.kind", "\"groups\"");
     QVERIFY2(bool(changed), changed ? "" : changed.error().str().c_str());
     QCOMPARE(changed->workers.groups.size(), std::size_t(2));
     QCOMPARE(changed->dataset.partition.classes, (gossip::Groups{{"A", {0, 1, 2, 3, 4}}, {"B", {5, 6, 7, 8, 9}}}));
@@ -276,7 +276,7 @@ void TestPreparePage::noEditByHandLosesAnImage()
     int refused = 0;
     for (const auto kind : {gossip::PartitionKind::iid, gossip::PartitionKind::dirichlet, gossip::PartitionKind::shards,
                             gossip::PartitionKind::groups, gossip::PartitionKind::sites}) {
-        gossip::Scenario scenario = m_lab->document()->scenario();
+        gossip::Scenario scenario = m_workspace->document()->scenario();
         scenario.dataset.partition.kind = kind;
         for (int edit = 0; edit < 200; ++edit) {
             const auto counts = gossip::classCounts(scenario, data);
@@ -290,7 +290,7 @@ void TestPreparePage::noEditByHandLosesAnImage()
             const auto next = below(4) > 0 ? withClassToggled(scenario, *counts, below(kClasses), worker)
                                            : withClassAssigned(scenario, below(kClasses), {worker});
             refused += next ? 0 : 1;
-            if (next && gossip::classCounts(*next, data)) {  // else the page refuses it, too
+            if (next && gossip::classCounts(*next, data)) {  // The page also rejects other edits.
                 QVERIFY(gossip::checkScenario(*next));
                 scenario = *next;
             }
@@ -302,9 +302,9 @@ void TestPreparePage::noEditByHandLosesAnImage()
 void TestPreparePage::aClassIsDraggedToAWorkerOrItsSite()
 {
     auto* grid = m_page->findChild<DataDistributionView*>();
-    const auto holders = [this] { return m_lab->document()->scenario().dataset.partition.holders; };
+    const auto holders = [this] { return m_workspace->document()->scenario().dataset.partition.holders; };
     using Holders = std::map<int, std::vector<int>>;
-    QTRY_VERIFY(grid->focusPolicy() != Qt::NoFocus);  // filled
+    QTRY_VERIFY(grid->focusPolicy() != Qt::NoFocus);  // Wait until the grid has data.
     const auto drag = [grid](int label, int from, int to, Qt::KeyboardModifiers keys) {
         QTest::mousePress(grid, Qt::LeftButton, keys, grid->cellCenter(label, from));
         QTest::mouseMove(grid, grid->cellCenter(label, to));
@@ -314,17 +314,17 @@ void TestPreparePage::aClassIsDraggedToAWorkerOrItsSite()
     QCOMPARE(holders(), (Holders{{1, {5}}}));
     drag(2, 0, 5, Qt::ShiftModifier);
     QCOMPARE(holders(), (Holders{{1, {5}}, {2, {4, 5, 6, 7}}}));
-    drag(1, 5, 5, Qt::NoModifier);  // a click on the only one that holds it
+    drag(1, 5, 5, Qt::NoModifier);  // Click the class's only holder.
     QCOMPARE(holders().at(1), std::vector<int>{5});
     const auto* note = m_page->findChild<QLabel*>(QStringLiteral("splitNote"));
     QVERIFY2(note->text().contains(QStringLiteral("Only B-2 holds class 1")), qPrintable(note->text()));
     drag(1, 6, 6, Qt::NoModifier);
     QCOMPARE(holders().at(1), (std::vector<int>{5, 6}));
-    m_lab->document()->history()->undo();
+    m_workspace->document()->history()->undo();
     QCOMPARE(holders().at(1), std::vector<int>{5});
 
     grid->setFocus();
-    QTest::keyClick(grid, Qt::Key_Up);  // from where the last click was
+    QTest::keyClick(grid, Qt::Key_Up);  // The cursor starts at the last click.
     QTest::keyClick(grid, Qt::Key_Up);
     QTest::keyClick(grid, Qt::Key_Return);
     QCOMPARE(holders().at(1), std::vector<int>{4});
@@ -334,33 +334,33 @@ void TestPreparePage::aClassIsDraggedToAWorkerOrItsSite()
     QVERIFY(holders().empty());
 }
 
-void TestPreparePage::whoWouldBeLeftWithNothingKeepsItsClass()
+void TestPreparePage::anEditThatLeavesAWorkerWithoutDataIsRejected()
 {
-    gossip::Scenario scenario = m_lab->document()->scenario();
+    gossip::Scenario scenario = m_workspace->document()->scenario();
     scenario.dataset.id = "stripes";
     scenario.dataset.partition.classes = {{"A", {0}}, {"B", {1, 2}}};
     PreviewPanel panel;
     QSignalSpy edits(&panel, &PreviewPanel::edited);
     panel.setScenario(scenario, nullptr);
     const auto labels = panel.findChildren<QLabel*>();
-    const auto isSaid = [&labels](const QString& words) {
+    const auto showsText = [&labels](const QString& words) {
         return std::any_of(labels.begin(), labels.end(), [&words](const QLabel* label) {
             return !label->isHidden() && label->text().contains(words);
         });
     };
-    QVERIFY(isSaid(QStringLiteral("Nobody holds \"falling\"")));
+    QVERIFY(showsText(QStringLiteral("Nobody holds \"falling\"")));
     auto* grid = panel.findChild<DataDistributionView*>();
     Q_EMIT grid->assignRequested(0, 5, false);
-    QVERIFY(isSaid(QStringLiteral("would get no training picture")));
+    QVERIFY(showsText(QStringLiteral("would get no training picture")));
     QVERIFY(edits.isEmpty());
     Q_EMIT grid->toggleRequested(3, 5);
     QCOMPARE(edits.size(), 1);
-    QVERIFY(!isSaid(QStringLiteral("Nobody holds")));
+    QVERIFY(!showsText(QStringLiteral("Nobody holds")));
 }
 
-void TestPreparePage::steppedRateKnowsWhenToDrop()
+void TestPreparePage::aStepScheduleGetsDefaultEpochs()
 {
-    gossip::Scenario scenario = m_lab->document()->scenario();
+    gossip::Scenario scenario = m_workspace->document()->scenario();
     const auto constant = withField(scenario, "training.schedule.kind", "\"constant\"");
     QVERIFY(bool(constant));
     const auto stepped = withField(*constant, "training.schedule.kind", "\"step\"");
@@ -386,8 +386,8 @@ void TestPreparePage::dataCanBeChosenAsFolderOrArchive()
     QVERIFY(sets != nullptr);
     QVERIFY(sets->findData(QStringLiteral("cifar-10")) >= 0);
     type(path, QStringLiteral("/data/cifar-10-binary.tar.gz"));
-    QCOMPARE(m_lab->document()->scenario().dataset.path, std::string("/data/cifar-10-binary.tar.gz"));
-    QVERIFY(m_page->editor("dataset.id") == nullptr);  // it plays no part beside own data
+    QCOMPARE(m_workspace->document()->scenario().dataset.path, std::string("/data/cifar-10-binary.tar.gz"));
+    QVERIFY(m_page->editor("dataset.id") == nullptr);  // A user dataset needs no id.
     QVERIFY(m_page->editor("name")->findChildren<QToolButton*>().isEmpty());
 }
 
@@ -395,44 +395,46 @@ void TestPreparePage::topologiesBringTheirOwnFields()
 {
     QVERIFY(m_page->editor("topology.degree") == nullptr);
     QVERIFY(m_page->editor("topology.edges") == nullptr);
-    m_lab->document()->setScenario(*withField(m_lab->document()->scenario(), "topology.id", "\"small-world\""));
+    m_workspace->document()->setScenario(
+        *withField(m_workspace->document()->scenario(), "topology.id", "\"small-world\""));
     QVERIFY(m_page->editor("topology.degree") != nullptr);
     QVERIFY(m_page->editor("topology.edges") == nullptr);
-    QVERIFY(
-        !m_page->editor("topology.degree")->findChild<QPushButton*>()->isVisibleTo(m_page.get()));  // it is the default
+    QVERIFY(!m_page->editor("topology.degree")
+                 ->findChild<QPushButton*>()
+                 ->isVisibleTo(m_page.get()));  // The default needs no reset button.
     type(m_page->editor("topology.degree"), QStringLiteral("6"));
-    QCOMPARE(m_lab->document()->scenario().topology.parameters.at("degree"), 6.0);
+    QCOMPARE(m_workspace->document()->scenario().topology.parameters.at("degree"), 6.0);
     m_page->editor("topology.degree")->findChild<QPushButton*>()->click();
-    QCOMPARE(m_lab->document()->scenario().topology.parameters.at("degree"), 4.0);
-    m_lab->document()->setScenario(*withField(m_lab->document()->scenario(), "topology.id", "\"edges\""));
+    QCOMPARE(m_workspace->document()->scenario().topology.parameters.at("degree"), 4.0);
+    m_workspace->document()->setScenario(*withField(m_workspace->document()->scenario(), "topology.id", "\"edges\""));
     type(m_page->editor("topology.edges"), QStringLiteral("[0, 1], [1, 0]"));
     QVERIFY2(m_page->editor("topology.edges")->errorText().contains(QStringLiteral("no way leads")),
              qPrintable(m_page->editor("topology.edges")->errorText()));
-    QCOMPARE(m_lab->document()->scenario().topology.edges.size(), std::size_t(8));  // the ring that it began with
-    auto both = m_lab->document()->scenario().topology.edges;
+    QCOMPARE(m_workspace->document()->scenario().topology.edges.size(), std::size_t(8));  // The initial ring remains.
+    auto both = m_workspace->document()->scenario().topology.edges;
     both.emplace_back(0, 4);
     type(m_page->editor("topology.edges"),
          QStringLiteral("[0, 1], [1, 2], [2, 3], [3, 4], [4, 5], [5, 6], [6, 7], [7, 0], [0, 4]"));
-    QVERIFY(m_lab->document()->scenario().topology.edges == both);
-    m_page->editor("topology.edges")->findChild<QPushButton*>()->click();  // an empty list would be refused
+    QVERIFY(m_workspace->document()->scenario().topology.edges == both);
+    m_page->editor("topology.edges")->findChild<QPushButton*>()->click();  // Reset must not empty the list.
     QCOMPARE(m_page->editor("topology.edges")->errorText(), QString());
-    QCOMPARE(m_lab->document()->scenario().topology.edges.size(), std::size_t(8));
+    QCOMPARE(m_workspace->document()->scenario().topology.edges.size(), std::size_t(8));
 }
 
 void TestPreparePage::workersThatBreakTheTopologyAreRefusedInSight()
 {
     for (const auto& [topology, sentence] :
          {std::pair("\"torus\"", "a torus needs rows and columns"), std::pair("\"edges\"", "there is no worker 7")}) {
-        m_lab->document()->setScenario(*withField(m_lab->document()->scenario(), "topology.id", topology));
+        m_workspace->document()->setScenario(*withField(m_workspace->document()->scenario(), "topology.id", topology));
         FieldEditor* count = m_page->editor("workers.count");
         type(count, QStringLiteral("7"));
         QVERIFY2(count->errorText().contains(QLatin1String(sentence)), qPrintable(count->errorText()));
-        QCOMPARE(m_lab->document()->scenario().workers.count, 8);
+        QCOMPARE(m_workspace->document()->scenario().workers.count, 8);
         const auto labels = count->findChildren<QLabel*>();
-        const auto said = std::find_if(labels.begin(), labels.end(),
-                                       [count](const QLabel* label) { return label->text() == count->errorText(); });
-        QVERIFY(said != labels.end());
-        QTRY_COMPARE((*said)->visibleRegion().boundingRect(), (*said)->rect());
+        const auto shownError = std::find_if(
+            labels.begin(), labels.end(), [count](const QLabel* label) { return label->text() == count->errorText(); });
+        QVERIFY(shownError != labels.end());
+        QTRY_COMPARE((*shownError)->visibleRegion().boundingRect(), (*shownError)->rect());
     }
 }
 
@@ -444,22 +446,23 @@ void TestPreparePage::spectralGapIsShown()
                            [&text](const QLabel* label) { return label->isVisible() && label->text().contains(text); });
     };
     QTRY_VERIFY(shown(QStringLiteral("(spectral gap): 1")));
-    m_lab->document()->setScenario(*withField(m_lab->document()->scenario(), "topology.id", "\"ring\""));
+    m_workspace->document()->setScenario(*withField(m_workspace->document()->scenario(), "topology.id", "\"ring\""));
     QTRY_VERIFY(shown(QStringLiteral("(spectral gap): 0.195")));
     QVERIFY(shown(QStringLiteral("about 3.2 rounds")));  // ln 2 ÷ −ln(1 − 0.1953)
-    m_lab->document()->setScenario(*withField(m_lab->document()->scenario(), "protocol.id", "\"isolated\""));
+    m_workspace->document()->setScenario(
+        *withField(m_workspace->document()->scenario(), "protocol.id", "\"isolated\""));
     QTRY_VERIFY(!shown(QStringLiteral("spectral gap")));
 }
 
 void TestPreparePage::unreadableGroupsAreExplained()
 {
     FieldEditor* editor = m_page->editor("workers.groups");
-    const auto before = m_lab->document()->scenario().workers.groups;
+    const auto before = m_workspace->document()->scenario().workers.groups;
     type(editor, QStringLiteral("A 0-3"));
     QVERIFY(editor->errorText().contains(QStringLiteral("A 0-3")));
     type(editor, QStringLiteral("A: 0-99; B: 4-7"));
     QVERIFY(!editor->errorText().isEmpty());
-    QCOMPARE(m_lab->document()->scenario().workers.groups, before);
+    QCOMPARE(m_workspace->document()->scenario().workers.groups, before);
 }
 
 void TestPreparePage::groupsSurviveTheirText()
@@ -476,8 +479,8 @@ void TestPreparePage::fieldsThatDoNotCountAreHidden()
 {
     QVERIFY(m_page->editor("dataset.partition.alpha") == nullptr);
     QVERIFY(m_page->editor("dataset.partition.classes") != nullptr);
-    m_lab->document()->setScenario(
-        *withField(m_lab->document()->scenario(), "dataset.partition.kind", "\"dirichlet\""));
+    m_workspace->document()->setScenario(
+        *withField(m_workspace->document()->scenario(), "dataset.partition.kind", "\"dirichlet\""));
     QVERIFY(m_page->editor("dataset.partition.alpha") != nullptr);
     QVERIFY(m_page->editor("dataset.partition.classes") == nullptr);
     open(QStringLiteral("averaging"));
@@ -487,12 +490,12 @@ void TestPreparePage::fieldsThatDoNotCountAreHidden()
 
 void TestPreparePage::resetBringsBackTheDefault()
 {
-    const std::string usual = formValue(*gossip::checkScenario(gossip::Scenario{}), "training.batch");
+    const std::string defaultBatch = formValue(*gossip::checkScenario(gossip::Scenario{}), "training.batch");
     type(m_page->editor("training.batch"), QStringLiteral("77"));
     auto* reset = m_page->editor("training.batch")->findChild<QPushButton*>();
     QVERIFY(reset->isVisibleTo(m_page.get()));
     reset->click();
-    QCOMPARE(formValue(m_lab->document()->scenario(), "training.batch"), usual);
+    QCOMPARE(formValue(m_workspace->document()->scenario(), "training.batch"), defaultBatch);
     QVERIFY(!reset->isVisibleTo(m_page.get()));
 }
 
@@ -500,17 +503,17 @@ void TestPreparePage::replacedEditsCanBeBroughtBack()
 {
     type(m_page->editor("training.batch"), QStringLiteral("77"));
     auto* list = m_page->findChild<ScenarioList*>();
-    Q_EMIT list->itemClicked(list->item(1));  // below the first heading
-    QVERIFY(m_lab->document()->scenario().training.batch != 77);
+    Q_EMIT list->itemClicked(list->item(1));  // Row 0 is a heading.
+    QVERIFY(m_workspace->document()->scenario().training.batch != 77);
     for (auto* button : m_page->findChildren<QPushButton*>()) {
         if (button->text() == QStringLiteral("Bring back my changes")) {
             button->click();
         }
     }
-    QCOMPARE(m_lab->document()->scenario().training.batch, 77);
+    QCOMPARE(m_workspace->document()->scenario().training.batch, 77);
 }
 
-void TestPreparePage::savingIsToldToTheWindow()
+void TestPreparePage::theSaveButtonEmitsSaveRequested()
 {
     QSignalSpy saves(m_page.get(), &PreparePage::saveRequested);
     for (auto* button : m_page->findChildren<QPushButton*>()) {
@@ -523,24 +526,24 @@ void TestPreparePage::savingIsToldToTheWindow()
 
 void TestPreparePage::nothingBeginsWhileAnEntryIsNotAllowed()
 {
-    using Obstacle = Workspace::Blocker;
-    QSignalSpy refused(m_lab.get(), &Workspace::refused);
+    using StartBlocker = Workspace::Blocker;
+    QSignalSpy refused(m_workspace.get(), &Workspace::refused);
     int checked = 0;
-    for (const FormField& field : formFields(m_lab->document()->scenario())) {
+    for (const FormField& field : formFields(m_workspace->document()->scenario())) {
         FieldEditor* editor = m_page->editor(field.info.path);
         if (editor == nullptr || (field.info.type != Type::number && field.info.type != Type::integer)) {
             continue;
         }
         type(editor, QStringLiteral("many"));
         refused.clear();
-        m_lab->start();
-        m_lab->step();
+        m_workspace->start();
+        m_workspace->step();
         QVERIFY2(refused.size() == 2, field.info.path.c_str());
-        QVERIFY2(m_lab->run()->phase() == RunSession::Phase::idle, field.info.path.c_str());
-        QVERIFY(m_lab->checkBlocked(Obstacle::invalidEntry));  // saving and races ask that, too
+        QVERIFY2(m_workspace->run()->phase() == RunSession::Phase::idle, field.info.path.c_str());
+        QVERIFY(m_workspace->checkBlocked(StartBlocker::invalidEntry));  // Saving and comparisons check this too.
         QCOMPARE(m_page->firstError(), editor->errorText());
-        editor->setValue(formValue(m_lab->document()->scenario(), field.info.path));
-        QVERIFY2(!m_lab->checkBlocked(Obstacle::invalidEntry), field.info.path.c_str());
+        editor->setValue(formValue(m_workspace->document()->scenario(), field.info.path));
+        QVERIFY2(!m_workspace->checkBlocked(StartBlocker::invalidEntry), field.info.path.c_str());
         ++checked;
     }
     QVERIFY(checked >= 20);
@@ -548,25 +551,25 @@ void TestPreparePage::nothingBeginsWhileAnEntryIsNotAllowed()
 
 void TestPreparePage::anotherScenarioForgetsWhatWasRefused()
 {
-    gossip::Scenario other = m_lab->document()->scenario();
+    gossip::Scenario other = m_workspace->document()->scenario();
     other.seed += 1;
-    for (int i = 0; i < 2; ++i) {  // the second time it is the same one again
+    for (int i = 0; i < 2; ++i) {  // The second pass sets an unchanged scenario.
         type(m_page->editor("workers.count"), QStringLiteral("many"));
-        QVERIFY(m_lab->checkBlocked(Workspace::Blocker::invalidEntry));
-        m_lab->document()->setScenario(other);
-        QVERIFY(!m_lab->checkBlocked(Workspace::Blocker::invalidEntry));
+        QVERIFY(m_workspace->checkBlocked(Workspace::Blocker::invalidEntry));
+        m_workspace->document()->setScenario(other);
+        QVERIFY(!m_workspace->checkBlocked(Workspace::Blocker::invalidEntry));
         QCOMPARE(m_page->firstError(), QString());
     }
 }
 
-void TestPreparePage::whatIsBeingTypedCountsWhenSomebodyStarts()
+void TestPreparePage::pendingInputIsCommittedOnStart()
 {
     auto* batch = qobject_cast<QLineEdit*>(m_page->editor("training.batch")->editor());
     batch->setText(QStringLiteral("48"));  // Without finishing the edit.
-    QVERIFY(!m_lab->checkBlocked(Workspace::Blocker::invalidEntry));
-    QCOMPARE(m_lab->document()->scenario().training.batch, 48);
+    QVERIFY(!m_workspace->checkBlocked(Workspace::Blocker::invalidEntry));
+    QCOMPARE(m_workspace->document()->scenario().training.batch, 48);
     batch->setText(QStringLiteral("0"));
-    QVERIFY(m_lab->checkBlocked(Workspace::Blocker::invalidEntry));
+    QVERIFY(m_workspace->checkBlocked(Workspace::Blocker::invalidEntry));
 }
 
 void TestPreparePage::aRefusedEntryOutlivesOtherEditsButNotAnotherScenario()
@@ -581,15 +584,15 @@ void TestPreparePage::aRefusedEntryOutlivesOtherEditsButNotAnotherScenario()
     QVERIFY(m_page->firstError().isEmpty());
 }
 
-void TestPreparePage::whatIsMendedIsToldToWhoeverWasRefused()
+void TestPreparePage::correctingAnEntryEmitsBlockerCleared()
 {
-    QSignalSpy cleared(m_lab.get(), &Workspace::blockerCleared);
+    QSignalSpy cleared(m_workspace.get(), &Workspace::blockerCleared);
     const QString before = m_page->editor("training.batch")->enteredText();
-    for (const bool mended : {true, false}) {
+    for (const bool corrected : {true, false}) {
         type(m_page->editor("training.batch"), QStringLiteral("many"));
-        m_lab->start();
+        m_workspace->start();
         QCOMPARE(cleared.count(), 0);
-        if (mended) {
+        if (corrected) {
             type(m_page->editor("training.batch"), before);
         } else {
             open(QStringLiteral("straggler"));
@@ -602,8 +605,8 @@ void TestPreparePage::whatIsMendedIsToldToWhoeverWasRefused()
 void TestPreparePage::aRangeIsTheOneThatTheScenarioTakes()
 {
     type(m_page->editor("workers.count"), QStringLiteral("5000"));
-    const QString said = m_page->editor("workers.count")->errorText();
-    QVERIFY2(said.contains(QStringLiteral("1–") + QLocale().toString(1024)), qPrintable(said));
+    const QString shownError = m_page->editor("workers.count")->errorText();
+    QVERIFY2(shownError.contains(QStringLiteral("1–") + QLocale().toString(1024)), qPrintable(shownError));
     QVERIFY(m_page->editor("workers.count")->findChildren<QLabel*>().size() > 0);
     for (const QLabel* label : m_page->editor("workers.count")->findChildren<QLabel*>()) {
         QVERIFY2(!label->text().contains(QStringLiteral("10000")), qPrintable(label->text()));
@@ -626,13 +629,13 @@ void TestPreparePage::everyRangeIsWholeBesideItsField()
 {
     QFETCH(QString, language);
     QFETCH(QString, scenario);
-    Language spoken;
-    spoken.setChoice(language);
+    Language uiLanguage;
+    uiLanguage.setChoice(language);
     open(scenario);
     m_page->resize(1180 - 72, 680 - 100);  // The smallest window.
     QCoreApplication::processEvents();
     int checked = 0;
-    for (const FormField& field : formFields(m_lab->document()->scenario())) {
+    for (const FormField& field : formFields(m_workspace->document()->scenario())) {
         const FieldEditor* editor = m_page->editor(field.info.path);
         if (editor == nullptr || (field.info.type != Type::number && field.info.type != Type::integer)) {
             continue;
@@ -653,32 +656,32 @@ void TestPreparePage::everyRangeIsWholeBesideItsField()
         ++checked;
     }
     QVERIFY(checked >= 12);
-    spoken.setChoice(QStringLiteral("en"));
+    uiLanguage.setChoice(QStringLiteral("en"));
 }
 
 void TestPreparePage::editsAreUndoneFieldByField()
 {
-    QUndoStack* history = m_lab->document()->history();
-    const auto now = [this] { return m_lab->document()->scenario(); };
+    QUndoStack* history = m_workspace->document()->history();
+    const auto now = [this] { return m_workspace->document()->scenario(); };
     const int batch = now().training.batch;
     type(m_page->editor("training.batch"), QStringLiteral("48"));
     type(m_page->editor("training.batch"), QStringLiteral("64"));
     type(m_page->editor("network.latency_ms"), QStringLiteral("20"));
-    QCOMPARE(history->count(), 2);  // what is typed into one field in a row is one step
+    QCOMPARE(history->count(), 2);  // Consecutive edits of one field are one undo step.
     QCOMPARE(history->undoText(), engineText(m_page->editor("network.latency_ms")->field().info.label));
     m_page->findChildren<QPushButton*>(QStringLiteral("jump")).last()->click();
     QVERIFY(m_page->editor("network.latency_ms")->visibleRegion().isEmpty());
     history->undo();
-    QTRY_VERIFY(!m_page->editor("network.latency_ms")->visibleRegion().isEmpty());  // what was undone is seen
+    QTRY_VERIFY(!m_page->editor("network.latency_ms")->visibleRegion().isEmpty());  // Undo scrolls to the field.
     QVERIFY(now().network.latencyMs == 0.0);
     QVERIFY(now().training.batch == 64);
     QCOMPARE(m_page->editor("network.latency_ms")->enteredText(), QStringLiteral("0"));
     history->undo();
     QCOMPARE(now().training.batch, batch);
-    QVERIFY(!m_lab->document()->isModified());
+    QVERIFY(!m_workspace->document()->isModified());
     history->redo();
     QCOMPARE(now().training.batch, 64);
-    type(m_page->editor("training.batch"), QString::number(batch));  // back by hand: nothing is left to undo
+    type(m_page->editor("training.batch"), QString::number(batch));  // Retyping the old value removes the undo step.
     QVERIFY(!history->canUndo());
     open(QStringLiteral("straggler"));
     QVERIFY(!history->canUndo());
@@ -689,49 +692,49 @@ void TestPreparePage::aChosenScenarioIsOneStepAndBringsItsFileBack()
 {
     QTemporaryDir folder;
     QString why;
-    QVERIFY(m_lab->document()->save(folder.filePath(QStringLiteral("own.json")), &why));
-    const QString file = m_lab->document()->path();
+    QVERIFY(m_workspace->document()->save(folder.filePath(QStringLiteral("own.json")), &why));
+    const QString file = m_workspace->document()->path();
     type(m_page->editor("training.batch"), QStringLiteral("77"));
     auto* list = m_page->findChild<ScenarioList*>();
-    for (const int row : {2, 3}) {  // looking around
+    for (const int row : {2, 3}) {  // Browse two other scenarios.
         Q_EMIT list->itemClicked(list->item(row));
-        QVERIFY(m_lab->document()->path().isEmpty());
-        QVERIFY(!m_lab->document()->isModified());
+        QVERIFY(m_workspace->document()->path().isEmpty());
+        QVERIFY(!m_workspace->document()->isModified());
     }
     QVERIFY(m_page->findChild<QPushButton*>(QStringLiteral("bringBack"))->isVisible());
-    m_lab->document()->history()->undo();
-    m_lab->document()->history()->undo();
-    QCOMPARE(m_lab->document()->scenario().training.batch, 77);
-    QCOMPARE(m_lab->document()->path(), file);
-    QVERIFY(m_lab->document()->isModified());
+    m_workspace->document()->history()->undo();
+    m_workspace->document()->history()->undo();
+    QCOMPARE(m_workspace->document()->scenario().training.batch, 77);
+    QCOMPARE(m_workspace->document()->path(), file);
+    QVERIFY(m_workspace->document()->isModified());
     QVERIFY(!m_page->findChild<QPushButton*>(QStringLiteral("bringBack"))->isVisible());
-    QVERIFY(m_lab->document()->save(file, &why));
-    m_lab->document()->history()->undo();  // of the edit: the file has what was saved
-    QVERIFY(m_lab->document()->isModified());
-    QVERIFY(m_lab->document()->path() == file);
+    QVERIFY(m_workspace->document()->save(file, &why));
+    m_workspace->document()->history()->undo();  // Undoing the edit departs from the saved file.
+    QVERIFY(m_workspace->document()->isModified());
+    QVERIFY(m_workspace->document()->path() == file);
 }
 
 void TestPreparePage::aPressedCardIsChosenThoughOthersMove()
 {
     auto* list = m_page->findChild<ScenarioList*>();
-    const QPoint card = list->visualItemRect(list->item(5)).center();  // below the one that is unfolded
+    const QPoint card = list->visualItemRect(list->item(5)).center();  // This card is below the expanded one.
     const QString title = list->item(5)->text();
     for (int i = 0; i < 2; ++i) {  // a double click
         QTest::mousePress(list->viewport(), Qt::LeftButton, {}, card);
         processPendingEvents();
         QTest::mouseRelease(list->viewport(), Qt::LeftButton, {}, card);
     }
-    QCOMPARE(scenarioTitle(m_lab->document()->scenario()), title);
+    QCOMPARE(scenarioTitle(m_workspace->document()->scenario()), title);
     QCOMPARE(list->currentItem()->text(), title);
-    QCOMPARE(m_lab->document()->history()->count(), 1);
+    QCOMPARE(m_workspace->document()->history()->count(), 1);
     const auto height = [list](int row) { return list->visualItemRect(list->item(row)).height(); };
-    QTRY_VERIFY(height(5) > 2 * height(1));  // then it unfolds
-    m_lab->document()->makeNew();
-    list->setFocus();  // which goes to the first, and chooses nothing
+    QTRY_VERIFY(height(5) > 2 * height(1));  // The chosen card then expands.
+    m_workspace->document()->makeNew();
+    list->setFocus();  // Focus moves to the first card without choosing it.
     QTRY_VERIFY(height(1) < 2 * height(2) && height(5) < 2 * height(2));
 }
 
-void TestPreparePage::undoIsTheFieldsWhileSomethingIsTyped()
+void TestPreparePage::theFieldHandlesUndoWhileTyping()
 {
     QLineEdit* batch = qobject_cast<QLineEdit*>(m_page->editor("training.batch")->editor());
     const auto takesUndo = [batch] {
@@ -745,11 +748,11 @@ void TestPreparePage::undoIsTheFieldsWhileSomethingIsTyped()
     QTest::keyClicks(batch, QStringLiteral("48"));
     QVERIFY(takesUndo());
     QTest::keyClick(batch, Qt::Key_Return);
-    QCOMPARE(m_lab->document()->scenario().training.batch, 48);
+    QCOMPARE(m_workspace->document()->scenario().training.batch, 48);
     QVERIFY(!takesUndo());
 }
 
-void TestPreparePage::theMarkedSectionIsWhereThePersonIs()
+void TestPreparePage::theMarkedSectionFollowsScrollingAndFocus()
 {
     const auto jumps = m_page->findChildren<QPushButton*>(QStringLiteral("jump"));
     const auto marked = [&jumps] {
@@ -770,12 +773,12 @@ void TestPreparePage::theMarkedSectionIsWhereThePersonIs()
         }
     };
     QCOMPARE(marked(), jumps.first()->text());
-    for (QPushButton* jump : jumps) {  // the last ones do not reach the top
+    for (QPushButton* jump : jumps) {  // The last sections cannot scroll to the top.
         jump->click();
         processPendingEvents();
         QCOMPARE(marked(), jump->text());
     }
-    type(m_page->editor("stop.epochs"), QStringLiteral("9"));  // the form is laid out anew
+    type(m_page->editor("stop.epochs"), QStringLiteral("9"));  // This lays out the form again.
     m_page->editor("stop.epochs")->editor()->setFocus();
     QTRY_COMPARE(marked(), QStringLiteral("End"));
     scroll(-200);

@@ -34,7 +34,7 @@ QString textOf(const QString& pdf)
 }
 
 /// Whether nothing is drawn in the margins.
-bool isEmptyBeside(const QImage& page, int margin)
+bool hasEmptyMargins(const QImage& page, int margin)
 {
     for (int y = 0; y < page.height(); ++y) {
         for (int x = 0; x < margin; ++x) {
@@ -46,7 +46,7 @@ bool isEmptyBeside(const QImage& page, int margin)
     return !page.isNull();
 }
 
-bool canRead()
+bool hasPdfToText()
 {
     return !QStandardPaths::findExecutable(QStringLiteral("pdftotext")).isEmpty();
 }
@@ -74,12 +74,12 @@ private Q_SLOTS:
     void aWebPageIsWholeAndLoadsNothing();
     void aSweepIsReadBackInBothLanguages();
     void sixtyFourWorkersHaveRoom();
-    void aRunThatBrokeOffIsReported();
+    void anInterruptedRunIsReported();
     void nothingLeavesItsPage();
     void piecesThatBelongTogetherStayTogether();
     void anUnknownPdfComesBackAsItIs();
-    void whatCannotBeWrittenIsSaid();
-    void theWindowMakesOne();
+    void writeFailuresAreReported();
+    void theDialogGeneratesAReport();
     void aReportOfNumbersHasNoImages();
     void onlyBuiltInClassNamesAreTranslated();
 };
@@ -95,7 +95,7 @@ void TestReportFiles::aPdfIsReadBackInBothLanguages()
     QVERIFY(bytes.startsWith("%PDF-"));
     QVERIFY(bytes.contains("<lab:gossiplab>"));
     QVERIFY(bytes.contains("/Outlines"));
-    if (!canRead()) {
+    if (!hasPdfToText()) {
         QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
     }
     for (const char* part : {"One of them fails", "What the disturbances did", "Down: 1", "did not wait",
@@ -150,7 +150,7 @@ void TestReportFiles::aSweepIsReadBackInBothLanguages()
     const QString english = write(dir, folder, "en.pdf", "en");
     const QString japanese = write(dir, folder, "ja.pdf", "ja");
     QVERIFY(QFileInfo(english).size() > 10000);
-    if (!canRead()) {
+    if (!hasPdfToText()) {
         QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
     }
     for (const char* part :
@@ -160,7 +160,7 @@ void TestReportFiles::aSweepIsReadBackInBothLanguages()
     for (const char* part : {"情報交換の頻度 10", "均等に配る"}) {
         QVERIFY2(textOf(japanese).contains(QString::fromUtf8(part)), part);
     }
-    for (const QString& pdf : {english, japanese}) {  // sentences speak of keys by their names
+    for (const QString& pdf : {english, japanese}) {  // The text uses labels, not identifiers.
         QVERIFY(!textOf(pdf).contains(QStringLiteral("gosgd (")));
     }
 }
@@ -170,14 +170,14 @@ void TestReportFiles::sixtyFourWorkersHaveRoom()
     const QTemporaryDir dir;
     const QString pdf = write(dir, runIn(dir, crashing(64)), "many.pdf", "en");
     QVERIFY(QFileInfo(pdf).size() > 10000);
-    if (!canRead()) {
+    if (!hasPdfToText()) {
         QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
     }
     QVERIFY(textOf(pdf).contains(QStringLiteral("64 machines")));
     QVERIFY(textOf(pdf).contains(QStringLiteral("Who exchanged with whom")));
 }
 
-void TestReportFiles::aRunThatBrokeOffIsReported()
+void TestReportFiles::anInterruptedRunIsReported()
 {
     const QTemporaryDir dir;
     const std::string folder = runIn(dir, crashing());
@@ -204,7 +204,7 @@ void TestReportFiles::nothingLeavesItsPage()
         const QStringList pages = QDir(dir.path()).entryList({QLatin1String(language) + QStringLiteral("-*.png")});
         QVERIFY(pages.size() > 2);
         for (const QString& name : pages) {
-            QVERIFY2(isEmptyBeside(QImage(dir.filePath(name)), 50), qPrintable(name));
+            QVERIFY2(hasEmptyMargins(QImage(dir.filePath(name)), 50), qPrintable(name));
         }
     }
 }
@@ -238,7 +238,7 @@ void TestReportFiles::anUnknownPdfComesBackAsItIs()
     }
 }
 
-void TestReportFiles::whatCannotBeWrittenIsSaid()
+void TestReportFiles::writeFailuresAreReported()
 {
     const QTemporaryDir dir;
     const Result<report::Document> document = report::buildReport(runIn(dir, crashing()));
@@ -248,7 +248,7 @@ void TestReportFiles::whatCannotBeWrittenIsSaid()
     QVERIFY(!hasReportExtension("a.doc"));
 }
 
-void TestReportFiles::theWindowMakesOne()
+void TestReportFiles::theDialogGeneratesAReport()
 {
     const QTemporaryDir dir;
     ReportSource source;

@@ -36,13 +36,13 @@ private Q_SLOTS:
     void init();
     void cleanup() { m_rig.close(); }
     void aDivergedRunOffersASmallerRateAsOneUndoStep();
-    void itsFolderTellsTheSame();
+    void theReopenedFolderShowsTheSameFailure();
     void missingDataLeadToWhereTheyAreFound();
-    void nobodyIsTakenAwayFromAnotherPage();
+    void aFailureDoesNotLeaveThePreparePage();
     void diagnosticsAreCopiedWithoutPaths();
 
 private:
-    [[nodiscard]] Workspace& lab() { return m_rig.lab(); }
+    [[nodiscard]] Workspace& workspace() { return m_rig.workspace(); }
     [[nodiscard]] FailurePanel* panel() { return m_rig.window->findChild<FailurePanel*>(); }
     /// Returns the visible texts.
     [[nodiscard]] QString texts()
@@ -61,8 +61,9 @@ private:
     }
     [[nodiscard]] bool fails()
     {
-        lab().start();
-        return QTest::qWaitFor([this] { return !lab().run()->isActive() && lab().run()->failure(); }, kPatienceMs);
+        workspace().start();
+        return QTest::qWaitFor([this] { return !workspace().run()->isActive() && workspace().run()->failure(); },
+                               kPatienceMs);
     }
 
     WindowRig m_rig;
@@ -71,7 +72,7 @@ private:
 void TestFailedRuns::init()
 {
     m_rig.open();
-    lab().document()->setScenario(tooFast());
+    workspace().document()->setScenario(tooFast());
     QVERIFY(!panel()->isVisible());
 }
 
@@ -80,35 +81,35 @@ void TestFailedRuns::aDivergedRunOffersASmallerRateAsOneUndoStep()
     QVERIFY(fails());
     QCOMPARE(m_rig.window->page(), Page::results);
     QVERIFY2(texts().contains(QStringLiteral("at a learning rate of 100")), qPrintable(texts()));
-    QVERIFY(texts().contains(QDir::toNativeSeparators(lab().run()->folder())));
+    QVERIFY(texts().contains(QDir::toNativeSeparators(workspace().run()->folder())));
     QVERIFY(!m_rig.window->messageBar().isVisible());
     // The inspection results are hidden, because they would claim that a diverged model missed no defect.
     QVERIFY(!m_rig.window->findChild<QTabWidget*>(QStringLiteral("resultTabs"))->isVisible());
     QCOMPARE(remedies().size(), 2);
     QCOMPARE(remedies().first()->text(), QStringLiteral("Try a tenth of the learning rate"));
 
-    QSignalSpy started(lab().run(), &RunSession::started);
+    QSignalSpy started(workspace().run(), &RunSession::started);
     remedies().first()->click();
     QVERIFY(started.wait(kPatienceMs));
-    QCOMPARE(lab().run()->scenario().training.learningRate, 10.0);
-    QCOMPARE(lab().document()->scenario().training.learningRate, 10.0);
-    QCOMPARE(lab().document()->history()->count(), 1);
+    QCOMPARE(workspace().run()->scenario().training.learningRate, 10.0);
+    QCOMPARE(workspace().document()->scenario().training.learningRate, 10.0);
+    QCOMPARE(workspace().document()->history()->count(), 1);
     QVERIFY(!panel()->isVisibleTo(panel()->parentWidget()));
-    lab().document()->history()->undo();
-    QCOMPARE(gossip::toJson(lab().document()->scenario()), gossip::toJson(tooFast()));
+    workspace().document()->history()->undo();
+    QCOMPARE(gossip::toJson(workspace().document()->scenario()), gossip::toJson(tooFast()));
 }
 
-void TestFailedRuns::itsFolderTellsTheSame()
+void TestFailedRuns::theReopenedFolderShowsTheSameFailure()
 {
     QVERIFY(fails());
-    const QString told = texts();
-    const QString folder = lab().run()->folder();
-    lab().document()->setScenario(endlessScenario());
+    const QString originalTexts = texts();
+    const QString folder = workspace().run()->folder();
+    workspace().document()->setScenario(endlessScenario());
     QVERIFY(!panel()->isVisible());  // A remedy applies to one failure only.
     m_rig.window->setPage(Page::run);
     m_rig.window->openAtStart(folder);
     QTRY_VERIFY_WITH_TIMEOUT(panel()->isVisible(), kPatienceMs);
-    QCOMPARE(texts(), told);
+    QCOMPARE(texts(), originalTexts);
     QCOMPARE(remedies().size(), 2);
 }
 
@@ -116,7 +117,7 @@ void TestFailedRuns::missingDataLeadToWhereTheyAreFound()
 {
     gossip::Scenario scenario = tooFast();
     scenario.dataset.path = "/no/such/pictures";
-    lab().document()->setScenario(scenario);
+    workspace().document()->setScenario(scenario);
     QVERIFY(fails());
     QVERIFY2(texts().contains(QStringLiteral("/no/such/pictures")), qPrintable(texts()));
     QCOMPARE(remedies().size(), 1);
@@ -125,13 +126,13 @@ void TestFailedRuns::missingDataLeadToWhereTheyAreFound()
     QVERIFY(m_rig.window->findChild<ImportPage*>()->isVisible());
 }
 
-void TestFailedRuns::nobodyIsTakenAwayFromAnotherPage()
+void TestFailedRuns::aFailureDoesNotLeaveThePreparePage()
 {
-    QSignalSpy started(lab().run(), &RunSession::started);
-    lab().start();
+    QSignalSpy started(workspace().run(), &RunSession::started);
+    workspace().start();
     QVERIFY(started.wait(kPatienceMs));
     m_rig.window->setPage(Page::prepare);
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->failure(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(workspace().run()->failure(), kPatienceMs);
     QCOMPARE(m_rig.window->page(), Page::prepare);
     QTRY_VERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("diverged")));
 }

@@ -65,20 +65,20 @@ private Q_SLOTS:
     void onnxOfAnyWorkerIsWrittenOffTheWindowsThread();
     void exportToAnImpossiblePlaceIsExplained();
     void chartsAreWrittenAsPngAndSvg();
-    void figuresAreWrittenForOtherPrograms();
+    void metricsAreExportedForOtherPrograms();
     void runningModelIsEvaluatedOnDemand();
     void averagingShowsSpreadInsteadOfAccuracy();
     void pageMayGoWhileAnExportIsUnderWay();
-    void anOpenedFolderGivesItsModelAway();
+    void anOpenedFolderExportsItsModel();
     void anEndedRunIsReported();
     void noPriceIsInvented();
     void withAGoodClassTheInspectionLeads();
     void theGoodClassIsChosenHereAndCanBeTakenBack();
     void anOpenedFolderStillHasItsCurve();
-    void aWorkerIsComparedWithTheMeanModel();
+    void aWorkerIsComparedWithTheAveragedModel();
     void wronglyLabelledImagesAreLeftOutByTheScenario();
     void eachSiteSeesWhatTheModelIsWorthToIt();
-    void unevenClassesHaveTheirBalancedAccuracyToo();
+    void imbalancedClassesShowBalancedAccuracy();
 
 private:
     void open(const std::vector<std::string>& overrides);
@@ -88,7 +88,7 @@ private:
 
     std::unique_ptr<ThemeStore> m_theme;
     std::unique_ptr<QTemporaryDir> m_folder;
-    std::unique_ptr<Workspace> m_lab;
+    std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<RunHistory> m_history;
     std::unique_ptr<ResultsPage> m_page;
 };
@@ -105,10 +105,10 @@ void TestResultsPage::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     QSettings().setValue(QStringLiteral("runs folder"), m_folder->path());
-    m_lab = std::make_unique<Workspace>();
-    m_history = std::make_unique<RunHistory>(m_lab->run());
+    m_workspace = std::make_unique<Workspace>();
+    m_history = std::make_unique<RunHistory>(m_workspace->run());
     open({"stop.epochs=1"});
-    m_page = std::make_unique<ResultsPage>(m_history.get(), m_lab->document());
+    m_page = std::make_unique<ResultsPage>(m_history.get(), m_workspace->document());
     m_page->resize(1208, 704);
     m_page->show();
 }
@@ -116,7 +116,7 @@ void TestResultsPage::init()
 void TestResultsPage::cleanup()
 {
     m_page.reset();
-    m_lab.reset();
+    m_workspace.reset();
     m_folder.reset();
 }
 
@@ -127,14 +127,14 @@ void TestResultsPage::open(const std::vector<std::string>& overrides)
         "evaluation": {"every_s": 0.2, "worker_samples": 50}})",
                                                 overrides);
     QVERIFY2(bool(scenario), scenario ? "" : scenario.error().str().c_str());
-    m_lab->document()->setScenario(*scenario);
+    m_workspace->document()->setScenario(*scenario);
 }
 
 void TestResultsPage::runToTheEnd()
 {
-    QSignalSpy ended(m_lab->run(), &RunSession::ended);
-    QSignalSpy failed(m_lab->run(), &RunSession::failed);
-    m_lab->start();
+    QSignalSpy ended(m_workspace->run(), &RunSession::ended);
+    QSignalSpy failed(m_workspace->run(), &RunSession::failed);
+    m_workspace->start();
     QVERIFY(ended.wait(kRunMs));
     QVERIFY2(failed.isEmpty(), failed.isEmpty() ? "" : qPrintable(failed.first().first().toString()));
 }
@@ -161,7 +161,7 @@ void TestResultsPage::emptyPageOffersTheOneActThatFillsIt()
 void TestResultsPage::endedRunShowsWhatItsSummarySays()
 {
     runToTheEnd();
-    const gossip::Summary& summary = *m_lab->run()->summary();
+    const gossip::Summary& summary = *m_workspace->run()->summary();
     QVERIFY(summary.evaluation.has_value());
     const QString texts = allTexts(*m_page);
     QVERIFY2(texts.contains(percentText(summary.final.metrics.testAccuracy)), qPrintable(texts));
@@ -174,7 +174,7 @@ void TestResultsPage::endedRunShowsWhatItsSummarySays()
             continue;  // nothing was tried
         }
         ++tables;
-        QCOMPARE(std::size_t(table->model()->rowCount()), m_lab->run()->dataset()->classNames.size());
+        QCOMPARE(std::size_t(table->model()->rowCount()), m_workspace->run()->dataset()->classNames.size());
     }
     QCOMPARE(tables, 2);
 }
@@ -186,11 +186,11 @@ void TestResultsPage::csvExportCopiesEveryFileAndNeverOverwrites()
     m_page->exports()->exportCsv(target);
     waitForExport();
     const QStringList source =
-        QDir(m_lab->run()->folder()).entryList({QStringLiteral("*.csv"), QStringLiteral("scenario.json")});
+        QDir(m_workspace->run()->folder()).entryList({QStringLiteral("*.csv"), QStringLiteral("scenario.json")});
     QVERIFY(source.size() >= 5);
     QCOMPARE(QDir(target).entryList(QDir::Files), source);
     for (const QString& name : source) {
-        QFile a(m_lab->run()->folder() + QLatin1Char('/') + name), b(target + QLatin1Char('/') + name);
+        QFile a(m_workspace->run()->folder() + QLatin1Char('/') + name), b(target + QLatin1Char('/') + name);
         QVERIFY(a.open(QIODevice::ReadOnly));
         QVERIFY(b.open(QIODevice::ReadOnly));
         QCOMPARE(b.readAll(), a.readAll());
@@ -205,13 +205,13 @@ void TestResultsPage::onnxOfAnyWorkerIsWrittenOffTheWindowsThread()
 {
     runToTheEnd();
     auto* models = m_page->exports()->findChild<QComboBox*>();
-    QCOMPARE(models->count(), 4);  // the mean model, the best so far and two workers
+    QCOMPARE(models->count(), 4);  // The averaged model, the best model and two workers.
     QList<QByteArray> written;
     for (int choice = 0; choice < models->count(); ++choice) {
         models->setCurrentIndex(choice);
         const QString path = m_folder->filePath(QStringLiteral("model%1.onnx").arg(choice));
         m_page->exports()->exportModel(path);
-        QVERIFY(m_page->exports()->isBusy());  // it came back before the work was done
+        QVERIFY(m_page->exports()->isBusy());  // The call returned before the export finished.
         waitForExport();
         QFile file(path);
         QVERIFY2(file.open(QIODevice::ReadOnly), qPrintable(m_page->exports()->statusText()));
@@ -254,7 +254,7 @@ void TestResultsPage::chartsAreWrittenAsPngAndSvg()
     QVERIFY(drawing.readAll().contains("<svg"));
 }
 
-void TestResultsPage::figuresAreWrittenForOtherPrograms()
+void TestResultsPage::metricsAreExportedForOtherPrograms()
 {
     runToTheEnd();
     const QString path = m_folder->filePath(QStringLiteral("figures.xlsx"));
@@ -270,9 +270,9 @@ void TestResultsPage::figuresAreWrittenForOtherPrograms()
 void TestResultsPage::runningModelIsEvaluatedOnDemand()
 {
     open({"stop.seconds=600", "workers.step_ms=5"});
-    QSignalSpy started(m_lab->run(), &RunSession::started);
+    QSignalSpy started(m_workspace->run(), &RunSession::started);
     QSignalSpy evaluated(m_page->exports(), &ExportPanel::evaluated);
-    m_lab->start();
+    m_workspace->start();
     QVERIFY(started.wait(kRunMs));
     auto* button = m_page->findChild<QPushButton*>(QStringLiteral("evaluateNow"));
     m_page->activateWindow();
@@ -282,11 +282,11 @@ void TestResultsPage::runningModelIsEvaluatedOnDemand()
     QVERIFY(!button->isEnabled());
     QVERIFY(QApplication::focusWidget() == m_page->exports());  // Not the next field.
     QVERIFY(evaluated.wait(kRunMs));
-    QVERIFY(m_lab->run()->isActive());
+    QVERIFY(m_workspace->run()->isActive());
     const auto evaluation = evaluated.first().first().value<gossip::Evaluation>();
     QVERIFY(allTexts(*m_page).contains(percentText(evaluation.accuracy)));
-    QSignalSpy ended(m_lab->run(), &RunSession::ended);
-    m_lab->run()->stop();
+    QSignalSpy ended(m_workspace->run(), &RunSession::ended);
+    m_workspace->run()->stop();
     QVERIFY(ended.wait(kRunMs));
 }
 
@@ -295,12 +295,12 @@ void TestResultsPage::averagingShowsSpreadInsteadOfAccuracy()
     const auto scenario = gossip::parseScenario(
         R"({"schema_version": 1, "workload": "averaging", "workers": {"count": 4}, "stop": {"steps": 2000}})");
     QVERIFY2(bool(scenario), scenario ? "" : scenario.error().str().c_str());
-    m_lab->document()->setScenario(*scenario);
+    m_workspace->document()->setScenario(*scenario);
     runToTheEnd();
     for (const auto* table : m_page->findChildren<QTableView*>()) {
         QVERIFY(!table->isVisible());
     }
-    QVERIFY(allTexts(*m_page).contains(numberText(m_lab->run()->summary()->final.metrics.consensusDistance)));
+    QVERIFY(allTexts(*m_page).contains(numberText(m_workspace->run()->summary()->final.metrics.consensusDistance)));
 }
 
 void TestResultsPage::pageMayGoWhileAnExportIsUnderWay()
@@ -309,21 +309,21 @@ void TestResultsPage::pageMayGoWhileAnExportIsUnderWay()
     const QString path = m_folder->filePath(QStringLiteral("late.onnx"));
     m_page->exports()->exportModel(path);
     m_page.reset();  // Waits for the export and drops its result.
-    m_lab.reset();
+    m_workspace.reset();
     QVERIFY(QFile::exists(path));
     QCoreApplication::processEvents();
 }
 
-void TestResultsPage::anOpenedFolderGivesItsModelAway()
+void TestResultsPage::anOpenedFolderExportsItsModel()
 {
     runToTheEnd();
     auto* choice = m_page->findChild<QComboBox*>(QStringLiteral("exportModelChoice"));
-    choice->setCurrentIndex(choice->count() - 1);  // a single worker's, which no folder keeps
-    const QString folder = m_lab->run()->folder();
-    QSignalSpy ended(m_lab->run(), &RunSession::ended);
-    m_lab->run()->open(folder);
+    choice->setCurrentIndex(choice->count() - 1);  // A local model, which run folders do not store.
+    const QString folder = m_workspace->run()->folder();
+    QSignalSpy ended(m_workspace->run(), &RunSession::ended);
+    m_workspace->run()->open(folder);
     QVERIFY(ended.wait(kRunMs));
-    QVERIFY(m_lab->run()->engineRun() == nullptr);
+    QVERIFY(m_workspace->run()->engineRun() == nullptr);
     QVERIFY(m_page->findChild<QPushButton*>(QStringLiteral("exportOnnx"))->isEnabled());
     // On the live clock an earlier evaluation is sometimes the best, which adds one choice.
     QCOMPARE(choice->count(), QFile::exists(folder + QStringLiteral("/best.onnx")) ? 2 : 1);
@@ -370,7 +370,7 @@ void TestResultsPage::withAGoodClassTheInspectionLeads()
     QTRY_VERIFY_WITH_TIMEOUT(inspection()->inspection().has_value(), kRunMs);
     QVERIFY(inspection()->isVisible());
     const gossip::Inspection& counted = *inspection()->inspection();
-    QCOMPARE(counted.test.good, m_lab->run()->dataset()->test.count() / 4);
+    QCOMPARE(counted.test.good, m_workspace->run()->dataset()->test.count() / 4);
     auto* threshold = m_page->findChild<QSlider*>(QStringLiteral("threshold"));
     const auto shows = [this](std::uint64_t misses) {
         return allTexts(*inspection())
@@ -400,10 +400,10 @@ void TestResultsPage::theGoodClassIsChosenHereAndCanBeTakenBack()
     QCOMPARE(classes->currentIndex(), -1);
     QVERIFY(!inspection()->inspection());
     Q_EMIT classes->activated(1);
-    QCOMPARE(m_lab->document()->scenario().dataset.import.goodClass, std::string("vertical"));
+    QCOMPARE(m_workspace->document()->scenario().dataset.import.goodClass, std::string("vertical"));
     QTRY_VERIFY_WITH_TIMEOUT(inspection()->inspection().has_value(), kRunMs);
     QCOMPARE(inspection()->inspection()->goodClass, std::string("vertical"));
-    m_lab->document()->history()->undo();
+    m_workspace->document()->history()->undo();
     QTRY_VERIFY_WITH_TIMEOUT(!inspection()->inspection(), kRunMs);
 }
 
@@ -414,21 +414,21 @@ void TestResultsPage::anOpenedFolderStillHasItsCurve()
     QTRY_VERIFY_WITH_TIMEOUT(inspection()->inspection().has_value(), kRunMs);
     const auto curve = inspection()->inspection()->curve;
     auto* threshold = m_page->findChild<QSlider*>(QStringLiteral("threshold"));
-    threshold->setValue(7);  // goes into the model
-    const std::string model = m_lab->run()->folder().toStdString() + "/model.onnx";
+    threshold->setValue(7);  // The threshold is saved in the model file.
+    const std::string model = m_workspace->run()->folder().toStdString() + "/model.onnx";
     const auto kept = [&model] { return (*gossip::ModelFile::read(model))->inspection().threshold; };
     QTRY_COMPARE_WITH_TIMEOUT(kept(), curve[7].threshold, kRunMs);
-    QSignalSpy ended(m_lab->run(), &RunSession::ended);
-    m_lab->run()->open(m_lab->run()->folder());
+    QSignalSpy ended(m_workspace->run(), &RunSession::ended);
+    m_workspace->run()->open(m_workspace->run()->folder());
     QVERIFY(ended.wait(kRunMs));
-    QVERIFY(m_lab->run()->engineRun() == nullptr);
+    QVERIFY(m_workspace->run()->engineRun() == nullptr);
     QTRY_VERIFY_WITH_TIMEOUT(inspection()->inspection().has_value(), kRunMs);
     QVERIFY(inspection()->inspection()->curve == curve);
     QCOMPARE(threshold->value(), 7);
     QVERIFY(!m_page->findChild<QComboBox*>(QStringLiteral("goodClass"))->isEnabled());
 }
 
-void TestResultsPage::aWorkerIsComparedWithTheMeanModel()
+void TestResultsPage::aWorkerIsComparedWithTheAveragedModel()
 {
     runToTheEnd();
     QVERIFY(!allTexts(*m_page).contains(QStringLiteral("alone is right")));
@@ -440,7 +440,7 @@ void TestResultsPage::aWorkerIsComparedWithTheMeanModel()
 
 void TestResultsPage::wronglyLabelledImagesAreLeftOutByTheScenario()
 {
-    runToTheEnd();  // of the data that the scenario is about
+    runToTheEnd();  // The run uses the scenario's dataset.
     auto data = std::make_shared<gossip::Dataset>();
     data->classNames = {"good", "dent"};
     data->shape = {1, 1, 1};
@@ -452,7 +452,7 @@ void TestResultsPage::wronglyLabelledImagesAreLeftOutByTheScenario()
         answers.sampleIndices.push_back(i);
         answers.probabilities.insert(answers.probabilities.end(), {0.4F - 0.01F * float(i), 0.6F + 0.01F * float(i)});
     }
-    MistakesPanel panel(m_lab->run(), m_lab->document(), nullptr);
+    MistakesPanel panel(m_workspace->run(), m_workspace->document(), nullptr);
     panel.setEvaluation(answers, data);
     QCOMPARE(panel.count(), std::size_t(30));
     auto* images = panel.findChild<QListWidget*>();
@@ -461,13 +461,13 @@ void TestResultsPage::wronglyLabelledImagesAreLeftOutByTheScenario()
     images->item(0)->setSelected(true);
     images->item(1)->setSelected(true);
     leaveOut->click();
-    const auto excluded = [this] { return m_lab->document()->scenario().dataset.import.exclude; };
+    const auto excluded = [this] { return m_workspace->document()->scenario().dataset.import.exclude; };
     QCOMPARE(excluded(), (std::vector<std::string>{"good/29.png", "good/28.png"}));
     images->item(0)->setSelected(false);
-    leaveOut->click();  // takes the second one back in
+    leaveOut->click();  // Includes the second image again.
     QCOMPARE(excluded(), (std::vector<std::string>{"good/29.png"}));
-    m_lab->document()->history()->undo();
-    m_lab->document()->history()->undo();
+    m_workspace->document()->history()->undo();
+    m_workspace->document()->history()->undo();
     QVERIFY(excluded().empty());
     QCOMPARE(images->count(), 24);
     panel.findChild<QPushButton*>(QStringLiteral("furtherMistakes"))->click();
@@ -482,7 +482,7 @@ void TestResultsPage::eachSiteSeesWhatTheModelIsWorthToIt()
     open({"stop.epochs=1", "dataset.id=surface", "dataset.surface.count=300", "workers.count=3",
           R"(workers.groups={"A": [0], "B": [1], "C": [2]})", "dataset.partition.kind=sites"});
     runToTheEnd();
-    const gossip::Dataset& data = *m_lab->run()->dataset();
+    const gossip::Dataset& data = *m_workspace->run()->dataset();
     const auto ofA = std::count(data.test.groups.begin(), data.test.groups.end(), 0);
     const QString scores = m_page->findChild<QLabel*>(QStringLiteral("plantScores"))->text();
     QVERIFY2(scores.contains(QStringLiteral("(of %1), Plant B ").arg(ofA)), qPrintable(scores));
@@ -493,11 +493,11 @@ void TestResultsPage::eachSiteSeesWhatTheModelIsWorthToIt()
     QCOMPARE(wanted.size(), 1);
 }
 
-void TestResultsPage::unevenClassesHaveTheirBalancedAccuracyToo()
+void TestResultsPage::imbalancedClassesShowBalancedAccuracy()
 {
     open({"stop.epochs=1", "dataset.id=surface", "dataset.surface.count=300", "dataset.surface.imbalance=9"});
     runToTheEnd();
-    const auto& metrics = m_lab->run()->summary()->final.metrics;
+    const auto& metrics = m_workspace->run()->summary()->final.metrics;
     QVERIFY(percentText(metrics.balancedAccuracy) != percentText(metrics.testAccuracy));
     const QString texts = allTexts(*m_page);
     QVERIFY2(texts.contains(QStringLiteral("balanced %1").arg(percentText(metrics.balancedAccuracy))),

@@ -49,7 +49,7 @@ private:
 
     std::unique_ptr<ThemeStore> m_theme;
     std::unique_ptr<QTemporaryDir> m_folder;
-    std::unique_ptr<Workspace> m_lab;
+    std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<PredictionPanel> m_panel;
 };
 
@@ -65,9 +65,9 @@ void TestTryFiles::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     QSettings().setValue(QStringLiteral("runs folder"), m_folder->filePath(QStringLiteral("runs")));
-    m_lab = std::make_unique<Workspace>();
+    m_workspace = std::make_unique<Workspace>();
     m_panel = std::make_unique<PredictionPanel>(
-        m_lab->run(), [] { return gossip::InspectionRule(); }, nullptr);
+        m_workspace->run(), [] { return gossip::InspectionRule(); }, nullptr);
     m_panel->resize(1100, 400);
     m_panel->show();
 }
@@ -75,7 +75,7 @@ void TestTryFiles::init()
 void TestTryFiles::cleanup()
 {
     m_panel.reset();
-    m_lab.reset();
+    m_workspace.reset();
     m_folder.reset();
 }
 
@@ -90,9 +90,9 @@ void TestTryFiles::learn(const QString& json)
 {
     const auto scenario = gossip::parseScenario(json.toStdString());
     QVERIFY2(bool(scenario), scenario ? "" : scenario.error().str().c_str());
-    m_lab->document()->setScenario(*scenario);
-    QSignalSpy ended(m_lab->run(), &RunSession::ended);
-    m_lab->start();
+    m_workspace->document()->setScenario(*scenario);
+    QSignalSpy ended(m_workspace->run(), &RunSession::ended);
+    m_workspace->start();
     QVERIFY(ended.wait(kPatienceMs));
 }
 
@@ -113,7 +113,7 @@ void TestTryFiles::aSingleImageIsAnswered()
 {
     learn(QStringLiteral(R"({"schema_version": 1, "name": "small", "dataset": {"id": "stripes"},
         "model": {"id": "mlp"}, "workers": {"count": 2}, "stop": {"steps": 300}})"));
-    const gossip::Dataset& data = *m_lab->run()->dataset();
+    const gossip::Dataset& data = *m_workspace->run()->dataset();
     const auto* first = reinterpret_cast<const char*>(data.test.pixels.data());
     write(QStringLiteral("one.pgm"), "P5\n12 12\n255\n" + QByteArray(first, 144));
     drop(m_folder->filePath(QStringLiteral("one.pgm")));

@@ -54,12 +54,12 @@ private Q_SLOTS:
     void aDroppedFolderIsAnsweredAndExplained();
     void verdictsFollowTheChosenThreshold();
     void answersCanBeSavedAndSorted();
-    void whatCannotBeReadSaysWhy();
+    void unreadableFilesAreExplained();
     void aTestImageIsExplainedByTheAskedWorkersModel();
     void anOpenedFoldersModelIsTried();
     void anotherRunForgetsTheAnswers();
-    void thePanelMayGoInTheMiddle();
-    void anotherLanguageReachesWhatWasSaid();
+    void thePanelCanBeDestroyedWhileBusy();
+    void aLanguageChangeRetranslatesTheStatus();
 
 private:
     void runToTheEnd();
@@ -73,7 +73,7 @@ private:
 
     std::unique_ptr<ThemeStore> m_theme;
     std::unique_ptr<QTemporaryDir> m_folder;
-    std::unique_ptr<Workspace> m_lab;
+    std::unique_ptr<Workspace> m_workspace;
     gossip::InspectionRule m_rule;
     std::unique_ptr<PredictionPanel> m_panel;
 };
@@ -90,20 +90,20 @@ void TestTryPanel::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     QSettings().setValue(QStringLiteral("runs folder"), m_folder->filePath(QStringLiteral("runs")));
-    m_lab = std::make_unique<Workspace>();
+    m_workspace = std::make_unique<Workspace>();
     m_rule = {};
     m_panel = std::make_unique<PredictionPanel>(
-        m_lab->run(), [this] { return m_rule; }, nullptr);
+        m_workspace->run(), [this] { return m_rule; }, nullptr);
     m_panel->resize(1100, 400);
     m_panel->show();
     QVERIFY(!m_panel->findChild<QPushButton*>(QStringLiteral("tryFiles"))->isEnabled());
     const auto scenario = gossip::parseScenario(R"({"schema_version": 1, "name": "small", "dataset": {"id": "stripes"},
         "model": {"id": "mlp"}, "workers": {"count": 2}, "stop": {"steps": 300}})");
     QVERIFY2(bool(scenario), scenario ? "" : scenario.error().str().c_str());
-    m_lab->document()->setScenario(*scenario);
+    m_workspace->document()->setScenario(*scenario);
     runToTheEnd();
     QVERIFY(m_panel->findChild<QPushButton*>(QStringLiteral("tryFiles"))->isEnabled());
-    const gossip::Dataset& data = *m_lab->run()->dataset();
+    const gossip::Dataset& data = *m_workspace->run()->dataset();
     QDir().mkpath(images());
     for (int i = 0; i < kImages; ++i) {
         QFile file(images() + QStringLiteral("/%1.pgm").arg(i, 3, 10, QLatin1Char('0')));
@@ -116,14 +116,14 @@ void TestTryPanel::init()
 void TestTryPanel::cleanup()
 {
     m_panel.reset();
-    m_lab.reset();
+    m_workspace.reset();
     m_folder.reset();
 }
 
 void TestTryPanel::runToTheEnd()
 {
-    QSignalSpy ended(m_lab->run(), &RunSession::ended);
-    m_lab->start();
+    QSignalSpy ended(m_workspace->run(), &RunSession::ended);
+    m_workspace->start();
     QVERIFY(ended.wait(kPatienceMs));
 }
 
@@ -152,11 +152,11 @@ void TestTryPanel::aDroppedFolderIsAnsweredAndExplained()
 
     // The predictions equal those of the model if it is exported now.
     const std::string exported = m_folder->filePath(QStringLiteral("m.onnx")).toStdString();
-    QVERIFY(bool(m_lab->run()->engineRun()->exportModel(exported, {})));
+    QVERIFY(bool(m_workspace->run()->engineRun()->exportModel(exported, {})));
     const auto model = gossip::ModelFile::read(exported);
     QVERIFY(bool(model));
     for (int i = 0; i < kImages; ++i) {
-        const gossip::Prediction answer = (*model)->predict(m_lab->run()->dataset()->test, std::size_t(i));
+        const gossip::Prediction answer = (*model)->predict(m_workspace->run()->dataset()->test, std::size_t(i));
         QCOMPARE(cell(i, PredictionTableModel::Class),
                  QString::fromStdString((*model)->classNames()[std::size_t(answer.label)]));
     }
@@ -165,13 +165,13 @@ void TestTryPanel::aDroppedFolderIsAnsweredAndExplained()
     const QImage glow = image->overlay();
     table()->selectRow(7);
     QTRY_VERIFY_WITH_TIMEOUT(!m_panel->isBusy() && image->overlay() != glow, kPatienceMs);
-    m_panel->findChild<QComboBox*>(QStringLiteral("tryWhy"))->setCurrentIndex(1);  // nothing
+    m_panel->findChild<QComboBox*>(QStringLiteral("tryWhy"))->setCurrentIndex(1);  // Selects no explanation.
     QTRY_VERIFY_WITH_TIMEOUT(!m_panel->isBusy() && image->overlay().isNull(), kPatienceMs);
 }
 
 void TestTryPanel::verdictsFollowTheChosenThreshold()
 {
-    m_rule = {m_lab->run()->dataset()->classNames[0], 0.0};
+    m_rule = {m_workspace->run()->dataset()->classNames[0], 0.0};
     tryOn(images());
     QVERIFY(!table()->isColumnHidden(PredictionTableModel::Verdict));
     for (int i = 0; i < kImages; ++i) {
@@ -211,7 +211,7 @@ void TestTryPanel::answersCanBeSavedAndSorted()
     QVERIFY(m_panel->statusText().contains(QStringLiteral("cannot be written")));
 }
 
-void TestTryPanel::whatCannotBeReadSaysWhy()
+void TestTryPanel::unreadableFilesAreExplained()
 {
     tryOn(m_folder->filePath(QStringLiteral("gone.png")));
     QCOMPARE(table()->model()->rowCount(), 1);
@@ -225,12 +225,12 @@ void TestTryPanel::whatCannotBeReadSaysWhy()
 void TestTryPanel::aTestImageIsExplainedByTheAskedWorkersModel()
 {
     const std::string exported = m_folder->filePath(QStringLiteral("m.onnx")).toStdString();
-    QVERIFY(bool(m_lab->run()->engineRun()->exportModel(exported, {1})));
+    QVERIFY(bool(m_workspace->run()->engineRun()->exportModel(exported, {1})));
     const auto model = gossip::ModelFile::read(exported);
     QVERIFY(bool(model));
     m_panel->predictTestImage(17, 1);
     QTRY_VERIFY_WITH_TIMEOUT(table()->model()->rowCount() == 1 && !m_panel->isBusy(), kPatienceMs);
-    const gossip::Prediction answer = (*model)->predict(m_lab->run()->dataset()->test, 17);
+    const gossip::Prediction answer = (*model)->predict(m_workspace->run()->dataset()->test, 17);
     QCOMPARE(
         table()->model()->index(0, PredictionTableModel::Confidence).data(PredictionTableModel::kSortRole).toFloat(),
         answer.probabilities[std::size_t(answer.label)]);
@@ -242,11 +242,11 @@ void TestTryPanel::anOpenedFoldersModelIsTried()
 {
     tryOn(images());
     const QString first = cell(0, PredictionTableModel::Confidence);
-    const QString folder = m_lab->run()->folder();
-    QSignalSpy ended(m_lab->run(), &RunSession::ended);
-    m_lab->run()->open(folder);
+    const QString folder = m_workspace->run()->folder();
+    QSignalSpy ended(m_workspace->run(), &RunSession::ended);
+    m_workspace->run()->open(folder);
     QVERIFY(ended.wait(kPatienceMs));
-    QVERIFY(m_lab->run()->engineRun() == nullptr);
+    QVERIFY(m_workspace->run()->engineRun() == nullptr);
     QCOMPARE(table()->model()->rowCount(), 0);
     tryOn(images());
     QCOMPARE(table()->model()->rowCount(), kImages);
@@ -261,7 +261,7 @@ void TestTryPanel::anotherRunForgetsTheAnswers()
     QVERIFY(!m_panel->findChild<QPushButton*>(QStringLiteral("tryCsv"))->isEnabled());
 }
 
-void TestTryPanel::thePanelMayGoInTheMiddle()
+void TestTryPanel::thePanelCanBeDestroyedWhileBusy()
 {
     m_panel->predictFiles({images()});
     m_panel->predictFiles({images()});  // The latest request wins.
@@ -269,17 +269,17 @@ void TestTryPanel::thePanelMayGoInTheMiddle()
     QCoreApplication::processEvents();
 }
 
-void TestTryPanel::anotherLanguageReachesWhatWasSaid()
+void TestTryPanel::aLanguageChangeRetranslatesTheStatus()
 {
     tryOn(images());
     Longer language;
     QCoreApplication::installTranslator(&language);
     QCoreApplication::processEvents();
-    const QString said = m_panel->statusText();
+    const QString translatedStatus = m_panel->statusText();
     const int heading = table()->horizontalHeader()->sectionSizeHint(PredictionTableModel::Confidence);
     const int width = table()->columnWidth(PredictionTableModel::Confidence);
     QCoreApplication::removeTranslator(&language);
-    QCOMPARE(said, QStringLiteral("<<<<<<<< 30 of 30 files >>>>>>>>"));
+    QCOMPARE(translatedStatus, QStringLiteral("<<<<<<<< 30 of 30 files >>>>>>>>"));
     QVERIFY2(width >= heading, qPrintable(QStringLiteral("%1 of %2").arg(width).arg(heading)));
 }
 

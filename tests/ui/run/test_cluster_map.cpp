@@ -22,14 +22,14 @@ namespace {
 QImage grayImage(WorkerState state, bool started, bool cut)
 {
     WorkerItem item(0);
-    WorkerAppearance look;
-    look.state = state;
-    look.started = started;
-    look.cutOff = cut;
-    look.showsName = false;
-    look.accuracy = 0.6;
-    look.radius = 26;
-    item.setAppearance(look);
+    WorkerAppearance workerAppearance;
+    workerAppearance.state = state;
+    workerAppearance.started = started;
+    workerAppearance.cutOff = cut;
+    workerAppearance.showsName = false;
+    workerAppearance.accuracy = 0.6;
+    workerAppearance.radius = 26;
+    item.setAppearance(workerAppearance);
     QImage image(96, 96, QImage::Format_ARGB32_Premultiplied);
     image.fill(theme().panel);
     QPainter painter(&image);
@@ -47,8 +47,8 @@ class TestClusterMap : public QObject {
 private Q_SLOTS:
     void initTestCase() { QVERIFY(m_rig.settings.isValid()); }
 
-    void machinesNeverOverlapAndStayInside_data();
-    void machinesNeverOverlapAndStayInside();
+    void workersNeverOverlapAndStayInside_data();
+    void workersNeverOverlapAndStayInside();
     void groupsStandApart();
     void wallSeparatesAndMixedPartsHaveNone();
     void statesDifferWithoutColor();
@@ -56,20 +56,20 @@ private Q_SLOTS:
     void arrowsSelectNeighbors();
     void cutShowsAWallUntilHealed();
     void animationStopsWhenNothingMovesPausesAndHides();
-    void disturbedLinksAreDrawnUntilTheyAreRepaired();
+    void faultyLinksAreDrawnUntilRestored();
     void aServerIsANodeWithItsQueue();
-    void whereNothingIsLearnedNodesShowTheirNumbers_data();
-    void whereNothingIsLearnedNodesShowTheirNumbers();
+    void averagingNodesShowTheirValues_data();
+    void averagingNodesShowTheirValues();
     void numbersAreWrittenWhereTheyCanBeRead();
     void theWheelChangesANumberBeforeARunOnly();
-    void lookedBackTheQueueIsThatOfThen();
-    void aCrowdShowsOnlyTheSelectedLinks();
+    void aPastMomentShowsItsQueueLength();
+    void aLargeClusterShowsOnlyTheSelectedLinks();
 
 private:
     MapRig m_rig;
 };
 
-void TestClusterMap::machinesNeverOverlapAndStayInside_data()
+void TestClusterMap::workersNeverOverlapAndStayInside_data()
 {
     QTest::addColumn<int>("workers");
     QTest::addColumn<int>("groups");
@@ -94,7 +94,7 @@ void TestClusterMap::machinesNeverOverlapAndStayInside_data()
     }
 }
 
-void TestClusterMap::machinesNeverOverlapAndStayInside()
+void TestClusterMap::workersNeverOverlapAndStayInside()
 {
     QFETCH(int, workers);
     QFETCH(int, groups);
@@ -109,7 +109,8 @@ void TestClusterMap::machinesNeverOverlapAndStayInside()
         const QRectF room(QPointF(12, 48), size);
         const MapLayout layout = layOutMap({workers, server, groupOf, arrangement}, room, 24.0);
         QCOMPARE(layout.centers.size(), std::size_t(nodes));
-        const double least = arrangement == MapArrangement::ring ? 0.5 : 2.0;  // a hundred on one line are small
+        const double least =
+            arrangement == MapArrangement::ring ? 0.5 : 2.0;  // A ring of many nodes needs small nodes.
         QVERIFY2(layout.radius >= least, qPrintable(QString::number(layout.radius)));
         for (int i = 0; i < nodes; ++i) {
             QVERIFY(room.contains(layout.footprint(i)));
@@ -162,14 +163,14 @@ void TestClusterMap::statesDifferWithoutColor()
 void TestClusterMap::gaugeIsFilledToTheAccuracy()
 {
     WorkerItem item(0);
-    WorkerAppearance look;
-    look.started = true;
-    look.detailed = false;
-    look.showsName = false;
-    look.radius = 40;
+    WorkerAppearance workerAppearance;
+    workerAppearance.started = true;
+    workerAppearance.detailed = false;
+    workerAppearance.showsName = false;
+    workerAppearance.radius = 40;
     for (const double accuracy : {0.25, 0.5, 0.8}) {
-        look.accuracy = accuracy;
-        item.setAppearance(look);
+        workerAppearance.accuracy = accuracy;
+        item.setAppearance(workerAppearance);
         QImage image(100, 100, QImage::Format_ARGB32_Premultiplied);
         image.fill(Qt::transparent);
         QPainter painter(&image);
@@ -215,7 +216,7 @@ void TestClusterMap::cutShowsAWallUntilHealed()
     SmallMap map(scenario);
     map.show();
     RunUpdate update = fake::updateAt(scenario, 31.0);
-    fake::act(update, fake::cutBetweenSites(scenario));
+    fake::injectFault(update, fake::partitionBetweenSites(scenario));
     map.apply(update);
     QCOMPARE(map.backdrop().walls().size(), std::size_t(1));
     QVERIFY(!map.workerItem(0).appearance().cutOff);
@@ -224,14 +225,14 @@ void TestClusterMap::cutShowsAWallUntilHealed()
     Fault mixed = fake::faultOf(FaultKind::partition);
     mixed.groups = {{0, 6}, {1, 2, 3, 4, 5, 7}};
     update = fake::updateAfter(update, scenario, 33.0);
-    fake::act(update, mixed);
+    fake::injectFault(update, mixed);
     map.apply(update);
     QVERIFY(map.workerItem(0).appearance().cutOff);
     QVERIFY(map.workerItem(6).appearance().cutOff);
     QVERIFY(!map.workerItem(1).appearance().cutOff);
 
     update = fake::updateAfter(update, scenario, 35.0);
-    fake::act(update, fake::faultOf(FaultKind::heal));
+    fake::injectFault(update, fake::faultOf(FaultKind::heal));
     map.apply(update);
     QVERIFY(map.backdrop().walls().empty());
     QVERIFY(!map.workerItem(0).appearance().cutOff);
@@ -257,7 +258,7 @@ void TestClusterMap::animationStopsWhenNothingMovesPausesAndHides()
     const double where = map.messageAnimator().messages().at(1).progress;
     // Elapsed real time is under test: the animation runs on the wall clock and must ignore it during a pause.
     QTest::qWait(80);
-    QCOMPARE(map.messageAnimator().messages().at(1).progress, where);  // stands still
+    QCOMPARE(map.messageAnimator().messages().at(1).progress, where);  // The message has not moved.
 
     update.status.state = RunState::running;
     map.apply(update);
@@ -272,12 +273,12 @@ void TestClusterMap::animationStopsWhenNothingMovesPausesAndHides()
     QVERIFY(map.messageAnimator().isEmpty());
 }
 
-void TestClusterMap::disturbedLinksAreDrawnUntilTheyAreRepaired()
+void TestClusterMap::faultyLinksAreDrawnUntilRestored()
 {
     using State = MapBackdrop::LinkState;
     ClusterMap map;
     map.resize(600, 600);
-    const Scenario scenario = fake::noGroups(24);  // so many that only the selected one's links are drawn
+    const Scenario scenario = fake::noGroups(24);  // Only the selected worker's links are drawn.
     map.setScenario(scenario);
     const auto count = [&](State state) {
         return std::count_if(map.backdrop().links().begin(), map.backdrop().links().end(),
@@ -292,8 +293,8 @@ void TestClusterMap::disturbedLinksAreDrawnUntilTheyAreRepaired()
     slow.loss.reset();
     slow.latencyMs = 300.0;
     RunUpdate update = fake::updateAt(scenario, 1.0);
-    fake::act(update, link);
-    fake::act(update, slow);
+    fake::injectFault(update, link);
+    fake::injectFault(update, slow);
     map.apply(update);
     QCOMPARE(count(State::cut), 1);
     QCOMPARE(count(State::slow), 1);
@@ -323,22 +324,22 @@ void TestClusterMap::aServerIsANodeWithItsQueue()
     update.delta.messages = {trace(1, 2, 6, MessageStatus::inFlight, 5.0),
                              trace(2, 6, 2, MessageStatus::inFlight, 5.0)};
     map.apply(update);
-    const WorkerAppearance look = map.workerItem(6).appearance();
-    QVERIFY(look.server);
-    QVERIFY(look.queueLength == 5);
+    const WorkerAppearance workerAppearance = map.workerItem(6).appearance();
+    QVERIFY(workerAppearance.server);
+    QVERIFY(workerAppearance.queueLength == 5);
     QVERIFY(!map.workerItem(2).appearance().server);
-    QCOMPARE(look.accuracy, *update.delta.records.front().metrics.testAccuracy);
+    QCOMPARE(workerAppearance.accuracy, *update.delta.records.front().metrics.testAccuracy);
     QCOMPARE(map.messageAnimator().messages().size(), std::size_t(2));
-    QCOMPARE(map.backdrop().links().size(), std::size_t(6));  // to the server only
+    QCOMPARE(map.backdrop().links().size(), std::size_t(6));  // All links lead to the server.
 
     QSignalSpy spy(&map, &ClusterMap::commandRequested);
     QSignalSpy selected(&map, &ClusterMap::workerSelected);
     QTest::mouseClick(map.viewport(), Qt::LeftButton, {}, map.mapFromScene(map.mapLayout().centers[6]));
     QCOMPARE(map.selectedNodes(), std::set<int>{6});
     QVERIFY(selected.isEmpty());
-    QVERIFY(map.selectedWorker() == 1);  // panels of single workers keep theirs
+    QVERIFY(map.selectedWorker() == 1);  // The selected worker is unchanged.
     QTest::keyClick(&map, Qt::Key_L);
-    QVERIFY(spy.isEmpty());  // it takes no steps
+    QVERIFY(spy.isEmpty());  // A server cannot be slowed down.
     QTest::keyClick(&map, Qt::Key_K);
     QCOMPARE(spy.takeFirst().at(0).value<Fault>().workers, std::vector<int>{kServerNode});
     update.status.server->alive = false;
@@ -346,14 +347,14 @@ void TestClusterMap::aServerIsANodeWithItsQueue()
     QVERIFY(map.workerItem(6).appearance().state == WorkerState::crashed);
 }
 
-void TestClusterMap::whereNothingIsLearnedNodesShowTheirNumbers_data()
+void TestClusterMap::averagingNodesShowTheirValues_data()
 {
     QTest::addColumn<int>("workers");
     QTest::newRow("a few") << 8;
     QTest::newRow("a crowd") << 64;
 }
 
-void TestClusterMap::whereNothingIsLearnedNodesShowTheirNumbers()
+void TestClusterMap::averagingNodesShowTheirValues()
 {
     QFETCH(int, workers);
     Scenario scenario = fake::noGroups(workers);
@@ -362,7 +363,7 @@ void TestClusterMap::whereNothingIsLearnedNodesShowTheirNumbers()
     SmallMap map(scenario);
     map.show();
     const auto last = std::size_t(workers) - 1;
-    const auto pixel = [&map](std::size_t node) {  // beside the digits
+    const auto pixel = [&map](std::size_t node) {  // Samples a pixel beside the digits.
         const QPointF edge = map.mapLayout().centers[node] + QPointF(0, 0.78 * map.mapLayout().radius);
         return map.grab().toImage().pixelColor(map.mapFromScene(edge));
     };
@@ -375,7 +376,7 @@ void TestClusterMap::whereNothingIsLearnedNodesShowTheirNumbers()
     update.delta.records.front().workers[last].value = 0.0;
     map.apply(update);
     QCOMPARE(map.workerItem(0).appearance().value, 50.0);
-    QCOMPARE(map.workerItem(0).appearance().accuracy, 0.5);  // of the way from the lowest to the highest so far
+    QCOMPARE(map.workerItem(0).appearance().accuracy, 0.5);  // The position within the value range.
     QCOMPARE(pixel(last), theme().heat.front());
 }
 
@@ -383,13 +384,13 @@ void TestClusterMap::numbersAreWrittenWhereTheyCanBeRead()
 {
     const auto drawn = [](double value, double radius) {
         WorkerItem item(0);
-        WorkerAppearance look;
-        look.started = true;
-        look.showsName = false;
-        look.accuracy = 0.0;
-        look.value = value;
-        look.radius = radius;
-        item.setAppearance(look);
+        WorkerAppearance workerAppearance;
+        workerAppearance.started = true;
+        workerAppearance.showsName = false;
+        workerAppearance.accuracy = 0.0;
+        workerAppearance.value = value;
+        workerAppearance.radius = radius;
+        item.setAppearance(workerAppearance);
         QImage image(120, 120, QImage::Format_ARGB32_Premultiplied);
         image.fill(theme().panel);
         QPainter painter(&image);
@@ -398,7 +399,7 @@ void TestClusterMap::numbersAreWrittenWhereTheyCanBeRead()
         painter.end();
         return image.convertToFormat(QImage::Format_Grayscale8);
     };
-    for (const double radius : {13.0, 40.0}) {  // of 64 machines and of 8
+    for (const double radius : {13.0, 40.0}) {  // The radii for 64 and for 8 workers.
         QVERIFY(differingPixels(drawn(12.5, radius), drawn(99.0, radius)) > 10);
     }
     QCOMPARE(differingPixels(drawn(-0.001, 40.0), drawn(0.0, 40.0)), 0);  // No negative zero.
@@ -427,7 +428,7 @@ void TestClusterMap::theWheelChangesANumberBeforeARunOnly()
     QCOMPARE(turned.size(), 2);
 }
 
-void TestClusterMap::lookedBackTheQueueIsThatOfThen()
+void TestClusterMap::aPastMomentShowsItsQueueLength()
 {
     Scenario scenario = fake::noGroups(6);
     scenario.protocol.id = "easgd";
@@ -445,7 +446,7 @@ void TestClusterMap::lookedBackTheQueueIsThatOfThen()
     QVERIFY(map.workerItem(6).appearance().state == WorkerState::crashed);
 }
 
-void TestClusterMap::aCrowdShowsOnlyTheSelectedLinks()
+void TestClusterMap::aLargeClusterShowsOnlyTheSelectedLinks()
 {
     SmallMap map(fake::noGroups(16));
     QCOMPARE(map.backdrop().links().size(), std::size_t(120));

@@ -75,13 +75,13 @@ gossip::Record recordAt(double timeS, int workers, bool evaluated)
 }  // namespace
 
 /// Tests the diagnostics panel and its history.
-class TestInstrumentPanel : public QObject {
+class TestDiagnosticsPanel : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
-    void theEngineComputesOnlyWhileSomebodyLooks();
-    void everyInstrumentShowsItsNumbers();
-    void lookingBackShowsTheInstrumentsOfThen();
+    void diagnosticsAreComputedOnlyWhileVisible();
+    void everyDiagnosticShowsItsValues();
+    void aPastMomentShowsItsDiagnostics();
     void historiesStayBoundedAndEvenlySpread();
     void theLargeWindowShowsTheSame();
     void everyPartHasANameAndTwoSentencesOfHelp();
@@ -91,7 +91,7 @@ private:
     std::unique_ptr<ThemeStore> m_themes;
 };
 
-void TestInstrumentPanel::initTestCase()
+void TestDiagnosticsPanel::initTestCase()
 {
     QCoreApplication::setOrganizationName(QStringLiteral("gossiplab"));
     QCoreApplication::setApplicationName(QStringLiteral("test"));
@@ -100,20 +100,20 @@ void TestInstrumentPanel::initTestCase()
     m_themes = std::make_unique<ThemeStore>();
 }
 
-void TestInstrumentPanel::theEngineComputesOnlyWhileSomebodyLooks()
+void TestDiagnosticsPanel::diagnosticsAreComputedOnlyWhileVisible()
 {
-    Workspace lab;
-    lab.document()->setScenario(endless(4));
-    RunHistory history(lab.run());
+    Workspace testWorkspace;
+    testWorkspace.document()->setScenario(endless(4));
+    RunHistory history(testWorkspace.run());
     DiagnosticsPanel panel(&history, 1, nullptr);
     int with = 0;
     int without = 0;
-    connect(lab.run(), &RunSession::updated, &panel, [&](const gossip::RunUpdate& update) {
+    connect(testWorkspace.run(), &RunSession::updated, &panel, [&](const gossip::RunUpdate& update) {
         for (const gossip::Record& record : update.delta.records) {
             ++(record.diagnostics ? with : without);
         }
     });
-    lab.start();
+    testWorkspace.start();
     QTRY_VERIFY_WITH_TIMEOUT(without > 5, kPatienceMs);
     QCOMPARE(with, 0);
     panel.resize(300, 600);
@@ -125,7 +125,7 @@ void TestInstrumentPanel::theEngineComputesOnlyWhileSomebodyLooks()
     // The panel draws the values that the engine reported.
     const auto shown = history.diagnostics().newestEvaluated();
     QCOMPARE(panel.findChildren<HeatMap*>().front()->values().rows.size(), 4);
-    QCOMPARE(shown->layers.size(), std::size_t(3));  // 256, 128 and the classes
+    QCOMPARE(shown->layers.size(), std::size_t(3));  // Two hidden layers and the output layer.
     panel.hide();
     without = 0;
     QTRY_VERIFY_WITH_TIMEOUT(without > 3, kPatienceMs);  // The records from before hide() have arrived by then.
@@ -135,18 +135,18 @@ void TestInstrumentPanel::theEngineComputesOnlyWhileSomebodyLooks()
     QVERIFY(with <= still + 1);
 }
 
-void TestInstrumentPanel::everyInstrumentShowsItsNumbers()
+void TestDiagnosticsPanel::everyDiagnosticShowsItsValues()
 {
-    Workspace lab;
-    lab.document()->setScenario(endless(6));
-    RunHistory history(lab.run());
+    Workspace testWorkspace;
+    testWorkspace.document()->setScenario(endless(6));
+    RunHistory history(testWorkspace.run());
     DiagnosticsPanel panel(&history, 1, nullptr);
-    history.reset(lab.document()->scenario());
+    history.reset(testWorkspace.document()->scenario());
     panel.resize(300, 1400);
     panel.show();
     gossip::RunUpdate update;
     update.delta.records = {recordAt(2.0, 6, true), recordAt(2.5, 6, false)};
-    Q_EMIT lab.run()->updated(update);
+    Q_EMIT testWorkspace.run()->updated(update);
     const auto maps = panel.findChildren<HeatMap*>();
     QCOMPARE(maps.size(), 3);
     QVERIFY2(maps[0]->cellText(0, 5).endsWith(QStringLiteral(": 10")), qPrintable(maps[0]->cellText(0, 5)));
@@ -162,20 +162,20 @@ void TestInstrumentPanel::everyInstrumentShowsItsNumbers()
     QVERIFY(agreement);
 }
 
-void TestInstrumentPanel::lookingBackShowsTheInstrumentsOfThen()
+void TestDiagnosticsPanel::aPastMomentShowsItsDiagnostics()
 {
-    Workspace lab;
-    lab.document()->setScenario(endless(6));
-    RunHistory history(lab.run());
+    Workspace testWorkspace;
+    testWorkspace.document()->setScenario(endless(6));
+    RunHistory history(testWorkspace.run());
     DiagnosticsPanel panel(&history, 1, nullptr);
-    history.reset(lab.document()->scenario());
+    history.reset(testWorkspace.document()->scenario());
     panel.resize(300, 600);
     panel.show();
     gossip::RunUpdate update;
     for (int t = 1; t <= 10; ++t) {
         update.status.timeS = t;
         update.delta.records = {recordAt(t, 6, true)};
-        Q_EMIT lab.run()->updated(update);
+        Q_EMIT testWorkspace.run()->updated(update);
     }
     HeatMap* distances = panel.findChildren<HeatMap*>().front();
     QCOMPARE(distances->values().cells[1], 10.0);
@@ -187,7 +187,7 @@ void TestInstrumentPanel::lookingBackShowsTheInstrumentsOfThen()
     QCOMPARE(distances->values().cells[1], 10.0);
 }
 
-void TestInstrumentPanel::historiesStayBoundedAndEvenlySpread()
+void TestDiagnosticsPanel::historiesStayBoundedAndEvenlySpread()
 {
     DiagnosticsHistory history;
     QVERIFY(history.at(std::nullopt) == nullptr);
@@ -203,18 +203,18 @@ void TestInstrumentPanel::historiesStayBoundedAndEvenlySpread()
     }
 }
 
-void TestInstrumentPanel::theLargeWindowShowsTheSame()
+void TestDiagnosticsPanel::theLargeWindowShowsTheSame()
 {
-    Workspace lab;
-    lab.document()->setScenario(endless(6));
-    RunHistory history(lab.run());
+    Workspace testWorkspace;
+    testWorkspace.document()->setScenario(endless(6));
+    RunHistory history(testWorkspace.run());
     DiagnosticsPanel panel(&history, 1, nullptr);
-    history.reset(lab.document()->scenario());
+    history.reset(testWorkspace.document()->scenario());
     panel.resize(300, 600);
     panel.show();
     gossip::RunUpdate update;
     update.delta.records = {recordAt(3.0, 6, true)};
-    Q_EMIT lab.run()->updated(update);
+    Q_EMIT testWorkspace.run()->updated(update);
     panel.showLarge();
     auto* large = panel.findChild<DiagnosticsPanel*>();
     QVERIFY(large != nullptr);
@@ -222,19 +222,19 @@ void TestInstrumentPanel::theLargeWindowShowsTheSame()
     QCOMPARE(large->findChildren<HeatMap*>().front()->values().cells,
              panel.findChildren<HeatMap*>().front()->values().cells);
     update.delta.records = {recordAt(4.0, 6, true)};
-    Q_EMIT lab.run()->updated(update);
+    Q_EMIT testWorkspace.run()->updated(update);
     QCOMPARE(large->findChildren<HeatMap*>().front()->values().cells[1], 4.0);
     large->window()->close();
     QTRY_VERIFY(panel.findChild<DiagnosticsPanel*>() == nullptr);
-    Q_EMIT lab.run()->updated(update);
+    Q_EMIT testWorkspace.run()->updated(update);
     panel.showLarge();
     QVERIFY(panel.findChild<DiagnosticsPanel*>() != nullptr);
 }
 
-void TestInstrumentPanel::everyPartHasANameAndTwoSentencesOfHelp()
+void TestDiagnosticsPanel::everyPartHasANameAndTwoSentencesOfHelp()
 {
-    Workspace lab;
-    RunHistory history(lab.run());
+    Workspace testWorkspace;
+    RunHistory history(testWorkspace.run());
     DiagnosticsPanel panel(&history, 1, nullptr);
     int parts = 0;
     for (QWidget* part : panel.findChildren<QWidget*>()) {
@@ -251,5 +251,5 @@ void TestInstrumentPanel::everyPartHasANameAndTwoSentencesOfHelp()
     QCOMPARE(parts, 6);
 }
 
-QTEST_MAIN(TestInstrumentPanel)
+QTEST_MAIN(TestDiagnosticsPanel)
 #include "test_diagnostics_panel.moc"

@@ -16,7 +16,7 @@ using namespace gossip::ui;
 
 namespace {
 
-const std::vector<int> kNoCut(5, 0);  // sides of the nodes
+const std::vector<int> kNoCut(5, 0);  // All nodes are on the same side.
 
 }  // namespace
 
@@ -28,17 +28,17 @@ private Q_SLOTS:
 
     void keysEmitTheRightCommands();
     void severalAreChosenByMouseAndKeysAndActTogether();
-    void movedMachinesStayWhereTheyWerePut();
+    void movedWorkersKeepTheirPositions();
     void everyArrangementIsReachedByTheMenu();
     void aLineAcrossCutsThePartsOrTheLinks();
     void aLineThatCrossesNothingIsExplained();
-    void whatAPartitionCannotSayLosesEverythingInstead();
+    void inexpressiblePartitionsBecomeTotalLinkLoss();
     void isolatingPutsEachAlone();
     void linksAreEditedByMouseAndKeysBeforeARun();
-    void brokenSendersAreMarkedAndBroughtBack();
-    void whatIsSoAlreadyIsNotDoneAgain();
-    void whoeverIsCutOffHealsNoOtherCut();
-    void whoWaitsIsStillSlowedAndWhoIsSlowByNatureIsNot();
+    void corruptSendersAreMarkedAndRestored();
+    void anActiveFaultIsNotInjectedAgain();
+    void isolatingANodeKeepsExistingPartitions();
+    void onlyInjectedSlowdownsCanBeRestored();
 
 private:
     void drag(ClusterMap& map, const QPointF& from, const QPointF& to, Qt::KeyboardModifiers held = {});
@@ -87,7 +87,7 @@ void TestMapActions::keysEmitTheRightCommands()
     QCOMPARE(fault.groups, (std::vector<std::vector<int>>{{0, 1, 2, 3}, {4, 5, 6, 7}}));
 
     QTest::keyClick(&map, Qt::Key_R);
-    QVERIFY(spy.isEmpty());  // healthy and nothing cut: nothing to bring back
+    QVERIFY(spy.isEmpty());  // There is no fault to restore.
     RunUpdate update = fake::updateAt(scenario, 2.0);
     update.status.workers[3].state = WorkerState::crashed;
     map.apply(update);
@@ -96,13 +96,13 @@ void TestMapActions::keysEmitTheRightCommands()
     QVERIFY(fault.kind == FaultKind::rejoin);
     QVERIFY(fault.workers == std::vector<int>{3});
     QTest::keyClick(&map, Qt::Key_K);
-    QVERIFY(spy.isEmpty());  // it is down already
+    QVERIFY(spy.isEmpty());  // The worker has already crashed.
 
     map.setScenario(fake::noGroups(5));
     QTest::keyClick(&map, Qt::Key_X);
     fault = last();
     QVERIFY(fault.kind == FaultKind::partition);
-    QCOMPARE(fault.groups, (std::vector<std::vector<int>>{{0, 1}}));  // the others are the second part
+    QCOMPARE(fault.groups, (std::vector<std::vector<int>>{{0, 1}}));  // The rest form the second side.
 }
 
 void TestMapActions::severalAreChosenByMouseAndKeysAndActTogether()
@@ -121,7 +121,7 @@ void TestMapActions::severalAreChosenByMouseAndKeysAndActTogether()
     QVERIFY(!map.workerItem(5).appearance().multiSelected);
     QTest::keyClick(&map, Qt::Key_K);
     QCOMPARE(last().workers, (std::vector<int>{0, 1, 2, 3}));
-    QTest::keyClick(&map, Qt::Key_X);  // those together, apart from the others
+    QTest::keyClick(&map, Qt::Key_X);  // Partitions the selection from the rest.
     Fault fault = last();
     QVERIFY(fault.kind == FaultKind::partition);
     QCOMPARE(fault.groups, (std::vector<std::vector<int>>{{0, 1, 2, 3}, {4, 5, 6, 7}}));
@@ -145,7 +145,7 @@ void TestMapActions::severalAreChosenByMouseAndKeysAndActTogether()
     QCOMPARE(map.selectedNodes(), (std::set<int>{2}));
 }
 
-void TestMapActions::movedMachinesStayWhereTheyWerePut()
+void TestMapActions::movedWorkersKeepTheirPositions()
 {
     const Scenario scenario = fake::noGroups(6);
     QPointF put;
@@ -160,7 +160,7 @@ void TestMapActions::movedMachinesStayWhereTheyWerePut()
         QCOMPARE(map.workerItem(2).pos(), put);
         map.apply(fake::updateAt(scenario, 1.0));
         QCOMPARE(map.mapLayout().centers[2], put);
-        drag(map, put, QPointF(9999, -9999));  // never out of sight
+        drag(map, put, QPointF(9999, -9999));  // The node stays inside the view.
         QVERIFY(QRectF(map.viewport()->rect()).contains(map.mapLayout().footprint(2)));
         drag(map, map.mapLayout().centers[2], put);
         QTest::keyClick(&map, Qt::Key_Down, Qt::ControlModifier);
@@ -184,7 +184,7 @@ void TestMapActions::everyArrangementIsReachedByTheMenu()
     for (int i = 1; i <= 4; ++i) {
         const auto menu = map.makeMenu();
         const QList<QAction*> actions = menu->actions().last()->menu()->actions();
-        QCOMPARE(actions.size(), 7);            // best and four more; a line; again
+        QCOMPARE(actions.size(), 7);            // Five layouts, a separator and a reset.
         QVERIFY(!actions.last()->isEnabled());  // No node was moved.
         actions[i]->trigger();
         QCOMPARE(map.arrangement(), MapArrangement(i));
@@ -237,7 +237,7 @@ void TestMapActions::aLineThatCrossesNothingIsExplained()
     QVERIFY(one.isEmpty());
 }
 
-void TestMapActions::whatAPartitionCannotSayLosesEverythingInstead()
+void TestMapActions::inexpressiblePartitionsBecomeTotalLinkLoss()
 {
     Scenario scenario = fake::noGroups(4);
     scenario.protocol.id = "easgd";
@@ -281,7 +281,7 @@ void TestMapActions::linksAreEditedByMouseAndKeysBeforeARun()
     const auto at = [&](int node) { return map.mapLayout().centers[std::size_t(node)]; };
     drag(map, at(0), at(2), Qt::AltModifier);
     QVERIFY(edits.isEmpty());
-    QCOMPARE(hints.size(), 1);  // a run goes on
+    QCOMPARE(hints.size(), 1);  // Links are not editable yet.
 
     map.setLinksEditable(true);
     const auto before = map.mapLayout().centers;
@@ -295,7 +295,7 @@ void TestMapActions::linksAreEditedByMouseAndKeysBeforeARun()
     map.setTopology(added);
     QVERIFY(map.links().linked(0, 2));
     QVERIFY(!map.links().linked(1, 3));
-    QTest::keyClick(&map, Qt::Key_E);  // the mode: no key has to be held
+    QTest::keyClick(&map, Qt::Key_E);  // In link mode, no modifier is needed.
     drag(map, at(0), at(2));
     QCOMPARE(edits.takeFirst().at(0).value<TopologySpec>().edges.size(), std::size_t(10));
     QTest::keyClick(&map, Qt::Key_E);
@@ -314,7 +314,7 @@ void TestMapActions::linksAreEditedByMouseAndKeysBeforeARun()
     QCOMPARE(hints.size(), 1);
 }
 
-void TestMapActions::brokenSendersAreMarkedAndBroughtBack()
+void TestMapActions::corruptSendersAreMarkedAndRestored()
 {
     const Scenario scenario = fake::twoSites();
     SmallMap map(scenario);
@@ -326,19 +326,19 @@ void TestMapActions::brokenSendersAreMarkedAndBroughtBack()
     QVERIFY(broken.workers == std::vector<int>{4});
     QVERIFY(broken.mode == CorruptMode::nan);
     RunUpdate update = fake::updateAt(scenario, 1.0);
-    fake::act(update, broken);
+    fake::injectFault(update, broken);
     map.apply(update);
     QVERIFY(map.workerItem(4).appearance().corrupt);
     QTest::keyClick(&map, Qt::Key_R);
     const Fault back = spy.takeFirst().at(0).value<Fault>();
     QVERIFY(back.kind == FaultKind::rejoin);
     QVERIFY(back.workers == std::vector<int>{4});
-    fake::act(update, back);
+    fake::injectFault(update, back);
     map.apply(update);
     QVERIFY(!map.workerItem(4).appearance().corrupt);
 }
 
-void TestMapActions::whatIsSoAlreadyIsNotDoneAgain()
+void TestMapActions::anActiveFaultIsNotInjectedAgain()
 {
     const Scenario scenario = fake::twoSites();
     SmallMap map(scenario);
@@ -350,7 +350,7 @@ void TestMapActions::whatIsSoAlreadyIsNotDoneAgain()
         QTest::keyClick(&map, key);
         QVERIFY2(spy.size() == 1, qPrintable(QKeySequence(key).toString()));
         const Fault fault = spy.takeFirst().at(0).value<Fault>();
-        fake::act(update, fault);
+        fake::injectFault(update, fault);
         update.status.workers[3].state = fault.kind == FaultKind::crash ? WorkerState::crashed : WorkerState::running;
         map.apply(update);
         QTest::keyClick(&map, key);
@@ -358,18 +358,18 @@ void TestMapActions::whatIsSoAlreadyIsNotDoneAgain()
     }
 }
 
-void TestMapActions::whoeverIsCutOffHealsNoOtherCut()
+void TestMapActions::isolatingANodeKeepsExistingPartitions()
 {
     const Scenario scenario = fake::twoSites();
     SmallMap map(scenario);
     QSignalSpy spy(&map, &ClusterMap::commandRequested);
     RunUpdate update = fake::updateAt(scenario, 1.0);
-    fake::act(update, fake::cutBetweenSites(scenario));
+    fake::injectFault(update, fake::partitionBetweenSites(scenario));
     for (const int node : {1, 6}) {
         map.apply(update);
         map.setSelectedNodes({node});
         QTest::keyClick(&map, Qt::Key_I);
-        fake::act(update, spy.takeFirst().at(0).value<Fault>());
+        fake::injectFault(update, spy.takeFirst().at(0).value<Fault>());
     }
     const ActiveFaults& now = *update.status.faults;
     QVERIFY(now.isPartitionedBetween(1, 0));
@@ -379,7 +379,7 @@ void TestMapActions::whoeverIsCutOffHealsNoOtherCut()
     QVERIFY(!now.isPartitionedBetween(5, 7));
 }
 
-void TestMapActions::whoWaitsIsStillSlowedAndWhoIsSlowByNatureIsNot()
+void TestMapActions::onlyInjectedSlowdownsCanBeRestored()
 {
     const Scenario scenario = fake::twoSites();
     SmallMap map(scenario);
@@ -390,11 +390,11 @@ void TestMapActions::whoWaitsIsStillSlowedAndWhoIsSlowByNatureIsNot()
                            [&text](const QAction* action) { return action->text() == text && action->isEnabled(); });
     };
     RunUpdate update = fake::updateAt(scenario, 1.0);
-    update.status.workers[2].state = WorkerState::slow;  // as the scenario has it
+    update.status.workers[2].state = WorkerState::slow;  // Slow by configuration, not by a fault.
     map.apply(update);
     map.setSelectedNodes({2});
     QVERIFY(!can(QStringLiteral("Back to full speed")));
-    fake::act(update, fake::faultOf(FaultKind::slow, {2}, 4.0));
+    fake::injectFault(update, fake::faultOf(FaultKind::slow, {2}, 4.0));
     update.status.workers[2].state = WorkerState::waiting;
     map.apply(update);
     QVERIFY(can(QStringLiteral("Back to full speed")));

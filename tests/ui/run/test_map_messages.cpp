@@ -24,7 +24,7 @@ private Q_SLOTS:
     void lostMessagesStopAtSixtyPercent();
     void shortFlightsAreLengthenedLongOnesAreNot();
     void rejectedMessagesReachTheReceiver();
-    void skippedMessagesDoNotAppearWhenTheirFateIsTold();
+    void skippedMessagesStayHiddenWhenDelivered();
     void reducedMotionShowsNoFlights();
     void requestsAnswersAndStaleModelsHaveTheirSigns();
     void messageSignsDifferWithoutColor();
@@ -35,8 +35,8 @@ private:
 
 void TestMapMessages::atMostFortyInFlightAndEachIsARealMessage()
 {
-    MessageAnimator book;
-    std::set<std::uint64_t> told;
+    MessageAnimator animator;
+    std::set<std::uint64_t> reportedIds;
     std::uint64_t id = 0;
     std::size_t most = 0;
     for (int frame = 0; frame < 300; ++frame) {
@@ -44,92 +44,92 @@ void TestMapMessages::atMostFortyInFlightAndEachIsARealMessage()
         std::vector<MessageTrace> traces;
         for (int i = 0; i < 50; ++i) {
             traces.push_back(trace(++id, i % 8, (i + 3) % 8));
-            told.insert(id);
+            reportedIds.insert(id);
         }
-        book.add(traces, nowS);
-        book.advance(nowS);
-        most = std::max(most, book.messages().size());
-        QVERIFY(book.messages().size() <= 40);
-        for (const AnimatedMessage& flight : book.messages()) {
-            QVERIFY(told.contains(flight.trace.id));
+        animator.add(traces, nowS);
+        animator.advance(nowS);
+        most = std::max(most, animator.messages().size());
+        QVERIFY(animator.messages().size() <= 40);
+        for (const AnimatedMessage& flight : animator.messages()) {
+            QVERIFY(reportedIds.contains(flight.trace.id));
         }
     }
     QVERIFY2(most >= 15, qPrintable(QString::number(most)));
     // 1500 messages per second that are each visible for 0.35 s make 525 at once, so at most every fourteenth is shown.
-    QVERIFY2(book.samplingInterval() >= 14, qPrintable(QString::number(book.samplingInterval())));
-    QVERIFY2(book.samplingInterval() <= 50, qPrintable(QString::number(book.samplingInterval())));
+    QVERIFY2(animator.samplingInterval() >= 14, qPrintable(QString::number(animator.samplingInterval())));
+    QVERIFY2(animator.samplingInterval() <= 50, qPrintable(QString::number(animator.samplingInterval())));
 }
 
 void TestMapMessages::sparseMessagesAreAllShown()
 {
-    MessageAnimator book;
+    MessageAnimator animator;
     int shown = 0;
     for (int i = 0; i < 20; ++i) {
-        book.add({trace(std::uint64_t(i), 0, 1)}, i);
-        shown += int(book.messages().size());
-        book.advance(i + 0.36);
-        book.advance(i + 0.9);
+        animator.add({trace(std::uint64_t(i), 0, 1)}, i);
+        shown += int(animator.messages().size());
+        animator.advance(i + 0.36);
+        animator.advance(i + 0.9);
     }
     QCOMPARE(shown, 20);
-    QCOMPARE(book.samplingInterval(), std::uint64_t(1));
-    QVERIFY(book.isEmpty());
+    QCOMPARE(animator.samplingInterval(), std::uint64_t(1));
+    QVERIFY(animator.isEmpty());
 }
 
 void TestMapMessages::lostMessagesStopAtSixtyPercent()
 {
-    MessageAnimator book;
-    book.add({trace(1, 0, 1, MessageStatus::inFlight, 1.0)}, 0.0);
-    book.advance(0.3);
-    QCOMPARE(book.messages().at(0).phase, AnimatedMessage::Phase::flying);
-    book.add({trace(1, 0, 1, MessageStatus::lost, 1.0)}, 0.3);
-    book.advance(0.59);
-    QCOMPARE(book.messages().at(0).phase, AnimatedMessage::Phase::flying);
-    book.advance(0.61);
-    QCOMPARE(book.messages().at(0).phase, AnimatedMessage::Phase::lost);
-    QVERIFY(std::abs(book.messages()[0].progress - 0.6) < 0.02);
-    book.advance(1.0);
-    QCOMPARE(book.messages().size(), std::size_t(1));
-    book.advance(1.02);
-    QVERIFY(book.isEmpty());
+    MessageAnimator animator;
+    animator.add({trace(1, 0, 1, MessageStatus::inFlight, 1.0)}, 0.0);
+    animator.advance(0.3);
+    QCOMPARE(animator.messages().at(0).phase, AnimatedMessage::Phase::flying);
+    animator.add({trace(1, 0, 1, MessageStatus::lost, 1.0)}, 0.3);
+    animator.advance(0.59);
+    QCOMPARE(animator.messages().at(0).phase, AnimatedMessage::Phase::flying);
+    animator.advance(0.61);
+    QCOMPARE(animator.messages().at(0).phase, AnimatedMessage::Phase::lost);
+    QVERIFY(std::abs(animator.messages()[0].progress - 0.6) < 0.02);
+    animator.advance(1.0);
+    QCOMPARE(animator.messages().size(), std::size_t(1));
+    animator.advance(1.02);
+    QVERIFY(animator.isEmpty());
 }
 
 void TestMapMessages::shortFlightsAreLengthenedLongOnesAreNot()
 {
-    MessageAnimator book;
-    book.add({trace(1, 0, 1, MessageStatus::delivered, 0.001), trace(2, 0, 1, MessageStatus::delivered, 2.0)}, 0.0);
-    QCOMPARE(book.messages()[0].durationS, 0.35);
-    QCOMPARE(book.messages()[1].durationS, 2.0);
-    QCOMPARE(book.messages()[0].marker, MessageMarker::model);
-    QCOMPARE(book.messages()[1].marker, MessageMarker::late);
+    MessageAnimator animator;
+    animator.add({trace(1, 0, 1, MessageStatus::delivered, 0.001), trace(2, 0, 1, MessageStatus::delivered, 2.0)}, 0.0);
+    QCOMPARE(animator.messages()[0].durationS, 0.35);
+    QCOMPARE(animator.messages()[1].durationS, 2.0);
+    QCOMPARE(animator.messages()[0].marker, MessageMarker::model);
+    QCOMPARE(animator.messages()[1].marker, MessageMarker::late);
 }
 
 void TestMapMessages::rejectedMessagesReachTheReceiver()
 {
-    MessageAnimator book;
-    book.add({trace(1, 0, 1, MessageStatus::rejected)}, 0.0);
-    book.advance(0.34);
-    QCOMPARE(book.messages()[0].phase, AnimatedMessage::Phase::flying);
-    book.advance(0.36);
-    QCOMPARE(book.messages()[0].phase, AnimatedMessage::Phase::rejected);
-    QCOMPARE(book.messages()[0].progress, 1.0);
+    MessageAnimator animator;
+    animator.add({trace(1, 0, 1, MessageStatus::rejected)}, 0.0);
+    animator.advance(0.34);
+    QCOMPARE(animator.messages()[0].phase, AnimatedMessage::Phase::flying);
+    animator.advance(0.36);
+    QCOMPARE(animator.messages()[0].phase, AnimatedMessage::Phase::rejected);
+    QCOMPARE(animator.messages()[0].progress, 1.0);
 }
 
-void TestMapMessages::skippedMessagesDoNotAppearWhenTheirFateIsTold()
+void TestMapMessages::skippedMessagesStayHiddenWhenDelivered()
 {
-    MessageAnimator book;
+    MessageAnimator animator;
     std::vector<MessageTrace> sent;
     for (std::uint64_t i = 0; i < 200; ++i) {
         sent.push_back(trace(i, 0, 1, MessageStatus::inFlight, 0.1));
     }
-    book.add(sent, 0.0);
-    const std::size_t shown = book.messages().size();
+    animator.add(sent, 0.0);
+    const std::size_t shown = animator.messages().size();
     QVERIFY(shown > 0);
     QVERIFY(shown <= 40);
     for (MessageTrace& message : sent) {
         message.status = MessageStatus::delivered;
     }
-    book.add(sent, 0.1);
-    QCOMPARE(book.messages().size(), shown);
+    animator.add(sent, 0.1);
+    QCOMPARE(animator.messages().size(), shown);
 }
 
 void TestMapMessages::reducedMotionShowsNoFlights()
@@ -147,11 +147,11 @@ void TestMapMessages::reducedMotionShowsNoFlights()
 
 void TestMapMessages::requestsAnswersAndStaleModelsHaveTheirSigns()
 {
-    MessageAnimator book;
-    book.setServer(8);
+    MessageAnimator animator;
+    animator.setServer(8);
     std::vector<WorkerStatus> workers(8);
     workers[2].steps = 100;
-    book.setSteps(workers);
+    animator.setSteps(workers);
     MessageTrace ask = trace(1, 3, 4);
     ask.request = true;
     MessageTrace resent = trace(6, 6, 7);
@@ -160,27 +160,27 @@ void TestMapMessages::requestsAnswersAndStaleModelsHaveTheirSigns()
     old.ageSteps = 10;
     MessageTrace young = trace(8, 6, 5);
     young.ageSteps = 9;
-    book.add({ask, trace(2, 4, 3), trace(3, 4, 3), trace(4, 0, 8), trace(5, 8, 0), resent, old, young,
-              trace(9, 2, 1, MessageStatus::inFlight, 0.4)},
-             0.0);
-    const auto signOf = [&](std::uint64_t id) {
-        const auto found = std::find_if(book.messages().begin(), book.messages().end(),
+    animator.add({ask, trace(2, 4, 3), trace(3, 4, 3), trace(4, 0, 8), trace(5, 8, 0), resent, old, young,
+                  trace(9, 2, 1, MessageStatus::inFlight, 0.4)},
+                 0.0);
+    const auto markerOfMessage = [&](std::uint64_t id) {
+        const auto found = std::find_if(animator.messages().begin(), animator.messages().end(),
                                         [id](const AnimatedMessage& f) { return f.trace.id == id; });
         return found->marker;
     };
-    QCOMPARE(signOf(1), MessageMarker::request);
-    QCOMPARE(signOf(2), MessageMarker::reply);
-    QCOMPARE(signOf(3), MessageMarker::model);  // one answer to one request
-    QCOMPARE(signOf(4), MessageMarker::request);
-    QCOMPARE(signOf(5), MessageMarker::reply);
-    QCOMPARE(signOf(6), MessageMarker::late);
-    QCOMPARE(signOf(7), MessageMarker::stale);
-    QCOMPARE(signOf(8), MessageMarker::model);
-    QCOMPARE(signOf(9), MessageMarker::model);
-    workers[2].steps = 110;  // its sender goes on while it is on the way
-    book.setSteps(workers);
-    QCOMPARE(signOf(9), MessageMarker::stale);
-    QCOMPARE(signOf(7), MessageMarker::stale);
+    QCOMPARE(markerOfMessage(1), MessageMarker::request);
+    QCOMPARE(markerOfMessage(2), MessageMarker::reply);
+    QCOMPARE(markerOfMessage(3), MessageMarker::model);  // one answer to one request
+    QCOMPARE(markerOfMessage(4), MessageMarker::request);
+    QCOMPARE(markerOfMessage(5), MessageMarker::reply);
+    QCOMPARE(markerOfMessage(6), MessageMarker::late);
+    QCOMPARE(markerOfMessage(7), MessageMarker::stale);
+    QCOMPARE(markerOfMessage(8), MessageMarker::model);
+    QCOMPARE(markerOfMessage(9), MessageMarker::model);
+    workers[2].steps = 110;  // The sender trains on while the message is in flight.
+    animator.setSteps(workers);
+    QCOMPARE(markerOfMessage(9), MessageMarker::stale);
+    QCOMPARE(markerOfMessage(7), MessageMarker::stale);
 }
 
 void TestMapMessages::messageSignsDifferWithoutColor()

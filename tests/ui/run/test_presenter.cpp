@@ -53,16 +53,16 @@ private Q_SLOTS:
     void init() { m_rig.open(); }
     void cleanup() { m_rig.close(); }
     void scenesStandFromTheirTimeUntilTheNextOne();
-    void aScriptWithoutFaultsIsSilentWhileSomebodyDisturbs();
+    void manualFaultsHideTheCaptionsOfAFaultFreeScript();
     void everyTextIsLargeEnoughAndFits_data();
     void everyTextIsLargeEnoughAndFits();
-    void machinesAreLargeEnoughForARoom();
+    void workersAreLargeEnoughForProjection();
     void aFinerScreenShowsTheSameShare();
     void faultButtonsAppearWithTheMouseAndAct();
     void faultButtonsCoverNothing_data();
     void faultButtonsCoverNothing();
     void viewsComeBackAfterwards();
-    void theWindowMayGoWhilePresenting();
+    void theWindowCanBeDestroyedWhilePresenting();
 
 private:
     void presentOn(QSize screen);
@@ -91,16 +91,16 @@ void TestPresenter::moveMouse()
 void TestPresenter::scenesStandFromTheirTimeUntilTheNextOne()
 {
     const gossip::Scenario scenario = scripted();
-    const auto said = [&scenario](double timeS) { return Narrator::sceneCaption(scenario, at(timeS)); };
-    QCOMPARE(said(4.9), QString());
-    QCOMPARE(said(5.0), QStringLiteral("first"));
-    QCOMPARE(said(6.9), QStringLiteral("first"));
-    QCOMPARE(said(7.0), QStringLiteral("second"));
-    QCOMPARE(said(9.9), QStringLiteral("second"));
-    QCOMPARE(said(10.0), QString());
+    const auto captionAtTime = [&scenario](double timeS) { return Narrator::sceneCaption(scenario, at(timeS)); };
+    QCOMPARE(captionAtTime(4.9), QString());
+    QCOMPARE(captionAtTime(5.0), QStringLiteral("first"));
+    QCOMPARE(captionAtTime(6.9), QStringLiteral("first"));
+    QCOMPARE(captionAtTime(7.0), QStringLiteral("second"));
+    QCOMPARE(captionAtTime(9.9), QStringLiteral("second"));
+    QCOMPARE(captionAtTime(10.0), QString());
 }
 
-void TestPresenter::aScriptWithoutFaultsIsSilentWhileSomebodyDisturbs()
+void TestPresenter::manualFaultsHideTheCaptionsOfAFaultFreeScript()
 {
     gossip::Scenario scenario = scripted();
     RunOverview facts = at(5.0);
@@ -132,7 +132,7 @@ void TestPresenter::everyTextIsLargeEnoughAndFits()
     gossip::RunUpdate cut = gossip::fake::updateAt(m_rig.window->workspace().document()->scenario(), 72.0);
     cut.status.bytesSent = 12'340'000'000;
     gossip::fake::cutOff(cut, m_rig.window->workspace().document()->scenario(), 0.63, 0.47);
-    cut.status.state = gossip::RunState::paused;  // figures are shown at once then
+    cut.status.state = gossip::RunState::paused;  // Metrics update immediately when paused.
     Q_EMIT m_rig.window->workspace().run()->updated(cut);
     moveMouse();
     QTRY_VERIFY(presenter().findChild<QAbstractButton*>(QStringLiteral("presenterCut"))->isVisible());
@@ -155,7 +155,7 @@ void TestPresenter::everyTextIsLargeEnoughAndFits()
     }
 }
 
-void TestPresenter::machinesAreLargeEnoughForARoom()
+void TestPresenter::workersAreLargeEnoughForProjection()
 {
     presentOn(kScreen);
     const ClusterMap& map = *m_rig.window->runPage().map();
@@ -240,7 +240,7 @@ void TestPresenter::faultButtonsCoverNothing()
     }
     QCOMPARE(buttons, 3);
     m_rig.language().setChoice(language == QLatin1String("en") ? QStringLiteral("ja")
-                                                               : QStringLiteral("en"));  // while they are seen
+                                                               : QStringLiteral("en"));  // The buttons are visible.
     processPendingEvents();
     QVERIFY(cut->width() >= cut->fontMetrics().horizontalAdvance(cut->text()) + 16);
 }
@@ -275,12 +275,12 @@ void TestPresenter::viewsComeBackAfterwards()
     QCOMPARE(page.map()->transform().m11(), 1.0);
 }
 
-void TestPresenter::theWindowMayGoWhilePresenting()
+void TestPresenter::theWindowCanBeDestroyedWhilePresenting()
 {
     m_rig.window->setPresenterMode(true);
     const QPointer<ClusterMap> map = m_rig.window->runPage().map();
     const QPointer<AccuracyChart> chart = m_rig.window->runPage().accuracyChart();
-    m_rig.window.reset();  // both go, and only once
+    m_rig.window.reset();  // Both views are deleted exactly once.
     QVERIFY(map.isNull());
     QVERIFY(chart.isNull());
 }

@@ -81,7 +81,7 @@ private Q_SLOTS:
     void everyKindIsPlannedByTheMenu();
     void aClickOnTheLineOffersThePlan();
     void nothingIsEditedWhileARunIsLoaded();
-    void whatIsToComeIsEditedWhileARunGoesOn();
+    void pendingFaultsAreEditableDuringARun();
     void anEntryThatActsWhileItIsDraggedHasHappened();
     void aRunsPlanIsEditedAndUndoneInTime();
     void whatHappenedBecomesThePlanWithTheFirstEdit();
@@ -89,25 +89,25 @@ private Q_SLOTS:
     void theEditorKeepsWhatIsNotTouched();
     void theEditorChangesWhatIsTouched();
     void theEditorRefusesWhatTheScenarioWouldNotTake();
-    void whatIsTypedBeyondARangeIsSaidNotChanged();
-    void theScaleStandsWhileSomebodyPointsAtIt();
-    void theScaleStandsUnderTheMenuThatItHasOpened();
+    void outOfRangeInputIsReportedNotClamped();
+    void theScaleIsFrozenWhileHovered();
+    void theScaleIsFrozenWhileItsMenuIsOpen();
     void aSlowStartOrAStandstillDoesNotStretchTheScale();
     void theScaleIsAsLongAsTheScenarioWillTake_data();
     void theScaleIsAsLongAsTheScenarioWillTake();
     void handleAndScaleAgreeWhateverWasRecorded();
     void aShortRunHasAShortTimeline();
     void whatNeverEndedLastsUntilNow();
-    void whoIsDownIsNotSlowedDown();
+    void aCrashedWorkerCannotBeSlowed();
     void aDoubleClickEdits();
     void planLinksAndSlidersAreUndoneAtRest();
-    void actsOfARunAreTakenBack();
+    void commandsDuringARunCanBeUndone();
     void recordedFaultsAreReplayedByAnotherProtocol();
     void thePaceIsOfferedOnTheSimulatedClockOnly();
 
 private:
     static void drag(Timeline& timeline, const QPoint& from, const QPoint& to);
-    static QPoint signOf(const Timeline& timeline, double timeS)
+    static QPoint iconPointAt(const Timeline& timeline, double timeS)
     {
         return {int(timeline.xOf(timeS)), timeline.height() - 38};
     }
@@ -148,11 +148,11 @@ void TestTimeline::entriesAreMovedAndLengthenedByDragging()
     timeline.resize(1000, 52);
     timeline.setScenario(planned());
     QSignalSpy spy(&timeline, &Timeline::planEdited);
-    drag(timeline, signOf(timeline, 20), signOf(timeline, 70));
+    drag(timeline, iconPointAt(timeline, 20), iconPointAt(timeline, 70));
     QCOMPARE(spy.size(), 1);
     auto plan = spy.takeFirst().at(0).value<std::vector<Fault>>();
     QCOMPARE(plan.size(), std::size_t(2));
-    QCOMPARE(plan[0].kind, FaultKind::slow);  // in order of time
+    QCOMPARE(plan[0].kind, FaultKind::slow);  // The plan is sorted by time.
     QVERIFY2(std::abs(plan[1].atS - 70.0) < 0.2, qPrintable(QString::number(plan[1].atS)));
     QCOMPARE(plan[1].forS, std::optional(10.0));
     QCOMPARE(plan[1].workers, std::vector<int>{1});
@@ -164,10 +164,10 @@ void TestTimeline::entriesAreMovedAndLengthenedByDragging()
     QVERIFY2(std::abs(*plan[0].forS - 25.0) < 0.2, qPrintable(QString::number(*plan[0].forS)));
 
     timeline.setScenario(planned());
-    drag(timeline, signOf(timeline, 20), signOf(timeline, 0) - QPoint(40, 0));
+    drag(timeline, iconPointAt(timeline, 20), iconPointAt(timeline, 0) - QPoint(40, 0));
     QCOMPARE(spy.takeFirst().at(0).value<std::vector<Fault>>()[0].atS, 0.0);
     timeline.setScenario(planned());
-    QTest::mouseClick(&timeline, Qt::LeftButton, {}, signOf(timeline, 20));
+    QTest::mouseClick(&timeline, Qt::LeftButton, {}, iconPointAt(timeline, 20));
     QVERIFY(spy.isEmpty());  // choosing changes nothing
     QCOMPARE(timeline.currentMark(), 0);
 }
@@ -207,7 +207,7 @@ void TestTimeline::everyKindIsPlannedByTheMenu()
         QList<QAction*> offers;
         for (QAction* action : menu->actions()) {
             if (!action->isSeparator() && action->isEnabled()) {
-                offers << action;  // not the heading
+                offers << action;  // Skips the heading.
             }
         }
         if (i >= offers.size()) {
@@ -232,7 +232,7 @@ void TestTimeline::aClickOnTheLineOffersThePlan()
     timeline.resize(1000, 52);
     timeline.show();
     timeline.setScenario(planned());
-    QTest::mouseClick(&timeline, Qt::LeftButton, {}, signOf(timeline, 80));
+    QTest::mouseClick(&timeline, Qt::LeftButton, {}, iconPointAt(timeline, 80));
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     QVERIFY(menu != nullptr);
     menu->close();
@@ -247,19 +247,19 @@ void TestTimeline::nothingIsEditedWhileARunIsLoaded()
     timeline.setEditable(Timeline::Editable::none);
     QSignalSpy spy(&timeline, &Timeline::planEdited);
     QSignalSpy hints(&timeline, &Timeline::hintRequested);
-    drag(timeline, signOf(timeline, 20), signOf(timeline, 70));
+    drag(timeline, iconPointAt(timeline, 20), iconPointAt(timeline, 70));
     QCOMPARE(timeline.marks()[0].fault.atS, 20.0);
     QTest::keyClick(&timeline, Qt::Key_Delete);
     QTest::keyClick(&timeline, Qt::Key_Right, Qt::ControlModifier);
-    QTest::mouseDClick(&timeline, Qt::LeftButton, {}, signOf(timeline, 50));
-    QTest::mouseClick(&timeline, Qt::LeftButton, {}, signOf(timeline, 80));
+    QTest::mouseDClick(&timeline, Qt::LeftButton, {}, iconPointAt(timeline, 50));
+    QTest::mouseClick(&timeline, Qt::LeftButton, {}, iconPointAt(timeline, 80));
     QVERIFY(QApplication::activePopupWidget() == nullptr);
     QVERIFY(spy.isEmpty());
     QCOMPARE(timeline.marks().size(), std::size_t(2));
-    QVERIFY2(hints.size() >= 4, qPrintable(QString::number(hints.size())));  // each is told why
+    QVERIFY2(hints.size() >= 4, qPrintable(QString::number(hints.size())));  // Each attempt gives a hint.
 }
 
-void TestTimeline::whatIsToComeIsEditedWhileARunGoesOn()
+void TestTimeline::pendingFaultsAreEditableDuringARun()
 {
     Timeline timeline;
     timeline.resize(1000, 52);
@@ -274,21 +274,21 @@ void TestTimeline::whatIsToComeIsEditedWhileARunGoesOn()
     QSignalSpy hints(&timeline, &Timeline::hintRequested);
     const auto plan = [&spy] { return spy.takeFirst().at(0).value<std::vector<Fault>>(); };
 
-    drag(timeline, signOf(timeline, 20), signOf(timeline, 70));  // Already applied.
+    drag(timeline, iconPointAt(timeline, 20), iconPointAt(timeline, 70));  // Already applied.
     QTest::keyClick(&timeline, Qt::Key_Delete);
-    QTest::mouseClick(&timeline, Qt::LeftButton, {}, signOf(timeline, 30));  // a time that is over
+    QTest::mouseClick(&timeline, Qt::LeftButton, {}, iconPointAt(timeline, 30));  // This time has passed.
     QVERIFY(QApplication::activePopupWidget() == nullptr);
     QVERIFY(spy.isEmpty());
     QVERIFY(hints.size() == 3);
 
-    drag(timeline, signOf(timeline, 50), signOf(timeline, 70));
+    drag(timeline, iconPointAt(timeline, 50), iconPointAt(timeline, 70));
     std::vector<Fault> edited = plan();
     QCOMPARE(edited.size(), std::size_t(1));  // what has happened is no part of the plan
     QVERIFY(edited[0].kind == FaultKind::slow);
     QVERIFY(std::abs(edited[0].atS - 70.0) < 0.2);
     timeline.showPlan(edited);
     QCOMPARE(timeline.marks().size(), std::size_t(2));
-    drag(timeline, signOf(timeline, 70), signOf(timeline, 10));  // not into the past
+    drag(timeline, iconPointAt(timeline, 70), iconPointAt(timeline, 10));  // The fault cannot move into the past.
     edited = plan();
     QVERIFY(edited[0].atS > 40.0);
     QVERIFY(edited[0].atS < 41.0);
@@ -300,7 +300,7 @@ void TestTimeline::whatIsToComeIsEditedWhileARunGoesOn()
     menu->actions().last()->trigger();
     QCOMPARE(plan().size(), std::size_t(2));
     timeline.showPlan(scenario.faults);
-    QTest::mouseClick(&timeline, Qt::LeftButton, {}, signOf(timeline, 50));
+    QTest::mouseClick(&timeline, Qt::LeftButton, {}, iconPointAt(timeline, 50));
     QTest::keyClick(&timeline, Qt::Key_Delete);
     QVERIFY(plan().empty());
 }
@@ -315,16 +315,16 @@ void TestTimeline::anEntryThatActsWhileItIsDraggedHasHappened()
     RunUpdate update = fake::updateAt(scenario, 49.0);
     timeline.apply(update);
     QSignalSpy spy(&timeline, &Timeline::planEdited);
-    QTest::mousePress(&timeline, Qt::LeftButton, {}, signOf(timeline, 50));
-    QMouseEvent move(QEvent::MouseMove, signOf(timeline, 80), timeline.mapToGlobal(signOf(timeline, 80)), Qt::NoButton,
-                     Qt::LeftButton, Qt::NoModifier);
+    QTest::mousePress(&timeline, Qt::LeftButton, {}, iconPointAt(timeline, 50));
+    QMouseEvent move(QEvent::MouseMove, iconPointAt(timeline, 80), timeline.mapToGlobal(iconPointAt(timeline, 80)),
+                     Qt::NoButton, Qt::LeftButton, Qt::NoModifier);
     QCoreApplication::sendEvent(&timeline, &move);
     QCOMPARE(timeline.marks().size(), std::size_t(1));  // No event reported the crash at 20 s.
     QVERIFY(timeline.marks()[0].fault.atS > 70.0);
     update = fake::updateAt(scenario, 50.1);
     update.delta.events = {fake::eventOf(50.0, scenario.faults[1])};
     timeline.apply(update);
-    QTest::mouseRelease(&timeline, Qt::LeftButton, {}, signOf(timeline, 80));
+    QTest::mouseRelease(&timeline, Qt::LeftButton, {}, iconPointAt(timeline, 80));
     QVERIFY(spy.isEmpty());
     QVERIFY(timeline.marks().back().past);
     QVERIFY(timeline.marks().back().fault.atS == 50.0);
@@ -333,42 +333,45 @@ void TestTimeline::anEntryThatActsWhileItIsDraggedHasHappened()
 
 void TestTimeline::aRunsPlanIsEditedAndUndoneInTime()
 {
-    Workspace lab;
+    Workspace testWorkspace;
     Scenario scenario = small();
     scenario.faults = {at(400, FaultKind::crash, {1})};
-    lab.document()->setScenario(*checkScenario(scenario));
-    RunEditor edits(&lab);
-    QSignalSpy told(lab.run(), &RunSession::timelineChanged);
+    testWorkspace.document()->setScenario(*checkScenario(scenario));
+    RunEditor edits(&testWorkspace);
+    QSignalSpy timelineChanges(testWorkspace.run(), &RunSession::timelineChanged);
     QSignalSpy hints(&edits, &RunEditor::hintRequested);
-    lab.start();
-    QTRY_VERIFY_WITH_TIMEOUT(
-        lab.run()->phase() == RunSession::Phase::running && !lab.run()->latest().status.workers.empty(), kPatienceMs);
-    const auto stateOf = [&](int worker) { return lab.run()->latest().status.workers.at(std::size_t(worker)).state; };
-    const auto planOf = [&] { return lab.run()->engineRun()->recordedScenario().faults; };
+    testWorkspace.start();
+    QTRY_VERIFY_WITH_TIMEOUT(testWorkspace.run()->phase() == RunSession::Phase::running &&
+                                 !testWorkspace.run()->latest().status.workers.empty(),
+                             kPatienceMs);
+    const auto stateOf = [&](int worker) {
+        return testWorkspace.run()->latest().status.workers.at(std::size_t(worker)).state;
+    };
+    const auto planOf = [&] { return testWorkspace.run()->engineRun()->recordedScenario().faults; };
 
     QVERIFY(edits.setPlannedFaults({at(500, FaultKind::crash, {2})}, QStringLiteral("other")));
     QCOMPARE(planOf().at(0).workers, std::vector<int>{2});
     QCOMPARE(edits.undoText(), QStringLiteral("other"));
     edits.undo();
     QCOMPARE(planOf().at(0).workers, std::vector<int>{1});
-    QCOMPARE(lab.run()->scenario().faults, planOf());
+    QCOMPARE(testWorkspace.run()->scenario().faults, planOf());
     edits.redo();
     QCOMPARE(planOf().at(0).workers, std::vector<int>{2});
     QVERIFY(!edits.setPlannedFaults({at(500, FaultKind::crash, {77})}, QStringLiteral("nobody")));
     QCOMPARE(hints.size(), 1);
-    QCOMPARE(told.size(), 3);
+    QCOMPARE(timelineChanges.size(), 3);
 
-    const double soonS = lab.run()->latest().status.timeS + 0.4;
-    QVERIFY(edits.setPlannedFaults({at(soonS, FaultKind::crash, {3})}, QStringLiteral("soon")));
+    const double nearFutureS = testWorkspace.run()->latest().status.timeS + 0.4;
+    QVERIFY(edits.setPlannedFaults({at(nearFutureS, FaultKind::crash, {3})}, QStringLiteral("soon")));
     QTRY_COMPARE_WITH_TIMEOUT(stateOf(3), WorkerState::crashed, kPatienceMs);
-    edits.undo();  // too late
+    edits.undo();  // The fault has already been applied.
     QCOMPARE(hints.size(), 2);
     QVERIFY(edits.undoText() != QStringLiteral("soon"));
     QCOMPARE(stateOf(2), WorkerState::running);
     QCOMPARE(planOf().size(), std::size_t(1));
-    lab.run()->stop();
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    QVERIFY(lab.document()->scenario().faults == scenario.faults);  // the run's plan, not the next one's
+    testWorkspace.run()->stop();
+    QTRY_COMPARE_WITH_TIMEOUT(testWorkspace.run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QVERIFY(testWorkspace.document()->scenario().faults == scenario.faults);  // The document is unchanged.
 }
 
 void TestTimeline::whatHappenedBecomesThePlanWithTheFirstEdit()
@@ -380,21 +383,21 @@ void TestTimeline::whatHappenedBecomesThePlanWithTheFirstEdit()
     timeline.setEditable(Timeline::Editable::pending);
     RunUpdate update = fake::updateAt(scenario, 40.0);
     update.delta.events = {fake::eventOf(20.0, scenario.faults[0]),
-                           fake::eventOf(35.0, fake::cutBetweenSites(scenario))};
+                           fake::eventOf(35.0, fake::partitionBetweenSites(scenario))};
     timeline.apply(update);
     QCOMPARE(timeline.marks().size(), std::size_t(3));
     QVERIFY(timeline.marks()[0].past);
     QVERIFY(!timeline.marks()[1].past);
     QVERIFY(timeline.marks()[2].past);
 
-    Fault cut = fake::cutBetweenSites(scenario);
+    Fault cut = fake::partitionBetweenSites(scenario);
     cut.atS = 35.0;
     timeline.showRecorded({scenario.faults[0], cut, scenario.faults[1]}, 40.0);
     timeline.setEditable(Timeline::Editable::all);
     QVERIFY(timeline.marks()[1].past);
     QVERIFY(!timeline.marks()[2].past);
     QSignalSpy spy(&timeline, &Timeline::planEdited);
-    drag(timeline, signOf(timeline, 35), signOf(timeline, 60));
+    drag(timeline, iconPointAt(timeline, 35), iconPointAt(timeline, 60));
     const auto plan = spy.takeFirst().at(0).value<std::vector<Fault>>();
     QCOMPARE(plan.size(), std::size_t(3));
     QVERIFY(plan[2].kind == FaultKind::partition);
@@ -483,7 +486,7 @@ void TestTimeline::theEditorRefusesWhatTheScenarioWouldNotTake()
     QVERIFY(apply->isEnabled());
 }
 
-void TestTimeline::whatIsTypedBeyondARangeIsSaidNotChanged()
+void TestTimeline::outOfRangeInputIsReportedNotClamped()
 {
     Fault fault = at(10, FaultKind::network);
     fault.loss = 0.1;
@@ -504,7 +507,7 @@ void TestTimeline::whatIsTypedBeyondARangeIsSaidNotChanged()
     QCOMPARE(editor.fault().loss, std::optional(0.15));
 }
 
-void TestTimeline::theScaleStandsWhileSomebodyPointsAtIt()
+void TestTimeline::theScaleIsFrozenWhileHovered()
 {
     Scenario scenario = planned();
     scenario.stop.seconds = 0.0;
@@ -529,7 +532,7 @@ void TestTimeline::theScaleStandsWhileSomebodyPointsAtIt()
     QVERIFY(timeline.endS() > before);
 }
 
-void TestTimeline::theScaleStandsUnderTheMenuThatItHasOpened()
+void TestTimeline::theScaleIsFrozenWhileItsMenuIsOpen()
 {
     Scenario scenario = planned();
     scenario.stop.seconds = 0.0;
@@ -544,7 +547,7 @@ void TestTimeline::theScaleStandsUnderTheMenuThatItHasOpened()
     update.status.timeS = 2.0;
     timeline.apply(update);
     const double before = timeline.endS();
-    QTest::mouseClick(&timeline, Qt::LeftButton, {}, signOf(timeline, 22));
+    QTest::mouseClick(&timeline, Qt::LeftButton, {}, iconPointAt(timeline, 22));
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     QVERIFY(menu != nullptr);
     timeline.setAttribute(Qt::WA_UnderMouse, false);  // the pointer is on the menu
@@ -678,13 +681,13 @@ void TestTimeline::whatNeverEndedLastsUntilNow()
     const Scenario scenario = planned();
     Timeline timeline;
     timeline.setScenario(scenario);
-    QVERIFY(!timeline.effectEndS(timeline.marks()[1]));  // planned for as long as it takes
+    QVERIFY(!timeline.effectEndS(timeline.marks()[1]));  // The fault has no planned end.
     RunUpdate update = fake::updateAt(scenario, 10.0);
-    fake::act(update, at(10, FaultKind::crash, {0}));
-    fake::act(update, at(10, FaultKind::crash, {2}));
+    fake::injectFault(update, at(10, FaultKind::crash, {0}));
+    fake::injectFault(update, at(10, FaultKind::crash, {2}));
     timeline.apply(update);
     RunUpdate later = fake::updateAfter(update, scenario, 14.0);
-    fake::act(later, at(14, FaultKind::rejoin, {2}));
+    fake::injectFault(later, at(14, FaultKind::rejoin, {2}));
     timeline.apply(later);
     timeline.apply(fake::updateAfter(later, scenario, 18.0));
     timeline.showRecorded(
@@ -694,7 +697,7 @@ void TestTimeline::whatNeverEndedLastsUntilNow()
     QVERIFY(!timeline.effectEndS(timeline.marks()[2]));
 }
 
-void TestTimeline::whoIsDownIsNotSlowedDown()
+void TestTimeline::aCrashedWorkerCannotBeSlowed()
 {
     const Scenario scenario = planned();
     FaultStrip strip;
@@ -722,7 +725,7 @@ void TestTimeline::aDoubleClickEdits()
     timeline.show();
     timeline.setScenario(planned());
     QSignalSpy spy(&timeline, &Timeline::planEdited);
-    QTest::mouseDClick(&timeline, Qt::LeftButton, {}, signOf(timeline, 20));
+    QTest::mouseDClick(&timeline, Qt::LeftButton, {}, iconPointAt(timeline, 20));
     auto* editor = timeline.window()->findChild<FaultEditor*>();
     QVERIFY(editor != nullptr);
     QVERIFY(editor->isVisible());
@@ -734,60 +737,62 @@ void TestTimeline::aDoubleClickEdits()
 
 void TestTimeline::planLinksAndSlidersAreUndoneAtRest()
 {
-    Workspace lab;
-    lab.document()->setScenario(small());
-    RunEditor edits(&lab);
+    Workspace testWorkspace;
+    testWorkspace.document()->setScenario(small());
+    RunEditor edits(&testWorkspace);
     QVERIFY(!edits.canUndo());
     QVERIFY(edits.setPlannedFaults({at(3, FaultKind::crash, {1})}, QStringLiteral("one")));
-    QCOMPARE(lab.document()->scenario().faults.size(), std::size_t(1));
+    QCOMPARE(testWorkspace.document()->scenario().faults.size(), std::size_t(1));
     QCOMPARE(edits.undoText(), QStringLiteral("one"));
     TopologySpec ring;
     ring.id = "ring";
     edits.setTopology(ring);
-    QCOMPARE(lab.document()->scenario().topology.id, std::string("ring"));
+    QCOMPARE(testWorkspace.document()->scenario().topology.id, std::string("ring"));
     Fault loss = fake::faultOf(FaultKind::network);
     for (const double share : {0.1, 0.2, 0.3}) {
         loss.loss = share;
         edits.applyCommand(loss);
     }
-    QCOMPARE(lab.document()->scenario().network.loss, 0.3);
+    QCOMPARE(testWorkspace.document()->scenario().network.loss, 0.3);
     edits.undo();
-    QCOMPARE(lab.document()->scenario().network.loss, 0.0);  // one drag of a slider is one step
+    QCOMPARE(testWorkspace.document()->scenario().network.loss, 0.0);  // one drag of a slider is one step
     edits.undo();
-    QCOMPARE(lab.document()->scenario().topology.id, std::string("complete"));
-    QCOMPARE(lab.document()->scenario().faults.size(), std::size_t(1));
+    QCOMPARE(testWorkspace.document()->scenario().topology.id, std::string("complete"));
+    QCOMPARE(testWorkspace.document()->scenario().faults.size(), std::size_t(1));
     edits.undo();
-    QVERIFY(lab.document()->scenario().faults.empty());
+    QVERIFY(testWorkspace.document()->scenario().faults.empty());
     QVERIFY(!edits.canUndo());
     edits.redo();
-    QCOMPARE(lab.document()->scenario().faults.size(), std::size_t(1));
+    QCOMPARE(testWorkspace.document()->scenario().faults.size(), std::size_t(1));
 
     QSignalSpy hints(&edits, &RunEditor::hintRequested);
     QVERIFY(
         !edits.setPlannedFaults({at(3, FaultKind::crash, {77})}, QStringLiteral("nobody")));  // there is no such worker
     QCOMPARE(hints.size(), 1);
-    QCOMPARE(lab.document()->scenario().faults.size(), std::size_t(1));
-    edits.applyCommand(fake::faultOf(FaultKind::crash, {1}));  // nothing runs
+    QCOMPARE(testWorkspace.document()->scenario().faults.size(), std::size_t(1));
+    edits.applyCommand(fake::faultOf(FaultKind::crash, {1}));  // No run is active.
     QCOMPARE(hints.size(), 2);
 
     Scenario other = small();
     other.workers.count = 3;
-    lab.document()->setScenario(other);  // changed elsewhere: the history of the plan does not fit any more
+    testWorkspace.document()->setScenario(other);  // changed elsewhere: the history of the plan does not fit any more
     QVERIFY(!edits.canUndo());
     QVERIFY(!edits.canRedo());
 }
 
-void TestTimeline::actsOfARunAreTakenBack()
+void TestTimeline::commandsDuringARunCanBeUndone()
 {
-    Workspace lab;
-    lab.document()->setScenario(small());
-    RunEditor edits(&lab);
+    Workspace testWorkspace;
+    testWorkspace.document()->setScenario(small());
+    RunEditor edits(&testWorkspace);
     QVERIFY(edits.setPlannedFaults({at(500, FaultKind::crash, {1})}, QStringLiteral("far away")));
-    lab.start();
-    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running, kPatienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(!lab.run()->latest().status.workers.empty(), kPatienceMs);
-    const auto stateOf = [&](int worker) { return lab.run()->latest().status.workers.at(std::size_t(worker)).state; };
-    QVERIFY(!edits.canUndo());  // the plan of a run that goes on stays
+    testWorkspace.start();
+    QTRY_VERIFY_WITH_TIMEOUT(testWorkspace.run()->phase() == RunSession::Phase::running, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!testWorkspace.run()->latest().status.workers.empty(), kPatienceMs);
+    const auto stateOf = [&](int worker) {
+        return testWorkspace.run()->latest().status.workers.at(std::size_t(worker)).state;
+    };
+    QVERIFY(!edits.canUndo());  // Earlier plan edits cannot be undone during a run.
     edits.applyCommand(fake::faultOf(FaultKind::crash, {2}));
     QTRY_COMPARE_WITH_TIMEOUT(stateOf(2), WorkerState::crashed, kPatienceMs);
     Fault link = fake::faultOf(FaultKind::link);
@@ -805,69 +810,70 @@ void TestTimeline::actsOfARunAreTakenBack()
     edits.restoreAll();
     QTRY_COMPARE_WITH_TIMEOUT(stateOf(2), WorkerState::running, kPatienceMs);
     QVERIFY(!edits.canRedo());
-    lab.run()->stop();
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    testWorkspace.run()->stop();
+    QTRY_COMPARE_WITH_TIMEOUT(testWorkspace.run()->phase(), RunSession::Phase::ended, kPatienceMs);
     QCOMPARE(edits.undoText(), QStringLiteral("far away"));
 }
 
 void TestTimeline::recordedFaultsAreReplayedByAnotherProtocol()
 {
-    Workspace lab;
+    Workspace testWorkspace;
     Scenario scenario = small();
     scenario.clock = Clock::simulated;
     scenario.stop.seconds = 2.0;
-    lab.document()->setScenario(*checkScenario(scenario));
-    lab.run()->setPace(2.0);
-    RunEditor edits(&lab);
-    lab.start();
-    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running, kPatienceMs);
+    testWorkspace.document()->setScenario(*checkScenario(scenario));
+    testWorkspace.run()->setPace(2.0);
+    RunEditor edits(&testWorkspace);
+    testWorkspace.start();
+    QTRY_VERIFY_WITH_TIMEOUT(testWorkspace.run()->phase() == RunSession::Phase::running, kPatienceMs);
     edits.applyCommand(fake::faultOf(FaultKind::crash, {2}));
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    const std::vector<Fault> happened = lab.run()->engineRun()->recordedScenario().faults;
+    QTRY_COMPARE_WITH_TIMEOUT(testWorkspace.run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    const std::vector<Fault> happened = testWorkspace.run()->engineRun()->recordedScenario().faults;
     QCOMPARE(happened.size(), std::size_t(1));
     QVERIFY(edits.setPlannedFaults(happened, QStringLiteral("again")));
-    Scenario other = lab.document()->scenario();
+    Scenario other = testWorkspace.document()->scenario();
     other.protocol = {};
     other.protocol.id = "elastic-gossip";
-    lab.document()->setScenario(*checkScenario(other));
-    lab.run()->setPace(0.0);
-    lab.start();
-    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::ended, kPatienceMs);
-    QCOMPARE(lab.run()->latest().status.workers.at(2).state, WorkerState::crashed);
-    QCOMPARE(lab.run()->engineRun()->recordedScenario().faults.at(0).atS, happened[0].atS);
-    QVERIFY(lab.run()->latest().status.workers.at(2).steps < lab.run()->latest().status.workers.at(1).steps);
+    testWorkspace.document()->setScenario(*checkScenario(other));
+    testWorkspace.run()->setPace(0.0);
+    testWorkspace.start();
+    QTRY_VERIFY_WITH_TIMEOUT(testWorkspace.run()->phase() == RunSession::Phase::ended, kPatienceMs);
+    QCOMPARE(testWorkspace.run()->latest().status.workers.at(2).state, WorkerState::crashed);
+    QCOMPARE(testWorkspace.run()->engineRun()->recordedScenario().faults.at(0).atS, happened[0].atS);
+    QVERIFY(testWorkspace.run()->latest().status.workers.at(2).steps <
+            testWorkspace.run()->latest().status.workers.at(1).steps);
 }
 
 void TestTimeline::thePaceIsOfferedOnTheSimulatedClockOnly()
 {
-    Workspace lab;
-    RunBar bar(&lab);
+    Workspace testWorkspace;
+    RunBar bar(&testWorkspace);
     bar.resize(1280, 48);
     bar.show();
-    lab.document()->setScenario(small());
+    testWorkspace.document()->setScenario(small());
     auto* pace = bar.findChild<ValueSlider*>(QStringLiteral("pace"));
     QVERIFY(!pace->isVisible());
     Scenario scenario = small();
     scenario.clock = Clock::simulated;
-    lab.document()->setScenario(*checkScenario(scenario));
+    testWorkspace.document()->setScenario(*checkScenario(scenario));
     QVERIFY(pace->isVisible());
     auto* slider = pace->findChild<QSlider*>();
     QVERIFY(!slider->accessibleName().isEmpty());
-    QCOMPARE(lab.run()->pace(), 0.0);
+    QCOMPARE(testWorkspace.run()->pace(), 0.0);
     slider->setValue(slider->minimum());
-    QTRY_COMPARE(lab.run()->pace(), 0.1);
-    lab.start();
-    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running, kPatienceMs);
-    const double beforeS = lab.run()->latest().status.timeS;
+    QTRY_COMPARE(testWorkspace.run()->pace(), 0.1);
+    testWorkspace.start();
+    QTRY_VERIFY_WITH_TIMEOUT(testWorkspace.run()->phase() == RunSession::Phase::running, kPatienceMs);
+    const double beforeS = testWorkspace.run()->latest().status.timeS;
     // Elapsed real time is under test: the pace limits the simulated time per real second.
     QTest::qWait(1000);
-    const double passedS = lab.run()->latest().status.timeS - beforeS;
+    const double passedS = testWorkspace.run()->latest().status.timeS - beforeS;
     QVERIFY2(passedS < 0.5, qPrintable(QString::number(passedS)));  // a tenth of real time
     slider->setValue(slider->maximum());
-    QTRY_COMPARE(lab.run()->pace(), 0.0);
-    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->latest().status.timeS > beforeS + 5.0, kPatienceMs);
-    lab.run()->stop();
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE(testWorkspace.run()->pace(), 0.0);
+    QTRY_VERIFY_WITH_TIMEOUT(testWorkspace.run()->latest().status.timeS > beforeS + 5.0, kPatienceMs);
+    testWorkspace.run()->stop();
+    QTRY_COMPARE_WITH_TIMEOUT(testWorkspace.run()->phase(), RunSession::Phase::ended, kPatienceMs);
 }
 
 QTEST_MAIN(TestTimeline)

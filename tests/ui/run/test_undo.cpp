@@ -31,7 +31,7 @@ Scenario endlessAveraging()
 }
 
 /// Returns all effective settings, for comparison.
-std::vector<double> inForce(const ActiveFaults& faults)
+std::vector<double> effectiveSettings(const ActiveFaults& faults)
 {
     std::vector<double> all(faults.sides().begin(), faults.sides().end());
     for (int a = 0; a < test::kFaultWorkers; ++a) {
@@ -49,178 +49,178 @@ std::vector<double> inForce(const ActiveFaults& faults)
 }  // namespace
 
 /// Tests undoing and redoing faults during a run.
-class TestTakingBack : public QObject {
+class TestUndo : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void init();
     void cleanup() { m_rig.close(); }
     void undoLeavesWhatWasBeforeAndRedoWhatWasAfter();
     void restoreAllLeavesTheScenarioAsItWasWritten();
-    void bringingBackWhoWasNeverDownIsUndoneByNothing();
+    void undoingARedundantRejoinCrashesNoWorker();
     void restoringRightAfterAnUndoHealsWhatThatHadCut();
     void movesOfOneSliderAreOneStep();
-    void restoringTheLineEndsATimedFaultAndLeavesNothingBehind();
+    void restoringLinksEndsATimedFaultCompletely();
     void restoringIsOfferedWhileThereIsSomethingToRestore();
 
 private:
     [[nodiscard]] RunEditor& edits() { return *m_rig.window->runPage().editor(); }
-    [[nodiscard]] const RunStatus& now() { return m_rig.lab().run()->latest().status; }
-    std::vector<double> afterwards();
+    [[nodiscard]] const RunStatus& now() { return m_rig.workspace().run()->latest().status; }
+    std::vector<double> settledSettings();
     void actAtRandom(RandomStream& random);
 
     WindowRig m_rig;
 };
 
-void TestTakingBack::init()
+void TestUndo::init()
 {
     m_rig.open();
-    m_rig.lab().document()->setScenario(endlessAveraging());
-    m_rig.lab().run()->setPace(kPace);
+    m_rig.workspace().document()->setScenario(endlessAveraging());
+    m_rig.workspace().run()->setPace(kPace);
     m_rig.window->actions().start->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(now().timeS > 0.0, kPatienceMs);
 }
 
 /// Returns the effective settings once all posted commands have been applied.
-std::vector<double> TestTakingBack::afterwards()
+std::vector<double> TestUndo::settledSettings()
 {
-    QSignalSpy updates(m_rig.lab().run(), &RunSession::updated);
+    QSignalSpy updates(m_rig.workspace().run(), &RunSession::updated);
     updates.wait(kPatienceMs);  // The latest update may be stale.
-    const double saidS = now().timeS;
-    [&] { QTRY_VERIFY_WITH_TIMEOUT(now().timeS > saidS + kActedS, kPatienceMs); }();
-    return inForce(*now().faults);
+    const double postedAtS = now().timeS;
+    [&] { QTRY_VERIFY_WITH_TIMEOUT(now().timeS > postedAtS + kActedS, kPatienceMs); }();
+    return effectiveSettings(*now().faults);
 }
 
 /// Injects a random fault by a key on the map, or as the sliders and menus do. Two workers always stay up, so that time
 /// advances.
-void TestTakingBack::actAtRandom(RandomStream& random)
+void TestUndo::actAtRandom(RandomStream& random)
 {
-    const auto anybody = [&random] { return int(random.below(test::kFaultWorkers - 2)); };
+    const auto randomWorker = [&random] { return int(random.below(test::kFaultWorkers - 2)); };
     const Qt::Key keys[] = {Qt::Key_K, Qt::Key_R, Qt::Key_L, Qt::Key_I, Qt::Key_D, Qt::Key_X, Qt::Key_H};
     const std::uint32_t key = random.below(std::uint32_t(std::size(keys)) + 5);
     if (key < std::size(keys)) {
         ClusterMap* map = m_rig.window->runPage().map();
-        map->setSelectedNodes({anybody(), anybody()});
+        map->setSelectedNodes({randomWorker(), randomWorker()});
         return QTest::keyClick(map, keys[key]);
     }
     Fault fault = test::randomFault(random, true);
-    fault.forS.reset();  // it would end meanwhile
+    fault.forS.reset();  // A timed fault would expire during the test.
     if (!fault.workers.empty()) {
-        fault.workers = {anybody()};
+        fault.workers = {randomWorker()};
     }
     edits().applyCommand(fault);
 }
 
-void TestTakingBack::undoLeavesWhatWasBeforeAndRedoWhatWasAfter()
+void TestUndo::undoLeavesWhatWasBeforeAndRedoWhatWasAfter()
 {
     RandomStream random(kSeed, RandomPurpose::noise, 0);
-    std::vector<double> before = afterwards();
+    std::vector<double> before = settledSettings();
     for (int i = 0; i < kActs; ++i) {
         QSignalSpy steps(&edits(), &RunEditor::changed);
         actAtRandom(random);
         if (steps.isEmpty()) {
             continue;  // there was nothing to do
         }
-        const std::vector<double> after = afterwards();
+        const std::vector<double> after = settledSettings();
         edits().undo();
-        QCOMPARE(afterwards(), before);
+        QCOMPARE(settledSettings(), before);
         edits().redo();
-        QCOMPARE(afterwards(), after);
+        QCOMPARE(settledSettings(), after);
         before = after;
     }
 }
 
-void TestTakingBack::restoreAllLeavesTheScenarioAsItWasWritten()
+void TestUndo::restoreAllLeavesTheScenarioAsItWasWritten()
 {
     RandomStream random(kSeed, RandomPurpose::noise, 1);
-    const std::vector<double> calm = afterwards();
+    const std::vector<double> faultFree = settledSettings();
     for (int round = 0; round < 4; ++round) {
         for (int i = 0; i < kActs / 2; ++i) {
             actAtRandom(random);
         }
-        const std::vector<double> disturbed = afterwards();
+        const std::vector<double> withFaults = settledSettings();
         m_rig.window->actions().restore->trigger();
-        QCOMPARE(afterwards(), calm);
+        QCOMPARE(settledSettings(), faultFree);
         QVERIFY(now().faults->active().empty());
         QTRY_VERIFY_WITH_TIMEOUT(
             std::all_of(now().workers.begin(), now().workers.end(),
                         [](const WorkerStatus& worker) { return worker.state == WorkerState::running; }),
             kPatienceMs);
         m_rig.window->actions().undo->trigger();
-        QCOMPARE(afterwards(), disturbed);
+        QCOMPARE(settledSettings(), withFaults);
     }
 }
 
-void TestTakingBack::bringingBackWhoWasNeverDownIsUndoneByNothing()
+void TestUndo::undoingARedundantRejoinCrashesNoWorker()
 {
     edits().applyCommand(fake::faultOf(FaultKind::rejoin, {3}));
-    afterwards();
+    settledSettings();
     edits().undo();
-    afterwards();
+    settledSettings();
     QVERIFY(!now().faults->isDown(3));
     QVERIFY(now().workers[3].state == WorkerState::running);
 }
 
-void TestTakingBack::restoringRightAfterAnUndoHealsWhatThatHadCut()
+void TestUndo::restoringRightAfterAnUndoHealsWhatThatHadCut()
 {
-    edits().applyCommand(fake::cutBetweenSites(m_rig.lab().run()->scenario()));
+    edits().applyCommand(fake::partitionBetweenSites(m_rig.workspace().run()->scenario()));
     edits().applyCommand(fake::faultOf(FaultKind::heal));
-    afterwards();
-    edits().undo();  // cut again
+    settledSettings();
+    edits().undo();  // This restores the partition.
     edits().restoreAll();
-    afterwards();
+    settledSettings();
     QVERIFY(!now().faults->isPartitioned());
     QVERIFY(now().islands.size() == 1);
 }
 
-void TestTakingBack::movesOfOneSliderAreOneStep()
+void TestUndo::movesOfOneSliderAreOneStep()
 {
-    const std::vector<double> calm = afterwards();
+    const std::vector<double> faultFree = settledSettings();
     Fault loss = fake::faultOf(FaultKind::network);
     for (const double share : {0.1, 0.2, 0.3}) {
         loss.loss = share;
         edits().applyCommand(loss);
     }
-    afterwards();
+    settledSettings();
     QCOMPARE(now().network.loss, 0.3);
     edits().undo();
-    QCOMPARE(afterwards(), calm);
+    QCOMPARE(settledSettings(), faultFree);
     QVERIFY(!edits().canUndo());
 }
 
-void TestTakingBack::restoringTheLineEndsATimedFaultAndLeavesNothingBehind()
+void TestUndo::restoringLinksEndsATimedFaultCompletely()
 {
-    const std::vector<double> calm = afterwards();
+    const std::vector<double> faultFree = settledSettings();
     Fault dead = fake::faultOf(FaultKind::link, {2});
     dead.loss = 1.0;
     dead.forS = 1e5;
     edits().applyCommand(dead);
-    const std::vector<double> disturbed = afterwards();
-    QVERIFY(disturbed != calm);
+    const std::vector<double> withFaults = settledSettings();
+    QVERIFY(withFaults != faultFree);
     QTest::keyClick(m_rig.window->runPage().map(), Qt::Key_H);
-    QCOMPARE(afterwards(), calm);
+    QCOMPARE(settledSettings(), faultFree);
     QVERIFY(now().faults->active().empty());
     edits().undo();
-    QCOMPARE(afterwards(), disturbed);
+    QCOMPARE(settledSettings(), withFaults);
 }
 
-void TestTakingBack::restoringIsOfferedWhileThereIsSomethingToRestore()
+void TestUndo::restoringIsOfferedWhileThereIsSomethingToRestore()
 {
     const QAction* action = m_rig.window->actions().restore;
     const auto* button = m_rig.window->findChild<QPushButton*>(QStringLiteral("restore"));
-    afterwards();
+    settledSettings();
     QVERIFY(!action->isEnabled());
     QVERIFY(!button->isEnabled());
     edits().applyCommand(fake::faultOf(FaultKind::crash, {3}));
     QVERIFY(action->isEnabled());
-    QVERIFY(button->isEnabled());  // at once, not only when it has acted
-    afterwards();
+    QVERIFY(button->isEnabled());  // Enabled before the fault is applied.
+    settledSettings();
     QVERIFY(action->isEnabled());
     QVERIFY(button->isEnabled());
     edits().restoreAll();
-    afterwards();
+    settledSettings();
     QVERIFY(!action->isEnabled());
     QVERIFY(!button->isEnabled());
 }
 
-QTEST_MAIN(TestTakingBack)
+QTEST_MAIN(TestUndo)
 #include "test_undo.moc"

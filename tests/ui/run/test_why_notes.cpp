@@ -23,20 +23,20 @@ namespace {
 /// The metrics of one second of a fake run.
 struct Second {
     double accuracy = 0.7;
-    double ownA = 0.6;  ///< own models of site A's machines
-    double ownB = 0.6;
+    double localAccuracyA = 0.6;  ///< The accuracy of the local models at site A.
+    double localAccuracyB = 0.6;
     double distance = 1.0;
     bool cut = false;
     double stepsPerSecond = 30.0;
-    double slowSteps = 30.0;   ///< of worker 1
+    double slowSteps = 30.0;   ///< The steps per second of worker 1.
     std::uint64_t sent = 100;  ///< messages in this second
     std::uint64_t lost = 0;
 };
 
 /// Plays a fake run second by second.
-class Story {
+class ScriptedRun {
 public:
-    explicit Story(gossip::Scenario scenario = gossip::fake::twoSites()) : m_scenario(std::move(scenario))
+    explicit ScriptedRun(gossip::Scenario scenario = gossip::fake::twoSites()) : m_scenario(std::move(scenario))
     {
         m_finder.start(m_scenario, nullptr);
     }
@@ -47,20 +47,20 @@ public:
         gossip::Record& record = update.delta.records.front();
         record.metrics.testAccuracy = is.accuracy;
         record.metrics.consensusDistance = is.distance;
-        record.metrics.workerAccuracyMean = 0.5 * (is.ownA + is.ownB);
+        record.metrics.workerAccuracyMean = 0.5 * (is.localAccuracyA + is.localAccuracyB);
         record.metrics.messagesSent = m_sent += is.sent;
         record.metrics.messagesLost = m_lost += is.lost;
         record.metrics.epochs = m_timeS / 7.0;
         m_steps += is.stepsPerSecond;
         m_slowSteps += is.slowSteps;
         for (gossip::WorkerRow& row : record.workers) {
-            row.testAccuracy = row.worker < 4 ? is.ownA : is.ownB;
+            row.testAccuracy = row.worker < 4 ? is.localAccuracyA : is.localAccuracyB;
             row.steps = std::uint64_t(row.worker == 1 ? m_slowSteps : m_steps);
         }
         if (is.cut) {
-            gossip::fake::cutOff(update, m_scenario, is.ownA, is.ownB);
+            gossip::fake::cutOff(update, m_scenario, is.localAccuracyA, is.localAccuracyB);
         }
-        for (const gossip::Fault& fault : faults) {  // a moment after the record
+        for (const gossip::Fault& fault : faults) {  // Faults occur just after the record.
             update.delta.events.push_back(gossip::fake::eventOf(m_timeS + 0.1, fault));
         }
         for (const Insight& note : m_finder.apply(update)) {
@@ -115,16 +115,16 @@ class TestWhyNotes : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
-    void aCutThatDrivesTheHalvesApartIsTold();
-    void aCutWithoutEffectIsNot();
-    void whatAlsoHasAnotherCauseIsNotTold();
-    void theRepairIsToldWhenTheModelsRise();
-    void crashesSayWhatBecameOfTheMeanModel();
-    void slownessSaysWhetherOthersWaited();
-    void aStepOfTheScheduleIsToldWhenTheDistanceFalls();
+    void driftAfterAPartitionIsReported();
+    void aHarmlessPartitionIsNotReported();
+    void confoundedEffectsAreNotReported();
+    void recoveryIsReportedWhenAccuracyRises();
+    void crashNotesReportTheAveragedModel();
+    void stragglerNotesReportWhetherOthersWaited();
+    void aScheduleStepIsReportedWhenTheDistanceFalls();
     void lossIsWhatWasMeasured();
-    void goalAndLimitAreToldOnce();
-    void aMeanNobodyCouldFormReachesNoGoal();
+    void targetAndLimitAreReportedOnce();
+    void anUnattainableAverageReachesNoTarget();
     void everyNoteHasItsOwnWords();
     void theModelKeepsItsContractAndTheListLeadsToTheMoment();
 
@@ -139,71 +139,71 @@ void TestWhyNotes::initTestCase()
     m_themes = std::make_unique<ThemeStore>();
 }
 
-void TestWhyNotes::aCutThatDrivesTheHalvesApartIsTold()
+void TestWhyNotes::driftAfterAPartitionIsReported()
 {
-    Story story(quiet());
-    story.seconds(11, {});
-    story.second({}, {gossip::fake::cutBetweenSites(story.scenario())});  // at 11.1 s
-    story.seconds(4, {.ownA = 0.55, .ownB = 0.6, .distance = 1.5, .cut = true});
-    QCOMPARE(story.count(), std::size_t(0));  // too early to say
-    story.seconds(2, {.ownA = 0.5, .ownB = 0.605, .distance = 1.6, .cut = true});
-    QCOMPARE(story.count(), std::size_t(3));
-    const Insight* drift = story.find(Kind::driftApart);
+    ScriptedRun scriptedRun(quiet());
+    scriptedRun.seconds(11, {});
+    scriptedRun.second({}, {gossip::fake::partitionBetweenSites(scriptedRun.scenario())});  // at 11.1 s
+    scriptedRun.seconds(4, {.localAccuracyA = 0.55, .localAccuracyB = 0.6, .distance = 1.5, .cut = true});
+    QCOMPARE(scriptedRun.count(), std::size_t(0));  // It is too early for a note.
+    scriptedRun.seconds(2, {.localAccuracyA = 0.5, .localAccuracyB = 0.605, .distance = 1.6, .cut = true});
+    QCOMPARE(scriptedRun.count(), std::size_t(3));
+    const Insight* drift = scriptedRun.find(Kind::driftApart);
     QVERIFY(drift != nullptr);
     QVERIFY(qFuzzyCompare(drift->atS, 11.1));
     QCOMPARE(drift->before, 1.0);
     QCOMPARE(drift->after, 1.6);
     QVERIFY(drift->observedS >= 16.1);
-    const Insight* fell = story.find(Kind::islandAccuracyFell);
+    const Insight* fell = scriptedRun.find(Kind::islandAccuracyFell);
     QVERIFY(fell != nullptr);
     QVERIFY(fell->name == "A");
     QVERIFY(qFuzzyCompare(fell->before, 0.6));
     QVERIFY(qFuzzyCompare(fell->after, 0.5));
-    QVERIFY(story.find(Kind::islandAccuracyStalled) != nullptr);
-    QVERIFY(story.find(Kind::islandAccuracyStalled)->name == "B");
-    story.seconds(20, {.ownA = 0.3, .ownB = 0.3, .distance = 9.0, .cut = true});
-    QCOMPARE(story.count(), std::size_t(3));  // once
+    QVERIFY(scriptedRun.find(Kind::islandAccuracyStalled) != nullptr);
+    QVERIFY(scriptedRun.find(Kind::islandAccuracyStalled)->name == "B");
+    scriptedRun.seconds(20, {.localAccuracyA = 0.3, .localAccuracyB = 0.3, .distance = 9.0, .cut = true});
+    QCOMPARE(scriptedRun.count(), std::size_t(3));  // Each note appears only once.
 }
 
-void TestWhyNotes::aCutWithoutEffectIsNot()
+void TestWhyNotes::aHarmlessPartitionIsNotReported()
 {
-    Story story(quiet());
-    story.seconds(11, {});
-    story.second({}, {gossip::fake::cutBetweenSites(story.scenario())});
-    story.seconds(10, {.ownA = 0.615, .ownB = 0.585, .distance = 1.2, .cut = true});
-    QCOMPARE(story.count(), std::size_t(0));
+    ScriptedRun scriptedRun(quiet());
+    scriptedRun.seconds(11, {});
+    scriptedRun.second({}, {gossip::fake::partitionBetweenSites(scriptedRun.scenario())});
+    scriptedRun.seconds(10, {.localAccuracyA = 0.615, .localAccuracyB = 0.585, .distance = 1.2, .cut = true});
+    QCOMPARE(scriptedRun.count(), std::size_t(0));
 }
 
-void TestWhyNotes::whatAlsoHasAnotherCauseIsNotTold()
+void TestWhyNotes::confoundedEffectsAreNotReported()
 {
-    Story story(quiet());
-    story.seconds(11, {});
-    story.second({}, {gossip::fake::cutBetweenSites(story.scenario())});
-    story.seconds(2, {.cut = true});
-    story.second({.cut = true}, {gossip::fake::faultOf(FaultKind::rejoin, {3})});
-    story.seconds(10, {.ownA = 0.3, .ownB = 0.3, .distance = 9.0, .cut = true});
-    QCOMPARE(story.count(), std::size_t(0));
+    ScriptedRun scriptedRun(quiet());
+    scriptedRun.seconds(11, {});
+    scriptedRun.second({}, {gossip::fake::partitionBetweenSites(scriptedRun.scenario())});
+    scriptedRun.seconds(2, {.cut = true});
+    scriptedRun.second({.cut = true}, {gossip::fake::faultOf(FaultKind::rejoin, {3})});
+    scriptedRun.seconds(10, {.localAccuracyA = 0.3, .localAccuracyB = 0.3, .distance = 9.0, .cut = true});
+    QCOMPARE(scriptedRun.count(), std::size_t(0));
 }
 
-void TestWhyNotes::theRepairIsToldWhenTheModelsRise()
+void TestWhyNotes::recoveryIsReportedWhenAccuracyRises()
 {
     for (const double later : {0.61, 0.66}) {
-        Story story(quiet());
-        story.seconds(11, {.cut = true});
-        story.second({.cut = true}, {gossip::fake::faultOf(FaultKind::heal)});
-        story.seconds(8, {.ownA = later, .ownB = later});
-        QCOMPARE(story.find(Kind::recoveredAfterHeal) != nullptr, later > 0.63);
+        ScriptedRun scriptedRun(quiet());
+        scriptedRun.seconds(11, {.cut = true});
+        scriptedRun.second({.cut = true}, {gossip::fake::faultOf(FaultKind::heal)});
+        scriptedRun.seconds(8, {.localAccuracyA = later, .localAccuracyB = later});
+        QCOMPARE(scriptedRun.find(Kind::recoveredAfterHeal) != nullptr, later > 0.63);
     }
 }
 
-void TestWhyNotes::crashesSayWhatBecameOfTheMeanModel()
+void TestWhyNotes::crashNotesReportTheAveragedModel()
 {
-    Story flat(quiet());
+    ScriptedRun flat(quiet());
     flat.seconds(5, {});
     flat.second({}, {gossip::fake::faultOf(FaultKind::crash, {1})});
     flat.second({}, {});
-    Story sinking = flat;
-    Story both(quiet());
+    ScriptedRun sinking = flat;
+    ScriptedRun both(quiet());
     both.seconds(5, {});
     both.second({}, {gossip::fake::faultOf(FaultKind::crash, {1}), gossip::fake::faultOf(FaultKind::crash, {2})});
     flat.seconds(6, {.accuracy = 0.69});
@@ -218,16 +218,16 @@ void TestWhyNotes::crashesSayWhatBecameOfTheMeanModel()
     QCOMPARE(both.find(Kind::accuracyHeldAfterCrash)->name, std::string("A-2, A-3"));
 }
 
-void TestWhyNotes::slownessSaysWhetherOthersWaited()
+void TestWhyNotes::stragglerNotesReportWhetherOthersWaited()
 {
     for (const double others : {30.0, 20.0, 8.0}) {
-        Story story(quiet());
-        story.seconds(8, {});
-        story.second({}, {gossip::fake::faultOf(FaultKind::slow, {1}, 4.0)});
-        story.seconds(8, {.stepsPerSecond = others, .slowSteps = 7.5});
-        QCOMPARE(story.find(Kind::othersKeptPace) != nullptr, others == 30.0);
-        QCOMPARE(story.find(Kind::othersSlowed) != nullptr, others == 8.0);
-        if (const Insight* kept = story.find(Kind::othersKeptPace)) {
+        ScriptedRun scriptedRun(quiet());
+        scriptedRun.seconds(8, {});
+        scriptedRun.second({}, {gossip::fake::faultOf(FaultKind::slow, {1}, 4.0)});
+        scriptedRun.seconds(8, {.stepsPerSecond = others, .slowSteps = 7.5});
+        QCOMPARE(scriptedRun.find(Kind::othersKeptPace) != nullptr, others == 30.0);
+        QCOMPARE(scriptedRun.find(Kind::othersSlowed) != nullptr, others == 8.0);
+        if (const Insight* kept = scriptedRun.find(Kind::othersKeptPace)) {
             QVERIFY(std::abs(kept->before - 30.0) < 1.0);
             QVERIFY(std::abs(kept->after - 30.0) < 1.0);
             QCOMPARE(kept->name, std::string("A-2"));
@@ -235,15 +235,15 @@ void TestWhyNotes::slownessSaysWhetherOthersWaited()
     }
 }
 
-void TestWhyNotes::aStepOfTheScheduleIsToldWhenTheDistanceFalls()
+void TestWhyNotes::aScheduleStepIsReportedWhenTheDistanceFalls()
 {
     gossip::Scenario scenario = quiet();
     scenario.training.schedule = {gossip::Schedule::step, {1.0}, 0.1, 0.0, 0.0};  // at 7 s
     for (const double later : {0.7, 0.2}) {
-        Story story(scenario);
-        story.seconds(8, {});
-        story.seconds(8, {.distance = later});
-        QCOMPARE(story.find(Kind::learningRateFell) != nullptr, later < 0.6);
+        ScriptedRun scriptedRun(scenario);
+        scriptedRun.seconds(8, {});
+        scriptedRun.seconds(8, {.distance = later});
+        QCOMPARE(scriptedRun.find(Kind::learningRateFell) != nullptr, later < 0.6);
     }
 }
 
@@ -251,36 +251,36 @@ void TestWhyNotes::lossIsWhatWasMeasured()
 {
     gossip::Fault loss = gossip::fake::faultOf(FaultKind::network);
     loss.loss = 0.9;  // The note reports the measured loss.
-    Story story(quiet());
-    story.seconds(8, {});
-    story.second({}, {loss});
-    story.seconds(8, {.accuracy = 0.68, .lost = 40});
-    const Insight* lost = story.find(Kind::messagesLost);
+    ScriptedRun scriptedRun(quiet());
+    scriptedRun.seconds(8, {});
+    scriptedRun.second({}, {loss});
+    scriptedRun.seconds(8, {.accuracy = 0.68, .lost = 40});
+    const Insight* lost = scriptedRun.find(Kind::messagesLost);
     QVERIFY(lost != nullptr);
     QVERIFY(qFuzzyCompare(lost->fraction, 0.4));
     QVERIFY(qFuzzyCompare(lost->before, 0.7));
     QVERIFY(qFuzzyCompare(lost->after, 0.68));
 }
 
-void TestWhyNotes::goalAndLimitAreToldOnce()
+void TestWhyNotes::targetAndLimitAreReportedOnce()
 {
-    Story story;  // goal 80 %, limit 50 %
-    story.seconds(3, {.accuracy = 0.4});
-    story.second({.accuracy = 0.81});
-    QVERIFY(story.find(Kind::siteLimitPassed) != nullptr);
-    QVERIFY(story.find(Kind::targetReached) == nullptr);
-    story.second({.accuracy = 0.79});
-    story.seconds(5, {.accuracy = 0.82});
-    QVERIFY(story.find(Kind::targetReached) != nullptr);
-    QCOMPARE(story.find(Kind::targetReached)->atS, 5.0);  // the first of two in a row
-    QCOMPARE(story.count(), std::size_t(2));
+    ScriptedRun scriptedRun;  // The target accuracy is 80 % and the site limit 50 %.
+    scriptedRun.seconds(3, {.accuracy = 0.4});
+    scriptedRun.second({.accuracy = 0.81});
+    QVERIFY(scriptedRun.find(Kind::siteLimitPassed) != nullptr);
+    QVERIFY(scriptedRun.find(Kind::targetReached) == nullptr);
+    scriptedRun.second({.accuracy = 0.79});
+    scriptedRun.seconds(5, {.accuracy = 0.82});
+    QVERIFY(scriptedRun.find(Kind::targetReached) != nullptr);
+    QCOMPARE(scriptedRun.find(Kind::targetReached)->atS, 5.0);  // The first of two consecutive hits.
+    QCOMPARE(scriptedRun.count(), std::size_t(2));
 }
 
-void TestWhyNotes::aMeanNobodyCouldFormReachesNoGoal()
+void TestWhyNotes::anUnattainableAverageReachesNoTarget()
 {
-    Story story;
-    story.seconds(10, {.accuracy = 0.9, .cut = true});
-    QCOMPARE(story.count(), std::size_t(0));
+    ScriptedRun scriptedRun;
+    scriptedRun.seconds(10, {.accuracy = 0.9, .cut = true});
+    QCOMPARE(scriptedRun.count(), std::size_t(0));
 }
 
 void TestWhyNotes::everyNoteHasItsOwnWords()

@@ -54,17 +54,17 @@ gossip::Scenario smallSites(double seconds)
 }  // namespace
 
 /// Tests the panel that shows the details of one worker.
-class TestWorkerLens : public QObject {
+class TestWorkerPanel : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
     void init();
     void cleanup();
     void barsShowTheImagesOfTheSelectedWorker();
-    void aLookShowsWhatTheEngineSaysOfThatWorker();
+    void theWorkerEvaluationMatchesTheEngine();
     void rowsOfATableAreShownByTheirNumbers();
-    void afterTheFirstLookItFollowsTheSelection();
-    void aMomentShowsTheLookBeforeItAndNothingElse();
+    void laterEvaluationsFollowTheSelection();
+    void aPastMomentHidesLaterEvaluations();
     void historiesHaveGapsWhereTheWorkerWasDown();
     void thinnedHistoriesKeepTheirMeasurements();
     void aStripWritesTheValueAtItsMarker();
@@ -81,12 +81,12 @@ private:
 
     QTemporaryDir m_folder;
     std::unique_ptr<ThemeStore> m_themes;
-    std::unique_ptr<Workspace> m_lab;
+    std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<RunHistory> m_history;
     std::unique_ptr<DetailDrawer> m_drawer;
 };
 
-void TestWorkerLens::initTestCase()
+void TestWorkerPanel::initTestCase()
 {
     QCoreApplication::setOrganizationName(QStringLiteral("gossiplab"));
     QCoreApplication::setApplicationName(QStringLiteral("test"));
@@ -95,37 +95,37 @@ void TestWorkerLens::initTestCase()
     m_themes = std::make_unique<ThemeStore>();
 }
 
-void TestWorkerLens::init()
+void TestWorkerPanel::init()
 {
-    m_lab = std::make_unique<Workspace>();
-    m_history = std::make_unique<RunHistory>(m_lab->run());
+    m_workspace = std::make_unique<Workspace>();
+    m_history = std::make_unique<RunHistory>(m_workspace->run());
     m_drawer = std::make_unique<DetailDrawer>(m_history.get());
     m_drawer->setOpen(true);
     m_drawer->resize(300, 600);
     m_drawer->show();
 }
 
-void TestWorkerLens::cleanup()
+void TestWorkerPanel::cleanup()
 {
     m_drawer.reset();
-    m_lab.reset();
+    m_workspace.reset();
 }
 
-void TestWorkerLens::runToTheEnd(double seconds)
+void TestWorkerPanel::runToTheEnd(double seconds)
 {
-    m_lab->document()->setScenario(smallSites(seconds));
-    m_lab->start();
-    QTRY_COMPARE_WITH_TIMEOUT(m_lab->run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    m_workspace->document()->setScenario(smallSites(seconds));
+    m_workspace->start();
+    QTRY_COMPARE_WITH_TIMEOUT(m_workspace->run()->phase(), RunSession::Phase::ended, kPatienceMs);
 }
 
-void TestWorkerLens::barsShowTheImagesOfTheSelectedWorker()
+void TestWorkerPanel::barsShowTheImagesOfTheSelectedWorker()
 {
     m_drawer->setSelectedWorker(2);
     QVERIFY(!find<ClassBars>()->isVisible());
     runToTheEnd(0.3);
     QTRY_VERIFY(find<ClassBars>()->isVisible());
-    const auto counts = gossip::classCounts(m_lab->run()->scenario(), m_lab->run()->dataset()->train.labels,
-                                            int(m_lab->run()->dataset()->classNames.size()));
+    const auto counts = gossip::classCounts(m_workspace->run()->scenario(), m_workspace->run()->dataset()->train.labels,
+                                            int(m_workspace->run()->dataset()->classNames.size()));
     QVERIFY(bool(counts));
     for (const int worker : {2, 0}) {
         m_drawer->setSelectedWorker(worker);
@@ -141,7 +141,7 @@ void TestWorkerLens::barsShowTheImagesOfTheSelectedWorker()
     }
 }
 
-void TestWorkerLens::aLookShowsWhatTheEngineSaysOfThatWorker()
+void TestWorkerPanel::theWorkerEvaluationMatchesTheEngine()
 {
     runToTheEnd(0.5);
     m_drawer->setSelectedWorker(3);
@@ -152,13 +152,13 @@ void TestWorkerLens::aLookShowsWhatTheEngineSaysOfThatWorker()
     auto* gallery = answers->findChild<MistakeGallery*>();
     auto* confusion = answers->findChild<HeatMap*>();
     QTRY_VERIFY_WITH_TIMEOUT(gallery->isVisibleTo(answers), kPatienceMs);
-    const auto expected = m_lab->run()->engineRun()->evaluate(
-        {3}, {m_lab->run()->scenario().evaluation.workerSamples, MistakeGallery::kMaxImages, {}});
+    const auto expected = m_workspace->run()->engineRun()->evaluate(
+        {3}, {m_workspace->run()->scenario().evaluation.workerSamples, MistakeGallery::kMaxImages, {}});
     QVERIFY(bool(expected));
     QCOMPARE(gallery->count(), int(expected->mistakes.size()));
     QVERIFY2(gallery->count() > 0, "a worker that never saw half of the classes must be wrong somewhere");
     // The worker can only predict classes that it has seen. The first mistake shown is the engine's first.
-    const auto& names = m_lab->run()->dataset()->classNames;
+    const auto& names = m_workspace->run()->dataset()->classNames;
     QVERIFY(gallery->text(0).contains(QString::fromStdString(names[std::size_t(expected->mistakes[0].truth)])));
     QVERIFY(gallery->text(0).contains(QString::fromStdString(names[std::size_t(expected->mistakes[0].predicted)])));
     for (std::size_t row = 0; row < names.size(); ++row) {
@@ -173,7 +173,7 @@ void TestWorkerLens::aLookShowsWhatTheEngineSaysOfThatWorker()
     }
 }
 
-void TestWorkerLens::rowsOfATableAreShownByTheirNumbers()
+void TestWorkerPanel::rowsOfATableAreShownByTheirNumbers()
 {
     auto table = std::make_shared<gossip::Dataset>();
     table->shape = {2, 1, 1};
@@ -189,7 +189,7 @@ void TestWorkerLens::rowsOfATableAreShownByTheirNumbers()
     QVERIFY(!gallery.grab().isNull());
 }
 
-void TestWorkerLens::afterTheFirstLookItFollowsTheSelection()
+void TestWorkerPanel::laterEvaluationsFollowTheSelection()
 {
     runToTheEnd(0.3);
     m_drawer->setSelectedWorker(0);
@@ -208,7 +208,7 @@ void TestWorkerLens::afterTheFirstLookItFollowsTheSelection()
     QCOMPARE(gallery->text(0), first);
 }
 
-void TestWorkerLens::aMomentShowsTheLookBeforeItAndNothingElse()
+void TestWorkerPanel::aPastMomentHidesLaterEvaluations()
 {
     runToTheEnd(0.4);
     m_drawer->setSelectedWorker(1);
@@ -224,7 +224,7 @@ void TestWorkerLens::aMomentShowsTheLookBeforeItAndNothingElse()
     QVERIFY(answers->findChild<QPushButton*>(QStringLiteral("look"))->isEnabled());
 }
 
-void TestWorkerLens::historiesHaveGapsWhereTheWorkerWasDown()
+void TestWorkerPanel::historiesHaveGapsWhereTheWorkerWasDown()
 {
     const gossip::Scenario scenario = gossip::fake::twoSites(4);
     WorkerHistories histories;
@@ -250,7 +250,7 @@ void TestWorkerLens::historiesHaveGapsWhereTheWorkerWasDown()
     QVERIFY(histories.loss(-1).empty());
 }
 
-void TestWorkerLens::thinnedHistoriesKeepTheirMeasurements()
+void TestWorkerPanel::thinnedHistoriesKeepTheirMeasurements()
 {
     constexpr int kWorkers = 1000;
     const gossip::Scenario scenario = gossip::fake::noGroups(kWorkers);
@@ -275,7 +275,7 @@ void TestWorkerLens::thinnedHistoriesKeepTheirMeasurements()
     }
 }
 
-void TestWorkerLens::aStripWritesTheValueAtItsMarker()
+void TestWorkerPanel::aStripWritesTheValueAtItsMarker()
 {
     HistoryStrip strip([] { return theme().ink; }, 0.0, std::nullopt, nullptr);
     strip.setTexts(QStringLiteral("Loss"), QString(), [](double value) { return QString::number(value); });
@@ -290,7 +290,7 @@ void TestWorkerLens::aStripWritesTheValueAtItsMarker()
     QCOMPARE(strip.shownValue(), QStringLiteral("1"));
 }
 
-void TestWorkerLens::heatMapsNameTheCellUnderTheKeyboard()
+void TestWorkerPanel::heatMapsNameTheCellUnderTheKeyboard()
 {
     HeatMap map(nullptr);
     map.setTexts(
@@ -322,7 +322,7 @@ void TestWorkerLens::heatMapsNameTheCellUnderTheKeyboard()
     QVERIFY(map.heightForWidth(270) < 400);
 }
 
-void TestWorkerLens::everyPartHasANameAndTwoSentencesOfHelp()
+void TestWorkerPanel::everyPartHasANameAndTwoSentencesOfHelp()
 {
     const auto sentences = [](const QString& text) {
         return text.count(QStringLiteral(". ")) + (text.endsWith(QLatin1Char('.')) ? 1 : 0);
@@ -342,5 +342,5 @@ void TestWorkerLens::everyPartHasANameAndTwoSentencesOfHelp()
     QVERIFY(parts >= 9);
 }
 
-QTEST_MAIN(TestWorkerLens)
+QTEST_MAIN(TestWorkerPanel)
 #include "test_worker_panel.moc"

@@ -33,7 +33,7 @@ using namespace gossip::ui;
 
 namespace {
 
-constexpr int kPatienceMs = 20000;
+constexpr int kWaitTimeoutMs = 20000;
 
 gossip::Scenario endlessSites()
 {
@@ -64,17 +64,17 @@ private Q_SLOTS:
     void pausedTimeIsOneMoment();
     void lookingBackShowsThatMomentEverywhere();
     void theKeyEndAndTheSlidersEndGoBackToLive();
-    void whatIsDoneWhileLookingBackActsNow();
+    void aCommandGivenWhileBrowsingHistoryAppliesLive();
     void afterTheEndTheRunCanBeLookedThrough();
-    void aPlanTakenBackShowsTheRunsFaultsAgain();
+    void undoingAPlanEditShowsTheRunsFaultsAgain();
     void aFinishedRunFolderIsShownWithoutRunningIt();
     void afterATimedFaultTheReplayedNetworkIsAsTheSliderHadSetIt();
     void longRunsAreReplayedInFewUpdatesWithNothingLeftOut();
 
 private:
     void start();
-    void theBarEndsBelowNow();
-    [[nodiscard]] Workspace& lab() { return m_rig.window->workspace(); }
+    void verifySliderAlignsWithTimeline();
+    [[nodiscard]] Workspace& currentWorkspace() { return m_rig.window->workspace(); }
     [[nodiscard]] RunPage& page() { return m_rig.window->runPage(); }
     template <class Widget>
     Widget* find(const char* name)
@@ -87,18 +87,19 @@ private:
 
 void TestRecorder::start()
 {
-    lab().document()->setScenario(endlessSites());
+    currentWorkspace().document()->setScenario(endlessSites());
     m_rig.window->actions().start->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(
-        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.timeS > 0.8, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(currentWorkspace().run()->phase() == RunSession::Phase::running &&
+                                 currentWorkspace().run()->latest().status.timeS > 0.8,
+                             kWaitTimeoutMs);
 }
 
 /// The slider's handle and the timeline show the same time at the same position.
-void TestRecorder::theBarEndsBelowNow()
+void TestRecorder::verifySliderAlignsWithTimeline()
 {
     const auto* slider = find<QSlider>("scrub");
     const Timeline* timeline = page().strip()->timeline();
-    const double endX = slider->x() + slider->width() - 9.0;  // half a handle
+    const double endX = slider->x() + slider->width() - 9.0;  // The handle's half width is 9 px.
     const double nowX = timeline->xOf(page().history()->newestS());
     QVERIFY2(std::abs(endX - nowX) < 2.0, qPrintable(QStringLiteral("%1 %2").arg(endX).arg(nowX)));
 }
@@ -111,7 +112,7 @@ void TestRecorder::aMomentHasWhatWasKnownThenAndNothingLater()
     for (int i = 0; i <= 100; ++i) {
         auto update = gossip::fake::updateAt(scenario, 0.1 * i, i % 4 == 0);
         if (i == 50) {
-            update.delta.events.push_back(gossip::fake::eventOf(5.0, gossip::fake::cutBetweenSites(scenario)));
+            update.delta.events.push_back(gossip::fake::eventOf(5.0, gossip::fake::partitionBetweenSites(scenario)));
         }
         update.status.workers[3].state = i >= 60 ? gossip::WorkerState::crashed : gossip::WorkerState::running;
         recording.add(update, factsAt(0.1 * i));
@@ -123,7 +124,7 @@ void TestRecorder::aMomentHasWhatWasKnownThenAndNothingLater()
     QVERIFY(before.update.delta.events.empty());
     QCOMPARE(before.update.status.workers[3].state, gossip::WorkerState::running);
     QCOMPARE(before.update.delta.records.size(), std::size_t(2));
-    QCOMPARE(before.update.delta.records[0].metrics.timeS, 4.8);  // the newest evaluation
+    QCOMPARE(before.update.delta.records[0].metrics.timeS, 4.8);  // This is the latest evaluation.
     QVERIFY(before.update.delta.records[0].metrics.testAccuracy.has_value());
     QCOMPARE(before.update.delta.records[1].metrics.timeS, 4.9);
     const auto after = recording.at(7.0);
@@ -141,7 +142,7 @@ void TestRecorder::anEvaluationBelongsToItsInstantHoweverLateItIsKnown()
     RunRecording recording;
     for (int i = 0; i <= 40; ++i) {
         auto update = gossip::fake::updateAt(scenario, 0.1 * i);
-        update.delta.records[0].metrics.timeS = 0.1 * i - 0.5;  // half a second of work
+        update.delta.records[0].metrics.timeS = 0.1 * i - 0.5;  // The evaluation arrives 0.5 s late.
         update.delta.records[0].metrics.testAccuracy = 0.01 * i;
         if (i < 5) {
             update.delta.records.clear();
@@ -195,13 +196,13 @@ void TestRecorder::pausedTimeIsOneMoment()
 void TestRecorder::lookingBackShowsThatMomentEverywhere()
 {
     start();
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().status.workers.at(2).steps > 5, kPatienceMs);
-    const double thenS = lab().run()->latest().status.timeS;
+    QTRY_VERIFY_WITH_TIMEOUT(currentWorkspace().run()->latest().status.workers.at(2).steps > 5, kWaitTimeoutMs);
+    const double thenS = currentWorkspace().run()->latest().status.timeS;
     page().editor()->applyCommand(gossip::fake::faultOf(gossip::FaultKind::crash, {2}));
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.workers.at(2).state, gossip::WorkerState::crashed,
-                              kPatienceMs);
-    const double crashedS = lab().run()->latest().status.timeS;
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().status.timeS > crashedS + 0.5, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->latest().status.workers.at(2).state,
+                              gossip::WorkerState::crashed, kWaitTimeoutMs);
+    const double crashedS = currentWorkspace().run()->latest().status.timeS;
+    QTRY_VERIFY_WITH_TIMEOUT(currentWorkspace().run()->latest().status.timeS > crashedS + 0.5, kWaitTimeoutMs);
     auto* table = m_rig.window->findChild<WorkerTableModel*>();
     auto* log = m_rig.window->findChild<EventLogModel*>();
     auto* axis = m_rig.window->findChild<TimeAxis*>();
@@ -222,7 +223,7 @@ void TestRecorder::lookingBackShowsThatMomentEverywhere()
     QCOMPARE(page().history()->momentS(), std::optional(thenS));
     QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::running);
     QCOMPARE(table->row(2).state, gossip::WorkerState::running);
-    const std::uint64_t steps = lab().run()->latest().status.workers[2].steps;
+    const std::uint64_t steps = currentWorkspace().run()->latest().status.workers[2].steps;
     QVERIFY2(table->row(2).steps > 0, qPrintable(QStringLiteral("%1 of %2").arg(table->row(2).steps).arg(steps)));
     QVERIFY2(table->row(2).steps <= steps, qPrintable(QStringLiteral("%1 of %2").arg(table->row(2).steps).arg(steps)));
     QVERIFY(log->rowCount() < events);
@@ -236,8 +237,8 @@ void TestRecorder::lookingBackShowsThatMomentEverywhere()
     QVERIFY(!find<QPushButton>("crash")->isVisible());
 
     // The run continues while the displayed snapshot stays the same.
-    const double wasS = lab().run()->latest().status.timeS;
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().status.timeS > wasS + 0.5, kPatienceMs);
+    const double wasS = currentWorkspace().run()->latest().status.timeS;
+    QTRY_VERIFY_WITH_TIMEOUT(currentWorkspace().run()->latest().status.timeS > wasS + 0.5, kWaitTimeoutMs);
     QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::running);
     QCOMPARE(table->row(2).state, gossip::WorkerState::running);
 
@@ -258,12 +259,12 @@ void TestRecorder::theKeyEndAndTheSlidersEndGoBackToLive()
     QVERIFY(slider->isEnabled());
     QVERIFY(!actions.toLive->isEnabled());
     QCOMPARE(slider->value(), slider->maximum());
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().status.timeS > 3.0,
-                             kPatienceMs);  // the bar has the timeline's scale: wide enough to be hit
+    QTRY_VERIFY_WITH_TIMEOUT(currentWorkspace().run()->latest().status.timeS > 3.0,
+                             kWaitTimeoutMs);  // The slider grows with time; wait until it is wide enough to click.
     QTest::mouseClick(slider, Qt::LeftButton, {}, QPoint(slider->width() / 2, slider->height() / 2));
     QVERIFY(page().history()->momentS().has_value());
-    QVERIFY2(std::abs(*page().history()->momentS() - lab().run()->latest().status.timeS / 2) <
-                 0.3 * lab().run()->latest().status.timeS,
+    QVERIFY2(std::abs(*page().history()->momentS() - currentWorkspace().run()->latest().status.timeS / 2) <
+                 0.3 * currentWorkspace().run()->latest().status.timeS,
              qPrintable(QString::number(*page().history()->momentS())));
     QVERIFY(actions.toLive->isEnabled());
     actions.toLive->trigger();
@@ -282,54 +283,54 @@ void TestRecorder::theKeyEndAndTheSlidersEndGoBackToLive()
     QVERIFY(!page().history()->momentS());
 }
 
-void TestRecorder::whatIsDoneWhileLookingBackActsNow()
+void TestRecorder::aCommandGivenWhileBrowsingHistoryAppliesLive()
 {
     start();
     page().history()->lookBack(0.3);
     page().editor()->applyCommand(gossip::fake::faultOf(gossip::FaultKind::crash, {1}));
     QVERIFY(!page().history()->momentS());
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.workers.at(1).state, gossip::WorkerState::crashed,
-                              kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->latest().status.workers.at(1).state,
+                              gossip::WorkerState::crashed, kWaitTimeoutMs);
 }
 
 void TestRecorder::afterTheEndTheRunCanBeLookedThrough()
 {
     start();
     m_rig.window->actions().stop->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
     page().history()->lookBack(0.2);
     QCOMPARE(page().history()->momentS(), std::optional(0.2));
     const QString over = find<QPushButton>("toLive")->text();
     QVERIFY2(over.contains(QStringLiteral("end")), qPrintable(over));
     page().history()->backToLive();
     // Opening another scenario clears the history.
-    lab().document()->setScenario(gossip::fake::noGroups(3));
+    currentWorkspace().document()->setScenario(gossip::fake::noGroups(3));
     QVERIFY(page().history()->isEmpty());
     QVERIFY(!find<QSlider>("scrub")->isEnabled());
 }
 
-void TestRecorder::aPlanTakenBackShowsTheRunsFaultsAgain()
+void TestRecorder::undoingAPlanEditShowsTheRunsFaultsAgain()
 {
     start();
     page().strip()->toggleCrash();
     QTRY_VERIFY_WITH_TIMEOUT(
-        lab().run()->latest().status.workers.at(std::size_t(page().map()->selectedWorker())).state ==
+        currentWorkspace().run()->latest().status.workers.at(std::size_t(page().map()->selectedWorker())).state ==
             gossip::WorkerState::crashed,
-        kPatienceMs);
-    lab().run()->stop();
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->phase() == RunSession::Phase::ended, kPatienceMs);
+        kWaitTimeoutMs);
+    currentWorkspace().run()->stop();
+    QTRY_VERIFY_WITH_TIMEOUT(currentWorkspace().run()->phase() == RunSession::Phase::ended, kWaitTimeoutMs);
     const auto marks = [this] { return page().strip()->timeline()->marks(); };
     QCOMPARE(marks().size(), std::size_t(1));
     QVERIFY(marks()[0].past);
-    theBarEndsBelowNow();
+    verifySliderAlignsWithTimeline();
 
     gossip::Fault later = marks()[0].fault;
-    later.atS = 90.0;  // later than the timeline reached
+    later.atS = 90.0;  // This is beyond the timeline's end.
     QVERIFY(page().editor()->setPlannedFaults({later}, QStringLiteral("moved")));
     QVERIFY(!marks()[0].past);
-    theBarEndsBelowNow();
+    verifySliderAlignsWithTimeline();
     // The run's history can still be browsed, and the run is shown as ended.
-    const double end = lab().run()->latest().status.timeS;
+    const double end = currentWorkspace().run()->latest().status.timeS;
     page().history()->lookBack(0.3);
     QVERIFY2(find<QLabel>("past")->text().contains(QLocale().toString(0.3, 'f', 1)),
              qPrintable(find<QLabel>("past")->text()));
@@ -347,49 +348,50 @@ void TestRecorder::aFinishedRunFolderIsShownWithoutRunningIt()
 {
     start();
     page().editor()->applyCommand(gossip::fake::faultOf(gossip::FaultKind::crash, {2}));
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.workers.at(2).state, gossip::WorkerState::crashed,
-                              kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->latest().status.workers.at(2).state,
+                              gossip::WorkerState::crashed, kWaitTimeoutMs);
     m_rig.window->actions().stop->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    const QString folder = lab().run()->folder();
-    const double endS = lab().run()->summary()->final.metrics.timeS;
-    const auto steps = lab().run()->summary()->final.metrics.steps;
-    const double accuracy = lab().run()->summary()->evaluation->accuracy;
-    const auto confusion = lab().run()->summary()->evaluation->confusion;
-    const auto signs = [this] {
+    QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
+    const QString folder = currentWorkspace().run()->folder();
+    const double endS = currentWorkspace().run()->summary()->final.metrics.timeS;
+    const auto steps = currentWorkspace().run()->summary()->final.metrics.steps;
+    const double accuracy = currentWorkspace().run()->summary()->evaluation->accuracy;
+    const auto confusion = currentWorkspace().run()->summary()->evaluation->confusion;
+    const auto faultMarks = [this] {
         std::vector<std::pair<gossip::FaultKind, bool>> all;
         for (const Timeline::Mark& mark : page().strip()->timeline()->marks()) {
             all.emplace_back(mark.fault.kind, mark.past);
         }
         return all;
     };
-    const auto signsBefore = signs();
-    QCOMPARE(signsBefore.size(), std::size_t(1));
+    const auto faultMarksBefore = faultMarks();
+    QCOMPARE(faultMarksBefore.size(), std::size_t(1));
 
     cleanup();
     init();
     m_rig.window->openAtStart(folder);
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    QVERIFY(lab().run()->engineRun() == nullptr);
-    QVERIFY(lab().run()->hasRun());
+    QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
+    QVERIFY(currentWorkspace().run()->engineRun() == nullptr);
+    QVERIFY(currentWorkspace().run()->hasRun());
     QVERIFY(!m_rig.window->messageBar().isVisible());
-    QCOMPARE(signs(), signsBefore);
+    QCOMPARE(faultMarks(), faultMarksBefore);
     QCOMPARE(page().strip()->timeline()->effectEndS(page().strip()->timeline()->marks()[0]), std::optional(endS));
-    theBarEndsBelowNow();
-    QCOMPARE(lab().run()->latest().status.timeS, endS);
-    QCOMPARE(lab().run()->latest().status.steps, steps);
-    QVERIFY(lab().run()->summary() != nullptr);
-    QVERIFY(lab().run()->summary()->evaluation.has_value());
-    QCOMPARE(lab().run()->summary()->evaluation->accuracy, accuracy);
-    QCOMPARE(lab().run()->summary()->evaluation->confusion, confusion);
+    verifySliderAlignsWithTimeline();
+    QCOMPARE(currentWorkspace().run()->latest().status.timeS, endS);
+    QCOMPARE(currentWorkspace().run()->latest().status.steps, steps);
+    QVERIFY(currentWorkspace().run()->summary() != nullptr);
+    QVERIFY(currentWorkspace().run()->summary()->evaluation.has_value());
+    QCOMPARE(currentWorkspace().run()->summary()->evaluation->accuracy, accuracy);
+    QCOMPARE(currentWorkspace().run()->summary()->evaluation->confusion, confusion);
     QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::crashed);
     QVERIFY(!page().history()->isEmpty());
     page().history()->lookBack(0.2);
     QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::running);
     // Its scenario can be run again.
     m_rig.window->actions().start->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->engineRun() != nullptr && lab().run()->latest().status.steps > 0,
-                             kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(currentWorkspace().run()->engineRun() != nullptr &&
+                                 currentWorkspace().run()->latest().status.steps > 0,
+                             kWaitTimeoutMs);
 }
 
 void TestRecorder::afterATimedFaultTheReplayedNetworkIsAsTheSliderHadSetIt()
@@ -435,7 +437,7 @@ void TestRecorder::longRunsAreReplayedInFewUpdatesWithNothingLeftOut()
     RunReplay replay(files, gossip::RunState::stopped);
     gossip::RunUpdate update;
     std::size_t updates = 0;
-    std::size_t told = 0;
+    std::size_t replayedEvents = 0;
     double nextS = 0.0;
     while (replay.next(update)) {
         ++updates;
@@ -445,11 +447,11 @@ void TestRecorder::longRunsAreReplayedInFewUpdatesWithNothingLeftOut()
         for (const gossip::Event& event : update.delta.events) {
             QVERIFY(event.timeS <= update.status.timeS || event.timeS == 1e6);
         }
-        told += update.delta.events.size();
+        replayedEvents += update.delta.events.size();
         QCOMPARE(update.status.timeS, nextS - 1);
     }
     QCOMPARE(nextS, double(kRecords));
-    QCOMPARE(told, events);
+    QCOMPARE(replayedEvents, events);
     QVERIFY(updates <= RunReplay::kMaxUpdates + 1);
     QCOMPARE(update.status.state, gossip::RunState::stopped);
 }

@@ -44,27 +44,27 @@ gossip::RunUpdate evaluatedAt(double timeS, double accuracy, bool meanCouldExist
     return update;
 }
 
-RunOverviewTracker watchAfter(const std::vector<gossip::RunUpdate>& updates,
-                              const gossip::Scenario& scenario = twoSites())
+RunOverviewTracker trackerAfter(const std::vector<gossip::RunUpdate>& updates,
+                                const gossip::Scenario& scenario = twoSites())
 {
-    RunOverviewTracker watch;
-    watch.start(scenario, nullptr);
+    RunOverviewTracker tracker;
+    tracker.start(scenario, nullptr);
     for (const gossip::RunUpdate& update : updates) {
-        watch.apply(update);
+        tracker.apply(update);
     }
-    return watch;
+    return tracker;
 }
 
-gossip::RunUpdate cutAt(double timeS)
+gossip::RunUpdate partitionedAt(double timeS)
 {
     gossip::RunUpdate update = updateAt(timeS);
     update.status.islands = {{0, 1}, {2, 3}};
     return update;
 }
 
-QString said(const std::vector<gossip::RunUpdate>& updates)
+QString statusAfter(const std::vector<gossip::RunUpdate>& updates)
 {
-    return Narrator::statusText(twoSites(), watchAfter(updates).facts());
+    return Narrator::statusText(twoSites(), trackerAfter(updates).facts());
 }
 
 }  // namespace
@@ -73,47 +73,49 @@ QString said(const std::vector<gossip::RunUpdate>& updates)
 class TestRunFacts : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void theGoalCountsOnlyWhenTheNextEvaluationConfirmsIt();
-    void aGoalThatEndsTheRunIsTheOneThatCounts();
-    void aModelThatNobodyCouldFormReachesNoGoal();
+    void theTargetCountsOnlyWhenTheNextEvaluationConfirmsIt();
+    void theStopTargetTakesPrecedence();
+    void anUnattainableAveragedModelReachesNoTarget();
     void aValueOnceMeasuredStaysUntilTheNextMeasurement();
-    void aCutHasABeginningAndAnEnd();
-    void theCutBeganWhenItActedNotWhenItWasSeen();
-    void nowIsOnlyWhatWasMeasuredAfterTheRepair();
-    void theLineIsNotBackBecauseOneSideIsDown();
-    void allExchangeOnlyWhenNobodyIsDown();
-    void aRunThatBrokeOffSaysWhen();
-    void aDisturbedLineIsNotInOrder();
-    void whoeverSendsNothingIsNotCutOff();
-    void theSentenceTellsOfTheCutBeforeAnythingElse();
-    void theSentenceSaysWhoIsApart();
-    void whoExchangesNothingIsToldSo();
-    void whoMustWaitIsNotSaidToGoOn();
-    void theSentenceNamesWhoIsDownAndHowManyGoOn();
-    void divergenceIsSaidEvenDuringACut();
-    void withoutGroupsTheCutDividesInHalves();
-    void whoLearnsFromOwnDataIsNotSentToCutLines();
+    void aPartitionHasABeginningAndAnEnd();
+    void aPartitionBeginsWhenAppliedNotWhenObserved();
+    void currentAccuracyMustBeMeasuredAfterReconnection();
+    void aPartitionDoesNotHealWhenOneSideCrashes();
+    void fullExchangeIsReportedOnlyWithoutCrashes();
+    void aFailedRunReportsWhenItFailed();
+    void linkFaultsAreDetected();
+    void silentWorkersAreNotPartitioned();
+    void theStatusReportsAPartitionFirst();
+    void theStatusDescribesTheIslands();
+    void theStatusReportsThatNothingIsExchanged();
+    void blockedWorkersAreReportedAsWaiting();
+    void theStatusNamesCrashedWorkersAndCountsTheRest();
+    void divergenceIsReportedEvenDuringAPartition();
+    void withoutSitesThePartitionSplitsInHalves();
+    void userDatasetsGetNoHintToDisconnect();
 };
 
-void TestRunFacts::theGoalCountsOnlyWhenTheNextEvaluationConfirmsIt()
+void TestRunFacts::theTargetCountsOnlyWhenTheNextEvaluationConfirmsIt()
 {
-    QVERIFY(!watchAfter({evaluatedAt(10, 0.81)}).facts().targetReachedS);
-    QVERIFY(!watchAfter({evaluatedAt(10, 0.81), evaluatedAt(12, 0.79), evaluatedAt(14, 0.82)}).facts().targetReachedS);
-    const RunOverviewTracker reached = watchAfter({evaluatedAt(10, 0.81), evaluatedAt(12, 0.79), evaluatedAt(14, 0.82),
-                                                   evaluatedAt(16, 0.8), evaluatedAt(18, 0.5)});
+    QVERIFY(!trackerAfter({evaluatedAt(10, 0.81)}).facts().targetReachedS);
+    QVERIFY(
+        !trackerAfter({evaluatedAt(10, 0.81), evaluatedAt(12, 0.79), evaluatedAt(14, 0.82)}).facts().targetReachedS);
+    const RunOverviewTracker reached =
+        trackerAfter({evaluatedAt(10, 0.81), evaluatedAt(12, 0.79), evaluatedAt(14, 0.82), evaluatedAt(16, 0.8),
+                      evaluatedAt(18, 0.5)});
     QCOMPARE(*reached.facts().targetReachedS, 14.0);
 }
 
-void TestRunFacts::aGoalThatEndsTheRunIsTheOneThatCounts()
+void TestRunFacts::theStopTargetTakesPrecedence()
 {
     gossip::Scenario scenario = twoSites();
     scenario.stop.targetAccuracy = 0.6;
-    const RunOverviewTracker watch = watchAfter({evaluatedAt(10, 0.61), evaluatedAt(12, 0.62)}, scenario);
-    QCOMPARE(watch.facts().targetAccuracy, 0.6);
-    QCOMPARE(*watch.facts().targetReachedS, 10.0);
+    const RunOverviewTracker tracker = trackerAfter({evaluatedAt(10, 0.61), evaluatedAt(12, 0.62)}, scenario);
+    QCOMPARE(tracker.facts().targetAccuracy, 0.6);
+    QCOMPARE(*tracker.facts().targetReachedS, 10.0);
 }
 
-void TestRunFacts::aModelThatNobodyCouldFormReachesNoGoal()
+void TestRunFacts::anUnattainableAveragedModelReachesNoTarget()
 {
     const auto duringCut = [](double timeS) {
         gossip::RunUpdate update = evaluatedAt(timeS, 0.85);
@@ -122,8 +124,8 @@ void TestRunFacts::aModelThatNobodyCouldFormReachesNoGoal()
         record.groups = {{10, "A", {0, 1, 2, 3}, 0.7}, {10, "B", {4, 5, 6, 7}, 0.5}};
         return update;
     };
-    QVERIFY(!watchAfter({duringCut(10), duringCut(12)}).facts().targetReachedS);
-    QCOMPARE(*watchAfter({duringCut(10), duringCut(12), evaluatedAt(14, 0.82), evaluatedAt(16, 0.82)})
+    QVERIFY(!trackerAfter({duringCut(10), duringCut(12)}).facts().targetReachedS);
+    QCOMPARE(*trackerAfter({duringCut(10), duringCut(12), evaluatedAt(14, 0.82), evaluatedAt(16, 0.82)})
                   .facts()
                   .targetReachedS,
              14.0);
@@ -134,146 +136,148 @@ void TestRunFacts::aValueOnceMeasuredStaysUntilTheNextMeasurement()
     gossip::RunUpdate between = evaluatedAt(11, 0.0);
     between.delta.records.front().metrics.testAccuracy.reset();
     between.delta.records.front().metrics.workerAccuracyMean.reset();
-    const RunOverviewTracker watch = watchAfter({evaluatedAt(10, 0.7), between});
-    QCOMPARE(*watch.facts().accuracy, 0.7);
-    QCOMPARE(*watch.facts().workerAccuracyMean, 0.6);
+    const RunOverviewTracker tracker = trackerAfter({evaluatedAt(10, 0.7), between});
+    QCOMPARE(*tracker.facts().accuracy, 0.7);
+    QCOMPARE(*tracker.facts().workerAccuracyMean, 0.6);
 }
 
-void TestRunFacts::aCutHasABeginningAndAnEnd()
+void TestRunFacts::aPartitionHasABeginningAndAnEnd()
 {
-    const RunOverviewTracker during = watchAfter({updateAt(29), cutAt(30), cutAt(34)});
+    const RunOverviewTracker during = trackerAfter({updateAt(29), partitionedAt(30), partitionedAt(34)});
     QCOMPARE(*during.facts().partitionedSinceS, 30.0);
-    const RunOverviewTracker after = watchAfter({updateAt(29), cutAt(30), cutAt(34), updateAt(35)});
+    const RunOverviewTracker after = trackerAfter({updateAt(29), partitionedAt(30), partitionedAt(34), updateAt(35)});
     QVERIFY(!after.facts().partitionedSinceS);
     QCOMPARE(*after.facts().healedS, 35.0);
     QVERIFY(after.facts().everPartitioned);
 }
 
-void TestRunFacts::theCutBeganWhenItActedNotWhenItWasSeen()
+void TestRunFacts::aPartitionBeginsWhenAppliedNotWhenObserved()
 {
-    gossip::ActiveFaults disturbed(twoSites(), false);
+    gossip::ActiveFaults activeFaults(twoSites(), false);
     gossip::Fault cut = faultOf(gossip::FaultKind::partition);
     cut.groups = {{0, 1}, {2, 3}};
-    disturbed.apply(cut, 29.98);
-    gossip::RunUpdate seen = cutAt(30.01);  // the map says 0:29, so does the card
-    seen.status.faults = std::make_shared<const gossip::ActiveFaults>(disturbed);
-    QCOMPARE(*watchAfter({seen}).facts().partitionedSinceS, 29.98);
+    activeFaults.apply(cut, 29.98);
+    gossip::RunUpdate seen = partitionedAt(30.01);  // The partition is observed after it began.
+    seen.status.faults = std::make_shared<const gossip::ActiveFaults>(activeFaults);
+    QCOMPARE(*trackerAfter({seen}).facts().partitionedSinceS, 29.98);
 }
 
-void TestRunFacts::nowIsOnlyWhatWasMeasuredAfterTheRepair()
+void TestRunFacts::currentAccuracyMustBeMeasuredAfterReconnection()
 {
-    gossip::ActiveFaults disturbed(twoSites(), false);
+    gossip::ActiveFaults activeFaults(twoSites(), false);
     gossip::Fault cut = faultOf(gossip::FaultKind::partition);
     cut.groups = {{0, 1}, {2, 3}};
-    disturbed.apply(cut, 20.0);
+    activeFaults.apply(cut, 20.0);
     gossip::RunUpdate during = evaluatedAt(28, 0.4);
     during.status.islands = {{0, 1}, {2, 3}};
-    during.status.faults = std::make_shared<const gossip::ActiveFaults>(disturbed);
-    disturbed.apply(faultOf(gossip::FaultKind::heal), 30.0);
-    const auto after = [&disturbed](double nowS, double measuredS, double accuracy) {
+    during.status.faults = std::make_shared<const gossip::ActiveFaults>(activeFaults);
+    activeFaults.apply(faultOf(gossip::FaultKind::heal), 30.0);
+    const auto after = [&activeFaults](double nowS, double measuredS, double accuracy) {
         gossip::RunUpdate update = evaluatedAt(measuredS, accuracy);
         update.status.timeS = nowS;
-        update.status.faults = std::make_shared<const gossip::ActiveFaults>(disturbed);
+        update.status.faults = std::make_shared<const gossip::ActiveFaults>(activeFaults);
         return update;
     };
     // An evaluation arrives some time after the moment that it describes.
     const gossip::RunUpdate late = after(31, 29.9, 0.5);
-    QVERIFY2(!said({during, late}).contains(QStringLiteral("now")), qPrintable(said({during, late})));
-    const QString sentence = said({during, late, after(33, 32, 0.7)});
+    QVERIFY2(!statusAfter({during, late}).contains(QStringLiteral("now")), qPrintable(statusAfter({during, late})));
+    const QString sentence = statusAfter({during, late, after(33, 32, 0.7)});
     QVERIFY2(sentence.contains(QStringLiteral("40.0 % at the repair, now 60.0 %")), qPrintable(sentence));
     // The reconnection and the evaluation arrive in the same update.
-    const QString atOnce = said({during, after(31, 30.5, 0.7)});
+    const QString atOnce = statusAfter({during, after(31, 30.5, 0.7)});
     QVERIFY2(atOnce.contains(QStringLiteral("30.0 % at the repair, now 60.0 %")), qPrintable(atOnce));
 }
 
-void TestRunFacts::theLineIsNotBackBecauseOneSideIsDown()
+void TestRunFacts::aPartitionDoesNotHealWhenOneSideCrashes()
 {
-    gossip::ActiveFaults disturbed(twoSites(), false);
+    gossip::ActiveFaults activeFaults(twoSites(), false);
     gossip::Fault cut = faultOf(gossip::FaultKind::partition);
     cut.groups = {{0, 1}, {2, 3}};
-    disturbed.apply(cut, 20.0);
+    activeFaults.apply(cut, 20.0);
     gossip::RunUpdate oneSide = updateAt(25);
     oneSide.status.islands = {{2, 3}};
-    oneSide.status.faults = std::make_shared<const gossip::ActiveFaults>(disturbed);
-    QVERIFY(!watchAfter({cutAt(21), oneSide}).facts().healedS);
+    oneSide.status.faults = std::make_shared<const gossip::ActiveFaults>(activeFaults);
+    QVERIFY(!trackerAfter({partitionedAt(21), oneSide}).facts().healedS);
 }
 
-void TestRunFacts::allExchangeOnlyWhenNobodyIsDown()
+void TestRunFacts::fullExchangeIsReportedOnlyWithoutCrashes()
 {
     gossip::RunUpdate healed = updateAt(33);
-    QVERIFY(said({cutAt(30), healed}).contains(QStringLiteral("all exchange")));
+    QVERIFY(statusAfter({partitionedAt(30), healed}).contains(QStringLiteral("all exchange")));
     healed.status.workers[1].state = gossip::WorkerState::crashed;
-    const QString sentence = said({cutAt(30), healed});
+    const QString sentence = statusAfter({partitionedAt(30), healed});
     QVERIFY2(!sentence.contains(QStringLiteral("all")), qPrintable(sentence));
     QVERIFY2(sentence.contains(QStringLiteral("Down: A-2")), qPrintable(sentence));
 }
 
-void TestRunFacts::aRunThatBrokeOffSaysWhen()
+void TestRunFacts::aFailedRunReportsWhenItFailed()
 {
     gossip::RunUpdate end = updateAt(8);
     end.status.state = gossip::RunState::failed;
-    QVERIFY2(said({end}).contains(QStringLiteral("broke off at 8.0 s")), qPrintable(said({end})));
+    QVERIFY2(statusAfter({end}).contains(QStringLiteral("broke off at 8.0 s")), qPrintable(statusAfter({end})));
 }
 
-void TestRunFacts::aDisturbedLineIsNotInOrder()
+void TestRunFacts::linkFaultsAreDetected()
 {
-    gossip::ActiveFaults disturbed(twoSites(), false);
+    gossip::ActiveFaults activeFaults(twoSites(), false);
     gossip::Fault dead = faultOf(gossip::FaultKind::link);
     dead.from = 0;
     dead.to = 1;
     dead.loss = 1.0;
-    disturbed.apply(dead, 1.0);
+    activeFaults.apply(dead, 1.0);
     gossip::RunUpdate update = updateAt(2);
-    QVERIFY(!watchAfter({update}).facts().hasLinkFaults);
-    update.status.faults = std::make_shared<const gossip::ActiveFaults>(disturbed);
-    QVERIFY(watchAfter({update}).facts().hasLinkFaults);
+    QVERIFY(!trackerAfter({update}).facts().hasLinkFaults);
+    update.status.faults = std::make_shared<const gossip::ActiveFaults>(activeFaults);
+    QVERIFY(trackerAfter({update}).facts().hasLinkFaults);
 }
 
-void TestRunFacts::whoeverSendsNothingIsNotCutOff()
+void TestRunFacts::silentWorkersAreNotPartitioned()
 {
     gossip::RunUpdate silent = updateAt(30);
     silent.status.probability = 0.0;
     silent.status.islands = {{0}, {1}, {2}, {3}};
-    const RunOverviewTracker watch = watchAfter({updateAt(29), silent});
-    QVERIFY(!watch.facts().partitionedSinceS);
-    QVERIFY(!watch.facts().exchanges);
-    QVERIFY(said({updateAt(29), silent}).startsWith(QStringLiteral("No exchange")));
-    QVERIFY(watchAfter({silent, updateAt(31)}).facts().exchanges);
+    const RunOverviewTracker tracker = trackerAfter({updateAt(29), silent});
+    QVERIFY(!tracker.facts().partitionedSinceS);
+    QVERIFY(!tracker.facts().exchanges);
+    QVERIFY(statusAfter({updateAt(29), silent}).startsWith(QStringLiteral("No exchange")));
+    QVERIFY(trackerAfter({silent, updateAt(31)}).facts().exchanges);
 }
 
-void TestRunFacts::theSentenceTellsOfTheCutBeforeAnythingElse()
+void TestRunFacts::theStatusReportsAPartitionFirst()
 {
-    gossip::RunUpdate cut = cutAt(34);
+    gossip::RunUpdate cut = partitionedAt(34);
     cut.status.workers[1].state = gossip::WorkerState::crashed;
-    const QString sentence = said({cutAt(30), cut});
+    const QString sentence = statusAfter({partitionedAt(30), cut});
     QVERIFY2(sentence.contains(QStringLiteral("cut for 4 s")), qPrintable(sentence));
     QVERIFY2(sentence.contains(QStringLiteral("two plants")), qPrintable(sentence));
     QCOMPARE(sentence.count(QLatin1Char('\n')), 1);
-    QVERIFY(said({cutAt(30), updateAt(33)}).contains(QStringLiteral("The line has been back")));
-    QVERIFY(!said({cutAt(30), updateAt(33), updateAt(60)}).contains(QStringLiteral("The line has been back")));
+    QVERIFY(statusAfter({partitionedAt(30), updateAt(33)}).contains(QStringLiteral("The line has been back")));
+    QVERIFY(!statusAfter({partitionedAt(30), updateAt(33), updateAt(60)})
+                 .contains(QStringLiteral("The line has been back")));
 }
 
-void TestRunFacts::theSentenceSaysWhoIsApart()
+void TestRunFacts::theStatusDescribesTheIslands()
 {
     const auto during = [](std::vector<std::vector<int>> islands) {
-        gossip::RunUpdate update = cutAt(30);
+        gossip::RunUpdate update = partitionedAt(30);
         update.status.islands = std::move(islands);
-        return said({update});
+        return statusAfter({update});
     };
     QVERIFY(during({{0, 1}, {2, 3}}).contains(QStringLiteral("The two plants learn apart")));
-    QVERIFY(during({{0}, {2, 3}}).contains(QStringLiteral("The two plants learn apart")));  // one of A is down
+    QVERIFY(
+        during({{0}, {2, 3}}).contains(QStringLiteral("The two plants learn apart")));  // One worker of site A is down.
     QVERIFY(during({{0, 2}, {1, 3}}).contains(QStringLiteral("learn in 2 parts")));
     QVERIFY(during({{0}, {1}, {2, 3}}).contains(QStringLiteral("learn in 3 parts")));
     QVERIFY(during({{0, 1, 3}, {2}}).contains(QStringLiteral("B-1 learns alone")));
     QVERIFY(during({{0}, {1}, {2}, {3}}).contains(QStringLiteral("Every worker learns alone")));
 }
 
-void TestRunFacts::whoExchangesNothingIsToldSo()
+void TestRunFacts::theStatusReportsThatNothingIsExchanged()
 {
     gossip::RunUpdate silent = updateAt(30);
     silent.status.probability = 0.0;
     silent.status.workers[3].state = gossip::WorkerState::slow;
-    const QString sentence = said({silent});
+    const QString sentence = statusAfter({silent});
     QVERIFY2(sentence.startsWith(QStringLiteral("No exchange")), qPrintable(sentence));
     QVERIFY2(sentence.contains(QStringLiteral("Slow: B-2")), qPrintable(sentence));
     gossip::Scenario alone = twoSites();
@@ -282,10 +286,10 @@ void TestRunFacts::whoExchangesNothingIsToldSo()
     QVERIFY(Narrator::textBeforeRun(alone, false).contains(QStringLiteral("learns alone")));
 }
 
-void TestRunFacts::whoLearnsFromOwnDataIsNotSentToCutLines()
+void TestRunFacts::userDatasetsGetNoHintToDisconnect()
 {
     const auto hints = [](const gossip::Scenario& scenario) {
-        const QString sentence = Narrator::statusText(scenario, watchAfter({updateAt(35)}, scenario).facts());
+        const QString sentence = Narrator::statusText(scenario, trackerAfter({updateAt(35)}, scenario).facts());
         return sentence.contains(QStringLiteral("[Cut the line]"));
     };
     gossip::Scenario own = twoSites();
@@ -294,37 +298,38 @@ void TestRunFacts::whoLearnsFromOwnDataIsNotSentToCutLines()
     QVERIFY(!hints(own));
 }
 
-void TestRunFacts::whoMustWaitIsNotSaidToGoOn()
+void TestRunFacts::blockedWorkersAreReportedAsWaiting()
 {
-    gossip::Scenario inStep = twoSites();
-    inStep.protocol = {"allreduce", {}, {}};
+    gossip::Scenario allReduceScenario = twoSites();
+    allReduceScenario.protocol = {"allreduce", {}, {}};
     gossip::RunUpdate update = updateAt(40);
     update.status.workers[1].state = gossip::WorkerState::crashed;
-    const QString sentence = Narrator::statusText(inStep, watchAfter({update}, inStep).facts());
+    const QString sentence = Narrator::statusText(allReduceScenario, trackerAfter({update}, allReduceScenario).facts());
     QVERIFY2(sentence.contains(QStringLiteral("The other 3 wait for it")), qPrintable(sentence));
 }
 
-void TestRunFacts::theSentenceNamesWhoIsDownAndHowManyGoOn()
+void TestRunFacts::theStatusNamesCrashedWorkersAndCountsTheRest()
 {
     gossip::RunUpdate update = updateAt(40);
     update.status.workers[1].state = gossip::WorkerState::crashed;
-    QVERIFY2(said({update}).contains(QStringLiteral("Down: A-2. The other 3 go on")), qPrintable(said({update})));
+    QVERIFY2(statusAfter({update}).contains(QStringLiteral("Down: A-2. The other 3 go on")),
+             qPrintable(statusAfter({update})));
     update.status.workers[3].state = gossip::WorkerState::slow;
-    QVERIFY(said({update}).contains(QStringLiteral("Slow: B-2")));
+    QVERIFY(statusAfter({update}).contains(QStringLiteral("Slow: B-2")));
     for (gossip::WorkerStatus& worker : update.status.workers) {
         worker.state = gossip::WorkerState::crashed;
     }
-    QVERIFY(said({update}).contains(QStringLiteral("Every worker is down")));
+    QVERIFY(statusAfter({update}).contains(QStringLiteral("Every worker is down")));
 }
 
-void TestRunFacts::divergenceIsSaidEvenDuringACut()
+void TestRunFacts::divergenceIsReportedEvenDuringAPartition()
 {
-    gossip::RunUpdate update = cutAt(40);
+    gossip::RunUpdate update = partitionedAt(40);
     update.status.workers[0].state = gossip::WorkerState::diverged;
-    QVERIFY(said({update}).contains(QStringLiteral("A-1 diverged")));
+    QVERIFY(statusAfter({update}).contains(QStringLiteral("A-1 diverged")));
 }
 
-void TestRunFacts::withoutGroupsTheCutDividesInHalves()
+void TestRunFacts::withoutSitesThePartitionSplitsInHalves()
 {
     QCOMPARE(defaultPartitionCommand(twoSites()).groups, (std::vector<std::vector<int>>{{0, 1}, {2, 3}}));
     gossip::Scenario plain;

@@ -50,7 +50,7 @@ double contrast(const QColor& a, const QColor& b)
 }  // namespace
 
 /// Tests the table models that show a run's workers and events.
-class TestModels : public QObject {
+class TestTableModels : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase()
@@ -64,22 +64,22 @@ private Q_SLOTS:
     void onlyChangedWorkersAreSignalled();
     void accuracyStaysUntilTheNextEvaluation();
     void unmeasuredShowsADash();
-    void tinyWeightsAreToldAsPowersOfTwo();
+    void tinyWeightsAreShownAsPowersOfTwo();
     void eventsOnlyGrowAtTheEndAndStayBounded();
-    void everyFaultAndItsEndHaveTheirOwnWords();
+    void everyFaultAndItsEndHaveDistinctTexts();
     void subjectsAreWorkersNames();
     void longNamesOfIslandsAreShortened();
     void sameClassesAreChangedInPlace();
     void confusionCellsAreReadable_data();
     void confusionCellsAreReadable();
-    void confusionGroundFollowsTheShareOfItsRow();
+    void confusionBackgroundFollowsTheShareOfItsRow();
     void worstConfusionsLeaveOutRightAnswers();
 
 private:
     std::unique_ptr<ThemeStore> m_theme;
 };
 
-void TestModels::workersStreamWithoutResets()
+void TestTableModels::workersStreamWithoutResets()
 {
     WorkerTableModel model;
     QAbstractItemModelTester tester(&model, kReport);
@@ -98,7 +98,7 @@ void TestModels::workersStreamWithoutResets()
     QCOMPARE(model.index(2, WorkerTableModel::Steps).data().toString(), QLocale().toString(201));
 }
 
-void TestModels::onlyChangedWorkersAreSignalled()
+void TestTableModels::onlyChangedWorkersAreSignalled()
 {
     WorkerTableModel model;
     model.begin({}, 4);
@@ -114,7 +114,7 @@ void TestModels::onlyChangedWorkersAreSignalled()
     QCOMPARE(changes.at(0).at(1).toModelIndex().row(), 2);
 }
 
-void TestModels::accuracyStaysUntilTheNextEvaluation()
+void TestTableModels::accuracyStaysUntilTheNextEvaluation()
 {
     WorkerTableModel model;
     model.begin({}, 1);
@@ -134,12 +134,12 @@ void TestModels::accuracyStaysUntilTheNextEvaluation()
     QCOMPARE(model.row(0).distanceToMean, std::optional(3.0));
 }
 
-void TestModels::unmeasuredShowsADash()
+void TestTableModels::unmeasuredShowsADash()
 {
     WorkerTableModel model;
     model.begin({}, 1);
     gossip::RunUpdate update;
-    update.status.workers.push_back({});  // loss and weight are NaN: no step yet, no sum-weights
+    update.status.workers.push_back({});  // Loss and weight are NaN by default.
     model.apply(update);
     for (int column :
          {int(WorkerTableModel::Loss), int(WorkerTableModel::SumWeight), int(WorkerTableModel::Accuracy)}) {
@@ -147,13 +147,13 @@ void TestModels::unmeasuredShowsADash()
     }
 }
 
-void TestModels::tinyWeightsAreToldAsPowersOfTwo()
+void TestTableModels::tinyWeightsAreShownAsPowersOfTwo()
 {
     QCOMPARE(weightText(-3.0), QLocale().toString(12.5, 'f', 1) + QStringLiteral(" %"));
     QCOMPARE(weightText(-4000.0), QStringLiteral("2⁻⁴⁰⁰⁰"));
 }
 
-void TestModels::eventsOnlyGrowAtTheEndAndStayBounded()
+void TestTableModels::eventsOnlyGrowAtTheEndAndStayBounded()
 {
     EventLogModel model;
     QAbstractItemModelTester tester(&model, kReport);
@@ -172,7 +172,7 @@ void TestModels::eventsOnlyGrowAtTheEndAndStayBounded()
     QCOMPARE(last.data().toString(), timeText(5999.0));
 }
 
-void TestModels::everyFaultAndItsEndHaveTheirOwnWords()
+void TestTableModels::everyFaultAndItsEndHaveDistinctTexts()
 {
     QSet<QString> texts;
     qsizetype expected = 0;
@@ -192,7 +192,7 @@ void TestModels::everyFaultAndItsEndHaveTheirOwnWords()
     QCOMPARE(texts.size(), expected);
 }
 
-void TestModels::subjectsAreWorkersNames()
+void TestTableModels::subjectsAreWorkersNames()
 {
     gossip::Scenario scenario;
     scenario.workers.names = {"A-1", "A-2"};
@@ -204,13 +204,13 @@ void TestModels::subjectsAreWorkersNames()
     QCOMPARE(eventSubject(event, scenario), QStringLiteral("A-1, A-2"));
 }
 
-void TestModels::longNamesOfIslandsAreShortened()
+void TestTableModels::longNamesOfIslandsAreShortened()
 {
     QCOMPARE(islandText("A-1+A-3"), QStringLiteral("A-1+A-3"));
     QVERIFY(islandText("A-1+A-3+A-4").startsWith(QStringLiteral("A-1 ")));
 }
 
-void TestModels::sameClassesAreChangedInPlace()
+void TestTableModels::sameClassesAreChangedInPlace()
 {
     ClassScoreModel scores;
     QAbstractItemModelTester scoresTester(&scores, kReport);
@@ -230,14 +230,14 @@ void TestModels::sameClassesAreChangedInPlace()
     QCOMPARE(confusion.index(0, 1).data().toString(), QStringLiteral("4"));
 }
 
-void TestModels::confusionCellsAreReadable_data()
+void TestTableModels::confusionCellsAreReadable_data()
 {
     QTest::addColumn<int>("choice");
     QTest::newRow("light") << int(ThemeChoice::light);
     QTest::newRow("dark") << int(ThemeChoice::dark);
 }
 
-void TestModels::confusionCellsAreReadable()
+void TestTableModels::confusionCellsAreReadable()
 {
     QFETCH(int, choice);
     m_theme->setChoice(ThemeChoice(choice));
@@ -250,7 +250,7 @@ void TestModels::confusionCellsAreReadable()
     QCOMPARE(heatColor(1.0).name(), theme().heat.back().name());
 }
 
-void TestModels::confusionGroundFollowsTheShareOfItsRow()
+void TestTableModels::confusionBackgroundFollowsTheShareOfItsRow()
 {
     ConfusionModel model;
     model.setConfusion({{1, 3}, {0, 1000}}, {"a", "b"});
@@ -258,7 +258,7 @@ void TestModels::confusionGroundFollowsTheShareOfItsRow()
     QCOMPARE(model.index(1, 1).data(Qt::BackgroundRole).value<QColor>().name(), heatColor(1.0).name());
 }
 
-void TestModels::worstConfusionsLeaveOutRightAnswers()
+void TestTableModels::worstConfusionsLeaveOutRightAnswers()
 {
     const auto worst = worstConfusions({{90, 7, 3}, {0, 99, 1}, {9, 0, 91}}, 2);
     QCOMPARE(worst.size(), std::size_t(2));
@@ -269,5 +269,5 @@ void TestModels::worstConfusionsLeaveOutRightAnswers()
     QCOMPARE(worst[1].predictedClass, 1);
 }
 
-QTEST_MAIN(TestModels)
+QTEST_MAIN(TestTableModels)
 #include "test_table_models.moc"

@@ -21,7 +21,7 @@ using gossip::ui::Workspace;
 
 namespace {
 
-constexpr int kPatienceMs = 20000;
+constexpr int kWaitTimeoutMs = 20000;
 
 /// Returns a scenario of four workers on the stripes dataset that ends after \p steps steps in total.
 gossip::Scenario smallScenario(std::uint64_t steps)
@@ -50,28 +50,28 @@ gossip::Scenario endlessScenario()
 }  // namespace
 
 /// Tests Workspace, which connects the scenario document with the run session.
-class TestLab : public QObject {
+class TestWorkspace : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
-    void runsAndTellsEverythingInOrderOnTheWindowsThread();
+    void signalsArriveInOrderOnTheGuiThread();
     void readsTheSameDataOnce();
-    void aRunOnOwnImagesFreezesItsTestSet();
+    void aRunOnUserImagesFreezesItsTestSet();
     void pauseHoldsTheWorkersAndStepMovesEveryOneOnce();
     void stopEndsTheRunWithEverythingWritten();
-    void stopWhileReadingDataGoesBackToRest();
-    void aFailedStartIsOneSentenceAndLeavesTheLabUsable();
-    void whatCannotBeReadLeavesTheLastRunItsName();
+    void stopWhileLoadingReturnsToIdle();
+    void aFailedStartIsReportedOnceAndLeavesTheWorkspaceUsable();
+    void anUnreadableDatasetKeepsThePreviousRun();
     void commandsReachTheRunAndAreRecorded();
     void survivesItsDestructionAtAnyMomentOfARun();
     void scenariosAreOpenedSavedAndMarked();
-    void editingAfterARunBringsTheLabToRest();
+    void editingAfterARunReturnsToIdle();
 
 private:
     QTemporaryDir m_folder;
 };
 
-void TestLab::initTestCase()
+void TestWorkspace::initTestCase()
 {
     QVERIFY(m_folder.isValid());
     QCoreApplication::setOrganizationName(QStringLiteral("gossiplab"));
@@ -80,29 +80,29 @@ void TestLab::initTestCase()
     QSettings().setValue(QStringLiteral("runs folder"), m_folder.filePath(QStringLiteral("runs")));
 }
 
-void TestLab::runsAndTellsEverythingInOrderOnTheWindowsThread()
+void TestWorkspace::signalsArriveInOrderOnTheGuiThread()
 {
-    Workspace lab;
-    lab.document()->setScenario(smallScenario(400));
-    QStringList told;
-    bool right = true;
+    Workspace workspace;
+    workspace.document()->setScenario(smallScenario(400));
+    QStringList signalOrder;
+    bool allOnGuiThread = true;
     std::size_t rows = 0;
     double newest = 0.0;
-    const auto hear = [&](const char* what) {
-        right = right && QThread::currentThread() == thread();
-        if (told.isEmpty() || told.last() != QLatin1String(what)) {
-            told << QLatin1String(what);
+    const auto recordSignal = [&](const char* what) {
+        allOnGuiThread = allOnGuiThread && QThread::currentThread() == thread();
+        if (signalOrder.isEmpty() || signalOrder.last() != QLatin1String(what)) {
+            signalOrder << QLatin1String(what);
         }
     };
     connect(
-        lab.run(), &RunSession::loadProgress, this, [&] { right = right && QThread::currentThread() == thread(); },
-        Qt::DirectConnection);
+        workspace.run(), &RunSession::loadProgress, this,
+        [&] { allOnGuiThread = allOnGuiThread && QThread::currentThread() == thread(); }, Qt::DirectConnection);
     connect(
-        lab.run(), &RunSession::started, this, [&] { hear("started"); }, Qt::DirectConnection);
+        workspace.run(), &RunSession::started, this, [&] { recordSignal("started"); }, Qt::DirectConnection);
     connect(
-        lab.run(), &RunSession::updated, this,
+        workspace.run(), &RunSession::updated, this,
         [&](const gossip::RunUpdate& update) {
-            hear("updated");
+            recordSignal("updated");
             rows += update.delta.records.size();
             for (const gossip::Record& record : update.delta.records) {
                 QVERIFY(record.metrics.timeS >= newest);
@@ -111,237 +111,241 @@ void TestLab::runsAndTellsEverythingInOrderOnTheWindowsThread()
         },
         Qt::DirectConnection);
     connect(
-        lab.run(), &RunSession::ended, this,
+        workspace.run(), &RunSession::ended, this,
         [&] {
-            hear("ended");
-            QVERIFY(lab.run()->summary() != nullptr);
+            recordSignal("ended");
+            QVERIFY(workspace.run()->summary() != nullptr);
         },
         Qt::DirectConnection);
-    QSignalSpy failed(lab.run(), &RunSession::failed);
-    lab.start();
-    QCOMPARE(lab.run()->phase(), RunSession::Phase::loading);
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    QCOMPARE(told, QStringList({QStringLiteral("started"), QStringLiteral("updated"), QStringLiteral("ended")}));
-    QVERIFY(right);
+    QSignalSpy failed(workspace.run(), &RunSession::failed);
+    workspace.start();
+    QCOMPARE(workspace.run()->phase(), RunSession::Phase::loading);
+    QTRY_COMPARE_WITH_TIMEOUT(workspace.run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
+    QCOMPARE(signalOrder, QStringList({QStringLiteral("started"), QStringLiteral("updated"), QStringLiteral("ended")}));
+    QVERIFY(allOnGuiThread);
     QVERIFY(rows >= 2);
-    QVERIFY(lab.run()->latest().status.steps >= 400);
+    QVERIFY(workspace.run()->latest().status.steps >= 400);
     QVERIFY(failed.isEmpty());
-    QCOMPARE(QString::fromStdString(lab.run()->summary()->stoppedBy), QStringLiteral("steps"));
-    QVERIFY(QFile::exists(lab.run()->folder() + QStringLiteral("/summary.json")));
-    QVERIFY(lab.run()->folder().startsWith(m_folder.path()));
+    QCOMPARE(QString::fromStdString(workspace.run()->summary()->stoppedBy), QStringLiteral("steps"));
+    QVERIFY(QFile::exists(workspace.run()->folder() + QStringLiteral("/summary.json")));
+    QVERIFY(workspace.run()->folder().startsWith(m_folder.path()));
 }
 
-void TestLab::readsTheSameDataOnce()
+void TestWorkspace::readsTheSameDataOnce()
 {
-    Workspace lab;
-    lab.document()->setScenario(smallScenario(20));
-    lab.start();
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    const gossip::DatasetPtr first = lab.run()->dataset();
+    Workspace workspace;
+    workspace.document()->setScenario(smallScenario(20));
+    workspace.start();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace.run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
+    const gossip::DatasetPtr first = workspace.run()->dataset();
     QVERIFY(first != nullptr);
-    const QString folder = lab.run()->folder();
-    lab.start();
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    QCOMPARE(lab.run()->dataset().get(), first.get());
-    QVERIFY(lab.run()->folder() != folder);
+    const QString folder = workspace.run()->folder();
+    workspace.start();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace.run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
+    QCOMPARE(workspace.run()->dataset().get(), first.get());
+    QVERIFY(workspace.run()->folder() != folder);
     gossip::Scenario other = smallScenario(20);
     other.dataset.trainLimit = 200;
-    lab.document()->setScenario(other);
-    lab.start();
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    QVERIFY(lab.run()->dataset().get() != first.get());
-    QCOMPARE(lab.run()->dataset()->train.count(), std::size_t(200));
+    workspace.document()->setScenario(other);
+    workspace.start();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace.run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
+    QVERIFY(workspace.run()->dataset().get() != first.get());
+    QCOMPARE(workspace.run()->dataset()->train.count(), std::size_t(200));
 }
 
-void TestLab::aRunOnOwnImagesFreezesItsTestSet()
+void TestWorkspace::aRunOnUserImagesFreezesItsTestSet()
 {
     const QDir images(m_folder.filePath(QStringLiteral("pictures")));
-    ownfiles::write(images, ownfiles::images("ng", 20, 1) + ownfiles::images("ok", 20, 2));
+    user_files::write(images, user_files::images("ng", 20, 1) + user_files::images("ok", 20, 2));
     gossip::Scenario scenario = smallScenario(20);
     scenario.dataset.path = images.path().toStdString();
-    Workspace lab;
-    lab.document()->setScenario(scenario);
-    lab.start();
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    const std::vector<std::string>& tested = lab.run()->dataset()->test.names;
+    Workspace workspace;
+    workspace.document()->setScenario(scenario);
+    workspace.start();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace.run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
+    const std::vector<std::string>& tested = workspace.run()->dataset()->test.names;
     QVERIFY(!tested.empty());
     QCOMPARE(gossip::datasets::loadFrozenTestSet(scenario.dataset),
              std::unordered_set<std::string>(tested.begin(), tested.end()));
 }
 
-void TestLab::pauseHoldsTheWorkersAndStepMovesEveryOneOnce()
+void TestWorkspace::pauseHoldsTheWorkersAndStepMovesEveryOneOnce()
 {
-    Workspace lab;
-    lab.document()->setScenario(endlessScenario());
-    lab.start();
-    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running && lab.run()->latest().status.steps > 8,
-                             kPatienceMs);
-    lab.run()->pause();
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::paused, kPatienceMs);
-    QVERIFY(waitForUpdates(lab.run(), 1));
-    const std::uint64_t held = lab.run()->latest().status.steps;
-    QVERIFY(waitForUpdates(lab.run(), 5));
-    QCOMPARE(lab.run()->latest().status.steps, held);
-    lab.step();
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->latest().status.steps, held + 4, kPatienceMs);
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::paused, kPatienceMs);
-    lab.run()->resume();
-    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->latest().status.steps > held + 8, kPatienceMs);
-    QCOMPARE(lab.run()->phase(), RunSession::Phase::running);
+    Workspace workspace;
+    workspace.document()->setScenario(endlessScenario());
+    workspace.start();
+    QTRY_VERIFY_WITH_TIMEOUT(workspace.run()->phase() == RunSession::Phase::running &&
+                                 workspace.run()->latest().status.steps > 8,
+                             kWaitTimeoutMs);
+    workspace.run()->pause();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace.run()->phase(), RunSession::Phase::paused, kWaitTimeoutMs);
+    QVERIFY(waitForUpdates(workspace.run(), 1));
+    const std::uint64_t held = workspace.run()->latest().status.steps;
+    QVERIFY(waitForUpdates(workspace.run(), 5));
+    QCOMPARE(workspace.run()->latest().status.steps, held);
+    workspace.step();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace.run()->latest().status.steps, held + 4, kWaitTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(workspace.run()->phase(), RunSession::Phase::paused, kWaitTimeoutMs);
+    workspace.run()->resume();
+    QTRY_VERIFY_WITH_TIMEOUT(workspace.run()->latest().status.steps > held + 8, kWaitTimeoutMs);
+    QCOMPARE(workspace.run()->phase(), RunSession::Phase::running);
 }
 
-void TestLab::stopEndsTheRunWithEverythingWritten()
+void TestWorkspace::stopEndsTheRunWithEverythingWritten()
 {
-    Workspace lab;
-    lab.document()->setScenario(endlessScenario());
-    QSignalSpy ended(lab.run(), &RunSession::ended);
-    lab.start();
-    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running && lab.run()->latest().status.steps > 8,
-                             kPatienceMs);
-    lab.run()->stop();
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    Workspace workspace;
+    workspace.document()->setScenario(endlessScenario());
+    QSignalSpy ended(workspace.run(), &RunSession::ended);
+    workspace.start();
+    QTRY_VERIFY_WITH_TIMEOUT(workspace.run()->phase() == RunSession::Phase::running &&
+                                 workspace.run()->latest().status.steps > 8,
+                             kWaitTimeoutMs);
+    workspace.run()->stop();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace.run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
     QCOMPARE(ended.size(), 1);
-    QCOMPARE(lab.run()->summary()->outcome, gossip::RunState::stopped);
-    QVERIFY(lab.run()->summary()->evaluation.has_value());
+    QCOMPARE(workspace.run()->summary()->outcome, gossip::RunState::stopped);
+    QVERIFY(workspace.run()->summary()->evaluation.has_value());
     for (const char* file : {"scenario.json", "metrics.csv", "workers.csv", "events.csv", "summary.json"}) {
-        QVERIFY2(QFile::exists(lab.run()->folder() + QLatin1Char('/') + QLatin1String(file)), file);
+        QVERIFY2(QFile::exists(workspace.run()->folder() + QLatin1Char('/') + QLatin1String(file)), file);
     }
 }
 
-void TestLab::stopWhileReadingDataGoesBackToRest()
+void TestWorkspace::stopWhileLoadingReturnsToIdle()
 {
-    Workspace lab;
-    lab.document()->setScenario(endlessScenario());
-    QSignalSpy started(lab.run(), &RunSession::started);
-    QSignalSpy failed(lab.run(), &RunSession::failed);
-    lab.start();
-    lab.run()->stop();
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::idle, kPatienceMs);
+    Workspace workspace;
+    workspace.document()->setScenario(endlessScenario());
+    QSignalSpy started(workspace.run(), &RunSession::started);
+    QSignalSpy failed(workspace.run(), &RunSession::failed);
+    workspace.start();
+    workspace.run()->stop();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace.run()->phase(), RunSession::Phase::idle, kWaitTimeoutMs);
     QVERIFY(started.isEmpty());
     QVERIFY(failed.isEmpty());
-    lab.start();
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::running, kPatienceMs);
+    workspace.start();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace.run()->phase(), RunSession::Phase::running, kWaitTimeoutMs);
 }
 
-void TestLab::aFailedStartIsOneSentenceAndLeavesTheLabUsable()
+void TestWorkspace::aFailedStartIsReportedOnceAndLeavesTheWorkspaceUsable()
 {
-    Workspace lab;
+    Workspace workspace;
     gossip::Scenario scenario = smallScenario(20);
     scenario.dataset.id = "fashion-mnist";
     scenario.dataset.path = "/no/such/folder";
-    lab.document()->setScenario(scenario);
-    QSignalSpy failed(lab.run(), &RunSession::failed);
-    QSignalSpy started(lab.run(), &RunSession::started);
-    lab.start();
-    QTRY_COMPARE_WITH_TIMEOUT(failed.size(), 1, kPatienceMs);
+    workspace.document()->setScenario(scenario);
+    QSignalSpy failed(workspace.run(), &RunSession::failed);
+    QSignalSpy started(workspace.run(), &RunSession::started);
+    workspace.start();
+    QTRY_COMPARE_WITH_TIMEOUT(failed.size(), 1, kWaitTimeoutMs);
     QVERIFY2(failed.first().first().toString().contains(QStringLiteral("/no/such/folder")),
              qPrintable(failed.first().first().toString()));
-    QCOMPARE(lab.run()->phase(), RunSession::Phase::idle);
+    QCOMPARE(workspace.run()->phase(), RunSession::Phase::idle);
     QVERIFY(started.isEmpty());
-    QVERIFY(lab.run()->engineRun() == nullptr);
-    lab.document()->setScenario(smallScenario(20));
-    lab.start();
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QVERIFY(workspace.run()->engineRun() == nullptr);
+    workspace.document()->setScenario(smallScenario(20));
+    workspace.start();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace.run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
     QCOMPARE(failed.size(), 1);
 }
 
-void TestLab::whatCannotBeReadLeavesTheLastRunItsName()
+void TestWorkspace::anUnreadableDatasetKeepsThePreviousRun()
 {
-    Workspace lab;
-    lab.document()->setScenario(smallScenario(100));
-    QSignalSpy ended(lab.run(), &RunSession::ended);
-    lab.start();
-    QVERIFY(ended.wait(kPatienceMs));
-    const QString folder = lab.run()->folder();
+    Workspace workspace;
+    workspace.document()->setScenario(smallScenario(100));
+    QSignalSpy ended(workspace.run(), &RunSession::ended);
+    workspace.start();
+    QVERIFY(ended.wait(kWaitTimeoutMs));
+    const QString folder = workspace.run()->folder();
     gossip::Scenario unreadable = smallScenario(100);
     unreadable.name = "unreadable";
     unreadable.dataset.path = "/no/such/data";
-    lab.document()->setScenario(unreadable);
-    QSignalSpy failed(lab.run(), &RunSession::failed);
-    lab.start();
-    QVERIFY(failed.wait(kPatienceMs));
-    QCOMPARE(lab.run()->scenario().name, std::string("small"));
-    QVERIFY(lab.run()->scenario().dataset.path.empty());  // Not confused with the other dataset.
-    QCOMPARE(lab.run()->folder(), folder);
+    workspace.document()->setScenario(unreadable);
+    QSignalSpy failed(workspace.run(), &RunSession::failed);
+    workspace.start();
+    QVERIFY(failed.wait(kWaitTimeoutMs));
+    QCOMPARE(workspace.run()->scenario().name, std::string("small"));
+    QVERIFY(workspace.run()->scenario().dataset.path.empty());  // Not confused with the other dataset.
+    QCOMPARE(workspace.run()->folder(), folder);
 }
 
-void TestLab::commandsReachTheRunAndAreRecorded()
+void TestWorkspace::commandsReachTheRunAndAreRecorded()
 {
-    Workspace lab;
-    lab.document()->setScenario(endlessScenario());
+    Workspace workspace;
+    workspace.document()->setScenario(endlessScenario());
     std::vector<gossip::Event> events;
-    connect(lab.run(), &RunSession::updated, this, [&](const gossip::RunUpdate& update) {
+    connect(workspace.run(), &RunSession::updated, this, [&](const gossip::RunUpdate& update) {
         events.insert(events.end(), update.delta.events.begin(), update.delta.events.end());
     });
-    lab.start();
-    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running && lab.run()->latest().status.steps > 8,
-                             kPatienceMs);
+    workspace.start();
+    QTRY_VERIFY_WITH_TIMEOUT(workspace.run()->phase() == RunSession::Phase::running &&
+                                 workspace.run()->latest().status.steps > 8,
+                             kWaitTimeoutMs);
     gossip::Fault crash;
     crash.kind = gossip::FaultKind::crash;
     crash.workers = {2};
-    lab.run()->post(crash);
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->latest().status.workers.at(2).state, gossip::WorkerState::crashed,
-                              kPatienceMs);
+    workspace.run()->post(crash);
+    QTRY_COMPARE_WITH_TIMEOUT(workspace.run()->latest().status.workers.at(2).state, gossip::WorkerState::crashed,
+                              kWaitTimeoutMs);
     const auto isCrash = [](const gossip::Event& event) {
         return event.fault && event.fault->kind == gossip::FaultKind::crash;
     };
-    QTRY_COMPARE_WITH_TIMEOUT(std::count_if(events.begin(), events.end(), isCrash), 1, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(std::count_if(events.begin(), events.end(), isCrash), 1, kWaitTimeoutMs);
     QString why;
     const QString replay = m_folder.filePath(QStringLiteral("replay.json"));
-    QVERIFY2(lab.run()->saveReplay(replay, &why), qPrintable(why));
+    QVERIFY2(workspace.run()->saveReplay(replay, &why), qPrintable(why));
     Workspace again;
     QVERIFY2(again.document()->open(replay, &why), qPrintable(why));
     QCOMPARE(again.document()->scenario().faults.size(), std::size_t(1));
     QCOMPARE(again.document()->scenario().faults.front().workers, std::vector<int>{2});
 }
 
-void TestLab::survivesItsDestructionAtAnyMomentOfARun()
+void TestWorkspace::survivesItsDestructionAtAnyMomentOfARun()
 {
     for (int round = 0; round < 20; ++round) {
-        Workspace lab;
-        lab.document()->setScenario(endlessScenario());
-        lab.start();
+        Workspace workspace;
+        workspace.document()->setScenario(endlessScenario());
+        workspace.start();
         QTest::qWait(7 * round);  // Deliberately destroys it at a different moment each time, from loading to training.
     }
 }
 
-void TestLab::scenariosAreOpenedSavedAndMarked()
+void TestWorkspace::scenariosAreOpenedSavedAndMarked()
 {
-    Workspace lab;
+    Workspace workspace;
     QString why;
-    QVERIFY(!lab.document()->open(QStringLiteral("/no/such/file.json"), &why));
+    QVERIFY(!workspace.document()->open(QStringLiteral("/no/such/file.json"), &why));
     QVERIFY(why.contains(QStringLiteral("/no/such/file.json")));
-    QVERIFY2(lab.document()->open(bundledPath(QStringLiteral("scenarios/two-plants.json")), &why), qPrintable(why));
-    QVERIFY(lab.document()->path().isEmpty());
-    QVERIFY(!lab.document()->isModified());
-    gossip::Scenario edited = lab.document()->scenario();
-    lab.document()->setScenario(edited);
-    QVERIFY(!lab.document()->isModified());
+    QVERIFY2(workspace.document()->open(bundledPath(QStringLiteral("scenarios/two-plants.json")), &why),
+             qPrintable(why));
+    QVERIFY(workspace.document()->path().isEmpty());
+    QVERIFY(!workspace.document()->isModified());
+    gossip::Scenario edited = workspace.document()->scenario();
+    workspace.document()->setScenario(edited);
+    QVERIFY(!workspace.document()->isModified());
     edited.training.batch = 48;
-    lab.document()->setScenario(edited);
-    QVERIFY(lab.document()->isModified());
+    workspace.document()->setScenario(edited);
+    QVERIFY(workspace.document()->isModified());
     const QString path = m_folder.filePath(QStringLiteral("saved.json"));
-    QVERIFY2(lab.document()->save(path, &why), qPrintable(why));
-    QVERIFY(!lab.document()->isModified());
+    QVERIFY2(workspace.document()->save(path, &why), qPrintable(why));
+    QVERIFY(!workspace.document()->isModified());
     Workspace other;
     QVERIFY2(other.document()->open(path, &why), qPrintable(why));
     QCOMPARE(other.document()->scenario().training.batch, 48);
     QCOMPARE(other.document()->path(), path);
-    QVERIFY(!lab.document()->save(QStringLiteral("/no/such/folder/x.json"), &why));
-    QCOMPARE(lab.document()->path(), path);
+    QVERIFY(!workspace.document()->save(QStringLiteral("/no/such/folder/x.json"), &why));
+    QCOMPARE(workspace.document()->path(), path);
 }
 
-void TestLab::editingAfterARunBringsTheLabToRest()
+void TestWorkspace::editingAfterARunReturnsToIdle()
 {
-    Workspace lab;
-    lab.document()->setScenario(smallScenario(20));
-    lab.start();
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    lab.document()->setScenario(smallScenario(40));
-    QCOMPARE(lab.run()->phase(), RunSession::Phase::idle);
-    QVERIFY(lab.run()->summary() != nullptr);
-    QVERIFY(lab.run()->engineRun() != nullptr);
+    Workspace workspace;
+    workspace.document()->setScenario(smallScenario(20));
+    workspace.start();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace.run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
+    workspace.document()->setScenario(smallScenario(40));
+    QCOMPARE(workspace.run()->phase(), RunSession::Phase::idle);
+    QVERIFY(workspace.run()->summary() != nullptr);
+    QVERIFY(workspace.run()->engineRun() != nullptr);
 }
 
-QTEST_GUILESS_MAIN(TestLab)
+QTEST_GUILESS_MAIN(TestWorkspace)
 #include "test_workspace.moc"

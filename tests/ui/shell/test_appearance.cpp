@@ -60,7 +60,7 @@ double boxContrast(QCheckBox& box)
 
 }  // namespace
 
-class TestLooks : public QObject {
+class TestAppearance : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void helpIsWholeOnASmallScreen_data();
@@ -68,7 +68,7 @@ private Q_SLOTS:
     void checkBoxesStandOutInBothThemes();
     void arrowsAndTicksCanBeDrawn() { QVERIFY(!QImage(QStringLiteral(":/icons/down_light.svg")).isNull()); }
     void everyPageHasOnePrimaryButton();
-    void aPauseHasOneWayOn();
+    void aPausedRunHasOneResumeButton();
     void theEndLeadsToResultsAndRace();
     void sitesHaveAFrameAndANameFromTheStart();
     void theRatioToAllReduceStandsBesideTheTraffic();
@@ -79,7 +79,7 @@ private Q_SLOTS:
     void curvesOfARaceCanBeLookedAtClosely();
     void everyShippedScenarioIsInAGroupAndFound();
     void allClassesAreWholeInTheSmallestWindow();
-    void namesStayOnTheMapInFrontOfARoom();
+    void namesStayOnTheMapInPresenterMode();
     void cleanupTestCase() { m_rig.close(); }
 
 private:
@@ -94,24 +94,24 @@ private:
 };
 
 /// A simulated run of two sites that ends by itself.
-void TestLooks::runFor(double seconds)
+void TestAppearance::runFor(double seconds)
 {
     Scenario scenario = endlessScenario();
     scenario.clock = Clock::simulated;
     scenario.stop.seconds = seconds;
-    m_rig.lab().document()->setScenario(scenario);
+    m_rig.workspace().document()->setScenario(scenario);
     m_rig.window->actions().start->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
 }
 
-void TestLooks::helpIsWholeOnASmallScreen_data()
+void TestAppearance::helpIsWholeOnASmallScreen_data()
 {
     QTest::addColumn<QString>("language");
     QTest::newRow("English") << QStringLiteral("en");
     QTest::newRow("Japanese") << QStringLiteral("ja");
 }
 
-void TestLooks::helpIsWholeOnASmallScreen()
+void TestAppearance::helpIsWholeOnASmallScreen()
 {
     QFETCH(QString, language);
     m_rig.open(language, {1180, 680});
@@ -140,7 +140,7 @@ void TestLooks::helpIsWholeOnASmallScreen()
     }
 }
 
-void TestLooks::checkBoxesStandOutInBothThemes()
+void TestAppearance::checkBoxesStandOutInBothThemes()
 {
     m_rig.open();
     for (const ThemeChoice choice : {ThemeChoice::light, ThemeChoice::dark}) {
@@ -156,7 +156,7 @@ void TestLooks::checkBoxesStandOutInBothThemes()
     m_rig.themes().setChoice(ThemeChoice::system);
 }
 
-void TestLooks::everyPageHasOnePrimaryButton()
+void TestAppearance::everyPageHasOnePrimaryButton()
 {
     m_rig.open();
     const auto check = [this](const char* state) {
@@ -175,7 +175,7 @@ void TestLooks::everyPageHasOnePrimaryButton()
         }
     };
     const auto reach = [this](RunSession::Phase phase) {
-        QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), phase, kPatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), phase, kPatienceMs);
     };
     check("at first");
     runFor(2.0);
@@ -184,7 +184,7 @@ void TestLooks::everyPageHasOnePrimaryButton()
     m_rig.window->runPage().history()->lookBack(1.0);
     check("looking back");
 
-    m_rig.lab().document()->setScenario(endlessScenario());
+    m_rig.workspace().document()->setScenario(endlessScenario());
     find<QPushButton>("raceStart")->click();
     check("before a race");
     auto& race = m_rig.window->findChild<RacePage*>()->race();
@@ -208,22 +208,22 @@ void TestLooks::everyPageHasOnePrimaryButton()
     reach(RunSession::Phase::ended);
 }
 
-void TestLooks::aPauseHasOneWayOn()
+void TestAppearance::aPausedRunHasOneResumeButton()
 {
     m_rig.open();
-    m_rig.lab().document()->setScenario(endlessScenario());
+    m_rig.workspace().document()->setScenario(endlessScenario());
     m_rig.window->actions().start->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::running, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::running, kPatienceMs);
     m_rig.window->actions().pause->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::paused, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::paused, kPatienceMs);
     QVERIFY(find<QPushButton>("start")->isEnabled());
     QVERIFY(!find<QPushButton>("pause")->isEnabled());
     QVERIFY(find<QPushButton>("start")->text().startsWith(QStringLiteral("Go on")));
     m_rig.window->actions().stop->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
 }
 
-void TestLooks::theEndLeadsToResultsAndRace()
+void TestAppearance::theEndLeadsToResultsAndRace()
 {
     m_rig.open();
     QVERIFY(!find<QPushButton>("toRace")->isVisible());
@@ -234,7 +234,7 @@ void TestLooks::theEndLeadsToResultsAndRace()
     QCOMPARE(m_rig.window->page(), Page::compare);
 }
 
-void TestLooks::sitesHaveAFrameAndANameFromTheStart()
+void TestAppearance::sitesHaveAFrameAndANameFromTheStart()
 {
     m_rig.open();
     const ClusterMap& map = *m_rig.window->runPage().map();
@@ -244,20 +244,19 @@ void TestLooks::sitesHaveAFrameAndANameFromTheStart()
     QVERIFY(!sites[0].frame.intersects(sites[1].frame));
     for (std::size_t site = 0; site < 2; ++site) {
         QVERIFY(map.sceneRect().contains(sites[site].frame));
-        for (const int worker : m_rig.lab().document()->scenario().workers.groups[site].second) {
+        for (const int worker : m_rig.workspace().document()->scenario().workers.groups[site].second) {
             QVERIFY(sites[site].frame.contains(map.mapLayout().footprint(worker)));
         }
     }
-    m_rig.window->runPage().map()->setArrangement(
-        MapArrangement::ring);  // now they stand on one line, without places apart
-    Scenario mixed = m_rig.lab().document()->scenario();
+    m_rig.window->runPage().map()->setArrangement(MapArrangement::ring);  // All workers are on one ring.
+    Scenario mixed = m_rig.workspace().document()->scenario();
     mixed.workers.groups = {{"A", {0, 2, 4, 6}}, {"B", {1, 3, 5, 7}}};
-    m_rig.lab().document()->setScenario(*checkScenario(mixed));
+    m_rig.workspace().document()->setScenario(*checkScenario(mixed));
     m_rig.window->runPage().map()->setArrangement(MapArrangement::ring);
     QVERIFY(map.backdrop().siteFrames().empty());
 }
 
-void TestLooks::theRatioToAllReduceStandsBesideTheTraffic()
+void TestAppearance::theRatioToAllReduceStandsBesideTheTraffic()
 {
     m_rig.open();
     runFor(3.0);
@@ -267,7 +266,7 @@ void TestLooks::theRatioToAllReduceStandsBesideTheTraffic()
     QVERIFY2(card.note().contains(u' ' + unit), qPrintable(card.valueText() + u'\n' + card.note()));
 }
 
-void TestLooks::faultsThatOverlapStandInRows()
+void TestAppearance::faultsThatOverlapStandInRows()
 {
     const std::vector<FaultBand> bands{{FaultKind::crash, 2, 1.0, 5.0},
                                        {FaultKind::crash, 5, 3.0, 8.0},
@@ -282,7 +281,7 @@ void TestLooks::faultsThatOverlapStandInRows()
     QCOMPARE(stretches[2].endS, 20.0);
 }
 
-void TestLooks::signsOfTheTimelineDoNotCoverEachOther()
+void TestAppearance::signsOfTheTimelineDoNotCoverEachOther()
 {
     m_rig.open();
     Scenario scenario = endlessScenario();
@@ -295,14 +294,14 @@ void TestLooks::signsOfTheTimelineDoNotCoverEachOther()
     timeline.resize(900, 56);
     timeline.setScenario(scenario);
     std::vector<double> places = timeline.iconPositions();
-    QCOMPARE(places[4], timeline.xOf(400.0));  // alone above its time
+    QCOMPARE(places[4], timeline.xOf(400.0));  // An isolated icon is not shifted.
     std::sort(places.begin(), places.end());
     for (std::size_t i = 1; i < places.size(); ++i) {
         QVERIFY(places[i] - places[i - 1] >= 16.0);
     }
 }
 
-void TestLooks::barsOfARunningRaceGrowAlongAnAxis()
+void TestAppearance::barsOfARunningRaceGrowAlongAnAxis()
 {
     const auto filled = [](double seconds) {
         RaceBars bars;
@@ -320,12 +319,12 @@ void TestLooks::barsOfARunningRaceGrowAlongAnAxis()
         return count;
     };
     const int early = filled(5.5);
-    const int later = filled(9.0);  // of the same ten seconds
+    const int later = filled(9.0);  // Both bars use a ten-second axis.
     QVERIFY2(early > 50, qPrintable(QStringLiteral("%1 %2").arg(early).arg(later)));
     QVERIFY2(later > 1.4 * early, qPrintable(QStringLiteral("%1 %2").arg(early).arg(later)));
 }
 
-void TestLooks::aSlowProtocolDoesNotSqueezeTheOthers()
+void TestAppearance::aSlowProtocolDoesNotSqueezeTheOthers()
 {
     RaceCurves curves;
     const std::vector<QPointF> quick{{1.0, 0.3}, {20.0, 0.8}};
@@ -340,7 +339,7 @@ void TestLooks::aSlowProtocolDoesNotSqueezeTheOthers()
     QVERIFY(!curves.isLogarithmic());  // The user's choice is kept.
 }
 
-void TestLooks::curvesOfARaceCanBeLookedAtClosely()
+void TestAppearance::curvesOfARaceCanBeLookedAtClosely()
 {
     RaceCurves curves;
     curves.resize(900, 400);
@@ -355,12 +354,12 @@ void TestLooks::curvesOfARaceCanBeLookedAtClosely()
     QMouseEvent move(QEvent::MouseMove, QPointF(300, 200), QPointF(300, 200), Qt::NoButton, Qt::NoButton,
                      Qt::NoModifier);
     QApplication::sendEvent(&curves, &move);
-    QVERIFY(curves.grab().toImage() != before);  // the values there
+    QVERIFY(curves.grab().toImage() != before);  // Hovering shows the values.
     QTest::mouseDClick(&curves, Qt::LeftButton, {}, {300, 200});
     QCOMPARE(curves.valueAt(1.0) - curves.valueAt(0.0), whole);
 }
 
-void TestLooks::everyShippedScenarioIsInAGroupAndFound()
+void TestAppearance::everyShippedScenarioIsInAGroupAndFound()
 {
     m_rig.open();
     m_rig.window->setPage(Page::prepare);
@@ -380,17 +379,17 @@ void TestLooks::everyShippedScenarioIsInAGroupAndFound()
     QCOMPARE(shown(), int(shipped));
 }
 
-void TestLooks::allClassesAreWholeInTheSmallestWindow()
+void TestAppearance::allClassesAreWholeInTheSmallestWindow()
 {
     m_rig.open(QStringLiteral("en"), {1180, 680});
-    Scenario scenario = m_rig.lab().document()->scenario();
+    Scenario scenario = m_rig.workspace().document()->scenario();
     scenario.clock = Clock::simulated;
     scenario.model.id = "softmax";
     scenario.dataset.trainLimit = 2000;
     scenario.stop.epochs = 1.0;
-    m_rig.lab().document()->setScenario(*checkScenario(scenario));
+    m_rig.workspace().document()->setScenario(*checkScenario(scenario));
     m_rig.window->actions().start->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     m_rig.window->setPage(Page::results);
     processPendingEvents();
     for (const char* name : {"scoreTable", "confusionTable"}) {
@@ -405,7 +404,7 @@ void TestLooks::allClassesAreWholeInTheSmallestWindow()
     }
 }
 
-void TestLooks::namesStayOnTheMapInFrontOfARoom()
+void TestAppearance::namesStayOnTheMapInPresenterMode()
 {
     m_rig.open(QStringLiteral("ja"), {1280, 800});
     m_rig.window->setPresenterMode(true);
@@ -416,9 +415,9 @@ void TestLooks::namesStayOnTheMapInFrontOfARoom()
     m_rig.window->setPresenterMode(false);
     m_rig.window->setWindowState(Qt::WindowNoState);
     m_rig.window->resize(1280, 768);
-    const RunPage& page = m_rig.window->runPage();  // nothing of it is below the window's end
+    const RunPage& page = m_rig.window->runPage();  // The page must fit into the window.
     QTRY_COMPARE(page.height(), page.parentWidget()->height());
 }
 
-QTEST_MAIN(TestLooks)
+QTEST_MAIN(TestAppearance)
 #include "test_appearance.moc"

@@ -72,29 +72,29 @@ gossip::RaceProgress missed(double seconds, std::uint64_t bytes)
 
 }  // namespace
 
-class TestWhatIsShown : public QObject {
+class TestDisplayedValues : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void init() { m_rig.open(); }
     void cleanup() { m_rig.close(); }
     void imagesAreOfTheRunWhateverScenarioIsOpenSince();
     void anEditLeavesTheRunInSight();
-    void anOpenedRunIsSavedWithWhatWasDisturbed();
+    void anOpenedRunIsSavedWithItsFaults();
     void whatCannotBeOpenedEndsNoRun();
     void aRaceIsNamedAndRepeatedAsItWasStarted();
-    void whoMissedTheGoalSentNothingUntilThere();
+    void aMissedTargetShowsNoTraffic();
     void aValueKeepsTheNameOfItsTime();
     void aFewEpochsMayBeRaced();
     void aHintGoesWhenTheRunBegins();
-    void aRunThatEndedCutHasNoMeanModel();
+    void aRunThatEndedPartitionedHasNoAveragedModel();
     void aNameWithoutEndingGetsOne();
     void aMessageLeavesTheTimelineInSight();
     void theModelsButtonsAreScrolledTo();
     void noTextStandsOnTheEdgeOfABar();
-    void aCurrencyNobodyChoseFollowsTheLanguage();
+    void theDefaultCurrencyFollowsTheLanguage();
 
 private:
-    [[nodiscard]] Workspace& lab() { return m_rig.lab(); }
+    [[nodiscard]] Workspace& workspace() { return m_rig.workspace(); }
     template <class Widget>
     Widget* find(const char* name)
     {
@@ -111,28 +111,28 @@ private:
     QTemporaryDir m_folder;
 };
 
-void TestWhatIsShown::open(const gossip::Scenario& scenario)
+void TestDisplayedValues::open(const gossip::Scenario& scenario)
 {
-    lab().document()->setScenario(scenario);
+    workspace().document()->setScenario(scenario);
     QString why;
-    QVERIFY2(lab().document()->save(m_folder.filePath(QStringLiteral("own.json")), &why), qPrintable(why));
+    QVERIFY2(workspace().document()->save(m_folder.filePath(QStringLiteral("own.json")), &why), qPrintable(why));
 }
 
-void TestWhatIsShown::runToTheEnd(const gossip::Scenario& scenario)
+void TestDisplayedValues::runToTheEnd(const gossip::Scenario& scenario)
 {
     open(scenario);
     m_rig.window->actions().start->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
 }
 
-void TestWhatIsShown::startEndless()
+void TestDisplayedValues::startEndless()
 {
     open(endlessScenario());
     m_rig.window->actions().start->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::running, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(workspace().run()->phase(), RunSession::Phase::running, kPatienceMs);
 }
 
-std::unique_ptr<QTimer> TestWhatIsShown::answer(const QString& button)
+std::unique_ptr<QTimer> TestDisplayedValues::answer(const QString& button)
 {
     auto timer = std::make_unique<QTimer>();
     timer->callOnTimeout([button] {
@@ -148,7 +148,7 @@ std::unique_ptr<QTimer> TestWhatIsShown::answer(const QString& button)
     return timer;
 }
 
-void TestWhatIsShown::imagesAreOfTheRunWhateverScenarioIsOpenSince()
+void TestDisplayedValues::imagesAreOfTheRunWhateverScenarioIsOpenSince()
 {
     runToTheEnd(shortScenario());
     auto* exports = m_rig.window->findChild<ExportPanel*>();
@@ -157,16 +157,16 @@ void TestWhatIsShown::imagesAreOfTheRunWhateverScenarioIsOpenSince()
     const QMap<QString, QByteArray> before = filesIn(folder);
     QCOMPARE(before.size(), 4);
     QString why;
-    QVERIFY(lab().document()->replaceWith(bundledPath(QStringLiteral("scenarios/slow-network.json")), &why));
+    QVERIFY(workspace().document()->replaceWith(bundledPath(QStringLiteral("scenarios/slow-network.json")), &why));
     exports->exportCharts(folder, QStringLiteral("svg"));
-    QVERIFY(filesIn(folder) == before);  // nothing is written over
+    QVERIFY(filesIn(folder) == before);  // No file is overwritten.
     QVERIFY(filesIn(folder + QStringLiteral("-2")) == before);
     for (const QByteArray& image : before) {
         QVERIFY(!image.contains("Start the experiment"));
     }
 }
 
-void TestWhatIsShown::anEditLeavesTheRunInSight()
+void TestDisplayedValues::anEditLeavesTheRunInSight()
 {
     runToTheEnd(shortScenario());
     RunPage& page = m_rig.window->runPage();
@@ -178,30 +178,30 @@ void TestWhatIsShown::anEditLeavesTheRunInSight()
     QVERIFY(isInSight());
     auto* form = m_rig.window->findChild<PreparePage*>();
     for (const auto& [field, value] : {std::pair("training.batch", "16"), std::pair("workers.count", "6")}) {
-        const std::string before = gossip::toJson(lab().document()->scenario());
+        const std::string before = gossip::toJson(workspace().document()->scenario());
         form->editor(field)->enterText(QLatin1String(value));
-        QVERIFY(gossip::toJson(lab().document()->scenario()) != before);
+        QVERIFY(gossip::toJson(workspace().document()->scenario()) != before);
         QVERIFY2(isInSight(), field);
         m_rig.window->actions().undo->trigger();
-        QCOMPARE(gossip::toJson(lab().document()->scenario()), before);
+        QCOMPARE(gossip::toJson(workspace().document()->scenario()), before);
         QVERIFY2(isInSight(), field);
     }
 }
 
-void TestWhatIsShown::anOpenedRunIsSavedWithWhatWasDisturbed()
+void TestDisplayedValues::anOpenedRunIsSavedWithItsFaults()
 {
     runToTheEnd(shortScenario());
-    lab().run()->open(lab().run()->folder());
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->engineRun() == nullptr && !lab().run()->isActive(), kPatienceMs);
+    workspace().run()->open(workspace().run()->folder());
+    QTRY_VERIFY_WITH_TIMEOUT(workspace().run()->engineRun() == nullptr && !workspace().run()->isActive(), kPatienceMs);
     QVERIFY(m_rig.window->actions().saveReplay->isEnabled());
     const QString path = m_folder.filePath(QStringLiteral("replay.json"));
     QString why;
-    QVERIFY2(lab().run()->saveReplay(path, &why), qPrintable(why));
-    QVERIFY(lab().document()->open(path, &why));
-    QCOMPARE(lab().document()->scenario().faults.size(), std::size_t(1));
+    QVERIFY2(workspace().run()->saveReplay(path, &why), qPrintable(why));
+    QVERIFY(workspace().document()->open(path, &why));
+    QCOMPARE(workspace().document()->scenario().faults.size(), std::size_t(1));
 }
 
-void TestWhatIsShown::whatCannotBeOpenedEndsNoRun()
+void TestDisplayedValues::whatCannotBeOpenedEndsNoRun()
 {
     startEndless();
     auto* files = m_rig.window->findChild<ScenarioFiles*>();
@@ -212,19 +212,19 @@ void TestWhatIsShown::whatCannotBeOpenedEndsNoRun()
     file.close();
     std::unique_ptr<QTimer> answering = answer(QStringLiteral("End it and open"));
     files->openPath(bad);
-    QVERIFY(waitForUpdates(lab().run(), 2));  // They would show a stop request.
-    QCOMPARE(lab().run()->phase(), RunSession::Phase::running);
+    QVERIFY(waitForUpdates(workspace().run(), 2));  // They would show a stop request.
+    QCOMPARE(workspace().run()->phase(), RunSession::Phase::running);
     QTRY_VERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("not a scenario")));
-    gossip::Scenario edited = lab().document()->scenario();
+    gossip::Scenario edited = workspace().document()->scenario();
     edited.seed = 99;
-    lab().document()->setScenario(edited);
+    workspace().document()->setScenario(edited);
     answering = answer(QStringLiteral("Go back"));
     files->openPath(bundledPath(QStringLiteral("scenarios/averaging.json")));
-    QCOMPARE(lab().run()->phase(), RunSession::Phase::running);
-    QCOMPARE(lab().document()->scenario().seed, std::uint64_t(99));
+    QCOMPARE(workspace().run()->phase(), RunSession::Phase::running);
+    QCOMPARE(workspace().document()->scenario().seed, std::uint64_t(99));
 }
 
-void TestWhatIsShown::aRaceIsNamedAndRepeatedAsItWasStarted()
+void TestDisplayedValues::aRaceIsNamedAndRepeatedAsItWasStarted()
 {
     open(endlessScenario());
     auto* page = m_rig.window->findChild<RacePage*>();
@@ -234,7 +234,7 @@ void TestWhatIsShown::aRaceIsNamedAndRepeatedAsItWasStarted()
     find<QPushButton>("raceStart")->click();
     QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceController::Phase::racing, kPatienceMs);
     QString why;
-    QVERIFY(lab().document()->replaceWith(bundledPath(QStringLiteral("scenarios/slow-network.json")), &why));
+    QVERIFY(workspace().document()->replaceWith(bundledPath(QStringLiteral("scenarios/slow-network.json")), &why));
     QCOMPARE(epochs->value(), 500.0);
     QVERIFY(m_rig.window->windowTitle().contains(QStringLiteral("small")));
     QVERIFY(find<QLabel>("raceGrey")->text().contains(QStringLiteral("small")));
@@ -246,11 +246,11 @@ void TestWhatIsShown::aRaceIsNamedAndRepeatedAsItWasStarted()
     QCOMPARE(folder->toolTip(), QString::fromStdString(page->race().options().folder));
     page->race().stop();
     QTRY_VERIFY_WITH_TIMEOUT(!page->race().isActive(), kPatienceMs);
-    QVERIFY(epochs->value() != 500.0);  // of the scenario that would race next
+    QVERIFY(epochs->value() != 500.0);  // The field now follows the open scenario.
     QVERIFY(page->command().contains(QStringLiteral("small")));
 }
 
-void TestWhatIsShown::whoMissedTheGoalSentNothingUntilThere()
+void TestDisplayedValues::aMissedTargetShowsNoTraffic()
 {
     RaceBars little;
     RaceBars much;
@@ -262,7 +262,7 @@ void TestWhatIsShown::whoMissedTheGoalSentNothingUntilThere()
     QCOMPARE(little.grab().toImage(), much.grab().toImage());
 }
 
-void TestWhatIsShown::aValueKeepsTheNameOfItsTime()
+void TestDisplayedValues::aValueKeepsTheNameOfItsTime()
 {
     const gossip::Scenario scenario = gossip::fake::twoSites();
     RunOverviewTracker watch;
@@ -287,7 +287,7 @@ void TestWhatIsShown::aValueKeepsTheNameOfItsTime()
     QVERIFY(after(14, true, false).averagedModelAttainable);
 }
 
-void TestWhatIsShown::aFewEpochsMayBeRaced()
+void TestDisplayedValues::aFewEpochsMayBeRaced()
 {
     auto* epochs = find<QDoubleSpinBox>("raceEpochs");
     epochs->setValue(8.0);
@@ -299,21 +299,21 @@ void TestWhatIsShown::aFewEpochsMayBeRaced()
     }
 }
 
-void TestWhatIsShown::aHintGoesWhenTheRunBegins()
+void TestDisplayedValues::aHintGoesWhenTheRunBegins()
 {
     open(endlessScenario());
     m_rig.window->runPage().editor()->applyCommand(gossip::fake::faultOf(gossip::FaultKind::crash, {1}));
     QVERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("Nothing runs now")));
-    QSignalSpy started(lab().run(), &RunSession::started);
+    QSignalSpy started(workspace().run(), &RunSession::started);
     m_rig.window->actions().start->trigger();
     QVERIFY(!started.isEmpty() || started.wait(kPatienceMs));
     QVERIFY(!m_rig.window->runPage().statusText().contains(QStringLiteral("Nothing runs now")));
 }
 
-void TestWhatIsShown::aRunThatEndedCutHasNoMeanModel()
+void TestDisplayedValues::aRunThatEndedPartitionedHasNoAveragedModel()
 {
     gossip::Scenario scenario = shortScenario();
-    scenario.faults = {gossip::fake::cutBetweenSites(scenario)};
+    scenario.faults = {gossip::fake::partitionBetweenSites(scenario)};
     scenario.faults[0].atS = 1.0;
     runToTheEnd(scenario);
     QStringList texts;
@@ -325,7 +325,7 @@ void TestWhatIsShown::aRunThatEndedCutHasNoMeanModel()
     QVERIFY2(!all.contains(QStringLiteral("(Mean model, ")), qPrintable(all));
 }
 
-void TestWhatIsShown::aNameWithoutEndingGetsOne()
+void TestDisplayedValues::aNameWithoutEndingGetsOne()
 {
     const QString typed = m_folder.filePath(QStringLiteral("taken"));
     QTimer::singleShot(300, this, [typed] {
@@ -339,7 +339,7 @@ void TestWhatIsShown::aNameWithoutEndingGetsOne()
     QCOMPARE(path, typed + QStringLiteral(".onnx"));
 }
 
-void TestWhatIsShown::aMessageLeavesTheTimelineInSight()
+void TestDisplayedValues::aMessageLeavesTheTimelineInSight()
 {
     const auto* timeline = m_rig.window->runPage().strip()->timeline();
     for (const int height : {760, 768, 784, 800}) {
@@ -354,7 +354,7 @@ void TestWhatIsShown::aMessageLeavesTheTimelineInSight()
     }
 }
 
-void TestWhatIsShown::theModelsButtonsAreScrolledTo()
+void TestDisplayedValues::theModelsButtonsAreScrolledTo()
 {
     runToTheEnd(shortScenario());
     m_rig.window->resize(1180, 680);
@@ -363,7 +363,7 @@ void TestWhatIsShown::theModelsButtonsAreScrolledTo()
     QTRY_VERIFY(!find<QPushButton>("exportOnnx")->visibleRegion().isEmpty());
 }
 
-void TestWhatIsShown::noTextStandsOnTheEdgeOfABar()
+void TestDisplayedValues::noTextStandsOnTheEdgeOfABar()
 {
     const auto isInk = [](const QColor& color) { return color.value() < 110; };
     const auto isEdge = [](const QColor& color) { return color.hsvSaturation() > 90 && color.value() >= 110; };
@@ -389,7 +389,7 @@ void TestWhatIsShown::noTextStandsOnTheEdgeOfABar()
     }
 }
 
-void TestWhatIsShown::aCurrencyNobodyChoseFollowsTheLanguage()
+void TestDisplayedValues::theDefaultCurrencyFollowsTheLanguage()
 {
     m_rig.open(QStringLiteral("ja"));
     const QString yen = find<QLineEdit>("priceCurrency")->text();
@@ -398,5 +398,5 @@ void TestWhatIsShown::aCurrencyNobodyChoseFollowsTheLanguage()
     QVERIFY(yen != QStringLiteral("USD"));
 }
 
-QTEST_MAIN(TestWhatIsShown)
+QTEST_MAIN(TestDisplayedValues)
 #include "test_displayed_values.moc"

@@ -151,11 +151,11 @@ void TestEveryPage::everyControlHasAName()
 void TestEveryPage::theTabKeyReachesEveryControl()
 {
     m_rig.open();
-    m_rig.lab().document()->setScenario(endlessScenario());
+    m_rig.workspace().document()->setScenario(endlessScenario());
     m_rig.window->actions().detailed->trigger();
     m_rig.window->actions().start->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->phase() == RunSession::Phase::running &&
-                                 m_rig.lab().run()->latest().status.steps > 50,
+    QTRY_VERIFY_WITH_TIMEOUT(m_rig.workspace().run()->phase() == RunSession::Phase::running &&
+                                 m_rig.workspace().run()->latest().status.steps > 50,
                              kPatienceMs);
     m_rig.window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_rig.window.get()));
@@ -166,7 +166,7 @@ void TestEveryPage::theTabKeyReachesEveryControl()
         QSet<const QWidget*> reached;
         for (int i = 0; i < kMaxTabs; ++i) {
             if (const QWidget* now = QApplication::focusWidget(); now != nullptr) {
-                for (; now != nullptr; now = now->parentWidget()) {  // a tab bar is its pages' control
+                for (; now != nullptr; now = now->parentWidget()) {  // Ancestors count as reached too.
                     reached.insert(now);
                 }
             }
@@ -226,22 +226,22 @@ void TestEveryPage::noTextIsCutOffOnAnyScreen()
     checkAllPages(QStringLiteral("first"));
     m_rig.themes().setChoice(m_rig.themes().theme().dark ? ThemeChoice::light : ThemeChoice::dark);
     checkAllPages(QStringLiteral("in another theme"));
-    m_rig.lab().document()->setScenario(endlessScenario());
+    m_rig.workspace().document()->setScenario(endlessScenario());
     m_rig.window->actions().start->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->phase() == RunSession::Phase::running &&
-                                 m_rig.lab().run()->latest().status.steps > 50,
+    QTRY_VERIFY_WITH_TIMEOUT(m_rig.workspace().run()->phase() == RunSession::Phase::running &&
+                                 m_rig.workspace().run()->latest().status.steps > 50,
                              kPatienceMs);
     m_rig.window->actions().detailed->trigger();
     checkAllPages(QStringLiteral("running"));
     m_rig.window->actions().cut->trigger();
     m_rig.window->actions().crash->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->latest().status.islands.size(), std::size_t(2), kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->latest().status.islands.size(), std::size_t(2), kPatienceMs);
     // Wait until the charts and cards have been given some records and evaluations with the faults in them.
-    const double faultS = m_rig.lab().run()->latest().status.timeS;
-    QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->latest().status.timeS > faultS + 0.5, kPatienceMs);
+    const double faultS = m_rig.workspace().run()->latest().status.timeS;
+    QTRY_VERIFY_WITH_TIMEOUT(m_rig.workspace().run()->latest().status.timeS > faultS + 0.5, kPatienceMs);
     checkAllPages(QStringLiteral("cut"));
     m_rig.window->actions().stop->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     checkAllPages(QStringLiteral("ended"));
     m_clipped.removeDuplicates();
     QVERIFY2(m_clipped.isEmpty(), qPrintable(m_clipped.join(QLatin1Char('\n'))));
@@ -252,21 +252,21 @@ void TestEveryPage::longNamesOfWorkersAreShownWhole()
     m_rig.open();
     gossip::Scenario scenario = endlessScenario();
     scenario.workers.names = {"Plant A line 1", "Plant A line 2", "Plant B line 1", "第二工場 検査ライン2号機"};
-    m_rig.lab().document()->setScenario(scenario);
+    m_rig.workspace().document()->setScenario(scenario);
     m_rig.window->actions().detailed->trigger();
     m_rig.window->actions().start->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->phase() == RunSession::Phase::running &&
-                                 m_rig.lab().run()->latest().status.steps > 50,
+    QTRY_VERIFY_WITH_TIMEOUT(m_rig.workspace().run()->phase() == RunSession::Phase::running &&
+                                 m_rig.workspace().run()->latest().status.steps > 50,
                              kPatienceMs);
     m_rig.window->actions().crash->trigger();
     m_rig.window->actions().slow->trigger();
     // Wait until the charts and cards have been given some records and evaluations with the faults in them.
-    const double faultS = m_rig.lab().run()->latest().status.timeS;
-    QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->latest().status.timeS > faultS + 0.5, kPatienceMs);
+    const double faultS = m_rig.workspace().run()->latest().status.timeS;
+    QTRY_VERIFY_WITH_TIMEOUT(m_rig.workspace().run()->latest().status.timeS > faultS + 0.5, kPatienceMs);
     const auto cutOff = [this] { return clippedTexts(m_rig.window.get()).join(QLatin1Char('\n')); };
     QTRY_COMPARE(cutOff(), QString());
     m_rig.window->actions().stop->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
 }
 
 void TestEveryPage::longNamesDoNotOverlapOnTheMap_data()
@@ -305,7 +305,7 @@ void TestEveryPage::longNamesDoNotOverlapOnTheMap()
     scenario.workers.speed.clear();
     const auto checked = gossip::checkScenario(scenario);
     QVERIFY2(checked, checked ? "" : checked.error().str().c_str());
-    m_rig.lab().document()->setScenario(*checked);
+    m_rig.workspace().document()->setScenario(*checked);
     ClusterMap& map = *m_rig.window->runPage().map();
     map.setArrangement(MapArrangement(arrangement));
     processPendingEvents();
@@ -363,7 +363,7 @@ void TestEveryPage::fourChartsStandWhereThereIsRoom()
     QVERIFY(!loss->isVisible());
     page.setDetailed(true);
     QTRY_VERIFY(loss->isVisible());
-    m_rig.close();  // wherever the charts stand
+    m_rig.close();  // Closing is safe with the charts outside the drawer.
 }
 
 QTEST_MAIN(TestEveryPage)

@@ -41,15 +41,15 @@ private Q_SLOTS:
     void init() { m_rig.open(); }
     void cleanup() { m_rig.close(); }
     void opensWithTheFirstExampleAndNoDialog();
-    void aFileThatCannotBeReadIsSaidAndTheFirstExampleOpens();
+    void anUnreadableFileIsReportedAndTheFirstExampleOpens();
     void theNameOfAShippedScenarioOpensIt();
     void everyPageIsReachedByRailAndKeys();
     void theRunIsStartedPausedSteppedAndEndedByItsActions();
     void faultButtonsActOnTheSelectedWorkerAndUndoPlaysTheOpposite();
     void slidersActWhileRunningAndEditTheScenarioAtRest();
-    void noFigureLooksHealthyThatNobodyCouldHave();
+    void anUnattainableAccuracyIsGrayedOut();
     void everyTextFollowsTheLanguageWhileRunning();
-    void everySentenceOfNowFitsItsTwoLines();
+    void everyStatusSentenceFitsItsTwoLines();
     void themesChangeColorsAtOnceAndAreKept();
     void anEntryThatIsNotAllowedIsShownInsteadOfARun();
     void noRunBeginsBesideARace();
@@ -59,7 +59,7 @@ private Q_SLOTS:
 
 private:
     void startSmallRun();
-    [[nodiscard]] Workspace& lab() { return m_rig.window->workspace(); }
+    [[nodiscard]] Workspace& testWorkspace() { return m_rig.window->workspace(); }
     template <class Widget>
     Widget* find(const char* name)
     {
@@ -71,16 +71,17 @@ private:
 
 void TestMainWindow::startSmallRun()
 {
-    lab().document()->setScenario(endlessScenario());
+    testWorkspace().document()->setScenario(endlessScenario());
     m_rig.window->actions().start->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(
-        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.steps > 8, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(testWorkspace().run()->phase() == RunSession::Phase::running &&
+                                 testWorkspace().run()->latest().status.steps > 8,
+                             kPatienceMs);
 }
 
 void TestMainWindow::opensWithTheFirstExampleAndNoDialog()
 {
     QVERIFY(QApplication::activeModalWidget() == nullptr);
-    QCOMPARE(QString::fromStdString(lab().document()->scenario().name), QStringLiteral("two-plants"));
+    QCOMPARE(QString::fromStdString(testWorkspace().document()->scenario().name), QStringLiteral("two-plants"));
     QVERIFY(!m_rig.window->messageBar().isVisible());
     QCOMPARE(m_rig.window->page(), Page::run);
     QVERIFY(find<QAbstractButton>("start")->isEnabled());
@@ -91,20 +92,20 @@ void TestMainWindow::opensWithTheFirstExampleAndNoDialog()
     QCOMPARE(m_rig.window->size(), QSize(1180, 680));
 }
 
-void TestMainWindow::aFileThatCannotBeReadIsSaidAndTheFirstExampleOpens()
+void TestMainWindow::anUnreadableFileIsReportedAndTheFirstExampleOpens()
 {
     m_rig.window->openAtStart(QStringLiteral("/no/such/scenario.json"));
     QVERIFY(m_rig.window->messageBar().isVisible());
     QVERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("/no/such/scenario.json")));
-    QCOMPARE(QString::fromStdString(lab().document()->scenario().name), QStringLiteral("two-plants"));
+    QCOMPARE(QString::fromStdString(testWorkspace().document()->scenario().name), QStringLiteral("two-plants"));
 }
 
 void TestMainWindow::theNameOfAShippedScenarioOpensIt()
 {
     m_rig.window->openAtStart(QStringLiteral("averaging"));
     QVERIFY(!m_rig.window->messageBar().isVisible());
-    QCOMPARE(QString::fromStdString(lab().scenario().name), QStringLiteral("averaging"));
-    QVERIFY(lab().document()->path().isEmpty());  // saving asks where
+    QCOMPARE(QString::fromStdString(testWorkspace().scenario().name), QStringLiteral("averaging"));
+    QVERIFY(testWorkspace().document()->path().isEmpty());  // Saving will ask for a path.
 }
 
 void TestMainWindow::everyPageIsReachedByRailAndKeys()
@@ -128,15 +129,15 @@ void TestMainWindow::theRunIsStartedPausedSteppedAndEndedByItsActions()
     startSmallRun();
     QVERIFY(!actions.start->isEnabled());
     actions.pause->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::paused, kPatienceMs);
-    QVERIFY(waitForUpdates(lab().run(), 1));
-    const std::uint64_t held = lab().run()->latest().status.steps;
+    QTRY_COMPARE_WITH_TIMEOUT(testWorkspace().run()->phase(), RunSession::Phase::paused, kPatienceMs);
+    QVERIFY(waitForUpdates(testWorkspace().run(), 1));
+    const std::uint64_t held = testWorkspace().run()->latest().status.steps;
     actions.step->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.steps, held + 4, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(testWorkspace().run()->latest().status.steps, held + 4, kPatienceMs);
     actions.start->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::running, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(testWorkspace().run()->phase(), RunSession::Phase::running, kPatienceMs);
     actions.stop->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(testWorkspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     QVERIFY(find<QAbstractButton>("toResults")->isVisible());
     QTest::mouseClick(find<QAbstractButton>("toResults"), Qt::LeftButton);
     QCOMPARE(m_rig.window->page(), Page::results);
@@ -147,7 +148,7 @@ void TestMainWindow::faultButtonsActOnTheSelectedWorkerAndUndoPlaysTheOpposite()
     startSmallRun();
     const auto click = [this](const char* name) { QTest::mouseClick(find<QAbstractButton>(name), Qt::LeftButton); };
     const auto stateOf = [this](int worker) {
-        return lab().run()->latest().status.workers.at(std::size_t(worker)).state;
+        return testWorkspace().run()->latest().status.workers.at(std::size_t(worker)).state;
     };
     m_rig.window->runPage().map()->selectWorker(2);
     click("crash");
@@ -158,10 +159,10 @@ void TestMainWindow::faultButtonsActOnTheSelectedWorkerAndUndoPlaysTheOpposite()
     click("slow");
     QTRY_COMPARE_WITH_TIMEOUT(stateOf(1), gossip::WorkerState::slow, kPatienceMs);
     click("cut");
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.islands.size(), std::size_t(2), kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(testWorkspace().run()->latest().status.islands.size(), std::size_t(2), kPatienceMs);
     QTRY_VERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("cut")));
     m_rig.window->actions().undo->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.islands.size(), std::size_t(1), kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(testWorkspace().run()->latest().status.islands.size(), std::size_t(1), kPatienceMs);
     m_rig.window->actions().undo->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(stateOf(1), gossip::WorkerState::running, kPatienceMs);
     m_rig.window->actions().redo->trigger();
@@ -176,32 +177,33 @@ void TestMainWindow::slidersActWhileRunningAndEditTheScenarioAtRest()
     gossip::Fault loss;
     loss.kind = gossip::FaultKind::network;
     loss.loss = 0.3;
-    lab().document()->setScenario(endlessScenario());
+    testWorkspace().document()->setScenario(endlessScenario());
     m_rig.window->runPage().editor()->applyCommand(loss);
-    QCOMPARE(lab().document()->scenario().network.loss, 0.3);
+    QCOMPARE(testWorkspace().document()->scenario().network.loss, 0.3);
     m_rig.window->actions().start->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(
-        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.steps > 8, kPatienceMs);
-    QCOMPARE(lab().run()->latest().status.network.loss, 0.3);
+    QTRY_VERIFY_WITH_TIMEOUT(testWorkspace().run()->phase() == RunSession::Phase::running &&
+                                 testWorkspace().run()->latest().status.steps > 8,
+                             kPatienceMs);
+    QCOMPARE(testWorkspace().run()->latest().status.network.loss, 0.3);
     loss.loss = 0.6;
     m_rig.window->runPage().editor()->applyCommand(loss);
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.network.loss, 0.6, kPatienceMs);
-    QCOMPARE(lab().document()->scenario().network.loss, 0.3);
+    QTRY_COMPARE_WITH_TIMEOUT(testWorkspace().run()->latest().status.network.loss, 0.6, kPatienceMs);
+    QCOMPARE(testWorkspace().document()->scenario().network.loss, 0.3);
 }
 
-void TestMainWindow::noFigureLooksHealthyThatNobodyCouldHave()
+void TestMainWindow::anUnattainableAccuracyIsGrayedOut()
 {
-    MetricCards figures;
-    figures.start(endlessScenario(), nullptr);
+    MetricCards cardsWidget;
+    cardsWidget.start(endlessScenario(), nullptr);
     RunOverview facts;
     facts.workers = 4;
     facts.accuracy = 0.8;
     facts.averagedModelAttainable = true;
     facts.state = gossip::RunState::paused;  // shown at once
-    figures.apply(facts);
-    const auto texts = [&figures] {
+    cardsWidget.apply(facts);
+    const auto texts = [&cardsWidget] {
         QStringList all;
-        for (const QLabel* label : figures.findChildren<QLabel*>()) {
+        for (const QLabel* label : cardsWidget.findChildren<QLabel*>()) {
             all << label->text();
         }
         return all;
@@ -209,14 +211,14 @@ void TestMainWindow::noFigureLooksHealthyThatNobodyCouldHave()
     QVERIFY(texts().contains(QStringLiteral("Mean model, accuracy")));
     facts.averagedModelAttainable = false;
     facts.islands = {{1.0, "A", {0, 1}, 0.63}, {1.0, "B", {2, 3}, 0.47}};
-    figures.apply(facts);
+    cardsWidget.apply(facts);
     QVERIFY(!texts().contains(QStringLiteral("Mean model, accuracy")));
     QVERIFY(texts().contains(QStringLiteral("If all models were collected")));
     QVERIFY2(texts().join(QLatin1Char('|')).contains(QStringLiteral("A alone 63.0 %\nB alone 47.0 %")),
              qPrintable(texts().join(QLatin1Char('|'))));
     const QString gray = theme().resting.name();
     bool isGray = false;
-    for (const QLabel* label : figures.findChildren<QLabel*>()) {
+    for (const QLabel* label : cardsWidget.findChildren<QLabel*>()) {
         isGray = isGray || (label->text() == QStringLiteral("80.0 %") && label->styleSheet().contains(gray));
     }
     QVERIFY(isGray);
@@ -249,12 +251,12 @@ void TestMainWindow::everyTextFollowsTheLanguageWhileRunning()
         }
     }
     QTRY_VERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("台")));
-    QCOMPARE(lab().run()->phase(), RunSession::Phase::running);
+    QCOMPARE(testWorkspace().run()->phase(), RunSession::Phase::running);
     m_rig.language().setChoice(QStringLiteral("en"));
     QTRY_COMPARE(find<QAbstractButton>("cut")->text(), QStringLiteral("Cut the line"));
 }
 
-void TestMainWindow::everySentenceOfNowFitsItsTwoLines()
+void TestMainWindow::everyStatusSentenceFitsItsTwoLines()
 {
     constexpr int kWidth = 392;  // px: the map's panel without its margins
     QStringList tooWide;
@@ -311,7 +313,7 @@ void TestMainWindow::anEntryThatIsNotAllowedIsShownInsteadOfARun()
         m_rig.window->actions().pages[std::size_t(Page::run)]->trigger();
         m_rig.window->messageBar().hide();
         action->trigger();
-        QCOMPARE(lab().run()->phase(), RunSession::Phase::idle);
+        QCOMPARE(testWorkspace().run()->phase(), RunSession::Phase::idle);
         QCOMPARE(m_rig.window->page(), Page::prepare);
         QVERIFY(m_rig.window->messageBar().message().contains(page->firstError()));
     }
@@ -319,25 +321,25 @@ void TestMainWindow::anEntryThatIsNotAllowedIsShownInsteadOfARun()
 
 void TestMainWindow::noRunBeginsBesideARace()
 {
-    lab().document()->setScenario(endlessScenario());
+    testWorkspace().document()->setScenario(endlessScenario());
     auto* race = m_rig.window->findChild<RacePage*>();
     find<QAbstractButton>("raceStart")->click();
     QTRY_VERIFY_WITH_TIMEOUT(race->race().phase() == RaceController::Phase::racing, kPatienceMs);
     m_rig.window->actions().start->trigger();
-    QCOMPARE(lab().run()->phase(), RunSession::Phase::idle);
+    QCOMPARE(testWorkspace().run()->phase(), RunSession::Phase::idle);
     QVERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("race is going on")));
     race->race().stop();
     QTRY_VERIFY_WITH_TIMEOUT(!race->race().isActive(), kPatienceMs);
     m_rig.window->actions().start->trigger();
-    QVERIFY(lab().run()->isActive());
+    QVERIFY(testWorkspace().run()->isActive());
 }
 
 void TestMainWindow::aNewScenarioHasNoName()
 {
     m_rig.window->actions().newScenario->trigger();
     QVERIFY(m_rig.window->windowTitle().contains(QStringLiteral("Untitled")));
-    QVERIFY(!lab().document()->isModified());
-    QVERIFY(lab().document()->path().isEmpty());
+    QVERIFY(!testWorkspace().document()->isModified());
+    QVERIFY(testWorkspace().document()->path().isEmpty());
 }
 
 void TestMainWindow::theSmallestSizeFollowsTheScreen()
@@ -348,7 +350,7 @@ void TestMainWindow::theSmallestSizeFollowsTheScreen()
     m_rig.window->setMinimumSize(1, 1);  // as on a smaller screen
     for (const char* language : {"en", "ja"}) {
         m_rig.language().setChoice(QLatin1String(language));
-        for (const QSize size : {kScreen1366At125, kScreen1920At200}) {  // all is there, or can be scrolled to
+        for (const QSize size : {kScreen1366At125, kScreen1920At200}) {  // Everything fits or scrolls.
             m_rig.window->resize(size);
             processPendingEvents();
             const QSize least = m_rig.window->centralWidget()->minimumSizeHint();
@@ -379,7 +381,7 @@ void TestMainWindow::everyTextFollowsTheWindowsSize()
         }
         return all;
     };
-    for (const ThemeChoice choice : {ThemeChoice::dark, ThemeChoice::light}) {  // the style sheet meets all anew
+    for (const ThemeChoice choice : {ThemeChoice::dark, ThemeChoice::light}) {  // Each change restyles all widgets.
         m_rig.themes().setChoice(choice);
         const auto usual = textSizes({1280, 800});
         const auto large = textSizes({3840, 2160});

@@ -19,16 +19,16 @@ using namespace gossip::ui;
 namespace {
 
 constexpr int kPatienceMs = 20000;
-constexpr int kSoonMs = 200;
+constexpr int kDialogPollMs = 200;
 
 }  // namespace
 
-class TestLeaving : public QObject {
+class TestQuitting : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void init() { m_rig.open(); }
     void cleanup() { m_rig.close(); }
-    void aRunIsAskedAboutAndGoesOnIfThePersonStays();
+    void aRunContinuesIfQuittingIsCancelled();
     void aRunThatMayEndIsWrittenBeforeTheWindowGoes();
     void unsavedEditsAreAskedAboutEvenWhileARunGoesOn();
     void aRaceIsAskedAbout();
@@ -38,7 +38,7 @@ private Q_SLOTS:
     void theEndOfTheSessionSavesUnasked();
 
 private:
-    [[nodiscard]] Workspace& lab() { return m_rig.lab(); }
+    [[nodiscard]] Workspace& workspace() { return m_rig.workspace(); }
     void startRun();
     void answer(const QStringList& buttons);
     void closeAnswering(const QStringList& buttons);
@@ -47,27 +47,28 @@ private:
     QStringList m_asked;  ///< The texts of the questions.
 };
 
-void TestLeaving::startRun()
+void TestQuitting::startRun()
 {
-    lab().document()->setScenario(endlessScenario());
+    workspace().document()->setScenario(endlessScenario());
     QTemporaryDir folder;
     QString why;
-    QVERIFY(lab().document()->save(folder.filePath(QStringLiteral("own.json")), &why));
+    QVERIFY(workspace().document()->save(folder.filePath(QStringLiteral("own.json")), &why));
     m_rig.window->actions().start->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(
-        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.steps > 8, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(workspace().run()->phase() == RunSession::Phase::running &&
+                                 workspace().run()->latest().status.steps > 8,
+                             kPatienceMs);
 }
 
 /// Presses these buttons in the next message boxes, one in each.
-void TestLeaving::answer(const QStringList& buttons)
+void TestQuitting::answer(const QStringList& buttons)
 {
     if (buttons.isEmpty()) {
         return;
     }
-    QTimer::singleShot(kSoonMs, this, [this, buttons] {
+    QTimer::singleShot(kDialogPollMs, this, [this, buttons] {
         auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
         if (box == nullptr) {
-            return answer(buttons);  // not yet
+            return answer(buttons);  // No box is open yet.
         }
         m_asked << box->text();
         answer(buttons.mid(1));
@@ -81,7 +82,7 @@ void TestLeaving::answer(const QStringList& buttons)
     });
 }
 
-void TestLeaving::closeAnswering(const QStringList& buttons)
+void TestQuitting::closeAnswering(const QStringList& buttons)
 {
     m_asked.clear();
     answer(buttons);
@@ -89,46 +90,46 @@ void TestLeaving::closeAnswering(const QStringList& buttons)
     QCOMPARE(m_asked.size(), buttons.size());
 }
 
-void TestLeaving::aRunIsAskedAboutAndGoesOnIfThePersonStays()
+void TestQuitting::aRunContinuesIfQuittingIsCancelled()
 {
     startRun();
     closeAnswering({QStringLiteral("Keep running")});
-    QVERIFY(waitForUpdates(lab().run(), 2));  // They would show a stop request.
+    QVERIFY(waitForUpdates(workspace().run(), 2));  // They would show a stop request.
     QVERIFY(m_rig.window->isVisible());
-    QCOMPARE(lab().run()->phase(), RunSession::Phase::running);
+    QCOMPARE(workspace().run()->phase(), RunSession::Phase::running);
 }
 
-void TestLeaving::aRunThatMayEndIsWrittenBeforeTheWindowGoes()
+void TestQuitting::aRunThatMayEndIsWrittenBeforeTheWindowGoes()
 {
     startRun();
     m_rig.window->actions().pause->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::paused, kPatienceMs);
-    const QString folder = lab().run()->folder();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace().run()->phase(), RunSession::Phase::paused, kPatienceMs);
+    const QString folder = workspace().run()->folder();
     closeAnswering({QStringLiteral("End it and close")});
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.window->isVisible(), kPatienceMs);
-    QCOMPARE(lab().run()->phase(), RunSession::Phase::ended);
+    QCOMPARE(workspace().run()->phase(), RunSession::Phase::ended);
     QVERIFY(QFile::exists(folder + QStringLiteral("/summary.json")));
 }
 
-void TestLeaving::unsavedEditsAreAskedAboutEvenWhileARunGoesOn()
+void TestQuitting::unsavedEditsAreAskedAboutEvenWhileARunGoesOn()
 {
     startRun();
-    gossip::Scenario edited = lab().document()->scenario();
+    gossip::Scenario edited = workspace().document()->scenario();
     edited.seed = 99;
-    lab().document()->setScenario(edited);
+    workspace().document()->setScenario(edited);
     closeAnswering({QStringLiteral("End it and close"), QStringLiteral("Go back")});
     QVERIFY(m_rig.window->isVisible());
-    QCOMPARE(lab().run()->phase(), RunSession::Phase::running);
+    QCOMPARE(workspace().run()->phase(), RunSession::Phase::running);
     closeAnswering({QStringLiteral("End it and close"), QStringLiteral("Do not save")});
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.window->isVisible(), kPatienceMs);
 }
 
-void TestLeaving::aRaceIsAskedAbout()
+void TestQuitting::aRaceIsAskedAbout()
 {
-    lab().document()->setScenario(endlessScenario());
+    workspace().document()->setScenario(endlessScenario());
     QTemporaryDir folder;
     QString why;
-    QVERIFY(lab().document()->save(folder.filePath(QStringLiteral("own.json")), &why));
+    QVERIFY(workspace().document()->save(folder.filePath(QStringLiteral("own.json")), &why));
     RaceController& race = m_rig.window->findChild<RacePage*>()->race();
     m_rig.window->findChild<QDoubleSpinBox*>(QStringLiteral("raceEpochs"))->setValue(500.0);
     m_rig.window->findChild<QPushButton*>(QStringLiteral("raceStart"))->click();
@@ -141,23 +142,23 @@ void TestLeaving::aRaceIsAskedAbout()
     QVERIFY(!race.isActive());
 }
 
-void TestLeaving::nothingIsAskedWhereNothingIsLost()
+void TestQuitting::nothingIsAskedWhereNothingIsLost()
 {
     closeAnswering({});
     QVERIFY(!m_rig.window->isVisible());
     m_rig.open();
     startRun();
-    lab().run()->stop();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    workspace().run()->stop();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     closeAnswering({});
     QVERIFY(!m_rig.window->isVisible());
 }
 
-void TestLeaving::aModelThatIsBeingWrittenIsFinishedUnasked()
+void TestQuitting::aModelThatIsBeingWrittenIsFinishedUnasked()
 {
     startRun();
-    lab().run()->stop();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    workspace().run()->stop();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     QTemporaryDir folder;
     const QString file = folder.filePath(QStringLiteral("model.onnx"));
     m_rig.window->findChild<ExportPanel*>()->exportModel(file);
@@ -166,7 +167,7 @@ void TestLeaving::aModelThatIsBeingWrittenIsFinishedUnasked()
     QVERIFY(QFileInfo(file).size() > 0);
 }
 
-void TestLeaving::anotherScenarioIsOpenedOnceTheRunMayEnd()
+void TestQuitting::anotherScenarioIsOpenedOnceTheRunMayEnd()
 {
     startRun();
     const auto open = [this](const QString& button) {
@@ -174,20 +175,20 @@ void TestLeaving::anotherScenarioIsOpenedOnceTheRunMayEnd()
         m_rig.window->findChild<ScenarioFiles*>()->openPath(bundledPath(QStringLiteral("scenarios/averaging.json")));
     };
     open(QStringLiteral("Keep running"));
-    QCOMPARE(lab().run()->phase(), RunSession::Phase::running);
+    QCOMPARE(workspace().run()->phase(), RunSession::Phase::running);
     open(QStringLiteral("End it and open"));
-    QTRY_COMPARE_WITH_TIMEOUT(lab().document()->scenario().name, std::string("averaging"), kPatienceMs);
-    QVERIFY(!lab().run()->isActive());
-    QCOMPARE(lab().run()->summary()->stoppedBy, std::string("user"));
+    QTRY_COMPARE_WITH_TIMEOUT(workspace().document()->scenario().name, std::string("averaging"), kPatienceMs);
+    QVERIFY(!workspace().run()->isActive());
+    QCOMPARE(workspace().run()->summary()->stoppedBy, std::string("user"));
 }
 
-void TestLeaving::theEndOfTheSessionSavesUnasked()
+void TestQuitting::theEndOfTheSessionSavesUnasked()
 {
     startRun();
-    gossip::Scenario edited = lab().document()->scenario();
+    gossip::Scenario edited = workspace().document()->scenario();
     edited.seed = 99;
-    lab().document()->setScenario(edited);
-    const QString folder = lab().run()->folder();
+    workspace().document()->setScenario(edited);
+    const QString folder = workspace().run()->folder();
     m_rig.window->quitWithoutPrompt();
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.window->isVisible(), kPatienceMs);
     QVERIFY(QApplication::activeModalWidget() == nullptr);
@@ -200,5 +201,5 @@ void TestLeaving::theEndOfTheSessionSavesUnasked()
              qPrintable(next.messageBar().message()));
 }
 
-QTEST_MAIN(TestLeaving)
+QTEST_MAIN(TestQuitting)
 #include "test_quitting.moc"

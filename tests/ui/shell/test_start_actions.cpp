@@ -22,31 +22,31 @@ using namespace gossip::ui;
 namespace {
 
 constexpr int kPatienceMs = 60000;
-constexpr int kImages = 30;  // of each class
+constexpr int kImages = 30;  // Images per class.
 constexpr int kSide = 16;    // px
 
 }  // namespace
 
-class TestWhatStarts : public QObject {
+class TestStartActions : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
     void init();
     void cleanup() { m_rig.close(); }
 
-    void ownDataStartFromEveryPage();
-    void nothingElseStartsWhileOwnDataAreLookedThrough();
+    void aUserDatasetStartsFromEveryPage();
+    void nothingStartsWhileAUserDatasetIsInspected();
     void anotherScenarioTakesTheirPlaceAndTheyComeBack();
-    void thePageThatOneIsOnStays();
+    void reselectingTheCurrentPageChangesNothing();
     void whatResultsLeaveOutIsLeftOutOnPrepare();
     void choosingTheGoodClassLeavesTheRunWhereItIs();
     void whatWasLearntFromAndRunCanBeFoundAgain();
-    void aRunThatWasEndedGoesOn();
-    void theEndPutsAwayWhatWasMeasuredBefore();
+    void aStoppedRunCanBeResumed();
+    void endingARunClearsTheEarlierEvaluation();
 
 private:
-    [[nodiscard]] Workspace& lab() { return m_rig.lab(); }
-    [[nodiscard]] const gossip::Scenario& document() { return lab().document()->scenario(); }
+    [[nodiscard]] Workspace& workspace() { return m_rig.workspace(); }
+    [[nodiscard]] const gossip::Scenario& document() { return workspace().document()->scenario(); }
     [[nodiscard]] ImportSession* session() { return find<ImportSession>("importSession"); }
     [[nodiscard]] ImportPage* page() { return m_rig.window->findChild<ImportPage*>(); }
     template <typename Widget>
@@ -54,7 +54,7 @@ private:
     {
         return m_rig.window->findChild<Widget*>(QLatin1String(name));
     }
-    [[nodiscard]] bool isLookedThrough()
+    [[nodiscard]] bool waitUntilInspected()
     {
         return QTest::qWaitFor([this] { return session()->isReady(); }, kPatienceMs);
     }
@@ -66,7 +66,7 @@ private:
 };
 
 /// Creates three classes, each with its own brightness.
-void TestWhatStarts::initTestCase()
+void TestStartActions::initTestCase()
 {
     const QStringList classes = {QStringLiteral("ok"), QStringLiteral("dent"), QStringLiteral("scratch")};
     for (int number = 0; number < int(classes.size()); ++number) {
@@ -83,65 +83,66 @@ void TestWhatStarts::initTestCase()
     }
 }
 
-void TestWhatStarts::init()
+void TestStartActions::init()
 {
     m_rig.open();
     m_rig.window->openAtStart(m_folder.path());
     QCOMPARE(m_rig.window->page(), Page::prepare);
 }
 
-void TestWhatStarts::start()
+void TestStartActions::start()
 {
     find<QPushButton>("start")->click();
-    QTRY_VERIFY_WITH_TIMEOUT(
-        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.steps > 8, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(workspace().run()->phase() == RunSession::Phase::running &&
+                                 workspace().run()->latest().status.steps > 8,
+                             kPatienceMs);
 }
 
-void TestWhatStarts::end()
+void TestStartActions::end()
 {
-    lab().run()->stop();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    workspace().run()->stop();
+    QTRY_COMPARE_WITH_TIMEOUT(workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
 }
 
-void TestWhatStarts::ownDataStartFromEveryPage()
+void TestStartActions::aUserDatasetStartsFromEveryPage()
 {
-    QVERIFY(isLookedThrough());
-    QVERIFY(!lab().document()->isModified());  // The user has changed nothing yet.
+    QVERIFY(waitUntilInspected());
+    QVERIFY(!workspace().document()->isModified());  // The user has changed nothing yet.
     m_rig.window->setPage(Page::run);
     QVERIFY2(m_rig.window->windowTitle().startsWith(QFileInfo(m_folder.path()).fileName()),
              qPrintable(m_rig.window->windowTitle()));
     start();
-    QCOMPARE(lab().run()->dataset()->classNames.size(), std::size_t(3));
+    QCOMPARE(workspace().run()->dataset()->classNames.size(), std::size_t(3));
     end();
     m_rig.window->setPage(Page::prepare);
     find<QPushButton>("importOkOrNot")->click();
-    QVERIFY(isLookedThrough());
+    QVERIFY(waitUntilInspected());
     m_rig.window->setPage(Page::results);
     start();
-    QCOMPARE(lab().run()->dataset()->classNames.size(), std::size_t(2));
+    QCOMPARE(workspace().run()->dataset()->classNames.size(), std::size_t(2));
 }
 
-void TestWhatStarts::nothingElseStartsWhileOwnDataAreLookedThrough()
+void TestStartActions::nothingStartsWhileAUserDatasetIsInspected()
 {
     m_rig.window->setPage(Page::run);
     QVERIFY(session()->isInspecting());
     find<QPushButton>("start")->click();
-    QVERIFY(!lab().run()->isActive());
+    QVERIFY(!workspace().run()->isActive());
     QVERIFY(page()->isVisible());
     QVERIFY(m_rig.window->messageBar().isVisible());
-    QVERIFY(isLookedThrough());
+    QVERIFY(waitUntilInspected());
     QVERIFY(!m_rig.window->messageBar().isVisible());
     start();
-    QCOMPARE(lab().run()->dataset()->classNames.size(), std::size_t(3));
+    QCOMPARE(workspace().run()->dataset()->classNames.size(), std::size_t(3));
 }
 
-void TestWhatStarts::anotherScenarioTakesTheirPlaceAndTheyComeBack()
+void TestStartActions::anotherScenarioTakesTheirPlaceAndTheyComeBack()
 {
-    QVERIFY(isLookedThrough());
+    QVERIFY(waitUntilInspected());
     find<QPushButton>("importOkOrNot")->click();
-    QVERIFY(isLookedThrough());
+    QVERIFY(waitUntilInspected());
     find<QPushButton>("importSettings")->click();
-    lab().document()->history()->setIndex(0);  // back to the first example, as "Undo" does
+    workspace().document()->history()->setIndex(0);  // back to the first example, as "Undo" does
     QVERIFY(document().dataset.path.empty());
     m_rig.window->setPage(Page::run);
     m_rig.window->setPage(Page::prepare);
@@ -152,9 +153,9 @@ void TestWhatStarts::anotherScenarioTakesTheirPlaceAndTheyComeBack()
     QCOMPARE(document().dataset.import.classes.size(), std::size_t(2));
 }
 
-void TestWhatStarts::thePageThatOneIsOnStays()
+void TestStartActions::reselectingTheCurrentPageChangesNothing()
 {
-    QVERIFY(isLookedThrough());
+    QVERIFY(waitUntilInspected());
     const std::string before = gossip::toJson(document());
     find<QToolButton>("page1")->click();
     m_rig.window->actions().pages[0]->trigger();
@@ -162,28 +163,28 @@ void TestWhatStarts::thePageThatOneIsOnStays()
     QCOMPARE(gossip::toJson(document()), before);
 }
 
-void TestWhatStarts::whatResultsLeaveOutIsLeftOutOnPrepare()
+void TestStartActions::whatResultsLeaveOutIsLeftOutOnPrepare()
 {
-    QVERIFY(isLookedThrough());
+    QVERIFY(waitUntilInspected());
     m_rig.window->setPage(Page::results);
     gossip::Scenario fewer = document();
     fewer.dataset.import.exclude = {"ok/3.png"};
-    lab().document()->edit(fewer, {QStringLiteral("Leave pictures out"), {}});
+    workspace().document()->edit(fewer, {QStringLiteral("Leave pictures out"), {}});
     m_rig.window->setPage(Page::prepare);
-    QVERIFY(isLookedThrough());
+    QVERIFY(waitUntilInspected());
     QCOMPARE(session()->found()->data->train.count() + session()->found()->data->test.count(),
              std::size_t(3 * kImages - 1));
     QCOMPARE(document().dataset.import.exclude.size(), std::size_t(1));
     QVERIFY2(m_rig.window->actions().undo->text().contains(QStringLiteral("Leave pictures out")),
              qPrintable(m_rig.window->actions().undo->text()));
     m_rig.window->actions().undo->trigger();
-    QVERIFY(isLookedThrough());
+    QVERIFY(waitUntilInspected());
     QVERIFY(document().dataset.import.exclude.empty());
 }
 
-void TestWhatStarts::choosingTheGoodClassLeavesTheRunWhereItIs()
+void TestStartActions::choosingTheGoodClassLeavesTheRunWhereItIs()
 {
-    QVERIFY(isLookedThrough());
+    QVERIFY(waitUntilInspected());
     start();
     end();
     m_rig.window->setPage(Page::results);
@@ -193,18 +194,18 @@ void TestWhatStarts::choosingTheGoodClassLeavesTheRunWhereItIs()
     good->setCurrentIndex(other);
     Q_EMIT good->activated(other);
     QVERIFY(!document().dataset.import.goodClass.empty());
-    QCOMPARE(lab().run()->phase(), RunSession::Phase::ended);
+    QCOMPARE(workspace().run()->phase(), RunSession::Phase::ended);
     m_rig.window->setPage(Page::prepare);
-    QVERIFY(isLookedThrough());
-    QCOMPARE(lab().run()->phase(), RunSession::Phase::ended);
+    QVERIFY(waitUntilInspected());
+    QCOMPARE(workspace().run()->phase(), RunSession::Phase::ended);
 }
 
-void TestWhatStarts::whatWasLearntFromAndRunCanBeFoundAgain()
+void TestStartActions::whatWasLearntFromAndRunCanBeFoundAgain()
 {
-    QVERIFY(isLookedThrough());
+    QVERIFY(waitUntilInspected());
     start();
     end();
-    const QString run = lab().run()->folder();
+    const QString run = workspace().run()->folder();
     Q_EMIT m_rig.window->actions().recent->aboutToShow();
     const QList<QAction*> entries = m_rig.window->actions().recent->actions();
     for (const QString& path : {m_folder.path(), run}) {
@@ -215,24 +216,25 @@ void TestWhatStarts::whatWasLearntFromAndRunCanBeFoundAgain()
     }
 }
 
-void TestWhatStarts::aRunThatWasEndedGoesOn()
+void TestStartActions::aStoppedRunCanBeResumed()
 {
-    QVERIFY(isLookedThrough());
+    QVERIFY(waitUntilInspected());
     start();
     QVERIFY(!find<QPushButton>("goOn")->isVisible());
     end();
-    const QString folder = lab().run()->folder();
-    const std::uint64_t steps = lab().run()->latest().status.steps;
+    const QString folder = workspace().run()->folder();
+    const std::uint64_t steps = workspace().run()->latest().status.steps;
     QVERIFY(find<QPushButton>("goOn")->isVisible());
     find<QPushButton>("goOn")->click();
-    QTRY_VERIFY_WITH_TIMEOUT(
-        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.steps > steps, kPatienceMs);
-    QCOMPARE(lab().run()->folder(), folder);
+    QTRY_VERIFY_WITH_TIMEOUT(workspace().run()->phase() == RunSession::Phase::running &&
+                                 workspace().run()->latest().status.steps > steps,
+                             kPatienceMs);
+    QCOMPARE(workspace().run()->folder(), folder);
 }
 
-void TestWhatStarts::theEndPutsAwayWhatWasMeasuredBefore()
+void TestStartActions::endingARunClearsTheEarlierEvaluation()
 {
-    QVERIFY(isLookedThrough());
+    QVERIFY(waitUntilInspected());
     start();
     auto* exports = m_rig.window->findChild<ExportPanel*>();
     find<QPushButton>("evaluateNow")->click();
@@ -241,5 +243,5 @@ void TestWhatStarts::theEndPutsAwayWhatWasMeasuredBefore()
     QVERIFY2(exports->statusText().isEmpty(), qPrintable(exports->statusText()));
 }
 
-QTEST_MAIN(TestWhatStarts)
+QTEST_MAIN(TestStartActions)
 #include "test_start_actions.moc"

@@ -27,9 +27,9 @@ constexpr int kPatienceMs = 60000;
 constexpr int kSlowestMs = 20000;  // an action that holds the window for so long would be a hang
 
 /// Closes any dialog or menu that an action opens.
-class Leaver : public QObject {
+class DialogCloser : public QObject {
 public:
-    Leaver()
+    DialogCloser()
     {
         m_timer.setInterval(30);
         connect(&m_timer, &QTimer::timeout, this, [] {
@@ -54,9 +54,9 @@ int fromEnvironment(const char* name, int otherwise)
 }
 
 /// Simulates a user who performs random actions.
-class Player {
+class RandomUser {
 public:
-    Player(MainWindow& window, Language& language, unsigned seed)
+    RandomUser(MainWindow& window, Language& language, unsigned seed)
         : m_window(window),
           m_language(language),
           m_random(seed)
@@ -119,7 +119,7 @@ private:
     QString press()
     {
         auto* button = any<QAbstractButton>();
-        if (button == nullptr || button->objectName() == QLatin1String("openFolder")) {  // leads out of the program
+        if (button == nullptr || button->objectName() == QLatin1String("openFolder")) {  // Opens another program.
             return QStringLiteral("nothing");
         }
         const QString name = QStringLiteral("button %1 %2").arg(button->objectName(), button->text());
@@ -220,7 +220,7 @@ private:
 
 }  // namespace
 
-class TestWindowLife : public QObject {
+class TestWindowLifecycle : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aWindowMayGoWhileItsRunGoesOn();
@@ -233,16 +233,16 @@ private:
     WindowRig m_rig;
 };
 
-void TestWindowLife::start()
+void TestWindowLifecycle::start()
 {
-    m_rig.lab().document()->setScenario(endlessScenario());
+    m_rig.workspace().document()->setScenario(endlessScenario());
     m_rig.window->actions().start->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->phase() == RunSession::Phase::running &&
-                                 m_rig.lab().run()->latest().status.steps > 8,
+    QTRY_VERIFY_WITH_TIMEOUT(m_rig.workspace().run()->phase() == RunSession::Phase::running &&
+                                 m_rig.workspace().run()->latest().status.steps > 8,
                              kPatienceMs);
 }
 
-void TestWindowLife::aWindowMayGoWhileItsRunGoesOn()
+void TestWindowLifecycle::aWindowMayGoWhileItsRunGoesOn()
 {
     for (int i = 0; i < 20; ++i) {
         m_rig.open();
@@ -262,35 +262,35 @@ void TestWindowLife::aWindowMayGoWhileItsRunGoesOn()
     QVERIFY(QApplication::topLevelWidgets().isEmpty());
 }
 
-void TestWindowLife::theLanguageMayChangeWhileARunGoesOn()
+void TestWindowLifecycle::theLanguageMayChangeWhileARunGoesOn()
 {
     m_rig.open();
     start();
-    const std::uint64_t before = m_rig.lab().run()->latest().status.steps;
+    const std::uint64_t before = m_rig.workspace().run()->latest().status.steps;
     for (int i = 0; i < 10; ++i) {
         m_rig.window->setPage(Page(i % kPageCount));
         m_rig.language().setChoice(i % 2 == 0 ? QStringLiteral("ja") : QStringLiteral("en"));
-        QVERIFY(waitForUpdates(m_rig.lab().run(), 1));
+        QVERIFY(waitForUpdates(m_rig.workspace().run(), 1));
         processPendingEvents();
     }
     QVERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("worker")));
-    QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->latest().status.steps > before + 50, kPatienceMs);
-    QCOMPARE(m_rig.lab().run()->phase(), RunSession::Phase::running);
+    QTRY_VERIFY_WITH_TIMEOUT(m_rig.workspace().run()->latest().status.steps > before + 50, kPatienceMs);
+    QCOMPARE(m_rig.workspace().run()->phase(), RunSession::Phase::running);
     m_rig.close();
 }
 
-void TestWindowLife::randomActionsNeitherCrashNorHang()
+void TestWindowLifecycle::randomActionsNeitherCrashNorHang()
 {
     const int count = fromEnvironment("GOSSIP_ACTIONS", 300);
     const auto seed = unsigned(fromEnvironment("GOSSIP_ACTION_SEED", 20260611));
     m_rig.open();
-    const Leaver leaver;
-    Player player(*m_rig.window, m_rig.language(), seed);
+    const DialogCloser dialogCloser;
+    RandomUser randomUser(*m_rig.window, m_rig.language(), seed);
     QStringList done;
     for (int i = 0; i < count; ++i) {
         QElapsedTimer took;
         took.start();
-        done << player.act();
+        done << randomUser.act();
         // The pause only varies how the actions interleave with the run; nothing is expected to happen in it.
         QTest::qWait(i % 10 == 0 ? 60 : 5);
         if (!m_rig.window->isVisible()) {
@@ -300,12 +300,12 @@ void TestWindowLife::randomActionsNeitherCrashNorHang()
                  qPrintable(QStringLiteral("seed %1, action %2: %3").arg(seed).arg(i).arg(done.back())));
     }
     m_rig.window->setPresenterMode(false);
-    m_rig.lab().run()->stop();
-    QTRY_VERIFY_WITH_TIMEOUT(!m_rig.lab().run()->isActive(), kPatienceMs);
+    m_rig.workspace().run()->stop();
+    QTRY_VERIFY_WITH_TIMEOUT(!m_rig.workspace().run()->isActive(), kPatienceMs);
     // The window still works afterwards.
     start();
     m_rig.close();
 }
 
-QTEST_MAIN(TestWindowLife)
+QTEST_MAIN(TestWindowLifecycle)
 #include "test_window_lifecycle.moc"

@@ -14,13 +14,14 @@
 /// Fake import results for testing the window without real files.
 namespace gossip::fake {
 
-struct OwnData {
+struct UserDatasetSpec {
     std::vector<std::pair<std::string, int>> classes = {{"good", 20}, {"scratch", 10}, {"dent", 10}};
     std::vector<std::string> sites = {};  ///< Images are assigned to the sites in turn.
     int side = 8;
     std::vector<datasets::DataWarning> concerns = {};
-    double proposedShare = 0.0;                ///< The proposed validation fraction.
-    std::vector<std::uint64_t> likeness = {};  ///< Perceptual hashes of the first images; the others are unique.
+    double proposedShare = 0.0;  ///< The proposed validation fraction.
+    std::vector<std::uint64_t> perceptualHashes =
+        {};  ///< Perceptual hashes of the first images; the others are unique.
 };
 
 /// Returns the class that a found class is merged into by the scenario's list, or -1 if there is none.
@@ -37,18 +38,18 @@ inline int classAfterMerging(const MergedClasses& classes, const std::string& fo
 /// Fakes the inspection of a dataset. Every fifth image of a class is a test image, and the one before it is a
 /// validation image if any are requested. All pixels of an image equal its index.
 inline Result<datasets::ImportResult>
-look(const OwnData& own, const Scenario& asked,
-     datasets::ValidationPolicy holding = datasets::ValidationPolicy::fromScenario)
+inspectFakeDataset(const UserDatasetSpec& userData, const Scenario& requested,
+                   datasets::ValidationPolicy validationPolicy = datasets::ValidationPolicy::fromScenario)
 {
     datasets::ImportResult import;
     datasets::ImportReport& report = import.report;
     auto data = std::make_shared<Dataset>();
     data->id = "own";
-    data->shape = {1, own.side, own.side};
-    MergedClasses classes = asked.dataset.import.classes;
-    for (const auto& [name, count] : own.classes) {
+    data->shape = {1, userData.side, userData.side};
+    MergedClasses classes = requested.dataset.import.classes;
+    for (const auto& [name, count] : userData.classes) {
         report.foundClasses.push_back(name);
-        if (asked.dataset.import.classes.empty()) {
+        if (requested.dataset.import.classes.empty()) {
             classes.push_back({name, {name}});
         }
     }
@@ -59,36 +60,38 @@ look(const OwnData& own, const Scenario& asked,
         report.classNames.push_back(name);
         report.classes.push_back({name, 0, 0, 0});
     }
-    const double share =
-        holding == datasets::ValidationPolicy::proposed ? own.proposedShare : asked.dataset.split.validationShare;
-    report.source = asked.dataset.path;
-    report.groupNames = own.sites;
+    const double share = validationPolicy == datasets::ValidationPolicy::proposed
+                             ? userData.proposedShare
+                             : requested.dataset.split.validationShare;
+    report.source = requested.dataset.path;
+    report.groupNames = userData.sites;
     report.sizes = {{480, 640, 30}, {600, 800, 10}};
     report.goodClass = "good";
-    report.concerns = own.concerns;
-    const auto& exclude = asked.dataset.import.exclude;
-    for (const auto& [name, count] : own.classes) {
+    report.concerns = userData.concerns;
+    const auto& exclude = requested.dataset.import.exclude;
+    for (const auto& [name, count] : userData.classes) {
         for (int i = 0; i < count; ++i) {
             datasets::SampleReport sample;
             sample.name = name + "/" + std::to_string(i) + ".png";
             sample.foundClass = name;
             sample.label = classAfterMerging(classes, name);
-            sample.group = own.sites.empty() ? -1 : i % int(own.sites.size());
+            sample.group = userData.sites.empty() ? -1 : i % int(userData.sites.size());
             const bool isExcluded = std::find(exclude.begin(), exclude.end(), sample.name) != exclude.end();
             const std::size_t number = report.samples.size();
-            sample.perceptualHash = number < own.likeness.size() ? own.likeness[number] : std::mt19937_64(number)();
+            sample.perceptualHash = number < userData.perceptualHashes.size() ? userData.perceptualHashes[number]
+                                                                              : std::mt19937_64(number)();
             if (sample.label >= 0 && !isExcluded) {
                 const bool isTest = i % 5 == 4;
-                const bool isHeld = share > 0.0 && i % 5 == 3;
-                LabeledSamples& part = isTest ? data->test : isHeld ? data->validation : data->train;
+                const bool isValidation = share > 0.0 && i % 5 == 3;
+                LabeledSamples& part = isTest ? data->test : isValidation ? data->validation : data->train;
                 datasets::ClassReport& counts = report.classes[std::size_t(sample.label)];
-                sample.part = isTest   ? datasets::Split::test
-                              : isHeld ? datasets::Split::validation
-                                       : datasets::Split::training;
+                sample.part = isTest         ? datasets::Split::test
+                              : isValidation ? datasets::Split::validation
+                                             : datasets::Split::training;
                 sample.indexInSplit = part.count();
                 part.labels.push_back(std::uint16_t(sample.label));
                 part.pixels.insert(part.pixels.end(), data->shape.size(), std::uint8_t(i));
-                ++(isTest ? counts.test : isHeld ? counts.validation : counts.training);
+                ++(isTest ? counts.test : isValidation ? counts.validation : counts.training);
             } else {
                 sample.label = -1;
                 sample.reason.text = isExcluded ? "left out by hand" : "its class is left out";
@@ -97,9 +100,9 @@ look(const OwnData& own, const Scenario& asked,
         }
     }
     data->classNames = report.classNames;
-    data->groupNames = own.sites;
+    data->groupNames = userData.sites;
     import.data = data;
-    report.proposal = asked;
+    report.proposal = requested;
     report.proposal.dataset.split.validationShare = share;
     report.proposal.model = {"softmax", {}};
     report.proposal.training.batch = 16;

@@ -99,7 +99,7 @@ inline Event eventOf(double timeS, const Fault& fault)
 }
 
 /// Adds the fault's event to the update and makes the fault active.
-inline void act(RunUpdate& update, const Fault& fault)
+inline void injectFault(RunUpdate& update, const Fault& fault)
 {
     auto since = std::make_shared<ActiveFaults>(*update.status.faults);
     since->apply(fault, update.status.timeS);
@@ -107,7 +107,7 @@ inline void act(RunUpdate& update, const Fault& fault)
     update.delta.events.push_back(eventOf(update.status.timeS, fault));
 }
 
-inline Fault cutBetweenSites(const Scenario& scenario)
+inline Fault partitionBetweenSites(const Scenario& scenario)
 {
     Fault fault;
     fault.kind = FaultKind::partition;

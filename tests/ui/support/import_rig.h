@@ -29,34 +29,35 @@ struct ImportRig {
     ImportRig(const ImportRig&) = delete;
     ImportRig& operator=(const ImportRig&) = delete;
 
-    void open(const fake::OwnData& data)
+    void open(const fake::UserDatasetSpec& data)
     {
         own = data;
-        looks = 0;
-        lab = std::make_unique<Workspace>();
+        inspectionCount = 0;
+        workspace = std::make_unique<Workspace>();
         session = std::make_unique<ImportSession>(
             [this](const Scenario& asked, const datasets::LoadProgress& progress,
-                   datasets::ValidationPolicy holding) -> Result<datasets::ImportResult> {
-                ++looks;
-                for (double share = 0.0; waits; share += 0.0003 * (0.3 - share)) {  // Never nears completion.
+                   datasets::ValidationPolicy validationPolicy) -> Result<datasets::ImportResult> {
+                ++inspectionCount;
+                for (double share = 0.0; blocksInspection;
+                     share += 0.0003 * (0.3 - share)) {  // Never nears completion.
                     if (!progress(share)) {
                         return error("given up");
                     }
                     QTest::qSleep(1);
                 }
-                return fake::look(own, asked, holding);
+                return fake::inspectFakeDataset(own, asked, validationPolicy);
             });
-        page = std::make_unique<ImportPage>(lab.get(), session.get());
+        page = std::make_unique<ImportPage>(workspace.get(), session.get());
         page->resize(1208, 704);
         page->show();
         page->open(folder.path());
     }
     void close()
     {
-        waits = false;
+        blocksInspection = false;
         page.reset();
         session.reset();
-        lab.reset();
+        workspace.reset();
     }
 
     template <typename Widget>
@@ -65,17 +66,17 @@ struct ImportRig {
         return page->findChild<Widget*>(QLatin1String(name));
     }
     [[nodiscard]] const ImportSpec& import() const { return session->requested().dataset.import; }
-    [[nodiscard]] bool settles() const
+    [[nodiscard]] bool waitForInspection() const
     {
         return QTest::qWaitFor([this] { return !session->isInspecting(); }, kPatienceMs);
     }
 
     QTemporaryDir folder;
     std::unique_ptr<ThemeStore> theme;
-    fake::OwnData own;
-    std::atomic<int> looks = 0;
-    std::atomic<bool> waits = false;  ///< While true, an inspection blocks until it is canceled.
-    std::unique_ptr<Workspace> lab;
+    fake::UserDatasetSpec own;
+    std::atomic<int> inspectionCount = 0;
+    std::atomic<bool> blocksInspection = false;  ///< While true, an inspection blocks until it is canceled.
+    std::unique_ptr<Workspace> workspace;
     std::unique_ptr<ImportSession> session;
     std::unique_ptr<ImportPage> page;
 };

@@ -39,14 +39,14 @@ struct SmallMap : ClusterMap {
     }
 };
 
-inline MessageTrace trace(std::uint64_t id, int from, int to, MessageStatus fate = MessageStatus::delivered,
+inline MessageTrace trace(std::uint64_t id, int from, int to, MessageStatus deliveryStatus = MessageStatus::delivered,
                           double delayS = 0.0)
 {
     MessageTrace message;
     message.id = id;
     message.from = from;
     message.to = to;
-    message.status = fate;
+    message.status = deliveryStatus;
     message.arrivesS = delayS;
     return message;
 }

@@ -71,7 +71,7 @@ public:
         window.reset();
         m_language.reset();
     }
-    [[nodiscard]] Workspace& lab() { return window->workspace(); }
+    [[nodiscard]] Workspace& workspace() { return window->workspace(); }
     [[nodiscard]] Language& language() { return *m_language; }
     [[nodiscard]] ThemeStore& themes() { return *m_themes; }
 
