@@ -65,7 +65,7 @@ gossip_ui_module(help
 
 # The main window, which puts the features together.
 gossip_ui_module(shell
-    MODULES gossip_engine gossip_ui_common gossip_ui_session gossip_ui_documents gossip_ui_plot gossip_ui_forms
+    MODULES gossip_engine gossip_datasets gossip_ui_common gossip_ui_session gossip_ui_documents gossip_ui_plot gossip_ui_forms
             gossip_ui_prepare gossip_ui_import gossip_ui_run_map gossip_ui_run_timeline gossip_ui_run gossip_ui_compare
             gossip_ui_results gossip_ui_learn gossip_ui_cluster gossip_ui_help)
 

@@ -3,6 +3,7 @@
 
 #include <gossip/core/mutex.h>
 #include <gossip/experiment/sweep.h>
+#include <gossip/scenario/parser.h>
 
 #include <string>
 #include <utility>

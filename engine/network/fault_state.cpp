@@ -2,6 +2,7 @@
 #include "network/fault_state.h"
 
 #include <gossip/spec/fault_kinds.h>
+
 #include <optional>
 
 namespace gossip {

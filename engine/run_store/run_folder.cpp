@@ -28,8 +28,9 @@ namespace fs = std::filesystem;
 /// Returns the mark at the end of the last complete line of a file.
 platform::FileMark markAfterLastLine(const std::string& path)
 {
-    constexpr std::size_t kMaxBytes = 64 << 20;
-    std::string text = platform::readFile(path, kMaxBytes).value_or("");
+    std::error_code missing;
+    const std::uintmax_t size = fs::file_size(path, missing);
+    std::string text = platform::readFile(path, missing ? 0 : size).value_or("");
     text.resize(text.rfind('\n') + 1);  // Without a line ending, npos + 1 is 0.
     return {text.size(), checksum(text)};
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/topology/topology_catalog.h>
 
+#include <gossip/core/result.h>
+
 #include <algorithm>
 
 namespace gossip {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/session/wire_messages.h"
-#include <gossip/network/event_format.h>
-#include <gossip/spec/fault_kinds.h>
 
 #include <gossip/core/archive.h>
+#include <gossip/network/event_format.h>
+#include <gossip/spec/fault_kinds.h>
 
 // The fields of each message in their order on the wire.
 // clang-format off

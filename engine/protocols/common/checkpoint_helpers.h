@@ -14,12 +14,11 @@ namespace gossip {
 inline void serializeMembership(Archive& archive, std::shared_ptr<const Membership>& members, int nodes)
 {
     const bool hasMembers = archive.flag(members != nullptr);
-    Membership copy = members ? *members : Membership();
-    if (hasMembers) {
-        copy.serialize(archive, nodes);
-    }
     if (archive.isLoading()) {
-        members = hasMembers ? std::make_shared<const Membership>(std::move(copy)) : nullptr;
+        members = hasMembers ? std::make_shared<Membership>() : nullptr;
+    }
+    if (members) {
+        const_cast<Membership&>(*members).serialize(archive, nodes);  // Saving only reads, and a loaded one is new.
     }
 }
 
