@@ -4,11 +4,12 @@
 function(gossip_engine_module name)
     gossip_add_module(gossip_${name} include/gossip/${name} ${name} ${ARGN})
     target_include_directories(gossip_${name} PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/include> PRIVATE .)
-    if(name STREQUAL "core")
-        target_precompile_headers(gossip_core PRIVATE
+    # The modules share one precompiled header, except for core, whose libraries define macros that the others lack.
+    if(name MATCHES "^(core|spec)$")
+        target_precompile_headers(gossip_${name} PRIVATE
             <algorithm> <filesystem> <functional> <map> <memory> <mutex> <optional> <random> <string> <vector>)
     else()
-        target_precompile_headers(gossip_${name} REUSE_FROM gossip_core)
+        target_precompile_headers(gossip_${name} REUSE_FROM gossip_spec)
     endif()
 endfunction()
 

@@ -5,9 +5,12 @@ add_compile_options(-Wall -Wextra -Wpedantic -Wconversion -Wshadow -Wno-sign-con
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     add_compile_options(-Wthread-safety)
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    # When it optimizes, GCC reports false positives inside the standard library: overflows in "text" + std::string
-    # (GCC bug 105651), and reads of a std::map in a value-initialized Scenario. The sanitizers find the real ones.
-    add_compile_options(-Wno-stringop-overflow -Wno-maybe-uninitialized)
+    # When it optimizes, GCC reports false positives inside the standard library: reads of a std::map in a
+    # value-initialized Scenario and, in version 12, overlaps and overflows in "text" + std::string (GCC bug 105651).
+    add_compile_options(-Wno-maybe-uninitialized)
+    if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
+        add_compile_options(-Wno-restrict -Wno-array-bounds -Wno-stringop-overflow)
+    endif()
     if(CMAKE_UNITY_BUILD)
         # A unity build includes .cpp files, so GCC takes their anonymous namespaces for those of headers.
         add_compile_options(-Wno-subobject-linkage)

@@ -111,15 +111,15 @@ std::optional<LocalizedText> findFullLeakage(const LeakageEvidence& evidence, co
 /// part of it.
 std::optional<std::size_t> leakedClassOf(const ValueBin& bin, const LeakageEvidence& evidence)
 {
-    constexpr double kMany = 0.1;
+    constexpr double kMinClassFraction = 0.1;
     const auto most = std::max_element(bin.classCounts.begin(), bin.classCounts.end());
     const auto number = std::size_t(most - bin.classCounts.begin());
     const double share = evidence.share(evidence.classCounts[number]);
-    const bool isTelling =
+    const bool leaksClass =
         !bin.value.empty() && *most == bin.rows && share <= 0.5 &&
-        double(bin.rows) >= kMany * double(evidence.classCounts[number]) &&
+        double(bin.rows) >= kMinClassFraction * double(evidence.classCounts[number]) &&
         double(bin.rows) * -std::log(share) > evidence.thresholdNats + std::log(double(evidence.bins.size()));
-    return isTelling ? std::optional(number) : std::nullopt;
+    return leaksClass ? std::optional(number) : std::nullopt;
 }
 
 std::optional<LocalizedText> findSingleClassLeakage(const LeakageEvidence& evidence, const std::string& column,

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <system_error>
 
-/// Thin wrappers around the platform-specific file calls that AppendFile and FolderLock need.
+/// Thin wrappers around platform-specific file calls.
 namespace gossip::platform {
 
 /// An operating system file handle, or kNoHandle if no file is open.
@@ -21,12 +21,13 @@ std::error_code lastError();
 /// Builds an error from a system error code, including advice on how to fix the problem.
 Error fileError(const std::string& path, const std::error_code& code);
 
-/// Opens an empty file for writing.
+/// Opens an empty file for writing. Returns kNoHandle on failure; see lastError().
 /// \param mayExist  if true, an existing file is truncated; if false, the call fails for an existing file
 Handle openNew(const std::string& path, bool mayExist, FileReaders readers = FileReaders::everyone);
-/// Opens an existing file for appending.
+/// Opens an existing file for appending. Returns kNoHandle on failure; see lastError().
 Handle openExisting(const std::string& path);
 bool writeAll(Handle handle, std::string_view bytes);
+/// Shortens the file if possible. Errors are ignored.
 void truncateTo(Handle handle, std::uint64_t size);
 /// Flushes written data to disk, so that it survives a power failure.
 bool flush(Handle handle);

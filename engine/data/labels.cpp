@@ -15,7 +15,7 @@ namespace {
 constexpr std::uint32_t kLabelNoiseStream = 0xFFFFFFFFU;
 
 /// Assigns a different class to the fraction \p share of \p images.
-void addNoise(std::vector<std::uint16_t>& labels, std::vector<std::uint32_t> images, int classes, double share,
+void addNoise(std::vector<std::uint16_t>& labels, std::vector<std::uint32_t> images, int classes, double fraction,
               RandomStream random)
 {
     if (classes < 2) {
@@ -24,7 +24,7 @@ void addNoise(std::vector<std::uint16_t>& labels, std::vector<std::uint32_t> ima
     // A partial Fisher–Yates shuffle changes exactly the requested fraction, and a smaller fraction changes a subset of
     // a larger one.
     const double count = double(images.size());
-    const auto changed = std::size_t(std::clamp(std::round(share * count), 0.0, count));
+    const auto changed = std::size_t(std::clamp(std::round(fraction * count), 0.0, count));
     for (std::size_t i = 0; i < changed; ++i) {
         std::swap(images[i], images[i + random.below(std::uint32_t(images.size() - i))]);
         const std::uint32_t step = 1 + random.below(std::uint32_t(classes - 1));
@@ -51,13 +51,13 @@ Result<std::vector<double>> givenWeights(const std::map<std::string, double>& by
 
 }  // namespace
 
-std::vector<std::uint16_t> noisyLabels(std::span<const std::uint16_t> labels, int classes, double share,
+std::vector<std::uint16_t> noisyLabels(std::span<const std::uint16_t> labels, int classes, double fraction,
                                        std::uint64_t seed)
 {
     std::vector<std::uint16_t> noisy(labels.begin(), labels.end());
     std::vector<std::uint32_t> all(labels.size());
     std::iota(all.begin(), all.end(), 0U);
-    addNoise(noisy, std::move(all), classes, share, RandomStream(seed, RandomPurpose::noise, kLabelNoiseStream));
+    addNoise(noisy, std::move(all), classes, fraction, RandomStream(seed, RandomPurpose::noise, kLabelNoiseStream));
     return noisy;
 }
 
@@ -75,9 +75,9 @@ Result<std::vector<std::uint16_t>> trainingLabels(const Scenario& scenario, cons
     std::vector<std::uint16_t> labels = dataset.train.labels;
     for (std::size_t worker = 0; worker < parts->size(); ++worker) {
         const auto own = spec.labelNoiseByWorker.find(int(worker));
-        const double share = own == spec.labelNoiseByWorker.end() ? spec.labelNoise : own->second;
+        const double fraction = own == spec.labelNoiseByWorker.end() ? spec.labelNoise : own->second;
         const std::uint64_t firstCounter = (worker + 1) << 32U;  // Each worker has its own counter range.
-        addNoise(labels, (*parts)[worker], classes, share,
+        addNoise(labels, (*parts)[worker], classes, fraction,
                  RandomStream(scenario.seed, RandomPurpose::noise, kLabelNoiseStream, firstCounter));
     }
     return labels;

@@ -15,7 +15,7 @@ namespace gossip::data {
 
 /// Returns \p labels with exactly the fraction \p share (rounded) changed to a random other class. For the same seed,
 /// the samples changed at a smaller fraction are a subset of those changed at a larger one.
-std::vector<std::uint16_t> noisyLabels(std::span<const std::uint16_t> labels, int classes, double share,
+std::vector<std::uint16_t> noisyLabels(std::span<const std::uint16_t> labels, int classes, double fraction,
                                        std::uint64_t seed);
 
 /// Returns the labels that the workers train on, with `dataset.label_noise` applied. If noise is set per worker, each

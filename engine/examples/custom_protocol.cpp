@@ -12,7 +12,7 @@ using namespace gossip;
 
 /// Every tau steps, a worker pushes its model to the worker 1, 2, 4, ... places ahead, which averages it with its own
 /// (the one-peer exponential graph; Ying et al., arXiv 2110.13363). Unlike with GoSGD's random pushes, each worker
-/// receives one model per round. For brevity, the example keeps no state in checkpoints and helps no peer to rejoin.
+/// receives one model per round. For brevity, the example omits checkpoints, rejoining and the staleness metric.
 class ExponentialPush : public Protocol {
 public:
     explicit ExponentialPush(int tau) : m_tau(tau) {}

@@ -211,7 +211,7 @@ Result<void> Race::Impl::prepare()
     if (m_options.folder.empty()) {
         return {};
     }
-    Result<exporters::LockedFolder> made = exporters::createLockedFolder(m_options.folder);
+    Result<io::LockedFolder> made = io::createLockedFolder(m_options.folder);
     GOSSIP_TRY(made);
     m_lock.emplace(std::move(made->lock));
     return platform::writeFileAtomically(filePath("scenario.json"), toPortableJson(m_scenario, m_options.folder));

@@ -18,10 +18,10 @@ namespace race {
 
 namespace {
 
-using exporters::CsvBuilder;
-using exporters::CsvColumn;
-using exporters::CsvConversion;
-using exporters::CsvTable;
+using io::CsvBuilder;
+using io::CsvColumn;
+using io::CsvConversion;
+using io::CsvTable;
 
 /// Returns a column of RaceRun::target, which is empty if the run did not reach the target.
 /// \param isFirst  True for the first of these columns, which tells the reader whether there is a target.
@@ -35,7 +35,7 @@ CsvColumn<RaceRun> targetColumn(const char* name, Value RacePoint::*member, bool
         if (isFirst && !field.empty()) {
             run.target.emplace();
         }
-        return !run.target || exporters::parseCsvField(field, (*run.target).*member);
+        return !run.target || io::parseCsvField(field, (*run.target).*member);
     };
     return {name, CsvConversion<RaceRun>{write, read}};
 }
@@ -50,7 +50,7 @@ CsvColumn<RaceRun> finalColumn(const char* name, Value RacePoint::*member)
     };
     const auto read = [](const std::string& field, RaceRun&) {
         std::optional<double> ignored;
-        return exporters::parseCsvField(field, ignored);
+        return io::parseCsvField(field, ignored);
     };
     return {name, CsvConversion<RaceRun>{write, read}};
 }
@@ -63,7 +63,7 @@ const CsvTable<RaceRun>& runsTable()
         .fileName = "race.csv",
         .columns = {{"protocol", &RaceRun::protocol},
                     {"seed", &RaceRun::seed},
-                    exporters::enumColumn("outcome", &RaceRun::outcome),
+                    io::enumColumn("outcome", &RaceRun::outcome),
                     {"time_s", &RaceRun::timeS},
                     {"steps", &RaceRun::steps},
                     {"messages_sent", &RaceRun::messages},
@@ -198,7 +198,7 @@ Json verdictSentencesJson(const RaceVerdict& verdict)
 
 std::string standingsCsv(const std::vector<RaceStanding>& standings)
 {
-    exporters::CsvBuilder csv;
+    io::CsvBuilder csv;
     csv.field("protocol").field("runs").field("reached");
     for (const race::StandingColumn& column : race::kStandingColumns) {
         for (const char* part : {"_mean", "_min", "_max"}) {

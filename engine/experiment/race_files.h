@@ -18,8 +18,8 @@ struct CurveRow : RacePoint {
 };
 
 /// The format of race.csv. A row that was read has no curve, and its state is not set.
-const exporters::CsvTable<RaceRun>& runsTable();
-const exporters::CsvTable<CurveRow>& curvesTable();
+const io::CsvTable<RaceRun>& runsTable();
+const io::CsvTable<CurveRow>& curvesTable();
 
 /// Returns the contents of race.csv: one row per run that has ended, in the given order.
 std::string runsCsv(const std::vector<RaceRun>& runs);

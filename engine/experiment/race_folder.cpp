@@ -21,7 +21,7 @@ namespace gossip {
 namespace {
 
 namespace fs = std::filesystem;
-using exporters::CsvReader;
+using io::CsvReader;
 using SortedJson = nlohmann::json;
 
 constexpr std::size_t kMaxRaceRuns = 5000;
@@ -98,7 +98,7 @@ private:
 
     /// Calls \p addRow for each row of a CSV file. A line that cannot be parsed or added marks the file as damaged.
     template <class Row, class AddRow>
-    void readCsv(const exporters::CsvTable<Row>& table, const AddRow& addRow)
+    void readCsv(const io::CsvTable<Row>& table, const AddRow& addRow)
     {
         CsvReader reader(raceFilePath(m_folder, table.fileName));
         if (!reader.isOpen()) {

@@ -40,7 +40,7 @@ Result<void> Sweep::Impl::acquireFolder()
     const std::string file = (folder / "sweep.json").string();
     std::error_code ignored;  // Taking the lock reports a more useful error.
     if (!m_options.resume || !(fs::exists(file, ignored) || fs::exists(folder / "runs", ignored))) {
-        Result<exporters::LockedFolder> made = exporters::createLockedFolder(m_options.folder);
+        Result<io::LockedFolder> made = io::createLockedFolder(m_options.folder);
         GOSSIP_TRY(made);
         m_lock.emplace(std::move(made->lock));
         return platform::writeFileAtomically(file, sweepJson(*plan(), m_options.folder));

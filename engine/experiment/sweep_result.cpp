@@ -29,7 +29,7 @@ namespace {
 
 using scenario::Json;
 
-void appendMetricFields(exporters::CsvBuilder& csv, const SweepRow& row)
+void appendMetricFields(io::CsvBuilder& csv, const SweepRow& row)
 {
     for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
         const std::optional<double>& value = row.*column.metric;
@@ -90,7 +90,7 @@ bool isWithinLimits(const SweepPlan& plan, const SweepSetting& setting)
 
 std::optional<SweepRow> parseSweepRow(const std::string& summaryJson)
 {
-    const std::optional<exporters::SummaryFile> file = exporters::parseSummary(summaryJson);
+    const std::optional<io::SummaryFile> file = io::parseSummary(summaryJson);
     if (!file || file->summary.outcome == RunState::stopped || file->summary.stoppedBy == "error") {
         return std::nullopt;
     }
@@ -113,7 +113,7 @@ std::optional<SweepRow> parseSweepRow(const std::string& summaryJson)
 
 std::string sweepCsv(const SweepPlan& plan, const std::vector<SweepRow>& rows)
 {
-    exporters::CsvBuilder csv;
+    io::CsvBuilder csv;
     csv.field("run").field("protocol").field("seed");
     for (const std::string& key : plan.keys) {
         csv.field(key);

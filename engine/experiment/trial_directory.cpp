@@ -39,7 +39,7 @@ TrialDirectory::TrialDirectory(const std::string& sweepFolder, const SweepRun& r
 
 Result<std::optional<SweepRow>> TrialDirectory::readRow(const Scenario& wanted) const
 {
-    const auto summary = exporters::readSummaryText(m_folder);
+    const auto summary = io::readSummaryText(m_folder);
     const std::optional<SweepRow> row = summary ? parseSweepRow(*summary) : std::nullopt;
     if (!row) {
         return std::optional<SweepRow>();

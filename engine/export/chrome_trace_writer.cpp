@@ -24,7 +24,7 @@
 #include <optional>
 #include <utility>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -260,4 +260,4 @@ Result<std::vector<LocalizedText>> writeChromeTrace(const std::string& folder, c
     return notes;
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

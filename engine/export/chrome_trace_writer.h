@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 /// Converts a run's timeline.csv to Chrome's trace JSON, which Perfetto can open. Each node is a thread that shows its
 /// steps, its waits (and their causes) and its downtime. Messages appear on their own tracks and as arrows from the
@@ -14,4 +14,4 @@ namespace gossip::exporters {
 /// \return ExportNotes on what is missing from the trace.
 Result<std::vector<LocalizedText>> writeChromeTrace(const std::string& folder, const std::string& path);
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

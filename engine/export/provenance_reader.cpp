@@ -113,9 +113,9 @@ Result<Provenance> provenanceOf(const std::string& path)
     const std::string folder = fs::absolute(path).parent_path().string();
     std::optional<std::string> document = findProvenanceInFile(file);
     if (!document) {
-        std::optional<std::string> unpacked = exporters::readPngText(path, kProvenanceName, kMaxProvenanceBytes);
+        std::optional<std::string> unpacked = io::readPngText(path, kProvenanceName, kMaxProvenanceBytes);
         if (!unpacked) {
-            unpacked = exporters::readZipMember(path, "docProps/core.xml", kMaxProvenanceBytes);
+            unpacked = io::readZipMember(path, "docProps/core.xml", kMaxProvenanceBytes);
         }
         document = unpacked ? findProvenanceInText(*unpacked) : std::nullopt;
     }

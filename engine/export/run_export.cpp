@@ -27,13 +27,13 @@ const std::vector<ExporterEntry>& exporterTable()
 {
     static const std::vector<ExporterEntry> all{
         {{".xlsx", "Excel and LibreOffice: every table of the folder on a sheet of its own, with charts"},
-         exporters::writeWorkbook},
+         io::writeWorkbook},
         {{".onnx", "The trained model, for every runtime that reads ONNX"}, nullptr},
         {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},
-        {{".tfevents", "TensorBoard: the figures over time"}, exporters::writeTensorBoardEvents},
+        {{".tfevents", "TensorBoard: the figures over time"}, io::writeTensorBoardEvents},
         {{".json", "Perfetto (ui.perfetto.dev): who computed, waited and sent when; the run must have "
                    "recorded it (recording.timeline)"},
-         exporters::writeChromeTrace},
+         io::writeChromeTrace},
     };
     return all;
 }

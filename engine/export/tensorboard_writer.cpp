@@ -20,7 +20,7 @@
 #include <string_view>
 #include <system_error>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -156,4 +156,4 @@ Result<std::vector<LocalizedText>> writeTensorBoardEvents(const std::string& fol
     return written ? Result<std::vector<LocalizedText>>(std::vector<LocalizedText>()) : written.error();
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

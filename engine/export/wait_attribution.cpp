@@ -3,7 +3,7 @@
 
 #include <iterator>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 WaitAttribution::WaitAttribution(const std::vector<TimelineSpan>& spans, int workers)
     : m_workers(workers),
@@ -45,4 +45,4 @@ std::optional<int> WaitAttribution::causeOf(const TimelineSpan& wait) const
     return sending.from == wait.node ? direct : sending.from;
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

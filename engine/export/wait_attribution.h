@@ -8,7 +8,7 @@
 #include <set>
 #include <vector>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 /// Determines which node caused a wait. A wait ends when a message arrives, but its sender may only have forwarded a
 /// message that it had just received, as in a ring. The chain of messages is therefore followed back to the node that
@@ -33,4 +33,4 @@ private:
     std::vector<std::set<double>> m_stepEnds;             ///< Per node.
 };
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

@@ -22,7 +22,7 @@
 #include <string_view>
 #include <system_error>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -208,4 +208,4 @@ Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, cons
     return code ? error(GOSSIP_TEXT("%1 cannot be written: %2"), {path, code.message()}) : written;
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 /// Writes every CSV file of a directory as one sheet of an Excel workbook, with numeric cells stored as numbers. For a
 /// run, the first sheet has charts of accuracy and consensus distance, and the last sheet lists the settings.
 /// \return A note for each table that was too long for a sheet.
 Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, const std::string& path);
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

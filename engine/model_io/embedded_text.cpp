@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -76,4 +76,4 @@ std::optional<std::string> readPngText(const std::string& path, const std::strin
     return std::nullopt;
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

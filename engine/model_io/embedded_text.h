@@ -7,7 +7,7 @@
 
 /// Extracts compressed text from zip and PNG files. The functions return nullopt if the file has another format or is
 /// damaged, if it does not contain the text, or if the text is longer than \p maxBytes.
-namespace gossip::exporters {
+namespace gossip::io {
 
 /// Returns the contents of the member \p name of a zip archive, such as an .xlsx file.
 std::optional<std::string> readZipMember(const std::string& path, const std::string& name, std::size_t maxBytes);
@@ -15,4 +15,4 @@ std::optional<std::string> readZipMember(const std::string& path, const std::str
 /// Returns the compressed text chunk (zTXt) of a PNG image that has the given keyword.
 std::optional<std::string> readPngText(const std::string& path, const std::string& keyword, std::size_t maxBytes);
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

@@ -49,10 +49,10 @@ Result<std::string> readModelBytes(const std::string& path)
     return bytes;
 }
 
-Result<exporters::TrainedModel> loadTrainedModel(const std::string& path)
+Result<io::TrainedModel> loadTrainedModel(const std::string& path)
 {
     const Result<std::string> bytes = readModelBytes(path);
-    return bytes ? exporters::fromOnnx(*bytes, path) : Result<exporters::TrainedModel>(bytes.error());
+    return bytes ? io::fromOnnx(*bytes, path) : Result<io::TrainedModel>(bytes.error());
 }
 
 /// Returns the logit of \p label minus the mean logit. Like the softmax, it does not change if a constant is added to
@@ -142,7 +142,7 @@ struct ModelFile::Impl {
         gather(samples, std::array{std::uint32_t(index)}, input);
     }
 
-    exporters::TrainedModel model;  ///< Its parameters have been moved to `parameters`.
+    io::TrainedModel model;  ///< Its parameters have been moved to `parameters`.
     std::shared_ptr<const nn::Net> net;
     data::BatchGatherer gather;
     FlatArray parameters;
@@ -155,7 +155,7 @@ ModelFile::~ModelFile() = default;
 
 Result<std::shared_ptr<const ModelFile>> ModelFile::read(const std::string& path)
 {
-    Result<exporters::TrainedModel> model = loadTrainedModel(path);
+    Result<io::TrainedModel> model = loadTrainedModel(path);
     GOSSIP_TRY(model);
     nn::useOneThread();
     auto net = nn::Net::compile({.layers = model->layers, .input = model->input, .batch = 1, .inferenceBatch = 1});
@@ -169,17 +169,17 @@ Result<std::shared_ptr<const ModelFile>> ModelFile::read(const std::string& path
 
 Result<void> ModelFile::setInspection(const std::string& path, const InspectionRule& rule)
 {
-    Result<exporters::TrainedModel> model = loadTrainedModel(path);
+    Result<io::TrainedModel> model = loadTrainedModel(path);
     GOSSIP_TRY(model);
     model->inspection = rule;
-    const Result<std::string> bytes = exporters::toOnnx(*model);
+    const Result<std::string> bytes = io::toOnnx(*model);
     return bytes ? platform::writeFileAtomically(path, *bytes) : Result<void>(bytes.error());
 }
 
 Result<void> ModelFile::convert(const std::string& from, const std::string& to)
 {
-    const Result<exporters::TrainedModel> model = loadTrainedModel(from);
-    return model ? exporters::writeModel(*model, to) : Result<void>(model.error());
+    const Result<io::TrainedModel> model = loadTrainedModel(from);
+    return model ? io::writeModel(*model, to) : Result<void>(model.error());
 }
 
 const std::vector<std::string>& ModelFile::classNames() const

@@ -13,7 +13,7 @@
 #include <array>
 #include <cmath>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -141,4 +141,4 @@ std::string checksumTrailer(std::string_view bytes)
            formatChecksum(checksum(bytes));
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

@@ -8,7 +8,7 @@
 #include <string_view>
 
 /// The metadata that a model file stores next to its graph, so that this program can load it again.
-namespace gossip::exporters {
+namespace gossip::io {
 
 using Metadata = std::map<std::string, std::string>;  ///< The values are plain text or JSON.
 
@@ -25,4 +25,4 @@ std::string applyMetadata(const Metadata& metadata, TrainedModel& model);
 /// appended to a Protocol BufferPool message become part of it.
 std::string checksumTrailer(std::string_view bytes);
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

@@ -11,7 +11,7 @@
 #include <cstring>
 #include <utility>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -184,4 +184,4 @@ Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
     return model;
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 /// Restores the model that toOnnx() serialized. Uses at most twice as much memory as \p bytes.
 ///
@@ -17,4 +17,4 @@ namespace gossip::exporters {
 /// \param source  The file name to use in error messages.
 Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source);
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

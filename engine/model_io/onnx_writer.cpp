@@ -15,7 +15,7 @@
 #include <span>
 #include <utility>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -269,4 +269,4 @@ Result<std::string> toOnnx(const TrainedModel& model)
     return bytes + checksumTrailer(bytes);
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

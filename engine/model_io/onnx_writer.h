@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
-/// A trained model with everything that is needed to use it outside Gossip Workspace.
+/// A trained model with everything that is needed to use it outside Gossip Lab.
 struct TrainedModel {
     std::vector<LayerSpec> layers;  ///< The resolved layers.
     ImageShape sampleShape;         ///< The shape of an input sample; columns × 1 × 1 for a table.
@@ -38,4 +38,4 @@ bool hasParameters(const TrainedModel& model, const std::vector<nn::ParameterSha
 /// fromOnnx() needs. The result passes the ONNX checker.
 Result<std::string> toOnnx(const TrainedModel& model);
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

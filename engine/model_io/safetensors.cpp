@@ -13,7 +13,7 @@
 
 #include <cstdint>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -53,4 +53,4 @@ Result<void> writeModel(const TrainedModel& model, const std::string& path)
     return bytes ? platform::writeFileAtomically(path, *bytes) : Result<void>(bytes.error());
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 /// Serializes the model as safetensors, with the same tensor names ("layer0.weight") and metadata as the ONNX file. The
 /// tensors are f32 in PyTorch layout. Fails if the layers do not fit the input.
@@ -16,4 +16,4 @@ Result<std::string> toSafetensors(const TrainedModel& model);
 /// Atomically writes the model to \p path: as safetensors if the extension is .safetensors, and otherwise as ONNX.
 Result<void> writeModel(const TrainedModel& model, const std::string& path);
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

@@ -7,11 +7,7 @@
 
 namespace gossip {
 
-namespace {
-
-constexpr int kNoNode = -2;  // Fault::from and Fault::to of faults that do not target a single link.
-
-}  // namespace
+namespace {}  // namespace
 
 void serializeFault(Archive& archive, Fault& fault, int nodes, bool hasServer)
 {

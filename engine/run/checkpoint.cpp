@@ -63,7 +63,7 @@ double checkpointDelayS(double everyS, double lastS)
     return std::min(everyS, std::max(kFirstCheckpointS, lastS));
 }
 
-Checkpointer::Checkpointer(const RunSetup& setup, exporters::RunFolder* folder, double wallSeconds)
+Checkpointer::Checkpointer(const RunSetup& setup, io::RunFolder* folder, double wallSeconds)
     : m_setup(setup),
       m_folder(folder),
       m_layout(folder ? layoutOf(setup) : 0),

@@ -24,8 +24,8 @@ struct CheckpointHeader {
     std::string scenario;  ///< As JSON, without the location of the data.
     std::optional<PrecisionChoice> precision;
     data::DatasetFingerprint fingerprint;
-    std::uint32_t layout = 0;             ///< Checksum of the in-memory parameter layout, or 0 without a network.
-    exporters::RunFolder::Marks marks{};  ///< How much of each record file had been written.
+    std::uint32_t layout = 0;      ///< Checksum of the in-memory parameter layout, or 0 without a network.
+    io::RunFolder::Marks marks{};  ///< How much of each record file had been written.
     double wallSeconds = 0.0;
 
     void serialize(Archive& archive);
@@ -39,7 +39,7 @@ class Checkpointer {
 public:
     /// \param folder  If null, nothing is written.
     /// \param wallSeconds  Real time that the run had taken before it was interrupted.
-    Checkpointer(const RunSetup& setup, exporters::RunFolder* folder, double wallSeconds);
+    Checkpointer(const RunSetup& setup, io::RunFolder* folder, double wallSeconds);
 
     /// Returns true if checkpointDelayS() has elapsed and the previous checkpoint has been written.
     [[nodiscard]] bool isDue() const;
@@ -56,7 +56,7 @@ public:
 private:
     using Steady = std::chrono::steady_clock;
     const RunSetup& m_setup;
-    exporters::RunFolder* m_folder;
+    io::RunFolder* m_folder;
     std::uint32_t m_layout;
     double m_earlierS;
     Steady::time_point m_started = Steady::now();
@@ -79,7 +79,7 @@ public:
     [[nodiscard]] Archive& archive() { return m_archive; }
     /// Call after loading everything. Fails if the state could not be read correctly.
     [[nodiscard]] Result<void> finishReading();
-    [[nodiscard]] const exporters::RunFolder::Marks& marks() const { return m_header.marks; }
+    [[nodiscard]] const io::RunFolder::Marks& marks() const { return m_header.marks; }
     [[nodiscard]] double wallSeconds() const { return m_header.wallSeconds; }
     /// Returns the precision as it was determined when the run started.
     [[nodiscard]] const std::optional<PrecisionChoice>& precision() const { return m_header.precision; }

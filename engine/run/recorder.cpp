@@ -82,7 +82,7 @@ void estimateFromSketches(const RemoteSnapshot& remote, Record& record)
 
 Recorder::Recorder(const Scenario& scenario, ClusterView& cluster, Scheduler& scheduler,
                    std::shared_ptr<const nn::Net> net, std::shared_ptr<const TrainingData> data, UpdateQueue& updates,
-                   exporters::RunFolder* folder, RunCoordinator* coordinator)
+                   io::RunFolder* folder, RunCoordinator* coordinator)
     : m_scenario(scenario),
       m_cluster(cluster),
       m_scheduler(scheduler),

@@ -29,7 +29,7 @@ public:
     /// \param session  Non-null in a distributed run. An evaluation then waits for the other nodes' models or sketches,
     /// and metrics that need all models are computed only at evaluations.
     Recorder(const Scenario& scenario, ClusterView& cluster, Scheduler& scheduler, std::shared_ptr<const nn::Net> net,
-             std::shared_ptr<const TrainingData> data, UpdateQueue& updates, exporters::RunFolder* folder,
+             std::shared_ptr<const TrainingData> data, UpdateQueue& updates, io::RunFolder* folder,
              RunCoordinator* coordinator);
 
     /// Takes the record at time 0. Call it before the cluster starts.
@@ -101,7 +101,7 @@ private:
     std::shared_ptr<const nn::Net> m_net;
     std::shared_ptr<const TrainingData> m_data;
     UpdateQueue& m_updates;
-    exporters::RunFolder* m_folder;
+    io::RunFolder* m_folder;
     RunCoordinator* m_coordinator;
     std::optional<RemoteSnapshot> m_remoteSnapshot;  ///< To be used by the next record.
     metrics::TargetTracker m_target;

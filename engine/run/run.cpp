@@ -26,9 +26,9 @@ try {
     }
     Result<RunSetup> setup = prepareRun(scenario, std::move(dataset), options.threads, {}, Impl::localShareOf(options));
     GOSSIP_TRY(setup);
-    std::unique_ptr<exporters::RunFolder> folder;
+    std::unique_ptr<io::RunFolder> folder;
     if (!options.folder.empty()) {
-        auto created = exporters::RunFolder::create(options.folder, setup->scenario, options.logLevel);
+        auto created = io::RunFolder::create(options.folder, setup->scenario, options.logLevel);
         GOSSIP_TRY(created);
         folder = std::move(*created);
     }
@@ -172,8 +172,8 @@ Scenario Run::recordedScenario() const
 
 Result<void> Run::exportModel(const std::string& path, ModelChoice choice)
 {
-    Result<exporters::TrainedModel> model = m_impl->modelOf(choice, {.goodClass = scenario().dataset.import.goodClass});
-    return model ? exporters::writeModel(*model, path) : Result<void>(model.error());
+    Result<io::TrainedModel> model = m_impl->modelOf(choice, {.goodClass = scenario().dataset.import.goodClass});
+    return model ? io::writeModel(*model, path) : Result<void>(model.error());
 }
 
 Result<double> Run::exportSavedModel(const std::string& folder, const Scenario& scenario, DatasetPtr dataset,

@@ -11,7 +11,7 @@
 
 namespace gossip {
 
-Run::Impl::Impl(RunSetup prepared, std::unique_ptr<exporters::RunFolder> folder, const RunOptions& options,
+Run::Impl::Impl(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, const RunOptions& options,
                 Checkpoint* checkpoint)
     : m_coordinator(options.coordinator),
       m_setup(std::move(prepared)),
@@ -50,8 +50,7 @@ void Run::Impl::serialize(Archive& archive, std::vector<std::uint64_t>& commandI
 }
 
 Result<std::unique_ptr<Run::Impl>> Run::Impl::fromCheckpoint(Checkpoint& checkpoint, const Scenario& wanted,
-                                                             DatasetPtr dataset,
-                                                             std::unique_ptr<exporters::RunFolder> folder,
+                                                             DatasetPtr dataset, std::unique_ptr<io::RunFolder> folder,
                                                              const RunOptions& options)
 {
     const Result<Scenario> scenario = checkpoint.withSavedMeasurements(wanted);
@@ -68,8 +67,7 @@ Result<std::unique_ptr<Run::Impl>> Run::Impl::fromCheckpoint(Checkpoint& checkpo
 Result<std::unique_ptr<Run::Impl>> Run::Impl::resumeFromFolder(const Scenario& wanted, DatasetPtr dataset,
                                                                const RunOptions& options)
 {
-    Result<std::unique_ptr<exporters::RunFolder>> folder =
-        exporters::RunFolder::reopen(options.folder, options.logLevel);
+    Result<std::unique_ptr<io::RunFolder>> folder = io::RunFolder::reopen(options.folder, options.logLevel);
     GOSSIP_TRY(folder);
     Result<std::unique_ptr<Checkpoint>> checkpoint = Checkpoint::open(options.folder);
     GOSSIP_TRY(checkpoint);

@@ -29,14 +29,12 @@ namespace gossip {
 /// results.
 struct Run::Impl {
     /// \param checkpoint  Null to start from the beginning.
-    Impl(RunSetup prepared, std::unique_ptr<exporters::RunFolder> folder, const RunOptions& options,
-         Checkpoint* checkpoint);
+    Impl(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, const RunOptions& options, Checkpoint* checkpoint);
     ~Impl();
     /// Restores a run from a checkpoint without starting it.
     /// \param folder  If null, nothing is written.
     static Result<std::unique_ptr<Impl>> fromCheckpoint(Checkpoint& checkpoint, const Scenario& wanted,
-                                                        DatasetPtr dataset,
-                                                        std::unique_ptr<exporters::RunFolder> folder,
+                                                        DatasetPtr dataset, std::unique_ptr<io::RunFolder> folder,
                                                         const RunOptions& options);
     static Result<std::unique_ptr<Impl>> resumeFromFolder(const Scenario& wanted, DatasetPtr dataset,
                                                           const RunOptions& options);
@@ -67,7 +65,7 @@ struct Run::Impl {
     [[nodiscard]] std::vector<std::string> classNames() const;
     void logRun(EventKind kind, const std::string& detail = {});
     [[nodiscard]] Result<FlatArray> parametersOf(ModelChoice choice) const;
-    [[nodiscard]] Result<exporters::TrainedModel> modelOf(ModelChoice choice, const InspectionRule& rule) const;
+    [[nodiscard]] Result<io::TrainedModel> modelOf(ModelChoice choice, const InspectionRule& rule) const;
     [[nodiscard]] Result<Evaluation> evaluate(ModelChoice choice, const EvaluateOptions& options) const;
     [[nodiscard]] std::optional<Inspection> inspection() const;
     [[nodiscard]] RunState stateNow() const;
@@ -76,7 +74,7 @@ struct Run::Impl {
 
     std::shared_ptr<RunCoordinator> m_coordinator;  // Null unless the run is distributed.
     RunSetup m_setup;
-    std::unique_ptr<exporters::RunFolder> m_folder;
+    std::unique_ptr<io::RunFolder> m_folder;
     UpdateQueue m_updates;
     LostWeightLedger m_ledger;
     std::unique_ptr<Scheduler> m_scheduler;

@@ -174,9 +174,9 @@ std::vector<std::string> Run::Impl::classNames() const
 
 Result<void> Run::Impl::writeModel(const std::string& name, ModelChoice choice, const InspectionRule& rule)
 {
-    Result<exporters::TrainedModel> model = modelOf(choice, rule);
+    Result<io::TrainedModel> model = modelOf(choice, rule);
     GOSSIP_TRY(model);
-    Result<std::string> bytes = exporters::toOnnx(*model);
+    Result<std::string> bytes = io::toOnnx(*model);
     return bytes ? m_folder->writeFile(name, *bytes) : Result<void>(bytes.error());
 }
 
@@ -247,14 +247,14 @@ std::optional<Inspection> Run::Impl::inspection() const
     return computeInspection(data, *good, *m_summary.evaluation, *validation);
 }
 
-Result<exporters::TrainedModel> Run::Impl::modelOf(ModelChoice choice, const InspectionRule& rule) const
+Result<io::TrainedModel> Run::Impl::modelOf(ModelChoice choice, const InspectionRule& rule) const
 {
     if (!m_setup.net) {
         return error(GOSSIP_TEXT("This workload trains no network, so there is no model to export."));
     }
     const Result<FlatArray> parameters = parametersOf(choice);
     GOSSIP_TRY(parameters);
-    exporters::TrainedModel model;
+    io::TrainedModel model;
     model.layers = m_setup.net->options().layers;
     model.sampleShape = m_setup.data->dataset->shape;
     model.isTable = isTable(*m_setup.data->dataset);

@@ -10,9 +10,9 @@ namespace {
 constexpr std::size_t kLossCapacity = 16384;  // About 4 s of output on a fast computer.
 constexpr std::size_t kMessageCapacity = 4096;
 
-exporters::Activity activityOf(const MessageTrace& trace)
+io::Activity activityOf(const MessageTrace& trace)
 {
-    using exporters::Activity;
+    using io::Activity;
     switch (trace.status) {
     case MessageStatus::lost:
         return Activity::lost;
@@ -50,7 +50,7 @@ void UpdateQueue::onLoss(const LossSample& sample)
 {
     const Lock lock(m_mutex);
     if (m_keepsTimeline) {
-        m_timeline.push_back({sample.beganS, sample.timeS, sample.worker, exporters::Activity::step});
+        m_timeline.push_back({sample.beganS, sample.timeS, sample.worker, io::Activity::step});
     }
     if (m_losses.size() < kLossCapacity) {
         m_losses.push_back(sample);
@@ -63,7 +63,7 @@ void UpdateQueue::onWait(int node, double sinceS, double untilS)
 {
     if (m_keepsTimeline && untilS > sinceS) {
         const Lock lock(m_mutex);
-        m_timeline.push_back({sinceS, untilS, node, exporters::Activity::wait});
+        m_timeline.push_back({sinceS, untilS, node, io::Activity::wait});
     }
 }
 
@@ -101,7 +101,7 @@ std::vector<Event> UpdateQueue::takeUnwrittenEvents()
     return std::exchange(m_unwritten, {});
 }
 
-std::vector<exporters::TimelineSpan> UpdateQueue::takeTimeline()
+std::vector<io::TimelineSpan> UpdateQueue::takeTimeline()
 {
     const Lock lock(m_mutex);
     return std::exchange(m_timeline, {});

@@ -33,7 +33,7 @@ public:
     /// Returns the events since the last call, to be written to the run folder.
     std::vector<Event> takeUnwrittenEvents();
     /// Returns the nodes' activity spans (steps, waits, messages) since the last call.
-    std::vector<exporters::TimelineSpan> takeTimeline();
+    std::vector<io::TimelineSpan> takeTimeline();
     [[nodiscard]] FaultHistory faultHistory() const;
     /// Saves or loads only the fault history; buffered output is not part of the state.
     /// \param nodes  Number of nodes, including the server.
@@ -42,7 +42,7 @@ public:
 private:
     const bool m_keepsTimeline;
     mutable Mutex m_mutex;
-    std::vector<exporters::TimelineSpan> m_timeline GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<io::TimelineSpan> m_timeline GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Record> m_records GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Event> m_events GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Event> m_unwritten GOSSIP_GUARDED_BY(m_mutex);

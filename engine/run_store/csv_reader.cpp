@@ -8,7 +8,7 @@
 #include <cmath>
 #include <utility>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -87,4 +87,4 @@ bool parseCsvField(const std::string& field, bool& value)
     return value || field == "0";
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 /// Reads a CSV file of a run directory line by line. The file is untrusted, so the line length is limited. A last line
 /// without a line ending is considered truncated and is skipped. A byte order mark and CR LF line endings, which
@@ -47,4 +47,4 @@ bool parseCsvField(const std::string& field, std::uint64_t& value);
 bool parseCsvField(const std::string& field, int& value);   ///< Requires a value from 0 to 1,000,000.
 bool parseCsvField(const std::string& field, bool& value);  ///< Requires 0 or 1.
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

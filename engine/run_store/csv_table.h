@@ -15,7 +15,7 @@
 #include <variant>
 #include <vector>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 /// Writes and reads a column that is not simply a member of the row.
 template <class Row>
@@ -126,4 +126,4 @@ struct CsvTable {
     }
 };
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -79,4 +79,4 @@ std::vector<TrajectoryRow> trajectoryRows(const Diagnostics& diagnostics)
     return rows;
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

@@ -9,7 +9,7 @@
 #include <vector>
 
 /// Turns Diagnostics into the rows of the CSV files that record them.
-namespace gossip::exporters {
+namespace gossip::io {
 
 /// One row of instruments.csv.
 struct DiagnosticsRow {
@@ -54,4 +54,4 @@ std::vector<PairRow> pairRows(const Diagnostics& diagnostics);
 /// Returns the complete projected trajectories, which must be set, without the points at which a worker was down.
 std::vector<TrajectoryRow> trajectoryRows(const Diagnostics& diagnostics);
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

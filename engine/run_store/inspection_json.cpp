@@ -8,7 +8,7 @@
 #include <iterator>
 #include <utility>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -138,4 +138,4 @@ Json inspectionJson(const Inspection& inspection)
         {kCurveKey, std::move(curve)}};
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

@@ -7,11 +7,11 @@
 
 #include <optional>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 /// Returns the `inspection` object of summary.json.
 nlohmann::ordered_json inspectionJson(const Inspection& inspection);
 /// Reads that object back. Returns nullopt if it is not valid.
 std::optional<Inspection> parseInspection(const nlohmann::json& json);
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

@@ -3,7 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 /// Returns the member \p key of \p object, or a null value if there is none or \p object is not an object.
 inline const nlohmann::json& memberOrNull(const nlohmann::json& object, const char* key)
@@ -13,4 +13,4 @@ inline const nlohmann::json& memberOrNull(const nlohmann::json& object, const ch
     return found != object.end() ? *found : none;
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

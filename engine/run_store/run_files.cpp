@@ -22,8 +22,8 @@ namespace gossip {
 
 namespace {
 
-using exporters::CsvReader;
-using exporters::CsvTable;
+using io::CsvReader;
+using io::CsvTable;
 
 constexpr std::size_t kMaxRecords = 20'000;
 constexpr std::size_t kMaxWorkerRows = 400'000;  // About 60 MB.
@@ -46,10 +46,10 @@ public:
     Result<void> readAll()
     {
         GOSSIP_TRY(readMetrics());
-        readRows(exporters::workersTable(), [this](const WorkerRow& row) { return addWorkerRow(row); });
-        readRows(exporters::groupsTable(), [this](const GroupRow& row) { return addGroupRow(row); });
-        readRows(exporters::eventsTable(), [this](const exporters::EventRow& row) { return addEvent(row); });
-        readRows(exporters::exchangesTable(), [this](const ExchangeRow& row) { return addExchange(row); });
+        readRows(io::workersTable(), [this](const WorkerRow& row) { return addWorkerRow(row); });
+        readRows(io::groupsTable(), [this](const GroupRow& row) { return addGroupRow(row); });
+        readRows(io::eventsTable(), [this](const io::EventRow& row) { return addEvent(row); });
+        readRows(io::exchangesTable(), [this](const ExchangeRow& row) { return addExchange(row); });
         return {};
     }
 
@@ -109,7 +109,7 @@ private:
         return true;
     }
 
-    bool addEvent(const exporters::EventRow& row)
+    bool addEvent(const io::EventRow& row)
     {
         if (m_files.events.size() < kMaxEvents) {
             m_files.events.push_back(parseEvent(row.timeS, row.kind, row.subject, row.detail));
@@ -133,7 +133,7 @@ private:
 
     Result<void> readMetrics()
     {
-        const CsvTable<MetricsRow>& table = exporters::metricsTable();
+        const CsvTable<MetricsRow>& table = io::metricsTable();
         CsvReader reader(path(table.fileName));
         if (!reader.next() || !table.isHeader(reader.fields())) {
             return error(GOSSIP_TEXT("%1 has no metrics.csv of a run; choose a folder that a run has written."),
@@ -209,7 +209,7 @@ private:
 /// Adds the contents of summary.json to \p files, whose CSV files have been read, or a warning if it is not valid.
 void addSummary(const std::string& text, RunFiles& files)
 {
-    std::optional<exporters::SummaryFile> read = exporters::parseSummary(text);
+    std::optional<io::SummaryFile> read = io::parseSummary(text);
     if (!read) {
         files.readWarnings.push_back(
             {GOSSIP_TEXT("%1 is not one that a run writes; it was left out."), {"summary.json"}});
@@ -265,7 +265,7 @@ Result<RunFiles> readRunFolder(const std::string& folder)
     files.scenario = std::move(*scenario);
     files.scenario.workers.count = effectiveWorkerCount(files.scenario);
     GOSSIP_TRY(RunCsvLoader(folder, files).readAll());
-    if (const auto summary = exporters::readSummaryText(folder)) {
+    if (const auto summary = io::readSummaryText(folder)) {
         addSummary(*summary, files);
     }
     return files;

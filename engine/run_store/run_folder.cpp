@@ -19,7 +19,7 @@
 #include <system_error>
 #include <utility>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -353,4 +353,4 @@ const std::string& RunFolder::path() const
     return m_impl->folder;
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

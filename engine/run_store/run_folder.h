@@ -17,7 +17,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 /// A directory that is locked against other writers for the lifetime of this object.
 struct LockedFolder {
@@ -80,4 +80,4 @@ private:
     std::unique_ptr<Impl> m_impl;
 };
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

@@ -20,7 +20,7 @@
 #include <string_view>
 #include <utility>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -158,4 +158,4 @@ void RunLog::addSummary(const Summary& summary)
                   line);
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

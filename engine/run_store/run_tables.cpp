@@ -10,8 +10,8 @@
 namespace gossip {
 
 template <>
-struct EnumNames<exporters::Activity> {
-    using Activity = exporters::Activity;
+struct EnumNames<io::Activity> {
+    using Activity = io::Activity;
     static constexpr std::array<std::pair<Activity, const char*>, 6> kAll{{{Activity::step, "step"},
                                                                            {Activity::wait, "wait"},
                                                                            {Activity::model, "model"},
@@ -22,7 +22,7 @@ struct EnumNames<exporters::Activity> {
 
 }  // namespace gossip
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -214,4 +214,4 @@ const CsvTable<TimelineSpan>& timelineTable()
     return table;
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

@@ -12,7 +12,7 @@
 
 /// The CSV files of a run directory. The tables check each field by itself; checks that need the scenario, such as the
 /// range of worker indices, are up to the caller.
-namespace gossip::exporters {
+namespace gossip::io {
 
 /// One row of events.csv: an Event as text.
 struct EventRow {
@@ -40,4 +40,4 @@ const CsvTable<TrajectoryRow>& trajectoriesTable();
 /// In the rows of this table, the server is kServerNode and a missing peer is kAllPeers, as in ExchangeRow.
 const CsvTable<TimelineSpan>& timelineTable();
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

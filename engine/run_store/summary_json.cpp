@@ -30,7 +30,7 @@
 #include <utility>
 #include <variant>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -427,7 +427,7 @@ std::optional<SummaryFile> parseSummary(const std::string& text)
     return file.summary.outcome >= RunState::finished ? std::optional(std::move(file)) : std::nullopt;
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io
 
 namespace gossip {
 
@@ -435,7 +435,7 @@ std::string summaryJson(const Scenario& resolved, const Summary& summary, const 
                         const std::optional<Inspection>& inspection)
 {
     nlohmann::ordered_json json;
-    for (const exporters::SummaryKey& key : exporters::summaryKeys()) {
+    for (const io::SummaryKey& key : io::summaryKeys()) {
         nlohmann::ordered_json value = key.write({resolved, summary, classNames, inspection});
         if (!value.is_discarded()) {
             json[key.name] = std::move(value);
@@ -447,7 +447,7 @@ std::string summaryJson(const Scenario& resolved, const Summary& summary, const 
 
 std::optional<Inspection> readInspection(const std::string& folder)
 {
-    const auto file = exporters::parseSummary(exporters::readSummaryText(folder).value_or(""));
+    const auto file = io::parseSummary(io::readSummaryText(folder).value_or(""));
     return file ? file->inspection : std::nullopt;
 }
 

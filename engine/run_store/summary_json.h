@@ -9,7 +9,7 @@
 #include <vector>
 
 /// Reads summary.json. The list of its keys in summary_json.cpp serves both parseSummary() and summaryJson().
-namespace gossip::exporters {
+namespace gossip::io {
 
 /// What is read back from summary.json. A value that is missing or has the wrong type keeps its default.
 struct SummaryFile {
@@ -28,4 +28,4 @@ std::optional<std::string> readSummaryText(const std::string& folder);
 /// Parses untrusted text. Returns nullopt if it is too large, is not JSON, or does not state how the run ended.
 std::optional<SummaryFile> parseSummary(const std::string& text);
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

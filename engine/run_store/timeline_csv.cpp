@@ -9,7 +9,7 @@
 #include <optional>
 #include <system_error>
 
-namespace gossip::exporters {
+namespace gossip::io {
 
 namespace {
 
@@ -69,4 +69,4 @@ Timeline readTimeline(const std::string& path, int workers)
     return timeline;
 }
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

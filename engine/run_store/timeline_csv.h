@@ -8,7 +8,7 @@
 #include <vector>
 
 /// Reads and writes timeline.csv, which records what each node did and when.
-namespace gossip::exporters {
+namespace gossip::io {
 
 enum class Activity { step, wait, model, request, lost, rejected };
 
@@ -37,4 +37,4 @@ struct Timeline {
 /// Reads timeline.csv up to its first invalid line. Returns an empty timeline if the file is missing.
 Timeline readTimeline(const std::string& path, int workers);
 
-}  // namespace gossip::exporters
+}  // namespace gossip::io

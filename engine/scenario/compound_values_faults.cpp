@@ -305,7 +305,7 @@ Json writeFault(const Fault& fault)
     if (info.takes(FaultField::workers) && (info.needs(FaultField::workers) || !fault.workers.empty())) {
         json["workers"] = nodesToJson(fault.workers);
     }
-    if (info.takes(FaultField::direction) && (fault.from != -2 || fault.to != -2)) {
+    if (info.takes(FaultField::direction) && (fault.from != kNoNode || fault.to != kNoNode)) {
         json["from"] = nodeToJson(fault.from);
         json["to"] = nodeToJson(fault.to);
     }

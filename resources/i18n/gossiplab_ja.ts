@@ -7245,7 +7245,7 @@ Hキーで復旧します。</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::FaultStrip</name>
+    <name>gossip::ui::FaultControls</name>
     <message>
         <source>Crash one</source>
         <translation>1台を故障させる</translation>

@@ -4,7 +4,7 @@
 // time is the round-trip latency.
 #include "distributed/session/reliable_channel.h"
 
-#include "distributed/transport/mesh.h"
+#include "distributed/transport/encrypted_mesh.h"
 #include "tests/support/cluster_rig.h"
 
 #include <benchmark/benchmark.h>
@@ -72,7 +72,7 @@ void middleware(benchmark::State& state)
 struct Pc {
     Pc(const Scenario& scenario, int number, const MeshOptions& options)
         : other(1 - number),
-          mesh(std::move(*Mesh::open(options))),
+          mesh(std::move(*EncryptedMesh::open(options))),
           codec(scenario, nullptr),
           reliableChannel({*mesh}, {0, 1}, 2),
           serial({scenario,
@@ -103,7 +103,7 @@ struct Pc {
 
     int other;
     bool isUp = false;
-    std::unique_ptr<Mesh> mesh;
+    std::unique_ptr<EncryptedMesh> mesh;
     distributed::ModelCodec codec;
     distributed::ReliableChannel reliableChannel;
     test::Listener listener;
@@ -123,13 +123,14 @@ void wire(benchmark::State& state)
 {
     const std::string net = newCluster();
     const auto model = std::make_shared<const std::string>(std::size_t(state.range(0)), 'x');
-    const auto to = std::move(*Mesh::open({net + "/A", 0}));
-    const auto from = std::move(*Mesh::open({ownerMemberFile(net), {}, {"127.0.0.1:" + std::to_string(to->port())}}));
+    const auto to = std::move(*EncryptedMesh::open({net + "/A", 0}));
+    const auto from =
+        std::move(*EncryptedMesh::open({ownerMemberFile(net), {}, {"127.0.0.1:" + std::to_string(to->port())}}));
     std::filesystem::remove_all(net);
     to->maxBodyBytes = model->size();
     const std::jthread receiver([&](const std::stop_token& stop) {
         while (!stop.stop_requested()) {
-            for (const Mesh::ReceivedMessage& arrival : to->receive(0.02)) {
+            for (const EncryptedMesh::ReceivedMessage& arrival : to->receive(0.02)) {
                 to->send(arrival.from.process, Lane::control, {"!"});
             }
         }

@@ -24,8 +24,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 {
     constexpr std::size_t kMax = 1 << 16;
     const std::string path = fuzz::written("a.bin", {data, size});
-    const auto member = exporters::readZipMember(path, "docProps/core.xml", kMax);
-    const auto text = exporters::readPngText(path, "gossiplab", kMax);
+    const auto member = io::readZipMember(path, "docProps/core.xml", kMax);
+    const auto text = io::readPngText(path, "gossiplab", kMax);
     fuzz::must((!member || member->size() <= kMax) && (!text || text->size() <= kMax));
     return 0;
 }

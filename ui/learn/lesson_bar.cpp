@@ -13,7 +13,7 @@
 #include "ui/plot/time_axis.h"
 #include "ui/run/run_bar.h"
 #include "ui/run/run_page.h"
-#include "ui/run/timeline/fault_strip.h"
+#include "ui/run/timeline/fault_controls.h"
 #include "ui/run/timeline/run_editor.h"
 
 #include <gossip/scenario/parser.h>

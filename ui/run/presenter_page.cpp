@@ -8,7 +8,7 @@
 #include "ui/run/map/cluster_map.h"
 #include "ui/run/narrator.h"
 #include "ui/run/run_page.h"
-#include "ui/run/timeline/fault_strip.h"
+#include "ui/run/timeline/fault_controls.h"
 #include "ui/run/timeline/run_editor.h"
 #include "ui/session/workspace.h"
 
@@ -210,8 +210,8 @@ void PresenterPage::makeButtons()
         m_faultButtons[i]->setStyleSheet(QStringLiteral("padding: 0;"));
         row->addWidget(m_faultButtons[i]);
     }
-    connect(m_faultButtons[0], &QPushButton::clicked, m_page->strip(), &FaultStrip::toggleCrash);
-    connect(m_faultButtons[1], &QPushButton::clicked, m_page->strip(), &FaultStrip::togglePartition);
+    connect(m_faultButtons[0], &QPushButton::clicked, m_page->strip(), &FaultControls::toggleCrash);
+    connect(m_faultButtons[1], &QPushButton::clicked, m_page->strip(), &FaultControls::togglePartition);
     connect(m_faultButtons[2], &QPushButton::clicked, m_page->editor(), &RunEditor::restoreAll);
     for (QPushButton* button : m_faultButtons) {
         connect(button, &QPushButton::clicked, this, &PresenterPage::refresh);
@@ -317,7 +317,7 @@ void PresenterPage::refresh()
 
 void PresenterPage::refreshButtons()
 {
-    const FaultStrip& strip = *m_page->strip();
+    const FaultControls& strip = *m_page->strip();
     const QString texts[] = {strip.crashText(), strip.cutText(), strip.restoreText()};
     const bool underWay = m_workspace->run()->isInProgress();
     const QFont font = unscaledFont(int(std::lround(kPresenterTextPx * screenScale(size()))), false);

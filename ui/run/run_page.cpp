@@ -17,7 +17,7 @@
 #include "ui/run/initial_value_bars.h"
 #include "ui/run/map/cluster_map.h"
 #include "ui/run/narrator.h"
-#include "ui/run/timeline/fault_strip.h"
+#include "ui/run/timeline/fault_controls.h"
 #include "ui/run/timeline/run_editor.h"
 
 #include <gossip/metrics/derived_metrics.h>
@@ -65,7 +65,7 @@ RunPage::RunPage(Workspace* workspace, RunHistory* history, QWidget* parent)
       m_newValuesButton(new QPushButton(this)),
       m_divergence(new DivergenceChart(m_axis, this)),
       m_drawer(new DetailDrawer(history, this)),
-      m_strip(new FaultStrip(this))
+      m_strip(new FaultControls(this))
 {
     makeMainView();
     auto* middle = new QHBoxLayout;
@@ -80,7 +80,7 @@ RunPage::RunPage(Workspace* workspace, RunHistory* history, QWidget* parent)
     column->addLayout(middle, 1);
     column->addWidget(m_strip);
 
-    connect(m_map, &ClusterMap::workerSelected, m_strip, &FaultStrip::setSelectedWorker);
+    connect(m_map, &ClusterMap::workerSelected, m_strip, &FaultControls::setSelectedWorker);
     connect(m_map, &ClusterMap::workerSelected, m_drawer, &DetailDrawer::setSelectedWorker);
     connect(m_drawer, &DetailDrawer::workerSelected, m_map, &ClusterMap::selectWorker);
     connect(m_drawer, &DetailDrawer::commandRequested, m_editor, &RunEditor::applyCommand);
@@ -94,12 +94,12 @@ RunPage::RunPage(Workspace* workspace, RunHistory* history, QWidget* parent)
     connect(m_editor, &RunEditor::hintRequested, this, &RunPage::showHint);
     // Leave playback, so that the action is visible at once.
     connect(m_editor, &RunEditor::runEdited, m_history, &RunHistory::backToLive);
-    connect(m_strip, &FaultStrip::commandRequested, m_editor, &RunEditor::applyCommand);
-    connect(m_strip, &FaultStrip::restoreRequested, m_editor, &RunEditor::restoreAll);
-    connect(m_editor, &RunEditor::canRestoreChanged, m_strip, &FaultStrip::setRestorable);
-    connect(m_strip, &FaultStrip::hintRequested, this, &RunPage::showHint);
-    connect(m_strip, &FaultStrip::momentPicked, m_history, &RunHistory::lookBack);
-    connect(m_strip, &FaultStrip::livePicked, m_history, &RunHistory::backToLive);
+    connect(m_strip, &FaultControls::commandRequested, m_editor, &RunEditor::applyCommand);
+    connect(m_strip, &FaultControls::restoreRequested, m_editor, &RunEditor::restoreAll);
+    connect(m_editor, &RunEditor::canRestoreChanged, m_strip, &FaultControls::setRestorable);
+    connect(m_strip, &FaultControls::hintRequested, this, &RunPage::showHint);
+    connect(m_strip, &FaultControls::momentPicked, m_history, &RunHistory::lookBack);
+    connect(m_strip, &FaultControls::livePicked, m_history, &RunHistory::backToLive);
     connect(m_strip->timeline(), &Timeline::hintRequested, this, &RunPage::showHint);
     connect(m_strip->timeline(), &Timeline::planEdited, m_editor, [this](const auto& faults, const QString& what) {
         if (m_editor->setPlannedFaults(faults, what)) {

@@ -23,7 +23,7 @@ class AccuracyChart;
 class ClusterMap;
 class DetailDrawer;
 class DivergenceChart;
-class FaultStrip;
+class FaultControls;
 class MetricCards;
 class RunEditor;
 class InitialValueBars;
@@ -39,7 +39,7 @@ public:
     ~RunPage() override;
 
     [[nodiscard]] ClusterMap* map() const { return m_map; }
-    [[nodiscard]] FaultStrip* strip() const { return m_strip; }
+    [[nodiscard]] FaultControls* strip() const { return m_strip; }
     [[nodiscard]] AccuracyChart* accuracyChart() const { return m_accuracy; }
     [[nodiscard]] TimeAxis* timeAxis() const { return m_axis; }
     /// Returns the main chart area: the accuracy chart for training, or the workers' values for other workloads.
@@ -109,7 +109,7 @@ private:
     QPushButton* m_newValuesButton;  ///< Shown below the value chart after an averaging run has ended.
     DivergenceChart* m_divergence;
     DetailDrawer* m_drawer;
-    FaultStrip* m_strip;
+    FaultControls* m_strip;
     QTimer m_hintTimer;           ///< While this timer is active, the status label shows a hint.
     BackgroundJob m_imageLoader;  ///< Loads the sample images.
 };

@@ -24,7 +24,7 @@
 #include "ui/run/presenter_page.h"
 #include "ui/run/run_bar.h"
 #include "ui/run/run_page.h"
-#include "ui/run/timeline/fault_strip.h"
+#include "ui/run/timeline/fault_controls.h"
 #include "ui/run/timeline/run_editor.h"
 #include "ui/session/command_line.h"
 #include "ui/session/import_session.h"
@@ -417,9 +417,9 @@ void MainWindow::connectRun()
     connect(a.step, &QAction::triggered, m_workspace, &Workspace::step);
     connect(a.stop, &QAction::triggered, m_workspace->run(), &RunSession::stop);
     connect(a.cluster, &QAction::triggered, this, [this] { ClusterDialog::showFor(m_workspace, this); });
-    connect(a.crash, &QAction::triggered, m_runPage->strip(), &FaultStrip::toggleCrash);
-    connect(a.slow, &QAction::triggered, m_runPage->strip(), &FaultStrip::toggleSlowdown);
-    connect(a.cut, &QAction::triggered, m_runPage->strip(), &FaultStrip::togglePartition);
+    connect(a.crash, &QAction::triggered, m_runPage->strip(), &FaultControls::toggleCrash);
+    connect(a.slow, &QAction::triggered, m_runPage->strip(), &FaultControls::toggleSlowdown);
+    connect(a.cut, &QAction::triggered, m_runPage->strip(), &FaultControls::togglePartition);
     connect(a.restore, &QAction::triggered, m_runPage->editor(), &RunEditor::restoreAll);
     connect(a.earlier, &QAction::triggered, m_history, [this] { m_history->lookBackBy(1.0); });
     connect(a.later, &QAction::triggered, m_history, [this] { m_history->lookBackBy(-1.0); });

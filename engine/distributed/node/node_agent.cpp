@@ -170,8 +170,8 @@ Result<std::unique_ptr<NodeAgent>> NodeAgent::open(const NodeAgentOptions& optio
 {
     constexpr int kThreads = 6;  // ZeroMQ aborts the process if it cannot create a thread.
     GOSSIP_TRY(checkThreadsAvailable(kThreads));
-    auto mesh =
-        transport::Mesh::open({options.memberFile, options.port, options.peers, options.beacon, options.interface});
+    auto mesh = transport::EncryptedMesh::open(
+        {options.memberFile, options.port, options.peers, options.beacon, options.interface});
     GOSSIP_TRY(mesh);
     if (options.port && !(*mesh)->self().roles.worker) {
         return missingRoleError((*mesh)->self().name, "worker");

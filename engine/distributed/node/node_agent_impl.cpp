@@ -53,7 +53,7 @@ bool isSignedByController(std::uint64_t run, RunManifest manifest, const transpo
 
 }  // namespace
 
-NodeAgent::Impl::Impl(std::shared_ptr<transport::Mesh> mesh)
+NodeAgent::Impl::Impl(std::shared_ptr<transport::EncryptedMesh> mesh)
     : m_mesh(std::move(mesh)),
       m_self(m_mesh->self()),
       m_cluster(m_mesh->memberList().cluster),
@@ -79,7 +79,7 @@ NodeAgent::Impl::~Impl()
 void NodeAgent::Impl::poll()
 {
     constexpr double kPollTimeoutS = 0.02;
-    const std::vector<transport::Mesh::ReceivedMessage> arrivals = m_mesh->receive(kPollTimeoutS);
+    const std::vector<transport::EncryptedMesh::ReceivedMessage> arrivals = m_mesh->receive(kPollTimeoutS);
     const Lock lock(m_mutex);
     const std::size_t known = std::exchange(m_peers, m_mesh->connectedPeers()).size();
     for (const auto& [from, message] : arrivals) {
@@ -103,7 +103,7 @@ void NodeAgent::Impl::poll()
         m_session->tick(m_peers);
         m_mesh->maxBodyBytes = std::max(m_mesh->maxBodyBytes, m_session->maxBodyBytes());
     }
-    if (steadyS() - m_lastHeartbeatS >= transport::Mesh::kHeartbeatS || m_peers.size() > known) {
+    if (steadyS() - m_lastHeartbeatS >= transport::EncryptedMesh::kHeartbeatS || m_peers.size() > known) {
         sendHeartbeats();
     }
 }

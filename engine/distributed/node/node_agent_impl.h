@@ -2,7 +2,7 @@
 #pragma once
 
 #include "distributed/session/distributed_session.h"
-#include "distributed/transport/mesh.h"
+#include "distributed/transport/encrypted_mesh.h"
 
 #include <gossip/distributed/node_agent.h>
 
@@ -20,7 +20,7 @@ public:
     using CommandLogPtr = std::shared_ptr<distributed::CommandLog>;
     using ProposalReplies = std::map<std::string, std::pair<transport::ProcessId, distributed::ProposalReply>>;
 
-    explicit Impl(std::shared_ptr<transport::Mesh> mesh);
+    explicit Impl(std::shared_ptr<transport::EncryptedMesh> mesh);
     ~Impl();
 
     [[nodiscard]] ClusterStatus status() const;
@@ -82,7 +82,7 @@ private:
     [[nodiscard]] std::vector<PcStatus> pcs() const GOSSIP_REQUIRES(m_mutex);
 
     /// Used only by m_thread, except for its immutable and thread-safe members.
-    const std::shared_ptr<transport::Mesh> m_mesh;
+    const std::shared_ptr<transport::EncryptedMesh> m_mesh;
     const transport::Member m_self;
     const std::string m_cluster;
     const transport::Signer m_signer;
@@ -90,7 +90,7 @@ private:
     mutable Mutex m_mutex;
     std::vector<transport::Member> m_members GOSSIP_GUARDED_BY(m_mutex);
     std::map<std::string, std::string> m_incompatibleVersions GOSSIP_GUARDED_BY(m_mutex);
-    transport::Mesh::RejectingAddresses m_rejectingAddresses GOSSIP_GUARDED_BY(m_mutex);
+    transport::EncryptedMesh::RejectingAddresses m_rejectingAddresses GOSSIP_GUARDED_BY(m_mutex);
     std::map<transport::ProcessId, transport::PeerInfo> m_peers GOSSIP_GUARDED_BY(m_mutex);
     /// By member name: the one process that is accepted as that member's node.
     std::map<std::string, ReceivedHeartbeat> m_nodes GOSSIP_GUARDED_BY(m_mutex);

@@ -240,7 +240,7 @@ void NodeService::poll()
 /// Reports each condition once, for as long as it persists.
 void NodeService::notifyChanges()
 {
-    if (transport::steadyS() - m_lastNotifiedS < transport::Mesh::kHeartbeatS) {
+    if (transport::steadyS() - m_lastNotifiedS < transport::EncryptedMesh::kHeartbeatS) {
         return;
     }
     m_lastNotifiedS = transport::steadyS();

@@ -15,8 +15,8 @@ namespace {
 /// The offsets of the SIMD vectors that cover one window. Each window row is padded to whole vectors.
 struct WindowVectors {
     explicit WindowVectors(const ConvolutionSizes& s)
-        : kernels(s.isPadded() ? s.in.kernels  // Never read past the input.
-                               : *convolutionKernels(s.kernel * s.in.channels)),
+        : kernels(s.isUsableInPlace() ? s.in.kernels  // Never read past the input.
+                                      : *convolutionKernels(s.kernel * s.in.channels)),
           rowValues(std::size_t(s.kernel) * std::size_t(s.in.channels)),
           row((rowValues + kernels.lanes - 1) / kernels.lanes * kernels.lanes),
           floats(std::size_t(s.kernel) * row)
@@ -185,9 +185,9 @@ private:
         const ConvolutionSizes& s = m_sizes;
         std::fill_n(diffSrc, std::size_t(count) * s.in.imageFloats(), 0.0F);
         std::fill_n(frame.at(m_scratch.sum), s.paddedScratchFloats(), 0.0F);
-        float* sum = s.isPadded() ? diffSrc : frame.at(m_scratch.sum);
+        float* sum = s.isUsableInPlace() ? diffSrc : frame.at(m_scratch.sum);
         m_window.kernels.addProduct(byWindow, filterRows(), frame.at(m_scratch.filters), imageRows(), sum);
-        if (!s.isPadded()) {
+        if (!s.isUsableInPlace()) {
             s.forEachRow(count, [&](std::size_t inInput, std::size_t inPadded, int channels) {
                 copyPixels(sum + inPadded, std::size_t(s.in.channels), diffSrc + inInput, s.inLanes(), s.in.width,
                            channels);

@@ -68,7 +68,7 @@ ConvolutionSizes::ConvolutionSizes(const FusedConvolution::FusedLayers& parts, i
 const float* ConvolutionSizes::padded(const float* src, std::size_t first, int count, float* scratch) const
 {
     src += first * (isPlain ? std::size_t(in.channels) * std::size_t(in.pixels()) : in.imageFloats());
-    if (isPadded()) {
+    if (isUsableInPlace()) {
         return src;
     }
     forEachRow(count, [&](std::size_t inInput, std::size_t inPadded, int channels) {

@@ -37,14 +37,17 @@ struct ConvolutionSizes {
     [[nodiscard]] std::size_t paddedRow() const { return std::size_t(paddedIn.width) * std::size_t(in.channels); }
     [[nodiscard]] std::size_t paddedFloats() const { return std::size_t(paddedIn.height) * paddedRow(); }
     /// Returns true if the input already has the padded layout and needs no copy.
-    [[nodiscard]] bool isPadded() const { return padding == 0 && !isPlain && in.lanes == std::size_t(in.channels); }
+    [[nodiscard]] bool isUsableInPlace() const
+    {
+        return padding == 0 && !isPlain && in.lanes == std::size_t(in.channels);
+    }
     /// Returns the scratch size for one group of padded images plus a vector that may extend past the end, or 0 if no
     /// copy is needed.
     [[nodiscard]] std::size_t paddedScratchFloats() const
     {
-        return isPadded() ? 0 : std::size_t(groupSize) * paddedFloats() + kMaxLanes;
+        return isUsableInPlace() ? 0 : std::size_t(groupSize) * paddedFloats() + kMaxLanes;
     }
-    /// Returns a group of images in the padded layout. Unless isPadded(), they are copied into \p scratch, whose
+    /// Returns a group of images in the padded layout. Unless isUsableInPlace(), they are copied into \p scratch, whose
     /// borders must be zero.
     const float* padded(const float* src, std::size_t first, int count, float* scratch) const;
     /// Returns the offset of an output pixel's window in the padded group and the offset of that pixel in `convOut`.

@@ -4,12 +4,12 @@
 #include "network/compression.h"
 #include "network/network.h"
 #include "protocols/gossip/ad_psgd.h"
+#include "protocols/gossip/choco.h"
 #include "protocols/gossip/divshare.h"
 #include "protocols/gossip/elastic_gossip.h"
 #include "protocols/gossip/gosgd.h"
 #include "protocols/gossip/gossip_average.h"
 #include "protocols/gossip/push_sum.h"
-#include "protocols/synchronous/choco.h"
 
 #include <algorithm>
 

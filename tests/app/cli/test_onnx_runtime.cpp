@@ -33,7 +33,7 @@ bool hasOnnxRuntime()
 
 /// A model with random parameters, its images, and what our own forward pass makes of them.
 struct ReferenceCase {
-    exporters::TrainedModel model;
+    io::TrainedModel model;
     std::vector<float> images;  ///< Pixel values from 0 to 255, in the model's `sampleShape`.
     std::vector<float> logits;
     int classes = 0;
@@ -196,7 +196,7 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs()
     }
     ReferenceCase reference = makeReferenceCase(layers, images, input, classes);
     reference.model.isTable = id.endsWith(QLatin1String("table"));
-    const auto bytes = exporters::toOnnx(reference.model);
+    const auto bytes = io::toOnnx(reference.model);
     QVERIFY2(bytes, bytes ? "" : bytes.error().str().c_str());
 
     QTemporaryDir folder;

@@ -167,9 +167,9 @@ void TestFileFormats::hostileZipDirectoriesAreRefused()
 void TestFileFormats::zipContentMustMatchItsEntry()
 {
     const user_files::Files files{{"a", "content"}};
-    QCOMPARE(exporters::readZipMember(written(user_files::zip(files)), "a", 7).value_or(""), std::string("content"));
-    QVERIFY(!exporters::readZipMember(written(user_files::zip(files)), "a", 6));
-    QVERIFY(!exporters::readZipMember(written(user_files::zip(files)), "b", 7));
+    QCOMPARE(io::readZipMember(written(user_files::zip(files)), "a", 7).value_or(""), std::string("content"));
+    QVERIFY(!io::readZipMember(written(user_files::zip(files)), "a", 6));
+    QVERIFY(!io::readZipMember(written(user_files::zip(files)), "b", 7));
     for (const bool packed : {false, true}) {
         QByteArray wrongChecksum = user_files::zip(files, {.packed = packed});
         ++wrongChecksum[wrongChecksum.indexOf("PK\1\2") + 16];

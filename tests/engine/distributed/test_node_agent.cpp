@@ -5,7 +5,7 @@
 #include "distributed/session/agreement.h"
 #include "distributed/session/command_log.h"
 #include "distributed/session/model_codec.h"
-#include "distributed/transport/mesh.h"
+#include "distributed/transport/encrypted_mesh.h"
 #include "network/compression.h"
 #include "run/run_setup.h"
 #include "tests/support/node_thread.h"
@@ -75,7 +75,7 @@ struct Site {
 /// A peer with a member's valid keys that sends arbitrary messages and records all that it receives.
 struct Insider {
     Insider(const std::string& file, const NodeThread& node, std::optional<int> port = {})
-        : mesh(std::move(*Mesh::open({file, port, {node.address}})))
+        : mesh(std::move(*EncryptedMesh::open({file, port, {node.address}})))
     {
         mesh->maxBodyBytes = 1 << 20;
     }
@@ -83,7 +83,7 @@ struct Insider {
     {
         return QTest::qWaitFor(
             [&] {
-                for (const Mesh::ReceivedMessage& arrival : mesh->receive(0.0)) {
+                for (const EncryptedMesh::ReceivedMessage& arrival : mesh->receive(0.0)) {
                     receivedBytes += arrival.message.header + (arrival.message.body ? *arrival.message.body : "");
                     const Envelope head = *decodeEnvelope(arrival.message.header);
                     newest[head.payload.index()] = arrival.message;
@@ -112,7 +112,7 @@ struct Insider {
         return statusReport;
     }
 
-    std::unique_ptr<Mesh> mesh;
+    std::unique_ptr<EncryptedMesh> mesh;
     std::uint64_t run = 0;
     std::string receivedBytes;
     std::map<std::size_t, WireMessage> newest;

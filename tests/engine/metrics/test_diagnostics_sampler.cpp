@@ -319,7 +319,7 @@ void TestDiagnosticsSampler::filesMatchTheRecords()
     const auto diagnosticsRows = rowsOf(folder, "instruments.csv");
     QCOMPARE(layers.size(), update.delta.records.size() + 1);
     QCOMPARE(diagnosticsRows.size(), update.delta.records.size() + 1);
-    QCOMPARE(diagnosticsRows[0].join(','), QByteArray::fromStdString(exporters::diagnosticsTable().header()));
+    QCOMPARE(diagnosticsRows[0].join(','), QByteArray::fromStdString(io::diagnosticsTable().header()));
     for (std::size_t i = 0; i < update.delta.records.size(); ++i) {
         const auto& taken = update.delta.records[i].diagnostics;
         QVERIFY(taken != nullptr);

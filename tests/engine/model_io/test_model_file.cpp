@@ -20,8 +20,8 @@
 
 using namespace gossip;
 using namespace gossip::test;
-using exporters::fromOnnx;
-using exporters::TrainedModel;
+using io::fromOnnx;
+using io::TrainedModel;
 
 namespace {
 
@@ -53,7 +53,7 @@ TrainedModel linearModel()
 
 std::string bytesOf(const TrainedModel& model)
 {
-    const Result<std::string> bytes = exporters::toOnnx(model);
+    const Result<std::string> bytes = io::toOnnx(model);
     if (!bytes) {
         qFatal("%s", bytes.error().str().c_str());
     }
@@ -71,7 +71,7 @@ std::string changed(const std::string& bytes, const Change& change, bool withVal
     proto.mutable_metadata_props()->RemoveLast();  // The last entry is the checksum.
     change(proto);
     const std::string saved = proto.SerializeAsString();
-    return withValidChecksum ? saved + exporters::checksumTrailer(saved) : saved;
+    return withValidChecksum ? saved + io::checksumTrailer(saved) : saved;
 }
 
 std::string& entryOf(onnx::ModelProto& proto, const std::string& key)

@@ -10,8 +10,8 @@
 #include <numeric>
 
 using namespace gossip;
-using exporters::toOnnx;
-using exporters::TrainedModel;
+using io::toOnnx;
+using io::TrainedModel;
 
 namespace {
 

@@ -61,7 +61,7 @@ void TestLayerTable::everyKindCompilesAndSurvivesAnOnnxFile()
 {
     nn::useOneThread();
     for (const nn::LayerDescriptor& descriptor : nn::layerDescriptors()) {
-        exporters::TrainedModel model;
+        io::TrainedModel model;
         model.layers = layersWith(descriptor);
         model.sampleShape = model.input = kInput;
         model.mean = model.deviation = {1.0F, 2.0F};
@@ -72,9 +72,9 @@ void TestLayerTable::everyKindCompilesAndSurvivesAnOnnxFile()
             model.dims.push_back(view.dims);
         }
         model.parameters.assign((*net)->parameterCount(), 0.5F);
-        const Result<std::string> bytes = exporters::toOnnx(model);
+        const Result<std::string> bytes = io::toOnnx(model);
         QVERIFY2(bytes, descriptor.name);
-        const auto read = exporters::fromOnnx(*bytes, "model.onnx");
+        const auto read = io::fromOnnx(*bytes, "model.onnx");
         QVERIFY2(read, descriptor.name);
         QVERIFY2(read->layers == model.layers, descriptor.name);
         QCOMPARE(read->parameters, model.parameters);

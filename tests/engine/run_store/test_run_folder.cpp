@@ -21,14 +21,14 @@
 #include <limits>
 
 using namespace gossip;
-using exporters::RunFolder;
+using io::RunFolder;
 using Json = nlohmann::json;
 
 namespace {
 
 /// File marks followed by another value, as in a checkpoint.
 struct MarksThenNumber {
-    exporters::RunFolder::Marks marks;
+    io::RunFolder::Marks marks;
     double number = 0.0;
 
     void serialize(Archive& archive)
@@ -186,7 +186,7 @@ void TestRunFolder::filesDocumentListsEveryColumn()
     QFile file(QStringLiteral(GOSSIP_SOURCE_DIR "/engine/docs/files.md"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray document = file.readAll();
-    using namespace exporters;
+    using namespace io;
     for (const std::string& header :
          {metricsTable().header(), workersTable().header(), eventsTable().header(), groupsTable().header(),
           exchangesTable().header(), diagnosticsTable().header(), layersTable().header(), pairsTable().header(),
@@ -352,7 +352,7 @@ void TestRunFolder::killedWriterLeavesWholeLinesButForTheLast()
 
 void TestRunFolder::tablesReadWhatTheyWriteAndOlderLines()
 {
-    const auto& table = exporters::groupsTable();
+    const auto& table = io::groupsTable();
     std::vector<std::string> fields{"0.5", "north", "0 12", "0.25", "0.125"};
     const std::optional<GroupRow> row = table.parse(fields);
     QVERIFY(row);
@@ -445,15 +445,15 @@ void TestRunFolder::summaryReadsBack()
     summary.evaluation = Evaluation{0.25, 0.75, {{2, 0}, {1, 1}}};
     summary.evaluation->balancedAccuracy = 0.625;
     const std::string text = summaryJson({}, summary, {"good", "bad"});
-    auto read = exporters::parseSummary(text);
+    auto read = io::parseSummary(text);
     QVERIFY(read);
     QCOMPARE(read->summary.classes.size(), std::size_t(2));
     read->summary.classes.clear();  // The reader computes them from the matrix.
     QCOMPARE(summaryJson({}, read->summary, read->classNames), text);
     for (const char* invalid : {"", "[1]", "{}", R"({"outcome": "paused"})"}) {
-        QVERIFY2(!exporters::parseSummary(invalid), invalid);
+        QVERIFY2(!io::parseSummary(invalid), invalid);
     }
-    QVERIFY(exporters::parseSummary(R"({"outcome": "stopped", "final": 3, "target": "x", "class_names": {}})"));
+    QVERIFY(io::parseSummary(R"({"outcome": "stopped", "final": 3, "target": "x", "class_names": {}})"));
 }
 
 void TestRunFolder::summaryHoldsEveryMetricUnderItsName()

@@ -10,7 +10,7 @@
 #include <limits>
 
 using namespace gossip;
-using exporters::RunLog;
+using io::RunLog;
 using Json = nlohmann::json;
 
 /// Tests a run's log.jsonl.

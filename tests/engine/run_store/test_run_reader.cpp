@@ -279,7 +279,7 @@ void TestRunReader::anInterruptedRunHasNoSummary()
 void TestRunReader::ofVeryLongRunsEvaluationsAreKept()
 {
     const ObservedRun observedRun(scenarioWithFaults());
-    QByteArray bytes = QByteArray::fromStdString(exporters::metricsTable().header());
+    QByteArray bytes = QByteArray::fromStdString(io::metricsTable().header());
     bytes += '\n';
     constexpr int kRows = 90000;
     for (int i = 0; i < kRows; ++i) {

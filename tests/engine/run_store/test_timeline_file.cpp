@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <QtTest>  // First, because the moc of Qt 6.4 fails on <concepts> as the first standard header.
-
 #include "export/wait_attribution.h"
 #include "run_store/run_folder.h"
 #include "run_store/timeline_csv.h"
 
 #include <QTemporaryDir>
+#include <QtTest>  // First, because the moc of Qt 6.4 fails on <concepts> as the first standard header.
 
 #include <algorithm>
 
 using namespace gossip;
-using exporters::Activity;
-using exporters::TimelineSpan;
-using exporters::WaitAttribution;
+using io::Activity;
+using io::TimelineSpan;
+using io::WaitAttribution;
 
 /// Tests the timeline file, which records each node's activities, and the analysis of which node delayed which.
 class TestTimelineFile : public QObject {
@@ -30,13 +29,13 @@ private Q_SLOTS:
 namespace {
 
 /// Writes the spans to a run folder in batches and reads them back.
-exporters::Timeline written(const std::vector<TimelineSpan>& spansToWrite, std::size_t spansPerBatch)
+io::Timeline written(const std::vector<TimelineSpan>& spansToWrite, std::size_t spansPerBatch)
 {
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
     Scenario scenario;
     scenario.recordTimeline = true;
-    auto run = exporters::RunFolder::create(folder, scenario);
+    auto run = io::RunFolder::create(folder, scenario);
     for (std::size_t at = 0; at < spansToWrite.size(); at += spansPerBatch) {
         const auto begin = spansToWrite.begin() + std::ptrdiff_t(at);
         const auto end = spansToWrite.begin() + std::ptrdiff_t(std::min(at + spansPerBatch, spansToWrite.size()));
@@ -44,7 +43,7 @@ exporters::Timeline written(const std::vector<TimelineSpan>& spansToWrite, std::
             return {};
         }
     }
-    return exporters::readTimeline(folder + "/timeline.csv", scenario.workers.count);
+    return io::readTimeline(folder + "/timeline.csv", scenario.workers.count);
 }
 
 }  // namespace
@@ -55,7 +54,7 @@ void TestTimelineFile::linesReadBack()
                                         {0.0105, 0.25, 3, Activity::wait},
                                         {0.1, 0.25, 8, Activity::model, 3},  // Node 8 is the server.
                                         {0.2, 0.3, 0, Activity::lost, 7}};
-    const exporters::Timeline timeline = written(all, 2);
+    const io::Timeline timeline = written(all, 2);
     QCOMPARE(timeline.spans.size(), all.size());
     QVERIFY(!timeline.isTruncated);
     for (std::size_t i = 0; i < all.size(); ++i) {
@@ -71,7 +70,7 @@ void TestTimelineFile::linesReadBack()
 void TestTimelineFile::aFullFileEndsAtTheSameLineHoweverItIsWritten()
 {
     const std::vector<TimelineSpan> many(700'000, {1.0, 2.0, 1, Activity::step});
-    const exporters::Timeline atOnce = written(many, many.size());
+    const io::Timeline atOnce = written(many, many.size());
     QVERIFY(atOnce.isTruncated);
     QVERIFY(atOnce.spans.size() < many.size());
     QCOMPARE(written(many, 9'973).spans.size(), atOnce.spans.size());

@@ -85,7 +85,7 @@ QStringList keysOfSummary()
 /// Maps each machine-readable output file to its column names.
 QMap<QString, QStringList> writtenFiles()
 {
-    using namespace gossip::exporters;
+    using namespace gossip::io;
     return {{QStringLiteral("metrics.csv"), columnsOf(metricsTable().header())},
             {QStringLiteral("workers.csv"), columnsOf(workersTable().header())},
             {QStringLiteral("events.csv"), columnsOf(eventsTable().header())},

@@ -13,7 +13,7 @@
 #include "ui/plot/accuracy_chart.h"
 #include "ui/run/map/cluster_map.h"
 #include "ui/run/run_page.h"
-#include "ui/run/timeline/fault_strip.h"
+#include "ui/run/timeline/fault_controls.h"
 
 #include <gossip/scenario/parser.h>
 

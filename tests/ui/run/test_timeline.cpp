@@ -3,8 +3,8 @@
 #include "ui/common/theme/theme.h"
 #include "ui/common/value_slider.h"
 #include "ui/run/run_bar.h"
+#include "ui/run/timeline/fault_controls.h"
 #include "ui/run/timeline/fault_editor.h"
-#include "ui/run/timeline/fault_strip.h"
 #include "ui/run/timeline/run_editor.h"
 #include "ui/run/timeline/timeline.h"
 #include "ui/session/workspace.h"
@@ -631,7 +631,7 @@ void TestTimeline::theScaleIsAsLongAsTheScenarioWillTake()
 
 void TestTimeline::handleAndScaleAgreeWhateverWasRecorded()
 {
-    FaultStrip strip;
+    FaultControls strip;
     strip.resize(1180, 112);
     strip.show();
     const Timeline& timeline = *strip.timeline();
@@ -700,7 +700,7 @@ void TestTimeline::whatNeverEndedLastsUntilNow()
 void TestTimeline::aCrashedWorkerCannotBeSlowed()
 {
     const Scenario scenario = planned();
-    FaultStrip strip;
+    FaultControls strip;
     strip.setScenario(scenario);
     RunUpdate update = fake::updateAt(scenario, 10.0);
     strip.apply(update);
@@ -709,8 +709,8 @@ void TestTimeline::aCrashedWorkerCannotBeSlowed()
     update.status.workers[0].state = WorkerState::crashed;
     strip.apply(update);
     QVERIFY(!slow->isEnabled());
-    QSignalSpy commands(&strip, &FaultStrip::commandRequested);
-    QSignalSpy hints(&strip, &FaultStrip::hintRequested);
+    QSignalSpy commands(&strip, &FaultControls::commandRequested);
+    QSignalSpy hints(&strip, &FaultControls::hintRequested);
     strip.toggleSlowdown();  // as the menu does
     QVERIFY(commands.isEmpty());
     QVERIFY(hints.count() == 1);

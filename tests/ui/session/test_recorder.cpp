@@ -12,7 +12,7 @@
 #include "ui/run/map/cluster_map.h"
 #include "ui/run/map/worker_item.h"
 #include "ui/run/run_page.h"
-#include "ui/run/timeline/fault_strip.h"
+#include "ui/run/timeline/fault_controls.h"
 #include "ui/run/timeline/run_editor.h"
 #include "ui/run/timeline/scrub_bar.h"
 #include "ui/run/timeline/timeline.h"

@@ -16,7 +16,7 @@
 #include "ui/results/export_panel.h"
 #include "ui/results/results_page.h"
 #include "ui/run/run_page.h"
-#include "ui/run/timeline/fault_strip.h"
+#include "ui/run/timeline/fault_controls.h"
 #include "ui/run/timeline/run_editor.h"
 
 #include <gossip/scenario/parser.h>

@@ -10,7 +10,7 @@
 #include "ui/prepare/prepare_page.h"
 #include "ui/run/map/cluster_map.h"
 #include "ui/run/run_page.h"
-#include "ui/run/timeline/fault_strip.h"
+#include "ui/run/timeline/fault_controls.h"
 #include "ui/run/timeline/run_editor.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/main_window.h"

@@ -29,7 +29,7 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr double kSlowFactor = 4.0;  // The same factor as in FaultStrip.
+constexpr double kSlowFactor = 4.0;  // The same factor as in FaultControls.
 
 bool isDown(gossip::WorkerState state)
 {

@@ -5,7 +5,7 @@
 
 #include <string>
 
-/// Process-level setup and queries shared by all Gossip Workspace programs.
+/// Process-level setup and queries shared by all Gossip Lab programs.
 namespace gossip {
 
 /// Must be called first in every main().

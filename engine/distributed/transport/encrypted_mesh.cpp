@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "distributed/transport/mesh.h"
+#include "distributed/transport/encrypted_mesh.h"
 
 #include "core/folder_lock.h"
 
@@ -25,7 +25,7 @@ ProcessId deriveProcessId(const std::string& key, std::uint64_t nonce)
 
 }  // namespace
 
-Mesh::Mesh(MemberFile file, std::string path)
+EncryptedMesh::EncryptedMesh(MemberFile file, std::string path)
     : m_path(std::move(path)),
       m_file(std::move(file)),
       m_self(*m_file.self()),
@@ -39,14 +39,14 @@ Mesh::Mesh(MemberFile file, std::string path)
     m_wakeSender.connect(kWakeEndpoint);
 }
 
-Result<std::unique_ptr<Mesh>> Mesh::open(const MeshOptions& options)
+Result<std::unique_ptr<EncryptedMesh>> EncryptedMesh::open(const MeshOptions& options)
 {
     Result<MemberFile> file = MemberFile::read(options.memberFile);
     GOSSIP_TRY(file);
     if (zmq_has("curve") == 0) {
         return error(GOSSIP_TEXT("This system's ZeroMQ cannot encrypt (CURVE), so no other PC is spoken to."));
     }
-    std::unique_ptr<Mesh> mesh(new Mesh(std::move(*file), options.memberFile));
+    std::unique_ptr<EncryptedMesh> mesh(new EncryptedMesh(std::move(*file), options.memberFile));
     for (const std::string& peer : options.peers) {
         const Result<std::string> address = normalizeAddress(peer);
         GOSSIP_TRY(address);
@@ -62,7 +62,7 @@ Result<std::unique_ptr<Mesh>> Mesh::open(const MeshOptions& options)
     return mesh;
 }
 
-Result<void> Mesh::listen(int port, const std::string& interface)
+Result<void> EncryptedMesh::listen(int port, const std::string& interface)
 {
     m_listener.configureForNetwork();
     m_listener.setOption(ZMQ_CURVE_SERVER, 1);
@@ -81,7 +81,7 @@ Result<void> Mesh::listen(int port, const std::string& interface)
     return {};
 }
 
-void Mesh::wake()
+void EncryptedMesh::wake()
 {
     if (!m_isWakePending.exchange(true)) {
         const Lock lock(m_wakeMutex);
@@ -91,7 +91,7 @@ void Mesh::wake()
 
 /// On the bulk lane, keep-alives can be stuck behind a model whose packets were lost. That lane therefore gets a longer
 /// timeout, and only the control lane decides whether a peer is silent.
-bool Mesh::isOpen(const Connection& connection) const
+bool EncryptedMesh::isOpen(const Connection& connection) const
 {
     constexpr double kBulkTimeoutFactor = 5.0;
     constexpr double kHandshakeTimeoutFactor = 2.0;
@@ -103,7 +103,7 @@ bool Mesh::isOpen(const Connection& connection) const
     return !connection.isBroken && nowS - connection.lastReceivedS < silentS * timeoutFactor;
 }
 
-void Mesh::send(ProcessId to, Lane lane, WireMessage message)
+void EncryptedMesh::send(ProcessId to, Lane lane, WireMessage message)
 {
     Connection* oldest = nullptr;  // If both sides have connected to each other, all messages use the older connection.
     for (auto& [place, connection] : m_connections) {
@@ -117,7 +117,7 @@ void Mesh::send(ProcessId to, Lane lane, WireMessage message)
     }
 }
 
-std::optional<PeerInfo> Mesh::peerInfoOf(const Connection& connection) const
+std::optional<PeerInfo> EncryptedMesh::peerInfoOf(const Connection& connection) const
 {
     const Member* member = memberList().findActiveMember(connection.key);
     if (member == nullptr || connection.peer.process == 0 || connection.peer.process == m_process) {
@@ -127,7 +127,7 @@ std::optional<PeerInfo> Mesh::peerInfoOf(const Connection& connection) const
                     connection.peer.port != 0 && member->roles.worker, connection.host};
 }
 
-std::map<ProcessId, PeerInfo> Mesh::connectedPeers() const
+std::map<ProcessId, PeerInfo> EncryptedMesh::connectedPeers() const
 {
     std::map<ProcessId, PeerInfo> found;
     std::set<ProcessId> inBulk;
@@ -144,7 +144,7 @@ std::map<ProcessId, PeerInfo> Mesh::connectedPeers() const
     return found;
 }
 
-std::vector<Mesh::ReceivedMessage> Mesh::receive(double timeoutS)
+std::vector<EncryptedMesh::ReceivedMessage> EncryptedMesh::receive(double timeoutS)
 {
     std::vector<Socket*> sockets{&m_wakeReceiver, &m_authenticator, &m_listener};
     for (const auto& [place, connection] : m_connections) {
@@ -168,7 +168,7 @@ std::vector<Mesh::ReceivedMessage> Mesh::receive(double timeoutS)
 }
 
 /// Answers pending ZAP authentication requests; see https://rfc.zeromq.org/spec/27/
-void Mesh::answerHandshakes()
+void EncryptedMesh::answerHandshakes()
 {
     for (auto asked = m_authenticator.receive(); !asked.empty(); asked = m_authenticator.receive()) {
         const std::string key(asked.back().bytes());
@@ -183,7 +183,7 @@ void Mesh::answerHandshakes()
     }
 }
 
-void Mesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arrivals)
+void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arrivals)
 {
     constexpr int kMaxFramesPerCall = 256;  // Keeps a peer that sends continuously from starving the others.
     // Handle events first: the descriptor of a closed connection may already have been reused for a new one.
@@ -221,7 +221,7 @@ void Mesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arrivals)
     }
 }
 
-Connection& Mesh::connectionFor(Socket& socket, const std::vector<Frame>& frames)
+Connection& EncryptedMesh::connectionFor(Socket& socket, const std::vector<Frame>& frames)
 {
     if (&socket != &m_listener) {
         return m_connections.at({&socket, {}});
@@ -244,7 +244,7 @@ Connection& Mesh::connectionFor(Socket& socket, const std::vector<Frame>& frames
     return connection;
 }
 
-void Mesh::handleControlFrame(Connection& connection, const ControlFrame& signal)
+void EncryptedMesh::handleControlFrame(Connection& connection, const ControlFrame& signal)
 {
     if (const auto* keepAlive = std::get_if<KeepAlive>(&signal)) {
         if (keepAlive->listVersion < memberList().version && memberList().findActiveMember(connection.key)) {
@@ -267,7 +267,7 @@ void Mesh::handleControlFrame(Connection& connection, const ControlFrame& signal
     }
 }
 
-void Mesh::handleGreeting(Connection& connection, const KeepAlive& keepAlive)
+void EncryptedMesh::handleGreeting(Connection& connection, const KeepAlive& keepAlive)
 {
     // The connecting side determines the lane.
     const Lane lane = connection.descriptor < 0 ? connection.peer.lane : keepAlive.lane;
@@ -281,7 +281,7 @@ void Mesh::handleGreeting(Connection& connection, const KeepAlive& keepAlive)
     }
 }
 
-void Mesh::handleSocketEvent(Socket& socket, const Socket::Event& event)
+void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event)
 {
     const bool isListener = &socket == &m_listener;
     // After a frame that it cannot decrypt, libzmq may stop reading a connection while keeping it open and writing to
@@ -312,13 +312,13 @@ void Mesh::handleSocketEvent(Socket& socket, const Socket::Event& event)
     }
 }
 
-void Mesh::sendKeepAlive(Connection& connection, std::uint32_t failedKeyAttempts)
+void EncryptedMesh::sendKeepAlive(Connection& connection, std::uint32_t failedKeyAttempts)
 {
     connection.send(
         KeepAlive{m_nonce, connection.peer.lane, std::uint16_t(m_port), memberList().version, failedKeyAttempts});
 }
 
-void Mesh::runMaintenance()
+void EncryptedMesh::runMaintenance()
 {
     constexpr double kEveryS = 0.02;
     const double nowS = steadyS();
@@ -338,7 +338,7 @@ void Mesh::runMaintenance()
     });
 }
 
-void Mesh::sendKeepAlives()
+void EncryptedMesh::sendKeepAlives()
 {
     const AddressBook known = addresses();
     const std::vector<std::string> admitted = memberList().admittedKeys();
@@ -371,7 +371,7 @@ void Mesh::sendKeepAlives()
     }
 }
 
-void Mesh::reloadMemberFile()
+void EncryptedMesh::reloadMemberFile()
 {
     std::error_code ignored;
     if (const auto written = std::filesystem::last_write_time(m_path, ignored); written != m_memberFileTime) {
@@ -385,7 +385,7 @@ void Mesh::reloadMemberFile()
     }
 }
 
-void Mesh::updateMemberList(const MemberList& newer)
+void EncryptedMesh::updateMemberList(const MemberList& newer)
 {
     const MemberFile file{m_file.secret, m_file.ownerKey, newer};
     if (newer.version <= memberList().version || file.self() == nullptr) {

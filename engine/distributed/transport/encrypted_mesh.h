@@ -17,7 +17,7 @@
 
 namespace gossip::transport {
 
-/// Settings for Mesh::open().
+/// Settings for EncryptedMesh::open().
 struct MeshOptions {
     /// Updated when a newer member list arrives, and reloaded when another process changes it.
     std::string memberFile;
@@ -34,10 +34,10 @@ struct MeshOptions {
 ///
 /// Threading: one thread at a time, except for wake(). All background work, including keep-alives, happens inside
 /// receive().
-class Mesh : public Wire {
+class EncryptedMesh : public Wire {
 public:
     /// Fails if the member file or a peer address is invalid, or if the port is in use.
-    static Result<std::unique_ptr<Mesh>> open(const MeshOptions& options);
+    static Result<std::unique_ptr<EncryptedMesh>> open(const MeshOptions& options);
 
     void send(ProcessId to, Lane lane, WireMessage message) override;
     void wake() override;
@@ -89,7 +89,7 @@ private:
     };
     using ConnectionKey = std::pair<Socket*, std::string>;  ///< Socket and routing id.
 
-    Mesh(MemberFile file, std::string path);
+    EncryptedMesh(MemberFile file, std::string path);
     Result<void> listen(int port, const std::string& interface);
     void answerHandshakes();
     void readSocket(Socket& socket, std::vector<ReceivedMessage>& arrivals);

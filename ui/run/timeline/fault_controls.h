@@ -16,10 +16,10 @@ namespace gossip::ui {
 
 /// The "Try faults" (障害を試す) strip: four buttons, three sliders and the timeline. It only emits requests; the owner
 /// of the run executes them.
-class FaultStrip : public QFrame {
+class FaultControls : public QFrame {
     Q_OBJECT
 public:
-    explicit FaultStrip(QWidget* parent = nullptr);
+    explicit FaultControls(QWidget* parent = nullptr);
     /// Shows the scenario's values on the sliders and its faults on the timeline.
     void setScenario(const gossip::Scenario& scenario);
     void apply(const gossip::RunUpdate& update);

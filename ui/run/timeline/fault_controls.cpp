@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/run/timeline/fault_strip.h"
+#include "ui/run/timeline/fault_controls.h"
 
 #include "ui/common/format.h"
 #include "ui/common/language.h"
@@ -47,7 +47,7 @@ void setToggleCaption(QPushButton* target, const QString& shown, const QString& 
 
 }  // namespace
 
-FaultStrip::FaultStrip(QWidget* parent)
+FaultControls::FaultControls(QWidget* parent)
     : QFrame(parent),
       m_title(new QLabel(this)),
       m_crash(makeFaultButton(IconShape::crash, "crash", this)),
@@ -77,11 +77,11 @@ FaultStrip::FaultStrip(QWidget* parent)
     connectControls();
     retranslate();
     // The text size may have changed.
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &FaultStrip::retranslate);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &FaultControls::retranslate);
     onLanguageChange(this, [this] { retranslate(); });
 }
 
-void FaultStrip::layOut()
+void FaultControls::layOut()
 {
     auto* controls = new QWidget;
     auto* row = new QHBoxLayout(controls);
@@ -109,7 +109,7 @@ void FaultStrip::layOut()
     column->addWidget(m_scrub);
 }
 
-QWidget* FaultStrip::makePlaybackRow()
+QWidget* FaultControls::makePlaybackRow()
 {
     setRole(m_playbackLabel, "title");
     setRole(m_playbackNote, "muted");
@@ -127,17 +127,17 @@ QWidget* FaultStrip::makePlaybackRow()
     return page;
 }
 
-void FaultStrip::connectControls()
+void FaultControls::connectControls()
 {
-    connect(m_crash, &QPushButton::clicked, this, &FaultStrip::toggleCrash);
-    connect(m_slow, &QPushButton::clicked, this, &FaultStrip::toggleSlowdown);
-    connect(m_cut, &QPushButton::clicked, this, &FaultStrip::togglePartition);
-    connect(m_restore, &QPushButton::clicked, this, &FaultStrip::restoreRequested);
-    connect(m_toLive, &QPushButton::clicked, this, &FaultStrip::livePicked);
+    connect(m_crash, &QPushButton::clicked, this, &FaultControls::toggleCrash);
+    connect(m_slow, &QPushButton::clicked, this, &FaultControls::toggleSlowdown);
+    connect(m_cut, &QPushButton::clicked, this, &FaultControls::togglePartition);
+    connect(m_restore, &QPushButton::clicked, this, &FaultControls::restoreRequested);
+    connect(m_toLive, &QPushButton::clicked, this, &FaultControls::livePicked);
     m_timeline->shareScaleWith(m_scrub);
     connect(m_timeline, &Timeline::scaleChanged, this, [this] { m_scrub->setRange(m_newestS, m_timeline->endS()); });
-    connect(m_scrub, &ScrubBar::livePicked, this, &FaultStrip::livePicked);
-    connect(m_scrub, &ScrubBar::momentPicked, this, &FaultStrip::momentPicked);
+    connect(m_scrub, &ScrubBar::livePicked, this, &FaultControls::livePicked);
+    connect(m_scrub, &ScrubBar::momentPicked, this, &FaultControls::momentPicked);
     connect(m_probability, &ValueSlider::valuePicked, this, [this](double value) {
         gossip::Fault command;
         command.kind = gossip::FaultKind::probability;
@@ -155,7 +155,7 @@ void FaultStrip::connectControls()
     connect(m_loss, &ValueSlider::valuePicked, this, [network](double value) { network(&gossip::Fault::loss, value); });
 }
 
-void FaultStrip::setScenario(const gossip::Scenario& scenario)
+void FaultControls::setScenario(const gossip::Scenario& scenario)
 {
     m_scenario = scenario;
     m_status = {};
@@ -168,7 +168,7 @@ void FaultStrip::setScenario(const gossip::Scenario& scenario)
     refreshButtons();
 }
 
-void FaultStrip::apply(const gossip::RunUpdate& update)
+void FaultControls::apply(const gossip::RunUpdate& update)
 {
     m_status = update.status;
     m_runState = update.status.state;
@@ -181,7 +181,7 @@ void FaultStrip::apply(const gossip::RunUpdate& update)
     refreshButtons();
 }
 
-void FaultStrip::setMoment(std::optional<double> timeS)
+void FaultControls::setMoment(std::optional<double> timeS)
 {
     m_momentS = timeS;
     m_scrub->setMoment(timeS);
@@ -189,12 +189,12 @@ void FaultStrip::setMoment(std::optional<double> timeS)
     refreshPlaybackRow();
 }
 
-void FaultStrip::setRestorable(bool restorable)
+void FaultControls::setRestorable(bool restorable)
 {
     m_restore->setEnabled(restorable);
 }
 
-void FaultStrip::setRecordedUntil(double newestS)
+void FaultControls::setRecordedUntil(double newestS)
 {
     m_newestS = newestS;
     m_timeline->setRecordedUntil(newestS);
@@ -202,7 +202,7 @@ void FaultStrip::setRecordedUntil(double newestS)
     refreshPlaybackRow();
 }
 
-void FaultStrip::refreshPlaybackRow()
+void FaultControls::refreshPlaybackRow()
 {
     if (!m_momentS) {
         return;
@@ -216,7 +216,7 @@ void FaultStrip::refreshPlaybackRow()
     m_toLive->setText(over ? tr("To the end (End)") : tr("Back to live (End)"));
 }
 
-void FaultStrip::setSelectedWorker(int worker)
+void FaultControls::setSelectedWorker(int worker)
 {
     m_selected = std::max(0, worker);
     m_timeline->setSelectedWorker(m_selected);
@@ -224,7 +224,7 @@ void FaultStrip::setSelectedWorker(int worker)
 }
 
 /// In a narrow window, the title and the icons are hidden to leave space for the captions.
-void FaultStrip::resizeEvent(QResizeEvent* event)
+void FaultControls::resizeEvent(QResizeEvent* event)
 {
     QFrame::resizeEvent(event);
     const bool narrow = width() < kMinWidthForIcons;
@@ -242,13 +242,13 @@ void FaultStrip::resizeEvent(QResizeEvent* event)
     retranslate();
 }
 
-void FaultStrip::setFolded(bool folded)
+void FaultControls::setFolded(bool folded)
 {
     m_timeline->setVisible(!folded);
     setFixedHeight(folded ? kFoldedHeight.rounded() : kStripHeight.rounded());
 }
 
-bool FaultStrip::isSelectedDown() const
+bool FaultControls::isSelectedDown() const
 {
     if (std::size_t(m_selected) >= m_status.workers.size()) {
         return false;
@@ -259,12 +259,12 @@ bool FaultStrip::isSelectedDown() const
 
 /// Returns true if a fault slows the selected worker. A waiting worker can be slowed too; a worker that the scenario
 /// defines as slow does not count.
-bool FaultStrip::isSelectedSlowed() const
+bool FaultControls::isSelectedSlowed() const
 {
     return m_status.faults && m_status.faults->isSlowed(m_selected);
 }
 
-void FaultStrip::toggleCrash()
+void FaultControls::toggleCrash()
 {
     const bool down = isSelectedDown();
     gossip::Fault command;
@@ -274,7 +274,7 @@ void FaultStrip::toggleCrash()
     refreshButtons();
 }
 
-void FaultStrip::toggleSlowdown()
+void FaultControls::toggleSlowdown()
 {
     if (isSelectedDown()) {  // The button is disabled, but the menu or a shortcut can still get here.
         Q_EMIT hintRequested(
@@ -289,7 +289,7 @@ void FaultStrip::toggleSlowdown()
     refreshButtons();
 }
 
-void FaultStrip::togglePartition()
+void FaultControls::togglePartition()
 {
     gossip::Fault heal;
     heal.kind = gossip::FaultKind::heal;
@@ -297,7 +297,7 @@ void FaultStrip::togglePartition()
     refreshButtons();
 }
 
-void FaultStrip::refreshButtons()
+void FaultControls::refreshButtons()
 {
     const QString workerName = workerText(m_scenario, m_selected);
     const bool down = isSelectedDown();
@@ -332,7 +332,7 @@ void FaultStrip::refreshButtons()
     m_cut->setToolTip(tr("Cuts between the groups; without groups, the first half from the second. Key X on the map."));
 }
 
-void FaultStrip::retranslate()
+void FaultControls::retranslate()
 {
     m_title->setText(tr("Try faults"));
     m_restore->setText(tr("Restore all"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "distributed/transport/mesh.h"
+#include "distributed/transport/encrypted_mesh.h"
 
 #include <zmq.h>
 
@@ -7,7 +7,7 @@
 
 namespace gossip::transport {
 
-void Mesh::addAddress(const std::string& address, const std::string& key)
+void EncryptedMesh::addAddress(const std::string& address, const std::string& key)
 {
     constexpr std::size_t kMaxAddressesPerKey = 4;
     const Result<std::string> checked = normalizeAddress(address);
@@ -28,7 +28,7 @@ void Mesh::addAddress(const std::string& address, const std::string& key)
 }
 
 /// Returns the addresses of the connected nodes as seen from this PC.
-AddressBook Mesh::addresses() const
+AddressBook EncryptedMesh::addresses() const
 {
     AddressBook known;
     for (const auto& [place, channel] : m_connections) {
@@ -39,7 +39,7 @@ AddressBook Mesh::addresses() const
     return known;
 }
 
-bool Mesh::isConnectedToNode(const std::string& key) const
+bool EncryptedMesh::isConnectedToNode(const std::string& key) const
 {
     return std::any_of(m_connections.begin(), m_connections.end(), [&](const auto& each) {
         const Connection& channel = each.second;
@@ -47,7 +47,7 @@ bool Mesh::isConnectedToNode(const std::string& key) const
     });
 }
 
-Mesh::RejectingAddresses Mesh::rejectingAddresses() const
+EncryptedMesh::RejectingAddresses EncryptedMesh::rejectingAddresses() const
 {
     RejectingAddresses closed;
     for (const auto& [address, dial] : m_dialTargets) {
@@ -58,7 +58,7 @@ Mesh::RejectingAddresses Mesh::rejectingAddresses() const
     return closed;
 }
 
-void Mesh::updateDialTargets()
+void EncryptedMesh::updateDialTargets()
 {
     constexpr double kAddressExpiryS = 60.0;
     if (m_beacon) {
@@ -78,7 +78,7 @@ void Mesh::updateDialTargets()
     });
 }
 
-void Mesh::updateDialTarget(const std::string& address, DialTarget& dial)
+void EncryptedMesh::updateDialTarget(const std::string& address, DialTarget& dial)
 {
     constexpr double kRetryIntervalS = 0.5;
     const auto isOver = [this](const auto& socket) { return socket && !isOpen(m_connections.at({socket.get(), {}})); };
@@ -110,7 +110,7 @@ void Mesh::updateDialTarget(const std::string& address, DialTarget& dial)
 }
 
 /// Resolves a host name repeatedly while nothing answers, because the PC's address may have changed.
-void Mesh::resolveHost(const std::string& address, DialTarget& dial)
+void EncryptedMesh::resolveHost(const std::string& address, DialTarget& dial)
 {
     constexpr double kLookupIntervalS = 5.0;
     const std::string host = address.substr(0, address.find(':'));
@@ -126,7 +126,7 @@ void Mesh::resolveHost(const std::string& address, DialTarget& dial)
     }
 }
 
-void Mesh::connect(const std::string& address, DialTarget& dial, Lane lane, const std::string& key)
+void EncryptedMesh::connect(const std::string& address, DialTarget& dial, Lane lane, const std::string& key)
 {
     Socket& socket = *(dial.lanes[std::size_t(lane)] = std::make_unique<Socket>(m_context, ZMQ_DEALER));
     socket.configureForNetwork();
@@ -142,7 +142,7 @@ void Mesh::connect(const std::string& address, DialTarget& dial, Lane lane, cons
     sendKeepAlive(channel, dial.failedKeyAttempts);
 }
 
-void Mesh::disconnect(DialTarget& dial)
+void EncryptedMesh::disconnect(DialTarget& dial)
 {
     for (std::unique_ptr<Socket>& socket : dial.lanes) {
         m_connections.erase({socket.get(), {}});
@@ -150,14 +150,14 @@ void Mesh::disconnect(DialTarget& dial)
     }
 }
 
-void Mesh::close()
+void EncryptedMesh::close()
 {
     m_connections.clear();
     m_dialTargets.clear();
     m_beacon.reset();
 }
 
-void Mesh::onConnectRejected(DialTarget& dial, bool wasKeyRight)
+void EncryptedMesh::onConnectRejected(DialTarget& dial, bool wasKeyRight)
 {
     constexpr double kBackoffS = 3.0;
     if (wasKeyRight) {

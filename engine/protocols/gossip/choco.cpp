@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "protocols/synchronous/choco.h"
+#include "protocols/gossip/choco.h"
 
 #include "core/vector_ops.h"
 #include "network/compression.h"
