@@ -47,7 +47,7 @@ add_subdirectory(bench)
 function(gossip_test_base target)
     cmake_parse_arguments(arg "" "" "LIBRARIES;HEADERS" ${ARGN})
     add_library(${target} OBJECT support/tsan_clone.cpp)
-    target_compile_options(${target} PUBLIC $<IF:$<CONFIG:Release>,-Og,-O0>)
+    target_compile_options(${target} PUBLIC $<$<CONFIG:Release>:-Og>)
     target_compile_definitions(${target} PUBLIC
         GOSSIP_TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/support/data"
         GOSSIP_BIN_DIR="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}"
