@@ -10,10 +10,13 @@ namespace gossip {
 /// through pointers: each stage loads the addresses that the next one needs.
 enum class PrefetchDistance : std::uint8_t { far = 16, middle = 8, close = 4 };
 
-/// Hints the processor to load a memory range into its cache. This never affects correctness.
+/// Hints the processor to load a memory range into its cache. This never affects correctness; \p begin may be null.
 inline void prefetch(const void* begin, std::size_t bytes)
 {
     constexpr std::size_t kCacheLine = 64;
+    if (begin == nullptr) {
+        return;
+    }
     asm volatile("");  // Without this, GCC considers the function free of side effects and removes the call.
     for (std::size_t at = 0; at < bytes; at += kCacheLine) {
         __builtin_prefetch(static_cast<const char*>(begin) + at);
