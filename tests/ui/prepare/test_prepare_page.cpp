@@ -719,7 +719,13 @@ void TestPreparePage::aPressedCardIsChosenThoughOthersMove()
     auto* list = m_page->findChild<ScenarioList*>();
     const QPoint card = list->visualItemRect(list->item(5)).center();  // This card is below the expanded one.
     const QString title = list->item(5)->text();
-    for (int i = 0; i < 2; ++i) {  // a double click
+    // The list waits for the double-click interval. A slow build can take longer for the clicks, so the wait is
+    // extended.
+    auto* delay = list->findChild<QTimer*>(QString(), Qt::FindDirectChildrenOnly);
+    QVERIFY(delay);
+    QCOMPARE(delay->interval(), QApplication::doubleClickInterval());
+    delay->setInterval(std::chrono::hours(1));
+    for (int i = 0; i < 2; ++i) {  // A double click.
         QTest::mousePress(list->viewport(), Qt::LeftButton, {}, card);
         processPendingEvents();
         QTest::mouseRelease(list->viewport(), Qt::LeftButton, {}, card);
@@ -727,6 +733,7 @@ void TestPreparePage::aPressedCardIsChosenThoughOthersMove()
     QCOMPARE(scenarioTitle(m_workspace->document()->scenario()), title);
     QCOMPARE(list->currentItem()->text(), title);
     QCOMPARE(m_workspace->document()->history()->count(), 1);
+    delay->setInterval(QApplication::doubleClickInterval());
     const auto height = [list](int row) { return list->visualItemRect(list->item(row)).height(); };
     QTRY_VERIFY(height(5) > 2 * height(1));  // The chosen card then expands.
     m_workspace->document()->makeNew();
