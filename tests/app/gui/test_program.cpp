@@ -62,7 +62,9 @@ void TestProgram::refusedThreadsAreOneSentence()
     if (shell(user + QStringLiteral("\"$0\" --version"), m_window).code != 0) {
         QSKIP("another user cannot start the program here, and root has no limit of threads");
     }
-    const Ended ended = shell(user + QStringLiteral("prlimit --nproc=1 \"$0\""), m_window);
+    // LeakSanitizer needs a thread of its own at exit, which the limit refuses.
+    const Ended ended =
+        shell(user + QStringLiteral("env ASAN_OPTIONS=detect_leaks=0 prlimit --nproc=1 \"$0\""), m_window);
     QCOMPARE(ended.code, 1);
     QVERIFY2(ended.err.startsWith(QStringLiteral("gossiplab: The system refuses another thread")),
              qPrintable(ended.err));
