@@ -7,7 +7,11 @@
 #if __has_feature(thread_sanitizer)
 extern "C" int __clone(int (*run)(void*), void* stack, int flags, void* argument, ...);
 
-extern "C" int clone(int (*run)(void*), void* stack, int flags, void* argument, int* parent, void* storage, int* child)
+// The symbol is clone(). The C++ name differs because the precompiled header declares clone() as variadic.
+int directClone(int (*run)(void*), void* stack, int flags, void* argument, int* parent, void* storage,
+                int* child) asm("clone");
+
+int directClone(int (*run)(void*), void* stack, int flags, void* argument, int* parent, void* storage, int* child)
 {
     return __clone(run, stack, flags, argument, parent, storage, child);
 }
