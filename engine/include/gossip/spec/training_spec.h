@@ -12,6 +12,7 @@ enum class LayerKind { linear, convolution, relu, maxPool, averagePool, flatten,
 enum class ClassWeights { none, balanced, byName };
 enum class Schedule { constant, step, cosine };
 enum class Optimizer { sgd, adamw };
+enum class Sampling { shuffle, balanced };
 
 /// Describes one layer of a neural network. Which fields apply depends on `kind`.
 struct LayerSpec {
@@ -64,6 +65,11 @@ struct TrainingSpec {
     double momentum = 0.0;  ///< For SGD only, like `nesterov`.
     bool nesterov = false;
     double weightDecay = 0.0;
+    /// Limits the global L2 norm of each mini-batch gradient, as PyTorch's clip_grad_norm_ does. 0 disables clipping.
+    double clipNorm = 0.0;
+    /// With `shuffle`, a worker visits each of its samples once per epoch. With `balanced`, it draws rare classes more
+    /// often.
+    Sampling sampling = Sampling::shuffle;
     Precision precision = Precision::f32;
     AugmentSpec augment;
     ScheduleSpec schedule;
