@@ -92,7 +92,8 @@ QSize MistakeGallery::sizeHint() const
 QRectF MistakeGallery::cellRect(int index) const
 {
     const double width = double(this->width()) / kColumns;
-    return {width * (index % kColumns), galleryCellHeight() * (index / kColumns), width, galleryCellHeight()};
+    const int row = index / kColumns;
+    return {width * (index % kColumns), galleryCellHeight() * row, width, galleryCellHeight()};
 }
 
 void MistakeGallery::paintEvent(QPaintEvent*)

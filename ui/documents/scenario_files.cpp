@@ -192,7 +192,7 @@ bool ScenarioFiles::openEmbeddedScenario(const QString& path)
 
 void ScenarioFiles::openDropped(const QStringList& paths)
 {
-    const QString path = paths.front();
+    const QString& path = paths.front();
     const QFileInfo info(path);
     if (paths.size() > 1) {
         QStringList folders;

@@ -57,17 +57,17 @@ void AugmentationPreview::setAugmentation(const gossip::AugmentSpec& augment, co
 
 QSize AugmentationPreview::sizeHint() const
 {
-    return {int(kPreviewColumns * kPreviewPitch),
-            int((kPreviewCount + kPreviewColumns - 1) / kPreviewColumns * kPreviewPitch)};
+    constexpr int kRows = (kPreviewCount + kPreviewColumns - 1) / kPreviewColumns;
+    return {int(kPreviewColumns * kPreviewPitch), int(kRows * kPreviewPitch)};
 }
 
 void AugmentationPreview::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     for (std::size_t previewIndex = 0; previewIndex < m_previews.size(); ++previewIndex) {
-        const QRectF place(double(previewIndex % kPreviewColumns) * kPreviewPitch,
-                           double(previewIndex / kPreviewColumns) * kPreviewPitch, kPreviewPitch - 3,
-                           kPreviewPitch - 3);
+        const std::size_t row = previewIndex / kPreviewColumns;
+        const QRectF place(double(previewIndex % kPreviewColumns) * kPreviewPitch, double(row) * kPreviewPitch,
+                           kPreviewPitch - 3, kPreviewPitch - 3);
         const QSizeF size = QSizeF(m_previews[previewIndex].size()).scaled(place.size(), Qt::KeepAspectRatio);
         painter.drawImage(QRectF(place.center() - QPointF(size.width(), size.height()) / 2, size),
                           m_previews[previewIndex]);

@@ -92,8 +92,8 @@ void ImportGallery::resizeEvent(QResizeEvent* event)
 
 QRectF ImportGallery::cellRect(int index) const
 {
-    return {index % columns() * kCellWidth, index / columns() * kCellHeight - verticalScrollBar()->value(), kCellWidth,
-            kCellHeight};
+    const int row = index / columns();
+    return {index % columns() * kCellWidth, row * kCellHeight - verticalScrollBar()->value(), kCellWidth, kCellHeight};
 }
 
 int ImportGallery::indexAt(const QPoint& position) const

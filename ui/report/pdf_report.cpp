@@ -130,7 +130,8 @@ private:
             canvas.drawPolyline({rect.topLeft(), rect.topRight()}, {QStringLiteral("ink"), 0.7});
             canvas.drawPolyline({rect.bottomLeft(), rect.bottomRight()}, {QStringLiteral("grid"), 0.7});
             for (std::size_t i = 0; i < texts.size(); i += 3) {
-                const double left = rect.left() + width * double(i / 3);
+                const std::size_t column = i / 3;
+                const double left = rect.left() + width * double(column);
                 texts[i].draw({left, rect.top() + 9.0}, canvas);
                 texts[i + 1].draw({left, rect.top() + 23.0}, canvas);
                 texts[i + 2].draw({left, rect.top() + 54.0}, canvas);

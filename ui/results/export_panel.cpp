@@ -277,10 +277,10 @@ void ExportPanel::showStatus(const QString& message, bool success)
     setRole(m_status, success ? QStringLiteral("muted") : QStringLiteral("error"));
 }
 
-void ExportPanel::startJob(const QString& message, BackgroundJob::Work work)
+void ExportPanel::startJob(const QString& message, const BackgroundJob::Work& work)
 {
     showStatus(message, true);
-    if (!m_job.start(std::move(work))) {
+    if (!m_job.start(work)) {
         showStatus(tr("Something else is still being written. Try again in a moment."), false);
     }
 }

@@ -75,7 +75,7 @@ private:
     void promptCsvExport();
     void promptChartExport(const QString& suffix);
     void showStatus(const QString& message, bool success);
-    void startJob(const QString& message, BackgroundJob::Work work);
+    void startJob(const QString& message, const BackgroundJob::Work& work);
 
     RunSession* m_run;
     std::function<gossip::InspectionRule()> m_ruleProvider;

@@ -213,8 +213,9 @@ std::vector<std::vector<int>> groupMembers(int workers, const std::vector<int>& 
 
 QRectF groupArea(int index, const NodeGrid& grid, const QRectF& bounds, const QSizeF& size)
 {
+    const int row = index / grid.columns;
     return QRectF(bounds.left() + (index % grid.columns) * (size.width() + kGroupGap),
-                  bounds.top() + (index / grid.columns) * (size.height() + kGroupGap), size.width(), size.height());
+                  bounds.top() + row * (size.height() + kGroupGap), size.width(), size.height());
 }
 
 MapLayout layOutGrids(int workers, const std::vector<std::vector<int>>& members, const QRectF& bounds,
