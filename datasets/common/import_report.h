@@ -92,8 +92,7 @@ struct ImportReport {
     std::vector<DataWarning> concerns;
     std::size_t passedOver = 0;  ///< Number of irrelevant files skipped, such as Thumbs.db and readme files.
     std::string goodClass;       ///< The non-defective class; empty if none is known.
-    /// A ready-to-run scenario based on the requested one, with suitable image size, color mode, model, batch size,
-    /// workers, sites and target accuracy.
+    /// A scenario that is ready to run; see proposeScenario().
     Scenario proposal;
 };
 

@@ -33,7 +33,7 @@ constexpr const char* kPartialCacheExtension = ".part";
 /// Header of a cache file. It is followed by `textBytes` of JSON, one CachedImageRecord per image, the pixels, and a
 /// CRC-32 of all preceding bytes.
 struct CacheHeader {
-    std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '2'};
+    std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '3'};
     std::uint64_t key = 0;
     std::uint64_t files = 0;
     std::uint64_t textBytes = 0;

@@ -55,15 +55,19 @@ int medianSide(std::vector<int> values)
     return *middle;
 }
 
-/// Proposes a sample size: the median image size, scaled down to at most 64 pixels per side. Very large datasets get 32
-/// pixels, which trains in a quarter of the time.
+/// Proposes a sample size: about 64 × 64 pixels in the median aspect ratio, with sides that are multiples of 8, so that
+/// a training step costs about the same for all data. Small images are enlarged, but at most twofold, which makes up
+/// for the stride of the first convolution. Very large datasets get a quarter of the pixels to save memory.
 ImageSize proposedSize(const std::vector<ImageSize>& sizes, std::size_t files)
 {
-    constexpr std::size_t kVeryMany = 20000;
+    constexpr std::size_t kVeryMany = 100000;
+    constexpr double kMaxEnlargement = 2.0;
+    constexpr int kMultiple = 8;
     constexpr int kMinSide = 16;  // Smaller images are useless for convolutions.
-    const int most = files > kVeryMany ? 32 : 64;
+    constexpr int kMaxSide = 224;
+    const int squareSide = files > kVeryMany ? 32 : 64;
     if (sizes.empty()) {
-        return {most, most};
+        return {squareSide, squareSide};
     }
     std::vector<int> heights;
     std::vector<int> widths;
@@ -71,10 +75,14 @@ ImageSize proposedSize(const std::vector<ImageSize>& sizes, std::size_t files)
         heights.push_back(size.height);
         widths.push_back(size.width);
     }
-    const ImageSize usual{medianSide(std::move(heights)), medianSide(std::move(widths))};
-    const double scale = std::min(1.0, double(most) / double(std::max(usual.height, usual.width)));
-    const auto side = [&](int pixels) { return std::clamp(int(std::lround(scale * double(pixels))), kMinSide, most); };
-    return {side(usual.height), side(usual.width)};
+    const double height = medianSide(std::move(heights));
+    const double width = medianSide(std::move(widths));
+    const double scale =
+        std::min({squareSide / std::sqrt(height * width), kMaxEnlargement, kMaxSide / std::max(height, width)});
+    const auto side = [&](double pixels) {
+        return std::max(kMultiple * int(std::lround(scale * pixels / kMultiple)), kMinSide);
+    };
+    return {side(height), side(width)};
 }
 
 /// Returns the configured sample size, or proposes one from the headers of up to 100 evenly spaced files.

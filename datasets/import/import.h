@@ -24,16 +24,16 @@ struct ImportResult {
     DatasetPtr data;
 };
 
-/// Selects how the size of the validation split, which is used to choose the threshold, is determined.
+/// Selects how the size of the validation split is determined.
 enum class ValidationPolicy {
     fromScenario,  ///< Use the scenario's validation share.
     proposed       ///< Use proposedValidationShare(), regardless of the scenario.
 };
 
-/// The proposed fraction of each class to hold out for choosing the threshold.
+/// The proposed fraction of each class to hold out for validation.
 inline constexpr double kValidationShare = 0.15;
-/// Returns kValidationShare if that split would contain enough good and defective samples. Returns 0 if it would not,
-/// or if no good class is known.
+/// Returns kValidationShare if that split would hold ten samples of every class, or enough good and defective samples
+/// to choose a threshold. Otherwise returns 0, because so few samples measure little and are better used for training.
 double proposedValidationShare(const ImportReport& report);
 
 /// Describes a text format in one sentence ("Read as UTF-8 …").

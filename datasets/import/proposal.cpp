@@ -7,98 +7,118 @@
 #include <gossip/metrics/inspection.h>
 
 #include <algorithm>
-#include <cmath>
+#include <cstddef>
+#include <cstdint>
 #include <limits>
 #include <map>
+#include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 namespace gossip::datasets {
 namespace {
 
-constexpr int kDefaultWorkerCount = 8;
-constexpr std::size_t kMinShardSize = 20;           ///< Training samples that each worker should have.
-constexpr double kTrainingSampleBudget = 120000.0;  ///< Samples processed by all workers together, counting repeats.
-constexpr double kStepMs = 10.0;                    ///< In simulated time.
-constexpr double kMinEvaluations = 12.0;            ///< Enough points for a useful curve.
-constexpr double kImbalanceRatio = 3.0;             ///< Size of the largest class divided by that of the smallest.
+constexpr std::size_t kSimulatedSites = 3;  ///< For data that does not say where each sample comes from.
 
-/// Returns the number of training samples per site, or a single total if there are no sites.
-std::vector<std::size_t> siteSizes(const Dataset& data)
+/// Gives every site that has training data one worker. Without sites, the data is divided at random.
+void proposeWorkers(Scenario& scenario, const Dataset& data)
 {
-    std::vector<std::size_t> sizes(std::max<std::size_t>(data.groupNames.size(), 1), 0);
-    for (std::size_t i = 0; i < data.train.count(); ++i) {
-        ++sizes[data.train.groups.empty() ? 0 : data.train.groups[i]];
+    std::vector<bool> hasData(data.groupNames.size(), false);
+    for (const std::uint16_t site : data.train.groups) {
+        hasData[site] = true;
     }
-    return sizes;
-}
-
-/// Gives every site that has training data the same number of workers.
-void setWorkers(Scenario& scenario, const Dataset& data, std::size_t& smallestShard)
-{
-    const std::vector<std::size_t> sizes = siteSizes(data);
-    const auto sites =
-        std::size_t(std::count_if(sizes.begin(), sizes.end(), [](std::size_t size) { return size > 0; }));
-    std::size_t smallest = std::numeric_limits<std::size_t>::max();
-    for (const std::size_t size : sizes) {
-        smallest = size > 0 ? std::min(smallest, size) : smallest;
-    }
-    const std::size_t each =
-        std::clamp<std::size_t>(smallest / kMinShardSize, 1, std::max<std::size_t>(kDefaultWorkerCount / sites, 1));
-    WorkersSpec& workers = scenario.workers;
-    workers.speed.clear();
-    workers.names.clear();
-    workers.groups.clear();
-    workers.count = int(std::max<std::size_t>(sites * each, 2));
-    smallestShard = smallest / each;
+    scenario.workers = {};
     scenario.dataset.partition = {};
-    if (sites < 2) {
-        smallestShard = smallest / std::size_t(workers.count);
+    WorkersSpec& workers = scenario.workers;
+    if (std::count(hasData.begin(), hasData.end(), true) < 2) {
+        workers.count = int(std::clamp<std::size_t>(data.train.count(), 2, kSimulatedSites));
         return;
     }
     scenario.dataset.partition.kind = PartitionKind::sites;
-    int next = 0;
-    for (std::size_t g = 0; g < sizes.size(); ++g) {
-        std::vector<int> members(sizes[g] > 0 ? each : 0);
-        for (std::size_t k = 0; k < members.size(); ++k) {
-            members[k] = next++;
-            workers.names.push_back(data.groupNames[g] + "-" + std::to_string(k + 1));
-        }
-        if (!members.empty()) {
-            workers.groups.emplace_back(data.groupNames[g], std::move(members));
+    for (std::size_t site = 0; site < hasData.size(); ++site) {
+        if (hasData[site]) {
+            workers.groups.emplace_back(data.groupNames[site], std::vector{int(workers.names.size())});
+            workers.names.push_back(data.groupNames[site]);
         }
     }
+    workers.count = int(workers.names.size());
 }
 
+/// Clipping and the warm-up keep the first steps from killing the network. The decay lets the local models agree at the
+/// end, and balanced sampling keeps rare defects from being ignored.
+TrainingSpec proposedTraining()
+{
+    TrainingSpec training;
+    training.batch = 16;
+    training.learningRate = 0.05;
+    training.momentum = 0.9;
+    training.weightDecay = 5e-4;
+    training.clipNorm = 2.0;
+    training.sampling = Sampling::balanced;
+    training.schedule.kind = Schedule::linear;
+    training.schedule.warmupShare = 0.1;
+    return training;
+}
+
+/// A defect remains the same defect when it is mirrored or moved a little.
+AugmentSpec proposedAugmentation(const ImageShape& shape)
+{
+    constexpr int kMaxShift = 4;  // In pixels.
+    AugmentSpec augment;
+    augment.flip = true;
+    augment.flipVertical = true;
+    augment.shift = std::min(kMaxShift, std::min(shape.height, shape.width) / 8);
+    return augment;
+}
+
+/// Sets the number of steps and how often the workers gossip and are evaluated. The budget is in steps because a small
+/// dataset needs about as many steps as a large one, and therefore far more epochs.
+void proposeBudget(Scenario& scenario, std::size_t samples)
+{
+    constexpr std::size_t kMinStepsPerWorker = 1000;
+    constexpr std::size_t kMaxStepsPerWorker = 2000;
+    constexpr std::size_t kEpochs = 10;  // Decides between the two limits.
+    constexpr double kPushesPerWorker = 500.0;
+    constexpr double kEvaluations = 10.0;
+    constexpr double kStepMs = 10.0;  // In simulated time.
+
+    const auto workers = std::size_t(scenario.workers.count);
+    const std::size_t stepsForEpochs = kEpochs * samples / (std::size_t(scenario.training.batch) * workers);
+    const std::size_t steps = stepsForEpochs > kMinStepsPerWorker ? kMaxStepsPerWorker : kMinStepsPerWorker;
+    scenario.stop = {.steps = steps * workers};
+    scenario.protocol.parameters["probability"] = kPushesPerWorker / double(steps);
+    scenario.workers.stepMs = kStepMs;
+    scenario.evaluation.everyS = double(steps) * kStepMs / 1000.0 / kEvaluations;
+}
+
+/// Returns true if plain accuracy would flatter a model that ignores the rare classes.
 bool isImbalanced(const ImportReport& report)
 {
-    const auto [smallest, largest] =
-        std::minmax_element(report.classes.begin(), report.classes.end(),
-                            [](const ClassReport& a, const ClassReport& b) { return a.training < b.training; });
-    return largest != report.classes.end() && double(largest->training) > kImbalanceRatio * double(smallest->training);
+    constexpr std::size_t kMaxRatio = 3;
+    std::size_t smallest = std::numeric_limits<std::size_t>::max();
+    std::size_t largest = 0;
+    for (const ClassReport& each : report.classes) {
+        if (each.training > 0) {
+            smallest = std::min(smallest, each.training);
+            largest = std::max(largest, each.training);
+        }
+    }
+    return largest > 0 && largest > kMaxRatio * smallest;
 }
 
-/// Makes results reproducible for a seed, and decays the learning rate so that the final metrics are stable.
-void makeRepeatable(Scenario& scenario, std::size_t samples)
+std::string scenarioNameFor(const Dataset& data)
 {
-    scenario.clock = Clock::simulated;
-    scenario.workers.stepMs = kStepMs;
-    scenario.workers.measureStep = false;
-    scenario.training.schedule.kind = Schedule::cosine;
-    scenario.stop = {};
-    scenario.stop.epochs =
-        std::clamp(std::round(kTrainingSampleBudget / double(std::max<std::size_t>(samples, 1))), 10.0, 100.0);
-    const double steps =
-        scenario.stop.epochs * double(samples) / double(scenario.training.batch * scenario.workers.count);
-    const double tenths = std::floor(10.0 * steps * kStepMs / 1000.0 / kMinEvaluations);
-    scenario.evaluation.everyS = std::clamp(tenths / 10.0, 0.1, EvaluationSpec().everyS);
+    std::string name = truncateForDisplay(data.id, 60);
+    std::replace_if(
+        name.begin(), name.end(), [](char c) { return c == '/' || c == '\\'; }, '-');
+    return name.empty() || name.front() == '.' ? "own-data" : name;
 }
 
 }  // namespace
 
 double proposedValidationShare(const ImportReport& report)
 {
+    constexpr std::uint64_t kMinPerClass = 10;
     std::map<std::string_view, PieceCounts> found;  // The split is stratified by the classes as found, before merging.
     for (const SampleReport& sample : report.samples) {
         if (sample.label >= 0) {
@@ -107,52 +127,41 @@ double proposedValidationShare(const ImportReport& report)
         }
     }
     PieceCounts held;
+    bool coversEveryClass = !found.empty();
     for (const auto& [name, pieces] : found) {
-        held.good += std::uint64_t(kValidationShare * double(pieces.good));
-        held.defects += std::uint64_t(kValidationShare * double(pieces.defects));
+        const auto good = std::uint64_t(kValidationShare * double(pieces.good));
+        const auto defects = std::uint64_t(kValidationShare * double(pieces.defects));
+        held.good += good;
+        held.defects += defects;
+        coversEveryClass = coversEveryClass && good + defects >= kMinPerClass;
     }
-    return !report.goodClass.empty() && hasEnoughPieces(held) ? kValidationShare : 0.0;
+    return coversEveryClass || hasEnoughPieces(held) ? kValidationShare : 0.0;
 }
 
 Scenario proposeScenario(const Scenario& base, const ImportReport& report, const Dataset& data)
 {
-    Scenario scenario = base;
-    scenario.workload = Workload::training;
-    scenario.title.clear();
-    scenario.description.clear();
-    scenario.scenes.clear();
-    scenario.faults.clear();
-    std::string name = truncateForDisplay(data.id, 60);
-    std::replace_if(
-        name.begin(), name.end(), [](char c) { return c == '/' || c == '\\'; }, '-');
-    scenario.name = name.empty() || name.front() == '.' ? "own-data" : name;
-    std::size_t part = 0;
-    setWorkers(scenario, data, part);
-    scenario.topology = {};
-    scenario.model = {report.kind == SourceKind::table ? "mlp" : "small-cnn", {}};
-    int batch = 16;
-    while (batch > 4 && std::size_t(batch) * 4 > part) {
-        batch /= 2;
+    Scenario scenario;
+    scenario.name = scenarioNameFor(data);
+    scenario.seed = base.seed;
+    scenario.dataset = base.dataset;
+    scenario.clock = Clock::simulated;
+    proposeWorkers(scenario, data);
+
+    scenario.training = proposedTraining();
+    if (report.kind == SourceKind::table) {
+        scenario.model.id = "mlp";
+    } else {
+        scenario.model.id = "compact-cnn";
+        scenario.training.augment = proposedAugmentation(data.shape);
     }
-    scenario.training = {};
-    scenario.training.batch = batch;
-    scenario.training.learningRate = 0.05;
-    scenario.training.momentum = 0.9;
-    if (isImbalanced(report)) {
-        // Otherwise many defect classes would outweigh the good class and cause false alarms.
-        if (report.goodClass.empty()) {
-            scenario.training.classWeights = ClassWeights::balanced;
-        }
-        scenario.evaluation.metric = Metric::balancedAccuracy;
-    }
-    // Short runs need more frequent gossip than long ones: 71 % instead of 67 % accuracy on 20,000 images in 12
-    // classes.
-    if (const auto probability = scenario.protocol.parameters.find("probability");
-        probability != scenario.protocol.parameters.end()) {
-        probability->second = std::max(probability->second, 0.5);
-    }
-    scenario.evaluation.goal = 0.9;
-    makeRepeatable(scenario, data.train.count());
+
+    scenario.protocol.id = "gosgd-rr";
+    scenario.network = base.network;
+    scenario.network.compression = Compression::int8;
+    proposeBudget(scenario, data.train.count());
+
+    scenario.evaluation.goal = 0.0;
+    scenario.evaluation.metric = isImbalanced(report) ? Metric::balancedAccuracy : Metric::accuracy;
     return scenario;
 }
 

@@ -8,10 +8,10 @@
 
 namespace gossip::datasets {
 
-/// Returns a scenario for this dataset with the protocol and network of \p base. Model, workers (one group per site),
-/// batch size, duration and target accuracy are chosen to suit the data.
-/// It uses the simulated clock, so results are reproducible for a seed. Parts of \p base that refer to other data
-/// (texts, faults, partition) are removed.
+/// Returns the scenario that is proposed for a dataset. One recipe serves all data: one worker per site, round-robin
+/// GoSGD with int8 messages, a budget in steps, and no target accuracy. It uses the simulated clock, so results are
+/// reproducible for a seed. tests/bench/results/recipe.md has measurements on real data.
+/// \param base  Supplies the seed, the dataset settings and the network; everything else is replaced.
 Scenario proposeScenario(const Scenario& base, const ImportReport& report, const Dataset& data);
 
 }  // namespace gossip::datasets

@@ -279,7 +279,7 @@ QString ImportSplit::countsText() const
     const auto text = [&locale](std::size_t count) { return locale.toString(qulonglong(count)); };
     return validationTotal == 0
                ? tr("%1 for learning, %2 held back for testing").arg(text(trainingTotal), text(testTotal))
-               : tr("%1 for learning, %2 to set the threshold, %3 held back for testing")
+               : tr("%1 for learning, %2 for validation, %3 held back for testing")
                      .arg(text(trainingTotal), text(validationTotal), text(testTotal));
 }
 
