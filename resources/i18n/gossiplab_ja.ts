@@ -8597,8 +8597,8 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
         <translation>学習用 %1、確認用 %2</translation>
     </message>
     <message>
-        <source>%1 for learning, %2 to set the threshold, %3 held back for testing</source>
-        <translation>学習用 %1、しきい値用 %2、確認用 %3</translation>
+        <source>%1 for learning, %2 for validation, %3 held back for testing</source>
+        <translation>学習用 %1、検証用 %2、確認用 %3</translation>
     </message>
     <message>
         <source>Done</source>
