@@ -33,7 +33,7 @@ Error onnxExportError(const std::string& what)
     return error(GOSSIP_TEXT("The model cannot be written as ONNX: %1"), {what});
 }
 
-/// Builds the ONNX graph as a chain in which every node consumes the output of the previous one.
+/// Builds the ONNX graph as a chain in which every layer consumes the output of the previous one.
 class GraphBuilder {
 public:
     GraphBuilder(onnx::GraphProto& graph, const TrainedModel& model)
@@ -79,6 +79,19 @@ void addAttribute(onnx::NodeProto& node, const char* name, const Dims& values)
     attribute.set_type(onnx::AttributeProto::INTS);
     for (const std::int64_t value : values) {
         attribute.add_ints(value);
+    }
+}
+
+void addAttributes(onnx::NodeProto& node, const std::vector<nn::OnnxAttribute>& attributes, const LayerSpec& layer)
+{
+    for (const nn::OnnxAttribute& attribute : attributes) {
+        if (attribute.member != nullptr) {
+            addAttribute(node, attribute.name, Dims(std::size_t(attribute.repeats), layer.*attribute.member));
+        } else if (!attribute.list.empty()) {
+            addAttribute(node, attribute.name, Dims(attribute.list.begin(), attribute.list.end()));
+        } else {
+            addAttribute(node, attribute.name, attribute.value);
+        }
     }
 }
 
@@ -182,16 +195,21 @@ void GraphBuilder::addLayer(const LayerSpec& layer, const nn::LayerShape& shape)
         m_remaining = m_remaining.subspan(parameter.count());
         names.push_back(parameter.name);
     }
-    if (descriptor.onnx.type == nullptr) {
-        return;
-    }
-    onnx::NodeProto& node = addNode(descriptor.onnx.type, names);
-    for (const nn::OnnxAttribute& attribute : descriptor.onnx.attributes) {
-        if (attribute.member != nullptr) {
-            addAttribute(node, attribute.name, Dims(std::size_t(attribute.repeats), layer.*attribute.member));
-        } else {
-            addAttribute(node, attribute.name, attribute.value);
+    std::vector<std::string> values{m_current};
+    for (const nn::OnnxOperator& onnxOperator : descriptor.onnx) {
+        std::vector<std::string> others;
+        for (const std::size_t input : std::span(onnxOperator.inputs).subspan(1)) {
+            others.push_back(values[input]);
         }
+        if (onnxOperator.constant != nullptr) {
+            const auto constant = float(layer.*onnxOperator.constant);
+            others.push_back("constant_" + std::to_string(m_graph.node_size()));
+            addInitializer(others.back(), {}, {&constant, 1});
+        }
+        others.insert(others.end(), names.begin(), names.end());
+        m_current = values[onnxOperator.inputs.front()];
+        addAttributes(addNode(onnxOperator.type, others), onnxOperator.attributes, layer);
+        values.push_back(m_current);
     }
 }
 

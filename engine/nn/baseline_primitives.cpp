@@ -72,6 +72,11 @@ private:
             pooling(builder, i);
             break;
         case BaselinePrimitive::none:
+            if (descriptorOf(m_specs[i].kind).input == LayerInput::image) {
+                // Mean subtraction and global pooling write the plain layout.
+                const ImageShape& out = m_shapes[i].out;
+                m_layout = plainLayout({m_batch, out.channels, out.height, out.width});
+            }
             break;
         }
     }

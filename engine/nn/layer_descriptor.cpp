@@ -48,7 +48,8 @@ std::vector<ParameterShape> LayerContext::weightAndBias(const std::vector<int>& 
     const std::string layer = "layer" + std::to_string(index);
     const auto fanIn =
         int(std::accumulate(weight.begin() + 1, weight.end(), std::size_t{1}, std::multiplies<std::size_t>()));
-    return {{layer + ".weight", weight, fanIn}, {layer + ".bias", {weight[0]}, fanIn}};
+    const Initialization biasInit = spec.init == Initialization::he ? Initialization::zeros : spec.init;
+    return {{layer + ".weight", weight, fanIn, spec.init}, {layer + ".bias", {weight[0]}, fanIn, biasInit}};
 }
 
 OnnxOperator onnxWindowOperator(const char* type, const std::vector<OnnxAttribute>& more)

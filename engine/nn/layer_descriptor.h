@@ -26,6 +26,7 @@ struct ParameterShape {
     std::string name;       ///< The name in model files, such as "layer0.weight".
     std::vector<int> dims;  ///< In PyTorch order, such as [out][in][height][width].
     int fanIn = 1;          ///< Number of inputs of one output value. It scales the initial values.
+    Initialization init = Initialization::uniform;
 
     [[nodiscard]] std::size_t count() const;  ///< Returns the product of `dims`.
 };
@@ -74,18 +75,21 @@ enum class LayerInput {
 /// The oneDNN primitive whose time the profiler takes as the lower limit for a layer.
 enum class BaselinePrimitive { none, convolution, innerProduct, relu, maxPooling, averagePooling };
 
-/// An attribute of an ONNX node: either the integer `value`, or a list that repeats `member` `repeats` times.
+/// An attribute of an ONNX node: the integer `value`, a fixed `list`, or a list that repeats `member` `repeats` times.
 struct OnnxAttribute {
     const char* name;
     int value = 0;
     int LayerSpec::*member = nullptr;
     int repeats = 0;
+    std::vector<int> list = {};
 };
 
-/// The ONNX node of a layer. Its inputs are the previous node's output and then the layer's parameter tensors.
+/// One ONNX node of a layer. Its inputs are `inputs`, then `constant`, and then the layer's parameter tensors.
 struct OnnxOperator {
-    const char* type = nullptr;  ///< Null if the layer needs no node of its own.
+    const char* type;
     std::vector<OnnxAttribute> attributes = {};
+    std::vector<std::size_t> inputs = {0};  ///< 0 is the layer's input, and n is the output of its nth node.
+    double LayerSpec::*constant = nullptr;  ///< If not null, this member is passed as a scalar.
 };
 
 /// Returns an ONNX operator with the attributes of a square sliding window, followed by \p more.
@@ -96,6 +100,7 @@ struct LayerDescriptor {
     LayerKind kind;
     const char* name;                     ///< The value of "kind" in a scenario.
     std::vector<LayerField> fields = {};  ///< In the order in which they are written.
+    bool hasParameters = false;           ///< If true, a scenario can also state the key "init".
     LayerInput input = LayerInput::any;
     /// Returns the output and parameter shapes, or an error if the layer cannot compute with these values and this
     /// input. Null if the layer keeps the shape and has nothing to check.
@@ -104,7 +109,7 @@ struct LayerDescriptor {
     std::unique_ptr<Layer> (*make)(const LayerArguments&) = nullptr;
     bool canFuseRelu = false;  ///< True if the forward pass can also apply a ReLU that follows the layer.
     BaselinePrimitive baseline = BaselinePrimitive::none;
-    OnnxOperator onnx = {};
+    std::vector<OnnxOperator> onnx = {};  ///< The last node gives the layer's output.
 };
 
 /// Returns the descriptors of all kinds of layers. Like the following functions, it can be called on any thread.

@@ -16,10 +16,22 @@ LayerDescriptor maxPoolingDescriptor();
 LayerDescriptor averagePoolingDescriptor();
 LayerDescriptor flattenDescriptor();
 LayerDescriptor dropoutDescriptor();
+LayerDescriptor subtractMeanDescriptor();
+LayerDescriptor globalAveragePoolingDescriptor();
+LayerDescriptor globalMaxPoolingDescriptor();
+LayerDescriptor globalAverageMaxPoolingDescriptor();
 
 /// In the order of LayerKind.
-inline constexpr std::array kLayerTable{linearDescriptor,     convolutionDescriptor,    reluDescriptor,
-                                        maxPoolingDescriptor, averagePoolingDescriptor, flattenDescriptor,
-                                        dropoutDescriptor};
+inline constexpr std::array kLayerTable{linearDescriptor,
+                                        convolutionDescriptor,
+                                        reluDescriptor,
+                                        maxPoolingDescriptor,
+                                        averagePoolingDescriptor,
+                                        flattenDescriptor,
+                                        dropoutDescriptor,
+                                        subtractMeanDescriptor,
+                                        globalAveragePoolingDescriptor,
+                                        globalMaxPoolingDescriptor,
+                                        globalAverageMaxPoolingDescriptor};
 
 }  // namespace gossip::nn

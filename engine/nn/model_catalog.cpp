@@ -4,6 +4,7 @@
 #include "nn/shapes.h"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 
 namespace gossip {
@@ -96,6 +97,27 @@ Layers smallCnn(const ImageShape& input)
     return layers;
 }
 
+/// Strided convolutions followed by global pooling, so that the number of parameters does not depend on the image size.
+/// The maximum finds small defects that the average would dilute.
+Layers compactCnn()
+{
+    Layers layers{{.kind = LayerKind::subtractMean, .share = 0.75}};
+    for (const auto& [filters, kernel, stride] :
+         {std::array{16, 5, 2}, {32, 3, 2}, {32, 3, 1}, {64, 3, 2}, {64, 3, 1}}) {
+        layers.push_back({.kind = LayerKind::convolution,
+                          .filters = filters,
+                          .kernel = kernel,
+                          .stride = stride,
+                          .padding = kernel / 2,
+                          .init = Initialization::he});
+        layers.push_back(layerOfKind(LayerKind::relu));
+    }
+    layers.insert(layers.end(), {layerOfKind(LayerKind::globalAverageMaxPool),
+                                 layerOfKind(LayerKind::flatten),
+                                 {.kind = LayerKind::linear, .units = 10, .init = Initialization::zeros}});
+    return layers;
+}
+
 struct NamedModel {
     ModelInfo info;
     /// Assumes 10 classes; resolveModel() adapts the last layer.
@@ -123,6 +145,10 @@ const std::vector<NamedModel>& namedModels()
               "Convolutional network that grows with the pictures, grey or colour, from 8 to 224 pixels a side. "
               "For own data.")},
          smallCnn},
+        {{"compact-cnn",
+          GOSSIP_TEXT("Five convolutions and global pooling, with about 70,000 parameters for images of any size, "
+                      "gray or color. For training on your own images.")},
+         always(compactCnn())},
     };
     return all;
 }

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <numeric>
 
 // Provided by libgomp, which oneDNN uses. omp.h is avoided because with clang it belongs to another runtime and may not
@@ -95,6 +96,8 @@ private:
         FusedConvolution::FusedLayers parts;
         parts.convolution = m_specs[i];
         parts.shape = m_shapes[i];
+        parts.isFirst =
+            std::ranges::none_of(m_layers, [](const IndexedLayer& placed) { return placed.layer->hasParameters(); });
         if (isKindAt(i + 1, LayerKind::relu)) {
             parts.relu = true;
             ++i;
@@ -207,6 +210,31 @@ void reorderNow(const dnnl::engine& engine, const Layout& from, const float* sou
     stream.wait();
 }
 
+double drawInitialValue(const ParameterView& view, RandomStream& random)
+{
+    switch (view.init) {
+    case Initialization::uniform:
+        return 1.0 / std::sqrt(double(view.fanIn)) * (2.0 * random.uniform() - 1.0);
+    case Initialization::he:
+        return std::sqrt(2.0 / double(view.fanIn)) * random.normal();
+    case Initialization::zeros:
+        break;
+    }
+    return 0.0;
+}
+
+/// Draws in plain order, so that the values do not depend on the layouts chosen for this processor.
+std::vector<float> initialValues(const std::vector<ParameterView>& views, std::uint64_t seed)
+{
+    std::vector<float> plain;
+    RandomStream random(seed, RandomPurpose::init, 0);
+    for (const ParameterView& view : views) {
+        plain.reserve(plain.size() + view.count());
+        std::generate_n(std::back_inserter(plain), view.count(), [&] { return float(drawInitialValue(view, random)); });
+    }
+    return plain;
+}
+
 }  // namespace
 
 std::size_t ParameterView::count() const
@@ -281,17 +309,7 @@ std::vector<std::string> Net::implementations() const
 
 void Net::initialize(std::uint64_t seed, std::span<float> flat) const
 {
-    // Draw in plain order, so that the values do not depend on the layouts chosen for this processor.
-    std::vector<float> plain;
-    plain.reserve(parameterCount());
-    RandomStream random(seed, RandomPurpose::init, 0);
-    for (const ParameterView& view : parameters()) {
-        const double bound = 1.0 / std::sqrt(double(view.fanIn));
-        for (std::size_t i = 0; i < view.count(); ++i) {
-            plain.push_back(float(bound * (2.0 * random.uniform() - 1.0)));
-        }
-    }
-    importPlain(plain, flat);
+    importPlain(initialValues(parameters(), seed), flat);
 }
 
 void Net::importPlain(std::span<const float> plain, std::span<float> flat) const
@@ -317,7 +335,11 @@ std::uint32_t Net::layoutChecksum() const
 {
     FlatArray x(flatSize());
     useOneThread();
-    initialize(1, x);  // Gives the same plain values on every processor.
+    std::vector<ParameterView> views = parameters();
+    for (ParameterView& view : views) {
+        view.init = Initialization::uniform;  // Zeros would look the same in every layout.
+    }
+    importPlain(initialValues(views, 1), x);
     std::string signs(x.size(), '0');
     std::transform(x.begin(), x.end(), signs.begin(), [](float value) { return value < 0.0F ? '-' : '+'; });
     return checksum(signs);

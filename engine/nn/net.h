@@ -22,6 +22,7 @@ struct ParameterView {
     /// Floats occupied in the flat array. Can exceed count(), because blocked layouts pad with zeros.
     std::size_t storage = 0;
     int fanIn = 1;  ///< Fan-in of the layer, for both weights and bias.
+    Initialization init = Initialization::uniform;
 
     [[nodiscard]] std::size_t count() const;  ///< product of dims
 };
@@ -58,8 +59,8 @@ public:
     /// Returns the memory that one ExecutionSlot needs for the inputs, activations and scratchpads of both passes.
     [[nodiscard]] std::size_t slotBytes() const;
 
-    /// Fills a flat array with values from U(±1/√fan_in). They depend only on \p seed, so all workers start out
-    /// identical.
+    /// Fills a flat array with the initial values that LayerSpec::init selects. They depend only on \p seed, so all
+    /// workers start out identical.
     void initialize(std::uint64_t seed, std::span<float> flat) const;
     /// Convert between the flat array and row-major tensors concatenated in parameters() order (parameterCount()
     /// floats).

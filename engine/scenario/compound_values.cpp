@@ -17,12 +17,23 @@ namespace {
 
 constexpr std::size_t kMaxScheduleEpochs = 100;
 
+/// The values of a layer's key "init", in the order of Initialization.
+const std::vector<std::string>& initializationNames()
+{
+    static const std::vector<std::string> names{"uniform", "he", "zeros"};
+    return names;
+}
+
 Json writeLayer(const LayerSpec& layer)
 {
     const nn::LayerDescriptor& descriptor = nn::descriptorOf(layer.kind);
     Json json{{"kind", descriptor.name}};
     for (const nn::LayerField& field : descriptor.fields) {
         std::visit([&](auto member) { json[field.key] = layer.*member; }, field.member);
+    }
+    // The default is left out, so that earlier versions can still read what does not use the key.
+    if (descriptor.hasParameters && layer.init != Initialization::uniform) {
+        json["init"] = initializationNames()[std::size_t(layer.init)];
     }
     return json;
 }
@@ -37,6 +48,17 @@ Result<const nn::LayerDescriptor*> readLayerKind(const Json& name, const std::st
         allowed.emplace_back(descriptor.name);
     }
     return notAllowed(path, name, allowed);
+}
+
+Result<void> readInitialization(const Json& value, const std::string& path, LayerSpec& layer)
+{
+    const std::vector<std::string>& names = initializationNames();
+    const auto found = std::ranges::find(names, value.is_string() ? value.get<std::string>() : std::string());
+    if (found == names.end()) {
+        return notAllowed(path, value, names);
+    }
+    layer.init = Initialization(found - names.begin());
+    return {};
 }
 
 Result<void> readLayerValue(const Json& value, const std::string& path, const std::string& name, LayerSpec& layer)
@@ -57,6 +79,12 @@ Result<void> readLayerValue(const Json& value, const std::string& path, const st
             layer.*std::get<double LayerSpec::*>(field.member) = *number;
         }
         return {};
+    }
+    if (nn::descriptorOf(layer.kind).hasParameters) {
+        if (name == "init") {
+            return readInitialization(value, pathTo(path, name), layer);
+        }
+        allowed.emplace_back("init");
     }
     return unknownKey(pathTo(path, name), name, allowed);
 }

@@ -108,6 +108,7 @@ constexpr auto kChoiceLabels = std::to_array<LabelEntry>({
     {"lenet5", GOSSIP_TEXT("LeNet-5 (small picture network)")},
     {"easgd-cnn", GOSSIP_TEXT("EASGD-CNN (7 layers, slower)")},
     {"small-cnn", GOSSIP_TEXT("small CNN (fits any picture size)")},
+    {"compact-cnn", GOSSIP_TEXT("compact CNN (for your own images)")},
     {"balanced", GOSSIP_TEXT("balanced")},
     {"accuracy", GOSSIP_TEXT("accuracy")},
     {"balanced_accuracy", GOSSIP_TEXT("balanced accuracy")},

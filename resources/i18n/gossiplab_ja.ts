@@ -2143,6 +2143,10 @@
         <translation>画像の大きさに合わせて作られる畳み込みネットワークです。白黒でもカラーでも、1辺8～224画素で使えます。自分のデータ向けです。</translation>
     </message>
     <message>
+        <source>Five convolutions and global pooling, with about 70,000 parameters for images of any size, gray or color. For training on your own images.</source>
+        <translation>5つの畳み込み層とグローバルプーリングからなり、パラメータは画像の大きさによらず約7万個です。白黒でもカラーでも使えます。自分の画像での学習に向きます。</translation>
+    </message>
+    <message>
         <source>training.augment.quarter_turns: pictures of %1 × %2 pixels are not square and cannot be turned; leave it off, or cut squares out of them with training.augment.crop</source>
         <translation>training.augment.quarter_turns：%1 × %2 画素の画像は正方形ではないので回せません。オフにするか、training.augment.crop で正方形に切り出してください</translation>
     </message>
@@ -4341,6 +4345,10 @@
     <message>
         <source>small CNN (fits any picture size)</source>
         <translation>小さなCNN（どの大きさの画像にも合う）</translation>
+    </message>
+    <message>
+        <source>compact CNN (for your own images)</source>
+        <translation>コンパクトCNN（自分の画像向け）</translation>
     </message>
     <message>
         <source>balanced</source>

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Times a training step (forward, backward, SGD with momentum 0.9) of the lab's networks in PyTorch, as a rival to measure against.
 
-usage: pytorch_step.py MODEL BATCH [--threads N] [--bf16]     MODEL: easgd-cnn | lenet5
+usage: pytorch_step.py MODEL BATCH [--threads N] [--bf16]     MODEL: easgd-cnn | lenet5 | compact-cnn
 
 Both memory layouts are tried; the faster one counts. The best of seven rounds of ten steps is printed as one JSON line:
 seconds a step, pictures a second. The pictures are already in memory as floats: PyTorch is spared gathering them.
@@ -36,7 +36,25 @@ def lenet5():
         nn.Flatten(), nn.Linear(400, 120), nn.ReLU(), nn.Linear(120, 84), nn.ReLU(), nn.Linear(84, 10))
 
 
-MODELS = {"easgd-cnn": easgd_cnn, "lenet5": lenet5}
+class SubtractMean(nn.Module):
+    def forward(self, x):
+        return x - 0.75 * x.mean((1, 2, 3), keepdim=True)
+
+
+class GlobalAverageMaxPool(nn.Module):
+    def forward(self, x):
+        return torch.cat([x.mean((2, 3)), functional.adaptive_max_pool2d(x, 1).flatten(1)], 1)
+
+
+def compact_cnn():
+    layers, before = [SubtractMean()], 1
+    for filters, kernel, stride in (16, 5, 2), (32, 3, 2), (32, 3, 1), (64, 3, 2), (64, 3, 1):
+        layers += [nn.Conv2d(before, filters, kernel, stride, kernel // 2), nn.ReLU(inplace=True)]
+        before = filters
+    return (1, 64, 64), nn.Sequential(*layers, GlobalAverageMaxPool(), nn.Linear(2 * before, 10))
+
+
+MODELS = {"easgd-cnn": easgd_cnn, "lenet5": lenet5, "compact-cnn": compact_cnn}
 
 
 def best_step(model, batch, layout, bf16):

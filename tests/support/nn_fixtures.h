@@ -63,7 +63,15 @@ inline LayerSpec pooling(LayerKind kind, int kernel, int stride = 0, int padding
     return layer;
 }
 
-/// Generates values by the same formula as the script that produced data/golden.json.
+/// Returns compact-cnn with a random last layer. Its own starts at zero, which would hide all other layers from a test.
+inline std::vector<LayerSpec> randomCompactCnn(const ImageShape& input, int classes)
+{
+    std::vector<LayerSpec> layers = *resolveModel({.id = "compact-cnn", .layers = {}}, input, classes);
+    layers.back().init = Initialization::uniform;
+    return layers;
+}
+
+/// Generates values by the same formula as make_golden.py, which produced data/golden.json.
 inline std::vector<float> fill(std::size_t count, int seed, double amplitude)
 {
     std::vector<float> values(count);

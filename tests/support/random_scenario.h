@@ -109,7 +109,7 @@ private:
     Json model()
     {
         if (coin()) {
-            return {{"id", pick({"softmax", "mlp", "lenet5", "easgd-cnn", "small-cnn"})}};
+            return {{"id", pick({"softmax", "mlp", "lenet5", "easgd-cnn", "small-cnn", "compact-cnn"})}};
         }
         return {{"layers",
                  {{{"kind", "convolution"}, {"filters", integer(1, 8)}, {"kernel", 5}, {"padding", 2}},

@@ -131,12 +131,13 @@ LayerDescriptor convolutionDescriptor()
                        {"kernel", &LayerSpec::kernel, 1, 64},
                        {"stride", &LayerSpec::stride, 1, 64},
                        {"padding", &LayerSpec::padding, 0, 64}},
+            .hasParameters = true,
             .input = LayerInput::image,
             .shape = convolutionShape,
             .make = makeLayer<Convolution>,  // Where it is supported, the network uses FusedConvolution instead.
             .canFuseRelu = true,
             .baseline = BaselinePrimitive::convolution,
-            .onnx = onnxWindowOperator("Conv")};
+            .onnx = {onnxWindowOperator("Conv")}};
 }
 
 }  // namespace gossip::nn

@@ -103,10 +103,15 @@ FusedConvolution::FusedConvolution(std::string name, const FusedLayers& parts, P
       m_table(table)
 {}
 
+bool FusedConvolution::readsPlain(const Tensor& src) const
+{
+    return m_fused.isFirst && src.layout == plainLayout(dimsOf(src.layout));
+}
+
 Tensor FusedConvolution::forward(ProgramBuilder& builder, const Tensor& given)
 {
     const auto images = int(dimsOf(given.layout)[0]);
-    const bool isPlain = given.location.region == MemoryRegion::input;
+    const bool isPlain = readsPlain(given);
     const ConvolutionSizes s(m_fused, images, isPlain);
     const Tensor src = isPlain ? given : builder.reordered(given, s.in.layout(images));
     const LayerSpec& spec = m_fused.convolution;
@@ -146,7 +151,7 @@ Tensor FusedConvolution::forward(ProgramBuilder& builder, const Tensor& given)
 Tensor FusedConvolution::backward(ProgramBuilder& builder, const Tensor& given, bool wantsDiffSrc)
 {
     const auto images = int(dimsOf(given.layout)[0]);
-    const ConvolutionSizes s(m_fused, images, m_src.location.region == MemoryRegion::input);
+    const ConvolutionSizes s(m_fused, images, readsPlain(m_src));
     const Tensor diffDst = builder.reordered(given, s.out.layout(images));
     Tensor diffSrc = wantsDiffSrc ? builder.allocate(s.in.layout(images)) : Tensor();
     const BackwardLocations locations{m_src.location,

@@ -16,7 +16,8 @@ public:
     /// The layers that are fused.
     struct FusedLayers {
         LayerSpec convolution;
-        LayerShape shape;  ///< Shape of the convolution alone.
+        LayerShape shape;      ///< Shape of the convolution alone.
+        bool isFirst = false;  ///< True if no earlier layer has parameters, so that no input gradient is needed.
         bool relu = false;
         std::optional<LayerSpec> pooling;
         ImageShape out;  ///< Output shape after all fused layers.
@@ -35,6 +36,9 @@ public:
     [[nodiscard]] bool hasParameters() const override { return true; }
 
 private:
+    /// Returns true if the kernels read \p src in the plain layout of the network input, without a reorder.
+    [[nodiscard]] bool readsPlain(const Tensor& src) const;
+
     std::string m_name;
     FusedLayers m_fused;
     ParameterTable& m_table;

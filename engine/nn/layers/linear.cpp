@@ -136,12 +136,13 @@ LayerDescriptor linearDescriptor()
     return {.kind = LayerKind::linear,
             .name = "linear",
             .fields = {{"units", &LayerSpec::units, 1, kMaxChannels}},
+            .hasParameters = true,
             .input = LayerInput::flat,
             .shape = linearShape,
             .make = makeLayer<Linear>,
             .canFuseRelu = true,
             .baseline = BaselinePrimitive::innerProduct,
-            .onnx = {"Gemm", {{.name = "transB", .value = 1}}}};
+            .onnx = {{.type = "Gemm", .attributes = {{.name = "transB", .value = 1}}}}};
 }
 
 }  // namespace gossip::nn

@@ -70,7 +70,7 @@ LayerDescriptor averagePoolingDescriptor()
             .shape = poolingShape,
             .make = makeLayer<AveragePooling>,
             .baseline = BaselinePrimitive::averagePooling,
-            .onnx = onnxWindowOperator("AveragePool", {{.name = "count_include_pad", .value = 1}})};
+            .onnx = {onnxWindowOperator("AveragePool", {{.name = "count_include_pad", .value = 1}})}};
 }
 
 }  // namespace gossip::nn

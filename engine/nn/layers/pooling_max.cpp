@@ -314,7 +314,7 @@ LayerDescriptor maxPoolingDescriptor()
             .shape = poolingShape,
             .make = makeLayer<MaxPooling>,
             .baseline = BaselinePrimitive::maxPooling,
-            .onnx = onnxWindowOperator("MaxPool")};
+            .onnx = {onnxWindowOperator("MaxPool")}};
 }
 
 }  // namespace gossip::nn

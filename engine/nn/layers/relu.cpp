@@ -54,7 +54,7 @@ LayerDescriptor reluDescriptor()
             .name = "relu",
             .make = makeLayer<Relu>,
             .baseline = BaselinePrimitive::relu,
-            .onnx = {"Relu"}};
+            .onnx = {{.type = "Relu"}}};
 }
 
 }  // namespace gossip::nn

@@ -2,6 +2,7 @@
 // Exported ONNX models compute the same outputs in onnxruntime, which shares no code with ours.
 #include "model_io/onnx_writer.h"
 #include "nn/net.h"
+#include "tests/support/nn_fixtures.h"
 
 #include <gossip/core/aligned.h>
 #include <gossip/core/philox.h>
@@ -158,9 +159,9 @@ void TestOnnxRuntime::initTestCase()
 void TestOnnxRuntime::foreignRuntimeComputesOurOutputs_data()
 {
     QTest::addColumn<QString>("id");
-    for (const char* id :
-         {"softmax", "mlp", "lenet5", "small-cnn", "easgd-cnn", "easgd-cnn on the centre of CIFAR-10's pictures",
-          "strided, average pooling, padding", "mlp on a table"}) {
+    for (const char* id : {"softmax", "mlp", "lenet5", "small-cnn", "easgd-cnn",
+                           "easgd-cnn on the centre of CIFAR-10's pictures", "strided, average pooling, padding",
+                           "compact-cnn", "global average pooling", "global max pooling", "mlp on a table"}) {
         QTest::newRow(id) << QString::fromLatin1(id);
     }
 }
@@ -183,6 +184,15 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs()
                   {.kind = LayerKind::flatten},
                   {.kind = LayerKind::linear, .units = 20},
                   {.kind = LayerKind::relu},
+                  {.kind = LayerKind::linear, .units = classes}};
+    } else if (id == QLatin1String("compact-cnn")) {
+        images = input = {3, 27, 40};
+        layers = test::randomCompactCnn(input, classes);
+    } else if (id.startsWith(QLatin1String("global"))) {
+        layers = {{.kind = LayerKind::subtractMean, .share = 0.5},
+                  {.kind = LayerKind::convolution, .filters = 9, .kernel = 3},
+                  {.kind = LayerKind::subtractMean},
+                  {.kind = id.contains(QLatin1String("max")) ? LayerKind::globalMaxPool : LayerKind::globalAveragePool},
                   {.kind = LayerKind::linear, .units = classes}};
     } else {
         if (id.endsWith(QLatin1String("table"))) {

@@ -28,6 +28,12 @@ std::string nameOf(const LayerSpec& layer)
         return "ReLU";
     case LayerKind::dropout:
         return "dropout";
+    case LayerKind::subtractMean:
+        return "mean subtraction";
+    case LayerKind::globalAveragePool:
+    case LayerKind::globalMaxPool:
+    case LayerKind::globalAverageMaxPool:
+        return "global pooling";
     case LayerKind::flatten:
         break;
     }

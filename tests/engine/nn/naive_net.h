@@ -117,6 +117,12 @@ private:
         case LayerKind::maxPool:
         case LayerKind::averagePool:
             return pool(layer, src);
+        case LayerKind::subtractMean:
+            return subtractMean(layer, src);
+        case LayerKind::globalAveragePool:
+        case LayerKind::globalMaxPool:
+        case LayerKind::globalAverageMaxPool:
+            return globalPool(layer, src);
         case LayerKind::flatten: {
             Values dst(src.n, {int(src.shape.size()), 1, 1});
             dst.v = src.v;
@@ -188,6 +194,46 @@ private:
         return dst;
     }
 
+    static Values subtractMean(const LayerSpec& layer, const Values& src)
+    {
+        const std::size_t size = src.shape.size();
+        Values dst = src;
+        for (std::size_t k = 0; k < src.v.size(); ++k) {
+            for (std::size_t other = k / size * size; other < (k / size + 1) * size; ++other) {
+                dst.v[k] -= layer.share * src.v[other] / double(size);
+            }
+        }
+        return dst;
+    }
+
+    /// Calls what(sample, output channel, input index, weight) for every term of the outputs of a global pooling.
+    template <class What>
+    static void overGlobalTerms(const LayerSpec& layer, const Values& src, What what)
+    {
+        const int pixels = src.shape.height * src.shape.width;
+        for (int i = 0; i < src.n; ++i) {
+            int out = 0;
+            for (int c = 0; c < src.shape.channels && layer.kind != LayerKind::globalMaxPool; ++c, ++out) {
+                for (int pixel = 0; pixel < pixels; ++pixel) {
+                    what(i, out, src.at(i, c, 0, pixel), 1.0 / pixels);
+                }
+            }
+            for (int c = 0; c < src.shape.channels && layer.kind != LayerKind::globalAveragePool; ++c, ++out) {
+                const double* first = &src.v[src.at(i, c, 0, 0)];
+                what(i, out, std::size_t(std::max_element(first, first + pixels) - src.v.data()), 1.0);
+            }
+        }
+    }
+
+    static Values globalPool(const LayerSpec& layer, const Values& src)
+    {
+        Values dst(src.n, {src.shape.channels * (layer.kind == LayerKind::globalAverageMaxPool ? 2 : 1), 1, 1});
+        overGlobalTerms(layer, src, [&](int i, int out, std::size_t in, double weight) {
+            dst.v[dst.at(i, out, 0, 0)] += weight * src.v[in];
+        });
+        return dst;
+    }
+
     Values backward(const LayerSpec& layer, const Values& src, const Values& diffDst, std::size_t first)
     {
         Values diffSrc(src.n, src.shape);
@@ -201,6 +247,16 @@ private:
         case LayerKind::maxPool:
         case LayerKind::averagePool:
             poolBackward(layer, src, diffDst, diffSrc);
+            return diffSrc;
+        case LayerKind::subtractMean:
+            subtractMeanBackward(layer, diffDst, diffSrc);
+            return diffSrc;
+        case LayerKind::globalAveragePool:
+        case LayerKind::globalMaxPool:
+        case LayerKind::globalAverageMaxPool:
+            overGlobalTerms(layer, src, [&](int i, int out, std::size_t in, double weight) {
+                diffSrc.v[in] += weight * diffDst.v[diffDst.at(i, out, 0, 0)];
+            });
             return diffSrc;
         case LayerKind::relu:
             for (std::size_t k = 0; k < src.v.size(); ++k) {
@@ -247,6 +303,17 @@ private:
                 diffSrc.v[src.at(i, c, y, x)] += diff * m_plain[weight];
             }
         });
+    }
+
+    static void subtractMeanBackward(const LayerSpec& layer, const Values& diffDst, Values& diffSrc)
+    {
+        const std::size_t size = diffDst.shape.size();
+        for (std::size_t k = 0; k < diffDst.v.size(); ++k) {
+            diffSrc.v[k] += diffDst.v[k];
+            for (std::size_t other = k / size * size; other < (k / size + 1) * size; ++other) {
+                diffSrc.v[other] -= layer.share * diffDst.v[k] / double(size);
+            }
+        }
     }
 
     static void poolBackward(const LayerSpec& layer, const Values& src, const Values& diffDst, Values& diffSrc)

@@ -180,7 +180,7 @@ void TestGolden::initTestCase()
     QFile file(GOSSIP_TEST_DATA "/golden.json");
     QVERIFY(file.open(QIODevice::ReadOnly));
     m_golden = json::parse(file.readAll().toStdString());
-    QCOMPARE(m_golden["cases"].size(), std::size_t(15));
+    QCOMPARE(m_golden["cases"].size(), std::size_t(18));
 }
 
 void TestGolden::threeStepsAreThoseOfPyTorch_data()

@@ -20,12 +20,13 @@ constexpr ImageShape kInput{2, 6, 6};
 /// Returns a layer of the given kind with every required key set to 2, followed by a linear layer.
 std::vector<LayerSpec> layersWith(const nn::LayerDescriptor& descriptor)
 {
-    LayerSpec layer{.kind = descriptor.kind};
+    LayerSpec layer{.kind = descriptor.kind,
+                    .init = descriptor.hasParameters ? Initialization::he : Initialization::uniform};
     for (const nn::LayerField& field : descriptor.fields) {
         std::visit([&](auto member) { layer.*member = layer.*member < field.minimum ? 2 : layer.*member; },
                    field.member);
     }
-    return {layer, {.kind = LayerKind::linear, .units = 2}};
+    return {layer, {.kind = LayerKind::linear, .units = 2, .init = Initialization::zeros}};
 }
 
 }  // namespace

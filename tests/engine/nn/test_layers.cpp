@@ -23,6 +23,10 @@ struct Case {
 
 const LayerSpec kRelu = layerOf(LayerKind::relu);
 const LayerSpec kFlatten = layerOf(LayerKind::flatten);
+const LayerSpec kSubtractMean{.kind = LayerKind::subtractMean, .share = 0.75};
+const LayerSpec kGlobalAverage = layerOf(LayerKind::globalAveragePool);
+const LayerSpec kGlobalMax = layerOf(LayerKind::globalMaxPool);
+const LayerSpec kGlobalBoth = layerOf(LayerKind::globalAverageMaxPool);
 
 /// Returns small-cnn for images of this size without dropout, which the reference implementation lacks.
 std::vector<LayerSpec> smallCnn(const ImageShape& input)
@@ -150,6 +154,23 @@ const std::vector<Case>& cases()
         {"small-cnn, colour, odd sides", smallCnn({3, 17, 22}), {3, 17, 22}, 4},
         {"small-cnn, grey, 16 pixels", smallCnn({1, 16, 16}), {1, 16, 16}, 5},
         {"small-cnn, large and long", smallCnn({1, 16, 68}), {1, 16, 68}, 2},
+        {"mean subtraction of the images", {kSubtractMean, convolution(6, 3, 2, 1), linear(4)}, {3, 7, 5}, 3},
+        {"mean subtraction before a linear layer", {kSubtractMean, linear(4)}, {2, 3, 3}, 2},
+        {"mean subtraction passed back",
+         {convolution(5, 3), kSubtractMean, convolution(9, 3), kRelu, maxPool(3), linear(4)},
+         {1, 10, 11},
+         3},
+        {"global average pooling, rest of a block", {convolution(19, 3), kGlobalAverage, linear(4)}, {2, 7, 9}, 3},
+        {"global max pooling, whole blocks", {convolution(32, 3), kGlobalMax, linear(4)}, {2, 8, 5}, 4},
+        {"global pooling, both, behind relu", {convolution(21, 3), kRelu, kGlobalBoth, linear(4)}, {3, 6, 7}, 3},
+        {"global pooling of one pixel, batch 1", {convolution(16, 3), kGlobalBoth, linear(4)}, {1, 3, 3}, 1},
+        {"global pooling of the images", {kGlobalBoth, linear(4)}, {3, 5, 4}, 2},
+        {"global pooling before relu and a convolution",
+         {convolution(6, 3), kGlobalBoth, kRelu, convolution(7, 1), linear(4)},
+         {2, 6, 6},
+         3},
+        {"compact-cnn, gray, 8 pixels", randomCompactCnn({1, 8, 8}, 5), {1, 8, 8}, 3},
+        {"compact-cnn, color, odd sides", randomCompactCnn({3, 27, 37}, 5), {3, 27, 37}, 2},
         {"whole network",
          {convolution(20, 3, 2, 1), kRelu, convolution(33, 3, 1, 1), kRelu, averagePool(2), kFlatten, linear(21), kRelu,
           linear(7)},

@@ -54,6 +54,10 @@ void TestNamedModels::namedModelsHaveTheirPublishedSizes()
     QCOMPARE(parameterCount(named("mlp", {1, 28, 28}, 10), {1, 28, 28}), std::size_t(235'146));
     QCOMPARE(parameterCount(named("lenet5", {1, 28, 28}, 10), {1, 28, 28}), std::size_t(61'706));
     QCOMPARE(parameterCount(named("easgd-cnn", {3, 28, 28}, 10), {3, 28, 28}), std::size_t(351'946));
+    // 416 + 4640 + 9248 + 18496 + 36928 + 1290, whatever the image size
+    for (const ImageShape input : {ImageShape{1, 64, 64}, ImageShape{1, 8, 8}, ImageShape{1, 601, 333}}) {
+        QCOMPARE(parameterCount(named("compact-cnn", input, 10), input), std::size_t(71'018));
+    }
 }
 
 void TestNamedModels::namedModelsFollowTheData()
@@ -187,7 +191,8 @@ void TestNamedModels::unknownNamesAreRefusedWithTheKnownOnes()
     model.id = "resnet";
     const auto resolved = resolveModel(model, {1, 28, 28}, 10);
     QVERIFY(!resolved);
-    QVERIFY(resolved.error().str().find("softmax, mlp, lenet5, easgd-cnn, small-cnn") != std::string::npos);
+    QVERIFY(resolved.error().str().find("softmax, mlp, lenet5, easgd-cnn, small-cnn, compact-cnn") !=
+            std::string::npos);
 }
 
 void TestNamedModels::versionsNameEveryLibrary()

@@ -94,6 +94,9 @@ private Q_SLOTS:
     void tensorsLieAlignedAndApart();
     void initialValuesDoNotDependOnLayouts();
     void initialValuesFillTheirRange();
+    void heWeightsAreNormalAndTheOtherValuesZero();
+    void theLayoutChecksumDoesNotDependOnTheInitialization();
+    void globalMaxPoolingPassesOnNaN();
     void slotsGiveTheSameBitsOnAnyThread();
     void inferenceDoesNotDisturbTraining();
     void fewImagesAreInferredAsMany();
@@ -167,6 +170,49 @@ void TestNet::initialValuesFillTheirRange()
         }
         first += std::ptrdiff_t(view.count());
     }
+}
+
+void TestNet::heWeightsAreNormalAndTheOtherValuesZero()
+{
+    const auto net = netOf("compact-cnn", 2, {3, 8, 8});
+    const std::vector<float> plain = initialPlain(*net, 1);
+    std::span<const float> rest = plain;
+    for (const auto& view : net->parameters()) {
+        double squares = 0.0;
+        double fourthPowers = 0.0;
+        for (const float value : rest.first(view.count())) {
+            squares += std::pow(double(value), 2) / double(view.count());
+            fourthPowers += std::pow(double(value), 4) / double(view.count());
+        }
+        rest = rest.subspan(view.count());
+        if (view.dims.size() == 4) {
+            const int fanIn = view.dims[1] * view.dims[2] * view.dims[3];
+            QVERIFY2(std::abs(squares * fanIn / 2.0 - 1.0) < 0.12, view.name.c_str());
+            // The kurtosis is 3 for a normal distribution and 1.8 for a uniform one.
+            QVERIFY2(std::abs(fourthPowers / (squares * squares) - 3.0) < 0.5, view.name.c_str());
+        } else {
+            QVERIFY2(squares == 0.0, view.name.c_str());
+        }
+    }
+}
+
+void TestNet::theLayoutChecksumDoesNotDependOnTheInitialization()
+{
+    nn::NetOptions options{{convolution(6, 3), linear(4)}, {2, 6, 6}, 2, 2};
+    const std::uint32_t expected = (*nn::Net::compile(options))->layoutChecksum();
+    options.layers[0].init = Initialization::he;
+    options.layers[1].init = Initialization::zeros;
+    QCOMPARE((*nn::Net::compile(options))->layoutChecksum(), expected);
+}
+
+void TestNet::globalMaxPoolingPassesOnNaN()
+{
+    const auto net = *nn::Net::compile({{layerOf(LayerKind::globalMaxPool), linear(2)}, {1, 1, 3}, 1, 1});
+    Floats x(net->flatSize());
+    net->initialize(1, x);
+    nn::ExecutionSlot slot(net);
+    std::ranges::copy(std::vector{1.0F, std::nanf(""), 2.0F}, slot.inferenceInput().begin());
+    QVERIFY(std::isnan(slot.infer(x, 1)[0]));
 }
 
 void TestNet::slotsGiveTheSameBitsOnAnyThread()
@@ -301,6 +347,7 @@ void TestNet::bf16FollowsF32OrIsRefused_data()
     QTest::newRow("rectified") << std::vector<LayerSpec>{convolution(16, 5, 1, 2), layerOf(LayerKind::relu),
                                                          pooling(LayerKind::maxPool, 2), convolution(24, 3), linear(10)}
                                << 0.1;
+    QTest::newRow("compact-cnn") << randomCompactCnn({3, 12, 12}, 10) << 0.2;
 }
 
 /// bf16 has eight bits of mantissa, so each factor is off by up to 2⁻⁹ and a smooth gradient by a small multiple of

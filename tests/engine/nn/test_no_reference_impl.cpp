@@ -62,6 +62,7 @@ void TestNoReferenceImpl::userImagesOfAnySizeAreOptimised()
     QFETCH(int, channels);
     QFETCH(int, side);
     expectOptimised("small-cnn", {channels, side, side}, 32);
+    expectOptimised("compact-cnn", {channels, side, side}, 16);
 }
 
 void TestNoReferenceImpl::expectOptimised(const char* id, const ImageShape& input, int batch)

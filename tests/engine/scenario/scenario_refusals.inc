@@ -38,7 +38,7 @@ row("text for a number", R"({"network": {"loss": "0"}})", "network.loss: \"0\" i
 row("number for a truth value", R"({"training": {"nesterov": 1}})", "training.nesterov: 1 is not allowed; allowed: true, false");
 row("number for a text", R"({"name": 1})", "name: 1 is not a text; allowed: a text in quotation marks, 1–100 characters");
 row("unknown word", R"({"workload": "learning"})", "workload: \"learning\" is not allowed; allowed: training, averaging, random-walk");
-row("unknown model", R"({"model": {"id": "vgg"}})", "model.id: \"vgg\" is not allowed; allowed: softmax, mlp, lenet5, easgd-cnn, small-cnn");
+row("unknown model", R"({"model": {"id": "vgg"}})", "model.id: \"vgg\" is not allowed; allowed: softmax, mlp, lenet5, easgd-cnn, small-cnn, compact-cnn");
 row("unknown protocol", R"({"protocol": {"id": "telepathy"}})", "protocol.id: \"telepathy\" is not allowed; allowed: gosgd, gossip-average, elastic-gossip, ad-psgd, push-sum, choco, epidemic, divshare, allreduce, local-sgd, d-psgd, gossip-pga, relay, easgd, eamsgd, downpour, diloco, gasloc, noloco, decoupled, isolated, pooled");
 row("unknown topology", R"({"topology": {"id": "mesh"}})", "topology.id: \"mesh\" is not allowed; allowed: complete, ring, torus, "
     "exponential, one-peer-exponential, star, erdos-renyi, small-world, edges");
@@ -158,9 +158,14 @@ row("class twice", R"({"dataset": {"partition": {"classes": {"A": [1, 1]}}}})",
 row("model twice", R"({"model": {"id": "mlp", "layers": []}})", "model: id and layers are both given; allowed: one of them");
 row("no layers", R"({"model": {"layers": []}})", "model.layers: this list is empty; allowed: 1 to 100 layers, or a model's id instead");
 row("layer kind", R"({"model": {"layers": [{"kind": "lstm"}]}})",
-    "model.layers[0].kind: \"lstm\" is not allowed; allowed: linear, convolution, relu, max-pool, average-pool, flatten, dropout");
+    "model.layers[0].kind: \"lstm\" is not allowed; allowed: linear, convolution, relu, max-pool, average-pool, flatten, dropout, "
+    "subtract-mean, global-average-pool, global-max-pool, global-average-max-pool");
 row("layer key", R"({"model": {"layers": [{"kind": "relu"}, {"kind": "linear", "filters": 3}]}})",
-    "model.layers[1].filters: this key is not known; allowed: kind, units");
+    "model.layers[1].filters: this key is not known; allowed: kind, units, init");
+row("layer initialization", R"({"model": {"layers": [{"kind": "linear", "units": 2, "init": "xavier"}]}})",
+    "model.layers[0].init: \"xavier\" is not allowed; allowed: uniform, he, zeros");
+row("initialization without parameters", R"({"model": {"layers": [{"kind": "relu", "init": "he"}]}})",
+    "model.layers[0].init: this key is not known; allowed: kind");
 row("layer lacks a key", R"({"model": {"layers": [{"kind": "linear"}]}})",
     "model.layers[0].units: a layer of kind linear needs this key; allowed: 1 to 65536");
 row("pool padding", R"({"model": {"layers": [{"kind": "max-pool", "kernel": 2, "padding": 2}]}})",

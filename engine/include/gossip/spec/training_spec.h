@@ -8,7 +8,25 @@
 /// The `model` and `training` sections of a scenario.
 namespace gossip {
 
-enum class LayerKind { linear, convolution, relu, maxPool, averagePool, flatten, dropout };
+enum class LayerKind {
+    linear,
+    convolution,
+    relu,
+    maxPool,
+    averagePool,
+    flatten,
+    dropout,
+    subtractMean,
+    globalAveragePool,
+    globalMaxPool,
+    globalAverageMaxPool
+};
+/// The initial values of a layer's parameters.
+enum class Initialization {
+    uniform,  ///< Weights and biases from U(±1/√fan_in), which is PyTorch's default.
+    he,       ///< Weights from N(0, 2/fan_in) and zero biases (He et al., arXiv 1502.01852, equation 10).
+    zeros
+};
 enum class ClassWeights { none, balanced, byName };
 enum class Schedule { constant, step, cosine };
 enum class Optimizer { sgd, adamw };
@@ -17,12 +35,14 @@ enum class Sampling { shuffle, balanced };
 /// Describes one layer of a neural network. Which fields apply depends on `kind`.
 struct LayerSpec {
     LayerKind kind = LayerKind::linear;
-    int units = 0;      ///< Linear: number of outputs.
-    int filters = 0;    ///< Convolution: number of output channels.
-    int kernel = 0;     ///< Convolution and pooling: side of the square window, in pixels.
-    int stride = 1;     ///< Convolution and pooling. For pooling, 0 or a missing key means the kernel size.
-    int padding = 0;    ///< Convolution and pooling: pixels added on each side.
-    double rate = 0.5;  ///< Dropout: fraction of values that are dropped.
+    int units = 0;       ///< Linear: number of outputs.
+    int filters = 0;     ///< Convolution: number of output channels.
+    int kernel = 0;      ///< Convolution and pooling: side of the square window, in pixels.
+    int stride = 1;      ///< Convolution and pooling. For pooling, 0 or a missing key means the kernel size.
+    int padding = 0;     ///< Convolution and pooling: pixels added on each side.
+    double rate = 0.5;   ///< Dropout: fraction of values that are dropped.
+    double share = 1.0;  ///< Mean subtraction: fraction of each image's mean that is subtracted.
+    Initialization init = Initialization::uniform;  ///< Linear and convolution.
     bool operator==(const LayerSpec&) const = default;
 };
 

@@ -1,0 +1,105 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Records training steps of PyTorch in data/golden.json, for test_golden.
+
+usage: make_golden.py NET...
+
+The cases of the named networks are replaced, and the others stay as they are. Nothing is random: parameters, inputs and
+labels come from closed formulas, which test_golden.cpp repeats. A case holds the losses of three SGD steps and, for every
+parameter tensor, a digest of its first gradient and of its final values.
+"""
+import argparse
+import json
+import math
+from pathlib import Path
+
+import torch
+from torch import nn
+from torch.nn import functional
+
+BATCH = 8
+
+
+class SubtractMean(nn.Module):
+    def forward(self, x):
+        return x - 0.75 * x.mean((1, 2, 3), keepdim=True)
+
+
+class GlobalAverageMaxPool(nn.Module):
+    def forward(self, x):
+        return torch.cat([x.mean((2, 3)), functional.adaptive_max_pool2d(x, 1).flatten(1)], 1)
+
+
+# The input shape and the layers of each network. Dropout is left out, because the masks could not be the same.
+NETS = {
+    "softmax": ((1, 28, 28), [nn.Flatten(), nn.Linear(784, 10)]),
+    "mlp": ((1, 28, 28), [nn.Flatten(), nn.Linear(784, 256), nn.ReLU(), nn.Linear(256, 128), nn.ReLU(), nn.Linear(128, 10)]),
+    "lenet5": ((1, 28, 28), [
+        nn.Conv2d(1, 6, 5, padding=2), nn.ReLU(), nn.MaxPool2d(2), nn.Conv2d(6, 16, 5), nn.ReLU(), nn.MaxPool2d(2),
+        nn.Flatten(), nn.Linear(400, 120), nn.ReLU(), nn.Linear(120, 84), nn.ReLU(), nn.Linear(84, 10)]),
+    "easgd-cnn": ((3, 28, 28), [
+        nn.Conv2d(3, 64, 5), nn.ReLU(), nn.MaxPool2d(2), nn.Conv2d(64, 128, 5), nn.ReLU(), nn.MaxPool2d(2),
+        nn.Conv2d(128, 64, 3), nn.ReLU(), nn.Flatten(), nn.Linear(256, 256), nn.ReLU(), nn.Linear(256, 10)]),
+    "strided-cnn": ((3, 32, 32), [
+        nn.Conv2d(3, 20, 3, 2, 1), nn.ReLU(), nn.Conv2d(20, 33, 3, 1, 1), nn.ReLU(), nn.AvgPool2d(2),
+        nn.Flatten(), nn.Linear(33 * 64, 7)]),
+    "compact-cnn": ((3, 29, 40), [
+        SubtractMean(), nn.Conv2d(3, 16, 5, 2, 2), nn.ReLU(), nn.Conv2d(16, 32, 3, 2, 1), nn.ReLU(),
+        nn.Conv2d(32, 32, 3, 1, 1), nn.ReLU(), nn.Conv2d(32, 64, 3, 2, 1), nn.ReLU(), nn.Conv2d(64, 64, 3, 1, 1), nn.ReLU(),
+        GlobalAverageMaxPool(), nn.Linear(128, 6)]),
+}
+SETTINGS = [{"lr": 0.1, "momentum": 0.0, "weight_decay": 0.0, "nesterov": False},
+            {"lr": 0.05, "momentum": 0.9, "weight_decay": 1e-4, "nesterov": False},
+            {"lr": 0.05, "momentum": 0.9, "weight_decay": 1e-4, "nesterov": True}]
+
+
+def fill(shape, seed, amplitude):
+    i = torch.arange(math.prod(shape), dtype=torch.float64)
+    return (amplitude * torch.sin(0.7 * i + 1.3 * seed + 0.001 * i * i)).float().reshape(shape)
+
+
+def digest(tensor):
+    """The sum, the L2 norm and 16 entries with their indices."""
+    values = tensor.detach().double().flatten()
+    indices = sorted({k * (values.numel() - 1) // 15 for k in range(16)})
+    return {"shape": list(tensor.shape), "sum": values.sum().item(), "l2": values.norm().item(),
+            "samples": [[k, values[k].item()] for k in indices]}
+
+
+def record(name, setting):
+    shape, layers = NETS[name]
+    net = nn.Sequential(*layers)
+    parameters = list(net.parameters())
+    with torch.no_grad():
+        for t, parameter in enumerate(parameters):
+            fan_in = parameters[t - t % 2][0].numel()
+            parameter.copy_(fill(parameter.shape, t + 1, math.sqrt(2 / fan_in) * (0.1 if t % 2 else 1)))
+    classes = parameters[-1].numel()
+    images = fill((BATCH, *shape), 101, 1.0)
+    labels = torch.tensor([(3 * k + 1) % classes for k in range(BATCH)])
+    optimizer = torch.optim.SGD(parameters, **setting)
+    losses, gradients = [], None
+    for _ in range(3):
+        optimizer.zero_grad()
+        loss = functional.cross_entropy(net(images), labels)
+        loss.backward()
+        losses.append(loss.item())
+        gradients = gradients or [digest(parameter.grad) for parameter in parameters]
+        optimizer.step()
+    return {"net": name, "torch": torch.__version__, "input": [BATCH, *shape], "classes": classes, **setting, "losses": losses,
+            "first_gradients": gradients, "final_parameters": [digest(parameter) for parameter in parameters]}
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
+    parser.add_argument("nets", nargs="+", choices=NETS)
+    nets = parser.parse_args().nets
+    torch.set_num_threads(1)
+    path = Path(__file__).parent / "data" / "golden.json"
+    golden = json.loads(path.read_text(encoding="utf-8"))
+    golden["cases"] = [case for case in golden["cases"] if case["net"] not in nets]
+    golden["cases"] += [record(name, setting) for name in nets for setting in SETTINGS]
+    path.write_text(json.dumps(golden, indent=1), encoding="utf-8")
+
+
+main()
