@@ -31,6 +31,12 @@ struct IndexedLayer {
 };
 using Layers = std::vector<IndexedLayer>;
 
+bool isGlobalPooling(const LayerSpec& layer)
+{
+    return layer.kind == LayerKind::globalAveragePool || layer.kind == LayerKind::globalMaxPool ||
+           layer.kind == LayerKind::globalAverageMaxPool;
+}
+
 /// Creates the Layer objects of a network. A ReLU is fused into the layer before it if that can fuse it. If max pooling
 /// follows, the backward ReLU moves after the pooling, where the tensors are smaller. This is valid because a maximum
 /// is positive exactly when the value it came from is.
@@ -106,6 +112,9 @@ private:
             parts.pooling = m_specs[++i];
         }
         parts.out = m_shapes[i].out;
+        // Winograd's algorithm rounds differently. Networks that version 0.2.0 could train, none of which has global
+        // pooling, must keep their results to the bit.
+        parts.allowsWinograd3x3 = std::ranges::any_of(m_specs, isGlobalPooling);
         std::fill(m_computedBy.begin() + std::ptrdiff_t(first), m_computedBy.begin() + std::ptrdiff_t(i + 1),
                   int(first));
         m_layers.push_back(

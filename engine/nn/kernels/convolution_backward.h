@@ -3,7 +3,7 @@
 
 #include "nn/kernels/convolution_sizes.h"
 
-/// Two equivalent algorithms, dense and sparse, for the weight and input gradients of a FusedConvolution.
+/// Three equivalent algorithms, dense, sparse and Winograd, for the weight and input gradients of a FusedConvolution.
 namespace gossip::nn {
 
 /// Memory locations of the tensors that the backward pass reads and writes.
@@ -22,5 +22,11 @@ void appendDenseBackward(ProgramBuilder& builder, const ConvolutionSizes& sizes,
 void appendSparseBackward(ProgramBuilder& builder, const ConvolutionSizes& sizes, const BackwardLocations& locations);
 /// Returns true if the sparse backward pass supports these sizes and is estimated to be faster.
 bool isSparseFaster(const ConvolutionSizes& sizes);
+
+/// Appends a backward pass for 3 × 3 filters without pooling that needs a quarter of the dense one's products. Requires
+/// isWinogradBackwardFaster().
+void appendWinogradBackward(ProgramBuilder& builder, const ConvolutionSizes& sizes, const BackwardLocations& locations);
+/// Returns true if the Winograd backward pass supports these sizes and is expected to be faster.
+bool isWinogradBackwardFaster(const ConvolutionSizes& sizes);
 
 }  // namespace gossip::nn

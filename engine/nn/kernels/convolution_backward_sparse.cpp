@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nn/kernels/convolution_backward.h"
 
-#include "nn/kernels/simd.h"
-
 #include <algorithm>
 #include <bit>
 
@@ -32,32 +30,6 @@ struct WindowVectors {
     std::size_t row, floats;
     std::vector<std::uint32_t> inFilter, inImage;
 };
-
-/// Computes to[column][row] = from[row][column], in 4 × 4 tiles where possible.
-void copyTransposed(const float* from, std::size_t fromStep, float* to, std::size_t toStep, std::size_t rows,
-                    std::size_t columns)
-{
-    using Four [[gnu::aligned(alignof(float))]] = Lanes<4>::Floats;
-    const std::size_t wholeRows = rows / 4 * 4;
-    const std::size_t wholeColumns = columns / 4 * 4;
-    for (std::size_t y = 0; y < wholeRows; y += 4) {
-        for (std::size_t x = 0; x < wholeColumns; x += 4) {
-            const auto read = [&](std::size_t i) {
-                return *reinterpret_cast<const Four*>(from + (y + i) * fromStep + x);
-            };
-            const Four a = read(0), b = read(1), c = read(2), d = read(3);
-            GOSSIP_UNROLL
-            for (std::size_t i = 0; i < 4; ++i) {
-                *reinterpret_cast<Four*>(to + (x + i) * toStep + y) = Four{a[i], b[i], c[i], d[i]};
-            }
-        }
-    }
-    for (std::size_t y = 0; y < rows; ++y) {
-        for (std::size_t x = y < wholeRows ? wholeColumns : 0; x < columns; ++x) {
-            to[x * toStep + y] = from[y * fromStep + x];
-        }
-    }
-}
 
 struct SparseScratch {
     MemoryLocation padded, diffFilters, byFilter, filterCounts;

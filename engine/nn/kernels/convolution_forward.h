@@ -27,9 +27,8 @@ public:
 /// Creates the direct algorithm, which multiplies every window with every filter.
 std::unique_ptr<ForwardAlgorithm> makeDirectForward(const ConvolutionSizes& sizes);
 
-/// Creates Winograd's minimal filtering algorithm F(4 × 4, 5 × 5), which needs 64 products for 16 outputs instead of
-/// 400 (Lavin and Gray, Fast Algorithms for Convolutional Neural Networks, 2016, equation 8). Requires
-/// isWinogradFaster().
+/// Creates Winograd's minimal filtering algorithm F(4 × 4, 5 × 5) or F(4 × 4, 3 × 3), which needs 64 products for 16
+/// outputs instead of 400, or 36 instead of 144. Requires isWinogradFaster().
 std::unique_ptr<ForwardAlgorithm> makeWinogradForward(const ConvolutionSizes& sizes);
 /// Returns true if the Winograd algorithm supports these sizes and is expected to be faster.
 bool isWinogradFaster(const ConvolutionSizes& sizes);

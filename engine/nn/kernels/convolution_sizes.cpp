@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nn/kernels/convolution_sizes.h"
 
+#include "nn/kernels/simd.h"
+
 #include <algorithm>
 #include <cstring>
 
@@ -46,6 +48,7 @@ ConvolutionSizes::ConvolutionSizes(const FusedConvolution::FusedLayers& parts, i
       padding(parts.convolution.padding),
       relu(parts.relu),
       isPlain(plain),
+      allowsWinograd3x3(parts.allowsWinograd3x3),
       in(parts.shape.in),
       paddedIn({in.channels, in.height + 2 * padding, in.width + 2 * padding}),
       convOut(parts.shape.out),
@@ -96,6 +99,31 @@ void copyPixels(const float* from, std::size_t fromStep, float* to, std::size_t 
     } else {
         for (int x = 0; x < pixels; ++x, from += fromStep, to += toStep) {
             std::copy_n(from, channels, to);
+        }
+    }
+}
+
+void copyTransposed(const float* from, std::size_t fromStep, float* to, std::size_t toStep, std::size_t rows,
+                    std::size_t columns)
+{
+    using Four [[gnu::aligned(alignof(float))]] = Lanes<4>::Floats;
+    const std::size_t wholeRows = rows / 4 * 4;
+    const std::size_t wholeColumns = columns / 4 * 4;
+    for (std::size_t y = 0; y < wholeRows; y += 4) {
+        for (std::size_t x = 0; x < wholeColumns; x += 4) {
+            const auto read = [&](std::size_t i) {
+                return *reinterpret_cast<const Four*>(from + (y + i) * fromStep + x);
+            };
+            const Four a = read(0), b = read(1), c = read(2), d = read(3);
+            GOSSIP_UNROLL
+            for (std::size_t i = 0; i < 4; ++i) {
+                *reinterpret_cast<Four*>(to + (x + i) * toStep + y) = Four{a[i], b[i], c[i], d[i]};
+            }
+        }
+    }
+    for (std::size_t y = 0; y < rows; ++y) {
+        for (std::size_t x = y < wholeRows ? wholeColumns : 0; x < columns; ++x) {
+            to[x * toStep + y] = from[y * fromStep + x];
         }
     }
 }

@@ -90,6 +90,7 @@ struct ConvolutionSizes {
     int images, kernel, stride, padding;
     bool relu;
     bool isPlain;
+    bool allowsWinograd3x3;
     FeatureMapLayout in;
     FeatureMapLayout paddedIn;  ///< The input including its padding.
     FeatureMapLayout convOut;   ///< The convolution output, before pooling.
@@ -110,6 +111,10 @@ void forEachBlockChunk(const FeatureMapLayout& grid, Visit visit)
 
 /// Copies \p channels contiguous channels of each of \p pixels pixels.
 void copyPixels(const float* from, std::size_t fromStep, float* to, std::size_t toStep, int pixels, int channels);
+
+/// Computes to[column][row] = from[row][column], in 4 × 4 tiles where possible.
+void copyTransposed(const float* from, std::size_t fromStep, float* to, std::size_t toStep, std::size_t rows,
+                    std::size_t columns);
 
 /// Allocates scratch memory for \p count values of type T.
 template <class T = float>

@@ -95,6 +95,22 @@ private:
     MemoryLocation m_diffBias;
 };
 
+/// \return the name of the implementation
+const char* appendFastestBackward(ProgramBuilder& builder, const ConvolutionSizes& sizes,
+                                  const BackwardLocations& locations)
+{
+    if (isSparseFaster(sizes)) {
+        appendSparseBackward(builder, sizes, locations);
+        return "own, sparse";
+    }
+    if (isWinogradBackwardFaster(sizes)) {
+        appendWinogradBackward(builder, sizes, locations);
+        return "own, Winograd";
+    }
+    appendDenseBackward(builder, sizes, locations);
+    return "own";
+}
+
 }  // namespace
 
 FusedConvolution::FusedConvolution(std::string name, const FusedLayers& parts, ParameterTable& table)
@@ -161,9 +177,7 @@ Tensor FusedConvolution::backward(ProgramBuilder& builder, const Tensor& given, 
                                       gradientOf(m_weights).location,
                                       wantsDiffSrc ? std::optional(diffSrc.location) : std::nullopt};
     builder.addStep(std::make_shared<BackwardPrologue>(s, locations, m_dst.location, gradientOf(m_bias).location));
-    const bool isSparse = isSparseFaster(s);
-    (isSparse ? appendSparseBackward : appendDenseBackward)(builder, s, locations);
-    const char* const implementation = isSparse ? "own, sparse" : "own";
+    const char* const implementation = appendFastestBackward(builder, s, locations);
     builder.recordImplementation(m_name + " backward weights", implementation);
     if (wantsDiffSrc) {
         builder.recordImplementation(m_name + " backward data", implementation);

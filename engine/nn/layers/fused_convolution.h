@@ -20,7 +20,8 @@ public:
         bool isFirst = false;  ///< True if no earlier layer has parameters, so that no input gradient is needed.
         bool relu = false;
         std::optional<LayerSpec> pooling;
-        ImageShape out;  ///< Output shape after all fused layers.
+        ImageShape out;                  ///< Output shape after all fused layers.
+        bool allowsWinograd3x3 = false;  ///< Whether Winograd's algorithm may also be used for 3 × 3 filters.
     };
 
     static bool isSupported(Type operandType)
