@@ -95,6 +95,22 @@ private:
     MemoryLocation m_diffBias;
 };
 
+/// \return the name of the implementation
+const char* appendFastestBackward(ProgramBuilder& builder, const ConvolutionSizes& sizes,
+                                  const BackwardLocations& locations)
+{
+    if (isSparseFaster(sizes)) {
+        appendSparseBackward(builder, sizes, locations);
+        return "own, sparse";
+    }
+    if (isWinogradBackwardFaster(sizes)) {
+        appendWinogradBackward(builder, sizes, locations);
+        return "own, Winograd";
+    }
+    appendDenseBackward(builder, sizes, locations);
+    return "own";
+}
+
 }  // namespace
 
 FusedConvolution::FusedConvolution(std::string name, const FusedLayers& parts, ParameterTable& table)
@@ -103,10 +119,15 @@ FusedConvolution::FusedConvolution(std::string name, const FusedLayers& parts, P
       m_table(table)
 {}
 
+bool FusedConvolution::readsPlain(const Tensor& src) const
+{
+    return m_fused.isFirst && src.layout == plainLayout(dimsOf(src.layout));
+}
+
 Tensor FusedConvolution::forward(ProgramBuilder& builder, const Tensor& given)
 {
     const auto images = int(dimsOf(given.layout)[0]);
-    const bool isPlain = given.location.region == MemoryRegion::input;
+    const bool isPlain = readsPlain(given);
     const ConvolutionSizes s(m_fused, images, isPlain);
     const Tensor src = isPlain ? given : builder.reordered(given, s.in.layout(images));
     const LayerSpec& spec = m_fused.convolution;
@@ -146,7 +167,7 @@ Tensor FusedConvolution::forward(ProgramBuilder& builder, const Tensor& given)
 Tensor FusedConvolution::backward(ProgramBuilder& builder, const Tensor& given, bool wantsDiffSrc)
 {
     const auto images = int(dimsOf(given.layout)[0]);
-    const ConvolutionSizes s(m_fused, images, m_src.location.region == MemoryRegion::input);
+    const ConvolutionSizes s(m_fused, images, readsPlain(m_src));
     const Tensor diffDst = builder.reordered(given, s.out.layout(images));
     Tensor diffSrc = wantsDiffSrc ? builder.allocate(s.in.layout(images)) : Tensor();
     const BackwardLocations locations{m_src.location,
@@ -156,9 +177,7 @@ Tensor FusedConvolution::backward(ProgramBuilder& builder, const Tensor& given, 
                                       gradientOf(m_weights).location,
                                       wantsDiffSrc ? std::optional(diffSrc.location) : std::nullopt};
     builder.addStep(std::make_shared<BackwardPrologue>(s, locations, m_dst.location, gradientOf(m_bias).location));
-    const bool isSparse = isSparseFaster(s);
-    (isSparse ? appendSparseBackward : appendDenseBackward)(builder, s, locations);
-    const char* const implementation = isSparse ? "own, sparse" : "own";
+    const char* const implementation = appendFastestBackward(builder, s, locations);
     builder.recordImplementation(m_name + " backward weights", implementation);
     if (wantsDiffSrc) {
         builder.recordImplementation(m_name + " backward data", implementation);
