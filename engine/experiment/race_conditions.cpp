@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/race_conditions.h>
 
+#include "experiment/race_metrics.h"
+
 #include <utility>
 
 namespace gossip {
@@ -16,9 +18,9 @@ constexpr double kMaxEpochs = 8.0;
 
 }  // namespace
 
-std::vector<std::string> defaultRaceProtocols()
+std::vector<std::string> defaultRaceProtocols(const Scenario& scenario)
 {
-    return {"gosgd", "easgd", "allreduce", "isolated"};
+    return {race::isGossip(scenario.protocol.id) ? scenario.protocol.id : "gosgd", "easgd", "allreduce", "isolated"};
 }
 
 Scenario withClock(Scenario scenario, Clock clock)

@@ -17,6 +17,7 @@ std::optional<double> predictedContraction(const Scenario& scenario, const Topol
         return 1.0 - gap.gap;
     case MixingModel::pushes:
         return pushGossipContraction(topology, gap, initialExchangeProbability(scenario.protocol).value_or(0.0));
+    case MixingModel::pushesInTurn:
     case MixingModel::unpredicted:
         break;
     }

@@ -15,13 +15,13 @@ std::size_t firstPatternOf(ProtocolFamily family)
 {
     switch (family) {
     case ProtocolFamily::allReduce:
-        return 1;
-    case ProtocolFamily::localSgd:
         return 2;
-    case ProtocolFamily::isolated:
+    case ProtocolFamily::localSgd:
         return 3;
-    case ProtocolFamily::server:
+    case ProtocolFamily::isolated:
         return 4;
+    case ProtocolFamily::server:
+        return 5;
     default:
         return 0;
     }
@@ -31,10 +31,20 @@ std::size_t firstPatternOf(ProtocolFamily family)
 
 std::vector<double> dashPatternOf(const std::string& protocol)
 {
-    static const std::vector<std::vector<double>> kPatterns = {
-        {},           {4, 2},       {8, 2},   {1, 2}, {4, 2, 1, 2},
-        {1, 1, 1, 4}, {7, 1, 1, 1}, {1, 0.7}, {3, 5}, {1, 1, 1, 1, 1, 4},
-        {3, 1, 3, 4}, {1, 4},       {2.5, 1}};
+    static const std::vector<std::vector<double>> kPatterns = {{},
+                                                               {5, 1},
+                                                               {4, 2},
+                                                               {8, 2},
+                                                               {1, 2},
+                                                               {4, 2, 1, 2},
+                                                               {1, 1, 1, 4},
+                                                               {7, 1, 1, 1},
+                                                               {1, 0.7},
+                                                               {3, 5},
+                                                               {1, 1, 1, 1, 1, 4},
+                                                               {3, 1, 3, 4},
+                                                               {1, 4},
+                                                               {2.5, 1}};
     const ProtocolInfo* info = findProtocol(protocol);
     if (info == nullptr) {
         return {};

@@ -2,6 +2,9 @@
 #include "run/diagnostics_sampler.h"
 
 #include "metrics/predicted_contraction.h"
+#include "protocols/gossip/gosgd_round_robin.h"
+
+#include <gossip/protocols/catalog.h>
 
 #include <algorithm>
 #include <cmath>
@@ -111,10 +114,12 @@ void DiagnosticsSampler::compareExchanges(const ClusterSnapshot& snapshot, Diagn
     }
     const bool known = std::all_of(snapshot.rows.begin(), snapshot.rows.end(),
                                    [](const WorkerRow& row) { return row.probability.has_value(); });
+    const bool isInTurn = findProtocol(m_scenario.protocol.id)->mixing == MixingModel::pushesInTurn;
+    const auto expected = isInTurn ? GoSgdRoundRobin::expectedSends : expectedSends;
     for (std::size_t i = 0; i < count && known && m_topology; ++i) {
         for (std::size_t j = 0; j < count; ++j) {
             const double p = *snapshot.rows[std::size_t(m_compared[i])].probability;
-            result.expectedPerStep.push_back(float(expectedSends(*m_topology, m_compared[i], m_compared[j], p)));
+            result.expectedPerStep.push_back(float(expected(*m_topology, m_compared[i], m_compared[j], p)));
         }
     }
 }

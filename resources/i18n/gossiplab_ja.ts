@@ -331,6 +331,14 @@
         <translation>各計算機は自分で学習し、ときどきほかの1台へモデルを送ります。だれも待たず、中央サーバーもありません。</translation>
     </message>
     <message>
+        <source>GoSGD, round-robin</source>
+        <translation>ゴシップ方式（ラウンドロビン）</translation>
+    </message>
+    <message>
+        <source>Our variant of GoSGD: every worker pushes its model at regular intervals, to its peers in turn. The workers keep a more even influence, which helps on non-IID data. No worker waits and there is no server.</source>
+        <translation>GoSGD をもとにした Gossip Lab 独自の方式です。各PCが一定の間隔で、相手を順番に替えながらモデルを送ります。各PCの影響力がそろうため、拠点ごとに偏ったデータ（非IID）に向いています。待ち合わせも中央サーバーもありません。</translation>
+    </message>
+    <message>
         <source>No exchange (isolated)</source>
         <translation>通信なし（単独学習）</translation>
     </message>
@@ -1261,6 +1269,10 @@
     <message>
         <source>How likely a worker is to exchange parameters with one random peer after a step. Higher keeps the models closer together and costs more traffic.</source>
         <translation>1回学習するごとに、ほかの1台とモデルをやりとりする確率です。高いほどモデルどうしが近くなり、通信量が増えます。</translation>
+    </message>
+    <message>
+        <source>Pushes per step, at regular intervals: 0.25 is one push every fourth step. Higher keeps the models closer together and costs more traffic.</source>
+        <translation>学習1回あたりの送信回数です。一定の間隔で送り、0.25 なら学習4回ごとに1回です。高いほどモデルどうしが近くなり、通信量が増えます。</translation>
     </message>
     <message>
         <source>Local steps tau</source>
@@ -9406,6 +9418,10 @@ Learning goes on with those that arrive.</source>
     <message>
         <source>and send their model to a random peer now and then.</source>
         <translation>ときどきモデルをほかの1台へ送っています。</translation>
+    </message>
+    <message>
+        <source>and send their model to their peers in turn.</source>
+        <translation>モデルをほかのPCへ順番に送っています。</translation>
     </message>
     <message>
         <source>The mean model has reached the goal of %1 at %2.</source>

@@ -75,7 +75,7 @@ RacePage::RacePage(Workspace* workspace, QWidget* parent)
     m_tabs->setDocumentMode(true);
     column->addWidget(m_tabs, 1);
     makeExports();
-    m_protocolMenu->setCheckedIds(gossip::defaultRaceProtocols());
+    suggestProtocols();
     connectRace();
     onLanguageChange(this, [this] { retranslate(); });
     retranslate();
@@ -196,8 +196,9 @@ void RacePage::connectRace()
     connect(m_cancel, &QPushButton::clicked, m_race, &RaceController::stop);
     connect(m_race, &RaceController::phaseChanged, this, [this] {
         m_workspace->setBlocker(Workspace::Blocker::race, m_race->isActive());
-        if (!m_race->isActive() && std::exchange(m_epochsUpdatePending, false)) {
+        if (!m_race->isActive() && std::exchange(m_suggestionsPending, false)) {
             suggestEpochs();
+            suggestProtocols();
         }
         refresh();
     });
@@ -217,9 +218,10 @@ void RacePage::connectRace()
     connect(m_clock, &QComboBox::currentIndexChanged, this, &RacePage::onOptionsChanged);
     connect(m_workspace->run(), &RunSession::phaseChanged, this, &RacePage::onOptionsChanged);
     connect(m_workspace->document(), &ScenarioDocument::changed, this, [this] {
-        m_epochsUpdatePending = m_race->isActive();
-        if (!m_epochsUpdatePending) {
+        m_suggestionsPending = m_race->isActive();
+        if (!m_suggestionsPending) {
             suggestEpochs();
+            suggestProtocols();
         }
         onOptionsChanged();
     });
@@ -242,6 +244,15 @@ void RacePage::suggestEpochs()
     const gossip::Scenario& edited = m_workspace->document()->scenario();
     const bool isOwn = m_conditions->currentIndex() == RaceConditionsChoice::asScenario && edited.stop.epochs > 0.0;
     m_epochs->setValue(isOwn ? edited.stop.epochs : gossip::withDefaultRaceConditions(edited).stop.epochs);
+}
+
+/// Selects the default protocols for the edited scenario, unless the user has chosen others.
+void RacePage::suggestProtocols()
+{
+    if (selectedProtocols() == m_suggestedProtocols) {
+        m_protocolMenu->setCheckedIds(gossip::defaultRaceProtocols(m_workspace->document()->scenario()));
+        m_suggestedProtocols = selectedProtocols();
+    }
 }
 
 bool RacePage::hasRace() const

@@ -66,6 +66,7 @@ private:
     void showVerdict();
     void onOptionsChanged();
     void suggestEpochs();
+    void suggestProtocols();
     [[nodiscard]] bool hasRace() const;  ///< True if a running or finished race is displayed.
     [[nodiscard]] gossip::RaceOptions options() const;
     void askAndExport(const QString& filter, bool (RacePage::*save)(const QString&) const);
@@ -87,8 +88,9 @@ private:
     QSpinBox* m_seeds;
     QLabel* m_epochsLabel;
     QDoubleSpinBox* m_epochs;
-    /// The scenario changed during a race; m_epochs is updated when the race ends.
-    bool m_epochsUpdatePending = false;
+    /// The scenario changed during a race; the epochs and protocols are suggested anew when the race ends.
+    bool m_suggestionsPending = false;
+    std::vector<std::string> m_suggestedProtocols;
     QPushButton* m_start;
     QPushButton* m_cancel;
     QPushButton* m_export;

@@ -252,6 +252,9 @@ QString Narrator::describeExchange(const gossip::Scenario& scenario)
     if (protocol != nullptr && protocol->hasServer) {
         return tr("and exchange models with the server now and then.");
     }
+    if (protocol != nullptr && protocol->mixing == gossip::MixingModel::pushesInTurn) {
+        return tr("and send their model to their peers in turn.");
+    }
     return protocol != nullptr && protocol->barrier ? tr("and average their models in step, waiting for each other.")
                                                     : tr("and send their model to a random peer now and then.");
 }

@@ -8,10 +8,13 @@
 #include "protocols/gossip/divshare.h"
 #include "protocols/gossip/elastic_gossip.h"
 #include "protocols/gossip/gosgd.h"
+#include "protocols/gossip/gosgd_round_robin.h"
 #include "protocols/gossip/gossip_average.h"
 #include "protocols/gossip/push_sum.h"
 
 #include <algorithm>
+#include <memory>
+#include <utility>
 
 namespace gossip::protocol {
 
@@ -105,6 +108,23 @@ ExpectedTraffic gosgdTraffic(const TrafficInputs& c)
     return trafficOf(isByBudget ? std::min(paid, c.parameters.at("p_max")) : p, bytes);
 }
 
+template <class Variant>
+std::unique_ptr<Protocol> makeGoSgd(const ProtocolSpec& spec, int workers)
+{
+    const auto& parameters = spec.parameters;
+    return std::make_unique<Variant>(
+        AdaptiveProbability::Options{.probability = parameters.at("probability"),
+                                     .kind = AdaptiveProbability::Kind(int(parameters.at("adapt"))),
+                                     .minimum = parameters.at("p_min"),
+                                     .maximum = parameters.at("p_max"),
+                                     .target = parameters.at("target"),
+                                     .end = parameters.at("p_end"),
+                                     .steps = parameters.at("schedule_steps"),
+                                     .bytesPerS = budgetPerS(parameters),
+                                     .capacity = parameters.at("tokens")},
+        workers);
+}
+
 ProtocolEntry gosgd()
 {
     return {{.id = "gosgd",
@@ -116,20 +136,25 @@ ProtocolEntry gosgd()
              .parameters = withRobustAggregation(gosgdParameters()),
              .mixing = MixingModel::pushes},
             gosgdTraffic,
-            [](const ProtocolSpec& spec, int workers) {
-                const auto& parameters = spec.parameters;
-                return std::make_unique<GoSgd>(
-                    AdaptiveProbability::Options{.probability = parameters.at("probability"),
-                                                 .kind = AdaptiveProbability::Kind(int(parameters.at("adapt"))),
-                                                 .minimum = parameters.at("p_min"),
-                                                 .maximum = parameters.at("p_max"),
-                                                 .target = parameters.at("target"),
-                                                 .end = parameters.at("p_end"),
-                                                 .steps = parameters.at("schedule_steps"),
-                                                 .bytesPerS = budgetPerS(parameters),
-                                                 .capacity = parameters.at("tokens")},
-                    workers);
-            }};
+            makeGoSgd<GoSgd>};
+}
+
+ProtocolEntry gosgdRoundRobin()
+{
+    std::vector<ParameterInfo> parameters = withRobustAggregation(gosgdParameters());
+    parameters.front().help = GOSSIP_TEXT("Pushes per step, at regular intervals: 0.25 is one push every fourth step. "
+                                          "Higher keeps the models closer together and costs more traffic.");
+    return {
+        {.id = "gosgd-rr",
+         .label = GOSSIP_TEXT("GoSGD, round-robin"),
+         .help = GOSSIP_TEXT("Our variant of GoSGD: every worker pushes its model at regular intervals, to its peers "
+                             "in turn. The workers keep a more even influence, which helps on non-IID data. No "
+                             "worker waits and there is no server."),
+         .source = "Gossip Lab, after arXiv 1611.09726 and arXiv 1811.10792",
+         .parameters = std::move(parameters),
+         .mixing = MixingModel::pushesInTurn},
+        gosgdTraffic,
+        makeGoSgd<GoSgdRoundRobin>};
 }
 
 ProtocolEntry gossipAverage()
@@ -460,7 +485,8 @@ std::vector<ParameterInfo> withRobustAggregation(std::vector<ParameterInfo> own)
 
 std::vector<ProtocolEntry> gossipEntries()
 {
-    return {gosgd(), gossipAverage(), elasticGossip(), adPsgd(), pushSum(), choco(), epidemic(), divShare()};
+    return {gosgd(),   gosgdRoundRobin(), gossipAverage(), elasticGossip(), adPsgd(),
+            pushSum(), choco(),           epidemic(),      divShare()};
 }
 
 }  // namespace gossip::protocol

@@ -47,13 +47,18 @@ void GoSgd::afterStep(NodeContext& context)
     if (m_inbox) {  // The next step starts by mixing the inbox.
         gossip::prefetch(m_inbox->data(), 1);
     }
-    // Draw even if p is 0 or 1, so that a worker's choice of peers does not depend on the history of p.
-    const bool exchange = context.random().uniform() < m_adaptation.onStep(context);
-    const auto to = exchange ? randomNeighbor(context) : std::nullopt;
-    if (to && context.linkIsFree()) {
+    if (const std::optional<int> to = nextReceiver(context, m_adaptation.onStep(context))) {
         push(context, {.to = *to, .mergePolicy = MergePolicy::byWeight});
         m_adaptation.onPush(context);
     }
+}
+
+std::optional<int> GoSgd::nextReceiver(NodeContext& context, double probability)
+{
+    // Draw even if p is 0 or 1, so that a worker's choice of peers does not depend on the history of p.
+    const bool exchange = context.random().uniform() < probability;
+    const auto to = exchange ? randomNeighbor(context) : std::nullopt;
+    return to && context.linkIsFree() ? to : std::nullopt;
 }
 
 void GoSgd::push(NodeContext& context, OutgoingMessage outgoing)

@@ -47,6 +47,8 @@ private:
         double senderStep = 0.0;  ///< Weighted mean over that sender's merged messages.
         SumWeight weight;
     };
+    /// Called once after every step. Returns the worker to push to now, or nullopt if there is to be no push.
+    virtual std::optional<int> nextReceiver(NodeContext& context, double probability);
     void mergeIntoInbox(ModelMessage& message);
     void recordOrigin(const ModelMessage& message);
 

@@ -148,7 +148,11 @@ void TestRace::defaultConditionsHaveOneStragglerAndOrdinaryLinks()
     QVERIFY(race.network.latencyMs == 20.0);
     QCOMPARE(race.stop.epochs, 8.0);
     QVERIFY(checkScenario(race));
-    QCOMPARE(defaultRaceProtocols(), (Names{"gosgd", "easgd", "allreduce", "isolated"}));
+    QCOMPARE(defaultRaceProtocols(scenario), (Names{"gosgd", "easgd", "allreduce", "isolated"}));
+    scenario.protocol.id = "gosgd-rr";
+    QCOMPARE(defaultRaceProtocols(scenario), (Names{"gosgd-rr", "easgd", "allreduce", "isolated"}));
+    scenario.protocol.id = "easgd";
+    QCOMPARE(defaultRaceProtocols(scenario), (Names{"gosgd", "easgd", "allreduce", "isolated"}));
 }
 
 void TestRace::aSpreadCoversAllSeeds()

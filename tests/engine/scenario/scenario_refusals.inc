@@ -39,7 +39,7 @@ row("number for a truth value", R"({"training": {"nesterov": 1}})", "training.ne
 row("number for a text", R"({"name": 1})", "name: 1 is not a text; allowed: a text in quotation marks, 1–100 characters");
 row("unknown word", R"({"workload": "learning"})", "workload: \"learning\" is not allowed; allowed: training, averaging, random-walk");
 row("unknown model", R"({"model": {"id": "vgg"}})", "model.id: \"vgg\" is not allowed; allowed: softmax, mlp, lenet5, easgd-cnn, small-cnn");
-row("unknown protocol", R"({"protocol": {"id": "telepathy"}})", "protocol.id: \"telepathy\" is not allowed; allowed: gosgd, gossip-average, elastic-gossip, ad-psgd, push-sum, choco, epidemic, divshare, allreduce, local-sgd, d-psgd, gossip-pga, relay, easgd, eamsgd, downpour, diloco, gasloc, noloco, decoupled, isolated, pooled");
+row("unknown protocol", R"({"protocol": {"id": "telepathy"}})", "protocol.id: \"telepathy\" is not allowed; allowed: gosgd, gosgd-rr, gossip-average, elastic-gossip, ad-psgd, push-sum, choco, epidemic, divshare, allreduce, local-sgd, d-psgd, gossip-pga, relay, easgd, eamsgd, downpour, diloco, gasloc, noloco, decoupled, isolated, pooled");
 row("unknown topology", R"({"topology": {"id": "mesh"}})", "topology.id: \"mesh\" is not allowed; allowed: complete, ring, torus, "
     "exponential, one-peer-exponential, star, erdos-renyi, small-world, edges");
 row("another topology's parameter", R"({"topology": {"id": "ring", "degree": 4}})",

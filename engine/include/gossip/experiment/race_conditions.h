@@ -9,8 +9,9 @@
 /// The default protocols and conditions for a race.
 namespace gossip {
 
-/// Returns the ids of the protocols that a new race starts with, one of each kind.
-std::vector<std::string> defaultRaceProtocols();
+/// Returns the ids of the protocols that a new race starts with, one of each kind. Gossip is represented by the
+/// scenario's own protocol if that is a gossip protocol, and otherwise by GoSGD.
+std::vector<std::string> defaultRaceProtocols(const Scenario& scenario);
 
 /// Returns the scenario with another clock. For the simulated clock, a missing step time is set to a default.
 Scenario withClock(Scenario scenario, Clock clock);

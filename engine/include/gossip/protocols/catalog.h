@@ -25,7 +25,8 @@ enum class ProtocolFamily {
 enum class MixingModel {
     unpredicted,  ///< No prediction is available.
     neighbors,    ///< Every step applies the mixing matrix of the topology.
-    pushes  ///< With the exchange probability, a worker pushes to one uniformly chosen neighbor, using sum-weights.
+    pushes,  ///< With the exchange probability, a worker pushes to one uniformly chosen neighbor, using sum-weights.
+    pushesInTurn  ///< Like `pushes`, but at regular intervals and to peers in turn. No rate is predicted.
 };
 
 /// Describes a communication protocol, its parameters and its defaults.
