@@ -127,7 +127,7 @@ void TestAllocations::slowLinksHoldFewModels_data()
     QTest::addColumn<QString>("protocol");
     QTest::addColumn<double>("serverMs");
     QTest::addColumn<int>("most");  // Maximum models in flight among eight workers.
-    for (const char* protocol : {"gosgd", "gossip-average", "push-sum"}) {
+    for (const char* protocol : {"gosgd", "gosgd-rr", "gossip-average", "push-sum"}) {
         QTest::newRow(protocol) << protocol << 0.0 << 2 * kWorkers;
     }
     for (const char* protocol : {"elastic-gossip", "ad-psgd", "easgd", "downpour"}) {

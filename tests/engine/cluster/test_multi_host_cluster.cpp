@@ -43,8 +43,11 @@ void addRows(const QStringList& settings, int seedCount)
     }
 }
 
-const QStringList kWeighted{"protocol.probability=0.4", "protocol.probability=0.4 network.delivery=reliable",
-                            "protocol.id=push-sum", "protocol.id=push-sum protocol.overlap=1 topology.id=exponential",
+const QStringList kWeighted{"protocol.probability=0.4",
+                            "protocol.probability=0.4 network.delivery=reliable",
+                            "protocol.id=gosgd-rr protocol.probability=0.4",
+                            "protocol.id=push-sum",
+                            "protocol.id=push-sum protocol.overlap=1 topology.id=exponential",
                             "protocol.id=push-sum network.delivery=best-effort protocol.timeout_s=1"};
 
 QStringList multiHostProtocols()
@@ -288,7 +291,7 @@ private Q_SLOTS:
     void averagingEndsAtTheMeanOfTheStart_data()
     {
         addRows(multiHostProtocols().filter(
-                    QRegularExpression("=(gosgd|push-sum|elastic-gossip|ad-psgd|easgd|eamsgd|downpour|"
+                    QRegularExpression("=(gosgd|gosgd-rr|push-sum|elastic-gossip|ad-psgd|easgd|eamsgd|downpour|"
                                        "allreduce|local-sgd|d-psgd|gossip-pga)( |$)")),
                 1);
     }

@@ -57,6 +57,18 @@ class Runs(unittest.TestCase):
             self.assertTrue((c.folder / "seen/model.onnx").exists())
             c.says("B", "target accuracy was reached")
 
+    def test_round_robin_pushes_reach_every_node_equally_often(self):
+        with Cluster("ABC") as c:
+            c.start({**LEARNING, "protocol": {"id": "gosgd-rr", "probability": 0.4}}, "workers.count=3", "stop.steps=900",
+                    "network.compression=int8")
+            c.observe()
+            summary = c.result()
+            self.assertGreater(summary["final"]["test_accuracy"], 0.8)
+            self.assertAlmostEqual(summary["sum_weights"]["living"], 1, 12)
+            for sender in "012":
+                first, second = (int(row["sent"]) for row in c.table("seen", "exchanges") if row["from"] == sender)
+                self.assertAlmostEqual(first, second, delta=3)  # A node may be unreachable just as the run starts or ends.
+
     def test_one_run_follows_another_with_pairs_servers_and_rings(self):
         with Cluster("ABC") as c:
             for protocol, compression in ("ad-psgd", "bf16"), ("easgd", "none"), ("allreduce", "int8"):

@@ -98,6 +98,7 @@ private Q_SLOTS:
     void trajectoriesKeepTheirOrientationAndStayBounded();
     void savedTrajectoriesResumeExactly();
     void expectedExchangesAddUpToTheProbability();
+    void pushesInTurnAreAsExpected();
     void filesMatchTheRecords();
     void filesDoNotDependOnThreadsAndSurviveResuming();
     void withoutBeingAskedNothingIsComputed();
@@ -303,6 +304,23 @@ void TestDiagnosticsSampler::expectedExchangesAddUpToTheProbability()
                 sum += share;
             }
             QVERIFY2(std::abs(sum - 0.25) < 1e-12, id);
+        }
+    }
+}
+
+void TestDiagnosticsSampler::pushesInTurnAreAsExpected()
+{
+    for (const std::string graph : {"complete", "star", "one-peer-exponential"}) {
+        const auto run =
+            startRun(scenarioFrom(kAveraging, {"protocol.id=gosgd-rr", "topology.id=" + graph, "stop.seconds=3"}),
+                     {.folder = {}});
+        run->wait();
+        RunUpdate update;
+        run->drain(update);
+        const Diagnostics& last = *update.delta.records.back().diagnostics;
+        QCOMPARE(last.expectedPerStep.size(), std::size_t(6 * 6));
+        for (std::size_t at = 0; at < last.expectedPerStep.size(); ++at) {  // The margin is two pushes in 300 steps.
+            QVERIFY2(std::abs(last.sentPerStep[at] - last.expectedPerStep[at]) < 0.007F, graph.c_str());
         }
     }
 }

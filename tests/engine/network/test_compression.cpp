@@ -199,7 +199,7 @@ void TestCompression::sumWeightsStayExactAndTheMeanWithinBounds_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<int>("compression");
-    for (const char* id : {"gosgd", "push-sum"}) {
+    for (const char* id : {"gosgd", "gosgd-rr", "push-sum"}) {
         QTest::addRow("%s, none", id) << id << 0;
         QTest::addRow("%s, bf16", id) << id << 1;
         QTest::addRow("%s, int8", id) << id << 2;

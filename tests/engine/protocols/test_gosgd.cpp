@@ -48,6 +48,10 @@ void addWeighted(quint64 seeds)
     for (quint64 seed = 1; seed <= seeds; ++seed) {
         QTest::addRow("gosgd, seed %d", int(seed)) << "gosgd" << 0.0 << "complete" << seed;
         QTest::addRow("gosgd sent again, seed %d", int(seed)) << "gosgd, reliable" << 0.0 << "complete" << seed;
+        QTest::addRow("gosgd-rr, seed %d", int(seed))
+            << "gosgd-rr" << 0.0 << (seed % 3 == 0 ? "torus" : "complete") << seed;
+        QTest::addRow("gosgd-rr sent again, seed %d", int(seed))
+            << "gosgd-rr, reliable" << 0.0 << "exponential" << seed;
         QTest::addRow("push-sum, seed %d", int(seed))
             << "push-sum" << 0.0 << (seed % 2 == 0 ? "ring" : "torus") << seed;
         QTest::addRow("overlapped push-sum, seed %d", int(seed)) << "push-sum" << 1.0 << "exponential" << seed;
@@ -62,11 +66,11 @@ Scenario weighted(Workload workload, int dimension, double probability)
     QFETCH(quint64, seed);
     Scenario scenario = vectorScenario(workload, kWorkers, dimension, probability, seed);
     scenario.topology.id = topology.toStdString();
-    if (id == "gosgd, reliable") {
+    scenario.protocol.id = id.section(',', 0, 0).toStdString();
+    if (id.endsWith(", reliable")) {
         scenario.network.delivery = Delivery::reliable;
     }
     if (id == "push-sum") {
-        scenario.protocol.id = "push-sum";
         scenario.protocol.parameters = {{"overlap", overlap}};
     }
     return *checkScenario(scenario);

@@ -66,6 +66,7 @@ void TestMeanPreservation::exchangesKeepIt_data()
         << "protocol.id=gosgd protocol.probability=0.3 network.latency_ms=35 network.jitter_ms=9";
     QTest::newRow("gosgd, live")
         << "protocol.id=gosgd protocol.probability=0.3 clock=live workers.step_ms=3 stop.seconds=0 stop.steps=3200";
+    QTest::newRow("gosgd-rr") << "protocol.id=gosgd-rr protocol.probability=0.3 network.latency_ms=35";
     QTest::newRow("push-sum") << "protocol.id=push-sum topology.id=exponential";
     QTest::newRow("push-sum without waiting")
         << "protocol.id=push-sum protocol.overlap=1 topology.id=exponential network.latency_ms=25";

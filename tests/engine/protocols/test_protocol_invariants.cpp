@@ -106,6 +106,8 @@ void TestProtocolInvariants::messagesOfAStep_data()
     QTest::addColumn<double>("numbers");   ///< Payload per worker step, in model sizes.
     QTest::newRow("gosgd") << "gosgd"
                            << "probability" << 0.25 << 0.25 << 0.25;
+    QTest::newRow("gosgd-rr") << "gosgd-rr"
+                              << "probability" << 0.25 << 0.25 << 0.25;
     QTest::newRow("gossip-average") << "gossip-average"
                                     << "probability" << 0.25 << 0.25 << 0.25;
     QTest::newRow("elastic-gossip") << "elastic-gossip"
@@ -157,7 +159,7 @@ void TestProtocolInvariants::messagesOfAStep()
     }
     const Network::Totals totals = rig.cluster.network().totals();
     const auto steps = double(rig.cluster.stepsDone());
-    const double weights = id == "gosgd" || id == "push-sum" ? 8.0 : 0.0;
+    const double weights = id == "gosgd" || id == "gosgd-rr" || id == "push-sum" ? 8.0 : 0.0;
     const double payload = double(totals.bytes) - double(totals.sent) * (kHeaderBytes + weights);
     const double measured = double(totals.sent) / steps;
     const double measuredNumbers = payload / (4.0 * kDimension * steps);

@@ -64,6 +64,7 @@ void TestRobustAggregation::noMessageMovesAModelByMoreThanTheRadius_data()
     QTest::addColumn<double>("weight");  // The largest mixing weight of one message.
     for (const auto& [id, weight] : std::vector<std::pair<const char*, double>>{
              {"gosgd", 1.0},
+             {"gosgd-rr", 1.0},
              {"push-sum", 1.0},
              {"gossip-average", 0.5},
              {"elastic-gossip", 0.5},

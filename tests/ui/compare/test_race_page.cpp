@@ -3,6 +3,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/report_dialog.h"
 #include "ui/common/theme/theme.h"
+#include "ui/compare/protocol_menu.h"
 #include "ui/compare/race_bars.h"
 #include "ui/compare/race_curves.h"
 #include "ui/compare/race_page.h"
@@ -67,6 +68,7 @@ private Q_SLOTS:
     void namesAtTheCurvesEndsDoNotOverlap();
     void aLiveScenarioIsRacedInVirtualTimeUnlessAsked();
     void aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine();
+    void theScenariosOwnGossipIsSelectedUntilTheUserChooses();
     void aRunIsComparedWithTheBaselines();
     void aRaceCanBeCanceledAndThePageDestroyed();
 
@@ -253,6 +255,22 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
         QVERIFY(two.open(QIODevice::ReadOnly));
         QCOMPARE(one.readAll(), two.readAll());
     }
+}
+
+void TestRacePage::theScenariosOwnGossipIsSelectedUntilTheUserChooses()
+{
+    Workspace workspace;
+    RacePage page(&workspace);
+    QCOMPARE(page.selectedProtocols().front(), std::string("gosgd"));
+    gossip::Scenario inTurn = small();
+    inTurn.protocol.id = "gosgd-rr";
+    workspace.document()->setScenario(inTurn);
+    QCOMPARE(page.selectedProtocols().front(), std::string("gosgd-rr"));
+    QCOMPARE(page.selectedProtocols().size(), std::size_t(4));
+    const std::vector<std::string> chosen = {"gosgd-rr", "pooled"};
+    page.findChild<ProtocolMenu*>()->setCheckedIds(chosen);
+    workspace.document()->setScenario(small());
+    QCOMPARE(page.selectedProtocols(), chosen);
 }
 
 void TestRacePage::aRunIsComparedWithTheBaselines()

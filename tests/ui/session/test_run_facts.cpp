@@ -88,6 +88,7 @@ private Q_SLOTS:
     void theStatusReportsAPartitionFirst();
     void theStatusDescribesTheIslands();
     void theStatusReportsThatNothingIsExchanged();
+    void theStatusSaysHowPeersAreChosen();
     void blockedWorkersAreReportedAsWaiting();
     void theStatusNamesCrashedWorkersAndCountsTheRest();
     void divergenceIsReportedEvenDuringAPartition();
@@ -296,6 +297,16 @@ void TestRunFacts::userDatasetsGetNoHintToDisconnect()
     QVERIFY(hints(own));
     own.dataset.path = "/data/parts";
     QVERIFY(!hints(own));
+}
+
+void TestRunFacts::theStatusSaysHowPeersAreChosen()
+{
+    for (const auto& [id, words] : {std::pair("gosgd", "a random peer"), std::pair("gosgd-rr", "peers in turn")}) {
+        gossip::Scenario scenario = twoSites();
+        scenario.protocol.id = id;
+        const QString sentence = Narrator::statusText(scenario, trackerAfter({updateAt(1)}, scenario).facts());
+        QVERIFY2(sentence.contains(QLatin1String(words)), qPrintable(sentence));
+    }
 }
 
 void TestRunFacts::blockedWorkersAreReportedAsWaiting()
