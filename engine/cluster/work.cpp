@@ -4,28 +4,35 @@
 #include "core/gaussian_noise.h"
 #include "data/augment.h"
 #include "data/initial_vector.h"
+#include "data/labels.h"
 #include "nn/adamw.h"
 #include "nn/sgd.h"
 
 #include <gossip/core/aligned.h>
+#include <gossip/metrics/derived_metrics.h>
 
+#include <algorithm>
 #include <optional>
 #include <utility>
+#include <variant>
 
 namespace gossip {
 
 namespace {
 
+using Sampler = std::variant<data::BatchSampler, data::BalancedSampler>;
+
 /// Mini-batch training on one worker's shard of the data.
 class TrainingWork : public LocalWork {
 public:
-    TrainingWork(const Scenario& scenario, const nn::Net& net, std::shared_ptr<const TrainingData> data, int worker)
+    TrainingWork(const Scenario& scenario, const nn::Net& net, std::shared_ptr<const TrainingData> data, int worker,
+                 Sampler sampler, double stopEpochs)
         : m_training(scenario.training),
-          m_stopEpochs(scenario.stop.epochs),
+          m_stopEpochs(stopEpochs),
           m_seed(scenario.seed),
           m_worker(std::uint32_t(worker)),
           m_data(std::move(data)),
-          m_order(m_data->parts[std::size_t(worker)], scenario.seed, m_worker),
+          m_sampler(std::move(sampler)),
           m_images(std::size_t(net.options().batch)),
           m_views(m_images.size()),
           m_labels(m_images.size()),
@@ -42,7 +49,11 @@ public:
 
     void prepareStep(const StepInput& input) override
     {
-        m_order.next(m_images);
+        if (auto* order = std::get_if<data::BatchSampler>(&m_sampler)) {
+            order->next(m_images);
+        } else {
+            std::get<data::BalancedSampler>(m_sampler).draw(input.step, m_images);
+        }
         for (std::size_t i = 0; i < m_images.size(); ++i) {
             const std::uint16_t label = m_data->labels[m_images[i]];
             m_labels[i] = input.flipsLabels ? std::uint16_t(m_data->dataset->classNames.size() - 1 - label) : label;
@@ -68,7 +79,11 @@ public:
         } else {
             m_data->gather(train, m_images, m_views, slot->trainingInput());
         }
-        return slot->gradient(x, m_gradient, m_labels, m_dropout);
+        const float loss = slot->gradient(x, m_gradient, m_labels, m_dropout);
+        if (m_training.clipNorm > 0.0) {
+            nn::clipGradientNorm(m_gradient, m_training.clipNorm);
+        }
+        return loss;
     }
 
     void apply(std::span<float> x) override
@@ -89,7 +104,9 @@ public:
 
     void serialize(Archive& archive, bool computed) override
     {
-        archive(m_order);
+        if (auto* order = std::get_if<data::BatchSampler>(&m_sampler)) {
+            archive(*order);
+        }
         archive.floats(m_moments);
         archive(m_updates);
         if (computed) {
@@ -104,7 +121,7 @@ private:
     std::uint64_t m_seed;
     std::uint32_t m_worker;
     std::shared_ptr<const TrainingData> m_data;
-    data::BatchSampler m_order;
+    Sampler m_sampler;
     std::vector<std::uint32_t> m_images;
     std::vector<data::ImageCrop> m_views;  ///< Without augmentation, these select the whole unmodified images.
     std::optional<data::Augmenter> m_augmenter;
@@ -123,7 +140,8 @@ public:
                         std::shared_ptr<const TrainingData> data)
         : m_scenario(scenario),
           m_net(std::move(net)),
-          m_data(std::move(data))
+          m_data(std::move(data)),
+          m_classSizes(data::classSizes(m_data->dataset->classNames.size(), m_data->labels, m_data->parts))
     {}
     [[nodiscard]] std::size_t flatSize() const override { return m_net->flatSize(); }
     [[nodiscard]] std::size_t parameterCount() const override { return m_net->parameterCount(); }
@@ -132,13 +150,30 @@ public:
     void initialize(int /*worker*/, std::span<float> x) const override { m_net->initialize(m_scenario.seed, x); }
     [[nodiscard]] std::unique_ptr<LocalWork> makeLocal(int worker) const override
     {
-        return std::make_unique<TrainingWork>(m_scenario, *m_net, m_data, worker);
+        return std::make_unique<TrainingWork>(m_scenario, *m_net, m_data, worker, makeSampler(worker),
+                                              epochsAtStop(m_scenario.stop, *this));
     }
 
 private:
+    [[nodiscard]] Sampler makeSampler(int worker) const
+    {
+        const std::vector<std::uint32_t>& part = m_data->parts[std::size_t(worker)];
+        if (m_scenario.training.sampling == Sampling::shuffle) {
+            return data::BatchSampler(part, m_scenario.seed, std::uint32_t(worker));
+        }
+        // Workers that train one model balance the classes together. If each balanced its own shard, a class that all
+        // sites hold would still outweigh those that only one site holds.
+        const std::vector<double> sizes =
+            communicates(m_scenario.protocol)
+                ? m_classSizes
+                : data::classSizes(m_classSizes.size(), m_data->labels, std::span(&part, 1));
+        return data::BalancedSampler(part, m_data->labels, sizes, m_scenario.seed, std::uint32_t(worker));
+    }
+
     Scenario m_scenario;
     std::shared_ptr<const nn::Net> m_net;
     std::shared_ptr<const TrainingData> m_data;
+    std::vector<double> m_classSizes;  ///< Over all shards that this process knows.
 };
 
 /// Does nothing (averaging) or adds a standard normal step in every dimension (random walk).
@@ -182,6 +217,12 @@ private:
 };
 
 }  // namespace
+
+double epochsAtStop(const StopSpec& stop, const WorkFactory& work)
+{
+    const double bySteps = double(stop.steps) * work.samplesPerStep() / double(work.samplesPerEpoch());
+    return stop.epochs > 0.0 && bySteps > 0.0 ? std::min(stop.epochs, bySteps) : std::max(stop.epochs, bySteps);
+}
 
 std::unique_ptr<WorkFactory> makeWorkFactory(const Scenario& scenario, std::shared_ptr<const nn::Net> net,
                                              std::shared_ptr<const TrainingData> data)

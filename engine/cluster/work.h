@@ -53,6 +53,10 @@ public:
     [[nodiscard]] virtual std::unique_ptr<LocalWork> makeLocal(int worker) const = 0;
 };
 
+/// Returns the epoch at which the first of stop.epochs and stop.steps ends a training run, or 0 if neither is set.
+/// \param work  must be a workload with data
+double epochsAtStop(const StopSpec& stop, const WorkFactory& work);
+
 /// The prepared training data, shared by all workers.
 struct TrainingData {
     DatasetPtr dataset;

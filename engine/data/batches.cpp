@@ -152,6 +152,39 @@ void BatchSampler::shuffle()
     }
 }
 
+BalancedSampler::BalancedSampler(std::span<const std::uint32_t> part, std::span<const std::uint16_t> labels,
+                                 std::span<const double> classSizes, std::uint64_t seed, std::uint32_t worker)
+    : m_seed(seed),
+      m_worker(worker)
+{
+    assert(!part.empty());
+    std::vector<std::vector<std::uint32_t>> byClass(classSizes.size());
+    for (const std::uint32_t sample : part) {
+        byClass[labels[sample]].push_back(sample);
+    }
+    double total = 0.0;
+    for (std::size_t label = 0; label < byClass.size(); ++label) {
+        if (!byClass[label].empty()) {
+            total += double(byClass[label].size()) / classSizes[label];
+            m_cumulativeWeights.push_back(total);
+            m_samplesByClass.push_back(std::move(byClass[label]));
+        }
+    }
+}
+
+void BalancedSampler::draw(std::uint64_t step, std::span<std::uint32_t> images) const
+{
+    RandomStream random(m_seed, RandomPurpose::shuffle, m_worker);
+    for (std::size_t i = 0; i < images.size(); ++i) {
+        random.skipTo(step * images.size() + i);
+        const double point = random.uniform() * m_cumulativeWeights.back();
+        // The last class takes every point that the others do not, whatever the rounding.
+        const auto found = std::upper_bound(m_cumulativeWeights.begin(), m_cumulativeWeights.end() - 1, point);
+        const std::vector<std::uint32_t>& samples = m_samplesByClass[std::size_t(found - m_cumulativeWeights.begin())];
+        images[i] = samples[random.below(std::uint32_t(samples.size()))];
+    }
+}
+
 void drawCrops(const ImageShape& images, const ImageShape& window, bool flip, std::uint64_t seed, std::uint32_t worker,
                std::uint64_t step, std::span<ImageCrop> crops)
 {

@@ -75,6 +75,25 @@ private:
     std::uint64_t m_drawn = 0;
 };
 
+/// Draws one worker's mini-batches with replacement, each sample with a probability inversely proportional to the size
+/// of its class (Philox, purpose shuffle). A batch depends only on the seed, the worker and the step, so there is no
+/// state to save.
+class BalancedSampler {
+public:
+    /// \param part  the worker's indices into \p labels; must not be empty
+    /// \param classSizes  the number of samples of each class; positive for every class that occurs in \p part
+    BalancedSampler(std::span<const std::uint32_t> part, std::span<const std::uint16_t> labels,
+                    std::span<const double> classSizes, std::uint64_t seed, std::uint32_t worker);
+    /// Fills \p images with the batch of the worker's step \p step in O(log classes) per sample, without allocating.
+    void draw(std::uint64_t step, std::span<std::uint32_t> images) const;
+
+private:
+    std::vector<std::vector<std::uint32_t>> m_samplesByClass;  ///< Only the classes that the worker holds.
+    std::vector<double> m_cumulativeWeights;                   ///< One for each entry of m_samplesByClass.
+    std::uint64_t m_seed;
+    std::uint32_t m_worker;
+};
+
 /// The crop of one image: its upper left corner and whether it is flipped horizontally.
 struct ImageCrop {
     int top = 0;

@@ -83,17 +83,29 @@ Result<std::vector<std::uint16_t>> trainingLabels(const Scenario& scenario, cons
     return labels;
 }
 
+std::vector<double> classSizes(std::size_t classes, std::span<const std::uint16_t> labels,
+                               std::span<const std::vector<std::uint32_t>> parts)
+{
+    std::vector<double> sizes(classes, 0.0);
+    for (const std::vector<std::uint32_t>& part : parts) {
+        for (const std::uint32_t sample : part) {
+            ++sizes[labels[sample]];
+        }
+    }
+    return sizes;
+}
+
 Result<std::vector<float>> classWeights(const TrainingSpec& training, const std::vector<std::string>& classNames,
                                         std::span<const std::uint16_t> labels, const WorkerParts& parts)
 {
     if (training.classWeights == ClassWeights::none) {
         return std::vector<float>{};
     }
-    std::vector<double> samples(classNames.size(), 0.0);
-    for (const std::vector<std::uint32_t>& part : parts) {
-        for (const std::uint32_t sample : part) {
-            ++samples[labels[sample]];
-        }
+    std::vector<double> samples = classSizes(classNames.size(), labels, parts);
+    if (training.sampling == Sampling::balanced) {
+        // Every class that has samples is drawn about equally often.
+        std::transform(samples.begin(), samples.end(), samples.begin(),
+                       [](double count) { return std::min(count, 1.0); });
     }
     Result<std::vector<double>> weights = givenWeights(training.classWeightsByName, classNames);
     GOSSIP_TRY(weights);

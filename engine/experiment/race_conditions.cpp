@@ -40,7 +40,7 @@ Scenario withDefaultRaceConditions(const Scenario& scenario)
     race.faults.clear();
     race.traces = {};
     race.evaluation.workerSamples = kWorkerSamples;
-    if (race.stop.epochs <= 0.0 || race.stop.epochs > kMaxEpochs) {
+    if ((race.stop.epochs <= 0.0 && race.stop.steps == 0) || race.stop.epochs > kMaxEpochs) {
         race.stop.epochs = kMaxEpochs;
     }
     return race;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nn/sgd.h"
 
+#include "core/vector_ops.h"
 #include "nn/kernels/simd.h"
 
 #include <algorithm>
@@ -45,9 +46,24 @@ void sgdUpdate(std::span<float> x, std::span<float> velocity, std::span<const fl
     vectorized<sgdKernel>()(x, velocity, gradient, rate, momentum, weightDecay, nesterov);
 }
 
+void clipGradientNorm(std::span<float> gradient, double maxNorm)
+{
+    constexpr double kEpsilon = 1e-6;
+    // The squares are summed in float64, so the norm of a finite gradient never overflows.
+    const double norm = std::sqrt(squaredNorm(gradient));
+    const auto factor = float(std::min(1.0, maxNorm / (norm + kEpsilon)));
+    if (std::isfinite(norm) && factor < 1.0F) {
+        for (float& value : gradient) {
+            value *= factor;
+        }
+    }
+}
+
 double learningRateAt(const TrainingSpec& training, double epoch, double stepEpochs, double stopEpochs)
 {
     const ScheduleSpec& schedule = training.schedule;
+    const double end = schedule.epochs > 0.0 ? schedule.epochs : stopEpochs;
+    const double progress = end > 0.0 ? std::clamp(epoch / end, 0.0, 1.0) : 0.0;
     double rate = training.learningRate;
     if (schedule.kind == Schedule::step) {
         const auto passed =
@@ -55,12 +71,16 @@ double learningRateAt(const TrainingSpec& training, double epoch, double stepEpo
         rate *= std::pow(schedule.factor, double(passed));
     } else if (schedule.kind == Schedule::cosine) {
         // Loshchilov & Hutter, "SGDR", arXiv 1608.03983, equation 5 without restarts.
-        const double end = schedule.epochs > 0.0 ? schedule.epochs : stopEpochs;
-        const double progress = end > 0.0 ? std::clamp(epoch / end, 0.0, 1.0) : 0.0;
         rate *= 0.5 * (1.0 + std::cos(std::numbers::pi * progress));
+    } else if (schedule.kind == Schedule::linear) {
+        rate *= 1.0 - progress;
+    } else if (schedule.kind == Schedule::wsd && 1.0 - progress < schedule.decayShare) {
+        // Hägele et al., "Scaling Laws and Compute-Optimal Training Beyond Fixed Training Durations", arXiv 2405.18392.
+        rate *= (1.0 - progress) / schedule.decayShare;
     }
-    if (epoch + stepEpochs < schedule.warmupEpochs) {
-        rate *= (epoch + stepEpochs) / schedule.warmupEpochs;
+    const double warmupEpochs = schedule.warmupShare > 0.0 ? schedule.warmupShare * end : schedule.warmupEpochs;
+    if (epoch + stepEpochs < warmupEpochs) {
+        rate *= (epoch + stepEpochs) / warmupEpochs;
     }
     return rate;
 }

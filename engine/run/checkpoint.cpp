@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "run/checkpoint.h"
 
+#include "cluster/work.h"
 #include "core/files.h"
 #include "run/file_marks.h"
 
@@ -160,10 +161,14 @@ Result<void> Checkpoint::checkCompatible(const RunSetup& setup) const
     Result<Scenario> saved = parseScenario(m_header.scenario);
     GOSSIP_TRY(saved);
     const ScheduleSpec& schedule = saved->training.schedule;
-    if (schedule.kind == Schedule::cosine && schedule.epochs == 0.0 && saved->stop.epochs != wanted.stop.epochs) {
-        return error(GOSSIP_TEXT("The learning rate of the run in %1 falls to 0 at stop.epochs, so this limit cannot "
-                                 "change; start a new run, with an end of its own in training.schedule.epochs"),
-                     {m_folder});
+    if (setup.data && schedule.needsLength() && schedule.epochs == 0.0) {
+        const double end = epochsAtStop(saved->stop, *setup.work);
+        if (end != epochsAtStop(wanted.stop, *setup.work)) {
+            return error(GOSSIP_TEXT("The learning rate schedule of the run in %1 ends at %2, so the length of the run "
+                                     "cannot change; start a new run with the new limit, or with a fixed length in "
+                                     "training.schedule.epochs"),
+                         {m_folder, end == saved->stop.epochs ? "stop.epochs" : "stop.steps"});
+        }
     }
     saved->stop = wanted.stop;
     saved->checkpointEveryS = wanted.checkpointEveryS;

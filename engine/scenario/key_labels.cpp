@@ -20,7 +20,7 @@ namespace {
 constexpr std::string_view kOverridesPrefix = "protocol_overrides.";
 constexpr std::size_t kMaxValueLabelLength = 100;
 
-constexpr std::array<std::string_view, 10> kPercentPaths = {"network.loss",
+constexpr std::array<std::string_view, 12> kPercentPaths = {"network.loss",
                                                             "dataset.label_noise",
                                                             "dataset.split.test_share",
                                                             "dataset.split.validation_share",
@@ -29,7 +29,9 @@ constexpr std::array<std::string_view, 10> kPercentPaths = {"network.loss",
                                                             "protocol.probability",
                                                             "protocol.quorum",
                                                             "training.augment.brightness",
-                                                            "training.augment.contrast"};
+                                                            "training.augment.contrast",
+                                                            "training.schedule.decay_share",
+                                                            "training.schedule.warmup_share"};
 
 using LabelEntry = std::pair<std::string_view, const char*>;
 
@@ -50,6 +52,9 @@ constexpr auto kChoiceLabels = std::to_array<LabelEntry>({
     {"constant", GOSSIP_TEXT("constant")},
     {"step", GOSSIP_TEXT("drops in steps")},
     {"cosine", GOSSIP_TEXT("falls smoothly (cosine)")},
+    {"linear", GOSSIP_TEXT("linear decay")},
+    {"wsd", GOSSIP_TEXT("constant, then decay (WSD)")},
+    {"shuffle", GOSSIP_TEXT("shuffle")},
     {"default", GOSSIP_TEXT("as the protocol needs")},
     {"best-effort", GOSSIP_TEXT("send and forget (best-effort)")},
     {"reliable", GOSSIP_TEXT("resend until delivered (reliable)")},

@@ -62,7 +62,8 @@ void addScheduleKeys(Keys& keys)
     keys.push_back(enumKey(
         "training.schedule.kind",
         {GOSSIP_TEXT("Learning rate over time"),
-         GOSSIP_TEXT("constant, step (multiplied by a factor at given epochs) or cosine (falls smoothly to 0).")},
+         GOSSIP_TEXT("constant, step (multiplied by a factor at given epochs), cosine (falls smoothly to 0), linear "
+                     "(falls evenly to 0) or wsd (stays constant, then falls evenly to 0).")},
         [](auto& s) -> auto& { return s.training.schedule.kind; }));
     keys.push_back(compoundKey(
         "training.schedule.at_epochs", [](const Scenario& s) { return Json(s.training.schedule.atEpochs); },
@@ -78,15 +79,26 @@ void addScheduleKeys(Keys& keys)
          GOSSIP_TEXT("For step: what the learning rate is multiplied by at each of the given epochs.")},
         [](auto& s) -> auto& { return s.training.schedule.factor; }));
     keys.push_back(valueKey(
+        "training.schedule.decay_share", {0, 1},
+        {GOSSIP_TEXT("Decay share"),
+         GOSSIP_TEXT("For wsd: the last part of the run, in which the learning rate falls linearly to 0.")},
+        [](auto& s) -> auto& { return s.training.schedule.decayShare; }));
+    keys.push_back(valueKey(
         "training.schedule.warmup_epochs", {0, 1e6},
         {GOSSIP_TEXT("Warm-up"),
          GOSSIP_TEXT("The learning rate rises evenly, step by step, over so many epochs first; 0: no warm-up."),
          GOSSIP_TEXT("epochs")},
         [](auto& s) -> auto& { return s.training.schedule.warmupEpochs; }));
     keys.push_back(valueKey(
+        "training.schedule.warmup_share", {0, 1},
+        {GOSSIP_TEXT("Warm-up share"), GOSSIP_TEXT("The first part of the run, in which the learning rate rises "
+                                                   "linearly. Use it instead of a warm-up in epochs; 0: not set.")},
+        [](auto& s) -> auto& { return s.training.schedule.warmupShare; }));
+    keys.push_back(valueKey(
         "training.schedule.epochs", {0, 1e6},
-        {GOSSIP_TEXT("End of the cosine"),
-         GOSSIP_TEXT("For cosine: where the learning rate reaches 0; 0: at the end of the run."),
+        {GOSSIP_TEXT("Schedule length"),
+         GOSSIP_TEXT("Where cosine, linear and wsd reach 0, and what the shares refer to; 0: the end of the run, in "
+                     "epochs or steps, whichever comes first."),
          GOSSIP_TEXT("epochs")},
         [](auto& s) -> auto& { return s.training.schedule.epochs; }));
 }
@@ -185,6 +197,11 @@ void addTrainingKeys(Keys& keys)
         {GOSSIP_TEXT("Weight decay"),
          GOSSIP_TEXT("Pulls all parameters towards 0 in each step, against learning by heart; 0: none.")},
         [](auto& s) -> auto& { return s.training.weightDecay; }));
+    keys.push_back(valueKey(
+        "training.clip_norm", {0, 1e6},
+        {GOSSIP_TEXT("Gradient clipping"), GOSSIP_TEXT("Scales each mini-batch gradient down to at most this L2 norm, "
+                                                       "which keeps training stable at a high learning rate; 0: off.")},
+        [](auto& s) -> auto& { return s.training.clipNorm; }));
     keys.push_back(enumKey(
         "training.precision",
         {GOSSIP_TEXT("Precision"),
@@ -192,6 +209,12 @@ void addTrainingKeys(Keys& keys)
                      "some processors, slower on others. auto: a few steps are timed before the run, and the faster "
                      "one is taken.")},
         [](auto& s) -> auto& { return s.training.precision; }));
+    keys.push_back(enumKey(
+        "training.sampling",
+        {GOSSIP_TEXT("Sampling"),
+         GOSSIP_TEXT("shuffle: a worker uses each of its samples equally often. balanced: it draws samples of rare "
+                     "classes more often, so that few defects among many good parts are learned too.")},
+        [](auto& s) -> auto& { return s.training.sampling; }));
     keys.push_back(classWeightsKey());
     keys.push_back(valueKey(
         "training.augment.crop", {0, 1024},

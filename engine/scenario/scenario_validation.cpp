@@ -145,9 +145,20 @@ Result<void> checkTraining(const Scenario& s)
         return error(
             GOSSIP_TEXT("training.nesterov: true is not allowed without momentum; set training.momentum above 0"));
     }
-    if (s.training.schedule.kind == Schedule::cosine && s.training.schedule.epochs == 0.0 && s.stop.epochs == 0.0) {
-        return error(GOSSIP_TEXT(
-            "training.schedule.epochs: a cosine needs an end; set training.schedule.epochs or stop.epochs"));
+    if (s.training.sampling == Sampling::balanced && s.training.classWeights == ClassWeights::balanced) {
+        return error(
+            GOSSIP_TEXT("training.class_weights: balanced is not allowed with balanced sampling, because rare "
+                        "classes would be compensated twice; set it to none, or training.sampling to shuffle"));
+    }
+    const ScheduleSpec& schedule = s.training.schedule;
+    if (schedule.warmupShare > 0.0 && schedule.warmupEpochs > 0.0) {
+        return error(
+            GOSSIP_TEXT("training.schedule: warmup_epochs and warmup_share are both set; allowed: one of them"));
+    }
+    if (schedule.needsLength() && schedule.epochs == 0.0 && s.stop.epochs == 0.0 && s.stop.steps == 0) {
+        return error(GOSSIP_TEXT("training.schedule: %1 needs the length of the run; set stop.epochs, stop.steps or "
+                                 "training.schedule.epochs"),
+                     {schedule.decaysToZero() ? nameOf(schedule.kind) : "warmup_share"});
     }
     return {};
 }

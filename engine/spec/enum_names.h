@@ -94,8 +94,17 @@ struct EnumNames<GroupSource> {
 
 template <>
 struct EnumNames<Schedule> {
-    static constexpr std::array<std::pair<Schedule, const char*>, 3> kAll{
-        {{Schedule::constant, "constant"}, {Schedule::step, "step"}, {Schedule::cosine, "cosine"}}};
+    static constexpr std::array<std::pair<Schedule, const char*>, 5> kAll{{{Schedule::constant, "constant"},
+                                                                           {Schedule::step, "step"},
+                                                                           {Schedule::cosine, "cosine"},
+                                                                           {Schedule::linear, "linear"},
+                                                                           {Schedule::wsd, "wsd"}}};
+};
+
+template <>
+struct EnumNames<Sampling> {
+    static constexpr std::array<std::pair<Sampling, const char*>, 2> kAll{
+        {{Sampling::shuffle, "shuffle"}, {Sampling::balanced, "balanced"}}};
 };
 
 template <>

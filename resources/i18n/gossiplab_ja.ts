@@ -427,8 +427,16 @@
         <translation>training.nesterov：慣性なしでは true にできません。training.momentum を0より大きくしてください</translation>
     </message>
     <message>
-        <source>training.schedule.epochs: a cosine needs an end; set training.schedule.epochs or stop.epochs</source>
-        <translation>training.schedule.epochs：cosine には終わりが必要です。training.schedule.epochs か stop.epochs を決めてください</translation>
+        <source>training.class_weights: balanced is not allowed with balanced sampling, because rare classes would be compensated twice; set it to none, or training.sampling to shuffle</source>
+        <translation>training.class_weights：少ないクラスを二重に補正してしまうため、balanced は balanced のサンプリングと併用できません。none にするか、training.sampling を shuffle にしてください</translation>
+    </message>
+    <message>
+        <source>training.schedule: warmup_epochs and warmup_share are both set; allowed: one of them</source>
+        <translation>training.schedule：warmup_epochs と warmup_share の両方が設定されています。どちらか一方にしてください</translation>
+    </message>
+    <message>
+        <source>training.schedule: %1 needs the length of the run; set stop.epochs, stop.steps or training.schedule.epochs</source>
+        <translation>training.schedule：%1 には学習の長さが必要です。stop.epochs、stop.steps、training.schedule.epochs のいずれかを設定してください</translation>
     </message>
     <message>
         <source>stop.epochs: %1 is not allowed, the workload %2 has no epochs; set stop.steps or stop.seconds</source>
@@ -783,8 +791,8 @@
         <translation>学習率の変え方</translation>
     </message>
     <message>
-        <source>constant, step (multiplied by a factor at given epochs) or cosine (falls smoothly to 0).</source>
-        <translation>「一定」、決めた周回で倍率を掛ける「段階的に下げる」、0まで下げる「なめらかに下げる」から選びます。</translation>
+        <source>constant, step (multiplied by a factor at given epochs), cosine (falls smoothly to 0), linear (falls evenly to 0) or wsd (stays constant, then falls evenly to 0).</source>
+        <translation>「一定」、決めたエポックで倍率を掛ける「段階的に下げる」、0まで下げる「なめらかに下げる」と「直線的に下げる」、終盤だけ0まで下げる「一定のあと下げる」から選びます。</translation>
     </message>
     <message>
         <source>Factor</source>
@@ -799,12 +807,28 @@
         <translation>立ち上げ</translation>
     </message>
     <message>
-        <source>End of the cosine</source>
-        <translation>下げ終わる周回</translation>
+        <source>Decay share</source>
+        <translation>減衰の割合</translation>
     </message>
     <message>
-        <source>For cosine: where the learning rate reaches 0; 0: at the end of the run.</source>
-        <translation>「なめらかに下げる」で学習率が0になる周回です。0：実験の終わり。</translation>
+        <source>For wsd: the last part of the run, in which the learning rate falls linearly to 0.</source>
+        <translation>「一定のあと下げる」で、学習の最後のこの割合をかけて、学習率を直線的に0まで下げます。</translation>
+    </message>
+    <message>
+        <source>Warm-up share</source>
+        <translation>ウォームアップの割合</translation>
+    </message>
+    <message>
+        <source>The first part of the run, in which the learning rate rises linearly. Use it instead of a warm-up in epochs; 0: not set.</source>
+        <translation>学習の最初のこの割合をかけて、学習率を直線的に上げます。エポック数で決める「立ち上げ」の代わりに使います。0：設定しない。</translation>
+    </message>
+    <message>
+        <source>Schedule length</source>
+        <translation>スケジュールの長さ</translation>
+    </message>
+    <message>
+        <source>Where cosine, linear and wsd reach 0, and what the shares refer to; 0: the end of the run, in epochs or steps, whichever comes first.</source>
+        <translation>cosine、linear、wsd で学習率が0になるエポックで、割合の基準にもなります。0：実験の終わり（エポック数と学習回数のうち、先に達するほう）。</translation>
     </message>
     <message>
         <source>Precision</source>
@@ -873,6 +897,22 @@
     <message>
         <source>Pulls all parameters towards 0 in each step, against learning by heart; 0: none.</source>
         <translation>学習のたびに値を0へ引き戻し、丸暗記を防ぎます。0：しない。</translation>
+    </message>
+    <message>
+        <source>Gradient clipping</source>
+        <translation>勾配クリッピング</translation>
+    </message>
+    <message>
+        <source>Scales each mini-batch gradient down to at most this L2 norm, which keeps training stable at a high learning rate; 0: off.</source>
+        <translation>ミニバッチごとの勾配を、L2ノルムがこの値以下になるように縮めます。学習率が高くても学習が安定します。0：しない。</translation>
+    </message>
+    <message>
+        <source>Sampling</source>
+        <translation>サンプリング</translation>
+    </message>
+    <message>
+        <source>shuffle: a worker uses each of its samples equally often. balanced: it draws samples of rare classes more often, so that few defects among many good parts are learned too.</source>
+        <translation>shuffle：手元のデータをどれも同じ回数ずつ使います。balanced：少ないクラスのデータを多めに選びます。良品が多く不良が少なくても、不良を学習できます。</translation>
     </message>
     <message>
         <source>The scenario is %1; allowed: an object such as {&quot;schema_version&quot;: 1}</source>
@@ -1683,8 +1723,8 @@
         <translation>%1 の実験は別のデータで行われました。%2：実験では %3、今のデータでは %4</translation>
     </message>
     <message>
-        <source>The learning rate of the run in %1 falls to 0 at stop.epochs, so this limit cannot change; start a new run, with an end of its own in training.schedule.epochs</source>
-        <translation>%1 の実験は stop.epochs で学習率が0になるため、この上限は変えられません。training.schedule.epochs に終わりを決めて、新しい実験を始めてください</translation>
+        <source>The learning rate schedule of the run in %1 ends at %2, so the length of the run cannot change; start a new run with the new limit, or with a fixed length in training.schedule.epochs</source>
+        <translation>%1 の実験は学習率のスケジュールが %2 で終わるため、学習の長さは変えられません。新しい上限を設定するか、training.schedule.epochs で長さを固定して、新しい実験を始めてください</translation>
     </message>
     <message>
         <source>The run in %1 was made with another %2; only the stop limits and the place of the data may differ</source>
@@ -4157,6 +4197,18 @@
     <message>
         <source>falls smoothly (cosine)</source>
         <translation>なめらかに下げる（cosine）</translation>
+    </message>
+    <message>
+        <source>linear decay</source>
+        <translation>直線的に下げる（linear）</translation>
+    </message>
+    <message>
+        <source>constant, then decay (WSD)</source>
+        <translation>一定のあと下げる（WSD）</translation>
+    </message>
+    <message>
+        <source>shuffle</source>
+        <translation>シャッフル</translation>
     </message>
     <message>
         <source>as the protocol needs</source>
@@ -10072,6 +10124,10 @@ messages</source>
     <message>
         <source> epochs</source>
         <translation> 周回</translation>
+    </message>
+    <message>
+        <source>the step limit</source>
+        <translation>学習回数の上限</translation>
     </message>
     <message>
         <source>Seeds</source>

@@ -129,10 +129,18 @@ private:
         maybe(json, "weight_decay", real(0, 0.1));
         maybe(json, "precision", "f32");
         maybe(json, "class_weights", coin() ? Json("balanced") : Json{{"a class", real(0.01, 100)}});
+        maybe(json, "clip_norm", real(0, 10));
+        if (!json.contains("class_weights") || json["class_weights"].is_object()) {
+            maybe(json, "sampling", pick({"shuffle", "balanced"}));
+        }
         maybe(json, "augment",
               Json{{"crop", integer(0, 64)}, {"flip", coin()}, {"shift", integer(0, 9)}, {"contrast", real(0, 1)}});
         maybe(json, "schedule",
-              Json{{"kind", pick({"constant", "step", "cosine"})}, {"at_epochs", {1.5, 3}}, {"epochs", integer(1, 9)}});
+              Json{{"kind", pick({"constant", "step", "cosine", "linear", "wsd"})},
+                   {"at_epochs", {1.5, 3}},
+                   {"decay_share", real(0, 1)},
+                   {"warmup_share", real(0, 1)},
+                   {"epochs", integer(1, 9)}});
         return json;
     }
 

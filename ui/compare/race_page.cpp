@@ -237,11 +237,19 @@ gossip::Scenario RacePage::scenario() const
 }
 
 /// Sets the epoch limit to the edited scenario's if its conditions are selected and it has one, or else to the default.
+/// A scenario with a step limit may race without an epoch limit.
 void RacePage::suggestEpochs()
 {
     const gossip::Scenario& edited = m_workspace->document()->scenario();
     const bool isOwn = m_conditions->currentIndex() == RaceConditionsChoice::asScenario && edited.stop.epochs > 0.0;
+    m_epochs->setMinimum(edited.stop.steps > 0 ? 0.0 : kMinEpochs);
+    labelMinimumEpochs();
     m_epochs->setValue(isOwn ? edited.stop.epochs : gossip::withDefaultRaceConditions(edited).stop.epochs);
+}
+
+void RacePage::labelMinimumEpochs()
+{
+    m_epochs->setSpecialValueText(m_epochs->minimum() == 0.0 ? tr("the step limit") : QString());
 }
 
 bool RacePage::hasRace() const
@@ -429,6 +437,7 @@ void RacePage::retranslate()
     m_clock->setItemText(1, tr("Real time of this PC"));
     m_epochsLabel->setText(tr("At most"));
     m_epochs->setSuffix(tr(" epochs"));
+    labelMinimumEpochs();
     m_seedsLabel->setText(tr("Seeds"));
     m_export->setText(tr("Export"));
     m_report->setText(tr("Make a report…"));

@@ -66,6 +66,7 @@ private:
     void showVerdict();
     void onOptionsChanged();
     void suggestEpochs();
+    void labelMinimumEpochs();
     [[nodiscard]] bool hasRace() const;  ///< True if a running or finished race is displayed.
     [[nodiscard]] gossip::RaceOptions options() const;
     void askAndExport(const QString& filter, bool (RacePage::*save)(const QString&) const);

@@ -474,8 +474,11 @@ bool fieldApplies(const gossip::Scenario& scenario, const std::string& path)
     if (path == "training.momentum" || path == "training.nesterov") {
         return scenario.training.optimizer == gossip::Optimizer::sgd;
     }
+    if (path == "training.schedule.decay_share") {
+        return schedule == Schedule::wsd;
+    }
     if (path == "training.schedule.epochs") {
-        return schedule == Schedule::cosine;
+        return scenario.training.schedule.needsLength();
     }
     if (startsWith(path, "topology.")) {
         return isTopologyField(scenario, path);

@@ -12,7 +12,7 @@ namespace gossip {
 /// With tau = 1 it is all-reduce SGD (x ← x − η mean_j g_j). The workers start identically, and the update (including
 /// momentum, Nesterov and weight decay) is linear in parameters, momentum and gradient. Averaging the updated
 /// parameters at every step, with each worker keeping its own momentum, therefore gives the same parameters as
-/// averaging the gradients.
+/// averaging the gradients. With gradient clipping, these are the workers' clipped gradients.
 class LocalSgd : public Protocol {
 public:
     LocalSgd(int tau, int workers, double timeoutS);

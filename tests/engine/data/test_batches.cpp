@@ -60,6 +60,9 @@ private Q_SLOTS:
     void singleWorkersHaveNoiseOfTheirOwn();
     void pooledDataHaveTheWrongLabelsOfAllWorkers();
     void classWeightsHaveTheMeanOne();
+    void classWeightsHaveTheMeanOneOverBalancedDraws();
+    void balancedDrawsFollowTheInverseClassSizes();
+    void aBalancedBatchDependsOnSeedWorkerAndStep();
     void weightsOfUnknownClassesAreRefused();
     void scalingEqualsTheNaiveOne();
     void scalingOfAConstantChannelIsUsable();
@@ -153,6 +156,54 @@ void TestBatches::classWeightsHaveTheMeanOne()
     training.classWeightsByName = {{"dent", 4.0}};
     const auto named = *data::classWeights(training, names, labels, parts);
     QCOMPARE(named, (std::vector<float>{0.75F, 0.75F, 3.0F}));  // (8 · 1 + 1 · 4) / 9 is 4 / 3
+}
+
+void TestBatches::classWeightsHaveTheMeanOneOverBalancedDraws()
+{
+    TrainingSpec training;
+    training.sampling = Sampling::balanced;
+    training.classWeights = ClassWeights::byName;
+    training.classWeightsByName = {{"dent", 3.0}};
+    const std::vector<std::uint16_t> labels{0, 0, 0, 1};
+    const auto weights = *data::classWeights(training, {"OK", "dent", "absent"}, labels, {{0, 1, 2, 3}});
+    QCOMPARE(weights[0], 0.5F);
+    QCOMPARE(weights[1], 1.5F);
+}
+
+void TestBatches::balancedDrawsFollowTheInverseClassSizes()
+{
+    // The first worker holds three of the six samples of class 0, none of class 1, and the only one of class 2.
+    const std::vector<std::uint16_t> labels{0, 0, 2, 0, 0, 0, 0, 1};
+    const data::WorkerParts parts{{0, 1, 2, 3}, {4, 5, 6, 7}};
+    const data::BalancedSampler sampler(parts[0], labels, data::classSizes(3, labels, parts), 1, 0);
+    constexpr std::uint64_t kSteps = 1000;
+    std::vector<std::uint32_t> batch(18);
+    std::vector<double> shares(labels.size());
+    for (std::uint64_t step = 0; step < kSteps; ++step) {
+        sampler.draw(step, batch);
+        for (const std::uint32_t sample : batch) {
+            shares[sample] += 1.0 / double(kSteps * batch.size());
+        }
+    }
+    const std::vector<double> ninths{1, 1, 6, 1, 0, 0, 0, 0};
+    for (std::size_t i = 0; i < shares.size(); ++i) {
+        QVERIFY(std::abs(9.0 * shares[i] - ninths[i]) <= 0.1 * std::sqrt(ninths[i]));  // Over four standard errors.
+    }
+}
+
+void TestBatches::aBalancedBatchDependsOnSeedWorkerAndStep()
+{
+    const std::vector<std::uint16_t> labels = someLabels();
+    data::WorkerParts parts(1, std::vector<std::uint32_t>(labels.size()));
+    std::iota(parts[0].begin(), parts[0].end(), 0U);
+    const auto batch = [&](std::uint64_t seed, std::uint32_t worker, std::uint64_t step) {
+        std::vector<std::uint32_t> drawn(16);
+        data::BalancedSampler(parts[0], labels, data::classSizes(kClasses, labels, parts), seed, worker)
+            .draw(step, drawn);
+        return drawn;
+    };
+    QCOMPARE(batch(1, 2, 3), batch(1, 2, 3));
+    QCOMPARE(std::set({batch(1, 2, 3), batch(9, 2, 3), batch(1, 9, 3), batch(1, 2, 4)}).size(), std::size_t(4));
 }
 
 void TestBatches::weightsOfUnknownClassesAreRefused()

@@ -147,6 +147,8 @@ void TestRace::defaultConditionsHaveOneStragglerAndOrdinaryLinks()
     QVERIFY(race.network.bandwidthMbps == 100.0);
     QVERIFY(race.network.latencyMs == 20.0);
     QCOMPARE(race.stop.epochs, 8.0);
+    scenario.stop = {.steps = 3000};
+    QCOMPARE(withDefaultRaceConditions(scenario).stop.epochs, 0.0);
     QVERIFY(checkScenario(race));
     QCOMPARE(defaultRaceProtocols(), (Names{"gosgd", "easgd", "allreduce", "isolated"}));
 }

@@ -5,6 +5,7 @@
 #include <QTest>
 
 #include <cmath>
+#include <limits>
 #include <map>
 #include <vector>
 
@@ -33,10 +34,15 @@ private Q_SLOTS:
     void weightDecayPullsToZeroAndPassesThroughMomentum();
     void withoutMomentumNoVelocityIsNeeded();
     void adamwStepsAsPyTorch();
+    void clippedStepsAsPyTorch();
+    void clippingLeavesSmallAndNonFiniteGradientsAlone();
     void constantRateStays();
     void stepRateFallsAtItsEpochs();
     void cosineEndsAtItsOwnEpochOrAtTheStop();
+    void linearFallsEvenlyToZero();
+    void wsdStaysAndThenFalls();
     void warmUpRisesFromTheFirstStepOnAndThenLetsGo();
+    void aWarmUpShareFollowsTheLength();
 };
 
 void TestSgd::plainStepsShrinkAParabolaGeometrically()
@@ -127,6 +133,49 @@ void TestSgd::adamwStepsAsPyTorch()
     }
 }
 
+/// The expected values come from clip_grad_norm_(max_norm=2) on two tensors, followed by SGD(lr=0.1, momentum=0.9,
+/// weight_decay=0.1) or AdamW(lr=0.1, weight_decay=0.1), in PyTorch 2.16. Only some of the steps are clipped.
+void TestSgd::clippedStepsAsPyTorch()
+{
+    const std::map<Optimizer, std::vector<float>> golden = {
+        {Optimizer::sgd, {-4.39479709e-01F, -8.03541481e-01F, -1.08851902e-01F, 0.0F, 9.60688949e-01F}},
+        {Optimizer::adamw, {-2.08580345e-01F, -1.06928155e-01F, 3.42540666e-02F, 0.0F, 6.69552565e-01F}},
+    };
+    for (const auto& [optimizer, expected] : golden) {
+        std::vector<float> x = {1.0F, -2.0F, 0.5F, 0.0F, 3.0F};
+        std::vector<float> moments((optimizer == Optimizer::adamw ? 2 : 1) * x.size());
+        for (std::uint64_t step = 1; step <= 20; ++step) {
+            std::vector<float> gradient = x;
+            for (float& value : gradient) {
+                value = value * value * value;
+            }
+            nn::clipGradientNorm(gradient, 2.0);
+            if (optimizer == Optimizer::adamw) {
+                nn::adamwUpdate(x, moments, gradient, 0.1F, 0.1F, step);
+            } else {
+                nn::sgdUpdate(x, moments, gradient, 0.1F, 0.9F, 0.1F, false);
+            }
+        }
+        for (std::size_t i = 0; i < x.size(); ++i) {
+            QVERIFY(std::abs(x[i] - expected[i]) < 1e-5F);
+        }
+    }
+}
+
+void TestSgd::clippingLeavesSmallAndNonFiniteGradientsAlone()
+{
+    const auto clipped = [](std::vector<float> gradient) {
+        nn::clipGradientNorm(gradient, 10.0);
+        return gradient;
+    };
+    using Limits = std::numeric_limits<float>;
+    for (const std::vector<float>& same : {std::vector{3.0F, -4.0F}, {0.0F, 0.0F}, {Limits::infinity(), 50.0F}}) {
+        QVERIFY(clipped(same) == same);
+    }
+    QVERIFY(std::isnan(clipped({Limits::quiet_NaN(), 50.0F})[0]));
+    QCOMPARE(clipped({3e30F, -4e30F})[1], -8.0F);  // The squares do not fit into a float.
+}
+
 void TestSgd::constantRateStays()
 {
     const TrainingSpec spec = training(Schedule::constant, 0.3);
@@ -158,6 +207,26 @@ void TestSgd::cosineEndsAtItsOwnEpochOrAtTheStop()
     QCOMPARE(nn::learningRateAt(spec, 4.0, 0.0, 8.0), 0.0);
 }
 
+void TestSgd::linearFallsEvenlyToZero()
+{
+    TrainingSpec spec = training(Schedule::linear, 2.0);
+    for (const auto& [epoch, rate] : std::map<double, double>{{0, 2}, {2, 1.5}, {6, 0.5}, {8, 0}, {9, 0}}) {
+        QCOMPARE(nn::learningRateAt(spec, epoch, 0.0, 8.0), rate);
+    }
+    spec.schedule.epochs = 4.0;
+    QCOMPARE(nn::learningRateAt(spec, 2.0, 0.0, 8.0), 1.0);
+}
+
+void TestSgd::wsdStaysAndThenFalls()
+{
+    TrainingSpec spec = training(Schedule::wsd, 3.0);
+    for (const auto& [epoch, rate] : std::map<double, double>{{0, 3}, {7, 3}, {8, 2}, {9, 1}, {10, 0}, {11, 0}}) {
+        QCOMPARE(nn::learningRateAt(spec, epoch, 0.0, 10.0), rate);
+    }
+    spec.schedule.decayShare = 0.0;
+    QCOMPARE(nn::learningRateAt(spec, 10.0, 0.0, 10.0), 3.0);
+}
+
 void TestSgd::warmUpRisesFromTheFirstStepOnAndThenLetsGo()
 {
     TrainingSpec spec = training(Schedule::constant, 0.4);
@@ -169,6 +238,17 @@ void TestSgd::warmUpRisesFromTheFirstStepOnAndThenLetsGo()
     spec.schedule.kind = Schedule::step;
     spec.schedule.atEpochs = {1.0};
     QCOMPARE(nn::learningRateAt(spec, 1.0, 0.25, 8.0), 0.4 * 0.625 * 0.1);
+}
+
+void TestSgd::aWarmUpShareFollowsTheLength()
+{
+    TrainingSpec spec = training(Schedule::constant, 1.0);
+    spec.schedule.warmupShare = 0.25;
+    QCOMPARE(nn::learningRateAt(spec, 0.0, 0.5, 8.0), 0.25);
+    QCOMPARE(nn::learningRateAt(spec, 0.0, 0.5, 16.0), 0.125);
+    QCOMPARE(nn::learningRateAt(spec, 2.0, 0.5, 8.0), 1.0);
+    spec.schedule.kind = Schedule::linear;
+    QCOMPARE(nn::learningRateAt(spec, 1.0, 0.5, 8.0), 0.75 * 0.875);
 }
 
 QTEST_GUILESS_MAIN(TestSgd)

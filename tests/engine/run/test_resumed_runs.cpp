@@ -284,7 +284,7 @@ void TestResumedRuns::aLimitThatShapesTheLearningRateCannotChange()
     };
     startRun(scenario("stop.epochs=1", "training.schedule.epochs=0"), {.folder = folder(), .threads = 1})->wait();
     const std::string reported = refusal(scenario("stop.epochs=2", "training.schedule.epochs=0"));
-    QVERIFY2(reported.find("falls to 0 at stop.epochs") != std::string::npos, reported.c_str());
+    QVERIFY2(reported.find("ends at stop.epochs") != std::string::npos, reported.c_str());
 }
 
 /// A resumed run keeps the precision that was chosen at its start, and the timings that justified it.

@@ -168,7 +168,19 @@ row("pool padding", R"({"model": {"layers": [{"kind": "max-pool", "kernel": 2, "
 row("epochs fall", R"({"training": {"schedule": {"at_epochs": [3, 2]}}})",
     "training.schedule.at_epochs[1]: 2 does not come after 3; allowed: rising epochs");
 row("cosine without end", R"({"training": {"schedule": {"kind": "cosine"}}, "stop": {"seconds": 3}})",
-    "training.schedule.epochs: a cosine needs an end; set training.schedule.epochs or stop.epochs");
+    "training.schedule: cosine needs the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
+row("linear without end", R"({"training": {"schedule": {"kind": "linear"}}, "stop": {"target_accuracy": 0.9}})",
+    "training.schedule: linear needs the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
+row("wsd without end", R"({"training": {"schedule": {"kind": "wsd"}}, "stop": {"seconds": 3}})",
+    "training.schedule: wsd needs the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
+row("warm-up share without end", R"({"training": {"schedule": {"warmup_share": 0.1}}, "stop": {"seconds": 3}})",
+    "training.schedule: warmup_share needs the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
+row("two warm-ups", R"({"training": {"schedule": {"warmup_share": 0.1, "warmup_epochs": 1}}})",
+    "training.schedule: warmup_epochs and warmup_share are both set; allowed: one of them");
+row("sampling", R"({"training": {"sampling": "fair"}})", "training.sampling: \"fair\" is not allowed; allowed: shuffle, balanced");
+row("balanced twice", R"({"training": {"sampling": "balanced", "class_weights": "balanced"}})",
+    "training.class_weights: balanced is not allowed with balanced sampling, because rare classes would be compensated twice; "
+    "set it to none, or training.sampling to shuffle");
 row("nesterov without momentum", R"({"training": {"nesterov": true}})",
     "training.nesterov: true is not allowed without momentum; set training.momentum above 0");
 row("epochs without data", R"({"workload": "random-walk", "stop": {"epochs": 3}})",

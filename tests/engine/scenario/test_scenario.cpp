@@ -79,11 +79,12 @@ void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
                     "split": {"kind": "given", "test_share": 0.2, "validation_share": 0, "seed": 1, "group_from": "folder", "pattern": ""},
                     "surface": {"count": 3000, "plants": 3, "noise": 0.05, "imbalance": 1}},
         "model": {"id": "lenet5"},
-        "training": {"batch": 32, "learning_rate": 0.1, "optimizer": "sgd", "momentum": 0, "nesterov": false, "weight_decay": 0, "precision": "f32",
-                     "class_weights": "none",
+        "training": {"batch": 32, "learning_rate": 0.1, "optimizer": "sgd", "momentum": 0, "nesterov": false, "weight_decay": 0,
+                     "clip_norm": 0, "precision": "f32", "sampling": "shuffle", "class_weights": "none",
                      "augment": {"crop": 0, "flip": false, "flip_vertical": false, "quarter_turns": false, "shift": 0, "brightness": 0,
                                  "contrast": 0},
-                     "schedule": {"kind": "constant", "at_epochs": [], "factor": 0.1, "warmup_epochs": 0, "epochs": 0}},
+                     "schedule": {"kind": "constant", "at_epochs": [], "factor": 0.1, "decay_share": 0.3, "warmup_epochs": 0,
+                                  "warmup_share": 0, "epochs": 0}},
         "workers": {"count": 8, "speed": 1, "step_ms": 0, "step_jitter": 0, "names": [], "groups": {}},
         "protocol": {"id": "gosgd", "timeout_s": 1, "adapt": "none", "budget_mb_per_h": 1000, "clip_radius": 0,
                      "merge": "none", "merge_senders": 4, "p_end": 0.01, "p_max": 0.5, "p_min": 0.001, "probability": 0.02,
@@ -387,7 +388,7 @@ void TestScenario::overridesThatCannotBeAreRefused_data()
     row("training.batch.x=1", "training.batch.x: training.batch holds no keys");
     row("training.bach=1", "training.bach: this key is not known; nearest: batch; allowed: batch, learning_rate, "
                            "optimizer, momentum, nesterov, "
-                           "weight_decay, precision, class_weights, augment, schedule");
+                           "weight_decay, clip_norm, precision, sampling, class_weights, augment, schedule");
     row("seed=NaN", "seed: \"NaN\" is not a whole number; allowed: 0 to 9007199254740991");
     row("seed=1e999", "seed: \"1e999\" is not a whole number; allowed: 0 to 9007199254740991");
     row("network={\"loss\": 0, \"loss\": 1}",

@@ -68,6 +68,7 @@ private Q_SLOTS:
     void aLiveScenarioIsRacedInVirtualTimeUnlessAsked();
     void aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine();
     void aRunIsComparedWithTheBaselines();
+    void aBudgetInStepsIsNotCutShort();
     void aRaceCanBeCanceledAndThePageDestroyed();
 
 private:
@@ -274,6 +275,21 @@ void TestRacePage::aRunIsComparedWithTheBaselines()
     QVERIFY(std::any_of(labels.begin(), labels.end(), [](const QLabel* label) {
         return label->text().contains(QStringLiteral("a machine that learns alone is right on"));
     }));
+}
+
+void TestRacePage::aBudgetInStepsIsNotCutShort()
+{
+    Workspace workspace;
+    RacePage page(&workspace);
+    gossip::Scenario scenario = small();
+    scenario.stop = {.steps = 3000};
+    workspace.document()->setScenario(scenario);
+    const auto* epochs = find<QDoubleSpinBox>(page, "raceEpochs");
+    QCOMPARE(epochs->value(), 0.0);
+    QCOMPARE(epochs->text(), QStringLiteral("the step limit"));
+    workspace.document()->setScenario(small());
+    QCOMPARE(epochs->value(), 2.0);
+    QVERIFY(epochs->minimum() > 0.0 && epochs->specialValueText().isEmpty());
 }
 
 void TestRacePage::aRaceCanBeCanceledAndThePageDestroyed()

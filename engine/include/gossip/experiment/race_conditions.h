@@ -17,7 +17,7 @@ Scenario withClock(Scenario scenario, Clock clock);
 
 /// Returns the scenario under the default race conditions: simulated clock, no faults, the last worker four times
 /// slower than the others, links of 100 Mbit/s and 20 ms, and no more epochs than the default protocols need to show
-/// their differences.
+/// their differences. A budget that is given only in steps stays, because a small dataset needs many epochs.
 Scenario withDefaultRaceConditions(const Scenario& scenario);
 
 }  // namespace gossip

@@ -10,7 +10,7 @@ namespace gossip {
 
 enum class LayerKind { linear, convolution, relu, maxPool, averagePool, flatten, dropout };
 enum class ClassWeights { none, balanced, byName };
-enum class Schedule { constant, step, cosine };
+enum class Schedule { constant, step, cosine, linear, wsd };
 enum class Optimizer { sgd, adamw };
 enum class Sampling { shuffle, balanced };
 
@@ -38,7 +38,16 @@ struct ScheduleSpec {
     std::vector<double> atEpochs;  ///< For `step`: the epochs at which the learning rate is multiplied by `factor`.
     double factor = 0.1;
     double warmupEpochs = 0.0;  ///< Length of the linear warm-up, which applies to every kind.
-    double epochs = 0.0;  ///< For `cosine`: the epoch at which the learning rate reaches 0. If 0, stop.epochs is used.
+    /// The length of the schedule. If 0, it ends with the run, at stop.epochs or stop.steps, whichever comes first.
+    double epochs = 0.0;
+    double warmupShare = 0.0;  ///< The warm-up as a fraction of the length. It excludes `warmupEpochs`.
+    /// For `wsd` (warm-up, stable, decay): the last fraction of the length, in which the rate falls linearly to 0.
+    double decayShare = 0.3;
+
+    /// Returns true if the learning rate reaches 0 at the end of the schedule.
+    [[nodiscard]] bool decaysToZero() const { return kind != Schedule::constant && kind != Schedule::step; }
+    /// Returns true if the learning rate depends on the length of the schedule.
+    [[nodiscard]] bool needsLength() const { return decaysToZero() || warmupShare > 0.0; }
 };
 
 /// Data augmentation, applied anew each time a training image is drawn. It depends only on the seed, the worker and the
