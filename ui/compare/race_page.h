@@ -67,6 +67,7 @@ private:
     void onOptionsChanged();
     void suggestEpochs();
     void suggestProtocols();
+    void labelMinimumEpochs();
     [[nodiscard]] bool hasRace() const;  ///< True if a running or finished race is displayed.
     [[nodiscard]] gossip::RaceOptions options() const;
     void askAndExport(const QString& filter, bool (RacePage::*save)(const QString&) const);
