@@ -155,7 +155,7 @@ set(threaded_tests ${command_tests}
     test_allreduce_pooled test_classroom test_diagnostics_sampler test_failure test_image_store test_live_schedule
     test_file_formats test_model_file test_net test_node_agent test_platform test_run test_run_reader test_user_import
     test_live_protocols test_pairs test_race_runs test_resumed_runs test_robust_aggregation test_runs_under_faults
-    test_simulated_clock test_sweep_runs)
+    test_simulated_clock test_sweep_runs test_failed_training)
 
 if(GOSSIP_GUI)
     list(APPEND threaded_tests test_background_job test_workspace test_recorder test_import_page)

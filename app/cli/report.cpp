@@ -7,6 +7,7 @@
 #include <gossip/core/format.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/inspection.h>
+#include <gossip/metrics/learning_check.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/summary_writer.h>
@@ -30,6 +31,18 @@ std::string workersText(const Scenario& resolved, const Summary& summary)
     const std::string share =
         workers > threads ? " sharing " + formatCount(threads) + (threads == 1 ? " thread" : " threads") : "";
     return formatCount(workers) + (workers == 1 ? " worker" : " workers") + share;
+}
+
+std::string warningRows(const Scenario& resolved, const Summary& summary, const std::string& folder)
+{
+    std::string text;
+    for (const RunWarning warning : summary.warnings) {
+        text += summaryRow("Warning", warningName(warning) + ": " + describeWarning(warning, resolved, summary).str());
+        for (const Remedy& remedy : remediesFor(warning, resolved, summary)) {
+            text += summaryRow("", remedyText(remedy, folder));
+        }
+    }
+    return text;
 }
 
 std::string accuracyRows(const Summary& summary)
@@ -139,7 +152,7 @@ std::string targetRow(const Scenario& resolved, const Summary& summary)
     return summaryRow(name,
                       formatFixed(*summary.timeToTargetS, 1) + " s" +
                           (summary.bytesToTarget ? ", " + formatBytes(double(*summary.bytesToTarget)) + " sent" : "") +
-                          measure);
+                          measure + (summary.hasWarning(RunWarning::notLearned) ? ", but not learned" : ""));
 }
 
 /// Formats lost or pending sum-weight and half-completed exchanges. Returns an empty string if everything was
@@ -197,12 +210,34 @@ std::string seedStatsCell(const std::optional<SeedStats>& stats, const MetricFor
     return padded(text, width, true);
 }
 
+std::string remedyText(const Remedy& remedy, const std::string& folder)
+{
+    std::string how;
+    switch (remedy.action) {
+    case Remedy::Action::change:
+        for (const std::string& setting : remedy.settings) {
+            how += (how.empty() ? "--set " : " --set ") + setting;
+        }
+        break;
+    case Remedy::Action::resume:
+        how = "run " + folder + " --resume";
+        break;
+    case Remedy::Action::chooseFolder:
+        how = "--out DIR";
+        break;
+    case Remedy::Action::findData:
+        how = "--set dataset.path=PATH";
+    }
+    return remedy.title.str() + " (" + how + "): " + remedy.reason.str();
+}
+
 std::string summaryText(const Scenario& resolved, const Summary& summary, const DatasetPtr& data,
                         const std::string& folder)
 {
     const MetricsRow& metrics = summary.final.metrics;
     std::string text = titleText(resolved) + "\n";
     text += summaryRow("Outcome", outcomeName(summary.outcome) + ": " + summary.reason.str());
+    text += warningRows(resolved, summary, folder);
     text += summaryRow(
         "Conditions", resolved.protocol.id + ", " +
                           (resolved.clock == Clock::distributed ? formatCount(resolved.workers.count) + " workers on " +

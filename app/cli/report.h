@@ -4,6 +4,7 @@
 #include <gossip/data/dataset.h>
 #include <gossip/experiment/race_result.h>
 #include <gossip/metrics/records.h>
+#include <gossip/run/failure.h>
 #include <gossip/spec/scenario.h>
 
 #include <functional>
@@ -20,6 +21,10 @@ using MetricFormatter = std::function<std::string(double)>;  ///< Formats one me
 /// Formats a table cell such as "21.0 ± 1.3": the mean over the seeds and the largest deviation. The deviation is
 /// omitted for a single run.
 std::string seedStatsCell(const std::optional<SeedStats>& stats, const MetricFormatter& formatter, int width);
+
+/// Formats a remedy as one line that includes the options which apply it.
+/// \param folder  The run folder.
+std::string remedyText(const Remedy& remedy, const std::string& folder);
 
 /// Formats the summary of a run for the terminal.
 /// \param data  The dataset that the run trained on, or null for workloads without one.

@@ -69,6 +69,10 @@ bool Cluster::finishStep(const StepTicket& ticket, float loss, double nowS, Outb
         stepped = sameLife && std::isfinite(loss);
         if (stepped) {
             worker.work->apply(worker.x);
+            // A finite loss proves nothing about a network's parameters, because ReLU and max pooling swallow NaN.
+            stepped = m_nodes.work->samplesPerStep() == 0 || allFinite(worker.x);
+        }
+        if (stepped) {
             worker.newestLoss = loss;
             worker.tally.lossSum += double(loss);
             ++worker.tally.lossCount;

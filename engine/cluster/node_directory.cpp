@@ -76,7 +76,9 @@ void NodeDirectory::markHostDown(int host)
     for (const auto& replica : m_nodes.replicas) {
         if (m_nodes.placement.host(replica->id) == host) {
             const Lock lock(replica->mutex);
-            replica->state = ReplicaState::crashed;
+            if (replica->state != ReplicaState::diverged) {  // The outcome of the run still depends on it.
+                replica->state = ReplicaState::crashed;
+            }
             replica->suspended = false;
         }
     }

@@ -198,7 +198,7 @@ private:
         const auto failed = std::count_if(m_rows.begin(), m_rows.end(),
                                           [](const SweepRow& row) { return row.outcome == RunState::failed; });
         if (failed > 0) {
-            addFinding(GOSSIP_TEXT("In %1 of %2 runs the training of all workers diverged."),
+            addFinding(GOSSIP_TEXT("In %1 of %2 runs the training diverged."),
                        {std::to_string(failed), std::to_string(m_rows.size())});
         }
         if (m_plan.duplicateRuns > 0) {

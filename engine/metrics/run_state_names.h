@@ -21,4 +21,9 @@ struct EnumNames<RunState> {
                                                                            {RunState::failed, "failed"}}};
 };
 
+template <>
+struct EnumNames<RunWarning> {
+    static constexpr std::array<std::pair<RunWarning, const char*>, 1> kAll{{{RunWarning::notLearned, "not-learned"}}};
+};
+
 }  // namespace gossip

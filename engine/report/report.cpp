@@ -6,9 +6,11 @@
 #include "report/report_format.h"
 #include "report/sections.h"
 #include "report/sweep_report.h"
+#include "run_store/summary_json.h"
 
 #include <gossip/core/format.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/learning_check.h>
 #include <gossip/model_io/model_file.h>
 #include <gossip/scenario/command_line.h>
 
@@ -104,6 +106,11 @@ LocalizedText questionOf(const Scenario& scenario)
 
 void addRunWarnings(const RunReportData& run, std::vector<LocalizedText>& warnings)
 {
+    if (run.files.summary) {
+        for (const RunWarning warning : run.files.summary->warnings) {
+            warnings.push_back(describeWarning(warning, run.scenario(), *run.files.summary));
+        }
+    }
     if (!run.files.summary) {
         warnings.push_back(
             {GOSSIP_TEXT("This run broke off, or is still going on. What stands here is what was written "
@@ -197,6 +204,27 @@ std::string raceArgumentsOf(const RaceFolder& race)
     return " --protocols " + protocols + " --seeds " + seeds;
 }
 
+/// Names each protocol whose model has not learned with at least one seed.
+void addNotLearnedWarnings(const RaceFolder& race, const std::string& folder, std::vector<LocalizedText>& warnings)
+{
+    for (const std::string& protocol : race.protocols) {
+        int runs = 0;
+        int notLearned = 0;
+        for (const RaceRun& lane : race.result.runs) {
+            if (lane.protocol == protocol && lane.state == RaceRun::State::ended && lane.outcome != RunState::stopped) {
+                const auto text = io::readSummaryText(raceRunFolder(folder, protocol, lane.seed));
+                const auto file = io::parseSummary(text.value_or(""));
+                notLearned += file && file->summary.hasWarning(RunWarning::notLearned) ? 1 : 0;
+                ++runs;
+            }
+        }
+        if (notLearned > 0) {
+            warnings.push_back({GOSSIP_TEXT("With %1 the model has not learned in %2 of %3 runs."),
+                                {protocolLabel(protocol), std::to_string(notLearned), std::to_string(runs)}});
+        }
+    }
+}
+
 Document buildRaceReport(const RaceReportData& view, const std::string& folder, const Options& options)
 {
     const RaceFolder& race = view.race;
@@ -226,6 +254,7 @@ Document buildRaceReport(const RaceReportData& view, const std::string& folder, 
                          "to their end count."),
              {}});
     }
+    addNotLearnedWarnings(race, folder, document.warnings);
     addSection(document, metricsSection(view));
     addSection(document, faultsSection(view));
     addSection(document, exchangesSection(view.runs));

@@ -30,6 +30,10 @@ struct RunReportData {
     [[nodiscard]] double targetAccuracy() const { return isTraining() ? scenario().effectiveTargetAccuracy() : 0.0; }
     [[nodiscard]] double durationS() const;
     [[nodiscard]] std::optional<double> accuracy() const;  ///< The final attainable accuracy.
+    [[nodiscard]] bool hasNotLearned() const
+    {
+        return files.summary && files.summary->hasWarning(RunWarning::notLearned);
+    }
     /// Time and bytes sent at the evaluation that reached the target accuracy.
     struct TargetPoint {
         double timeS = 0.0;

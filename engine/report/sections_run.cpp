@@ -174,7 +174,9 @@ std::vector<LocalizedText> conclusionsOf(const RunReportData& run)
     const Scenario& scenario = run.scenario();
     const auto atGoal = run.targetPoint();
     std::vector<Finding> findings;
-    if (run.isTraining()) {
+    if (run.hasNotLearned()) {  // A constant answer can reach a target accuracy, which is no success.
+        findings.push_back({{GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}}, true});
+    } else if (run.isTraining()) {
         findings.push_back(describeTarget({.targetAccuracy = run.targetAccuracy(),
                                            .reachedS = atGoal ? std::optional(atGoal->timeS) : std::nullopt,
                                            .durationS = run.durationS(),
@@ -210,7 +212,9 @@ std::vector<KeyMetric> keyMetricsOf(const RunReportData& run)
     const Scenario& scenario = run.scenario();
     const auto atGoal = run.targetPoint();
     std::vector<KeyMetric> facts;
-    if (run.targetAccuracy() > 0.0) {
+    if (run.hasNotLearned()) {
+        facts.push_back({{GOSSIP_TEXT("Result"), {}}, {GOSSIP_TEXT("not learned"), {}}, verbatim("")});
+    } else if (run.targetAccuracy() > 0.0) {
         facts.push_back({{GOSSIP_TEXT("Time to %1"), {formatCompactPercent(run.targetAccuracy())}},
                          atGoal ? secondsMessage(atGoal->timeS) : LocalizedText{GOSSIP_TEXT("not reached"), {}},
                          {scenario.clock == Clock::simulated ? GOSSIP_TEXT("virtual time") : clockName(scenario), {}}});

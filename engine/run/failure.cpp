@@ -4,11 +4,14 @@
 #include "scenario/json_document.h"
 
 #include <gossip/core/format.h>
+#include <gossip/protocols/catalog.h>
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>
 #include <cmath>
+#include <cstdint>
 #include <filesystem>
+#include <limits>
 #include <system_error>
 #include <utility>
 
@@ -31,13 +34,138 @@ std::string folderMegabytes(const std::string& folder)
     return formatForError(std::max(1.0, std::ceil(bytes * 1e-6)));
 }
 
-std::vector<Remedy> divergenceRemedies(const TrainingSpec& training)
+Remedy learningRateRemedy(const char* title, const TrainingSpec& training, double factor)
 {
-    const std::string tenth = formatSignificant(training.learningRate / 10.0, 3);
-    std::vector<Remedy> remedies{{RemedyAction::change,
-                                  {GOSSIP_TEXT("Try a tenth of the learning rate"), {}},
-                                  {GOSSIP_TEXT("%1 instead of %2."), {tenth, formatForError(training.learningRate)}},
-                                  {"training.learning_rate=" + tenth}}};
+    const std::string rate = formatSignificant(training.learningRate * factor, 3);
+    return {RemedyAction::change,
+            {title, {}},
+            {GOSSIP_TEXT("%1 instead of %2."), {rate, formatForError(training.learningRate)}},
+            {"training.learning_rate=" + rate}};
+}
+
+Remedy lowerLearningRate(const TrainingSpec& training)
+{
+    return learningRateRemedy(GOSSIP_TEXT("Try a tenth of the learning rate"), training, 0.1);
+}
+
+void offerClipping(const TrainingSpec& training, std::vector<Remedy>& remedies)
+{
+    constexpr int kClipNorm = 2;
+    if (training.clipNorm == 0.0 || training.clipNorm > kClipNorm) {
+        remedies.push_back({RemedyAction::change,
+                            {GOSSIP_TEXT("Try gradient clipping"), {}},
+                            {GOSSIP_TEXT("Limits the norm of each gradient to %1, so that one bad step cannot ruin the "
+                                         "model."),
+                             {std::to_string(kClipNorm)}},
+                            {"training.clip_norm=" + std::to_string(kClipNorm)}});
+    }
+}
+
+void offerRobustAggregation(const Scenario& scenario, std::vector<Remedy>& remedies)
+{
+    // Messages of NaN are rejected anyway.
+    const bool isAttacked = std::ranges::any_of(scenario.faults, [](const Fault& fault) {
+        return fault.kind == FaultKind::corrupt && fault.mode != CorruptMode::nan;
+    });
+    const auto merge = scenario.protocol.parameters.find("merge");
+    if (isAttacked && merge != scenario.protocol.parameters.end() && merge->second == 0.0) {
+        remedies.push_back({RemedyAction::change,
+                            {GOSSIP_TEXT("Try robust aggregation"), {}},
+                            {GOSSIP_TEXT("The median of several senders keeps a Byzantine worker's models out."), {}},
+                            {"protocol.merge=median"}});
+    }
+}
+
+/// Offered only if the test set shows that a class is rare and nothing makes up for that yet.
+void offerBalancedSampling(const TrainingSpec& training, const Summary& summary, std::vector<Remedy>& remedies)
+{
+    constexpr double kImbalance = 3.0;
+    double largest = 0.0;
+    double smallest = std::numeric_limits<double>::infinity();
+    for (const ClassScore& score : summary.classes) {
+        if (score.samples > 0) {
+            largest = std::max(largest, double(score.samples));
+            smallest = std::min(smallest, double(score.samples));
+        }
+    }
+    if (largest >= kImbalance * smallest && training.sampling == Sampling::shuffle &&
+        training.classWeights == ClassWeights::none) {
+        remedies.push_back({RemedyAction::change,
+                            {GOSSIP_TEXT("Try balanced sampling"), {}},
+                            {GOSSIP_TEXT("Draws rare classes more often. The largest class is %1 times the size of the "
+                                         "smallest."),
+                             {formatEstimate(largest / smallest)}},
+                            {"training.sampling=balanced"}});
+    }
+}
+
+void offerRoundRobin(const Scenario& scenario, std::vector<Remedy>& remedies)
+{
+    if (scenario.protocol.id == "gosgd" && scenario.workers.count > 1) {
+        remedies.push_back({RemedyAction::change,
+                            {GOSSIP_TEXT("Try round-robin GoSGD"), {}},
+                            {GOSSIP_TEXT("Regular pushes to the peers in turn give all workers the same influence, "
+                                         "which matters most on non-IID data."),
+                             {}},
+                            {"protocol.id=gosgd-rr"}});
+    }
+}
+
+/// Offered only if the run used up one of its limits. All limits grow, so that no other one ends the run instead.
+void offerLongerTraining(const StopSpec& stop, const Summary& summary, std::vector<Remedy>& remedies)
+{
+    constexpr int kFactor = 3;
+    Remedy longer{RemedyAction::change,
+                  {GOSSIP_TEXT("Train three times as long"), {}},
+                  {GOSSIP_TEXT("This run ended after %1 steps."), {formatCount(summary.final.metrics.steps)}}};
+    bool wasUsedUp = false;
+    for (const auto& [key, limit] : {std::pair("epochs", stop.epochs), std::pair("seconds", stop.seconds),
+                                     std::pair("steps", double(stop.steps))}) {
+        if (limit > 0.0) {
+            longer.settings.push_back(std::string("stop.") + key + "=" + formatSignificant(kFactor * limit, 12));
+            wasUsedUp = wasUsedUp || summary.stoppedBy == key;
+        }
+    }
+    if (wasUsedUp) {
+        remedies.push_back(std::move(longer));
+    }
+}
+
+std::vector<Remedy> notLearnedRemedies(const Scenario& scenario, const Summary& summary)
+{
+    constexpr std::uint64_t kFewStepsPerWorker = 100;
+    const TrainingSpec& training = scenario.training;
+    const bool wasShort =
+        summary.final.metrics.steps < kFewStepsPerWorker * std::uint64_t(effectiveWorkerCount(scenario));
+    // A tenth of the lowest rate that is usual for the optimizer. Such steps are too short to do any damage.
+    const bool isRateTiny = training.learningRate < (training.optimizer == Optimizer::adamw ? 1e-5 : 1e-3);
+    std::vector<Remedy> remedies;
+    offerRobustAggregation(scenario, remedies);
+    if (isRateTiny && training.learningRate > 0.0) {
+        remedies.push_back(learningRateRemedy(GOSSIP_TEXT("Try ten times the learning rate"), training, 10.0));
+    }
+    offerBalancedSampling(training, summary, remedies);
+    if (wasShort) {
+        offerLongerTraining(scenario.stop, summary, remedies);
+    }
+    if (!isRateTiny) {
+        offerClipping(training, remedies);
+        remedies.push_back(lowerLearningRate(training));
+    }
+    offerRoundRobin(scenario, remedies);
+    if (!wasShort) {
+        offerLongerTraining(scenario.stop, summary, remedies);
+    }
+    return remedies;
+}
+
+std::vector<Remedy> divergenceRemedies(const Scenario& scenario)
+{
+    const TrainingSpec& training = scenario.training;
+    std::vector<Remedy> remedies;
+    offerRobustAggregation(scenario, remedies);
+    remedies.push_back(lowerLearningRate(training));
+    offerClipping(training, remedies);
     if (training.momentum > 0.0 && training.optimizer == Optimizer::sgd) {
         remedies.push_back(
             {RemedyAction::change,
@@ -83,6 +211,15 @@ std::vector<Remedy> diskRemedies(FailureKind kind, const std::string& folder)
     return remedies;
 }
 
+/// Drops remedies that give an invalid scenario, such as halving a single worker or a list of named workers.
+std::vector<Remedy> firstValidRemedies(std::vector<Remedy> remedies, const Scenario& scenario)
+{
+    std::erase_if(remedies,
+                  [json = toJson(scenario)](const Remedy& remedy) { return !parseScenario(json, remedy.settings); });
+    remedies.resize(std::min(remedies.size(), kMaxRemedies));
+    return remedies;
+}
+
 }  // namespace
 
 LocalizedText describeFailure(const Scenario& scenario, const Summary& summary)
@@ -90,6 +227,11 @@ LocalizedText describeFailure(const Scenario& scenario, const Summary& summary)
     const MetricsRow& end = summary.final.metrics;
     switch (summary.failure) {
     case FailureKind::diverged:
+        if (end.workersAlive > 0) {
+            return {GOSSIP_TEXT("The training diverged: at a learning rate of %1 the numbers of at least one model "
+                                "grew beyond all bounds."),
+                    {formatForError(scenario.training.learningRate)}};
+        }
         return {GOSSIP_TEXT("The training of all workers diverged after %1 steps: at a learning rate of %2 the numbers "
                             "grew beyond all bounds."),
                 {std::to_string(end.steps), formatForError(scenario.training.learningRate)}};
@@ -109,7 +251,7 @@ std::vector<Remedy> remediesFor(FailureKind kind, const Scenario& scenario, cons
     std::vector<Remedy> remedies;
     switch (kind) {
     case FailureKind::diverged:
-        remedies = divergenceRemedies(scenario.training);
+        remedies = divergenceRemedies(scenario);
         break;
     case FailureKind::memory:
         remedies = memoryRemedies(scenario);
@@ -124,10 +266,16 @@ std::vector<Remedy> remediesFor(FailureKind kind, const Scenario& scenario, cons
     case FailureKind::other:
         break;
     }
-    // Drop remedies that give an invalid scenario, such as halving a single worker or a list of named workers.
-    std::erase_if(remedies,
-                  [json = toJson(scenario)](const Remedy& remedy) { return !parseScenario(json, remedy.settings); });
-    return remedies;
+    return firstValidRemedies(std::move(remedies), scenario);
+}
+
+std::vector<Remedy> remediesFor(RunWarning warning, const Scenario& scenario, const Summary& summary)
+{
+    switch (warning) {
+    case RunWarning::notLearned:
+        return firstValidRemedies(notLearnedRemedies(scenario, summary), scenario);
+    }
+    return {};
 }
 
 }  // namespace gossip

@@ -59,9 +59,13 @@ struct Run::Impl {
     [[nodiscard]] bool meetsStopLimits(const MetricsRow& end) const;
     Result<void> restoreHistory(const Checkpoint& checkpoint);
     void finalize(const Result<void>& recorded);
-    Result<void> writeResults();
+    Result<void> writeResults(const std::optional<Inspection>& inspected);
     Result<void> writeModel(const std::string& name, ModelChoice choice, const InspectionRule& rule);
     void setOutcome(const Result<void>& recorded);
+    [[nodiscard]] bool hasOutputModelDiverged() const;
+    [[nodiscard]] int countDivergedWorkers() const;
+    [[nodiscard]] bool hasDiverged() const;
+    [[nodiscard]] bool hasNotLearned(const std::optional<Inspection>& inspected) const;
     [[nodiscard]] std::vector<std::string> classNames() const;
     void logRun(EventKind kind, const std::string& detail = {});
     [[nodiscard]] Result<FlatArray> parametersOf(ModelChoice choice) const;

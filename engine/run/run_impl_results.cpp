@@ -2,17 +2,21 @@
 // The outputs of a run: its summary, result files and trained model.
 #include "run/run_impl.h"
 
+#include "core/vector_ops.h"
 #include "metrics/consensus.h"
 
 #include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/learning_check.h>
 #include <gossip/model_io/provenance.h>
 #include <gossip/nn/table_data.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run/failure.h>
 
 #include <algorithm>
+#include <cmath>
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -39,7 +43,8 @@ void Run::Impl::finalize(const Result<void>& recorded)
     if (m_setup.scenario.workload == Workload::averaging) {
         m_summary.consensusContraction = m_recorder.consensusRate().perRound();
     }
-    m_summary.evaluation = m_recorder.lastEvaluation();
+    // The answers of a diverged model mean nothing, and an earlier evaluation would pass for its own.
+    m_summary.evaluation = hasOutputModelDiverged() ? std::nullopt : m_recorder.lastEvaluation();
     if (m_summary.evaluation && m_summary.evaluation->probabilities.empty()) {  // A checkpoint stores only the counts.
         const auto again = evaluate({}, {.samples = m_setup.scenario.evaluation.samples, .probabilities = true});
         m_summary.evaluation = again ? std::optional(*again) : std::nullopt;
@@ -67,14 +72,18 @@ void Run::Impl::finalize(const Result<void>& recorded)
     m_summary.precision = m_setup.precision;
     m_summary.threads = m_setup.threads;
     m_summary.data = m_setup.fingerprint.str();
+    const std::optional<Inspection> inspected = inspection();
     setOutcome(outcome);
+    if (m_summary.outcome != RunState::failed && hasNotLearned(inspected)) {
+        m_summary.warnings.push_back(RunWarning::notLearned);
+    }
     logRun(m_summary.outcome == RunState::finished  ? EventKind::finished
            : m_summary.outcome == RunState::stalled ? EventKind::stalled
            : m_summary.outcome == RunState::failed  ? EventKind::failed
                                                     : EventKind::stopped,
            "by=" + m_summary.stoppedBy);
     if (outcome) {
-        outcome = writeResults();
+        outcome = writeResults(inspected);
         if (!outcome) {
             setOutcome(outcome);
         }
@@ -102,14 +111,16 @@ void Run::Impl::setOutcome(const Result<void>& recorded)
     const StopSpec& stop = m_setup.scenario.stop;
     if (!recorded) {
         m_summary.failure = recorded.error().kind;
+        m_summary.warnings.clear();
         assign(RunState::failed, "error", recorded.error().message);
         return;
     }
-    switch (m_scheduler->endReason()) {
-    case ClusterEnd::diverged:
+    if (hasDiverged()) {
         m_summary.failure = FailureKind::diverged;
         assign(RunState::failed, "divergence", describeFailure(m_setup.scenario, m_summary));
-        break;
+        return;
+    }
+    switch (m_scheduler->endReason()) {
     case ClusterEnd::stalled:
         assign(RunState::stalled, "stall",
                {GOSSIP_TEXT("No worker could go on, and nothing on the timeline brings one back."), {}});
@@ -134,18 +145,70 @@ void Run::Impl::setOutcome(const Result<void>& recorded)
             assign(RunState::finished, "target_accuracy", {GOSSIP_TEXT("The target accuracy was reached."), {}});
         }
     }
-    const std::vector<WorkerStatus> workers = m_cluster.statuses();
-    const auto diverged = std::count_if(workers.begin(), workers.end(), [](const WorkerStatus& worker) {
-        return worker.state == WorkerState::diverged;
-    });
-    if (diverged > 0 && m_summary.outcome != RunState::failed) {
+    if (const int diverged = countDivergedWorkers(); diverged > 0) {
         m_summary.reason = {
-            GOSSIP_TEXT("%1 But the training of %2 of %3 workers diverged: try a smaller learning rate."),
-            {translatable(m_summary.reason.str()), std::to_string(diverged), std::to_string(workers.size())}};
+            GOSSIP_TEXT("%1 But under the Byzantine fault the training of %2 of %3 workers diverged."),
+            {translatable(m_summary.reason.str()), std::to_string(diverged), std::to_string(m_cluster.workers())}};
     }
 }
 
-Result<void> Run::Impl::writeResults()
+/// Returns true if the run has no usable final model. The final record is needed, because it also covers what happened
+/// after the last step, and models that are on other PCs.
+bool Run::Impl::hasOutputModelDiverged() const
+{
+    if (m_scheduler->endReason() == ClusterEnd::diverged || m_cluster.allDiverged()) {
+        return true;
+    }
+    if (!m_setup.net) {
+        return false;
+    }
+    const MetricsRow& end = m_summary.final.metrics;
+    const Result<FlatArray> parameters = parametersOf({});
+    return (parameters && !allFinite(*parameters)) || !std::isfinite(end.testLoss.value_or(0.0)) ||
+           !std::isfinite(end.consensusDistance.value_or(0.0));
+}
+
+/// Also counts a worker that crashed after it had diverged.
+int Run::Impl::countDivergedWorkers() const
+{
+    const std::vector<WorkerStatus> workers = m_cluster.statuses();
+    int count = 0;
+    FlatArray parameters;
+    for (int worker = 0; worker < int(workers.size()); ++worker) {
+        m_cluster.copyParameters(worker, parameters);
+        const bool isMarked = workers[std::size_t(worker)].state == WorkerState::diverged;
+        count += isMarked || (m_setup.net && !allFinite(parameters)) ? 1 : 0;
+    }
+    return count;
+}
+
+/// One diverged worker fails the run, unless a Byzantine fault has acted. Losing workers to it is a result of the
+/// experiment, like a crash, as long as the output model survives.
+bool Run::Impl::hasDiverged() const
+{
+    const auto faults = m_cluster.activeFaults();
+    const bool wasAttacked = std::ranges::any_of(
+        faults->all(), [](const FaultInstance& each) { return each.fault.kind == FaultKind::corrupt; });
+    return hasOutputModelDiverged() || (!wasAttacked && countDivergedWorkers() > 0);
+}
+
+bool Run::Impl::hasNotLearned(const std::optional<Inspection>& inspected) const
+{
+    if (!m_summary.evaluation || !failedToLearn(m_summary.evaluation->confusion) ||
+        (inspected && separatesDefects(*inspected))) {
+        return false;
+    }
+    if (m_summary.final.averagedModelAttainable) {
+        return true;
+    }
+    // The average of models that were trained apart says nothing about them, so the local models count too.
+    return std::ranges::none_of(m_cluster.workersOfOutputModel(), [this](int worker) {
+        const Result<Evaluation> own = evaluate({worker}, {.samples = m_setup.scenario.evaluation.samples});
+        return own && !failedToLearn(own->confusion);
+    });
+}
+
+Result<void> Run::Impl::writeResults(const std::optional<Inspection>& inspected)
 {
     if (!m_folder) {
         return {};
@@ -153,9 +216,8 @@ Result<void> Run::Impl::writeResults()
     m_cluster.reportOpenWaits(m_summary.final.metrics.timeS);
     GOSSIP_TRY(writeEvents());
     GOSSIP_TRY(m_checkpointer.finish());
-    const std::optional<Inspection> inspected = inspection();
     GOSSIP_TRY(m_coordinator ? m_folder->writeFile("cluster.json", m_coordinator->statusJson()) : Result<void>());
-    if (m_setup.data && parametersOf({})) {
+    if (m_setup.data && parametersOf({}) && !hasOutputModelDiverged()) {
         InspectionRule rule = inspected ? inspected->rule() : InspectionRule();
         GOSSIP_TRY(writeModel("model.onnx", {}, rule));
         if (m_recorder.isPastBest()) {
@@ -254,6 +316,12 @@ Result<io::TrainedModel> Run::Impl::modelOf(ModelChoice choice, const Inspection
     }
     const Result<FlatArray> parameters = parametersOf(choice);
     GOSSIP_TRY(parameters);
+    const bool isMarked = choice.worker >= 0
+                              ? m_cluster.statuses()[std::size_t(choice.worker)].state == WorkerState::diverged
+                              : choice.worker != ModelChoice::kBest && m_cluster.allDiverged();
+    if (isMarked || !allFinite(*parameters)) {
+        return error(GOSSIP_TEXT("The training of this model diverged, so there is nothing to export."));
+    }
     io::TrainedModel model;
     model.layers = m_setup.net->options().layers;
     model.sampleShape = m_setup.data->dataset->shape;

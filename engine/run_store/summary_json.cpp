@@ -12,6 +12,7 @@
 
 #include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/learning_check.h>
 #include <gossip/nn/versions.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/summary_writer.h>
@@ -249,6 +250,32 @@ void readPrecisionChoice(const SortedJson& json, SummaryFile& file)
     }
 }
 
+constexpr const char* kWarningIdKey = "id";
+
+Json warningsJson(const Scenario& scenario, const Summary& summary)
+{
+    Json list = Json::array();
+    for (const RunWarning warning : summary.warnings) {
+        list.push_back(
+            {{kWarningIdKey, nameOf(warning)}, {"message", describeWarning(warning, scenario, summary).str()}});
+    }
+    return list;
+}
+
+/// Skips repeated warnings, and those that only a later version knows.
+void readSummaryWarnings(const SortedJson& list, SummaryFile& file)
+{
+    if (!list.is_array()) {
+        return;
+    }
+    for (const SortedJson& entry : list) {
+        RunWarning warning{};
+        if (readJsonValue(memberOrNull(entry, kWarningIdKey), warning) && !file.summary.hasWarning(warning)) {
+            file.summary.warnings.push_back(warning);
+        }
+    }
+}
+
 Json classTable(const std::vector<ClassScore>& classes)
 {
     Json table = Json::array();
@@ -358,6 +385,7 @@ const std::vector<SummaryKey>& summaryKeys()
         {"failure",
          [](Source s) { return s.summary.outcome == RunState::failed ? toJsonValue(s.summary.failure) : Json(); },
          [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.failure); }},
+        {"warnings", [](Source s) { return warningsJson(s.scenario, s.summary); }, readSummaryWarnings},
         {"final", [](Source s) { return finalMetrics(s.summary.final.metrics); }, readFinalMetrics},
         {"mean_model_could_exist", [](Source s) { return s.summary.final.averagedModelAttainable; }},
         memberKey("target", &Summary::target),

@@ -56,6 +56,11 @@ std::string outcomeName(RunState outcome)
     return nameOf(outcome);
 }
 
+std::string warningName(RunWarning warning)
+{
+    return nameOf(warning);
+}
+
 std::string defaultRunFolder(const Scenario& scenario)
 {
     const std::string folder = "runs/" + sanitizedFileName(scenario.name) + "-" + utcStamp();

@@ -1723,8 +1723,8 @@
         <translation>スレッドをこれ以上作れません。システムかコンテナの上限に達しています。ほかのアプリを閉じるか、上限を上げるか、スレッドを減らしてください。</translation>
     </message>
     <message>
-        <source>%1 But the training of %2 of %3 workers diverged: try a smaller learning rate.</source>
-        <translation>%1ただし、%3台のうち%2台の学習が発散しました。学習率を下げて試してください。</translation>
+        <source>%1 But under the Byzantine fault the training of %2 of %3 workers diverged.</source>
+        <translation>%1ただし、ビザンチン障害のもとで%3台のうち%2台の学習が発散しました。</translation>
     </message>
     <message>
         <source>%1: %2 is too close to 0 to be computed with; allowed: 0</source>
@@ -2915,8 +2915,8 @@
         <translation>乱数の種を1つずつ見ると、%2個のうち%1個で同じ設定が1位です。</translation>
     </message>
     <message>
-        <source>In %1 of %2 runs the training of all workers diverged.</source>
-        <translation>%2回のうち%1回の実験で、すべての計算機の学習が発散しました。</translation>
+        <source>In %1 of %2 runs the training diverged.</source>
+        <translation>%2回のうち%1回の実験で、学習が発散しました。</translation>
     </message>
     <message>
         <source>%1 runs equal others: what differs in them does not count for their protocol.</source>
@@ -3153,6 +3153,18 @@
     <message>
         <source>This run did not come to its planned end:</source>
         <translation>この実験は予定の終わりまで進みませんでした。</translation>
+    </message>
+    <message>
+        <source>The model is not fit for use, whatever its accuracy suggests.</source>
+        <translation>正解率の値にかかわらず、このモデルは実用には使えません。</translation>
+    </message>
+    <message>
+        <source>not learned</source>
+        <translation>学習不成立</translation>
+    </message>
+    <message>
+        <source>With %1 the model has not learned in %2 of %3 runs.</source>
+        <translation>%1では、%3回のうち%2回でモデルが学習できていません。</translation>
     </message>
     <message>
         <source>Report of a run on synthetic data</source>
@@ -3907,6 +3919,50 @@
         <translation>慣性が%1だと、1回に動く幅が最大%2倍になります。</translation>
     </message>
     <message>
+        <source>Try ten times the learning rate</source>
+        <translation>学習率を10倍にしてやり直す</translation>
+    </message>
+    <message>
+        <source>Try gradient clipping</source>
+        <translation>勾配クリッピングを使ってやり直す</translation>
+    </message>
+    <message>
+        <source>Limits the norm of each gradient to %1, so that one bad step cannot ruin the model.</source>
+        <translation>勾配のノルムを%1までに抑え、1回の更新でモデルが壊れるのを防ぎます。</translation>
+    </message>
+    <message>
+        <source>Try robust aggregation</source>
+        <translation>ロバストな集約を使ってやり直す</translation>
+    </message>
+    <message>
+        <source>The median of several senders keeps a Byzantine worker&apos;s models out.</source>
+        <translation>複数の送信元の中央値を使い、異常なモデルの影響を除きます。</translation>
+    </message>
+    <message>
+        <source>Try balanced sampling</source>
+        <translation>クラス均等サンプリングでやり直す</translation>
+    </message>
+    <message>
+        <source>Draws rare classes more often. The largest class is %1 times the size of the smallest.</source>
+        <translation>少ないクラスを多めに選んで学習します。最多のクラスは最少のクラスの%1倍あります。</translation>
+    </message>
+    <message>
+        <source>Try round-robin GoSGD</source>
+        <translation>ラウンドロビン版GoSGDでやり直す</translation>
+    </message>
+    <message>
+        <source>Regular pushes to the peers in turn give all workers the same influence, which matters most on non-IID data.</source>
+        <translation>一定の間隔で順番に送り、各PCの影響をそろえます。データに偏りがある（non-IID）ときに特に有効です。</translation>
+    </message>
+    <message>
+        <source>Train three times as long</source>
+        <translation>学習を3倍に延ばしてやり直す</translation>
+    </message>
+    <message>
+        <source>This run ended after %1 steps.</source>
+        <translation>今回は%1ステップで終了しました。</translation>
+    </message>
+    <message>
         <source>Try half as many workers</source>
         <translation>計算機を半分にしてやり直す</translation>
     </message>
@@ -3941,6 +3997,26 @@
     <message>
         <source>The training of all workers diverged after %1 steps: at a learning rate of %2 the numbers grew beyond all bounds.</source>
         <translation>%1回の学習で、すべての計算機が発散しました。学習率%2では、数値が際限なく大きくなります。</translation>
+    </message>
+    <message>
+        <source>The training diverged: at a learning rate of %1 the numbers of at least one model grew beyond all bounds.</source>
+        <translation>学習が発散しました。学習率%1で、少なくとも1つのモデルの数値が際限なく大きくなりました。</translation>
+    </message>
+    <message>
+        <source>The training of this model diverged, so there is nothing to export.</source>
+        <translation>このモデルは学習が発散したため、保存できません。</translation>
+    </message>
+    <message>
+        <source>The model has not learned.</source>
+        <translation>モデルは学習できていません。</translation>
+    </message>
+    <message>
+        <source>The model has not learned: it answers “%1” for %2 of %3 test samples, whatever their class.</source>
+        <translation>モデルは学習できていません。実際のクラスにかかわらず、テストデータ%3件のうち%2件を「%1」と判定しています。</translation>
+    </message>
+    <message>
+        <source>The model has not learned: on %1 test samples it is not clearly better than always answering the majority class (accuracy %2 against %3, balanced accuracy %4 against %5).</source>
+        <translation>モデルは学習できていません。テストデータ%1件での正解率は%2、クラス平均正解率は%4で、常に最多のクラスを答えた場合（%3、%5）を明確には上回っていません。</translation>
     </message>
     <message>
         <source>The disk was full after %1 s. What the run had recorded until then is kept.</source>
@@ -7085,6 +7161,10 @@ Hキーで復旧します。</translation>
         <translation>実験を始められませんでした</translation>
     </message>
     <message>
+        <source>Do not use this model</source>
+        <translation>このモデルは使用しないでください</translation>
+    </message>
+    <message>
         <source>Its folder: %1</source>
         <translation>実験フォルダー：%1</translation>
     </message>
@@ -9150,6 +9230,10 @@ Predicted for exchanges alone: %2</source>
         <translation>実験を書くフォルダー</translation>
     </message>
     <message>
+        <source>Show what to try</source>
+        <translation>対処を表示</translation>
+    </message>
+    <message>
         <source>Copied: versions, this PC, the settings and the newest messages. No pictures, and no folders. Paste it where you ask for help.</source>
         <translation>コピーしました：バージョン、このPC、設定、最新のメッセージ。画像とフォルダー名は含みません。問い合わせの文面に貼り付けてください。</translation>
     </message>
@@ -9362,6 +9446,12 @@ The other %2 go on. A smaller learning rate helps.</source>
     <message>
         <source>The run is over.</source>
         <translation>実験が終わりました。</translation>
+    </message>
+    <message>
+        <source>The run is over, but the model has not learned.
+[Results] says why and what to try.</source>
+        <translation>実験は終わりましたが、モデルは学習できていません。
+理由と対処は［結果］にあります。</translation>
     </message>
     <message>
         <source>Every worker is down. [Restore all] brings them back.</source>
@@ -10318,6 +10408,14 @@ messages</source>
     <message>
         <source>Mean model</source>
         <translation>統合モデル</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>結果</translation>
+    </message>
+    <message>
+        <source>not learned</source>
+        <translation>学習不成立</translation>
     </message>
     <message>
         <source>Data sent</source>

@@ -51,12 +51,13 @@ void FailurePanel::refresh()
     const std::optional<RunFailure>& failure = m_run->failure();
     m_remedies.clear();
     if (failure) {
-        m_remedies = gossip::remediesFor(failure->kind, failure->scenario,
-                                         QDir::toNativeSeparators(failure->folder).toStdString());
-        m_title->setText(failure->folder.isEmpty() ? tr("The run could not begin") : tr("The run broke off"));
+        m_remedies = failure->remedies;
+        m_title->setText(failure->isWarning()        ? tr("Do not use this model")
+                         : failure->folder.isEmpty() ? tr("The run could not begin")
+                                                     : tr("The run broke off"));
         m_errorLabel->setText(engineText(failure->what));
         m_folderLabel->setText(tr("Its folder: %1").arg(QDir::toNativeSeparators(failure->folder)));
-        m_folderLabel->setVisible(!failure->folder.isEmpty());
+        m_folderLabel->setVisible(!failure->folder.isEmpty() && !failure->isWarning());
     }
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         const bool isUsed = i < m_remedies.size();

@@ -14,7 +14,8 @@ namespace gossip::ui {
 
 class RunSession;
 
-/// Explains why the last run failed and offers a button for each remedy. The panel is hidden if there was no failure.
+/// Explains why the last run failed or ended with a warning, and offers a button for each remedy. The panel is hidden
+/// otherwise.
 class FailurePanel : public QFrame {
     Q_OBJECT
 public:
@@ -35,7 +36,7 @@ private:
     QLabel* m_title;
     QLabel* m_errorLabel;
     QLabel* m_folderLabel;
-    std::array<Row, 2> m_rows;
+    std::array<Row, gossip::kMaxRemedies> m_rows;
 };
 
 }  // namespace gossip::ui

@@ -37,6 +37,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <variant>
 
 namespace gossip::ui {
 
@@ -279,7 +280,8 @@ void ResultsPage::connectRun()
 void ResultsPage::showFailure()
 {
     const std::optional<RunFailure>& failure = m_run->failure();
-    m_stack->setVisible(!failure || (m_run->hasRun() && failure->kind != gossip::FailureKind::diverged));
+    const auto* kind = failure ? std::get_if<gossip::FailureKind>(&failure->kind) : nullptr;
+    m_stack->setVisible(kind == nullptr || (m_run->hasRun() && *kind != gossip::FailureKind::diverged));
 }
 
 void ResultsPage::onRunStarted()
@@ -358,12 +360,17 @@ void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)
     const QString note = summary != nullptr && summary->bytesToTarget && reached
                              ? tr("after %1 sent").arg(byteCountText(*summary->bytesToTarget))
                              : QString();
-    m_cards[1]->display(goal > 0.0 ? tr("Time to %1").arg(targetAccuracyText(goal, scenario.evaluation.metric))
-                                   : tr("No goal is set"),
-                        reached                            ? secondsText(*reached)
-                        : summary != nullptr && goal > 0.0 ? tr("not reached")
-                                                           : QStringLiteral("–"),
-                        note);
+    if (summary != nullptr && summary->hasWarning(gossip::RunWarning::notLearned)) {
+        // A constant answer can reach a target accuracy, which is no success.
+        m_cards[1]->display(tr("Result"), tr("not learned"), QString());
+    } else {
+        m_cards[1]->display(goal > 0.0 ? tr("Time to %1").arg(targetAccuracyText(goal, scenario.evaluation.metric))
+                                       : tr("No goal is set"),
+                            reached                            ? secondsText(*reached)
+                            : summary != nullptr && goal > 0.0 ? tr("not reached")
+                                                               : QStringLiteral("–"),
+                            note);
+    }
     m_cards[2]->displayAccuracy(tr("Workers' own models"), m_facts.testImageCounts.localModels,
                                 percentText(m_facts.workerAccuracyMean),
                                 tr("mean\nlowest %1").arg(percentText(m_facts.workerAccuracyMin)));
@@ -382,7 +389,8 @@ void ResultsPage::showConditions()
     const gossip::Summary* summary = m_run->summary();
     QStringList parts = conditionsOf(scenario);
     parts << timeText(m_facts.timeS) << runStateText(summary != nullptr ? summary->outcome : m_facts.state);
-    const bool omitReason = m_run->failure() || summary == nullptr || summary->outcome == gossip::RunState::stopped;
+    const bool isExplained = m_run->failure() && !m_run->failure()->isWarning();
+    const bool omitReason = isExplained || summary == nullptr || summary->outcome == gossip::RunState::stopped;
     if (!omitReason && !summary->reason.text.empty()) {
         parts << engineText(summary->reason);
     }

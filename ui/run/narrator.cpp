@@ -114,6 +114,9 @@ QString Narrator::describeEnd(const RunOverview& facts)
     default:
         break;
     }
+    if (facts.hasNotLearned) {
+        return tr("The run is over, but the model has not learned.\n[Results] says why and what to try.");
+    }
     const QString first = facts.accuracy && facts.averagedModelAttainable
                               ? tr("The run is over. Mean model: %1 accuracy.").arg(percentText(facts.accuracy))
                               : tr("The run is over.");
@@ -218,7 +221,9 @@ QString Narrator::describeWorkerFaults(const gossip::Scenario& scenario, const R
 
 QString Narrator::describeNormalRun(const gossip::Scenario& scenario, const RunOverview& facts)
 {
-    if (isRecentEvent(facts.targetReachedS, facts.timeS - 2.0)) {
+    // On imbalanced data a constant answer can reach the target, but its balanced accuracy is at most one half.
+    const bool isConvincing = facts.averagedBalancedAccuracy.value_or(1.0) >= std::min(facts.targetAccuracy, 0.55);
+    if (isConvincing && isRecentEvent(facts.targetReachedS, facts.timeS - 2.0)) {
         return tr("The mean model has reached the goal of %1 at %2.")
             .arg(targetAccuracyText(facts.targetAccuracy, facts.metric), timeText(*facts.targetReachedS));
     }

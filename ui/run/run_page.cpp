@@ -293,6 +293,7 @@ void RunPage::connectWorkspace()
     connect(m_workspace->run(), &RunSession::ended, this, [this] {
         m_faultsAtRunEnd = m_workspace->document()->scenario().faults;
         showRecordedFaults();
+        refreshStatusText();
     });
     connect(m_workspace->run(), &RunSession::phaseChanged, this, [this] {
         const RunSession& run = *m_workspace->run();

@@ -9,6 +9,7 @@ RunHistory::RunHistory(RunSession* run, QObject* parent) : QObject(parent), m_ru
 {
     connect(run, &RunSession::started, this, [this] { reset(m_run->scenario(), m_run->dataset()); });
     connect(run, &RunSession::updated, this, &RunHistory::addUpdate);
+    connect(run, &RunSession::ended, this, [this] { m_tracker.finish(*m_run->summary()); });
 }
 
 void RunHistory::reset(const gossip::Scenario& scenario)

@@ -86,6 +86,11 @@ void RunOverviewTracker::apply(const gossip::RunUpdate& update)
     applyWorkers(update);
 }
 
+void RunOverviewTracker::finish(const gossip::Summary& summary)
+{
+    m_facts.hasNotLearned = summary.hasWarning(gossip::RunWarning::notLearned);
+}
+
 void applyRecord(const gossip::Record& record, RunOverview& facts)
 {
     const gossip::MetricsRow& row = record.metrics;

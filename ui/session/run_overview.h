@@ -56,6 +56,7 @@ struct RunOverview {
     /// The last value before the partition ended; set once a later evaluation exists.
     std::optional<double> workerAccuracyMeanAtHeal;
     bool everPartitioned = false;
+    bool hasNotLearned = false;  ///< True once the run has ended with RunWarning::notLearned.
 
     [[nodiscard]] int alive() const { return workers - int(down.size()); }
 };
@@ -70,6 +71,7 @@ public:
     /// \param dataset  May be null, in which case all classes have equal weight in the single-site limit.
     void start(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset);
     void apply(const gossip::RunUpdate& update);
+    void finish(const gossip::Summary& summary);
     [[nodiscard]] const RunOverview& facts() const { return m_facts; }
 
 private:

@@ -8,6 +8,7 @@
 #include "ui/session/scenario_io.h"
 
 #include <gossip/distributed/node_agent.h>
+#include <gossip/metrics/learning_check.h>
 #include <gossip/run/failure.h>
 
 #include <QDir>
@@ -157,10 +158,13 @@ void RunSession::restorePreviousRun()
 void RunSession::onPrepared(PreparedRun prepared)
 {
     if (m_stopRequested || prepared.error) {
-        gossip::Scenario wanted = m_scenario;
+        const gossip::Scenario wanted = m_scenario;
         restorePreviousRun();
         if (!m_stopRequested && prepared.error->kind != gossip::FailureKind::other) {
-            setFailure(RunFailure{prepared.error->kind, prepared.error->message, std::move(wanted), {}});
+            setFailure(RunFailure{prepared.error->kind,
+                                  prepared.error->message,
+                                  gossip::remediesFor(prepared.error->kind, wanted, {}),
+                                  {}});
         }
         setPhase(Phase::idle);
         if (!m_stopRequested) {
@@ -288,8 +292,14 @@ void RunSession::setSummary(gossip::Summary summary)
 {
     m_summary = std::move(summary);
     if (m_summary->outcome == gossip::RunState::failed && m_summary->failure != gossip::FailureKind::other) {
-        setFailure(
-            RunFailure{m_summary->failure, gossip::describeFailure(m_scenario, *m_summary), m_scenario, m_folder});
+        setFailure(RunFailure{
+            m_summary->failure, gossip::describeFailure(m_scenario, *m_summary),
+            gossip::remediesFor(m_summary->failure, m_scenario, QDir::toNativeSeparators(m_folder).toStdString()),
+            m_folder});
+    } else if (!m_summary->warnings.empty()) {
+        const gossip::RunWarning warning = m_summary->warnings.front();
+        setFailure(RunFailure{warning, gossip::describeWarning(warning, m_scenario, *m_summary),
+                              gossip::remediesFor(warning, m_scenario, *m_summary), m_folder});
     }
 }
 

@@ -6,6 +6,7 @@
 
 #include <gossip/data/dataset.h>
 #include <gossip/metrics/records.h>
+#include <gossip/run/failure.h>
 #include <gossip/run/run.h>
 #include <gossip/run/time_left.h>
 #include <gossip/run_store/run_files.h>
@@ -20,6 +21,7 @@
 #include <optional>
 #include <stop_token>
 #include <utility>
+#include <variant>
 #include <vector>
 
 namespace gossip {
@@ -30,12 +32,15 @@ namespace gossip::ui {
 
 class DatasetLoader;
 
-/// Describes why a run failed or could not start, for failures that have a known remedy (see FailureKind).
+/// Describes why a run failed or could not start, for failures that have a known remedy (see FailureKind), or why its
+/// result cannot be trusted (see RunWarning).
 struct RunFailure {
-    gossip::FailureKind kind = gossip::FailureKind::other;
+    std::variant<gossip::FailureKind, gossip::RunWarning> kind;
     gossip::LocalizedText what;
-    gossip::Scenario scenario;
+    std::vector<gossip::Remedy> remedies;
     QString folder;  ///< Empty if the run had no folder.
+
+    [[nodiscard]] bool isWarning() const { return std::holds_alternative<gossip::RunWarning>(kind); }
 };
 
 /// The run being displayed: in progress, ended, or loaded from a run folder. All three emit the same signals, so views
@@ -70,7 +75,7 @@ public:
     [[nodiscard]] const gossip::Summary* summary() const { return m_summary ? &*m_summary : nullptr; }
     [[nodiscard]] const gossip::DatasetPtr& dataset() const { return m_dataset; }  ///< May be null.
     [[nodiscard]] const QString& folder() const { return m_folder; }
-    /// Returns the failure of the last run or start attempt, or nullopt if it did not fail or there is no known remedy.
+    /// Returns the failure or warning of the last run or start attempt, or nullopt if it had none with a known remedy.
     [[nodiscard]] const std::optional<RunFailure>& failure() const { return m_failure; }
     /// Returns the engine's run, which holds the models, or null for a run loaded from a folder. It stays available
     /// after the run has ended. Code that uses it on another thread must copy the pointer, because the next run

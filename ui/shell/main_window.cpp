@@ -398,9 +398,10 @@ void MainWindow::connectFiles()
     connect(m_files, &ScenarioFiles::failed, m_messageBar, &MessageBar::showError);
     connect(m_files, &ScenarioFiles::opened, m_messageBar, &QWidget::hide);
     connect(m_race, &RacePage::failed, m_messageBar, &MessageBar::showError);
-    connect(m_workspace->run(), &RunSession::failureChanged, this, &MainWindow::showFailure);
+    connect(m_workspace->run(), &RunSession::failureChanged, this, &MainWindow::showFailureOrWarning);
     connect(m_workspace->run(), &RunSession::failed, this, [this](const QString& sentence) {
-        if (!showFailure()) {
+        const auto& failure = m_workspace->run()->failure();
+        if ((failure && failure->isWarning()) || !showFailure()) {  // A warning does not explain an error.
             m_messageBar->showError(sentence);
         }
     });

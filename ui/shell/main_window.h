@@ -94,6 +94,7 @@ private:
     void offerInterruptedRun(const QString& folder, const std::function<void()>& decided);
     void copyCommand();
     bool showFailure();
+    void showFailureOrWarning();
     void tryRemedy(const gossip::Remedy& remedy);
     void copyDiagnostics();
     void showModelExport();

@@ -18,13 +18,20 @@
 #include <QLocale>
 #include <QScrollArea>
 
+#include <optional>
+
 namespace gossip::ui {
 
-/// After a failure with known remedies, switches from the Run page to the Results page, which lists them.
+/// After a failure or warning with known remedies, switches from the Run page to the Results page, which lists them.
 /// \return True if the Results page is now showing the failure.
 bool MainWindow::showFailure()
 {
-    if (!m_workspace->run()->failure() || m_lock != nullptr) {
+    const RunSession& run = *m_workspace->run();
+    if (!run.failure() || m_lock != nullptr) {
+        return false;
+    }
+    // A user who stops a run early expects no model, and may want to resume. The Run page mentions the warning.
+    if (run.failure()->isWarning() && run.summary()->outcome == gossip::RunState::stopped) {
         return false;
     }
     if (page() == Page::run) {
@@ -32,6 +39,16 @@ bool MainWindow::showFailure()
         static_cast<QScrollArea*>(m_pages->currentWidget())->ensureVisible(0, 0);
     }
     return page() == Page::results;
+}
+
+/// Like a failure, a warning goes to the message bar if the user is busy on another page.
+void MainWindow::showFailureOrWarning()
+{
+    const std::optional<RunFailure>& failure = m_workspace->run()->failure();
+    if (!showFailure() && failure && failure->isWarning() && page() != Page::run && page() != Page::results) {
+        m_messageBar->showPrompt(engineText(failure->what),
+                                 {{tr("Show what to try"), [this] { setPage(Page::results); }}});
+    }
 }
 
 void MainWindow::tryRemedy(const gossip::Remedy& remedy)

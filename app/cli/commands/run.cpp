@@ -78,23 +78,7 @@ void followRun(Run& run, std::optional<RunProgressPrinter>& progress)
 void printRemedies(FailureKind kind, const Scenario& scenario, const std::string& folder)
 {
     for (const Remedy& remedy : remediesFor(kind, scenario, folder)) {
-        std::string how;
-        switch (remedy.action) {
-        case Remedy::Action::change:
-            for (const std::string& setting : remedy.settings) {
-                how += (how.empty() ? "--set " : " --set ") + setting;
-            }
-            break;
-        case Remedy::Action::resume:
-            how = "run " + folder + " --resume";
-            break;
-        case Remedy::Action::chooseFolder:
-            how = "--out DIR";
-            break;
-        case Remedy::Action::findData:
-            how = "--set dataset.path=PATH";
-        }
-        printDiagnostic(remedy.title.str() + " (" + how + "): " + remedy.reason.str(), kExitFailed);
+        printDiagnostic(remedyText(remedy, folder), kExitFailed);
     }
 }
 

@@ -198,8 +198,7 @@ int runSweep(SweepPlan plan, const SweepArguments& arguments, const DataLoader& 
     const bool allFailed =
         !outcome.rows.empty() && std::all_of(outcome.rows.begin(), outcome.rows.end(),
                                              [](const SweepRow& row) { return row.outcome == RunState::failed; });
-    return allFailed ? printDiagnostic("In every run the training of all workers diverged; try smaller learning rates",
-                                       kExitFailed)
+    return allFailed ? printDiagnostic("In every run the training diverged; try smaller learning rates", kExitFailed)
                      : printed;
 }
 

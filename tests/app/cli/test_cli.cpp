@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/datasets/support/cifar_files.h"
 #include "tests/datasets/support/idx_files.h"
+#include "tests/datasets/support/user_files.h"
 #include "tests/support/programs.h"
 
 #include <gossip/scenario/parser.h>
 
 #include <QDir>
 #include <QJsonArray>
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QtTest>
 #include <sys/types.h>
@@ -51,6 +53,7 @@ private Q_SLOTS:
     void foldersThatCannotTakeARunAreRefused();
     void aFullDiskIsReportedAndFailsTheRun();
     void aFailedRunSuggestsAFix();
+    void aModelThatCallsEverythingGoodGetsAWarning();
     void diagnosticsDescribeARunWithoutItsPath();
     void helpAndVersionContainNoBuildPaths();
     void listsAreComplete_data();
@@ -260,7 +263,7 @@ void TestCli::aFailedRunSuggestsAFix()
                              "training.learning_rate=100", "--set", "training.momentum=0.9"});
     QCOMPARE(ended.code, 1);
     const QStringList errorLines = ended.err.split(QLatin1Char('\n'), Qt::SkipEmptyParts);
-    QCOMPARE(errorLines.size(), 3);
+    QCOMPARE(errorLines.size(), 4);
     QVERIFY2(errorLines[0].contains(QStringLiteral("diverged after ")), qPrintable(errorLines[0]));
     QCOMPARE(errorLines[1],
              QStringLiteral("gossiplab-cli: Try a tenth of the learning rate (--set training.learning_rate=10): "
@@ -269,6 +272,32 @@ void TestCli::aFailedRunSuggestsAFix()
     const QByteArray log = contentOf(QStringLiteral("r/log.jsonl"));
     QVERIFY2(log.contains("\"what\":\"evaluation\""), log.constData());
     QVERIFY2(log.contains("\"failure\":\"diverged\""), log.constData());
+}
+
+void TestCli::aModelThatCallsEverythingGoodGetsAWarning()
+{
+    user_files::write(QDir(at("parts")), user_files::images("good", 300, 1) + user_files::images("dent", 5, 2));
+    idxfiles::write(QDir(m_folder->path()), QStringLiteral("parts.json"),
+                    R"({"schema_version": 1, "dataset": {"path": "parts"}, "model": {"id": "mlp"}, "clock": "simulated",
+        "workers": {"count": 2, "step_ms": 10}, "stop": {"steps": 200},
+        "training": {"batch": 8, "learning_rate": 0.05}})");
+    const Ended ended = cli({"run", "parts.json", "--quiet", "--out", "r"});
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    QVERIFY2(ended.out.contains(QStringLiteral("not-learned: The model has not learned: it answers “good” for ")),
+             qPrintable(ended.out));
+    const QJsonArray warnings = jsonFile(QStringLiteral("r/summary.json"))[QStringLiteral("warnings")].toArray();
+    QCOMPARE(warnings.size(), 1);
+    QCOMPARE(warnings[0][QStringLiteral("id")], QJsonValue("not-learned"));
+
+    QStringList remedies;
+    for (auto found = QRegularExpression(QStringLiteral("\\((--set [^)]*)\\)")).globalMatch(ended.out);
+         found.hasNext();) {
+        remedies << found.next().captured(1);
+        const Ended again = cli(QStringList{"run", "parts.json", "--quiet", "--out", QString::number(remedies.size())} +
+                                remedies.last().split(QLatin1Char(' ')));
+        QVERIFY2(again.code == 0, qPrintable(remedies.last() + again.err));
+    }
+    QCOMPARE(remedies.value(0), QStringLiteral("--set training.sampling=balanced"));
 }
 
 void TestCli::diagnosticsDescribeARunWithoutItsPath()

@@ -86,6 +86,7 @@ class TestReport : public QObject {
 private Q_SLOTS:
     void aRunBecomesADocument();
     void anInterruptedRunGetsAWarning();
+    void aModelThatHasNotLearnedIsNamedFirst();
     void pricesAreNeverInvented();
     void averagingHasNoAccuracy();
     void aRaceIsReadBack();
@@ -139,6 +140,33 @@ void TestReport::anInterruptedRunGetsAWarning()
     QCOMPARE(document.warnings.size(), std::size_t(1));
     QVERIFY(document.warnings[0].str().find("broke off") != std::string::npos);
     QVERIFY(!document.answer.empty());
+}
+
+void TestReport::aModelThatHasNotLearnedIsNamedFirst()
+{
+    // An untrained model reaches a target of 1 %.
+    const QTemporaryDir dir;
+    const Scenario idle = scenarioFrom(toJson(crashing()), {"training.learning_rate=1e-9", "evaluation.goal=0.01"});
+    const report::Document document = read(runIn(dir, idle));
+    QVERIFY(document.warnings.at(0).str().starts_with("The model has not learned: "));
+    QVERIFY(document.answer.at(0).str().starts_with("The model is not fit for use"));
+    QVERIFY(std::ranges::none_of(document.answer, [](const LocalizedText& sentence) {
+        return sentence.str().find("was reached") != std::string::npos;
+    }));
+    QCOMPARE(document.keyMetrics.at(0).value.str(), std::string("not learned"));
+
+    RaceOptions options;
+    options.protocols = {"gosgd", "allreduce"};
+    options.seeds = {1};
+    options.folder = dir.filePath(QStringLiteral("race")).toStdString();
+    const auto race = Race::start(scenarioFrom(toJson(crashing()), {"protocol_overrides.gosgd.learning_rate=1e-9"}),
+                                  stripes(), options);
+    QVERIFY(race);
+    (*race)->wait();
+    const std::vector<LocalizedText> warnings = read(options.folder).warnings;
+    QCOMPARE(warnings.size(), std::size_t(1));
+    QVERIFY(warnings[0].str().find("GoSGD") != std::string::npos);
+    QVERIFY(warnings[0].str().ends_with("has not learned in 1 of 1 runs."));
 }
 
 void TestReport::pricesAreNeverInvented()

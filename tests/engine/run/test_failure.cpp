@@ -45,10 +45,11 @@ void TestFailure::tooLargeLearningRateIsReportedAsDivergence()
     QCOMPARE(describeFailure(files->scenario, *files->summary).str(), summary.reason.str());
 
     const std::vector<Remedy> remedies = remediesFor(summary.failure, scenario, folder);
-    QCOMPARE(remedies.size(), std::size_t(2));
+    QCOMPARE(remedies.size(), std::size_t(3));
     QCOMPARE(scenarioFrom(toJson(scenario), remedies[0].settings).training.learningRate, 10.0);
-    QCOMPARE(scenarioFrom(toJson(scenario), remedies[1].settings).training.momentum, 0.0);
-    QCOMPARE(remedies[1].reason.str(), std::string("A momentum of 0.9 makes steps up to 10 times as long."));
+    QCOMPARE(scenarioFrom(toJson(scenario), remedies[1].settings).training.clipNorm, 2.0);
+    QCOMPARE(scenarioFrom(toJson(scenario), remedies[2].settings).training.momentum, 0.0);
+    QCOMPARE(remedies[2].reason.str(), std::string("A momentum of 0.9 makes steps up to 10 times as long."));
 }
 
 void TestFailure::aFullDiskIsRecordedAndTheRunCanResume()
@@ -145,6 +146,7 @@ void TestFailure::onlyValidRemediesAreSuggested()
     scenario.training.batch = 1;
     QVERIFY(remediesFor(FailureKind::memory, scenario, {}).empty());
     scenario.training.momentum = 0.0;
+    scenario.training.clipNorm = 2.0;
     QCOMPARE(remediesFor(FailureKind::diverged, scenario, {}).size(), std::size_t(1));
     QVERIFY(remediesFor(FailureKind::other, scenario, {}).empty());
 }

@@ -64,7 +64,7 @@ class TestRun : public QObject {
 private Q_SLOTS:
     void augmentationDependsOnTheSeedOnly();
     void stopsAtExactlyTheSetNumberOfSteps();
-    void aFinishedRunReportsDivergedWorkers();
+    void someDivergedWorkersFailARunUnlessItWasAttacked();
     void learnsASmallDataSetAndLeavesEveryFile();
     void finalEventRecordAndStatusShareOneTime();
     void aTableIsLearntAsImagesAre();
@@ -100,7 +100,7 @@ void TestRun::stopsAtExactlyTheSetNumberOfSteps()
     QCOMPARE(summary.final.metrics.messagesDelivered, summary.final.metrics.messagesSent);
 }
 
-void TestRun::aFinishedRunReportsDivergedWorkers()
+void TestRun::someDivergedWorkersFailARunUnlessItWasAttacked()
 {
     // Three workers diverge within their first steps. The fourth has not finished a step when the time is up.
     const Scenario scenario =
@@ -109,10 +109,17 @@ void TestRun::aFinishedRunReportsDivergedWorkers()
                       "training.learning_rate=100", "training.momentum=0.99", "stop={\"seconds\": 0.8}"});
     const auto run = startRun(scenario);
     const Summary& summary = run->wait();
-    QCOMPARE(summary.outcome, RunState::finished);
-    QCOMPARE(summary.reason.str(),
-             std::string("The set time was over. But the training of 3 of 4 workers diverged: try "
-                         "a smaller learning rate."));
+    QCOMPARE(summary.outcome, RunState::failed);
+    QCOMPARE(summary.failure, FailureKind::diverged);
+    QCOMPARE(summary.final.metrics.workersAlive, 1);
+    QVERIFY(summary.reason.str().find("at least one model") != std::string::npos);
+
+    const auto attacked =
+        startRun(scenarioFrom(toJson(scenario), {R"(faults=[{"kind": "corrupt", "workers": [0], "mode": "scale"}])"}));
+    QCOMPARE(attacked->wait().outcome, RunState::finished);
+    QCOMPARE(
+        attacked->wait().reason.str(),
+        std::string("The set time was over. But under the Byzantine fault the training of 3 of 4 workers diverged."));
 }
 
 void TestRun::learnsASmallDataSetAndLeavesEveryFile()

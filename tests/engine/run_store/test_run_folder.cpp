@@ -128,6 +128,7 @@ private Q_SLOTS:
     void summaryReadsBack();
     void summaryHoldsEveryMetricUnderItsName();
     void summaryOfADivergedRunIsStillJson();
+    void onlyKnownWarningsAreRead();
     void defaultFolderNamesAreFitForFileSystems();
 
 private:
@@ -529,6 +530,17 @@ void TestRunFolder::summaryHoldsEveryMetricUnderItsName()
     QCOMPARE(json.at("threads"), Json(2));
     QVERIFY(json.at("versions").get<std::string>().find("oneDNN") != std::string::npos);
     QVERIFY(json.at("machine").get<std::string>().find("core") != std::string::npos);
+}
+
+void TestRunFolder::onlyKnownWarningsAreRead()
+{
+    const auto count = [](const std::string& warnings) {
+        return io::parseSummary(R"({"outcome": "finished")" + warnings + "}")->summary.warnings.size();
+    };
+    QCOMPARE(count(""), std::size_t(0));
+    QCOMPARE(count(R"(, "warnings": {"id": "not-learned"})"), std::size_t(0));
+    QCOMPARE(count(R"(, "warnings": [7, {"id": 7}, {"id": "new"}, {"id": "not-learned"}, {"id": "not-learned"}])"),
+             std::size_t(1));
 }
 
 void TestRunFolder::summaryOfADivergedRunIsStillJson()

@@ -5,6 +5,7 @@
 #include "ui/common/runs_folder.h"
 #include "ui/import/import_page.h"
 #include "ui/results/failure_panel.h"
+#include "ui/run/run_page.h"
 
 #include <gossip/scenario/parser.h>
 
@@ -28,6 +29,12 @@ gossip::Scenario tooFast()
         "training": {"learning_rate": 100, "momentum": 0.9}})");
 }
 
+/// Finishes without having moved.
+gossip::Scenario tooSlow()
+{
+    return *gossip::parseScenario(gossip::toJson(tooFast()), {"training.learning_rate=1e-9", "stop={\"steps\": 8}"});
+}
+
 }  // namespace
 
 class TestFailedRuns : public QObject {
@@ -37,6 +44,8 @@ private Q_SLOTS:
     void cleanup() { m_rig.close(); }
     void aDivergedRunOffersASmallerRateAsOneUndoStep();
     void theReopenedFolderShowsTheSameFailure();
+    void aModelThatHasNotLearnedGetsAWarningWithRemedies();
+    void aWarningDoesNotLeaveThePreparePage();
     void missingDataLeadToWhereTheyAreFound();
     void aFailureDoesNotLeaveThePreparePage();
     void diagnosticsAreCopiedWithoutPaths();
@@ -85,7 +94,7 @@ void TestFailedRuns::aDivergedRunOffersASmallerRateAsOneUndoStep()
     QVERIFY(!m_rig.window->messageBar().isVisible());
     // The inspection results are hidden, because they would claim that a diverged model missed no defect.
     QVERIFY(!m_rig.window->findChild<QTabWidget*>(QStringLiteral("resultTabs"))->isVisible());
-    QCOMPARE(remedies().size(), 2);
+    QCOMPARE(remedies().size(), 3);
     QCOMPARE(remedies().first()->text(), QStringLiteral("Try a tenth of the learning rate"));
 
     QSignalSpy started(workspace().run(), &RunSession::started);
@@ -110,7 +119,44 @@ void TestFailedRuns::theReopenedFolderShowsTheSameFailure()
     m_rig.window->openAtStart(folder);
     QTRY_VERIFY_WITH_TIMEOUT(panel()->isVisible(), kPatienceMs);
     QCOMPARE(texts(), originalTexts);
-    QCOMPARE(remedies().size(), 2);
+    QCOMPARE(remedies().size(), 3);
+}
+
+void TestFailedRuns::aModelThatHasNotLearnedGetsAWarningWithRemedies()
+{
+    workspace().document()->setScenario(tooSlow());
+    QVERIFY(fails());
+    QCOMPARE(m_rig.window->page(), Page::results);
+    const QString originalTexts = texts();
+    QVERIFY2(originalTexts.contains(QStringLiteral("The model has not learned: ")), qPrintable(originalTexts));
+    QVERIFY(m_rig.window->findChild<QTabWidget*>(QStringLiteral("resultTabs"))->isVisible());
+    QVERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("has not learned")));
+
+    const QString folder = workspace().run()->folder();
+    workspace().document()->setScenario(endlessScenario());
+    QVERIFY(!panel()->isVisible());
+    m_rig.window->openAtStart(folder);
+    QTRY_VERIFY_WITH_TIMEOUT(panel()->isVisible(), kPatienceMs);
+    QCOMPARE(texts(), originalTexts);
+
+    QSignalSpy started(workspace().run(), &RunSession::started);
+    QCOMPARE(remedies().at(1)->text(), QStringLiteral("Train three times as long"));
+    remedies().at(1)->click();
+    QVERIFY(started.wait(kPatienceMs));
+    QCOMPARE(workspace().run()->scenario().stop.steps, 24U);
+    workspace().document()->history()->undo();
+    QCOMPARE(workspace().document()->scenario().stop.steps, 8U);
+}
+
+void TestFailedRuns::aWarningDoesNotLeaveThePreparePage()
+{
+    workspace().document()->setScenario(tooSlow());
+    workspace().start();
+    m_rig.window->setPage(Page::prepare);
+    QTRY_VERIFY_WITH_TIMEOUT(workspace().run()->failure(), kPatienceMs);
+    QCOMPARE(m_rig.window->page(), Page::prepare);
+    QVERIFY(m_rig.window->messageBar().isVisible());
+    QVERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("has not learned")));
 }
 
 void TestFailedRuns::missingDataLeadToWhereTheyAreFound()

@@ -83,6 +83,7 @@ private Q_SLOTS:
     void aPartitionDoesNotHealWhenOneSideCrashes();
     void fullExchangeIsReportedOnlyWithoutCrashes();
     void aFailedRunReportsWhenItFailed();
+    void aConstantAnswerThatReachesTheTargetIsNotCelebrated();
     void linkFaultsAreDetected();
     void silentWorkersAreNotPartitioned();
     void theStatusReportsAPartitionFirst();
@@ -215,6 +216,17 @@ void TestRunFacts::aFailedRunReportsWhenItFailed()
     gossip::RunUpdate end = updateAt(8);
     end.status.state = gossip::RunState::failed;
     QVERIFY2(statusAfter({end}).contains(QStringLiteral("broke off at 8.0 s")), qPrintable(statusAfter({end})));
+}
+
+void TestRunFacts::aConstantAnswerThatReachesTheTargetIsNotCelebrated()
+{
+    RunOverview facts = trackerAfter({updateAt(8)}).facts();
+    facts.targetAccuracy = 0.9;
+    facts.targetReachedS = 5.0;
+    facts.averagedBalancedAccuracy = 0.8;
+    QVERIFY(Narrator::statusText(twoSites(), facts).contains(QStringLiteral("has reached")));
+    facts.averagedBalancedAccuracy = 0.5;
+    QVERIFY(!Narrator::statusText(twoSites(), facts).contains(QStringLiteral("has reached")));
 }
 
 void TestRunFacts::linkFaultsAreDetected()

@@ -5,6 +5,7 @@
 #include <gossip/network/events.h>
 #include <gossip/spec/scenario.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <limits>
 #include <memory>
@@ -208,12 +209,18 @@ struct PrecisionChoice {
     double bf16Ms = 0.0;
 };
 
+/// A reason not to trust the result of a run that did not fail. describeWarning() explains it.
+enum class RunWarning {
+    notLearned  ///< The final model is no better than guessing, or answers one class for nearly everything.
+};
+
 /// The results of a finished or stopped run, as stored in summary.json.
 struct Summary {
     RunState outcome = RunState::finished;
     LocalizedText reason;   ///< Why the run ended, for display.
     std::string stoppedBy;  ///< "epochs", "seconds", "steps", "target_accuracy", "user", "error", …
     FailureKind failure = FailureKind::other;  ///< Meaningful only if the run failed.
+    std::vector<RunWarning> warnings;          ///< Each at most once. Empty if the run failed.
     Record final;
     std::vector<ExchangeRow> exchanges;
     std::vector<std::uint64_t> bytesByNode;  ///< Bytes sent plus bytes received, per worker and then for the server.
@@ -255,6 +262,11 @@ struct Summary {
     /// Fingerprint of the dataset (sizes and checksums), independent of its location. Empty without a dataset.
     std::string data;
     int threads = 0;
+
+    [[nodiscard]] bool hasWarning(RunWarning warning) const
+    {
+        return std::find(warnings.begin(), warnings.end(), warning) != warnings.end();
+    }
 };
 
 }  // namespace gossip

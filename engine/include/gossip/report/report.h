@@ -34,7 +34,7 @@ struct Paragraph {
         plain,
         listItem,  ///< A list item; its first sentence is the heading.
         note,      ///< Small print below the block that it explains.
-        warning,   ///< Warns that the report covers an incomplete run.
+        warning,   ///< Warns that a run is incomplete or that its model has not learned.
         ruled,     ///< Followed by a ruled line to write on.
         command    ///< A shell command.
     };

@@ -21,6 +21,9 @@ std::string summaryJson(const Scenario& resolved, const Summary& summary, const 
 /// Returns the name of a run's outcome in summary.json: "finished", "stopped", "stalled" or "failed".
 std::string outcomeName(RunState outcome);
 
+/// Returns the id of a warning in summary.json, such as "not-learned".
+std::string warningName(RunWarning warning);
+
 /// Returns the default run directory, runs/<name>-<UTC time>, with a numeric suffix if that already exists.
 std::string defaultRunFolder(const Scenario& scenario);
 
