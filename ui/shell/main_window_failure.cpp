@@ -26,12 +26,7 @@ namespace gossip::ui {
 /// \return True if the Results page is now showing the failure.
 bool MainWindow::showFailure()
 {
-    const RunSession& run = *m_workspace->run();
-    if (!run.failure() || m_lock != nullptr) {
-        return false;
-    }
-    // A user who stops a run early expects no model, and may want to resume. The Run page mentions the warning.
-    if (run.failure()->isWarning() && run.summary()->outcome == gossip::RunState::stopped) {
+    if (!m_workspace->run()->failure() || m_lock != nullptr) {
         return false;
     }
     if (page() == Page::run) {
@@ -45,7 +40,11 @@ bool MainWindow::showFailure()
 void MainWindow::showFailureOrWarning()
 {
     const std::optional<RunFailure>& failure = m_workspace->run()->failure();
-    if (!showFailure() && failure && failure->isWarning() && page() != Page::run && page() != Page::results) {
+    const bool isWarning = failure && failure->isWarning();
+    if (isWarning && m_workspace->run()->summary()->outcome == gossip::RunState::stopped) {
+        return;  // A user who stops a run early may want to resume it. The Run page mentions the warning.
+    }
+    if (!showFailure() && isWarning && page() != Page::run) {
         m_messageBar->showPrompt(engineText(failure->what),
                                  {{tr("Show what to try"), [this] { setPage(Page::results); }}});
     }

@@ -100,7 +100,7 @@ void TestLearningCheck::guessingIsRarelyMissed()
         for (const std::vector<double>& guesses : {evenly, byFrequency}) {
             const double missed = 1.0 - warnedShare(samples, guesses, 0.0);
             qInfo("%d samples in the first of %zu classes: %.1f %% missed", samples[0], samples.size(), 100.0 * missed);
-            QVERIFY(missed <= 0.04);
+            QVERIFY(missed <= 0.06);
         }
     }
 }

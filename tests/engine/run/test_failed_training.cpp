@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/simulated_scheduler.h"
+#include "tests/support/cluster_rig.h"
 #include "tests/support/watched_run.h"
 
 #include <gossip/model_io/model_file.h>
@@ -12,9 +14,11 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdint>
+#include <limits>
 #include <memory>
 #include <numbers>
 #include <random>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -58,7 +62,7 @@ Scenario onTextures(const Settings& settings)
         "model": {"layers": [{"kind": "convolution", "filters": 8, "kernel": 3}, {"kind": "relu"},
             {"kind": "max-pool", "kernel": 2}, {"kind": "flatten"}, {"kind": "linear", "units": 16}, {"kind": "relu"},
             {"kind": "linear", "units": 6}]},
-        "workers": {"count": 4, "step_ms": 10}, "protocol": {"id": "pooled"}, "recording": {"every_s": 0.01},
+        "workers": {"count": 4, "step_ms": 10}, "protocol": {"id": "pooled"}, "recording": {"every_s": 0.05},
         "training": {"batch": 4, "momentum": 0.9}, "evaluation": {"every_s": 100}, "stop": {"steps": 40}})",
                         settings);
 }
@@ -79,6 +83,24 @@ Scenario onStripes(const Settings& settings)
                                                             "evaluation.every_s=100", "evaluation.samples=200"});
     return scenarioFrom(toJson(base), settings);
 }
+
+/// The third step overflows one parameter, but the loss stays finite, as it does behind a ReLU.
+struct DeadUnitWork : LocalWork {
+    void prepareStep(const StepInput& input) override { step = input.step; }
+    float compute(std::span<const float>, nn::ExecutionSlot*) override { return 1.0F; }
+    void apply(std::span<float> x) override { x.back() += step == 2 ? std::numeric_limits<float>::infinity() : 1.0F; }
+    std::uint64_t step = 0;
+};
+
+struct DeadUnitFactory : WorkFactory {
+    static constexpr std::size_t kSize = 37;
+    [[nodiscard]] std::size_t flatSize() const override { return kSize; }
+    [[nodiscard]] std::size_t parameterCount() const override { return kSize; }
+    [[nodiscard]] int samplesPerStep() const override { return 1; }
+    [[nodiscard]] std::size_t samplesPerEpoch() const override { return 100; }
+    void initialize(int, std::span<float> x) const override { std::ranges::fill(x, 0.0F); }
+    [[nodiscard]] std::unique_ptr<LocalWork> makeLocal(int) const override { return std::make_unique<DeadUnitWork>(); }
+};
 
 bool hasDiverged(const Summary& summary)
 {
@@ -113,6 +135,7 @@ class TestFailedTraining : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void parametersCannotHideBehindAFiniteLoss();
+    void noLearningRateLeavesAModelOfNaN();
     void divergenceInTheLastStepIsNoticed_data();
     void divergenceInTheLastStepIsNoticed();
     void aDivergedModelCannotBeExported();
@@ -125,13 +148,31 @@ private Q_SLOTS:
 
 void TestFailedTraining::parametersCannotHideBehindAFiniteLoss()
 {
+    const Scenario scenario = onStripes({});
+    Listener listener;
+    FullLedger ledger(DeadUnitFactory::kSize);
+    SimulatedScheduler simulated({scenario, std::make_shared<DeadUnitFactory>(), listener, ledger}, nullptr,
+                                 {.threads = 1});
+    simulated.start();
+    while (!simulated.ended()) {
+        simulated.advance(simulated.now() + 1.0);
+    }
+    QVERIFY(simulated.endReason() == ClusterEnd::diverged);
+    for (const WorkerStatus& worker : simulated.cluster().statuses()) {
+        QCOMPARE(worker.steps, 2U);
+    }
+}
+
+void TestFailedTraining::noLearningRateLeavesAModelOfNaN()
+{
     const QTemporaryDir dir;
     int diverged = 0;
     for (const std::string rate : {"0.5", "1", "2", "5"}) {
         for (const std::string seed : {"1", "2", "3"}) {
             const std::string folder = dir.path().toStdString() + "/" + rate + "-" + seed;
-            const Summary summary =
-                runOnTextures(onTextures({"training.learning_rate=" + rate, "seed=" + seed}), folder);
+            const Summary summary = runOnTextures(
+                onTextures({"model.id=small-cnn", "stop.steps=20", "training.learning_rate=" + rate, "seed=" + seed}),
+                folder);
             QVERIFY2(isHonest(summary, folder), folder.c_str());
             diverged += hasDiverged(summary) ? 1 : 0;
             // A worker stops at once, so no record sees its parameters.
@@ -206,7 +247,7 @@ void TestFailedTraining::aCollapsedNetworkGetsAWarningAndARemedyThatWorks()
 {
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
-    const Scenario scenario = onTextures({"training.learning_rate=0.3", "stop.steps=150"});
+    const Scenario scenario = onTextures({"training.learning_rate=0.2", "stop.steps=300"});
     const Summary summary = runOnTextures(scenario, folder);
     QCOMPARE(summary.outcome, RunState::finished);
     QVERIFY(summary.evaluation->accuracy < 0.25);
