@@ -3948,7 +3948,7 @@
     </message>
     <message>
         <source>Try round-robin GoSGD</source>
-        <translation>ラウンドロビン版GoSGDでやり直す</translation>
+        <translation>ゴシップをラウンドロビンにしてやり直す</translation>
     </message>
     <message>
         <source>Regular pushes to the peers in turn give all workers the same influence, which matters most on non-IID data.</source>
