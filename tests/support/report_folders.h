@@ -18,7 +18,8 @@ inline Scenario crashing(int workers = 4)
 {
     return scenarioFrom(
         R"({"schema_version": 1, "name": "crashing", "title": {"en": "One of them fails", "ja": "1台が故障"},
-        "dataset": {"id": "stripes"}, "model": {"id": "softmax"}, "clock": "simulated", "workers": {"step_ms": 10},
+        "dataset": {"id": "stripes"}, "clock": "simulated", "workers": {"step_ms": 10},
+        "model": {"layers": [{"kind": "linear", "units": 16}, {"kind": "relu"}, {"kind": "linear", "units": 4}]},
         "protocol": {"id": "gosgd", "probability": 0.3}, "evaluation": {"every_s": 0.25, "goal": 0.5},
         "recording": {"every_s": 0.1}, "stop": {"seconds": 3},
         "faults": [{"at_s": 1, "kind": "crash", "workers": [1], "for_s": 1}]})",

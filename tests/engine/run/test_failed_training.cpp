@@ -79,8 +79,9 @@ Summary runOnTextures(const Scenario& scenario, const std::string& folder = {})
 
 Scenario onStripes(const Settings& settings)
 {
-    const Scenario base = scenarioFrom(toJson(training()), {"clock=simulated", "workers.step_ms=10", "stop.steps=200",
-                                                            "evaluation.every_s=100", "evaluation.samples=200"});
+    const Scenario base =
+        scenarioFrom(toJson(training()), {"clock=simulated", "workers.step_ms=10", "stop={\"steps\": 200}",
+                                          "evaluation.every_s=100", "evaluation.samples=200"});
     return scenarioFrom(toJson(base), settings);
 }
 
