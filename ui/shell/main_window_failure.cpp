@@ -18,9 +18,11 @@
 #include <QLocale>
 #include <QScrollArea>
 
+#include <optional>
+
 namespace gossip::ui {
 
-/// After a failure with known remedies, switches from the Run page to the Results page, which lists them.
+/// After a failure or warning with known remedies, switches from the Run page to the Results page, which lists them.
 /// \return True if the Results page is now showing the failure.
 bool MainWindow::showFailure()
 {
@@ -32,6 +34,20 @@ bool MainWindow::showFailure()
         static_cast<QScrollArea*>(m_pages->currentWidget())->ensureVisible(0, 0);
     }
     return page() == Page::results;
+}
+
+/// Like a failure, a warning goes to the message bar if the user is busy on another page.
+void MainWindow::showFailureOrWarning()
+{
+    const std::optional<RunFailure>& failure = m_workspace->run()->failure();
+    const bool isWarning = failure && failure->isWarning();
+    if (isWarning && m_workspace->run()->summary()->outcome == gossip::RunState::stopped) {
+        return;  // A user who stops a run early may want to resume it. The Run page mentions the warning.
+    }
+    if (!showFailure() && isWarning && page() != Page::run) {
+        m_messageBar->showPrompt(engineText(failure->what),
+                                 {{tr("Show what to try"), [this] { setPage(Page::results); }}});
+    }
 }
 
 void MainWindow::tryRemedy(const gossip::Remedy& remedy)
