@@ -4,8 +4,11 @@
 #include "cluster/ordered_task.h"
 #include "cluster/thread_setup.h"
 
+#include <tbb/global_control.h>
+
 #include <algorithm>
 #include <chrono>
+#include <memory>
 #include <utility>
 
 namespace gossip {
@@ -15,7 +18,30 @@ namespace {
 constexpr double kSmoothing = 0.1;  // weight of the newest interval in a worker's running mean
 constexpr double kMaxWaitS = std::chrono::duration<double>(RunClock::kMaxPollInterval).count();
 
+void changeReservedThreads(int change)
+{
+    static Mutex mutex;
+    static int reserved = 0;
+    static std::unique_ptr<tbb::global_control> limit;
+    const Lock lock(mutex);
+    reserved += change;
+    // One more than the arenas' threads: TBB reserves a slot for the calling thread, which only enqueues.
+    limit = reserved == 0 ? nullptr
+                          : std::make_unique<tbb::global_control>(tbb::global_control::max_allowed_parallelism,
+                                                                  std::size_t(reserved) + 1);
+}
+
 }  // namespace
+
+ThreadReservation::ThreadReservation(int threads) : m_threads(threads)
+{
+    changeReservedThreads(m_threads);
+}
+
+ThreadReservation::~ThreadReservation()
+{
+    changeReservedThreads(-m_threads);
+}
 
 LiveScheduler::LiveScheduler(const ClusterSetup& setup, std::shared_ptr<const nn::Net> net,
                              const SchedulerOptions& options)
@@ -27,8 +53,7 @@ LiveScheduler::LiveScheduler(const ClusterSetup& setup, std::shared_ptr<const nn
       m_schedules(std::size_t(m_cluster.workers())),
       m_calendar(m_cluster),
       m_slots(std::size_t(options.threads) + 1),  // TBB may give a single thread the index 0 or 1.
-      // One more than the arena's threads: TBB reserves a slot for the calling thread, which only enqueues.
-      m_parallelism(tbb::global_control::max_allowed_parallelism, std::size_t(options.threads) + 1),
+      m_reservation(options.threads),
       m_arena(options.threads, 0)
 {
     m_threadSetup = std::make_unique<ThreadSetup>(m_arena);

@@ -7,7 +7,6 @@
 
 #include <gossip/core/mutex.h>
 
-#include <tbb/global_control.h>
 #include <tbb/task_arena.h>
 
 #include <deque>
@@ -18,6 +17,22 @@
 namespace gossip {
 
 class ThreadSetup;
+
+/// Raises TBB's limit on worker threads by \p threads during this object's lifetime. That limit applies to the whole
+/// process, and TBB obeys the lowest of several limits. If each scheduler set its own, they would share the threads of
+/// one, and a busy arena could keep them for good while the workers of the others never step.
+///
+/// Threading: objects may be created and destroyed on any thread.
+class ThreadReservation {
+public:
+    explicit ThreadReservation(int threads);
+    ~ThreadReservation();
+    ThreadReservation(const ThreadReservation&) = delete;
+    ThreadReservation& operator=(const ThreadReservation&) = delete;
+
+private:
+    const int m_threads;
+};
 
 /// Runs a cluster in real time. Ready workers share TBB threads first come, first served, and other jobs take turns
 /// with them. A control thread handles timed events: paced steps, messages in flight and the timeline.
@@ -136,7 +151,7 @@ private:
     bool m_handlingEvent GOSSIP_GUARDED_BY(m_mutex) = false;  ///< True while the control thread works outside the lock.
 
     std::vector<std::unique_ptr<nn::ExecutionSlot>> m_slots;  // Each is used by only one arena thread.
-    tbb::global_control m_parallelism;
+    ThreadReservation m_reservation;
     tbb::task_arena m_arena;
     std::unique_ptr<ThreadSetup> m_threadSetup;
     std::atomic<int> m_jobsQueued{0};  // Tasks in the arena that will call runNextJob().

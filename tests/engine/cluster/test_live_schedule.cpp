@@ -137,6 +137,7 @@ private Q_SLOTS:
     void aSleepingWorkerWakesWhenItsDelayEnds();
     void asManyThreadsAsAskedForAndNotOneMore_data();
     void asManyThreadsAsAskedForAndNotOneMore();
+    void schedulersInOneProcessDoNotShareTheirThreads();
 };
 
 void TestLiveSchedule::faultsAtTimeZeroPrecedeTheFirstStep_data()
@@ -271,6 +272,24 @@ void TestLiveSchedule::asManyThreadsAsAskedForAndNotOneMore()
 {
     QFETCH(int, threads);
     QCOMPARE(runOn(8, threads, 25).mostAtOnce, threads);  // 8 workers always have work for 5
+}
+
+void TestLiveSchedule::schedulersInOneProcessDoNotShareTheirThreads()
+{
+    ConcurrencyCounter concurrency;
+    concurrency.wanted = 2;  // The first step keeps its thread until a step of the other scheduler has begun.
+    Scenario scenario = test::vectorScenario(Workload::averaging, 2, 16, 0.5, 3);
+    scenario.stop.steps = 1;
+    test::Listener listeners[2];
+    test::FullLedger firstLedger(16);
+    test::FullLedger secondLedger(16);
+    const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(concurrency);
+    LiveScheduler first({scenario, work, listeners[0], firstLedger}, nullptr, {.threads = 1});
+    LiveScheduler second({scenario, work, listeners[1], secondLedger}, nullptr, {.threads = 1});
+    first.start();
+    second.start();
+    QTRY_VERIFY_WITH_TIMEOUT(first.ended() && second.ended(), 60000);
+    QCOMPARE(concurrency.most.load(), 2);
 }
 
 QTEST_GUILESS_MAIN(TestLiveSchedule)

@@ -11,6 +11,7 @@
 #include "tests/support/node_thread.h"
 #include "tests/support/seeds.h"
 
+#include <gossip/data/start_values.h>
 #include <gossip/metrics/outage_tracker.h>
 #include <gossip/scenario/parser.h>
 
@@ -19,6 +20,7 @@
 
 #include <cstring>
 #include <filesystem>
+#include <numeric>
 
 using namespace gossip;
 using namespace gossip::distributed;
@@ -338,6 +340,9 @@ private Q_SLOTS:
         QVERIFY(
             owner->start(endless({"workers.step_ms=1", "protocol.probability=1", "evaluation.every_s=0.1"}), kAlways));
         const auto run = std::move(*owner->observe(nullptr, {}, {}));
+        const std::vector<double> start = startValues(endless());
+        const double mean = std::reduce(start.begin(), start.end()) / double(start.size());
+        const auto isMean = [mean](std::optional<double> value) { return value && std::abs(*value - mean) < 1e-5; };
         std::vector<Record> weighed;
         QVERIFY(QTest::qWaitFor(
             [&] {
@@ -345,15 +350,16 @@ private Q_SLOTS:
                 run->drain(update);
                 std::ranges::copy_if(update.delta.records, std::back_inserter(weighed),
                                      [](const Record& each) { return each.weights.has_value(); });
-                return weighed.size() > 25;
+                // Evaluations go by the clock, so their number does not say how far the workers have come.
+                return weighed.size() > 25 && std::ranges::all_of(weighed.back().workers, isMean, &WorkerRow::value);
             },
             kWaitMs));
         run->requestStop();
-        const double agreed = *run->wait().final.workers.front().value;
+        QVERIFY(isMean(run->wait().final.metrics.valueMean));
         for (const Record& each : weighed) {
             QVERIFY(each.weights->inFlight > -1e-12);
             QVERIFY(std::abs(each.weights->living + each.weights->inFlight - 1.0) < 1e-12);
-            QVERIFY(std::abs(*each.metrics.valueMean - agreed) < 1e-4);
+            QVERIFY(isMean(each.metrics.valueMean));
         }
     }
 
