@@ -2,6 +2,7 @@
 #include <gossip/core/archive.h>
 
 #include "core/checksum.h"
+#include "core/little_endian.h"
 
 #include <bit>
 #include <cmath>
@@ -16,22 +17,13 @@ constexpr std::string_view kStateMagic = "GossipLabState\r\n";  // The CRLF dete
 constexpr std::size_t kVersionBytes = sizeof(kStateVersion);
 constexpr std::size_t kChecksumBytes = 4;
 
-std::uint64_t fromLittleEndian(std::string_view bytes)
-{
-    std::uint64_t value = 0;
-    for (std::size_t i = bytes.size(); i-- > 0;) {
-        value = value << 8U | std::uint8_t(bytes[i]);
-    }
-    return value;
-}
-
 /// Returns what lies between the header and the checksum, if both are right.
 Result<std::string_view> checkedContent(std::string_view bytes)
 {
     if (!bytes.starts_with(kStateMagic) || bytes.size() < kStateMagic.size() + kVersionBytes + kChecksumBytes) {
         return error(GOSSIP_TEXT("it is no saved state"));
     }
-    const std::uint64_t version = fromLittleEndian(bytes.substr(kStateMagic.size(), kVersionBytes));
+    const std::uint64_t version = fromLittleEndian(bytes, kStateMagic.size(), kVersionBytes);
     if (version != kStateVersion) {
         return error(
             GOSSIP_TEXT(
@@ -39,7 +31,7 @@ Result<std::string_view> checkedContent(std::string_view bytes)
             {std::to_string(version), std::to_string(kStateVersion)});
     }
     const std::string_view content = bytes.substr(0, bytes.size() - kChecksumBytes);
-    if (fromLittleEndian(bytes.substr(content.size())) != checksum(content)) {
+    if (fromLittleEndian(bytes, content.size(), kChecksumBytes) != checksum(content)) {
         return error(GOSSIP_TEXT("it is damaged: its checksum is wrong"));
     }
     return content.substr(kStateMagic.size() + kVersionBytes);
@@ -202,7 +194,7 @@ void Archive::bitsOf(double& value)
 void Archive::littleEndian(std::uint64_t& value, std::size_t bytes)
 {
     if (m_isLoading) {
-        value = fromLittleEndian(readBytes(bytes));
+        value = fromLittleEndian(readBytes(bytes), 0, bytes);
         return;
     }
     for (std::size_t i = 0; i < bytes; ++i) {

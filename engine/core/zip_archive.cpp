@@ -3,6 +3,7 @@
 #include <gossip/core/zip_archive.h>
 
 #include "core/files.h"
+#include "core/little_endian.h"
 
 #include <gossip/core/inflate.h>
 
@@ -35,16 +36,6 @@ Error tooManyZipEntriesError(const std::string& path, std::size_t maxEntries)
     return error(GOSSIP_TEXT("%1 holds more than %2 files"), {path, std::to_string(maxEntries)});
 }
 
-/// Reads a little-endian number of \p size bytes. Bytes past the end count as 0.
-std::uint64_t zipNumberAt(std::string_view bytes, std::size_t offset, std::size_t size)
-{
-    std::uint64_t value = 0;
-    for (std::size_t i = 0; i < size && offset + i < bytes.size(); ++i) {
-        value |= std::uint64_t(static_cast<unsigned char>(bytes[offset + i])) << (8 * i);
-    }
-    return value;
-}
-
 /// What an end record claims about the central directory.
 struct ZipDirectory {
     std::uint64_t entries = 0;
@@ -65,15 +56,16 @@ std::optional<ZipDirectory> parseZipEndRecord(std::istream& file, std::string_vi
     const std::string locator =
         position >= kZip64LocatorBytes ? platform::readAt(file, position - kZip64LocatorBytes, kZip64LocatorBytes) : "";
     if (!locator.starts_with("PK\6\7")) {
-        return ZipDirectory{zipNumberAt(record, 10, 2), zipNumberAt(record, 12, 4), zipNumberAt(record, 16, 4),
-                            position};
+        return ZipDirectory{fromLittleEndian(record, 10, 2), fromLittleEndian(record, 12, 4),
+                            fromLittleEndian(record, 16, 4), position};
     }
-    const std::uint64_t end = archiveStart + zipNumberAt(locator, 8, 8);
+    const std::uint64_t end = archiveStart + fromLittleEndian(locator, 8, 8);
     const std::string zip64 = end < position ? platform::readAt(file, end, kZip64EndRecordBytes) : "";
     if (!zip64.starts_with("PK\6\6")) {
         return std::nullopt;
     }
-    return ZipDirectory{zipNumberAt(zip64, 32, 8), zipNumberAt(zip64, 40, 8), zipNumberAt(zip64, 48, 8), end};
+    return ZipDirectory{fromLittleEndian(zip64, 32, 8), fromLittleEndian(zip64, 40, 8), fromLittleEndian(zip64, 48, 8),
+                        end};
 }
 
 /// Does the two things that libzip does not do. It returns the number of bytes in front of the archive that its offsets
@@ -88,7 +80,7 @@ Result<std::uint64_t> checkZipEndRecords(std::istream& file, std::uint64_t fileS
     std::uint64_t allowedBytes = std::uint64_t{maxEntries} * kMeanZipEntryBytes;
     for (std::size_t at = tail.size(); at-- > 0;) {
         const std::string_view record = std::string_view(tail).substr(at);
-        if (!record.starts_with("PK\5\6") || kZipEndRecordBytes + zipNumberAt(record, 20, 2) > record.size()) {
+        if (!record.starts_with("PK\5\6") || kZipEndRecordBytes + fromLittleEndian(record, 20, 2) > record.size()) {
             continue;
         }
         const auto directory = parseZipEndRecord(file, record, tailStart + at, archiveStart.value_or(0));
