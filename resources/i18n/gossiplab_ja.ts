@@ -12031,6 +12031,10 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
         <source>the server</source>
         <translation>中央サーバー</translation>
     </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
     <message numerus="yes">
         <source>%1 and %n more</source>
         <extracomment>%1 is a worker&apos;s name, %n how many others are with it</extracomment>

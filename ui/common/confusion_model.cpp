@@ -80,7 +80,7 @@ double ConfusionModel::shareOfRow(int row, int column) const
 
 QString ConfusionModel::className(int number) const
 {
-    return std::size_t(number) < m_classNames.size() ? classText(m_classNames[std::size_t(number)])
+    return std::size_t(number) < m_classNames.size() ? classText(m_classNames[std::size_t(number)], m_classNames)
                                                      : QString::number(number);
 }
 

@@ -29,11 +29,7 @@ QString faultText(const gossip::Fault& fault, const gossip::Scenario& scenario)
     if (info.takes(gossip::FaultField::direction) && fault.workers.empty()) {
         return filledFaultText(text, {workerText(scenario, fault.from), workerText(scenario, fault.to)});
     }
-    QStringList names;
-    for (const int worker : fault.workers) {
-        names << workerText(scenario, worker);
-    }
-    return filledFaultText(text, {names.join(QStringLiteral(", "))});
+    return filledFaultText(text, {workerListText(scenario, fault.workers)});
 }
 
 }  // namespace gossip::ui

@@ -12,7 +12,6 @@
 #include <QLocale>
 
 #include <cmath>
-#include <set>
 
 namespace gossip::ui {
 
@@ -193,16 +192,9 @@ QString choiceText(std::string_view path, const std::string& value)
     return engineText(gossip::choiceLabel(path, value));
 }
 
-QString classText(const std::string& name)
+QString classText(const std::string& name, const std::vector<std::string>& classNames)
 {
-    static const std::set<std::string> shipped = [] {
-        std::set<std::string> names;
-        for (const auto& set : gossip::datasets::catalog()) {
-            names.insert(set.classNames.begin(), set.classNames.end());
-        }
-        return names;
-    }();
-    return shipped.contains(name) ? engineText(name) : QString::fromStdString(name);
+    return gossip::datasets::areBuiltInClasses(classNames) ? engineText(name) : QString::fromStdString(name);
 }
 
 QString scenarioTitle(const gossip::Scenario& scenario)
@@ -244,6 +236,15 @@ QString workerText(const gossip::Scenario& scenario, int worker)
         return FormatTr::tr("the server");
     }
     return QString::fromStdString(scenario.workerName(worker));
+}
+
+QString workerListText(const gossip::Scenario& scenario, const std::vector<int>& workers)
+{
+    QStringList names;
+    for (const int worker : workers) {
+        names << workerText(scenario, worker);
+    }
+    return names.join(FormatTr::tr(", "));
 }
 
 QString siteText(const std::string& group)

@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 /// Functions that format numbers and names for display in the current language. Numbers are rounded by
 /// <gossip/core/format.h>; this layer only adds the separators of the locale and translated units.
@@ -67,9 +68,9 @@ QString protocolText(const std::string& id);
 /// Falls back to the value itself.
 QString choiceText(std::string_view path, const std::string& value);
 
-/// Returns the display name of a class. Class names of built-in datasets are translated; the user's are returned
-/// unchanged.
-QString classText(const std::string& name);
+/// Returns the display name of one of a dataset's \p classNames. Those of a built-in dataset are translated; the user's
+/// are returned unchanged, even if a built-in dataset has a class of the same name.
+QString classText(const std::string& name, const std::vector<std::string>& classNames);
 
 /// Returns the entry of \p texts for the current language, falling back to English and then to an empty string.
 QString textInCurrentLanguage(const std::map<std::string, std::string>& texts);
@@ -96,5 +97,7 @@ QString siteText(const std::string& group);
 
 /// Returns the worker's name, or "the server" for kServerNode.
 QString workerText(const gossip::Scenario& scenario, int worker);
+/// Returns the workers' names as a comma-separated list.
+QString workerListText(const gossip::Scenario& scenario, const std::vector<int>& workers);
 
 }  // namespace gossip::ui

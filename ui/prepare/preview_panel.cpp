@@ -245,7 +245,7 @@ void PreviewPanel::showDistribution(const gossip::Scenario& scenario, const goss
     }
     QStringList classes;
     for (const std::string& name : classNames) {
-        classes << classText(name);
+        classes << classText(name, classNames);
     }
     m_distribution->setCounts(*counts, workerNames(scenario), classes);
     m_counts = *counts;

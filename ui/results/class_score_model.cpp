@@ -7,15 +7,17 @@
 #include <QLocale>
 
 #include <algorithm>
+#include <utility>
 
 namespace gossip::ui {
 
 void ClassScoreModel::setScores(const std::vector<gossip::ClassScore>& scores)
 {
-    const bool sameClasses = std::equal(scores.begin(), scores.end(), m_scores.begin(), m_scores.end(),
-                                        [](const auto& a, const auto& b) { return a.name == b.name; });
-    if (!sameClasses) {
+    std::vector<std::string> names(scores.size());
+    std::ranges::transform(scores, names.begin(), &gossip::ClassScore::name);
+    if (names != m_classNames) {
         beginResetModel();
+        m_classNames = std::move(names);
         m_scores = scores;
         endResetModel();
         return;
@@ -56,7 +58,7 @@ QVariant ClassScoreModel::data(const QModelIndex& index, int role) const
     const gossip::ClassScore& score = m_scores[std::size_t(index.row())];
     switch (index.column()) {
     case Name:
-        return classText(score.name);
+        return classText(score.name, m_classNames);
     case Samples:
         return QLocale().toString(qulonglong(score.samples));
     case Precision:

@@ -5,6 +5,7 @@
 
 #include <QAbstractTableModel>
 
+#include <string>
 #include <vector>
 
 namespace gossip::ui {
@@ -31,6 +32,7 @@ public:
 
 private:
     std::vector<gossip::ClassScore> m_scores;
+    std::vector<std::string> m_classNames;  ///< The names in m_scores.
 };
 
 }  // namespace gossip::ui

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/catalog.h"
 #include "tests/ui/support/fake_run.h"
 #include "ui/common/confusion_model.h"
+#include "ui/common/fault_text.h"
 #include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 #include "ui/results/class_score_model.h"
@@ -13,6 +15,7 @@
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>
 #include <QStandardPaths>
+#include <QTranslator>
 #include <QtTest>
 
 #include <cmath>
@@ -22,6 +25,16 @@ using namespace gossip::ui;
 namespace {
 
 constexpr auto kReport = QAbstractItemModelTester::FailureReportingMode::QtTest;
+
+/// While it exists, every text is translated by putting it in brackets.
+struct BracketTranslator : QTranslator {
+    BracketTranslator() { QCoreApplication::installTranslator(this); }
+    [[nodiscard]] bool isEmpty() const override { return false; }
+    QString translate(const char*, const char* source, const char*, int) const override
+    {
+        return QLatin1Char('[') + QString::fromUtf8(source) + QLatin1Char(']');
+    }
+};
 
 gossip::RunUpdate workersAt(std::uint64_t steps, int workers)
 {
@@ -70,6 +83,8 @@ private Q_SLOTS:
     void subjectsAreWorkersNames();
     void longNamesOfIslandsAreShortened();
     void sameClassesAreChangedInPlace();
+    void onlyTheClassesOfBuiltInDatasetsAreTranslated();
+    void listsOfWorkersUseTheCommaOfTheLanguage();
     void confusionCellsAreReadable_data();
     void confusionCellsAreReadable();
     void confusionBackgroundFollowsTheShareOfItsRow();
@@ -228,6 +243,37 @@ void TestTableModels::sameClassesAreChangedInPlace()
     QCOMPARE(scores.index(0, ClassScoreModel::Miss).data().toString(), percentText(0.4));
     QCOMPARE(scores.index(1, ClassScoreModel::FalseAlarm).data().toString(), percentText(0.4, 2));
     QCOMPARE(confusion.index(0, 1).data().toString(), QStringLiteral("4"));
+}
+
+void TestTableModels::onlyTheClassesOfBuiltInDatasetsAreTranslated()
+{
+    const BracketTranslator translator;
+    const auto shownAs = [](const std::vector<std::string>& names) {
+        const ConfusionModel::Matrix counts(names.size(), ConfusionModel::Matrix::value_type(names.size(), 1));
+        ClassScoreModel scores;
+        scores.setScores(gossip::classScores(counts, names));
+        ConfusionModel confusion;
+        confusion.setConfusion(counts, names);
+        return QStringList{scores.index(0, ClassScoreModel::Name).data().toString(),
+                           confusion.headerData(0, Qt::Vertical).toString()};
+    };
+    const std::vector<std::string> builtIn = gossip::datasets::catalog().front().classNames;
+    const QString name = QString::fromStdString(builtIn.front());
+    QCOMPARE(shownAs(builtIn), QStringList(2, QStringLiteral("[%1]").arg(name)));
+    QCOMPARE(shownAs({builtIn.front(), "my own"}), QStringList(2, name));
+}
+
+void TestTableModels::listsOfWorkersUseTheCommaOfTheLanguage()
+{
+    const BracketTranslator translator;
+    gossip::Scenario scenario;
+    scenario.workers.count = 2;
+    scenario.workers.names = {"north", "south"};
+    gossip::Event event;
+    event.fault.emplace().kind = gossip::FaultKind::crash;
+    event.fault->workers = {0, 1};
+    QCOMPARE(eventSubject(event, scenario), QStringLiteral("north[, ]south"));
+    QVERIFY(faultText(*event.fault, scenario).contains(QStringLiteral("north[, ]south")));
 }
 
 void TestTableModels::confusionCellsAreReadable_data()

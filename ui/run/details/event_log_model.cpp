@@ -98,15 +98,6 @@ QString eventKindText(const gossip::Event& event)
     return QString::fromStdString(gossip::eventKindName(event));
 }
 
-QString joinWorkerNames(const std::vector<int>& workers, const gossip::Scenario& scenario)
-{
-    QStringList list;
-    for (int worker : workers) {
-        list << workerText(scenario, worker);
-    }
-    return list.join(EventLogTr::tr(", "));
-}
-
 }  // namespace
 
 QString eventText(const gossip::Event& event)
@@ -120,7 +111,7 @@ QString eventText(const gossip::Event& event)
 QString eventSubject(const gossip::Event& event, const gossip::Scenario& scenario)
 {
     if (event.fault && !event.fault->workers.empty()) {
-        return joinWorkerNames(event.fault->workers, scenario);
+        return workerListText(scenario, event.fault->workers);
     }
     const QString subject = QString::fromStdString(event.subject);
     if (subject == QLatin1String("network")) {

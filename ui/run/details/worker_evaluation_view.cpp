@@ -171,7 +171,7 @@ QStringList WorkerEvaluationView::classNames() const
     QStringList names;
     if (const auto dataset = m_history->dataset()) {
         for (const std::string& name : dataset->classNames) {
-            names << classText(name);
+            names << classText(name, dataset->classNames);
         }
     }
     return names;

@@ -174,8 +174,9 @@ void WorkerPanel::showClasses()
         maxCount = std::max(maxCount, *std::max_element(counts.begin(), counts.end()));
     }
     QStringList names;
-    for (const std::string& name : m_history->dataset()->classNames) {
-        names << classText(name);
+    const std::vector<std::string>& classNames = m_history->dataset()->classNames;
+    for (const std::string& name : classNames) {
+        names << classText(name, classNames);
     }
     const auto images = std::accumulate(own.begin(), own.end(), std::uint64_t{0});
     const auto held = int(std::count_if(own.begin(), own.end(), [](std::uint32_t count) { return count > 0; }));
