@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/tables/csv_cell.h"
 #include "datasets/tables/csv_record_reader.h"
 #include "tests/datasets/support/tables.h"
 
@@ -92,6 +93,7 @@ class TestTables : public QObject {
 
 private Q_SLOTS:
     void cellsAreTrimmedOfWideSpaces();
+    void writtenCellsStartNoFormula();
     void readsCommonCsvDialects_data();
     void readsCommonCsvDialects();
     void detectsEncodings_data();
@@ -571,6 +573,17 @@ void TestTables::cellsAreTrimmedOfWideSpaces()
     for (const char* cell : {"\u3000良品", "良品\u00A0", " \u3000良品\u3000\t", "良品"}) {
         QCOMPARE(std::string(trimmed(cell)), std::string("良品"));
     }
+}
+
+void TestTables::writtenCellsStartNoFormula()
+{
+    for (const std::string formula : {"=1+1", "+1", "@SUM(A1)", "-A1", "-2+3+cmd|' /C calc'!A0", "-1.png", "-inf"}) {
+        QCOMPARE(csvCell(formula), '\'' + formula);
+    }
+    for (const std::string plain : {"", "a-b", "-1", "-0.25", "-1.5e-3"}) {
+        QCOMPARE(csvCell(plain), plain);
+    }
+    QCOMPARE(csvCell("-1,2"), std::string("\"'-1,2\""));
 }
 
 QTEST_GUILESS_MAIN(TestTables)
