@@ -145,6 +145,9 @@ int dryRun(const SweepPlan& plan, const std::vector<SweepRow>& ended, const Swee
     if (!estimate) {
         return printDiagnostic(estimate.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }
+    if (stopRequested()) {  // The settings that were not tried would appear with a wrong cost.
+        return printDiagnostic("The dry run was stopped before the estimate was complete", kExitFailed);
+    }
     return printOutput(arguments.json ? estimateJson(plan, runs, *estimate) : estimateText(plan, runs, *estimate));
 }
 
@@ -204,8 +207,8 @@ int runSweep(SweepPlan plan, const SweepArguments& arguments, const DataLoader& 
 }
 
 /// Runs a sweep, estimates its cost (dry run), or prints the results in a sweep folder.
-/// \return The exit code: kExitFailed if a run could not be executed, the results could not be written, or all runs
-/// diverged.
+/// \return The exit code: kExitFailed if a run could not be executed, the results could not be written, all runs
+/// diverged, or a dry run was interrupted.
 int sweepCommand(const SweepArguments& given)
 {
     SweepArguments arguments = given;
