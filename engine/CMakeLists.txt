@@ -72,6 +72,12 @@ target_link_libraries(gossip_engine INTERFACE
     gossip_scenario gossip_run_store gossip_model_io gossip_cluster gossip_run gossip_export gossip_distributed
     gossip_experiment gossip_lesson gossip_report)
 
+# The Python script that is written beside every exported model is compiled into the program.
+file(READ model_io/predict.py predict_script)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS model_io/predict.py)
+configure_file(model_io/predict_script.h.in generated/model_io/predict_script.h @ONLY)
+target_include_directories(gossip_model_io PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)
+
 # Without errno, square roots are vectorized.
 set_source_files_properties(core/gaussian_noise.cpp nn/adamw.cpp PROPERTIES
     COMPILE_OPTIONS -fno-math-errno SKIP_PRECOMPILE_HEADERS ON)

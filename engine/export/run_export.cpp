@@ -28,7 +28,7 @@ const std::vector<ExporterEntry>& exporterTable()
     static const std::vector<ExporterEntry> all{
         {{".xlsx", "Excel and LibreOffice: every table of the folder on a sheet of its own, with charts"},
          io::writeWorkbook},
-        {{".onnx", "The trained model, for every runtime that reads ONNX"}, nullptr},
+        {{".onnx", "The trained model, for any ONNX runtime; FILE.json describes it and FILE.py runs it"}, nullptr},
         {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},
         {{".tfevents", "TensorBoard: the figures over time"}, io::writeTensorBoardEvents},
         {{".json", "Perfetto (ui.perfetto.dev): who computed, waited and sent when; the run must have "

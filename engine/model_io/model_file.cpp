@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/model_io/model_file.h>
 
-#include "core/files.h"
 #include "data/batches.h"
 #include "metrics/score_accumulator.h"
+#include "model_io/model_export.h"
 #include "model_io/onnx_reader.h"
-#include "model_io/safetensors.h"
 #include "nn/net.h"
 #include "nn/shapes.h"
 
@@ -172,8 +171,7 @@ Result<void> ModelFile::setInspection(const std::string& path, const InspectionR
     Result<io::TrainedModel> model = loadTrainedModel(path);
     GOSSIP_TRY(model);
     model->inspection = rule;
-    const Result<std::string> bytes = io::toOnnx(*model);
-    return bytes ? platform::writeFileAtomically(path, *bytes) : Result<void>(bytes.error());
+    return io::writeModel(*model, path);
 }
 
 Result<void> ModelFile::convert(const std::string& from, const std::string& to)

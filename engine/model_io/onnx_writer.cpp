@@ -23,10 +23,6 @@ using Dims = std::vector<std::int64_t>;
 
 constexpr int kIrVersion = 8;  // The IR version of ONNX 1.10 to 1.12.
 constexpr int kOpset = 13;     // Supported by every runtime since 2020.
-constexpr const char* kImageInputName = "pictures";
-constexpr const char* kTableInputName = "rows";
-constexpr const char* kLogitsOutputName = "logits";
-constexpr const char* kProbabilitiesOutputName = "probabilities";
 
 Error onnxExportError(const std::string& what)
 {
@@ -133,7 +129,7 @@ void GraphBuilder::addInputsAndOutputs()
     const ImageShape& shape = m_model.sampleShape;
     declareFloatTensor(*m_graph.add_input(), m_current.c_str(),
                        m_flat ? Dims{shape.channels} : Dims{shape.channels, shape.height, shape.width});
-    for (const char* output : {kLogitsOutputName, kProbabilitiesOutputName}) {
+    for (const char* output : {kProbabilitiesOutputName, kLogitsOutputName}) {
         declareFloatTensor(*m_graph.add_output(), output, {std::int64_t(m_model.classNames.size())});
     }
 }
@@ -241,8 +237,8 @@ Result<std::string> toOnnx(const TrainedModel& model)
     proto.set_ir_version(kIrVersion);
     proto.set_producer_name("gossiplab");
     proto.set_producer_version(programVersion());
-    proto.set_doc_string(model.isTable ? "Rows of a table as floats, N x columns; scaling is inside the graph."
-                                       : "Pictures as 0-255 floats, N x C x H x W; scaling is inside the graph.");
+    proto.set_doc_string(model.isTable ? "Rows of a table as floats, N x columns; the graph normalizes them."
+                                       : "Resized images as 0-255 floats, N x C x H x W; the graph normalizes them.");
     onnx::OperatorSetIdProto& opset = *proto.add_opset_import();
     opset.set_domain("");
     opset.set_version(kOpset);

@@ -12,6 +12,11 @@
 
 namespace gossip::io {
 
+inline constexpr const char* kImageInputName = "pictures";
+inline constexpr const char* kTableInputName = "rows";
+inline constexpr const char* kProbabilitiesOutputName = "probabilities";
+inline constexpr const char* kLogitsOutputName = "logits";
+
 /// A trained model with everything that is needed to use it outside Gossip Lab.
 struct TrainedModel {
     std::vector<LayerSpec> layers;  ///< The resolved layers.
@@ -34,8 +39,8 @@ bool hasParameters(const TrainedModel& model, const std::vector<nn::ParameterSha
 
 /// Serializes the model as ONNX (opset 13). The input "pictures" holds N×C×H×W floats from 0 to 255, with a dynamic N;
 /// for tables it is "rows", N×columns. The center crop and the normalization are part of the graph. The outputs are
-/// "logits" (N×classes) and "probabilities". The metadata hold the class names, the provenance and everything else that
-/// fromOnnx() needs. The result passes the ONNX checker.
+/// "probabilities" and then "logits", both N×classes. The metadata hold the class names, the provenance and everything
+/// else that fromOnnx() needs. The result passes the ONNX checker.
 Result<std::string> toOnnx(const TrainedModel& model);
 
 }  // namespace gossip::io

@@ -6,9 +6,6 @@
 #include "model_io/onnx_metadata.h"
 #include "nn/shapes.h"
 
-#include <gossip/core/atomic_file.h>
-#include <gossip/core/string_utils.h>
-
 #include <nlohmann/json.hpp>
 
 #include <cstdint>
@@ -44,13 +41,6 @@ Result<std::string> toSafetensors(const TrainedModel& model)
     bytes += text;
     bytes.append(reinterpret_cast<const char*>(model.parameters.data()), model.parameters.size() * sizeof(float));
     return bytes;
-}
-
-Result<void> writeModel(const TrainedModel& model, const std::string& path)
-{
-    const Result<std::string> bytes =
-        toLowerAscii(path).ends_with(".safetensors") ? toSafetensors(model) : toOnnx(model);
-    return bytes ? platform::writeFileAtomically(path, *bytes) : Result<void>(bytes.error());
 }
 
 }  // namespace gossip::io

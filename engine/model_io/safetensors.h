@@ -13,7 +13,4 @@ namespace gossip::io {
 /// tensors are f32 in PyTorch layout. Fails if the layers do not fit the input.
 Result<std::string> toSafetensors(const TrainedModel& model);
 
-/// Atomically writes the model to \p path: as safetensors if the extension is .safetensors, and otherwise as ONNX.
-Result<void> writeModel(const TrainedModel& model, const std::string& path);
-
 }  // namespace gossip::io

@@ -2,7 +2,7 @@
 #include <gossip/run/run.h>
 
 #include "cluster/event_queue.h"
-#include "model_io/safetensors.h"
+#include "model_io/model_export.h"
 #include "run/evaluation_job.h"
 #include "run/run_impl.h"
 

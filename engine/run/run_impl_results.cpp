@@ -3,6 +3,7 @@
 #include "run/run_impl.h"
 
 #include "metrics/consensus.h"
+#include "model_io/model_export.h"
 
 #include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
@@ -176,8 +177,12 @@ Result<void> Run::Impl::writeModel(const std::string& name, ModelChoice choice, 
 {
     Result<io::TrainedModel> model = modelOf(choice, rule);
     GOSSIP_TRY(model);
-    Result<std::string> bytes = io::toOnnx(*model);
-    return bytes ? m_folder->writeFile(name, *bytes) : Result<void>(bytes.error());
+    const Result<std::vector<io::ExportedFile>> files = io::onnxFiles(*model, name);
+    GOSSIP_TRY(files);
+    for (const io::ExportedFile& file : *files) {
+        GOSSIP_TRY(m_folder->writeFile(file.path, file.bytes));
+    }
+    return {};
 }
 
 Result<FlatArray> Run::Impl::parametersOf(ModelChoice choice) const

@@ -252,7 +252,8 @@ Result<void> RunFolder::resume(Marks marks, const Scenario& resolved)
         return result;
     }
     std::error_code ignored;
-    for (const char* name : {"summary.json", "model.onnx", "best.onnx"}) {
+    for (const char* name : {"summary.json", "model.onnx", "model.onnx.json", "model.onnx.py", "best.onnx",
+                             "best.onnx.json", "best.onnx.py"}) {
         fs::remove(m_impl->file(name), ignored);
     }
     const std::string scenario = toPortableJson(resolved, path());

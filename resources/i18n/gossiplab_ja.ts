@@ -247,6 +247,10 @@
         <translation>モデルをONNXで書き出せません：%1</translation>
     </message>
     <message>
+        <source>Writing the model would replace %1, which does not belong to a model. Move that file or choose another name.</source>
+        <translation>モデルを書き出すと、モデルとは関係のないファイル %1 を上書きしてしまいます。そのファイルを移動するか、別の名前を指定してください。</translation>
+    </message>
+    <message>
         <source>The run folder %1 cannot be created: %2; choose another place</source>
         <translation>実験フォルダー %1 を作れません：%2。別の場所を選んでください</translation>
     </message>
@@ -5278,8 +5282,8 @@
         <translation>選んだモデルをすべての確認用画像で試します。上の表にその値が出ます。</translation>
     </message>
     <message>
-        <source>Saves the chosen model as ONNX, which other programs read. Scaling of the pictures is inside the file.</source>
-        <translation>選んだモデルを、ほかのソフトでも読める ONNX で保存します。画像の前処理もファイルに入っています。</translation>
+        <source>Saves the chosen model as ONNX, with a JSON file that describes its input and a Python script that runs it without Gossip Lab.</source>
+        <translation>選んだモデルを ONNX 形式で保存します。入力の仕様を記した JSON ファイルと、Gossip Lab なしで判定できる Python スクリプトも一緒に保存します。</translation>
     </message>
     <message>
         <source>Opens the folder of a run. Window and command line write the same files there.</source>
@@ -6964,6 +6968,10 @@ Hキーで復旧します。</translation>
     <message>
         <source>The model is in %1.</source>
         <translation>モデルを %1 に書き出しました。</translation>
+    </message>
+    <message>
+        <source>The model is in %1. Beside it, %2.json describes its input and the Python script %2.py runs it.</source>
+        <translation>モデルを %1 に書き出しました。同じフォルダーに、入力の仕様 %2.json と判定用の Python スクリプト %2.py があります。</translation>
     </message>
     <message>
         <source>The figures are being copied …</source>

@@ -15,6 +15,6 @@ name = session.get_inputs()[0].name
 shape = [int(channels)] if name == "rows" else [int(channels), int(height), int(width)]
 samples = numpy.fromfile(samples_file, "<f4").reshape(-1, *shape)
 
-logits, probabilities = session.run(["logits", "probabilities"], {name: samples})
+probabilities, logits = session.run(None, {name: samples})  # Callers rely on this order.
 (alone,) = session.run(["logits"], {name: samples[:1]})  # The batch size must not be fixed in the file.
 numpy.concatenate([logits, probabilities, alone]).astype("<f4").tofile(out)

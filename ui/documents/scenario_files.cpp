@@ -210,7 +210,8 @@ void ScenarioFiles::openDropped(const QStringList& paths)
     if (!isRunFolder(info.absolutePath()) && openEmbeddedScenario(path)) {
         return;
     }
-    const bool otherJson = info.fileName() == QLatin1String("summary.json");
+    const bool otherJson =
+        info.fileName() == QLatin1String("summary.json") || path.endsWith(QLatin1String(".onnx.json"));
     if (info.isDir() ? isRunFolder(path) : info.suffix() == QLatin1String("json") && !otherJson) {
         return openPath(path);
     }

@@ -211,9 +211,8 @@ const QHash<QString, const char*> kViewHelpTexts = {
      QT_TRANSLATE_NOOP("explain",
                        "Tries the chosen model on all test pictures. The tables above then show its numbers.")},
     {QStringLiteral("exportOnnx"),
-     QT_TRANSLATE_NOOP(
-         "explain",
-         "Saves the chosen model as ONNX, which other programs read. Scaling of the pictures is inside the file.")},
+     QT_TRANSLATE_NOOP("explain", "Saves the chosen model as ONNX, with a JSON file that describes its input and a "
+                                  "Python script that runs it without Gossip Lab.")},
     {QStringLiteral("exportFigures"),
      QT_TRANSLATE_NOOP("explain",
                        "Saves the recorded numbers for other programs. An Excel workbook has them all in one file, "

@@ -23,13 +23,14 @@
 #include <QComboBox>
 #include <QDesktopServices>
 #include <QDir>
+#include <QFile>
+#include <QFileInfo>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLocale>
 #include <QMenu>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QSaveFile>
 #include <QUrl>
 #include <QVBoxLayout>
 
@@ -317,47 +318,30 @@ void ExportPanel::evaluateNow()
 void ExportPanel::exportModel(const QString& path)
 {
     const std::shared_ptr<gossip::Run> watched = m_run->engineRun();
-    if (!watched) {
-        return copyModel(path);
-    }
     const gossip::ModelChoice choice = chosenModel();
-    const std::string target = QDir::toNativeSeparators(path).toStdString();
+    const std::string saved = watched ? std::string() : modelFile().toStdString();
+    const QString target = QDir::toNativeSeparators(path);
     const gossip::InspectionRule rule = m_ruleProvider ? m_ruleProvider() : gossip::InspectionRule();
     startJob(tr("The model is being written …"),
-             [this, watched, choice, rule, target, path]() -> BackgroundJob::Completion {
-                 gossip::Result<void> written = watched->exportModel(target, choice);
-                 if (written && path.endsWith(QLatin1String(".onnx"))) {
-                     written = writeInspectionRule(rule, target);
+             [this, watched, choice, saved, rule, target]() -> BackgroundJob::Completion {
+                 const std::string file = target.toStdString();
+                 const bool isOnnx = !target.endsWith(QLatin1String(".safetensors"), Qt::CaseInsensitive);
+                 gossip::Result<void> written =
+                     watched ? watched->exportModel(file, choice) : gossip::ModelFile::convert(saved, file);
+                 if (written && isOnnx) {
+                     written = writeInspectionRule(rule, file);
                  }
-                 return [this, written, path] {
-                     showStatus(written ? tr("The model is in %1.").arg(QDir::toNativeSeparators(path))
-                                        : engineText(written.error()),
-                                bool(written));
+                 return [this, written, isOnnx, target] {
+                     if (!written) {
+                         return showStatus(engineText(written.error()), false);
+                     }
+                     showStatus(isOnnx ? tr("The model is in %1. Beside it, %2.json describes its input and the Python "
+                                            "script %2.py runs it.")
+                                             .arg(target, QFileInfo(target).fileName())
+                                       : tr("The model is in %1.").arg(target),
+                                true);
                  };
              });
-}
-
-void ExportPanel::copyModel(const QString& path)
-{
-    const gossip::InspectionRule rule = m_ruleProvider ? m_ruleProvider() : gossip::InspectionRule();
-    startJob(tr("The model is being written …"), [this, from = modelFile(), rule, path]() -> BackgroundJob::Completion {
-        const bool isOnnx = path.endsWith(QLatin1String(".onnx"));
-        QFile file(from);
-        QSaveFile target(path);
-        const bool written = isOnnx ? file.open(QIODevice::ReadOnly) && target.open(QIODevice::WriteOnly) &&
-                                          target.write(file.readAll()) == file.size() && target.commit()
-                                    : bool(gossip::ModelFile::convert(from.toStdString(), path.toStdString()));
-        if (written && isOnnx) {
-            // Fails only for files of older versions, which have no threshold.
-            (void)writeInspectionRule(rule, path.toStdString());
-        }
-        return [this, written, path] {
-            const QString shown = QDir::toNativeSeparators(path);
-            showStatus(written ? tr("The model is in %1.").arg(shown)
-                               : tr("%1 cannot be written. Choose a folder that you may write to.").arg(shown),
-                       written);
-        };
-    });
 }
 
 void ExportPanel::exportCsv(const QString& folder)

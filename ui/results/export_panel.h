@@ -71,7 +71,6 @@ private:
     void promptModelExport();
     /// \param kind The file dialog's filter, for example "Excel (*.xlsx)".
     void promptFileExport(const QString& kind);
-    void copyModel(const QString& path);
     void promptCsvExport();
     void promptChartExport(const QString& suffix);
     void showStatus(const QString& message, bool success);

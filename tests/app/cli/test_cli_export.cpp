@@ -204,6 +204,9 @@ void TestCliExport::everyFileEmbedsItsScenario()
     QCOMPARE(shown.code, 0);
     QCOMPARE(shown.err, QString());
     QCOMPARE(shown.out.toUtf8(), test::contentOf(at(QStringLiteral("gossip/scenario.json"))));
+    if (ending == QLatin1String("onnx")) {
+        QCOMPARE(test::cli({QStringLiteral("show"), file + QStringLiteral(".json")}).out, shown.out);
+    }
     if (ending == QLatin1String("xlsx")) {
         return;  // It is compressed, so any changed byte breaks it.
     }

@@ -2,6 +2,7 @@
 // Exported ONNX models compute the same outputs in onnxruntime, which shares no code with ours.
 #include "model_io/onnx_writer.h"
 #include "nn/net.h"
+#include "tests/support/onnx_runtime.h"
 
 #include <gossip/core/aligned.h>
 #include <gossip/core/philox.h>
@@ -18,18 +19,6 @@ namespace {
 
 constexpr int kImages = 100;
 constexpr float kTolerance = 1e-4F;
-
-/// Returns the Python interpreter of the virtual environment into which tests/run.sh installs onnxruntime.
-QString pythonWithOnnxRuntime()
-{
-    return QStringLiteral(GOSSIP_SOURCE_DIR "/build/venv/bin/python");
-}
-
-bool hasOnnxRuntime()
-{
-    return QProcess::execute(pythonWithOnnxRuntime(), {QStringLiteral("-c"), QStringLiteral("import onnxruntime")}) ==
-           0;
-}
 
 /// A model with random parameters, its images, and what our own forward pass makes of them.
 struct ReferenceCase {
@@ -149,10 +138,7 @@ private Q_SLOTS:
 
 void TestOnnxRuntime::initTestCase()
 {
-    if (!hasOnnxRuntime()) {
-        QVERIFY2(qEnvironmentVariableIsEmpty("CI"), "onnxruntime is required in CI");
-        QSKIP("onnxruntime is not installed (tests/run.sh installs it): nothing was compared");
-    }
+    test::requireOnnxRuntime();
 }
 
 void TestOnnxRuntime::foreignRuntimeComputesOurOutputs_data()
@@ -207,9 +193,9 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs()
     QVERIFY(
         save(given, reinterpret_cast<const char*>(reference.images.data()), reference.images.size() * sizeof(float)));
     QProcess python;
-    python.start(pythonWithOnnxRuntime(), {QStringLiteral(GOSSIP_SOURCE_DIR "/tests/support/run_onnx.py"), model, given,
-                                           QString::number(images.channels), QString::number(images.height),
-                                           QString::number(images.width), out});
+    python.start(test::pythonWithOnnxRuntime(), {QStringLiteral(GOSSIP_SOURCE_DIR "/tests/support/run_onnx.py"), model,
+                                                 given, QString::number(images.channels),
+                                                 QString::number(images.height), QString::number(images.width), out});
     QVERIFY(python.waitForFinished(120000));
     QVERIFY2(python.exitStatus() == QProcess::NormalExit, "onnxruntime crashed");
     QVERIFY2(python.exitCode() == 0, python.readAllStandardError().constData());

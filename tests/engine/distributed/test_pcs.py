@@ -54,7 +54,8 @@ class Runs(unittest.TestCase):
             b = json.loads((c.folder / "seen/cluster.json").read_text())["B"]
             self.assertEqual((b["workers"], b["refused"], b["state"]), ([1, 3, 5], {}, "ended"))
             self.assertLessEqual(abs(b["clock_offset_ms"]), 2 * b["clock_error_ms"] + 50)
-            self.assertTrue((c.folder / "seen/model.onnx").exists())
+            for name in ("model.onnx", "model.onnx.json", "model.onnx.py"):
+                self.assertTrue((c.folder / "seen" / name).exists(), name)
             c.says("B", "target accuracy was reached")
 
     def test_one_run_follows_another_with_pairs_servers_and_rings(self):

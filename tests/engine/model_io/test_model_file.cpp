@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests exporting a run's model to a file, loading it again and predicting with it.
 #include "datasets/import/import.h"
+#include "model_io/model_export.h"
 #include "model_io/onnx_metadata.h"
 #include "model_io/onnx_reader.h"
 #include "tests/support/watched_run.h"
@@ -10,6 +11,7 @@
 
 #include <QTemporaryDir>
 #include <QtTest>
+#include <nlohmann/json.hpp>
 #include <onnx/onnx_pb.h>
 
 #include <algorithm>
@@ -106,6 +108,10 @@ private Q_SLOTS:
     void predictionsMatchThoseOfTheRun();
     void theRunsFolderHasItsThreshold();
     void anotherThresholdLeavesTheRestAlone();
+    void theDescriptionStatesTheContract();
+    void aTablesDescriptionListsItsColumns();
+    void unrelatedFilesAreNotReplaced();
+    void modelsWithLogitsFirstStillLoad();
     void foreignOrModifiedModelsAreRefused_data();
     void foreignOrModifiedModelsAreRefused();
     void filesThatCannotBeModelsAreNotRead();
@@ -122,6 +128,11 @@ private:
             qFatal("%s", model.error().str().c_str());
         }
         return *model;
+    }
+
+    [[nodiscard]] nlohmann::json description() const
+    {
+        return nlohmann::json::parse(contentOf(file() + ".json").toStdString());
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -215,6 +226,84 @@ void TestModelFile::anotherThresholdLeavesTheRestAlone()
     model.inspection = {"きず", 0.75};
     QCOMPARE(contentOf(file()).toStdString(), bytesOf(model));
     QVERIFY(!ModelFile::setInspection(file() + "x", {}));
+}
+
+void TestModelFile::theDescriptionStatesTheContract()
+{
+    TrainedModel model = linearModel();
+    model.preprocessing = R"({"kind": "pictures", "fit": "cut", "range": [16, 4095]})";
+    QVERIFY(bool(io::writeModel(model, file())));
+    nlohmann::json json = description();
+    QVERIFY(json["class_names"] == nlohmann::json(model.classNames));
+    QVERIFY(json["good_class"] == "good" && json["threshold"] == 0.1);
+    QCOMPARE(json["input"].dump(), std::string(R"({"name":"pictures","shape":["N",2,9,6],"type":"float32"})"));
+    QCOMPARE(json["outputs"].dump(), std::string(R"(["probabilities","logits"])"));
+    QVERIFY(json["preprocessing"]["fit"] == "cut");
+    QCOMPARE(json["preprocessing"]["range_16_bit"].dump(), std::string("[16,4095]"));
+    // The script is the same for every model, so a class name can never become code.
+    const QByteArray script = contentOf(GOSSIP_SOURCE_DIR "/engine/model_io/predict.py");
+    QVERIFY(!script.isEmpty());
+    QCOMPARE(contentOf(file() + ".py"), script);
+
+    QVERIFY(bool(ModelFile::setInspection(file(), {"きず", 0.75})));
+    QVERIFY(description()["good_class"] == "きず" && description()["threshold"] == 0.75);
+
+    model.classNames[0] = "\xFF";
+    model.preprocessing = std::string(100000, '[') + std::string(100000, ']');
+    QVERIFY(bool(io::writeModel(model, file())));
+    json = description();
+    QVERIFY(json.at("good_class").is_null() && json.at("threshold").is_null() && json.at("preprocessing").is_null());
+}
+
+void TestModelFile::aTablesDescriptionListsItsColumns()
+{
+    TrainedModel model = linearModel();
+    model.isTable = true;
+    model.sampleShape = model.input = {4, 1, 1};
+    model.dims = {{3, 4}, {3}};
+    model.parameters.resize(15);
+    model.mean = model.deviation = {1.0F, 1.0F, 1.0F, 1.0F};
+    model.preprocessing = R"({"kind": "table",
+        "text": {"encoding": "CP932", "separator": "tab", "decimal": ",", "header": "no"},
+        "columns": [{"name": "Torque", "place": 6, "usual": 40.1},
+                    {"name": "Type", "place": 2, "categories": ["H", "L"], "others": true, "usual": 1.0}]})";
+    QVERIFY(bool(io::writeModel(model, file())));
+    nlohmann::json json = description();
+    QCOMPARE(json["input"].dump(), std::string(R"({"name":"rows","shape":["N",4],"type":"float32"})"));
+    json["preprocessing"].erase("steps");
+    const auto expected = nlohmann::json::parse(R"({"kind": "table",
+        "encoding": "CP932", "separator": "\t", "decimal": ",", "header": false,
+        "columns": [{"name": "Torque", "position": 6, "fill": 40.1},
+                    {"name": "Type", "position": 2, "categories": ["H", "L"], "other": true, "fill": 1}]})");
+    QCOMPARE(json["preprocessing"].dump(), expected.dump());
+}
+
+void TestModelFile::unrelatedFilesAreNotReplaced()
+{
+    const std::string stem = m_folder->filePath(QStringLiteral("m")).toStdString();
+    for (const char* ending : {".py", ".json"}) {
+        write(stem + ending, "mine");
+        QVERIFY(bool(io::writeModel(linearModel(), file())));
+        const Result<void> refused = io::writeModel(linearModel(), stem);
+        QVERIFY(!refused);
+        QVERIFY2(refused.error().str().find(stem + ending) != std::string::npos, refused.error().str().c_str());
+        QCOMPARE(contentOf(stem + ending), QByteArray("mine"));
+    }
+    QVERIFY(bool(io::writeModel(linearModel(), stem + ".safetensors")));
+    QCOMPARE(QDir(m_folder->path()).entryList(QDir::Files),
+             (QStringList{"m.json", "m.onnx", "m.onnx.json", "m.onnx.py", "m.py", "m.safetensors"}));
+}
+
+void TestModelFile::modelsWithLogitsFirstStillLoad()
+{
+    const std::string current = bytesOf(linearModel());
+    const auto asInVersion020 = [](onnx::ModelProto& proto) {
+        proto.mutable_graph()->mutable_output()->SwapElements(0, 1);
+    };
+    write(file(), changed(current, asInVersion020, true));
+    QCOMPARE(read()->classNames(), linearModel().classNames);
+    QVERIFY(bool(ModelFile::convert(file(), file())));
+    QCOMPARE(contentOf(file()).toStdString(), current);
 }
 
 void TestModelFile::foreignOrModifiedModelsAreRefused_data()

@@ -127,7 +127,7 @@ void TestRun::learnsASmallDataSetAndLeavesEveryFile()
     QVERIFY(std::abs(summary.final.metrics.epochs - 12.0) < 0.01);
     const QDir written(QString::fromStdString(folder));
     for (const char* name : {"scenario.json", "metrics.csv", "workers.csv", "exchanges.csv", "events.csv", "groups.csv",
-                             "summary.json", "model.onnx"}) {
+                             "summary.json", "model.onnx", "model.onnx.json", "model.onnx.py"}) {
         QVERIFY2(QFile(written.filePath(QLatin1String(name))).size() > 0, name);
     }
     const auto metrics = lines(written.filePath(QStringLiteral("metrics.csv")));

@@ -379,7 +379,8 @@ void TestDocuments::filesAreOpenedByDropping()
     const QString run = m_folder.filePath(QStringLiteral("a run"));
     QDir().mkpath(run + QStringLiteral("/checkpoint"));
     write(run + QStringLiteral("/scenario.json"), R"({"schema_version": 1, "name": "of-a-run"})");
-    for (const char* file : {"", "/metrics.csv", "/model.onnx", "/summary.json", "/checkpoint/state"}) {
+    for (const char* file :
+         {"", "/metrics.csv", "/model.onnx", "/model.onnx.json", "/summary.json", "/checkpoint/state"}) {
         if (*file != '\0') {
             write(run + QLatin1String(file), "x");
         }

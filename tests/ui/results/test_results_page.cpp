@@ -337,6 +337,10 @@ void TestResultsPage::anOpenedFolderExportsItsModel()
     };
     QVERIFY(!content(taken).isEmpty());
     QCOMPARE(content(taken), content(folder + QStringLiteral("/model.onnx")));
+    for (const QString& ending : {QStringLiteral(".json"), QStringLiteral(".py")}) {
+        QVERIFY(!content(taken + ending).isEmpty());
+        QCOMPARE(content(taken + ending), content(folder + QStringLiteral("/model.onnx") + ending));
+    }
 }
 
 void TestResultsPage::anEndedRunIsReported()

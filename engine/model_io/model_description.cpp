@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model_io/model_description.h"
+
+#include <gossip/metrics/inspection.h>
+#include <gossip/model_io/provenance.h>
+
+#include <nlohmann/json.hpp>
+
+#include <array>
+#include <cmath>
+#include <cstddef>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace gossip::io {
+
+namespace {
+
+using Description = nlohmann::ordered_json;
+
+constexpr std::size_t kChecksumDigits = 8;  // A model file ends with them; see checksumTrailer().
+
+/// \param stored  Dataset::preprocessing. It is empty for built-in datasets, whose models take padded images.
+Description describeImagePreprocessing(const nlohmann::json& stored, const ImageShape& shape)
+{
+    const auto range = stored.value("range", std::array{0.0, 65535.0});
+    return {{"kind", "image"},
+            {"height", shape.height},
+            {"width", shape.width},
+            {"color", shape.channels == 1 ? "gray" : "rgb"},
+            {"fit", stored.value("fit", "pad")},
+            {"range_16_bit", Description::array({std::lround(range[0]), std::lround(range[1])})},
+            {"steps",
+             {"Apply the EXIF orientation of JPEG and TIFF files, and composite transparent pixels over white.",
+              "Scale to height x width, down by area averaging and up by linear interpolation, and round.",
+              "Fit pad keeps the aspect ratio, centers the image and fills the rest with the mean color of its border.",
+              "Fit cut keeps the aspect ratio and crops the center. Fit stretch scales each axis on its own.",
+              "For gray, take 0.299 R + 0.587 G + 0.114 B. For rgb, the channels are red, green and blue.",
+              "For 16-bit files, map range_16_bit linearly to 0 to 255, and clip.",
+              "Pass values from 0 to 255. Do not normalize them: the model does that."}}};
+}
+
+Description describeColumn(const nlohmann::json& stored)
+{
+    Description column{{"name", stored.at("name").get<std::string>()},
+                       {"position", std::lround(stored.at("place").get<double>())}};
+    const auto fill = stored.at("usual").get<double>();
+    if (stored.contains("categories")) {
+        column["categories"] = stored.at("categories").get<std::vector<std::string>>();
+        column["other"] = stored.at("others").get<bool>();
+        column["fill"] = std::lround(fill);
+    } else {
+        column["fill"] = fill;
+    }
+    return column;
+}
+
+Description describeTablePreprocessing(const nlohmann::json& stored)
+{
+    // Older models did not store the format of their table.
+    const auto format = [&stored](const char* key, const char* usual) {
+        return stored.contains("text") ? stored.at("text").at(key).get<std::string>() : std::string(usual);
+    };
+    const std::string separator = format("separator", ",");
+    Description columns = Description::array();
+    for (const nlohmann::json& column : stored.at("columns")) {
+        columns.push_back(describeColumn(column));
+    }
+    return {{"kind", "table"},
+            {"encoding", format("encoding", "UTF-8")},
+            {"separator", separator == "tab" ? std::string("\t") : separator},
+            {"decimal", format("decimal", ".")},
+            {"header", format("header", "yes") != "no"},
+            {"columns", std::move(columns)},
+            {"steps",
+             {"Find each column by its name or, without a header, by its position, counted from 0. Trim its cells.",
+              "A column without categories gives one value: its number, or fill if the cell holds no number.",
+              "A column with categories gives one value per category, and one more if other is true.",
+              "The cell's category gets 1 and the rest get 0. For an empty cell, fill is the index of the 1.",
+              "An unlisted category sets the additional value if there is one, and otherwise none.",
+              "Concatenate the values in the order of columns. Do not normalize them: the model does that."}}};
+}
+
+/// Returns null if the model's preprocessing, which may come from an untrusted file, cannot be read.
+Description describePreprocessing(const TrainedModel& model)
+{
+    try {
+        const nlohmann::json stored = nlohmann::json::parse(model.preprocessing.empty() ? "{}" : model.preprocessing);
+        return model.isTable ? describeTablePreprocessing(stored)
+                             : describeImagePreprocessing(stored, model.sampleShape);
+    } catch (const nlohmann::json::exception&) {
+        return nullptr;
+    }
+}
+
+Description describeInput(const TrainedModel& model)
+{
+    const ImageShape& shape = model.sampleShape;
+    return {{"name", model.isTable ? kTableInputName : kImageInputName},
+            {"type", "float32"},
+            {"shape", model.isTable ? Description::array({"N", shape.channels})
+                                    : Description::array({"N", shape.channels, shape.height, shape.width})}};
+}
+
+}  // namespace
+
+std::string describeModel(const TrainedModel& model, std::string_view onnx)
+{
+    const std::optional<int> good = findGoodClass(model.classNames, model.inspection.goodClass);
+    const Description description{
+        {"format", kModelDescriptionFormat},
+        {"schema_version", 1},
+        {"model_checksum", std::string(onnx.substr(onnx.size() - kChecksumDigits))},
+        {"class_names", model.classNames},
+        {"good_class", good ? Description(model.classNames[std::size_t(*good)]) : Description()},
+        {"threshold", good ? Description(model.inspection.threshold) : Description()},
+        {"verdict", good ? Description("NG if the probabilities of all classes other than good_class add up to at "
+                                       "least threshold, and otherwise OK.")
+                         : Description()},
+        {"input", describeInput(model)},
+        {"outputs", Description::array({kProbabilitiesOutputName, kLogitsOutputName})},
+        {"preprocessing", describePreprocessing(model)},
+        {kProvenanceName, model.provenance}};
+    // Class names come from file names, so invalid UTF-8 is replaced instead of rejected.
+    return description.dump(2, ' ', false, Description::error_handler_t::replace) + '\n';
+}
+
+}  // namespace gossip::io

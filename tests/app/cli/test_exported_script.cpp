@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Python script beside an exported model gives the answers of `predict`, with Pillow and onnxruntime alone.
+#include "datasets/tables/csv_table.h"
+#include "tests/support/onnx_runtime.h"
+#include "tests/support/programs.h"
+
+#include <gossip/core/philox.h>
+#include <gossip/model_io/model_file.h>
+
+#include <QDir>
+#include <QFileInfo>
+#include <QMap>
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <algorithm>
+#include <cmath>
+#include <cstdint>
+#include <vector>
+
+using namespace gossip;
+using test::cli;
+using test::Ended;
+
+namespace {
+
+constexpr int kImages = 300;
+constexpr int kExtremeImages = 3;  // make_images.py adds them to every folder.
+
+struct Answer {
+    QString className;
+    QString verdict;
+    std::vector<double> probabilities;
+};
+using Answers = QMap<QString, Answer>;  ///< The key is the file, followed by the row for a table.
+
+Ended python(const QStringList& arguments)
+{
+    return test::runProgram(test::pythonWithOnnxRuntime(), arguments);
+}
+
+void write(const QString& path, const QByteArray& content)
+{
+    QFile file(path);
+    if (!file.open(QIODevice::WriteOnly) || file.write(content) != content.size()) {
+        qFatal("cannot write %s", qPrintable(path));
+    }
+}
+
+/// Parses the table that `predict --csv` and the script both print. Files that could not be read are left out.
+Answers answersOf(const Ended& ended)
+{
+    const QByteArray text = ended.out.toUtf8();
+    const auto table = datasets::readCsv({reinterpret_cast<const std::uint8_t*>(text.data()), std::size_t(text.size())},
+                                         "output", {"UTF-8", ",", ".", "yes"});
+    Answers answers;
+    for (std::size_t row = 0; table && row < table->rowCount(); ++row) {
+        const auto cell = [&](const std::string& name) {
+            return QString::fromStdString(std::string(table->cell(row, table->columnNamed(name).value())));
+        };
+        Answer answer{cell("class"), cell("verdict"), {}};
+        for (const std::string& column : table->columns) {
+            if (column.starts_with("p(")) {
+                answer.probabilities.push_back(cell(column).toDouble());
+            }
+        }
+        if (cell("error").isEmpty()) {
+            answers[cell("file") + cell("row")] = answer;
+        }
+    }
+    return answers;
+}
+
+/// Trains a model into the run folder \p folder.
+Ended train(const QString& folder, const QStringList& settings)
+{
+    QStringList arguments{"run", "scenario.json", "--quiet", "--threads", "1", "--out", folder};
+    for (const QString& setting : settings) {
+        arguments << "--set" << setting;
+    }
+    return cli(arguments);
+}
+
+/// Checks that the script and `predict` agree on \p count samples in \p files, and stores the script's answers.
+void compareWithPredict(const QString& model, const QString& files, qsizetype count, Answers& actual)
+{
+    const Ended predicted = cli({"predict", model, files, "--csv", "--quiet"});
+    QVERIFY2(predicted.code == 0, qPrintable(predicted.err));
+    const Ended scripted = python({model + ".py", files});
+    QVERIFY2(scripted.code == 0, qPrintable(scripted.err));
+    const Answers expected = answersOf(predicted);
+    actual = answersOf(scripted);
+    QCOMPARE(expected.size(), count);
+    QCOMPARE(actual.keys(), expected.keys());
+    qsizetype equal = 0;
+    for (const QString& name : expected.keys()) {
+        const Answer ours = expected[name];
+        const Answer theirs = actual[name];
+        equal += ours.className == theirs.className && ours.verdict == theirs.verdict ? 1 : 0;
+        QCOMPARE(theirs.probabilities.size(), ours.probabilities.size());
+        for (std::size_t k = 0; k < ours.probabilities.size(); ++k) {
+            // Decoders and rounding may change single pixels by one level.
+            const double difference = std::abs(ours.probabilities[k] - theirs.probabilities[k]);
+            QVERIFY2(difference < 0.01, qPrintable(name + " differs by " + QString::number(difference)));
+        }
+    }
+    QVERIFY2(100 * equal >= 99 * count, qPrintable(QString::number(equal)));
+}
+
+}  // namespace
+
+class TestExportedScript : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase();
+    void imagesGetTheAnswersOfPredict_data();
+    void imagesGetTheAnswersOfPredict();
+    void aModelOfABuiltInDatasetPadsImages();
+    void tableRowsGetTheAnswersOfPredict();
+    void problemsAreReported();
+
+private:
+    QTemporaryDir m_folder;
+};
+
+void TestExportedScript::initTestCase()
+{
+    QVERIFY2(QFile::exists(test::program()), "build the target gossiplab-cli first");
+    QVERIFY(QDir::setCurrent(m_folder.path()));
+    write("scenario.json", R"({"schema_version": 1, "clock": "simulated", "model": {"id": "mlp"},
+        "workers": {"count": 2, "step_ms": 1}, "training": {"batch": 16}, "stop": {"steps": 200}})");
+    test::requireOnnxRuntime();
+}
+
+void TestExportedScript::imagesGetTheAnswersOfPredict_data()
+{
+    QTest::addColumn<QStringList>("settings");
+    QTest::newRow("gray, pad") << QStringList{"dataset.import.colour=grey", "dataset.import.fit=pad"};
+    QTest::newRow("color, pad") << QStringList{"dataset.import.colour=rgb", "dataset.import.fit=pad"};
+    QTest::newRow("gray, stretch") << QStringList{"dataset.import.colour=grey", "dataset.import.fit=stretch"};
+    QTest::newRow("color, cut, crop") << QStringList{"dataset.import.colour=rgb", "dataset.import.fit=cut",
+                                                     "training.augment.crop=16"};
+}
+
+void TestExportedScript::imagesGetTheAnswersOfPredict()
+{
+    QFETCH(QStringList, settings);
+    for (const QStringList& set :
+         {QStringList{"training", "180", "1", "0.6"}, QStringList{"new", QString::number(kImages), "2", "0.15"}}) {
+        if (!QFileInfo::exists(set.front())) {
+            const Ended made = python(QStringList{GOSSIP_SOURCE_DIR "/tests/support/make_images.py"} + set);
+            QVERIFY2(made.code == 0, qPrintable(made.err));
+        }
+    }
+    const QString folder = QString::fromLatin1(QTest::currentDataTag());
+    const Ended trained = train(folder, settings + QStringList{"dataset.path=training", "dataset.import.size=[18,24]"});
+    QVERIFY2(trained.code == 0, qPrintable(trained.err));
+    // The window changes the threshold of a run's model in this way.
+    QVERIFY(bool(ModelFile::setInspection((folder + "/model.onnx").toStdString(), {"good", 0.1})));
+    const QString model = folder + " 1.onnx";
+    QCOMPARE(cli({"export", folder, model}).code, 0);
+
+    Answers answers;
+    compareWithPredict(model, "new", kImages + kExtremeImages, answers);
+    int correct = 0;
+    int rejectedByThreshold = 0;
+    for (const QString& file : answers.keys()) {
+        correct += answers[file].className == QFileInfo(file).dir().dirName() ? 1 : 0;
+        rejectedByThreshold += answers[file].className == "good" && answers[file].verdict == "NG" ? 1 : 0;
+    }
+    // Agreement would mean little if the model had not learned, or if the threshold never mattered.
+    QVERIFY2(correct > kImages * 2 / 3, qPrintable(QString::number(correct)));
+    QVERIFY2(rejectedByThreshold > kImages / 100, qPrintable(QString::number(rejectedByThreshold)));
+}
+
+void TestExportedScript::aModelOfABuiltInDatasetPadsImages()
+{
+    QCOMPARE(python({GOSSIP_SOURCE_DIR "/tests/support/make_images.py", "few", "40", "3", "0.5"}).code, 0);
+    QCOMPARE(train("built-in", {"dataset.id=stripes"}).code, 0);
+    Answers answers;
+    compareWithPredict("built-in/model.onnx", "few", 40 + kExtremeImages, answers);
+    QCOMPARE(answers.value("few/good/row.png", {"", "missing", {}}).verdict, QString());
+}
+
+void TestExportedScript::tableRowsGetTheAnswersOfPredict()
+{
+    // The column "tool" has more categories than a model keeps, so it gets an input for all others.
+    RandomStream random(1, RandomPurpose::noise, 0);
+    QByteArray training = "load;型　式;tool;result\n";
+    for (int row = 0; row < 600; ++row) {
+        const auto load = int(random.below(2000));
+        const auto type = int(random.below(3));
+        training += QByteArray::number(load) + ",5;" + "HLM"[type] + ";t" + QByteArray::number(int(random.below(40))) +
+                    (load + 400 * type > 1500 ? ";broken\n" : ";ok\n");
+    }
+    write("training.csv", training);
+    const Ended trained = train("table", {"dataset.path=training.csv", "dataset.import.label_column=result"});
+    QVERIFY2(trained.code == 0, qPrintable(trained.err));
+    QVERIFY(test::contentOf("table/model.onnx.json").contains("\"other\": true"));
+    write("rows.csv",
+          "\xEF\xBB\xBFtool;note;型　式;load\r\n"
+          "t1;;H;10,5\r\nt2;\"a;b\";M;1.950,25\r\n\r\nunseen;;L;1100\r\nt3;;X;1100\r\n;;;1100\r\nt4;; L ;\r\n"
+          "t5;;L;１１００\r\nt6;;L;n/a\r\nt7;;L;1,1e3\r\n");
+    Answers answers;
+    compareWithPredict("table/model.onnx", "rows.csv", 9, answers);
+    QCOMPARE(answers["rows.csv2"].verdict, QString("OK"));
+    QCOMPARE(answers["rows.csv3"].verdict, QString("NG"));
+    QCOMPARE(answersOf(python({"table/model.onnx.py", "rows.csv", "--threshold", "0"}))["rows.csv2"].verdict,
+             QString("NG"));
+
+    write("narrow.csv", "tool;型　式\nt1;H\n");
+    const Ended narrow = python({"table/model.onnx.py", "narrow.csv"});
+    QCOMPARE(narrow.code, 1);
+    QVERIFY2(narrow.err.contains("'load' is missing"), qPrintable(narrow.err));
+}
+
+void TestExportedScript::problemsAreReported()
+{
+    QCOMPARE(train("first", {"dataset.id=stripes", "stop.steps=4"}).code, 0);
+    QCOMPARE(train("second", {"dataset.id=stripes", "stop.steps=8"}).code, 0);
+    write("damaged.png", "no image");
+    write("whole.pgm", "P5\n2 2\n255\nabcd");
+    const Ended skipped = python({"first/model.onnx.py", "damaged.png", "whole.pgm"});
+    QCOMPARE(skipped.code, 1);
+    QVERIFY2(skipped.err.contains("damaged.png"), qPrintable(skipped.err));
+    QCOMPARE(answersOf(skipped).keys(), QStringList{"whole.pgm"});
+
+    write("second/model.onnx.json", test::contentOf("first/model.onnx.json"));
+    const Ended mixed = python({"first/model.onnx.py", "whole.pgm", "--model", "second/model.onnx"});
+    QCOMPARE(mixed.code, 1);
+    QVERIFY2(mixed.err.contains("describes another model"), qPrintable(mixed.err));
+}
+
+QTEST_GUILESS_MAIN(TestExportedScript)
+#include "test_exported_script.moc"

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QProcess>
+#include <QString>
+#include <QTest>
+
+namespace gossip::test {
+
+/// Returns the Python interpreter of the virtual environment into which tests/run.sh installs onnxruntime and Pillow.
+inline QString pythonWithOnnxRuntime()
+{
+    return QStringLiteral(GOSSIP_SOURCE_DIR "/build/venv/bin/python");
+}
+
+/// Skips the test, or fails it in CI, if that environment is missing. Call it last in initTestCase().
+inline void requireOnnxRuntime()
+{
+    if (QProcess::execute(pythonWithOnnxRuntime(), {QStringLiteral("-c"), QStringLiteral("import onnxruntime, PIL")}) !=
+        0) {
+        QVERIFY2(qEnvironmentVariableIsEmpty("CI"), "onnxruntime and Pillow are required in CI");
+        QSKIP("onnxruntime or Pillow is not installed (tests/run.sh installs them): nothing was compared");
+    }
+}
+
+}  // namespace gossip::test
