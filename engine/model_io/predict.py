@@ -9,6 +9,7 @@ Gossip Lab replaces all three whenever it writes the model, so make your changes
 """
 import argparse
 import csv
+import io
 import json
 import pathlib
 import re
@@ -24,6 +25,14 @@ IMAGE_ENDINGS = ".jpg .jpeg .jpe .jfif .png .bmp .dib .pgm .ppm .pbm .pnm .tif .
 TABLE_ENDINGS = ".csv .tsv .tab".split()
 
 
+def open_image(path):
+    # Given a file name, Pillow maps some files into memory, which scrambles rotated gray TIFF images.
+    try:
+        return Image.open(io.BytesIO(pathlib.Path(path).read_bytes()), formats=IMAGE_FORMATS)
+    except Image.UnidentifiedImageError:
+        raise ValueError(f"not an image in one of the formats {', '.join(IMAGE_FORMATS)}") from None
+
+
 def upright(image):
     return ImageOps.exif_transpose(image) if image.format in ("JPEG", "MPO", "TIFF") else image
 
@@ -34,7 +43,7 @@ def raw_mode(tile):
 
 def low_bytes(path):
     """Pillow keeps only the high byte of 16-bit color. Decoding in the other byte order yields the low byte."""
-    with Image.open(path, formats=IMAGE_FORMATS) as image:
+    with open_image(path) as image:
         for i, tile in enumerate(image.tile):
             mode = raw_mode(tile)[:-1] + ("L" if raw_mode(tile).endswith("B") else "B")
             image.tile[i] = tile._replace(args=mode if isinstance(tile.args, str) else (mode, *tile.args[1:]))
@@ -43,7 +52,7 @@ def low_bytes(path):
 
 def decode(path):
     """Returns the upright image over a white background as H x W x RGB, and the value of white: 255 or 65535."""
-    with Image.open(path, formats=IMAGE_FORMATS) as image:
+    with open_image(path) as image:
         if image.mode.startswith("I"):  # 16-bit gray.
             return np.dstack([np.asarray(upright(image))] * 3), 65535
         if image.mode == "F" or any(tile[0] == "ppm" and tile[3][1] > 255 for tile in image.tile):

@@ -70,7 +70,8 @@ WRITERS = [
     *((f"gray.{ending}", plain("L")) for ending in ("png", "jpg", "bmp", "pgm", "tif")),
     *((f"gray16.{ending}", deep_gray) for ending in ("png", "pgm", "tif")),
     ("rgb16.png", deep_color), ("palette.png", plain("P")), ("keyed.png", keyed), ("alpha.png", translucent),
-    ("turned.jpg", turned), ("turned.tif", turned),
+    ("turned.jpg", turned), ("turned.tif", turned), ("cmyk.jpg", plain("CMYK")),
+    ("turned-gray.tif", lambda image, path: turned(image.convert("L"), path)),
 ]
 
 for i in range(count):
