@@ -128,6 +128,7 @@ void TestExportedScript::initTestCase()
 {
     QVERIFY2(QFile::exists(test::program()), "build the target gossiplab-cli first");
     QVERIFY(QDir::setCurrent(m_folder.path()));
+    qputenv("XDG_CACHE_HOME", m_folder.filePath("cache").toUtf8());
     write("scenario.json", R"({"schema_version": 1, "clock": "simulated", "model": {"id": "mlp"},
         "workers": {"count": 2, "step_ms": 1}, "training": {"batch": 16}, "stop": {"steps": 200}})");
     test::requireOnnxRuntime();

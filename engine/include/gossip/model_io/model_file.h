@@ -44,7 +44,7 @@ public:
     /// Reads an ONNX file that this program wrote. Returns an error for any other file, and for one that was modified
     /// or truncated.
     static Result<std::shared_ptr<const ModelFile>> read(const std::string& path);
-    /// Atomically replaces the inspection rule stored in a model file.
+    /// Atomically replaces the inspection rule stored in a model file, and rewrites the files beside it.
     static Result<void> setInspection(const std::string& path, const InspectionRule& rule);
     /// Rewrites the model file \p from in the format given by the extension of \p to (see Run::exportModel()).
     static Result<void> convert(const std::string& from, const std::string& to);

@@ -130,8 +130,9 @@ public:
     [[nodiscard]] Scenario recordedScenario() const;
 
     /// Writes a model as ONNX (input: N×C×H×W floats in 0–255) or, depending on the file extension, as safetensors.
-    /// During a run, blocks until the workers reach a step boundary and exports that state. The write is atomic: a
-    /// partial file never appears at \p path.
+    /// An ONNX model comes with its description, \p path + ".json", and a Python script that runs it, \p path + ".py".
+    /// During a run, blocks until the workers reach a step boundary and exports that state. Each write is atomic: a
+    /// partial file never appears.
     Result<void> exportModel(const std::string& path, ModelChoice choice);
     /// Like exportModel(), but uses the latest checkpoint in a run folder. The run may be in progress or finished.
     /// \param scenario  the scenario of that run
