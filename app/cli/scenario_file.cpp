@@ -3,8 +3,10 @@
 
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
+#include "cli/data_warning_remedy.h"
 #include "cli/status_line.h"
 #include "datasets/catalog/catalog.h"
+#include "datasets/catalog/inspect.h"
 #include "datasets/import/frozen_test_set.h"
 
 #include <gossip/core/format.h>
@@ -16,6 +18,7 @@
 #include <cerrno>
 #include <filesystem>
 #include <fstream>
+#include <optional>
 #include <system_error>
 
 namespace gossip::cli {
@@ -38,6 +41,23 @@ fs::path builtInScenarioFile(const std::string& name)
     const fs::path file = builtInScenarioFolder() / (name + ".json");
     std::error_code unreadable;
     return name.find('/') == std::string::npos && fs::is_regular_file(file, unreadable) ? file : fs::path();
+}
+
+/// Loads a dataset, then clears \p status and prints the serious warnings about the data.
+Result<DatasetPtr> loadAndWarn(const DatasetSpec& spec, const datasets::LoadProgress& progress, StatusLine& status)
+{
+    const Result<datasets::ImportResult> loaded = datasets::loadWithWarnings(spec, progress);
+    GOSSIP_TRY(loaded);
+    status.clear();
+    for (const datasets::DataWarning& warning : loaded->report.concerns) {
+        if (warning.serious) {
+            printDiagnostic("Warning: " + warning.text.str(), kExitDone);
+            if (const std::optional<std::string> remedy = dataWarningRemedy(warning, loaded->report)) {
+                printDiagnostic(*remedy, kExitDone);
+            }
+        }
+    }
+    return loaded->data;
 }
 
 }  // namespace
@@ -108,18 +128,20 @@ Result<Scenario> readScenario(const std::string& nameOrPath, const std::vector<s
     return scenario;
 }
 
-Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet)
+Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, DataWarnings warnings)
 {
     if (scenario.workload != Workload::training) {
         return DatasetPtr{};
     }
     StatusLine status(isStderrTerminal());
-    Result<DatasetPtr> data = datasets::load(scenario.dataset, [&](double share) {
+    const datasets::LoadProgress progress = [&](double share) {
         if (!quiet && status.onTerminal()) {
             status.show("Loading the data set: " + formatPercent(share));
         }
         return !stopRequested();
-    });
+    };
+    Result<DatasetPtr> data = warnings == DataWarnings::print ? loadAndWarn(scenario.dataset, progress, status)
+                                                              : datasets::load(scenario.dataset, progress);
     status.clear();
     if (data) {
         if (const Result<void> kept = datasets::freezeTestSet(scenario.dataset, **data); !kept) {

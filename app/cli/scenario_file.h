@@ -26,9 +26,13 @@ std::string scenarioFolder(const std::string& nameOrPath);
 /// Reads a scenario and applies the command-line overrides \p settings ("a.b=value").
 Result<Scenario> readScenario(const std::string& nameOrPath, const std::vector<std::string>& settings);
 
+/// Selects whether loadData() prints the serious warnings about a user dataset to stderr, which `quiet` does not
+/// prevent.
+enum class DataWarnings { omit, print };
+
 /// Loads the scenario's dataset, or returns null for workloads without one. Shows progress on a terminal unless
 /// \p quiet is set. Ctrl-C aborts loading with an error.
-Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet);
+Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, DataWarnings warnings = DataWarnings::omit);
 
 /// Returns the comma-separated names of the built-in scenarios, or an empty string if their folder was not found.
 std::string builtInScenarioNames();

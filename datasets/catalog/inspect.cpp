@@ -3,12 +3,14 @@
 
 #include "datasets/catalog/load_with_report.h"
 #include "datasets/import/data_warnings.h"
+#include "datasets/import/image_shrinking.h"
 #include "datasets/import/proposal.h"
 #include "datasets/import/user_dataset.h"
 
 #include <gossip/scenario/parser.h>
 
 #include <memory>
+#include <optional>
 #include <utility>
 
 namespace gossip::datasets {
@@ -50,13 +52,26 @@ Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress
     if (report.samples.empty()) {
         describeStandardDataset(loaded->data, report);
     } else {
-        addDataWarnings(report, loaded->traits);
+        addDataWarnings(*loaded, scenario.dataset.import.fit);
     }
     report.source = scenario.dataset.path;
     const Result<Scenario> proposal = checkScenario(proposeScenario(scenario, report, loaded->data));
     GOSSIP_TRY(proposal);
     report.proposal = *proposal;
-    return ImportResult{std::move(report), std::make_shared<const Dataset>(std::move(loaded->data))};
+    std::optional<ShrinkExample> example =
+        report.shrinking ? readShrinkExample(*report.shrinking, *loaded->files, loaded->data) : std::nullopt;
+    return ImportResult{std::move(report), std::make_shared<const Dataset>(std::move(loaded->data)),
+                        std::move(example)};
+}
+
+Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    Result<LoadedData> loaded = loadWithReport(spec, progress);
+    GOSSIP_TRY(loaded);
+    if (!loaded->report.samples.empty()) {
+        addDataWarnings(*loaded, spec.import.fit);
+    }
+    return ImportResult{std::move(loaded->report), std::make_shared<const Dataset>(std::move(loaded->data))};
 }
 
 }  // namespace gossip::datasets

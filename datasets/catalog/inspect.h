@@ -16,4 +16,9 @@ namespace gossip::datasets {
 Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress = {},
                                     ValidationPolicy policy = ValidationPolicy::fromScenario);
 
+/// Loads the same data as load(), with the warnings that inspectDataset() would give. The result has no proposal and no
+/// example image, and its report is empty unless the data is a user dataset.
+/// Threading: blocks, so do not call it on the GUI thread.
+Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgress& progress = {});
+
 }  // namespace gossip::datasets

@@ -46,6 +46,23 @@ struct SizeReport {
     std::size_t count = 0;
 };
 
+/// A larger sample size, in pixels, for images that are shrunk too much.
+struct SizeOffer {
+    int height = 0;
+    int width = 0;
+    double factor = 0.0;     ///< ShrinkReport::factor at this size.
+    double timeRatio = 0.0;  ///< Estimated training time relative to the current size, from the number of pixels.
+};
+
+/// Describes images that are scaled down so far that small defects may vanish.
+struct ShrinkReport {
+    int height = 0;  ///< Of a typical affected image, in original pixels.
+    int width = 0;
+    double factor = 0.0;      ///< Original pixels per sample pixel, along one axis.
+    std::size_t example = 0;  ///< Index into ImportReport::samples of an affected image, a defect if there is one.
+    std::optional<SizeOffer> offer;  ///< Absent if no much larger size is practical.
+};
+
 /// One column of a table or list, and its role.
 struct ColumnReport {
     enum class Role { number, category, label, file, group, split, excluded };
@@ -65,6 +82,8 @@ struct DataWarning {
         conflict,  ///< Identical content in two classes.
         leak,      ///< Identical content, or one lot, in both training and test data.
         smallClass,
+        tooFewSamples,  ///< Too few defects, or samples of a class, to learn from or to test with.
+        shrunkImages,   ///< Small defects may vanish in scaling; see ImportReport::shrinking.
         emptyClass,
         shortcut,       ///< Brightness, size or date alone predicts the class.
         tellingColumn,  ///< Target leakage: a single column predicts the label.
@@ -85,7 +104,8 @@ struct ImportReport {
     std::vector<std::string> classNames;  ///< Class names after merging.
     std::vector<std::string> groupNames;
     std::vector<ClassReport> classes;
-    std::vector<SizeReport> sizes;  ///< Original image sizes, most frequent first.
+    std::vector<SizeReport> sizes;          ///< Original image sizes, most frequent first.
+    std::optional<ShrinkReport> shrinking;  ///< Present if there is a warning of the kind `shrunkImages`.
     std::vector<ColumnReport> columns;
     std::optional<TextFormat> text;  ///< The format in which a table or list was read, with every "auto" resolved.
     std::vector<SampleReport> samples;

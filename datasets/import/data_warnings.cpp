@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/data_warnings.h"
 
+#include "datasets/import/image_shrinking.h"
 #include "datasets/import/import.h"
+#include "datasets/import/shortcut_detection.h"
 
+#include <gossip/core/format.h>
 #include <gossip/core/string_utils.h>
 
 #include <algorithm>
 #include <cmath>
 #include <set>
+#include <span>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -19,6 +23,23 @@ namespace {
 constexpr std::size_t kMinReliableTestSamples = 30;
 constexpr int kNearDuplicateBits = 2;            ///< Maximum Hamming distance between 64-bit perceptual hashes.
 constexpr std::size_t kMaxReportedPairs = 1000;  ///< Per warning.
+
+/// The numbers of samples below which a class cannot be learned or cannot be measured.
+struct SampleMinimum {
+    std::size_t training;
+    std::size_t test;
+
+    [[nodiscard]] bool isMetBy(const ClassReport& counts) const
+    {
+        return counts.training >= training && counts.test >= test;
+    }
+};
+/// Ten images in each of several classes meet this minimum; they reach 85 % on photographs of steel defects.
+constexpr SampleMinimum kClassMinimum{5, 2};
+/// Applies to all defects together, because finding them is the purpose of the model.
+constexpr SampleMinimum kDefectMinimum{10, 5};
+/// If no good class is known, a class counts as a defect if the largest class is this many times as large.
+constexpr std::size_t kRareClassRatio = 10;
 
 void appendWarning(ImportReport& report, DataWarning::Kind kind, bool serious, LocalizedText text,
                    std::vector<std::size_t> samples = {})
@@ -90,20 +111,68 @@ void addNearDuplicateWarning(ImportReport& report)
     }
 }
 
+/// Warns if a good class is known and all other classes together are too small. Returns true if it has warned.
+bool addDefectCountWarning(ImportReport& report)
+{
+    ClassReport defects;
+    std::size_t tested = 0;
+    for (const ClassReport& counts : report.classes) {
+        tested += counts.test;
+        if (counts.name != report.goodClass) {
+            defects.training += counts.training;
+            defects.test += counts.test;
+        }
+    }
+    if (report.goodClass.empty() || kDefectMinimum.isMetBy(defects)) {
+        return false;
+    }
+    appendWarning(
+        report, DataWarning::Kind::tooFewSamples, true,
+        {GOSSIP_TEXT("Too few defects: %1 for training and %2 for testing. With so few, detection cannot be "
+                     "learned or measured reliably, and calling everything good already scores %3 accuracy. "
+                     "Collect more defects, ideally %4 or more each for training and testing"),
+         {formatCount(defects.training), formatCount(defects.test),
+          formatPercent(double(tested - defects.test) / double(tested), 0), std::to_string(kMinReliableTestSamples)}});
+    return true;
+}
+
+/// Lists classes with their numbers of training and test samples: "dent" 4 / 1, "stain" 3 / 1.
+std::string classCountsText(std::span<const ClassReport> classes)
+{
+    constexpr std::size_t kShown = 10;
+    std::string text;
+    for (const ClassReport& counts : classes.first(std::min(classes.size(), kShown))) {
+        text += (text.empty() ? "\"" : ", \"") + counts.name + "\" " + formatCount(counts.training) + " / " +
+                formatCount(counts.test);
+    }
+    return text + (classes.size() > kShown ? ", …" : "");
+}
+
 void addClassWarnings(ImportReport& report)
 {
+    const bool warnedOfDefects = addDefectCountWarning(report);
+    std::size_t largest = 0;
+    for (const ClassReport& counts : report.classes) {
+        largest = std::max(largest, counts.training);
+    }
+    std::vector<ClassReport> tooFew;
     std::vector<std::string> empty;
     std::vector<std::string> untrained;
     std::vector<std::string> untested;
     std::vector<std::string> few;
     for (std::size_t c = 0; c < report.classes.size(); ++c) {
         const ClassReport& counts = report.classes[c];
+        const bool isRare = report.goodClass.empty() && counts.training * kRareClassRatio <= largest;
         if (c >= report.classNames.size()) {
             empty.push_back(counts.name);
         } else if (counts.training == 0) {
             untrained.push_back(counts.name);
         } else if (counts.test == 0) {
             untested.push_back(counts.name);
+        } else if (warnedOfDefects && counts.name != report.goodClass) {
+            continue;
+        } else if (!(isRare ? kDefectMinimum : kClassMinimum).isMetBy(counts)) {
+            tooFew.push_back(counts);
         } else if (counts.test < kMinReliableTestSamples) {
             few.push_back(counts.name);
         }
@@ -120,6 +189,14 @@ void addClassWarnings(ImportReport& report)
             {GOSSIP_TEXT("Classes with nothing to test with: %1. How well they are recognised will not be known"),
              {formatNameList(untested)}});
     }
+    if (!tooFew.empty()) {
+        appendWarning(report, DataWarning::Kind::tooFewSamples, true,
+                      {GOSSIP_TEXT("Classes with too few samples (training / test): %1. They cannot be learned or "
+                                   "measured reliably, and accuracy can look high even if they are always missed. "
+                                   "Collect more, ideally %2 or more each for training and testing, or merge similar "
+                                   "classes"),
+                       {classCountsText(tooFew), std::to_string(kMinReliableTestSamples)}});
+    }
     if (!few.empty()) {
         appendWarning(report, DataWarning::Kind::smallClass, false,
                       {GOSSIP_TEXT("Few examples to test with: %1. Below 30, the results of a class say little"),
@@ -133,8 +210,10 @@ void addClassWarnings(ImportReport& report)
 
 }  // namespace
 
-void addDataWarnings(ImportReport& report, std::span<const ImageTraits> traits)
+void addDataWarnings(LoadedData& loaded, ImportFit fit)
 {
+    ImportReport& report = loaded.report;
+    const std::span<const ImageTraits> traits = loaded.traits;
     addDuplicateWarnings(report);
     addClassWarnings(report);
     if (!traits.empty()) {
@@ -143,6 +222,11 @@ void addDataWarnings(ImportReport& report, std::span<const ImageTraits> traits)
             const auto percent = [](double share) { return std::to_string(std::lround(100.0 * share)); };
             appendWarning(report, DataWarning::Kind::shortcut, true,
                           {shortcut->text, {percent(shortcut->balancedAccuracy), percent(shortcut->chance)}});
+        }
+        report.shrinking = findShrinking(report, traits, loaded.data.shape, fit);
+        if (report.shrinking) {
+            appendWarning(report, DataWarning::Kind::shrunkImages, true,
+                          describeShrinking(*report.shrinking, loaded.data.shape));
         }
     }
     std::stable_sort(report.concerns.begin(), report.concerns.end(),

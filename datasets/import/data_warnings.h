@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/import/shortcut_detection.h"
-
-#include <span>
+#include "datasets/import/user_dataset.h"
 
 namespace gossip::datasets {
 
-/// Adds warnings about duplicates, small classes and shortcuts, and sorts the serious warnings to the front.
-/// \param traits  One entry per sample; empty for tables.
-void addDataWarnings(ImportReport& report, std::span<const ImageTraits> traits);
+/// Adds warnings about duplicates, small classes, shortcuts and shrunk images to the report of a user dataset, and
+/// sorts the serious warnings to the front. \param fit  How the images were fitted to the sample size.
+void addDataWarnings(LoadedData& loaded, ImportFit fit);
 
 }  // namespace gossip::datasets

@@ -18,10 +18,21 @@
 /// import page and `gossiplab-cli data` show the same report. No data leaves the computer.
 namespace gossip::datasets {
 
+/// One image before and after scaling. Both versions are padded, stretched or cut alike, so they show the same area.
+struct ShrinkExample {
+    ImageShape shape;                    ///< Of a sample.
+    int zoom = 1;                        ///< Pixels of `original` per pixel of `scaled`, along each axis.
+    std::vector<std::uint8_t> original;  ///< C × (zoom · H) × (zoom · W), planar; at most 2,048 pixels per side.
+    std::vector<std::uint8_t> scaled;    ///< C × H × W, planar, as the model receives it.
+    int detailRow = 0;                   ///< With `detailColumn`, the pixel of `scaled` that has lost the most detail.
+    int detailColumn = 0;
+};
+
 /// An imported dataset together with its report.
 struct ImportResult {
     ImportReport report;
     DatasetPtr data;
+    std::optional<ShrinkExample> shrinkExample = {};  ///< The image ShrinkReport::example, if there is one.
 };
 
 /// Selects how the size of the validation split, which is used to choose the threshold, is determined.
@@ -44,6 +55,10 @@ std::string splitAssignmentCsv(const ImportReport& report);
 
 /// Returns the whole report as JSON, including the split assignment.
 std::string toJson(const ImportReport& report);
+
+/// Returns a PNG file with the original on the left and, enlarged to the same size without smoothing, the scaled image
+/// on the right.
+std::string toPng(const ShrinkExample& example);
 
 inline constexpr int kMaxNearDuplicateBits = 15;  ///< Beyond this Hamming distance, unrelated images match too.
 

@@ -80,6 +80,10 @@ std::string nameOf(DataWarning::Kind kind)
         return "leak";
     case Kind::smallClass:
         return "small_class";
+    case Kind::tooFewSamples:
+        return "too_few_samples";
+    case Kind::shrunkImages:
+        return "shrunk_images";
     case Kind::emptyClass:
         return "empty_class";
     case Kind::shortcut:
@@ -156,6 +160,18 @@ std::string toJson(const ImportReport& report)
     }
     for (const SizeReport& each : report.sizes) {
         json["sizes"].push_back({{"height", each.height}, {"width", each.width}, {"count", each.count}});
+    }
+    if (const std::optional<ShrinkReport>& shrinking = report.shrinking) {
+        json["shrinking"] = {{"height", shrinking->height},
+                             {"width", shrinking->width},
+                             {"factor", shrinking->factor},
+                             {"example", report.samples[shrinking->example].name}};
+        if (const std::optional<SizeOffer>& offer = shrinking->offer) {
+            json["shrinking"]["offer"] = {{"height", offer->height},
+                                          {"width", offer->width},
+                                          {"factor", offer->factor},
+                                          {"time_ratio", offer->timeRatio}};
+        }
     }
     for (const ColumnReport& each : report.columns) {
         json["columns"].push_back({{"name", each.name},

@@ -141,6 +141,7 @@ Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec,
     GOSSIP_TRY(built);
     loaded.data = std::move(built->data);
     loaded.report = std::move(built->report);
+    loaded.files = std::move(source.files);
     loaded.report.kind = source.kind;
     loaded.report.sizes = std::move(sizes);
     loaded.report.columns = std::move(source.columns);

@@ -3,9 +3,11 @@
 
 #include "datasets/common/load_progress.h"
 #include "datasets/import/shortcut_detection.h"
+#include "datasets/io/image_files.h"
 
 #include <gossip/data/dataset.h>
 
+#include <memory>
 #include <vector>
 
 /// The loading code shared by load() and inspectDataset().
@@ -16,6 +18,8 @@ struct LoadedData {
     Dataset data;
     ImportReport report;              ///< For user datasets only; lacks the parts that inspectDataset() adds.
     std::vector<ImageTraits> traits;  ///< For user images only; one entry per sample of the report.
+    /// For user images only. A file has the same index as its sample in the report.
+    std::shared_ptr<const ImageFiles> files = {};
 };
 
 /// Reads the images or the table at `dataset.path`.

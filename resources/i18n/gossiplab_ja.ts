@@ -2355,6 +2355,26 @@
         <translation>確認するものがない種類：%1。どれだけ見分けられるかは分かりません</translation>
     </message>
     <message>
+        <source>Too few defects: %1 for training and %2 for testing. With so few, detection cannot be learned or measured reliably, and calling everything good already scores %3 accuracy. Collect more defects, ideally %4 or more each for training and testing</source>
+        <translation>不良品が少なすぎます（学習用%1件、テスト用%2件）。この数では十分な学習も評価もできず、すべて良品と判定するだけで正解率は %3 になります。学習用、テスト用それぞれ%4件以上を目安に、不良品を集めてください</translation>
+    </message>
+    <message>
+        <source>Classes with too few samples (training / test): %1. They cannot be learned or measured reliably, and accuracy can look high even if they are always missed. Collect more, ideally %2 or more each for training and testing, or merge similar classes</source>
+        <translation>データが少なすぎるクラス（学習用 / テスト用）：%1。十分な学習も評価もできず、すべて見逃しても正解率は高く見えることがあります。学習用、テスト用それぞれ%2件以上を目安に集めるか、似たクラスをまとめてください</translation>
+    </message>
+    <message>
+        <source>Images are shrunk from %1 to %2 pixels, %3-fold, so a defect smaller than about %3 pixels may vanish. If yours are that small, use the image size %4</source>
+        <translation>画像を %1 から %2 画素へ、約%3分の1に縮小します。約%3画素より小さい欠陥は消えるおそれがあります。欠陥が小さい場合は、画像の大きさを %4 にしてください</translation>
+    </message>
+    <message>
+        <source>Images are shrunk from %1 to %2 pixels, %3-fold, so a defect smaller than about %3 pixels may vanish. If yours are that small, crop the images to the area that matters; the largest practical image size, %4, still shrinks them %5-fold</source>
+        <translation>画像を %1 から %2 画素へ、約%3分の1に縮小します。約%3画素より小さい欠陥は消えるおそれがあります。欠陥が小さい場合は、検査する範囲だけを切り出した画像を使ってください。実用上の上限の %4 にしても、約%5分の1に縮小されます</translation>
+    </message>
+    <message>
+        <source>Images are shrunk from %1 to %2 pixels, %3-fold, so a defect smaller than about %3 pixels may vanish. If yours are that small, crop the images to the area that matters; a much larger image size is not practical</source>
+        <translation>画像を %1 から %2 画素へ、約%3分の1に縮小します。約%3画素より小さい欠陥は消えるおそれがあります。欠陥が小さい場合は、検査する範囲だけを切り出した画像を使ってください。画像の大きさは、すでに実用上の上限に近い値です</translation>
+    </message>
+    <message>
         <source>Few examples to test with: %1. Below 30, the results of a class say little</source>
         <translation>確認用が少ない種類：%1。30件より少ないと、その種類の成績はほとんど当てになりません</translation>
     </message>
@@ -8121,6 +8141,30 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
         <translation>重要：%1</translation>
     </message>
     <message>
+        <source>Original (%1)</source>
+        <translation>元の画像（%1）</translation>
+    </message>
+    <message>
+        <source>Model input (%1 × %2)</source>
+        <translation>モデルへの入力（%1 × %2）</translation>
+    </message>
+    <message>
+        <source>The square magnifies the place where shrinking loses the most detail.</source>
+        <translation>四角い枠は、縮小で細部が最も失われる場所の拡大です。</translation>
+    </message>
+    <message>
+        <source>Use %1 × %2 pixels</source>
+        <translation>%1 × %2 画素にする</translation>
+    </message>
+    <message>
+        <source>Reads the images again at this size, so that smaller defects stay visible. Training takes longer and needs more memory.</source>
+        <translation>小さい欠陥も残るように、このサイズで画像を読み込み直します。学習時間とメモリ使用量は増えます。</translation>
+    </message>
+    <message>
+        <source>Training takes about %1 times as long.</source>
+        <translation>学習時間は約%1倍になります</translation>
+    </message>
+    <message>
         <source>Leave them out for good</source>
         <translation>今後も除外</translation>
     </message>
@@ -8300,6 +8344,10 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
         <translation>
             <numerusform>ほかの%n個のファイルは対象外</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Larger image size</source>
+        <translation>画像を大きくする</translation>
     </message>
     <message>
         <source>Looking at them in the new way</source>
@@ -8543,8 +8591,8 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
         <translation>学習用</translation>
     </message>
     <message>
-        <source>for the threshold</source>
-        <translation>しきい値用</translation>
+        <source>for validation</source>
+        <translation>検証用</translation>
     </message>
     <message>
         <source>for testing</source>
@@ -8597,8 +8645,8 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
         <translation>学習用 %1、確認用 %2</translation>
     </message>
     <message>
-        <source>%1 for learning, %2 to set the threshold, %3 held back for testing</source>
-        <translation>学習用 %1、しきい値用 %2、確認用 %3</translation>
+        <source>%1 for learning, %2 for validation, %3 held back for testing</source>
+        <translation>学習用 %1、検証用 %2、確認用 %3</translation>
     </message>
     <message>
         <source>Done</source>

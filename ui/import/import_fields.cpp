@@ -21,6 +21,9 @@ bool isImportFieldRelevant(const gossip::Scenario& scenario, const std::string& 
     if (path == kGroupFromKey || path == kSplitPatternKey) {
         return byGroup && (path == kGroupFromKey || split.groupFrom != gossip::GroupSource::folder);
     }
+    if (path == "stop.epochs") {
+        return scenario.stop.epochs > 0.0;  // Proposals count steps, but a saved scenario may count epochs.
+    }
     return path.starts_with("dataset.") || fieldApplies(scenario, path);
 }
 

@@ -216,6 +216,14 @@ void ImportPage::connectSignals()
     });
     connect(m_warnings, &ImportWarnings::excludeRequested, this,
             [this](const auto& samples) { setExcluded(samples, true); });
+    connect(m_warnings, &ImportWarnings::imageSizeRequested, this, [this](const QSize& size) {
+        gossip::DatasetSpec dataset = m_session->requested().dataset;
+        if (size != QSize(dataset.import.width, dataset.import.height)) {
+            dataset.import.width = size.width();
+            dataset.import.height = size.height();
+            m_session->setDatasetSpec(dataset, tr("Larger image size"));
+        }
+    });
     connect(m_images, &ImportImages::excludeRequested, this,
             [this](const auto& samples) { setExcluded(samples, true); });
     connect(m_images, &ImportImages::closeRequested, this, &ImportPage::showOverview);

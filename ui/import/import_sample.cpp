@@ -71,7 +71,7 @@ QString splitDisplayName(Split part)
     case Split::training:
         return ImportSampleTr::tr("for learning");
     case Split::validation:
-        return ImportSampleTr::tr("for the threshold");
+        return ImportSampleTr::tr("for validation");
     case Split::test:
         return ImportSampleTr::tr("for testing");
     case Split::excluded:

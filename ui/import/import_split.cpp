@@ -19,6 +19,7 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <array>
 #include <cmath>
 #include <map>
@@ -279,23 +280,30 @@ QString ImportSplit::countsText() const
     const auto text = [&locale](std::size_t count) { return locale.toString(qulonglong(count)); };
     return validationTotal == 0
                ? tr("%1 for learning, %2 held back for testing").arg(text(trainingTotal), text(testTotal))
-               : tr("%1 for learning, %2 to set the threshold, %3 held back for testing")
+               : tr("%1 for learning, %2 for validation, %3 held back for testing")
                      .arg(text(trainingTotal), text(validationTotal), text(testTotal));
 }
 
-/// Explains the default decision threshold. Returns an empty string if there is a validation split to choose it from,
-/// or if no good class is known.
+/// Explains the default decision threshold. Returns an empty string if the validation split is large enough to
+/// choose it from, or if no good class is known.
 QString ImportSplit::thresholdText() const
 {
     const gossip::datasets::ImportReport& report = m_session->found()->report;
-    if (report.goodClass.empty() || !m_session->found()->data->validation.labels.empty()) {
+    gossip::PieceCounts held;
+    gossip::PieceCounts all;
+    for (const gossip::datasets::ClassReport& each : report.classes) {
+        const bool isGood = each.name == report.goodClass;
+        (isGood ? held.good : held.defects) += each.validation;
+        (isGood ? all.good : all.defects) += each.training + each.validation + each.test;
+    }
+    if (report.goodClass.empty() || gossip::hasEnoughPieces(held)) {
         return {};
     }
     const QString half = tr("A piece counts as defective when the model is half sure of it.");
-    if (gossip::datasets::proposedValidationShare(report) > 0.0) {
+    const double needed = std::ceil(double(gossip::kMinPiecesPerClass) / gossip::datasets::kValidationShare);
+    if (double(std::min(all.good, all.defects)) >= needed) {
         return half;
     }
-    const double needed = std::ceil(double(gossip::kMinPiecesPerClass) / gossip::datasets::kValidationShare);
     return half + QLatin1Char(' ') +
            tr("With %1 defects and as many good pieces, a better threshold could be chosen.")
                .arg(QLocale().toString(int(needed)));

@@ -4,8 +4,12 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/language.h"
+#include "ui/common/mistake_gallery.h"
 #include "ui/common/theme/theme.h"
 #include "ui/import/import_sample.h"
+#include "ui/import/shrink_preview.h"
+
+#include <gossip/core/format.h>
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -13,10 +17,13 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QTextDocument>
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <cstdint>
 #include <numeric>
+#include <vector>
 
 namespace gossip::ui {
 
@@ -26,6 +33,7 @@ using gossip::datasets::DataWarning;
 
 constexpr Px kWarningIconSide(16);
 constexpr Px kMaxWarningListHeight(132);  // Longer lists scroll.
+constexpr int kExampleStretch = 3;        // Relative to the stretch factors of the other panels of the page.
 
 /// Shows "!" in a triangle for a serious warning, like the mark of a diverged worker, and a dot otherwise.
 class DataWarningIcon : public QWidget {
@@ -57,13 +65,35 @@ private:
     bool m_serious;
 };
 
+/// Asks only for its minimum height, so that any further height comes from spare room on the page.
+class WarningScrollArea : public QScrollArea {
+public:
+    using QScrollArea::QScrollArea;
+    [[nodiscard]] QSize sizeHint() const override { return {QScrollArea::sizeHint().width(), minimumHeight()}; }
+};
+
+/// Returns the original or the scaled version of an example, given its \p pixels and their \p zoom.
+ShrinkPreview* makeShrinkPreview(const QString& caption, const gossip::datasets::ShrinkExample& example,
+                                 const std::vector<std::uint8_t>& pixels, int zoom, QWidget* parent)
+{
+    constexpr int kDetailSide = 7;  // In pixels of the sample.
+    const gossip::ImageShape& shape = example.shape;
+    const int side = std::min({kDetailSide, shape.height, shape.width});
+    const QPoint corner(std::clamp(example.detailColumn - side / 2, 0, shape.width - side),
+                        std::clamp(example.detailRow - side / 2, 0, shape.height - side));
+    gossip::LabeledSamples one;
+    one.pixels = pixels;
+    return new ShrinkPreview(caption, sampleImage(one, {shape.channels, zoom * shape.height, zoom * shape.width}, 0),
+                             QRect(corner * zoom, QSize(side, side) * zoom), parent);
+}
+
 }  // namespace
 
 ImportWarnings::ImportWarnings(QWidget* parent)
     : QFrame(parent),
       m_title(makeRoleLabel(QStringLiteral("title"), this)),
       m_nearDuplicates(new QPushButton(this)),
-      m_scroll(new QScrollArea(this)),
+      m_scroll(new WarningScrollArea(this)),
       m_lines(new QWidget),
       m_column(new QVBoxLayout(m_lines))
 {
@@ -86,7 +116,7 @@ ImportWarnings::ImportWarnings(QWidget* parent)
     head->addWidget(m_title, 1);
     head->addWidget(m_nearDuplicates, 0, Qt::AlignTop);
     column->addLayout(head);
-    column->addWidget(m_scroll);
+    column->addWidget(m_scroll, 1);
     connect(m_nearDuplicates, &QPushButton::clicked, this, &ImportWarnings::nearDuplicatesRequested);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportWarnings::rebuild);
     onLanguageChange(this, [this] { rebuild(); });
@@ -118,6 +148,9 @@ void ImportWarnings::rebuild()
     std::stable_partition(order.begin(), order.end(), [&concerns](std::size_t i) { return concerns[i].serious; });
     for (const std::size_t warningIndex : order) {
         addWarningRow(warningIndex);
+        if (concerns[warningIndex].kind == DataWarning::Kind::shrunkImages && m_result->report.shrinking) {
+            addShrinkRow(*m_result->report.shrinking);
+        }
     }
     m_title->setText(concerns.empty() ? tr("Nothing stands out: no unreadable files, copies or classes too small.")
                                       : tr("Before you learn from these"));
@@ -157,12 +190,60 @@ void ImportWarnings::addWarningRow(std::size_t warningIndex)
     m_column->addWidget(line);
 }
 
-/// Fits the height of the list to its rows, up to a limit.
+/// Adds the example image before and after scaling, and the button for the offered size.
+void ImportWarnings::addShrinkRow(const gossip::datasets::ShrinkReport& shrinking)
+{
+    auto* line = new QWidget(m_lines);
+    auto* row = new QHBoxLayout(line);
+    row->setContentsMargins(kWarningIconSide.rounded() + 6, 0, 0, 4);
+    row->setSpacing(12);
+    if (const auto& example = m_result->shrinkExample) {
+        const QString original = tr("Original (%1)").arg(sampleClassText(m_result->report, shrinking.example));
+        const QString scaled = tr("Model input (%1 × %2)").arg(example->shape.width).arg(example->shape.height);
+        const QString help = tr("The square magnifies the place where shrinking loses the most detail.");
+        for (ShrinkPreview* preview : {makeShrinkPreview(original, *example, example->original, example->zoom, line),
+                                       makeShrinkPreview(scaled, *example, example->scaled, 1, line)}) {
+            preview->setToolTip(
+                Qt::convertFromPlainText(sampleDescription(m_result->report, shrinking.example) + u'\n' + help));
+            row->addWidget(preview, 1);
+        }
+    }
+    if (const auto& offer = shrinking.offer) {
+        const QSize size(offer->width, offer->height);
+        auto* enlarge = new QPushButton(tr("Use %1 × %2 pixels").arg(size.width()).arg(size.height()), line);
+        enlarge->setObjectName(QStringLiteral("importLargerSize"));
+        enlarge->setWhatsThis(tr("Reads the images again at this size, so that smaller defects stay visible. Training "
+                                 "takes longer and needs more memory."));
+        connect(enlarge, &QPushButton::clicked, this, [this, size] { Q_EMIT imageSizeRequested(size); });
+        QLabel* cost = makeRoleLabel(QStringLiteral("muted"), line);
+        cost->setText(tr("Training takes about %1 times as long.")
+                          .arg(QString::fromStdString(gossip::formatEstimate(offer->timeRatio))));
+        enlarge->setAccessibleDescription(cost->text());
+        auto* column = new QVBoxLayout;
+        column->setSpacing(4);
+        column->addStretch();
+        column->addWidget(enlarge);
+        column->addWidget(cost);
+        column->addStretch();
+        row->addLayout(column);
+    }
+    m_column->addWidget(line);
+}
+
+/// Fits the height of the list to its rows, up to a limit. With an example image, the panel grows beyond that
+/// limit as far as the page has room, which does not raise the minimum size of the window.
 void ImportWarnings::fitHeight()
 {
     const int width = m_scroll->viewport()->width();
     const int need = m_column->hasHeightForWidth() ? m_column->heightForWidth(width) : m_column->sizeHint().height();
-    m_scroll->setFixedHeight(std::min(need, kMaxWarningListHeight.rounded()));
+    const int least = std::min(need, kMaxWarningListHeight.rounded());
+    const bool grows = m_result && m_result->shrinkExample;
+    m_scroll->setMinimumHeight(least);
+    m_scroll->setMaximumHeight(grows ? need : least);
+    setMaximumHeight(grows ? minimumSizeHint().height() + need - least : QWIDGETSIZE_MAX);
+    QSizePolicy policy = sizePolicy();
+    policy.setVerticalStretch(grows ? kExampleStretch : 0);
+    setSizePolicy(policy);
 }
 
 void ImportWarnings::resizeEvent(QResizeEvent* event)

@@ -4,6 +4,7 @@
 #include "ui/session/import_session.h"
 
 #include <QFrame>
+#include <QSize>
 
 #include <cstddef>
 
@@ -26,6 +27,7 @@ Q_SIGNALS:
     void showRequested(std::size_t warningIndex);  ///< Index into ImportReport::concerns.
     void nearDuplicatesRequested();
     void excludeRequested(const std::vector<std::size_t>& samples);
+    void imageSizeRequested(const QSize& size);  ///< The user has accepted the offered sample size.
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -34,6 +36,7 @@ protected:
 private:
     void rebuild();
     void addWarningRow(std::size_t warningIndex);
+    void addShrinkRow(const gossip::datasets::ShrinkReport& shrinking);
     void fitHeight();
 
     ImportSession::ImportPtr m_result;

@@ -4,6 +4,7 @@
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
+#include "cli/data_warning_remedy.h"
 #include "cli/status_line.h"
 #include "datasets/catalog/inspect.h"
 #include "datasets/import/import.h"
@@ -19,6 +20,7 @@
 #include <chrono>
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -108,11 +110,33 @@ std::string wrapWithPrefix(const std::string& prefix, const std::string& sentenc
     return text + line + "\n";
 }
 
-std::string dataWarningsText(const ImportReport& report)
+/// Returns the path of the image that shows the effect of shrinking, which is written beside the scenario.
+std::string shrinkExamplePath(const DataArguments& arguments)
 {
+    return std::filesystem::path(arguments.scenario).replace_extension().string() + "-shrunk.png";
+}
+
+std::string shrinkExampleText(const ImportReport& report, const DataArguments& arguments)
+{
+    const std::string& name = report.samples[report.shrinking->example].name;
+    return wrapWithPrefix("    ",
+                          "To see " + name + " as the original and at the model's resolution, " +
+                              (arguments.scenario.empty() ? "add --scenario FILE; the image is written beside that file"
+                                                          : "open " + shrinkExamplePath(arguments)));
+}
+
+std::string dataWarningsText(const datasets::ImportResult& import, const DataArguments& arguments)
+{
+    const ImportReport& report = import.report;
     std::string text;
     for (const DataWarning& warning : report.concerns) {
         text += wrapWithPrefix(warning.serious ? "  ! " : "  - ", warning.text.str());
+        if (const std::optional<std::string> remedy = dataWarningRemedy(warning, report)) {
+            text += wrapWithPrefix("    ", *remedy);
+        }
+        if (warning.kind == DataWarning::Kind::shrunkImages && import.shrinkExample) {
+            text += shrinkExampleText(report, arguments);
+        }
     }
     return text.empty() ? "" : text + "\n";
 }
@@ -191,9 +215,12 @@ std::string proposalText(const ImportReport& report, const Dataset& data, const 
                                   ? std::to_string(data.shape.channels) + " numbers a row"
                                   : std::to_string(data.shape.width) + " × " + std::to_string(data.shape.height) +
                                         " pixels in " + (data.shape.channels == 1 ? "grey" : "colour");
+    const bool hasSites = proposal.dataset.partition.kind == PartitionKind::sites;
     std::string text = wrapWithPrefix(
-        "Learnt as ", shape + ", by the model " + proposal.model.id + " on " + std::to_string(proposal.workers.count) +
-                          " workers" + (proposal.workers.groups.empty() ? "" : ", each with its own plant's data"));
+        "Learnt as ",
+        shape + ", by the model " + proposal.model.id + " on " + std::to_string(proposal.workers.count) + " workers" +
+            (hasSites ? ", each with its own site's data" : "") + ", with the protocol " + proposal.protocol.id +
+            (proposal.stop.steps > 0 ? ", for " + formatCount(proposal.stop.steps) + " steps in all" : ""));
     if (arguments.scenario.empty()) {
         text += "\nTo learn from them: the same command with --scenario FILE, then gossiplab-cli run FILE\n";
     } else {
@@ -212,14 +239,15 @@ std::string importReportText(const datasets::ImportResult& import, const DataArg
     if (report.samples.size() > used) {
         text += "; left out: " + formatCount(report.samples.size() - used);
     }
-    text += "\n\n" + dataWarningsText(report) + classesText(report) + sitesText(report) + sizesText(report) +
+    text += "\n\n" + dataWarningsText(import, arguments) + classesText(report) + sitesText(report) + sizesText(report) +
             columnsText(report) +
             (report.text ? wrapWithPrefix("Text      ", datasets::describeTextFormat(*report.text).str()) : "");
     return text + proposalText(report, *import.data, arguments);
 }
 
-Result<void> writeImportFiles(const ImportReport& report, const DataArguments& arguments)
+Result<void> writeImportFiles(const datasets::ImportResult& import, const DataArguments& arguments)
 {
+    const ImportReport& report = import.report;
     if (!arguments.csv.empty()) {
         GOSSIP_TRY(platform::writeFileAtomically(arguments.csv, splitAssignmentCsv(report)));
     }
@@ -227,7 +255,11 @@ Result<void> writeImportFiles(const ImportReport& report, const DataArguments& a
         return {};
     }
     const std::string folder = std::filesystem::absolute(arguments.scenario).parent_path().string();
-    return platform::writeFileAtomically(arguments.scenario, toPortableJson(report.proposal, folder));
+    GOSSIP_TRY(platform::writeFileAtomically(arguments.scenario, toPortableJson(report.proposal, folder)));
+    if (!import.shrinkExample) {
+        return {};
+    }
+    return platform::writeFileAtomically(shrinkExamplePath(arguments), toPng(*import.shrinkExample));
 }
 
 /// Inspects a user dataset and prints its contents and the proposed training setup. Returns the exit code.
@@ -245,7 +277,7 @@ int dataCommand(const DataArguments& arguments)
     if (!import) {
         return printDiagnostic(import.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }
-    if (const Result<void> written = writeImportFiles(import->report, arguments); !written) {
+    if (const Result<void> written = writeImportFiles(*import, arguments); !written) {
         return printDiagnostic(written.error().str(), kExitFailed);
     }
     return printOutput(arguments.json ? toJson(import->report) : importReportText(*import, arguments));

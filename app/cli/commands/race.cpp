@@ -123,7 +123,7 @@ int raceCommand(const RaceArguments& arguments)
     if (!arguments.quiet) {
         progress.emplace(*scenario);
     }
-    const Result<DatasetPtr> data = loadData(*scenario, arguments.quiet);
+    const Result<DatasetPtr> data = loadData(*scenario, arguments.quiet, DataWarnings::print);
     if (!data) {
         return printDiagnostic(data.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }

@@ -120,7 +120,7 @@ int runCommand(const RunArguments& given)
     if (!arguments.quiet) {
         progress.emplace(*scenario, isStderrTerminal());
     }
-    const Result<DatasetPtr> data = loadData(*scenario, arguments.quiet);
+    const Result<DatasetPtr> data = loadData(*scenario, arguments.quiet, DataWarnings::print);
     if (!data) {
         return printDiagnostic(data.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }

@@ -2,6 +2,7 @@
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/programs.h"
 
+#include <QImage>
 #include <QJsonArray>
 #include <QTemporaryDir>
 #include <QTest>
@@ -17,6 +18,7 @@ private Q_SLOTS:
     void init();
     void theReportListsWarningsFirst();
     void theProposedScenarioRunsAndResumes();
+    void smallAndFewDefectsAreReportedBeforeTraining();
     void twoProgramsMayOpenOneFolderAtOnce();
     void aMissingPathGivesOneError();
 
@@ -73,6 +75,34 @@ void TestCliData::theProposedScenarioRunsAndResumes()
     const test::Ended further = run({QStringLiteral("run"), folder, QStringLiteral("--resume"), QStringLiteral("--set"),
                                      QStringLiteral("stop.epochs=2")});
     QVERIFY2(further.code == 0, qPrintable(further.err));
+}
+
+void TestCliData::smallAndFewDefectsAreReportedBeforeTraining()
+{
+    const QString data = m_folder->filePath(QStringLiteral("wide"));
+    user_files::write(data, user_files::wideImages("good", 10, false) + user_files::wideImages("pit", 5, true));
+    const QString scenario = m_folder->filePath(QStringLiteral("ours.json"));
+    const QString example = m_folder->filePath(QStringLiteral("ours-shrunk.png"));
+    const QString set = QStringLiteral("--set");
+    const QString larger = QStringLiteral("dataset.import.size=[120,288]");
+    const test::Ended shown = run({QStringLiteral("data"), data, set, QStringLiteral("dataset.import.size=[26,64]"),
+                                   QStringLiteral("--scenario"), scenario});
+    QCOMPARE(shown.code, 0);
+    QVERIFY2(shown.out.contains(example), qPrintable(shown.out));
+    QVERIFY(QImage(example).width() > 2 * 1130);
+
+    const test::Ended trained =
+        run({QStringLiteral("run"), scenario, QStringLiteral("--quiet"), QStringLiteral("--out"),
+             m_folder->filePath(QStringLiteral("run")), set, QStringLiteral("stop.steps=4")});
+    QVERIFY2(trained.code == 0, qPrintable(trained.err));
+    for (const QString& output : {shown.out, trained.err}) {
+        QVERIFY2(output.contains(QStringLiteral("Too few defects: ")), qPrintable(output));
+        QVERIFY2(output.contains(QStringLiteral("shrunk from 1130 × 460 to 64 × 26 pixels")), qPrintable(output));
+        QVERIFY2(output.contains(QStringLiteral("--set \"%1\" sets that size").arg(larger)), qPrintable(output));
+    }
+    const test::Ended enlarged = run({QStringLiteral("data"), data, set, larger});
+    QVERIFY2(enlarged.out.contains(QStringLiteral("288 × 120 pixels")), qPrintable(enlarged.out));
+    QVERIFY(!enlarged.out.contains(QStringLiteral("are shrunk")));
 }
 
 void TestCliData::twoProgramsMayOpenOneFolderAtOnce()

@@ -10,6 +10,7 @@
 #include <zlib.h>
 
 #include <cstdint>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 
@@ -40,6 +41,30 @@ inline Files images(const QByteArray& folder, int count, int seed, int base = 60
     Files files;
     for (int i = 0; i < count; ++i) {
         files.append({folder + "/" + QByteArray::number(i) + ".pgm", image(1000 * seed + i, base)});
+    }
+    return files;
+}
+
+inline constexpr int kPitX = 801;  ///< The left edge of the pit in wideImages(), in pixels.
+inline constexpr int kPitY = 148;
+
+/// Returns \p count smoothly shaded PGM images of 1130 × 460 pixels, optionally with a black pit of 5 × 5 pixels.
+inline Files wideImages(const QByteArray& folder, int count, bool withPit)
+{
+    Files files;
+    for (int i = 0; i < count; ++i) {
+        QByteArray row;
+        for (int x = 0; x < 1130 + 460; ++x) {
+            row.append(char(140 + std::abs((x / 3 + 7 * i) % 80 - 40)));
+        }
+        QByteArray pixels;
+        for (int y = 0; y < 460; ++y) {
+            pixels += row.mid(y, 1130);
+        }
+        for (int y = kPitY; withPit && y < kPitY + 5; ++y) {
+            pixels.replace(1130 * y + kPitX, 5, QByteArray(5, '\0'));
+        }
+        files.append({folder + "/" + QByteArray::number(i) + ".pgm", "P5 1130 460 255\n" + pixels});
     }
     return files;
 }

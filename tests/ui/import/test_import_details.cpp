@@ -193,7 +193,7 @@ void TestImportDetails::aValidationShareIsProposedUntilTheUserSetsOne()
     own.proposedShare = 0.15;
     m_rig.open(own);
     QVERIFY(m_rig.waitForInspection());
-    QVERIFY(showsText(QStringLiteral("24 for learning, 8 to set the threshold, 8 held back for testing")));
+    QVERIFY(showsText(QStringLiteral("24 for learning, 8 for validation, 8 held back for testing")));
     QCOMPARE(field(kValidationSharePath)->value(), std::string("0.15"));
     m_rig.find<QPushButton>("importOkOrNot")->click();  // This triggers a new inspection.
     m_rig.own.proposedShare = 0.2;

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests a new user's path: drop a folder of images on the window, review the import page, and press F5.
+#include "tests/datasets/support/user_files.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/message_bar.h"
 #include "ui/import/import_page.h"
+#include "ui/import/shrink_preview.h"
 #include "ui/session/import_session.h"
 
 #include <QDir>
@@ -10,6 +12,8 @@
 #include <QPushButton>
 #include <QTableView>
 #include <QTest>
+
+#include <algorithm>
 
 using namespace gossip::ui;
 
@@ -34,6 +38,7 @@ private Q_SLOTS:
     void anEmptyFolderIsReportedOnThePage();
     void theFormLeadsToTheDataAndBack();
     void undoAppliesToTheVisiblePage();
+    void shrunkImagesAreShownAndALargerSizeIsOffered();
 
 private:
     void drop(const QStringList& paths) { dropFiles(*m_rig.window, paths); }
@@ -159,6 +164,47 @@ void TestUserDataset::undoAppliesToTheVisiblePage()
     QVERIFY(session->requested().dataset.import.classes.empty());
     QVERIFY(m_rig.window->actions().redo->isEnabled());
     QVERIFY(!m_rig.workspace().document()->history()->canRedo());
+}
+
+void TestUserDataset::shrunkImagesAreShownAndALargerSizeIsOffered()
+{
+    const QTemporaryDir folder;
+    user_files::write(folder.path(),
+                      user_files::wideImages("good", 10, false) + user_files::wideImages("pit", 5, true));
+    drop({folder.path()});
+    QVERIFY(isShown());
+    const auto* session = find<ImportSession>("importSession");
+    const gossip::ImageShape proposed = session->found()->data->shape;
+    const auto previews = [this] {
+        QList<ShrinkPreview*> all = m_rig.window->findChildren<ShrinkPreview*>();
+        all.removeIf([](const ShrinkPreview* each) { return !each->isVisible(); });
+        return all;
+    };
+    QTRY_COMPARE(previews().size(), 2);
+    const ShrinkPreview* original = previews().at(0);
+    const ShrinkPreview* scaled = previews().at(1);
+    QCOMPARE(original->accessibleName(), QStringLiteral("Original (pit)"));
+    QCOMPARE(scaled->image().size(), QSize(proposed.width, proposed.height));
+    QTRY_COMPARE(scaled->visibleRegion().boundingRect(), scaled->rect());  // It is seen without scrolling.
+    const auto darkestDetail = [](const ShrinkPreview* preview) {
+        const QImage detail = preview->image().copy(preview->detail());
+        int darkest = 255;
+        for (int i = 0; i < detail.width() * detail.height(); ++i) {
+            darkest = std::min(darkest, qGray(detail.pixel(i % detail.width(), i / detail.width())));
+        }
+        return darkest;
+    };
+    QCOMPARE(darkestDetail(original), 0);
+    QVERIFY(darkestDetail(scaled) > 90);
+
+    find<QPushButton>("importLargerSize")->click();
+    QVERIFY(isShown());
+    QCOMPARE(QSize(document().dataset.import.width, document().dataset.import.height), QSize(288, 120));
+    QVERIFY(previews().isEmpty());
+    m_rig.window->actions().undo->trigger();
+    QVERIFY(isShown());
+    QVERIFY(session->found()->data->shape == proposed);
+    QTRY_COMPARE(previews().size(), 2);
 }
 
 QTEST_MAIN(TestUserDataset)
