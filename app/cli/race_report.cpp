@@ -31,10 +31,12 @@ std::string timeCell(const RaceStanding& standing, int width)
     return padded(seedStatsCell(standing.timeToTargetS, formatSeconds, 0) + some, width, true);
 }
 
-std::string standingRow(const RaceStanding& standing)
+/// Without a target accuracy, the time and the traffic are those of the whole run.
+std::string standingRow(const RaceStanding& standing, bool hasTarget)
 {
-    return padded(standing.protocol, 16) + timeCell(standing, 22) +
-           seedStatsCell(standing.bytesToTarget, formatBytes, 22) +
+    return padded(standing.protocol, 16) +
+           (hasTarget ? timeCell(standing, 22) : seedStatsCell(standing.endS, formatSeconds, 22)) +
+           seedStatsCell(hasTarget ? standing.bytesToTarget : standing.bytesSent, formatBytes, 22) +
            seedStatsCell(standing.accuracy, formatPercentagePoints, 15) +
            seedStatsCell(standing.workerAccuracyMean, formatPercentagePoints, 15) +
            seedStatsCell(standing.workerAccuracyMin, formatPercentagePoints, 13) +
@@ -47,11 +49,10 @@ std::string standingRow(const RaceStanding& standing)
 
 std::string standingsHeading(double goal)
 {
-    const std::string target = formatPercent(goal);
-    return padded("", 16) + padded(target + " after [s]", 22, true) + padded("traffic until then", 22, true) +
-           padded("mean model %", 15, true) + padded("own models %", 15, true) + padded("worst one %", 13, true) +
-           padded("divergence", 15, true) + padded("waiting %", 12, true) + padded("busiest %", 12, true) +
-           padded("busiest machine", 22, true) + "\n";
+    return padded("", 16) + padded(goal > 0.0 ? formatPercent(goal) + " after [s]" : "time [s]", 22, true) +
+           padded(goal > 0.0 ? "traffic until then" : "traffic", 22, true) + padded("mean model %", 15, true) +
+           padded("own models %", 15, true) + padded("worst one %", 13, true) + padded("divergence", 15, true) +
+           padded("waiting %", 12, true) + padded("busiest %", 12, true) + padded("busiest machine", 22, true) + "\n";
 }
 
 }  // namespace
@@ -61,7 +62,7 @@ std::string raceText(const Scenario& scenario, const RaceResult& result, const s
     std::string text = titleText(scenario) + "\n" + result.verdict.conditions.str() + "\n\n";
     text += standingsHeading(result.goal);
     for (const RaceStanding& standing : result.standings) {
-        text += standingRow(standing);
+        text += standingRow(standing, result.goal > 0.0);
     }
     const bool hasSpread =
         std::any_of(result.standings.begin(), result.standings.end(), [](const RaceStanding& s) { return s.runs > 1; });

@@ -77,6 +77,8 @@ std::string RunProgressPrinter::statusText(const RunUpdate& update) const
         text += ", epoch " + formatFixed(update.status.epochs, 2);
         if (goal > 0.0) {
             text += " of " + formatFixed(goal, goal == std::floor(goal) ? 0 : 2);
+        } else if (m_scenario.stop.steps > 0) {
+            text += ", step " + formatCount(update.status.steps) + " of " + formatCount(m_scenario.stop.steps);
         }
     } else {
         text += ", " + formatCount(update.status.steps) + " steps";

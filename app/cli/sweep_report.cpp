@@ -49,7 +49,10 @@ struct SweepTableColumn {
 std::vector<SweepTableColumn> sweepTableColumns(const Scenario& scenario)
 {
     std::vector<SweepTableColumn> columns;
-    if (scenario.workload == Workload::training) {
+    if (scenario.workload == Workload::training && scenario.effectiveTargetAccuracy() <= 0.0) {
+        columns = {{scenario.evaluation.metric == Metric::balancedAccuracy ? "balanced accuracy %" : "accuracy %",
+                    &SweepSetting::accuracy, formatPercentagePoints, 21}};
+    } else if (scenario.workload == Workload::training) {
         columns = {{formatPercent(scenario.effectiveTargetAccuracy()) + " after [s]", &SweepSetting::timeToTargetS,
                     formatSeconds, 18},
                    {"traffic until then", &SweepSetting::bytesToTarget, formatBytes, 21},
@@ -134,9 +137,9 @@ std::string estimateText(const SweepPlan& plan, const std::vector<std::size_t>& 
     text += later > 0 ? "and " + std::to_string(later) + " runs of the best settings for longer\n" : "";
     return text + std::to_string(runs.size() + later) + " runs, about " + formatDuration(estimate.seconds) + " and " +
            formatBytes(estimate.bytes) + ". This is an estimate: " + std::to_string(estimate.tried) + " of " +
-           std::to_string(estimate.settings) +
-           " settings were tried for a moment, on this machine as it is now. Runs that reach a target accuracy end "
-           "sooner.\n";
+           std::to_string(estimate.settings) + " settings were tried for a moment, on this machine as it is now." +
+           (plan.firstScenario.effectiveTargetAccuracy() > 0.0 ? " Runs that reach a target accuracy end sooner.\n"
+                                                               : "\n");
 }
 
 std::string estimateJson(const SweepPlan& plan, const std::vector<std::size_t>& runs, const SweepEstimate& estimate)

@@ -16,6 +16,7 @@
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/protocols/catalog.h>
+#include <gossip/protocols/protocol.h>
 #include <gossip/run/run.h>
 #include <gossip/run/time_left.h>
 #include <gossip/scenario/data_path.h>
@@ -99,17 +100,14 @@ Result<void> checkRaceOptions(const RaceOptions& options)
     return requireDistinct(options.seeds, "seeds", [](std::uint64_t seed) { return std::to_string(seed); });
 }
 
-Result<double> raceTargetAccuracy(const Scenario& scenario)
+/// Without a target accuracy the final models are compared, so every protocol must see equally many samples. Returns
+/// the step limit that ensures this for a protocol that enlarges the batch, as centralized training may.
+std::uint64_t stepsForEqualSamples(const Scenario& scenario)
 {
-    if (scenario.workload != Workload::training) {
-        return error(
-            GOSSIP_TEXT("A race compares accuracies, which this workload has none of; set workload to training"));
-    }
-    const double goal = scenario.effectiveTargetAccuracy();
-    if (goal <= 0.0) {
-        return error(GOSSIP_TEXT("A race needs a goal; set evaluation.goal above 0"));
-    }
-    return goal;
+    Scenario running = scenario;
+    applyProtocolOverrides(running);
+    const auto multiple = std::uint64_t(running.training.batch / scenario.training.batch);
+    return (scenario.stop.steps + multiple - 1) / multiple;
 }
 
 }  // namespace
@@ -183,13 +181,18 @@ std::vector<RaceRun> Race::Impl::currentRuns() const
 /// Creates the list of runs and the race folder.
 Result<void> Race::Impl::prepare()
 {
-    const Result<double> goal = raceTargetAccuracy(m_scenario);
-    GOSSIP_TRY(goal);
-    m_result.goal = *goal;
+    if (m_scenario.workload != Workload::training) {
+        return error(
+            GOSSIP_TEXT("A race compares accuracies, which this workload has none of; set workload to training"));
+    }
+    m_result.goal = m_scenario.effectiveTargetAccuracy();
     for (const std::uint64_t seed : m_options.seeds) {
         for (const std::string& protocol : m_options.protocols) {
             Result<Scenario> own = raceScenario(m_scenario, protocol, seed);
             GOSSIP_TRY(own);
+            if (m_result.goal <= 0.0) {
+                own->stop.steps = stepsForEqualSamples(*own);
+            }
             m_scenarios.push_back(std::move(*own));
             const Lock lock(m_mutex);
             m_runs.emplace_back();

@@ -30,6 +30,13 @@ Scenario withClock(Scenario scenario, Clock clock)
     return scenario;
 }
 
+std::uint64_t stepBudgetOf(const Scenario& scenario)
+{
+    const bool isBudget = scenario.workload == Workload::training && scenario.effectiveTargetAccuracy() <= 0.0 &&
+                          scenario.stop.epochs <= 0.0;
+    return isBudget ? scenario.stop.steps : 0;
+}
+
 Scenario withDefaultRaceConditions(const Scenario& scenario)
 {
     Scenario race = withClock(scenario, Clock::simulated);
@@ -40,7 +47,7 @@ Scenario withDefaultRaceConditions(const Scenario& scenario)
     race.faults.clear();
     race.traces = {};
     race.evaluation.workerSamples = kWorkerSamples;
-    if (race.stop.epochs <= 0.0 || race.stop.epochs > kMaxEpochs) {
+    if (stepBudgetOf(race) == 0 && (race.stop.epochs <= 0.0 || race.stop.epochs > kMaxEpochs)) {
         race.stop.epochs = kMaxEpochs;
     }
     return race;

@@ -78,7 +78,7 @@ void fillProgressMetrics(RaceProgress& progress, const std::vector<const RaceRun
     progress.localAccuracy = own.value();
 }
 
-RaceProgress progressOf(const std::string& protocol, const std::vector<const RaceRun*>& runs)
+RaceProgress progressOf(const std::string& protocol, const std::vector<const RaceRun*>& runs, bool hasTarget)
 {
     RaceProgress progress;
     progress.protocol = protocol;
@@ -90,15 +90,17 @@ RaceProgress progressOf(const std::string& protocol, const std::vector<const Rac
     if (!counted.empty()) {
         const bool over = std::all_of(runs.begin(), runs.end(), [](const RaceRun* run) { return isDecided(*run); });
         progress.state = progress.reached > 0 ? RaceProgress::State::reached
-                         : over               ? RaceProgress::State::missed
-                                              : RaceProgress::State::running;
+                         : !over              ? RaceProgress::State::running
+                         : hasTarget          ? RaceProgress::State::missed
+                                              : RaceProgress::State::finished;
     }
     return progress;
 }
 
 }  // namespace
 
-std::vector<RaceProgress> raceProgress(const std::vector<std::string>& protocols, const std::vector<RaceRun>& runs)
+std::vector<RaceProgress> raceProgress(const std::vector<std::string>& protocols, const std::vector<RaceRun>& runs,
+                                       bool hasTarget)
 {
     std::vector<RaceProgress> all;
     for (const std::string& protocol : protocols) {
@@ -108,7 +110,7 @@ std::vector<RaceProgress> raceProgress(const std::vector<std::string>& protocols
                 own.push_back(&run);
             }
         }
-        all.push_back(progressOf(protocol, own));
+        all.push_back(progressOf(protocol, own, hasTarget));
     }
     return all;
 }

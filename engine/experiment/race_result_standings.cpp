@@ -91,6 +91,7 @@ RaceStanding race::computeStanding(const std::string& protocol, const std::vecto
     standing.busiestNodeBytes =
         statsOverRuns(runs, [](const RaceRun& run) { return std::optional(double(run.busiestNodeBytes)); });
     standing.endS = statsOverRuns(runs, [](const RaceRun& run) { return std::optional(run.timeS); });
+    standing.bytesSent = statsOverRuns(runs, [](const RaceRun& run) { return std::optional(double(run.bytes)); });
     return standing;
 }
 

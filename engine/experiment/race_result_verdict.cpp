@@ -98,7 +98,9 @@ public:
                 addTradeOffs();
                 addTrafficWinner();
             }
-            addAccuracyWinner();
+            if (hasTarget() && !m_verdict.quality.order.empty()) {  // Without a target, this is the headline.
+                m_verdict.otherWinners.push_back(accuracyWinner());
+            }
             addLocalOnlyComparison();
             addNotes();
         }
@@ -107,6 +109,7 @@ public:
     }
 
 private:
+    [[nodiscard]] bool hasTarget() const { return m_scenario.effectiveTargetAccuracy() > 0.0; }
     [[nodiscard]] std::string goal() const { return formatCompactPercent(m_scenario.effectiveTargetAccuracy()); }
     [[nodiscard]] double mean(const std::string& protocol, StandingField field) const
     {
@@ -132,7 +135,7 @@ private:
     void addReasons();
     void addTradeOffs();
     void addTrafficWinner();
-    void addAccuracyWinner();
+    [[nodiscard]] LocalizedText accuracyWinner() const;
     void addLocalOnlyComparison();
     void addNotes();
     [[nodiscard]] LocalizedText conditions() const;
@@ -154,6 +157,9 @@ LocalizedText VerdictBuilder::undecidedHeadline(int missing) const
 
 LocalizedText VerdictBuilder::headline() const
 {
+    if (!hasTarget()) {
+        return m_verdict.quality.order.empty() ? LocalizedText{GOSSIP_TEXT("All runs failed."), {}} : accuracyWinner();
+    }
     const RaceRanking& time = m_verdict.time;
     if (time.order.empty()) {
         if (m_verdict.quality.order.empty()) {
@@ -318,23 +324,18 @@ void VerdictBuilder::addTrafficWinner()
     }
 }
 
-void VerdictBuilder::addAccuracyWinner()
+/// Requires that at least one protocol has a final accuracy.
+LocalizedText VerdictBuilder::accuracyWinner() const
 {
     const RaceRanking& quality = m_verdict.quality;
-    if (quality.order.empty()) {
-        return;
-    }
     const std::string& best = quality.order.front();
     const std::string accuracy = formatCompactPercent(accuracyOf(best));
     if (!quality.tiedWithFirst.empty()) {
         const std::string& next = quality.tiedWithFirst.front();
-        m_verdict.otherWinners.push_back(
-            {GOSSIP_TEXT("Best final accuracy: %1 with %2, but %3 (%4) is within the spread of the seeds."),
-             {raceProtocolLabel(best), accuracy, raceProtocolLabel(next), formatCompactPercent(accuracyOf(next))}});
-    } else {
-        m_verdict.otherWinners.push_back(
-            {GOSSIP_TEXT("Best final accuracy: %1 with %2."), {raceProtocolLabel(best), accuracy}});
+        return {GOSSIP_TEXT("Best final accuracy: %1 with %2, but %3 (%4) is within the spread of the seeds."),
+                {raceProtocolLabel(best), accuracy, raceProtocolLabel(next), formatCompactPercent(accuracyOf(next))}};
     }
+    return {GOSSIP_TEXT("Best final accuracy: %1 with %2."), {raceProtocolLabel(best), accuracy}};
 }
 
 /// Shows what one worker gains from communication. It compares local models, because the average of models that were
@@ -366,7 +367,7 @@ void VerdictBuilder::addNotes()
 {
     bool someMissed = false;  // True if a protocol missed a target that it could have reached.
     for (const RaceStanding& standing : m_standings) {
-        if (standing.reached == standing.runs) {
+        if (!hasTarget() || standing.reached == standing.runs) {
             continue;
         }
         const std::optional<double> limit =
@@ -386,8 +387,12 @@ void VerdictBuilder::addNotes()
     }
     if (m_scenario.evaluation.metric == Metric::balancedAccuracy) {
         m_verdict.notes.push_back(
-            {GOSSIP_TEXT("The goal and the mean model's accuracy are balanced: each class counts the same, however "
-                         "many pictures it has. Those of the machines' own models are not."),
+            {hasTarget()
+                 ? GOSSIP_TEXT(
+                       "The goal and the mean model's accuracy are balanced: each class counts the same, however "
+                       "many pictures it has. Those of the machines' own models are not.")
+                 : GOSSIP_TEXT("The final accuracy is balanced: each class counts the same, however many samples it "
+                               "has. The accuracy of the local models is not."),
              {}});
     }
     if (m_standings.front().runs == 1) {

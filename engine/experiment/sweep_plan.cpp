@@ -4,6 +4,7 @@
 #include "experiment/halving.h"
 #include "experiment/specification.h"
 #include "experiment/specification_paths.h"
+#include "experiment/sweep_names.h"
 #include "experiment/sweep_runs.h"
 #include "scenario/scenario_document.h"
 
@@ -231,6 +232,13 @@ Result<SweepPlan> readSweep(std::string_view json, const std::string& folder, co
                      {std::to_string(read->budgetRuns)});
     }
     GOSSIP_TRY(checkRuns(plan));
+    // Another measure is replaced and not refused, because older sweep.json files name the default explicitly.
+    if (plan.firstScenario.effectiveTargetAccuracy() <= 0.0) {
+        plan.goal.best = SweepMeasure::accuracy;
+        Json resolved = read->resolved;
+        resolved["goal"]["best"] = nameOf(plan.goal.best);
+        plan.specification = resolved.dump();
+    }
     plan.totalRuns = plan.runs.size();
     GOSSIP_TRY(plan.kind == SweepKind::halving ? addHalvingLimits(plan) : Result<void>());
     for (std::size_t i = 0; i < plan.runs.size(); ++i) {

@@ -74,12 +74,16 @@ private:
         }
     }
 
-    /// Adds the best setting in each of the other measures. Workloads without accuracy have only one measure.
+    /// Adds the best setting in each of the other measures. Without an accuracy or a target, there is only one.
     void addOtherMeasures()
     {
+        if (m_plan.firstScenario.workload != Workload::training ||
+            m_plan.firstScenario.effectiveTargetAccuracy() <= 0.0) {
+            return;
+        }
         for (const SweepMeasure other :
              {SweepMeasure::timeToTarget, SweepMeasure::bytesToTarget, SweepMeasure::accuracy}) {
-            if (other != m_plan.goal.best && m_plan.firstScenario.workload == Workload::training) {
+            if (other != m_plan.goal.best) {
                 addBestSetting(other);
             }
         }

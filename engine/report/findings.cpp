@@ -41,7 +41,10 @@ Finding describeTarget(const TargetMetrics& metrics)
     }
     const std::string accuracy = formatPercent(*metrics.accuracy);
     if (metrics.targetAccuracy <= 0.0) {
-        return {{GOSSIP_TEXT("At the end %1 of the test pictures are recognised."), {accuracy}}};
+        return {{metrics.metric == Metric::balancedAccuracy
+                     ? GOSSIP_TEXT("The final balanced accuracy is %1.")
+                     : GOSSIP_TEXT("At the end %1 of the test pictures are recognised."),
+                 {accuracy}}};
     }
     if (!metrics.reachedS) {
         return {{GOSSIP_TEXT("The goal of %1 was not reached within %2 s: the model came to %3."),

@@ -30,6 +30,7 @@ struct TargetMetrics {
     double durationS = 0.0;
     std::optional<double> accuracy;  ///< Final attainable accuracy; nullopt if the model was never evaluated.
     bool isVirtualTime = true;
+    Metric metric = Metric::accuracy;  ///< The metric of `accuracy`.
 };
 /// Describes whether and when the target accuracy was reached.
 Finding describeTarget(const TargetMetrics& metrics);

@@ -197,28 +197,36 @@ std::string raceArgumentsOf(const RaceFolder& race)
     return " --protocols " + protocols + " --seeds " + seeds;
 }
 
+LocalizedText raceQuestionOf(const RaceFolder& race)
+{
+    const std::string protocols = std::to_string(race.protocols.size());
+    if (race.result.goal <= 0.0) {
+        return {GOSSIP_TEXT("Which of %1 methods makes the most accurate model, and with how much traffic?"),
+                {protocols}};
+    }
+    return {GOSSIP_TEXT("Which of %1 methods brings %2 machines to %3 soonest, with how little traffic, and how "
+                        "good does the model become?"),
+            {protocols, std::to_string(race.scenario.workers.count), formatCompactPercent(race.result.goal)}};
+}
+
 Document buildRaceReport(const RaceReportData& view, const std::string& folder, const Options& options)
 {
     const RaceFolder& race = view.race;
     const Scenario& scenario = race.scenario;
-    Document document{
-        .title = titleOf(scenario),
-        .kind = {isSynthetic(scenario, options) ? GOSSIP_TEXT("Comparison of %1 methods on synthetic data")
-                                                : GOSSIP_TEXT("Comparison of %1 methods"),
-                 {std::to_string(race.protocols.size())}},
-        .conditions = race.result.verdict.conditions,
-        .question = {GOSSIP_TEXT(
-                         "Which of %1 methods brings %2 machines to %3 soonest, with how little traffic, and how "
-                         "good does the model become?"),
-                     {std::to_string(race.protocols.size()), std::to_string(scenario.workers.count),
-                      formatCompactPercent(race.result.goal)}},
-        .background = scenario.description,
-        .warnings = race.warnings,
-        .answer = conclusionsOf(race.result),
-        .keyMetrics = keyMetricsOf(race),
-        .sections = {},
-        .date = modificationDateOf(folder, "scenario.json"),
-        .scenario = scenario};
+    Document document{.title = titleOf(scenario),
+                      .kind = {isSynthetic(scenario, options)
+                                   ? GOSSIP_TEXT("Comparison of %1 methods on synthetic data")
+                                   : GOSSIP_TEXT("Comparison of %1 methods"),
+                               {std::to_string(race.protocols.size())}},
+                      .conditions = race.result.verdict.conditions,
+                      .question = raceQuestionOf(race),
+                      .background = scenario.description,
+                      .warnings = race.warnings,
+                      .answer = conclusionsOf(race.result),
+                      .keyMetrics = keyMetricsOf(race),
+                      .sections = {},
+                      .date = modificationDateOf(folder, "scenario.json"),
+                      .scenario = scenario};
     if (!race.result.isComplete) {
         document.warnings.insert(
             document.warnings.begin(),

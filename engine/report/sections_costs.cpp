@@ -48,8 +48,11 @@ Table costTable(const std::vector<RunReportData>& runs, const Prices& prices, bo
                             {{GOSSIP_TEXT("Data sent"), {}}, true},
                             {{GOSSIP_TEXT("Machines stood still"), {}}, true}},
                 .rows = {}};
+    const bool hasTarget = runs.front().scenario().effectiveTargetAccuracy() > 0.0;
     if (isPriced) {
         table.columns.push_back({{GOSSIP_TEXT("Cost"), {}}, true});
+    }
+    if (isPriced && hasTarget) {
         table.columns.push_back({{GOSSIP_TEXT("until the goal"), {}}, true});
     }
     for (const RunReportData& run : runs) {
@@ -61,6 +64,8 @@ Table costTable(const std::vector<RunReportData>& runs, const Prices& prices, bo
                        dashPatternOf(protocol)};
         if (isPriced) {
             row.cells.push_back(verbatim(formatCostAmount(estimate.cost(), prices)));
+        }
+        if (isPriced && hasTarget) {
             row.cells.push_back(estimate.costToTarget ? verbatim(formatCostAmount(*estimate.costToTarget, prices))
                                                       : LocalizedText{GOSSIP_TEXT("not reached"), {}});
         }

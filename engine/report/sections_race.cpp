@@ -103,8 +103,10 @@ LineFigure accuracyCurves(const RaceReportData& view)
     LineFigure figure{.title = {GOSSIP_TEXT("Accuracy over time"), {}},
                       .x = timeAxis(scenario),
                       .y = accuracyAxis(scenario),
-                      .lines = {},
-                      .targetLine = TargetLine{targetAccuracyLabel(scenario), scenario.effectiveTargetAccuracy()}};
+                      .lines = {}};
+    if (view.race.result.goal > 0.0) {
+        figure.targetLine = {targetAccuracyLabel(scenario), view.race.result.goal};
+    }
     std::set<std::string> drawn;
     for (const RaceRun& lane : view.race.result.runs) {
         Line line{nameMessage(protocolLabel(lane.protocol)),
@@ -225,7 +227,7 @@ std::vector<KeyMetric> keyMetricsOf(const RaceFolder& race)
                              : LocalizedText{GOSSIP_TEXT("%1; others within the spread"), {label}}});
     };
     const std::string goal = formatCompactPercent(race.result.goal);
-    if (verdict.time.order.empty()) {
+    if (race.result.goal > 0.0 && verdict.time.order.empty()) {
         facts.push_back(
             {{GOSSIP_TEXT("Time to %1"), {goal}}, {GOSSIP_TEXT("not reached"), {}}, {GOSSIP_TEXT("by no method"), {}}});
     }

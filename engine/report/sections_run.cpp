@@ -179,7 +179,8 @@ std::vector<LocalizedText> conclusionsOf(const RunReportData& run)
                                            .reachedS = atGoal ? std::optional(atGoal->timeS) : std::nullopt,
                                            .durationS = run.durationS(),
                                            .accuracy = run.accuracy(),
-                                           .isVirtualTime = scenario.clock == Clock::simulated}));
+                                           .isVirtualTime = scenario.clock == Clock::simulated,
+                                           .metric = scenario.evaluation.metric}));
     }
     if (const auto late = lateRecordingNote(scenario, run.files.records.front().metrics.timeS)) {
         findings.push_back({*late, true});

@@ -95,6 +95,14 @@ void addProtocolParameterRows(const ReproductionInfo& reproduction, std::vector<
     }
 }
 
+/// Returns true for a key that would be listed as "0" only because a scenario without a target accuracy leaves it
+/// unset.
+bool isUnusedWithoutTarget(const Scenario& scenario, const std::string& path)
+{
+    return scenario.effectiveTargetAccuracy() <= 0.0 &&
+           (path == "evaluation.goal" || (path == "stop.epochs" && scenario.stop.epochs <= 0.0));
+}
+
 Table settingsTable(const ReproductionInfo& reproduction)
 {
     const Scenario& scenario = reproduction.scenario;
@@ -108,7 +116,7 @@ Table settingsTable(const ReproductionInfo& reproduction)
         const bool isChanged = fieldValue(scenario, field.path) != fieldValue(defaults, field.path);
         const bool isOfProtocol = field.path.starts_with("protocol.");
         if (isOfProtocol || wasSwept(reproduction, field.path) || contains(kNeverShown, field.path) ||
-            (!isChanged && !contains(kAlwaysShown, field.path))) {
+            isUnusedWithoutTarget(scenario, field.path) || (!isChanged && !contains(kAlwaysShown, field.path))) {
             continue;
         }
         table.rows.push_back({{{field.label, {}}, settingValueOf(reproduction, field.path), verbatim(field.path)}});

@@ -140,6 +140,15 @@ std::vector<SweepMetricInfo> sweepMetricsFor(const Scenario& scenario)
                  distance,
                  [](double value) { return verbatim(formatDistance(value)); }}};
     }
+    const SweepMetricInfo accuracy{SweepMeasure::accuracy,
+                                   {GOSSIP_TEXT("Best accuracy at the end"), {}},
+                                   {GOSSIP_TEXT("Accuracy at the end"), {}},
+                                   {GOSSIP_TEXT("Accuracy at the end [%]"), {}},
+                                   [](double share) { return verbatim(formatPercent(share)); },
+                                   0.01};
+    if (scenario.effectiveTargetAccuracy() <= 0.0) {
+        return {accuracy};
+    }
     const std::string goal = formatCompactPercent(scenario.effectiveTargetAccuracy());
     return {{SweepMeasure::timeToTarget,
              {GOSSIP_TEXT("Soonest at %1"), {goal}},
@@ -151,12 +160,7 @@ std::vector<SweepMetricInfo> sweepMetricsFor(const Scenario& scenario)
              {GOSSIP_TEXT("Data sent until %1"), {goal}},
              {},
              bytesMessage},
-            {SweepMeasure::accuracy,
-             {GOSSIP_TEXT("Best accuracy at the end"), {}},
-             {GOSSIP_TEXT("Accuracy at the end"), {}},
-             {GOSSIP_TEXT("Accuracy at the end [%]"), {}},
-             [](double share) { return verbatim(formatPercent(share)); },
-             0.01}};
+            accuracy};
 }
 
 LocalizedText missingMetricText(const std::optional<SeedStats>& figure, int runs)
@@ -177,6 +181,9 @@ LocalizedText settingMetricText(const SweepReportData& view, std::size_t setting
 {
     if (const std::optional<SeedStats> figure = settingStats(view, settingIndex, measure)) {
         return measure.value(figure->mean);
+    }
+    if (view.scenario.effectiveTargetAccuracy() <= 0.0) {
+        return verbatim("–");  // A run of this setting diverged.
     }
     const SweepSetting& setting = view.settings[settingIndex];
     return missingMetricText(setting.*sweep::rankingMetric(view.plan(), measure.measure).metric, setting.runs);

@@ -189,7 +189,7 @@ void addEvaluationKeys(Keys& keys)
         [](auto& s) -> auto& { return s.evaluation.goal; }));
     keys.push_back(enumKey(
         "evaluation.metric",
-        {GOSSIP_TEXT("Goals and races go by"),
+        {GOSSIP_TEXT("Evaluation metric"),
          GOSSIP_TEXT("accuracy: the share of all test pictures that are right. balanced_accuracy: the mean of the "
                      "classes' shares, so that a rare class counts as much as a frequent one.")},
         [](auto& s) -> auto& { return s.evaluation.metric; }));

@@ -1371,10 +1371,6 @@
         <translation>方式比較では正解率を比べますが、この作業には正解率がありません。workload を training にしてください</translation>
     </message>
     <message>
-        <source>A race needs a goal; set evaluation.goal above 0</source>
-        <translation>方式比較には目標が必要です。evaluation.goal を0より大きくしてください</translation>
-    </message>
-    <message>
         <source>For %1: %2</source>
         <translation>%1 の条件：%2</translation>
     </message>
@@ -1799,6 +1795,10 @@
         <translation>どの方式も目標 %1 に届きませんでした。すべての実験が失敗しました。</translation>
     </message>
     <message>
+        <source>All runs failed.</source>
+        <translation>すべての実験が失敗しました。</translation>
+    </message>
+    <message>
         <source>%1, line %2: a quote opens a cell, and none closes it</source>
         <translation>%1、%2行目：引用符（&quot;）で始まるセルが閉じられていません</translation>
     </message>
@@ -2155,6 +2155,10 @@
         <translation>目標と平均モデルの正解率は、枚数によらずどの種類も同じ重みで数えています。計算機の手元のモデルの正解率は、全体に対する割合のままです。</translation>
     </message>
     <message>
+        <source>The final accuracy is balanced: each class counts the same, however many samples it has. The accuracy of the local models is not.</source>
+        <translation>最終正解率は、件数によらずどのクラスも同じ重みで数えたクラス平均正解率です。各拠点のモデルの正解率は、全体に対する割合のままです。</translation>
+    </message>
+    <message>
         <source>dataset.partition.kind: &quot;%1&quot; needs workers.groups</source>
         <translation>dataset.partition.kind：「%1」には workers.groups が必要です</translation>
     </message>
@@ -2179,8 +2183,8 @@
         <translation>学習用画像を計算機にどう配るか。均等に配る（iid）か、離れた工場のように、一部の種類だけを（または多めに）配ります。sites では、各工場の画像をその工場だけが持ちます。</translation>
     </message>
     <message>
-        <source>Goals and races go by</source>
-        <translation>目標と比較に使う値</translation>
+        <source>Evaluation metric</source>
+        <translation>評価指標</translation>
     </message>
     <message>
         <source>accuracy: the share of all test pictures that are right. balanced_accuracy: the mean of the classes&apos; shares, so that a rare class counts as much as a frequent one.</source>
@@ -3007,6 +3011,10 @@
         <translation>最後には、確認用画像の%1を正しく見分けます。</translation>
     </message>
     <message>
+        <source>The final balanced accuracy is %1.</source>
+        <translation>最終的なクラス平均正解率は%1です。</translation>
+    </message>
+    <message>
         <source>The goal of %1 was not reached within %2 s: the model came to %3.</source>
         <translation>目標の%1には%2秒以内に届きませんでした。モデルの正解率は%3でした。</translation>
     </message>
@@ -3185,6 +3193,10 @@
     <message>
         <source>Which of %1 methods brings %2 machines to %3 soonest, with how little traffic, and how good does the model become?</source>
         <translation>%1つの方式のうち、%2台を最も早く正解率%3に導くのはどれでしょうか。送るデータ量は、そして最終的な正解率はどうでしょうか。</translation>
+    </message>
+    <message>
+        <source>Which of %1 methods makes the most accurate model, and with how much traffic?</source>
+        <translation>%1つの方式のうち、正解率が最も高くなるのはどれでしょうか。通信量はどれくらいでしょうか。</translation>
     </message>
     <message>
         <source>This comparison was ended before all runs were done. Only those that came to their end count.</source>
@@ -5178,8 +5190,8 @@
         <translation>実験の画面を開きます。やり取りの図、グラフ、障害があります。開いた実験フォルダーの実験もここに表示します。</translation>
     </message>
     <message>
-        <source>Leads to the race of several protocols. All run under the same conditions, and the first to reach the goal wins.</source>
-        <translation>いくつかの学習方式を比べる画面を開きます。同じ条件で走り、最初に目標に届いた方式が勝ちです。</translation>
+        <source>Leads to the race of several protocols. All run under the same conditions and are compared in time, traffic and accuracy.</source>
+        <translation>いくつかの学習方式を比べる画面を開きます。同じ条件で学習し、時間、通信量、正解率を比べます。</translation>
     </message>
     <message>
         <source>Leads to what the last run came to. Classes, confusions, costs, and the model to take away.</source>
@@ -9887,6 +9899,17 @@ messages</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::BudgetBox</name>
+    <message>
+        <source> steps</source>
+        <translation> ステップ</translation>
+    </message>
+    <message>
+        <source> epochs</source>
+        <translation> 周回</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::RaceBars</name>
     <message>
         <source>%1 s</source>
@@ -9901,16 +9924,24 @@ messages</source>
         <translation>方式比較：方式ごとの目標到達時間</translation>
     </message>
     <message>
+        <source>Race: training time and accuracy of each protocol</source>
+        <translation>方式比較：方式ごとの学習時間と正解率</translation>
+    </message>
+    <message>
         <source>Data to the goal</source>
         <translation>目標までのデータ量</translation>
+    </message>
+    <message>
+        <source>Data sent</source>
+        <translation>通信量</translation>
     </message>
     <message>
         <source>Time to %1 accuracy</source>
         <translation>正解率 %1 までの時間</translation>
     </message>
     <message>
-        <source>Time to the goal</source>
-        <translation>目標までの時間</translation>
+        <source>Training time</source>
+        <translation>学習時間</translation>
     </message>
     <message>
         <source>Goal not reached (ended at %1)</source>
@@ -10010,6 +10041,10 @@ messages</source>
         <translation>目標に先に届くのはどの方式でしょう。</translation>
     </message>
     <message>
+        <source>Which protocol ends most accurate?</source>
+        <translation>最終正解率が最も高いのはどの方式でしょう。</translation>
+    </message>
+    <message>
         <source>Let protocols race</source>
         <translation>学習方式を比べる</translation>
     </message>
@@ -10068,10 +10103,6 @@ messages</source>
     <message>
         <source>At most</source>
         <translation>最大</translation>
-    </message>
-    <message>
-        <source> epochs</source>
-        <translation> 周回</translation>
     </message>
     <message>
         <source>Seeds</source>
@@ -10190,12 +10221,12 @@ messages</source>
         <translation>仮想時間では、学習と通信にかかる時間を計算するので、速さを比べられます。実時間ではこのPCのコアを全員で分け合うため、速さの比較には向きません。</translation>
     </message>
     <message>
-        <source>Give up after</source>
-        <translation>打ち切り</translation>
+        <source>Training budget</source>
+        <translation>学習量の上限</translation>
     </message>
     <message>
-        <source>Who has not reached the goal after so many epochs has missed it. More epochs take longer and show the final quality better.</source>
-        <translation>この周回までに目標に届かない方式は「届かず」になります。増やすと時間がかかり、最終的な正解率がよく分かります。</translation>
+        <source>How long each protocol trains at most. A larger budget takes longer and shows the final quality better.</source>
+        <translation>各方式をどこまで学習させるかです。増やすと時間がかかり、最終的な正解率がよく分かります。</translation>
     </message>
     <message>
         <source>How often the race is repeated with other random draws. With several the whiskers show whether a difference is more than chance.</source>
@@ -10442,8 +10473,12 @@ lowest %1</source>
         <translation>いまは互いに届かない計算機があります。統合モデルは誰にも作れません。表示の正解率は、全員分を1か所に集めた場合の値です。</translation>
     </message>
     <message>
-        <source>No goal is set</source>
-        <translation>目標は未設定</translation>
+        <source>Training time</source>
+        <translation>学習時間</translation>
+    </message>
+    <message>
+        <source>%1 sent</source>
+        <translation>通信量 %1</translation>
     </message>
     <message>
         <source>This run broke off before its last evaluation.</source>
@@ -11173,10 +11208,6 @@ What has happened stays.</source>
         <translation>1回の長さ</translation>
     </message>
     <message>
-        <source> epochs</source>
-        <translation> 周回</translation>
-    </message>
-    <message>
         <source>Seeds</source>
         <translation>乱数の種の数</translation>
     </message>
@@ -11217,7 +11248,7 @@ What has happened stays.</source>
         <translation>選んだ方式のそれぞれで、すべての設定を試します。その方式にない項目は省かれます。</translation>
     </message>
     <message>
-        <source>How far each run goes at most. More epochs take longer and show the final quality better.</source>
+        <source>How far each run goes at most. A larger budget takes longer and shows the final quality better.</source>
         <translation>1回の実験をどこまで進めるかです。長くすると時間はかかりますが、最終的な質がよく分かります。</translation>
     </message>
     <message>

@@ -33,7 +33,7 @@ inline std::string runIn(const QTemporaryDir& dir, const Scenario& scenario)
 }
 
 inline std::string raceIn(const QTemporaryDir& dir, const std::vector<std::string>& protocols,
-                          const std::vector<std::uint64_t>& seeds)
+                          const std::vector<std::uint64_t>& seeds, const Scenario& scenario = crashing())
 {
     const std::string folder = dir.filePath(QStringLiteral("race")).toStdString();
     RaceOptions options;
@@ -41,7 +41,7 @@ inline std::string raceIn(const QTemporaryDir& dir, const std::vector<std::strin
     options.seeds = seeds;
     options.folder = folder;
     options.threads = 2;
-    Result<std::unique_ptr<Race>> race = Race::start(crashing(), stripes(), options);
+    Result<std::unique_ptr<Race>> race = Race::start(scenario, stripes(), options);
     if (!race) {
         qFatal("%s", race.error().str().c_str());
     }

@@ -24,6 +24,13 @@ inline std::string smallSweep(const std::string& rest, const std::string& scenar
     return "{\"scenario\": " + scenario + ", " + rest + "}";
 }
 
+/// Returns kSmallScenario without its target accuracy.
+inline std::string smallWithoutTarget()
+{
+    std::string scenario = kSmallScenario;
+    return scenario.replace(scenario.find("\"goal\": 0.5"), 11, "\"goal\": 0");
+}
+
 inline Result<SweepPlan> tryPlan(const std::string& json)
 {
     return readSweep(json, "/nowhere", [](const std::string& name) -> Result<ScenarioText> {

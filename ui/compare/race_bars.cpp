@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 
 namespace gossip::ui {
 
@@ -34,6 +35,14 @@ constexpr double kAxisText = 20.0;
 constexpr QSizeF kLegendBox(20.0, 12.0);
 constexpr int kBarTicks = 6;
 constexpr double kAxisHeadroom = 1.05;  // Axis length relative to the longest bar while the race is running.
+
+/// Returns the key by which the bars are sorted, the smallest on top.
+double raceBarRank(const RaceProgress& bar)
+{
+    return bar.state == RaceProgress::State::reached    ? bar.seconds
+           : bar.state == RaceProgress::State::finished ? -bar.accuracy.value_or(0.0)
+                                                        : std::numeric_limits<double>::infinity();
+}
 
 }  // namespace
 
@@ -72,12 +81,9 @@ void RaceBars::setTargetAccuracy(double accuracy, gossip::Metric metric)
 void RaceBars::setBars(std::vector<RaceProgress> bars)
 {
     // Protocols that reached the target move to the top. The others keep their order, so rows move only when a result
-    // is final.
-    std::stable_sort(bars.begin(), bars.end(), [](const RaceProgress& a, const RaceProgress& b) {
-        const bool first = a.state == RaceProgress::State::reached;
-        const bool second = b.state == RaceProgress::State::reached;
-        return first != second ? first : first && a.seconds < b.seconds;
-    });
+    // is final. Without a target, those that have finished move to the top, the most accurate first.
+    std::stable_sort(bars.begin(), bars.end(),
+                     [](const RaceProgress& a, const RaceProgress& b) { return raceBarRank(a) < raceBarRank(b); });
     m_bars = std::move(bars);
     updateAccessibleText();
     updateGeometry();
@@ -109,11 +115,18 @@ void RaceBars::updateAccessibleText()
     for (const RaceProgress& bar : m_bars) {
         lines << tr("%1: %2, accuracy of the mean model %3, of the machines' own models %4, %5 sent")
                      .arg(protocolText(bar.protocol),
-                          bar.state == RaceProgress::State::reached ? secondsText(bar.seconds) : tr("goal not reached"),
+                          bar.state == RaceProgress::State::reached || !hasTarget() ? secondsText(bar.seconds)
+                                                                                    : tr("goal not reached"),
                           percentText(bar.accuracy), percentText(bar.localAccuracy), byteCountText(bar.bytes));
     }
-    setAccessibleName(tr("Race: time to the goal of each protocol"));
+    setAccessibleName(hasTarget() ? tr("Race: time to the goal of each protocol")
+                                  : tr("Race: training time and accuracy of each protocol"));
     setAccessibleDescription(lines.join(QLatin1Char('\n')));
+}
+
+QString RaceBars::trafficHeading() const
+{
+    return hasTarget() ? tr("Data to the goal") : tr("Data sent");
 }
 
 RaceBars::Columns RaceBars::columnsFor(const QSizeF& size) const
@@ -133,10 +146,10 @@ RaceBars::Columns RaceBars::columnsFor(const QSizeF& size) const
     }
     columns.left = kBarMargin + kBarSampleLength + 8.0 + name + 14.0;
     columns.traffic = size.width() - kBarMargin;
-    columns.localAccuracy = columns.traffic -
-                            std::max(small.horizontalAdvance(tr("Data to the goal")),
-                                     metrics.horizontalAdvance(QStringLiteral("888.8 MB"))) -
-                            24.0;
+    columns.localAccuracy =
+        columns.traffic -
+        std::max(small.horizontalAdvance(trafficHeading()), metrics.horizontalAdvance(QStringLiteral("888.8 MB"))) -
+        24.0;
     const auto widthOf = [&](const QString& heading) {
         return std::max(small.horizontalAdvance(heading), metrics.horizontalAdvance(QStringLiteral("88.8 %"))) + 24.0;
     };
@@ -171,14 +184,13 @@ void RaceBars::drawHeading(QPainter& painter, const Columns& columns) const
     const QRectF line(0, 0, columns.width, kHeading);
     const QString goal =
         m_metric == gossip::Metric::balancedAccuracy ? tr("Time to %1 balanced accuracy") : tr("Time to %1 accuracy");
-    const QString time = m_targetAccuracy > 0.0 ? goal.arg(percentText(m_targetAccuracy, 0)) : tr("Time to the goal");
+    const QString time = hasTarget() ? goal.arg(percentText(m_targetAccuracy, 0)) : tr("Training time");
     painter.drawText(line.adjusted(columns.left, 0, 0, 0), int(Qt::AlignLeft | Qt::AlignVCenter), time);
     painter.drawText(QRectF(0, 0, columns.accuracy, kHeading), int(Qt::AlignRight | Qt::AlignVCenter),
                      tr("Mean model"));
     painter.drawText(QRectF(0, 0, columns.localAccuracy, kHeading), int(Qt::AlignRight | Qt::AlignVCenter),
                      tr("Machines' own models"));
-    painter.drawText(QRectF(0, 0, columns.traffic, kHeading), int(Qt::AlignRight | Qt::AlignVCenter),
-                     tr("Data to the goal"));
+    painter.drawText(QRectF(0, 0, columns.traffic, kHeading), int(Qt::AlignRight | Qt::AlignVCenter), trafficHeading());
 }
 
 void RaceBars::drawAxis(QPainter& painter, const Columns& columns) const

@@ -12,12 +12,13 @@ namespace gossip::ui {
 
 /// The main chart of a race: one time bar per protocol, with accuracy and traffic printed next to it. Protocols that
 /// reached the target accuracy come first, the fastest on top. A bar is solid for time spent computing and hatched for
-/// time spent waiting.
+/// time spent waiting. Without a target, the bars cover the whole runs and the most accurate protocol is on top.
 class RaceBars : public QWidget {
     Q_OBJECT
 public:
     explicit RaceBars(QWidget* parent = nullptr);
 
+    /// \param accuracy  0 if the race has no target.
     void setTargetAccuracy(double accuracy, gossip::Metric metric);
     /// Sets the bars, given in protocol order. They are sorted for display.
     void setBars(std::vector<gossip::RaceProgress> bars);
@@ -44,6 +45,8 @@ private:
     void drawNumbers(QPainter& painter, const Columns& columns, const gossip::RaceProgress& bar,
                      const QRectF& row) const;
     [[nodiscard]] Columns columnsFor(const QSizeF& size) const;
+    [[nodiscard]] bool hasTarget() const { return m_targetAccuracy > 0.0; }
+    [[nodiscard]] QString trafficHeading() const;
     void updateAccessibleText();
 
     std::vector<gossip::RaceProgress> m_bars;

@@ -44,7 +44,7 @@ RacePage::RacePage(Workspace* workspace, QWidget* parent)
       m_seedsLabel(new QLabel(this)),
       m_seeds(new QSpinBox(this)),
       m_epochsLabel(new QLabel(this)),
-      m_epochs(new QDoubleSpinBox(this)),
+      m_epochs(new BudgetBox(this)),
       m_start(new QPushButton(this)),
       m_cancel(new QPushButton(this)),
       m_export(new QPushButton(this)),
@@ -107,12 +107,7 @@ QWidget* RacePage::makeControls()
     m_conditions->addItems({QString(), QString()});
     m_clock->addItems({QString(), QString()});
     m_seeds->setRange(1, kMaxSeeds);
-    m_epochs->setRange(kMinEpochs, kMaxEpochs);
-    m_epochs->setDecimals(1);
-    for (QAbstractSpinBox* box : std::initializer_list<QAbstractSpinBox*>{m_seeds, m_epochs}) {
-        // Clamp instead of reverting to the previous value.
-        box->setCorrectionMode(QAbstractSpinBox::CorrectToNearestValue);
-    }
+    m_seeds->setCorrectionMode(QAbstractSpinBox::CorrectToNearestValue);  // Clamp instead of reverting.
     suggestEpochs();
     m_progress->setRange(0, 1000);
     m_progress->setTextVisible(false);
@@ -232,16 +227,17 @@ gossip::Scenario RacePage::scenario() const
                                 ? gossip::withDefaultRaceConditions(m_workspace->document()->scenario())
                                 : m_workspace->document()->scenario();
     race = gossip::withClock(race, m_clock->currentIndex() == 0 ? gossip::Clock::simulated : gossip::Clock::live);
-    race.stop.epochs = m_epochs->value();
+    m_epochs->applyTo(race.stop);
     return race;
 }
 
 /// Sets the epoch limit to the edited scenario's if its conditions are selected and it has one, or else to the default.
+/// A budget in steps is kept under any conditions.
 void RacePage::suggestEpochs()
 {
     const gossip::Scenario& edited = m_workspace->document()->scenario();
     const bool isOwn = m_conditions->currentIndex() == RaceConditionsChoice::asScenario && edited.stop.epochs > 0.0;
-    m_epochs->setValue(isOwn ? edited.stop.epochs : gossip::withDefaultRaceConditions(edited).stop.epochs);
+    m_epochs->propose(edited, isOwn ? edited.stop.epochs : gossip::withDefaultRaceConditions(edited).stop.epochs);
 }
 
 bool RacePage::hasRace() const
@@ -378,7 +374,7 @@ void RacePage::showRace()
     m_bars->setTargetAccuracy(goal, race.evaluation.metric);
     m_curves->setMetric(race.evaluation.metric);
     m_bars->setBars(gossip::raceProgress(m_race->lanes().empty() ? selectedProtocols() : m_race->options().protocols,
-                                         m_race->lanes()));
+                                         m_race->lanes(), goal > 0.0));
     m_curves->setLines(axis, goal, raceLines(axis, m_race->lanes()));
     m_logarithmic->setChecked(m_curves->isLogarithmic());
 }
@@ -391,7 +387,8 @@ void RacePage::showVerdict()
     m_reasons->setFont(uiFont(15));
     QStringList reasons;
     if (racing) {
-        m_headline->setText(tr("Who reaches the goal first?"));
+        m_headline->setText(shownScenario().effectiveTargetAccuracy() > 0.0 ? tr("Who reaches the goal first?")
+                                                                            : tr("Which protocol ends most accurate?"));
     } else if (result == nullptr) {
         const bool trains = m_workspace->document()->scenario().workload == gossip::Workload::training;
         m_headline->setText(tr("Let protocols race"));
@@ -428,7 +425,6 @@ void RacePage::retranslate()
     m_clock->setItemText(0, tr("Virtual time"));
     m_clock->setItemText(1, tr("Real time of this PC"));
     m_epochsLabel->setText(tr("At most"));
-    m_epochs->setSuffix(tr(" epochs"));
     m_seedsLabel->setText(tr("Seeds"));
     m_export->setText(tr("Export"));
     m_report->setText(tr("Make a report…"));

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/compare/budget_box.h"
 #include "ui/compare/protocol_menu.h"
 #include "ui/compare/race_curves.h"
 #include "ui/plot/slide.h"
 #include "ui/session/race_controller.h"
 
 #include <QComboBox>
-#include <QDoubleSpinBox>
 #include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
@@ -26,7 +26,7 @@ class Workspace;
 class RaceBars;
 
 /// The race tab of the Compare page (比較). Runs several protocols under the same conditions and shows, in a chart and
-/// a summary, which one reaches the target accuracy first and at what cost.
+/// a summary, which one reaches the target accuracy first and at what cost or, without a target, ends most accurate.
 class RacePage : public QWidget {
     Q_OBJECT
 public:
@@ -86,7 +86,7 @@ private:
     QLabel* m_seedsLabel;
     QSpinBox* m_seeds;
     QLabel* m_epochsLabel;
-    QDoubleSpinBox* m_epochs;
+    BudgetBox* m_epochs;
     /// The scenario changed during a race; m_epochs is updated when the race ends.
     bool m_epochsUpdatePending = false;
     QPushButton* m_start;

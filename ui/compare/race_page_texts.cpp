@@ -145,9 +145,8 @@ void RacePage::updateHelpTexts()
         tr("Virtual time models how long steps and transfers take, so that speeds can be compared. Real time shares "
            "this PC's cores among all workers and says little about speed."));
     explainControl(
-        m_epochs, tr("Give up after"),
-        tr("Who has not reached the goal after so many epochs has missed it. More epochs take longer and show the "
-           "final quality better."));
+        m_epochs, tr("Training budget"),
+        tr("How long each protocol trains at most. A larger budget takes longer and shows the final quality better."));
     explainControl(
         m_seeds, m_seedsLabel->text(),
         tr("How often the race is repeated with other random draws. With several the whiskers show whether a "

@@ -100,7 +100,8 @@ private:
         painter.setPen(value ? heatTextColor(background) : theme().muted);
         painter.setFont(unscaledFont(value ? 15 : 12, value.has_value()));
         const std::optional<gossip::SeedStats>& some = shown.metrics[std::size_t(m_context.choice.metric)];
-        const QString text = value  ? m_context.metric().text(*value)
+        const QString text = value                               ? m_context.metric().text(*value)
+                             : !m_context.table.hasTargetMetrics ? QStringLiteral("–")
                              : some ? SweepHeatMapTr::tr("%1 of %2 seeds").arg(some->count).arg(shown.runs)
                                     : SweepHeatMapTr::tr("not reached");
         const QFontMetricsF metrics(painter.font());

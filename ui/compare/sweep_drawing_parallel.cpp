@@ -120,8 +120,9 @@ private:
                 drawTick(number, y(0.0), shown.text(range->first));
             }
         } else {
-            m_context.painter.drawText(QRectF(x(number) - kSide, m_plot.bottom() + 6, 2 * kSide, 18),
-                                       int(Qt::AlignCenter), ParallelCoordinatesTr::tr("not reached"));
+            m_context.painter.drawText(
+                QRectF(x(number) - kSide, m_plot.bottom() + 6, 2 * kSide, 18), int(Qt::AlignCenter),
+                m_context.table.hasTargetMetrics ? ParallelCoordinatesTr::tr("not reached") : QStringLiteral("–"));
         }
     }
 

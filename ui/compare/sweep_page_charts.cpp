@@ -109,7 +109,8 @@ void SweepPage::showPointDetails(int point)
     for (std::size_t i = 0; i < table.metrics.size() && i < 3; ++i) {
         const std::optional<gossip::SeedStats>& spread = shown.metrics[i];
         const QString value =
-            !spread                      ? tr("not reached")
+            !table.hasTargetMetrics && (!spread || spread->count < shown.runs) ? QStringLiteral("–")
+            : !spread                                                          ? tr("not reached")
             : spread->count < shown.runs ? tr("reached with %1 of %2 seeds only").arg(spread->count).arg(shown.runs)
             : spread->count > 1
                 ? tr("%1 to %2", "over the seeds")

@@ -41,20 +41,27 @@ struct SweepMetricSource {
     std::optional<gossip::SeedStats> gossip::SweepSetting::*spread;
 };
 
-/// For training, the first three metrics are those that a sweep can optimize.
+bool measuresTimeToTarget(const gossip::Scenario& scenario)
+{
+    return scenario.workload == gossip::Workload::training && scenario.effectiveTargetAccuracy() > 0.0;
+}
+
+/// The metrics that a sweep can optimize come first, in the order of SweepMeasure.
 std::vector<SweepMetricSource> sweepMetricSources(const gossip::Scenario& scenario)
 {
     using Setting = gossip::SweepSetting;
     std::vector<SweepMetricSource> measures;
-    if (scenario.workload == gossip::Workload::training) {
+    if (measuresTimeToTarget(scenario)) {
         const QString goal = compactPercentText(scenario.effectiveTargetAccuracy());
         measures = {{{SweepPresentationTr::tr("Time until %1").arg(goal), secondsText}, &Setting::timeToTargetS},
-                    {{SweepPresentationTr::tr("Data sent until %1").arg(goal), bytesText}, &Setting::bytesToTarget},
-                    {{scenario.evaluation.metric == gossip::Metric::balancedAccuracy
-                          ? SweepPresentationTr::tr("Balanced accuracy")
-                          : SweepPresentationTr::tr("Accuracy at the end"),
-                      shareText, true, true},
-                     &Setting::accuracy}};
+                    {{SweepPresentationTr::tr("Data sent until %1").arg(goal), bytesText}, &Setting::bytesToTarget}};
+    }
+    if (scenario.workload == gossip::Workload::training) {
+        measures.push_back({{scenario.evaluation.metric == gossip::Metric::balancedAccuracy
+                                 ? SweepPresentationTr::tr("Balanced accuracy")
+                                 : SweepPresentationTr::tr("Accuracy at the end"),
+                             shareText, true, true},
+                            &Setting::accuracy});
     }
     measures.push_back({{SweepPresentationTr::tr("Divergence at the end"), distanceText}, &Setting::consensusDistance});
     measures.push_back({{SweepPresentationTr::tr("Data sent in all"), bytesText}, &Setting::bytesSent});
@@ -83,7 +90,7 @@ SweepTable sweepTable(const gossip::SweepPlan& plan, const std::vector<gossip::S
     const std::vector<gossip::SweepSetting> settings = gossip::sweepSettings(plan, rows);
     const std::vector<SweepMetricSource> measures = sweepMetricSources(plan.firstScenario);
     SweepTable table;
-    table.hasTargetMetrics = plan.firstScenario.workload == gossip::Workload::training;
+    table.hasTargetMetrics = measuresTimeToTarget(plan.firstScenario);
     for (const SweepMetricSource& measure : measures) {
         table.metrics.push_back(measure.metric);
     }
@@ -119,7 +126,7 @@ SweepTable sweepTable(const gossip::SweepPlan& plan, const std::vector<gossip::S
 
 int objectiveMetricIndex(const gossip::SweepPlan& plan)
 {
-    return plan.firstScenario.workload == gossip::Workload::training ? int(plan.goal.best) : 0;
+    return measuresTimeToTarget(plan.firstScenario) ? int(plan.goal.best) : 0;
 }
 
 QString sweepSettingName(const gossip::SweepPlan& plan, const gossip::SweepRun& run)

@@ -135,7 +135,7 @@ SweepSetup::SweepSetup(Workspace* workspace, QWidget* parent)
       m_protocols(new QPushButton(this)),
       m_protocolMenu(new ProtocolMenu(this)),
       m_epochsLabel(new QLabel(this)),
-      m_epochs(new QDoubleSpinBox(this)),
+      m_epochs(new BudgetBox(this)),
       m_seedsLabel(new QLabel(this)),
       m_seeds(new QSpinBox(this))
 {
@@ -157,9 +157,7 @@ SweepSetup::SweepSetup(Workspace* workspace, QWidget* parent)
     m_limitValue->setDecimals(1);
     m_limitValue->setValue(100.0);
     m_seeds->setRange(1, kMaxSeeds);
-    m_epochs->setRange(kMinEpochs, kMaxEpochs);
-    m_epochs->setDecimals(1);
-    for (QAbstractSpinBox* box : std::initializer_list<QAbstractSpinBox*>{m_limitValue, m_seeds, m_epochs, m_budget}) {
+    for (QAbstractSpinBox* box : std::initializer_list<QAbstractSpinBox*>{m_limitValue, m_seeds, m_budget}) {
         // Clamp instead of reverting to the previous value.
         box->setCorrectionMode(QAbstractSpinBox::CorrectToNearestValue);
     }
@@ -278,8 +276,9 @@ void SweepSetup::removeRow(const QWidget* which)
 void SweepSetup::onScenarioChanged()
 {
     const gossip::Scenario& scenario = m_workspace->document()->scenario();
-    if (m_rows.empty() || scenario.name != m_proposedFor) {
-        m_isUpdatingFields = true;
+    const bool isAnother = m_rows.empty() || scenario.name != m_proposedFor;
+    m_isUpdatingFields = true;
+    if (isAnother) {
         m_proposedFor = scenario.name;
         while (!m_rows.empty()) {
             discard(m_rows.back().container);
@@ -291,10 +290,32 @@ void SweepSetup::onScenarioChanged()
             }
         }
         m_protocolMenu->setCheckedIds({scenario.protocol.id});
-        m_epochs->setValue(defaultEpochs());
-        m_isUpdatingFields = false;
     }
+    if (const std::uint64_t steps = gossip::stepBudgetOf(scenario); isAnother || steps != m_proposedSteps) {
+        m_proposedSteps = steps;
+        m_epochs->propose(scenario, defaultEpochs());
+    }
+    offerTargetChoices(scenario.effectiveTargetAccuracy() > 0.0);
+    m_isUpdatingFields = false;
     updatePlan();
+}
+
+/// Without a target accuracy, settings can only be ranked by final accuracy, and there is no time to target to limit.
+void SweepSetup::offerTargetChoices(bool hasTarget)
+{
+    if (hasTarget == (m_limit->count() > Limit::timeLimit)) {
+        return;
+    }
+    m_objective->setEnabled(hasTarget);
+    m_objective->setCurrentIndex(int(hasTarget ? gossip::SweepMeasure::timeToTarget : gossip::SweepMeasure::accuracy));
+    if (hasTarget) {
+        m_limit->addItem(tr("time at most"));
+        return;
+    }
+    if (m_limit->currentIndex() == Limit::timeLimit) {
+        m_limit->setCurrentIndex(Limit::noLimit);
+    }
+    m_limit->removeItem(Limit::timeLimit);
 }
 
 /// Returns an epoch limit low enough for the whole sweep to finish in a minute or two.
@@ -335,7 +356,7 @@ std::string SweepSetup::specification(const std::string& keys) const
 {
     gossip::Scenario scenario = gossip::withClock(m_workspace->document()->scenario(), gossip::Clock::simulated);
     if (scenario.workload == gossip::Workload::training) {
-        scenario.stop.epochs = m_epochs->value();
+        m_epochs->applyTo(scenario.stop);
     }
     QStringList protocols;
     for (const std::string& id : m_protocolMenu->checkedIds()) {

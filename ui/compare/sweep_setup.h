@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/compare/budget_box.h"
 #include "ui/compare/protocol_menu.h"
 #include "ui/compare/sweep_presentation.h"
 
@@ -15,6 +16,7 @@
 #include <QVBoxLayout>
 #include <QWidget>
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -54,6 +56,7 @@ private:
     void addRow(const std::string& path, const QString& values);
     void removeRow(const QWidget* which);
     void onScenarioChanged();
+    void offerTargetChoices(bool hasTarget);
     [[nodiscard]] double defaultEpochs() const;
     [[nodiscard]] std::string pathIn(const Row& row) const;
     [[nodiscard]] std::optional<std::string> keysJson();
@@ -64,7 +67,8 @@ private:
     void updateHelpTexts();
 
     Workspace* m_workspace;
-    std::string m_proposedFor;  ///< Name of the scenario for which the rows were proposed.
+    std::string m_proposedFor;          ///< Name of the scenario for which the rows were proposed.
+    std::uint64_t m_proposedSteps = 0;  ///< The budget in steps that was proposed, or 0 if it was in epochs.
     std::vector<Row> m_rows;
     QVBoxLayout* m_rowsLayout;
     QLabel* m_heading;
@@ -79,7 +83,7 @@ private:
     QPushButton* m_protocols;
     ProtocolMenu* m_protocolMenu;
     QLabel* m_epochsLabel;
-    QDoubleSpinBox* m_epochs;
+    BudgetBox* m_epochs;
     QLabel* m_seedsLabel;
     QSpinBox* m_seeds;
     std::optional<gossip::SweepPlan> m_plan;

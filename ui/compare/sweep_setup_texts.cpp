@@ -24,7 +24,6 @@ void SweepSetup::retranslate()
     m_limit->setItemText(2, tr("time at most"));
     m_protocolsLabel->setText(tr("Protocols"));
     m_epochsLabel->setText(tr("Each run"));
-    m_epochs->setSuffix(tr(" epochs"));
     m_seedsLabel->setText(tr("Seeds"));
     m_protocolMenu->retranslate();
     for (const Row& row : m_rows) {
@@ -78,8 +77,9 @@ void SweepSetup::updateHelpTexts()
                    tr("What the best setting may cost. Settings that exceed it are shown, but not chosen."));
     explainControl(m_protocols, m_protocolsLabel->text(),
                    tr("Every setting is tried with each of these. What a protocol does not have is left out for it."));
-    explainControl(m_epochs, m_epochsLabel->text(),
-                   tr("How far each run goes at most. More epochs take longer and show the final quality better."));
+    explainControl(
+        m_epochs, m_epochsLabel->text(),
+        tr("How far each run goes at most. A larger budget takes longer and shows the final quality better."));
     explainControl(
         m_seeds, m_seedsLabel->text(),
         tr("How often each setting is repeated with other random draws. With several it is told how sure the "

@@ -44,7 +44,7 @@ struct SweepPoint {
 /// All settings of a sweep, with the axes along which they differ and their metrics.
 struct SweepTable {
     std::vector<SweepAxis> axes;            ///< Only the keys that actually vary.
-    std::vector<SweepChartMetric> metrics;  ///< For training, the first three are time, traffic and accuracy.
+    std::vector<SweepChartMetric> metrics;  ///< With a target, the first three are time, traffic and accuracy.
     std::vector<SweepPoint> points;
     bool hasTargetMetrics = true;  ///< True if `metrics` begins with those three.
 };

@@ -103,8 +103,9 @@ const QHash<QString, const char*> kViewHelpTexts = {
      QT_TRANSLATE_NOOP(
          "explain",
          "Leads to the run: map, curves and disturbances. The run of an opened folder is shown there, too.")},
-    {QStringLiteral("page3"), QT_TRANSLATE_NOOP("explain", "Leads to the race of several protocols. All run under the "
-                                                           "same conditions, and the first to reach the goal wins.")},
+    {QStringLiteral("page3"),
+     QT_TRANSLATE_NOOP("explain", "Leads to the race of several protocols. All run under the "
+                                  "same conditions and are compared in time, traffic and accuracy.")},
     {QStringLiteral("page4"),
      QT_TRANSLATE_NOOP("explain",
                        "Leads to what the last run came to. Classes, confusions, costs, and the model to take away.")},

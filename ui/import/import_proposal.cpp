@@ -29,9 +29,8 @@ namespace {
 constexpr Px kProposalPanelWidth(384);
 constexpr Px kSizeWidth(152);
 /// The scenario keys that the proposal form shows.
-const std::vector<std::string> kTrainingFieldPaths = {"model.id",       "training.batch", "training.class_weights",
-                                                      "workers.count",  "stop.epochs",    "evaluation.metric",
-                                                      "evaluation.goal"};
+const std::vector<std::string> kTrainingFieldPaths = {"model.id",      "training.batch", "training.class_weights",
+                                                      "workers.count", "stop.steps",     "evaluation.metric"};
 const std::vector<std::string> kAugmentationFieldPaths = {
     "training.augment.flip",  "training.augment.flip_vertical", "training.augment.quarter_turns",
     "training.augment.shift", "training.augment.brightness",    "training.augment.contrast"};

@@ -193,19 +193,20 @@ void MetricCards::refresh()
     showTraffic();
 }
 
-/// Describes the target accuracy and when it was reached. If the target applies to balanced accuracy, which the card
-/// does not show, the note includes its current value.
+/// Describes the target accuracy and when it was reached. If the metric is balanced accuracy, which the card does
+/// not show, the note includes its current value.
 QString MetricCards::targetNote() const
 {
+    const bool isBalanced = m_facts.metric == gossip::Metric::balancedAccuracy;
+    const QString balanced = tr("Balanced %1").arg(percentText(m_facts.attainableBalancedAccuracy));
     if (m_facts.targetAccuracy <= 0.0) {
-        return {};
+        return isBalanced ? balanced : QString();
     }
     const QString goal = compactPercentText(m_facts.targetAccuracy);
     const QString reached = m_facts.targetReachedS ? timeText(*m_facts.targetReachedS) : QString();
-    if (m_facts.metric == gossip::Metric::balancedAccuracy) {
-        const QString balanced =
-            tr("Balanced %1").arg(percentText(m_facts.attainableBalancedAccuracy)) + QLatin1Char('\n');
-        return balanced + (reached.isEmpty() ? tr("Goal %1").arg(goal) : tr("Goal %1 at %2").arg(goal, reached));
+    if (isBalanced) {
+        return balanced + QLatin1Char('\n') +
+               (reached.isEmpty() ? tr("Goal %1").arg(goal) : tr("Goal %1 at %2").arg(goal, reached));
     }
     return tr("Goal %1").arg(goal) +
            (reached.isEmpty() ? QString() : QLatin1Char('\n') + tr("reached at %1").arg(reached));

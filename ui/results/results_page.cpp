@@ -358,12 +358,16 @@ void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)
     const QString note = summary != nullptr && summary->bytesToTarget && reached
                              ? tr("after %1 sent").arg(byteCountText(*summary->bytesToTarget))
                              : QString();
-    m_cards[1]->display(goal > 0.0 ? tr("Time to %1").arg(targetAccuracyText(goal, scenario.evaluation.metric))
-                                   : tr("No goal is set"),
-                        reached                            ? secondsText(*reached)
-                        : summary != nullptr && goal > 0.0 ? tr("not reached")
-                                                           : QStringLiteral("–"),
-                        note);
+    if (goal > 0.0) {
+        m_cards[1]->display(tr("Time to %1").arg(targetAccuracyText(goal, scenario.evaluation.metric)),
+                            reached              ? secondsText(*reached)
+                            : summary != nullptr ? tr("not reached")
+                                                 : QStringLiteral("–"),
+                            note);
+    } else {
+        m_cards[1]->display(tr("Training time"), secondsText(m_facts.timeS),
+                            tr("%1 sent").arg(byteCountText(m_facts.bytesSent)));
+    }
     m_cards[2]->displayAccuracy(tr("Workers' own models"), m_facts.testImageCounts.localModels,
                                 percentText(m_facts.workerAccuracyMean),
                                 tr("mean\nlowest %1").arg(percentText(m_facts.workerAccuracyMin)));

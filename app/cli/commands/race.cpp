@@ -86,6 +86,9 @@ private:
         if (run.outcome == RunState::failed) {
             return run.reason.str();
         }
+        if (m_scenario.effectiveTargetAccuracy() <= 0.0) {
+            return "ended after " + stateText(run);
+        }
         const std::string goal = run.target ? "goal after " + formatFixed(run.target->timeS, 1) + " s"
                                             : "goal not reached (stopped at " + formatFixed(run.timeS, 1) + " s)";
         return goal + accuracyText(run);
@@ -198,6 +201,7 @@ void addRaceCommand(CLI::App& app, int& exitCode)
     race->footer(
         "All have equal data, initial parameters and faults. Timed is stop.target_accuracy or else evaluation.goal, in "
         "evaluation.metric.\n"
+        "If both are 0, all train until the scenario's stop limit and are ranked by final accuracy.\n"
         "Ctrl-C stops cleanly with everything so far written; a second one ends at once.\n"
         "Exit codes: 0 done, 1 no run came to its end, or the results could not be written, 2 bad usage or bad "
         "input.\n\n"

@@ -81,7 +81,8 @@ public:
         const std::shared_ptr<const SweepPlan> plan = m_sweep.plan();
         for (const SweepRow& row : m_sweep.rows()) {
             if (m_reportedRuns.insert(row.run).second) {
-                m_status.printLine(plan->runs[row.run].name + ": " + resultText(row));
+                m_status.printLine(plan->runs[row.run].name + ": " +
+                                   resultText(row, plan->firstScenario.evaluation.metric));
             }
         }
         std::string line = std::to_string(now.ended) + " of " + std::to_string(now.total) + " runs";
@@ -96,12 +97,15 @@ public:
     void finish() { m_status.clear(); }
 
 private:
-    static std::string resultText(const SweepRow& row)
+    static std::string resultText(const SweepRow& row, Metric metric)
     {
         if (row.outcome == RunState::failed) {
             return "diverged";
         }
         const std::string goal = row.timeToTargetS ? "goal after " + formatFixed(*row.timeToTargetS, 1) + " s, " : "";
+        if (metric == Metric::balancedAccuracy && row.balancedAccuracy) {
+            return goal + "balanced accuracy " + formatPercent(*row.balancedAccuracy);
+        }
         return goal + (row.testAccuracy ? "accuracy " + formatPercent(*row.testAccuracy)
                                         : "distance " + formatFixed(row.consensusDistance.value_or(0.0), 4));
     }
@@ -272,8 +276,8 @@ Every value with every other, or points that fill the ranges:
     "keys": {"protocol.probability": {"from": 0.001, "to": 1, "scale": "log"}}}
 
 With "halving" in place of "random" only the best settings run to the end. What is best: "goal": {"best": "accuracy",
-"at_most": {"bytes_sent": 1e9}}, or time_to_target (the default), or bytes_to_target. With "keep": "figures" only the
-summaries of runs stay on the disk.
+"at_most": {"bytes_sent": 1e9}}, or time_to_target (the default), or bytes_to_target. If the scenario has no target
+accuracy, the most accurate setting is best. With "keep": "figures" only the summaries of runs stay on the disk.
 
 Ctrl-C stops cleanly, and --resume goes on. A kill loses at most what the runs under way did since their checkpoints.
 Exit codes: 0 done, 1 a run could not be done or written, or all diverged, 2 bad usage or bad input.

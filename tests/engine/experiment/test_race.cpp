@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/race_lanes.h"
 
+#include <gossip/core/format.h>
 #include <gossip/experiment/race.h>
 #include <gossip/experiment/race_conditions.h>
 #include <gossip/protocols/catalog.h>
@@ -84,6 +85,8 @@ private Q_SLOTS:
     void anUnreachableTargetDoesNotSuggestMoreEpochs();
     void localModelsHaveTheirOwnMetric();
     void noProtocolReachesTheTarget();
+    void withoutATargetTheMostAccurateIsNamed();
+    void withoutATargetABudgetInStepsIsKept();
     void anInterruptedRaceComparesEqualSeeds();
     void thereIsNoWinnerUntilEveryProtocolHasRun();
     void equalTimesAreATie();
@@ -323,6 +326,41 @@ void TestRace::noProtocolReachesTheTarget()
     RaceRun diverged = ended("gosgd", 1, 0, 3000, 0.1);
     diverged.outcome = RunState::failed;
     QCOMPARE(analyzeRuns({"gosgd"}, {diverged}).headline(), std::string("Nobody reached 80 %: all runs failed."));
+}
+
+void TestRace::withoutATargetTheMostAccurateIsNamed()
+{
+    Scenario scenario;
+    scenario.evaluation.goal = 0.0;
+    scenario.stop.epochs = 3.0;
+    std::vector<RaceRun> raceRuns = {ended("easgd", 1, 0, 0, 0.6), ended("gosgd", 1, 0, 0, 0.9),
+                                     ended("easgd", 2, 0, 0, 0.7), ended("gosgd", 2, 0, 0, 0.8)};
+    const auto analyze = [&] { return analyzeRuns({"easgd", "gosgd"}, raceRuns, scenario); };
+    const RaceAnalysis clear = analyze();
+    QCOMPARE(clear.verdict.quality.order, (Names{"gosgd", "easgd"}));
+    QCOMPARE(clear.headline(),
+             "Best final accuracy: " + findProtocol("gosgd")->label + " with " + formatCompactPercent(0.85) + ".");
+    QVERIFY(clear.verdict.otherWinners.empty());
+    QVERIFY(clear.verdict.notes.empty());
+    QVERIFY(raceProgress({"gosgd"}, raceRuns, false).front().state == RaceProgress::State::finished);
+
+    raceRuns[2] = ended("easgd", 2, 0, 0, 0.82);
+    QVERIFY(analyze().headline().ends_with("is within the spread of the seeds."));
+    for (RaceRun& raceRun : raceRuns) {
+        raceRun.outcome = RunState::failed;
+    }
+    QCOMPARE(analyze().headline(), std::string("All runs failed."));
+}
+
+void TestRace::withoutATargetABudgetInStepsIsKept()
+{
+    Scenario scenario;
+    scenario.stop.steps = 9000;
+    QCOMPARE(withDefaultRaceConditions(scenario).stop.epochs, 8.0);
+    scenario.evaluation.goal = 0.0;
+    const StopSpec stop = withDefaultRaceConditions(scenario).stop;
+    QCOMPARE(stop.epochs, 0.0);
+    QCOMPARE(stop.steps, std::uint64_t(9000));
 }
 
 void TestRace::anInterruptedRaceComparesEqualSeeds()

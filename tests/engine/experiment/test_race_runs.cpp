@@ -81,6 +81,7 @@ private Q_SLOTS:
     void divergenceIsAResult();
     void aFewTestImagesDecideNothing();
     void localOnlyModelsAreEvaluatedOnTheSameImages();
+    void withoutATargetAllSeeEquallyManySamples();
     void theLiveClockRacesToo();
     void badInputIsRefusedWithASentence();
 };
@@ -358,6 +359,22 @@ void TestRaceRuns::localOnlyModelsAreEvaluatedOnTheSameImages()
     }
 }
 
+void TestRaceRuns::withoutATargetAllSeeEquallyManySamples()
+{
+    const Scenario scenario = scenarioFrom(kSmall, {"evaluation.goal=0", "stop.seconds=0", "stop.steps=120",
+                                                    "protocol_overrides.pooled.batch_multiple=4"});
+    const auto race = started(scenario, {.protocols = {"gosgd", "isolated", "pooled"}, .seeds = {}, .folder = {}});
+    const RaceResult& result = race->wait();
+    QVERIFY(result.isComplete);
+    for (const RaceRun& run : result.runs) {
+        QCOMPARE(run.steps, std::uint64_t(run.protocol == "pooled" ? 30 : 120));
+        QCOMPARE(run.curve.back().epochs, 120.0 * 8.0 / double(stripes()->train.count()));
+        QVERIFY(!run.target);
+    }
+    QCOMPARE(result.verdict.quality.order.size(), std::size_t(3));
+    QVERIFY(result.verdict.headline.str().starts_with("Best final accuracy: "));
+}
+
 void TestRaceRuns::theLiveClockRacesToo()
 {
     Scenario scenario = scenarioFrom(
@@ -394,8 +411,6 @@ void TestRaceRuns::badInputIsRefusedWithASentence()
                 .starts_with("threads: 5000"));
     QVERIFY(refusal(scenario, {.protocols = {"gosgd"}, .seeds = {}, .folder = {}}, nullptr).find("needs a data set") !=
             std::string::npos);
-    QVERIFY(refusal(scenarioFrom(kSmall, {"evaluation.goal=0"}), {.protocols = {"gosgd"}, .seeds = {}, .folder = {}})
-                .find("goal") != std::string::npos);
     QVERIFY(refusal(scenarioFrom(R"({"workload": "averaging"})"), {.protocols = {"gosgd"}, .seeds = {}, .folder = {}})
                 .find("workload") != std::string::npos);
     QVERIFY(refusal(scenarioFrom(kSmall, {"training.augment.crop=1000"}),

@@ -65,6 +65,7 @@ private Q_SLOTS:
     void limitsLeaveOutWhatExceedsThem();
     void theParetoFrontHasTheUndominatedSettings();
     void halvingPromotesTheBestThird();
+    void withoutATargetTheMostAccurateSettingIsBest();
 };
 
 void TestSweep::aGridHasEveryValueWithEveryOther()
@@ -454,6 +455,22 @@ void TestSweep::halvingPromotesTheBestThird()
     hasSentence(sentences(plan, rows), "Of 9 settings, the best 3 ran to the end.");
     hasSentence(sentences(plan, rows),
                 "Soonest at 50 %: gosgd (protocol.probability " + plan.runs[8].values[0] + "), after 9.00 s.");
+}
+
+void TestSweep::withoutATargetTheMostAccurateSettingIsBest()
+{
+    // The second specification is what sweep.json of version 0.2.0 contains by default.
+    for (const std::string goal : {"", R"(, "goal": {"best": "time_to_target"})"}) {
+        const SweepPlan plan =
+            planOf(smallSweep(R"("keys": {"training.batch": [4, 8, 16]})" + goal, smallWithoutTarget()));
+        const std::vector<SweepRow> rows = {rowOf(0, 0.0, 1e6, 0.6), rowOf(1, 0.0, 2e6, 0.9), rowOf(2, 0.0, 1e6, 0.7)};
+        QCOMPARE(bestSetting(plan, sweepSettings(plan, rows)), std::optional<std::size_t>(1));
+        const std::vector<LocalizedText> findings = sweepFindings(plan, rows);
+        QCOMPARE(findings.size(), std::size_t(2));
+        QVERIFY(findings[0].str().starts_with("Most accurate at the end: gosgd (training.batch 8)"));
+        QVERIFY(findings[1].str().starts_with("One seed does not show"));
+        QVERIFY(sweepJson(plan, "/nowhere").find("time_to_target") == std::string::npos);
+    }
 }
 
 QTEST_GUILESS_MAIN(TestSweep)

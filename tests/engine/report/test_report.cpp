@@ -5,6 +5,7 @@
 #include <gossip/report/report.h>
 
 #include <QDir>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -69,6 +70,45 @@ std::string valueOf(const report::Table* settings, const char* key)
     return {};
 }
 
+/// Returns the document's sentences, tables and key metrics, and the labels of its target lines, one per line.
+QStringList textsOf(const report::Document& document)
+{
+    QStringList texts;
+    const auto add = [&texts](const std::vector<LocalizedText>& more) {
+        for (const LocalizedText& text : more) {
+            texts << QString::fromStdString(text.str());
+        }
+    };
+    add({document.question});
+    add(document.answer);
+    for (const report::KeyMetric& metric : document.keyMetrics) {
+        add({metric.name, metric.value, metric.note});
+    }
+    for (const report::Section& section : document.sections) {
+        for (const report::Block& block : section.blocks) {
+            if (const auto* paragraph = std::get_if<report::Paragraph>(&block);
+                paragraph != nullptr && paragraph->kind != report::Paragraph::Kind::command) {
+                add(paragraph->sentences);
+            } else if (const auto* table = std::get_if<report::Table>(&block)) {
+                for (const report::Table::Column& column : table->columns) {
+                    add({column.title});
+                }
+                for (const report::Table::Row& row : table->rows) {
+                    add(row.cells);
+                }
+            } else if (const auto* row = std::get_if<report::FigureRow>(&block)) {
+                for (const report::Figure& figure : row->figures) {
+                    if (const auto* lines = std::get_if<report::LineFigure>(&figure);
+                        lines != nullptr && lines->targetLine) {
+                        add({lines->targetLine->name});
+                    }
+                }
+            }
+        }
+    }
+    return texts;
+}
+
 /// Returns a sweep whose runs reach the target accuracy.
 std::string easySweep(const std::string& rest)
 {
@@ -99,6 +139,7 @@ private Q_SLOTS:
     void aMetricsOnlySweepHasAReportButNoImages();
     void misclassifiedImagesAreIncludedOnlyOnRequest();
     void otherFoldersAreRefused();
+    void withoutATargetNoneIsMentioned();
 };
 
 void TestReport::aRunBecomesADocument()
@@ -372,6 +413,32 @@ void TestReport::otherFoldersAreRefused()
     const QTemporaryDir dir;
     QVERIFY(!report::buildReport(dir.path().toStdString()));
     QVERIFY(!report::buildReport("/nowhere"));
+}
+
+void TestReport::withoutATargetNoneIsMentioned()
+{
+    const QTemporaryDir dir;
+    Scenario scenario = crashing();
+    scenario.evaluation.goal = 0.0;
+    scenario.evaluation.metric = Metric::balancedAccuracy;
+    scenario.faults.clear();
+    scenario.stop = {.steps = 120};
+    report::Options options;
+    options.prices.machineHour = 50.0;
+    const QRegularExpression mention(QStringLiteral("goal|target|reach|soonest|until then|time to|^0 epochs"),
+                                     QRegularExpression::CaseInsensitiveOption);
+    for (const auto& [folder, answer] :
+         {std::pair(runIn(dir, scenario), "The final balanced accuracy is "),
+          std::pair(raceIn(dir, {"gosgd", "isolated", "pooled"}, {1}, scenario), "Best final accuracy: "),
+          std::pair(sweepIn(dir, smallSweep(R"("keys": {"training.batch": [4, 8]})", smallWithoutTarget())),
+                    "Most accurate at the end: ")}) {
+        const report::Document document = read(folder, options);
+        const QStringList texts = textsOf(document);
+        QCOMPARE(texts.filter(mention).join(u'\n'), QString());
+        QVERIFY2(!texts.filter(QLatin1String(answer)).isEmpty(), answer);
+        QVERIFY(!document.keyMetrics.empty());
+        QVERIFY(isWhole(document));
+    }
 }
 
 QTEST_GUILESS_MAIN(TestReport)

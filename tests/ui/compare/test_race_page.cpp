@@ -69,6 +69,7 @@ private Q_SLOTS:
     void aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine();
     void aRunIsComparedWithTheBaselines();
     void aRaceCanBeCanceledAndThePageDestroyed();
+    void withoutATargetAllTrainForTheBudgetInSteps();
 
 private:
     template <class Widget>
@@ -100,6 +101,7 @@ void TestRacePage::aMissedTargetLooksDifferentFromARunInProgress()
     RaceBars under, over;
     for (RaceBars* bars : {&under, &over}) {
         bars->resize(1000, 120);
+        bars->setTargetAccuracy(0.8, gossip::Metric::accuracy);
     }
     under.setBars({progressOf({laneOf("isolated", LaneState::running, 40.0)})});
     over.setBars({missed});
@@ -297,6 +299,28 @@ void TestRacePage::aRaceCanBeCanceledAndThePageDestroyed()
     QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceController::Phase::racing, kWaitTimeoutMs);
     page.reset();  // Destroy the page during a comparison.
     QVERIFY(!workspace.run()->isActive());
+}
+
+void TestRacePage::withoutATargetAllTrainForTheBudgetInSteps()
+{
+    Workspace workspace;
+    RacePage page(&workspace);
+    gossip::Scenario scenario = small();
+    scenario.evaluation.goal = 0.0;
+    scenario.stop = {.steps = 4000};
+    workspace.document()->setScenario(scenario);
+    QCOMPARE(page.scenario().stop.steps, std::uint64_t(4000));
+    QCOMPARE(page.scenario().stop.epochs, 0.0);
+    auto* budget = find<QDoubleSpinBox>(page, "raceEpochs");
+    QCOMPARE(budget->suffix(), QStringLiteral(" steps"));
+    budget->setValue(80.0);
+    page.start();
+    QTRY_VERIFY_WITH_TIMEOUT(page.race().result() != nullptr, kWaitTimeoutMs);
+    QCOMPARE(page.race().result()->runs.front().steps, std::uint64_t(80));
+    QVERIFY(find<QLabel>(page, "raceHeadline")->text().startsWith(QStringLiteral("Best final accuracy: ")));
+    const auto* bars = find<RaceBars>(page, "raceBars");
+    QCOMPARE(bars->bars().front().protocol, page.race().result()->verdict.quality.order.front());
+    QVERIFY(!(bars->accessibleName() + bars->accessibleDescription()).contains(QStringLiteral("goal")));
 }
 
 QTEST_MAIN(TestRacePage)

@@ -64,6 +64,7 @@ private Q_SLOTS:
     void anInvalidSweepIsExplainedAndNotStarted();
     void aSweepRunsAndItsCellsOpenTheirRuns();
     void aStoppedSweepCanBeReopenedAndResumed();
+    void withoutATargetSettingsAreRankedByAccuracy();
     void cleanup() { m_rig.close(); }
 
 private:
@@ -316,6 +317,21 @@ void TestSweepPage::aStoppedSweepCanBeReopenedAndResumed()
     QTest::mouseClick(find<QAbstractButton>("searchGoOn"), Qt::LeftButton);
     QTRY_VERIFY_WITH_TIMEOUT(!other.sweep().isActive() && other.sweep().rows().size() == 2, kWaitTimeoutMs);
     QVERIFY(!other.sweep().canRunRemaining());
+}
+
+void TestSweepPage::withoutATargetSettingsAreRankedByAccuracy()
+{
+    const SweepPage& page = openSweepPage(*gossip::parseScenario(gossip::test::smallWithoutTarget()));
+    const std::optional<gossip::SweepPlan>& plan = page.findChild<SweepSetup*>()->plan();
+    QTRY_VERIFY(plan.has_value());
+    QCOMPARE(plan->firstScenario.stop.steps, std::uint64_t(200));
+    QCOMPARE(plan->firstScenario.stop.epochs, 0.0);
+    QCOMPARE(find<QComboBox>("searchGoal")->currentText(), QStringLiteral("most accurate"));
+    QCOMPARE(find<QComboBox>("searchLimit")->count(), 2);
+    const SweepTable table = sweepTable(*plan, {rowOf(0, 0.0, 2e6, 0.7), rowOf(1, 0.0, 2e6, 0.8)});
+    QVERIFY(!table.hasTargetMetrics);
+    QCOMPARE(table.metrics[std::size_t(objectiveMetricIndex(*plan))].name, QStringLiteral("Accuracy at the end"));
+    QVERIFY(table.points[1].isBest);
 }
 
 QTEST_MAIN(TestSweepPage)

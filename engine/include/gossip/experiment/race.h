@@ -36,9 +36,10 @@ struct RaceOptions {
 class Race {
 public:
     /// Validates the input and starts the race. The target accuracy is `stop.target_accuracy`, at which each run then
-    /// ends, or else `evaluation.goal`.
-    /// Fails on unknown or duplicate protocols, duplicate seeds, a workload without accuracy, a missing target
-    /// accuracy, a scenario that does not fit the data, or a folder that is not empty.
+    /// ends, or else `evaluation.goal`. If both are 0, the protocols are ranked by final accuracy alone, and a protocol
+    /// with a larger batch gets proportionally fewer of `stop.steps`, so that all see equally many samples.
+    /// Fails on unknown or duplicate protocols, duplicate seeds, a workload without accuracy, a scenario that does not
+    /// fit the data, or a folder that is not empty.
     static Result<std::unique_ptr<Race>> start(const Scenario& scenario, DatasetPtr dataset,
                                                const RaceOptions& options);
     ~Race();

@@ -3,6 +3,7 @@
 
 #include <gossip/spec/scenario.h>
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -15,9 +16,13 @@ std::vector<std::string> defaultRaceProtocols();
 /// Returns the scenario with another clock. For the simulated clock, a missing step time is set to a default.
 Scenario withClock(Scenario scenario, Clock clock);
 
+/// Returns `stop.steps` if the scenario trains for that many steps, with no target accuracy and no limit in epochs, or
+/// else 0. A comparison keeps such a budget, because the final models are all that it can compare.
+std::uint64_t stepBudgetOf(const Scenario& scenario);
+
 /// Returns the scenario under the default race conditions: simulated clock, no faults, the last worker four times
 /// slower than the others, links of 100 Mbit/s and 20 ms, and no more epochs than the default protocols need to show
-/// their differences.
+/// their differences. A budget in steps (see stepBudgetOf()) is kept.
 Scenario withDefaultRaceConditions(const Scenario& scenario);
 
 }  // namespace gossip

@@ -12,10 +12,11 @@ namespace gossip {
 
 /// The progress of one protocol in a race toward the target accuracy, aggregated over its seeds.
 struct RaceProgress {
-    enum class State { waiting, running, reached, missed };
+    /// In a race without a target accuracy, a protocol ends as `finished`.
+    enum class State { waiting, running, reached, missed, finished };
     std::string protocol;
     State state = State::waiting;
-    /// Mean over the seeds of the time to the target, or the time so far if running, or the end time if missed.
+    /// Mean over the seeds of the time to the target, or the time so far if running, or else the end time.
     double seconds = 0.0;
     double minS = 0.0;  ///< minS and maxS give the range of that time over the seeds.
     double maxS = 0.0;
@@ -29,6 +30,7 @@ struct RaceProgress {
 
 /// Returns one entry per protocol, in the order of \p protocols. With several seeds, only the runs that have reached
 /// the target or ended are counted once there are any, so that the time does not fall back when the next seed starts.
-std::vector<RaceProgress> raceProgress(const std::vector<std::string>& protocols, const std::vector<RaceRun>& runs);
+std::vector<RaceProgress> raceProgress(const std::vector<std::string>& protocols, const std::vector<RaceRun>& runs,
+                                       bool hasTarget = true);
 
 }  // namespace gossip

@@ -81,6 +81,7 @@ struct RaceStanding {
     std::optional<SeedStats> bottleneckShare;
     std::optional<SeedStats> busiestNodeBytes;
     std::optional<SeedStats> endS;
+    std::optional<SeedStats> bytesSent;  ///< Until the end of the run.
 };
 
 enum class RaceMeasure { time, traffic, quality };
@@ -96,9 +97,10 @@ struct RaceRanking {
 /// themselves translatable (GOSSIP_TEXT).
 struct RaceVerdict {
     RaceRanking time;
-    RaceRanking traffic;                 ///< By bytes sent until the target. Protocols that never send are omitted.
-    RaceRanking quality;                 ///< By final accuracy.
-    LocalizedText headline;              ///< Names the fastest protocol. If gossip lost, it says that first.
+    RaceRanking traffic;  ///< By bytes sent until the target. Protocols that never send are omitted.
+    RaceRanking quality;  ///< By final accuracy.
+    /// Names the fastest protocol; if gossip lost, it says that first. Without a target, it names the most accurate.
+    LocalizedText headline;
     std::vector<LocalizedText> reasons;  ///< Explanations, as far as the metrics provide them.
     /// The measures in which the fastest protocol lost, or a statement that there are none.
     std::vector<LocalizedText> tradeOffs;
@@ -112,7 +114,7 @@ struct RaceResult {
     std::vector<RaceRun> runs;            ///< Ordered by seed, then as in RaceOptions::protocols.
     std::vector<RaceStanding> standings;  ///< Ordered as in RaceOptions::protocols.
     RaceVerdict verdict;
-    double goal = 0.0;             ///< The target accuracy for which time is measured.
+    double goal = 0.0;             ///< The target accuracy for which time is measured, or 0 if there is none.
     bool isComplete = false;       ///< False if the race was stopped early.
     std::optional<Error> failure;  ///< Set if the folder could not be written. No run was started after that.
     double wallSeconds = 0.0;

@@ -31,7 +31,7 @@ enum class SweepMeasure { timeToTarget, bytesToTarget, accuracy };
 
 /// The objective of a sweep and its constraints.
 struct SweepGoal {
-    SweepMeasure best = SweepMeasure::timeToTarget;
+    SweepMeasure best = SweepMeasure::timeToTarget;  ///< Always `accuracy` if the scenario has no target accuracy.
     std::map<std::string, double> atMost = {};  ///< Upper limits for the best setting, by column name in sweep.csv.
 };
 
