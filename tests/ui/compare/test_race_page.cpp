@@ -70,8 +70,8 @@ private Q_SLOTS:
     void aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine();
     void theScenariosOwnGossipIsSelectedUntilTheUserChooses();
     void aRunIsComparedWithTheBaselines();
-    void aBudgetInStepsIsNotCutShort();
     void aRaceCanBeCanceledAndThePageDestroyed();
+    void withoutATargetAllTrainForTheBudgetInSteps();
 
 private:
     template <class Widget>
@@ -103,6 +103,7 @@ void TestRacePage::aMissedTargetLooksDifferentFromARunInProgress()
     RaceBars under, over;
     for (RaceBars* bars : {&under, &over}) {
         bars->resize(1000, 120);
+        bars->setTargetAccuracy(0.8, gossip::Metric::accuracy);
     }
     under.setBars({progressOf({laneOf("isolated", LaneState::running, 40.0)})});
     over.setBars({missed});
@@ -295,21 +296,6 @@ void TestRacePage::aRunIsComparedWithTheBaselines()
     }));
 }
 
-void TestRacePage::aBudgetInStepsIsNotCutShort()
-{
-    Workspace workspace;
-    RacePage page(&workspace);
-    gossip::Scenario scenario = small();
-    scenario.stop = {.steps = 3000};
-    workspace.document()->setScenario(scenario);
-    const auto* epochs = find<QDoubleSpinBox>(page, "raceEpochs");
-    QCOMPARE(epochs->value(), 0.0);
-    QCOMPARE(epochs->text(), QStringLiteral("the step limit"));
-    workspace.document()->setScenario(small());
-    QCOMPARE(epochs->value(), 2.0);
-    QVERIFY(epochs->minimum() > 0.0 && epochs->specialValueText().isEmpty());
-}
-
 void TestRacePage::aRaceCanBeCanceledAndThePageDestroyed()
 {
     Workspace workspace;
@@ -331,6 +317,28 @@ void TestRacePage::aRaceCanBeCanceledAndThePageDestroyed()
     QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceController::Phase::racing, kWaitTimeoutMs);
     page.reset();  // Destroy the page during a comparison.
     QVERIFY(!workspace.run()->isActive());
+}
+
+void TestRacePage::withoutATargetAllTrainForTheBudgetInSteps()
+{
+    Workspace workspace;
+    RacePage page(&workspace);
+    gossip::Scenario scenario = small();
+    scenario.evaluation.goal = 0.0;
+    scenario.stop = {.steps = 4000};
+    workspace.document()->setScenario(scenario);
+    QCOMPARE(page.scenario().stop.steps, std::uint64_t(4000));
+    QCOMPARE(page.scenario().stop.epochs, 0.0);
+    auto* budget = find<QDoubleSpinBox>(page, "raceEpochs");
+    QCOMPARE(budget->suffix(), QStringLiteral(" steps"));
+    budget->setValue(80.0);
+    page.start();
+    QTRY_VERIFY_WITH_TIMEOUT(page.race().result() != nullptr, kWaitTimeoutMs);
+    QCOMPARE(page.race().result()->runs.front().steps, std::uint64_t(80));
+    QVERIFY(find<QLabel>(page, "raceHeadline")->text().startsWith(QStringLiteral("Best final accuracy: ")));
+    const auto* bars = find<RaceBars>(page, "raceBars");
+    QCOMPARE(bars->bars().front().protocol, page.race().result()->verdict.quality.order.front());
+    QVERIFY(!(bars->accessibleName() + bars->accessibleDescription()).contains(QStringLiteral("goal")));
 }
 
 QTEST_MAIN(TestRacePage)
