@@ -190,9 +190,7 @@ Result<void> Race::Impl::prepare()
         for (const std::string& protocol : m_options.protocols) {
             Result<Scenario> own = raceScenario(m_scenario, protocol, seed);
             GOSSIP_TRY(own);
-            if (m_result.goal <= 0.0) {
-                own->stop.steps = stepsForEqualSamples(*own);
-            }
+            own->stop.steps = stepsForEqualSamples(*own);
             m_scenarios.push_back(std::move(*own));
             const Lock lock(m_mutex);
             m_runs.emplace_back();

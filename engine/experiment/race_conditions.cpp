@@ -34,8 +34,7 @@ Scenario withClock(Scenario scenario, Clock clock)
 
 std::uint64_t stepBudgetOf(const Scenario& scenario)
 {
-    const bool isBudget = scenario.workload == Workload::training && scenario.effectiveTargetAccuracy() <= 0.0 &&
-                          scenario.stop.epochs <= 0.0;
+    const bool isBudget = scenario.workload == Workload::training && scenario.stop.epochs <= 0.0;
     return isBudget ? scenario.stop.steps : 0;
 }
 

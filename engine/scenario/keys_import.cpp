@@ -235,7 +235,7 @@ void addSplitKeys(Keys& keys)
         [](auto& s) -> auto& { return s.dataset.split.testShare; }));
     keys.push_back(valueKey(
         "dataset.split.validation_share", {0, 0.5},
-        {GOSSIP_TEXT("Share for choosing a threshold"),
+        {GOSSIP_TEXT("Share for validation"),
          GOSSIP_TEXT(
              "Of every class: a threshold chosen on the test part would make the test look too good. 0: none.")},
         [](auto& s) -> auto& { return s.dataset.split.validationShare; }));

@@ -2731,8 +2731,8 @@
         <translation>分けるときに、各種類から取る割合です。</translation>
     </message>
     <message>
-        <source>Share for choosing a threshold</source>
-        <translation>しきい値用</translation>
+        <source>Share for validation</source>
+        <translation>検証用</translation>
     </message>
     <message>
         <source>Of every class: a threshold chosen on the test part would make the test look too good. 0: none.</source>

@@ -13,15 +13,15 @@
 using namespace gossip;
 using namespace gossip::datasets;
 
-/// Tests the default size of the validation split, which is used to choose the decision threshold.
+/// Tests the default size of the validation split.
 class TestProposedSplit : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void init();
     void enoughDefectsAreHeldBackForTheThreshold();
-    void noValidationSplitWithoutAUsefulThreshold_data();
-    void noValidationSplitWithoutAUsefulThreshold();
+    void aValidationSplitNeedsEnoughSamples_data();
+    void aValidationSplitNeedsEnoughSamples();
 
 private:
     [[nodiscard]] ImportResult writeAndInspect(const user_files::Files& files, ValidationPolicy validationPolicy) const
@@ -64,20 +64,24 @@ void TestProposedSplit::enoughDefectsAreHeldBackForTheThreshold()
     QVERIFY(writeAndInspect({}, ValidationPolicy::fromScenario).data->validation.names.empty());
 }
 
-void TestProposedSplit::noValidationSplitWithoutAUsefulThreshold_data()
+void TestProposedSplit::aValidationSplitNeedsEnoughSamples_data()
 {
     QTest::addColumn<user_files::Files>("files");
-    QTest::newRow("too few defects") << user_files::images("good", 260, 1) + user_files::images("dent", 190, 2);
-    QTest::newRow("too few good pieces") << user_files::images("good", 190, 1) + user_files::images("dent", 260, 2);
-    QTest::newRow("nothing is good") << user_files::images("cat", 220, 1) + user_files::images("dog", 220, 2);
+    QTest::addColumn<double>("share");
+    QTest::newRow("too few defects") << user_files::images("good", 260, 1) + user_files::images("dent", 60, 2) << 0.0;
+    QTest::newRow("too few good pieces") << user_files::images("good", 60, 1) + user_files::images("dent", 260, 2)
+                                         << 0.0;
+    QTest::newRow("ten of each class") << user_files::images("cat", 70, 1) + user_files::images("dog", 70, 2)
+                                       << kValidationShare;
 }
 
-void TestProposedSplit::noValidationSplitWithoutAUsefulThreshold()
+void TestProposedSplit::aValidationSplitNeedsEnoughSamples()
 {
     QFETCH(user_files::Files, files);
+    QFETCH(double, share);
     const ImportResult import = writeAndInspect(files, ValidationPolicy::proposed);
-    QCOMPARE(import.report.proposal.dataset.split.validationShare, 0.0);
-    QVERIFY(import.data->validation.labels.empty());
+    QCOMPARE(import.report.proposal.dataset.split.validationShare, share);
+    QCOMPARE(import.data->validation.labels.empty(), share == 0.0);
 }
 
 QTEST_MAIN(TestProposedSplit)

@@ -688,11 +688,11 @@ void TestUserImport::proposalsAreScenariosThatStart()
     QVERIFY(proposal.title.empty());
     QVERIFY(proposal.faults.empty());
     QCOMPARE(int(proposal.dataset.partition.kind), int(PartitionKind::sites));
-    QCOMPARE(proposal.workers.count, 8);
+    QCOMPARE(proposal.workers.count, 2);
     QCOMPARE(proposal.workers.groups.size(), std::size_t(2));
     QCOMPARE(proposal.workers.groups[1].first, std::string("B"));
-    QCOMPARE(proposal.workers.names[4], std::string("B-1"));
-    QCOMPARE(int(proposal.training.classWeights), int(ClassWeights::none));  // "ok" is good
+    QCOMPARE(proposal.workers.names[1], std::string("B"));
+    QCOMPARE(int(proposal.training.sampling), int(Sampling::balanced));
     QCOMPARE(int(proposal.evaluation.metric), int(Metric::balancedAccuracy));
 }
 

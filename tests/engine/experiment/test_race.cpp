@@ -86,7 +86,7 @@ private Q_SLOTS:
     void localModelsHaveTheirOwnMetric();
     void noProtocolReachesTheTarget();
     void withoutATargetTheMostAccurateIsNamed();
-    void withoutATargetABudgetInStepsIsKept();
+    void aBudgetInStepsIsKept();
     void anInterruptedRaceComparesEqualSeeds();
     void thereIsNoWinnerUntilEveryProtocolHasRun();
     void equalTimesAreATie();
@@ -150,8 +150,6 @@ void TestRace::defaultConditionsHaveOneStragglerAndOrdinaryLinks()
     QVERIFY(race.network.bandwidthMbps == 100.0);
     QVERIFY(race.network.latencyMs == 20.0);
     QCOMPARE(race.stop.epochs, 8.0);
-    scenario.stop = {.steps = 3000};
-    QCOMPARE(withDefaultRaceConditions(scenario).stop.epochs, 0.0);
     QVERIFY(checkScenario(race));
     QCOMPARE(defaultRaceProtocols(scenario), (Names{"gosgd", "easgd", "allreduce", "isolated"}));
     scenario.protocol.id = "gosgd-rr";
@@ -358,12 +356,10 @@ void TestRace::withoutATargetTheMostAccurateIsNamed()
     QCOMPARE(analyze().headline(), std::string("All runs failed."));
 }
 
-void TestRace::withoutATargetABudgetInStepsIsKept()
+void TestRace::aBudgetInStepsIsKept()
 {
     Scenario scenario;
     scenario.stop.steps = 9000;
-    QCOMPARE(withDefaultRaceConditions(scenario).stop.epochs, 8.0);
-    scenario.evaluation.goal = 0.0;
     const StopSpec stop = withDefaultRaceConditions(scenario).stop;
     QCOMPARE(stop.epochs, 0.0);
     QCOMPARE(stop.steps, std::uint64_t(9000));

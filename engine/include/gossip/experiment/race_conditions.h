@@ -17,8 +17,8 @@ std::vector<std::string> defaultRaceProtocols(const Scenario& scenario);
 /// Returns the scenario with another clock. For the simulated clock, a missing step time is set to a default.
 Scenario withClock(Scenario scenario, Clock clock);
 
-/// Returns `stop.steps` if the scenario trains for that many steps, with no target accuracy and no limit in epochs, or
-/// else 0. A comparison keeps such a budget, because the final models are all that it can compare.
+/// Returns `stop.steps` if the scenario trains for that many steps with no limit in epochs, or else 0. A comparison
+/// keeps such a budget, because a small dataset needs many epochs.
 std::uint64_t stepBudgetOf(const Scenario& scenario);
 
 /// Returns the scenario under the default race conditions: simulated clock, no faults, the last worker four times
