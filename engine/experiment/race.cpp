@@ -100,8 +100,8 @@ Result<void> checkRaceOptions(const RaceOptions& options)
     return requireDistinct(options.seeds, "seeds", [](std::uint64_t seed) { return std::to_string(seed); });
 }
 
-/// Without a target accuracy the final models are compared, so every protocol must see equally many samples. Returns
-/// the step limit that ensures this for a protocol that enlarges the batch, as centralized training may.
+/// Returns the step limit under which a protocol that enlarges the batch, as centralized training may, sees as many
+/// samples as the others.
 std::uint64_t stepsForEqualSamples(const Scenario& scenario)
 {
     Scenario running = scenario;

@@ -111,6 +111,16 @@ void offerRoundRobin(const Scenario& scenario, std::vector<Remedy>& remedies)
     }
 }
 
+void offerNoFlips(const AugmentSpec& augment, std::vector<Remedy>& remedies)
+{
+    if (augment.flip || augment.flipVertical) {
+        remedies.push_back({RemedyAction::change,
+                            {GOSSIP_TEXT("Try without flipping the images"), {}},
+                            {GOSSIP_TEXT("Flipping hides the difference between classes that are mirror images."), {}},
+                            {"training.augment.flip=false", "training.augment.flip_vertical=false"}});
+    }
+}
+
 /// Offered only if the run used up one of its limits. All limits grow, so that no other one ends the run instead.
 void offerLongerTraining(const StopSpec& stop, const Summary& summary, std::vector<Remedy>& remedies)
 {
@@ -153,6 +163,7 @@ std::vector<Remedy> notLearnedRemedies(const Scenario& scenario, const Summary& 
         remedies.push_back(lowerLearningRate(training));
     }
     offerRoundRobin(scenario, remedies);
+    offerNoFlips(training.augment, remedies);
     if (!wasShort) {
         offerLongerTraining(scenario.stop, summary, remedies);
     }

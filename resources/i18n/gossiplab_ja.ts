@@ -4039,6 +4039,14 @@
         <translation>少ないクラスを多めに選んで学習します。最多のクラスは最少のクラスの%1倍あります。</translation>
     </message>
     <message>
+        <source>Try without flipping the images</source>
+        <translation>画像を反転せずに試す</translation>
+    </message>
+    <message>
+        <source>Flipping hides the difference between classes that are mirror images.</source>
+        <translation>向きだけが違うクラスは、画像を反転すると見分けられなくなります。</translation>
+    </message>
+    <message>
         <source>Try round-robin GoSGD</source>
         <translation>ゴシップをラウンドロビンにしてやり直す</translation>
     </message>
