@@ -71,6 +71,10 @@ void TestProposedSplit::aValidationSplitNeedsEnoughSamples_data()
     QTest::newRow("too few defects") << user_files::images("good", 260, 1) + user_files::images("dent", 60, 2) << 0.0;
     QTest::newRow("too few good pieces") << user_files::images("good", 60, 1) + user_files::images("dent", 260, 2)
                                          << 0.0;
+    QTest::newRow("a large given test set")
+        << user_files::images("train/cat", 10, 1) + user_files::images("train/dog", 10, 2) +
+               user_files::images("test/cat", 200, 3) + user_files::images("test/dog", 200, 4)
+        << 0.0;
     QTest::newRow("ten of each class") << user_files::images("cat", 70, 1) + user_files::images("dog", 70, 2)
                                        << kValidationShare;
 }
