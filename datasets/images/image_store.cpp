@@ -60,7 +60,7 @@ int medianSide(std::vector<int> values)
 /// for the stride of the first convolution. Very large datasets get a quarter of the pixels to save memory.
 ImageSize proposedSize(const std::vector<ImageSize>& sizes, std::size_t files)
 {
-    constexpr std::size_t kVeryMany = 100000;
+    constexpr std::size_t kVeryMany = 20000;
     constexpr double kMaxEnlargement = 2.0;
     constexpr int kMultiple = 8;
     constexpr int kMinSide = 16;  // Smaller images are useless for convolutions.

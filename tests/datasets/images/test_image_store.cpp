@@ -155,11 +155,11 @@ void TestImageStore::sizeIsProposedFromWhatIsThere_data()
 {
     QTest::addColumn<QList<QSize>>("sizes");
     QTest::addColumn<QSize>("proposed");
-    QTest::newRow("small ones stay as they are") << QList<QSize>(5, QSize(24, 40)) << QSize(24, 40);
-    QTest::newRow("large ones keep their shape") << QList<QSize>(5, QSize(640, 480)) << QSize(64, 48);
-    QTest::newRow("most decide") << QList<QSize>{{32, 32}, {32, 32}, {500, 100}} << QSize(32, 32);
+    QTest::newRow("small ones are enlarged") << QList<QSize>(5, QSize(24, 40)) << QSize(48, 80);
+    QTest::newRow("large ones keep their shape") << QList<QSize>(5, QSize(640, 480)) << QSize(72, 56);
+    QTest::newRow("most decide") << QList<QSize>{{32, 32}, {32, 32}, {500, 100}} << QSize(64, 64);
     QTest::newRow("lines are not made thinner than a network sees")
-        << QList<QSize>(3, QSize(1000, 20)) << QSize(64, 16);
+        << QList<QSize>(3, QSize(1000, 20)) << QSize(224, 16);
     QTest::newRow("tiny ones neither") << QList<QSize>(3, QSize(8, 8)) << QSize(16, 16);
 }
 
