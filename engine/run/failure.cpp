@@ -101,7 +101,8 @@ void offerBalancedSampling(const TrainingSpec& training, const Summary& summary,
 
 void offerRoundRobin(const Scenario& scenario, std::vector<Remedy>& remedies)
 {
-    if (scenario.protocol.id == "gosgd" && scenario.workers.count > 1) {
+    const ProtocolInfo* protocol = findProtocol(scenario.protocol.id);
+    if (protocol != nullptr && protocol->mixing == MixingModel::pushes && scenario.workers.count > 1) {
         remedies.push_back({RemedyAction::change,
                             {GOSSIP_TEXT("Try round-robin GoSGD"), {}},
                             {GOSSIP_TEXT("Regular pushes to the peers in turn give all workers the same influence, "
