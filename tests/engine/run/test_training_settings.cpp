@@ -50,7 +50,7 @@ DatasetPtr blankImages()
 /// Trains on blankImages() and returns the probability that the model gives to the good class.
 double learnedGoodShare(const std::vector<std::string>& settings, ModelChoice model = {})
 {
-    const auto run = Run::start(scenarioFrom(kTwoSites, settings), blankImages(), {.threads = 1});
+    const auto run = Run::start(scenarioFrom(kTwoSites, settings), blankImages(), {.folder = {}, .threads = 1});
     if (!run) {
         qFatal("%s", run.error().str().c_str());
     }
