@@ -43,7 +43,8 @@ NETS = {
     "strided-cnn": ((3, 32, 32), [
         nn.Conv2d(3, 20, 3, 2, 1), nn.ReLU(), nn.Conv2d(20, 33, 3, 1, 1), nn.ReLU(), nn.AvgPool2d(2),
         nn.Flatten(), nn.Linear(33 * 64, 7)]),
-    "compact-cnn": ((3, 29, 40), [
+    # With this shape, no input of a ReLU is so close to 0 that rounding decides its sign and thereby the gradient.
+    "compact-cnn": ((3, 27, 40), [
         SubtractMean(), nn.Conv2d(3, 16, 5, 2, 2), nn.ReLU(), nn.Conv2d(16, 32, 3, 2, 1), nn.ReLU(),
         nn.Conv2d(32, 32, 3, 1, 1), nn.ReLU(), nn.Conv2d(32, 64, 3, 2, 1), nn.ReLU(), nn.Conv2d(64, 64, 3, 1, 1), nn.ReLU(),
         GlobalAverageMaxPool(), nn.Linear(128, 6)]),
