@@ -5470,7 +5470,7 @@
         <translation>選んだモデルをすべての確認用画像で試します。上の表にその値が出ます。</translation>
     </message>
     <message>
-        <source>Saves the chosen model as ONNX, with a JSON file that describes its input and a Python script that runs it without Gossip Lab.</source>
+        <source>Saves the chosen model as ONNX. A JSON file beside it describes its input, and a Python script runs it without Gossip Lab.</source>
         <translation>選んだモデルを ONNX 形式で保存します。入力の仕様を記した JSON ファイルと、Gossip Lab なしで判定できる Python スクリプトも一緒に保存します。</translation>
     </message>
     <message>

@@ -212,8 +212,8 @@ const QHash<QString, const char*> kViewHelpTexts = {
      QT_TRANSLATE_NOOP("explain",
                        "Tries the chosen model on all test pictures. The tables above then show its numbers.")},
     {QStringLiteral("exportOnnx"),
-     QT_TRANSLATE_NOOP("explain", "Saves the chosen model as ONNX, with a JSON file that describes its input and a "
-                                  "Python script that runs it without Gossip Lab.")},
+     QT_TRANSLATE_NOOP("explain", "Saves the chosen model as ONNX. A JSON file beside it describes its input, and a "
+                                  "Python script runs it without Gossip Lab.")},
     {QStringLiteral("exportFigures"),
      QT_TRANSLATE_NOOP("explain",
                        "Saves the recorded numbers for other programs. An Excel workbook has them all in one file, "
