@@ -23,7 +23,7 @@ gossip_datasets_module(images
 gossip_datasets_module(import
     MODULES gossip_core gossip_spec gossip_data gossip_metrics gossip_scenario gossip_datasets_common gossip_datasets_io
             gossip_datasets_tables gossip_datasets_images
-    LIBRARIES ZLIB::ZLIB nlohmann_json::nlohmann_json)
+    LIBRARIES PNG::PNG ZLIB::ZLIB nlohmann_json::nlohmann_json)
 gossip_datasets_module(catalog
     MODULES gossip_core gossip_spec gossip_data gossip_scenario gossip_lesson gossip_datasets_common gossip_datasets_io
             gossip_datasets_builtin gossip_datasets_import)

@@ -34,7 +34,7 @@ struct SampleMinimum {
         return counts.training >= training && counts.test >= test;
     }
 };
-/// Ten images in each of several classes meet this minimum; they reach 85 % on photographs of steel defects.
+/// Ten images in each of several classes meet this minimum; they are enough for photographs of steel defects.
 constexpr SampleMinimum kClassMinimum{5, 2};
 /// Applies to all defects together, because finding them is the purpose of the model.
 constexpr SampleMinimum kDefectMinimum{10, 5};

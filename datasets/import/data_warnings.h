@@ -6,7 +6,8 @@
 namespace gossip::datasets {
 
 /// Adds warnings about duplicates, small classes, shortcuts and shrunk images to the report of a user dataset, and
-/// sorts the serious warnings to the front. \param fit  How the images were fitted to the sample size.
+/// sorts the serious warnings to the front.
+/// \param fit  How the images were fitted to the sample size.
 void addDataWarnings(LoadedData& loaded, ImportFit fit);
 
 }  // namespace gossip::datasets

@@ -3,7 +3,7 @@
 
 #include "datasets/images/image_sample.h"
 
-#include <zlib.h>
+#include <png.h>
 
 #include <algorithm>
 #include <array>
@@ -81,32 +81,21 @@ void locateLostDetail(ShrinkExample& example)
     example.detailColumn = int(worst % width);
 }
 
-std::string bigEndianBytes(std::size_t value)
+/// \param pixels  Row by row, with interleaved channels of 8 bits.
+std::string encodePng(const std::vector<std::uint8_t>& pixels, std::size_t height, std::size_t width, bool isColor)
 {
-    return {char(value >> 24U), char(value >> 16U), char(value >> 8U), char(value)};
-}
-
-std::string pngChunk(const std::string& type, const std::string& content)
-{
-    const std::string checked = type + content;
-    return bigEndianBytes(content.size()) + checked +
-           bigEndianBytes(crc32(0, reinterpret_cast<const Bytef*>(checked.data()), uInt(checked.size())));
-}
-
-/// Encodes an image with 8 bits per channel, as specified in https://www.w3.org/TR/png/.
-/// \param rows  Each row is a filter byte followed by interleaved pixels.
-std::string encodePng(const std::string& rows, std::size_t height, std::size_t width, bool isColor)
-{
-    uLongf size = compressBound(uLong(rows.size()));
-    std::string packed(size, '\0');
-    if (compress(reinterpret_cast<Bytef*>(packed.data()), &size, reinterpret_cast<const Bytef*>(rows.data()),
-                 uLong(rows.size())) != Z_OK) {
-        throw std::bad_alloc();  // With a buffer of this size, zlib can fail only for lack of memory.
+    png_image image{};
+    image.version = PNG_IMAGE_VERSION;
+    image.width = png_uint_32(width);
+    image.height = png_uint_32(height);
+    image.format = isColor ? PNG_FORMAT_RGB : PNG_FORMAT_GRAY;
+    png_alloc_size_t size = PNG_IMAGE_PNG_SIZE_MAX(image);
+    std::string file(size, '\0');
+    if (png_image_write_to_memory(&image, file.data(), &size, 0, pixels.data(), 0, nullptr) == 0) {
+        throw std::bad_alloc();  // With a buffer of this size, libpng can fail only for lack of memory.
     }
-    packed.resize(size);
-    const std::string format{char(8), char(isColor ? 2 : 0), '\0', '\0', '\0'};
-    return "\x89PNG\r\n\x1A\n" + pngChunk("IHDR", bigEndianBytes(width) + bigEndianBytes(height) + format) +
-           pngChunk("IDAT", packed) + pngChunk("IEND", "");
+    file.resize(size);
+    return file;
 }
 
 }  // namespace
@@ -220,18 +209,17 @@ std::string toPng(const ShrinkExample& example)
     const auto channels = std::size_t(example.shape.channels);
     const std::size_t height = zoom * std::size_t(example.shape.height);
     const std::size_t width = zoom * std::size_t(example.shape.width);
-    std::string rows;
+    std::vector<std::uint8_t> rows;
     const auto appendRow = [&](const std::vector<std::uint8_t>& image, std::size_t y, std::size_t repeat) {
         for (std::size_t x = 0; x < width; ++x) {
             for (std::size_t c = 0; c < channels; ++c) {
-                rows += char(image[(c * height + y) / repeat * (width / repeat) + x / repeat]);
+                rows.push_back(image[(c * height + y) / repeat * (width / repeat) + x / repeat]);
             }
         }
     };
     for (std::size_t y = 0; y < height; ++y) {
-        rows += '\0';  // The row is not filtered.
         appendRow(example.original, y, 1);
-        rows.append(kGap * channels, '\xFF');
+        rows.insert(rows.end(), kGap * channels, 255);
         appendRow(example.scaled, y, zoom);
     }
     return encodePng(rows, height, 2 * width + kGap, channels == 3);

@@ -43,8 +43,9 @@ enum class ValidationPolicy {
 
 /// The proposed fraction of each class to hold out for validation.
 inline constexpr double kValidationShare = 0.15;
-/// Returns kValidationShare if that split would hold ten samples of every class, or enough good and defective samples
-/// to choose a threshold. Otherwise returns 0, because so few samples measure little and are better used for training.
+/// Returns kValidationShare, or less if that would take more than a fifth of the training samples. Returns 0 unless the
+/// split would hold ten samples of every class, or enough good and defective samples to choose a threshold, because
+/// fewer measure little and are better used for training.
 double proposedValidationShare(const ImportReport& report);
 
 /// Describes a text format in one sentence ("Read as UTF-8 …").

@@ -3,6 +3,7 @@
 
 #include "experiment/race_metrics.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace gossip {
@@ -20,7 +21,12 @@ constexpr double kMaxEpochs = 8.0;
 
 std::vector<std::string> defaultRaceProtocols(const Scenario& scenario)
 {
-    return {race::isGossip(scenario.protocol.id) ? scenario.protocol.id : "gosgd", "easgd", "allreduce", "isolated"};
+    std::vector<std::string> protocols{"gosgd", "easgd", "allreduce", "isolated"};
+    const std::string& own = scenario.protocol.id;
+    if (race::isGossip(own) && std::ranges::count(protocols, own) == 0) {
+        protocols.insert(protocols.begin(), own);
+    }
+    return protocols;
 }
 
 Scenario withClock(Scenario scenario, Clock clock)

@@ -32,11 +32,11 @@ double estimateRunBytes(const Scenario& scenario, double timeS, std::size_t para
     constexpr double kWorkersLine = 85.0;
     constexpr double kOthers = 10'000.0;           // scenario.json, summary.json, events.csv
     constexpr double kModelCompanions = 12'000.0;  // The script and the description beside model.onnx.
-    const double evaluations = scenario.workload == Workload::training ? timeS / scenario.evaluation.everyS : 0.0;
+    const bool isTraining = scenario.workload == Workload::training;
+    const double evaluations = isTraining ? timeS / scenario.evaluation.everyS : 0.0;
     const double records = 2.0 + timeS / scenario.recordingEveryS + evaluations;
-    const double model = scenario.workload == Workload::training ? 4.0 * double(parameters) : 0.0;
-    const double companions = scenario.workload == Workload::training ? kModelCompanions : 0.0;
-    return companions + kOthers + model + records * (kMetricsLine + kWorkersLine * double(scenario.workers.count));
+    const double model = isTraining ? 4.0 * double(parameters) + kModelCompanions : 0.0;
+    return kOthers + model + records * (kMetricsLine + kWorkersLine * double(scenario.workers.count));
 }
 
 /// Runs a scenario briefly, without a folder, and extrapolates its cost.

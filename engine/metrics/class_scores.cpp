@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/metrics/class_scores.h>
 
+#include <algorithm>
 #include <numeric>
 
 namespace gossip {
@@ -37,6 +38,18 @@ std::vector<ClassScore> classScores(const std::vector<std::vector<std::uint64_t>
         scores[k].missRate = ratioIfDefined(samples - right, samples);
     }
     return scores;
+}
+
+std::optional<double> classImbalance(std::vector<std::uint64_t> classSizes)
+{
+    constexpr double kMinImbalance = 3.0;
+    std::erase(classSizes, 0U);
+    if (classSizes.empty()) {
+        return std::nullopt;
+    }
+    const auto [smallest, largest] = std::ranges::minmax(classSizes);
+    const double ratio = double(largest) / double(smallest);
+    return ratio >= kMinImbalance ? std::optional(ratio) : std::nullopt;
 }
 
 }  // namespace gossip

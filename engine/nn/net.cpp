@@ -154,7 +154,7 @@ Program trainingProgram(CompiledNet& impl, const Layers& layers)
 {
     ProgramBuilder builder(impl.engine, Pass::training, impl.operandType, impl.implementations);
     const Tensor logits = forwardThrough(builder, layers, inputTensor(impl.options.batch, impl.options.input));
-    Tensor gradient = appendCrossEntropy(builder, logits, impl.options.classWeights);
+    Tensor gradient = appendCrossEntropy(builder, logits, impl.options.classWeights, impl.options.labelSmoothing);
     const auto first = std::find_if(layers.begin(), layers.end(),
                                     [](const IndexedLayer& placed) { return placed.layer->hasParameters(); });
     for (auto it = layers.end(); it != first;) {

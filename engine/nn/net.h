@@ -36,6 +36,7 @@ struct NetOptions {
     int inferenceBatch = 50;
     Precision precision = Precision::f32;
     std::vector<float> classWeights = {};  ///< Training loss weight of each class. If empty, all weights are 1.
+    double labelSmoothing = 0.0;           ///< See TrainingSpec.
 };
 
 /// A network compiled for fixed batch sizes: oneDNN primitives and the layout of the parameters, but no values.

@@ -4,6 +4,7 @@
 #include "scenario/json_document.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/class_scores.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/parser.h>
 
@@ -11,7 +12,7 @@
 #include <cmath>
 #include <cstdint>
 #include <filesystem>
-#include <limits>
+#include <optional>
 #include <system_error>
 #include <utility>
 
@@ -79,22 +80,15 @@ void offerRobustAggregation(const Scenario& scenario, std::vector<Remedy>& remed
 /// Offered only if the test set shows that a class is rare and nothing makes up for that yet.
 void offerBalancedSampling(const TrainingSpec& training, const Summary& summary, std::vector<Remedy>& remedies)
 {
-    constexpr double kImbalance = 3.0;
-    double largest = 0.0;
-    double smallest = std::numeric_limits<double>::infinity();
-    for (const ClassScore& score : summary.classes) {
-        if (score.samples > 0) {
-            largest = std::max(largest, double(score.samples));
-            smallest = std::min(smallest, double(score.samples));
-        }
-    }
-    if (largest >= kImbalance * smallest && training.sampling == Sampling::shuffle &&
-        training.classWeights == ClassWeights::none) {
+    std::vector<std::uint64_t> sizes(summary.classes.size());
+    std::ranges::transform(summary.classes, sizes.begin(), &ClassScore::samples);
+    const std::optional<double> imbalance = classImbalance(std::move(sizes));
+    if (imbalance && training.sampling == Sampling::shuffle && training.classWeights == ClassWeights::none) {
         remedies.push_back({RemedyAction::change,
                             {GOSSIP_TEXT("Try balanced sampling"), {}},
                             {GOSSIP_TEXT("Draws rare classes more often. The largest class is %1 times the size of the "
                                          "smallest."),
-                             {formatEstimate(largest / smallest)}},
+                             {formatEstimate(*imbalance)}},
                             {"training.sampling=balanced"}});
     }
 }

@@ -148,7 +148,8 @@ Result<std::shared_ptr<const nn::Net>> compileNet(const Scenario& scenario, cons
                              .input = input,
                              .batch = scenario.training.batch,
                              .precision = precision,
-                             .classWeights = std::move(*weights)});
+                             .classWeights = std::move(*weights),
+                             .labelSmoothing = scenario.training.labelSmoothing});
 }
 
 /// Fails if the run does not fit into free memory, because the operating system would otherwise kill the process

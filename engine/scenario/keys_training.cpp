@@ -202,6 +202,12 @@ void addTrainingKeys(Keys& keys)
         {GOSSIP_TEXT("Gradient clipping"), GOSSIP_TEXT("Scales each mini-batch gradient down to at most this L2 norm, "
                                                        "which keeps training stable at a high learning rate; 0: off.")},
         [](auto& s) -> auto& { return s.training.clipNorm; }));
+    keys.push_back(valueKey(
+        "training.label_smoothing", {0, 0.9},
+        {GOSSIP_TEXT("Label smoothing"),
+         GOSSIP_TEXT("Spreads this fraction of each label over all classes, which keeps a model from becoming "
+                     "overconfident on few samples; 0: off.")},
+        [](auto& s) -> auto& { return s.training.labelSmoothing; }));
     keys.push_back(enumKey(
         "training.precision",
         {GOSSIP_TEXT("Precision"),

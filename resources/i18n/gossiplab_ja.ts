@@ -84,7 +84,7 @@
     </message>
     <message>
         <source>%1: training and test pictures differ in size</source>
-        <translation>%1：学習用と確認用で画像の大きさが違います</translation>
+        <translation>%1：学習用とテスト用で画像の大きさが違います</translation>
     </message>
     <message>
         <source>Fashion-MNIST (clothing, 10 classes)</source>
@@ -648,11 +648,11 @@
     </message>
     <message>
         <source>Test pictures</source>
-        <translation>確認用画像</translation>
+        <translation>テスト用画像</translation>
     </message>
     <message>
         <source>Use only so many pictures of the test set; 0: all.</source>
-        <translation>確認用画像をこの枚数だけ使います。0：全部。</translation>
+        <translation>テスト用画像をこの枚数だけ使います。0：全部。</translation>
     </message>
     <message>
         <source>Label noise</source>
@@ -740,11 +740,11 @@
     </message>
     <message>
         <source>How often the models are tried on the test set.</source>
-        <translation>確認用画像でモデルを試す間隔です。</translation>
+        <translation>テスト用画像でモデルを試す間隔です。</translation>
     </message>
     <message>
         <source>Test pictures, mean model</source>
-        <translation>確認用画像（統合モデル）</translation>
+        <translation>テスト用画像（統合モデル）</translation>
     </message>
     <message>
         <source>So many test pictures judge the mean model; 0: all.</source>
@@ -752,7 +752,7 @@
     </message>
     <message>
         <source>Test pictures, each worker</source>
-        <translation>確認用画像（手元のモデル）</translation>
+        <translation>テスト用画像（手元のモデル）</translation>
     </message>
     <message>
         <source>So many test pictures judge each single worker&apos;s model; 0: all.</source>
@@ -909,6 +909,14 @@
     <message>
         <source>Pulls all parameters towards 0 in each step, against learning by heart; 0: none.</source>
         <translation>学習のたびに値を0へ引き戻し、丸暗記を防ぎます。0：しない。</translation>
+    </message>
+    <message>
+        <source>Label smoothing</source>
+        <translation>ラベル平滑化</translation>
+    </message>
+    <message>
+        <source>Spreads this fraction of each label over all classes, which keeps a model from becoming overconfident on few samples; 0: off.</source>
+        <translation>各ラベルのこの割合を全クラスに均等に配り、少ないデータでモデルが自信過剰になるのを防ぎます。0：しない。</translation>
     </message>
     <message>
         <source>Gradient clipping</source>
@@ -1964,7 +1972,7 @@
     </message>
     <message>
         <source>dataset.split.pattern: name the column whose rows must stay on one side together, such as that of the lot; there are %1</source>
-        <translation>dataset.split.pattern：学習用と確認用に分けてはならない行をまとめる列（ロットなど）を指定してください。あるのは %1 です</translation>
+        <translation>dataset.split.pattern：学習用とテスト用に分けてはならない行をまとめる列（ロットなど）を指定してください。あるのは %1 です</translation>
     </message>
     <message>
         <source>%1: no column looks like a class. Name it in dataset.import.label_column; there are %2</source>
@@ -2000,7 +2008,7 @@
     </message>
     <message>
         <source>test data</source>
-        <translation>確認用データ</translation>
+        <translation>テスト用データ</translation>
     </message>
     <message>
         <source>model.layers[%1] slides over pictures, but the data are a table; allowed are linear, relu and dropout layers</source>
@@ -2112,7 +2120,7 @@
     </message>
     <message>
         <source>For the synthetic set surface: how many pictures are made; a fifth is for testing.</source>
-        <translation>合成データ surface で作る画像の枚数です。5分の1は確認用になります。</translation>
+        <translation>合成データ surface で作る画像の枚数です。5分の1はテスト用になります。</translation>
     </message>
     <message>
         <source>Surface: plants</source>
@@ -2248,7 +2256,7 @@
     </message>
     <message>
         <source>accuracy: the share of all test pictures that are right. balanced_accuracy: the mean of the classes&apos; shares, so that a rare class counts as much as a frequent one.</source>
-        <translation>accuracy：確認用画像全体のうち、正しく答えた割合。balanced_accuracy：種類ごとの割合の平均で、少ない種類も多い種類と同じ重みになります。</translation>
+        <translation>accuracy：テスト用画像全体のうち、正しく答えた割合。balanced_accuracy：種類ごとの割合の平均で、少ない種類も多い種類と同じ重みになります。</translation>
     </message>
     <message>
         <source>Random turning over</source>
@@ -2344,19 +2352,19 @@
     </message>
     <message>
         <source>The same content for training and for testing: %1 times. What was learnt by heart would count as recognised, so these are left out of training</source>
-        <translation>同じ内容が学習用と確認用の両方にあります：%1件。覚えただけのものが正解に数えられるので、学習用から外しました</translation>
+        <translation>同じ内容が学習用とテスト用の両方にあります：%1件。覚えただけのものが正解に数えられるので、学習用から外しました</translation>
     </message>
     <message>
         <source>There is no test part; the validation part takes its place</source>
-        <translation>確認用の部分がないので、しきい値用の部分を代わりに使います</translation>
+        <translation>テスト用の部分がないので、検証用の部分を代わりに使います</translation>
     </message>
     <message>
         <source>The training part has only one class, from which nothing can be learnt to tell apart: training and test part were mixed anew</source>
-        <translation>学習用に種類が1つしかなく、見分け方を学べません。学習用と確認用を混ぜて分け直しました</translation>
+        <translation>学習用に種類が1つしかなく、見分け方を学べません。学習用とテスト用を混ぜて分け直しました</translation>
     </message>
     <message>
         <source>The test part keeps what earlier runs were judged by</source>
-        <translation>確認用には、前の実験で使ったものを残しています</translation>
+        <translation>テスト用には、前の実験で使ったものを残しています</translation>
     </message>
     <message>
         <source>dataset.import.classes: there is no class &quot;%1&quot; in these data; there are: %2</source>
@@ -2376,7 +2384,7 @@
     </message>
     <message>
         <source>The class %1 has only one example and is left out: one to learn from and one to test with are the least</source>
-        <translation>種類%1は1件しかないので除外しました。学習用と確認用に1件ずつ、少なくとも2件必要です</translation>
+        <translation>種類%1は1件しかないので除外しました。学習用とテスト用に1件ずつ、少なくとも2件必要です</translation>
     </message>
     <message>
         <source>it is the only one of its class</source>
@@ -2392,7 +2400,7 @@
     </message>
     <message>
         <source>%1: nothing is left to learn from, or nothing to test with; leave out less, or set dataset.split.kind to random</source>
-        <translation>%1：学習用か確認用のデータが残っていません。除外を減らすか、dataset.split.kind を random にしてください</translation>
+        <translation>%1：学習用かテスト用のデータが残っていません。除外を減らすか、dataset.split.kind を random にしてください</translation>
     </message>
     <message>
         <source>dataset.import.good_class: there is no class &quot;%1&quot; in these data; there are: %2</source>
@@ -2408,7 +2416,7 @@
     </message>
     <message>
         <source>Pairs that look nearly the same, one for training and one for testing: %1. If they show the same part, the test will look better than the line: split by groups</source>
-        <translation>学習用と確認用に、ほとんど同じに見える組があります：%1組。同じ部品なら、現場より良い成績が出てしまいます。まとまりごとに分けてください</translation>
+        <translation>学習用とテスト用に、ほとんど同じに見える組があります：%1組。同じ部品なら、現場より良い成績が出てしまいます。まとまりごとに分けてください</translation>
     </message>
     <message>
         <source>Classes with nothing to learn from: %1. Everything of them will be taken for something else</source>
@@ -2440,7 +2448,7 @@
     </message>
     <message>
         <source>Few examples to test with: %1. Below 30, the results of a class say little</source>
-        <translation>確認用が少ない種類：%1。30件より少ないと、その種類の成績はほとんど当てになりません</translation>
+        <translation>テスト用が少ない種類：%1。30件より少ないと、その種類の成績はほとんど当てになりません</translation>
     </message>
     <message>
         <source>Classes without a picture: %1</source>
@@ -2496,7 +2504,7 @@
     </message>
     <message>
         <source>it lies beside the folders of the training and the test part</source>
-        <translation>学習用と確認用のフォルダーの外にあります</translation>
+        <translation>学習用とテスト用のフォルダーの外にあります</translation>
     </message>
     <message>
         <source>it lies in no class&apos;s folder</source>
@@ -2608,7 +2616,7 @@
     </message>
     <message>
         <source>dataset.split: %1 for testing and %2 for choosing a threshold leave nothing to learn from; allowed: less than 1 together</source>
-        <translation>dataset.split：確認用 %1 としきい値用 %2 を取ると、学習用が残りません。合わせて1より小さくしてください</translation>
+        <translation>dataset.split：テスト用 %1 と検証用 %2 を取ると、学習用が残りません。合わせて1より小さくしてください</translation>
     </message>
     <message>
         <source>dataset.split.pattern: missing; allowed: a regular expression with one group in parentheses, such as ^([^_]+)_</source>
@@ -2724,7 +2732,7 @@
     </message>
     <message>
         <source>Share for testing</source>
-        <translation>確認用の割合</translation>
+        <translation>テスト用の割合</translation>
     </message>
     <message>
         <source>Of every class, where the parts are drawn.</source>
@@ -2736,7 +2744,7 @@
     </message>
     <message>
         <source>Of every class: a threshold chosen on the test part would make the test look too good. 0: none.</source>
-        <translation>各種類から取る割合です。しきい値を確認用で選ぶと、成績が実際より良く見えてしまいます。0：取りません。</translation>
+        <translation>各種類から取る割合です。しきい値をテスト用で選ぶと、成績が実際より良く見えてしまいます。0：取りません。</translation>
     </message>
     <message>
         <source>Seed of the split</source>
@@ -2744,7 +2752,7 @@
     </message>
     <message>
         <source>Another one draws other parts. The run&apos;s own seed does not change which pictures are held back for testing.</source>
-        <translation>変えると分け方が変わります。実験の乱数の種を変えても、確認用は変わりません。</translation>
+        <translation>変えると分け方が変わります。実験の乱数の種を変えても、テスト用は変わりません。</translation>
     </message>
     <message>
         <source>Parts or lots are told by</source>
@@ -2792,7 +2800,7 @@
     </message>
     <message>
         <source>Parts, lots or days for training and for testing at once: %1, such as %2. What belongs together looks alike, so the test will look better than the line: split by groups</source>
-        <translation>学習用と確認用の両方に入っている部品、ロット、撮影日があります：%1件（例：%2）。同じまとまりのものは似ているので、現場より良い成績が出てしまいます。まとまりごとに分けてください</translation>
+        <translation>学習用とテスト用の両方に入っている部品、ロット、撮影日があります：%1件（例：%2）。同じまとまりのものは似ているので、現場より良い成績が出てしまいます。まとまりごとに分けてください</translation>
     </message>
     <message>
         <source>Pictures with colours: only %1 of %2. All are learnt in grey</source>
@@ -2816,7 +2824,7 @@
     </message>
     <message>
         <source>On average a machine that learns alone is right on %1 of the test pictures, with its own model; with %2 on %3.</source>
-        <translation>計算機の手元のモデルは、単独で学習すると確認用画像の平均%1に正解し、%2では%3に正解します。</translation>
+        <translation>計算機の手元のモデルは、単独で学習するとテスト用画像の平均%1に正解し、%2では%3に正解します。</translation>
     </message>
     <message>
         <source>One seed only: what others would give is not known.</source>
@@ -2852,11 +2860,11 @@
     </message>
     <message>
         <source>To let no defect pass, lower the threshold to %1: among the tested pieces that misses %2 of %3 defects, and %4 of %5 good ones are looked at again.</source>
-        <translation>見逃しをなくすには、判定しきい値を%1まで下げます。確認用データでは不良品%3個のうち%2個を見逃し、良品%5個のうち%4個を再確認することになります。</translation>
+        <translation>見逃しをなくすには、判定しきい値を%1まで下げます。テスト用データでは不良品%3個のうち%2個を見逃し、良品%5個のうち%4個を再確認することになります。</translation>
     </message>
     <message>
         <source>The threshold was chosen by %1 other pieces, so the tested ones judge it fairly.</source>
-        <translation>判定しきい値は別の%1個で選んだので、確認用データでの成績は公平です。</translation>
+        <translation>判定しきい値は別の%1個で選んだので、テスト用データでの成績は公平です。</translation>
     </message>
     <message>
         <source>By %1 other pieces the threshold would be %2. One that is chosen by the figures shown here will do a little worse in use.</source>
@@ -2868,7 +2876,7 @@
     </message>
     <message>
         <source>The ranges in use hold for this very model and for pieces like the tested ones; training again gives another model with other figures.</source>
-        <translation>「運用では」の範囲は、このモデルを確認用データと同じような品物に使うときのものです。学習し直すと別のモデルになり、数字も変わります。</translation>
+        <translation>「運用では」の範囲は、このモデルをテスト用データと同じような品物に使うときのものです。学習し直すと別のモデルになり、数字も変わります。</translation>
     </message>
     <message>
         <source>%1: %2 is not allowed; allowed: a list of values such as [0.01, 0.1], or {&quot;from&quot;: 0.01, &quot;to&quot;: 1, &quot;count&quot;: 5, &quot;scale&quot;: &quot;log&quot;}</source>
@@ -3088,7 +3096,7 @@
     </message>
     <message>
         <source>At the end %1 of the test pictures are recognised.</source>
-        <translation>最後には、確認用画像の%1を正しく見分けます。</translation>
+        <translation>最後には、テスト用画像の%1を正しく見分けます。</translation>
     </message>
     <message>
         <source>The final balanced accuracy is %1.</source>
@@ -3200,11 +3208,11 @@
     </message>
     <message>
         <source>Only %1 test pictures stand behind the accuracy. On others like them it may be anything from %2 (95 % certain).</source>
-        <translation>正解率を測った確認用画像は%1枚だけです。似た別の画像での正解率は%2と考えられます（確からしさ95 %）。</translation>
+        <translation>正解率を測ったテスト用画像は%1枚だけです。似た別の画像での正解率は%2と考えられます（確からしさ95 %）。</translation>
     </message>
     <message>
         <source>%1 test pictures stand behind the accuracy. On others like them it is %2 (95 % certain).</source>
-        <translation>正解率は確認用画像%1枚で測りました。似た別の画像での正解率は%2です（確からしさ95 %）。</translation>
+        <translation>正解率はテスト用画像%1枚で測りました。似た別の画像での正解率は%2です（確からしさ95 %）。</translation>
     </message>
     <message>
         <source>Only one seed was run. Another one, with other first steps and other partners, gives other figures; how far apart they lie is not known.</source>
@@ -3564,7 +3572,7 @@
     </message>
     <message>
         <source>on %1 test pictures</source>
-        <translation>確認用画像%1枚で測定</translation>
+        <translation>テスト用画像%1枚で測定</translation>
     </message>
     <message>
         <source>%1 of %2 (%3)</source>
@@ -3724,7 +3732,7 @@
     </message>
     <message>
         <source>The test pictures come from the same source as those learnt from. Another camera, another lamp or another product needs a test of its own.</source>
-        <translation>確認用画像は、学習した画像と同じところから取っています。カメラ、照明、製品が変わるときは、改めて確認が必要です。</translation>
+        <translation>テスト用画像は、学習した画像と同じところから取っています。カメラ、照明、製品が変わるときは、改めて確認が必要です。</translation>
     </message>
     <message>
         <source>Faults.</source>
@@ -5383,7 +5391,7 @@
     </message>
     <message>
         <source>Shows how many of the test pictures are recognised, over the run&apos;s time. The wheel zooms, dragging moves, a double click follows the newest again.</source>
-        <translation>確認用画像の正解率を実験の時間に沿って示します。ホイールで拡大、ドラッグで移動、ダブルクリックで最新に戻ります。</translation>
+        <translation>テスト用画像の正解率を実験の時間に沿って示します。ホイールで拡大、ドラッグで移動、ダブルクリックで最新に戻ります。</translation>
     </message>
     <message>
         <source>Shows how far the workers&apos; models are apart. The scale is logarithmic, so equal steps mean equal factors.</source>
@@ -5467,7 +5475,7 @@
     </message>
     <message>
         <source>Tries the chosen model on all test pictures. The tables above then show its numbers.</source>
-        <translation>選んだモデルをすべての確認用画像で試します。上の表にその値が出ます。</translation>
+        <translation>選んだモデルをすべてのテスト用画像で試します。上の表にその値が出ます。</translation>
     </message>
     <message>
         <source>Saves the chosen model as ONNX. A JSON file beside it describes its input, and a Python script runs it without Gossip Lab.</source>
@@ -5655,7 +5663,7 @@
     </message>
     <message>
         <source>Lists every file with its class and whether it is learnt, tested or left out, and why. The list can be searched and saved.</source>
-        <translation>すべてのファイルについて、種類と、学習用・確認用・除外のどれになったか、その理由を一覧にします。検索や保存もできます。</translation>
+        <translation>すべてのファイルについて、種類と、学習用・テスト用・除外のどれになったか、その理由を一覧にします。検索や保存もできます。</translation>
     </message>
     <message>
         <source>Lists the classes with their pictures. Remove a tick to leave one out, drop one on another to merge them, press F2 to rename it.</source>
@@ -5755,7 +5763,7 @@
     </message>
     <message>
         <source>Shows how the data are divided into those that are learnt and those that are held back. Pictures of one part or lot can be kept together there.</source>
-        <translation>学習用と確認用などの分け方を表示します。同じ部品やロットの画像をまとめて扱うこともできます。</translation>
+        <translation>学習用とテスト用などの分け方を表示します。同じ部品やロットの画像をまとめて扱うこともできます。</translation>
     </message>
     <message>
         <source>Shows what the settings do to another one of the pictures. Nothing is changed by it.</source>
@@ -6131,7 +6139,7 @@
     </message>
     <message>
         <source>“Look now” tries this worker&apos;s own model on test pictures and shows which it gets wrong.</source>
-        <translation>「いま調べる」を押すと、この計算機の手元のモデルを確認用の画像で試し、間違えた画像を出します。</translation>
+        <translation>「いま調べる」を押すと、この計算機の手元のモデルをテスト用の画像で試し、間違えた画像を出します。</translation>
     </message>
     <message>
         <source>Start the run; then this worker&apos;s mistakes can be looked at here.</source>
@@ -6151,7 +6159,7 @@
     </message>
     <message>
         <source>Tries this worker&apos;s own model on the test pictures, in the background. After that it looks again at every evaluation as long as that is quick.</source>
-        <translation>この計算機の手元のモデルを、裏で確認用の画像にかけます。そのあとは、すぐ終わるうちは測定のたびに調べ直します。</translation>
+        <translation>この計算機の手元のモデルを、裏でテスト用の画像にかけます。そのあとは、すぐ終わるうちは測定のたびに調べ直します。</translation>
     </message>
     <message>
         <source>Progress of looking</source>
@@ -6163,7 +6171,7 @@
     </message>
     <message>
         <source>Test pictures that this worker&apos;s own model gets wrong: above what they show, below in red what it says. They are the first wrong ones of the test pictures, not chosen.</source>
-        <translation>この計算機の手元のモデルが間違えた確認用の画像です。上が正しい種類、下の赤字がモデルの答えで、選んだものではなく先頭から順に出しています。</translation>
+        <translation>この計算機の手元のモデルが間違えたテスト用の画像です。上が正しい種類、下の赤字がモデルの答えで、選んだものではなく先頭から順に出しています。</translation>
     </message>
     <message>
         <source>What it takes them for (confusion matrix)</source>
@@ -6183,7 +6191,7 @@
     </message>
     <message>
         <source>At %1: %2 of %3 tests right.</source>
-        <translation>%1 の時点：確認用データ%3件のうち %2 が正解です。</translation>
+        <translation>%1 の時点：テスト用データ%3件のうち %2 が正解です。</translation>
     </message>
 </context>
 <context>
@@ -7215,15 +7223,15 @@ Hキーで復旧します。</translation>
     </message>
     <message>
         <source>%1 is being tried on all that is held back …</source>
-        <translation>%1をすべての確認用データで試しています…</translation>
+        <translation>%1をすべてのテスト用データで試しています…</translation>
     </message>
     <message>
         <source>%1 gets %2 of all %3 tests right.</source>
-        <translation>%1の正解率は%2です（確認用の全%3件）。</translation>
+        <translation>%1の正解率は%2です（テスト用の全%3件）。</translation>
     </message>
     <message>
         <source>Tests the model on all that is held back for it, while the run goes on too</source>
-        <translation>すべての確認用データでモデルを試します。実験中でも使えます</translation>
+        <translation>すべてのテスト用データでモデルを試します。実験中でも使えます</translation>
     </message>
     <message>
         <source>Best so far</source>
@@ -8118,7 +8126,7 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
     </message>
     <message>
         <source>%1 for learning, %2 held back for testing</source>
-        <translation>学習用 %1、確認用 %2</translation>
+        <translation>学習用 %1、テスト用 %2</translation>
     </message>
     <message>
         <source>%1 left out</source>
@@ -8191,7 +8199,7 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
     </message>
     <message>
         <source>solid: for learning, hatched: held back for testing</source>
-        <translation>塗りつぶし：学習用、斜線：確認用</translation>
+        <translation>塗りつぶし：学習用、斜線：テスト用</translation>
     </message>
     <message>
         <source>Merge</source>
@@ -8238,7 +8246,7 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
     </message>
     <message>
         <source>learning or test</source>
-        <translation>学習用・確認用の別</translation>
+        <translation>学習用・テスト用の別</translation>
     </message>
     <message>
         <source>left out</source>
@@ -8776,7 +8784,7 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
     </message>
     <message>
         <source>for testing</source>
-        <translation>確認用</translation>
+        <translation>テスト用</translation>
     </message>
     <message>
         <source>left out</source>
@@ -8822,11 +8830,11 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
     </message>
     <message>
         <source>%1 for learning, %2 held back for testing</source>
-        <translation>学習用 %1、確認用 %2</translation>
+        <translation>学習用 %1、テスト用 %2</translation>
     </message>
     <message>
         <source>%1 for learning, %2 for validation, %3 held back for testing</source>
-        <translation>学習用 %1、検証用 %2、確認用 %3</translation>
+        <translation>学習用 %1、検証用 %2、テスト用 %3</translation>
     </message>
     <message>
         <source>Done</source>
@@ -8932,7 +8940,7 @@ in use %2 to %3</source>
     <message>
         <source>as tested</source>
         <comment>as many defects as among the test pictures</comment>
-        <translation>確認用と同じ</translation>
+        <translation>テスト用と同じ</translation>
     </message>
     <message>
         <source>Class that is no defect</source>
@@ -8980,7 +8988,7 @@ in use %2 to %3</source>
     </message>
     <message>
         <source>Among the tests is no good piece, or no defect: nothing can be said.</source>
-        <translation>確認用データに良品か不良品のどちらかがないため、何も言えません。</translation>
+        <translation>テスト用データに良品か不良品のどちらかがないため、何も言えません。</translation>
     </message>
 </context>
 <context>
@@ -9512,7 +9520,7 @@ Predicted for exchanges alone: %2</source>
     </message>
     <message>
         <source>Test pictures that the model gets wrong, the surest answers first: below each stand its label, the answer and how sure the model is. Ctrl+click chooses several.</source>
-        <translation>モデルが間違えた確認用の画像を、自信の強い順に並べています。下にラベル、答え、自信の強さが出ます。Ctrl+クリックで複数を選べます。</translation>
+        <translation>モデルが間違えたテスト用の画像を、自信の強い順に並べています。下にラベル、答え、自信の強さが出ます。Ctrl+クリックで複数を選べます。</translation>
     </message>
     <message>
         <source>Shows the page before. There the model is surer of its wrong answers.</source>
@@ -9543,7 +9551,7 @@ Predicted for exchanges alone: %2</source>
     </message>
     <message>
         <source>The model gets every test right.</source>
-        <translation>確認用データはすべて正解です。</translation>
+        <translation>テスト用データはすべて正解です。</translation>
     </message>
 </context>
 <context>
@@ -9935,7 +9943,7 @@ messages</source>
     </message>
     <message>
         <source>%1, right on each plant&apos;s own test pictures: %2</source>
-        <translation>%1の工場別の正解率（その工場の確認用画像）：%2</translation>
+        <translation>%1の工場別の正解率（その工場のテスト用画像）：%2</translation>
     </message>
     <message>
         <source>, </source>
@@ -10745,13 +10753,13 @@ lowest %1</source>
     <message>
         <source>of the tests
 are right</source>
-        <translation>確認用データの
+        <translation>テスト用データの
 正解率</translation>
     </message>
     <message>
         <source>of the tests;
 balanced %1</source>
-        <translation>確認用データの正解率
+        <translation>テスト用データの正解率
 種類均等 %1</translation>
     </message>
     <message>
@@ -12039,7 +12047,7 @@ What has happened stays.</source>
     </message>
     <message>
         <source>test picture %1</source>
-        <translation>確認用画像 %1</translation>
+        <translation>テスト用画像 %1</translation>
     </message>
     <message>
         <source>The model of this moment is taken …</source>
@@ -12518,7 +12526,7 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
     </message>
     <message>
         <source>Share of test pictures that its own model gets right</source>
-        <translation>手元のモデルの正解率（確認用画像）</translation>
+        <translation>手元のモデルの正解率（テスト用画像）</translation>
     </message>
     <message>
         <source>not started</source>

@@ -79,15 +79,17 @@ def record(name, setting):
     images = fill((BATCH, *shape), 101, 1.0)
     labels = torch.tensor([(3 * k + 1) % classes for k in range(BATCH)])
     optimizer = torch.optim.SGD(parameters, **setting)
+    smoothing = 0.1 if name == "compact-cnn" else 0.0  # As in the proposed recipe.
     losses, gradients = [], None
     for _ in range(3):
         optimizer.zero_grad()
-        loss = functional.cross_entropy(net(images), labels)
+        loss = functional.cross_entropy(net(images), labels, label_smoothing=smoothing)
         loss.backward()
         losses.append(loss.item())
         gradients = gradients or [digest(parameter.grad) for parameter in parameters]
         optimizer.step()
-    return {"net": name, "torch": torch.__version__, "input": [BATCH, *shape], "classes": classes, **setting, "losses": losses,
+    return {"net": name, "torch": torch.__version__, "input": [BATCH, *shape], "classes": classes, **setting,
+            "label_smoothing": smoothing, "losses": losses,
             "first_gradients": gradients, "final_parameters": [digest(parameter) for parameter in parameters]}
 
 

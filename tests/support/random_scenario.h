@@ -130,6 +130,7 @@ private:
         maybe(json, "precision", "f32");
         maybe(json, "class_weights", coin() ? Json("balanced") : Json{{"a class", real(0.01, 100)}});
         maybe(json, "clip_norm", real(0, 10));
+        maybe(json, "label_smoothing", real(0, 0.9));
         if (!json.contains("class_weights") || json["class_weights"].is_object()) {
             maybe(json, "sampling", pick({"shuffle", "balanced"}));
         }

@@ -43,8 +43,8 @@ RacePage::RacePage(Workspace* workspace, QWidget* parent)
       m_clock(new QComboBox(this)),
       m_seedsLabel(new QLabel(this)),
       m_seeds(new QSpinBox(this)),
-      m_epochsLabel(new QLabel(this)),
-      m_epochs(new BudgetBox(this)),
+      m_runLengthLabel(new QLabel(this)),
+      m_runLength(new BudgetBox(this)),
       m_start(new QPushButton(this)),
       m_cancel(new QPushButton(this)),
       m_export(new QPushButton(this)),
@@ -99,7 +99,7 @@ QWidget* RacePage::makeControls()
     m_conditions->setObjectName(QStringLiteral("raceConditions"));
     m_clock->setObjectName(QStringLiteral("raceClock"));
     m_seeds->setObjectName(QStringLiteral("raceSeeds"));
-    m_epochs->setObjectName(QStringLiteral("raceEpochs"));
+    m_runLength->setObjectName(QStringLiteral("raceEpochs"));
     m_export->setObjectName(QStringLiteral("raceExport"));
     m_protocols->setMenu(m_protocolMenu);
     setRole(m_protocols, "menu");
@@ -108,7 +108,7 @@ QWidget* RacePage::makeControls()
     m_clock->addItems({QString(), QString()});
     m_seeds->setRange(1, kMaxSeeds);
     m_seeds->setCorrectionMode(QAbstractSpinBox::CorrectToNearestValue);  // Clamp instead of reverting.
-    suggestEpochs();
+    suggestRunLength();
     m_progress->setRange(0, 1000);
     m_progress->setTextVisible(false);
     m_progress->setFixedWidth(140);
@@ -117,7 +117,7 @@ QWidget* RacePage::makeControls()
     row->setSpacing(8);
     for (QWidget* widget :
          std::initializer_list<QWidget*>{m_start, m_cancel, m_protocols, m_conditionsLabel, m_conditions, m_clockLabel,
-                                         m_clock, m_epochsLabel, m_epochs, m_seedsLabel, m_seeds}) {
+                                         m_clock, m_runLengthLabel, m_runLength, m_seedsLabel, m_seeds}) {
         row->addWidget(widget);
     }
     row->addStretch();
@@ -125,7 +125,7 @@ QWidget* RacePage::makeControls()
     m_conditionsLabel->setBuddy(m_conditions);
     m_clockLabel->setBuddy(m_clock);
     m_seedsLabel->setBuddy(m_seeds);
-    m_epochsLabel->setBuddy(m_epochs);
+    m_runLengthLabel->setBuddy(m_runLength);
     return panel;
 }
 
@@ -192,7 +192,7 @@ void RacePage::connectRace()
     connect(m_race, &RaceController::phaseChanged, this, [this] {
         m_workspace->setBlocker(Workspace::Blocker::race, m_race->isActive());
         if (!m_race->isActive() && std::exchange(m_suggestionsPending, false)) {
-            suggestEpochs();
+            suggestRunLength();
             suggestProtocols();
         }
         refresh();
@@ -215,7 +215,7 @@ void RacePage::connectRace()
     connect(m_workspace->document(), &ScenarioDocument::changed, this, [this] {
         m_suggestionsPending = m_race->isActive();
         if (!m_suggestionsPending) {
-            suggestEpochs();
+            suggestRunLength();
             suggestProtocols();
         }
         onOptionsChanged();
@@ -229,17 +229,17 @@ gossip::Scenario RacePage::scenario() const
                                 ? gossip::withDefaultRaceConditions(m_workspace->document()->scenario())
                                 : m_workspace->document()->scenario();
     race = gossip::withClock(race, m_clock->currentIndex() == 0 ? gossip::Clock::simulated : gossip::Clock::live);
-    m_epochs->applyTo(race.stop);
+    m_runLength->applyTo(race.stop);
     return race;
 }
 
 /// Sets the epoch limit to the edited scenario's if its conditions are selected and it has one, or else to the default.
 /// A budget in steps is kept under any conditions.
-void RacePage::suggestEpochs()
+void RacePage::suggestRunLength()
 {
     const gossip::Scenario& edited = m_workspace->document()->scenario();
     const bool isOwn = m_conditions->currentIndex() == RaceConditionsChoice::asScenario && edited.stop.epochs > 0.0;
-    m_epochs->propose(edited, isOwn ? edited.stop.epochs : gossip::withDefaultRaceConditions(edited).stop.epochs);
+    m_runLength->propose(edited, isOwn ? edited.stop.epochs : gossip::withDefaultRaceConditions(edited).stop.epochs);
 }
 
 /// Selects the default protocols for the edited scenario, unless the user has chosen others.
@@ -334,7 +334,7 @@ void RacePage::refreshControls()
     if (hadFocus) {
         (racing ? m_cancel : m_start)->setFocus();
     }
-    for (QWidget* control : std::initializer_list<QWidget*>{m_protocols, m_conditions, m_clock, m_seeds, m_epochs}) {
+    for (QWidget* control : std::initializer_list<QWidget*>{m_protocols, m_conditions, m_clock, m_seeds, m_runLength}) {
         control->setEnabled(!racing);
     }
     m_protocols->setText(tr("%n protocols", nullptr, int(selectedProtocols().size())));
@@ -435,7 +435,7 @@ void RacePage::retranslate()
     m_clockLabel->setText(tr("Clock"));
     m_clock->setItemText(0, tr("Virtual time"));
     m_clock->setItemText(1, tr("Real time of this PC"));
-    m_epochsLabel->setText(tr("At most"));
+    m_runLengthLabel->setText(tr("At most"));
     m_seedsLabel->setText(tr("Seeds"));
     m_export->setText(tr("Export"));
     m_report->setText(tr("Make a report…"));

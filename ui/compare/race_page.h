@@ -65,7 +65,7 @@ private:
     void showRace();
     void showVerdict();
     void onOptionsChanged();
-    void suggestEpochs();
+    void suggestRunLength();
     void suggestProtocols();
     [[nodiscard]] bool hasRace() const;  ///< True if a running or finished race is displayed.
     [[nodiscard]] gossip::RaceOptions options() const;
@@ -86,8 +86,8 @@ private:
     QComboBox* m_clock;  ///< Simulated or live.
     QLabel* m_seedsLabel;
     QSpinBox* m_seeds;
-    QLabel* m_epochsLabel;
-    BudgetBox* m_epochs;
+    QLabel* m_runLengthLabel;
+    BudgetBox* m_runLength;
     /// The scenario changed during a race; the epochs and protocols are suggested anew when the race ends.
     bool m_suggestionsPending = false;
     std::vector<std::string> m_suggestedProtocols;

@@ -145,7 +145,7 @@ void RacePage::updateHelpTexts()
         tr("Virtual time models how long steps and transfers take, so that speeds can be compared. Real time shares "
            "this PC's cores among all workers and says little about speed."));
     explainControl(
-        m_epochs, tr("Training budget"),
+        m_runLength, tr("Training budget"),
         tr("How long each protocol trains at most. A larger budget takes longer and shows the final quality better."));
     explainControl(
         m_seeds, m_seedsLabel->text(),

@@ -134,8 +134,8 @@ SweepSetup::SweepSetup(Workspace* workspace, QWidget* parent)
       m_protocolsLabel(new QLabel(this)),
       m_protocols(new QPushButton(this)),
       m_protocolMenu(new ProtocolMenu(this)),
-      m_epochsLabel(new QLabel(this)),
-      m_epochs(new BudgetBox(this)),
+      m_runLengthLabel(new QLabel(this)),
+      m_runLength(new BudgetBox(this)),
       m_seedsLabel(new QLabel(this)),
       m_seeds(new QSpinBox(this))
 {
@@ -143,7 +143,7 @@ SweepSetup::SweepSetup(Workspace* workspace, QWidget* parent)
     m_limit->setObjectName(QStringLiteral("searchLimit"));
     m_limitValue->setObjectName(QStringLiteral("searchMost"));
     m_protocols->setObjectName(QStringLiteral("searchProtocols"));
-    m_epochs->setObjectName(QStringLiteral("searchEpochs"));
+    m_runLength->setObjectName(QStringLiteral("searchEpochs"));
     m_seeds->setObjectName(QStringLiteral("searchSeeds"));
     m_add->setObjectName(QStringLiteral("searchAddKey"));
     m_kind->setObjectName(QStringLiteral("searchKind"));
@@ -183,7 +183,7 @@ SweepSetup::SweepSetup(Workspace* workspace, QWidget* parent)
         connect(box, &QComboBox::currentIndexChanged, this, &SweepSetup::updatePlan);
     }
     connect(m_limitValue, &QDoubleSpinBox::valueChanged, this, &SweepSetup::updatePlan);
-    connect(m_epochs, &QDoubleSpinBox::valueChanged, this, &SweepSetup::updatePlan);
+    connect(m_runLength, &QDoubleSpinBox::valueChanged, this, &SweepSetup::updatePlan);
     connect(m_seeds, &QSpinBox::valueChanged, this, &SweepSetup::updatePlan);
     connect(m_budget, &QSpinBox::valueChanged, this, &SweepSetup::updatePlan);
     connect(m_workspace->document(), &ScenarioDocument::changed, this, &SweepSetup::onScenarioChanged);
@@ -202,7 +202,7 @@ void SweepSetup::layOut()
                                                               {m_objectiveLabel, m_objective},
                                                               {m_limit, m_limitValue},
                                                               {m_protocolsLabel, m_protocols},
-                                                              {m_epochsLabel, m_epochs},
+                                                              {m_runLengthLabel, m_runLength},
                                                               {m_seedsLabel, m_seeds}}) {
         rest->addWidget(left, line, 0);
         rest->addWidget(right, line++, 1);
@@ -210,7 +210,7 @@ void SweepSetup::layOut()
     rest->setColumnStretch(1, 1);
     m_objectiveLabel->setBuddy(m_objective);
     m_protocolsLabel->setBuddy(m_protocols);
-    m_epochsLabel->setBuddy(m_epochs);
+    m_runLengthLabel->setBuddy(m_runLength);
     m_seedsLabel->setBuddy(m_seeds);
     setRole(m_heading, "title");
     m_rowsLayout->setSpacing(6);
@@ -293,7 +293,7 @@ void SweepSetup::onScenarioChanged()
     }
     if (const std::uint64_t steps = gossip::stepBudgetOf(scenario); isAnother || steps != m_proposedSteps) {
         m_proposedSteps = steps;
-        m_epochs->propose(scenario, defaultEpochs());
+        m_runLength->propose(scenario, defaultEpochs());
     }
     offerTargetChoices(scenario.effectiveTargetAccuracy() > 0.0);
     m_isUpdatingFields = false;
@@ -356,7 +356,7 @@ std::string SweepSetup::specification(const std::string& keys) const
 {
     gossip::Scenario scenario = gossip::withClock(m_workspace->document()->scenario(), gossip::Clock::simulated);
     if (scenario.workload == gossip::Workload::training) {
-        m_epochs->applyTo(scenario.stop);
+        m_runLength->applyTo(scenario.stop);
     }
     QStringList protocols;
     for (const std::string& id : m_protocolMenu->checkedIds()) {

@@ -82,8 +82,8 @@ private:
     QLabel* m_protocolsLabel;
     QPushButton* m_protocols;
     ProtocolMenu* m_protocolMenu;
-    QLabel* m_epochsLabel;
-    BudgetBox* m_epochs;
+    QLabel* m_runLengthLabel;
+    BudgetBox* m_runLength;
     QLabel* m_seedsLabel;
     QSpinBox* m_seeds;
     std::optional<gossip::SweepPlan> m_plan;

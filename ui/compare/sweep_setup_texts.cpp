@@ -23,7 +23,7 @@ void SweepSetup::retranslate()
     m_limit->setItemText(1, tr("data at most"));
     m_limit->setItemText(2, tr("time at most"));
     m_protocolsLabel->setText(tr("Protocols"));
-    m_epochsLabel->setText(tr("Each run"));
+    m_runLengthLabel->setText(tr("Each run"));
     m_seedsLabel->setText(tr("Seeds"));
     m_protocolMenu->retranslate();
     for (const Row& row : m_rows) {
@@ -78,7 +78,7 @@ void SweepSetup::updateHelpTexts()
     explainControl(m_protocols, m_protocolsLabel->text(),
                    tr("Every setting is tried with each of these. What a protocol does not have is left out for it."));
     explainControl(
-        m_epochs, m_epochsLabel->text(),
+        m_runLength, m_runLengthLabel->text(),
         tr("How far each run goes at most. A larger budget takes longer and shows the final quality better."));
     explainControl(
         m_seeds, m_seedsLabel->text(),

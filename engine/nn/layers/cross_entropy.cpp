@@ -10,12 +10,13 @@ namespace {
 
 class CrossEntropy final : public Kernel {
 public:
-    CrossEntropy(const Tensor& logits, const Tensor& gradient, std::vector<float> weights)
+    CrossEntropy(const Tensor& logits, const Tensor& gradient, std::vector<float> weights, double smoothing)
         : m_logits(logits.location),
           m_gradient(gradient.location),
           m_batch(std::size_t(dimsOf(logits.layout)[0])),
           m_classes(std::size_t(dimsOf(logits.layout)[1])),
-          m_weights(std::move(weights))
+          m_weights(std::move(weights)),
+          m_smoothing(smoothing)
     {
         m_weights.resize(m_classes, 1.0F);
     }
@@ -32,23 +33,28 @@ public:
     }
 
 private:
-    /// Returns the loss of one sample, −weight · log softmax(logits)[label], and writes its gradient. The largest logit
-    /// is subtracted to avoid overflow.
+    /// Returns the loss of one sample, −weight · Σ target · log softmax(logits), and writes its gradient. The largest
+    /// logit is subtracted to avoid overflow.
     double sampleLoss(const float* logits, float* gradient, std::size_t label) const
     {
         const float largest = *std::max_element(logits, logits + m_classes);
         double sum = 0.0;
+        double logitSum = 0.0;
         for (std::size_t c = 0; c < m_classes; ++c) {
             gradient[c] = std::exp(logits[c] - largest);
             sum += double(gradient[c]);
+            logitSum += double(logits[c] - largest);
         }
         const float weight = m_weights[label];
         const float scale = float(double(weight) / (sum * double(m_batch)));
+        const float sampleWeight = weight / float(m_batch);
+        const double evenTarget = m_smoothing / double(m_classes);
+        const double labelTarget = 1.0 - m_smoothing;  // In addition to the even part.
         for (std::size_t c = 0; c < m_classes; ++c) {
-            gradient[c] *= scale;
+            gradient[c] = gradient[c] * scale - float(evenTarget) * sampleWeight;
         }
-        gradient[label] -= weight / float(m_batch);
-        return double(weight) * (std::log(sum) - double(logits[label] - largest));
+        gradient[label] -= float(labelTarget) * sampleWeight;
+        return double(weight) * (std::log(sum) - labelTarget * double(logits[label] - largest) - evenTarget * logitSum);
     }
 
     MemoryLocation m_logits;
@@ -56,14 +62,15 @@ private:
     std::size_t m_batch;
     std::size_t m_classes;
     std::vector<float> m_weights;
+    double m_smoothing;
 };
 
 }  // namespace
 
-Tensor appendCrossEntropy(ProgramBuilder& builder, const Tensor& logits, std::vector<float> weights)
+Tensor appendCrossEntropy(ProgramBuilder& builder, const Tensor& logits, std::vector<float> weights, double smoothing)
 {
     Tensor gradient = builder.allocate(logits.layout);
-    builder.addStep(std::make_shared<CrossEntropy>(logits, gradient, std::move(weights)));
+    builder.addStep(std::make_shared<CrossEntropy>(logits, gradient, std::move(weights), smoothing));
     return gradient;
 }
 

@@ -121,8 +121,8 @@ void TestProposal::sitesWithDifferentDefectsLearnFromEachOther()
         QVERIFY2(run, run ? "" : run.error().str().c_str());
         const Summary& summary = (*run)->wait();
         QVERIFY(summary.warnings.empty());
-        // A site alone knows a third of the classes, so more than two thirds takes what all three sites know.
-        QVERIFY2(summary.evaluation->accuracy > 2.0 / 3.0, qPrintable(QString::number(summary.evaluation->accuracy)));
+        // A site alone knows a third of the classes, and two sites know two thirds.
+        QVERIFY2(summary.evaluation->accuracy > 0.9, qPrintable(QString::number(summary.evaluation->accuracy)));
     }
 }
 

@@ -153,7 +153,7 @@ void TestRace::defaultConditionsHaveOneStragglerAndOrdinaryLinks()
     QVERIFY(checkScenario(race));
     QCOMPARE(defaultRaceProtocols(scenario), (Names{"gosgd", "easgd", "allreduce", "isolated"}));
     scenario.protocol.id = "gosgd-rr";
-    QCOMPARE(defaultRaceProtocols(scenario), (Names{"gosgd-rr", "easgd", "allreduce", "isolated"}));
+    QCOMPARE(defaultRaceProtocols(scenario), (Names{"gosgd-rr", "gosgd", "easgd", "allreduce", "isolated"}));
     scenario.protocol.id = "easgd";
     QCOMPARE(defaultRaceProtocols(scenario), (Names{"gosgd", "easgd", "allreduce", "isolated"}));
 }

@@ -71,7 +71,11 @@ private:
 
     bool compile()
     {
-        const auto net = gossip::nn::Net::compile({layers(), shape(), m_golden["input"][0], 8});
+        const auto net = gossip::nn::Net::compile({.layers = layers(),
+                                                   .input = shape(),
+                                                   .batch = m_golden["input"][0],
+                                                   .inferenceBatch = 8,
+                                                   .labelSmoothing = m_golden.value("label_smoothing", 0.0)});
         if (!net) {
             m_failure = QString::fromStdString(net.error().str());
             return false;

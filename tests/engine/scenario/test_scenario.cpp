@@ -80,7 +80,8 @@ void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
                     "surface": {"count": 3000, "plants": 3, "noise": 0.05, "imbalance": 1}},
         "model": {"id": "lenet5"},
         "training": {"batch": 32, "learning_rate": 0.1, "optimizer": "sgd", "momentum": 0, "nesterov": false, "weight_decay": 0,
-                     "clip_norm": 0, "precision": "f32", "sampling": "shuffle", "class_weights": "none",
+                     "clip_norm": 0, "label_smoothing": 0, "precision": "f32", "sampling": "shuffle",
+                     "class_weights": "none",
                      "augment": {"crop": 0, "flip": false, "flip_vertical": false, "quarter_turns": false, "shift": 0, "brightness": 0,
                                  "contrast": 0},
                      "schedule": {"kind": "constant", "at_epochs": [], "factor": 0.1, "decay_share": 0.3, "warmup_epochs": 0,
@@ -386,9 +387,10 @@ void TestScenario::overridesThatCannotBeAreRefused_data()
     row("training.batch=", "training.batch: \"\" is not a whole number; allowed: 1 to 4096");
     row("training.batch=many", "training.batch: \"many\" is not a whole number; allowed: 1 to 4096");
     row("training.batch.x=1", "training.batch.x: training.batch holds no keys");
-    row("training.bach=1", "training.bach: this key is not known; nearest: batch; allowed: batch, learning_rate, "
-                           "optimizer, momentum, nesterov, "
-                           "weight_decay, clip_norm, precision, sampling, class_weights, augment, schedule");
+    row("training.bach=1",
+        "training.bach: this key is not known; nearest: batch; allowed: batch, learning_rate, "
+        "optimizer, momentum, nesterov, "
+        "weight_decay, clip_norm, label_smoothing, precision, sampling, class_weights, augment, schedule");
     row("seed=NaN", "seed: \"NaN\" is not a whole number; allowed: 0 to 9007199254740991");
     row("seed=1e999", "seed: \"1e999\" is not a whole number; allowed: 0 to 9007199254740991");
     row("network={\"loss\": 0, \"loss\": 1}",

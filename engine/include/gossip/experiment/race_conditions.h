@@ -10,8 +10,8 @@
 /// The default protocols and conditions for a race.
 namespace gossip {
 
-/// Returns the ids of the protocols that a new race starts with, one of each kind. Gossip is represented by the
-/// scenario's own protocol if that is a gossip protocol, and otherwise by GoSGD.
+/// Returns the ids of the protocols that a new race starts with, one of each kind. If the scenario uses another
+/// gossip protocol than GoSGD, that comes first, beside GoSGD.
 std::vector<std::string> defaultRaceProtocols(const Scenario& scenario);
 
 /// Returns the scenario with another clock. For the simulated clock, a missing step time is set to a default.

@@ -4,6 +4,7 @@
 #include <gossip/metrics/records.h>
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -12,5 +13,9 @@ namespace gossip {
 /// Per-class scores from a confusion matrix.
 std::vector<ClassScore> classScores(const std::vector<std::vector<std::uint64_t>>& confusion,
                                     const std::vector<std::string>& classNames);
+
+/// Returns the size of the largest class over that of the smallest if it is at least 3, from which plain accuracy
+/// flatters a model that ignores the rare classes. Returns nullopt otherwise. Empty classes do not count.
+std::optional<double> classImbalance(std::vector<std::uint64_t> classSizes);
 
 }  // namespace gossip
