@@ -33,7 +33,7 @@ constexpr const char* kPartialCacheExtension = ".part";
 /// Header of a cache file. It is followed by `textBytes` of JSON, one CachedImageRecord per image, the pixels, and a
 /// CRC-32 of all preceding bytes.
 struct CacheHeader {
-    std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '3'};
+    std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '4'};
     std::uint64_t key = 0;
     std::uint64_t files = 0;
     std::uint64_t textBytes = 0;
@@ -51,7 +51,6 @@ struct CachedImageRecord {
     std::int32_t width = 0;
     float brightness = 0.0F;
     float sharpness = 0.0F;
-    std::uint64_t gray = 0;
 };
 
 fs::path cacheFilePath(const std::string& source)
@@ -166,7 +165,6 @@ std::optional<DecodedImages> readCacheFile(std::fstream& file, std::uint64_t fil
         return ImageMetadata{{},
                              record.height,
                              record.width,
-                             record.gray != 0,
                              record.contentHash,
                              record.perceptualHash,
                              record.brightness,
@@ -188,8 +186,8 @@ void writeCacheFile(std::fstream& file, std::uint64_t key, const DecodedImages& 
     head.width = images.shape.width;
     std::vector<CachedImageRecord> records(images.metadata.size());
     std::transform(images.metadata.begin(), images.metadata.end(), records.begin(), [](const ImageMetadata& facts) {
-        return CachedImageRecord{facts.contentHash, facts.perceptualHash, facts.height,        facts.width,
-                                 facts.brightness,  facts.sharpness,      facts.gray ? 1U : 0U};
+        return CachedImageRecord{facts.contentHash, facts.perceptualHash, facts.height,
+                                 facts.width,       facts.brightness,     facts.sharpness};
     });
     ChecksummedFile pieces(file);
     pieces.write(std::span<const CacheHeader>(&head, 1));

@@ -175,7 +175,7 @@ ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit
     content.add(image.is16Bit() ? 1 : 0);
 
     ProcessedImage result;
-    result.metadata.gray = true;
+    bool isAllGray = true;
     std::vector<std::uint16_t> planes(3 * width);
     std::vector<std::uint16_t> brightness(width);
     const float full = image.is16Bit() ? 65535.0F : 255.0F;
@@ -184,7 +184,7 @@ ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit
         const auto plane = [&](std::size_t which) { return Planes(planes).subspan(which * width, width); };
         const bool isGray = std::equal(planes.begin(), planes.end() - std::ptrdiff_t(width),
                                        planes.begin() + std::ptrdiff_t(width));  // Compares each plane with the next.
-        result.metadata.gray = result.metadata.gray && isGray;
+        isAllGray = isAllGray && isGray;
         if (image.is16Bit()) {
             const auto [least, most] = std::minmax_element(planes.begin(), planes.end());
             result.minValue = std::min(result.minValue, *least);
@@ -208,10 +208,10 @@ ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit
     result.metadata.brightness = float(sharpness.brightness());
     result.metadata.sharpness = float(sharpness.variance());
     result.scaled.is16Bit = image.is16Bit();
-    result.scaled.channels = result.metadata.gray ? 1 : 3;
+    result.scaled.channels = isAllGray ? 1 : 3;
     const std::span<const double> values = scaled.values();
     result.scaled.values =
-        padImage(roundPixelValues(result.metadata.gray ? values.first(values.size() / 3) : values), frame, size);
+        padImage(roundPixelValues(isAllGray ? values.first(values.size() / 3) : values), frame, size);
     return result;
 }
 

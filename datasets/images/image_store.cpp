@@ -118,7 +118,7 @@ public:
     DecodedImages finish();
 
 private:
-    void switchToColorIfCommon(std::size_t files) GOSSIP_REQUIRES(m_mutex);
+    void switchToColor() GOSSIP_REQUIRES(m_mutex);
     void write(std::size_t number, const ScaledImage& small) GOSSIP_REQUIRES(m_mutex);
 
     const ImportColor m_color;
@@ -126,8 +126,7 @@ private:
     Mutex m_mutex;
     ImagePreprocessing m_preprocessing GOSSIP_GUARDED_BY(m_mutex);
     DecodedImages m_images GOSSIP_GUARDED_BY(m_mutex);
-    std::size_t m_colorFileCount GOSSIP_GUARDED_BY(m_mutex) = 0;
-    /// Images that wait until the value range and color mode are known: all 16-bit images and the first color images.
+    /// The 16-bit images, which wait until the value range is known.
     std::map<std::size_t, ScaledImage> m_waiting GOSSIP_GUARDED_BY(m_mutex);
     std::uint16_t m_minValue GOSSIP_GUARDED_BY(m_mutex) = 0xFFFF;  ///< Over the 16-bit images.
     std::uint16_t m_maxValue GOSSIP_GUARDED_BY(m_mutex) = 0;
@@ -147,15 +146,13 @@ void SampleCollector::add(std::size_t number, ProcessedImage processed)
 {
     const Lock lock(m_mutex);
     m_images.metadata[number] = std::move(processed.metadata);
-    m_colorFileCount += processed.scaled.channels > 1 ? 1 : 0;
-    switchToColorIfCommon(m_images.metadata.size());
+    // Even a single color image counts, because color may be all that marks a rare defect.
+    if (m_color == ImportColor::automatic && processed.scaled.channels > m_preprocessing.shape.channels) {
+        switchToColor();
+    }
     if (processed.scaled.is16Bit) {
         m_minValue = std::min(m_minValue, processed.minValue);
         m_maxValue = std::max(m_maxValue, processed.maxValue);
-    }
-    const bool mayBeColored =
-        m_color == ImportColor::automatic && processed.scaled.channels > m_preprocessing.shape.channels;
-    if (processed.scaled.is16Bit || mayBeColored) {
         m_waiting.emplace(number, std::move(processed.scaled));
     } else {
         write(number, processed.scaled);
@@ -168,15 +165,8 @@ void SampleCollector::reject(std::size_t number, const Error& why)
     m_images.metadata[number].rejection = why.message;
 }
 
-/// Switches to three channels once at least one in twenty files is in color. A few color images do not justify tripling
-/// the size of all samples.
-void SampleCollector::switchToColorIfCommon(std::size_t files)
+void SampleCollector::switchToColor()
 {
-    constexpr std::size_t kOneIn = 20;
-    if (m_color != ImportColor::automatic || m_preprocessing.shape.channels > 1 || m_colorFileCount == 0 ||
-        m_colorFileCount * kOneIn < files) {
-        return;
-    }
     // Expand the gray samples in place, last to first, because each one moves to a higher offset.
     const std::size_t plane = m_preprocessing.shape.size();
     m_preprocessing.shape.channels = 3;
@@ -200,9 +190,6 @@ void SampleCollector::write(std::size_t number, const ScaledImage& small)
 DecodedImages SampleCollector::finish()
 {
     const Lock lock(m_mutex);
-    const std::vector<ImageMetadata>& facts = m_images.metadata;
-    switchToColorIfCommon(std::size_t(std::count_if(
-        facts.begin(), facts.end(), [](const ImageMetadata& each) { return each.rejection.text.empty(); })));
     if (m_range == ImportRange::automatic && m_minValue < m_maxValue) {
         m_preprocessing.black = m_minValue;
         m_preprocessing.white = m_maxValue;

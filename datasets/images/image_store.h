@@ -13,7 +13,6 @@ struct ImageMetadata {
     LocalizedText rejection = {};  ///< Why the file cannot be used; empty if it can.
     int height = 0;                ///< In pixels, after orientation and before scaling.
     int width = 0;
-    bool gray = false;  ///< True if all pixels are gray.
     /// Hash of the upright decoded pixels and their size. It has 64 bits because with 32, every third dataset of 60,000
     /// images would contain a false duplicate.
     std::uint64_t contentHash = 0;

@@ -84,6 +84,9 @@ void proposeBudget(Scenario& scenario, std::size_t samples)
     constexpr double kPushesPerWorker = 500.0;
     constexpr double kEvaluations = 10.0;
     constexpr double kStepMs = 10.0;  // In simulated time.
+    // In perfect lockstep, which real PCs never are, regular pushes repeat one pattern for the whole run. That can give
+    // one site twice the sum-weight of another, whose classes then lose.
+    constexpr double kStepJitter = 0.2;
 
     const auto workers = std::size_t(scenario.workers.count);
     const std::size_t stepsForEpochs = kEpochs * samples / (std::size_t(scenario.training.batch) * workers);
@@ -91,6 +94,7 @@ void proposeBudget(Scenario& scenario, std::size_t samples)
     scenario.stop = {.steps = steps * workers};
     scenario.protocol.parameters["probability"] = kPushesPerWorker / double(steps);
     scenario.workers.stepMs = kStepMs;
+    scenario.workers.stepJitter = kStepJitter;
     scenario.evaluation.everyS = double(steps) * kStepMs / 1000.0 / kEvaluations;
 }
 

@@ -104,32 +104,12 @@ Result<void> warnAboutUnreadableImages(const std::vector<ImageFile>& files, cons
     return {};
 }
 
-/// Warns if color images were automatically converted to grayscale.
-void warnAboutDiscardedColor(const DecodedImages& decoded, const ImportSpec& options,
-                             std::vector<DataWarning>& warnings)
-{
-    std::vector<std::size_t> which;
-    for (std::size_t i = 0; i < decoded.metadata.size(); ++i) {
-        if (decoded.metadata[i].rejection.text.empty() && !decoded.metadata[i].gray) {
-            which.push_back(i);
-        }
-    }
-    if (options.color == ImportColor::automatic && decoded.shape.channels == 1 && !which.empty()) {
-        const std::vector<TextArgument> counts{std::to_string(which.size()), std::to_string(decoded.metadata.size())};
-        warnings.push_back({DataWarning::Kind::assumed,
-                            false,
-                            {GOSSIP_TEXT("Pictures with colours: only %1 of %2. All are learnt in grey"), counts},
-                            std::move(which)});
-    }
-}
-
 Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec, const LoadProgress& progress)
 {
     Result<DecodedImages> decoded = decodeImages(*source.files, spec.path, spec.import, progress);
     GOSSIP_TRY(decoded);
     std::vector<DataWarning> warnings = std::move(source.warnings);
     GOSSIP_TRY(warnAboutUnreadableImages(source.files->files(), *decoded, spec, warnings));
-    warnAboutDiscardedColor(*decoded, spec.import, warnings);
     if (!decoded->cacheWarning.text.empty()) {
         warnings.push_back({DataWarning::Kind::assumed, false, decoded->cacheWarning});
     }

@@ -4,6 +4,7 @@
 #include "export/chrome_trace_writer.h"
 #include "export/tensorboard_writer.h"
 #include "export/xlsx_writer.h"
+#include "run_store/summary_json.h"
 
 #include <gossip/core/string_utils.h>
 #include <gossip/model_io/model_file.h>
@@ -96,8 +97,13 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
     if (source.empty()) {
         return error(GOSSIP_TEXT("%1 holds no trained model: the run has not ended, or trained none."), {folder});
     }
-    const Result<void> written = ModelFile::convert(source, path);
-    return written ? Result<ExportNotes>(ExportNotes()) : written.error();
+    GOSSIP_TRY(ModelFile::convert(source, path));
+    ExportNotes notes;
+    const auto file = io::parseSummary(io::readSummaryText(folder).value_or(""));
+    if (file && file->summary.hasWarning(RunWarning::notLearned)) {
+        notes.push_back({GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}});
+    }
+    return notes;
 }
 
 }  // namespace gossip

@@ -106,24 +106,31 @@ def image_samples(path, settings):
     yield "", sample
 
 
+def number_in(cell, decimal):
+    text = unicodedata.normalize("NFKC", cell).replace("\u2212", "-").rstrip("% ")
+    if decimal == ",":
+        text = text.translate(str.maketrans(",.", ".,"))
+    is_number = re.fullmatch(r"[-+]?(([1-9]\d{0,2}(,\d{3})+|\d+)(\.\d*)?|\.\d+)([eE][-+]?\d+)?", text)
+    return float(text.replace(",", "")) if is_number else None
+
+
 def encode(cell, column, decimal):
     """Returns the model's inputs for one cell: a number, or a one-hot vector for a category."""
     if "categories" in column:
         known = column["categories"]
         index = column["fill"] if not cell else known.index(cell) if cell in known else len(known)
         return [i == index for i in range(len(known) + column["other"])]
-    text = unicodedata.normalize("NFKC", cell).replace("\u2212", "-").rstrip("% ")
-    if decimal == ",":
-        text = text.translate(str.maketrans(",.", ".,"))
-    if re.fullmatch(r"[-+]?(([1-9]\d{0,2}(,\d{3})+|\d+)(\.\d*)?|\.\d+)([eE][-+]?\d+)?", text):
-        return [float(text.replace(",", ""))]
+    if (number := number_in(cell, decimal)) is not None:
+        return [number]
+    if number_in(cell, "." if decimal == "," else ",") is not None:
+        raise ValueError(f"{column['name']}: {cell!r} does not use the decimal mark {decimal!r} of the training table")
     if cell:
         print(f"{column['name']}: {cell!r} is not a number and counts as empty", file=sys.stderr)
     return [column["fill"]]
 
 
 def table_samples(path, settings):
-    """Yields the row number and the model's input for each row of a CSV file in the format of the training table."""
+    """Returns the row number and the model's input for each row of a CSV file in the format of the training table."""
     with open(path, encoding=settings["encoding"], newline="") as file:
         lines = csv.reader((line.lstrip("\ufeff") for line in file), delimiter=settings["separator"])
         rows = [(number, [cell.strip() for cell in cells]) for number, cells in enumerate(lines, 1)]
@@ -136,10 +143,13 @@ def table_samples(path, settings):
         positions = [names.index(column["name"]) if column["name"] in names else width for column in columns]
     for column, position in zip(columns, positions):
         if position >= width:
-            raise ValueError(f"the column {column['name']!r} is missing")
+            raise ValueError(f"the column {column['name']!r} is missing; the file must have the encoding "
+                             f"{settings['encoding']} and the separator {settings['separator']!r} of the training table")
+    samples = []  # All rows are encoded first, so that a file in the wrong format gets no answers at all.
     for number, cells in rows:
         cells = [cells[position] if position < len(cells) else "" for position in positions]
-        yield number, np.concatenate([encode(*each, settings["decimal"]) for each in zip(cells, columns)])
+        samples.append((number, np.concatenate([encode(*each, settings["decimal"]) for each in zip(cells, columns)])))
+    return samples
 
 
 class Classifier:

@@ -175,6 +175,9 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
     for (const ParameterInfo& parameter : entry.info.parameters) {
         given.emplace(parameter.key, parameter.defaultValue);
     }
+    Scenario effective = scenario;
+    effective.protocol.parameters = given;
+    applyProtocolOverrides(effective);
     const double allNeighbors = double(topology->linkCount()) / workers;
     const auto cappedNeighbors = [&](double most) {
         double sum = 0.0;
@@ -189,7 +192,7 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
                        .neighbors = allNeighbors / topology->period(),
                        .allNeighbors = allNeighbors,
                        .modelParameters = modelParameters,
-                       .modelBytes = double(wireBytes(modelParameters, scenario.network.compression)),
+                       .modelBytes = double(wireBytes(modelParameters, effective.network.compression)),
                        .stepS = scenario.workers.stepMs * 1e-3,
                        .cappedNeighbors = cappedNeighbors});
     sent.bytes += sent.messages * double(kHeaderBytes);

@@ -141,8 +141,7 @@ void addImageKeys(Keys& keys)
     keys.push_back(enumKey(
         "dataset.import.colour",
         {GOSSIP_TEXT("Colour"),
-         GOSSIP_TEXT("Whether own pictures are learnt in grey or in colour; auto: in colour, unless fewer than one in "
-                     "twenty has any.")},
+         GOSSIP_TEXT("Whether your images are used in gray or in color; auto: in color if any image has color.")},
         [](auto& s) -> auto& { return s.dataset.import.color; }));
     keys.push_back(enumKey(
         "dataset.import.fit",

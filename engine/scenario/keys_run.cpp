@@ -247,7 +247,7 @@ void addCommunicationKeys(Keys& keys)
         "network.compression",
         {GOSSIP_TEXT("Compression"),
          GOSSIP_TEXT("How numbers travel: none sends 32 bits each, bf16 sends 16 and int8 about 8. Less traffic, but "
-                     "what arrives is rounded.")},
+                     "what arrives is rounded. Training with all-reduce is never compressed.")},
         [](auto& s) -> auto& { return s.network.compression; }));
     keys.push_back(valueKey(
         "network.server_ms", {0, 60000},

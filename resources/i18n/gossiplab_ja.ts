@@ -1659,8 +1659,8 @@
         <translation>通信の圧縮</translation>
     </message>
     <message>
-        <source>How numbers travel: none sends 32 bits each, bf16 sends 16 and int8 about 8. Less traffic, but what arrives is rounded.</source>
-        <translation>数値の送り方です。「なし」は1つ32ビット、ほかは16ビットか約8ビットで送ります。通信量は減りますが、届く値は丸められます。</translation>
+        <source>How numbers travel: none sends 32 bits each, bf16 sends 16 and int8 about 8. Less traffic, but what arrives is rounded. Training with all-reduce is never compressed.</source>
+        <translation>数値の送り方です。「なし」は1つ32ビット、ほかは16ビットか約8ビットで送ります。通信量は減りますが、届く値は丸められます。All-Reduce での学習では圧縮しません。</translation>
     </message>
     <message>
         <source>%1: a scene needs this key</source>
@@ -2803,10 +2803,6 @@
         <translation>学習用とテスト用の両方に入っている部品、ロット、撮影日があります：%1件（例：%2）。同じまとまりのものは似ているので、現場より良い成績が出てしまいます。まとまりごとに分けてください</translation>
     </message>
     <message>
-        <source>Pictures with colours: only %1 of %2. All are learnt in grey</source>
-        <translation>色のある画像は%2枚のうち%1枚だけです。すべて白黒で学習します</translation>
-    </message>
-    <message>
         <source>%1 holds several tables: %2. Choose one of them; an archive has to be unpacked first</source>
         <translation>%1 には表がいくつもあります：%2。どれか1つを選んでください。圧縮ファイルは先に展開してください</translation>
     </message>
@@ -2835,8 +2831,8 @@
         <translation>%1：%2 は種類の番号ではありません。使えるのは0からの番号です</translation>
     </message>
     <message>
-        <source>Whether own pictures are learnt in grey or in colour; auto: in colour, unless fewer than one in twenty has any.</source>
-        <translation>自分の画像を白黒とカラーのどちらで学習するか。auto：カラーです。ただし、色のある画像が20枚に1枚より少なければ白黒にします。</translation>
+        <source>Whether your images are used in gray or in color; auto: in color if any image has color.</source>
+        <translation>自分の画像を白黒とカラーのどちらで学習するか。auto：色のある画像が1枚でもあればカラーにします。</translation>
     </message>
     <message>
         <source>Separator</source>

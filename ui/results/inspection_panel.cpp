@@ -367,7 +367,7 @@ void InspectionPanel::fillClasses()
     int chosen = -1;
     if (m_source.evaluation) {
         for (const std::string& name : m_source.data->classNames) {
-            names << engineText(name);
+            names << classText(name, m_source.data->classNames);
         }
         chosen = m_goodClass.value_or(-1);
     } else if (m_inspection) {

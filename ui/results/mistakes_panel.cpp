@@ -133,7 +133,9 @@ void MistakesPanel::showPage(int page)
 
 QString MistakesPanel::textOf(const gossip::ConfidentMistake& entry) const
 {
-    const auto className = [this](int number) { return engineText(m_data->classNames[std::size_t(number)]); };
+    const auto className = [this](int number) {
+        return classText(m_data->classNames[std::size_t(number)], m_data->classNames);
+    };
     const auto& [image, truth, predicted] = entry.mistake;
     if (hasTabularTestSet(m_data)) {
         //: a row of a table, its label, what the model takes it for, how sure it is, and what stands in the row

@@ -357,9 +357,10 @@ QString PredictionPanel::predictionText(const SamplePrediction& prediction) cons
         return engineText(prediction.rejection);
     }
     const auto label = std::size_t(prediction.answer.label);
-    const QString sure = tr("%1, %2 sure.")
-                             .arg(engineText(m_predictor->model().classNames()[label]),
-                                  percentText(double(prediction.answer.probabilities[label])));
+    const QString sure =
+        tr("%1, %2 sure.")
+            .arg(classText(m_predictor->model().classNames()[label], m_predictor->model().classNames()),
+                 percentText(double(prediction.answer.probabilities[label])));
     if (prediction.verdict == datasets::Verdict::none) {
         return sure;
     }
@@ -432,7 +433,7 @@ void PredictionPanel::fillClasses()
     m_saliencyClass->addItems({tr("the answer"), tr("nothing: the picture alone")});
     if (m_predictor) {
         for (const std::string& name : m_predictor->model().classNames()) {
-            m_saliencyClass->addItem(engineText(name));
+            m_saliencyClass->addItem(classText(name, m_predictor->model().classNames()));
         }
     }
     m_saliencyClass->setCurrentIndex(before >= 0 && before < m_saliencyClass->count() ? before : kPredictedClassItem);

@@ -73,7 +73,7 @@ QString PredictionTableModel::text(const SamplePrediction& sample, int column) c
     case Verdict:
         return verdictText(sample.verdict);
     case Class:
-        return engineText(m_predictor->model().classNames()[label]);
+        return classText(m_predictor->model().classNames()[label], m_predictor->model().classNames());
     case Confidence:
         return percentText(double(sample.answer.probabilities[label]));
     default:

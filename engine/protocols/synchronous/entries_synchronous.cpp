@@ -27,6 +27,14 @@ ProtocolEntry allReduce()
         [](const TrafficInputs& c) { return ringAllReduceTraffic(c, 1.0); },
         [](const ProtocolSpec& spec, int workers) {
             return std::make_unique<LocalSgd>(1, workers, effectiveTimeout(spec));
+        },
+        {},
+        [](Scenario& scenario) {
+            // The ring carries parameters, and its result replaces them. Rounding them after every step would erase
+            // each update that is smaller than the rounding error, so the training would stall or drift.
+            if (scenario.workload == Workload::training) {
+                scenario.network.compression = Compression::none;
+            }
         }};
 }
 

@@ -288,6 +288,7 @@ void TestCli::aModelThatCallsEverythingGoodGetsAWarning()
     const QJsonArray warnings = jsonFile(QStringLiteral("r/summary.json"))[QStringLiteral("warnings")].toArray();
     QCOMPARE(warnings.size(), 1);
     QCOMPARE(warnings[0][QStringLiteral("id")], QJsonValue("not-learned"));
+    QVERIFY(cli({"export", "r", "r.onnx"}).err.contains(QStringLiteral("not fit for use")));
 
     QStringList remedies;
     for (auto found = QRegularExpression(QStringLiteral("\\((--set [^)]*)\\)")).globalMatch(ended.out);

@@ -214,6 +214,12 @@ void TestExportedScript::tableRowsGetTheAnswersOfPredict()
     const Ended narrow = python({"table/model.onnx.py", "narrow.csv"});
     QCOMPARE(narrow.code, 1);
     QVERIFY2(narrow.err.contains("'load' is missing"), qPrintable(narrow.err));
+
+    write("points.csv", "tool;型　式;load\nt1;H;1.950\nt2;M;10.5\n");
+    const Ended points = python({"table/model.onnx.py", "points.csv"});
+    QCOMPARE(points.code, 1);
+    QVERIFY2(points.err.contains("decimal mark"), qPrintable(points.err));
+    QVERIFY(answersOf(points).isEmpty());
 }
 
 void TestExportedScript::problemsAreReported()

@@ -87,8 +87,8 @@ bool areEqual(const DecodedImages& a, const DecodedImages& b)
 {
     const auto sameFacts = [](const datasets::ImageMetadata& x, const datasets::ImageMetadata& y) {
         return x.rejection.str() == y.rejection.str() && x.height == y.height && x.width == y.width &&
-               x.gray == y.gray && x.contentHash == y.contentHash && x.perceptualHash == y.perceptualHash &&
-               x.brightness == y.brightness && x.sharpness == y.sharpness;
+               x.contentHash == y.contentHash && x.perceptualHash == y.perceptualHash && x.brightness == y.brightness &&
+               x.sharpness == y.sharpness;
     };
     return a.shape == b.shape && a.pixels == b.pixels && a.preprocessing == b.preprocessing &&
            std::equal(a.metadata.begin(), a.metadata.end(), b.metadata.begin(), b.metadata.end(), sameFacts);
@@ -184,12 +184,10 @@ void TestImageStore::colorIsProposedFromWhatIsThere()
     }
     const DecodedImages gray = decoded(files);
     QCOMPARE(gray.shape.channels, 1);
-    QVERIFY(gray.metadata.front().gray);
 
     files.add("coloured", written(colourful(16, 16), "png"));
     const DecodedImages colored = decoded(files);
     QCOMPARE(colored.shape.channels, 3);
-    QVERIFY(!colored.metadata.back().gray);
     for (std::size_t i = 0; i < 19; ++i) {
         const std::vector<std::uint8_t> one = sampleAt(gray, i);
         std::vector<std::uint8_t> thrice = one;
@@ -198,14 +196,9 @@ void TestImageStore::colorIsProposedFromWhatIsThere()
         QCOMPARE(sampleAt(colored, i), thrice);
     }
 
-    files.add("broken", "no picture");  // Unreadable files are not counted.
-    QCOMPARE(decoded(files).shape.channels, 3);
-    files.add("another", written(colourful(16, 16).convertToFormat(QImage::Format_Grayscale8), "png"));
-    const DecodedImages stray = decoded(files);
-    QCOMPARE(stray.shape.channels, 1);
     ImportSpec importOptions;
     importOptions.color = ImportColor::gray;
-    QVERIFY(stray.pixels == decoded(files, importOptions).pixels);
+    QCOMPARE(decoded(files, importOptions).shape.channels, 1);
 }
 
 /// Each file needs more than half of the memory budget, so only one can be decoded at a time.

@@ -90,7 +90,7 @@ private Q_SLOTS:
     void lotsInBothSplitsAreReported();
     void duplicatesAndLabelConflictsAreReported();
     void labelConflictsAreFoundAmongUsedImages();
-    void aFewColorImagesAmongGrayAreReported();
+    void aRareColorDefectKeepsItsColor();
     void unusableDatasetsGiveOneError_data();
     void unusableDatasetsGiveOneError();
     void aFrozenTestSetKeepsItsMembers();
@@ -400,16 +400,13 @@ void TestUserImport::labelConflictsAreFoundAmongUsedImages()
     QVERIFY(report.samples[report.concerns.front().samples[0]].name == "b/again.pgm");
 }
 
-void TestUserImport::aFewColorImagesAmongGrayAreReported()
+void TestUserImport::aRareColorDefectKeepsItsColor()
 {
     Files files = user_files::images("a", 30, 1) + user_files::images("b", 30, 2);
-    files.append(File{"b/stray.ppm", "P6 16 16 255\n" + QByteArray("\x80\x10\x20").repeated(256)});
+    files.append(File{"b/rust.ppm", "P6 16 16 255\n" + QByteArray("\x80\x10\x20").repeated(256)});
     write(files);
-    const ImportResult import = inspected();
-    QCOMPARE(import.data->shape.channels, 1);
-    QCOMPARE(warningTextOf(import.report, Kind::assumed),
-             QStringLiteral("Pictures with colours: only 1 of 61. All are learnt in grey"));
-    QVERIFY(warningTextOf(inspected({"dataset.import.colour=grey"}).report, Kind::assumed).isEmpty());
+    QCOMPARE(inspected().data->shape.channels, 3);
+    QCOMPARE(inspected({"dataset.import.colour=grey"}).data->shape.channels, 1);
 }
 
 void TestUserImport::unusableDatasetsGiveOneError_data()

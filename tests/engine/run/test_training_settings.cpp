@@ -149,6 +149,7 @@ private Q_SLOTS:
     void everyProtocolSamplesBalanced();
     void workersBalanceTogetherUnlessTheyTrainAlone();
     void samplingBalancesTheNoisyLabels();
+    void compressionDoesNotEraseTheUpdatesOfAllReduce();
     void threadsAndResumingChangeNothing();
     void aResumedRunKeepsTheLengthOfItsSchedule();
 };
@@ -194,6 +195,19 @@ void TestTrainingSettings::samplingBalancesTheNoisyLabels()
 {
     // With every label wrong, "good" is the rarest label, so the sizes of the true classes would all but exclude it.
     QVERIFY(std::abs(learnedGoodShare({"protocol.id=pooled", "dataset.label_noise=1"}) - 1.0 / 3.0) < 0.06);
+}
+
+void TestTrainingSettings::compressionDoesNotEraseTheUpdatesOfAllReduce()
+{
+    const auto share = [](const char* compression) {
+        return learnedGoodShare({"protocol.id=allreduce", "training.learning_rate=0.001", compression});
+    };
+    QCOMPARE(share("network.compression=int8"), share("network.compression=none"));
+
+    const auto expectedBytes = [](const char* compression) {
+        return expectedTraffic(scenarioFrom(kTwoSites, {"protocol.id=allreduce", compression}), 1000).bytes;
+    };
+    QCOMPARE(expectedBytes("network.compression=int8"), expectedBytes("network.compression=none"));
 }
 
 void TestTrainingSettings::threadsAndResumingChangeNothing()
