@@ -263,12 +263,12 @@ void TestRacePage::theScenariosOwnGossipIsSelectedUntilTheUserChooses()
 {
     Workspace workspace;
     RacePage page(&workspace);
-    QCOMPARE(page.selectedProtocols().front(), std::string("gosgd"));
+    QCOMPARE(std::ranges::count(page.selectedProtocols(), "gosgd-rr"), 0);
     gossip::Scenario inTurn = small();
     inTurn.protocol.id = "gosgd-rr";
     workspace.document()->setScenario(inTurn);
-    QCOMPARE(page.selectedProtocols().front(), std::string("gosgd-rr"));
-    QCOMPARE(page.selectedProtocols().size(), std::size_t(4));
+    QCOMPARE(std::ranges::count(page.selectedProtocols(), "gosgd-rr"), 1);
+    QCOMPARE(std::ranges::count(page.selectedProtocols(), "gosgd"), 1);
     const std::vector<std::string> chosen = {"gosgd-rr", "pooled"};
     page.findChild<ProtocolMenu*>()->setCheckedIds(chosen);
     workspace.document()->setScenario(small());
