@@ -27,7 +27,7 @@ using namespace gossip::ui;
 namespace {
 
 constexpr QSize kScreen(1920, 1080);
-constexpr int kPatienceMs = 20000;
+constexpr int kPatienceMs = 60000;  // Under sanitizers, the final evaluation alone takes over 20 s.
 
 gossip::Scenario scripted()
 {
