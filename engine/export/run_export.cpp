@@ -99,7 +99,7 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
     }
     GOSSIP_TRY(ModelFile::convert(source, path));
     ExportNotes notes;
-    const auto file = io::parseSummary(io::readSummaryText(folder).value_or(""));
+    const auto file = io::readSummaryFile(folder);
     if (file && file->summary.hasWarning(RunWarning::notLearned)) {
         notes.push_back({GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}});
     }

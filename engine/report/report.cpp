@@ -212,8 +212,7 @@ void addNotLearnedWarnings(const RaceFolder& race, const std::string& folder, st
         int notLearned = 0;
         for (const RaceRun& lane : race.result.runs) {
             if (lane.protocol == protocol && lane.state == RaceRun::State::ended && lane.outcome != RunState::stopped) {
-                const auto text = io::readSummaryText(raceRunFolder(folder, protocol, lane.seed));
-                const auto file = io::parseSummary(text.value_or(""));
+                const auto file = io::readSummaryFile(raceRunFolder(folder, protocol, lane.seed));
                 notLearned += file && file->summary.hasWarning(RunWarning::notLearned) ? 1 : 0;
                 ++runs;
             }

@@ -441,6 +441,11 @@ std::optional<std::string> readSummaryText(const std::string& folder)
     return platform::readFile((std::filesystem::path(folder) / "summary.json").string(), kMaxSummaryBytes);
 }
 
+std::optional<SummaryFile> readSummaryFile(const std::string& folder)
+{
+    return parseSummary(readSummaryText(folder).value_or(""));
+}
+
 std::optional<SummaryFile> parseSummary(const std::string& text)
 {
     const SortedJson json = text.size() <= kMaxSummaryBytes ? SortedJson::parse(text, nullptr, false) : SortedJson();
@@ -475,7 +480,7 @@ std::string summaryJson(const Scenario& resolved, const Summary& summary, const 
 
 std::optional<Inspection> readInspection(const std::string& folder)
 {
-    const auto file = io::parseSummary(io::readSummaryText(folder).value_or(""));
+    const auto file = io::readSummaryFile(folder);
     return file ? file->inspection : std::nullopt;
 }
 

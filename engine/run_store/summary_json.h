@@ -28,4 +28,7 @@ std::optional<std::string> readSummaryText(const std::string& folder);
 /// Parses untrusted text. Returns nullopt if it is too large, is not JSON, or does not state how the run ended.
 std::optional<SummaryFile> parseSummary(const std::string& text);
 
+/// Reads and parses the summary.json of a run folder. Returns nullopt if it is missing or cannot be parsed.
+std::optional<SummaryFile> readSummaryFile(const std::string& folder);
+
 }  // namespace gossip::io

@@ -269,6 +269,7 @@ void TestRacePage::theScenariosOwnGossipIsSelectedUntilTheUserChooses()
     workspace.document()->setScenario(inTurn);
     QCOMPARE(std::ranges::count(page.selectedProtocols(), "gosgd-rr"), 1);
     QCOMPARE(std::ranges::count(page.selectedProtocols(), "gosgd"), 1);
+    QCOMPARE(page.selectedProtocols().size(), std::size_t(5));
     const std::vector<std::string> chosen = {"gosgd-rr", "pooled"};
     page.findChild<ProtocolMenu*>()->setCheckedIds(chosen);
     workspace.document()->setScenario(small());
