@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/metrics/traffic.h>
 
+#include "network/compression.h"
 #include "network/network.h"
 
 #include <gossip/data/augment.h>
@@ -25,7 +26,11 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
     if (messagesSent == 0) {
         return std::nullopt;
     }
-    return double(bytesSent) / double(messagesSent) - kHeaderBytes;
+    // Messages may be compressed, but the model is not.
+    constexpr std::size_t kValues = 1024;
+    const double expansion =
+        double(wireBytes(kValues, Compression::none)) / double(wireBytes(kValues, scenario.network.compression));
+    return expansion * (double(bytesSent) / double(messagesSent) - kHeaderBytes);
 }
 
 double allReduceBytes(int workers, double modelBytes, std::uint64_t steps)

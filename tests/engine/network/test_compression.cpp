@@ -2,6 +2,8 @@
 #include "network/compression.h"
 #include "tests/support/protocol_rig.h"
 
+#include <gossip/metrics/traffic.h>
+
 #include <QTest>
 
 #include <cmath>
@@ -130,6 +132,10 @@ void TestCompression::bytesOnTheWire()
     QCOMPARE(wireBytes(1000, Compression::int8), std::size_t(1000 + 4 * 4));
     QCOMPARE(wireBytes(256, Compression::int8), std::size_t(260));
     QCOMPARE(wireBytes(0, Compression::int8), std::size_t(0));
+
+    Scenario training;  // Without its dataset, the size of the model follows from that of the messages.
+    training.network.compression = Compression::int8;
+    QCOMPARE(modelBytes(training, nullptr, 260 + kHeaderBytes, 1).value_or(0.0), 1024.0);
 }
 
 void TestCompression::largestAreKept()
