@@ -30,7 +30,8 @@ gossip_engine_module(nn nn/layers nn/kernels
     MODULES gossip_core gossip_spec gossip_data
     LIBRARIES TBB::tbb gossip::dnnl)
 gossip_engine_module(metrics
-    MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn)
+    MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn
+    LIBRARIES gossip::gsl)
 gossip_engine_module(scenario
     MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_nn
     LIBRARIES nlohmann_json::nlohmann_json)

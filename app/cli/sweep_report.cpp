@@ -24,7 +24,7 @@ std::string seedsCell(const std::optional<SeedStats>& spread, int runs, const Me
                : seedStatsCell(spread, show, width);
 }
 
-std::string settingName(const SweepPlan& plan, const SweepRun& run)
+std::string settingName(const ExperimentPlan& plan, const Trial& run)
 {
     const std::string values = sweepSettingText(plan, run);
     return run.protocol + (values.empty() ? "" : ": " + values);
@@ -41,7 +41,7 @@ int nameColumnWidth(const std::vector<std::string>& names)
 
 struct SweepTableColumn {
     std::string heading;
-    std::optional<SeedStats> SweepSetting::*metric;
+    std::optional<SeedStats> ArmResult::*metric;
     MetricFormatter formatter;
     int width;
 };
@@ -51,25 +51,25 @@ std::vector<SweepTableColumn> sweepTableColumns(const Scenario& scenario)
     std::vector<SweepTableColumn> columns;
     if (scenario.workload == Workload::training && scenario.effectiveTargetAccuracy() <= 0.0) {
         columns = {{scenario.evaluation.metric == Metric::balancedAccuracy ? "balanced accuracy %" : "accuracy %",
-                    &SweepSetting::accuracy, formatPercentagePoints, 21}};
+                    &ArmResult::accuracy, formatPercentagePoints, 21}};
     } else if (scenario.workload == Workload::training) {
-        columns = {{formatPercent(scenario.effectiveTargetAccuracy()) + " after [s]", &SweepSetting::timeToTargetS,
+        columns = {{formatPercent(scenario.effectiveTargetAccuracy()) + " after [s]", &ArmResult::timeToTargetS,
                     formatSeconds, 18},
-                   {"traffic until then", &SweepSetting::bytesToTarget, formatBytes, 21},
-                   {"accuracy %", &SweepSetting::accuracy, formatPercentagePoints, 14}};
+                   {"traffic until then", &ArmResult::bytesToTarget, formatBytes, 21},
+                   {"accuracy %", &ArmResult::accuracy, formatPercentagePoints, 14}};
     }
-    columns.push_back({"traffic", &SweepSetting::bytesSent, formatBytes, 21});
-    columns.push_back({"divergence", &SweepSetting::consensusDistance, formatDistance, 20});
-    columns.push_back({"waiting %", &SweepSetting::waitedShare, formatPercentagePoints, 13});
+    columns.push_back({"traffic", &ArmResult::bytesSent, formatBytes, 21});
+    columns.push_back({"divergence", &ArmResult::consensusDistance, formatDistance, 20});
+    columns.push_back({"waiting %", &ArmResult::waitedShare, formatPercentagePoints, 13});
     return columns;
 }
 
-std::string sweepTable(const SweepOutcome& outcome)
+std::string sweepTable(const ExperimentOutcome& outcome)
 {
-    const std::vector<SweepSetting> settings = sweepSettings(outcome.plan, outcome.rows);
+    const std::vector<ArmResult> settings = sweepSettings(outcome.plan, outcome.rows);
     const std::vector<SweepTableColumn> columns = sweepTableColumns(outcome.plan.firstScenario);
     std::vector<std::string> names;
-    for (const SweepSetting& setting : settings) {
+    for (const ArmResult& setting : settings) {
         names.push_back(settingName(outcome.plan, outcome.plan.runs[setting.run]));
     }
     const int width = nameColumnWidth(names);
@@ -103,7 +103,7 @@ std::string timeText(const SweepEstimate::Cost& cost)
 
 }  // namespace
 
-std::string sweepText(const SweepOutcome& outcome, const std::string& folder)
+std::string sweepText(const ExperimentOutcome& outcome, const std::string& folder)
 {
     const Scenario& first = outcome.plan.firstScenario;
     std::string text = titleText(first) + (first.clock == Clock::simulated ? ", simulated clock: times are virtual\n\n"
@@ -121,7 +121,8 @@ std::string sweepText(const SweepOutcome& outcome, const std::string& folder)
     return text + "Written to " + folder + "\n";
 }
 
-std::string estimateText(const SweepPlan& plan, const std::vector<std::size_t>& runs, const SweepEstimate& estimate)
+std::string estimateText(const ExperimentPlan& plan, const std::vector<std::size_t>& runs,
+                         const SweepEstimate& estimate)
 {
     std::vector<std::string> names;
     for (const std::size_t run : runs) {
@@ -142,7 +143,8 @@ std::string estimateText(const SweepPlan& plan, const std::vector<std::size_t>& 
                                                                : "\n");
 }
 
-std::string estimateJson(const SweepPlan& plan, const std::vector<std::size_t>& runs, const SweepEstimate& estimate)
+std::string estimateJson(const ExperimentPlan& plan, const std::vector<std::size_t>& runs,
+                         const SweepEstimate& estimate)
 {
     nlohmann::ordered_json document{{"runs", nlohmann::ordered_json::array()}};
     for (std::size_t i = 0; i < runs.size(); ++i) {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <gossip/core/mutex.h>
-#include <gossip/experiment/sweep.h>
+#include <gossip/experiment/experiment.h>
 #include <gossip/scenario/parser.h>
 
 #include <string>

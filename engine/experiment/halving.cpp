@@ -84,26 +84,26 @@ std::size_t runsOfAllRounds(std::size_t initialSettings, std::size_t seeds)
     return runs;
 }
 
-bool addRound(SweepPlan& plan, const std::vector<SweepRow>& rows)
+bool addRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
     const int round = plan.runs.back().round + 1;
     if (plan.kind != SweepKind::halving || round == kRounds) {
         return false;
     }
-    const std::vector<SweepSetting> settings = sweepSettings(plan, rows);
+    const std::vector<ArmResult> settings = sweepSettings(plan, rows);
     std::vector<std::size_t> best = rankSettings(plan, settings, plan.goal.best);
     const auto before = std::size_t(
-        std::count_if(plan.runs.begin(), plan.runs.end(), [&](const SweepRun& run) { return run.round + 1 == round; }));
+        std::count_if(plan.runs.begin(), plan.runs.end(), [&](const Trial& run) { return run.round + 1 == round; }));
     best.resize(std::min(best.size(), survivorCount(before)));
     std::sort(best.begin(), best.end());  // Restore the order of the plan.
     const std::vector<std::string> limits = stopLimitValues(plan.firstScenario.stop, round);
-    std::vector<SweepRun> runs;
+    std::vector<Trial> runs;
     for (const std::size_t index : best) {
         for (const std::uint64_t seed : plan.seeds) {
             if (round + 1 < kRounds && seed != plan.seeds.front()) {
                 continue;
             }
-            SweepRun run = plan.runs[settings[index].run];
+            Trial run = plan.runs[settings[index].run];
             run.seed = seed;
             run.round = round;
             std::copy(limits.begin(), limits.end(), run.values.end() - std::ptrdiff_t(limits.size()));
@@ -115,7 +115,7 @@ bool addRound(SweepPlan& plan, const std::vector<SweepRow>& rows)
     return !runs.empty();
 }
 
-bool isComplete(SweepPlan plan, const std::vector<SweepRow>& rows)
+bool isComplete(ExperimentPlan plan, const std::vector<TrialResult>& rows)
 {
     return rows.size() == plan.runs.size() && !addRound(plan, rows);
 }

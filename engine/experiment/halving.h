@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/experiment/sweep_plan.h>
+#include <gossip/experiment/experiment_plan.h>
 #include <gossip/experiment/sweep_result.h>
 
 #include <cstddef>
@@ -30,8 +30,8 @@ std::size_t runsOfAllRounds(std::size_t initialSettings, std::size_t seeds);
 /// Appends the runs of the next round to the plan. All runs of the plan must have ended; a run without a row cannot
 /// advance.
 /// \return False if no round follows.
-bool addRound(SweepPlan& plan, const std::vector<SweepRow>& rows);
+bool addRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 /// Returns true if every run has ended and no further round follows.
-bool isComplete(SweepPlan plan, const std::vector<SweepRow>& rows);
+bool isComplete(ExperimentPlan plan, const std::vector<TrialResult>& rows);
 
 }  // namespace gossip::sweep

@@ -3,7 +3,7 @@
 
 #include "experiment/axes.h"
 
-#include <gossip/experiment/sweep_plan.h>
+#include <gossip/experiment/experiment_plan.h>
 
 #include <cstdint>
 #include <string>

@@ -13,21 +13,21 @@ namespace gossip::sweep {
 /// A metric column of sweep.csv.
 struct MetricColumn {
     const char* name;
-    std::optional<double> SweepRow::*metric;
+    std::optional<double> TrialResult::*metric;
     /// The matching statistics if SweepGoal::atMost may limit this metric, otherwise null.
-    std::optional<SeedStats> SweepSetting::*cost = nullptr;
+    std::optional<SeedStats> ArmResult::*cost = nullptr;
 };
 
 inline constexpr std::array kMetricColumns = {
-    MetricColumn{"time_to_target_s", &SweepRow::timeToTargetS, &SweepSetting::timeToTargetS},
-    MetricColumn{"bytes_to_target", &SweepRow::bytesToTarget, &SweepSetting::bytesToTarget},
-    MetricColumn{"test_accuracy", &SweepRow::testAccuracy},
-    MetricColumn{"worker_accuracy_mean", &SweepRow::workerAccuracyMean},
-    MetricColumn{"balanced_accuracy", &SweepRow::balancedAccuracy},
-    MetricColumn{"bytes_sent", &SweepRow::bytesSent, &SweepSetting::bytesSent},
-    MetricColumn{"consensus_distance", &SweepRow::consensusDistance, &SweepSetting::consensusDistance},
-    MetricColumn{"waited_share", &SweepRow::waitedShare, &SweepSetting::waitedShare},
-    MetricColumn{"wall_s", &SweepRow::wallS}};
+    MetricColumn{"time_to_target_s", &TrialResult::timeToTargetS, &ArmResult::timeToTargetS},
+    MetricColumn{"bytes_to_target", &TrialResult::bytesToTarget, &ArmResult::bytesToTarget},
+    MetricColumn{"test_accuracy", &TrialResult::testAccuracy},
+    MetricColumn{"worker_accuracy_mean", &TrialResult::workerAccuracyMean},
+    MetricColumn{"balanced_accuracy", &TrialResult::balancedAccuracy},
+    MetricColumn{"bytes_sent", &TrialResult::bytesSent, &ArmResult::bytesSent},
+    MetricColumn{"consensus_distance", &TrialResult::consensusDistance, &ArmResult::consensusDistance},
+    MetricColumn{"waited_share", &TrialResult::waitedShare, &ArmResult::waitedShare},
+    MetricColumn{"wall_s", &TrialResult::wallS}};
 
 /// Returns the names of the columns that SweepGoal::atMost may limit.
 inline std::vector<std::string> costNames()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/experiment/sweep.h>
+#include <gossip/experiment/experiment.h>
 
 #include "core/system_info.h"
 #include "experiment/dataset_cache.h"
@@ -76,11 +76,11 @@ Result<Cost> measureTrialCost(const Scenario& scenario, const DatasetPtr& data, 
 }
 
 /// Returns, for each run, the index of its setting (protocol and values).
-std::vector<std::size_t> settingOfEachRun(const SweepPlan& plan)
+std::vector<std::size_t> settingOfEachRun(const ExperimentPlan& plan)
 {
     std::map<std::pair<std::string, std::vector<std::string>>, std::size_t> numbers;
     std::vector<std::size_t> settings;
-    for (const SweepRun& run : plan.runs) {
+    for (const Trial& run : plan.runs) {
         settings.push_back(numbers.try_emplace({run.protocol, run.values}, numbers.size()).first->second);
     }
     return settings;
@@ -88,8 +88,9 @@ std::vector<std::size_t> settingOfEachRun(const SweepPlan& plan)
 
 }  // namespace
 
-Result<SweepEstimate> estimateSweep(const SweepPlan& plan, const std::vector<std::size_t>& runs, const DataLoader& load,
-                                    const SweepOptions& options, const std::function<bool(double share)>& progress)
+Result<SweepEstimate> estimateSweep(const ExperimentPlan& plan, const std::vector<std::size_t>& runs,
+                                    const DataLoader& load, const ExperimentOptions& options,
+                                    const std::function<bool(double share)>& progress)
 {
     constexpr double kSummaryOnlyBytes = 8'000.0;  // scenario.json and summary.json
     const std::vector<std::size_t> settings = settingOfEachRun(plan);
@@ -110,7 +111,7 @@ Result<SweepEstimate> estimateSweep(const SweepPlan& plan, const std::vector<std
     std::size_t place = 0;
     for (const auto& [setting, run] : first) {
         if (place++ == estimate.tried * first.size() / trials && progress(double(estimate.tried) / double(trials))) {
-            const Result<Scenario> scenario = sweepScenario(plan, plan.runs[run]);
+            const Result<Scenario> scenario = trialScenario(plan, plan.runs[run]);
             const Result<DatasetPtr> data = scenario ? datasetCache.get(*scenario) : scenario.error();
             const Result<Cost> cost = data ? measureTrialCost(*scenario, *data, threads) : data.error();
             GOSSIP_TRY(cost);

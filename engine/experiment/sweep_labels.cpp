@@ -49,7 +49,7 @@ void sortNumericValues(SweepDimension& dimension)
 
 }  // namespace
 
-SettingLabel sweepSettingLabel(const SweepPlan& plan, const SweepRun& run)
+SettingLabel sweepSettingLabel(const ExperimentPlan& plan, const Trial& run)
 {
     SettingLabel label;
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
@@ -65,11 +65,11 @@ SettingLabel sweepSettingLabel(const SweepPlan& plan, const SweepRun& run)
     return label;
 }
 
-SettingLabelMap sweepSettingLabels(const SweepPlan& plan, const std::vector<SweepRow>& rows)
+SettingLabelMap sweepSettingLabels(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
     SettingLabelMap names;
-    for (const SweepSetting& setting : sweepSettings(plan, rows)) {
-        const SweepRun& run = plan.runs[setting.run];
+    for (const ArmResult& setting : sweepSettings(plan, rows)) {
+        const Trial& run = plan.runs[setting.run];
         names[sweep::settingName(plan, run)] = sweepSettingLabel(plan, run);
         for (std::size_t i = 0; i < plan.keys.size(); ++i) {
             if (!run.values[i].empty()) {
@@ -81,15 +81,15 @@ SettingLabelMap sweepSettingLabels(const SweepPlan& plan, const std::vector<Swee
     return names;
 }
 
-std::vector<SweepDimension> sweepDimensions(const SweepPlan& plan, const std::vector<SweepRow>& rows)
+std::vector<SweepDimension> sweepDimensions(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
-    const std::vector<SweepSetting> settings = sweepSettings(plan, rows);
+    const std::vector<ArmResult> settings = sweepSettings(plan, rows);
     const int newest = settings.empty() ? 0 : plan.runs[settings.front().run].round;
     std::vector<SweepDimension> dimensions;
-    const auto add = [&](const std::string& key, const std::function<std::string(const SweepRun&)>& valueOf) {
+    const auto add = [&](const std::string& key, const std::function<std::string(const Trial&)>& valueOf) {
         SweepDimension dimension{key, {}};
         std::set<std::string> seen{""};  // An empty text means that the run does not set the key.
-        for (const SweepRun& run : plan.runs) {
+        for (const Trial& run : plan.runs) {
             if (run.round == newest && seen.insert(valueOf(run)).second) {
                 dimension.values.push_back(valueOf(run));
             }
@@ -103,15 +103,15 @@ std::vector<SweepDimension> sweepDimensions(const SweepPlan& plan, const std::ve
             places.emplace(value, int(places.size()) - 1);
         }
         std::transform(settings.begin(), settings.end(), std::back_inserter(dimension.valueIndices),
-                       [&](const SweepSetting& setting) { return places.at(valueOf(plan.runs[setting.run])); });
+                       [&](const ArmResult& setting) { return places.at(valueOf(plan.runs[setting.run])); });
         dimensions.push_back(std::move(dimension));
     };
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
         if (plan.keys[i] != kProtocolKey) {
-            add(plan.keys[i], [i](const SweepRun& run) { return run.values[i]; });
+            add(plan.keys[i], [i](const Trial& run) { return run.values[i]; });
         }
     }
-    add(kProtocolKey, [](const SweepRun& run) { return quoted(run.protocol); });
+    add(kProtocolKey, [](const Trial& run) { return quoted(run.protocol); });
     return dimensions;
 }
 

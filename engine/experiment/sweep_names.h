@@ -3,7 +3,7 @@
 
 #include "spec/enum_names.h"
 
-#include <gossip/experiment/sweep_plan.h>
+#include <gossip/experiment/experiment_plan.h>
 
 /// The names of the sweep enumerators as they appear in a specification.
 namespace gossip {

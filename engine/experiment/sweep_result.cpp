@@ -29,7 +29,7 @@ namespace {
 
 using scenario::Json;
 
-void appendMetricFields(io::CsvBuilder& csv, const SweepRow& row)
+void appendMetricFields(io::CsvBuilder& csv, const TrialResult& row)
 {
     for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
         const std::optional<double>& value = row.*column.metric;
@@ -39,39 +39,39 @@ void appendMetricFields(io::CsvBuilder& csv, const SweepRow& row)
 }
 
 /// Returns the final accuracy, or nullopt for a failed (diverged) run.
-std::optional<double> finalAccuracy(const SweepPlan& plan, const SweepRow& row)
+std::optional<double> finalAccuracy(const ExperimentPlan& plan, const TrialResult& row)
 {
     const bool isBalanced = plan.firstScenario.evaluation.metric == Metric::balancedAccuracy;
     return row.outcome == RunState::failed ? std::nullopt : isBalanced ? row.balancedAccuracy : row.testAccuracy;
 }
 
-SweepSetting aggregateSetting(const SweepPlan& plan, const std::vector<const SweepRow*>& rows)
+ArmResult aggregateSetting(const ExperimentPlan& plan, const std::vector<const TrialResult*>& rows)
 {
     const auto statsOf = [&rows](const auto& metric) {
         std::vector<double> values;
-        for (const SweepRow* row : rows) {
+        for (const TrialResult* row : rows) {
             if (const std::optional<double> value = metric(*row)) {
                 values.push_back(*value);
             }
         }
         return race::computeSeedStats(std::move(values));
     };
-    SweepSetting setting;
+    ArmResult setting;
     setting.run = rows.front()->run;
     setting.runs = int(rows.size());
     for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
         if (column.cost != nullptr) {
-            setting.*column.cost = statsOf([&](const SweepRow& row) { return row.*column.metric; });
+            setting.*column.cost = statsOf([&](const TrialResult& row) { return row.*column.metric; });
         }
     }
-    setting.accuracy = statsOf([&](const SweepRow& row) { return finalAccuracy(plan, row); });
+    setting.accuracy = statsOf([&](const TrialResult& row) { return finalAccuracy(plan, row); });
     setting.reached = setting.timeToTargetS ? setting.timeToTargetS->count : 0;
     return setting;
 }
 
 /// Returns true if a setting is within the goal's limits. In a shortened round of halving, the limit on bytes sent is
 /// scaled down accordingly.
-bool isWithinLimits(const SweepPlan& plan, const SweepSetting& setting)
+bool isWithinLimits(const ExperimentPlan& plan, const ArmResult& setting)
 {
     const double share = plan.kind == SweepKind::halving ? sweep::roundFraction(plan.runs[setting.run].round) : 1.0;
     return std::all_of(sweep::kMetricColumns.begin(), sweep::kMetricColumns.end(),
@@ -81,14 +81,14 @@ bool isWithinLimits(const SweepPlan& plan, const SweepSetting& setting)
                                return true;
                            }
                            const std::optional<SeedStats>& cost = setting.*column.cost;
-                           const double most = limit->second * (column.cost == &SweepSetting::bytesSent ? share : 1.0);
+                           const double most = limit->second * (column.cost == &ArmResult::bytesSent ? share : 1.0);
                            return cost && cost->count == setting.runs && cost->maximum <= most;
                        });
 }
 
 }  // namespace
 
-std::optional<SweepRow> parseSweepRow(const std::string& summaryJson)
+std::optional<TrialResult> parseSweepRow(const std::string& summaryJson)
 {
     const std::optional<io::SummaryFile> file = io::parseSummary(summaryJson);
     if (!file || file->summary.outcome == RunState::stopped || file->summary.stoppedBy == "error") {
@@ -96,7 +96,7 @@ std::optional<SweepRow> parseSweepRow(const std::string& summaryJson)
     }
     const Summary& summary = file->summary;
     const MetricsRow& last = summary.final.metrics;
-    SweepRow row;
+    TrialResult row;
     row.outcome = summary.outcome;
     row.timeToTargetS = summary.timeToTargetS;
     row.bytesToTarget = summary.bytesToTarget ? std::optional(double(*summary.bytesToTarget)) : std::nullopt;
@@ -111,7 +111,7 @@ std::optional<SweepRow> parseSweepRow(const std::string& summaryJson)
     return row;
 }
 
-std::string sweepCsv(const SweepPlan& plan, const std::vector<SweepRow>& rows)
+std::string sweepCsv(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
     io::CsvBuilder csv;
     csv.field("run").field("protocol").field("seed");
@@ -123,8 +123,8 @@ std::string sweepCsv(const SweepPlan& plan, const std::vector<SweepRow>& rows)
         csv.field(column.name);
     }
     csv.endLine();
-    for (const SweepRow& row : rows) {
-        const SweepRun& run = plan.runs[row.run];
+    for (const TrialResult& row : rows) {
+        const Trial& run = plan.runs[row.run];
         csv.field(run.name).field(run.protocol).field(run.seed);
         for (const std::string& value : run.values) {
             csv.field(sweep::unquoted(value));
@@ -136,16 +136,16 @@ std::string sweepCsv(const SweepPlan& plan, const std::vector<SweepRow>& rows)
     return csv.text();
 }
 
-std::vector<SweepSetting> sweepSettings(const SweepPlan& plan, const std::vector<SweepRow>& rows)
+std::vector<ArmResult> sweepSettings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
     int newest = 0;
-    for (const SweepRow& row : rows) {
+    for (const TrialResult& row : rows) {
         newest = std::max(newest, plan.runs[row.run].round);
     }
     std::map<std::pair<std::string, std::vector<std::string>>, std::size_t> places;
-    std::vector<std::vector<const SweepRow*>> groups;
-    for (const SweepRow& row : rows) {
-        const SweepRun& run = plan.runs[row.run];
+    std::vector<std::vector<const TrialResult*>> groups;
+    for (const TrialResult& row : rows) {
+        const Trial& run = plan.runs[row.run];
         if (run.round == newest) {
             const auto [index, isNew] = places.try_emplace({run.protocol, run.values}, groups.size());
             if (isNew) {
@@ -154,7 +154,7 @@ std::vector<SweepSetting> sweepSettings(const SweepPlan& plan, const std::vector
             groups[index->second].push_back(&row);
         }
     }
-    std::vector<SweepSetting> settings;
+    std::vector<ArmResult> settings;
     std::transform(groups.begin(), groups.end(), std::back_inserter(settings),
                    [&](const auto& group) { return aggregateSetting(plan, group); });
     return settings;
@@ -162,27 +162,27 @@ std::vector<SweepSetting> sweepSettings(const SweepPlan& plan, const std::vector
 
 namespace sweep {
 
-RankingMetric rankingMetric(const SweepPlan& plan, SweepMeasure measure)
+RankingMetric rankingMetric(const ExperimentPlan& plan, SweepMeasure measure)
 {
     if (plan.firstScenario.workload != Workload::training) {
-        return {&SweepSetting::consensusDistance, 1.0};
+        return {&ArmResult::consensusDistance, 1.0};
     }
     switch (measure) {
     case SweepMeasure::bytesToTarget:
-        return {&SweepSetting::bytesToTarget, 1.0};
+        return {&ArmResult::bytesToTarget, 1.0};
     case SweepMeasure::accuracy:
-        return {&SweepSetting::accuracy, -1.0};
+        return {&ArmResult::accuracy, -1.0};
     default:
-        return {&SweepSetting::timeToTargetS, 1.0};
+        return {&ArmResult::timeToTargetS, 1.0};
     }
 }
 
-std::vector<std::size_t> rankSettings(const SweepPlan& plan, const std::vector<SweepSetting>& settings,
+std::vector<std::size_t> rankSettings(const ExperimentPlan& plan, const std::vector<ArmResult>& settings,
                                       SweepMeasure measure)
 {
     const RankingMetric wanted = rankingMetric(plan, measure);
     const auto sortKey = [&](std::size_t index) {
-        const SweepSetting& setting = settings[index];
+        const ArmResult& setting = settings[index];
         const std::optional<SeedStats>& metric = setting.*wanted.metric;
         const double none = std::numeric_limits<double>::infinity();
         const bool neverSends = measure == SweepMeasure::bytesToTarget &&
@@ -204,7 +204,7 @@ std::vector<std::size_t> rankSettings(const SweepPlan& plan, const std::vector<S
 
 }  // namespace sweep
 
-std::optional<std::size_t> bestSetting(const SweepPlan& plan, const std::vector<SweepSetting>& settings)
+std::optional<std::size_t> bestSetting(const ExperimentPlan& plan, const std::vector<ArmResult>& settings)
 {
     const std::vector<std::size_t> order = sweep::rankSettings(plan, settings, plan.goal.best);
     return order.empty() || !(settings[order.front()].*sweep::rankingMetric(plan, plan.goal.best).metric)
@@ -212,15 +212,15 @@ std::optional<std::size_t> bestSetting(const SweepPlan& plan, const std::vector<
                : std::optional(order.front());
 }
 
-std::vector<std::size_t> sweepParetoFront(const std::vector<SweepSetting>& settings)
+std::vector<std::size_t> sweepParetoFront(const std::vector<ArmResult>& settings)
 {
     const auto costs = [&settings](std::size_t index) {
-        const SweepSetting& setting = settings[index];
+        const ArmResult& setting = settings[index];
         return std::array{setting.timeToTargetS->mean, setting.bytesToTarget->mean, -setting.accuracy->mean};
     };
     std::vector<std::size_t> order;
     for (std::size_t index = 0; index < settings.size(); ++index) {
-        const SweepSetting& setting = settings[index];
+        const ArmResult& setting = settings[index];
         if (setting.reached == setting.runs && setting.timeToTargetS && setting.bytesToTarget && setting.accuracy) {
             order.push_back(index);
         }
@@ -240,15 +240,15 @@ std::vector<std::size_t> sweepParetoFront(const std::vector<SweepSetting>& setti
     return front;
 }
 
-std::string sweepResultJson(const SweepPlan& plan, const std::vector<SweepRow>& rows)
+std::string sweepResultJson(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
     Json document{{"schema_version", 1}, {"name", plan.firstScenario.name}, {"sentences", Json::array()},
                   {"best", Json()},      {"front", Json::array()},          {"runs", Json::array()}};
     for (const LocalizedText& sentence : sweepFindings(plan, rows)) {
         document["sentences"].push_back(sentence.str());
     }
-    for (const SweepRow& row : rows) {
-        const SweepRun& run = plan.runs[row.run];
+    for (const TrialResult& row : rows) {
+        const Trial& run = plan.runs[row.run];
         Json& each = document["runs"].emplace_back(
             Json{{"run", run.name}, {"protocol", run.protocol}, {"seed", run.seed}, {"keys", Json::object()}});
         for (std::size_t i = 0; i < plan.keys.size(); ++i) {
@@ -260,9 +260,9 @@ std::string sweepResultJson(const SweepPlan& plan, const std::vector<SweepRow>& 
             each[column.name] = value ? Json(*value) : Json();
         }
     }
-    const std::vector<SweepSetting> settings = sweepSettings(plan, rows);
+    const std::vector<ArmResult> settings = sweepSettings(plan, rows);
     const auto settingJson = [&](std::size_t index) {
-        const SweepRun& run = plan.runs[settings[index].run];
+        const Trial& run = plan.runs[settings[index].run];
         return Json{{"run", run.name}, {"protocol", run.protocol}, {"setting", sweepSettingText(plan, run)}};
     };
     if (const std::optional<std::size_t> best = bestSetting(plan, settings)) {

@@ -26,7 +26,7 @@ std::string formatSeedStats(const SeedStats& stats, const Show& show)
 /// Builds the findings of one sweep.
 class FindingsBuilder {
 public:
-    FindingsBuilder(const SweepPlan& plan, const std::vector<SweepRow>& rows)
+    FindingsBuilder(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
         : m_plan(plan),
           m_rows(rows),
           m_settings(sweepSettings(plan, rows))
@@ -54,7 +54,7 @@ private:
         m_findings.push_back({std::move(sentence), std::move(arguments)});
     }
 
-    [[nodiscard]] TextArgument nameOf(const SweepSetting& setting) const
+    [[nodiscard]] TextArgument nameOf(const ArmResult& setting) const
     {
         return translatable(sweep::settingName(m_plan, m_plan.runs[setting.run]));
     }
@@ -63,8 +63,8 @@ private:
     {
         addBestSetting(m_plan.goal.best);
         if (m_plan.kind == SweepKind::halving) {
-            const auto tried = std::count_if(m_plan.runs.begin(), m_plan.runs.end(),
-                                             [](const SweepRun& run) { return run.round == 0; });
+            const auto tried =
+                std::count_if(m_plan.runs.begin(), m_plan.runs.end(), [](const Trial& run) { return run.round == 0; });
             addFinding(GOSSIP_TEXT("Of %1 settings, the best %2 ran to the end."),
                        {std::to_string(tried), std::to_string(m_settings.size())});
         }
@@ -91,7 +91,7 @@ private:
 
     void addBestSetting(SweepMeasure measure)
     {
-        const SweepSetting& best = m_settings[sweep::rankSettings(m_plan, m_settings, measure).front()];
+        const ArmResult& best = m_settings[sweep::rankSettings(m_plan, m_settings, measure).front()];
         const std::string goal = formatCompactPercent(m_plan.firstScenario.effectiveTargetAccuracy());
         const std::optional<SeedStats>& metric = best.*sweep::rankingMetric(m_plan, measure).metric;
         if (!metric) {
@@ -150,16 +150,16 @@ private:
 
     void addSeedAgreement(std::size_t best)
     {
-        const SweepRun& winner = m_plan.runs[m_settings[best].run];
+        const Trial& winner = m_plan.runs[m_settings[best].run];
         int same = 0;
         int seeds = 0;
         for (const std::uint64_t seed : m_plan.seeds) {
-            std::vector<SweepRow> alone;
+            std::vector<TrialResult> alone;
             std::copy_if(m_rows.begin(), m_rows.end(), std::back_inserter(alone),
-                         [&](const SweepRow& row) { return m_plan.runs[row.run].seed == seed; });
-            const std::vector<SweepSetting> settings = sweepSettings(m_plan, alone);
+                         [&](const TrialResult& row) { return m_plan.runs[row.run].seed == seed; });
+            const std::vector<ArmResult> settings = sweepSettings(m_plan, alone);
             if (const std::optional<std::size_t> first = bestSetting(m_plan, settings)) {
-                const SweepRun& run = m_plan.runs[settings[*first].run];
+                const Trial& run = m_plan.runs[settings[*first].run];
                 same += run.protocol == winner.protocol && run.values == winner.values ? 1 : 0;
                 ++seeds;
             }
@@ -170,7 +170,7 @@ private:
 
     void addRangeEdgeWarnings(std::size_t best)
     {
-        const SweepRun& winner = m_plan.runs[m_settings[best].run];
+        const Trial& winner = m_plan.runs[m_settings[best].run];
         for (std::size_t i = 0; i < m_plan.keys.size(); ++i) {
             const std::string& key = m_plan.keys[i];
             const std::optional<double> value = sweep::parseJsonNumber(winner.values[i]);
@@ -179,7 +179,7 @@ private:
                 continue;
             }
             std::set<double> tried;
-            for (const SweepRun& run : m_plan.runs) {
+            for (const Trial& run : m_plan.runs) {
                 const std::optional<double> other = sweep::parseJsonNumber(run.values[i]);
                 if (other && run.protocol == winner.protocol) {
                     tried.insert(*other);
@@ -200,7 +200,7 @@ private:
     void addFailures()
     {
         const auto failed = std::count_if(m_rows.begin(), m_rows.end(),
-                                          [](const SweepRow& row) { return row.outcome == RunState::failed; });
+                                          [](const TrialResult& row) { return row.outcome == RunState::failed; });
         if (failed > 0) {
             addFinding(GOSSIP_TEXT("In %1 of %2 runs the training diverged."),
                        {std::to_string(failed), std::to_string(m_rows.size())});
@@ -211,15 +211,15 @@ private:
         }
     }
 
-    const SweepPlan& m_plan;
-    const std::vector<SweepRow>& m_rows;
-    std::vector<SweepSetting> m_settings;
+    const ExperimentPlan& m_plan;
+    const std::vector<TrialResult>& m_rows;
+    std::vector<ArmResult> m_settings;
     std::vector<LocalizedText> m_findings;
 };
 
 }  // namespace
 
-std::vector<LocalizedText> sweepFindings(const SweepPlan& plan, const std::vector<SweepRow>& rows)
+std::vector<LocalizedText> sweepFindings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
     return FindingsBuilder(plan, rows).build();
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/experiment/sweep_plan.h>
+#include <gossip/experiment/experiment_plan.h>
 #include <gossip/experiment/sweep_result.h>
 
 #include <cstddef>
@@ -14,7 +14,7 @@ namespace gossip::sweep {
 
 /// Returns a name such as "07-gosgd-2": the run's number (\p index + 1, padded to the width of \p all), protocol and
 /// seed.
-std::string runName(std::size_t index, std::size_t all, const SweepRun& run);
+std::string runName(std::size_t index, std::size_t all, const Trial& run);
 
 /// Returns a JSON value as it is shown in tables: strings lose their quotation marks.
 std::string unquoted(const std::string& json);
@@ -25,23 +25,23 @@ std::optional<double> parseJsonNumber(const std::string& json);
 /// its last component.
 std::string formatKeyValue(const std::string& key, const std::string& json);
 /// Returns the name of a run's setting as used in findings, such as "gosgd (protocol.probability 0.02)".
-std::string settingName(const SweepPlan& plan, const SweepRun& run);
+std::string settingName(const ExperimentPlan& plan, const Trial& run);
 
 /// Returns true if the swept \p key affects \p protocol. False also for `protocol.id` and for the stop limits that
 /// successive halving sets.
-bool keyAppliesTo(const SweepPlan& plan, const std::string& protocol, const std::string& key);
+bool keyAppliesTo(const ExperimentPlan& plan, const std::string& protocol, const std::string& key);
 
 /// The metric by which settings are ranked. `sign` is 1 if smaller values are better and -1 if larger ones are.
 struct RankingMetric {
-    std::optional<SeedStats> SweepSetting::*metric;
+    std::optional<SeedStats> ArmResult::*metric;
     double sign;
 };
 /// Returns the metric for \p measure. Workloads without accuracy are always ranked by consensus distance.
-RankingMetric rankingMetric(const SweepPlan& plan, SweepMeasure measure);
+RankingMetric rankingMetric(const ExperimentPlan& plan, SweepMeasure measure);
 
 /// Returns indices into \p settings, best first: by how many seeds have the metric, then by its mean, then by accuracy.
 /// When ranking by traffic, protocols that never send come last. Settings that exceed the goal's limits are omitted.
-std::vector<std::size_t> rankSettings(const SweepPlan& plan, const std::vector<SweepSetting>& settings,
+std::vector<std::size_t> rankSettings(const ExperimentPlan& plan, const std::vector<ArmResult>& settings,
                                       SweepMeasure measure);
 
 }  // namespace gossip::sweep

@@ -33,16 +33,16 @@ std::string scenarioIdentity(Scenario scenario)
 
 }  // namespace
 
-TrialDirectory::TrialDirectory(const std::string& sweepFolder, const SweepRun& run)
+TrialDirectory::TrialDirectory(const std::string& sweepFolder, const Trial& run)
     : m_folder((fs::path(sweepFolder) / "runs" / run.name).string())
 {}
 
-Result<std::optional<SweepRow>> TrialDirectory::readRow(const Scenario& wanted) const
+Result<std::optional<TrialResult>> TrialDirectory::readRow(const Scenario& wanted) const
 {
     const auto summary = io::readSummaryText(m_folder);
-    const std::optional<SweepRow> row = summary ? parseSweepRow(*summary) : std::nullopt;
+    const std::optional<TrialResult> row = summary ? parseSweepRow(*summary) : std::nullopt;
     if (!row) {
-        return std::optional<SweepRow>();
+        return std::optional<TrialResult>();
     }
     const auto json = platform::readFile(m_folder + "/scenario.json", scenario::kMaxDocumentBytes);
     const Result<Scenario> there = parseScenario(json.value_or(""));
@@ -87,12 +87,13 @@ void TrialDirectory::cleanUp(bool keepsFolder) const
     }
 }
 
-Result<std::vector<SweepRow>> readFinishedRows(const SweepPlan& plan, std::size_t first, const std::string& folder)
+Result<std::vector<TrialResult>> readFinishedRows(const ExperimentPlan& plan, std::size_t first,
+                                                  const std::string& folder)
 {
-    std::vector<SweepRow> rows;
+    std::vector<TrialResult> rows;
     for (std::size_t run = first; run < plan.runs.size(); ++run) {
-        const Result<Scenario> scenario = sweepScenario(plan, plan.runs[run]);
-        const Result<std::optional<SweepRow>> row =
+        const Result<Scenario> scenario = trialScenario(plan, plan.runs[run]);
+        const Result<std::optional<TrialResult>> row =
             scenario ? TrialDirectory(folder, plan.runs[run]).readRow(*scenario) : scenario.error();
         GOSSIP_TRY(row);
         if (*row) {

@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::size_t kCurvePoints = 100;  // In addition to the points that are optimal for some prices.
 constexpr double kDefaultThreshold = 0.5;
+constexpr double kMonthsPerYear = 12.0;
 
 /// Converts \p name to lower case and removes spaces, underscores, hyphens and dots.
 std::string normalizeClassName(std::string_view name)
@@ -188,6 +189,26 @@ ProductionForecast forecastProduction(const PieceCounts& evaluated, const Inspec
     forecast.falseAlarms = (1000.0 - forecast.defects) * double(errors.falseAlarms) / double(evaluated.good);
     forecast.cost = forecast.missed * assumptions.missPrice + forecast.falseAlarms * assumptions.falseAlarmPrice;
     return forecast;
+}
+
+std::optional<double> yearlyCost(const ProductionAssumptions& assumptions, double missRate, double falseAlarmRate)
+{
+    if (!assumptions.hasPrices() || assumptions.partsPerMonth <= 0.0 || assumptions.defectsPerThousand <= 0.0) {
+        return std::nullopt;
+    }
+    const double defectRate = assumptions.defectsPerThousand / 1000.0;
+    const double perPart = defectRate * missRate * assumptions.missPrice +
+                           (1.0 - defectRate) * falseAlarmRate * assumptions.falseAlarmPrice;
+    return kMonthsPerYear * assumptions.partsPerMonth * perPart;
+}
+
+std::optional<double> todaysYearlyCost(const ProductionAssumptions& assumptions)
+{
+    if (!assumptions.todaysMonthlyCost || !assumptions.todaysMissRate) {
+        return std::nullopt;
+    }
+    const std::optional<double> misses = yearlyCost(assumptions, *assumptions.todaysMissRate, 0.0);
+    return misses ? std::optional(*misses + kMonthsPerYear * *assumptions.todaysMonthlyCost) : std::nullopt;
 }
 
 std::size_t lowestCostIndex(const Inspection& inspection, const ProductionAssumptions& assumptions)

@@ -11,8 +11,6 @@ namespace gossip {
 
 namespace {
 
-constexpr double kZ95 = 1.959963984540054;  // Two-sided 95 % quantile of the standard normal distribution.
-constexpr double kSignificanceLevel = 0.05;
 constexpr double kDesiredMissRate = 0.01;  // The miss rate that users typically ask for.
 
 /// Formats \p count rounded up to a multiple of ten.
@@ -83,15 +81,7 @@ LocalizedText thresholdSelectionNote(const Inspection& inspection, const Thresho
 
 ConfidenceInterval wilsonInterval(const Proportion& proportion)
 {
-    if (proportion.total == 0) {
-        return {};
-    }
-    const auto n = double(proportion.total);
-    const double square = kZ95 * kZ95;
-    const double rate = proportion.rate();
-    const double middle = (rate + square / (2.0 * n)) / (1.0 + square / n);
-    const double half = kZ95 / (1.0 + square / n) * std::sqrt(rate * (1.0 - rate) / n + square / (4.0 * n * n));
-    return {proportion.count == 0 ? 0.0 : middle - half, proportion.count == proportion.total ? 1.0 : middle + half};
+    return wilsonInterval(proportion.rate(), double(proportion.total));
 }
 
 double zeroCountUpperBound(std::uint64_t total)

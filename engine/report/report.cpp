@@ -291,15 +291,15 @@ Document buildRaceReport(const RaceReportData& view, const std::string& folder, 
     return document;
 }
 
-double wallSecondsOf(const std::vector<SweepRow>& rows)
+double wallSecondsOf(const std::vector<TrialResult>& rows)
 {
     return std::accumulate(rows.begin(), rows.end(), 0.0,
-                           [](double sum, const SweepRow& row) { return sum + row.wallS.value_or(0.0); });
+                           [](double sum, const TrialResult& row) { return sum + row.wallS.value_or(0.0); });
 }
 
 Document buildSweepReport(const SweepReportData& view, const std::string& folder, const Options& options)
 {
-    const std::vector<SweepRow>& rows = view.sweep.rows;
+    const std::vector<TrialResult>& rows = view.sweep.rows;
     const Scenario& scenario = view.scenario;
     Document document{.title = titleOf(scenario),
                       .kind = {isSynthetic(scenario, options)

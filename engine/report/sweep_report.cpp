@@ -38,7 +38,7 @@ LocalizedText formatValueList(const std::string& key, const std::vector<std::str
     return list;
 }
 
-std::vector<std::string> seedTextsOf(const SweepPlan& plan)
+std::vector<std::string> seedTextsOf(const ExperimentPlan& plan)
 {
     std::vector<std::string> seeds;
     std::transform(plan.seeds.begin(), plan.seeds.end(), std::back_inserter(seeds),
@@ -49,9 +49,9 @@ std::vector<std::string> seedTextsOf(const SweepPlan& plan)
 /// Returns all swept parameters and values. For successive halving, these are those of the first round.
 std::vector<SweepDimension> allDifferences(const SweepReportData& view)
 {
-    std::vector<SweepRow> first;
+    std::vector<TrialResult> first;
     std::copy_if(view.sweep.rows.begin(), view.sweep.rows.end(), std::back_inserter(first),
-                 [&view](const SweepRow& row) { return view.plan().runs[row.run].round == 0; });
+                 [&view](const TrialResult& row) { return view.plan().runs[row.run].round == 0; });
     return sweepDimensions(view.plan(), first);
 }
 
@@ -72,7 +72,7 @@ Table::Row limitRow(const std::string& column, double most)
 
 std::size_t SweepReportData::settingCount() const
 {
-    return std::size_t(std::count_if(plan().runs.begin(), plan().runs.end(), [this](const SweepRun& each) {
+    return std::size_t(std::count_if(plan().runs.begin(), plan().runs.end(), [this](const Trial& each) {
         return each.round == 0 && each.seed == plan().seeds.front();
     }));
 }
@@ -89,13 +89,13 @@ std::string bestRunFolder(const SweepReportData& view, const std::string& folder
 
 Result<SweepReportData> readSweepReportData(const std::string& folder)
 {
-    Result<SweepOutcome> sweep = readSweepFolder(folder);
+    Result<ExperimentOutcome> sweep = readExperimentFolder(folder);
     GOSSIP_TRY(sweep);
     if (sweep->rows.empty()) {
         return error(GOSSIP_TEXT("No run of the sweep in %1 has come to its end yet; there is nothing to report."),
                      {folder});
     }
-    const SweepPlan& plan = sweep->plan;
+    const ExperimentPlan& plan = sweep->plan;
     SweepReportData view{.sweep = {},
                          .settings = sweepSettings(plan, sweep->rows),
                          .differences = sweepDimensions(plan, sweep->rows),
@@ -120,7 +120,7 @@ Result<SweepReportData> readSweepReportData(const std::string& folder)
             addToOrder(settingIndex);
         }
     }
-    if (Result<Scenario> first = sweepScenario(plan, plan.runs[view.settings[view.order.front()].run])) {
+    if (Result<Scenario> first = trialScenario(plan, plan.runs[view.settings[view.order.front()].run])) {
         view.scenario = std::move(*first);
     }
     view.sweep = std::move(*sweep);
@@ -172,7 +172,7 @@ LocalizedText missingMetricText(const std::optional<SeedStats>& figure, int runs
 std::optional<SeedStats> settingStats(const SweepReportData& view, std::size_t settingIndex,
                                       const SweepMetricInfo& measure)
 {
-    const SweepSetting& setting = view.settings[settingIndex];
+    const ArmResult& setting = view.settings[settingIndex];
     const std::optional<SeedStats>& figure = setting.*sweep::rankingMetric(view.plan(), measure.measure).metric;
     return figure && figure->count == setting.runs ? figure : std::nullopt;
 }
@@ -185,13 +185,13 @@ LocalizedText settingMetricText(const SweepReportData& view, std::size_t setting
     if (view.scenario.effectiveTargetAccuracy() <= 0.0) {
         return verbatim("–");  // A run of this setting diverged.
     }
-    const SweepSetting& setting = view.settings[settingIndex];
+    const ArmResult& setting = view.settings[settingIndex];
     return missingMetricText(setting.*sweep::rankingMetric(view.plan(), measure.measure).metric, setting.runs);
 }
 
 LocalizedText conditionsOf(const SweepReportData& view)
 {
-    const SweepPlan& plan = view.plan();
+    const ExperimentPlan& plan = view.plan();
     const Scenario& scenario = view.scenario;
     std::string workers = std::to_string(scenario.workers.count);
     for (const SweepDimension& difference : view.differences) {

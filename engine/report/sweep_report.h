@@ -3,7 +3,7 @@
 
 #include "report/sections.h"
 
-#include <gossip/experiment/sweep.h>
+#include <gossip/experiment/experiment.h>
 #include <gossip/experiment/sweep_labels.h>
 
 #include <cstddef>
@@ -16,8 +16,8 @@ namespace gossip::report {
 
 /// The contents of a sweep folder, with its settings ranked.
 struct SweepReportData {
-    SweepOutcome sweep;
-    std::vector<SweepSetting> settings;       ///< The result of sweepSettings().
+    ExperimentOutcome sweep;
+    std::vector<ArmResult> settings;          ///< The result of sweepSettings().
     std::vector<SweepDimension> differences;  ///< The result of sweepDimensions().
     /// Indices into `settings`, ranked by the sweep's objective; settings that violate its constraints come last. A
     /// setting is omitted if it differs from another only in parameters that its protocol ignores.
@@ -26,11 +26,8 @@ struct SweepReportData {
     Scenario scenario;                 ///< Scenario of the best setting.
     std::optional<RunReportData> run;  ///< The best setting's run with the first seed, if its folder was kept.
 
-    [[nodiscard]] const SweepPlan& plan() const { return sweep.plan; }
-    [[nodiscard]] const SweepRun& runOf(std::size_t settingIndex) const
-    {
-        return plan().runs[settings[settingIndex].run];
-    }
+    [[nodiscard]] const ExperimentPlan& plan() const { return sweep.plan; }
+    [[nodiscard]] const Trial& runOf(std::size_t settingIndex) const { return plan().runs[settings[settingIndex].run]; }
     [[nodiscard]] std::size_t settingCount() const;
     /// Returns a text argument that Document::names explains.
     [[nodiscard]] LocalizedText nameOf(std::size_t settingIndex) const;

@@ -148,13 +148,13 @@ void addFigure(const SweepReportData& view, std::vector<Block>& blocks)
 /// A metric column of the settings table.
 struct SettingMetricColumn {
     LocalizedText title;
-    std::optional<SeedStats> SweepSetting::*metric;
+    std::optional<SeedStats> ArmResult::*metric;
     std::function<std::string(double)> text;
 };
 
 std::vector<SettingMetricColumn> settingColumns(const SweepReportData& view)
 {
-    using Setting = SweepSetting;
+    using Setting = ArmResult;
     const auto bytes = [&view](const char* title, std::optional<SeedStats> Setting::*figure) {
         std::vector<std::optional<SeedStats>> amounts;
         std::transform(view.settings.begin(), view.settings.end(), std::back_inserter(amounts),
@@ -179,13 +179,13 @@ std::vector<SettingMetricColumn> settingColumns(const SweepReportData& view)
             accuracy};
 }
 
-LocalizedText cellOf(const SweepSetting& setting, const SettingMetricColumn& column)
+LocalizedText cellOf(const ArmResult& setting, const SettingMetricColumn& column)
 {
     const std::optional<SeedStats>& figure = setting.*column.metric;
     if (figure && figure->count == setting.runs) {
         return seedStatsMessage(figure, column.text);
     }
-    return column.metric == &SweepSetting::timeToTargetS ? missingMetricText(figure, setting.runs) : verbatim("–");
+    return column.metric == &ArmResult::timeToTargetS ? missingMetricText(figure, setting.runs) : verbatim("–");
 }
 
 /// Returns the value of one swept parameter in a setting, or a dash if the setting's protocol ignores it.

@@ -4,8 +4,8 @@
 #include "tests/support/run_files.h"
 #include "tests/support/sweeps.h"
 
+#include <gossip/experiment/experiment.h>
 #include <gossip/experiment/race.h>
-#include <gossip/experiment/sweep.h>
 
 #include <string>
 #include <vector>
@@ -55,7 +55,8 @@ inline std::string sweepIn(const QTemporaryDir& dir, const std::string& json)
 {
     const std::string folder = dir.filePath(QStringLiteral("sweep")).toStdString();
     const auto load = [](const Scenario&) -> Result<DatasetPtr> { return stripes(); };
-    const Result<std::unique_ptr<Sweep>> sweep = Sweep::start(planOf(json), load, {.folder = folder, .threads = 2});
+    const Result<std::unique_ptr<Experiment>> sweep =
+        Experiment::start(planOf(json), load, {.folder = folder, .threads = 2});
     if (!sweep) {
         qFatal("%s", sweep.error().str().c_str());
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/experiment/sweep_plan.h>
+#include <gossip/experiment/experiment_plan.h>
 #include <gossip/experiment/sweep_result.h>
 
 #include <QByteArray>
@@ -31,7 +31,7 @@ inline std::string smallWithoutTarget()
     return scenario.replace(scenario.find("\"goal\": 0.5"), 11, "\"goal\": 0");
 }
 
-inline Result<SweepPlan> tryPlan(const std::string& json)
+inline Result<ExperimentPlan> tryPlan(const std::string& json)
 {
     return readSweep(json, "/nowhere", [](const std::string& name) -> Result<ScenarioText> {
         return name == "small" ? Result<ScenarioText>(ScenarioText{kSmallScenario, "/scenarios"})
@@ -39,9 +39,9 @@ inline Result<SweepPlan> tryPlan(const std::string& json)
     });
 }
 
-inline SweepPlan planOf(const std::string& json)
+inline ExperimentPlan planOf(const std::string& json)
 {
-    Result<SweepPlan> plan = tryPlan(json);
+    Result<ExperimentPlan> plan = tryPlan(json);
     if (!plan) {
         qFatal("%s", plan.error().str().c_str());
     }
@@ -49,9 +49,9 @@ inline SweepPlan planOf(const std::string& json)
 }
 
 /// Returns the row of a run that reached the target accuracy after \p timeS (0 for never) and \p bytes.
-inline SweepRow rowOf(std::size_t run, double timeS, double bytes, double accuracy)
+inline TrialResult rowOf(std::size_t run, double timeS, double bytes, double accuracy)
 {
-    SweepRow row;
+    TrialResult row;
     row.run = run;
     if (timeS > 0.0) {
         row.timeToTargetS = timeS;

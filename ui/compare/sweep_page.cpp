@@ -33,7 +33,7 @@ constexpr std::size_t kMaxReasons = 4;  // Sentences shown below the headline.
 SweepPage::SweepPage(Workspace* workspace, QWidget* parent)
     : QWidget(parent),
       m_workspace(workspace),
-      m_sweep(new SweepController(workspace->datasetLoader(), this)),
+      m_sweep(new ExperimentController(workspace->datasetLoader(), this)),
       m_setup(new SweepSetup(workspace, this)),
       m_cost(new QLabel(this)),
       m_start(new QPushButton(this)),
@@ -199,21 +199,21 @@ void SweepPage::connectAll()
     });
     connect(m_start, &QPushButton::clicked, this, &SweepPage::start);
     connect(m_open, &QPushButton::clicked, this, &SweepPage::askForFolder);
-    connect(m_stop, &QPushButton::clicked, m_sweep, &SweepController::stop);
+    connect(m_stop, &QPushButton::clicked, m_sweep, &ExperimentController::stop);
     connect(m_goOn, &QPushButton::clicked, this, [this] {
         if (!m_workspace->checkBlocked(Workspace::Blocker::race)) {
             m_sweep->runRemaining();
         }
     });
     connect(m_pause, &QPushButton::clicked, this,
-            [this] { m_sweep->phase() == SweepController::Phase::paused ? m_sweep->resume() : m_sweep->pause(); });
-    connect(m_sweep, &SweepController::phaseChanged, this, [this] {
+            [this] { m_sweep->phase() == ExperimentController::Phase::paused ? m_sweep->resume() : m_sweep->pause(); });
+    connect(m_sweep, &ExperimentController::phaseChanged, this, [this] {
         m_workspace->setBlocker(Workspace::Blocker::sweep, m_sweep->isActive());
         refresh();
     });
-    connect(m_sweep, &SweepController::updated, this, &SweepPage::onSweepUpdated);
-    connect(m_sweep, &SweepController::failed, this, &SweepPage::failed);
-    connect(m_sweep, &SweepController::estimated, this, [this](double seconds) {
+    connect(m_sweep, &ExperimentController::updated, this, &SweepPage::onSweepUpdated);
+    connect(m_sweep, &ExperimentController::failed, this, &SweepPage::failed);
+    connect(m_sweep, &ExperimentController::estimated, this, [this](double seconds) {
         m_estimatedSeconds = seconds;
         showCost();
     });
@@ -259,7 +259,7 @@ void SweepPage::showEvent(QShowEvent* event)
 
 void SweepPage::showCost()
 {
-    const std::optional<gossip::SweepPlan>& plan = m_setup->plan();
+    const std::optional<gossip::ExperimentPlan>& plan = m_setup->plan();
     setRole(m_cost, plan ? "muted" : "error");
     if (!plan) {
         return m_cost->setText(m_setup->errorText());
@@ -286,17 +286,17 @@ void SweepPage::onSweepUpdated()
 
 void SweepPage::refreshButtons()
 {
-    const SweepController::Phase phase = m_sweep->phase();
+    const ExperimentController::Phase phase = m_sweep->phase();
     const bool isActive = m_sweep->isActive();
     const bool hadFocus = m_start->hasFocus() || m_stop->hasFocus() || m_goOn->hasFocus();
     m_setup->setEnabled(!isActive);
     m_start->setEnabled(canStart());
     m_open->setEnabled(!isActive);
-    const bool canPause = phase == SweepController::Phase::running || phase == SweepController::Phase::paused;
+    const bool canPause = phase == ExperimentController::Phase::running || phase == ExperimentController::Phase::paused;
     m_pause->setVisible(canPause);
-    m_pause->setText(phase == SweepController::Phase::paused ? tr("Go on") : tr("Pause"));
+    m_pause->setText(phase == ExperimentController::Phase::paused ? tr("Go on") : tr("Pause"));
     m_stop->setVisible(isActive);
-    m_stop->setEnabled(phase != SweepController::Phase::stopping);
+    m_stop->setEnabled(phase != ExperimentController::Phase::stopping);
     m_goOn->setVisible(m_sweep->canRunRemaining());
     m_goOn->setEnabled(!m_workspace->run()->isActive());
     if (hadFocus) {  // Disabling a focused button would move the focus.
@@ -307,8 +307,8 @@ void SweepPage::refreshButtons()
 
 void SweepPage::refreshProgress()
 {
-    const gossip::SweepPlan* plan = m_sweep->plan().get();
-    const gossip::SweepProgress& now = m_sweep->progress();
+    const gossip::ExperimentPlan* plan = m_sweep->plan().get();
+    const gossip::ExperimentProgress& now = m_sweep->progress();
     const bool isActive = m_sweep->isActive();
     m_progress->setVisible(isActive);
     m_progressLabel->setVisible(isActive || m_sweep->canRunRemaining());
@@ -316,7 +316,7 @@ void SweepPage::refreshProgress()
         return;
     }
     double done = double(now.ended);
-    for (const gossip::SweepProgress::ActiveRun& going : now.active) {
+    for (const gossip::ExperimentProgress::ActiveRun& going : now.active) {
         done += going.progress;
     }
     m_progress->setValue(int(1000.0 * done / std::max<double>(1.0, double(now.total))));
@@ -324,16 +324,16 @@ void SweepPage::refreshProgress()
                               .arg(isActive ? now.ended : m_sweep->rows().size())
                               .arg(isActive ? now.total : plan->totalRuns);
     switch (m_sweep->phase()) {
-    case SweepController::Phase::preparing:
+    case ExperimentController::Phase::preparing:
         return m_progressLabel->setText(tr("Reading the pictures"));
-    case SweepController::Phase::stopping:
+    case ExperimentController::Phase::stopping:
         return m_progressLabel->setText(tr("%1; the search is ending").arg(ended));
-    case SweepController::Phase::paused:
+    case ExperimentController::Phase::paused:
         return m_progressLabel->setText(tr("%1; paused").arg(ended));
-    case SweepController::Phase::running:
+    case ExperimentController::Phase::running:
         return m_progressLabel->setText(
             now.secondsLeft ? tr("%1, about %2 left").arg(ended, clockText(*now.secondsLeft)) : ended);
-    case SweepController::Phase::idle:
+    case ExperimentController::Phase::idle:
         return m_progressLabel->setText(tr("%1 are done; the others can follow at any time.").arg(ended));
     }
 }
@@ -341,7 +341,7 @@ void SweepPage::refreshProgress()
 void SweepPage::refreshSummary()
 {
     m_headline->setFont(uiFont(20, true));
-    const gossip::SweepPlan* plan = m_sweep->plan().get();
+    const gossip::ExperimentPlan* plan = m_sweep->plan().get();
     if (plan == nullptr) {
         m_headline->setText(tr("Search for the best setting"));
         m_reasons->setText(

@@ -3,7 +3,7 @@
 
 #include "ui/compare/sweep_chart_view.h"
 #include "ui/plot/slide.h"
-#include "ui/session/sweep_controller.h"
+#include "ui/session/experiment_controller.h"
 
 #include <QComboBox>
 #include <QLabel>
@@ -30,7 +30,7 @@ public:
     explicit SweepPage(Workspace* workspace, QWidget* parent = nullptr);
     ~SweepPage() override;
 
-    [[nodiscard]] SweepController& sweep() { return *m_sweep; }
+    [[nodiscard]] ExperimentController& sweep() { return *m_sweep; }
     bool savePng(const QString& path) const;  ///< Exports the visible chart as a slide.
     bool saveSvg(const QString& path) const;
     bool saveCsv(const QString& path) const;  ///< Exports one row per run.
@@ -73,7 +73,7 @@ private:
     void updateHelpTexts();
 
     Workspace* m_workspace;
-    SweepController* m_sweep;
+    ExperimentController* m_sweep;
     SweepSetup* m_setup;
     QLabel* m_cost;             ///< Shows the number of runs and their estimated duration.
     QTimer m_estimateDebounce;  ///< Delays the time estimate until the user stops editing.
@@ -90,7 +90,7 @@ private:
     QWidget* m_choices;  ///< The chart controls, which are visible only once there are results.
     SweepChartView* m_chartView;
     QLabel* m_pointDetails;
-    std::shared_ptr<const gossip::SweepPlan> m_shownPlan;
+    std::shared_ptr<const gossip::ExperimentPlan> m_shownPlan;
     std::size_t m_shownRows = 0;
 };
 

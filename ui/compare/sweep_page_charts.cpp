@@ -14,7 +14,7 @@ namespace gossip::ui {
 
 void SweepPage::refreshCharts()
 {
-    const gossip::SweepPlan* plan = m_sweep->plan().get();
+    const gossip::ExperimentPlan* plan = m_sweep->plan().get();
     const std::size_t rows = m_sweep->rows().size();
     for (QAction* action : {m_png, m_svg, m_csv}) {
         action->setEnabled(rows > 0);
@@ -118,7 +118,7 @@ void SweepPage::showPointDetails(int point)
                 : table.metrics[i].text(spread->mean);
         metrics << tr("%1: %2", "a figure and its value").arg(table.metrics[i].name, value);
     }
-    const gossip::SweepPlan& plan = *m_sweep->plan();
+    const gossip::ExperimentPlan& plan = *m_sweep->plan();
     QString name = sweepSettingName(plan, plan.runs[shown.run]);
     name[0] = name.at(0).toUpper();
     m_pointDetails->setText(
@@ -128,7 +128,7 @@ void SweepPage::showPointDetails(int point)
 /// Opens the setting's run with the first seed.
 void SweepPage::openRun(int point)
 {
-    const gossip::SweepRun& run = m_sweep->plan()->runs[m_chartView->table().points[std::size_t(point)].run];
+    const gossip::Trial& run = m_sweep->plan()->runs[m_chartView->table().points[std::size_t(point)].run];
     const QString folder = m_sweep->folder() + QLatin1String("/runs/") + QString::fromStdString(run.name);
     if (QFileInfo::exists(folder + QLatin1String("/metrics.csv"))) {
         Q_EMIT openRunRequested(folder);

@@ -38,7 +38,7 @@ QString distanceText(double value)
 
 struct SweepMetricSource {
     SweepChartMetric metric;
-    std::optional<gossip::SeedStats> gossip::SweepSetting::*spread;
+    std::optional<gossip::SeedStats> gossip::ArmResult::*spread;
 };
 
 bool measuresTimeToTarget(const gossip::Scenario& scenario)
@@ -49,7 +49,7 @@ bool measuresTimeToTarget(const gossip::Scenario& scenario)
 /// The metrics that a sweep can optimize come first, in the order of SweepMeasure.
 std::vector<SweepMetricSource> sweepMetricSources(const gossip::Scenario& scenario)
 {
-    using Setting = gossip::SweepSetting;
+    using Setting = gossip::ArmResult;
     std::vector<SweepMetricSource> measures;
     if (measuresTimeToTarget(scenario)) {
         const QString goal = compactPercentText(scenario.effectiveTargetAccuracy());
@@ -85,16 +85,16 @@ SweepKey sweepKey(const std::string& path)
             isPercent};
 }
 
-SweepTable sweepTable(const gossip::SweepPlan& plan, const std::vector<gossip::SweepRow>& rows)
+SweepTable sweepTable(const gossip::ExperimentPlan& plan, const std::vector<gossip::TrialResult>& rows)
 {
-    const std::vector<gossip::SweepSetting> settings = gossip::sweepSettings(plan, rows);
+    const std::vector<gossip::ArmResult> settings = gossip::sweepSettings(plan, rows);
     const std::vector<SweepMetricSource> measures = sweepMetricSources(plan.firstScenario);
     SweepTable table;
     table.hasTargetMetrics = measuresTimeToTarget(plan.firstScenario);
     for (const SweepMetricSource& measure : measures) {
         table.metrics.push_back(measure.metric);
     }
-    for (const gossip::SweepSetting& setting : settings) {
+    for (const gossip::ArmResult& setting : settings) {
         SweepPoint& point = table.points.emplace_back();
         point.run = setting.run;
         point.runs = setting.runs;
@@ -124,17 +124,17 @@ SweepTable sweepTable(const gossip::SweepPlan& plan, const std::vector<gossip::S
     return table;
 }
 
-int objectiveMetricIndex(const gossip::SweepPlan& plan)
+int objectiveMetricIndex(const gossip::ExperimentPlan& plan)
 {
     return measuresTimeToTarget(plan.firstScenario) ? int(plan.goal.best) : 0;
 }
 
-QString sweepSettingName(const gossip::SweepPlan& plan, const gossip::SweepRun& run)
+QString sweepSettingName(const gossip::ExperimentPlan& plan, const gossip::Trial& run)
 {
     return settingText(gossip::sweepSettingLabel(plan, run), translated);
 }
 
-QStringList sweepSentences(const gossip::SweepPlan& plan, const std::vector<gossip::SweepRow>& rows)
+QStringList sweepSentences(const gossip::ExperimentPlan& plan, const std::vector<gossip::TrialResult>& rows)
 {
     const gossip::SettingLabelMap names = gossip::sweepSettingLabels(plan, rows);
     QStringList sentences;

@@ -24,14 +24,14 @@ struct SweepKey {
 SweepKey sweepKey(const std::string& path);
 
 /// Builds the chart data from the finished runs of a sweep.
-SweepTable sweepTable(const gossip::SweepPlan& plan, const std::vector<gossip::SweepRow>& rows);
+SweepTable sweepTable(const gossip::ExperimentPlan& plan, const std::vector<gossip::TrialResult>& rows);
 /// Returns the index in SweepTable::metrics of the metric that the sweep optimizes.
-int objectiveMetricIndex(const gossip::SweepPlan& plan);
+int objectiveMetricIndex(const gossip::ExperimentPlan& plan);
 
 /// Describes a run's setting, such as "exchange probability p 10 %, message loss 0 %". Includes the protocol if the
 /// sweep has several.
-QString sweepSettingName(const gossip::SweepPlan& plan, const gossip::SweepRun& run);
+QString sweepSettingName(const gossip::ExperimentPlan& plan, const gossip::Trial& run);
 /// Returns sweepFindings(), translated into the window's language.
-QStringList sweepSentences(const gossip::SweepPlan& plan, const std::vector<gossip::SweepRow>& rows);
+QStringList sweepSentences(const gossip::ExperimentPlan& plan, const std::vector<gossip::TrialResult>& rows);
 
 }  // namespace gossip::ui

@@ -396,7 +396,7 @@ void SweepSetup::updatePlan()
     if (m_protocolMenu->checkedIds().empty()) {
         m_errorText = tr("Choose at least one protocol.");
     } else if (const std::optional<std::string> keys = keysJson()) {
-        gossip::Result<gossip::SweepPlan> plan = gossip::readSweep(specification(*keys), "/", {});
+        gossip::Result<gossip::ExperimentPlan> plan = gossip::readSweep(specification(*keys), "/", {});
         if (plan) {
             m_plan = std::move(*plan);
         } else {

@@ -5,7 +5,7 @@
 #include "ui/compare/protocol_menu.h"
 #include "ui/compare/sweep_presentation.h"
 
-#include <gossip/experiment/sweep_plan.h>
+#include <gossip/experiment/experiment_plan.h>
 
 #include <QComboBox>
 #include <QDoubleSpinBox>
@@ -33,7 +33,7 @@ public:
 
     /// Returns the plan for the current entries, or nullopt if they are invalid (see errorText()). The plan is computed
     /// only while the widget is visible.
-    [[nodiscard]] const std::optional<gossip::SweepPlan>& plan() const { return m_plan; }
+    [[nodiscard]] const std::optional<gossip::ExperimentPlan>& plan() const { return m_plan; }
     [[nodiscard]] const QString& errorText() const { return m_errorText; }
 
 Q_SIGNALS:
@@ -86,7 +86,7 @@ private:
     BudgetBox* m_runLength;
     QLabel* m_seedsLabel;
     QSpinBox* m_seeds;
-    std::optional<gossip::SweepPlan> m_plan;
+    std::optional<gossip::ExperimentPlan> m_plan;
     QString m_errorText;
     bool m_isUpdatingFields = false;  ///< Suppresses updatePlan() while the form changes its own fields.
 };

@@ -35,7 +35,7 @@ struct SweepChartMetric {
 struct SweepPoint {
     std::vector<int> valueIndices;  ///< Index of its value on each axis, or -1 if it has none.
     std::vector<std::optional<gossip::SeedStats>> metrics;
-    std::size_t run = 0;  ///< Index of the first seed's run in gossip::SweepPlan::runs.
+    std::size_t run = 0;  ///< Index of the first seed's run in gossip::ExperimentPlan::runs.
     int runs = 1;         ///< Number of seeds. Those that missed the target accuracy have no time or traffic to target.
     bool isOnFront = false;  ///< On the Pareto front; see sweepParetoFront().
     bool isBest = false;     ///< Best by the sweep's objective.

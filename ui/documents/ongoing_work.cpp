@@ -9,7 +9,7 @@
 
 namespace gossip::ui {
 
-OngoingWork::OngoingWork(Workspace* workspace, RaceController* race, SweepController* sweep, QWidget* window)
+OngoingWork::OngoingWork(Workspace* workspace, RaceController* race, ExperimentController* sweep, QWidget* window)
     : QObject(window),
       m_workspace(workspace),
       m_race(race),
@@ -19,7 +19,7 @@ OngoingWork::OngoingWork(Workspace* workspace, RaceController* race, SweepContro
     // Queued, so that other receivers are notified of the end first.
     connect(m_workspace->run(), &RunSession::phaseChanged, this, &OngoingWork::onPhaseChanged, Qt::QueuedConnection);
     connect(m_race, &RaceController::phaseChanged, this, &OngoingWork::onPhaseChanged, Qt::QueuedConnection);
-    connect(m_sweep, &SweepController::phaseChanged, this, &OngoingWork::onPhaseChanged, Qt::QueuedConnection);
+    connect(m_sweep, &ExperimentController::phaseChanged, this, &OngoingWork::onPhaseChanged, Qt::QueuedConnection);
 }
 
 void OngoingWork::onPhaseChanged()
@@ -43,7 +43,8 @@ bool OngoingWork::confirmEnd(const QString& acceptText) const
         return ask(tr("A race is going on. End it?"), QString::fromStdString(m_race->options().folder), acceptText,
                    tr("Keep racing"));
     }
-    if (m_sweep->phase() == SweepController::Phase::running || m_sweep->phase() == SweepController::Phase::paused) {
+    if (m_sweep->phase() == ExperimentController::Phase::running ||
+        m_sweep->phase() == ExperimentController::Phase::paused) {
         return ask(tr("A search is going on. End it?"), m_sweep->folder(), acceptText, tr("Keep searching"));
     }
     return true;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/session/experiment_controller.h"
 #include "ui/session/race_controller.h"
-#include "ui/session/sweep_controller.h"
 #include "ui/session/workspace.h"
 
 #include <QObject>
@@ -19,7 +19,7 @@ class OngoingWork : public QObject {
     Q_OBJECT
 public:
     /// \param window  The parent of the confirmation dialogs.
-    OngoingWork(Workspace* workspace, RaceController* race, SweepController* sweep, QWidget* window);
+    OngoingWork(Workspace* workspace, RaceController* race, ExperimentController* sweep, QWidget* window);
 
     [[nodiscard]] bool isActive() const
     {
@@ -43,7 +43,7 @@ private:
 
     Workspace* m_workspace;
     RaceController* m_race;
-    SweepController* m_sweep;
+    ExperimentController* m_sweep;
     QWidget* m_window;
     std::function<void()> m_afterRunEnds;  ///< Called once the run has ended.
 };

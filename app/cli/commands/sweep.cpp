@@ -10,7 +10,7 @@
 #include "cli/sweep_report.h"
 
 #include <gossip/core/format.h>
-#include <gossip/experiment/sweep.h>
+#include <gossip/experiment/experiment.h>
 #include <gossip/run_store/summary_writer.h>
 
 #include <CLI/CLI.hpp>
@@ -57,7 +57,7 @@ ScenarioResolver makeScenarioResolver(const std::string& folder)
     };
 }
 
-Result<SweepPlan> readSweepFile(const std::string& path)
+Result<ExperimentPlan> readSweepFile(const std::string& path)
 {
     const Result<std::string> text = readTextFile(path, "Cannot read the specification %1: %2");
     GOSSIP_TRY(text);
@@ -68,18 +68,18 @@ Result<SweepPlan> readSweepFile(const std::string& path)
 /// Shows the progress of a sweep on stderr.
 class SweepProgressPrinter {
 public:
-    explicit SweepProgressPrinter(const Sweep& sweep) : m_sweep(sweep), m_status(isStderrTerminal())
+    explicit SweepProgressPrinter(const Experiment& sweep) : m_sweep(sweep), m_status(isStderrTerminal())
     {
-        for (const SweepRow& row : sweep.rows()) {
+        for (const TrialResult& row : sweep.rows()) {
             m_reportedRuns.insert(row.run);  // This run ended before the sweep was resumed.
         }
     }
 
     void update()
     {
-        const SweepProgress now = m_sweep.progress();
-        const std::shared_ptr<const SweepPlan> plan = m_sweep.plan();
-        for (const SweepRow& row : m_sweep.rows()) {
+        const ExperimentProgress now = m_sweep.progress();
+        const std::shared_ptr<const ExperimentPlan> plan = m_sweep.plan();
+        for (const TrialResult& row : m_sweep.rows()) {
             if (m_reportedRuns.insert(row.run).second) {
                 m_status.printLine(plan->runs[row.run].name + ": " +
                                    resultText(row, plan->firstScenario.evaluation.metric));
@@ -87,7 +87,7 @@ public:
         }
         std::string line = std::to_string(now.ended) + " of " + std::to_string(now.total) + " runs";
         if (!now.active.empty()) {
-            const SweepProgress::ActiveRun& first = now.active.front();
+            const ExperimentProgress::ActiveRun& first = now.active.front();
             line += ", " + first.name + " at " + formatFixed(100.0 * first.progress, 0) + " %";
             line += now.active.size() > 1 ? " and " + std::to_string(now.active.size() - 1) + " more" : "";
         }
@@ -97,7 +97,7 @@ public:
     void finish() { m_status.clear(); }
 
 private:
-    static std::string resultText(const SweepRow& row, Metric metric)
+    static std::string resultText(const TrialResult& row, Metric metric)
     {
         if (row.outcome == RunState::failed) {
             return "diverged";
@@ -110,29 +110,29 @@ private:
                                         : "distance " + formatFixed(row.consensusDistance.value_or(0.0), 4));
     }
 
-    const Sweep& m_sweep;
+    const Experiment& m_sweep;
     StatusLine m_status;
     std::set<std::size_t> m_reportedRuns;
 };
 
-int printOutcome(const SweepOutcome& outcome, const std::string& folder, bool json)
+int printOutcome(const ExperimentOutcome& outcome, const std::string& folder, bool json)
 {
     return printOutput(json ? sweepResultJson(outcome.plan, outcome.rows) : sweepText(outcome, folder));
 }
 
 /// Returns the indices of the runs that this invocation would execute.
-std::vector<std::size_t> runsToDo(const SweepPlan& plan, const std::vector<SweepRow>& ended,
+std::vector<std::size_t> runsToDo(const ExperimentPlan& plan, const std::vector<TrialResult>& ended,
                                   const SweepArguments& arguments)
 {
     std::vector<std::size_t> runs = runsOfShard(plan, arguments.shard, arguments.shards);
     std::erase_if(runs, [&](std::size_t run) {
         return plan.kind != SweepKind::halving &&
-               std::any_of(ended.begin(), ended.end(), [run](const SweepRow& row) { return row.run == run; });
+               std::any_of(ended.begin(), ended.end(), [run](const TrialResult& row) { return row.run == run; });
     });
     return runs;
 }
 
-int dryRun(const SweepPlan& plan, const std::vector<SweepRow>& ended, const SweepArguments& arguments,
+int dryRun(const ExperimentPlan& plan, const std::vector<TrialResult>& ended, const SweepArguments& arguments,
            const DataLoader& load)
 {
     const std::vector<std::size_t> runs = runsToDo(plan, ended, arguments);
@@ -155,7 +155,7 @@ int dryRun(const SweepPlan& plan, const std::vector<SweepRow>& ended, const Swee
     return printOutput(arguments.json ? estimateJson(plan, runs, *estimate) : estimateText(plan, runs, *estimate));
 }
 
-std::string defaultSweepFolder(const SweepPlan& plan, const SweepArguments& arguments)
+std::string defaultSweepFolder(const ExperimentPlan& plan, const SweepArguments& arguments)
 {
     Scenario named = plan.firstScenario;
     named.name += "-sweep";
@@ -165,16 +165,16 @@ std::string defaultSweepFolder(const SweepPlan& plan, const SweepArguments& argu
     return defaultRunFolder(named);
 }
 
-int runSweep(SweepPlan plan, const SweepArguments& arguments, const DataLoader& load)
+int runSweep(ExperimentPlan plan, const SweepArguments& arguments, const DataLoader& load)
 {
     const std::string folder = arguments.folder.empty() ? defaultSweepFolder(plan, arguments) : arguments.folder;
-    const Result<std::unique_ptr<Sweep>> sweep = Sweep::start(std::move(plan), load,
-                                                              {.folder = folder,
-                                                               .resume = arguments.resume,
-                                                               .shard = arguments.shard,
-                                                               .shards = arguments.shards,
-                                                               .workers = arguments.workers,
-                                                               .threads = arguments.threads});
+    const Result<std::unique_ptr<Experiment>> sweep = Experiment::start(std::move(plan), load,
+                                                                        {.folder = folder,
+                                                                         .resume = arguments.resume,
+                                                                         .shard = arguments.shard,
+                                                                         .shards = arguments.shards,
+                                                                         .workers = arguments.workers,
+                                                                         .threads = arguments.threads});
     if (!sweep) {
         return printDiagnostic(sweep.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }
@@ -187,7 +187,7 @@ int runSweep(SweepPlan plan, const SweepArguments& arguments, const DataLoader& 
             shown->update();
         }
     });
-    const SweepOutcome& outcome = (*sweep)->wait();
+    const ExperimentOutcome& outcome = (*sweep)->wait();
     if (status) {
         status->update();
         status->finish();
@@ -197,14 +197,14 @@ int runSweep(SweepPlan plan, const SweepArguments& arguments, const DataLoader& 
         return printDiagnostic(outcome.failure->str(), kExitFailed);
     }
     if (!outcome.problems.empty() && !stopRequested()) {
-        const SweepProblem& first = outcome.problems.front();
+        const ExperimentProblem& first = outcome.problems.front();
         return printDiagnostic(std::to_string(outcome.problems.size()) + " runs could not be done; the first, " +
                                    first.name + ": " + first.reason.str(),
                                kExitFailed);
     }
     const bool allFailed =
         !outcome.rows.empty() && std::all_of(outcome.rows.begin(), outcome.rows.end(),
-                                             [](const SweepRow& row) { return row.outcome == RunState::failed; });
+                                             [](const TrialResult& row) { return row.outcome == RunState::failed; });
     return allFailed ? printDiagnostic("In every run the training diverged; try smaller learning rates", kExitFailed)
                      : printed;
 }
@@ -222,7 +222,7 @@ int sweepCommand(const SweepArguments& given)
     };
     std::error_code unreadable;  // Reading the file reports a more useful error.
     if (!fs::is_directory(arguments.specification, unreadable)) {
-        Result<SweepPlan> plan = readSweepFile(arguments.specification);
+        Result<ExperimentPlan> plan = readSweepFile(arguments.specification);
         if (!plan) {
             return printDiagnostic(plan.error().str(), kExitBadInput);
         }
@@ -233,7 +233,7 @@ int sweepCommand(const SweepArguments& given)
         return printDiagnostic("--out names a folder, and so does SPECIFICATION; leave out one of them", kExitBadInput);
     }
     arguments.folder = arguments.specification;
-    Result<SweepOutcome> there = readSweepFolder(arguments.folder);
+    Result<ExperimentOutcome> there = readExperimentFolder(arguments.folder);
     if (!there) {
         return printDiagnostic(there.error().str(), kExitBadInput);
     }

@@ -2,7 +2,7 @@
 #include "tests/support/mutated_json.h"
 #include "tests/support/sweeps.h"
 
-#include <gossip/experiment/sweep.h>
+#include <gossip/experiment/experiment.h>
 
 #include <QTest>
 
@@ -19,7 +19,7 @@ const std::vector<std::string> kValid = {
     R"("kind": "halving", "budget_runs": 9, "seeds": [3, 4], "keys": {"training.learning_rate": {"from": 0.01, "to": 1, "scale": "log"}})"};
 
 /// Checks the invariants that hold for any input. Returns the violated one, or an empty string.
-std::string whatIsWrong(const Result<SweepPlan>& plan)
+std::string whatIsWrong(const Result<ExperimentPlan>& plan)
 {
     if (!plan) {
         const std::string sentence = plan.error().str();
@@ -28,7 +28,7 @@ std::string whatIsWrong(const Result<SweepPlan>& plan)
     if (plan->runs.empty() || plan->runs.size() > kMaxSweepRuns) {
         return "it has " + std::to_string(plan->runs.size()) + " runs";
     }
-    const Result<SweepPlan> again = readSweep(sweepJson(*plan, "/nowhere"), "/nowhere", {});
+    const Result<ExperimentPlan> again = readSweep(sweepJson(*plan, "/nowhere"), "/nowhere", {});
     if (!again) {
         return "what was accepted does not read back: " + again.error().str();
     }
@@ -56,7 +56,7 @@ void TestFuzzSweep::damagedSpecificationsAreRefusedOrReadBack()
         const std::string valid = test::smallSweep(kValid[std::size_t(random.integer(0, int(kValid.size()) - 1))]);
         const std::string text =
             random.coin() ? tests::mutateStructure(Json::parse(valid), random) : tests::mutateBytes(valid, random);
-        const Result<SweepPlan> plan = test::tryPlan(text);
+        const Result<ExperimentPlan> plan = test::tryPlan(text);
         accepted += plan ? 1 : 0;
         const std::string wrong = whatIsWrong(plan);
         QVERIFY2(wrong.empty(), qPrintable(QStringLiteral("GOSSIP_FUZZ_SEED=%1 GOSSIP_FUZZ_ROUNDS=1: %2\n%3")

@@ -4,7 +4,7 @@
 #include "experiment/sobol.h"
 #include "tests/support/sweeps.h"
 
-#include <gossip/experiment/sweep.h>
+#include <gossip/experiment/experiment.h>
 #include <gossip/run_store/summary_writer.h>
 #include <gossip/scenario/parser.h>
 
@@ -20,7 +20,7 @@ namespace {
 
 using Texts = std::vector<std::string>;
 
-Texts sentences(const SweepPlan& plan, const std::vector<SweepRow>& rows)
+Texts sentences(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
     Texts texts;
     for (const LocalizedText& each : sweepFindings(plan, rows)) {
@@ -70,7 +70,7 @@ private Q_SLOTS:
 
 void TestSweep::aGridHasEveryValueWithEveryOther()
 {
-    const SweepPlan plan = planOf(smallSweep(
+    const ExperimentPlan plan = planOf(smallSweep(
         R"("protocols": ["gosgd", "easgd"], "seeds": [7, 8], "keys": {"training.batch": [8, 16], "network.loss": [0, 0.5]})"));
     QCOMPARE(plan.keys, (Texts{"training.batch", "network.loss"}));
     QCOMPARE(plan.runs.size(), std::size_t(16));
@@ -79,25 +79,26 @@ void TestSweep::aGridHasEveryValueWithEveryOther()
     QCOMPARE(plan.runs[3].values, (Texts{"8", "0.5"}));
     QCOMPARE(plan.runs[12].name, std::string("13-easgd-7"));
     QCOMPARE(plan.runs[12].values, (Texts{"16", "0"}));
-    const Result<Scenario> last = sweepScenario(plan, plan.runs[15]);
+    const Result<Scenario> last = trialScenario(plan, plan.runs[15]);
     QVERIFY(last);
     QVERIFY(last->protocol.id == "easgd");
     QVERIFY(last->seed == 8);
     QVERIFY(last->training.batch == 16);
     QCOMPARE(last->network.loss, 0.5);
     QCOMPARE(last->clock, Clock::simulated);  // The default for sweeps.
-    const SweepPlan live = planOf(smallSweep(R"("keys": {"clock": ["live"]})"));
+    const ExperimentPlan live = planOf(smallSweep(R"("keys": {"clock": ["live"]})"));
     QCOMPARE(live.firstScenario.clock, Clock::live);
 }
 
 void TestSweep::tiedKeysChangeTogether()
 {
-    const SweepPlan plan = planOf(smallSweep(R"("protocols": ["gosgd", "easgd", "local-sgd"], "kind": "list", "runs": [
+    const ExperimentPlan plan =
+        planOf(smallSweep(R"("protocols": ["gosgd", "easgd", "local-sgd"], "kind": "list", "runs": [
         {"protocol.probability": 0.01, "protocol_overrides.easgd.tau": 100, "protocol_overrides.local-sgd.tau": 100},
         {"protocol.probability": 0.4, "protocol_overrides.easgd.tau": 3}])"));
     QCOMPARE(plan.runs.size(), std::size_t(6));
     const auto parameter = [&](std::size_t run, const char* name) {
-        return sweepScenario(plan, plan.runs[run])->protocol.parameters.at(name);
+        return trialScenario(plan, plan.runs[run])->protocol.parameters.at(name);
     };
     QCOMPARE(parameter(0, "probability"), 0.01);
     QCOMPARE(parameter(2, "tau"), 100.0);
@@ -107,7 +108,7 @@ void TestSweep::tiedKeysChangeTogether()
     QCOMPARE(sweepSettingText(plan, plan.runs[3]), std::string("tau 3"));
     QVERIFY(plan.runs[5].values[2].empty());  // The second entry does not set this key.
     QCOMPARE(plan.duplicateRuns, std::size_t(0));
-    const SweepPlan idle =
+    const ExperimentPlan idle =
         planOf(smallSweep(std::string(R"("protocols": ["gosgd", "isolated"], )") + kProbabilityKeys));
     QCOMPARE(idle.duplicateRuns, std::size_t(2));  // Isolated has no probability.
 }
@@ -116,9 +117,9 @@ void TestSweep::aSweptKeyTakesPrecedenceOverProtocolOverrides()
 {
     const std::string scenario =
         R"({"dataset": {"id": "stripes"}, "protocol_overrides": {"local-sgd": {"tau": 10, "momentum": 0.5}}})";
-    const SweepPlan plan =
+    const ExperimentPlan plan =
         planOf(smallSweep(R"("protocols": ["local-sgd", "gosgd"], "keys": {"protocol.tau": [4, 5]})", scenario));
-    const Result<Scenario> own = sweepScenario(plan, plan.runs[1]);
+    const Result<Scenario> own = trialScenario(plan, plan.runs[1]);
     QVERIFY(own);
     QCOMPARE(own->protocol.parameters.at("tau"), 5.0);
     QCOMPARE(own->training.momentum, 0.5);
@@ -128,7 +129,7 @@ void TestSweep::rangesAreEvenAndKeepToWholeNumbers()
 {
     const auto values = [](const std::string& keys) {
         Texts all;
-        for (const SweepRun& run : planOf(smallSweep("\"keys\": {" + keys + "}")).runs) {
+        for (const Trial& run : planOf(smallSweep("\"keys\": {" + keys + "}")).runs) {
             all.push_back(run.values[0]);
         }
         return all;
@@ -163,19 +164,19 @@ void TestSweep::sobolsFirstPointsAreTheKnownOnes()
 
 void TestSweep::randomSettingsDifferAndFillTheRange()
 {
-    const SweepPlan plan = planOf(smallSweep(R"("kind": "random", "budget_runs": 20, "seeds": [1, 2], "keys": {
+    const ExperimentPlan plan = planOf(smallSweep(R"("kind": "random", "budget_runs": 20, "seeds": [1, 2], "keys": {
         "protocol.probability": {"from": 0.001, "to": 1, "scale": "log"}, "training.batch": [8, 16]})"));
     QCOMPARE(plan.runs.size(), std::size_t(20));
     std::set<Texts> settings;
     int small = 0;
-    for (const SweepRun& run : plan.runs) {
+    for (const Trial& run : plan.runs) {
         settings.insert(run.values);
         small += std::stod(run.values[0]) < 0.0316 ? 1 : 0;
     }
     QCOMPARE(settings.size(), std::size_t(10));
     QVERIFY(small >= 8);
     QVERIFY(small <= 12);  // About half lie below the logarithmic midpoint.
-    const SweepPlan few =
+    const ExperimentPlan few =
         planOf(smallSweep(R"("kind": "random", "budget_runs": 20, "keys": {"training.batch": [8, 16]})"));
     QCOMPARE(few.runs.size(), std::size_t(2));  // Only two distinct settings exist.
 }
@@ -249,7 +250,7 @@ void TestSweep::refusals()
 {
     QFETCH(QString, json);
     QFETCH(QString, sentence);
-    const Result<SweepPlan> plan = tryPlan(json.toStdString());
+    const Result<ExperimentPlan> plan = tryPlan(json.toStdString());
     QVERIFY(!plan);
     const QString errorText = QString::fromStdString(plan.error().str());
     QVERIFY2(errorText.contains(sentence), qPrintable(errorText));
@@ -257,27 +258,27 @@ void TestSweep::refusals()
 
 void TestSweep::aSweepFileReadsBackAsItsPlan()
 {
-    const SweepPlan plan =
+    const ExperimentPlan plan =
         planOf(R"({"scenario": "small", "protocols": ["gosgd", "easgd"], "seeds": [3, 4], "goal": {"best": "accuracy",
         "at_most": {"bytes_sent": 1e9}}, "keep": "figures", "keys": {"dataset.path": ["mine", "/far/theirs"]}})");
     QCOMPARE(plan.runs[0].values[0], std::string("\"/nowhere/mine\""));
     const std::string file = sweepJson(plan, "/nowhere");
     QVERIFY2(file.find("\"mine\"") != std::string::npos, file.c_str());
     QVERIFY2(file.find("\"/far/theirs\"") != std::string::npos, file.c_str());
-    const Result<SweepPlan> again = readSweep(file, "/nowhere", {});
+    const Result<ExperimentPlan> again = readSweep(file, "/nowhere", {});
     QVERIFY2(again, again ? "" : again.error().str().c_str());
     QCOMPARE(again->specification, plan.specification);
     QCOMPARE(again->runs.size(), std::size_t(8));
     QVERIFY(!again->keepsFolders);
     QVERIFY(again->goal.best == SweepMeasure::accuracy);
     for (std::size_t i = 0; i < plan.runs.size(); ++i) {
-        QCOMPARE(toJson(*sweepScenario(*again, again->runs[i])), toJson(*sweepScenario(plan, plan.runs[i])));
+        QCOMPARE(toJson(*trialScenario(*again, again->runs[i])), toJson(*trialScenario(plan, plan.runs[i])));
     }
 }
 
 void TestSweep::shardsCoverEveryRunExactlyOnce()
 {
-    const SweepPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2, 3], )") + kProbabilityKeys));
+    const ExperimentPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2, 3], )") + kProbabilityKeys));
     QCOMPARE(runsOfShard(plan, 1, 1), (std::vector<std::size_t>{0, 3, 6, 1, 4, 7, 2, 5, 8}));  // Ordered by seed.
     std::multiset<std::size_t> all;
     for (int shard = 1; shard <= 4; ++shard) {
@@ -301,7 +302,7 @@ void TestSweep::aRowFollowsFromASummary()
     summary.final.metrics.bytesSent = 3'000'000;
     summary.final.workers.resize(2);
     summary.final.workers[1].waitedS = 4.0;
-    const std::optional<SweepRow> row = parseSweepRow(summaryJson(scenario, summary, {}));
+    const std::optional<TrialResult> row = parseSweepRow(summaryJson(scenario, summary, {}));
     QVERIFY(row);
     QCOMPARE(row->outcome, RunState::finished);
     QCOMPARE(row->timeToTargetS, std::optional(2.25));
@@ -328,9 +329,9 @@ void TestSweep::aRowFollowsFromASummary()
 
 void TestSweep::theTableHasTheColumnsOfTheContract()
 {
-    const SweepPlan plan =
+    const ExperimentPlan plan =
         planOf(smallSweep(R"("keys": {"protocol.probability": [0.1], "dataset.partition.kind": ["iid", "labels"]})"));
-    SweepRow row = rowOf(1, 2.5, 1e6, 0.75);
+    TrialResult row = rowOf(1, 2.5, 1e6, 0.75);
     row.wallS = 0.125;
     QCOMPARE(
         QByteArray::fromStdString(sweepCsv(plan, {row})),
@@ -342,7 +343,7 @@ void TestSweep::theTableHasTheColumnsOfTheContract()
 
 void TestSweep::theBestIsNamedWithItsSpread()
 {
-    const SweepPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2], )") + kProbabilityKeys));
+    const ExperimentPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2], )") + kProbabilityKeys));
     const Texts found = sentences(plan, {rowOf(0, 30, 1e6, 0.9), rowOf(1, 32, 1e6, 0.9), rowOf(2, 20, 2e6, 0.8),
                                          rowOf(3, 22, 2e6, 0.8), rowOf(4, 10, 3e6, 0.7), rowOf(5, 0, 0, 0.4)});
     hasSentence(
@@ -356,7 +357,7 @@ void TestSweep::theBestIsNamedWithItsSpread()
 
 void TestSweep::inconclusiveResultsAreReported()
 {
-    const SweepPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2], )") + kProbabilityKeys));
+    const ExperimentPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2], )") + kProbabilityKeys));
     const auto with = [&](double other) {
         return sentences(plan, {rowOf(0, 30, 1, 0.9), rowOf(1, 30, 1, 0.9), rowOf(2, 20, 1, 0.8), rowOf(3, 24, 1, 0.8),
                                 rowOf(4, other, 1, 0.7), rowOf(5, 30, 1, 0.7)});
@@ -364,18 +365,18 @@ void TestSweep::inconclusiveResultsAreReported()
     hasSentence(with(24.5), "That is clear: no other setting comes within the spread of its seeds.");
     hasSentence(with(24.0), "That is not clear. Other settings within the spread of its seeds: 1.");
     hasSentence(with(19.0), "With 1 of 2 seeds alone the same setting comes first.");
-    const SweepPlan one = planOf(smallSweep(kProbabilityKeys));
+    const ExperimentPlan one = planOf(smallSweep(kProbabilityKeys));
     hasSentence(sentences(one, {rowOf(0, 1, 1, 1), rowOf(1, 2, 1, 1)}),
                 "One seed does not show what is chance: run the best settings with several.");
 }
 
 void TestSweep::withoutAccuraciesTheClosestWorkersAreBest()
 {
-    const SweepPlan plan =
+    const ExperimentPlan plan =
         planOf(smallSweep(R"("keys": {"topology.id": ["ring", "complete"]})", R"({"workload": "averaging"})"));
-    SweepRow ring;
+    TrialResult ring;
     ring.consensusDistance = 0.01;
-    SweepRow complete = ring;
+    TrialResult complete = ring;
     complete.run = 1;
     complete.consensusDistance = 0.00012345;
     const Texts found = sentences(plan, {ring, complete});
@@ -387,8 +388,8 @@ void TestSweep::withoutAccuraciesTheClosestWorkersAreBest()
 void TestSweep::aBestValueAtTheEdgeOfTheRangeIsReported()
 {
     const auto best = [](const std::string& values, std::size_t run) {
-        const SweepPlan plan = planOf(smallSweep("\"keys\": {\"protocol.probability\": " + values + "}"));
-        std::vector<SweepRow> rows;
+        const ExperimentPlan plan = planOf(smallSweep("\"keys\": {\"protocol.probability\": " + values + "}"));
+        std::vector<TrialResult> rows;
         for (std::size_t i = 0; i < plan.runs.size(); ++i) {
             rows.push_back(rowOf(i, i == run ? 1.0 : 2.0, 1, 1));
         }
@@ -406,9 +407,9 @@ void TestSweep::aBestValueAtTheEdgeOfTheRangeIsReported()
 
 void TestSweep::limitsLeaveOutWhatExceedsThem()
 {
-    const SweepPlan plan = planOf(smallSweep(
+    const ExperimentPlan plan = planOf(smallSweep(
         std::string(R"("goal": {"best": "accuracy", "at_most": {"bytes_sent": 4e6}}, )") + kProbabilityKeys));
-    const std::vector<SweepRow> rows{rowOf(0, 9, 1e6, 0.7), rowOf(1, 9, 2e6, 0.8), rowOf(2, 9, 2.1e6, 0.9)};
+    const std::vector<TrialResult> rows{rowOf(0, 9, 1e6, 0.7), rowOf(1, 9, 2e6, 0.8), rowOf(2, 9, 2.1e6, 0.9)};
     QCOMPARE(bestSetting(plan, sweepSettings(plan, rows)), std::optional<std::size_t>(1));
     QCOMPARE(sentences(plan, rows).front(),
              std::string("Most accurate at the end: gosgd (protocol.probability 0.2), with 80 %."));
@@ -417,23 +418,24 @@ void TestSweep::limitsLeaveOutWhatExceedsThem()
 
 void TestSweep::theParetoFrontHasTheUndominatedSettings()
 {
-    const SweepPlan plan = planOf(smallSweep(R"("keys": {"protocol.probability": [0.1, 0.2, 0.3, 0.4, 0.5, 0.6]})"));
-    const std::vector<SweepRow> rows{rowOf(0, 9, 3e6, 0.7), rowOf(1, 5, 5e6, 0.7),
-                                     rowOf(2, 9, 4e6, 0.7),                         // Dominated: slower, more traffic.
-                                     rowOf(3, 9, 5e6, 0.8), rowOf(4, 5, 5e6, 0.7),  // A tie is not dominated.
-                                     rowOf(5, 0, 0, 0.9)};
+    const ExperimentPlan plan =
+        planOf(smallSweep(R"("keys": {"protocol.probability": [0.1, 0.2, 0.3, 0.4, 0.5, 0.6]})"));
+    const std::vector<TrialResult> rows{rowOf(0, 9, 3e6, 0.7), rowOf(1, 5, 5e6, 0.7),
+                                        rowOf(2, 9, 4e6, 0.7),  // Dominated: slower, more traffic.
+                                        rowOf(3, 9, 5e6, 0.8), rowOf(4, 5, 5e6, 0.7),  // A tie is not dominated.
+                                        rowOf(5, 0, 0, 0.9)};
     QCOMPARE(sweepParetoFront(sweepSettings(plan, rows)), (std::vector<std::size_t>{1, 4, 0, 3}));
 }
 
 void TestSweep::halvingPromotesTheBestThird()
 {
-    SweepPlan plan = planOf(smallSweep(R"("kind": "halving", "budget_runs": 5, "seeds": [1, 2, 3], "keys": {
+    ExperimentPlan plan = planOf(smallSweep(R"("kind": "halving", "budget_runs": 5, "seeds": [1, 2, 3], "keys": {
         "protocol.probability": {"from": 0.01, "to": 1, "scale": "log"}})"));
     QCOMPARE(plan.runs.size(), std::size_t(9));  // The budget of 5 is 9/9 + 3/3 + 3 full runs.
     QCOMPARE(plan.totalRuns, std::size_t(15));
     QCOMPARE(plan.keys, (Texts{"protocol.probability", "stop.steps"}));
-    QCOMPARE(sweepScenario(plan, plan.runs[0])->stop.steps, std::uint64_t(23));
-    std::vector<SweepRow> rows;
+    QCOMPARE(trialScenario(plan, plan.runs[0])->stop.steps, std::uint64_t(23));
+    std::vector<TrialResult> rows;
     for (std::size_t i = 0; i < 9; ++i) {
         rows.push_back(rowOf(i, i == 4 ? 1.0 : 0.0, 1, 0.01 * double(i)));
     }
@@ -450,7 +452,7 @@ void TestSweep::halvingPromotesTheBestThird()
     QCOMPARE(plan.runs.size(), std::size_t(15));
     QCOMPARE(plan.runs[14].values[0], plan.runs[8].values[0]);
     QCOMPARE(plan.runs[14].seed, std::uint64_t(3));
-    QCOMPARE(sweepScenario(plan, plan.runs[14])->stop.steps, std::uint64_t(200));
+    QCOMPARE(trialScenario(plan, plan.runs[14])->stop.steps, std::uint64_t(200));
     QVERIFY(!sweep::addRound(plan, rows));
     hasSentence(sentences(plan, rows), "Of 9 settings, the best 3 ran to the end.");
     hasSentence(sentences(plan, rows),
@@ -461,9 +463,10 @@ void TestSweep::withoutATargetTheMostAccurateSettingIsBest()
 {
     // The second specification is what sweep.json of version 0.2.0 contains by default.
     for (const std::string goal : {"", R"(, "goal": {"best": "time_to_target"})"}) {
-        const SweepPlan plan =
+        const ExperimentPlan plan =
             planOf(smallSweep(R"("keys": {"training.batch": [4, 8, 16]})" + goal, smallWithoutTarget()));
-        const std::vector<SweepRow> rows = {rowOf(0, 0.0, 1e6, 0.6), rowOf(1, 0.0, 2e6, 0.9), rowOf(2, 0.0, 1e6, 0.7)};
+        const std::vector<TrialResult> rows = {rowOf(0, 0.0, 1e6, 0.6), rowOf(1, 0.0, 2e6, 0.9),
+                                               rowOf(2, 0.0, 1e6, 0.7)};
         QCOMPARE(bestSetting(plan, sweepSettings(plan, rows)), std::optional<std::size_t>(1));
         const std::vector<LocalizedText> findings = sweepFindings(plan, rows);
         QCOMPARE(findings.size(), std::size_t(2));

@@ -3,7 +3,7 @@
 #include "tests/support/run_files.h"
 #include "tests/support/sweeps.h"
 
-#include <gossip/experiment/sweep.h>
+#include <gossip/experiment/experiment.h>
 #include <gossip/run_store/run_files.h>
 
 #include <QDir>
@@ -58,11 +58,11 @@ private Q_SLOTS:
 
 private:
     [[nodiscard]] std::string at(const QString& name) const { return m_folder.filePath(name).toStdString(); }
-    SweepOutcome run(const SweepPlan& plan, SweepOptions options, const QString& folder,
-                     const DataLoader& loader = load)
+    ExperimentOutcome run(const ExperimentPlan& plan, ExperimentOptions options, const QString& folder,
+                          const DataLoader& loader = load)
     {
         options.folder = at(folder);
-        Result<std::unique_ptr<Sweep>> sweep = Sweep::start(plan, loader, options);
+        Result<std::unique_ptr<Experiment>> sweep = Experiment::start(plan, loader, options);
         if (!sweep) {
             qFatal("%s", sweep.error().str().c_str());
         }
@@ -74,13 +74,13 @@ private:
     }
 
     QTemporaryDir m_folder;
-    SweepPlan m_plan = planOf(smallSweep(kTwelveRuns));
+    ExperimentPlan m_plan = planOf(smallSweep(kTwelveRuns));
     QByteArray m_expected;
 };
 
 void TestSweepRuns::initTestCase()
 {
-    const SweepOutcome outcome = run(m_plan, {.threads = 1}, "whole");
+    const ExperimentOutcome outcome = run(m_plan, {.threads = 1}, "whole");
     QVERIFY(outcome.isComplete);
     QVERIFY(outcome.problems.empty());
     QVERIFY(!outcome.failure);
@@ -109,7 +109,7 @@ void TestSweepRuns::mergedShardsEqualTheWholeSweep()
     for (const QString& name : runs.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
         QVERIFY(runs.rename(name, QString::fromStdString(at("first/runs/")) + name));
     }
-    const Result<SweepOutcome> read = readSweepFolder(at("first"));
+    const Result<ExperimentOutcome> read = readExperimentFolder(at("first"));
     QVERIFY(read);
     QVERIFY(read->isComplete);
     // Only the table remains to be written, which does not need the dataset.
@@ -121,13 +121,13 @@ void TestSweepRuns::aStoppedSweepResumes()
 {
     for (int i = 0; table("stopped") != m_expected; ++i) {
         QVERIFY2(i < 100, "it does not come to its end");
-        const Result<std::unique_ptr<Sweep>> sweep =
-            Sweep::start(m_plan, load, {.folder = at("stopped"), .resume = true, .workers = 2, .threads = 2});
+        const Result<std::unique_ptr<Experiment>> sweep =
+            Experiment::start(m_plan, load, {.folder = at("stopped"), .resume = true, .workers = 2, .threads = 2});
         QVERIFY2(sweep, sweep ? "" : sweep.error().str().c_str());
         const std::size_t before = (*sweep)->rows().size();
         QTRY_VERIFY((*sweep)->hasEnded() || (*sweep)->rows().size() > before);
         (*sweep)->requestStop();  // Other runs are still in progress.
-        const SweepOutcome& outcome = (*sweep)->wait();
+        const ExperimentOutcome& outcome = (*sweep)->wait();
         QVERIFY(outcome.problems.empty());
         QVERIFY(!outcome.failure);
         QVERIFY(outcome.rows.size() > before || outcome.isComplete);
@@ -136,15 +136,15 @@ void TestSweepRuns::aStoppedSweepResumes()
 
 void TestSweepRuns::anInterruptedRunResumesFromItsCheckpoint()
 {
-    const SweepPlan endless = planOf(smallSweep(R"("keys": {"stop.steps": [1000000000]})"));
+    const ExperimentPlan endless = planOf(smallSweep(R"("keys": {"stop.steps": [1000000000]})"));
     double before = 0.0;
     for (int i = 0; i < 2; ++i) {
-        const Result<std::unique_ptr<Sweep>> sweep =
-            Sweep::start(endless, load, {.folder = at("endless"), .resume = true, .threads = 1});
+        const Result<std::unique_ptr<Experiment>> sweep =
+            Experiment::start(endless, load, {.folder = at("endless"), .resume = true, .threads = 1});
         QVERIFY(sweep);
         double timeS = 0.0;
         const auto hasAdvanced = [&] {
-            const SweepProgress now = (*sweep)->progress();
+            const ExperimentProgress now = (*sweep)->progress();
             timeS = now.active.empty() ? 0.0 : now.active.front().timeS;
             return timeS > 0.0;
         };
@@ -159,9 +159,9 @@ void TestSweepRuns::anInterruptedRunResumesFromItsCheckpoint()
 
 void TestSweepRuns::aResumedRunIsPolledFromTheStart()
 {
-    const SweepPlan endless = planOf(smallSweep(R"("keys": {"stop.steps": [1000000000]})"));
-    const SweepRun& only = endless.runs.front();
-    const Result<Scenario> scenario = sweepScenario(endless, only);
+    const ExperimentPlan endless = planOf(smallSweep(R"("keys": {"stop.steps": [1000000000]})"));
+    const Trial& only = endless.runs.front();
+    const Result<Scenario> scenario = trialScenario(endless, only);
     QVERIFY(scenario);
     for (int i = 0; i < 2; ++i) {
         const Result<std::unique_ptr<Run>> run =
@@ -185,7 +185,7 @@ void TestSweepRuns::aResumedRunIsPolledFromTheStart()
 
 void TestSweepRuns::keepingOnlyMetricsGivesTheSameTable()
 {
-    const SweepPlan plan = planOf(smallSweep(std::string(kTwelveRuns) + R"(, "keep": "figures")"));
+    const ExperimentPlan plan = planOf(smallSweep(std::string(kTwelveRuns) + R"(, "keep": "figures")"));
     run(plan, {}, "figures");
     QCOMPARE(table("figures"), m_expected);
     QCOMPARE(QDir(QString::fromStdString(at("figures/runs/01-gosgd-1"))).entryList(QDir::Files | QDir::Hidden),
@@ -196,11 +196,12 @@ void TestSweepRuns::keepingOnlyMetricsGivesTheSameTable()
 
 void TestSweepRuns::aPausedSweepStandsStill()
 {
-    const SweepPlan endless = planOf(smallSweep(R"("keys": {"stop.steps": [1000000000]})"));
-    const Result<std::unique_ptr<Sweep>> sweep = Sweep::start(endless, load, {.folder = at("paused"), .threads = 1});
+    const ExperimentPlan endless = planOf(smallSweep(R"("keys": {"stop.steps": [1000000000]})"));
+    const Result<std::unique_ptr<Experiment>> sweep =
+        Experiment::start(endless, load, {.folder = at("paused"), .threads = 1});
     QVERIFY(sweep);
     const auto timeS = [&] {
-        const SweepProgress now = (*sweep)->progress();
+        const ExperimentProgress now = (*sweep)->progress();
         return now.active.empty() ? 0.0 : now.active.front().timeS;
     };
     QTRY_VERIFY(timeS() > 0.0);
@@ -223,16 +224,17 @@ void TestSweepRuns::aPausedSweepStandsStill()
 
 void TestSweepRuns::otherRunsAndSpecificationsAreRefused()
 {
-    const auto refusal = [](const SweepPlan& plan, const SweepOptions& options) {
-        const Result<std::unique_ptr<Sweep>> sweep = Sweep::start(plan, load, options);
+    const auto refusal = [](const ExperimentPlan& plan, const ExperimentOptions& options) {
+        const Result<std::unique_ptr<Experiment>> sweep = Experiment::start(plan, load, options);
         return sweep ? std::string("it started") : sweep.error().str();
     };
     const std::string folder = at("whole");
     QVERIFY(refusal(m_plan, {.folder = folder}).find("is not empty") != std::string::npos);
-    const SweepPlan other = planOf(smallSweep(R"("seeds": [1, 2], "keys": {"protocol.probability": [0.1, 0.6, 1]})"));
+    const ExperimentPlan other =
+        planOf(smallSweep(R"("seeds": [1, 2], "keys": {"protocol.probability": [0.1, 0.6, 1]})"));
     QVERIFY(refusal(other, {.folder = folder, .resume = true}).find("another specification") != std::string::npos);
     // Runs of another sweep are placed in folders with the expected names.
-    const SweepPlan alike = planOf(smallSweep(
+    const ExperimentPlan alike = planOf(smallSweep(
         R"("protocols": ["gosgd", "easgd"], "seeds": [1, 2], "keys": {"protocol.probability": [0.2, 0.5, 1]})"));
     QVERIFY(QDir().mkpath(QString::fromStdString(at("mixed"))));
     QVERIFY(QFile::link(QString::fromStdString(at("whole/runs")), QString::fromStdString(at("mixed/runs"))));
@@ -246,8 +248,8 @@ void TestSweepRuns::otherRunsAndSpecificationsAreRefused()
 void TestSweepRuns::anInvalidRunIsReportedAndTheOthersContinue()
 {
     // The error appears only when the dataset is loaded, because its images are smaller than the crop.
-    const SweepPlan plan = planOf(smallSweep(R"("keys": {"training.augment.crop": [0, 100]})"));
-    const SweepOutcome outcome = run(plan, {}, "partly");
+    const ExperimentPlan plan = planOf(smallSweep(R"("keys": {"training.augment.crop": [0, 100]})"));
+    const ExperimentOutcome outcome = run(plan, {}, "partly");
     QCOMPARE(outcome.rows.size(), std::size_t(1));
     QCOMPARE(outcome.problems.size(), std::size_t(1));
     QCOMPARE(outcome.problems.front().name, std::string("2-gosgd-1"));
@@ -257,24 +259,25 @@ void TestSweepRuns::anInvalidRunIsReportedAndTheOthersContinue()
 
 void TestSweepRuns::halvingIsTheSameAfterAStop()
 {
-    const SweepPlan plan = planOf(smallSweep(R"("kind": "halving", "budget_runs": 4, "seeds": [1, 2],
+    const ExperimentPlan plan = planOf(smallSweep(R"("kind": "halving", "budget_runs": 4, "seeds": [1, 2],
         "goal": {"best": "accuracy"}, "keys": {"training.learning_rate": {"from": 0.0001, "to": 0.1, "scale": "log"}})"));
-    const SweepOutcome whole = run(plan, {.workers = 2, .threads = 2}, "halved");
+    const ExperimentOutcome whole = run(plan, {.workers = 2, .threads = 2}, "halved");
     QVERIFY(whole.isComplete);
     QCOMPARE(whole.rows.size(), plan.totalRuns);
     for (bool isComplete = false; !isComplete;) {
         // Reads the folder, because the sweep loads the rows of later rounds only after it has started. Counting those
         // would stop it before it has done anything.
-        const Result<SweepOutcome> there = readSweepFolder(at("again"));
+        const Result<ExperimentOutcome> there = readExperimentFolder(at("again"));
         const std::size_t before = there ? there->rows.size() : 0;
-        const Result<std::unique_ptr<Sweep>> sweep = Sweep::start(plan, load, {.folder = at("again"), .resume = true});
+        const Result<std::unique_ptr<Experiment>> sweep =
+            Experiment::start(plan, load, {.folder = at("again"), .resume = true});
         QVERIFY(sweep);
         QTRY_VERIFY((*sweep)->hasEnded() || (*sweep)->rows().size() > before + 3);
         (*sweep)->requestStop();
         isComplete = (*sweep)->wait().isComplete;
     }
     QCOMPARE(table("again"), table("halved"));
-    QCOMPARE(readSweepFolder(at("again"))->rows.size(), plan.totalRuns);
+    QCOMPARE(readExperimentFolder(at("again"))->rows.size(), plan.totalRuns);
 }
 
 void TestSweepRuns::halvingFindsWhatTheWholeGridHas()
@@ -285,17 +288,17 @@ void TestSweepRuns::halvingFindsWhatTheWholeGridHas()
     const std::string rates =
         R"("keys": {"training.learning_rate": [0.0001, 0.0003, 0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 10]},
         "seeds": [1, 2], "goal": {"best": "accuracy"})";
-    const SweepOutcome grid = run(planOf(smallSweep(rates, scenario)), {}, "grid");
-    const SweepOutcome halving =
+    const ExperimentOutcome grid = run(planOf(smallSweep(rates, scenario)), {}, "grid");
+    const ExperimentOutcome halving =
         run(planOf(smallSweep(rates + R"(, "kind": "halving", "budget_runs": 4)", scenario)), {}, "found");
     QVERIFY(grid.isComplete);
     QVERIFY(halving.isComplete);
-    const auto best = [](const SweepOutcome& outcome) {
-        const std::vector<SweepSetting> settings = sweepSettings(outcome.plan, outcome.rows);
+    const auto best = [](const ExperimentOutcome& outcome) {
+        const std::vector<ArmResult> settings = sweepSettings(outcome.plan, outcome.rows);
         return settings[*bestSetting(outcome.plan, settings)];
     };
-    const SweepSetting found = best(halving);
-    const SweepSetting wanted = best(grid);
+    const ArmResult found = best(halving);
+    const ArmResult wanted = best(grid);
     QVERIFY2(found.accuracy->maximum >= wanted.accuracy->minimum,
              qPrintable(QStringLiteral("%1 instead of %2").arg(found.accuracy->mean).arg(wanted.accuracy->mean)));
     QVERIFY(wanted.accuracy->mean > 0.6);  // The search space has a good setting.

@@ -10,7 +10,7 @@
 #include "ui/compare/sweep_page.h"
 #include "ui/session/workspace.h"
 
-#include <gossip/experiment/sweep.h>
+#include <gossip/experiment/experiment.h>
 #include <gossip/model_io/provenance.h>
 
 #include <QAbstractButton>
@@ -227,7 +227,7 @@ void TestFinishedRuns::aFolderOfManyRunsOpensWhereItBelongs()
 {
     const QString race = QString::fromStdString(gossip::test::raceIn(m_files, {"gosgd", "isolated"}, {1}));
     const QString search = m_files.filePath(QStringLiteral("search"));
-    auto sweep = gossip::Sweep::start(
+    auto sweep = gossip::Experiment::start(
         gossip::test::planOf(gossip::test::smallSweep(R"("keys": {"protocol.probability": [0.1, 1]})")),
         [](const gossip::Scenario&) -> gossip::Result<gossip::DatasetPtr> { return gossip::test::stripes(); },
         {.folder = search.toStdString(), .threads = 2});
@@ -239,7 +239,7 @@ void TestFinishedRuns::aFolderOfManyRunsOpensWhereItBelongs()
     drop({search});
     QVERIFY(m_rig.window->page() == Page::compare);
     QVERIFY(tabs->currentIndex() == 1);
-    const SweepController& shown = m_rig.window->findChild<SweepPage*>()->sweep();
+    const ExperimentController& shown = m_rig.window->findChild<SweepPage*>()->sweep();
     QTRY_COMPARE_WITH_TIMEOUT(shown.rows().size(), std::size_t(2), kWaitTimeoutMs);
     m_rig.window->setPage(Page::run);
     drop({race});

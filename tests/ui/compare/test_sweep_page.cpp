@@ -44,8 +44,8 @@ gossip::Scenario small()
 
 /// Two keys with two values each; one setting never reached the target accuracy.
 const char* const kFour = R"("keys": {"protocol.probability": [0.1, 1], "network.loss": [0.2, 0]})";
-const std::vector<gossip::SweepRow> kRows = {rowOf(0, 9.0, 2e6, 0.7), rowOf(1, 8.0, 2e6, 0.8), rowOf(2, 5.0, 9e6, 0.7),
-                                             rowOf(3, 0.0, 0.0, 0.3)};
+const std::vector<gossip::TrialResult> kRows = {rowOf(0, 9.0, 2e6, 0.7), rowOf(1, 8.0, 2e6, 0.8),
+                                                rowOf(2, 5.0, 9e6, 0.7), rowOf(3, 0.0, 0.0, 0.3)};
 
 }  // namespace
 
@@ -126,7 +126,7 @@ void TestSweepPage::typedValuesAreAListOrARange()
 
 void TestSweepPage::theTableHasOnlyWhatDiffersInOrder()
 {
-    const gossip::SweepPlan plan = planOf(smallSweep(
+    const gossip::ExperimentPlan plan = planOf(smallSweep(
         R"("seeds": [1, 2], "protocols": ["gosgd"], "keys": {"training.batch": [8], "network.loss": [0.2, 0]})"));
     const SweepTable table = sweepTable(plan, {rowOf(0, 9.0, 2e6, 0.7), rowOf(1, 7.0, 2e6, 0.8)});
     QCOMPARE(table.axes.size(), std::size_t(1));
@@ -138,7 +138,7 @@ void TestSweepPage::theTableHasOnlyWhatDiffersInOrder()
 
 void TestSweepPage::noMeanTimeIsShownIfASeedMissedTheTarget()
 {
-    const gossip::SweepPlan plan = planOf(smallSweep(R"("seeds": [1, 2], "keys": {"network.loss": [0, 0.2]})"));
+    const gossip::ExperimentPlan plan = planOf(smallSweep(R"("seeds": [1, 2], "keys": {"network.loss": [0, 0.2]})"));
     const SweepTable table = sweepTable(
         plan, {rowOf(0, 9.0, 2e6, 0.7), rowOf(1, 7.0, 2e6, 0.8), rowOf(2, 1.0, 1e6, 0.7), rowOf(3, 0.0, 0.0, 0.3)});
     QCOMPARE(sweepValue(table.points[0], 0), std::optional(8.0));
@@ -148,7 +148,7 @@ void TestSweepPage::noMeanTimeIsShownIfASeedMissedTheTarget()
 
 void TestSweepPage::findingsUseTheLabelsOfKeys()
 {
-    const gossip::SweepPlan plan = planOf(smallSweep(kFour));
+    const gossip::ExperimentPlan plan = planOf(smallSweep(kFour));
     const QStringList sentences = sweepSentences(plan, kRows);
     QVERIFY2(sentences.front().contains(QStringLiteral("xchange probability p 100 %, message loss 20 %")),
              qPrintable(sentences.front()));
@@ -301,9 +301,9 @@ void TestSweepPage::aStoppedSweepCanBeReopenedAndResumed()
     type(0, QStringLiteral("10, 100"));
     type(1, QStringLiteral("0"));
     QTest::mouseClick(find<QAbstractButton>("searchStart"), Qt::LeftButton);
-    QTRY_COMPARE_WITH_TIMEOUT(page.sweep().phase(), SweepController::Phase::running, kWaitTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(page.sweep().phase(), ExperimentController::Phase::running, kWaitTimeoutMs);
     QTest::mouseClick(find<QAbstractButton>("searchPause"), Qt::LeftButton);
-    QCOMPARE(page.sweep().phase(), SweepController::Phase::paused);
+    QCOMPARE(page.sweep().phase(), ExperimentController::Phase::paused);
     QTest::mouseClick(find<QAbstractButton>("searchStop"), Qt::LeftButton);
     QTRY_VERIFY_WITH_TIMEOUT(!page.sweep().isActive(), kWaitTimeoutMs);
     QVERIFY(page.sweep().canRunRemaining());
@@ -322,7 +322,7 @@ void TestSweepPage::aStoppedSweepCanBeReopenedAndResumed()
 void TestSweepPage::withoutATargetSettingsAreRankedByAccuracy()
 {
     const SweepPage& page = openSweepPage(*gossip::parseScenario(gossip::test::smallWithoutTarget()));
-    const std::optional<gossip::SweepPlan>& plan = page.findChild<SweepSetup*>()->plan();
+    const std::optional<gossip::ExperimentPlan>& plan = page.findChild<SweepSetup*>()->plan();
     QTRY_VERIFY(plan.has_value());
     QCOMPARE(plan->firstScenario.stop.steps, std::uint64_t(200));
     QCOMPARE(plan->firstScenario.stop.epochs, 0.0);

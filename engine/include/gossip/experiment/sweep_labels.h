@@ -21,11 +21,11 @@ using SettingLabel = std::vector<NamedValue>;
 
 /// Returns the run's values of the keys that affect its protocol. The protocol itself comes first if the sweep has
 /// several or if there is nothing else to show.
-SettingLabel sweepSettingLabel(const SweepPlan& plan, const SweepRun& run);
+SettingLabel sweepSettingLabel(const ExperimentPlan& plan, const Trial& run);
 
 /// Maps the setting names that occur as translatable arguments in sweepFindings() to their user-facing labels.
 using SettingLabelMap = std::map<std::string, SettingLabel>;
-SettingLabelMap sweepSettingLabels(const SweepPlan& plan, const std::vector<SweepRow>& rows);
+SettingLabelMap sweepSettingLabels(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
 /// A key that has at least two different values among the settings of a sweep.
 struct SweepDimension {
@@ -38,6 +38,6 @@ struct SweepDimension {
 };
 /// Returns the dimensions in the order of the plan's keys, with the protocol last. With halving, only the round that
 /// sweepSettings() uses is considered.
-std::vector<SweepDimension> sweepDimensions(const SweepPlan& plan, const std::vector<SweepRow>& rows);
+std::vector<SweepDimension> sweepDimensions(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
 }  // namespace gossip

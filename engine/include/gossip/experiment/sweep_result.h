@@ -2,8 +2,8 @@
 #pragma once
 
 #include <gossip/core/result.h>
+#include <gossip/experiment/experiment_plan.h>
 #include <gossip/experiment/race_result.h>
-#include <gossip/experiment/sweep_plan.h>
 #include <gossip/metrics/records.h>
 
 #include <cstddef>
@@ -15,8 +15,8 @@
 namespace gossip {
 
 /// The metrics of one ended run: a row of sweep.csv. A metric is nullopt if the run does not have it.
-struct SweepRow {
-    std::size_t run = 0;  ///< Index into SweepPlan::runs.
+struct TrialResult {
+    std::size_t run = 0;  ///< Index into ExperimentPlan::runs.
     RunState outcome = RunState::finished;
     std::optional<double> timeToTargetS;
     std::optional<double> bytesToTarget;
@@ -29,17 +29,17 @@ struct SweepRow {
     std::optional<double> wallS;  ///< Real time. This is the only metric that depends on the computer and its load.
 };
 
-/// Parses a run's summary.json into a row; SweepRow::run is left at 0. Returns nullopt if the text is not a summary, or
-/// if the run was stopped by the user or by a write error.
-std::optional<SweepRow> parseSweepRow(const std::string& summaryJson);
+/// Parses a run's summary.json into a row; TrialResult::run is left at 0. Returns nullopt if the text is not a summary,
+/// or if the run was stopped by the user or by a write error.
+std::optional<TrialResult> parseSweepRow(const std::string& summaryJson);
 
 /// Returns the contents of sweep.csv.
 /// \param rows  In the order of the plan.
-std::string sweepCsv(const SweepPlan& plan, const std::vector<SweepRow>& rows);
+std::string sweepCsv(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
 /// The results of one setting (protocol and values), aggregated over its seeds. A metric is nullopt if no seed has it.
-struct SweepSetting {
-    std::size_t run = 0;  ///< Index of its first run in SweepPlan::runs.
+struct ArmResult {
+    std::size_t run = 0;  ///< Index of its first run in ExperimentPlan::runs.
     int runs = 0;         ///< Number of its runs that have ended.
     int reached = 0;      ///< Number of those that reached the target accuracy.
     std::optional<SeedStats> timeToTargetS;
@@ -52,22 +52,22 @@ struct SweepSetting {
 
 /// Aggregates the rows by setting, in the order of the plan. With halving, only the newest round is included, because
 /// earlier rounds ran for a shorter time.
-std::vector<SweepSetting> sweepSettings(const SweepPlan& plan, const std::vector<SweepRow>& rows);
+std::vector<ArmResult> sweepSettings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
 /// Returns the conclusions as sentences for users: the best setting in each measure with its variation over the seeds.
 /// For the goal's measure, they also say how reliable the ranking is and whether the best value lies at the edge of the
 /// tested range.
-std::vector<LocalizedText> sweepFindings(const SweepPlan& plan, const std::vector<SweepRow>& rows);
+std::vector<LocalizedText> sweepFindings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
 /// Returns the index in \p settings of the best setting by the plan's goal, or nullopt if no setting has a result
 /// within the goal's limits.
-std::optional<std::size_t> bestSetting(const SweepPlan& plan, const std::vector<SweepSetting>& settings);
+std::optional<std::size_t> bestSetting(const ExperimentPlan& plan, const std::vector<ArmResult>& settings);
 
 /// Returns the Pareto front over time to target, traffic to target and final accuracy, as indices into \p settings,
 /// fastest first. Settings that missed the target with any seed are excluded.
-std::vector<std::size_t> sweepParetoFront(const std::vector<SweepSetting>& settings);
+std::vector<std::size_t> sweepParetoFront(const std::vector<ArmResult>& settings);
 
 /// Returns the rows and findings as one JSON document.
-std::string sweepResultJson(const SweepPlan& plan, const std::vector<SweepRow>& rows);
+std::string sweepResultJson(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
 }  // namespace gossip

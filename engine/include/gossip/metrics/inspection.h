@@ -4,6 +4,7 @@
 #include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
 #include <gossip/metrics/records.h>
+#include <gossip/metrics/statistics.h>
 
 #include <cstddef>
 #include <cstdint>
@@ -43,12 +44,6 @@ struct Proportion {
 
     [[nodiscard]] double rate() const { return double(count) / double(total); }
     bool operator==(const Proportion&) const = default;
-};
-
-/// The bounds of a confidence interval for a rate.
-struct ConfidenceInterval {
-    double low = 0.0;
-    double high = 1.0;
 };
 
 /// Returns the 95 % Wilson score interval for a proportion.
@@ -125,9 +120,20 @@ struct ProductionAssumptions {
     double defectsPerThousand = 0.0;  ///< If 0, the defect rate of the evaluated pieces is used.
     double missPrice = 0.0;           ///< Cost of one defect that passes.
     double falseAlarmPrice = 0.0;     ///< Cost of inspecting one good piece again.
+    double partsPerMonth = 0.0;
+    std::optional<double> todaysMonthlyCost = {};  ///< What inspection costs per month today.
+    std::optional<double> todaysMissRate = {};     ///< The share of defects that pass today's inspection.
+    std::string currency = "JPY";                  ///< Free text.
 
     [[nodiscard]] bool hasPrices() const { return missPrice > 0.0 || falseAlarmPrice > 0.0; }
+    bool operator==(const ProductionAssumptions&) const = default;
 };
+
+/// Returns what missed defects and false alarms cost per year, or nullopt unless the number of parts, the defect rate
+/// and a price are given.
+std::optional<double> yearlyCost(const ProductionAssumptions& assumptions, double missRate, double falseAlarmRate);
+/// Returns what today's inspection and the defects that it misses cost per year, or nullopt unless both are known.
+std::optional<double> todaysYearlyCost(const ProductionAssumptions& assumptions);
 
 /// The expected outcome per 1,000 pieces on a production line.
 struct ProductionForecast {

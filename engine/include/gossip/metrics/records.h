@@ -42,6 +42,8 @@ struct MetricsRow {
     /// For workloads without data: the mean of the first element of the workers' vectors, including messages in flight.
     /// This is the quantity that communication conserves. It is weighted for protocols with sum-weights.
     std::optional<double> valueMean;
+    /// The output model's `evaluation.metric` on the validation set, if the data have one. Choices are made by it.
+    std::optional<double> validationScore;
 };
 
 /// One row of workers.csv.
@@ -214,6 +216,12 @@ enum class RunWarning {
     notLearned  ///< The final model is no better than guessing, or answers one class for nearly everything.
 };
 
+/// Communication that a scored model needs besides the protocol's own messages.
+struct Transfer {
+    double seconds = 0.0;
+    std::uint64_t bytes = 0;
+};
+
 /// The results of a finished or stopped run, as stored in summary.json.
 struct Summary {
     RunState outcome = RunState::finished;
@@ -262,6 +270,13 @@ struct Summary {
     /// Fingerprint of the dataset (sizes and checksums), independent of its location. Empty without a dataset.
     std::string data;
     int threads = 0;
+    /// What it takes for the output model to exist: the final averaging of the workers' models or, for centralized
+    /// training, the upload of the source files. The time and traffic to the target include it; `final` does not.
+    Transfer extraTransfer;
+    /// The run's result in `evaluation.metric` on the test set: that of the output model or, if the workers never
+    /// communicate, the mean over their own models. Unset if the run failed or trains no model.
+    std::optional<double> score;
+    std::optional<double> validationScore;  ///< Like `score`, on the validation set if there is one.
 
     [[nodiscard]] bool hasWarning(RunWarning warning) const
     {

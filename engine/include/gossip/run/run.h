@@ -29,7 +29,8 @@ struct RunOptions {
     /// Resume from the checkpoint in the folder. The stop limits and the location of the data may differ from the
     /// original run.
     bool resume = false;
-    bool writesCheckpoints = true;  ///< Whether checkpoints are written to the folder.
+    bool writesCheckpoints = true;   ///< Whether checkpoints are written to the folder.
+    bool writesPredictions = false;  ///< Whether predictions.csv is written to the folder at the end.
     /// Simulated clock only: time stops at this value until runUntil() moves it.
     double horizonS = std::numeric_limits<double>::infinity();
     double pace = 0.0;  ///< Initial value for setPace(), effective from the first step.

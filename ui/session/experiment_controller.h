@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/experiment/sweep.h>
+#include <gossip/experiment/experiment.h>
 
 #include <QObject>
 #include <QString>
@@ -17,41 +17,41 @@ class DatasetLoader;
 ///
 /// Threading: lives on the GUI thread. Loading and time estimates run on background threads.
 /// Ownership: the destructor stops the sweep, which can be continued later, and joins all threads.
-class SweepController : public QObject {
+class ExperimentController : public QObject {
     Q_OBJECT
 public:
     enum class Phase { idle, preparing, running, paused, stopping };
     Q_ENUM(Phase)
 
     /// \param data  Must outlive this object.
-    explicit SweepController(DatasetLoader& data, QObject* parent = nullptr);
-    ~SweepController() override;
+    explicit ExperimentController(DatasetLoader& data, QObject* parent = nullptr);
+    ~ExperimentController() override;
 
     [[nodiscard]] Phase phase() const;
     [[nodiscard]] bool isActive() const { return phase() != Phase::idle; }
     /// Returns the plan of the current or last sweep, or null before the first.
-    [[nodiscard]] const std::shared_ptr<const gossip::SweepPlan>& plan() const;
-    [[nodiscard]] const std::vector<gossip::SweepRow>& rows() const;  ///< The results of the runs that have ended.
-    [[nodiscard]] const gossip::SweepProgress& progress() const;
+    [[nodiscard]] const std::shared_ptr<const gossip::ExperimentPlan>& plan() const;
+    [[nodiscard]] const std::vector<gossip::TrialResult>& rows() const;  ///< The results of the runs that have ended.
+    [[nodiscard]] const gossip::ExperimentProgress& progress() const;
     [[nodiscard]] const QString& folder() const;
     /// Returns true if the sweep is idle and some of its runs are still missing.
     [[nodiscard]] bool canRunRemaining() const;
 
     /// Estimates the total duration of \p plan by briefly timing its first, middle and last run, then emits
     /// estimated(). A new request supersedes any earlier one.
-    void estimate(const gossip::SweepPlan& plan);
+    void estimate(const gossip::ExperimentPlan& plan);
     void cancelEstimate();
 
 public Q_SLOTS:
-    void start(const gossip::SweepPlan& plan);  ///< Starts a sweep in a new folder under runsFolder().
-    void runRemaining();                        ///< Executes the runs that are missing from folder().
-    void open(const QString& folder);           ///< Loads and displays the sweep in a folder.
+    void start(const gossip::ExperimentPlan& plan);  ///< Starts a sweep in a new folder under runsFolder().
+    void runRemaining();                             ///< Executes the runs that are missing from folder().
+    void open(const QString& folder);                ///< Loads and displays the sweep in a folder.
     void pause();
     void resume();
     void stop();
 
 Q_SIGNALS:
-    void phaseChanged(gossip::ui::SweepController::Phase phase);
+    void phaseChanged(gossip::ui::ExperimentController::Phase phase);
     void updated();  ///< Emitted several times a second during the sweep, and at its end.
     void estimated(double seconds);
     void failed(const QString& message);

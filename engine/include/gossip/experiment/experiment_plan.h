@@ -18,6 +18,9 @@ namespace gossip {
 
 inline constexpr std::size_t kMaxSweepRuns = 10'000;
 
+/// What an experiment is for. All kinds are run and stored alike, and differ in the conclusions that they draw.
+enum class ExperimentKind { race, sweep, study };
+
 /// How a sweep chooses its settings.
 enum class SweepKind {
     grid,    ///< Every combination of the keys' values.
@@ -35,25 +38,30 @@ struct SweepGoal {
     std::map<std::string, double> atMost = {};  ///< Upper limits for the best setting, by column name in sweep.csv.
 };
 
-/// Identifies one run of a sweep. sweepScenario() returns its full scenario.
-struct SweepRun {
+/// Identifies one run of a sweep. trialScenario() returns its full scenario.
+struct Trial {
     std::string name;  ///< Number, protocol and seed, such as "07-gosgd-2". Also the name of its folder under runs/.
     std::string protocol;  ///< Protocol id.
     std::uint64_t seed = 0;
-    /// One JSON text per SweepPlan::keys entry. An empty text keeps the scenario's value.
+    /// One JSON text per ExperimentPlan::keys entry. An empty text keeps the scenario's value.
     std::vector<std::string> values;
     int round = 0;  ///< Round of successive halving; 0 is the first and shortest.
 };
 
 /// All runs of a sweep and what they have in common.
-struct SweepPlan {
+struct ExperimentPlan {
+    ExperimentKind experiment = ExperimentKind::sweep;
+    std::string description;  ///< See ComparisonSpec::description.
+    /// If not empty, every protocol tries these learning rates with the first seed, in this order. Its other seeds then
+    /// use the one with the best validation score, or the earliest of equally good ones.
+    std::vector<double> learningRates;
     SweepKind kind = SweepKind::grid;
     std::string scenario;                ///< The base scenario as JSON.
     std::vector<std::string> protocols;  ///< Protocol ids. If empty, the scenario's protocol is used.
     std::vector<std::uint64_t> seeds;
     std::vector<std::string> keys;  ///< The swept keys, in the order of the columns of sweep.csv.
-    std::vector<SweepRun> runs;  ///< In the order of the rows of sweep.csv. With halving, only the rounds known so far.
-    std::size_t totalRuns = 0;   ///< Number of runs, including future rounds of halving.
+    std::vector<Trial> runs;    ///< In the order of the rows of sweep.csv. With halving, only the rounds known so far.
+    std::size_t totalRuns = 0;  ///< Number of runs, including future rounds of halving.
     SweepGoal goal;
     bool keepsFolders = true;  ///< If false, only scenario.json and summary.json are kept of each ended run.
     Scenario firstScenario;    ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
@@ -61,6 +69,20 @@ struct SweepPlan {
     std::size_t duplicateRuns = 0;
     std::string specification;  ///< JSON with all defaults filled in, the scenario embedded, and absolute paths.
 };
+
+/// A comparison of protocols under one scenario.
+struct ComparisonSpec {
+    ExperimentKind experiment = ExperimentKind::race;
+    Scenario scenario;
+    std::vector<std::string> protocols;
+    std::vector<std::uint64_t> seeds = {};  ///< If empty, the scenario's seed and the next two.
+    /// Tunes every protocol on the same grid of learning rates around the scenario's, on validation data.
+    bool tunesLearningRate = false;
+    std::string description = {};  ///< Empty, or a JSON object that is stored with the plan and not interpreted.
+};
+
+/// Plans a race or a study. Fails on unknown or duplicate protocols, duplicate seeds or a workload without accuracy.
+Result<ExperimentPlan> planComparison(const ComparisonSpec& comparison);
 
 /// The text of a scenario and the folder that its paths are relative to.
 struct ScenarioText {
@@ -75,19 +97,19 @@ using ScenarioResolver = std::function<Result<ScenarioText>(const std::string& n
 /// \param json  UTF-8 text of at most 1 MiB.
 /// \param folder  The folder that paths in the specification are relative to.
 /// \param resolver  If empty, the scenario must be embedded in the specification, as it is in sweep.json.
-Result<SweepPlan> readSweep(std::string_view json, const std::string& folder, const ScenarioResolver& resolver);
+Result<ExperimentPlan> readSweep(std::string_view json, const std::string& folder, const ScenarioResolver& resolver);
 
 /// Returns the contents of sweep.json for \p folder. readSweep() reconstructs the same plan from it without any other
 /// file.
-std::string sweepJson(const SweepPlan& plan, const std::string& folder);
+std::string sweepJson(const ExperimentPlan& plan, const std::string& folder);
 
 /// Returns the full scenario of one run: the base scenario with the run's protocol (including `protocol_overrides`, as
 /// in a race), key values and seed. A swept key for all protocols replaces the scenario's per-protocol overrides of
 /// that key.
-Result<Scenario> sweepScenario(const SweepPlan& plan, const SweepRun& run);
+Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run);
 
 /// Formats the run's values of the keys that affect its protocol, such as "protocol.probability 0.02, tau 50". Returns
 /// an empty string if there are none.
-std::string sweepSettingText(const SweepPlan& plan, const SweepRun& run);
+std::string sweepSettingText(const ExperimentPlan& plan, const Trial& run);
 
 }  // namespace gossip

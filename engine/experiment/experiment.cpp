@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/experiment/sweep.h>
+#include <gossip/experiment/experiment.h>
 
 #include "core/files.h"
+#include "experiment/experiment_impl.h"
 #include "experiment/halving.h"
-#include "experiment/sweep_impl.h"
 #include "experiment/trial_directory.h"
 #include "scenario/json_document.h"
 
@@ -19,7 +19,7 @@ namespace {
 
 constexpr int kMaxParallelRuns = 256;
 
-Result<void> checkSweepOptions(const SweepPlan& plan, const SweepOptions& options)
+Result<void> checkSweepOptions(const ExperimentPlan& plan, const ExperimentOptions& options)
 {
     const auto check = [](const char* name, int value, int most) -> Result<void> {
         return value >= 1 && value <= most ? Result<void>() : scenario::outOfRange(name, value, 1, most);
@@ -40,14 +40,15 @@ Result<void> checkSweepOptions(const SweepPlan& plan, const SweepOptions& option
 
 }  // namespace
 
-Sweep::Sweep(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
-Sweep::~Sweep() = default;
+Experiment::Experiment(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
+Experiment::~Experiment() = default;
 
-Result<std::unique_ptr<Sweep>> Sweep::start(SweepPlan plan, DataLoader load, const SweepOptions& options)
+Result<std::unique_ptr<Experiment>> Experiment::start(ExperimentPlan plan, DataLoader load,
+                                                      const ExperimentOptions& options)
 try {
     GOSSIP_TRY(checkSweepOptions(plan, options));
     // Later rounds are derived from the rows again.
-    std::erase_if(plan.runs, [](const SweepRun& run) { return run.round > 0; });
+    std::erase_if(plan.runs, [](const Trial& run) { return run.round > 0; });
     auto impl = std::make_unique<Impl>(std::move(plan), std::move(load), options);
     Result<void> ready = impl->prepare();
     if (ready && !options.resume) {
@@ -55,7 +56,7 @@ try {
     }
     GOSSIP_TRY(ready);
     impl->startControlThread();
-    return std::unique_ptr<Sweep>(new Sweep(std::move(impl)));
+    return std::unique_ptr<Experiment>(new Experiment(std::move(impl)));
 } catch (const std::system_error& failure) {
     if (failure.code() == std::errc::resource_unavailable_try_again) {
         return threadLimitError();
@@ -63,43 +64,43 @@ try {
     throw;
 }
 
-void Sweep::pause()
+void Experiment::pause()
 {
     m_impl->setPaused(true);
 }
 
-void Sweep::resume()
+void Experiment::resume()
 {
     m_impl->setPaused(false);
 }
 
-void Sweep::requestStop()
+void Experiment::requestStop()
 {
     m_impl->requestStop();
 }
 
-SweepProgress Sweep::progress() const
+ExperimentProgress Experiment::progress() const
 {
     return m_impl->progress();
 }
 
-std::vector<SweepRow> Sweep::rows() const
+std::vector<TrialResult> Experiment::rows() const
 {
     return m_impl->rows();
 }
 
-std::shared_ptr<const SweepPlan> Sweep::plan() const
+std::shared_ptr<const ExperimentPlan> Experiment::plan() const
 {
     return m_impl->plan();
 }
 
-bool Sweep::hasEnded() const
+bool Experiment::hasEnded() const
 {
     const Lock lock(m_impl->m_mutex);
     return m_impl->m_hasEnded;
 }
 
-const SweepOutcome& Sweep::wait()
+const ExperimentOutcome& Experiment::wait()
 {
     const Lock lock(m_impl->m_mutex);
     while (!m_impl->m_hasEnded) {
@@ -108,20 +109,20 @@ const SweepOutcome& Sweep::wait()
     return m_impl->m_outcome;
 }
 
-Result<SweepOutcome> readSweepFolder(const std::string& folder)
+Result<ExperimentOutcome> readExperimentFolder(const std::string& folder)
 {
     const auto text =
         platform::readFile((std::filesystem::path(folder) / "sweep.json").string(), scenario::kMaxDocumentBytes);
     if (!text) {
         return error(GOSSIP_TEXT("%1 has no sweep.json; choose a folder that a sweep has written."), {folder});
     }
-    Result<SweepPlan> plan = readSweep(*text, folder, {});
+    Result<ExperimentPlan> plan = readSweep(*text, folder, {});
     GOSSIP_TRY(plan);
-    SweepOutcome outcome;
+    ExperimentOutcome outcome;
     outcome.plan = std::move(*plan);
     std::size_t first = 0;
     do {
-        const Result<std::vector<SweepRow>> rows = sweep::readFinishedRows(outcome.plan, first, folder);
+        const Result<std::vector<TrialResult>> rows = sweep::readFinishedRows(outcome.plan, first, folder);
         GOSSIP_TRY(rows);
         outcome.rows.insert(outcome.rows.end(), rows->begin(), rows->end());
         first = outcome.plan.runs.size();
@@ -130,7 +131,7 @@ Result<SweepOutcome> readSweepFolder(const std::string& folder)
     return outcome;
 }
 
-std::vector<std::size_t> runsOfShard(const SweepPlan& plan, int shard, int shards)
+std::vector<std::size_t> runsOfShard(const ExperimentPlan& plan, int shard, int shards)
 {
     std::vector<std::size_t> share;
     int place = 0;

@@ -3,7 +3,7 @@
 
 #include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
-#include <gossip/experiment/sweep_plan.h>
+#include <gossip/experiment/experiment_plan.h>
 #include <gossip/experiment/sweep_result.h>
 #include <gossip/spec/scenario.h>
 
@@ -22,8 +22,8 @@ namespace gossip {
 /// concurrently.
 using DataLoader = std::function<Result<DatasetPtr>(const Scenario&)>;
 
-/// Settings for Sweep::start().
-struct SweepOptions {
+/// Settings for Experiment::start().
+struct ExperimentOptions {
     std::string folder = {};  ///< Must be new or empty. With `resume` it may also hold this sweep or some of its runs.
     bool resume = false;      ///< Reuses the runs that have ended in the folder and continues interrupted ones.
     int shard = 1;  ///< This process executes every \c shards-th run, starting with this one (counted from 1).
@@ -33,9 +33,9 @@ struct SweepOptions {
 };
 
 /// The progress of a running sweep.
-struct SweepProgress {
+struct ExperimentProgress {
     struct ActiveRun {
-        std::string name;       ///< SweepRun::name
+        std::string name;       ///< Trial::name
         double timeS = 0.0;     ///< On the run's clock.
         double progress = 0.0;  ///< Fraction of the stop limits used up, from 0 to 1.
     };
@@ -46,60 +46,61 @@ struct SweepProgress {
 };
 
 /// A run that could not be executed. It is retried when the sweep is resumed.
-struct SweepProblem {
-    std::string name;  ///< SweepRun::name
+struct ExperimentProblem {
+    std::string name;  ///< Trial::name
     LocalizedText reason;
 };
 
 /// The results of a sweep that has ended or was read from its folder.
-struct SweepOutcome {
-    SweepPlan plan;
-    std::vector<SweepRow> rows;  ///< One per ended run, in the order of the plan.
-    std::vector<SweepProblem> problems;
+struct ExperimentOutcome {
+    ExperimentPlan plan;
+    std::vector<TrialResult> rows;  ///< One per ended run, in the order of the plan.
+    std::vector<ExperimentProblem> problems;
     bool isComplete = false;       ///< True if every run of the plan has a row, including the runs of other shards.
     std::optional<Error> failure;  ///< Set if the folder could not be written. No run was started after that.
 };
 
-/// Executes the runs of a SweepPlan on background threads and writes the sweep folder.
+/// Executes the runs of a ExperimentPlan on background threads and writes the sweep folder.
 /// Threading: all members may be called from any one controlling thread; only wait() blocks. The destructor stops the
 /// sweep.
-class Sweep {
+class Experiment {
 public:
     /// Checks the first run against its data, prepares the folder and starts. Fails if the folder is in use, is not
     /// empty, or belongs to another specification.
-    /// \param plan  With `resume`, this may also be the plan from readSweepFolder() or from an earlier Sweep.
-    static Result<std::unique_ptr<Sweep>> start(SweepPlan plan, DataLoader load, const SweepOptions& options);
-    ~Sweep();
-    Sweep(const Sweep&) = delete;
-    Sweep& operator=(const Sweep&) = delete;
+    /// \param plan  With `resume`, this may also be the plan from readExperimentFolder() or from an earlier Sweep.
+    static Result<std::unique_ptr<Experiment>> start(ExperimentPlan plan, DataLoader load,
+                                                     const ExperimentOptions& options);
+    ~Experiment();
+    Experiment(const Experiment&) = delete;
+    Experiment& operator=(const Experiment&) = delete;
 
     /// Suspends the active runs and starts no new ones until resume() is called.
     void pause();
     void resume();
     /// Stops the active runs so that they can be resumed later. Does not block.
     void requestStop();
-    [[nodiscard]] SweepProgress progress() const;
+    [[nodiscard]] ExperimentProgress progress() const;
     /// Returns the rows of the runs that have ended so far, in the order of the plan.
-    [[nodiscard]] std::vector<SweepRow> rows() const;
+    [[nodiscard]] std::vector<TrialResult> rows() const;
     /// Returns the current plan. With successive halving it grows with each round.
-    [[nodiscard]] std::shared_ptr<const SweepPlan> plan() const;
+    [[nodiscard]] std::shared_ptr<const ExperimentPlan> plan() const;
     [[nodiscard]] bool hasEnded() const;
     /// Blocks until the sweep has ended and all files are written.
-    const SweepOutcome& wait();
+    const ExperimentOutcome& wait();
 
 private:
     struct Impl;
-    explicit Sweep(std::unique_ptr<Impl> impl);
+    explicit Experiment(std::unique_ptr<Impl> impl);
     std::unique_ptr<Impl> m_impl;
 };
 
 /// Reads the plan and results from a sweep folder without changing it. Fails if the folder has no readable sweep.json
 /// or holds runs of another sweep.
-Result<SweepOutcome> readSweepFolder(const std::string& folder);
+Result<ExperimentOutcome> readExperimentFolder(const std::string& folder);
 
 /// Returns the indices of the runs in one shard, in execution order. The runs are ordered by seed, so that a sweep that
 /// is stopped early has tried every setting.
-std::vector<std::size_t> runsOfShard(const SweepPlan& plan, int shard, int shards);
+std::vector<std::size_t> runsOfShard(const ExperimentPlan& plan, int shard, int shards);
 
 /// The estimated time and disk space for some runs of a sweep, extrapolated from short trial runs.
 struct SweepEstimate {
@@ -116,9 +117,10 @@ struct SweepEstimate {
 };
 
 /// Estimates the cost of the given runs. Blocks for one or two seconds for each of up to twelve settings.
-/// \param runs  Indices into SweepPlan::runs. With successive halving, all runs of the first round.
+/// \param runs  Indices into ExperimentPlan::runs. With successive halving, all runs of the first round.
 /// \param progress  Receives the fraction of settings tried so far. Returning false skips the remaining trials.
-Result<SweepEstimate> estimateSweep(const SweepPlan& plan, const std::vector<std::size_t>& runs, const DataLoader& load,
-                                    const SweepOptions& options, const std::function<bool(double share)>& progress);
+Result<SweepEstimate> estimateSweep(const ExperimentPlan& plan, const std::vector<std::size_t>& runs,
+                                    const DataLoader& load, const ExperimentOptions& options,
+                                    const std::function<bool(double share)>& progress);
 
 }  // namespace gossip

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/experiment/sweep_plan.h>
+#include <gossip/experiment/experiment_plan.h>
 
 #include "experiment/halving.h"
 #include "experiment/specification.h"
@@ -40,7 +40,7 @@ bool hasParameter(const std::string& protocol, const std::string& name)
 }
 
 /// Returns true if \p key is a parameter that \p protocol lacks but another protocol of the sweep has.
-bool belongsToOtherProtocol(const SweepPlan& plan, const std::string& key, const std::string& protocol)
+bool belongsToOtherProtocol(const ExperimentPlan& plan, const std::string& key, const std::string& protocol)
 {
     return key.starts_with("protocol.") && !hasParameter(protocol, lastKeyComponent(key)) &&
            std::any_of(plan.protocols.begin(), plan.protocols.end(),
@@ -77,7 +77,7 @@ std::vector<std::size_t> keyApplicationOrder(const std::vector<std::string>& key
     return order;
 }
 
-Result<void> applySweptKeys(Json& document, const SweepPlan& plan, const SweepRun& run)
+Result<void> applySweptKeys(Json& document, const ExperimentPlan& plan, const Trial& run)
 {
     for (const std::size_t i : keyApplicationOrder(plan.keys)) {
         const std::string& key = plan.keys[i];
@@ -135,7 +135,7 @@ Result<void> checkRunCount(const Specification& read, std::size_t protocolCount)
 }
 
 /// Adds the runs to the plan, leaving their names empty.
-void addRuns(SweepPlan& plan, const std::vector<Setting>& settings)
+void addRuns(ExperimentPlan& plan, const std::vector<Setting>& settings)
 {
     const bool isHalving = plan.kind == SweepKind::halving;  // The early rounds of halving use only one seed.
     const std::vector<std::string> own{""};
@@ -151,16 +151,16 @@ void addRuns(SweepPlan& plan, const std::vector<Setting>& settings)
 }
 
 /// Validates every setting with its first seed, fills in each run's protocol and counts duplicate runs.
-Result<void> checkRuns(SweepPlan& plan)
+Result<void> checkRuns(ExperimentPlan& plan)
 {
     std::set<std::size_t> seen;  // Hashes of whole scenarios.
     std::string protocol;
-    for (SweepRun& run : plan.runs) {
+    for (Trial& run : plan.runs) {
         if (run.seed != plan.seeds.front()) {
             run.protocol = protocol;  // Same setting as the previous run.
             continue;
         }
-        Result<Scenario> scenario = sweepScenario(plan, run);
+        Result<Scenario> scenario = trialScenario(plan, run);
         Result<void> checked = scenario ? requireNoMeasuredSettings(*scenario) : scenario.error();
         if (!checked) {
             const std::string setting = sweepSettingText(plan, run);
@@ -179,7 +179,7 @@ Result<void> checkRuns(SweepPlan& plan)
 }
 
 /// Adds the stop limits as swept keys, because each round of halving has its own.
-Result<void> addHalvingLimits(SweepPlan& plan)
+Result<void> addHalvingLimits(ExperimentPlan& plan)
 {
     const StopSpec& stop = plan.firstScenario.stop;
     const std::vector<std::string> limits = sweep::stopLimitKeys(stop);
@@ -194,7 +194,7 @@ Result<void> addHalvingLimits(SweepPlan& plan)
         }
     }
     plan.keys.insert(plan.keys.end(), limits.begin(), limits.end());
-    for (SweepRun& run : plan.runs) {
+    for (Trial& run : plan.runs) {
         const std::vector<std::string> own = sweep::stopLimitValues(stop, run.round);
         run.values.insert(run.values.end(), own.begin(), own.end());
     }
@@ -204,13 +204,13 @@ Result<void> addHalvingLimits(SweepPlan& plan)
 
 }  // namespace
 
-Result<SweepPlan> readSweep(std::string_view json, const std::string& folder, const ScenarioResolver& resolver)
+Result<ExperimentPlan> readSweep(std::string_view json, const std::string& folder, const ScenarioResolver& resolver)
 {
     const Result<Specification> read = sweep::readSpecification(json, folder, resolver);
     GOSSIP_TRY(read);
     const std::size_t protocolCount = std::max<std::size_t>(1, read->protocols.size());
     GOSSIP_TRY(checkRunCount(*read, protocolCount));
-    SweepPlan plan;
+    ExperimentPlan plan;
     plan.kind = read->kind;
     plan.scenario = read->scenario.dump();
     plan.protocols = read->protocols;
@@ -247,7 +247,7 @@ Result<SweepPlan> readSweep(std::string_view json, const std::string& folder, co
     return plan;
 }
 
-std::string sweepJson(const SweepPlan& plan, const std::string& folder)
+std::string sweepJson(const ExperimentPlan& plan, const std::string& folder)
 {
     const Json document = sweep::withPortablePaths(Json::parse(plan.specification), folder);
     const std::string text = document.dump(2) + "\n";
@@ -255,7 +255,7 @@ std::string sweepJson(const SweepPlan& plan, const std::string& folder)
     return text.size() <= scenario::kMaxDocumentBytes ? text : document.dump();
 }
 
-Result<Scenario> sweepScenario(const SweepPlan& plan, const SweepRun& run)
+Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run)
 {
     Json document = Json::parse(plan.scenario);
     Result<void> laid =
@@ -268,7 +268,7 @@ Result<Scenario> sweepScenario(const SweepPlan& plan, const SweepRun& run)
     return read ? raceScenario(*read, read->protocol.id, run.seed) : read.error();
 }
 
-std::string sweepSettingText(const SweepPlan& plan, const SweepRun& run)
+std::string sweepSettingText(const ExperimentPlan& plan, const Trial& run)
 {
     std::string text;
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
@@ -282,7 +282,7 @@ std::string sweepSettingText(const SweepPlan& plan, const SweepRun& run)
 
 namespace sweep {
 
-std::string runName(std::size_t index, std::size_t all, const SweepRun& run)
+std::string runName(std::size_t index, std::size_t all, const Trial& run)
 {
     const std::string number = std::to_string(index + 1);
     const std::size_t digits = std::to_string(all).size();
@@ -308,13 +308,13 @@ std::string formatKeyValue(const std::string& key, const std::string& json)
            truncateForDisplay(unquoted(json), 40);
 }
 
-std::string settingName(const SweepPlan& plan, const SweepRun& run)
+std::string settingName(const ExperimentPlan& plan, const Trial& run)
 {
     const std::string values = sweepSettingText(plan, run);
     return values.empty() ? run.protocol : run.protocol + " (" + values + ")";
 }
 
-bool keyAppliesTo(const SweepPlan& plan, const std::string& protocol, const std::string& key)
+bool keyAppliesTo(const ExperimentPlan& plan, const std::string& protocol, const std::string& key)
 {
     if (key.starts_with(kOverridesPath)) {
         return key.starts_with(std::string(kOverridesPath) + protocol + ".");

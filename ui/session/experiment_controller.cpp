@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/session/sweep_controller.h"
+#include "ui/session/experiment_controller.h"
 
 #include "ui/common/background_job.h"
 #include "ui/common/engine_text.h"
@@ -21,45 +21,46 @@ namespace {
 constexpr int kSweepPollMs = 200;
 
 struct PreparedSweep {
-    std::unique_ptr<gossip::Sweep> sweep;
+    std::unique_ptr<gossip::Experiment> sweep;
     /// This and `folder` are set if an existing folder was opened for viewing.
-    std::optional<gossip::SweepOutcome> outcome;
+    std::optional<gossip::ExperimentOutcome> outcome;
     QString folder;
     std::optional<gossip::Error> error;
 };
 
 }  // namespace
 
-struct SweepController::Impl {
-    Impl(SweepController* owner, DatasetLoader& loader) : controller(owner), data(loader) {}
+struct ExperimentController::Impl {
+    Impl(ExperimentController* owner, DatasetLoader& loader) : controller(owner), data(loader) {}
 
     void setPhase(Phase next);
     void prepare(std::function<PreparedSweep(const std::stop_token&)> work);
-    void begin(gossip::SweepPlan first, bool resumes);
+    void begin(gossip::ExperimentPlan first, bool resumes);
     void onPrepared(PreparedSweep prepared);
-    void showOutcome(gossip::SweepOutcome outcome);
+    void showOutcome(gossip::ExperimentOutcome outcome);
     void poll();
     void finish();
     [[nodiscard]] gossip::DataLoader loader(const std::stop_token& stop);
     void estimateNext();
 
-    SweepController* controller;
+    ExperimentController* controller;
     DatasetLoader& data;
     Phase phase = Phase::idle;
-    std::shared_ptr<const gossip::SweepPlan> plan;
-    std::vector<gossip::SweepRow> rows;
-    gossip::SweepProgress progress;
+    std::shared_ptr<const gossip::ExperimentPlan> plan;
+    std::vector<gossip::TrialResult> rows;
+    gossip::ExperimentProgress progress;
     QString folder;
     bool isComplete = true;
     QTimer timer;
-    std::unique_ptr<gossip::Sweep> sweep;
-    std::optional<gossip::SweepPlan> pendingEstimate;  ///< The latest estimate request that has not been started yet.
+    std::unique_ptr<gossip::Experiment> sweep;
+    std::optional<gossip::ExperimentPlan>
+        pendingEstimate;  ///< The latest estimate request that has not been started yet.
     // The jobs are declared last, so that their tasks end before the other members are destroyed.
     BackgroundJob preparation;
     BackgroundJob estimation;
 };
 
-void SweepController::Impl::setPhase(Phase next)
+void ExperimentController::Impl::setPhase(Phase next)
 {
     if (next != phase) {
         phase = next;
@@ -67,7 +68,7 @@ void SweepController::Impl::setPhase(Phase next)
     }
 }
 
-gossip::DataLoader SweepController::Impl::loader(const std::stop_token& stop)
+gossip::DataLoader ExperimentController::Impl::loader(const std::stop_token& stop)
 {
     // Does not capture `this`, which the sweep may briefly outlive.
     return [&from = data, stop](const gossip::Scenario& scenario) {
@@ -78,7 +79,7 @@ gossip::DataLoader SweepController::Impl::loader(const std::stop_token& stop)
 }
 
 /// Runs \p work on the preparation thread and passes its result to onPrepared() on the GUI thread.
-void SweepController::Impl::prepare(std::function<PreparedSweep(const std::stop_token&)> work)
+void ExperimentController::Impl::prepare(std::function<PreparedSweep(const std::stop_token&)> work)
 {
     setPhase(Phase::preparing);
     const auto onThread = [this, work = std::move(work)](const std::stop_token& stop) {
@@ -91,13 +92,14 @@ void SweepController::Impl::prepare(std::function<PreparedSweep(const std::stop_
     }
 }
 
-void SweepController::Impl::begin(gossip::SweepPlan first, bool resumes)
+void ExperimentController::Impl::begin(gossip::ExperimentPlan first, bool resumes)
 {
     controller->cancelEstimate();
-    const gossip::SweepOptions options{.folder = QDir::toNativeSeparators(folder).toStdString(), .resume = resumes};
+    const gossip::ExperimentOptions options{.folder = QDir::toNativeSeparators(folder).toStdString(),
+                                            .resume = resumes};
     prepare([this, options, first = std::move(first)](const std::stop_token& stop) {
         PreparedSweep prepared;
-        auto started = gossip::Sweep::start(first, loader(stop), options);
+        auto started = gossip::Experiment::start(first, loader(stop), options);
         if (started) {
             prepared.sweep = std::move(*started);
         } else {
@@ -107,7 +109,7 @@ void SweepController::Impl::begin(gossip::SweepPlan first, bool resumes)
     });
 }
 
-void SweepController::Impl::onPrepared(PreparedSweep prepared)
+void ExperimentController::Impl::onPrepared(PreparedSweep prepared)
 {
     if (prepared.error) {
         const bool wasStopped = phase == Phase::stopping;
@@ -130,16 +132,16 @@ void SweepController::Impl::onPrepared(PreparedSweep prepared)
 }
 
 /// Displays the results of a sweep that is not running, and returns to the idle phase.
-void SweepController::Impl::showOutcome(gossip::SweepOutcome outcome)
+void ExperimentController::Impl::showOutcome(gossip::ExperimentOutcome outcome)
 {
-    plan = std::make_shared<const gossip::SweepPlan>(std::move(outcome.plan));
+    plan = std::make_shared<const gossip::ExperimentPlan>(std::move(outcome.plan));
     rows = std::move(outcome.rows);
     isComplete = outcome.isComplete;
     setPhase(Phase::idle);
     Q_EMIT controller->updated();
 }
 
-void SweepController::Impl::poll()
+void ExperimentController::Impl::poll()
 {
     if (sweep->hasEnded()) {
         return finish();
@@ -150,10 +152,10 @@ void SweepController::Impl::poll()
     Q_EMIT controller->updated();
 }
 
-void SweepController::Impl::finish()
+void ExperimentController::Impl::finish()
 {
     timer.stop();
-    const gossip::SweepOutcome outcome = sweep->wait();  // Does not block, because the sweep has ended.
+    const gossip::ExperimentOutcome outcome = sweep->wait();  // Does not block, because the sweep has ended.
     sweep.reset();
     const bool wasStopped = phase == Phase::stopping;
     showOutcome(outcome);
@@ -165,7 +167,7 @@ void SweepController::Impl::finish()
 }
 
 /// Starts the pending estimate unless one is still running; estimates run one at a time.
-void SweepController::Impl::estimateNext()
+void ExperimentController::Impl::estimateNext()
 {
     if (estimation.isBusy() || !pendingEstimate) {
         return;
@@ -192,7 +194,7 @@ void SweepController::Impl::estimateNext()
     estimation.startCancelable(work);  // If the thread cannot be created, no estimate is emitted.
 }
 
-SweepController::SweepController(DatasetLoader& data, QObject* parent)
+ExperimentController::ExperimentController(DatasetLoader& data, QObject* parent)
     : QObject(parent),
       m_impl(std::make_unique<Impl>(this, data))
 {
@@ -200,78 +202,78 @@ SweepController::SweepController(DatasetLoader& data, QObject* parent)
     connect(&m_impl->timer, &QTimer::timeout, this, [this] { m_impl->poll(); });
 }
 
-SweepController::~SweepController()
+ExperimentController::~ExperimentController()
 {
     m_impl->preparation.requestStop();  // A running sweep still loads its data with the token of its preparation.
 }
 
-SweepController::Phase SweepController::phase() const
+ExperimentController::Phase ExperimentController::phase() const
 {
     return m_impl->phase;
 }
-const std::shared_ptr<const gossip::SweepPlan>& SweepController::plan() const
+const std::shared_ptr<const gossip::ExperimentPlan>& ExperimentController::plan() const
 {
     return m_impl->plan;
 }
-const std::vector<gossip::SweepRow>& SweepController::rows() const
+const std::vector<gossip::TrialResult>& ExperimentController::rows() const
 {
     return m_impl->rows;
 }
-const gossip::SweepProgress& SweepController::progress() const
+const gossip::ExperimentProgress& ExperimentController::progress() const
 {
     return m_impl->progress;
 }
-const QString& SweepController::folder() const
+const QString& ExperimentController::folder() const
 {
     return m_impl->folder;
 }
 
-bool SweepController::canRunRemaining() const
+bool ExperimentController::canRunRemaining() const
 {
     return !isActive() && m_impl->plan != nullptr && !m_impl->isComplete;
 }
 
-void SweepController::estimate(const gossip::SweepPlan& plan)
+void ExperimentController::estimate(const gossip::ExperimentPlan& plan)
 {
     m_impl->estimation.requestStop();
     m_impl->pendingEstimate = plan;
     m_impl->estimateNext();
 }
 
-void SweepController::cancelEstimate()
+void ExperimentController::cancelEstimate()
 {
     m_impl->pendingEstimate.reset();
     m_impl->estimation.requestStop();
 }
 
-void SweepController::start(const gossip::SweepPlan& plan)
+void ExperimentController::start(const gossip::ExperimentPlan& plan)
 {
     if (isActive()) {
         return;
     }
     m_impl->folder = uniqueRunFolder(plan.firstScenario, "search-");
-    m_impl->plan = std::make_shared<const gossip::SweepPlan>(plan);
+    m_impl->plan = std::make_shared<const gossip::ExperimentPlan>(plan);
     m_impl->rows.clear();
     m_impl->progress = {};
     m_impl->isComplete = true;  // The sweep cannot be continued until its folder exists.
     m_impl->begin(plan, false);
 }
 
-void SweepController::runRemaining()
+void ExperimentController::runRemaining()
 {
     if (canRunRemaining()) {
         m_impl->begin(*m_impl->plan, true);
     }
 }
 
-void SweepController::open(const QString& folder)
+void ExperimentController::open(const QString& folder)
 {
     if (isActive()) {
         return;
     }
     m_impl->prepare([folder](const std::stop_token&) {
         PreparedSweep prepared;
-        auto outcome = gossip::readSweepFolder(QDir::toNativeSeparators(folder).toStdString());
+        auto outcome = gossip::readExperimentFolder(QDir::toNativeSeparators(folder).toStdString());
         if (outcome) {
             prepared.outcome = std::move(*outcome);
             prepared.folder = folder;
@@ -282,7 +284,7 @@ void SweepController::open(const QString& folder)
     });
 }
 
-void SweepController::pause()
+void ExperimentController::pause()
 {
     if (m_impl->phase == Phase::running) {
         m_impl->sweep->pause();
@@ -290,7 +292,7 @@ void SweepController::pause()
     }
 }
 
-void SweepController::resume()
+void ExperimentController::resume()
 {
     if (m_impl->phase == Phase::paused) {
         m_impl->sweep->resume();
@@ -298,7 +300,7 @@ void SweepController::resume()
     }
 }
 
-void SweepController::stop()
+void ExperimentController::stop()
 {
     if (m_impl->phase == Phase::preparing) {
         m_impl->preparation.requestStop();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/sweep_impl.h"
+#include "experiment/experiment_impl.h"
 
 #include "core/elapsed.h"
 #include "core/files.h"
@@ -26,7 +26,7 @@ constexpr int kAuxiliaryThreadsPerRun = 6;  // The threads of a run that do not 
 constexpr double kMinEstimateDelayS = 2.0;  // The first moments are a poor basis for an estimate.
 
 /// Returns the cost of a run as a fraction of a full-length run.
-double workOf(const SweepPlan& plan, const SweepRun& run)
+double workOf(const ExperimentPlan& plan, const Trial& run)
 {
     return plan.kind == SweepKind::halving ? sweep::roundFraction(run.round) : 1.0;
 }
@@ -34,7 +34,7 @@ double workOf(const SweepPlan& plan, const SweepRun& run)
 }  // namespace
 
 /// Creates and locks a new folder or, when resuming, locks one that holds this sweep or some of its runs.
-Result<void> Sweep::Impl::acquireFolder()
+Result<void> Experiment::Impl::acquireFolder()
 {
     const fs::path folder(m_options.folder);
     const std::string file = (folder / "sweep.json").string();
@@ -61,14 +61,14 @@ Result<void> Sweep::Impl::acquireFolder()
 }
 
 /// Loads the rows of the ended runs from index \p first on, and queues the other runs of this shard.
-Result<void> Sweep::Impl::loadRowsAndQueueRuns(std::size_t first)
+Result<void> Experiment::Impl::loadRowsAndQueueRuns(std::size_t first)
 {
-    const std::shared_ptr<const SweepPlan> all = plan();
-    Result<std::vector<SweepRow>> found =
-        m_options.resume ? sweep::readFinishedRows(*all, first, m_options.folder) : std::vector<SweepRow>();
+    const std::shared_ptr<const ExperimentPlan> all = plan();
+    Result<std::vector<TrialResult>> found =
+        m_options.resume ? sweep::readFinishedRows(*all, first, m_options.folder) : std::vector<TrialResult>();
     GOSSIP_TRY(found);
     const Lock lock(m_mutex);
-    for (const SweepRow& row : *found) {
+    for (const TrialResult& row : *found) {
         sweep::TrialDirectory(m_options.folder, all->runs[row.run])
             .cleanUp(all->keepsFolders);  // The process may have been killed before it cleaned up.
         m_rows[row.run] = row;
@@ -88,7 +88,7 @@ Result<void> Sweep::Impl::loadRowsAndQueueRuns(std::size_t first)
 }
 
 /// Checks that the first queued run fits its data, before hours are spent. A complete sweep needs no data.
-Result<void> Sweep::Impl::checkFirstRun()
+Result<void> Experiment::Impl::checkFirstRun()
 {
     std::optional<std::size_t> first;
     {
@@ -98,21 +98,21 @@ Result<void> Sweep::Impl::checkFirstRun()
     if (!first) {
         return {};
     }
-    const Result<Scenario> scenario = sweepScenario(*plan(), plan()->runs[*first]);
+    const Result<Scenario> scenario = trialScenario(*plan(), plan()->runs[*first]);
     const Result<DatasetPtr> data = scenario ? m_datasetCache.get(*scenario) : scenario.error();
     GOSSIP_TRY(data);
     const Result<RunSetup> setup = prepareRun(*scenario, *data, m_threads);
     return setup ? checkThreadsAvailable(m_options.workers * (m_threads + kAuxiliaryThreadsPerRun)) : setup.error();
 }
 
-Result<void> Sweep::Impl::prepare()
+Result<void> Experiment::Impl::prepare()
 {
     if (m_options.resume) {
         GOSSIP_TRY(acquireFolder());
     }
     GOSSIP_TRY(loadRowsAndQueueRuns(0));
     GOSSIP_TRY(checkFirstRun());
-    const std::shared_ptr<const SweepPlan> all = plan();
+    const std::shared_ptr<const ExperimentPlan> all = plan();
     // With halving, later rounds count toward the total from the start.
     const bool isHalving = all->kind == SweepKind::halving;
     const Lock lock(m_mutex);
@@ -121,14 +121,14 @@ Result<void> Sweep::Impl::prepare()
     return {};
 }
 
-void Sweep::Impl::requestStop()
+void Experiment::Impl::requestStop()
 {
     m_isStopRequested = true;
     const Lock lock(m_mutex);
     m_changed.notifyAll();
 }
 
-void Sweep::Impl::setPaused(bool paused)
+void Experiment::Impl::setPaused(bool paused)
 {
     const Lock lock(m_mutex);
     if (paused && !m_isPaused) {
@@ -140,7 +140,7 @@ void Sweep::Impl::setPaused(bool paused)
     m_changed.notifyAll();
 }
 
-void Sweep::Impl::controlLoop()
+void Experiment::Impl::controlLoop()
 {
     writeTable();
     do {
@@ -162,16 +162,16 @@ void Sweep::Impl::controlLoop()
 }
 
 /// With successive halving, queues the next round based on the results so far. Returns false if nothing is left to do.
-bool Sweep::Impl::addRound()
+bool Experiment::Impl::addRound()
 {
-    const std::shared_ptr<const SweepPlan> before = plan();
+    const std::shared_ptr<const ExperimentPlan> before = plan();
     {
         const Lock lock(m_mutex);
         if (m_isStopRequested || m_failure || !m_problems.empty()) {
             return false;
         }
     }
-    auto longer = std::make_shared<SweepPlan>(*before);
+    auto longer = std::make_shared<ExperimentPlan>(*before);
     if (!sweep::addRound(*longer, rows())) {
         return false;
     }
@@ -186,7 +186,7 @@ bool Sweep::Impl::addRound()
 }
 
 /// Executes queued runs one after another.
-void Sweep::Impl::workerLoop()
+void Experiment::Impl::workerLoop()
 {
     while (const std::optional<std::size_t> run = takeNextRun()) {
         executeRun(*run);
@@ -195,7 +195,7 @@ void Sweep::Impl::workerLoop()
     }
 }
 
-std::optional<std::size_t> Sweep::Impl::takeNextRun()
+std::optional<std::size_t> Experiment::Impl::takeNextRun()
 {
     const Lock lock(m_mutex);
     while (m_isPaused && !m_isStopRequested) {
@@ -210,10 +210,10 @@ std::optional<std::size_t> Sweep::Impl::takeNextRun()
     return run;
 }
 
-void Sweep::Impl::executeRun(std::size_t run)
+void Experiment::Impl::executeRun(std::size_t run)
 {
-    const std::shared_ptr<const SweepPlan> all = plan();
-    const Result<Scenario> scenario = sweepScenario(*all, all->runs[run]);
+    const std::shared_ptr<const ExperimentPlan> all = plan();
+    const Result<Scenario> scenario = trialScenario(*all, all->runs[run]);
     const Result<DatasetPtr> data = scenario ? m_datasetCache.get(*scenario) : scenario.error();
     if (!data) {
         return recordProblem(run, data.error());
@@ -229,7 +229,7 @@ void Sweep::Impl::executeRun(std::size_t run)
     recordResult(run, *scenario, summary);
 }
 
-void Sweep::Impl::driveRun(std::size_t run, Run& running)
+void Experiment::Impl::driveRun(std::size_t run, Run& running)
 {
     sweep::runToEnd(running, [&](const RunUpdate& update) {
         const Lock lock(m_mutex);
@@ -252,14 +252,14 @@ void Sweep::Impl::driveRun(std::size_t run, Run& running)
 }
 
 /// Reads the row from the run's summary.json, exactly as a resumed sweep would.
-void Sweep::Impl::recordResult(std::size_t run, const Scenario& scenario, const Summary& summary)
+void Experiment::Impl::recordResult(std::size_t run, const Scenario& scenario, const Summary& summary)
 {
     if (summary.stoppedBy == "error") {
         return fail(Error{summary.reason});
     }
-    const std::shared_ptr<const SweepPlan> all = plan();
+    const std::shared_ptr<const ExperimentPlan> all = plan();
     const sweep::TrialDirectory place(m_options.folder, all->runs[run]);
-    const Result<std::optional<SweepRow>> row = place.readRow(scenario);
+    const Result<std::optional<TrialResult>> row = place.readRow(scenario);
     if (!row) {
         return fail(row.error());
     }
@@ -277,7 +277,7 @@ void Sweep::Impl::recordResult(std::size_t run, const Scenario& scenario, const 
     writeTable();
 }
 
-void Sweep::Impl::recordProblem(std::size_t run, const Error& reason)
+void Experiment::Impl::recordProblem(std::size_t run, const Error& reason)
 {
     const Lock lock(m_mutex);
     if (!m_isStopRequested) {  // A stop request also aborts loading, which is not a problem of the run.
@@ -285,14 +285,14 @@ void Sweep::Impl::recordProblem(std::size_t run, const Error& reason)
     }
 }
 
-void Sweep::Impl::fail(const Error& reason)
+void Experiment::Impl::fail(const Error& reason)
 {
     const Lock lock(m_mutex);
     m_failure = m_failure ? m_failure : reason;
     m_changed.notifyAll();
 }
 
-void Sweep::Impl::writeTable()
+void Experiment::Impl::writeTable()
 {
     const Lock lock(m_tableMutex);
     const std::string file = (fs::path(m_options.folder) / "sweep.csv").string();
@@ -301,10 +301,10 @@ void Sweep::Impl::writeTable()
     }
 }
 
-SweepProgress Sweep::Impl::progress() const
+ExperimentProgress Experiment::Impl::progress() const
 {
     const Lock lock(m_mutex);
-    SweepProgress now;
+    ExperimentProgress now;
     now.ended = m_ended;
     now.total = m_shardRunCount;
     double done = m_workDone;

@@ -6,7 +6,7 @@
 #include "experiment/dataset_cache.h"
 
 #include <gossip/core/mutex.h>
-#include <gossip/experiment/sweep.h>
+#include <gossip/experiment/experiment.h>
 #include <gossip/run/run.h>
 
 #include <algorithm>
@@ -20,14 +20,14 @@
 namespace gossip {
 
 /// Executes the remaining runs of a sweep. One control thread steps through the rounds. For each round it starts
-/// SweepOptions::workers threads, each of which executes one run after another.
-struct Sweep::Impl {
-    Impl(SweepPlan wanted, DataLoader load, SweepOptions given)
+/// ExperimentOptions::workers threads, each of which executes one run after another.
+struct Experiment::Impl {
+    Impl(ExperimentPlan wanted, DataLoader load, ExperimentOptions given)
         : m_options(std::move(given)),
           m_threads(
               std::max(1, (m_options.threads > 0 ? m_options.threads : platform::coreCount()) / m_options.workers)),
           m_datasetCache(std::move(load)),
-          m_plan(std::make_shared<const SweepPlan>(std::move(wanted)))
+          m_plan(std::make_shared<const ExperimentPlan>(std::move(wanted)))
     {}
     ~Impl() { requestStop(); }
 
@@ -52,23 +52,23 @@ struct Sweep::Impl {
     void recordProblem(std::size_t run, const Error& reason);
     void fail(const Error& reason);
     void writeTable();
-    [[nodiscard]] std::shared_ptr<const SweepPlan> plan() const
+    [[nodiscard]] std::shared_ptr<const ExperimentPlan> plan() const
     {
         const Lock lock(m_mutex);
         return m_plan;
     }
-    [[nodiscard]] std::vector<SweepRow> rows() const
+    [[nodiscard]] std::vector<TrialResult> rows() const
     {
         const Lock lock(m_mutex);
-        std::vector<SweepRow> all;
+        std::vector<TrialResult> all;
         for (const auto& [run, row] : m_rows) {
             all.push_back(row);
         }
         return all;
     }
-    [[nodiscard]] SweepProgress progress() const;
+    [[nodiscard]] ExperimentProgress progress() const;
 
-    const SweepOptions m_options;
+    const ExperimentOptions m_options;
     const int m_threads;  // Training threads per run.
     sweep::DatasetCache m_datasetCache;
     std::optional<platform::FolderLock> m_lock;  // Locks the sweep folder; each run locks its own folder.
@@ -77,11 +77,11 @@ struct Sweep::Impl {
     Mutex m_tableMutex;  // Serializes writes of sweep.csv.
     mutable Mutex m_mutex;
     ConditionVariable m_changed;
-    std::shared_ptr<const SweepPlan> m_plan GOSSIP_GUARDED_BY(m_mutex);  // Replaced as a whole for each new round.
-    std::map<std::size_t, SweepRow> m_rows GOSSIP_GUARDED_BY(m_mutex);
+    std::shared_ptr<const ExperimentPlan> m_plan GOSSIP_GUARDED_BY(m_mutex);  // Replaced as a whole for each new round.
+    std::map<std::size_t, TrialResult> m_rows GOSSIP_GUARDED_BY(m_mutex);
     std::deque<std::size_t> m_waiting GOSSIP_GUARDED_BY(m_mutex);
-    std::map<std::size_t, SweepProgress::ActiveRun> m_active GOSSIP_GUARDED_BY(m_mutex);
-    std::vector<SweepProblem> m_problems GOSSIP_GUARDED_BY(m_mutex);
+    std::map<std::size_t, ExperimentProgress::ActiveRun> m_active GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<ExperimentProblem> m_problems GOSSIP_GUARDED_BY(m_mutex);
     std::optional<Error> m_failure GOSSIP_GUARDED_BY(m_mutex);
     std::size_t m_shardRunCount GOSSIP_GUARDED_BY(m_mutex) = 0;
     std::size_t m_ended GOSSIP_GUARDED_BY(m_mutex) = 0;  // Number of this shard's runs that have ended.
@@ -93,7 +93,7 @@ struct Sweep::Impl {
     bool m_hasEnded GOSSIP_GUARDED_BY(m_mutex) = false;
     // Shifted forward by the duration of each pause.
     std::chrono::steady_clock::time_point m_began GOSSIP_GUARDED_BY(m_mutex) = std::chrono::steady_clock::now();
-    SweepOutcome m_outcome;        // Written by the control thread before it sets m_hasEnded.
+    ExperimentOutcome m_outcome;   // Written by the control thread before it sets m_hasEnded.
     std::jthread m_controlThread;  // Declared last, so that it is joined before the other members are destroyed.
 };
 

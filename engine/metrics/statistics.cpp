@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/metrics/statistics.h>
+
+#include <gsl/gsl_cdf.h>
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+#include <ranges>
+
+namespace gossip {
+
+namespace {
+
+constexpr double kUpperQuantile = 1.0 - kSignificanceLevel / 2.0;
+constexpr double kMaxDegreesOfFreedom = 1e4;  // Beyond this, the t distribution is normal to four digits.
+
+double meanOverSeeds(const SeedValues& values)
+{
+    const auto numbers = std::views::values(values);
+    const auto [least, most] = std::ranges::minmax(numbers);
+    // Rounding could otherwise put the mean of equal values beside them.
+    return std::clamp(std::accumulate(numbers.begin(), numbers.end(), 0.0) / double(values.size()), least, most);
+}
+
+/// The squared standard error of a mean, and the degrees of freedom with which it is known.
+struct MeanVariance {
+    double variance = 0.0;
+    double degreesOfFreedom = 0.0;
+
+    [[nodiscard]] double criticalValue() const { return gsl_cdf_tdist_Pinv(kUpperQuantile, degreesOfFreedom); }
+};
+
+/// Requires at least two values.
+MeanVariance varianceOfMean(const SeedValues& values, double mean, double testVariance)
+{
+    double squares = 0.0;
+    for (const double value : std::views::values(values)) {
+        squares += (value - mean) * (value - mean);
+    }
+    const auto count = double(values.size());
+    const double overSeeds = squares / (count - 1.0) / count;
+    const double total = overSeeds + testVariance;
+    const double ratio = testVariance > 0.0 ? total / overSeeds : 1.0;
+    return {total, std::min((count - 1.0) * ratio * ratio, kMaxDegreesOfFreedom)};
+}
+
+ConfidenceInterval tInterval(double mean, const MeanVariance& spread)
+{
+    const double half = spread.criticalValue() * std::sqrt(spread.variance);
+    return {mean - half, mean + half};
+}
+
+}  // namespace
+
+Estimate estimateMean(const SeedValues& values)
+{
+    Estimate estimate{int(values.size()), meanOverSeeds(values), {}};
+    if (estimate.count >= kMinSeedsForClaim) {
+        estimate.interval = tInterval(estimate.mean, varianceOfMean(values, estimate.mean, 0.0));
+    }
+    return estimate;
+}
+
+Estimate estimateRate(const SeedValues& values, double testVariance, double samples)
+{
+    Estimate estimate{int(values.size()), meanOverSeeds(values), {}};
+    if (estimate.count < kMinSeedsForClaim) {
+        return estimate;
+    }
+    const MeanVariance spread = varianceOfMean(values, estimate.mean, testVariance);
+    double effectiveSamples = samples;
+    if (const double binomial = estimate.mean * (1.0 - estimate.mean); binomial > 0.0 && spread.variance > 0.0) {
+        const double ratio = gsl_cdf_ugaussian_Pinv(kUpperQuantile) / spread.criticalValue();
+        effectiveSamples = std::min(samples, binomial / spread.variance * ratio * ratio);
+    }
+    estimate.interval = wilsonInterval(estimate.mean, effectiveSamples);
+    return estimate;
+}
+
+ConfidenceInterval wilsonInterval(double rate, double samples)
+{
+    if (samples <= 0.0) {
+        return {};
+    }
+    const double z = gsl_cdf_ugaussian_Pinv(kUpperQuantile);
+    const double shrinkage = 1.0 + z * z / samples;
+    const double middle = (rate + z * z / (2.0 * samples)) / shrinkage;
+    const double half = z / shrinkage * std::sqrt(rate * (1.0 - rate) / samples + z * z / (4.0 * samples * samples));
+    return {rate <= 0.0 ? 0.0 : middle - half, rate >= 1.0 ? 1.0 : middle + half};
+}
+
+Difference pairedDifference(const SeedValues& first, const SeedValues& second, double testVariance, double resolution)
+{
+    SeedValues differences;
+    for (const auto& [seed, value] : first) {
+        if (const auto other = second.find(seed); other != second.end()) {
+            differences[seed] = value - other->second;
+        }
+    }
+    Difference difference;
+    difference.count = int(differences.size());
+    difference.mean = differences.empty() ? 0.0 : meanOverSeeds(differences);
+    if (difference.count < kMinSeedsForClaim) {
+        return difference;
+    }
+    const MeanVariance spread = varianceOfMean(differences, difference.mean, testVariance);
+    difference.interval = tInterval(difference.mean, spread);
+    if (std::abs(difference.mean) > resolution) {
+        const double t = std::abs(difference.mean) / std::sqrt(spread.variance);
+        difference.pValue = std::isfinite(t) ? 2.0 * gsl_cdf_tdist_Q(t, spread.degreesOfFreedom) : 0.0;
+    }
+    difference.isSignificant = difference.pValue < kSignificanceLevel;
+    return difference;
+}
+
+void applyHolmCorrection(std::vector<Difference>& differences, std::size_t familySize)
+{
+    std::vector<std::size_t> order(differences.size());
+    std::iota(order.begin(), order.end(), std::size_t(0));
+    std::ranges::stable_sort(order, {}, [&](std::size_t index) { return differences[index].pValue; });
+    std::size_t remaining = std::max(familySize, differences.size());
+    double adjusted = 0.0;
+    for (const std::size_t index : order) {
+        Difference& difference = differences[index];
+        adjusted = std::clamp(difference.pValue * double(remaining--), adjusted, 1.0);
+        difference.pValue = adjusted;
+        difference.isSignificant = adjusted < kSignificanceLevel;
+    }
+}
+
+}  // namespace gossip
