@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <cmath>
 #include <numeric>
-#include <ranges>
 
 namespace gossip {
 
@@ -17,10 +16,13 @@ constexpr double kMaxDegreesOfFreedom = 1e4;  // Beyond this, the t distribution
 
 double meanOverSeeds(const SeedValues& values)
 {
-    const auto numbers = std::views::values(values);
-    const auto [least, most] = std::ranges::minmax(numbers);
-    // Rounding could otherwise put the mean of equal values beside them.
-    return std::clamp(std::accumulate(numbers.begin(), numbers.end(), 0.0) / double(values.size()), least, most);
+    // Summing the offsets from the first value keeps the mean of equal values exact.
+    const double first = values.begin()->second;
+    double offsets = 0.0;
+    for (const auto& [seed, value] : values) {
+        offsets += value - first;
+    }
+    return first + offsets / double(values.size());
 }
 
 /// The squared standard error of a mean, and the degrees of freedom with which it is known.
@@ -35,7 +37,7 @@ struct MeanVariance {
 MeanVariance varianceOfMean(const SeedValues& values, double mean, double testVariance)
 {
     double squares = 0.0;
-    for (const double value : std::views::values(values)) {
+    for (const auto& [seed, value] : values) {
         squares += (value - mean) * (value - mean);
     }
     const auto count = double(values.size());
