@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/experiment.h>
 
-#include "core/files.h"
 #include "experiment/experiment_impl.h"
-#include "experiment/halving.h"
-#include "experiment/trial_directory.h"
+#include "experiment/sweep_runs.h"
 #include "scenario/json_document.h"
 
 #include <gossip/core/process.h>
 
-#include <filesystem>
 #include <system_error>
 #include <utility>
 
@@ -21,11 +18,11 @@ constexpr int kMaxParallelRuns = 256;
 
 Result<void> checkSweepOptions(const ExperimentPlan& plan, const ExperimentOptions& options)
 {
-    const auto check = [](const char* name, int value, int most) -> Result<void> {
-        return value >= 1 && value <= most ? Result<void>() : scenario::outOfRange(name, value, 1, most);
+    const auto check = [](const char* name, int value, int least, int most) -> Result<void> {
+        return value >= least && value <= most ? Result<void>() : scenario::outOfRange(name, value, least, most);
     };
-    GOSSIP_TRY(check("workers", options.workers, kMaxParallelRuns));
-    GOSSIP_TRY(check("shard", options.shard, options.shards));
+    GOSSIP_TRY(check("workers", options.workers, 0, kMaxParallelRuns));
+    GOSSIP_TRY(check("shard", options.shard, 1, options.shards));
     if (plan.firstScenario.clock == Clock::live && options.workers > 1) {
         return error(
             GOSSIP_TEXT("workers: on the live clock runs side by side would take each other's time; run one at "
@@ -35,7 +32,12 @@ Result<void> checkSweepOptions(const ExperimentPlan& plan, const ExperimentOptio
         return error(GOSSIP_TEXT("Halving needs all results of a round to choose the next, so it cannot be divided; "
                                  "more workers make it faster"));
     }
-    return {};
+    if (plan.learningRates.size() > 1 && plan.seeds.size() > 1 && options.shards > 1) {
+        return error(GOSSIP_TEXT(
+            "Tuning needs the results of all learning rates before the other seeds can run, so it cannot be divided"));
+    }
+    // Each computer would measure other values.
+    return options.shards > 1 ? sweep::requireNoMeasuredSettings(plan.firstScenario) : Result<void>();
 }
 
 }  // namespace
@@ -50,11 +52,7 @@ try {
     // Later rounds are derived from the rows again.
     std::erase_if(plan.runs, [](const Trial& run) { return run.round > 0; });
     auto impl = std::make_unique<Impl>(std::move(plan), std::move(load), options);
-    Result<void> ready = impl->prepare();
-    if (ready && !options.resume) {
-        ready = impl->acquireFolder();
-    }
-    GOSSIP_TRY(ready);
+    GOSSIP_TRY(impl->prepare());
     impl->startControlThread();
     return std::unique_ptr<Experiment>(new Experiment(std::move(impl)));
 } catch (const std::system_error& failure) {
@@ -107,28 +105,6 @@ const ExperimentOutcome& Experiment::wait()
         m_impl->m_changed.wait(m_impl->m_mutex);
     }
     return m_impl->m_outcome;
-}
-
-Result<ExperimentOutcome> readExperimentFolder(const std::string& folder)
-{
-    const auto text =
-        platform::readFile((std::filesystem::path(folder) / "sweep.json").string(), scenario::kMaxDocumentBytes);
-    if (!text) {
-        return error(GOSSIP_TEXT("%1 has no sweep.json; choose a folder that a sweep has written."), {folder});
-    }
-    Result<ExperimentPlan> plan = readSweep(*text, folder, {});
-    GOSSIP_TRY(plan);
-    ExperimentOutcome outcome;
-    outcome.plan = std::move(*plan);
-    std::size_t first = 0;
-    do {
-        const Result<std::vector<TrialResult>> rows = sweep::readFinishedRows(outcome.plan, first, folder);
-        GOSSIP_TRY(rows);
-        outcome.rows.insert(outcome.rows.end(), rows->begin(), rows->end());
-        first = outcome.plan.runs.size();
-    } while (outcome.rows.size() == first && sweep::addRound(outcome.plan, outcome.rows));
-    outcome.isComplete = outcome.rows.size() == first;  // If all runs have rows here, no further round follows.
-    return outcome;
 }
 
 std::vector<std::size_t> runsOfShard(const ExperimentPlan& plan, int shard, int shards)

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "experiment/experiment_impl.h"
 
-#include "core/elapsed.h"
 #include "core/files.h"
+#include "experiment/comparison.h"
+#include "experiment/experiment_folder.h"
 #include "experiment/halving.h"
-#include "experiment/specification.h"
 #include "experiment/trial_directory.h"
 #include "run/run_setup.h"
 #include "run_store/run_folder.h"
@@ -31,32 +31,36 @@ double workOf(const ExperimentPlan& plan, const Trial& run)
     return plan.kind == SweepKind::halving ? sweep::roundFraction(run.round) : 1.0;
 }
 
+/// Returns how many runs like \p setup can execute in parallel, given all of its threads.
+int automaticWorkers(const RunSetup& setup, std::size_t runs)
+{
+    constexpr double kMemoryMargin = 4.0;  // Messages in flight and checkpoints take memory too.
+    const double available = platform::systemMemory().available;
+    const double needed = kMemoryMargin * runMemoryBytes(setup, setup.scenario.workers.count);
+    const double fitting = available > 0.0 && needed > 0.0 ? available / needed : double(runs);
+    const double most = std::min({double(setup.threads), double(runs), fitting});
+    return setup.scenario.clock == Clock::simulated ? std::max(1, int(most)) : 1;
+}
+
 }  // namespace
 
-/// Creates and locks a new folder or, when resuming, locks one that holds this sweep or some of its runs.
-Result<void> Experiment::Impl::acquireFolder()
+/// Locks a folder that holds this experiment or some of its runs, and adopts the plan in it.
+Result<void> Experiment::Impl::lockExistingFolder()
 {
-    const fs::path folder(m_options.folder);
-    const std::string file = (folder / "sweep.json").string();
-    std::error_code ignored;  // Taking the lock reports a more useful error.
-    if (!m_options.resume || !(fs::exists(file, ignored) || fs::exists(folder / "runs", ignored))) {
-        Result<io::LockedFolder> made = io::createLockedFolder(m_options.folder);
-        GOSSIP_TRY(made);
-        m_lock.emplace(std::move(made->lock));
-        return platform::writeFileAtomically(file, sweepJson(*plan(), m_options.folder));
+    Result<platform::FolderLock> held = platform::FolderLock::acquire(m_options.folder);
+    GOSSIP_TRY(held);
+    m_lock.emplace(std::move(*held));
+    if (!experimentKindOf(m_options.folder)) {
+        return {};
     }
-    Result<platform::FolderLock> lock = platform::FolderLock::acquire(m_options.folder);
-    GOSSIP_TRY(lock);
-    m_lock.emplace(std::move(*lock));
-    const auto before = platform::readFile(file, scenario::kMaxDocumentBytes);
-    if (!before) {
-        return platform::writeFileAtomically(file, sweepJson(*plan(), m_options.folder));
-    }
-    const auto there = sweep::readSpecification(*before, m_options.folder, {});
-    if (!there || there->resolved.dump() != plan()->specification) {
-        return error(GOSSIP_TEXT("%1 holds a sweep with another specification; choose another folder"),
+    Result<ExperimentPlan> there = sweep::readPlan(m_options.folder);
+    const Result<ExperimentPlan> wanted = there ? sweep::withMeasuredSettings(*plan(), there->firstScenario) : there;
+    if (!wanted || wanted->specification != there->specification) {
+        return error(GOSSIP_TEXT("%1 holds an experiment with other settings; choose another folder"),
                      {m_options.folder});
     }
+    const Lock lock(m_mutex);
+    m_plan = std::make_shared<const ExperimentPlan>(std::move(*there));
     return {};
 }
 
@@ -101,22 +105,42 @@ Result<void> Experiment::Impl::checkFirstRun()
     const Result<Scenario> scenario = trialScenario(*plan(), plan()->runs[*first]);
     const Result<DatasetPtr> data = scenario ? m_datasetCache.get(*scenario) : scenario.error();
     GOSSIP_TRY(data);
-    const Result<RunSetup> setup = prepareRun(*scenario, *data, m_threads);
-    return setup ? checkThreadsAvailable(m_options.workers * (m_threads + kAuxiliaryThreadsPerRun)) : setup.error();
+    const int threads = m_options.threads > 0 ? m_options.threads : platform::coreCount();
+    const Result<RunSetup> setup = prepareRun(*scenario, *data, std::max(1, threads / std::max(1, m_options.workers)));
+    GOSSIP_TRY(setup);
+    Result<ExperimentPlan> measured = sweep::withMeasuredSettings(*plan(), setup->scenario);
+    GOSSIP_TRY(measured);
+    const Lock lock(m_mutex);
+    m_plan = std::make_shared<const ExperimentPlan>(std::move(*measured));
+    m_workers = m_options.workers > 0 ? m_options.workers : automaticWorkers(*setup, m_waiting.size());
+    m_threads = std::max(1, threads / m_workers);
+    return checkThreadsAvailable(m_workers * (m_threads + kAuxiliaryThreadsPerRun));
 }
 
 Result<void> Experiment::Impl::prepare()
 {
-    if (m_options.resume) {
-        GOSSIP_TRY(acquireFolder());
+    const fs::path folder(m_options.folder);
+    const bool hasPlan = experimentKindOf(m_options.folder).has_value();
+    std::error_code ignored;  // Taking the lock reports a more useful error.
+    if (m_options.resume && (hasPlan || fs::exists(folder / "runs", ignored))) {
+        GOSSIP_TRY(lockExistingFolder());
     }
     GOSSIP_TRY(loadRowsAndQueueRuns(0));
     GOSSIP_TRY(checkFirstRun());
+    if (!m_lock) {
+        Result<io::LockedFolder> made = io::createLockedFolder(m_options.folder);
+        GOSSIP_TRY(made);
+        m_lock.emplace(std::move(made->lock));
+    }
+    if (!hasPlan) {
+        GOSSIP_TRY(platform::writeFileAtomically((folder / sweep::kPlanFile).string(),
+                                                 experimentJson(*plan(), m_options.folder)));
+    }
     const std::shared_ptr<const ExperimentPlan> all = plan();
-    // With halving, later rounds count toward the total from the start.
+    // Later rounds count toward the total from the start.
     const bool isHalving = all->kind == SweepKind::halving;
     const Lock lock(m_mutex);
-    m_shardRunCount = isHalving ? all->totalRuns : m_ended + m_waiting.size();
+    m_shardRunCount = m_options.shards == 1 ? all->totalRuns : m_ended + m_waiting.size();
     m_totalWork += isHalving ? sweep::workOfAllRounds(all->runs.size(), all->seeds.size()) : double(m_shardRunCount);
     return {};
 }
@@ -142,14 +166,14 @@ void Experiment::Impl::setPaused(bool paused)
 
 void Experiment::Impl::controlLoop()
 {
-    writeTable();
+    writeResults();
     do {
         std::vector<std::jthread> workerThreads;
-        for (int i = 0; i < m_options.workers; ++i) {
+        for (int i = 0; i < m_workers; ++i) {
             workerThreads.emplace_back([this] { workerLoop(); });
         }
     } while (addRound());
-    writeTable();
+    writeResults();
     m_outcome.plan = *plan();
     m_outcome.rows = rows();
     m_outcome.isComplete = sweep::isComplete(m_outcome.plan, m_outcome.rows);
@@ -161,7 +185,7 @@ void Experiment::Impl::controlLoop()
     m_changed.notifyAll();
 }
 
-/// With successive halving, queues the next round based on the results so far. Returns false if nothing is left to do.
+/// Queues the next round based on the results so far. Returns false if nothing is left to do.
 bool Experiment::Impl::addRound()
 {
     const std::shared_ptr<const ExperimentPlan> before = plan();
@@ -219,7 +243,8 @@ void Experiment::Impl::executeRun(std::size_t run)
         return recordProblem(run, data.error());
     }
     Result<std::unique_ptr<Run>> running =
-        sweep::TrialDirectory(m_options.folder, all->runs[run]).start(*scenario, *data, m_threads);
+        sweep::TrialDirectory(m_options.folder, all->runs[run])
+            .start(*scenario, *data, m_threads, all->experiment == ExperimentKind::study);
     if (!running) {
         return recordProblem(run, running.error());
     }
@@ -274,7 +299,7 @@ void Experiment::Impl::recordResult(std::size_t run, const Scenario& scenario, c
         m_workDone += workOf(*all, all->runs[run]);
         ++m_ended;
     }
-    writeTable();
+    writeResults();
 }
 
 void Experiment::Impl::recordProblem(std::size_t run, const Error& reason)
@@ -292,11 +317,14 @@ void Experiment::Impl::fail(const Error& reason)
     m_changed.notifyAll();
 }
 
-void Experiment::Impl::writeTable()
+void Experiment::Impl::writeResults()
 {
     const Lock lock(m_tableMutex);
-    const std::string file = (fs::path(m_options.folder) / "sweep.csv").string();
-    if (Result<void> written = platform::writeFileAtomically(file, sweepCsv(*plan(), rows())); !written) {
+    ExperimentOutcome outcome;
+    outcome.rows = rows();
+    outcome.plan = *plan();  // Read second, so that it has every run of the rows.
+    outcome.isComplete = sweep::isComplete(outcome.plan, outcome.rows);
+    if (Result<void> written = sweep::writeResultFiles(outcome, m_options.folder); !written) {
         fail(written.error());
     }
 }
@@ -312,7 +340,9 @@ ExperimentProgress Experiment::Impl::progress() const
         now.active.push_back(active);
         done += active.progress * workOf(*m_plan, m_plan->runs[run]);
     }
-    if (const double passedS = secondsSince(m_began); passedS > kMinEstimateDelayS && done > 0.0) {
+    if (const double passedS =
+            std::chrono::duration<double>((m_isPaused ? m_pausedAt : Steady::now()) - m_began).count();
+        passedS > kMinEstimateDelayS && done > 0.0) {
         now.secondsLeft = passedS * std::max(0.0, m_totalWork - done) / done;
     }
     return now;

@@ -19,20 +19,18 @@
 
 namespace gossip {
 
-/// Executes the remaining runs of a sweep. One control thread steps through the rounds. For each round it starts
+/// Executes the remaining runs of an experiment. One control thread steps through the rounds. For each round it starts
 /// ExperimentOptions::workers threads, each of which executes one run after another.
 struct Experiment::Impl {
     Impl(ExperimentPlan wanted, DataLoader load, ExperimentOptions given)
         : m_options(std::move(given)),
-          m_threads(
-              std::max(1, (m_options.threads > 0 ? m_options.threads : platform::coreCount()) / m_options.workers)),
           m_datasetCache(std::move(load)),
           m_plan(std::make_shared<const ExperimentPlan>(std::move(wanted)))
     {}
     ~Impl() { requestStop(); }
 
     Result<void> prepare();
-    Result<void> acquireFolder();
+    Result<void> lockExistingFolder();
     Result<void> loadRowsAndQueueRuns(std::size_t first);
     Result<void> checkFirstRun();
     void startControlThread()
@@ -51,7 +49,7 @@ struct Experiment::Impl {
     void recordResult(std::size_t run, const Scenario& scenario, const Summary& summary);
     void recordProblem(std::size_t run, const Error& reason);
     void fail(const Error& reason);
-    void writeTable();
+    void writeResults();
     [[nodiscard]] std::shared_ptr<const ExperimentPlan> plan() const
     {
         const Lock lock(m_mutex);
@@ -69,12 +67,13 @@ struct Experiment::Impl {
     [[nodiscard]] ExperimentProgress progress() const;
 
     const ExperimentOptions m_options;
-    const int m_threads;  // Training threads per run.
+    int m_workers = 1;  // Runs in parallel. This and m_threads are set before the control thread starts.
+    int m_threads = 1;  // Training threads per run.
     sweep::DatasetCache m_datasetCache;
-    std::optional<platform::FolderLock> m_lock;  // Locks the sweep folder; each run locks its own folder.
+    std::optional<platform::FolderLock> m_lock;  // Locks the experiment's folder; each run locks its own folder.
     std::atomic<bool> m_isStopRequested{false};
 
-    Mutex m_tableMutex;  // Serializes writes of sweep.csv.
+    Mutex m_tableMutex;  // Serializes writes of the result files.
     mutable Mutex m_mutex;
     ConditionVariable m_changed;
     std::shared_ptr<const ExperimentPlan> m_plan GOSSIP_GUARDED_BY(m_mutex);  // Replaced as a whole for each new round.

@@ -6,11 +6,12 @@
 #include "experiment/specification_paths.h"
 #include "experiment/sweep_names.h"
 #include "experiment/sweep_runs.h"
+#include "scenario/protocol_overrides.h"
 #include "scenario/scenario_document.h"
 
 #include <gossip/core/utf8.h>
-#include <gossip/experiment/race.h>
 #include <gossip/protocols/catalog.h>
+#include <gossip/protocols/protocol.h>
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>
@@ -92,17 +93,14 @@ Result<void> applySweptKeys(Json& document, const ExperimentPlan& plan, const Tr
     return {};
 }
 
-/// Rejects settings that are measured anew for each run, because they would make the runs incomparable.
-Result<void> requireNoMeasuredSettings(const Scenario& scenario)
+/// Returns the step limit under which a protocol that enlarges the batch, as centralized training may, sees as many
+/// samples as the others.
+std::uint64_t stepsWithEqualSamples(const Scenario& scenario)
 {
-    if (scenario.workers.measureStep) {
-        return error(GOSSIP_TEXT("workers.step_ms: \"measure\" differs from run to run; for a sweep give a number"));
-    }
-    if (scenario.training.precision == Precision::automatic) {
-        return error(
-            GOSSIP_TEXT("training.precision: \"auto\" may differ from run to run; for a sweep choose f32 or bf16"));
-    }
-    return {};
+    Scenario running = scenario;
+    applyProtocolOverrides(running);
+    const auto multiple = std::uint64_t(std::max(1, running.training.batch / scenario.training.batch));
+    return (scenario.stop.steps + multiple - 1) / multiple;
 }
 
 std::vector<Setting> allSettings(const Specification& read, std::size_t protocolCount)
@@ -161,7 +159,7 @@ Result<void> checkRuns(ExperimentPlan& plan)
             continue;
         }
         Result<Scenario> scenario = trialScenario(plan, run);
-        Result<void> checked = scenario ? requireNoMeasuredSettings(*scenario) : scenario.error();
+        Result<void> checked = scenario ? sweep::requireNoMeasuredSettings(*scenario) : scenario.error();
         if (!checked) {
             const std::string setting = sweepSettingText(plan, run);
             return setting.empty() ? checked.error()
@@ -204,38 +202,37 @@ Result<void> addHalvingLimits(ExperimentPlan& plan)
 
 }  // namespace
 
-Result<ExperimentPlan> readSweep(std::string_view json, const std::string& folder, const ScenarioResolver& resolver)
+Result<ExperimentPlan> sweep::planSweep(const Specification& read, bool equalizesSamples)
 {
-    const Result<Specification> read = sweep::readSpecification(json, folder, resolver);
-    GOSSIP_TRY(read);
-    const std::size_t protocolCount = std::max<std::size_t>(1, read->protocols.size());
-    GOSSIP_TRY(checkRunCount(*read, protocolCount));
+    const std::size_t protocolCount = std::max<std::size_t>(1, read.protocols.size());
+    GOSSIP_TRY(checkRunCount(read, protocolCount));
     ExperimentPlan plan;
-    plan.kind = read->kind;
-    plan.scenario = read->scenario.dump();
-    plan.protocols = read->protocols;
-    plan.seeds = read->seeds;
-    plan.keys = read->listedKeys;
-    plan.goal = read->goal;
-    plan.keepsFolders = read->keepsFolders;
-    plan.specification = read->resolved.dump();
+    plan.equalizesSamples = equalizesSamples;
+    plan.kind = read.kind;
+    plan.scenario = read.scenario.dump();
+    plan.protocols = read.protocols;
+    plan.seeds = read.seeds;
+    plan.keys = read.listedKeys;
+    plan.goal = read.goal;
+    plan.keepsFolders = read.keepsFolders;
+    plan.specification = read.resolved.dump();
     if (plan.specification.size() > scenario::kMaxDocumentBytes) {  // The size includes the embedded scenario.
         return error(GOSSIP_TEXT("The scenario is too big: %1 bytes; allowed: at most %2"),
                      {std::to_string(plan.specification.size()), std::to_string(scenario::kMaxDocumentBytes)});
     }
-    for (const sweep::Axis& axis : read->axes) {
+    for (const sweep::Axis& axis : read.axes) {
         plan.keys.push_back(axis.key);
     }
-    addRuns(plan, allSettings(*read, protocolCount));
+    addRuns(plan, allSettings(read, protocolCount));
     if (plan.runs.empty()) {
         return error(GOSSIP_TEXT("budget_runs: %1 is too little for so many protocols and seeds"),
-                     {std::to_string(read->budgetRuns)});
+                     {std::to_string(read.budgetRuns)});
     }
     GOSSIP_TRY(checkRuns(plan));
     // Another measure is replaced and not refused, because older sweep.json files name the default explicitly.
     if (plan.firstScenario.effectiveTargetAccuracy() <= 0.0) {
         plan.goal.best = SweepMeasure::accuracy;
-        Json resolved = read->resolved;
+        Json resolved = read.resolved;
         resolved["goal"]["best"] = nameOf(plan.goal.best);
         plan.specification = resolved.dump();
     }
@@ -247,7 +244,14 @@ Result<ExperimentPlan> readSweep(std::string_view json, const std::string& folde
     return plan;
 }
 
-std::string sweepJson(const ExperimentPlan& plan, const std::string& folder)
+Result<ExperimentPlan> readSweep(std::string_view json, const std::string& folder, const ScenarioResolver& resolver)
+{
+    const Result<Specification> read = sweep::readSpecification(json, folder, resolver);
+    GOSSIP_TRY(read);
+    return sweep::planSweep(*read, true);
+}
+
+std::string experimentJson(const ExperimentPlan& plan, const std::string& folder)
 {
     const Json document = sweep::withPortablePaths(Json::parse(plan.specification), folder);
     const std::string text = document.dump(2) + "\n";
@@ -258,14 +262,25 @@ std::string sweepJson(const ExperimentPlan& plan, const std::string& folder)
 Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run)
 {
     Json document = Json::parse(plan.scenario);
-    Result<void> laid =
-        run.protocol.empty() ? Result<void>() : scenario::overrideValue(document, "protocol.id", run.protocol);
-    if (laid) {
-        laid = applySweptKeys(document, plan, run);
+    // A sweep may vary parameters that only the run's protocol has, so it switches the protocol first.
+    const bool isSweep = plan.experiment == ExperimentKind::sweep;
+    if (isSweep && !run.protocol.empty()) {
+        GOSSIP_TRY(scenario::overrideValue(document, "protocol.id", run.protocol));
     }
-    GOSSIP_TRY(laid);
+    GOSSIP_TRY(applySweptKeys(document, plan, run));
     const Result<Scenario> read = scenario::readDocument(document);
-    return read ? raceScenario(*read, read->protocol.id, run.seed) : read.error();
+    GOSSIP_TRY(read);
+    const std::string& protocol = isSweep ? read->protocol.id : run.protocol;
+    Scenario own = scenario::withProtocol(*read, protocol);
+    own.seed = run.seed;
+    Result<Scenario> checked = checkScenario(own);
+    if (!checked) {
+        return error(GOSSIP_TEXT("For %1: %2"), {protocol, translatable(checked.error().str())});
+    }
+    if (plan.equalizesSamples) {
+        checked->stop.steps = stepsWithEqualSamples(*checked);
+    }
+    return checked;
 }
 
 std::string sweepSettingText(const ExperimentPlan& plan, const Trial& run)
@@ -281,6 +296,18 @@ std::string sweepSettingText(const ExperimentPlan& plan, const Trial& run)
 }
 
 namespace sweep {
+
+Result<void> requireNoMeasuredSettings(const Scenario& scenario)
+{
+    if (scenario.workers.measureStep) {
+        return error(GOSSIP_TEXT("workers.step_ms: \"measure\" differs from run to run; for a sweep give a number"));
+    }
+    if (scenario.training.precision == Precision::automatic) {
+        return error(
+            GOSSIP_TEXT("training.precision: \"auto\" may differ from run to run; for a sweep choose f32 or bf16"));
+    }
+    return {};
+}
 
 std::string runName(std::size_t index, std::size_t all, const Trial& run)
 {

@@ -2,6 +2,7 @@
 #include "experiment/halving.h"
 
 #include "experiment/axes.h"
+#include "experiment/comparison.h"
 #include "experiment/sweep_runs.h"
 
 #include <algorithm>
@@ -86,6 +87,9 @@ std::size_t runsOfAllRounds(std::size_t initialSettings, std::size_t seeds)
 
 bool addRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
+    if (plan.experiment != ExperimentKind::sweep) {
+        return addTunedRound(plan, rows);
+    }
     const int round = plan.runs.back().round + 1;
     if (plan.kind != SweepKind::halving || round == kRounds) {
         return false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "experiment/specification.h"
 
+#include "experiment/comparison.h"
 #include "experiment/specification_paths.h"
 #include "experiment/sweep_columns.h"
 #include "experiment/sweep_names.h"
@@ -9,7 +10,6 @@
 #include "scenario/simple_values.h"
 
 #include <gossip/core/utf8.h>
-#include <gossip/experiment/race.h>
 #include <gossip/protocols/catalog.h>
 
 #include <algorithm>
@@ -115,43 +115,25 @@ private:
         if (given == nullptr) {
             return {};
         }
-        GOSSIP_TRY(scenario::requireList(*given, "protocols", protocols().size()));
-        for (std::size_t i = 0; i < given->size(); ++i) {
-            const Json& id = (*given)[i];
-            const std::string where = scenario::pathTo("protocols", i);
-            if (!id.is_string() || findProtocol(id.get<std::string>()) == nullptr) {
-                std::vector<std::string> ids;
-                for (const ProtocolInfo& each : protocols()) {
-                    ids.push_back(each.id);
-                }
-                return scenario::notAllowed(where, id, ids);
-            }
-            auto& known = m_result.protocols;
-            if (std::find(known.begin(), known.end(), id.get<std::string>()) != known.end()) {
-                return scenario::listedTwice(where, id);
-            }
-            known.push_back(id.get<std::string>());
-        }
+        Result<std::vector<std::string>> ids = readProtocolIds(*given);
+        GOSSIP_TRY(ids);
+        m_result.protocols = std::move(*ids);
         return {};
     }
 
     Result<void> readSeeds()
     {
-        const Json* own = scenario::findValue(m_result.scenario, "seed");
-        const Json standard = Json::array({own == nullptr ? Json(Scenario().seed) : *own});
         const Json* given = find("seeds");
-        const Json& seeds = given == nullptr ? standard : *given;
-        GOSSIP_TRY(scenario::requireList(seeds, "seeds", kMaxSeeds));
-        for (std::size_t i = 0; i < seeds.size(); ++i) {
-            const Result<std::int64_t> seed = scenario::readInteger(
-                seeds[i], given == nullptr ? "seed" : scenario::pathTo("seeds", i), 0, scenario::kMaxSafeInteger);
-            GOSSIP_TRY(seed);
-            if (std::find(m_result.seeds.begin(), m_result.seeds.end(), std::uint64_t(*seed)) != m_result.seeds.end()) {
-                return scenario::listedTwice(scenario::pathTo("seeds", i), seeds[i]);
-            }
-            m_result.seeds.push_back(std::uint64_t(*seed));
-        }
-        return seeds.empty() ? scenario::notAllowed("seeds", seeds, {"[1, 2, 3]"}) : Result<void>();
+        const Json* own = scenario::findValue(m_result.scenario, "seed");
+        const Result<std::int64_t> first = given == nullptr && own != nullptr
+                                               ? scenario::readInteger(*own, "seed", 0, scenario::kMaxSafeInteger)
+                                               : std::int64_t(Scenario().seed);
+        GOSSIP_TRY(first);
+        Result<std::vector<std::uint64_t>> seeds =
+            given == nullptr ? defaultSeeds(std::uint64_t(*first)) : readSeedList(*given);
+        GOSSIP_TRY(seeds);
+        m_result.seeds = std::move(*seeds);
+        return {};
     }
 
     /// Rejects sweeping a key that the specification already sets through `seeds` or `protocols`.
@@ -307,6 +289,47 @@ private:
 };
 
 }  // namespace
+
+Result<std::vector<std::string>> readProtocolIds(const Json& given)
+{
+    GOSSIP_TRY(scenario::requireList(given, "protocols", protocols().size()));
+    std::vector<std::string> listed;
+    for (std::size_t i = 0; i < given.size(); ++i) {
+        const Json& id = given[i];
+        const std::string where = scenario::pathTo("protocols", i);
+        if (!id.is_string() || findProtocol(id.get<std::string>()) == nullptr) {
+            std::vector<std::string> ids;
+            for (const ProtocolInfo& each : protocols()) {
+                ids.push_back(each.id);
+            }
+            return scenario::notAllowed(where, id, ids);
+        }
+        if (std::ranges::count(listed, id.get<std::string>()) > 0) {
+            return scenario::listedTwice(where, id);
+        }
+        listed.push_back(id.get<std::string>());
+    }
+    return listed;
+}
+
+Result<std::vector<std::uint64_t>> readSeedList(const Json& given)
+{
+    GOSSIP_TRY(scenario::requireList(given, "seeds", kMaxSeeds));
+    std::vector<std::uint64_t> seeds;
+    for (std::size_t i = 0; i < given.size(); ++i) {
+        const std::string where = scenario::pathTo("seeds", i);
+        const Result<std::int64_t> seed = scenario::readInteger(given[i], where, 0, scenario::kMaxSafeInteger);
+        GOSSIP_TRY(seed);
+        if (std::ranges::count(seeds, std::uint64_t(*seed)) > 0) {
+            return scenario::listedTwice(where, given[i]);
+        }
+        seeds.push_back(std::uint64_t(*seed));
+    }
+    if (seeds.empty()) {
+        return scenario::notAllowed("seeds", given, {"[1, 2, 3]"});
+    }
+    return seeds;
+}
 
 Result<Specification> readSpecification(std::string_view json, const std::string& folder,
                                         const ScenarioResolver& resolver)

@@ -26,8 +26,16 @@ struct Specification {
     Json resolved;  ///< The whole specification as JSON, with defaults filled in and absolute paths.
 };
 
+/// Read the lists under `protocols` and `seeds`. Both reject duplicates.
+Result<std::vector<std::string>> readProtocolIds(const Json& given);
+Result<std::vector<std::uint64_t>> readSeedList(const Json& given);
+
 /// Parses a sweep specification. The parameters are those of readSweep().
 Result<Specification> readSpecification(std::string_view json, const std::string& folder,
                                         const ScenarioResolver& resolver);
+
+/// Plans the sweep of a specification exactly as it is given, without the checks and additions of readSweep().
+/// \param equalizesSamples  See ExperimentPlan::equalizesSamples.
+Result<ExperimentPlan> planSweep(const Specification& read, bool equalizesSamples);
 
 }  // namespace gossip::sweep

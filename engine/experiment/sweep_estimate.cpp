@@ -100,9 +100,12 @@ Result<SweepEstimate> estimateSweep(const ExperimentPlan& plan, const std::vecto
     }
     const std::size_t trials = std::min(first.size(), kMaxTrials);
     const int allThreads = options.threads > 0 ? options.threads : platform::coreCount();
-    const int threads = std::max(1, allThreads / options.workers);
+    const int automatic =
+        plan.firstScenario.clock == Clock::simulated ? int(std::min(plan.totalRuns, std::size_t(allThreads))) : 1;
+    const int workers = options.workers > 0 ? options.workers : automatic;
+    const int threads = std::max(1, allThreads / workers);
     // More runs than threads give no further speedup.
-    const double parallelRuns = std::min(options.workers, allThreads);
+    const double parallelRuns = std::min(workers, allThreads);
     sweep::DatasetCache datasetCache(load);
     SweepEstimate estimate;
     estimate.settings = first.size();

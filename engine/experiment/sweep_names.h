@@ -5,8 +5,14 @@
 
 #include <gossip/experiment/experiment_plan.h>
 
-/// The names of the sweep enumerators as they appear in a specification.
+/// The names of the enumerators as they appear in a specification.
 namespace gossip {
+
+template <>
+struct EnumNames<ExperimentKind> {
+    static constexpr std::array<std::pair<ExperimentKind, const char*>, 3> kAll{
+        {{ExperimentKind::race, "race"}, {ExperimentKind::sweep, "sweep"}, {ExperimentKind::study, "study"}}};
+};
 
 template <>
 struct EnumNames<SweepKind> {

@@ -98,6 +98,8 @@ std::optional<TrialResult> parseSweepRow(const std::string& summaryJson)
     const MetricsRow& last = summary.final.metrics;
     TrialResult row;
     row.outcome = summary.outcome;
+    row.score = summary.score;
+    row.validationScore = summary.validationScore;
     row.timeToTargetS = summary.timeToTargetS;
     row.bytesToTarget = summary.bytesToTarget ? std::optional(double(*summary.bytesToTarget)) : std::nullopt;
     row.testAccuracy = last.testAccuracy;

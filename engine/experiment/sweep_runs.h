@@ -16,6 +16,9 @@ namespace gossip::sweep {
 /// seed.
 std::string runName(std::size_t index, std::size_t all, const Trial& run);
 
+/// Rejects settings that are measured anew for each run, because they would make the runs incomparable.
+Result<void> requireNoMeasuredSettings(const Scenario& scenario);
+
 /// Returns a JSON value as it is shown in tables: strings lose their quotation marks.
 std::string unquoted(const std::string& json);
 /// Returns the number that \p json represents, or nullopt if it is not a number.

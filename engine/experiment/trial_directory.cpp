@@ -5,6 +5,7 @@
 #include "run_store/summary_json.h"
 #include "scenario/json_document.h"
 
+#include <gossip/experiment/experiment.h>
 #include <gossip/run_store/run_files.h>
 #include <gossip/scenario/parser.h>
 
@@ -34,7 +35,7 @@ std::string scenarioIdentity(Scenario scenario)
 }  // namespace
 
 TrialDirectory::TrialDirectory(const std::string& sweepFolder, const Trial& run)
-    : m_folder((fs::path(sweepFolder) / "runs" / run.name).string())
+    : m_folder(trialFolder(sweepFolder, run))
 {}
 
 Result<std::optional<TrialResult>> TrialDirectory::readRow(const Scenario& wanted) const
@@ -52,9 +53,10 @@ Result<std::optional<TrialResult>> TrialDirectory::readRow(const Scenario& wante
     return row;
 }
 
-Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, const DatasetPtr& data, int threads) const
+Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, const DatasetPtr& data, int threads,
+                                                   bool writesPredictions) const
 {
-    RunOptions options{.folder = m_folder, .threads = threads, .horizonS = 0.0};
+    RunOptions options{.folder = m_folder, .threads = threads, .writesPredictions = writesPredictions, .horizonS = 0.0};
     const RunFolderState before = runFolderState(m_folder);
     if (before == RunFolderState::interrupted || before == RunFolderState::finished) {
         options.resume = true;

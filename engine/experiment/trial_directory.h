@@ -23,8 +23,8 @@ public:
     /// than \p wanted.
     [[nodiscard]] Result<std::optional<TrialResult>> readRow(const Scenario& wanted) const;
     /// Starts the run, or resumes it from its newest checkpoint. A run that cannot be resumed starts from scratch.
-    [[nodiscard]] Result<std::unique_ptr<Run>> start(const Scenario& scenario, const DatasetPtr& data,
-                                                     int threads) const;
+    [[nodiscard]] Result<std::unique_ptr<Run>> start(const Scenario& scenario, const DatasetPtr& data, int threads,
+                                                     bool writesPredictions) const;
     /// Deletes what an ended run no longer needs: its checkpoint or, if \p keepsFolder is false, everything except
     /// scenario.json and summary.json.
     void cleanUp(bool keepsFolder) const;

@@ -346,8 +346,7 @@ Document buildSweepReport(const SweepReportData& view, const std::string& folder
 
 bool isSweepFolder(const std::string& folder)
 {
-    std::error_code ignored;
-    return std::filesystem::exists(std::filesystem::path(folder) / "sweep.json", ignored);
+    return experimentKindOf(folder) == ExperimentKind::sweep;
 }
 
 /// Returns the folder of the run whose model the report describes.

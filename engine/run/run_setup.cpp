@@ -156,10 +156,8 @@ Result<std::shared_ptr<const nn::Net>> compileNet(const Scenario& scenario, cons
 /// mid-run.
 Result<void> checkMemory(const RunSetup& setup, int workers)
 {
-    constexpr double kArrays = 3.0;  // Per worker: the model, the gradient and the snapshot copy.
     constexpr double kGigabyte = 1e9;
-    const double models = kArrays * sizeof(float) * double(setup.work->flatSize()) * workers;
-    const double needed = models + (setup.net ? double(setup.net->slotBytes()) * setup.threads : 0.0);
+    const double needed = runMemoryBytes(setup, workers);
     const double available = platform::systemMemory().available;
     if (available == 0.0 || needed <= available) {
         return {};
@@ -292,6 +290,13 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
         setup.effective.workers.measureStep = false;
     }
     return setup;
+}
+
+double runMemoryBytes(const RunSetup& setup, int workers)
+{
+    constexpr double kArrays = 3.0;  // Per worker: the model, the gradient and the snapshot copy.
+    const double models = kArrays * sizeof(float) * double(setup.work->flatSize()) * workers;
+    return models + (setup.net ? double(setup.net->slotBytes()) * setup.threads : 0.0);
 }
 
 std::vector<Fault> applicableFaults(const std::vector<Fault>& faults, const Scenario& running)

@@ -38,6 +38,9 @@ struct NodeShare {
     std::size_t samples = 0;             ///< Training samples in all processes; 0 until agreed.
 };
 
+/// Returns the least memory that a run with this many workers needs, not counting the dataset.
+double runMemoryBytes(const RunSetup& setup, int workers);
+
 /// Validates the scenario against the data, partitions the data and compiles the neural network.
 /// \param threads  0 means one per core.
 /// \param precision  When resuming, the precision found at the start of the run. If nullopt, step times are measured if

@@ -2927,12 +2927,16 @@
         <translation>種類が halving のときは、すべての結果を見て次に進む設定を選ぶので、分担できません。同時に進める実験を増やすと速くなります</translation>
     </message>
     <message>
-        <source>%1 has no sweep.json; choose a folder that a sweep has written.</source>
-        <translation>%1 に sweep.json がありません。条件振りが書き出したフォルダーを選んでください。</translation>
+        <source>%1 has no experiment.json; choose a folder that a race, a sweep or a study has written.</source>
+        <translation>%1 に experiment.json がありません。比較や条件振りが書き出したフォルダーを選んでください。</translation>
     </message>
     <message>
-        <source>%1 holds a sweep with another specification; choose another folder</source>
-        <translation>%1 には指定の異なる条件振りが入っています。別のフォルダーを選んでください</translation>
+        <source>%1 holds an experiment with other settings; choose another folder</source>
+        <translation>%1 には設定の異なる実験が入っています。別のフォルダーを選んでください</translation>
+    </message>
+    <message>
+        <source>Tuning needs the results of all learning rates before the other seeds can run, so it cannot be divided</source>
+        <translation>学習率を調整するときは、すべての学習率の結果を見てから残りのシードに進むので、分担できません</translation>
     </message>
     <message>
         <source>workers.step_ms: &quot;measure&quot; differs from run to run; for a sweep give a number</source>

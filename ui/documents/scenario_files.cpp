@@ -9,6 +9,7 @@
 #include "ui/common/theme/menu_heading.h"
 #include "ui/session/scenario_io.h"
 
+#include <gossip/experiment/experiment.h>
 #include <gossip/experiment/race_folder.h>
 #include <gossip/model_io/provenance.h>
 
@@ -65,7 +66,7 @@ bool isRunFolder(const QString& folder)
 
 bool isSweepOutputFolder(const QString& folder)
 {
-    return QFile::exists(folder + QLatin1String("/sweep.json"));
+    return gossip::experimentKindOf(folder.toStdString()) == gossip::ExperimentKind::sweep;
 }
 
 /// Returns true if \p path can only be a user dataset. Whether it is usable is determined later by inspecting it.

@@ -50,7 +50,8 @@ struct ExperimentController::Impl {
     std::vector<gossip::TrialResult> rows;
     gossip::ExperimentProgress progress;
     QString folder;
-    bool isComplete = true;
+    bool hasFolder = false;  ///< An experiment cannot be continued until its folder exists.
+    bool isComplete = false;
     QTimer timer;
     std::unique_ptr<gossip::Experiment> sweep;
     std::optional<gossip::ExperimentPlan>
@@ -70,11 +71,21 @@ void ExperimentController::Impl::setPhase(Phase next)
 
 gossip::DataLoader ExperimentController::Impl::loader(const std::stop_token& stop)
 {
-    // Does not capture `this`, which the sweep may briefly outlive.
-    return [&from = data, stop](const gossip::Scenario& scenario) {
-        return scenario.workload == gossip::Workload::training
-                   ? from.load(scenario.dataset, [stop](double) { return !stop.stop_requested(); })
-                   : gossip::Result<gossip::DatasetPtr>(nullptr);
+    // Does not capture `this`, which the experiment may briefly outlive. The controller outlives both.
+    const auto report = [owner = controller, stop](double share) {
+        QMetaObject::invokeMethod(
+            owner,
+            [owner, share] {
+                if (owner->phase() == Phase::preparing) {
+                    Q_EMIT owner->loadProgress(share);
+                }
+            },
+            Qt::QueuedConnection);
+        return !stop.stop_requested();
+    };
+    return [&from = data, report](const gossip::Scenario& scenario) {
+        return scenario.workload == gossip::Workload::training ? from.load(scenario.dataset, report)
+                                                               : gossip::Result<gossip::DatasetPtr>(nullptr);
     };
 }
 
@@ -136,6 +147,7 @@ void ExperimentController::Impl::showOutcome(gossip::ExperimentOutcome outcome)
 {
     plan = std::make_shared<const gossip::ExperimentPlan>(std::move(outcome.plan));
     rows = std::move(outcome.rows);
+    hasFolder = true;
     isComplete = outcome.isComplete;
     setPhase(Phase::idle);
     Q_EMIT controller->updated();
@@ -159,6 +171,7 @@ void ExperimentController::Impl::finish()
     sweep.reset();
     const bool wasStopped = phase == Phase::stopping;
     showOutcome(outcome);
+    Q_EMIT controller->ended();
     if (outcome.failure) {
         Q_EMIT controller->failed(engineText(*outcome.failure));
     } else if (!outcome.problems.empty() && !wasStopped) {
@@ -228,9 +241,14 @@ const QString& ExperimentController::folder() const
     return m_impl->folder;
 }
 
+bool ExperimentController::isComplete() const
+{
+    return m_impl->plan != nullptr && m_impl->isComplete;
+}
+
 bool ExperimentController::canRunRemaining() const
 {
-    return !isActive() && m_impl->plan != nullptr && !m_impl->isComplete;
+    return !isActive() && m_impl->hasFolder && !m_impl->isComplete;
 }
 
 void ExperimentController::estimate(const gossip::ExperimentPlan& plan)
@@ -251,11 +269,15 @@ void ExperimentController::start(const gossip::ExperimentPlan& plan)
     if (isActive()) {
         return;
     }
-    m_impl->folder = uniqueRunFolder(plan.firstScenario, "search-");
+    const char* prefix = plan.experiment == gossip::ExperimentKind::race    ? "race-"
+                         : plan.experiment == gossip::ExperimentKind::study ? "study-"
+                                                                            : "search-";
+    m_impl->folder = uniqueRunFolder(plan.firstScenario, prefix);
     m_impl->plan = std::make_shared<const gossip::ExperimentPlan>(plan);
     m_impl->rows.clear();
     m_impl->progress = {};
-    m_impl->isComplete = true;  // The sweep cannot be continued until its folder exists.
+    m_impl->hasFolder = false;
+    m_impl->isComplete = false;
     m_impl->begin(plan, false);
 }
 

@@ -13,10 +13,10 @@ namespace gossip::ui {
 
 class DatasetLoader;
 
-/// Starts, polls and stops a sweep for the GUI, or loads one from a folder.
+/// Starts, polls and stops a race, sweep or study for the GUI, or loads one from a folder. Each page has its own.
 ///
 /// Threading: lives on the GUI thread. Loading and time estimates run on background threads.
-/// Ownership: the destructor stops the sweep, which can be continued later, and joins all threads.
+/// Ownership: the destructor stops the experiment, which can be continued later, and joins all threads.
 class ExperimentController : public QObject {
     Q_OBJECT
 public:
@@ -29,12 +29,14 @@ public:
 
     [[nodiscard]] Phase phase() const;
     [[nodiscard]] bool isActive() const { return phase() != Phase::idle; }
-    /// Returns the plan of the current or last sweep, or null before the first.
+    /// Returns the plan of the current or last experiment, or null before the first.
     [[nodiscard]] const std::shared_ptr<const gossip::ExperimentPlan>& plan() const;
     [[nodiscard]] const std::vector<gossip::TrialResult>& rows() const;  ///< The results of the runs that have ended.
     [[nodiscard]] const gossip::ExperimentProgress& progress() const;
     [[nodiscard]] const QString& folder() const;
-    /// Returns true if the sweep is idle and some of its runs are still missing.
+    /// Returns true if every run of plan() has ended.
+    [[nodiscard]] bool isComplete() const;
+    /// Returns true if the experiment is idle and some of its runs are still missing.
     [[nodiscard]] bool canRunRemaining() const;
 
     /// Estimates the total duration of \p plan by briefly timing its first, middle and last run, then emits
@@ -43,16 +45,19 @@ public:
     void cancelEstimate();
 
 public Q_SLOTS:
-    void start(const gossip::ExperimentPlan& plan);  ///< Starts a sweep in a new folder under runsFolder().
+    void start(const gossip::ExperimentPlan& plan);  ///< Starts it in a new folder under runsFolder().
     void runRemaining();                             ///< Executes the runs that are missing from folder().
-    void open(const QString& folder);                ///< Loads and displays the sweep in a folder.
+    void open(const QString& folder);                ///< Loads and displays the experiment in a folder.
     void pause();
     void resume();
     void stop();
 
 Q_SIGNALS:
     void phaseChanged(gossip::ui::ExperimentController::Phase phase);
-    void updated();  ///< Emitted several times a second during the sweep, and at its end.
+    void loadProgress(double share);  ///< Emitted while the data are loaded in Phase::preparing.
+    /// Emitted several times a second while the experiment runs, at its end, and when a folder has been opened.
+    void updated();
+    void ended();  ///< Emitted after the last updated() of an experiment that ran, whether complete or stopped.
     void estimated(double seconds);
     void failed(const QString& message);
 

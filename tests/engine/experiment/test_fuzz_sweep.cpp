@@ -28,7 +28,7 @@ std::string whatIsWrong(const Result<ExperimentPlan>& plan)
     if (plan->runs.empty() || plan->runs.size() > kMaxSweepRuns) {
         return "it has " + std::to_string(plan->runs.size()) + " runs";
     }
-    const Result<ExperimentPlan> again = readSweep(sweepJson(*plan, "/nowhere"), "/nowhere", {});
+    const Result<ExperimentPlan> again = readSweep(experimentJson(*plan, "/nowhere"), "/nowhere", {});
     if (!again) {
         return "what was accepted does not read back: " + again.error().str();
     }

@@ -262,7 +262,7 @@ void TestSweep::aSweepFileReadsBackAsItsPlan()
         planOf(R"({"scenario": "small", "protocols": ["gosgd", "easgd"], "seeds": [3, 4], "goal": {"best": "accuracy",
         "at_most": {"bytes_sent": 1e9}}, "keep": "figures", "keys": {"dataset.path": ["mine", "/far/theirs"]}})");
     QCOMPARE(plan.runs[0].values[0], std::string("\"/nowhere/mine\""));
-    const std::string file = sweepJson(plan, "/nowhere");
+    const std::string file = experimentJson(plan, "/nowhere");
     QVERIFY2(file.find("\"mine\"") != std::string::npos, file.c_str());
     QVERIFY2(file.find("\"/far/theirs\"") != std::string::npos, file.c_str());
     const Result<ExperimentPlan> again = readSweep(file, "/nowhere", {});
@@ -472,7 +472,7 @@ void TestSweep::withoutATargetTheMostAccurateSettingIsBest()
         QCOMPARE(findings.size(), std::size_t(2));
         QVERIFY(findings[0].str().starts_with("Most accurate at the end: gosgd (training.batch 8)"));
         QVERIFY(findings[1].str().starts_with("One seed does not show"));
-        QVERIFY(sweepJson(plan, "/nowhere").find("time_to_target") == std::string::npos);
+        QVERIFY(experimentJson(plan, "/nowhere").find("time_to_target") == std::string::npos);
     }
 }
 

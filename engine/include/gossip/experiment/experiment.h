@@ -14,8 +14,8 @@
 #include <string>
 #include <vector>
 
-/// A sweep runs a list of scenario variants and writes them into one folder. It can be resumed after being stopped or
-/// killed at any point.
+/// An experiment (a race, a sweep or a study) runs a list of scenario variants and writes them into one folder. It can
+/// be resumed after being stopped or killed at any point.
 namespace gossip {
 
 /// Loads a scenario's dataset, or returns null for workloads without one. Called from several threads, but never
@@ -24,15 +24,18 @@ using DataLoader = std::function<Result<DatasetPtr>(const Scenario&)>;
 
 /// Settings for Experiment::start().
 struct ExperimentOptions {
-    std::string folder = {};  ///< Must be new or empty. With `resume` it may also hold this sweep or some of its runs.
-    bool resume = false;      ///< Reuses the runs that have ended in the folder and continues interrupted ones.
-    int shard = 1;  ///< This process executes every \c shards-th run, starting with this one (counted from 1).
+    std::string folder =
+        {};               ///< Must be new or empty. With `resume` it may also hold this experiment or some of its runs.
+    bool resume = false;  ///< Reuses the runs that have ended in the folder and continues interrupted ones.
+    int shard = 1;        ///< This process executes every \c shards-th run, starting with this one (counted from 1).
     int shards = 1;
-    int workers = 1;  ///< Number of runs that execute in parallel.
+    /// Number of runs that execute in parallel. 0 means one per thread on the simulated clock, as far as memory allows,
+    /// and otherwise one.
+    int workers = 0;
     int threads = 0;  ///< Total number of training threads for all runs, or 0 for one per core.
 };
 
-/// The progress of a running sweep.
+/// The progress of a running experiment.
 struct ExperimentProgress {
     struct ActiveRun {
         std::string name;       ///< Trial::name
@@ -45,13 +48,13 @@ struct ExperimentProgress {
     std::optional<double> secondsLeft;  ///< Estimated real time remaining, or nullopt if it is too early to estimate.
 };
 
-/// A run that could not be executed. It is retried when the sweep is resumed.
+/// A run that could not be executed. It is retried when the experiment is resumed.
 struct ExperimentProblem {
     std::string name;  ///< Trial::name
     LocalizedText reason;
 };
 
-/// The results of a sweep that has ended or was read from its folder.
+/// The results of an experiment that has ended or was read from its folder.
 struct ExperimentOutcome {
     ExperimentPlan plan;
     std::vector<TrialResult> rows;  ///< One per ended run, in the order of the plan.
@@ -60,14 +63,14 @@ struct ExperimentOutcome {
     std::optional<Error> failure;  ///< Set if the folder could not be written. No run was started after that.
 };
 
-/// Executes the runs of a ExperimentPlan on background threads and writes the sweep folder.
+/// Executes the runs of an ExperimentPlan on background threads and writes the experiment folder.
 /// Threading: all members may be called from any one controlling thread; only wait() blocks. The destructor stops the
-/// sweep.
+/// experiment.
 class Experiment {
 public:
     /// Checks the first run against its data, prepares the folder and starts. Fails if the folder is in use, is not
     /// empty, or belongs to another specification.
-    /// \param plan  With `resume`, this may also be the plan from readExperimentFolder() or from an earlier Sweep.
+    /// \param plan  With `resume`, this may also be the plan from readExperimentFolder() or from an earlier Experiment.
     static Result<std::unique_ptr<Experiment>> start(ExperimentPlan plan, DataLoader load,
                                                      const ExperimentOptions& options);
     ~Experiment();
@@ -82,10 +85,10 @@ public:
     [[nodiscard]] ExperimentProgress progress() const;
     /// Returns the rows of the runs that have ended so far, in the order of the plan.
     [[nodiscard]] std::vector<TrialResult> rows() const;
-    /// Returns the current plan. With successive halving it grows with each round.
+    /// Returns the current plan. With halving or tuning it grows with each round.
     [[nodiscard]] std::shared_ptr<const ExperimentPlan> plan() const;
     [[nodiscard]] bool hasEnded() const;
-    /// Blocks until the sweep has ended and all files are written.
+    /// Blocks until the experiment has ended and all files are written.
     const ExperimentOutcome& wait();
 
 private:
@@ -94,12 +97,18 @@ private:
     std::unique_ptr<Impl> m_impl;
 };
 
-/// Reads the plan and results from a sweep folder without changing it. Fails if the folder has no readable sweep.json
-/// or holds runs of another sweep.
+/// Returns the kind of experiment that wrote \p folder, or nullopt if it is not an experiment's folder.
+std::optional<ExperimentKind> experimentKindOf(const std::string& folder);
+
+/// Returns the folder of one run inside the experiment's \p folder.
+std::string trialFolder(const std::string& folder, const Trial& run);
+
+/// Reads the plan and results from an experiment's folder without changing it. Fails if the folder has no readable plan
+/// or holds runs of another experiment.
 Result<ExperimentOutcome> readExperimentFolder(const std::string& folder);
 
-/// Returns the indices of the runs in one shard, in execution order. The runs are ordered by seed, so that a sweep that
-/// is stopped early has tried every setting.
+/// Returns the indices of the runs in one shard, in execution order. The runs are ordered by seed, so that an
+/// experiment that is stopped early has tried every setting.
 std::vector<std::size_t> runsOfShard(const ExperimentPlan& plan, int shard, int shards);
 
 /// The estimated time and disk space for some runs of a sweep, extrapolated from short trial runs.

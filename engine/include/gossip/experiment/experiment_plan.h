@@ -12,11 +12,11 @@
 #include <string_view>
 #include <vector>
 
-/// The plan of a sweep: the list of scenario variants that results from one JSON specification. Nothing is run or
-/// written here.
+/// The plan of an experiment: a list of scenario variants and seeds. Nothing is run or written here.
 namespace gossip {
 
 inline constexpr std::size_t kMaxSweepRuns = 10'000;
+inline constexpr std::size_t kMaxSeeds = 100;
 
 /// What an experiment is for. All kinds are run and stored alike, and differ in the conclusions that they draw.
 enum class ExperimentKind { race, sweep, study };
@@ -38,17 +38,18 @@ struct SweepGoal {
     std::map<std::string, double> atMost = {};  ///< Upper limits for the best setting, by column name in sweep.csv.
 };
 
-/// Identifies one run of a sweep. trialScenario() returns its full scenario.
+/// Identifies one run of an experiment. trialScenario() returns its full scenario.
 struct Trial {
-    std::string name;  ///< Number, protocol and seed, such as "07-gosgd-2". Also the name of its folder under runs/.
+    /// The name of its folder under runs/: "07-gosgd-2" in a sweep, otherwise "gosgd-2" or, if tuned, "gosgd-2-lr0.03".
+    std::string name;
     std::string protocol;  ///< Protocol id.
     std::uint64_t seed = 0;
     /// One JSON text per ExperimentPlan::keys entry. An empty text keeps the scenario's value.
     std::vector<std::string> values;
-    int round = 0;  ///< Round of successive halving; 0 is the first and shortest.
+    int round = 0;  ///< Counted from 0. With halving or tuning, a round depends on the results of the one before.
 };
 
-/// All runs of a sweep and what they have in common.
+/// All runs of an experiment and what they have in common.
 struct ExperimentPlan {
     ExperimentKind experiment = ExperimentKind::sweep;
     std::string description;  ///< See ComparisonSpec::description.
@@ -59,14 +60,16 @@ struct ExperimentPlan {
     std::string scenario;                ///< The base scenario as JSON.
     std::vector<std::string> protocols;  ///< Protocol ids. If empty, the scenario's protocol is used.
     std::vector<std::uint64_t> seeds;
-    std::vector<std::string> keys;  ///< The swept keys, in the order of the columns of sweep.csv.
-    std::vector<Trial> runs;    ///< In the order of the rows of sweep.csv. With halving, only the rounds known so far.
-    std::size_t totalRuns = 0;  ///< Number of runs, including future rounds of halving.
+    std::vector<std::string> keys;  ///< The swept keys, in the order of the table's columns.
+    std::vector<Trial> runs;        ///< In the order of the table's rows. Only the rounds known so far.
+    std::size_t totalRuns = 0;      ///< Number of runs, including future rounds.
     SweepGoal goal;
     bool keepsFolders = true;  ///< If false, only scenario.json and summary.json are kept of each ended run.
     Scenario firstScenario;    ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
     /// Number of runs that equal another run because their protocol ignores the keys that differ.
     std::size_t duplicateRuns = 0;
+    /// If true, a protocol with a larger batch gets proportionally fewer of `stop.steps`. False for sweeps of 0.2.0.
+    bool equalizesSamples = true;
     std::string specification;  ///< JSON with all defaults filled in, the scenario embedded, and absolute paths.
 };
 
@@ -81,7 +84,9 @@ struct ComparisonSpec {
     std::string description = {};  ///< Empty, or a JSON object that is stored with the plan and not interpreted.
 };
 
-/// Plans a race or a study. Fails on unknown or duplicate protocols, duplicate seeds or a workload without accuracy.
+/// Plans a race or a study. With tuning, the grid is the scenario's learning rate times 1, 0.3 and 3, and a scenario
+/// without a validation set gets one. Fails on unknown or duplicate protocols, duplicate seeds or a workload without
+/// accuracy.
 Result<ExperimentPlan> planComparison(const ComparisonSpec& comparison);
 
 /// The text of a scenario and the folder that its paths are relative to.
@@ -96,15 +101,14 @@ using ScenarioResolver = std::function<Result<ScenarioText>(const std::string& n
 /// allowed.
 /// \param json  UTF-8 text of at most 1 MiB.
 /// \param folder  The folder that paths in the specification are relative to.
-/// \param resolver  If empty, the scenario must be embedded in the specification, as it is in sweep.json.
+/// \param resolver  If empty, the scenario must be embedded in the specification, as it is in experiment.json.
 Result<ExperimentPlan> readSweep(std::string_view json, const std::string& folder, const ScenarioResolver& resolver);
 
-/// Returns the contents of sweep.json for \p folder. readSweep() reconstructs the same plan from it without any other
-/// file.
-std::string sweepJson(const ExperimentPlan& plan, const std::string& folder);
+/// Returns the contents of experiment.json for \p folder. The plan can be reconstructed from it without any other file.
+std::string experimentJson(const ExperimentPlan& plan, const std::string& folder);
 
-/// Returns the full scenario of one run: the base scenario with the run's protocol (including `protocol_overrides`, as
-/// in a race), key values and seed. A swept key for all protocols replaces the scenario's per-protocol overrides of
+/// Returns the full scenario of one run: the base scenario with the run's protocol (including `protocol_overrides`)
+///, key values and seed. A swept key for all protocols replaces the scenario's per-protocol overrides of
 /// that key.
 Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run);
 

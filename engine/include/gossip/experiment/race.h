@@ -3,6 +3,7 @@
 
 #include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
+#include <gossip/experiment/experiment_plan.h>
 #include <gossip/experiment/race_result.h>
 #include <gossip/spec/scenario.h>
 
@@ -15,8 +16,6 @@
 /// A race compares several protocols under one scenario. Every protocol runs with every seed, on the same data, initial
 /// parameters, fault times and clock.
 namespace gossip {
-
-inline constexpr std::size_t kMaxSeeds = 100;  ///< Maximum number of seeds in one race.
 
 /// Settings for Race::start().
 struct RaceOptions {

@@ -18,6 +18,8 @@ namespace gossip {
 struct TrialResult {
     std::size_t run = 0;  ///< Index into ExperimentPlan::runs.
     RunState outcome = RunState::finished;
+    std::optional<double> score;            ///< Summary::score
+    std::optional<double> validationScore;  ///< Summary::validationScore
     std::optional<double> timeToTargetS;
     std::optional<double> bytesToTarget;
     std::optional<double> testAccuracy;
@@ -36,6 +38,20 @@ std::optional<TrialResult> parseSweepRow(const std::string& summaryJson);
 /// Returns the contents of sweep.csv.
 /// \param rows  In the order of the plan.
 std::string sweepCsv(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
+
+/// The runs that are one protocol's results in a race or study. The runs that lost the tuning are not among them.
+struct ChosenTrials {
+    std::string protocol;
+    std::optional<double> learningRate;  ///< Unset if the plan does not tune. The first rate until `isTuned`.
+    bool isTuned = false;                ///< True once every protocol has tried every rate.
+    /// Indices into ExperimentPlan::runs, in the order of the seeds. They need not have ended. Until `isTuned`, a plan
+    /// that tunes has only the first seed.
+    std::vector<std::size_t> runs;
+};
+
+/// Returns one entry per protocol of a race or study, in the order of the plan. The rate with the best validation score
+/// is chosen. Diverged runs come last, and ties and missing scores go to the earliest rate.
+std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
 /// The results of one setting (protocol and values), aggregated over its seeds. A metric is nullopt if no seed has it.
 struct ArmResult {

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/experiment/experiment.h>
+
+#include <string>
+
+/// The files of an experiment's folder, apart from its runs.
+namespace gossip::sweep {
+
+inline constexpr const char* kPlanFile = "experiment.json";
+
+/// Reads the plan in an experiment's folder, with the runs of its first round.
+Result<ExperimentPlan> readPlan(const std::string& folder);
+
+/// Rewrites the files that are derived from the runs.
+Result<void> writeResultFiles(const ExperimentOutcome& outcome, const std::string& folder);
+
+}  // namespace gossip::sweep
