@@ -9,7 +9,7 @@
 
 namespace gossip::cli {
 
-/// Blocks until a run, race or sweep has ended. The first Ctrl-C asks it to stop, which \p status reports.
+/// Blocks until a run or an experiment has ended. The first Ctrl-C asks it to stop, which \p status reports.
 /// \param onPoll  Called repeatedly with the status to update, or with null if there is none or the work is stopping.
 template <class Work, class Status, class PollCallback>
 void pollUntilEnded(Work& work, std::optional<Status>& status, const PollCallback& onPoll)

@@ -2,8 +2,10 @@
 // Adds a protocol and races it against GoSGD at equal traffic, on non-IID data: each worker sees only a few digits.
 #include <datasets/catalog/catalog.h>
 #include <gossip/core/process.h>
-#include <gossip/experiment/race.h>
+#include <gossip/experiment/experiment.h>
+#include <gossip/experiment/race_result.h>
 #include <gossip/protocols/registration.h>
+#include <gossip/run_store/summary_writer.h>
 #include <gossip/scenario/parser.h>
 
 #include <cstdio>
@@ -65,17 +67,18 @@ Result<void> raceAgainstGoSgd()
 
     const Result<Scenario> scenario = parseScenario(kScenario);
     GOSSIP_TRY(scenario);
-    const Result<DatasetPtr> dataset = datasets::load(scenario->dataset);
-    GOSSIP_TRY(dataset);
-    RaceOptions options;
-    options.protocols = {"exponential-push", "gosgd", "isolated"};
-    options.seeds = {1, 2, 3};
-    const Result<std::unique_ptr<Race>> race = Race::start(*scenario, *dataset, options);
+    const Result<ExperimentPlan> plan =
+        planComparison({.scenario = *scenario, .protocols = {"exponential-push", "gosgd", "isolated"}});
+    GOSSIP_TRY(plan);
+    const auto load = [](const Scenario& run) { return datasets::load(run.dataset); };
+    const Result<std::unique_ptr<Experiment>> race =
+        Experiment::start(*plan, load, {.folder = defaultRunFolder(*scenario)});
     GOSSIP_TRY(race);
 
-    const RaceResult& result = (*race)->wait();
+    const ExperimentOutcome& outcome = (*race)->wait();
+    const RaceResult result = raceResult(outcome.plan, outcome.rows);
     std::printf("mean of 3 seeds   averaged model  local models  consensus distance\n");
-    for (const RaceStanding& each : result.standings) {
+    for (const ArmResult& each : result.standings) {
         std::printf("%-16s  %14.3f  %12.3f  %18.3f\n", each.protocol.c_str(), each.accuracy.value().mean,
                     each.workerAccuracyMean.value().mean, each.consensusDistance.value().mean);
     }

@@ -173,6 +173,11 @@ Result<ExperimentPlan> planComparison(const ComparisonSpec& comparison)
     return sweep::readComparison(std::move(document), std::filesystem::current_path(ignored).string());
 }
 
+Scenario comparisonScenario(const ExperimentPlan& plan)
+{
+    return *parseScenario(plan.scenario);  // Planning has validated it.
+}
+
 Result<ExperimentPlan> sweep::withMeasuredSettings(const ExperimentPlan& plan, const Scenario& measured)
 {
     const Scenario& own = plan.firstScenario;
@@ -188,7 +193,11 @@ Result<ExperimentPlan> sweep::withMeasuredSettings(const ExperimentPlan& plan, c
             scenario::setValueAtPath(document["scenario"], key, *scenario::findValue(values, key));
         }
     }
-    return readComparison(std::move(document), {});
+    Result<ExperimentPlan> resolved = readComparison(std::move(document), {});
+    if (resolved) {
+        resolved->runs = plan.runs;  // These may include a later round.
+    }
+    return resolved;
 }
 
 std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
@@ -197,7 +206,7 @@ std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::ve
     const std::size_t count = plan.protocols.size();
     std::vector<const TrialResult*> tried(count * plan.learningRates.size(), nullptr);
     for (const TrialResult& row : rows) {
-        if (row.run < tried.size()) {
+        if (row.run < tried.size() && row.isDone()) {
             tried[row.run] = &row;
         }
     }

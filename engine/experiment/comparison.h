@@ -4,7 +4,7 @@
 #include "scenario/json_document.h"
 
 #include <gossip/experiment/experiment_plan.h>
-#include <gossip/experiment/sweep_result.h>
+#include <gossip/experiment/trial_result.h>
 
 #include <string>
 #include <vector>
@@ -12,7 +12,6 @@
 /// The plans of races and studies.
 namespace gossip::sweep {
 
-inline constexpr std::size_t kDefaultSeedCount = 3;  ///< The fewest seeds that support a claim about methods.
 inline constexpr double kDefaultValidationShare = 0.1;
 
 /// Returns \p first and the seeds that follow it.

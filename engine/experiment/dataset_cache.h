@@ -29,7 +29,6 @@ public:
         return m_data;
     }
 
-private:
     /// Returns the cache key. It omits the partition and the label noise, which each run applies by itself.
     static std::string keyOf(const Scenario& scenario)
     {
@@ -42,6 +41,7 @@ private:
         return toJson(loaded);
     }
 
+private:
     DataLoader m_load;
     Mutex m_mutex;
     std::string m_key GOSSIP_GUARDED_BY(m_mutex);  // Empty until a dataset has been loaded.

@@ -8,10 +8,9 @@
 /// The files of an experiment's folder, apart from its runs.
 namespace gossip::sweep {
 
-inline constexpr const char* kPlanFile = "experiment.json";
-
 /// Reads the plan in an experiment's folder, with the runs of its first round.
 Result<ExperimentPlan> readPlan(const std::string& folder);
+Result<void> writePlan(const ExperimentPlan& plan, const std::string& folder);
 
 /// Rewrites the files that are derived from the runs.
 Result<void> writeResultFiles(const ExperimentOutcome& outcome, const std::string& folder);

@@ -1,18 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "experiment/experiment_impl.h"
 
-#include "core/files.h"
+#include "data/fingerprint.h"
 #include "experiment/comparison.h"
 #include "experiment/experiment_folder.h"
 #include "experiment/halving.h"
 #include "experiment/trial_directory.h"
+#include "experiment/trial_metrics.h"
 #include "run/run_setup.h"
 #include "run_store/run_folder.h"
 
 #include <gossip/core/process.h>
+#include <gossip/metrics/derived_metrics.h>
 #include <gossip/run/time_left.h>
 
 #include <filesystem>
+#include <set>
 #include <system_error>
 
 namespace gossip {
@@ -73,8 +76,8 @@ Result<void> Experiment::Impl::loadRowsAndQueueRuns(std::size_t first)
     GOSSIP_TRY(found);
     const Lock lock(m_mutex);
     for (const TrialResult& row : *found) {
-        sweep::TrialDirectory(m_options.folder, all->runs[row.run])
-            .cleanUp(all->keepsFolders);  // The process may have been killed before it cleaned up.
+        // The process may have been killed before it cleaned up.
+        sweep::TrialDirectory(m_options.folder, *all, row.run).cleanUp();
         m_rows[row.run] = row;
     }
     for (const std::size_t run : runsOfShard(*all, m_options.shard, m_options.shards)) {
@@ -83,7 +86,7 @@ Result<void> Experiment::Impl::loadRowsAndQueueRuns(std::size_t first)
         }
         if (m_rows.contains(run)) {
             ++m_ended;
-            m_totalWork -= workOf(*all, all->runs[run]);
+            m_earlierWork += workOf(*all, all->runs[run]);
         } else {
             m_waiting.push_back(run);
         }
@@ -91,7 +94,31 @@ Result<void> Experiment::Impl::loadRowsAndQueueRuns(std::size_t first)
     return {};
 }
 
-/// Checks that the first queued run fits its data, before hours are spent. A complete sweep needs no data.
+/// Compares each data source with the first ended run that used it, because runs on different data are not comparable.
+Result<void> Experiment::Impl::checkDataUnchanged()
+{
+    const std::shared_ptr<const ExperimentPlan> all = plan();
+    std::set<std::pair<std::string, std::string>> checked;
+    for (const TrialResult& row : rows()) {
+        const Result<Scenario> scenario = trialScenario(*all, all->runs[row.run]);
+        GOSSIP_TRY(scenario);
+        if (row.data.empty() || !checked.emplace(scenario->dataset.id, scenario->dataset.path).second) {
+            continue;
+        }
+        const Result<DatasetPtr> dataset = m_datasetCache.get(*scenario);
+        GOSSIP_TRY(dataset);
+        if (*dataset && data::DatasetFingerprint(**dataset).str() != row.data) {
+            return error(
+                GOSSIP_TEXT(
+                    "The data have changed since the runs in %1 were made; restore them or choose another folder"),
+                {m_options.folder});
+        }
+    }
+    return {};
+}
+
+/// Checks that the first queued run fits its data, before hours are spent, and settles what depends on this computer.
+/// A complete experiment needs no data.
 Result<void> Experiment::Impl::checkFirstRun()
 {
     std::optional<std::size_t> first;
@@ -102,6 +129,7 @@ Result<void> Experiment::Impl::checkFirstRun()
     if (!first) {
         return {};
     }
+    GOSSIP_TRY(checkDataUnchanged());
     const Result<Scenario> scenario = trialScenario(*plan(), plan()->runs[*first]);
     const Result<DatasetPtr> data = scenario ? m_datasetCache.get(*scenario) : scenario.error();
     GOSSIP_TRY(data);
@@ -110,39 +138,48 @@ Result<void> Experiment::Impl::checkFirstRun()
     GOSSIP_TRY(setup);
     Result<ExperimentPlan> measured = sweep::withMeasuredSettings(*plan(), setup->scenario);
     GOSSIP_TRY(measured);
+    measured->precisionNote = setup->precision ? precisionNote(*setup->precision) : std::nullopt;
     const Lock lock(m_mutex);
     m_plan = std::make_shared<const ExperimentPlan>(std::move(*measured));
-    m_workers = m_options.workers > 0 ? m_options.workers : automaticWorkers(*setup, m_waiting.size());
+    m_workers = m_options.workers > 0  ? m_options.workers
+                : m_options.sideBySide ? 1
+                                       : automaticWorkers(*setup, m_shardRunCount - m_ended);
     m_threads = std::max(1, threads / m_workers);
     return checkThreadsAvailable(m_workers * (m_threads + kAuxiliaryThreadsPerRun));
 }
 
 Result<void> Experiment::Impl::prepare()
 {
-    const fs::path folder(m_options.folder);
     const bool hasPlan = experimentKindOf(m_options.folder).has_value();
     std::error_code ignored;  // Taking the lock reports a more useful error.
-    if (m_options.resume && (hasPlan || fs::exists(folder / "runs", ignored))) {
+    if (m_options.resume && (hasPlan || fs::exists(fs::path(m_options.folder) / "runs", ignored))) {
         GOSSIP_TRY(lockExistingFolder());
     }
+    {
+        // Later rounds count toward the total from the start. A plan with several rounds has no shards.
+        const Lock lock(m_mutex);
+        m_shardRunCount =
+            m_options.shards == 1 ? m_plan->totalRuns : runsOfShard(*m_plan, m_options.shard, m_options.shards).size();
+        m_totalWork = m_plan->kind == SweepKind::halving
+                          ? sweep::workOfAllRounds(m_plan->runs.size(), m_plan->seeds.size())
+                          : double(m_shardRunCount);
+    }
     GOSSIP_TRY(loadRowsAndQueueRuns(0));
+    for (Result<bool> hasGrown = true; *hasGrown;) {  // Skips the rounds that ended before a resume.
+        hasGrown = addRound();
+        GOSSIP_TRY(hasGrown);
+    }
     GOSSIP_TRY(checkFirstRun());
     if (!m_lock) {
         Result<io::LockedFolder> made = io::createLockedFolder(m_options.folder);
         GOSSIP_TRY(made);
         m_lock.emplace(std::move(made->lock));
     }
-    if (!hasPlan) {
-        GOSSIP_TRY(platform::writeFileAtomically((folder / sweep::kPlanFile).string(),
-                                                 experimentJson(*plan(), m_options.folder)));
+    {
+        const Lock lock(m_mutex);
+        m_began = Steady::now();  // Loading the data says nothing about the time left.
     }
-    const std::shared_ptr<const ExperimentPlan> all = plan();
-    // Later rounds count toward the total from the start.
-    const bool isHalving = all->kind == SweepKind::halving;
-    const Lock lock(m_mutex);
-    m_shardRunCount = m_options.shards == 1 ? all->totalRuns : m_ended + m_waiting.size();
-    m_totalWork += isHalving ? sweep::workOfAllRounds(all->runs.size(), all->seeds.size()) : double(m_shardRunCount);
-    return {};
+    return hasPlan ? Result<void>() : sweep::writePlan(*plan(), m_options.folder);
 }
 
 void Experiment::Impl::requestStop()
@@ -167,135 +204,155 @@ void Experiment::Impl::setPaused(bool paused)
 void Experiment::Impl::controlLoop()
 {
     writeResults();
-    do {
+    Result<bool> hasMore = true;
+    while (hasMore && *hasMore) {
         std::vector<std::jthread> workerThreads;
         for (int i = 0; i < m_workers; ++i) {
             workerThreads.emplace_back([this] { workerLoop(); });
         }
-    } while (addRound());
-    writeResults();
-    m_outcome.plan = *plan();
-    m_outcome.rows = rows();
-    m_outcome.isComplete = sweep::isComplete(m_outcome.plan, m_outcome.rows);
+        workerThreads.clear();
+        hasMore = addRound();
+    }
+    if (!hasMore) {
+        fail(hasMore.error());
+    }
+    m_outcome = outcome();
     m_lock.reset();
     const Lock lock(m_mutex);
-    m_outcome.problems = m_problems;
-    m_outcome.failure = m_failure;
     m_hasEnded = true;
     m_changed.notifyAll();
 }
 
-/// Queues the next round based on the results so far. Returns false if nothing is left to do.
-bool Experiment::Impl::addRound()
+/// Queues the next round if all runs so far have ended. Returns false if there is none to queue.
+Result<bool> Experiment::Impl::addRound()
 {
-    const std::shared_ptr<const ExperimentPlan> before = plan();
-    {
-        const Lock lock(m_mutex);
-        if (m_isStopRequested || m_failure || !m_problems.empty()) {
-            return false;
-        }
-    }
-    auto longer = std::make_shared<ExperimentPlan>(*before);
-    if (!sweep::addRound(*longer, rows())) {
+    ExperimentOutcome now = outcome();
+    const std::size_t first = now.plan.runs.size();
+    if (m_isStopRequested || now.failure || now.rows.size() < first || !sweep::addRound(now.plan, now.rows)) {
         return false;
     }
     {
         const Lock lock(m_mutex);
-        m_plan = std::move(longer);
+        m_plan = std::make_shared<const ExperimentPlan>(std::move(now.plan));
     }
-    if (Result<void> taken = loadRowsAndQueueRuns(before->runs.size()); !taken) {
-        fail(taken.error());
-    }
+    GOSSIP_TRY(loadRowsAndQueueRuns(first));
     return true;
 }
 
-/// Executes queued runs one after another.
 void Experiment::Impl::workerLoop()
 {
-    while (const std::optional<std::size_t> run = takeNextRun()) {
-        executeRun(*run);
-        const Lock lock(m_mutex);
-        m_active.erase(*run);
+    for (std::vector<std::size_t> runs = takeNextRuns(); !runs.empty(); runs = takeNextRuns()) {
+        executeRuns(runs);
     }
 }
 
-std::optional<std::size_t> Experiment::Impl::takeNextRun()
+/// Returns the next run or, side by side, the next run of each protocol with the same seed. Blocks while paused.
+std::vector<std::size_t> Experiment::Impl::takeNextRuns()
 {
     const Lock lock(m_mutex);
     while (m_isPaused && !m_isStopRequested) {
         m_changed.wait(m_mutex);
     }
-    if (m_isStopRequested || m_failure || m_waiting.empty()) {
-        return std::nullopt;
+    const bool interleaves = m_options.sideBySide && m_plan->firstScenario.clock == Clock::simulated;
+    std::vector<std::size_t> runs;
+    while (!m_isStopRequested && !m_failure && !m_waiting.empty()) {
+        const Trial& next = m_plan->runs[m_waiting.front()];
+        for (const std::size_t taken : runs) {
+            const Trial& other = m_plan->runs[taken];
+            if (!interleaves || other.seed != next.seed || other.protocol == next.protocol) {
+                return runs;
+            }
+        }
+        runs.push_back(m_waiting.front());
+        m_waiting.pop_front();
     }
-    const std::size_t run = m_waiting.front();
-    m_waiting.pop_front();
-    m_active[run].name = m_plan->runs[run].name;
-    return run;
+    return runs;
 }
 
-void Experiment::Impl::executeRun(std::size_t run)
+/// Returns null after recording the problem if the run cannot start.
+std::unique_ptr<Run> Experiment::Impl::startRun(std::size_t run)
 {
     const std::shared_ptr<const ExperimentPlan> all = plan();
     const Result<Scenario> scenario = trialScenario(*all, all->runs[run]);
     const Result<DatasetPtr> data = scenario ? m_datasetCache.get(*scenario) : scenario.error();
-    if (!data) {
-        return recordProblem(run, data.error());
-    }
     Result<std::unique_ptr<Run>> running =
-        sweep::TrialDirectory(m_options.folder, all->runs[run])
-            .start(*scenario, *data, m_threads, all->experiment == ExperimentKind::study);
+        data ? sweep::TrialDirectory(m_options.folder, *all, run).start(*scenario, *data, m_threads) : data.error();
     if (!running) {
-        return recordProblem(run, running.error());
+        recordProblem(run, running.error());
+        return nullptr;
     }
-    driveRun(run, **running);
-    const Summary summary = (*running)->wait();
-    running->reset();
-    recordResult(run, *scenario, summary);
+    const Lock lock(m_mutex);
+    m_active[run] = sweep::emptyRow(*all, run, TrialResult::State::running);
+    return std::move(*running);
 }
 
-void Experiment::Impl::driveRun(std::size_t run, Run& running)
+void Experiment::Impl::executeRuns(const std::vector<std::size_t>& runs)
 {
-    sweep::runToEnd(running, [&](const RunUpdate& update) {
-        const Lock lock(m_mutex);
-        m_active[run].timeS = update.status.timeS;
-        m_active[run].progress = shareDone(running.scenario().stop, update.status);
-        const bool mustPause = m_isPaused && !m_isStopRequested;
-        if (mustPause && running.scenario().clock == Clock::live) {
-            running.pause();
+    std::vector<std::unique_ptr<Run>> started;
+    std::vector<TargetAccuracyMonitor> targets;
+    for (const std::size_t run : runs) {
+        started.push_back(startRun(run));
+        targets.push_back(started.back() ? TargetAccuracyMonitor(started.back()->scenario()) : TargetAccuracyMonitor());
+    }
+    const auto onProgress = [&](std::size_t i, Run& running, const RunUpdate& update) {
+        {
+            const Lock lock(m_mutex);
+            TrialResult& row = m_active[runs[i]];
+            sweep::addRecords(row, update.delta.records, running.scenario().evaluation.metric, targets[i]);
+            row.timeS = update.status.timeS;
+            row.steps = update.status.steps;
+            row.messages = update.status.messagesSent;
+            row.bytesSent = double(update.status.bytesSent);
+            row.progress = shareDone(running.scenario().stop, update.status);
         }
-        while (m_isPaused && !m_isStopRequested) {
-            m_changed.wait(m_mutex);
-        }
-        if (mustPause && running.scenario().clock == Clock::live) {
-            running.resume();
-        }
-        if (m_isStopRequested || m_failure) {
-            running.requestStop();
-        }
-    });
+        followControls(running);
+    };
+    sweep::runToEnd(std::move(started), onProgress,
+                    [&](std::size_t i, const Summary& summary) { recordResult(runs[i], summary); });
 }
 
-/// Reads the row from the run's summary.json, exactly as a resumed sweep would.
-void Experiment::Impl::recordResult(std::size_t run, const Scenario& scenario, const Summary& summary)
+/// Blocks while the experiment is paused, and passes a stop request on to the run.
+void Experiment::Impl::followControls(Run& running)
 {
-    if (summary.stoppedBy == "error") {
-        return fail(Error{summary.reason});
+    const Lock lock(m_mutex);
+    // The simulated clock stands still by itself.
+    const bool mustPause = m_isPaused && !m_isStopRequested && running.scenario().clock == Clock::live;
+    if (mustPause) {
+        running.pause();
     }
+    while (m_isPaused && !m_isStopRequested) {
+        m_changed.wait(m_mutex);
+    }
+    if (mustPause) {
+        running.resume();
+    }
+    if (m_isStopRequested || m_failure) {
+        running.requestStop();
+    }
+}
+
+/// Reads the row from the run's folder, exactly as a resumed experiment would.
+void Experiment::Impl::recordResult(std::size_t run, const Summary& summary)
+{
     const std::shared_ptr<const ExperimentPlan> all = plan();
-    const sweep::TrialDirectory place(m_options.folder, all->runs[run]);
-    const Result<std::optional<TrialResult>> row = place.readRow(scenario);
+    const sweep::TrialDirectory place(m_options.folder, *all, run);
+    const Result<Scenario> scenario =
+        summary.stoppedBy == "error" ? Error{summary.reason} : trialScenario(*all, all->runs[run]);
+    const Result<std::optional<TrialResult>> row = scenario ? place.readRow(*scenario) : scenario.error();
     if (!row) {
-        return fail(row.error());
+        fail(row.error());
     }
-    if (!*row) {
-        return;  // The run was stopped by the user.
+    if (!row || !*row) {
+        const Lock lock(m_mutex);
+        m_active[run].state = TrialResult::State::ended;
+        m_active[run].outcome = RunState::stopped;
+        return;
     }
-    place.cleanUp(all->keepsFolders);
+    place.cleanUp();
     {
         const Lock lock(m_mutex);
+        m_active.erase(run);
         m_rows[run] = **row;
-        m_rows[run].run = run;
         m_workDone += workOf(*all, all->runs[run]);
         ++m_ended;
     }
@@ -317,14 +374,22 @@ void Experiment::Impl::fail(const Error& reason)
     m_changed.notifyAll();
 }
 
+ExperimentOutcome Experiment::Impl::outcome() const
+{
+    ExperimentOutcome now;
+    now.rows = rows();
+    now.plan = *plan();  // Read second, so that it has every run of the rows.
+    now.isComplete = sweep::isComplete(now.plan, now.rows);
+    const Lock lock(m_mutex);
+    now.problems = m_problems;
+    now.failure = m_failure;
+    return now;
+}
+
 void Experiment::Impl::writeResults()
 {
     const Lock lock(m_tableMutex);
-    ExperimentOutcome outcome;
-    outcome.rows = rows();
-    outcome.plan = *plan();  // Read second, so that it has every run of the rows.
-    outcome.isComplete = sweep::isComplete(outcome.plan, outcome.rows);
-    if (Result<void> written = sweep::writeResultFiles(outcome, m_options.folder); !written) {
+    if (Result<void> written = sweep::writeResultFiles(outcome(), m_options.folder); !written) {
         fail(written.error());
     }
 }
@@ -340,10 +405,10 @@ ExperimentProgress Experiment::Impl::progress() const
         now.active.push_back(active);
         done += active.progress * workOf(*m_plan, m_plan->runs[run]);
     }
-    if (const double passedS =
-            std::chrono::duration<double>((m_isPaused ? m_pausedAt : Steady::now()) - m_began).count();
-        passedS > kMinEstimateDelayS && done > 0.0) {
-        now.secondsLeft = passedS * std::max(0.0, m_totalWork - done) / done;
+    now.fraction = m_totalWork > 0.0 ? std::min(1.0, (m_earlierWork + done) / m_totalWork) : 1.0;
+    const std::chrono::duration<double> passed = (m_isPaused ? m_pausedAt : Steady::now()) - m_began;
+    if (passed.count() > kMinEstimateDelayS && done > 0.0) {
+        now.secondsLeft = passed.count() * std::max(0.0, m_totalWork - m_earlierWork - done) / done;
     }
     return now;
 }

@@ -20,7 +20,7 @@
 namespace gossip {
 
 /// Executes the remaining runs of an experiment. One control thread steps through the rounds. For each round it starts
-/// ExperimentOptions::workers threads, each of which executes one run after another.
+/// m_workers threads, each of which executes one run after another.
 struct Experiment::Impl {
     Impl(ExperimentPlan wanted, DataLoader load, ExperimentOptions given)
         : m_options(std::move(given)),
@@ -32,6 +32,7 @@ struct Experiment::Impl {
     Result<void> prepare();
     Result<void> lockExistingFolder();
     Result<void> loadRowsAndQueueRuns(std::size_t first);
+    Result<void> checkDataUnchanged();
     Result<void> checkFirstRun();
     void startControlThread()
     {
@@ -41,14 +42,16 @@ struct Experiment::Impl {
     void setPaused(bool paused);
 
     void controlLoop();
-    bool addRound();
+    Result<bool> addRound();
     void workerLoop();
-    std::optional<std::size_t> takeNextRun();
-    void executeRun(std::size_t run);
-    void driveRun(std::size_t run, Run& running);
-    void recordResult(std::size_t run, const Scenario& scenario, const Summary& summary);
+    std::vector<std::size_t> takeNextRuns();
+    std::unique_ptr<Run> startRun(std::size_t run);
+    void executeRuns(const std::vector<std::size_t>& runs);
+    void followControls(Run& running);
+    void recordResult(std::size_t run, const Summary& summary);
     void recordProblem(std::size_t run, const Error& reason);
     void fail(const Error& reason);
+    [[nodiscard]] ExperimentOutcome outcome() const;
     void writeResults();
     [[nodiscard]] std::shared_ptr<const ExperimentPlan> plan() const
     {
@@ -79,19 +82,19 @@ struct Experiment::Impl {
     std::shared_ptr<const ExperimentPlan> m_plan GOSSIP_GUARDED_BY(m_mutex);  // Replaced as a whole for each new round.
     std::map<std::size_t, TrialResult> m_rows GOSSIP_GUARDED_BY(m_mutex);
     std::deque<std::size_t> m_waiting GOSSIP_GUARDED_BY(m_mutex);
-    std::map<std::size_t, ExperimentProgress::ActiveRun> m_active GOSSIP_GUARDED_BY(m_mutex);
+    std::map<std::size_t, TrialResult> m_active GOSSIP_GUARDED_BY(m_mutex);
     std::vector<ExperimentProblem> m_problems GOSSIP_GUARDED_BY(m_mutex);
     std::optional<Error> m_failure GOSSIP_GUARDED_BY(m_mutex);
     std::size_t m_shardRunCount GOSSIP_GUARDED_BY(m_mutex) = 0;
-    std::size_t m_ended GOSSIP_GUARDED_BY(m_mutex) = 0;  // Number of this shard's runs that have ended.
-    double m_workDone GOSSIP_GUARDED_BY(m_mutex) = 0.0;  // In full-length runs, since this process started.
-    double m_totalWork GOSSIP_GUARDED_BY(m_mutex) =
-        0.0;  // Includes later rounds, excludes runs that ended before a resume.
+    std::size_t m_ended GOSSIP_GUARDED_BY(m_mutex) = 0;     // Number of this shard's runs that have ended.
+    double m_workDone GOSSIP_GUARDED_BY(m_mutex) = 0.0;     // In full-length runs, since this process started.
+    double m_totalWork GOSSIP_GUARDED_BY(m_mutex) = 0.0;    // Includes later rounds.
+    double m_earlierWork GOSSIP_GUARDED_BY(m_mutex) = 0.0;  // Of the runs that ended before a resume.
     bool m_isPaused GOSSIP_GUARDED_BY(m_mutex) = false;
     std::chrono::steady_clock::time_point m_pausedAt GOSSIP_GUARDED_BY(m_mutex);
     bool m_hasEnded GOSSIP_GUARDED_BY(m_mutex) = false;
     // Shifted forward by the duration of each pause.
-    std::chrono::steady_clock::time_point m_began GOSSIP_GUARDED_BY(m_mutex) = std::chrono::steady_clock::now();
+    std::chrono::steady_clock::time_point m_began GOSSIP_GUARDED_BY(m_mutex);
     ExperimentOutcome m_outcome;   // Written by the control thread before it sets m_hasEnded.
     std::jthread m_controlThread;  // Declared last, so that it is joined before the other members are destroyed.
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/experiment_plan.h>
 
+#include "experiment/comparison.h"
 #include "experiment/halving.h"
 #include "experiment/specification.h"
 #include "experiment/specification_paths.h"
@@ -148,11 +149,43 @@ void addRuns(ExperimentPlan& plan, const std::vector<Setting>& settings)
     }
 }
 
+/// Gives a scenario that trains a validation set, because the best setting must not be chosen on the test set.
+Result<void> addValidationSet(Specification& read)
+{
+    constexpr const char* kShareKey = "dataset.split.validation_share";
+    const Json* workload = scenario::findValue(read.scenario, "workload");
+    const Json* share = scenario::findValue(read.scenario, kShareKey);
+    if ((workload == nullptr || *workload == "training") && (share == nullptr || *share == 0)) {
+        GOSSIP_TRY(scenario::overrideValue(read.scenario, kShareKey, sweep::kDefaultValidationShare));
+        read.resolved["scenario"] = read.scenario;
+        scenario::normalizeWholeNumbers(read.resolved);
+    }
+    return {};
+}
+
+/// Rejects two scenario documents whose results would be measured differently, and so could not be ranked.
+Result<void> requireSameYardstick(const Json& first, const Json& other)
+{
+    for (const char* key :
+         {"evaluation.goal", "stop.target_accuracy", "evaluation.metric", "dataset.split", "dataset.test_limit"}) {
+        const Json* a = scenario::findValue(first, key);
+        const Json* b = scenario::findValue(other, key);
+        if (a != b && (a == nullptr || b == nullptr || *a != *b)) {
+            return error(
+                GOSSIP_TEXT(
+                    "%1 decides how results are measured, so it must be the same for all runs; set it in the scenario"),
+                {key});
+        }
+    }
+    return {};
+}
+
 /// Validates every setting with its first seed, fills in each run's protocol and counts duplicate runs.
-Result<void> checkRuns(ExperimentPlan& plan)
+Result<void> checkRuns(ExperimentPlan& plan, sweep::SweepRules rules)
 {
     std::set<std::size_t> seen;  // Hashes of whole scenarios.
     std::string protocol;
+    Json first;
     for (Trial& run : plan.runs) {
         if (run.seed != plan.seeds.front()) {
             run.protocol = protocol;  // Same setting as the previous run.
@@ -166,6 +199,11 @@ Result<void> checkRuns(ExperimentPlan& plan)
                                    : error(GOSSIP_TEXT("With %1: %2"), {setting, translatable(checked.error().str())});
         }
         run.protocol = protocol = scenario->protocol.id;
+        const Json document = scenario::documentOf(*scenario);
+        if (first.is_null()) {
+            first = document;
+        }
+        GOSSIP_TRY(rules == sweep::SweepRules::current ? requireSameYardstick(first, document) : Result<void>());
         if (!seen.insert(std::hash<std::string>()(toJson(*scenario))).second) {
             plan.duplicateRuns += plan.kind == SweepKind::halving ? 1 : plan.seeds.size();
         }
@@ -202,12 +240,13 @@ Result<void> addHalvingLimits(ExperimentPlan& plan)
 
 }  // namespace
 
-Result<ExperimentPlan> sweep::planSweep(const Specification& read, bool equalizesSamples)
+Result<ExperimentPlan> sweep::planSweep(Specification read, SweepRules rules)
 {
+    GOSSIP_TRY(rules == SweepRules::current ? addValidationSet(read) : Result<void>());
     const std::size_t protocolCount = std::max<std::size_t>(1, read.protocols.size());
     GOSSIP_TRY(checkRunCount(read, protocolCount));
     ExperimentPlan plan;
-    plan.equalizesSamples = equalizesSamples;
+    plan.equalizesSamples = rules == SweepRules::current;
     plan.kind = read.kind;
     plan.scenario = read.scenario.dump();
     plan.protocols = read.protocols;
@@ -228,7 +267,7 @@ Result<ExperimentPlan> sweep::planSweep(const Specification& read, bool equalize
         return error(GOSSIP_TEXT("budget_runs: %1 is too little for so many protocols and seeds"),
                      {std::to_string(read.budgetRuns)});
     }
-    GOSSIP_TRY(checkRuns(plan));
+    GOSSIP_TRY(checkRuns(plan, rules));
     // Another measure is replaced and not refused, because older sweep.json files name the default explicitly.
     if (plan.firstScenario.effectiveTargetAccuracy() <= 0.0) {
         plan.goal.best = SweepMeasure::accuracy;
@@ -248,7 +287,7 @@ Result<ExperimentPlan> readSweep(std::string_view json, const std::string& folde
 {
     const Result<Specification> read = sweep::readSpecification(json, folder, resolver);
     GOSSIP_TRY(read);
-    return sweep::planSweep(*read, true);
+    return sweep::planSweep(*read, sweep::SweepRules::current);
 }
 
 std::string experimentJson(const ExperimentPlan& plan, const std::string& folder)

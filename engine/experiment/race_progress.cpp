@@ -7,30 +7,28 @@ namespace gossip {
 
 namespace {
 
-using RaceRunState = RaceRun::State;
-
-bool isDecided(const RaceRun& run)
+bool isDecided(const TrialResult& run)
 {
-    return run.target || run.state == RaceRunState::ended;
+    return run.timeToTargetS || run.state == TrialResult::State::ended;
 }
 
-double secondsOf(const RaceRun& run)
+double secondsOf(const TrialResult& run)
 {
-    return run.target ? run.target->timeS : run.timeS;
+    return run.timeToTargetS.value_or(run.timeS);
 }
 
 /// Selects the runs to aggregate: those that reached the target if there are any, else those that have ended, else the
 /// active ones.
-std::vector<const RaceRun*> selectCountedRuns(std::vector<const RaceRun*> runs)
+std::vector<const TrialResult*> selectCountedRuns(std::vector<const TrialResult*> runs)
 {
-    std::erase_if(runs, [](const RaceRun* run) { return run->state == RaceRunState::queued; });
-    const auto keep = [&runs](bool (*wanted)(const RaceRun&)) {
-        if (std::any_of(runs.begin(), runs.end(), [wanted](const RaceRun* run) { return wanted(*run); })) {
-            std::erase_if(runs, [wanted](const RaceRun* run) { return !wanted(*run); });
+    std::erase_if(runs, [](const TrialResult* run) { return run->state == TrialResult::State::queued; });
+    const auto keep = [&runs](bool (*wanted)(const TrialResult&)) {
+        if (std::any_of(runs.begin(), runs.end(), [wanted](const TrialResult* run) { return wanted(*run); })) {
+            std::erase_if(runs, [wanted](const TrialResult* run) { return !wanted(*run); });
         }
     };
     keep(isDecided);
-    keep([](const RaceRun& run) { return run.target.has_value(); });
+    keep([](const TrialResult& run) { return run.timeToTargetS.has_value(); });
     return runs;
 }
 
@@ -52,43 +50,41 @@ private:
     int m_count = 0;
 };
 
-void fillProgressMetrics(RaceProgress& progress, const std::vector<const RaceRun*>& runs)
+void fillProgressMetrics(RaceProgress& progress, const std::vector<const TrialResult*>& runs)
 {
     OptionalMean seconds;
     OptionalMean waited;
     OptionalMean bytes;
     OptionalMean accuracy;
     OptionalMean own;
-    for (const RaceRun* run : runs) {
+    for (const TrialResult* run : runs) {
         const double lasted = secondsOf(*run);
         progress.minS = run == runs.front() ? lasted : std::min(progress.minS, lasted);
         progress.maxS = std::max(progress.maxS, lasted);
         seconds.add(lasted);
-        waited.add(run->target ? run->target->waitedS : run->waitedS);
-        bytes.add(double(run->target ? run->target->bytes : run->bytes));
-        if (!run->curve.empty()) {
-            accuracy.add(run->curve.back().accuracy);
-            own.add(run->curve.back().workerAccuracyMean);
-        }
+        waited.add(run->waitedShare);
+        bytes.add(run->timeToTargetS ? run->bytesToTarget : run->bytesSent);
+        accuracy.add(run->score);
+        own.add(run->workerAccuracyMean);
     }
     progress.seconds = seconds.value().value_or(0.0);
-    progress.waitedShare = progress.seconds > 0.0 ? *waited.value() / progress.seconds : 0.0;
+    progress.waitedShare = waited.value().value_or(0.0);
     progress.bytes = std::uint64_t(bytes.value().value_or(0.0) + 0.5);
     progress.accuracy = accuracy.value();
     progress.localAccuracy = own.value();
 }
 
-RaceProgress progressOf(const std::string& protocol, const std::vector<const RaceRun*>& runs, bool hasTarget)
+RaceProgress progressOf(const std::string& protocol, const std::vector<const TrialResult*>& runs, bool hasTarget)
 {
     RaceProgress progress;
     progress.protocol = protocol;
     progress.seeds = int(runs.size());
-    progress.reached =
-        int(std::count_if(runs.begin(), runs.end(), [](const RaceRun* run) { return run->target.has_value(); }));
-    const std::vector<const RaceRun*> counted = selectCountedRuns(runs);
+    progress.reached = int(
+        std::count_if(runs.begin(), runs.end(), [](const TrialResult* run) { return run->timeToTargetS.has_value(); }));
+    const std::vector<const TrialResult*> counted = selectCountedRuns(runs);
     fillProgressMetrics(progress, counted);
     if (!counted.empty()) {
-        const bool over = std::all_of(runs.begin(), runs.end(), [](const RaceRun* run) { return isDecided(*run); });
+        const bool over = std::all_of(runs.begin(), runs.end(), [](const TrialResult* run) { return isDecided(*run); });
         progress.state = progress.reached > 0 ? RaceProgress::State::reached
                          : !over              ? RaceProgress::State::running
                          : hasTarget          ? RaceProgress::State::missed
@@ -99,13 +95,13 @@ RaceProgress progressOf(const std::string& protocol, const std::vector<const Rac
 
 }  // namespace
 
-std::vector<RaceProgress> raceProgress(const std::vector<std::string>& protocols, const std::vector<RaceRun>& runs,
+std::vector<RaceProgress> raceProgress(const std::vector<std::string>& protocols, const std::vector<TrialResult>& runs,
                                        bool hasTarget)
 {
     std::vector<RaceProgress> all;
     for (const std::string& protocol : protocols) {
-        std::vector<const RaceRun*> own;
-        for (const RaceRun& run : runs) {
+        std::vector<const TrialResult*> own;
+        for (const TrialResult& run : runs) {
             if (run.protocol == protocol) {
                 own.push_back(&run);
             }

@@ -34,8 +34,9 @@ Result<std::vector<std::uint64_t>> readSeedList(const Json& given);
 Result<Specification> readSpecification(std::string_view json, const std::string& folder,
                                         const ScenarioResolver& resolver);
 
-/// Plans the sweep of a specification exactly as it is given, without the checks and additions of readSweep().
-/// \param equalizesSamples  See ExperimentPlan::equalizesSamples.
-Result<ExperimentPlan> planSweep(const Specification& read, bool equalizesSamples);
+/// The folders of version 0.2.0 keep their rules: no validation set is added, all protocols take equally many steps,
+/// and any key may vary.
+enum class SweepRules { current, version020 };
+Result<ExperimentPlan> planSweep(Specification read, SweepRules rules);
 
 }  // namespace gossip::sweep

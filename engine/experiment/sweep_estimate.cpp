@@ -51,17 +51,23 @@ Result<Cost> measureTrialCost(const Scenario& scenario, const DatasetPtr& data, 
     TimeLeft left(scenario.stop);
     double share = 0.0;
     double timeS = 0.0;
-    sweep::runToEnd(**run, [&](const RunUpdate& update) {
+    double untilHereS = 0.0;
+    Summary summary;
+    std::vector<std::unique_ptr<Run>> runs;
+    runs.push_back(std::move(*run));
+    const auto onProgress = [&](std::size_t, Run& running, const RunUpdate& update) {
         left.update(update.status, Steady::now());
         share = shareDone(scenario.stop, update.status);
         timeS = update.status.timeS;
         const bool canEstimate = left.seconds() || sweep::stopLimitKeys(scenario.stop).empty();
         if (passedS() - beganS > (canEstimate ? kTrialDurationS : kMaxTrialDurationS)) {
-            (*run)->requestStop();
+            running.requestStop();
         }
+    };
+    sweep::runToEnd(std::move(runs), onProgress, [&](std::size_t, const Summary& ended) {
+        untilHereS = passedS();
+        summary = ended;
     });
-    const double untilHereS = passedS();
-    const Summary summary = (*run)->wait();
     Cost cost;
     if (summary.outcome == RunState::stopped) {
         const std::optional<double> rest = left.seconds();

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "experiment/trial_directory.h"
 
+#include "core/elapsed.h"
 #include "core/files.h"
+#include "experiment/dataset_cache.h"
+#include "experiment/trial_metrics.h"
 #include "run_store/summary_json.h"
 #include "scenario/json_document.h"
 
@@ -12,7 +15,10 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <limits>
+#include <map>
 #include <system_error>
+#include <utility>
 #include <vector>
 
 namespace gossip::sweep {
@@ -34,29 +40,40 @@ std::string scenarioIdentity(Scenario scenario)
 
 }  // namespace
 
-TrialDirectory::TrialDirectory(const std::string& sweepFolder, const Trial& run)
-    : m_folder(trialFolder(sweepFolder, run))
+TrialDirectory::TrialDirectory(const std::string& experimentFolder, const ExperimentPlan& plan, std::size_t run)
+    : m_plan(plan),
+      m_run(run),
+      m_folder(trialFolder(experimentFolder, plan.runs[run]))
 {}
 
 Result<std::optional<TrialResult>> TrialDirectory::readRow(const Scenario& wanted) const
 {
-    const auto summary = io::readSummaryText(m_folder);
-    const std::optional<TrialResult> row = summary ? parseSweepRow(*summary) : std::nullopt;
-    if (!row) {
+    const std::optional<io::SummaryFile> file = io::readSummaryFile(m_folder);
+    if (!file || file->summary.outcome == RunState::stopped || file->summary.stoppedBy == "error") {
         return std::optional<TrialResult>();
     }
     const auto json = platform::readFile(m_folder + "/scenario.json", scenario::kMaxDocumentBytes);
     const Result<Scenario> there = parseScenario(json.value_or(""));
     if (!there || scenarioIdentity(*there) != scenarioIdentity(wanted)) {
-        return error(GOSSIP_TEXT("%1 holds a run of another sweep; choose another folder"), {m_folder});
+        return error(GOSSIP_TEXT("%1 holds a run of another experiment; choose another folder"), {m_folder});
     }
-    return row;
+    TrialResult row = emptyRow(m_plan, m_run, TrialResult::State::ended);
+    if (m_plan.experiment == ExperimentKind::race) {
+        if (const Result<RunFiles> files = readRunFolder(m_folder)) {
+            TargetAccuracyMonitor none;
+            addRecords(row, files->records, wanted.evaluation.metric, none);
+        }
+    }
+    addSummary(row, *file, wanted);
+    return std::optional(std::move(row));
 }
 
-Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, const DatasetPtr& data, int threads,
-                                                   bool writesPredictions) const
+Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, const DatasetPtr& data, int threads) const
 {
-    RunOptions options{.folder = m_folder, .threads = threads, .writesPredictions = writesPredictions, .horizonS = 0.0};
+    RunOptions options{.folder = m_folder,
+                       .threads = threads,
+                       .writesPredictions = m_plan.experiment == ExperimentKind::study,
+                       .horizonS = 0.0};
     const RunFolderState before = runFolderState(m_folder);
     if (before == RunFolderState::interrupted || before == RunFolderState::finished) {
         options.resume = true;
@@ -74,13 +91,13 @@ Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, con
     return Run::start(scenario, data, options);
 }
 
-void TrialDirectory::cleanUp(bool keepsFolder) const
+void TrialDirectory::cleanUp() const
 {
     std::error_code ignored;
     std::vector<fs::path> unneeded;
     for (const fs::directory_entry& entry : fs::directory_iterator(m_folder, ignored)) {
         const fs::path name = entry.path().filename();
-        if (keepsFolder ? name == "checkpoint" : name != "scenario.json" && name != "summary.json") {
+        if (m_plan.keepsFolders ? name == "checkpoint" : name != "scenario.json" && name != "summary.json") {
             unneeded.push_back(entry.path());
         }
     }
@@ -93,31 +110,63 @@ Result<std::vector<TrialResult>> readFinishedRows(const ExperimentPlan& plan, st
                                                   const std::string& folder)
 {
     std::vector<TrialResult> rows;
+    std::map<std::string, std::string> fingerprints;  // By dataset.
     for (std::size_t run = first; run < plan.runs.size(); ++run) {
         const Result<Scenario> scenario = trialScenario(plan, plan.runs[run]);
-        const Result<std::optional<TrialResult>> row =
-            scenario ? TrialDirectory(folder, plan.runs[run]).readRow(*scenario) : scenario.error();
+        Result<std::optional<TrialResult>> row =
+            scenario ? TrialDirectory(folder, plan, run).readRow(*scenario) : scenario.error();
         GOSSIP_TRY(row);
-        if (*row) {
-            rows.push_back(**row);
-            rows.back().run = run;
+        if (!*row) {
+            continue;
+        }
+        const TrialResult& added = rows.emplace_back(std::move(**row));
+        if (!added.data.empty() &&
+            fingerprints.try_emplace(DatasetCache::keyOf(*scenario), added.data).first->second != added.data) {
+            return error(GOSSIP_TEXT("%1 used other data than the runs before it, so they cannot be compared"),
+                         {trialFolder(folder, plan.runs[run])});
         }
     }
     return rows;
 }
 
-void runToEnd(Run& run, const std::function<void(const RunUpdate&)>& onProgress)
+void runToEnd(std::vector<std::unique_ptr<Run>> runs,
+              const std::function<void(std::size_t, Run&, const RunUpdate&)>& onProgress,
+              const std::function<void(std::size_t, const Summary&)>& onEnd)
 {
-    RunUpdate update;
-    run.drain(update);  // A resumed run does not start at time 0.
+    std::vector<double> timesS(runs.size());
+    const auto report = [&](std::size_t i) {
+        RunUpdate update;
+        runs[i]->drain(update);
+        timesS[i] = update.status.timeS;
+        onProgress(i, *runs[i], update);
+    };
+    double untilS = std::numeric_limits<double>::infinity();
+    for (std::size_t i = 0; i < runs.size(); ++i) {
+        if (runs[i]) {
+            report(i);
+            untilS = std::min(untilS, timesS[i]);  // A resumed run does not start at time 0.
+        }
+    }
     double slice = kFirstTrialSliceS;
-    Steady::time_point began = Steady::now();
-    for (double untilS = update.status.timeS + slice; run.runUntil(untilS); untilS += slice) {
-        run.drain(update);
-        const double tookS = std::chrono::duration<double>(Steady::now() - began).count();
-        onProgress(update);
+    while (std::ranges::any_of(runs, [](const std::unique_ptr<Run>& run) { return run != nullptr; })) {
+        untilS += slice;
+        double tookS = 0.0;  // Excludes the reports, which block during a pause.
+        for (std::size_t i = 0; i < runs.size(); ++i) {
+            if (!runs[i]) {
+                continue;
+            }
+            const Steady::time_point began = Steady::now();
+            const bool hasEnded = !runs[i]->runUntil(std::max(untilS, timesS[i]));
+            tookS += secondsSince(began);
+            if (hasEnded) {
+                const Summary summary = runs[i]->wait();
+                runs[i].reset();
+                onEnd(i, summary);
+            } else {
+                report(i);
+            }
+        }
         slice *= std::clamp(kProgressIntervalS / std::max(tookS, 1e-6), 0.5, 2.0);
-        began = Steady::now();
     }
 }
 

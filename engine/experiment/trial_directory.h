@@ -2,7 +2,7 @@
 #pragma once
 
 #include <gossip/experiment/experiment_plan.h>
-#include <gossip/experiment/sweep_result.h>
+#include <gossip/experiment/trial_result.h>
 #include <gossip/run/run.h>
 
 #include <cstddef>
@@ -14,31 +14,39 @@
 
 namespace gossip::sweep {
 
-/// The folder of one run of a sweep. It may be empty or hold what an earlier attempt left behind.
+/// The folder of one run of an experiment. It may be empty or hold what an earlier attempt left behind.
 class TrialDirectory {
 public:
-    TrialDirectory(const std::string& sweepFolder, const Trial& run);
+    /// \param plan  Must outlive this object.
+    TrialDirectory(const std::string& experimentFolder, const ExperimentPlan& plan, std::size_t run);
 
     /// Returns the run's result, or nullopt if it has not ended. Fails if the folder holds a run of a scenario other
     /// than \p wanted.
     [[nodiscard]] Result<std::optional<TrialResult>> readRow(const Scenario& wanted) const;
     /// Starts the run, or resumes it from its newest checkpoint. A run that cannot be resumed starts from scratch.
-    [[nodiscard]] Result<std::unique_ptr<Run>> start(const Scenario& scenario, const DatasetPtr& data, int threads,
-                                                     bool writesPredictions) const;
-    /// Deletes what an ended run no longer needs: its checkpoint or, if \p keepsFolder is false, everything except
-    /// scenario.json and summary.json.
-    void cleanUp(bool keepsFolder) const;
+    [[nodiscard]] Result<std::unique_ptr<Run>> start(const Scenario& scenario, const DatasetPtr& data,
+                                                     int threads) const;
+    /// Deletes what an ended run no longer needs: its checkpoint or, unless ExperimentPlan::keepsFolders, everything
+    /// except scenario.json and summary.json.
+    void cleanUp() const;
 
 private:
+    const ExperimentPlan& m_plan;
+    std::size_t m_run;
     std::string m_folder;
 };
 
-/// Reads the rows of the ended runs in a sweep's folder, starting at run index \p first. Fails like
-/// TrialDirectory::readRow().
+/// Reads the rows of the ended runs in an experiment's folder, starting at run index \p first. Fails like
+/// TrialDirectory::readRow(), and if runs that should share their data did not.
 Result<std::vector<TrialResult>> readFinishedRows(const ExperimentPlan& plan, std::size_t first,
                                                   const std::string& folder);
 
-/// Advances a run that was started with a horizon of 0 until it ends, and calls \p onProgress about ten times a second.
-void runToEnd(Run& run, const std::function<void(const RunUpdate&)>& onProgress);
+/// Advances runs that were started with a horizon of 0 in turn, each to the same time on its clock, until all have
+/// ended. Null entries are skipped.
+/// \param onProgress  Called for each run at the start and then about ten times a second, with its index in \p runs.
+/// \param onEnd  Called once a run has ended and released its folder.
+void runToEnd(std::vector<std::unique_ptr<Run>> runs,
+              const std::function<void(std::size_t, Run&, const RunUpdate&)>& onProgress,
+              const std::function<void(std::size_t, const Summary&)>& onEnd);
 
 }  // namespace gossip::sweep

@@ -2879,8 +2879,20 @@
         <translation>%1：%2 は使えません。[0.01, 0.1] のような値の一覧か、{&quot;from&quot;: 0.01, &quot;to&quot;: 1, &quot;count&quot;: 5, &quot;scale&quot;: &quot;log&quot;} のような範囲にしてください</translation>
     </message>
     <message>
-        <source>%1 holds a run of another sweep; choose another folder</source>
-        <translation>%1 には別の条件振りの実験が入っています。別のフォルダーを選んでください</translation>
+        <source>%1 holds a run of another experiment; choose another folder</source>
+        <translation>%1 には別の比較の実験が入っています。別のフォルダーを選んでください</translation>
+    </message>
+    <message>
+        <source>%1 used other data than the runs before it, so they cannot be compared</source>
+        <translation>%1 はそれまでの実験と異なるデータを使っているため、比較できません</translation>
+    </message>
+    <message>
+        <source>The data have changed since the runs in %1 were made; restore them or choose another folder</source>
+        <translation>%1 の実験のあとでデータが変わっています。データを元に戻すか、別のフォルダーを選んでください</translation>
+    </message>
+    <message>
+        <source>%1 decides how results are measured, so it must be the same for all runs; set it in the scenario</source>
+        <translation>%1 は結果の測り方を決める項目なので、実験ごとに変えることはできません。実験条件で設定してください</translation>
     </message>
     <message>
         <source>The specification is %1; allowed: an object such as {&quot;scenario&quot;: &quot;two-plants&quot;, &quot;keys&quot;: {&quot;protocol.probability&quot;: [0.01, 0.1]}}</source>
@@ -3689,6 +3701,10 @@
     <message>
         <source>Real time that it took</source>
         <translation>計算にかかった実時間</translation>
+    </message>
+    <message>
+        <source>Real time, summed over the runs</source>
+        <translation>計算にかかった実時間（全実験の合計）</translation>
     </message>
     <message>
         <source>This line repeats it. The scenario is inside this file, too: “gossiplab-cli show” prints it.</source>
@@ -9342,8 +9358,8 @@ Predicted for exchanges alone: %2</source>
         <translation>この実験をそのまま繰り返すコマンド（%1文字）をコピーしました。端末に貼り付けて実行できます。</translation>
     </message>
     <message>
-        <source>A race is going on. End it first; then a run has all cores.</source>
-        <translation>方式比較の途中です。終えてから始めると、実験が全コアを使えます。</translation>
+        <source>A comparison is running. End it first; you can resume it later.</source>
+        <translation>比較を実行中です。先に終えてください。あとで再開できます。</translation>
     </message>
     <message>
         <source>%1 Until that is mended nothing starts and nothing is saved.</source>
@@ -9376,10 +9392,6 @@ Predicted for exchanges alone: %2</source>
     <message>
         <source>End it and learn</source>
         <translation>終えて学習を始める</translation>
-    </message>
-    <message>
-        <source>A search is going on. End it first; it can go on later from where it was.</source>
-        <translation>最適な設定を探しています。先に終えてください。あとで続きから再開できます。</translation>
     </message>
     <message>
         <source>Where runs are written</source>
@@ -9809,11 +9821,11 @@ What was recorded until then is kept.</source>
         <translation>実験を続ける</translation>
     </message>
     <message>
-        <source>A race is going on. End it?</source>
-        <translation>方式比較が続いています。終えますか？</translation>
+        <source>A comparison is running. End it? You can resume it later.</source>
+        <translation>比較を実行中です。終えますか？ あとで再開できます。</translation>
     </message>
     <message>
-        <source>Keep racing</source>
+        <source>Keep comparing</source>
         <translation>比較を続ける</translation>
     </message>
     <message>
@@ -9825,14 +9837,6 @@ What was recorded until then is kept.</source>
 %1</source>
         <translation>ここまでの記録はフォルダーに残ります。
 %1</translation>
-    </message>
-    <message>
-        <source>A search is going on. End it?</source>
-        <translation>最適な設定を探しています。終えますか？</translation>
-    </message>
-    <message>
-        <source>Keep searching</source>
-        <translation>続ける</translation>
     </message>
     <message>
         <source>End the recording here? The other PCs go on with the run.</source>
@@ -10143,6 +10147,10 @@ messages</source>
         <translation> ステップ</translation>
     </message>
     <message>
+        <source> s</source>
+        <translation> 秒</translation>
+    </message>
+    <message>
         <source> epochs</source>
         <translation> 周回</translation>
     </message>
@@ -10267,12 +10275,12 @@ messages</source>
         <translation>比較を終えています</translation>
     </message>
     <message>
-        <source>Under way</source>
-        <translation>進行中です</translation>
+        <source>%1 of %2 runs</source>
+        <translation>%2 回中 %1 回</translation>
     </message>
     <message>
-        <source>about %1 left</source>
-        <translation>残りおよそ %1</translation>
+        <source>%1, about %2 left</source>
+        <translation>%1、残りおよそ %2</translation>
     </message>
     <message>
         <source>Who reaches the goal first?</source>
@@ -10315,16 +10323,24 @@ messages</source>
         <translation>中止</translation>
     </message>
     <message>
-        <source>Conditions</source>
-        <translation>条件</translation>
+        <source>Resume the race</source>
+        <translation>比較を再開する</translation>
     </message>
     <message>
-        <source>One slow, 100 Mbit/s, 20 ms</source>
-        <translation>1台だけ低速、100 Mbit/s、20 ms</translation>
+        <source>Open…</source>
+        <translation>開く…</translation>
     </message>
     <message>
-        <source>As the scenario says</source>
-        <translation>実験条件のとおり</translation>
+        <source>Open the folder of a race</source>
+        <translation>方式比較のフォルダーを開く</translation>
+    </message>
+    <message>
+        <source>%1 is not the folder of a race.</source>
+        <translation>%1 は方式比較のフォルダーではありません。</translation>
+    </message>
+    <message>
+        <source>Tune learning rates</source>
+        <translation>学習率を調整</translation>
     </message>
     <message>
         <source>Clock</source>
@@ -10451,8 +10467,20 @@ messages</source>
         <translation>どの方式を比べるかを選びます。最初は4方式で、ほかの方式も加えられます。</translation>
     </message>
     <message>
-        <source>Under which conditions they race. The usual ones have one machine four times slower than the others and an ordinary line between them.</source>
-        <translation>どの条件で比べるかを選びます。標準の条件では、1台だけ4倍遅く、回線はふつうの速さです。</translation>
+        <source>Each protocol tries 1, 0.3 and 3 times the scenario&apos;s learning rate with the first seed, and keeps the one that is best on validation data. This takes two more runs per protocol.</source>
+        <translation>各方式が最初のシードで実験条件の1倍、0.3倍、3倍の学習率を試し、検証データで最も良いものを使います。実験が方式ごとに2回増えます。</translation>
+    </message>
+    <message>
+        <source>Open an earlier race</source>
+        <translation>前の方式比較を開く</translation>
+    </message>
+    <message>
+        <source>Shows a race that was run before, also by gossiplab-cli. If it is incomplete, it can be resumed.</source>
+        <translation>以前の方式比較を表示します。gossiplab-cli で実行したものも開けます。途中のものは再開できます。</translation>
+    </message>
+    <message>
+        <source>Executes the runs that are missing. Those that have ended are kept.</source>
+        <translation>残りの実験を実行します。終わった実験の結果はそのまま使います。</translation>
     </message>
     <message>
         <source>Virtual time models how long steps and transfers take, so that speeds can be compared. Real time shares this PC&apos;s cores among all workers and says little about speed.</source>
@@ -10890,12 +10918,12 @@ balanced %1</source>
         <translation>方式を比較する</translation>
     </message>
     <message>
-        <source>Race under way</source>
-        <translation>方式比較中</translation>
+        <source>Comparison under way</source>
+        <translation>比較中</translation>
     </message>
     <message>
-        <source>End the race first; then a run has all cores.</source>
-        <translation>方式比較を終えてから始めると、実験が全コアを使えます。</translation>
+        <source>End the comparison first; then a run has all cores.</source>
+        <translation>比較を終えてから始めると、実験が全コアを使えます。</translation>
     </message>
     <message>
         <source>Go on with it</source>
@@ -10908,14 +10936,6 @@ balanced %1</source>
     <message>
         <source> · about %1 left</source>
         <translation>・残り約%1</translation>
-    </message>
-    <message>
-        <source>Search under way</source>
-        <translation>設定を探しています</translation>
-    </message>
-    <message>
-        <source>End the search first; then a run has all cores.</source>
-        <translation>先に探索を終えてください。そうすれば実験が全コアを使えます。</translation>
     </message>
     <message>
         <source>Real time of the cluster  %1</source>

@@ -4,9 +4,8 @@
 #include "ui/common/language.h"
 #include "ui/compare/comparison_limits.h"
 
-#include <gossip/experiment/race_conditions.h>
-
 #include <algorithm>
+#include <cmath>
 #include <cstdint>
 
 namespace gossip::ui {
@@ -15,32 +14,49 @@ BudgetBox::BudgetBox(QWidget* parent) : QDoubleSpinBox(parent)
 {
     setCorrectionMode(CorrectToNearestValue);  // Clamp instead of reverting to the previous value.
     onLanguageChange(this, [this] { showUnit(); });
-    propose({}, kMinEpochs);
+    propose({});
 }
 
-void BudgetBox::propose(const gossip::Scenario& scenario, double epochs)
+void BudgetBox::propose(const gossip::StopSpec& stop)
 {
-    const auto steps = double(gossip::stepBudgetOf(scenario));
-    m_isInSteps = steps > 0.0;
-    setDecimals(m_isInSteps ? 0 : 1);
-    setRange(m_isInSteps ? 1.0 : kMinEpochs, m_isInSteps ? std::max(kMaxSteps, steps) : kMaxEpochs);
-    setSingleStep(m_isInSteps ? 100.0 : 1.0);
-    setValue(m_isInSteps ? steps : epochs);
+    constexpr double kEpochsWithoutLimit = 8.0;
+    m_proposedFor = stop;
+    m_unit = stop.epochs > 0.0    ? Unit::epochs
+             : stop.steps > 0     ? Unit::steps
+             : stop.seconds > 0.0 ? Unit::seconds
+                                  : Unit::epochs;
+    const bool isInSteps = m_unit == Unit::steps;
+    const double limit = isInSteps                 ? double(stop.steps)
+                         : m_unit == Unit::seconds ? stop.seconds
+                         : stop.epochs > 0.0       ? stop.epochs
+                                                   : kEpochsWithoutLimit;
+    // The range and the decimals give way to the scenario, so that an untouched field does not change it.
+    setDecimals(isInSteps ? 0 : std::round(10.0 * limit) / 10.0 == limit ? 1 : 4);
+    setRange(std::min(isInSteps ? 1.0 : kMinEpochs, limit),
+             std::max(m_unit == Unit::epochs ? kMaxEpochs : kMaxSteps, limit));
+    setSingleStep(isInSteps ? 100.0 : 1.0);
+    setValue(limit);
     showUnit();
+}
+
+bool BudgetBox::wasProposedFor(const gossip::StopSpec& stop) const
+{
+    return stop.epochs == m_proposedFor.epochs && stop.steps == m_proposedFor.steps &&
+           stop.seconds == m_proposedFor.seconds;
 }
 
 void BudgetBox::applyTo(gossip::StopSpec& stop) const
 {
-    if (m_isInSteps) {
+    if (m_unit == Unit::steps) {
         stop.steps = std::uint64_t(value());
     } else {
-        stop.epochs = value();
+        (m_unit == Unit::seconds ? stop.seconds : stop.epochs) = value();
     }
 }
 
 void BudgetBox::showUnit()
 {
-    setSuffix(m_isInSteps ? tr(" steps") : tr(" epochs"));
+    setSuffix(m_unit == Unit::steps ? tr(" steps") : m_unit == Unit::seconds ? tr(" s") : tr(" epochs"));
 }
 
 }  // namespace gossip::ui

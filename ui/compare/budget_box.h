@@ -7,22 +7,25 @@
 
 namespace gossip::ui {
 
-/// The field for how long each run of a race or sweep trains: in epochs, or in steps if the scenario has a budget in
-/// steps (see gossip::stepBudgetOf()).
+/// The field for how long each run of a race or sweep trains, in the unit of the scenario's own stop limit.
 class BudgetBox : public QDoubleSpinBox {
     Q_OBJECT
 public:
     explicit BudgetBox(QWidget* parent = nullptr);
 
-    /// Shows the scenario's budget in steps if it has one, or else \p epochs.
-    void propose(const gossip::Scenario& scenario, double epochs);
+    /// Shows the limit of \p stop in epochs, or else in steps, or else in seconds. Without any, it shows a few epochs.
+    void propose(const gossip::StopSpec& stop);
+    /// Returns true if the last proposal was made for the same limits.
+    [[nodiscard]] bool wasProposedFor(const gossip::StopSpec& stop) const;
     /// Sets the limit of \p stop that has this field's unit.
     void applyTo(gossip::StopSpec& stop) const;
 
 private:
+    enum class Unit { epochs, steps, seconds };
     void showUnit();
 
-    bool m_isInSteps = false;
+    gossip::StopSpec m_proposedFor;
+    Unit m_unit = Unit::epochs;
 };
 
 }  // namespace gossip::ui

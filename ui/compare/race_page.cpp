@@ -16,37 +16,36 @@
 #include <gossip/experiment/race_conditions.h>
 
 #include <QButtonGroup>
+#include <QDir>
+#include <QFileDialog>
+#include <QFileInfo>
 #include <QHBoxLayout>
 #include <QScrollArea>
 #include <QSignalBlocker>
 #include <QVBoxLayout>
 
+#include <numeric>
 #include <utility>
 
 namespace gossip::ui {
 
-namespace {
-
-enum RaceConditionsChoice { usual, asScenario };
-
-}  // namespace
-
 RacePage::RacePage(Workspace* workspace, QWidget* parent)
     : QWidget(parent),
       m_workspace(workspace),
-      m_race(new RaceController(workspace->datasetLoader(), this)),
+      m_race(new ExperimentController(workspace->datasetLoader(), this)),
       m_protocols(new QPushButton(this)),
       m_protocolMenu(new ProtocolMenu(this)),
-      m_conditionsLabel(new QLabel(this)),
-      m_conditions(new QComboBox(this)),
       m_clockLabel(new QLabel(this)),
       m_clock(new QComboBox(this)),
       m_seedsLabel(new QLabel(this)),
       m_seeds(new QSpinBox(this)),
       m_runLengthLabel(new QLabel(this)),
       m_runLength(new BudgetBox(this)),
+      m_tune(new QCheckBox(this)),
       m_start(new QPushButton(this)),
       m_cancel(new QPushButton(this)),
+      m_goOn(new QPushButton(this)),
+      m_open(new QPushButton(this)),
       m_export(new QPushButton(this)),
       m_report(new QPushButton(this)),
       m_progress(new QProgressBar(this)),
@@ -75,7 +74,7 @@ RacePage::RacePage(Workspace* workspace, QWidget* parent)
     m_tabs->setDocumentMode(true);
     column->addWidget(m_tabs, 1);
     makeExports();
-    suggestProtocols();
+    suggestOptions();
     connectRace();
     onLanguageChange(this, [this] { retranslate(); });
     retranslate();
@@ -96,7 +95,9 @@ QWidget* RacePage::makeControls()
     m_start->setObjectName(QStringLiteral("raceStart"));
     m_cancel->setObjectName(QStringLiteral("raceCancel"));
     m_protocols->setObjectName(QStringLiteral("raceProtocols"));
-    m_conditions->setObjectName(QStringLiteral("raceConditions"));
+    m_tune->setObjectName(QStringLiteral("raceTune"));
+    m_goOn->setObjectName(QStringLiteral("raceGoOn"));
+    m_open->setObjectName(QStringLiteral("raceOpen"));
     m_clock->setObjectName(QStringLiteral("raceClock"));
     m_seeds->setObjectName(QStringLiteral("raceSeeds"));
     m_runLength->setObjectName(QStringLiteral("raceEpochs"));
@@ -104,11 +105,10 @@ QWidget* RacePage::makeControls()
     m_protocols->setMenu(m_protocolMenu);
     setRole(m_protocols, "menu");
     setRole(m_export, "menu");
-    m_conditions->addItems({QString(), QString()});
     m_clock->addItems({QString(), QString()});
     m_seeds->setRange(1, kMaxSeeds);
     m_seeds->setCorrectionMode(QAbstractSpinBox::CorrectToNearestValue);  // Clamp instead of reverting.
-    suggestRunLength();
+    m_seeds->setValue(int(gossip::kDefaultSeedCount));
     m_progress->setRange(0, 1000);
     m_progress->setTextVisible(false);
     m_progress->setFixedWidth(140);
@@ -116,13 +116,13 @@ QWidget* RacePage::makeControls()
     row->setContentsMargins(12, 6, 12, 6);
     row->setSpacing(8);
     for (QWidget* widget :
-         std::initializer_list<QWidget*>{m_start, m_cancel, m_protocols, m_conditionsLabel, m_conditions, m_clockLabel,
-                                         m_clock, m_runLengthLabel, m_runLength, m_seedsLabel, m_seeds}) {
+         std::initializer_list<QWidget*>{m_start, m_cancel, m_protocols, m_clockLabel, m_clock, m_runLengthLabel,
+                                         m_runLength, m_seedsLabel, m_seeds, m_tune}) {
         row->addWidget(widget);
     }
     row->addStretch();
+    row->addWidget(m_open);
     row->addWidget(m_export);
-    m_conditionsLabel->setBuddy(m_conditions);
     m_clockLabel->setBuddy(m_clock);
     m_seedsLabel->setBuddy(m_seeds);
     m_runLengthLabel->setBuddy(m_runLength);
@@ -151,6 +151,7 @@ QWidget* RacePage::makeSummaryPanel()
     connect(m_report, &QPushButton::clicked, this, &RacePage::makeReport);
     auto* head = new QHBoxLayout;
     head->addWidget(m_headline, 1);
+    head->addWidget(m_goOn, 0, Qt::AlignTop);
     head->addWidget(m_report, 0, Qt::AlignTop);
     column->addLayout(head);
     column->addLayout(progress);
@@ -188,35 +189,37 @@ QWidget* RacePage::makeCurves()
 void RacePage::connectRace()
 {
     connect(m_start, &QPushButton::clicked, this, &RacePage::start);
-    connect(m_cancel, &QPushButton::clicked, m_race, &RaceController::stop);
-    connect(m_race, &RaceController::phaseChanged, this, [this] {
-        m_workspace->setBlocker(Workspace::Blocker::race, m_race->isActive());
-        if (!m_race->isActive() && std::exchange(m_suggestionsPending, false)) {
-            suggestRunLength();
-            suggestProtocols();
+    connect(m_cancel, &QPushButton::clicked, m_race, &ExperimentController::stop);
+    connect(m_open, &QPushButton::clicked, this, &RacePage::askForFolder);
+    connect(m_goOn, &QPushButton::clicked, this, [this] {
+        if (!m_workspace->checkBlocked(Workspace::Blocker::experiment)) {
+            m_race->runRemaining();
         }
+    });
+    m_workspace->track(m_race);
+    connect(m_race, &ExperimentController::phaseChanged, this, [this] {
+        if (!m_race->isActive() && std::exchange(m_suggestionsPending, false)) {
+            suggestOptions();
+        }
+        readRace();
         refresh();
     });
-    connect(m_race, &RaceController::loadProgress, this,
+    connect(m_race, &ExperimentController::loadProgress, this,
             [this](double share) { m_progress->setValue(int(1000 * share)); });
-    connect(m_race, &RaceController::updated, this, [this] {
-        showRace();
-        refreshProgress();
+    connect(m_race, &ExperimentController::updated, this, [this] {
+        if (m_race->isActive()) {  // Otherwise the phase has just changed.
+            readRace();
+            refreshProgress();
+        }
     });
-    connect(m_race, &RaceController::ended, this, [this] {
-        showRace();
-        refresh();
-    });
-    connect(m_race, &RaceController::failed, this, &RacePage::failed);
+    connect(m_race, &ExperimentController::failed, this, &RacePage::failed);
     connect(m_protocolMenu, &ProtocolMenu::selectionChanged, this, &RacePage::onOptionsChanged);
-    connect(m_conditions, &QComboBox::currentIndexChanged, this, &RacePage::onOptionsChanged);
     connect(m_clock, &QComboBox::currentIndexChanged, this, &RacePage::onOptionsChanged);
     connect(m_workspace->run(), &RunSession::phaseChanged, this, &RacePage::onOptionsChanged);
     connect(m_workspace->document(), &ScenarioDocument::changed, this, [this] {
         m_suggestionsPending = m_race->isActive();
         if (!m_suggestionsPending) {
-            suggestRunLength();
-            suggestProtocols();
+            suggestOptions();
         }
         onOptionsChanged();
     });
@@ -225,92 +228,125 @@ void RacePage::connectRace()
 
 gossip::Scenario RacePage::scenario() const
 {
-    gossip::Scenario race = m_conditions->currentIndex() == RaceConditionsChoice::usual
-                                ? gossip::withDefaultRaceConditions(m_workspace->document()->scenario())
-                                : m_workspace->document()->scenario();
-    race = gossip::withClock(race, m_clock->currentIndex() == 0 ? gossip::Clock::simulated : gossip::Clock::live);
+    gossip::Scenario race =
+        gossip::withClock(m_workspace->document()->scenario(),
+                          m_clock->currentIndex() == 0 ? gossip::Clock::simulated : gossip::Clock::live);
     m_runLength->applyTo(race.stop);
     return race;
 }
 
-/// Sets the epoch limit to the edited scenario's if its conditions are selected and it has one, or else to the default.
-/// A budget in steps is kept under any conditions.
-void RacePage::suggestRunLength()
+/// Shows the edited scenario's stop limit, and selects its default protocols unless the user has chosen others.
+void RacePage::suggestOptions()
 {
     const gossip::Scenario& edited = m_workspace->document()->scenario();
-    const bool isOwn = m_conditions->currentIndex() == RaceConditionsChoice::asScenario && edited.stop.epochs > 0.0;
-    m_runLength->propose(edited, isOwn ? edited.stop.epochs : gossip::withDefaultRaceConditions(edited).stop.epochs);
-}
-
-/// Selects the default protocols for the edited scenario, unless the user has chosen others.
-void RacePage::suggestProtocols()
-{
+    m_runLength->propose(edited.stop);
     if (selectedProtocols() == m_suggestedProtocols) {
-        m_protocolMenu->setCheckedIds(gossip::defaultRaceProtocols(m_workspace->document()->scenario()));
+        m_protocolMenu->setCheckedIds(gossip::defaultRaceProtocols(edited));
         m_suggestedProtocols = selectedProtocols();
     }
 }
 
 bool RacePage::hasRace() const
 {
-    return m_race->isActive() || m_race->result() != nullptr;
+    return m_raced.has_value();
 }
 
 /// Returns the scenario of the displayed race or, before the first race, of the one configured.
 gossip::Scenario RacePage::shownScenario() const
 {
-    return hasRace() ? m_race->scenario() : scenario();
+    return m_raced ? *m_raced : scenario();
 }
 
-/// Returns the protocols and seeds of a race started now.
-gossip::RaceOptions RacePage::options() const
+std::vector<std::uint64_t> RacePage::seedsFrom(std::uint64_t first) const
 {
-    gossip::RaceOptions options;
-    options.protocols = selectedProtocols();
-    const gossip::Scenario race = scenario();
-    for (int i = 0; i < m_seeds->value(); ++i) {
-        options.seeds.push_back(race.seed + std::uint64_t(i));
-    }
-    options.sideBySide = race.clock == gossip::Clock::simulated;
-    return options;
+    std::vector<std::uint64_t> seeds(std::size_t(m_seeds->value()));
+    std::iota(seeds.begin(), seeds.end(), first);
+    return seeds;
 }
 
 void RacePage::start()
 {
     if (!m_workspace->checkBlocked(Workspace::Blocker::invalidEntry) &&
-        !m_workspace->checkBlocked(Workspace::Blocker::sweep)) {
-        m_race->start(scenario(), options());
+        !m_workspace->checkBlocked(Workspace::Blocker::experiment)) {
+        startRace(scenario());
     }
 }
 
 void RacePage::compareWithBaselines(const gossip::Scenario& run)
 {
-    if (m_workspace->checkBlocked(Workspace::Blocker::sweep)) {
-        return;
+    if (!m_workspace->checkBlocked(Workspace::Blocker::experiment)) {
+        m_protocolMenu->setCheckedIds({run.protocol.id, "isolated", "pooled"});
+        m_clock->setCurrentIndex(0);
+        startRace(gossip::withClock(run, gossip::Clock::simulated));
     }
-    m_protocolMenu->setCheckedIds({run.protocol.id, "isolated", "pooled"});
-    m_conditions->setCurrentIndex(RaceConditionsChoice::asScenario);
-    m_clock->setCurrentIndex(0);
-    m_seeds->setValue(1);
-    gossip::RaceOptions same = options();
-    same.seeds = {run.seed};
-    m_race->start(gossip::withClock(run, gossip::Clock::simulated), same);
+}
+
+void RacePage::startRace(const gossip::Scenario& scenario)
+{
+    const auto plan = gossip::planComparison({.scenario = scenario,
+                                              .protocols = selectedProtocols(),
+                                              .seeds = seedsFrom(scenario.seed),
+                                              .tunesLearningRate = m_tune->isChecked()});
+    if (plan) {
+        m_race->start(*plan);
+    } else {
+        Q_EMIT failed(engineText(plan.error()));
+    }
+}
+
+void RacePage::askForFolder()
+{
+    const QString folder = QFileDialog::getExistingDirectory(this, tr("Open the folder of a race"),
+                                                             QFileInfo(m_race->folder()).absolutePath());
+    if (!folder.isEmpty()) {
+        open(folder);
+    }
+}
+
+void RacePage::open(const QString& folder)
+{
+    if (gossip::experimentKindOf(folder.toStdString()) != gossip::ExperimentKind::race) {
+        Q_EMIT failed(tr("%1 is not the folder of a race.").arg(QDir::toNativeSeparators(folder)));
+    } else if (!m_race->isActive() || !m_workspace->checkBlocked(Workspace::Blocker::experiment)) {
+        m_race->open(folder);
+    }
+}
+
+/// Takes the displayed race from the controller and draws it.
+void RacePage::readRace()
+{
+    m_raced.reset();
+    m_runs.clear();
+    m_result.reset();
+    const bool hasResult = !m_race->isActive() && (m_race->isComplete() || m_race->canRunRemaining());
+    if (const auto& plan = m_race->plan(); plan != nullptr && (hasResult || m_race->isActive())) {
+        std::vector<gossip::TrialResult> rows = m_race->rows();
+        rows.insert(rows.end(), m_race->progress().active.begin(), m_race->progress().active.end());
+        m_raced = gossip::comparisonScenario(*plan);
+        m_runs = gossip::raceRuns(*plan, rows);
+        if (hasResult) {
+            m_result = gossip::raceResult(*plan, m_race->rows());
+        }
+    }
+    showRace();
 }
 
 QString RacePage::command() const
 {
-    const gossip::RaceOptions shown = hasRace() ? m_race->options() : options();
+    const gossip::ExperimentPlan* plan = hasRace() ? m_race->plan().get() : nullptr;
+    const gossip::Scenario shown = shownScenario();
     QStringList protocols;
-    for (const std::string& id : shown.protocols) {
+    for (const std::string& id : plan != nullptr ? plan->protocols : selectedProtocols()) {
         protocols << QString::fromStdString(id);
     }
     QStringList seeds;
-    for (const std::uint64_t seed : shown.seeds) {
+    for (const std::uint64_t seed : plan != nullptr ? plan->seeds : seedsFrom(shown.seed)) {
         seeds << QString::number(seed);
     }
-    return commandLine(shownScenario(), m_workspace->document()->path(), QStringLiteral("race")) +
+    const bool tunes = plan != nullptr ? !plan->learningRates.empty() : m_tune->isChecked();
+    return commandLine(shown, m_workspace->document()->path(), QStringLiteral("race")) +
            QLatin1String(" --protocols ") + protocols.join(QLatin1Char(',')) + QLatin1String(" --seeds ") +
-           seeds.join(QLatin1Char(','));
+           seeds.join(QLatin1Char(',')) + QLatin1String(tunes ? " --tune" : "");
 }
 
 void RacePage::onOptionsChanged()
@@ -325,25 +361,28 @@ void RacePage::refreshControls()
 {
     const bool racing = m_race->isActive();
     const bool trains = m_workspace->document()->scenario().workload == gossip::Workload::training;
-    const bool hadFocus = m_start->hasFocus() || m_cancel->hasFocus();
+    const bool hadFocus = m_start->hasFocus() || m_cancel->hasFocus() || m_goOn->hasFocus();
     // Disabling a focused button would move the focus.
-    m_cancel->setEnabled(m_race->phase() != RaceController::Phase::stopping || hadFocus);
+    m_cancel->setEnabled(m_race->phase() != ExperimentController::Phase::stopping || hadFocus);
     m_start->setEnabled(!racing && !m_workspace->run()->isActive() && trains && !selectedProtocols().empty());
     m_start->setVisible(!racing);
     m_cancel->setVisible(racing);
     if (hadFocus) {
         (racing ? m_cancel : m_start)->setFocus();
     }
-    for (QWidget* control : std::initializer_list<QWidget*>{m_protocols, m_conditions, m_clock, m_seeds, m_runLength}) {
+    for (QWidget* control :
+         std::initializer_list<QWidget*>{m_protocols, m_clock, m_seeds, m_runLength, m_tune, m_open}) {
         control->setEnabled(!racing);
     }
     m_protocols->setText(tr("%n protocols", nullptr, int(selectedProtocols().size())));
-    const bool shown = !m_race->lanes().empty();
+    const bool shown = !m_runs.empty();
     for (QAction* action : {m_png, m_svg, m_pdf, m_copyImage}) {
         action->setEnabled(shown);
     }
-    m_csv->setEnabled(m_race->result() != nullptr);
-    m_report->setVisible(!racing && m_race->result() != nullptr);
+    m_csv->setEnabled(m_result.has_value());
+    m_report->setVisible(m_result.has_value());
+    m_goOn->setVisible(m_race->canRunRemaining());
+    m_goOn->setEnabled(!m_workspace->run()->isActive());
     m_copyCommand->setEnabled(hasRace() || !selectedProtocols().empty());
 }
 
@@ -357,24 +396,22 @@ void RacePage::refresh()
 void RacePage::refreshProgress()
 {
     const bool racing = m_race->isActive();
-    m_tabs->setTabEnabled(1, !m_race->lanes().empty());
-    if (m_race->lanes().empty()) {
+    m_tabs->setTabEnabled(1, !m_runs.empty());
+    if (m_runs.empty()) {
         showRace();  // Show the selected protocols with empty bars.
     }
     m_progress->setVisible(racing);
     m_progressLabel->setVisible(racing);
-    if (m_race->phase() == RaceController::Phase::loading) {
+    if (m_race->phase() == ExperimentController::Phase::preparing) {
         return m_progressLabel->setText(tr("Reading the pictures"));
     }
-    const double share = raceFractionDone(m_race->lanes());
-    m_progress->setValue(int(1000 * share));
-    if (m_race->phase() == RaceController::Phase::stopping) {
-        m_progressLabel->setText(tr("The race is ending"));
-    } else if (share < 0.02) {
-        m_progressLabel->setText(tr("Under way"));
-    } else {
-        m_progressLabel->setText(tr("about %1 left").arg(clockText(m_race->elapsedS() * (1.0 - share) / share)));
+    const gossip::ExperimentProgress& now = m_race->progress();
+    m_progress->setValue(int(1000 * now.fraction));
+    if (m_race->phase() == ExperimentController::Phase::stopping) {
+        return m_progressLabel->setText(tr("The race is ending"));
     }
+    const QString ended = tr("%1 of %2 runs").arg(now.ended).arg(now.total);
+    m_progressLabel->setText(now.secondsLeft ? tr("%1, about %2 left").arg(ended, clockText(*now.secondsLeft)) : ended);
 }
 
 void RacePage::showRace()
@@ -384,15 +421,15 @@ void RacePage::showRace()
     const auto axis = RaceAxis(m_axes->checkedId());
     m_bars->setTargetAccuracy(goal, race.evaluation.metric);
     m_curves->setMetric(race.evaluation.metric);
-    m_bars->setBars(gossip::raceProgress(m_race->lanes().empty() ? selectedProtocols() : m_race->options().protocols,
-                                         m_race->lanes(), goal > 0.0));
-    m_curves->setLines(axis, goal, raceLines(axis, m_race->lanes()));
+    m_bars->setBars(
+        gossip::raceProgress(hasRace() ? m_race->plan()->protocols : selectedProtocols(), m_runs, goal > 0.0));
+    m_curves->setLines(axis, goal, raceLines(axis, m_runs));
     m_logarithmic->setChecked(m_curves->isLogarithmic());
 }
 
 void RacePage::showVerdict()
 {
-    const gossip::RaceResult* result = m_race->result();
+    const gossip::RaceResult* result = m_result ? &*m_result : nullptr;
     const bool racing = m_race->isActive();
     m_headline->setFont(uiFont(24, true));
     m_reasons->setFont(uiFont(15));
@@ -429,9 +466,9 @@ void RacePage::retranslate()
 {
     m_start->setText(tr("Start the race"));
     m_cancel->setText(tr("Cancel"));
-    m_conditionsLabel->setText(tr("Conditions"));
-    m_conditions->setItemText(0, tr("One slow, 100 Mbit/s, 20 ms"));
-    m_conditions->setItemText(1, tr("As the scenario says"));
+    m_goOn->setText(tr("Resume the race"));
+    m_open->setText(tr("Open…"));
+    m_tune->setText(tr("Tune learning rates"));
     m_clockLabel->setText(tr("Clock"));
     m_clock->setItemText(0, tr("Virtual time"));
     m_clock->setItemText(1, tr("Real time of this PC"));

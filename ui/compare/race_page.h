@@ -5,8 +5,11 @@
 #include "ui/compare/protocol_menu.h"
 #include "ui/compare/race_curves.h"
 #include "ui/plot/slide.h"
-#include "ui/session/race_controller.h"
+#include "ui/session/experiment_controller.h"
 
+#include <gossip/experiment/race_result.h>
+
+#include <QCheckBox>
 #include <QComboBox>
 #include <QLabel>
 #include <QProgressBar>
@@ -15,6 +18,8 @@
 #include <QTabWidget>
 #include <QWidget>
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -33,7 +38,9 @@ public:
     explicit RacePage(Workspace* workspace, QWidget* parent = nullptr);
     ~RacePage() override;
 
-    [[nodiscard]] RaceController& race() { return *m_race; }
+    [[nodiscard]] ExperimentController& race() { return *m_race; }
+    /// Returns the result of the displayed race, or nullopt while it runs and before the first race.
+    [[nodiscard]] const std::optional<gossip::RaceResult>& result() const { return m_result; }
     [[nodiscard]] std::vector<std::string> selectedProtocols() const { return m_protocolMenu->checkedIds(); }
     /// Returns the scenario that a race started now would use.
     [[nodiscard]] gossip::Scenario scenario() const;
@@ -47,7 +54,8 @@ public:
 
 public Q_SLOTS:
     void start();
-    /// Races the scenario of a run against the two baselines, local-only and centralized training, with the same seed.
+    void open(const QString& folder);  ///< Displays an earlier race, which can then be continued.
+    /// Races the scenario of a run against the two baselines, local-only and centralized training.
     void compareWithBaselines(const gossip::Scenario& run);
 
 Q_SIGNALS:
@@ -59,16 +67,18 @@ private:
     QWidget* makeCurves();
     void makeExports();
     void connectRace();
+    void startRace(const gossip::Scenario& scenario);
+    void askForFolder();
+    void readRace();
     void refresh();
     void refreshControls();
     void refreshProgress();
     void showRace();
     void showVerdict();
     void onOptionsChanged();
-    void suggestRunLength();
-    void suggestProtocols();
+    void suggestOptions();
     [[nodiscard]] bool hasRace() const;  ///< True if a running or finished race is displayed.
-    [[nodiscard]] gossip::RaceOptions options() const;
+    [[nodiscard]] std::vector<std::uint64_t> seedsFrom(std::uint64_t first) const;
     void askAndExport(const QString& filter, bool (RacePage::*save)(const QString&) const);
     [[nodiscard]] Slide slide() const;
     void retranslate();
@@ -77,22 +87,26 @@ private:
     [[nodiscard]] QString conditionsText() const;
 
     Workspace* m_workspace;
-    RaceController* m_race;
+    ExperimentController* m_race;
+    std::optional<gossip::Scenario> m_raced;  ///< The scenario of the displayed race.
+    std::vector<gossip::TrialResult> m_runs;  ///< Its runs that count, as far as they have got.
+    std::optional<gossip::RaceResult> m_result;
     QPushButton* m_protocols;
     ProtocolMenu* m_protocolMenu;
-    QLabel* m_conditionsLabel;
-    QComboBox* m_conditions;  ///< Standard conditions, or those of the scenario.
     QLabel* m_clockLabel;
     QComboBox* m_clock;  ///< Simulated or live.
     QLabel* m_seedsLabel;
     QSpinBox* m_seeds;
     QLabel* m_runLengthLabel;
     BudgetBox* m_runLength;
+    QCheckBox* m_tune;
     /// The scenario changed during a race; the epochs and protocols are suggested anew when the race ends.
     bool m_suggestionsPending = false;
     std::vector<std::string> m_suggestedProtocols;
     QPushButton* m_start;
     QPushButton* m_cancel;
+    QPushButton* m_goOn;
+    QPushButton* m_open;
     QPushButton* m_export;
     QPushButton* m_report;
     QAction *m_png, *m_svg, *m_pdf, *m_csv, *m_copyCommand, *m_copyImage;

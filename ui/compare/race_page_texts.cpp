@@ -54,15 +54,15 @@ void RacePage::askAndExport(const QString& filter, bool (RacePage::*save)(const 
 
 void RacePage::makeReport()
 {
-    auto* dialog =
-        new ReportDialog({.folder = m_race->options().folder, .prices = {}, .line = {}, .dataset = nullptr}, this);
+    auto* dialog = new ReportDialog(
+        {.folder = m_race->folder().toStdString(), .prices = {}, .line = {}, .dataset = nullptr}, this);
     dialog->open();
 }
 
 Slide RacePage::slide() const
 {
     QStringList seeds;
-    for (const std::uint64_t seed : m_race->options().seeds) {
+    for (const std::uint64_t seed : hasRace() ? m_race->plan()->seeds : std::vector<std::uint64_t>()) {
         seeds << QString::number(seed);
     }
     const QString seedsText =
@@ -91,10 +91,8 @@ bool RacePage::savePdf(const QString& path) const
 
 bool RacePage::saveCsv(const QString& path) const
 {
-    const gossip::RaceResult* result = m_race->result();
-    return result != nullptr &&
-           saveFileAtomically(path,
-                              csvByteOrderMark() + QByteArray::fromStdString(gossip::standingsCsv(result->standings)));
+    return m_result && saveFileAtomically(path, csvByteOrderMark() + QByteArray::fromStdString(
+                                                                         gossip::standingsCsv(m_result->standings)));
 }
 
 QString RacePage::conditionsText() const
@@ -136,10 +134,13 @@ void RacePage::updateHelpTexts()
            "folder."));
     explainControl(m_protocols, tr("Protocols in the race"),
                    tr("Which protocols take part. Four take part at first; all others of this program can be added."));
+    explainControl(m_tune, m_tune->text(),
+                   tr("Each protocol tries 1, 0.3 and 3 times the scenario's learning rate with the first seed, and "
+                      "keeps the one that is best on validation data. This takes two more runs per protocol."));
     explainControl(
-        m_conditions, m_conditionsLabel->text(),
-        tr("Under which conditions they race. The usual ones have one machine four times slower than the others and "
-           "an ordinary line between them."));
+        m_open, tr("Open an earlier race"),
+        tr("Shows a race that was run before, also by gossiplab-cli. If it is incomplete, it can be resumed."));
+    explainControl(m_goOn, m_goOn->text(), tr("Executes the runs that are missing. Those that have ended are kept."));
     explainControl(
         m_clock, m_clockLabel->text(),
         tr("Virtual time models how long steps and transfers take, so that speeds can be compared. Real time shares "

@@ -201,16 +201,14 @@ void SweepPage::connectAll()
     connect(m_open, &QPushButton::clicked, this, &SweepPage::askForFolder);
     connect(m_stop, &QPushButton::clicked, m_sweep, &ExperimentController::stop);
     connect(m_goOn, &QPushButton::clicked, this, [this] {
-        if (!m_workspace->checkBlocked(Workspace::Blocker::race)) {
+        if (!m_workspace->checkBlocked(Workspace::Blocker::experiment)) {
             m_sweep->runRemaining();
         }
     });
     connect(m_pause, &QPushButton::clicked, this,
             [this] { m_sweep->phase() == ExperimentController::Phase::paused ? m_sweep->resume() : m_sweep->pause(); });
-    connect(m_sweep, &ExperimentController::phaseChanged, this, [this] {
-        m_workspace->setBlocker(Workspace::Blocker::sweep, m_sweep->isActive());
-        refresh();
-    });
+    m_workspace->track(m_sweep);
+    connect(m_sweep, &ExperimentController::phaseChanged, this, &SweepPage::refresh);
     connect(m_sweep, &ExperimentController::updated, this, &SweepPage::onSweepUpdated);
     connect(m_sweep, &ExperimentController::failed, this, &SweepPage::failed);
     connect(m_sweep, &ExperimentController::estimated, this, [this](double seconds) {
@@ -235,7 +233,7 @@ bool SweepPage::canStart() const
 void SweepPage::start()
 {
     if (canStart() && !m_workspace->checkBlocked(Workspace::Blocker::invalidEntry) &&
-        !m_workspace->checkBlocked(Workspace::Blocker::race) && m_setup->plan()) {
+        !m_workspace->checkBlocked(Workspace::Blocker::experiment) && m_setup->plan()) {
         m_estimateDebounce.stop();
         m_sweep->start(*m_setup->plan());
     }
@@ -245,7 +243,7 @@ void SweepPage::start()
 /// nothing else is running. Successive halving is not estimated, as that would mean trying all of its settings.
 void SweepPage::requestTimeEstimate()
 {
-    if (isVisible() && !m_estimatedSeconds && canStart() && !m_workspace->hasBlocker(Workspace::Blocker::race) &&
+    if (isVisible() && !m_estimatedSeconds && canStart() && !m_workspace->hasBlocker(Workspace::Blocker::experiment) &&
         m_setup->plan()->kind != gossip::SweepKind::halving) {
         m_sweep->estimate(*m_setup->plan());
     }
@@ -315,11 +313,7 @@ void SweepPage::refreshProgress()
     if (plan == nullptr) {
         return;
     }
-    double done = double(now.ended);
-    for (const gossip::ExperimentProgress::ActiveRun& going : now.active) {
-        done += going.progress;
-    }
-    m_progress->setValue(int(1000.0 * done / std::max<double>(1.0, double(now.total))));
+    m_progress->setValue(int(1000.0 * now.fraction));
     const QString ended = tr("%1 of %2 runs")
                               .arg(isActive ? now.ended : m_sweep->rows().size())
                               .arg(isActive ? now.total : plan->totalRuns);

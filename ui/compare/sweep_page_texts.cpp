@@ -66,8 +66,8 @@ bool SweepPage::saveSvg(const QString& path) const
 
 bool SweepPage::saveCsv(const QString& path) const
 {
-    return saveFileAtomically(path, csvByteOrderMark() +
-                                        QByteArray::fromStdString(gossip::sweepCsv(*m_sweep->plan(), m_sweep->rows())));
+    return saveFileAtomically(
+        path, csvByteOrderMark() + QByteArray::fromStdString(gossip::trialsCsv(*m_sweep->plan(), m_sweep->rows())));
 }
 
 void SweepPage::retranslate()

@@ -42,8 +42,6 @@ constexpr std::array kProposals = {SweepKeyProposal{"protocol.probability", "1, 
                                    SweepKeyProposal{"training.batch", "16, 32, 64"},
                                    SweepKeyProposal{"workers.count", "2, 4, 8"}};
 constexpr std::size_t kMaxRows = 4;
-constexpr double kDefaultImagesPerRun = 90'000.0;  // Takes a few seconds on an ordinary PC.
-constexpr double kAssumedDatasetSize = 60'000.0;   // Used while the dataset is not loaded.
 constexpr int kRangeValues = 5;
 // The kind "list", whose keys change together, is available in files only.
 constexpr std::array kSweepKindNames = {"grid", "random", "halving"};
@@ -157,6 +155,7 @@ SweepSetup::SweepSetup(Workspace* workspace, QWidget* parent)
     m_limitValue->setDecimals(1);
     m_limitValue->setValue(100.0);
     m_seeds->setRange(1, kMaxSeeds);
+    m_seeds->setValue(int(gossip::kDefaultSeedCount));
     for (QAbstractSpinBox* box : std::initializer_list<QAbstractSpinBox*>{m_limitValue, m_seeds, m_budget}) {
         // Clamp instead of reverting to the previous value.
         box->setCorrectionMode(QAbstractSpinBox::CorrectToNearestValue);
@@ -291,9 +290,8 @@ void SweepSetup::onScenarioChanged()
         }
         m_protocolMenu->setCheckedIds({scenario.protocol.id});
     }
-    if (const std::uint64_t steps = gossip::stepBudgetOf(scenario); isAnother || steps != m_proposedSteps) {
-        m_proposedSteps = steps;
-        m_runLength->propose(scenario, defaultEpochs());
+    if (isAnother || !m_runLength->wasProposedFor(scenario.stop)) {
+        m_runLength->propose(scenario.stop);
     }
     offerTargetChoices(scenario.effectiveTargetAccuracy() > 0.0);
     m_isUpdatingFields = false;
@@ -316,15 +314,6 @@ void SweepSetup::offerTargetChoices(bool hasTarget)
         m_limit->setCurrentIndex(Limit::noLimit);
     }
     m_limit->removeItem(Limit::timeLimit);
-}
-
-/// Returns an epoch limit low enough for the whole sweep to finish in a minute or two.
-double SweepSetup::defaultEpochs() const
-{
-    const gossip::Scenario& scenario = m_workspace->document()->scenario();
-    const gossip::DatasetPtr held = m_workspace->datasetLoader().cached(scenario.dataset);
-    const double most = kDefaultImagesPerRun / (held != nullptr ? double(held->train.count()) : kAssumedDatasetSize);
-    return scenario.stop.epochs > 0.0 ? std::min(scenario.stop.epochs, most) : most;
 }
 
 std::string SweepSetup::pathIn(const Row& row) const

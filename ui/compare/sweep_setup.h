@@ -57,7 +57,6 @@ private:
     void removeRow(const QWidget* which);
     void onScenarioChanged();
     void offerTargetChoices(bool hasTarget);
-    [[nodiscard]] double defaultEpochs() const;
     [[nodiscard]] std::string pathIn(const Row& row) const;
     [[nodiscard]] std::optional<std::string> keysJson();
     [[nodiscard]] std::string specification(const std::string& keys) const;
@@ -67,8 +66,7 @@ private:
     void updateHelpTexts();
 
     Workspace* m_workspace;
-    std::string m_proposedFor;          ///< Name of the scenario for which the rows were proposed.
-    std::uint64_t m_proposedSteps = 0;  ///< The budget in steps that was proposed, or 0 if it was in epochs.
+    std::string m_proposedFor;  ///< Name of the scenario for which the rows were proposed.
     std::vector<Row> m_rows;
     QVBoxLayout* m_rowsLayout;
     QLabel* m_heading;

@@ -9,17 +9,21 @@
 
 namespace gossip::ui {
 
-OngoingWork::OngoingWork(Workspace* workspace, RaceController* race, ExperimentController* sweep, QWidget* window)
+OngoingWork::OngoingWork(Workspace* workspace, QWidget* window)
     : QObject(window),
       m_workspace(workspace),
-      m_race(race),
-      m_sweep(sweep),
       m_window(window)
 {
     // Queued, so that other receivers are notified of the end first.
     connect(m_workspace->run(), &RunSession::phaseChanged, this, &OngoingWork::onPhaseChanged, Qt::QueuedConnection);
-    connect(m_race, &RaceController::phaseChanged, this, &OngoingWork::onPhaseChanged, Qt::QueuedConnection);
-    connect(m_sweep, &ExperimentController::phaseChanged, this, &OngoingWork::onPhaseChanged, Qt::QueuedConnection);
+    connect(
+        m_workspace, &Workspace::blockerCleared, this,
+        [this](Workspace::Blocker blocker) {
+            if (blocker == Workspace::Blocker::experiment) {
+                onPhaseChanged();
+            }
+        },
+        Qt::QueuedConnection);
 }
 
 void OngoingWork::onPhaseChanged()
@@ -39,13 +43,12 @@ bool OngoingWork::confirmEnd(const QString& acceptText) const
                                                        : tr("A run is going on. End it?"),
                    m_workspace->run()->folder(), acceptText, tr("Keep running"));
     }
-    if (m_race->phase() == RaceController::Phase::racing) {
-        return ask(tr("A race is going on. End it?"), QString::fromStdString(m_race->options().folder), acceptText,
-                   tr("Keep racing"));
-    }
-    if (m_sweep->phase() == ExperimentController::Phase::running ||
-        m_sweep->phase() == ExperimentController::Phase::paused) {
-        return ask(tr("A search is going on. End it?"), m_sweep->folder(), acceptText, tr("Keep searching"));
+    for (const ExperimentController* experiment : m_workspace->activeExperiments()) {
+        using Phase = ExperimentController::Phase;
+        if (experiment->phase() == Phase::running || experiment->phase() == Phase::paused) {
+            return ask(tr("A comparison is running. End it? You can resume it later."), experiment->folder(),
+                       acceptText, tr("Keep comparing"));
+        }
     }
     return true;
 }
@@ -66,8 +69,9 @@ bool OngoingWork::ask(const QString& question, const QString& folder, const QStr
 void OngoingWork::stopAll()
 {
     m_workspace->run()->leave();
-    m_race->stop();
-    m_sweep->stop();
+    for (ExperimentController* experiment : m_workspace->activeExperiments()) {
+        experiment->stop();
+    }
 }
 
 void OngoingWork::afterEndingRun(const QString& acceptText, const std::function<void()>& then)

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/session/experiment_controller.h"
-#include "ui/session/race_controller.h"
 #include "ui/session/workspace.h"
 
 #include <QObject>
@@ -13,24 +11,24 @@
 
 namespace gossip::ui {
 
-/// Tracks the run, race and sweep that must end before the window closes or other work starts. It asks the user for
+/// Tracks the run and the experiments that must end before the window closes or other work starts. It asks the user for
 /// confirmation and then stops them in an orderly way.
 class OngoingWork : public QObject {
     Q_OBJECT
 public:
     /// \param window  The parent of the confirmation dialogs.
-    OngoingWork(Workspace* workspace, RaceController* race, ExperimentController* sweep, QWidget* window);
+    OngoingWork(Workspace* workspace, QWidget* window);
 
     [[nodiscard]] bool isActive() const
     {
-        return m_workspace->run()->isActive() || m_race->isActive() || m_sweep->isActive();
+        return m_workspace->run()->isActive() || m_workspace->hasBlocker(Workspace::Blocker::experiment);
     }
     /// Returns true if all work may be ended. The user is asked only if something would be lost.
     /// \param acceptText  The label of the confirming button.
     [[nodiscard]] bool confirmEnd(const QString& acceptText) const;
     void stopAll();  ///< If anything is active, ended() is emitted once its files are written.
-    /// Calls \p then as soon as no run is active: immediately, or after the user has agreed to end the run. A race is
-    /// not affected.
+    /// Calls \p then as soon as no run is active: immediately, or after the user has agreed to end the run. Experiments
+    /// are not affected.
     void afterEndingRun(const QString& acceptText, const std::function<void()>& then);
 
 Q_SIGNALS:
@@ -42,8 +40,6 @@ private:
     void onPhaseChanged();
 
     Workspace* m_workspace;
-    RaceController* m_race;
-    ExperimentController* m_sweep;
     QWidget* m_window;
     std::function<void()> m_afterRunEnds;  ///< Called once the run has ended.
 };

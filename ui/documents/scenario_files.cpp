@@ -10,7 +10,6 @@
 #include "ui/session/scenario_io.h"
 
 #include <gossip/experiment/experiment.h>
-#include <gossip/experiment/race_folder.h>
 #include <gossip/model_io/provenance.h>
 
 #include <QDir>
@@ -117,7 +116,7 @@ void ScenarioFiles::showRun(const QString& path)
 {
     if (QFileInfo(path).isDir() && QFile::exists(path + QLatin1String("/metrics.csv"))) {
         m_workspace->run()->open(path);
-    } else if (gossip::isRaceFolder(path.toStdString())) {
+    } else if (gossip::experimentKindOf(path.toStdString()) == gossip::ExperimentKind::race) {
         Q_EMIT raceOpened(path);
     }
 }

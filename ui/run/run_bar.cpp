@@ -201,12 +201,10 @@ void RunBar::refresh()
     const bool inactive = phase == RunSession::Phase::idle || phase == RunSession::Phase::ended;
     const bool paused = phase == RunSession::Phase::paused;
     const bool running = phase == RunSession::Phase::running;
-    const bool sweepActive = m_workspace->hasBlocker(Workspace::Blocker::sweep);
-    const bool raceActive = m_workspace->hasBlocker(Workspace::Blocker::race);
+    const bool isComparing = m_workspace->hasBlocker(Workspace::Blocker::experiment);
     const bool wasDistributed =
         phase == RunSession::Phase::ended && m_workspace->run()->scenario().clock == gossip::Clock::distributed;
-    m_start->setText(sweepActive                            ? tr("Search under way")
-                     : raceActive                           ? tr("Race under way")
+    m_start->setText(isComparing                            ? tr("Comparison under way")
                      : paused                               ? tr("Go on  F5")
                      : wasDistributed                       ? tr("Start on this PC  F5")
                      : phase == RunSession::Phase::ended    ? tr("Start again  F5")
@@ -214,10 +212,8 @@ void RunBar::refresh()
                      : phase == RunSession::Phase::stopping ? tr("Ending…")
                      : phase == RunSession::Phase::loading  ? tr("Reading data…")
                                                             : tr("Running"));
-    m_start->setEnabled((inactive && !raceActive && !sweepActive) || paused);
-    m_start->setToolTip(sweepActive  ? tr("End the search first; then a run has all cores.")
-                        : raceActive ? tr("End the race first; then a run has all cores.")
-                                     : QString());
+    m_start->setEnabled((inactive && !isComparing) || paused);
+    m_start->setToolTip(isComparing ? tr("End the comparison first; then a run has all cores.") : QString());
     // Never shrink, so that neighboring widgets do not move.
     m_start->setMinimumWidth(std::max(m_start->minimumWidth(), m_start->sizeHint().width()));
     if (paused && m_pause->hasFocus()) {

@@ -18,10 +18,10 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kSweepPollMs = 200;
+constexpr int kExperimentPollMs = 100;
 
-struct PreparedSweep {
-    std::unique_ptr<gossip::Experiment> sweep;
+struct PreparedExperiment {
+    std::unique_ptr<gossip::Experiment> experiment;
     /// This and `folder` are set if an existing folder was opened for viewing.
     std::optional<gossip::ExperimentOutcome> outcome;
     QString folder;
@@ -34,9 +34,9 @@ struct ExperimentController::Impl {
     Impl(ExperimentController* owner, DatasetLoader& loader) : controller(owner), data(loader) {}
 
     void setPhase(Phase next);
-    void prepare(std::function<PreparedSweep(const std::stop_token&)> work);
+    void prepare(std::function<PreparedExperiment(const std::stop_token&)> work);
     void begin(gossip::ExperimentPlan first, bool resumes);
-    void onPrepared(PreparedSweep prepared);
+    void onPrepared(PreparedExperiment prepared);
     void showOutcome(gossip::ExperimentOutcome outcome);
     void poll();
     void finish();
@@ -53,7 +53,7 @@ struct ExperimentController::Impl {
     bool hasFolder = false;  ///< An experiment cannot be continued until its folder exists.
     bool isComplete = false;
     QTimer timer;
-    std::unique_ptr<gossip::Experiment> sweep;
+    std::unique_ptr<gossip::Experiment> experiment;
     std::optional<gossip::ExperimentPlan>
         pendingEstimate;  ///< The latest estimate request that has not been started yet.
     // The jobs are declared last, so that their tasks end before the other members are destroyed.
@@ -90,11 +90,11 @@ gossip::DataLoader ExperimentController::Impl::loader(const std::stop_token& sto
 }
 
 /// Runs \p work on the preparation thread and passes its result to onPrepared() on the GUI thread.
-void ExperimentController::Impl::prepare(std::function<PreparedSweep(const std::stop_token&)> work)
+void ExperimentController::Impl::prepare(std::function<PreparedExperiment(const std::stop_token&)> work)
 {
     setPhase(Phase::preparing);
     const auto onThread = [this, work = std::move(work)](const std::stop_token& stop) {
-        auto prepared = std::make_shared<PreparedSweep>(work(stop));
+        auto prepared = std::make_shared<PreparedExperiment>(work(stop));
         return [this, prepared] { onPrepared(std::move(*prepared)); };
     };
     if (const QString threadError = preparation.startCancelable(onThread); !threadError.isEmpty()) {
@@ -107,12 +107,13 @@ void ExperimentController::Impl::begin(gossip::ExperimentPlan first, bool resume
 {
     controller->cancelEstimate();
     const gossip::ExperimentOptions options{.folder = QDir::toNativeSeparators(folder).toStdString(),
-                                            .resume = resumes};
+                                            .resume = resumes,
+                                            .sideBySide = first.experiment == gossip::ExperimentKind::race};
     prepare([this, options, first = std::move(first)](const std::stop_token& stop) {
-        PreparedSweep prepared;
+        PreparedExperiment prepared;
         auto started = gossip::Experiment::start(first, loader(stop), options);
         if (started) {
-            prepared.sweep = std::move(*started);
+            prepared.experiment = std::move(*started);
         } else {
             prepared.error = started.error();
         }
@@ -120,7 +121,7 @@ void ExperimentController::Impl::begin(gossip::ExperimentPlan first, bool resume
     });
 }
 
-void ExperimentController::Impl::onPrepared(PreparedSweep prepared)
+void ExperimentController::Impl::onPrepared(PreparedExperiment prepared)
 {
     if (prepared.error) {
         const bool wasStopped = phase == Phase::stopping;
@@ -129,12 +130,13 @@ void ExperimentController::Impl::onPrepared(PreparedSweep prepared)
     }
     if (prepared.outcome) {
         folder = prepared.folder;
+        progress = {};
         return showOutcome(std::move(*prepared.outcome));
     }
-    sweep = std::move(prepared.sweep);
-    plan = sweep->plan();
+    experiment = std::move(prepared.experiment);
+    plan = experiment->plan();
     if (phase == Phase::stopping) {
-        sweep->requestStop();
+        experiment->requestStop();
     } else {
         setPhase(Phase::running);
     }
@@ -142,7 +144,7 @@ void ExperimentController::Impl::onPrepared(PreparedSweep prepared)
     poll();
 }
 
-/// Displays the results of a sweep that is not running, and returns to the idle phase.
+/// Displays the results of an experiment that is not running, and returns to the idle phase.
 void ExperimentController::Impl::showOutcome(gossip::ExperimentOutcome outcome)
 {
     plan = std::make_shared<const gossip::ExperimentPlan>(std::move(outcome.plan));
@@ -155,20 +157,22 @@ void ExperimentController::Impl::showOutcome(gossip::ExperimentOutcome outcome)
 
 void ExperimentController::Impl::poll()
 {
-    if (sweep->hasEnded()) {
+    if (experiment->hasEnded()) {
         return finish();
     }
-    plan = sweep->plan();
-    rows = sweep->rows();
-    progress = sweep->progress();
+    // In this order, a run that ends meanwhile is not lost, and the plan has every run that the others name.
+    progress = experiment->progress();
+    rows = experiment->rows();
+    plan = experiment->plan();
     Q_EMIT controller->updated();
 }
 
 void ExperimentController::Impl::finish()
 {
     timer.stop();
-    const gossip::ExperimentOutcome outcome = sweep->wait();  // Does not block, because the sweep has ended.
-    sweep.reset();
+    const gossip::ExperimentOutcome outcome = experiment->wait();  // Does not block, because the experiment has ended.
+    progress = experiment->progress();
+    experiment.reset();
     const bool wasStopped = phase == Phase::stopping;
     showOutcome(outcome);
     Q_EMIT controller->ended();
@@ -211,13 +215,13 @@ ExperimentController::ExperimentController(DatasetLoader& data, QObject* parent)
     : QObject(parent),
       m_impl(std::make_unique<Impl>(this, data))
 {
-    m_impl->timer.setInterval(kSweepPollMs);
+    m_impl->timer.setInterval(kExperimentPollMs);
     connect(&m_impl->timer, &QTimer::timeout, this, [this] { m_impl->poll(); });
 }
 
 ExperimentController::~ExperimentController()
 {
-    m_impl->preparation.requestStop();  // A running sweep still loads its data with the token of its preparation.
+    m_impl->preparation.requestStop();  // A running experiment still loads its data with the token of its preparation.
 }
 
 ExperimentController::Phase ExperimentController::phase() const
@@ -294,7 +298,7 @@ void ExperimentController::open(const QString& folder)
         return;
     }
     m_impl->prepare([folder](const std::stop_token&) {
-        PreparedSweep prepared;
+        PreparedExperiment prepared;
         auto outcome = gossip::readExperimentFolder(QDir::toNativeSeparators(folder).toStdString());
         if (outcome) {
             prepared.outcome = std::move(*outcome);
@@ -309,7 +313,7 @@ void ExperimentController::open(const QString& folder)
 void ExperimentController::pause()
 {
     if (m_impl->phase == Phase::running) {
-        m_impl->sweep->pause();
+        m_impl->experiment->pause();
         m_impl->setPhase(Phase::paused);
     }
 }
@@ -317,7 +321,7 @@ void ExperimentController::pause()
 void ExperimentController::resume()
 {
     if (m_impl->phase == Phase::paused) {
-        m_impl->sweep->resume();
+        m_impl->experiment->resume();
         m_impl->setPhase(Phase::running);
     }
 }
@@ -328,7 +332,7 @@ void ExperimentController::stop()
         m_impl->preparation.requestStop();
         m_impl->setPhase(Phase::stopping);
     } else if (m_impl->phase == Phase::running || m_impl->phase == Phase::paused) {
-        m_impl->sweep->requestStop();
+        m_impl->experiment->requestStop();
         m_impl->setPhase(Phase::stopping);
     }
 }

@@ -45,9 +45,10 @@ public:
     void cancelEstimate();
 
 public Q_SLOTS:
-    void start(const gossip::ExperimentPlan& plan);  ///< Starts it in a new folder under runsFolder().
-    void runRemaining();                             ///< Executes the runs that are missing from folder().
-    void open(const QString& folder);                ///< Loads and displays the experiment in a folder.
+    void start(const gossip::ExperimentPlan&
+                   plan);              ///< Starts it in a new folder under runsFolder(). A race runs side by side.
+    void runRemaining();               ///< Executes the runs that are missing from folder().
+    void open(const QString& folder);  ///< Loads and displays the experiment in a folder.
     void pause();
     void resume();
     void stop();

@@ -21,6 +21,24 @@ const gossip::Scenario& Workspace::scenario() const
     return m_run.isActive() ? m_run.scenario() : m_document.scenario();
 }
 
+void Workspace::track(ExperimentController* experiment)
+{
+    m_experiments.emplace_back(experiment);
+    connect(experiment, &ExperimentController::phaseChanged, this,
+            [this] { setBlocker(Blocker::experiment, !activeExperiments().empty()); });
+}
+
+std::vector<ExperimentController*> Workspace::activeExperiments() const
+{
+    std::vector<ExperimentController*> active;
+    for (const QPointer<ExperimentController>& experiment : m_experiments) {
+        if (experiment && experiment->isActive()) {
+            active.push_back(experiment);
+        }
+    }
+    return active;
+}
+
 void Workspace::setBlocker(Blocker blocker, bool active)
 {
     if (active == hasBlocker(blocker)) {
@@ -47,8 +65,8 @@ bool Workspace::checkBlocked(Blocker blocker)
 
 bool Workspace::checkCanStart()
 {
-    return !m_run.isActive() && !checkBlocked(Blocker::invalidEntry) && !checkBlocked(Blocker::race) &&
-           !checkBlocked(Blocker::sweep) && !checkBlocked(Blocker::data) && !checkBlocked(Blocker::guess);
+    return !m_run.isActive() && !checkBlocked(Blocker::invalidEntry) && !checkBlocked(Blocker::experiment) &&
+           !checkBlocked(Blocker::data) && !checkBlocked(Blocker::guess);
 }
 
 void Workspace::start()
@@ -69,7 +87,7 @@ void Workspace::step()
 
 void Workspace::resumeFromCheckpoint(const QString& folder)
 {
-    if (m_run.isActive() || checkBlocked(Blocker::race) || checkBlocked(Blocker::sweep)) {
+    if (m_run.isActive() || checkBlocked(Blocker::experiment)) {
         return;
     }
     if (QString why; m_document.open(folder, &why)) {

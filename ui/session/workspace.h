@@ -2,10 +2,14 @@
 #pragma once
 
 #include "ui/session/dataset_loader.h"
+#include "ui/session/experiment_controller.h"
 #include "ui/session/run_session.h"
 #include "ui/session/scenario_document.h"
 
+#include <QPointer>
+
 #include <set>
+#include <vector>
 
 namespace gossip::ui {
 
@@ -24,12 +28,17 @@ public:
     /// Returns the scenario of the active run or, if no run is active, the scenario being edited.
     [[nodiscard]] const gossip::Scenario& scenario() const;
 
+    /// Keeps Blocker::experiment set whenever \p experiment is active.
+    void track(ExperimentController* experiment);
+    /// Returns those of the tracked controllers that are active. One may open a folder while another runs.
+    [[nodiscard]] std::vector<ExperimentController*> activeExperiments() const;
+
     /// A condition that prevents a run from starting:
     /// - invalidEntry: a form field is invalid. This also blocks races and saving.
-    /// - race, sweep: a race or a sweep is in progress. Each also blocks the other.
+    /// - experiment: a race, sweep or study is in progress. This also blocks the others.
     /// - data: the user dataset being shown is not ready for training.
     /// - guess: the student has not yet made the lesson's prediction.
-    enum class Blocker { invalidEntry, race, sweep, data, guess };
+    enum class Blocker { invalidEntry, experiment, data, guess };
     Q_ENUM(Blocker)
     void setBlocker(Blocker blocker, bool active);
     [[nodiscard]] bool hasBlocker(Blocker blocker) const { return m_blockers.contains(blocker); }
@@ -53,6 +62,7 @@ Q_SIGNALS:
 
 private:
     std::set<Blocker> m_blockers;
+    std::vector<QPointer<ExperimentController>> m_experiments;
     DatasetLoader m_datasetLoader;
     ScenarioDocument m_document;
     RunSession m_run{m_datasetLoader};

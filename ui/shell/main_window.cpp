@@ -258,10 +258,8 @@ void MainWindow::makePages()
 {
     auto* prepare = new PreparePage(m_workspace);
     connect(m_workspace, &Workspace::refused, this, [this, prepare](Workspace::Blocker error) {
-        if (error == Workspace::Blocker::race) {
-            m_blockerMessage = tr("A race is going on. End it first; then a run has all cores.");
-        } else if (error == Workspace::Blocker::sweep) {
-            m_blockerMessage = tr("A search is going on. End it first; it can go on later from where it was.");
+        if (error == Workspace::Blocker::experiment) {
+            m_blockerMessage = tr("A comparison is running. End it first; you can resume it later.");
         } else if (error == Workspace::Blocker::guess) {
             setPage(Page::run);
             m_blockerMessage = tr("Make your guess first.");
@@ -285,7 +283,7 @@ void MainWindow::makePages()
     auto* sweepPage = new SweepPage(m_workspace);
     m_finished = new FinishedRunsPage;
     m_compare = new ComparePages(scrollable(m_race), scrollable(sweepPage), scrollable(m_finished));
-    m_work = new OngoingWork(m_workspace, &m_race->race(), &sweepPage->sweep(), this);
+    m_work = new OngoingWork(m_workspace, this);
     m_files = new ScenarioFiles(m_workspace, m_work, this);
     m_pages->addWidget(m_prepare);
     m_prepare->addWidget(scrollable(prepare, m_prepare));
@@ -294,9 +292,8 @@ void MainWindow::makePages()
     m_pages->addWidget(scrollable(results, m_pages));
     m_pages->addWidget(scrollable(makeLearn(), m_pages));
     m_status = new StatusLine(m_history, &m_race->race(), m_runPage->map()->viewport());
-    connect(&m_race->race(), &RaceController::phaseChanged, this, [this] {
-        const RaceController& race = m_race->race();
-        m_runBar->setRaceScenario(race.isActive() ? std::optional(race.scenario()) : std::nullopt);
+    connect(&m_race->race(), &ExperimentController::phaseChanged, this, [this] {
+        m_runBar->setRaceScenario(m_race->race().isActive() ? std::optional(m_race->shownScenario()) : std::nullopt);
         refreshTitle();
     });
     connect(results, &ResultsPage::startRequested, m_workspace, &Workspace::start);
@@ -313,8 +310,8 @@ void MainWindow::makePages()
         sweepPage->sweep().open(folder);
     });
     connect(m_files, &ScenarioFiles::raceOpened, this, [this](const QString& folder) {
-        m_finished->addFolders({folder});
-        showComparison(Comparison::finishedRuns);
+        showComparison(Comparison::race);
+        m_race->open(folder);
     });
     connect(results, &ResultsPage::folderComparisonRequested, this, [this](const QString& folder) {
         if (m_finished->compareWith(folder)) {
@@ -614,7 +611,7 @@ void MainWindow::refreshActions()
 
 void MainWindow::refreshTitle()
 {
-    const gossip::Scenario& scenario = m_race->race().isActive() ? m_race->race().scenario() : m_workspace->scenario();
+    const gossip::Scenario scenario = m_race->race().isActive() ? m_race->shownScenario() : m_workspace->scenario();
     setWindowTitle(scenarioTitle(scenario) + QStringLiteral("[*]"));
     setWindowModified(m_workspace->document()->isModified());
 }

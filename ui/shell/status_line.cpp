@@ -5,7 +5,7 @@
 #include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/session/race_controller.h"
+#include "ui/session/experiment_controller.h"
 #include "ui/session/run_history.h"
 
 #include <QDir>
@@ -26,7 +26,7 @@ constexpr double kMaxFolderWidthFraction = 0.28;  // Relative to the width of th
 constexpr Px kMaxFolderLabelWidth(420);           // Longer paths are elided in the middle.
 }  // namespace
 
-StatusLine::StatusLine(RunHistory* history, const RaceController* race, QWidget* painted, QWidget* parent)
+StatusLine::StatusLine(RunHistory* history, const ExperimentController* race, QWidget* painted, QWidget* parent)
     : QWidget(parent),
       m_history(history),
       m_race(race),
@@ -52,7 +52,7 @@ StatusLine::StatusLine(RunHistory* history, const RaceController* race, QWidget*
     m_folder->setTextInteractionFlags(Qt::TextSelectableByMouse);
     painted->installEventFilter(this);
     connect(m_history->run(), &RunSession::phaseChanged, this, &StatusLine::refresh);
-    connect(m_race, &RaceController::phaseChanged, this, &StatusLine::refresh);
+    connect(m_race, &ExperimentController::phaseChanged, this, &StatusLine::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &StatusLine::refresh);
     connect(&m_timer, &QTimer::timeout, this, &StatusLine::refresh);
     m_timer.start(kStatusRefreshMs);
@@ -77,8 +77,7 @@ QString StatusLine::speedText() const
 
 QString StatusLine::folder() const
 {
-    return QDir::toNativeSeparators(m_race->isActive() ? QString::fromStdString(m_race->options().folder)
-                                                       : m_history->run()->folder());
+    return QDir::toNativeSeparators(m_race->isActive() ? m_race->folder() : m_history->run()->folder());
 }
 
 QString StatusLine::folderText() const

@@ -8,7 +8,7 @@
 
 namespace gossip::ui {
 
-class RaceController;
+class ExperimentController;
 class RunHistory;
 
 /// The status line at the bottom of the window: privacy note, throughput, frame rate, skipped samples and output
@@ -17,7 +17,7 @@ class StatusLine : public QWidget {
     Q_OBJECT
 public:
     /// \param painted  The widget whose paint events are counted as frames.
-    StatusLine(RunHistory* history, const RaceController* race, QWidget* painted, QWidget* parent = nullptr);
+    StatusLine(RunHistory* history, const ExperimentController* race, QWidget* painted, QWidget* parent = nullptr);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -29,7 +29,7 @@ private:
     [[nodiscard]] QString folderText() const;
 
     RunHistory* m_history;
-    const RaceController* m_race;
+    const ExperimentController* m_race;
     QWidget* m_painted;
     QLabel* m_privacy;
     QLabel* m_speed;

@@ -1,28 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
 
-#include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
-#include "cli/poll_until_ended.h"
+#include "cli/experiment_command.h"
 #include "cli/scenario_file.h"
 #include "cli/status_line.h"
 #include "cli/sweep_report.h"
 
 #include <gossip/core/format.h>
 #include <gossip/experiment/experiment.h>
-#include <gossip/run_store/summary_writer.h>
+#include <gossip/experiment/sweep_result.h>
 
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
 #include <filesystem>
 #include <memory>
-#include <optional>
-#include <set>
 #include <string>
 #include <system_error>
-#include <thread>
 #include <utility>
 #include <vector>
 
@@ -35,14 +31,7 @@ namespace fs = std::filesystem;
 struct SweepArguments {
     std::string specification;  ///< A specification file or a sweep folder.
     bool dryRun = false;
-    bool resume = false;
-    int shard = 1;
-    int shards = 1;
-    int workers = 1;     ///< Number of runs that execute in parallel.
-    std::string folder;  ///< If empty, runs/<name>-sweep-<UTC> is used.
-    int threads = 0;
-    bool json = false;
-    bool quiet = false;
+    ExperimentArguments common;
 };
 
 /// Returns a resolver that looks for a scenario file in \p folder first, then among the built-in scenarios.
@@ -65,66 +54,11 @@ Result<ExperimentPlan> readSweepFile(const std::string& path)
     return readSweep(*text, folder, makeScenarioResolver(folder));
 }
 
-/// Shows the progress of a sweep on stderr.
-class SweepProgressPrinter {
-public:
-    explicit SweepProgressPrinter(const Experiment& sweep) : m_sweep(sweep), m_status(isStderrTerminal())
-    {
-        for (const TrialResult& row : sweep.rows()) {
-            m_reportedRuns.insert(row.run);  // This run ended before the sweep was resumed.
-        }
-    }
-
-    void update()
-    {
-        const ExperimentProgress now = m_sweep.progress();
-        const std::shared_ptr<const ExperimentPlan> plan = m_sweep.plan();
-        for (const TrialResult& row : m_sweep.rows()) {
-            if (m_reportedRuns.insert(row.run).second) {
-                m_status.printLine(plan->runs[row.run].name + ": " +
-                                   resultText(row, plan->firstScenario.evaluation.metric));
-            }
-        }
-        std::string line = std::to_string(now.ended) + " of " + std::to_string(now.total) + " runs";
-        if (!now.active.empty()) {
-            const ExperimentProgress::ActiveRun& first = now.active.front();
-            line += ", " + first.name + " at " + formatFixed(100.0 * first.progress, 0) + " %";
-            line += now.active.size() > 1 ? " and " + std::to_string(now.active.size() - 1) + " more" : "";
-        }
-        m_status.show(line + (now.secondsLeft ? ", " + formatDuration(*now.secondsLeft) + " left" : ""));
-    }
-    void stopping() { m_status.show("Stopping; a second Ctrl-C ends at once without writing", true); }
-    void finish() { m_status.clear(); }
-
-private:
-    static std::string resultText(const TrialResult& row, Metric metric)
-    {
-        if (row.outcome == RunState::failed) {
-            return "diverged";
-        }
-        const std::string goal = row.timeToTargetS ? "goal after " + formatFixed(*row.timeToTargetS, 1) + " s, " : "";
-        if (metric == Metric::balancedAccuracy && row.balancedAccuracy) {
-            return goal + "balanced accuracy " + formatPercent(*row.balancedAccuracy);
-        }
-        return goal + (row.testAccuracy ? "accuracy " + formatPercent(*row.testAccuracy)
-                                        : "distance " + formatFixed(row.consensusDistance.value_or(0.0), 4));
-    }
-
-    const Experiment& m_sweep;
-    StatusLine m_status;
-    std::set<std::size_t> m_reportedRuns;
-};
-
-int printOutcome(const ExperimentOutcome& outcome, const std::string& folder, bool json)
-{
-    return printOutput(json ? sweepResultJson(outcome.plan, outcome.rows) : sweepText(outcome, folder));
-}
-
 /// Returns the indices of the runs that this invocation would execute.
 std::vector<std::size_t> runsToDo(const ExperimentPlan& plan, const std::vector<TrialResult>& ended,
-                                  const SweepArguments& arguments)
+                                  const ExperimentArguments& arguments)
 {
-    std::vector<std::size_t> runs = runsOfShard(plan, arguments.shard, arguments.shards);
+    std::vector<std::size_t> runs = runsOfShard(plan, arguments.options.shard, arguments.options.shards);
     std::erase_if(runs, [&](std::size_t run) {
         return plan.kind != SweepKind::halving &&
                std::any_of(ended.begin(), ended.end(), [run](const TrialResult& row) { return row.run == run; });
@@ -132,9 +66,10 @@ std::vector<std::size_t> runsToDo(const ExperimentPlan& plan, const std::vector<
     return runs;
 }
 
-int dryRun(const ExperimentPlan& plan, const std::vector<TrialResult>& ended, const SweepArguments& arguments,
+int dryRun(const ExperimentPlan& plan, const std::vector<TrialResult>& ended, const ExperimentArguments& arguments,
            const DataLoader& load)
 {
+    installSignalHandlers();  // Not earlier; see runCommand().
     const std::vector<std::size_t> runs = runsToDo(plan, ended, arguments);
     StatusLine status(isStderrTerminal());
     const auto progress = [&](double share) {
@@ -143,8 +78,7 @@ int dryRun(const ExperimentPlan& plan, const std::vector<TrialResult>& ended, co
         }
         return !stopRequested();
     };
-    const Result<SweepEstimate> estimate =
-        estimateSweep(plan, runs, load, {.workers = arguments.workers, .threads = arguments.threads}, progress);
+    const Result<SweepEstimate> estimate = estimateSweep(plan, runs, load, arguments.options, progress);
     status.clear();
     if (!estimate) {
         return printDiagnostic(estimate.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
@@ -155,110 +89,37 @@ int dryRun(const ExperimentPlan& plan, const std::vector<TrialResult>& ended, co
     return printOutput(arguments.json ? estimateJson(plan, runs, *estimate) : estimateText(plan, runs, *estimate));
 }
 
-std::string defaultSweepFolder(const ExperimentPlan& plan, const SweepArguments& arguments)
+/// Runs a sweep, estimates its cost (dry run), or prints the results in a sweep folder. Returns the exit code.
+int sweepCommand(SweepArguments arguments)
 {
-    Scenario named = plan.firstScenario;
-    named.name += "-sweep";
-    if (arguments.shards > 1) {
-        named.name += "-" + std::to_string(arguments.shard) + "of" + std::to_string(arguments.shards);
-    }
-    return defaultRunFolder(named);
-}
-
-int runSweep(ExperimentPlan plan, const SweepArguments& arguments, const DataLoader& load)
-{
-    const std::string folder = arguments.folder.empty() ? defaultSweepFolder(plan, arguments) : arguments.folder;
-    const Result<std::unique_ptr<Experiment>> sweep = Experiment::start(std::move(plan), load,
-                                                                        {.folder = folder,
-                                                                         .resume = arguments.resume,
-                                                                         .shard = arguments.shard,
-                                                                         .shards = arguments.shards,
-                                                                         .workers = arguments.workers,
-                                                                         .threads = arguments.threads});
-    if (!sweep) {
-        return printDiagnostic(sweep.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
-    }
-    std::optional<SweepProgressPrinter> status;
-    if (!arguments.quiet) {
-        status.emplace(**sweep);
-    }
-    pollUntilEnded(**sweep, status, [](SweepProgressPrinter* shown) {
-        if (shown != nullptr) {
-            shown->update();
-        }
-    });
-    const ExperimentOutcome& outcome = (*sweep)->wait();
-    if (status) {
-        status->update();
-        status->finish();
-    }
-    const int printed = printOutcome(outcome, folder, arguments.json);
-    if (outcome.failure) {
-        return printDiagnostic(outcome.failure->str(), kExitFailed);
-    }
-    if (!outcome.problems.empty() && !stopRequested()) {
-        const ExperimentProblem& first = outcome.problems.front();
-        return printDiagnostic(std::to_string(outcome.problems.size()) + " runs could not be done; the first, " +
-                                   first.name + ": " + first.reason.str(),
-                               kExitFailed);
-    }
-    const bool allFailed =
-        !outcome.rows.empty() && std::all_of(outcome.rows.begin(), outcome.rows.end(),
-                                             [](const TrialResult& row) { return row.outcome == RunState::failed; });
-    return allFailed ? printDiagnostic("In every run the training diverged; try smaller learning rates", kExitFailed)
-                     : printed;
-}
-
-/// Runs a sweep, estimates its cost (dry run), or prints the results in a sweep folder.
-/// \return The exit code: kExitFailed if a run could not be executed, the results could not be written, all runs
-/// diverged, or a dry run was interrupted.
-int sweepCommand(const SweepArguments& given)
-{
-    SweepArguments arguments = given;
-    const DataLoader load = [&, here = std::this_thread::get_id()](const Scenario& scenario) {
-        // On a sweep thread, the sweep's progress line is already shown.
-        const bool hasBegun = std::this_thread::get_id() != here;
-        return loadData(scenario, arguments.quiet || hasBegun);
-    };
+    ExperimentOutcome sweep;
     std::error_code unreadable;  // Reading the file reports a more useful error.
-    if (!fs::is_directory(arguments.specification, unreadable)) {
+    const bool isFolder = fs::is_directory(arguments.specification, unreadable);
+    if (isFolder) {
+        Result<ExperimentOutcome> there =
+            openExperiment(arguments.specification, ExperimentKind::sweep, arguments.common);
+        if (!there) {
+            return printDiagnostic(there.error().str(), kExitBadInput);
+        }
+        sweep = std::move(*there);
+    } else {
         Result<ExperimentPlan> plan = readSweepFile(arguments.specification);
         if (!plan) {
             return printDiagnostic(plan.error().str(), kExitBadInput);
         }
-        installSignalHandlers();  // Not earlier; see runCommand().
-        return arguments.dryRun ? dryRun(*plan, {}, arguments, load) : runSweep(std::move(*plan), arguments, load);
+        sweep.plan = std::move(*plan);
     }
-    if (!arguments.folder.empty()) {
-        return printDiagnostic("--out names a folder, and so does SPECIFICATION; leave out one of them", kExitBadInput);
+    const DataLoader load = experimentLoader(arguments.common.quiet);
+    const auto print = [&arguments](const ExperimentOutcome& outcome, const std::string& folder) {
+        return printOutput(arguments.common.json ? sweepResultJson(outcome.plan, outcome.rows)
+                                                 : sweepText(outcome, folder));
+    };
+    if (arguments.dryRun) {
+        return dryRun(sweep.plan, sweep.rows, arguments.common, load);
     }
-    arguments.folder = arguments.specification;
-    Result<ExperimentOutcome> there = readExperimentFolder(arguments.folder);
-    if (!there) {
-        return printDiagnostic(there.error().str(), kExitBadInput);
-    }
-    if (!arguments.dryRun && !arguments.resume) {
-        return printOutcome(*there, arguments.folder, arguments.json);
-    }
-    installSignalHandlers();
-    return arguments.dryRun ? dryRun(there->plan, there->rows, arguments, load)
-                            : runSweep(std::move(there->plan), arguments, load);
-}
-
-/// Parses a shard such as "2/8", the second of eight. Throws CLI::ValidationError if it is invalid.
-void parseShard(const std::string& text, SweepArguments& arguments)
-{
-    constexpr OptionRange kShards{1, 10000};
-    const std::size_t slash = std::min(text.find('/'), text.size());
-    const Result<double> shards = readNumber(text.substr(std::min(slash + 1, text.size())), kShards);
-    const Result<double> shard = readNumber(text.substr(0, slash), {1, shards ? *shards : 1});
-    if (!shard || !shards) {
-        throw CLI::ValidationError("--shard",
-                                   (text.empty() ? "nothing" : text) +
-                                       " is not allowed; allowed: a share and how many there are, as in 2/8");
-    }
-    arguments.shard = int(*shard);
-    arguments.shards = int(*shards);
+    return isFolder && !arguments.common.options.resume
+               ? print(sweep, arguments.specification)
+               : runExperiment(std::move(sweep.plan), arguments.common, load, print);
 }
 
 /// The text below the options in `gossiplab-cli sweep --help`.
@@ -280,6 +141,7 @@ Every value with every other, or points that fill the ranges:
 With "halving" in place of "random" only the best settings run to the end. What is best: "goal": {"best": "accuracy",
 "at_most": {"bytes_sent": 1e9}}, or time_to_target (the default), or bytes_to_target. If the scenario has no target
 accuracy, the most accurate setting is best. With "keep": "figures" only the summaries of runs stay on the disk.
+Without "seeds" there are three. A scenario without a validation set gets one of 10 %, on which the best is chosen.
 
 Ctrl-C stops cleanly, and --resume goes on. A kill loses at most what the runs under way did since their checkpoints.
 Exit codes: 0 done, 1 a run could not be done or written, or all diverged, 2 bad usage or bad input.
@@ -295,7 +157,6 @@ Examples:
 void addSweepCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<SweepArguments>();
-    constexpr OptionRange kParallelRunsRange{1, 256};
     CLI::App* sweep = app.add_subcommand(
         "sweep", "Run a scenario with many settings to find the best; a table and what it shows to standard output");
     sweep
@@ -303,24 +164,8 @@ void addSweepCommand(CLI::App& app, int& exitCode)
                      "What to run (a JSON file, see below), or the folder of a sweep, whose results are printed")
         ->required();
     sweep->add_flag("--dry-run", arguments->dryRun, "List the runs with the time and disk space they will take");
-    sweep->add_flag(
-        "--resume", arguments->resume,
-        "Go on with an interrupted sweep: what has ended stays, what broke off goes on from its checkpoint");
-    sweep
-        ->add_option_function<std::string>(
-            "--shard", [arguments](const std::string& text) { parseShard(text, *arguments); },
-            "Do only the K-th of N shares, on this PC; the folders' runs/ put together are the whole sweep")
-        ->type_name("K/N");
-    addNumberOption(*sweep, "--workers", arguments->workers, kParallelRunsRange, "Runs side by side (default: 1)");
-    addThreadsOption(*sweep, arguments->threads, "Training threads of all runs together");
-    sweep
-        ->add_option("--out", arguments->folder,
-                     "Folder for the results, new or empty (default: runs/<name>-sweep-<time>)")
-        ->type_name("DIR")
-        ->check(
-            CLI::Validator([](std::string& folder) { return folder.empty() ? "the folder's name is empty" : ""; }, ""));
-    sweep->add_flag("--json", arguments->json, "Print JSON instead of the table");
-    sweep->add_flag("--quiet", arguments->quiet, "No progress on standard error");
+    addExperimentOptions(*sweep, arguments->common);
+    addShardOption(*sweep, arguments->common.options);
     sweep->footer(kSweepHelp);
     sweep->callback([arguments, &exitCode] { exitCode = sweepCommand(*arguments); });
 }

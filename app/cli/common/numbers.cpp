@@ -2,7 +2,7 @@
 #include "cli/common/numbers.h"
 
 #include <gossip/core/format.h>
-#include <gossip/experiment/race.h>
+#include <gossip/experiment/experiment_plan.h>
 
 #include <charconv>
 #include <cmath>

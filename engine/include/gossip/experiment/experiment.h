@@ -4,7 +4,7 @@
 #include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
 #include <gossip/experiment/experiment_plan.h>
-#include <gossip/experiment/sweep_result.h>
+#include <gossip/experiment/trial_result.h>
 #include <gossip/spec/scenario.h>
 
 #include <cstddef>
@@ -33,18 +33,17 @@ struct ExperimentOptions {
     /// and otherwise one.
     int workers = 0;
     int threads = 0;  ///< Total number of training threads for all runs, or 0 for one per core.
+    /// On the simulated clock, interleaves the protocols of one seed in virtual time, so that a viewer can see which
+    /// reaches the target accuracy first. They are then all in memory at once, and count as one of the `workers`.
+    bool sideBySide = false;
 };
 
 /// The progress of a running experiment.
 struct ExperimentProgress {
-    struct ActiveRun {
-        std::string name;       ///< Trial::name
-        double timeS = 0.0;     ///< On the run's clock.
-        double progress = 0.0;  ///< Fraction of the stop limits used up, from 0 to 1.
-    };
     std::size_t ended = 0;  ///< Ended runs of this process's shard, including those from before a resume.
     std::size_t total = 0;
-    std::vector<ActiveRun> active;
+    std::vector<TrialResult> active;    ///< The runs in progress and, after a stop, those that it interrupted.
+    double fraction = 0.0;              ///< Of this shard's work, from 0 to 1.
     std::optional<double> secondsLeft;  ///< Estimated real time remaining, or nullopt if it is too early to estimate.
 };
 
@@ -69,7 +68,8 @@ struct ExperimentOutcome {
 class Experiment {
 public:
     /// Checks the first run against its data, prepares the folder and starts. Fails if the folder is in use, is not
-    /// empty, or belongs to another specification.
+    /// empty, or belongs to another plan or to other data. A step time or precision that is measured is measured once
+    /// for all runs.
     /// \param plan  With `resume`, this may also be the plan from readExperimentFolder() or from an earlier Experiment.
     static Result<std::unique_ptr<Experiment>> start(ExperimentPlan plan, DataLoader load,
                                                      const ExperimentOptions& options);

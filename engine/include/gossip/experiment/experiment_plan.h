@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,6 +18,7 @@ namespace gossip {
 
 inline constexpr std::size_t kMaxSweepRuns = 10'000;
 inline constexpr std::size_t kMaxSeeds = 100;
+inline constexpr std::size_t kDefaultSeedCount = 3;  ///< The fewest seeds that support a claim about methods.
 
 /// What an experiment is for. All kinds are run and stored alike, and differ in the conclusions that they draw.
 enum class ExperimentKind { race, sweep, study };
@@ -68,8 +70,10 @@ struct ExperimentPlan {
     Scenario firstScenario;    ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
     /// Number of runs that equal another run because their protocol ignores the keys that differ.
     std::size_t duplicateRuns = 0;
-    /// If true, a protocol with a larger batch gets proportionally fewer of `stop.steps`. False for sweeps of 0.2.0.
+    /// If true, a protocol with a larger batch gets proportionally fewer of `stop.steps`. False for folders of 0.2.0.
     bool equalizesSamples = true;
+    /// Set by Experiment::start() if the choice of precision deserves a remark. It is not stored.
+    std::optional<LocalizedText> precisionNote;
     std::string specification;  ///< JSON with all defaults filled in, the scenario embedded, and absolute paths.
 };
 
@@ -89,6 +93,9 @@ struct ComparisonSpec {
 /// accuracy.
 Result<ExperimentPlan> planComparison(const ComparisonSpec& comparison);
 
+/// Returns the scenario that the protocols of a race or study share, with its `protocol_overrides`.
+Scenario comparisonScenario(const ExperimentPlan& plan);
+
 /// The text of a scenario and the folder that its paths are relative to.
 struct ScenarioText {
     std::string json;
@@ -98,7 +105,7 @@ struct ScenarioText {
 using ScenarioResolver = std::function<Result<ScenarioText>(const std::string& name)>;
 
 /// Parses and validates a specification and every setting in it. An error names the key's path, its value and what is
-/// allowed.
+/// allowed. Settings that differ in how results are measured are refused. A scenario without a validation set gets one.
 /// \param json  UTF-8 text of at most 1 MiB.
 /// \param folder  The folder that paths in the specification are relative to.
 /// \param resolver  If empty, the scenario must be embedded in the specification, as it is in experiment.json.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/experiment/race_result.h>
+#include <gossip/experiment/trial_result.h>
 
 #include <cstdint>
 #include <optional>
@@ -20,7 +20,7 @@ struct RaceProgress {
     double seconds = 0.0;
     double minS = 0.0;  ///< minS and maxS give the range of that time over the seeds.
     double maxS = 0.0;
-    double waitedShare = 0.0;             ///< Fraction of `seconds` spent waiting, from 0 to 1.
+    double waitedShare = 0.0;             ///< Fraction of the runs' time spent waiting, from 0 to 1.
     std::optional<double> accuracy;       ///< Latest accuracy of the averaged model or the server's model.
     std::optional<double> localAccuracy;  ///< Latest mean accuracy of the workers' local models.
     std::uint64_t bytes = 0;              ///< Bytes sent up to `seconds`.
@@ -30,7 +30,7 @@ struct RaceProgress {
 
 /// Returns one entry per protocol, in the order of \p protocols. With several seeds, only the runs that have reached
 /// the target or ended are counted once there are any, so that the time does not fall back when the next seed starts.
-std::vector<RaceProgress> raceProgress(const std::vector<std::string>& protocols, const std::vector<RaceRun>& runs,
+std::vector<RaceProgress> raceProgress(const std::vector<std::string>& protocols, const std::vector<TrialResult>& runs,
                                        bool hasTarget = true);
 
 }  // namespace gossip

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cli/scenario_file.h"
+
+#include <gossip/experiment/experiment.h>
+
+#include <CLI/CLI.hpp>
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+/// What the commands that run an experiment have in common. The variables that options fill must outlive the parsing.
+namespace gossip::cli {
+
+struct ExperimentArguments {
+    ExperimentOptions options;  ///< If the folder is empty, runs/<name>-<kind>-<UTC> is used.
+    bool json = false;
+    bool quiet = false;
+};
+
+/// Adds --resume, --workers, --threads, --out, --json and --quiet.
+void addExperimentOptions(CLI::App& command, ExperimentArguments& arguments);
+void addShardOption(CLI::App& command, ExperimentOptions& options);
+void addSeedsOption(CLI::App& command, std::vector<std::uint64_t>& seeds);
+
+/// Returns a loader that shows its progress and \p warnings only on the calling thread, before the runs begin.
+DataLoader experimentLoader(bool quiet, DataWarnings warnings = DataWarnings::omit);
+
+/// Reads the experiment in \p folder, which was given in place of a scenario, and makes it the folder of \p arguments.
+/// Fails if it is of another kind, or if --out names a folder too.
+Result<ExperimentOutcome> openExperiment(const std::string& folder, ExperimentKind kind,
+                                         ExperimentArguments& arguments);
+
+/// Prints the results of an experiment to stdout and returns the exit code of doing so.
+using OutcomePrinter = std::function<int(const ExperimentOutcome& outcome, const std::string& folder)>;
+
+/// Runs an experiment until it ends or the user presses Ctrl-C, shows its progress on stderr, and then calls \p print.
+/// \return The exit code: kExitBadInput if it could not start, and kExitFailed if a run could not be executed, the
+/// results could not be written or all runs diverged. A single diverging run is a valid result.
+int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, const DataLoader& load,
+                  const OutcomePrinter& print);
+
+}  // namespace gossip::cli

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "experiment/trial_metrics.h"
+
+#include "experiment/sweep_runs.h"
+#include "metrics/run_state_names.h"
+#include "run_store/csv_builder.h"
+#include "scenario/json_document.h"
+#include "spec/enum_names.h"
+
+#include <gossip/protocols/catalog.h>
+
+#include <algorithm>
+#include <cmath>
+#include <cstdint>
+#include <tuple>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+void takeEvaluation(TrialResult& row, const MetricsRow& metrics)
+{
+    row.testAccuracy = metrics.testAccuracy;
+    row.balancedAccuracy = metrics.balancedAccuracy;
+    row.workerAccuracyMean = metrics.workerAccuracyMean;
+    row.workerAccuracyMin = metrics.workerAccuracyMin;
+    row.consensusDistance = metrics.consensusDistance;
+}
+
+std::optional<double> shareOfTime(std::optional<double> seconds, double timeS)
+{
+    return seconds && timeS > 0.0 ? std::optional(*seconds / timeS) : std::nullopt;
+}
+
+/// Returns the name of the node with the largest value, and that value.
+template <class Value>
+std::pair<std::string, std::optional<double>> busiestOf(const std::vector<Value>& byNode, const Scenario& scenario)
+{
+    if (byNode.empty()) {
+        return {};
+    }
+    const auto most = std::ranges::max_element(byNode);
+    const auto node = most - byNode.begin();
+    const bool isServer = findProtocol(scenario.protocol.id)->hasServer && node == scenario.workers.count;
+    return {isServer ? "server" : std::to_string(node), double(*most)};
+}
+
+std::optional<SeedStats> statsOverSeeds(const std::vector<const TrialResult*>& rows, const sweep::MetricColumn& column)
+{
+    SeedValues values;
+    for (const TrialResult* row : rows) {
+        if (const std::optional<double> value = column.of(*row); value && std::isfinite(*value)) {
+            values[row->seed] = *value;
+        }
+    }
+    if (values.empty()) {
+        return std::nullopt;
+    }
+    const auto [least, most] = std::ranges::minmax_element(values, {}, &SeedValues::value_type::second);
+    return SeedStats{estimateMean(values), least->second, most->second, values};
+}
+
+}  // namespace
+
+std::string trialsCsv(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
+{
+    io::CsvBuilder csv;
+    csv.field("run").field("protocol").field("seed");
+    for (const std::string& key : plan.keys) {
+        csv.field(key);
+    }
+    csv.field("outcome").field("stopped_by").field("busiest_node").field("bottleneck_node");
+    for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
+        csv.field(column.name);
+    }
+    csv.endLine();
+    for (const TrialResult& row : rows) {
+        const Trial& run = plan.runs[row.run];
+        csv.field(run.name).field(run.protocol).field(run.seed);
+        for (const std::string& value : run.values) {
+            csv.field(sweep::unquoted(value));
+        }
+        csv.field(nameOf(row.outcome)).field(row.stoppedBy).field(row.busiestNode).field(row.bottleneckNode);
+        for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
+            const std::optional<double> value = column.of(row);
+            const bool isCount = value && *value == std::trunc(*value) && std::abs(*value) <= scenario::kMaxSafeInteger;
+            isCount ? csv.field(std::int64_t(*value)) : csv.field(value);  // Writes 1000000 instead of 1e+06.
+        }
+        csv.endLine();
+    }
+    return csv.text();
+}
+
+namespace sweep {
+
+std::vector<std::string> costNames()
+{
+    std::vector<std::string> names;
+    for (const MetricColumn& column : kMetricColumns) {
+        if (column.isCost) {
+            names.emplace_back(column.name);
+        }
+    }
+    return names;
+}
+
+TrialResult emptyRow(const ExperimentPlan& plan, std::size_t run, TrialResult::State state)
+{
+    TrialResult row;
+    row.run = run;
+    row.name = plan.runs[run].name;
+    row.protocol = plan.runs[run].protocol;
+    row.seed = plan.runs[run].seed;
+    row.state = state;
+    return row;
+}
+
+void addRecords(TrialResult& row, const std::vector<Record>& records, Metric metric, TargetAccuracyMonitor& target)
+{
+    for (const Record& record : records) {
+        const MetricsRow& metrics = record.metrics;
+        row.epochs = metrics.epochs;
+        row.waitedS = 0.0;
+        for (const WorkerRow& worker : record.workers) {
+            *row.waitedS += worker.waitedS / double(record.workers.size());
+        }
+        row.waitedShare = shareOfTime(row.waitedS, metrics.timeS);
+        if (const std::optional<double> accuracy = attainableAccuracy(record, metric)) {
+            row.curve.push_back({metrics.timeS, metrics.steps, metrics.bytesSent, *accuracy});
+            row.score = accuracy;
+            takeEvaluation(row, metrics);
+            target.add(record);
+        }
+    }
+    if (const std::optional<MetricsRow> reached = target.reached()) {
+        row.timeToTargetS = reached->timeS;
+        row.bytesToTarget = double(reached->bytesSent);
+        row.messagesToTarget = double(reached->messagesSent);
+        row.stepsToTarget = double(reached->steps);
+    }
+}
+
+void addSummary(TrialResult& row, const io::SummaryFile& file, const Scenario& scenario)
+{
+    const Summary& summary = file.summary;
+    const MetricsRow& last = summary.final.metrics;
+    row.progress = 1.0;
+    row.timeS = summary.totalSeconds();
+    row.epochs = last.epochs;
+    row.steps = last.steps;
+    row.messages = last.messagesSent;
+    row.bytesSent = double(summary.totalBytes());
+    row.waitedS = file.meanWaitedS;
+    row.waitedShare = shareOfTime(file.meanWaitedS, last.timeS);
+    row.timeToTargetS = summary.timeToTargetS;
+    row.bytesToTarget = summary.bytesToTarget;
+    row.messagesToTarget = summary.messagesToTarget;
+    row.stepsToTarget = summary.stepsToTarget;
+    row.score = summary.score;
+    takeEvaluation(row, summary.outcome == RunState::failed ? MetricsRow() : last);
+    row.outcome = summary.outcome;
+    row.reason = summary.reason;
+    row.stoppedBy = summary.stoppedBy;
+    row.validationScore = summary.validationScore;
+    row.hasNotLearned = summary.hasWarning(RunWarning::notLearned);
+    row.data = summary.data;
+    std::tie(row.busiestNode, row.busiestNodeBytes) = busiestOf(summary.bytesByNode, scenario);
+    const auto [bottleneck, busyS] = busiestOf(summary.busySByNode, scenario);
+    row.bottleneckNode = bottleneck;
+    row.bottleneckShare = shareOfTime(busyS, last.timeS);
+    row.wallS = summary.wallSeconds;
+}
+
+ArmResult aggregateArm(const std::string& protocol, const std::vector<const TrialResult*>& rows)
+{
+    ArmResult arm;
+    arm.protocol = protocol;
+    arm.run = rows.empty() ? 0 : rows.front()->run;
+    const ProtocolInfo* info = findProtocol(protocol);
+    for (const TrialResult* row : rows) {
+        const bool hasDiverged = row->outcome == RunState::failed;
+        ++arm.runs;
+        arm.reached += row->timeToTargetS ? 1 : 0;
+        arm.diverged += hasDiverged ? 1 : 0;
+        arm.notLearned += row->hasNotLearned ? 1 : 0;
+        arm.silent += !hasDiverged && info != nullptr && info->exchanges && row->messages == 0 ? 1 : 0;
+        arm.data[row->seed] = row->data;
+        if (!row->timeToTargetS && !hasDiverged) {
+            TargetMisses& misses = arm.misses[row->stoppedBy];
+            ++misses.count;
+            misses.meanTimeS += (row->timeS - misses.meanTimeS) / misses.count;
+            misses.meanEpochs += (row->epochs - misses.meanEpochs) / misses.count;
+        }
+    }
+    for (const MetricColumn& column : kMetricColumns) {
+        if (column.stats != nullptr) {
+            arm.*column.stats = statsOverSeeds(rows, column);
+        }
+    }
+    return arm;
+}
+
+}  // namespace sweep
+
+}  // namespace gossip
