@@ -55,6 +55,19 @@ std::string standingsHeading(double goal)
            padded("waiting %", 12, true) + padded("busiest %", 12, true) + padded("busiest machine", 22, true) + "\n";
 }
 
+std::string effectiveSettingsText(const std::vector<RaceStanding>& standings)
+{
+    std::string text;
+    for (const RaceStanding& standing : standings) {
+        std::string line;
+        for (const EffectiveSetting& setting : standing.settings) {
+            line += " " + setting.key + "=" + setting.value;
+        }
+        text += line.empty() ? "" : padded(standing.protocol, 16) + line + "\n";
+    }
+    return text.empty() ? text : "Effective settings:\n" + text + "\n";
+}
+
 }  // namespace
 
 std::string raceText(const Scenario& scenario, const RaceResult& result, const std::string& folder)
@@ -64,12 +77,12 @@ std::string raceText(const Scenario& scenario, const RaceResult& result, const s
     for (const RaceStanding& standing : result.standings) {
         text += standingRow(standing, result.goal > 0.0);
     }
-    const bool hasSpread =
-        std::any_of(result.standings.begin(), result.standings.end(), [](const RaceStanding& s) { return s.runs > 1; });
-    text += hasSpread ? "Mean over the seeds ± the seed furthest from it.\n\n" : "\n";
+    const bool hasSpread = std::any_of(result.standings.begin(), result.standings.end(),
+                                       [](const RaceStanding& s) { return s.runs >= kMinSeedsForClaim; });
+    text += hasSpread ? "Mean over the seeds ± its 95 % confidence interval (CI).\n\n" : "\n";
+    text += effectiveSettingsText(result.standings);
     text += result.verdict.headline.str() + "\n";
-    for (const auto* part :
-         {&result.verdict.reasons, &result.verdict.tradeOffs, &result.verdict.otherWinners, &result.verdict.notes}) {
+    for (const auto* part : {&result.verdict.details, &result.verdict.warnings, &result.verdict.notes}) {
         for (const LocalizedText& sentence : *part) {
             text += sentence.str() + "\n";
         }

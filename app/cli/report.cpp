@@ -204,10 +204,7 @@ std::string titleText(const Scenario& scenario)
 
 std::string seedStatsCell(const std::optional<SeedStats>& stats, const MetricFormatter& formatter, int width)
 {
-    const std::string text = !stats              ? "-"
-                             : stats->count == 1 ? formatter(stats->mean)
-                                                 : formatter(stats->mean) + " ± " + formatter(stats->maxDeviation());
-    return padded(text, width, true);
+    return padded(stats ? formatSeedStats(*stats, formatter) : "-", width, true);
 }
 
 std::string remedyText(const Remedy& remedy, const std::string& folder)

@@ -18,8 +18,7 @@ std::string titleText(const Scenario& scenario);
 
 using MetricFormatter = std::function<std::string(double)>;  ///< Formats one metric value.
 
-/// Formats a table cell such as "21.0 ± 1.3": the mean over the seeds and the largest deviation. The deviation is
-/// omitted for a single run.
+/// Formats a table cell with formatSeedStats(), or a dash for nullopt.
 std::string seedStatsCell(const std::optional<SeedStats>& stats, const MetricFormatter& formatter, int width);
 
 /// Formats a remedy as one line that includes the options which apply it.

@@ -89,8 +89,8 @@ std::string sweepTable(const ExperimentOutcome& outcome)
         text += "… and " + std::to_string(settings.size() - kMaxTableRows) + " more settings in sweep.csv\n";
     }
     const bool hasSpread =
-        std::any_of(settings.begin(), settings.end(), [](const auto& each) { return each.runs > 1; });
-    return text + (hasSpread ? "Mean over the seeds ± the seed furthest from it.\n" : "");
+        std::any_of(settings.begin(), settings.end(), [](const auto& each) { return each.runs >= kMinSeedsForClaim; });
+    return text + (hasSpread ? "Mean over the seeds ± its 95 % confidence interval (CI).\n" : "");
 }
 
 std::string timeText(const SweepEstimate::Cost& cost)

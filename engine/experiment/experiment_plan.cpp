@@ -47,20 +47,6 @@ bool belongsToOtherProtocol(const ExperimentPlan& plan, const std::string& key, 
                        [&](const std::string& other) { return hasParameter(other, lastKeyComponent(key)); });
 }
 
-/// Removes the scenario's per-protocol overrides of \p key, so that the swept value applies to all protocols.
-void dropOverrides(Json& document, const std::string& key)
-{
-    if (!(key.starts_with("protocol.") || key.starts_with("training.")) || !document.contains("protocol_overrides") ||
-        !document["protocol_overrides"].is_object()) {
-        return;
-    }
-    for (Json& own : document["protocol_overrides"]) {
-        if (own.is_object()) {
-            own.erase(lastKeyComponent(key));
-        }
-    }
-}
-
 /// Returns the position at which a key is applied. Ids come first, because other keys depend on them. Per-protocol
 /// overrides come last, because they take precedence over keys for all protocols.
 int keyPriority(const std::string& key)
@@ -86,7 +72,6 @@ Result<void> applySweptKeys(Json& document, const ExperimentPlan& plan, const Tr
         if (run.values[i].empty() || belongsToOtherProtocol(plan, key, id)) {
             continue;
         }
-        dropOverrides(document, key);
         GOSSIP_TRY(scenario::overrideValue(document, key, Json::parse(run.values[i])));
     }
     return {};

@@ -14,7 +14,6 @@
 #include <gossip/core/process.h>
 #include <gossip/experiment/race_folder.h>
 #include <gossip/metrics/derived_metrics.h>
-#include <gossip/metrics/inspection.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/protocols/protocol.h>
 #include <gossip/run/run.h>
@@ -26,7 +25,6 @@
 #include <atomic>
 #include <chrono>
 #include <filesystem>
-#include <map>
 #include <set>
 #include <system_error>
 #include <thread>
@@ -142,7 +140,6 @@ struct Race::Impl {
     void updateProgress(ActiveRaceRun& active);
     void finishRun(ActiveRaceRun& active);
     void writeTables();
-    void compareTopTwoModels();
     [[nodiscard]] std::vector<RaceRun> currentRuns() const;
     [[nodiscard]] std::string filePath(const std::string& name) const
     {
@@ -153,8 +150,7 @@ struct Race::Impl {
     Scenario m_scenario;
     DatasetPtr m_data;
     RaceOptions m_options;
-    std::vector<Scenario> m_scenarios;                // One per run.
-    std::map<std::string, Evaluation> m_evaluations;  // Final evaluation of the output model by protocol, for one seed.
+    std::vector<Scenario> m_scenarios;  // One per run.
     std::optional<LocalizedText> m_precisionNote;
     std::optional<platform::FolderLock> m_lock;  // Locks the race folder; each run locks its own folder.
     std::atomic<bool> m_isStopRequested{false};
@@ -228,9 +224,7 @@ void Race::Impl::controlLoop()
     }
     m_result.runs = currentRuns();
     m_result.isComplete = !m_result.failure && std::all_of(m_result.runs.begin(), m_result.runs.end(), ranToCompletion);
-    m_result.standings = raceStandings(m_options.protocols, m_result.runs);
-    m_result.verdict = raceVerdict(m_scenario, m_result.standings);
-    compareTopTwoModels();
+    concludeRace(m_result, m_scenario, m_options.protocols, {});
     if (!m_result.isComplete) {
         m_result.verdict.notes.push_back({GOSSIP_TEXT("The race was stopped before all runs came to their end."), {}});
     }
@@ -253,20 +247,6 @@ void Race::Impl::controlLoop()
     const Lock lock(m_mutex);
     m_hasEnded = true;
     m_ended.notifyAll();
-}
-
-/// With a single seed, the most accurate model may owe its rank to a few test images. Adds a note with a paired
-/// comparison of the two best models.
-void Race::Impl::compareTopTwoModels()
-{
-    const std::vector<std::string>& order = m_result.verdict.quality.order;
-    if (m_options.seeds.size() > 1 || order.size() < 2 || !m_evaluations.contains(order[0]) ||
-        !m_evaluations.contains(order[1])) {
-        return;
-    }
-    const McNemarResult best = mcNemarTest(m_evaluations[order[0]], m_evaluations[order[1]], m_data->test);
-    m_result.verdict.notes.push_back(
-        describeMcNemarResult(best, findProtocol(order[0])->label, findProtocol(order[1])->label));
 }
 
 /// Advances \p count runs in turn, each by the same slice of its clock, until all have ended.
@@ -337,6 +317,10 @@ void Race::Impl::finishRun(ActiveRaceRun& active)
         raceRun.state = RaceRun::State::ended;
         raceRun.outcome = summary.outcome;
         raceRun.reason = summary.reason;
+        raceRun.stoppedBy = summary.stoppedBy;
+        raceRun.hasNotLearned = summary.hasWarning(RunWarning::notLearned);
+        raceRun.epochs = summary.final.metrics.epochs;
+        raceRun.extraTransfer = summary.extraTransfer;
         raceRun.progress = 1.0;
         const Scenario& own = m_scenarios[active.index];
         const auto most = std::max_element(summary.bytesByNode.begin(), summary.bytesByNode.end());
@@ -345,9 +329,6 @@ void Race::Impl::finishRun(ActiveRaceRun& active)
         const auto longest = std::max_element(summary.busySByNode.begin(), summary.busySByNode.end());
         raceRun.bottleneckNode = nodeName(std::size_t(longest - summary.busySByNode.begin()), own);
         raceRun.bottleneckShare = raceRun.timeS > 0.0 ? *longest / raceRun.timeS : 0.0;
-    }
-    if (summary.evaluation && summary.final.averagedModelAttainable) {
-        m_evaluations[m_scenarios[active.index].protocol.id] = *summary.evaluation;
     }
     if (summary.stoppedBy == "error") {
         m_result.failure = Error{summary.reason};

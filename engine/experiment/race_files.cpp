@@ -129,12 +129,18 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
+Json raceItemJson(const std::optional<ConfidenceInterval>& interval)
+{
+    return interval ? Json{{"low", interval->low}, {"high", interval->high}} : Json();
+}
+
 Json raceItemJson(const std::optional<SeedStats>& stats)
 {
     return stats ? Json{{"seeds", stats->count},
                         {"mean", stats->mean},
                         {"minimum", stats->minimum},
-                        {"maximum", stats->maximum}}
+                        {"maximum", stats->maximum},
+                        {"interval", raceItemJson(stats->interval)}}
                  : Json();
 }
 
@@ -157,7 +163,13 @@ constexpr std::array kStandingColumns = {StandingColumn{"time_to_target_s", &Rac
 
 Json raceItemJson(const RaceStanding& standing)
 {
-    Json all{{"protocol", standing.protocol}, {"runs", standing.runs}, {"reached", standing.reached}};
+    Json all{{"protocol", standing.protocol},      {"runs", standing.runs},
+             {"reached", standing.reached},        {"diverged", standing.diverged},
+             {"not_learned", standing.notLearned}, {"never_communicated", standing.silent},
+             {"settings", Json::object()}};
+    for (const EffectiveSetting& setting : standing.settings) {
+        all["settings"][setting.key] = Json::parse(setting.value);
+    }
     for (const StandingColumn& column : kStandingColumns) {
         all[column.name] = raceItemJson(standing.*column.stats);
     }
@@ -178,13 +190,23 @@ Json raceItemJson(const RaceRun& run)
 
 Json raceItemJson(const RaceRanking& ranking)
 {
-    return Json{{"order", ranking.order}, {"level_with_the_first", ranking.tiedWithFirst}};
+    Json all{{"order", ranking.order},
+             {"level_with_the_first", ranking.tiedWithFirst},
+             {"winner", ranking.hasWinner ? Json(ranking.order.front()) : Json()},
+             {"leads", Json::object()}};
+    for (const auto& [rival, lead] : ranking.leads) {
+        all["leads"][rival] = Json{{"seeds", lead.count},
+                                   {"mean", lead.mean},
+                                   {"interval", raceItemJson(lead.interval)},
+                                   {"p_value", lead.pValue}};
+    }
+    return all;
 }
 
 Json verdictSentencesJson(const RaceVerdict& verdict)
 {
     Json list = Json::array({verdict.headline.str()});
-    for (const auto* part : {&verdict.reasons, &verdict.tradeOffs, &verdict.otherWinners, &verdict.notes}) {
+    for (const auto* part : {&verdict.details, &verdict.warnings, &verdict.notes}) {
         for (const LocalizedText& sentence : *part) {
             list.push_back(sentence.str());
         }
@@ -210,7 +232,8 @@ std::string standingsCsv(const std::vector<RaceStanding>& standings)
         csv.field(standing.protocol).field(standing.runs).field(standing.reached);
         for (const race::StandingColumn& column : race::kStandingColumns) {
             const std::optional<SeedStats>& stats = standing.*column.stats;
-            for (const auto part : {&SeedStats::mean, &SeedStats::minimum, &SeedStats::maximum}) {
+            for (const auto part :
+                 std::array<double SeedStats::*, 3>{&SeedStats::mean, &SeedStats::minimum, &SeedStats::maximum}) {
                 csv.field(stats ? std::optional((*stats).*part) : std::nullopt);
             }
         }

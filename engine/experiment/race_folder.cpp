@@ -4,6 +4,7 @@
 #include "core/files.h"
 #include "experiment/race_files.h"
 #include "run_store/csv_reader.h"
+#include "run_store/summary_json.h"
 
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/run_files.h>
@@ -124,6 +125,12 @@ private:
         }
         *run = row;
         run->state = RaceRun::State::ended;
+        if (const auto file = io::readSummaryFile(raceRunFolder(m_folder, row.protocol, row.seed))) {
+            run->stoppedBy = file->summary.stoppedBy;
+            run->hasNotLearned = file->summary.hasWarning(RunWarning::notLearned);
+            run->epochs = file->summary.final.metrics.epochs;
+            run->extraTransfer = file->summary.extraTransfer;
+        }
         return true;
     }
 
@@ -183,8 +190,7 @@ Result<RaceFolder> readRaceFolder(const std::string& folder)
     found.scenario = std::move(*scenario);
     RaceFolderReader(folder, found).readAll();
     found.result.goal = found.scenario.effectiveTargetAccuracy();
-    found.result.standings = raceStandings(found.protocols, found.result.runs);
-    found.result.verdict = raceVerdict(found.scenario, found.result.standings);
+    concludeRace(found.result, found.scenario, found.protocols, {});
     return found;
 }
 

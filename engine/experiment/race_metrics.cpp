@@ -5,19 +5,17 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numeric>
 
 namespace gossip::race {
 
-std::optional<SeedStats> computeSeedStats(std::vector<double> values)
+std::optional<SeedStats> computeSeedStats(SeedValues values)
 {
-    std::erase_if(values, [](double value) { return !std::isfinite(value); });
+    std::erase_if(values, [](const auto& entry) { return !std::isfinite(entry.second); });
     if (values.empty()) {
         return std::nullopt;
     }
-    const auto [least, most] = std::minmax_element(values.begin(), values.end());
-    const double mean = std::accumulate(values.begin(), values.end(), 0.0) / double(values.size());
-    return SeedStats{int(values.size()), std::clamp(mean, *least, *most), *least, *most};
+    const auto [least, most] = std::ranges::minmax_element(values, {}, &SeedValues::value_type::second);
+    return SeedStats{estimateMean(values), least->second, most->second, values};
 }
 
 bool isGossip(const std::string& protocol)

@@ -2,6 +2,9 @@
 #include <gossip/experiment/race_result.h>
 
 #include "experiment/race_metrics.h"
+#include "scenario/protocol_overrides.h"
+
+#include <gossip/scenario/parser.h>
 
 #include <algorithm>
 #include <functional>
@@ -16,10 +19,10 @@ using RunMetric = std::function<std::optional<double>(const RaceRun&)>;
 
 std::optional<SeedStats> statsOverRuns(const std::vector<const RaceRun*>& runs, const RunMetric& metric)
 {
-    std::vector<double> values;
+    SeedValues values;
     for (const RaceRun* run : runs) {
         if (const std::optional<double> value = metric(*run)) {
-            values.push_back(*value);
+            values[run->seed] = *value;
         }
     }
     return race::computeSeedStats(std::move(values));
@@ -68,9 +71,9 @@ RaceStanding race::computeStanding(const std::string& protocol, const std::vecto
 {
     RaceStanding standing;
     standing.protocol = protocol;
-    standing.runs = int(runs.size());
-    standing.reached =
-        int(std::count_if(runs.begin(), runs.end(), [](const RaceRun* run) { return run->target.has_value(); }));
+    for (const RaceRun* run : runs) {
+        countRun(standing, *run, protocol, run->target.has_value());
+    }
     standing.timeToTargetS = statsOverRuns(runs, metricAtTarget([](const RacePoint& p) { return p.timeS; }));
     standing.bytesToTarget = statsOverRuns(runs, metricAtTarget([](const RacePoint& p) { return double(p.bytes); }));
     standing.messagesToTarget =
@@ -91,13 +94,9 @@ RaceStanding race::computeStanding(const std::string& protocol, const std::vecto
     standing.busiestNodeBytes =
         statsOverRuns(runs, [](const RaceRun& run) { return std::optional(double(run.busiestNodeBytes)); });
     standing.endS = statsOverRuns(runs, [](const RaceRun& run) { return std::optional(run.timeS); });
-    standing.bytesSent = statsOverRuns(runs, [](const RaceRun& run) { return std::optional(double(run.bytes)); });
+    standing.bytesSent = statsOverRuns(
+        runs, [](const RaceRun& run) { return std::optional(double(run.bytes + run.extraTransfer.bytes)); });
     return standing;
-}
-
-double SeedStats::maxDeviation() const
-{
-    return std::max(maximum - mean, mean - minimum);
 }
 
 double raceFractionDone(const std::vector<RaceRun>& runs)
@@ -120,6 +119,28 @@ std::vector<RaceStanding> raceStandings(const std::vector<std::string>& protocol
         standings.push_back(race::computeStanding(protocol, own));
     }
     return standings;
+}
+
+void concludeRace(RaceResult& result, const Scenario& scenario, const std::vector<std::string>& protocols,
+                  const std::map<std::string, double>& tunedRates)
+{
+    result.standings = raceStandings(protocols, result.runs);
+    result.verdict = raceVerdict(scenario, result.standings, !tunedRates.empty());
+    std::vector<Scenario> arms;
+    for (const std::string& protocol : protocols) {
+        Result<Scenario> arm = checkScenario(scenario::withProtocol(scenario, protocol));
+        if (!arm) {
+            return;  // Only a folder that was edited by hand names a protocol that its scenario cannot run.
+        }
+        if (const auto tuned = tunedRates.find(protocol); tuned != tunedRates.end()) {
+            arm->training.learningRate = tuned->second;
+        }
+        arms.push_back(std::move(*arm));
+    }
+    std::vector<EffectiveSettings> settings = effectiveSettings(scenario, std::move(arms));
+    for (std::size_t i = 0; i < settings.size(); ++i) {
+        result.standings[i].settings = std::move(settings[i]);
+    }
 }
 
 }  // namespace gossip

@@ -11,16 +11,15 @@
 #include "scenario/scenario_document.h"
 #include "spec/enum_names.h"
 
-#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/key_labels.h>
 
 #include <algorithm>
 #include <array>
 #include <cmath>
 #include <cstdint>
 #include <iterator>
-#include <limits>
 #include <map>
-#include <tuple>
+#include <set>
 #include <utility>
 
 namespace gossip {
@@ -42,31 +41,57 @@ void appendMetricFields(io::CsvBuilder& csv, const TrialResult& row)
 std::optional<double> finalAccuracy(const ExperimentPlan& plan, const TrialResult& row)
 {
     const bool isBalanced = plan.firstScenario.evaluation.metric == Metric::balancedAccuracy;
-    return row.outcome == RunState::failed ? std::nullopt : isBalanced ? row.balancedAccuracy : row.testAccuracy;
+    return row.outcome == RunState::failed ? std::nullopt
+           : row.score                     ? row.score
+           : isBalanced                    ? row.balancedAccuracy
+                                           : row.testAccuracy;
 }
 
 ArmResult aggregateSetting(const ExperimentPlan& plan, const std::vector<const TrialResult*>& rows)
 {
-    const auto statsOf = [&rows](const auto& metric) {
-        std::vector<double> values;
+    const auto statsOf = [&](const auto& metric) {
+        SeedValues values;
         for (const TrialResult* row : rows) {
             if (const std::optional<double> value = metric(*row)) {
-                values.push_back(*value);
+                values[plan.runs[row->run].seed] = *value;
             }
         }
         return race::computeSeedStats(std::move(values));
     };
     ArmResult setting;
     setting.run = rows.front()->run;
-    setting.runs = int(rows.size());
+    for (const TrialResult* row : rows) {
+        const Trial& run = plan.runs[row->run];
+        race::countRun(setting, *row, run.protocol, row->timeToTargetS.has_value());
+        setting.data[run.seed] = row->data;
+    }
     for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
         if (column.cost != nullptr) {
             setting.*column.cost = statsOf([&](const TrialResult& row) { return row.*column.metric; });
         }
     }
     setting.accuracy = statsOf([&](const TrialResult& row) { return finalAccuracy(plan, row); });
-    setting.reached = setting.timeToTargetS ? setting.timeToTargetS->count : 0;
+    setting.validationScore = statsOf([](const TrialResult& row) { return row.validationScore; });
+    setting.endS = statsOf([](const TrialResult& row) { return std::optional(row.timeS); });
+    setting.bytesSent = statsOf([](const TrialResult& row) {
+        return row.bytesSent ? std::optional(*row.bytesSent + double(row.extraTransfer.bytes)) : std::nullopt;
+    });
     return setting;
+}
+
+/// Returns the score by which settings are chosen: the validation score, unless a setting has only a test score.
+ranking::Measure selectionScore(const std::vector<ArmResult>& settings)
+{
+    const bool isValidated =
+        std::ranges::all_of(settings, [](const ArmResult& each) { return each.validationScore || !each.accuracy; });
+    return isValidated ? ranking::Measure::validationScore : ranking::Measure::testScore;
+}
+
+/// Returns the run's value of \p key as JSON text, or an empty text if the sweep does not set it.
+std::string sweptValue(const ExperimentPlan& plan, const ArmResult& setting, const char* key)
+{
+    const auto found = std::ranges::find(plan.keys, key);
+    return found == plan.keys.end() ? "" : plan.runs[setting.run].values[std::size_t(found - plan.keys.begin())];
 }
 
 /// Returns true if a setting is within the goal's limits. In a shortened round of halving, the limit on bytes sent is
@@ -108,6 +133,15 @@ std::optional<TrialResult> parseSweepRow(const std::string& summaryJson)
     row.waitedShare =
         file->meanWaitedS && last.timeS > 0.0 ? std::optional(*file->meanWaitedS / last.timeS) : std::nullopt;
     row.wallS = summary.wallSeconds;
+    row.score = summary.score;
+    row.validationScore = summary.validationScore;
+    row.stoppedBy = summary.stoppedBy;
+    row.hasNotLearned = summary.hasWarning(RunWarning::notLearned);
+    row.timeS = last.timeS;
+    row.epochs = last.epochs;
+    row.messages = last.messagesSent;
+    row.extraTransfer = summary.extraTransfer;
+    row.data = summary.data;
     return row;
 }
 
@@ -177,51 +211,102 @@ RankingMetric rankingMetric(const ExperimentPlan& plan, SweepMeasure measure)
     }
 }
 
+ranking::Arms armsOf(const ExperimentPlan& plan, const std::vector<ArmResult>& settings)
+{
+    ranking::Arms arms;
+    for (const ArmResult& setting : settings) {
+        const std::optional<double> intervalS = parseJsonNumber(sweptValue(plan, setting, "evaluation.every_s"));
+        arms.push_back({&setting, translatable(settingName(plan, plan.runs[setting.run])),
+                        intervalS.value_or(plan.firstScenario.evaluation.everyS)});
+    }
+    return arms;
+}
+
+std::optional<LocalizedText> whyIncomparable(const ExperimentPlan& plan, const std::vector<ArmResult>& settings,
+                                             SweepMeasure measure)
+{
+    std::vector<const char*> yardsticks{"evaluation.metric"};
+    if (measure != SweepMeasure::accuracy) {
+        yardsticks.insert(yardsticks.end(), {"evaluation.goal", "stop.target_accuracy"});
+    }
+    for (const char* key : yardsticks) {
+        if (std::ranges::any_of(settings, [&](const ArmResult& each) {
+                return sweptValue(plan, each, key) != sweptValue(plan, settings.front(), key);
+            })) {
+            return LocalizedText{
+                GOSSIP_TEXT("No winner is named: the settings differ in “%1”, so they are not measured alike."),
+                {translatable(describeKey(key).label)}};
+        }
+    }
+    std::map<std::uint64_t, std::string> dataBySeed;
+    for (const ArmResult& setting : settings) {
+        for (const auto& [seed, data] : setting.data) {
+            if (dataBySeed.try_emplace(seed, data).first->second != data) {
+                return LocalizedText{GOSSIP_TEXT("No winner is named: the settings ran on different data, so a better "
+                                                 "result may only mean an easier test."),
+                                     {}};
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+ranking::Ranking sweepRanking(const ExperimentPlan& plan, const std::vector<ArmResult>& settings, SweepMeasure measure)
+{
+    using ranking::Measure;
+    const ranking::Arms all = armsOf(plan, settings);
+    ranking::Arms arms;
+    std::vector<std::size_t> indices;
+    std::set<std::pair<std::string, std::vector<std::string>>> seen;
+    for (std::size_t index = 0; index < settings.size(); ++index) {
+        Trial run = plan.runs[settings[index].run];
+        for (std::size_t key = 0; key < plan.keys.size(); ++key) {
+            run.values[key] = keyAppliesTo(plan, run.protocol, plan.keys[key]) ? run.values[key] : "";
+        }
+        if (isWithinLimits(plan, settings[index]) && seen.emplace(run.protocol, run.values).second) {
+            arms.push_back(all[index]);
+            indices.push_back(index);
+        }
+    }
+    ranking::Ranking ranked = ranking::rank(arms, plan.firstScenario.workload != Workload::training ? Measure::consensus
+                                                  : measure == SweepMeasure::accuracy      ? selectionScore(settings)
+                                                  : measure == SweepMeasure::bytesToTarget ? Measure::traffic
+                                                                                           : Measure::time);
+    for (std::size_t& index : ranked.order) {
+        index = indices[index];
+    }
+    if (whyIncomparable(plan, settings, measure)) {
+        ranked.leads.clear();
+    }
+    return ranked;
+}
+
 std::vector<std::size_t> rankSettings(const ExperimentPlan& plan, const std::vector<ArmResult>& settings,
                                       SweepMeasure measure)
 {
-    const RankingMetric wanted = rankingMetric(plan, measure);
-    const auto sortKey = [&](std::size_t index) {
-        const ArmResult& setting = settings[index];
-        const std::optional<SeedStats>& metric = setting.*wanted.metric;
-        const double none = std::numeric_limits<double>::infinity();
-        const bool neverSends = measure == SweepMeasure::bytesToTarget &&
-                                // A protocol that never sends must not win on traffic.
-                                !findProtocol(plan.runs[setting.run].protocol)->exchanges;
-        return std::tuple(neverSends, setting.runs - (metric ? metric->count : 0),
-                          metric ? wanted.sign * metric->mean : none,
-                          setting.accuracy ? -setting.accuracy->mean : none);
-    };
-    std::vector<std::size_t> order;
-    for (std::size_t index = 0; index < settings.size(); ++index) {
-        if (isWithinLimits(plan, settings[index])) {
-            order.push_back(index);
-        }
-    }
-    std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return sortKey(a) < sortKey(b); });
-    return order;
+    return sweepRanking(plan, settings, measure).order;
 }
 
 }  // namespace sweep
 
 std::optional<std::size_t> bestSetting(const ExperimentPlan& plan, const std::vector<ArmResult>& settings)
 {
-    const std::vector<std::size_t> order = sweep::rankSettings(plan, settings, plan.goal.best);
-    return order.empty() || !(settings[order.front()].*sweep::rankingMetric(plan, plan.goal.best).metric)
-               ? std::nullopt
-               : std::optional(order.front());
+    return sweep::sweepRanking(plan, settings, plan.goal.best).winner();
 }
 
 std::vector<std::size_t> sweepParetoFront(const std::vector<ArmResult>& settings)
 {
-    const auto costs = [&settings](std::size_t index) {
+    const ranking::Measure score = selectionScore(settings);
+    const auto costs = [&](std::size_t index) {
         const ArmResult& setting = settings[index];
-        return std::array{setting.timeToTargetS->mean, setting.bytesToTarget->mean, -setting.accuracy->mean};
+        return std::array{setting.timeToTargetS->mean, setting.bytesToTarget->mean,
+                          -ranking::statsOf(setting, score)->mean};
     };
     std::vector<std::size_t> order;
     for (std::size_t index = 0; index < settings.size(); ++index) {
         const ArmResult& setting = settings[index];
-        if (setting.reached == setting.runs && setting.timeToTargetS && setting.bytesToTarget && setting.accuracy) {
+        if (setting.getsVerdict() && setting.reached == setting.runs && setting.timeToTargetS &&
+            setting.bytesToTarget && setting.accuracy) {
             order.push_back(index);
         }
     }
@@ -259,14 +344,20 @@ std::string sweepResultJson(const ExperimentPlan& plan, const std::vector<TrialR
             const std::optional<double>& value = row.*column.metric;
             each[column.name] = value ? Json(*value) : Json();
         }
+        each["validation_score"] = row.validationScore ? Json(*row.validationScore) : Json();
     }
     const std::vector<ArmResult> settings = sweepSettings(plan, rows);
     const auto settingJson = [&](std::size_t index) {
         const Trial& run = plan.runs[settings[index].run];
         return Json{{"run", run.name}, {"protocol", run.protocol}, {"setting", sweepSettingText(plan, run)}};
     };
-    if (const std::optional<std::size_t> best = bestSetting(plan, settings)) {
+    const ranking::Ranking ranked = sweep::sweepRanking(plan, settings, plan.goal.best);
+    if (const std::optional<std::size_t> best = ranked.winner()) {
         document["best"] = settingJson(*best);
+    }
+    document["order"] = Json::array();
+    for (std::size_t place = 0; place < ranked.candidates; ++place) {
+        document["order"].push_back(settingJson(ranked.order[place]));
     }
     for (const std::size_t index : sweepParetoFront(settings)) {
         document["front"].push_back(settingJson(index));

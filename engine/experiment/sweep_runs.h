@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "experiment/ranking.h"
+
 #include <gossip/experiment/experiment_plan.h>
 #include <gossip/experiment/sweep_result.h>
 
@@ -31,7 +33,7 @@ std::string settingName(const ExperimentPlan& plan, const Trial& run);
 /// successive halving sets.
 bool keyAppliesTo(const ExperimentPlan& plan, const std::string& protocol, const std::string& key);
 
-/// The metric by which settings are ranked. `sign` is 1 if smaller values are better and -1 if larger ones are.
+/// The metric that is shown for a measure. `sign` is 1 if smaller values are better and -1 if larger ones are.
 struct RankingMetric {
     std::optional<SeedStats> ArmResult::*metric;
     double sign;
@@ -39,8 +41,15 @@ struct RankingMetric {
 /// Returns the metric for \p measure. Workloads without accuracy are always ranked by consensus distance.
 RankingMetric rankingMetric(const ExperimentPlan& plan, SweepMeasure measure);
 
-/// Returns indices into \p settings, best first: by how many seeds have the metric, then by its mean, then by accuracy.
-/// When ranking by traffic, protocols that never send come last. Settings that exceed the goal's limits are omitted.
+/// Returns one arm per setting, in the same order. The arms point into \p settings.
+ranking::Arms armsOf(const ExperimentPlan& plan, const std::vector<ArmResult>& settings);
+/// Returns why the settings cannot be compared in \p measure, or nullopt if they can.
+std::optional<LocalizedText> whyIncomparable(const ExperimentPlan& plan, const std::vector<ArmResult>& settings,
+                                             SweepMeasure measure);
+/// Ranks the settings within the goal's limits; the indices refer to \p settings. Accuracy is ranked on the validation
+/// set if there is one. A setting that repeats an earlier one for its protocol is left out.
+ranking::Ranking sweepRanking(const ExperimentPlan& plan, const std::vector<ArmResult>& settings, SweepMeasure measure);
+/// Returns the order of sweepRanking().
 std::vector<std::size_t> rankSettings(const ExperimentPlan& plan, const std::vector<ArmResult>& settings,
                                       SweepMeasure measure);
 

@@ -158,8 +158,9 @@ report::Table comparisonTable(const std::vector<ComparedRun>& runs, const Compar
     const bool isReached =
         std::any_of(lanes.begin(), lanes.end(), [](const RaceRun& lane) { return lane.target.has_value(); });
     std::vector<std::optional<SeedStats>> sent;
-    std::transform(lanes.begin(), lanes.end(), std::back_inserter(sent),
-                   [](const RaceRun& lane) { return race::computeSeedStats({double(lane.bytes)}); });
+    std::transform(lanes.begin(), lanes.end(), std::back_inserter(sent), [](const RaceRun& lane) {
+        return race::computeSeedStats({{lane.seed, double(lane.bytes)}});
+    });
     const report::ByteFormatter bytes = report::makeByteFormatter(sent);
     report::Table table = report::makeMetricsTable(by.targetAccuracy, isReached, bytes);
     if (isReached) {

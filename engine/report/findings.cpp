@@ -219,58 +219,10 @@ std::optional<LocalizedText> describeRetainedStepRates(std::vector<RetainedStepR
         {first, protocolLabel(worst.protocol), formatCompactPercent(worst.share)}};
 }
 
-std::vector<LocalizedText> describeGossipLosses(const RaceResult& race)
-{
-    std::vector<LocalizedText> defeats;
-    const auto meanOf = [&race](const std::string& protocol, std::optional<SeedStats> RaceStanding::*field) {
-        const auto found = std::find_if(race.standings.begin(), race.standings.end(),
-                                        [&](const RaceStanding& each) { return each.protocol == protocol; });
-        return (*found.*field)->mean;
-    };
-    // Returns the best gossip protocol if another protocol is clearly better, or else nullptr.
-    const auto beaten = [](const RaceRanking& ranking) -> const std::string* {
-        const auto best = std::find_if(ranking.order.begin(), ranking.order.end(), race::isGossip);
-        const bool isTied =
-            best == ranking.order.begin() || best == ranking.order.end() ||
-            std::find(ranking.tiedWithFirst.begin(), ranking.tiedWithFirst.end(), *best) != ranking.tiedWithFirst.end();
-        return isTied ? nullptr : &*best;
-    };
-    if (const std::string* gossip = beaten(race.verdict.quality)) {
-        const std::string& first = race.verdict.quality.order.front();
-        defeats.push_back({GOSSIP_TEXT("Gossip was not the most accurate: %1 ended at %2, the best gossip, %3, at %4."),
-                           {protocolLabel(first), formatPercent(meanOf(first, &RaceStanding::accuracy)),
-                            protocolLabel(*gossip), formatPercent(meanOf(*gossip, &RaceStanding::accuracy))}});
-    }
-    if (const std::string* gossip = beaten(race.verdict.traffic)) {
-        const std::string& first = race.verdict.traffic.order.front();
-        defeats.push_back({GOSSIP_TEXT("Gossip did not send the least: until the goal %1 needed %2, the best gossip, "
-                                       "%3, %4."),
-                           {protocolLabel(first), formatBytes(meanOf(first, &RaceStanding::bytesToTarget)),
-                            protocolLabel(*gossip), formatBytes(meanOf(*gossip, &RaceStanding::bytesToTarget))}});
-    }
-    return defeats;
-}
-
 std::vector<LocalizedText> conclusionsOf(const RaceResult& race)
 {
-    const RaceVerdict& verdict = race.verdict;
-    const std::vector<LocalizedText> defeats = describeGossipLosses(race);
-    const bool gossipWon = !verdict.time.order.empty() && race::isGossip(verdict.time.order.front());
-    std::vector<LocalizedText> answer;
-    const auto add = [&answer](const std::vector<LocalizedText>& more) {
-        answer.insert(answer.end(), more.begin(), more.end());
-    };
-    if (gossipWon) {
-        add(defeats);
-        answer.push_back(verdict.headline);
-    } else {
-        answer.push_back(verdict.headline);
-        add(defeats);
-    }
-    add(verdict.reasons);
-    if (!gossipWon || defeats.empty()) {  // Otherwise the costs would repeat the losses.
-        add(verdict.tradeOffs);
-    }
+    std::vector<LocalizedText> answer{race.verdict.headline};
+    answer.insert(answer.end(), race.verdict.details.begin(), race.verdict.details.end());
     return answer;
 }
 
@@ -306,14 +258,13 @@ LocalizedText describeSampleSize(double accuracy, std::uint64_t images)
 
 LocalizedText describeSeedCount(int seeds)
 {
-    return seeds <= 1
-               ? LocalizedText{GOSSIP_TEXT(
-                                   "Only one seed was run. Another one, with other first steps and other partners, "
-                                   "gives other figures; how far apart they lie is not known."),
-                               {}}
-               : LocalizedText{GOSSIP_TEXT("%1 seeds were run. Shown are their mean and, below it, the least and the "
-                                           "largest; a further seed may lie outside."),
-                               {std::to_string(seeds)}};
+    return {seeds <= 1 ? GOSSIP_TEXT("Only one seed was run. Another one, with other first steps and other partners, "
+                                     "gives other figures; how far apart they lie is not known.")
+            : seeds < kMinSeedsForClaim
+                ? GOSSIP_TEXT("Only %1 seeds were run, which is too few to estimate the run-to-run variance.")
+                : GOSSIP_TEXT("%1 seeds were run. Tables show their mean with its 95 % confidence interval (CI), and "
+                              "the thin lines on bars their range."),
+            {std::to_string(seeds)}};
 }
 
 }  // namespace gossip::report

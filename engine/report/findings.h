@@ -69,10 +69,7 @@ struct RetainedStepRate {
 /// protocols.
 std::optional<LocalizedText> describeRetainedStepRates(std::vector<RetainedStepRate> paces);
 
-/// Returns a sentence for each metric in which gossip lost by more than the variation between seeds. Time is omitted
-/// because the race's headline covers it.
-std::vector<LocalizedText> describeGossipLosses(const RaceResult& race);
-/// Returns the summary of a race: where gossip lost, which protocol won, why, and at what cost.
+/// Returns the summary of a race: its headline and details.
 std::vector<LocalizedText> conclusionsOf(const RaceResult& race);
 
 /// The node that sent and received the most messages.

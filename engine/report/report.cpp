@@ -6,13 +6,13 @@
 #include "report/report_format.h"
 #include "report/sections.h"
 #include "report/sweep_report.h"
-#include "run_store/summary_json.h"
 
 #include <gossip/core/format.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/learning_check.h>
 #include <gossip/model_io/model_file.h>
 #include <gossip/scenario/command_line.h>
+#include <gossip/scenario/key_labels.h>
 
 #include <algorithm>
 #include <chrono>
@@ -204,24 +204,19 @@ std::string raceArgumentsOf(const RaceFolder& race)
     return " --protocols " + protocols + " --seeds " + seeds;
 }
 
-/// Names each protocol whose model has not learned with at least one seed.
-void addNotLearnedWarnings(const RaceFolder& race, const std::string& folder, std::vector<LocalizedText>& warnings)
+std::vector<Table::Row> armSettingRows(const RaceFolder& race)
 {
-    for (const std::string& protocol : race.protocols) {
-        int runs = 0;
-        int notLearned = 0;
-        for (const RaceRun& lane : race.result.runs) {
-            if (lane.protocol == protocol && lane.state == RaceRun::State::ended && lane.outcome != RunState::stopped) {
-                const auto file = io::readSummaryFile(raceRunFolder(folder, protocol, lane.seed));
-                notLearned += file && file->summary.hasWarning(RunWarning::notLearned) ? 1 : 0;
-                ++runs;
-            }
-        }
-        if (notLearned > 0) {
-            warnings.push_back({GOSSIP_TEXT("With %1 the model has not learned in %2 of %3 runs."),
-                                {protocolLabel(protocol), std::to_string(notLearned), std::to_string(runs)}});
+    std::vector<Table::Row> rows;
+    for (const RaceStanding& standing : race.result.standings) {
+        for (const EffectiveSetting& setting : standing.settings) {
+            rows.push_back(
+                {{{GOSSIP_TEXT("%1: %2"),
+                   {protocolLabel(standing.protocol), translatable(settingLabel(standing.protocol, setting.key).text)}},
+                  valueLabel(setting.key, setting.value),
+                  verbatim(setting.key)}});
         }
     }
+    return rows;
 }
 
 LocalizedText raceQuestionOf(const RaceFolder& race)
@@ -261,7 +256,8 @@ Document buildRaceReport(const RaceReportData& view, const std::string& folder, 
                          "to their end count."),
              {}});
     }
-    addNotLearnedWarnings(race, folder, document.warnings);
+    const std::vector<LocalizedText>& unjudged = race.result.verdict.warnings;
+    document.warnings.insert(document.warnings.end(), unjudged.begin(), unjudged.end());
     addSection(document, metricsSection(view));
     addSection(document, faultsSection(view));
     addSection(document, exchangesSection(view.runs));
@@ -277,7 +273,8 @@ Document buildRaceReport(const RaceReportData& view, const std::string& folder, 
                                           .machine = race.machine,
                                           .commandLine = commandLineOf(scenario, "race") + raceArgumentsOf(race),
                                           .isSingleProtocol = false,
-                                          .wallSeconds = race.result.wallSeconds}));
+                                          .wallSeconds = race.result.wallSeconds,
+                                          .armRows = armSettingRows(race)}));
     if (shown != nullptr) {
         int seeds = 0;
         for (const RaceStanding& standing : race.result.standings) {

@@ -41,9 +41,14 @@ LocalizedText seedStatsMessage(const std::optional<SeedStats>& spread, const std
     if (!spread) {
         return verbatim("–");
     }
-    return spread->minimum == spread->maximum
+    return !spread->interval || spread->minimum == spread->maximum
                ? verbatim(text(spread->mean))
-               : LocalizedText{"%1\n%2–%3", {text(spread->mean), text(spread->minimum), text(spread->maximum)}};
+               : LocalizedText{"%1\n± %2", {text(spread->mean), text(spread->interval->high - spread->mean)}};
+}
+
+LocalizedText leaderNote(TextArgument name, bool isWinner)
+{
+    return {isWinner ? GOSSIP_TEXT("%1; clear winner") : GOSSIP_TEXT("%1; no clear winner"), {std::move(name)}};
 }
 
 ByteFormatter makeByteFormatter(const std::vector<std::optional<SeedStats>>& amounts)

@@ -21,8 +21,10 @@ std::string formatPercentRange(double low, double high);  ///< "82.8–86.0 %"
 LocalizedText secondsMessage(double seconds);             ///< "2.40 s"
 LocalizedText bytesMessage(double bytes);                 ///< "47.0 MB"
 
-/// Formats the mean and, if the seeds differ, their range on a second line. Returns a dash for nullopt.
+/// Formats the mean and, if it has one, its 95 % confidence interval on a second line. Returns a dash for nullopt.
 LocalizedText seedStatsMessage(const std::optional<SeedStats>& spread, const std::function<std::string(double)>& text);
+/// Names the arm whose value a key metric shows, and says whether it is significantly better than all others.
+LocalizedText leaderNote(TextArgument name, bool isWinner);
 
 /// Formats several byte counts in a common unit that suits the largest.
 struct ByteFormatter {

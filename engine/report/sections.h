@@ -94,6 +94,8 @@ struct ReproductionInfo {
     double wallSeconds = 0.0;
     /// The swept parameters of a sweep, shown in place of the scenario's values.
     std::vector<Table::Row> sweptRows = {};
+    /// The effective settings of the protocols of a race, also shown in place of the scenario's values.
+    std::vector<Table::Row> armRows = {};
 };
 Section settingsSection(const ReproductionInfo& making);
 

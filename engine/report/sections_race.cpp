@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/sections.h"
 
-#include "experiment/race_metrics.h"
 #include "report/findings.h"
 #include "report/report_format.h"
 
@@ -32,16 +31,7 @@ const RunReportData* findRunOfProtocol(const RaceReportData& view, const std::st
 /// Returns the bytes that a protocol sent until it reached the target accuracy, or in total if no protocol reached it.
 std::optional<SeedStats> bytesSentBy(const RaceFolder& race, const RaceStanding& standing)
 {
-    if (!race.result.verdict.time.order.empty()) {
-        return standing.bytesToTarget;
-    }
-    std::vector<double> sent;
-    for (const RaceRun& lane : race.result.runs) {
-        if (lane.protocol == standing.protocol && lane.state == RaceRun::State::ended) {
-            sent.push_back(double(lane.bytes));
-        }
-    }
-    return race::computeSeedStats(std::move(sent));
+    return race.result.verdict.time.order.empty() ? standing.bytesSent : standing.bytesToTarget;
 }
 
 /// Returns a chart with one bar per protocol, the shortest first.
@@ -201,8 +191,9 @@ Table::Row makeMetricsRow(const RaceStanding& standing, const std::optional<Seed
                             : standing.runs == 0   ? verbatim("–")
                                                    : LocalizedText{GOSSIP_TEXT("not reached"), {}});
     }
-    row.cells.push_back(findProtocol(standing.protocol)->exchanges ? seedStatsMessage(sent, bytes.text)
-                                                                   : LocalizedText{GOSSIP_TEXT("nothing"), {}});
+    const bool mayHaveTraffic = findProtocol(standing.protocol)->family != ProtocolFamily::isolated;
+    row.cells.push_back(mayHaveTraffic ? seedStatsMessage(sent, bytes.text)
+                                       : LocalizedText{GOSSIP_TEXT("nothing"), {}});
     row.cells.push_back(seedStatsMessage(standing.accuracy, formatPercentagePoints));
     row.cells.push_back(seedStatsMessage(standing.workerAccuracyMean, formatPercentagePoints));
     return row;
@@ -220,21 +211,18 @@ std::vector<KeyMetric> keyMetricsOf(const RaceFolder& race)
         const auto best =
             std::find_if(race.result.standings.begin(), race.result.standings.end(),
                          [&](const RaceStanding& each) { return each.protocol == ranking.order.front(); });
-        const TextArgument label = protocolLabel(best->protocol);
         facts.push_back({std::move(name), value(((*best).*field)->mean),
-                         ranking.tiedWithFirst.empty()
-                             ? nameMessage(label)
-                             : LocalizedText{GOSSIP_TEXT("%1; others within the spread"), {label}}});
+                         leaderNote(protocolLabel(best->protocol), ranking.hasWinner)});
     };
     const std::string goal = formatCompactPercent(race.result.goal);
     if (race.result.goal > 0.0 && verdict.time.order.empty()) {
         facts.push_back(
             {{GOSSIP_TEXT("Time to %1"), {goal}}, {GOSSIP_TEXT("not reached"), {}}, {GOSSIP_TEXT("by no method"), {}}});
     }
-    add(verdict.time, &RaceStanding::timeToTargetS, secondsMessage, {GOSSIP_TEXT("Soonest at %1"), {goal}});
-    add(verdict.traffic, &RaceStanding::bytesToTarget, bytesMessage, {GOSSIP_TEXT("Least data until then"), {}});
+    add(verdict.time, &RaceStanding::timeToTargetS, secondsMessage, {GOSSIP_TEXT("Time to %1"), {goal}});
+    add(verdict.traffic, &RaceStanding::bytesToTarget, bytesMessage, {GOSSIP_TEXT("Data sent until then"), {}});
     add(verdict.quality, &RaceStanding::accuracy, [](double share) { return verbatim(formatPercent(share)); },
-        {GOSSIP_TEXT("Best accuracy at the end"), {}});
+        {GOSSIP_TEXT("Accuracy at the end"), {}});
     return facts;
 }
 
@@ -242,9 +230,6 @@ Section metricsSection(const RaceReportData& view)
 {
     Section section{{GOSSIP_TEXT("Time, traffic, quality"), {}}, {}};
     section.blocks.emplace_back(standingsTable(view));
-    if (!view.race.result.verdict.otherWinners.empty()) {
-        section.blocks.emplace_back(Paragraph{Paragraph::Kind::plain, view.race.result.verdict.otherWinners});
-    }
     if (!view.race.result.verdict.notes.empty()) {
         section.blocks.emplace_back(Paragraph{Paragraph::Kind::note, view.race.result.verdict.notes});
     }

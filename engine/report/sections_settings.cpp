@@ -5,7 +5,7 @@
 #include "report/report_format.h"
 
 #include <gossip/core/format.h>
-#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/key_labels.h>
 #include <gossip/scenario/parser.h>
 
@@ -48,11 +48,11 @@ LocalizedText settingValueOf(const ReproductionInfo& reproduction, const std::st
                : valueLabel(path, fieldValue(reproduction.scenario, path));
 }
 
-/// Returns true if the key has a row in ReproductionInfo::sweptRows.
-bool wasSwept(const ReproductionInfo& reproduction, const std::string& path)
+/// Returns true if the key has a row in ReproductionInfo::sweptRows or ReproductionInfo::armRows.
+bool wasVaried(const ReproductionInfo& reproduction, const std::string& path)
 {
-    return std::any_of(reproduction.sweptRows.begin(), reproduction.sweptRows.end(),
-                       [&path](const Table::Row& row) { return row.cells.back().str() == path; });
+    const auto isOfKey = [&path](const Table::Row& row) { return row.cells.back().str() == path; };
+    return std::ranges::any_of(reproduction.sweptRows, isOfKey) || std::ranges::any_of(reproduction.armRows, isOfKey);
 }
 
 /// Formats the worker speeds as "1, 1, 0.25", or as a range if there are many.
@@ -74,23 +74,9 @@ std::string speedsText(const std::vector<double>& speeds)
 void addProtocolParameterRows(const ReproductionInfo& reproduction, std::vector<Table::Row>& rows)
 {
     const ProtocolSpec& spec = reproduction.scenario.protocol;
-    const ProtocolInfo* protocol = findProtocol(spec.id);
-    if (protocol == nullptr) {
-        return;
-    }
-    std::string choice;
-    for (const ParameterInfo& info : protocol->parameters) {
-        const auto set = spec.parameters.find(info.key);
-        if (set == spec.parameters.end()) {
-            continue;
-        }
-        const bool isChoice = !info.choices.empty();
-        choice = isChoice ? info.choices[std::min(std::size_t(set->second), info.choices.size() - 1)] : choice;
-        const bool isDefaultChoice = isChoice && set->second == info.defaultValue;
-        const std::string path = "protocol." + info.key;
-        if (!isDefaultChoice && !wasSwept(reproduction, path) &&
-            (info.onlyFor.empty() || contains(info.onlyFor, choice))) {
-            rows.push_back({{{info.label, {}}, settingValueOf(reproduction, path), verbatim(path)}});
+    for (const std::string& path : activeParameterKeys(spec)) {
+        if (!wasVaried(reproduction, path)) {
+            rows.push_back({{settingLabel(spec.id, path), settingValueOf(reproduction, path), verbatim(path)}});
         }
     }
 }
@@ -115,7 +101,7 @@ Table settingsTable(const ReproductionInfo& reproduction)
     for (const FieldInfo& field : scenarioFields()) {
         const bool isChanged = fieldValue(scenario, field.path) != fieldValue(defaults, field.path);
         const bool isOfProtocol = field.path.starts_with("protocol.");
-        if (isOfProtocol || wasSwept(reproduction, field.path) || contains(kNeverShown, field.path) ||
+        if (isOfProtocol || wasVaried(reproduction, field.path) || contains(kNeverShown, field.path) ||
             isUnusedWithoutTarget(scenario, field.path) || (!isChanged && !contains(kAlwaysShown, field.path))) {
             continue;
         }
@@ -134,6 +120,7 @@ Table settingsTable(const ReproductionInfo& reproduction)
     if (reproduction.isSingleProtocol) {
         addProtocolParameterRows(reproduction, table.rows);
     }
+    table.rows.insert(table.rows.end(), reproduction.armRows.begin(), reproduction.armRows.end());
     return table;
 }
 

@@ -134,14 +134,10 @@ std::vector<SweepMetricInfo> sweepMetricsFor(const Scenario& scenario)
 {
     if (scenario.workload != Workload::training) {
         const LocalizedText distance{GOSSIP_TEXT("Consensus distance"), {}};
-        return {{SweepMeasure::timeToTarget,
-                 {GOSSIP_TEXT("Closest together at the end"), {}},
-                 distance,
-                 distance,
+        return {{SweepMeasure::timeToTarget, distance, distance,
                  [](double value) { return verbatim(formatDistance(value)); }}};
     }
     const SweepMetricInfo accuracy{SweepMeasure::accuracy,
-                                   {GOSSIP_TEXT("Best accuracy at the end"), {}},
                                    {GOSSIP_TEXT("Accuracy at the end"), {}},
                                    {GOSSIP_TEXT("Accuracy at the end [%]"), {}},
                                    [](double share) { return verbatim(formatPercent(share)); },
@@ -150,16 +146,8 @@ std::vector<SweepMetricInfo> sweepMetricsFor(const Scenario& scenario)
         return {accuracy};
     }
     const std::string goal = formatCompactPercent(scenario.effectiveTargetAccuracy());
-    return {{SweepMeasure::timeToTarget,
-             {GOSSIP_TEXT("Soonest at %1"), {goal}},
-             {GOSSIP_TEXT("Time to %1"), {goal}},
-             timeAxis(scenario).title,
-             secondsMessage},
-            {SweepMeasure::bytesToTarget,
-             {GOSSIP_TEXT("Least data until then"), {}},
-             {GOSSIP_TEXT("Data sent until %1"), {goal}},
-             {},
-             bytesMessage},
+    return {{SweepMeasure::timeToTarget, {GOSSIP_TEXT("Time to %1"), {goal}}, timeAxis(scenario).title, secondsMessage},
+            {SweepMeasure::bytesToTarget, {GOSSIP_TEXT("Data sent until %1"), {goal}}, {}, bytesMessage},
             accuracy};
 }
 
@@ -228,13 +216,14 @@ std::vector<KeyMetric> factsOf(const SweepReportData& view)
 {
     std::vector<KeyMetric> facts;
     for (const SweepMetricInfo& measure : sweepMetricsFor(view.scenario)) {
-        const std::vector<std::size_t> order = sweep::rankSettings(view.plan(), view.settings, measure.measure);
-        if (order.empty()) {  // No setting satisfies the constraints.
+        const ranking::Ranking ranked = sweep::sweepRanking(view.plan(), view.settings, measure.measure);
+        if (ranked.order.empty()) {  // No setting satisfies the constraints.
             continue;
         }
-        const std::size_t best = order.front();
+        const std::size_t best = ranked.order.front();
         if (settingStats(view, best, measure) || view.settings[best].reached > 0) {
-            facts.push_back({measure.best, settingMetricText(view, best, measure), view.nameOf(best)});
+            facts.push_back({measure.title, settingMetricText(view, best, measure),
+                             leaderNote(view.nameOf(best).arguments.front(), ranked.winner().has_value())});
         } else if (measure.measure == SweepMeasure::timeToTarget) {
             facts.push_back(
                 {measure.title, settingMetricText(view, best, measure), {GOSSIP_TEXT("by any setting"), {}}});

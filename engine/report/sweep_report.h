@@ -40,7 +40,6 @@ std::string bestRunFolder(const SweepReportData& view, const std::string& folder
 /// Describes how a report presents one metric that a sweep can optimize.
 struct SweepMetricInfo {
     SweepMeasure measure;
-    LocalizedText best;   ///< Label of the best value.
     LocalizedText title;  ///< Title of a figure that shows all settings.
     LocalizedText axis;
     LocalizedText (*value)(double);

@@ -67,6 +67,7 @@ HeatMap heatMapOf(const SweepReportData& view, const SweepMetricInfo& measure)
     }
     const bool isWide = low > 0.0 && high > kLogScaleRatio * low;
     const auto scaled = [isWide](double value) { return isWide ? std::log(value) : value; };
+    const std::optional<std::size_t> winner = bestSetting(view.plan(), view.settings);
     const bool lessIsBetter = sweep::rankingMetric(view.plan(), measure.measure).sign > 0.0;
     for (std::size_t settingIndex = 0; settingIndex < view.settings.size(); ++settingIndex) {
         if (across.valueIndices[settingIndex] < 0 || down.valueIndices[settingIndex] < 0) {
@@ -78,7 +79,7 @@ HeatMap heatMapOf(const SweepReportData& view, const SweepMetricInfo& measure)
         if (const std::optional<SeedStats> figure = settingStats(view, settingIndex, measure)) {
             const double share = high > low ? (scaled(figure->mean) - scaled(low)) / (scaled(high) - scaled(low)) : 0.0;
             cell.score = lessIsBetter || high == low ? 1.0 - share : share;
-            cell.isBest = view.withinLimits > 0 && settingIndex == view.order.front();
+            cell.isBest = settingIndex == winner;
         }
     }
     return map;
@@ -125,7 +126,7 @@ void addFigure(const SweepReportData& view, std::vector<Block>& blocks)
                        differences[1].values.size() <= kMaxHeatMapRows;
     if (isMap) {
         blocks.emplace_back(FigureRow{{heatMapOf(view, measure)}});
-        note.sentences.push_back({GOSSIP_TEXT("The stronger the colour, the better; the best has a frame."), {}});
+        note.sentences.push_back({GOSSIP_TEXT("The stronger the color, the better; a clear winner has a frame."), {}});
     } else {
         blocks.emplace_back(FigureRow{{settingBars(view, measure)}});
         if (view.order.size() > kMaxBars) {

@@ -10,6 +10,7 @@
 #include <gossip/scenario/fields.h>
 #include <gossip/scenario/parser.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <string_view>
 #include <vector>
@@ -64,8 +65,18 @@ std::optional<std::string> commandFromFile(const Scenario& scenario, const std::
     if (!base) {
         return std::nullopt;
     }
-    const std::vector<std::string> settings = differingSettings(*base, scenario);
-    const std::optional<Scenario> repeated = loadWithSettings(path, settings);
+    std::vector<std::string> settings = differingSettings(*base, scenario);
+    std::optional<Scenario> repeated = loadWithSettings(path, settings);
+    if (repeated && command == "run") {
+        // `run` applies the overrides of a protocol that is chosen with --set, so their keys must be given too.
+        const Result<Scenario> single = scenarioForSingleRun(*repeated, settings);
+        for (const std::string& setting : differingSettings(single ? *single : *repeated, scenario)) {
+            if (std::ranges::count(settings, setting) == 0) {
+                settings.push_back(setting);
+            }
+        }
+        repeated->protocolOverrides = scenario.protocolOverrides;  // They have no other effect on a single run.
+    }
     if (!repeated || toJson(*repeated) != toJson(scenario)) {
         return std::nullopt;  // A list or an object differs as well.
     }

@@ -207,6 +207,11 @@ Result<void> setFieldValue(Scenario& scenario, std::string_view path, std::strin
     Scenario changed = scenario;
     GOSSIP_TRY(setKeyOrParameter(changed, path, *value));
     updateDependentKeys(changed, scenario, path);
+    if (fieldValue(changed, path) != fieldValue(scenario, path)) {
+        Json overrides = scenario::writeOverrides(changed.protocolOverrides);
+        scenario::dropOverrides(overrides, path, *value);
+        GOSSIP_TRY(setKeyOrParameter(changed, "protocol_overrides", overrides));
+    }
     Result<Scenario> checked = checkScenario(changed);
     GOSSIP_TRY(checked);
     scenario = std::move(*checked);

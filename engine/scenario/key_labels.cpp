@@ -213,6 +213,18 @@ LocalizedText keyLabel(const std::string& path)
                             : LocalizedText{label, {}};
 }
 
+LocalizedText settingLabel(const std::string& protocol, const std::string& path)
+{
+    if (const ProtocolInfo* info = findProtocol(protocol)) {
+        for (const ParameterInfo& parameter : info->parameters) {
+            if (path == "protocol." + parameter.key) {
+                return {parameter.label, {}};
+            }
+        }
+    }
+    return keyLabel(path);
+}
+
 bool isPercent(std::string_view path)
 {
     return std::find(kPercentPaths.begin(), kPercentPaths.end(), path) != kPercentPaths.end();

@@ -2,6 +2,7 @@
 #include <gossip/scenario/parser.h>
 
 #include "scenario/keys.h"
+#include "scenario/protocol_overrides.h"
 #include "scenario/scenario_document.h"
 #include "scenario/scenario_validation.h"
 
@@ -74,11 +75,22 @@ Result<Scenario> parseScenario(std::string_view json, const std::vector<std::str
         return scenario::readDocument(*document);
     }
     GOSSIP_TRY(scenario::inlineTraceFiles(*document, folder));
-    for (const std::string& each : overrides) {
+    // A value for one protocol is applied last, because a value for all protocols would remove it.
+    std::vector<std::string> ordered = overrides;
+    std::ranges::stable_partition(ordered,
+                                  [](const std::string& each) { return !each.starts_with("protocol_overrides"); });
+    for (const std::string& each : ordered) {
         GOSSIP_TRY(scenario::applyOverride(*document, each));
     }
     const Result<void> read = scenario::inlineTraceFiles(*document, folder.empty() ? "" : ".");
     return read ? scenario::readDocument(*document) : read.error();
+}
+
+Result<Scenario> scenarioForSingleRun(const Scenario& scenario, const std::vector<std::string>& overrides)
+{
+    const bool choosesProtocol =
+        std::ranges::any_of(overrides, [](const std::string& each) { return each.starts_with("protocol.id="); });
+    return choosesProtocol ? checkScenario(scenario::withProtocol(scenario, scenario.protocol.id)) : scenario;
 }
 
 Result<Scenario> checkScenario(const Scenario& scenario)

@@ -113,6 +113,19 @@ Result<ProtocolOverrides> readOverrides(const Json& json, const std::string& pat
     return overrides;
 }
 
+void dropOverrides(Json& overrides, std::string_view path, const Json& value)
+{
+    const std::string name(path.substr(path.rfind('.') + 1));
+    if (!overrides.is_object() || path != (isOverridableTrainingKey(name) ? "training." : "protocol.") + name) {
+        return;
+    }
+    for (Json& own : overrides) {
+        if (own.is_object() && own.erase(name) > 0 && name == kTimeoutKeyName) {
+            own[name] = value;  // Unlike the other keys, the timeout does not carry over to another protocol.
+        }
+    }
+}
+
 void dropUnsupportedParameters(std::map<std::string, double>& values, const std::vector<ParameterInfo>& supported)
 {
     std::erase_if(values, [&](const auto& parameter) {

@@ -7,12 +7,17 @@
 #include <gossip/spec/scenario.h>
 
 #include <string>
+#include <string_view>
 
 /// Support for `protocol_overrides`: the settings that a race changes for individual protocols.
 namespace gossip::scenario {
 
 Json writeOverrides(const ProtocolOverrides& overrides);
 Result<ProtocolOverrides> readOverrides(const Json& json, const std::string& path);
+
+/// Makes \p value, which the user gave for the key \p path, hold for all protocols by removing their overrides of it.
+/// \param overrides  The value of `protocol_overrides`, which need not be valid.
+void dropOverrides(Json& overrides, std::string_view path, const Json& value);
 
 /// Returns a copy of \p scenario that uses \p protocol, as if `protocol.id` had been set, with the overrides for that
 /// protocol applied. Parameters that both protocols share keep their values. The copy's \c protocolOverrides is empty.

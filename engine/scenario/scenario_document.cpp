@@ -2,6 +2,7 @@
 #include "scenario/scenario_document.h"
 
 #include "scenario/keys.h"
+#include "scenario/protocol_overrides.h"
 
 #include <gossip/core/utf8.h>
 #include <gossip/protocols/catalog.h>
@@ -211,6 +212,9 @@ Result<void> overrideValue(Json& document, const std::string& path, const Json& 
     // A model is given by id or by layers, never both, so the new key replaces the old one.
     if (path == "model.id" || path == "model.layers") {
         document["model"] = Json::object();
+    }
+    if (const auto overrides = document.find("protocol_overrides"); overrides != document.end()) {
+        dropOverrides(*overrides, path, value);
     }
     setValueAtPath(document, path, value);
     return {};

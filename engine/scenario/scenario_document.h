@@ -22,7 +22,8 @@ void setValueAtPath(Json& document, std::string_view path, Json value);
 Result<void> checkKeys(const Json& document);
 
 /// Sets the value at \p path and removes what conflicts with it. Changing the protocol or topology drops the parameters
-/// that only the old one has, and `model.id` and `model.layers` replace each other.
+/// that only the old one has, and `model.id` and `model.layers` replace each other. The value also replaces what
+/// `protocol_overrides` says about the key.
 Result<void> overrideValue(Json& document, const std::string& path, const Json& value);
 /// Like overrideValue(), for an assignment of the form "a.b=value".
 Result<void> applyOverride(Json& document, const std::string& assignment);

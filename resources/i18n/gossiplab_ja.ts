@@ -1443,84 +1443,8 @@
         <translation>まだ最後まで終わった実験がありません。</translation>
     </message>
     <message>
-        <source>Nobody reached %1. %2 came closest, with %3.</source>
-        <translation>どの方式も目標 %1 に届きませんでした。最も近かったのは%2の %3 です。</translation>
-    </message>
-    <message>
-        <source>Gossip did not get there: %1 reached %2 after %3 s, no gossip did.</source>
-        <translation>ゴシップ型の方式は目標に届きませんでした：%1は %2 まで%3秒でした。</translation>
-    </message>
-    <message>
-        <source>Gossip was not the fastest: %1 reached %2 after %3 s, the best gossip, %4, after %5 s.</source>
-        <translation>ゴシップ型は最速ではありません：%1が目標 %2 まで%3秒、ゴシップ型で最も速い%4は%5秒でした。</translation>
-    </message>
-    <message>
-        <source>%1 and %2 were equally fast: %3 after %4 s.</source>
-        <translation>%1と%2は同じ速さでした：目標 %3 まで%4秒。</translation>
-    </message>
-    <message>
-        <source>%1 was the fastest on average, %2 after %3 s, but the difference to %4 (%5 s) is within the spread of the seeds.</source>
-        <translation>平均では%1が最速（目標 %2 まで%3秒）ですが、%4（%5秒）との差は誤差の範囲です。</translation>
-    </message>
-    <message>
-        <source>%1 was the fastest on average, %2 after %3 s, but the differences to %4 others, first of all %5 (%6 s), are within the spread of the seeds.</source>
-        <translation>平均では%1が最速（目標 %2 まで%3秒）ですが、%5（%6秒）など%4方式との差は誤差の範囲です。</translation>
-    </message>
-    <message>
-        <source>Only %1 reached %2, after %3 s.</source>
-        <translation>目標 %2 に届いたのは%1だけです（%3秒）。</translation>
-    </message>
-    <message>
-        <source>%1 was the fastest: %2 after %3 s, %4 times as fast as %5.</source>
-        <translation>%1が%3秒で最速（目標 %2）。%5より%4倍速く届きました。</translation>
-    </message>
-    <message>
-        <source>%1 was the fastest: %2 after %3 s, %4 times as fast as %5, with %6 times its traffic.</source>
-        <translation>%1が%3秒で最速（目標 %2）。%5より%4倍速く、通信量は約%6倍。</translation>
-    </message>
-    <message>
         <source>%1 lost %2 of its time waiting for others, %3 lost %4.</source>
         <translation>%1は時間の %2 を待つことに費やしました（%3は %4）。</translation>
-    </message>
-    <message>
-        <source>With %1 the server&apos;s line was in use for %2 of the time.</source>
-        <translation>%1では、中央サーバーの回線が時間の %2 の間ふさがっていました。</translation>
-    </message>
-    <message>
-        <source>With %1 the busiest machine&apos;s line was in use for %2 of the time.</source>
-        <translation>%1では、最も忙しい計算機の回線が時間の %2 の間ふさがっていました。</translation>
-    </message>
-    <message>
-        <source>For that %1 sent %2, %3 times as much as %4.</source>
-        <translation>その代わり%1が送ったデータ量は %2 で、%4の%3倍です。</translation>
-    </message>
-    <message>
-        <source>%1 ends at %2, %3 points below %4.</source>
-        <translation>%1の最終正解率は %2 で、%4より%3ポイント下です。</translation>
-    </message>
-    <message>
-        <source>%1 lost neither in traffic nor in final accuracy.</source>
-        <translation>%1は、通信量でも最終正解率でも負けていません。</translation>
-    </message>
-    <message>
-        <source>%1 got there with %2 of %3 seeds only.</source>
-        <translation>%1が目標に届いたのは、乱数の種%3個のうち%2個だけです。</translation>
-    </message>
-    <message>
-        <source>Least traffic until then: %1 with %2, but %3 (%4) is within the spread of the seeds.</source>
-        <translation>目標までの通信量が最も少ないのは%1（%2）ですが、%3（%4）との差は誤差の範囲です。</translation>
-    </message>
-    <message>
-        <source>Least traffic until then: %1 with %2.</source>
-        <translation>目標までの通信量が最も少ないのは%1（%2）です。</translation>
-    </message>
-    <message>
-        <source>Best final accuracy: %1 with %2, but %3 (%4) is within the spread of the seeds.</source>
-        <translation>最終正解率が最も高いのは%1（%2）ですが、%3（%4）との差は誤差の範囲です。</translation>
-    </message>
-    <message>
-        <source>Best final accuracy: %1 with %2.</source>
-        <translation>最終正解率が最も高いのは%1（%2）です。</translation>
     </message>
     <message>
         <source>The race was stopped before all runs came to their end.</source>
@@ -1703,18 +1627,6 @@
         <translation>層ごと・2台ごとの距離、情報交換の測定と見込み、モデルの道すじを、別のCSVファイルに記録します。</translation>
     </message>
     <message>
-        <source>%1 got to %2 with more seeds than anybody, after %3 s; %4 with %5 of %6, after %7 s.</source>
-        <translation>%1が最も多くの乱数の種で目標 %2 に届きました（%3秒）。%4が届いたのは%6回のうち%5回です（%7秒）。</translation>
-    </message>
-    <message>
-        <source>Everybody stopped at epoch %1: with more epochs, others may reach the goal, too.</source>
-        <translation>どの方式も%1周回で打ち切りました。周回を増やせば、ほかの方式も届くかもしれません。</translation>
-    </message>
-    <message>
-        <source>%1 cannot reach %2 however long it learns: a plant alone comes to %3 at most.</source>
-        <translation>%1はいくら学習しても%2に届きません。1工場だけでは最高で%3です。</translation>
-    </message>
-    <message>
         <source>How much the latency varies: every message takes a random time longer, on average 0.8 times this (half-normal, standard deviation 0.6 times this).</source>
         <translation>遅延のばらつき。情報ごとにランダムな遅れが加わります。平均はこの値の0.8倍、標準偏差は0.6倍です（半正規分布）。</translation>
     </message>
@@ -1839,10 +1751,6 @@
         <translation>%1：UTF-8として読めません。ファイル名やフォルダー名もUTF-8にしてください</translation>
     </message>
     <message>
-        <source>%1 was the fastest: %2 after %3 s, %4 times as fast as %5, with %6 of its traffic.</source>
-        <translation>%1が%3秒で最速（目標 %2）。%5より%4倍速く、通信量は約%6。</translation>
-    </message>
-    <message>
         <source>Put cifar-10-binary.tar.gz (the binary version from its makers&apos; page) or the unpacked folder cifar-10-batches-bin into %1.</source>
         <translation>cifar-10-binary.tar.gz（作成者のページにあるバイナリー版）か、それを展開したフォルダー cifar-10-batches-bin を %1 に置いてください。</translation>
     </message>
@@ -1851,16 +1759,196 @@
         <translation>%1：%2。ファイルが削除されました</translation>
     </message>
     <message>
+        <source>%1 and %2 are tied: the difference of %3 (95 % CI %4 to %5, n = %6) is within one evaluation interval.</source>
+        <translation>%1 と %2 は同等です。差は %3（95 %信頼区間 %4～%5、n = %6）で、評価間隔1回分以内です。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 cannot be told apart, because too few runs have a result.</source>
+        <translation>結果のある実験が少ないため、%1 と %2 の優劣は判断できません。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 cannot be told apart: the difference is %3 (95 % CI %4 to %5, n = %6).</source>
+        <translation>%1 と %2 の優劣は判断できません。差は %3（95 %信頼区間 %4～%5、n = %6）です。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 cannot be told apart: the difference of %3 (95 % CI %4 to %5, n = %6) is not significant after Holm&apos;s correction for multiple comparisons.</source>
+        <translation>%1 と %2 の優劣は判断できません。差は %3（95 %信頼区間 %4～%5、n = %6）ですが、Holm 法で多重比較を補正すると有意ではありません。</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach %2 however long it trains: a site alone reaches %3 at most.</source>
+        <translation>%1 は、どれだけ学習しても %2 には届きません。1拠点だけでは最大でも %3 です。</translation>
+    </message>
+    <message>
+        <source>%1 gets no verdict: it diverged in %2 of %3 runs.</source>
+        <translation>%1 は判定の対象外です。%3 回中 %2 回の実験で発散しました。</translation>
+    </message>
+    <message>
+        <source>%1 gets no verdict: it has not learned in %2 of %3 runs.</source>
+        <translation>%1 は判定の対象外です。%3 回中 %2 回の実験で学習できていません。</translation>
+    </message>
+    <message>
+        <source>%1 leads %2 by %3 (95 % CI %4 to %5, n = %6).</source>
+        <translation>%1 は %2 より %3 優れています（95 %信頼区間 %4～%5、n = %6）。</translation>
+    </message>
+    <message>
+        <source>%1 leads %2, which missed the target, by at least %3 (95 % CI %4 to %5, n = %6).</source>
+        <translation>%1 は、目標に届かなかった %2 より少なくとも %3 優れています（95 %信頼区間 %4～%5、n = %6）。</translation>
+    </message>
+    <message>
+        <source>%1 missed the target in %2 of %3 runs: %4 stopped it after %5 s, at epoch %6.</source>
+        <translation>%1 は %3 回中 %2 回の実験で目標に届きませんでした。%4により、%5 秒、%6 エポックで停止しました。</translation>
+    </message>
+    <message>
+        <source>%1 more cannot be told apart from %2 either.</source>
+        <translation>ほかの %1 件も、%2 との優劣は判断できません。</translation>
+    </message>
+    <message>
+        <source>%1 never communicated in %2 of %3 runs: its workers trained alone until the final averaging.</source>
+        <translation>%1 は %3 回中 %2 回の実験で一度も通信していません。最後の平均化まで、各PCが単独で学習しました。</translation>
+    </message>
+    <message>
+        <source>%1 seeds were run. Tables show their mean with its 95 % confidence interval (CI), and the thin lines on bars their range.</source>
+        <translation>%1 個のシードで実行しました。表は平均とその95 %信頼区間を、棒グラフの細い線は最小から最大までの範囲を示します。</translation>
+    </message>
+    <message>
+        <source>%1%2: %3 is best, with %4.</source>
+        <translation>%1%2：%3 が最良で、%4 です。</translation>
+    </message>
+    <message>
+        <source>%1%2: %4 for %3.</source>
+        <translation>%1%2：%3 は %4 です。</translation>
+    </message>
+    <message>
+        <source>%1%2: %4 for %3; no other has a comparable result.</source>
+        <translation>%1%2：%3 は %4 です。ほかに比較できる結果はありません。</translation>
+    </message>
+    <message>
+        <source>%1%2: from %4 for %3 to %6 for %5.</source>
+        <translation>%1%2：%3 の %4 から、%5 の %6 までの範囲です。</translation>
+    </message>
+    <message>
+        <source>%1%2: no clear winner, from %4 for %3 to %6 for %5.</source>
+        <translation>%1%2：明確な最良はありません。%3 の %4 から、%5 の %6 までの範囲です。</translation>
+    </message>
+    <message>
+        <source>%1%2: no winner, because none has a result with every seed.</source>
+        <translation>%1%2：すべてのシードで結果が得られた候補がないため、最良は決められません。</translation>
+    </message>
+    <message>
+        <source>%1, chosen on the validation set, scores %2 on the test set.</source>
+        <translation>検証データで選んだ %1 の、テストデータでの値は %2 です。</translation>
+    </message>
+    <message>
+        <source>%1; clear winner</source>
+        <translation>%1（明確に最良）</translation>
+    </message>
+    <message>
+        <source>%1; no clear winner</source>
+        <translation>%1（明確な最良はなし）</translation>
+    </message>
+    <message>
+        <source>Balanced validation accuracy</source>
+        <translation>検証データのクラス平均正解率</translation>
+    </message>
+    <message>
+        <source>Final accuracy</source>
+        <translation>最終正解率</translation>
+    </message>
+    <message>
+        <source>Final balanced accuracy</source>
+        <translation>最終のクラス平均正解率</translation>
+    </message>
+    <message>
+        <source>No run reached the target accuracy of %1.</source>
+        <translation>目標正解率 %1 に届いた実験はありません。</translation>
+    </message>
+    <message>
+        <source>No winner is named: the settings differ in “%1”, so they are not measured alike.</source>
+        <translation>設定によって「%1」が異なり、同じ基準で測っていないため、最良は判定しません。</translation>
+    </message>
+    <message>
+        <source>No winner is named: the settings ran on different data, so a better result may only mean an easier test.</source>
+        <translation>設定によってデータが異なるため、最良は判定しません。結果が良いのは、テストが易しいだけの可能性があります。</translation>
+    </message>
+    <message>
+        <source>Only %1 seeds were run, which is too few to estimate the run-to-run variance.</source>
+        <translation>シードは %1 個だけで、実験ごとのばらつきを見積もるには足りません。</translation>
+    </message>
+    <message>
+        <source>The learning rates were not tuned, which can change the order; “gossiplab-cli race --tune” tunes every protocol alike.</source>
+        <translation>学習率を調整していないため、調整すると順位が変わる可能性があります。「gossiplab-cli race --tune」を使うと、すべての方式を同じ方法で調整できます。</translation>
+    </message>
+    <message>
+        <source>The stronger the color, the better; a clear winner has a frame.</source>
+        <translation>色が濃いほど良い結果です。明確に最良の設定には枠が付きます。</translation>
+    </message>
+    <message>
+        <source>There are %1 more such cases.</source>
+        <translation>同様のものが、ほかに %1 件あります。</translation>
+    </message>
+    <message>
+        <source>There is no result that could be ranked.</source>
+        <translation>順位を付けられる結果がありません。</translation>
+    </message>
+    <message>
+        <source>There is no verdict: each candidate diverged or did not learn.</source>
+        <translation>すべての候補が発散したか学習できなかったため、判定できません。</translation>
+    </message>
+    <message>
+        <source>These runs have no validation scores, so the choice was made on the test set and its result is optimistic.</source>
+        <translation>検証データでの値がないため、テストデータで選びました。この結果は実際より良く見えます。</translation>
+    </message>
+    <message>
+        <source>Time to target</source>
+        <translation>目標到達までの時間</translation>
+    </message>
+    <message>
+        <source>Traffic to target</source>
+        <translation>目標到達までの通信量</translation>
+    </message>
+    <message>
+        <source>Validation accuracy</source>
+        <translation>検証データの正解率</translation>
+    </message>
+    <message>
+        <source>With %1 the busiest worker&apos;s link was in use for %2 of the time.</source>
+        <translation>%1 では、最も混雑したPCの回線が全体の %2 の時間、使用中でした。</translation>
+    </message>
+    <message>
+        <source>With %1 the server&apos;s link was in use for %2 of the time.</source>
+        <translation>%1 では、サーバーの回線が全体の %2 の時間、使用中でした。</translation>
+    </message>
+    <message>
+        <source>With fewer than three seeds, run-to-run variance is unknown, so no winner is named.</source>
+        <translation>シードが3個未満では実験ごとのばらつきが分からないため、最良は判定しません。</translation>
+    </message>
+    <message>
+        <source>a stall</source>
+        <translation>学習の停滞</translation>
+    </message>
+    <message>
+        <source>an unrecorded cause</source>
+        <translation>記録のない原因</translation>
+    </message>
+    <message>
+        <source>the epoch limit</source>
+        <translation>エポック数の上限</translation>
+    </message>
+    <message>
+        <source>the step limit</source>
+        <translation>ステップ数の上限</translation>
+    </message>
+    <message>
+        <source>the time limit</source>
+        <translation>時間の上限</translation>
+    </message>
+    <message>
+        <source>“%1” had no effect: runs that differ only in it have the same results.</source>
+        <translation>「%1」は結果に影響しませんでした。この項目だけが異なる実験の結果は同じです。</translation>
+    </message>
+    <message>
         <source>Nothing is decided yet: only %1 of %2 protocols came to the end of a run.</source>
         <translation>まだ勝敗は決まっていません。最後まで終わった実験があるのは %2 方式のうち %1 方式だけです。</translation>
-    </message>
-    <message>
-        <source>Nobody reached %1: all runs failed.</source>
-        <translation>どの方式も目標 %1 に届きませんでした。すべての実験が失敗しました。</translation>
-    </message>
-    <message>
-        <source>All runs failed.</source>
-        <translation>すべての実験が失敗しました。</translation>
     </message>
     <message>
         <source>%1, line %2: a quote opens a cell, and none closes it</source>
@@ -2217,10 +2305,6 @@
     <message>
         <source>training.augment.shift: %1 would leave little of pictures of %2 × %3 pixels; allowed: 0 (none) to %4</source>
         <translation>training.augment.shift：%1 では %2 × %3 画素の画像がほとんど残りません。使えるのは0（なし）～%4です</translation>
-    </message>
-    <message>
-        <source>The goal and the mean model&apos;s accuracy are balanced: each class counts the same, however many pictures it has. Those of the machines&apos; own models are not.</source>
-        <translation>目標と平均モデルの正解率は、枚数によらずどの種類も同じ重みで数えています。計算機の手元のモデルの正解率は、全体に対する割合のままです。</translation>
     </message>
     <message>
         <source>The final accuracy is balanced: each class counts the same, however many samples it has. The accuracy of the local models is not.</source>
@@ -2819,14 +2903,6 @@
         <translation>dataset.partition：計算機%1に学習用画像が1枚も渡りません。種類を渡すか、枚数（dataset.train_limit）を増やすか、別の配り方にしてください</translation>
     </message>
     <message>
-        <source>On average a machine that learns alone is right on %1 of the test pictures, with its own model; with %2 on %3.</source>
-        <translation>計算機の手元のモデルは、単独で学習するとテスト用画像の平均%1に正解し、%2では%3に正解します。</translation>
-    </message>
-    <message>
-        <source>One seed only: what others would give is not known.</source>
-        <translation>乱数の種は1個だけです。ほかの種でどうなるかはわかりません。</translation>
-    </message>
-    <message>
         <source>%1: %2 is no class&apos;s number; allowed: numbers from 0</source>
         <translation>%1：%2 は種類の番号ではありません。使えるのは0からの番号です</translation>
     </message>
@@ -2965,46 +3041,6 @@
     <message>
         <source>Of %1 settings, the best %2 ran to the end.</source>
         <translation>%1通りの設定のうち、良いほうの%2通りを最後まで実験しました。</translation>
-    </message>
-    <message>
-        <source>No setting reached %1.</source>
-        <translation>目標 %1 に届いた設定はありませんでした。</translation>
-    </message>
-    <message>
-        <source>Closest together at the end: %1, at a distance of %2.</source>
-        <translation>最後にモデルのばらつきが最も小さいのは%1（%2）です。</translation>
-    </message>
-    <message>
-        <source>Soonest at %1: %2, after %3 s.</source>
-        <translation>目標 %1 に最も早く届いたのは%2（%3秒）です。</translation>
-    </message>
-    <message>
-        <source>Least traffic until %1: %2, with %3.</source>
-        <translation>目標 %1 までの通信量が最も少ないのは%2（%3）です。</translation>
-    </message>
-    <message>
-        <source>Most accurate at the end: %1, with %2.</source>
-        <translation>最終正解率が最も高いのは%1（%2）です。</translation>
-    </message>
-    <message>
-        <source>One seed does not show what is chance: run the best settings with several.</source>
-        <translation>乱数の種が1つでは、偶然の差かどうか分かりません。良い設定を、いくつかの種で実験してください。</translation>
-    </message>
-    <message>
-        <source>That is clear: no other setting comes within the spread of its seeds.</source>
-        <translation>この差は明らかです。誤差の範囲に入る設定は、ほかにありません。</translation>
-    </message>
-    <message>
-        <source>That is not clear. Other settings within the spread of its seeds: %1.</source>
-        <translation>この差は明らかではありません。誤差の範囲に入る設定が、ほかに%1通りあります。</translation>
-    </message>
-    <message>
-        <source>With %1 of %2 seeds alone the same setting comes first.</source>
-        <translation>乱数の種を1つずつ見ると、%2個のうち%1個で同じ設定が1位です。</translation>
-    </message>
-    <message>
-        <source>In %1 of %2 runs the training diverged.</source>
-        <translation>%2回のうち%1回の実験で、学習が発散しました。</translation>
     </message>
     <message>
         <source>%1 runs equal others: what differs in them does not count for their protocol.</source>
@@ -3183,14 +3219,6 @@
         <translation>%1では、残りの計算機がふだんの速さで学習を続けました。%2では、ふだんの%3に落ちました。</translation>
     </message>
     <message>
-        <source>Gossip was not the most accurate: %1 ended at %2, the best gossip, %3, at %4.</source>
-        <translation>正解率ではゴシップ方式が負けました。最終の正解率は%1が%2、ゴシップで最もよい%3は%4です。</translation>
-    </message>
-    <message>
-        <source>Gossip did not send the least: until the goal %1 needed %2, the best gossip, %3, %4.</source>
-        <translation>データ量ではゴシップ方式が負けました。目標までに送った量は%1が%2、ゴシップで最も少ない%3は%4です。</translation>
-    </message>
-    <message>
         <source>Everything goes through the server: it takes part in %1 of all messages.</source>
         <translation>すべてのやり取りがサーバーを通ります。全メッセージの%1にサーバーが関わりました。</translation>
     </message>
@@ -3213,10 +3241,6 @@
     <message>
         <source>Only one seed was run. Another one, with other first steps and other partners, gives other figures; how far apart they lie is not known.</source>
         <translation>乱数の種は1つだけです。種を変えると、学習の始まりも情報交換の相手も変わり、結果も変わります。どのくらい変わるかは分かりません。</translation>
-    </message>
-    <message>
-        <source>%1 seeds were run. Shown are their mean and, below it, the least and the largest; a further seed may lie outside.</source>
-        <translation>乱数の種を%1通り試しました。示したのは平均と、その下に最小と最大です。別の種では、この範囲を外れることもあります。</translation>
     </message>
     <message>
         <source>How quickly do %1 machines agree when each tells others its numbers?</source>
@@ -3253,10 +3277,6 @@
     <message>
         <source>not learned</source>
         <translation>学習不成立</translation>
-    </message>
-    <message>
-        <source>With %1 the model has not learned in %2 of %3 runs.</source>
-        <translation>%1では、%3回のうち%2回でモデルが学習できていません。</translation>
     </message>
     <message>
         <source>Report of a run on synthetic data</source>
@@ -3491,24 +3511,8 @@
         <translation>なし</translation>
     </message>
     <message>
-        <source>%1; others within the spread</source>
-        <translation>%1（ほかも誤差の範囲）</translation>
-    </message>
-    <message>
         <source>by no method</source>
         <translation>どの方式も届かず</translation>
-    </message>
-    <message>
-        <source>Soonest at %1</source>
-        <translation>%1に最も早く到達</translation>
-    </message>
-    <message>
-        <source>Least data until then</source>
-        <translation>それまでのデータ量が最少</translation>
-    </message>
-    <message>
-        <source>Best accuracy at the end</source>
-        <translation>最終の正解率が最高</translation>
     </message>
     <message>
         <source>Time, traffic, quality</source>
@@ -4215,10 +4219,6 @@
         <translation>%1 の探索では、まだどの実験も最後まで進んでいません。報告できるものがありません。</translation>
     </message>
     <message>
-        <source>Closest together at the end</source>
-        <translation>最後のばらつきが最小</translation>
-    </message>
-    <message>
         <source>Data sent until %1</source>
         <translation>目標 %1 までの通信量</translation>
     </message>
@@ -4253,10 +4253,6 @@
     <message>
         <source>by any setting</source>
         <translation>どの設定も届かず</translation>
-    </message>
-    <message>
-        <source>The stronger the colour, the better; the best has a frame.</source>
-        <translation>色が強いほど良い結果です。枠で囲んだものが1位です。</translation>
     </message>
     <message>
         <source>The best %1 of %2 settings.</source>
@@ -10277,6 +10273,10 @@ messages</source>
     <message>
         <source>Which protocol ends most accurate?</source>
         <translation>最終正解率が最も高いのはどの方式でしょう。</translation>
+    </message>
+    <message>
+        <source>Effective settings</source>
+        <translation>実際の設定</translation>
     </message>
     <message>
         <source>Let protocols race</source>

@@ -9,6 +9,7 @@
 #include <QTest>
 
 #include <string>
+#include <vector>
 
 namespace gossip::test {
 
@@ -58,8 +59,22 @@ inline TrialResult rowOf(std::size_t run, double timeS, double bytes, double acc
         row.bytesToTarget = bytes;
     }
     row.bytesSent = 2.0 * bytes;
+    row.timeS = 100.0;
+    row.messages = 1;
     row.testAccuracy = accuracy;
     return row;
+}
+
+/// Returns the rows of a sweep with three seeds, in which all seeds of a setting have that setting's row.
+inline std::vector<TrialResult> withThreeSeeds(const std::vector<TrialResult>& settings)
+{
+    std::vector<TrialResult> rows;
+    for (const TrialResult& setting : settings) {
+        for (std::size_t seed = 0; seed < 3; ++seed) {
+            rows.emplace_back(setting).run = 3 * setting.run + seed;
+        }
+    }
+    return rows;
 }
 
 /// Returns sweep.csv without its last column, the only one that depends on wall-clock time.

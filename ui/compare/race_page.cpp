@@ -58,7 +58,8 @@ RacePage::RacePage(Workspace* workspace, QWidget* parent)
       m_bars(new RaceBars),
       m_curves(new RaceCurves),
       m_axes(new QButtonGroup(this)),
-      m_logarithmic(new QPushButton(this))
+      m_logarithmic(new QPushButton(this)),
+      m_settings(new QLabel)
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 4, 8, 4);
@@ -71,6 +72,16 @@ RacePage::RacePage(Workspace* workspace, QWidget* parent)
     scroll->setFocusPolicy(Qt::NoFocus);
     m_tabs->addTab(scroll, QString());
     m_tabs->addTab(makeCurves(), QString());
+    m_settings->setObjectName(QStringLiteral("raceSettings"));
+    m_settings->setWordWrap(true);
+    m_settings->setTextFormat(Qt::PlainText);
+    m_settings->setAlignment(Qt::AlignTop | Qt::AlignLeft);
+    m_settings->setMargin(12);
+    auto* settings = new QScrollArea(this);
+    settings->setWidget(m_settings);
+    settings->setWidgetResizable(true);
+    settings->setFrameShape(QFrame::NoFrame);
+    m_tabs->addTab(settings, QString());
     m_tabs->setObjectName(QStringLiteral("raceTabs"));
     m_tabs->setDocumentMode(true);
     column->addWidget(m_tabs, 1);
@@ -410,8 +421,7 @@ void RacePage::showVerdict()
                                   "a network."));
     } else {
         m_headline->setText(engineText(result->verdict.headline));
-        for (const auto* part : {&result->verdict.reasons, &result->verdict.tradeOffs, &result->verdict.otherWinners,
-                                 &result->verdict.notes}) {
+        for (const auto* part : {&result->verdict.details, &result->verdict.warnings, &result->verdict.notes}) {
             for (const gossip::LocalizedText& sentence : *part) {
                 reasons << engineText(sentence);
             }
@@ -419,6 +429,8 @@ void RacePage::showVerdict()
     }
     m_reasons->setText(reasons.join(QLatin1Char(' ')));
     m_reasons->setVisible(!reasons.isEmpty());
+    m_settings->setText(racing || result == nullptr ? QString() : effectiveSettingsText(result->standings));
+    m_tabs->setTabEnabled(2, !m_settings->text().isEmpty());
     const bool simulated = shownScenario().clock == gossip::Clock::simulated;
     const QString clock = simulated ? tr("Seconds are virtual time (simulation).")
                                     : tr("Seconds are this PC's real time, one protocol after the other.");
@@ -447,6 +459,7 @@ void RacePage::retranslate()
     m_copyCommand->setText(tr("Copy as command"));
     m_tabs->setTabText(0, tr("Who is first"));
     m_tabs->setTabText(1, tr("Curves"));
+    m_tabs->setTabText(2, tr("Effective settings"));
     const QString axes[] = {tr("Over time"), tr("Over data sent"), tr("Over steps")};
     for (int axis = 0; axis < 3; ++axis) {
         m_axes->button(axis)->setText(axes[axis]);

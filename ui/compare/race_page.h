@@ -106,6 +106,7 @@ private:
     RaceCurves* m_curves;
     QButtonGroup* m_axes;
     QPushButton* m_logarithmic;
+    QLabel* m_settings;
 };
 
 }  // namespace gossip::ui

@@ -69,7 +69,7 @@ Slide RacePage::slide() const
         seeds.isEmpty() ? QString() : u' ' + tr("Seeds: %1.").arg(seeds.join(tr(", ", "between conditions")));
     return {m_headline->text(), m_conditionsNote->text() + seedsText,
             [this](QPainter& painter, const QSizeF& size) {
-                m_tabs->currentIndex() == 0 ? m_bars->draw(painter, size) : m_curves->draw(painter, size);
+                m_tabs->currentIndex() != 1 ? m_bars->draw(painter, size) : m_curves->draw(painter, size);
             },
             shownScenario()};
 }

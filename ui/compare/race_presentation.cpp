@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/race_presentation.h"
 
+#include "ui/common/engine_text.h"
+#include "ui/report/report_language.h"
+
+#include <gossip/scenario/key_labels.h>
+
+#include <QStringList>
+
 #include <algorithm>
 
 namespace gossip::ui {
@@ -22,6 +29,24 @@ std::vector<RaceCurves::Line> raceLines(RaceAxis axis, const std::vector<gossip:
         lines.push_back(std::move(line));
     }
     return lines;
+}
+
+QString effectiveSettingsText(const std::vector<gossip::RaceStanding>& standings)
+{
+    QStringList lines;
+    for (const gossip::RaceStanding& standing : standings) {
+        gossip::SettingLabel label;
+        for (const gossip::EffectiveSetting& setting : standing.settings) {
+            label.push_back(
+                {gossip::settingLabel(standing.protocol, setting.key), gossip::valueLabel(setting.key, setting.value)});
+        }
+        if (!label.empty()) {
+            lines << QStringLiteral("%1: %2").arg(
+                engineText(gossip::choiceLabel("protocol.id", standing.protocol)),
+                settingText(label, [](const std::string& each) { return engineText(each); }));
+        }
+    }
+    return lines.join(QLatin1Char('\n'));
 }
 
 }  // namespace gossip::ui

@@ -5,6 +5,8 @@
 
 #include <gossip/experiment/race.h>
 
+#include <QString>
+
 #include <vector>
 
 /// Converts the engine's data into what RacePage displays. Contains no widgets.
@@ -12,5 +14,8 @@ namespace gossip::ui {
 
 /// Returns one accuracy curve per lane. Only the first lane of each protocol is labeled.
 std::vector<RaceCurves::Line> raceLines(RaceAxis axis, const std::vector<gossip::RaceRun>& lanes);
+
+/// Returns one line per protocol that has effective settings.
+QString effectiveSettingsText(const std::vector<gossip::RaceStanding>& standings);
 
 }  // namespace gossip::ui

@@ -38,7 +38,7 @@ struct SweepPoint {
     std::size_t run = 0;  ///< Index of the first seed's run in gossip::ExperimentPlan::runs.
     int runs = 1;         ///< Number of seeds. Those that missed the target accuracy have no time or traffic to target.
     bool isOnFront = false;  ///< On the Pareto front; see sweepParetoFront().
-    bool isBest = false;     ///< Best by the sweep's objective.
+    bool isBest = false;     ///< The clear winner by the sweep's objective; see bestSetting().
 };
 
 /// All settings of a sweep, with the axes along which they differ and their metrics.

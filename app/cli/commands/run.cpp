@@ -15,6 +15,7 @@
 #include <gossip/run/failure.h>
 #include <gossip/run/run.h>
 #include <gossip/run_store/summary_writer.h>
+#include <gossip/scenario/parser.h>
 #include <gossip/spec/scenario.h>
 
 #include <CLI/CLI.hpp>
@@ -94,7 +95,8 @@ int runCommand(const RunArguments& given)
     if (arguments.seed) {
         settings.push_back("seed=" + std::to_string(*arguments.seed));
     }
-    const Result<Scenario> scenario = readScenario(arguments.scenario, settings);
+    const Result<Scenario> given = readScenario(arguments.scenario, settings);
+    const Result<Scenario> scenario = given ? scenarioForSingleRun(*given, settings) : given;
     if (!scenario) {
         return printDiagnostic(scenario.error().str(), kExitBadInput);
     }

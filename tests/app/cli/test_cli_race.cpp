@@ -82,7 +82,8 @@ void TestCliRace::aRacePrintsItsTableAndWritesItsFolder()
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
     QVERIFY2(ended.out.contains(QStringLiteral("50.0 % after [s]")), qPrintable(ended.out));
     QVERIFY2(ended.out.contains(QStringLiteral("Gossip (GoSGD)")), qPrintable(ended.out));
-    QVERIFY(ended.out.contains(QStringLiteral("Mean over the seeds ±")));
+    QVERIFY(!ended.out.contains(QStringLiteral("±")));  // Two seeds give no interval.
+    QVERIFY(ended.out.contains(QStringLiteral(" protocol.tau=3")));
     QVERIFY(ended.out.contains(QStringLiteral("4 workers; latency 0 ms, bandwidth unlimited")));
     QVERIFY2(ended.err.contains(QStringLiteral("easgd, seed 2 (4 of 4): ")), qPrintable(ended.err));
     QCOMPARE(contentOf(at("out/race.csv")).count('\n'), 5);

@@ -74,8 +74,8 @@ void TestCliSweep::aSweepPrintsItsTableAndWritesItsFolder()
 {
     const Ended ended = sweep({at("nine.json"), "--out", at("out"), "--workers", "2"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
-    for (const char* part : {"20.0 % after [s]", "gosgd: protocol.probability 0.5", "Soonest at 20 %: gosgd",
-                             "seeds alone the same setting comes first", "Written to "}) {
+    for (const char* part :
+         {"20.0 % after [s]", "gosgd: protocol.probability 0.5", "Time to target (20 %): ", "n = 3)", "Written to "}) {
         QVERIFY2(ended.out.contains(QLatin1String(part)), qPrintable(ended.out));
     }
     QVERIFY2(ended.err.contains(QStringLiteral("9-gosgd-3: ")), qPrintable(ended.err));
@@ -125,7 +125,8 @@ void TestCliSweep::jsonOutputContainsOnlyJson()
     const QJsonObject last = all["runs"].toArray().last().toObject();
     QCOMPARE(last["keys"].toObject()["protocol.probability"].toDouble(), 1.0);
     QVERIFY(last["test_accuracy"].toDouble() > 0.2);
-    QVERIFY(!all["best"].toObject()["run"].toString().isEmpty());
+    QVERIFY(all.contains("best"));
+    QVERIFY(!all["order"].toArray().at(0).toObject()["run"].toString().isEmpty());
 }
 
 void TestCliSweep::interruptPrintsTheResumeCommand()

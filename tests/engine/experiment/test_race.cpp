@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <random>
 
 using namespace gossip;
 using namespace gossip::test;
@@ -29,6 +30,9 @@ RaceRun ended(const std::string& protocol, std::uint64_t seed, double timeS, std
     raceRun.state = RaceRun::State::ended;
     raceRun.outcome = RunState::finished;
     raceRun.timeS = 100.0;
+    raceRun.stoppedBy = "seconds";
+    raceRun.bytes = bytes;
+    raceRun.messages = 1;
     RacePoint point;
     point.timeS = timeS;
     point.bytes = bytes;
@@ -46,7 +50,7 @@ struct RaceAnalysis {
     [[nodiscard]] std::string headline() const { return verdict.headline.str(); }
     [[nodiscard]] bool containsSentence(const std::string& sentence) const
     {
-        for (const auto* part : {&verdict.reasons, &verdict.tradeOffs, &verdict.otherWinners, &verdict.notes}) {
+        for (const auto* part : {&verdict.details, &verdict.warnings, &verdict.notes}) {
             if (std::any_of(part->begin(), part->end(), [&](const LocalizedText& m) { return m.str() == sentence; })) {
                 return true;
             }
@@ -60,9 +64,59 @@ RaceAnalysis analyzeRuns(const std::vector<std::string>& protocols, const std::v
 {
     RaceAnalysis all;
     all.standings = raceStandings(protocols, raceRuns);
-    all.verdict = raceVerdict(scenario, all.standings);
+    all.verdict = raceVerdict(scenario, all.standings, false);
     return all;
 }
+
+/// Returns one run per entry of \p timesS, with the seeds 1, 2, …
+std::vector<RaceRun> seedsOf(const std::string& protocol, const std::vector<double>& timesS, std::uint64_t bytes = 1000,
+                             double accuracy = 0.8)
+{
+    std::vector<RaceRun> runs;
+    for (const double timeS : timesS) {
+        runs.push_back(ended(protocol, runs.size() + 1, timeS, bytes, accuracy));
+    }
+    return runs;
+}
+
+RaceAnalysis analyzeArms(const std::vector<std::vector<RaceRun>>& arms, const Scenario& scenario = {})
+{
+    std::vector<std::string> ids;
+    std::vector<RaceRun> runs;
+    for (const std::vector<RaceRun>& arm : arms) {
+        ids.push_back(arm.front().protocol);
+        runs.insert(runs.end(), arm.begin(), arm.end());
+    }
+    return analyzeRuns(ids, runs, scenario);
+}
+
+/// Returns the share of simulated races with a winner in final accuracy. All protocols are equally good, except that
+/// the first is better by \p advantage; the noise has a standard deviation of 0.01.
+double shareWithWinner(std::size_t protocolCount, int seeds, double advantage)
+{
+    constexpr int kTrials = 600;
+    std::mt19937_64 random(28);
+    std::normal_distribution<double> noise(0.0, 0.01);
+    Scenario scenario;
+    scenario.evaluation.goal = 0.0;
+    int wins = 0;
+    for (int trial = 0; trial < kTrials; ++trial) {
+        std::vector<std::vector<RaceRun>> arms(protocolCount);
+        for (int seed = 1; seed <= seeds; ++seed) {
+            const double shared = 0.8 + 3.0 * noise(random);  // Some seeds are better for all protocols.
+            for (std::size_t arm = 0; arm < protocolCount; ++arm) {
+                arms[arm].push_back(ended(protocols()[arm].id, std::uint64_t(seed), 0, 0,
+                                          shared + noise(random) + (arm == 0 ? advantage : 0.0)));
+            }
+        }
+        const RaceRanking quality = analyzeArms(arms, scenario).verdict.quality;
+        wins += quality.hasWinner && (advantage == 0.0 || quality.order.front() == protocols().front().id) ? 1 : 0;
+    }
+    return double(wins) / kTrials;
+}
+
+const std::string kGossip = "Gossip (GoSGD)";
+const std::string kServer = "Elastic server (EASGD)";
 
 using Names = std::vector<std::string>;
 using RaceRunState = RaceRun::State;
@@ -76,12 +130,18 @@ private Q_SLOTS:
     void progressGrowsUntilTheTargetIsReached();
     void withSeveralSeedsProgressNeverShrinks();
     void defaultConditionsHaveOneStragglerAndOrdinaryLinks();
-    void aSpreadCoversAllSeeds();
-    void aClearWinnerIsNamedWithWhatItLost();
-    void overlappingRangesHaveNoClearWinner();
-    void theHeadlineReportsWhenGossipLoses();
-    void notReachedIsWorseThanAnyTime();
-    void aMissedTargetSuggestsMoreEpochs();
+    void aMeanHasItsTInterval();
+    void aWinnerIsNamedWithItsPairedDifference();
+    void equalProtocolsRarelyHaveAWinner();
+    void aBetterProtocolIsUsuallyFound();
+    void manyCandidatesNeedStrongerEvidence();
+    void withFewerThanThreeSeedsOnlyValuesAreGiven();
+    void aMissedTargetIsALowerBound();
+    void eachMissNamesWhatStoppedIt();
+    void aProtocolThatDidNotLearnIsNotBeaten();
+    void aProtocolWithoutMessagesIsFlagged();
+    void untunedLearningRatesAreMentioned();
+    void effectiveSettingsAreListedPerProtocol();
     void anUnreachableTargetDoesNotSuggestMoreEpochs();
     void localModelsHaveTheirOwnMetric();
     void noProtocolReachesTheTarget();
@@ -89,7 +149,8 @@ private Q_SLOTS:
     void aBudgetInStepsIsKept();
     void anInterruptedRaceComparesEqualSeeds();
     void thereIsNoWinnerUntilEveryProtocolHasRun();
-    void equalTimesAreATie();
+    void timesWithinOneEvaluationIntervalAreATie();
+    void centralizedTrainingHasTrafficAndTrainingAloneHasNone();
     void reasonsComeFromWaitingAndBusyLinks();
     void divergedOrStoppedRunsHaveNoMetrics();
     void duringAPartitionAccuracyIsAveragedOverIslands();
@@ -158,127 +219,165 @@ void TestRace::defaultConditionsHaveOneStragglerAndOrdinaryLinks()
     QCOMPARE(defaultRaceProtocols(scenario), (Names{"gosgd", "easgd", "allreduce", "isolated"}));
 }
 
-void TestRace::aSpreadCoversAllSeeds()
+void TestRace::aMeanHasItsTInterval()
 {
-    const RaceAnalysis race = analyzeRuns(
-        {"gosgd"}, {ended("gosgd", 1, 10, 100, 0.8), ended("gosgd", 2, 13, 100, 0.8), ended("gosgd", 3, 10, 100, 0.8)});
+    const RaceAnalysis race = analyzeArms({seedsOf("gosgd", {10, 13, 10})});
     const SeedStats& time = *race.standings[0].timeToTargetS;
-    QCOMPARE(time.count, 3);
-    QCOMPARE(time.mean, 11.0);
+    QCOMPARE(time.values, (SeedValues{{1, 10.0}, {2, 13.0}, {3, 10.0}}));
     QCOMPARE(time.minimum, 10.0);
     QCOMPARE(time.maximum, 13.0);
-    QCOMPARE(time.maxDeviation(), 2.0);
-    QCOMPARE(race.standings[0].accuracy->maxDeviation(), 0.0);  // All values equal the mean.
-    QCOMPARE(race.headline(), std::string("Only Gossip (GoSGD) reached 80 %, after 11.0 s."));
+    // The standard error is 1, and the tabulated t for two degrees of freedom is 4.303.
+    QCOMPARE(race.headline(), "Time to target (80 %): 11.0 s ± 4.30 s for " + kGossip + ".");
+    QVERIFY(!race.verdict.time.hasWinner);
 }
 
-void TestRace::aClearWinnerIsNamedWithWhatItLost()
+void TestRace::aWinnerIsNamedWithItsPairedDifference()
 {
+    // The ranges overlap, but every seed shows nearly the same difference.
     const RaceAnalysis race =
-        analyzeRuns({"easgd", "gosgd"}, {ended("gosgd", 1, 10, 3000000, 0.81), ended("gosgd", 2, 12, 3000000, 0.82),
-                                         ended("easgd", 1, 20, 1000000, 0.84), ended("easgd", 2, 24, 1000000, 0.85)});
+        analyzeArms({seedsOf("easgd", {20, 33, 40}, 1'000'000, 0.85), seedsOf("gosgd", {10, 20, 30}, 3'000'000)});
     QCOMPARE(race.verdict.time.order, (Names{"gosgd", "easgd"}));
+    QVERIFY(race.verdict.time.hasWinner);
     QVERIFY(race.verdict.time.tiedWithFirst.empty());
-    QCOMPARE(race.headline(), std::string("Gossip (GoSGD) was the fastest: 80 % after 11.0 s, 2 times as fast as "
-                                          "Elastic server (EASGD), with 3 times its traffic."));
-    QVERIFY(race.containsSentence("For that Gossip (GoSGD) sent 3.0 MB, 3 times as much as Elastic server (EASGD)."));
-    QVERIFY(race.containsSentence("Gossip (GoSGD) ends at 81.5 %, 3.0 points below Elastic server (EASGD)."));
-    QVERIFY(race.containsSentence("Least traffic until then: Elastic server (EASGD) with 1.0 MB."));
-    QVERIFY(race.containsSentence("Best final accuracy: Elastic server (EASGD) with 84.5 %."));
-    const RaceAnalysis best =
-        analyzeRuns({"gosgd", "easgd"}, {ended("gosgd", 1, 10, 1000, 0.9), ended("easgd", 1, 20, 2000, 0.8)});
-    QVERIFY(best.headline().ends_with("with 1/2 of its traffic."));
-    QVERIFY(best.containsSentence("Gossip (GoSGD) lost neither in traffic nor in final accuracy."));
-    QVERIFY(best.containsSentence("One seed only: what others would give is not known."));
+    QCOMPARE(race.headline(), "Time to target (80 %): " + kGossip + " is best, with 20.0 s ± 24.8 s.");
+    QVERIFY(race.containsSentence(kGossip + " leads " + kServer + " by 11.0 s (95 % CI 6.70 s to 15.3 s, n = 3)."));
+    QVERIFY(race.containsSentence("Traffic to target (80 %): " + kServer + " is best, with 1.0 MB ± 0 B."));
+    QVERIFY(race.containsSentence("Final accuracy: " + kServer + " is best, with 85 % ± 0 %."));
+
+    const RaceAnalysis noisy = analyzeArms(
+        {seedsOf("easgd", {11, 23, 35}), seedsOf("gosgd", {10, 19, 30}), seedsOf("allreduce", {90, 100, 110})});
+    QVERIFY(noisy.headline().starts_with("Time to target (80 %): no clear winner"));
+    QCOMPARE(noisy.verdict.time.tiedWithFirst, (Names{"easgd"}));
+    QVERIFY(
+        noisy.containsSentence(kGossip + " and " + kServer +
+                               " cannot be told apart: the difference is 3.33 s (95 % CI −1.84 s to 8.50 s, n = 3)."));
 }
 
-void TestRace::overlappingRangesHaveNoClearWinner()
+void TestRace::equalProtocolsRarelyHaveAWinner()
 {
-    const RaceAnalysis race =
-        analyzeRuns({"gosgd", "easgd", "allreduce"},
-                    {ended("gosgd", 1, 10, 3000, 0.80), ended("gosgd", 2, 16, 3000, 0.84),
-                     ended("easgd", 1, 15, 1000, 0.83), ended("easgd", 2, 17, 1000, 0.85),
-                     ended("allreduce", 1, 30, 3000, 0.86), ended("allreduce", 2, 31, 3000, 0.88)});
-    QCOMPARE(race.verdict.time.order, (Names{"gosgd", "easgd", "allreduce"}));
-    QCOMPARE(race.verdict.time.tiedWithFirst, (Names{"easgd"}));
-    QCOMPARE(race.headline(), std::string("Gossip (GoSGD) was the fastest on average, 80 % after 13.0 s, but the "
-                                          "difference to Elastic server (EASGD) (16.0 s) is "
-                                          "within the spread of the seeds."));
-    QVERIFY(race.verdict.quality.tiedWithFirst.empty());  // All-reduce's worst seed beats all other runs.
-    const RaceAnalysis once = analyzeRuns(
-        {"gosgd", "easgd"}, {ended("gosgd", 1, 10, 30, 0.8), ended("gosgd", 2, 16, 30, 0.8),
-                             ended("easgd", 1, 12, 10, 0.8), ended("easgd", 2, 0, 0, 0.79)});  // Missed the target.
-    QCOMPARE(once.headline(), std::string("Gossip (GoSGD) got to 80 % with more seeds than anybody, after 13.0 s; "
-                                          "Elastic server (EASGD) with 1 of 2, after 12.0 s."));
-    QCOMPARE(race.verdict.quality.order.front(), std::string("allreduce"));
-    QVERIFY(!race.containsSentence("Gossip (GoSGD) lost neither in traffic nor in final accuracy."));
-    const RaceAnalysis close =
-        analyzeRuns({"gosgd", "easgd"}, {ended("gosgd", 1, 10, 10, 0.80), ended("gosgd", 2, 11, 10, 0.84),
-                                         ended("easgd", 1, 20, 20, 0.83), ended("easgd", 2, 21, 20, 0.85)});
-    QCOMPARE(close.verdict.quality.tiedWithFirst, (Names{"gosgd"}));
-    QVERIFY(close.containsSentence(
-        "Gossip (GoSGD) lost neither in traffic nor in final accuracy."));  // A tie is not a loss.
-    QVERIFY(close.containsSentence(
-        "Best final accuracy: Elastic server (EASGD) with 84 %, but Gossip (GoSGD) (82 %) is within the "
-        "spread of the seeds."));
-    const RaceAnalysis three = analyzeRuns({"gosgd", "easgd", "downpour"},
-                                           {ended("gosgd", 1, 10, 10, 0.8), ended("gosgd", 2, 30, 10, 0.8),
-                                            ended("easgd", 1, 21, 20, 0.8), ended("easgd", 2, 23, 20, 0.8),
-                                            ended("downpour", 1, 25, 20, 0.8), ended("downpour", 2, 26, 20, 0.8)});
-    QCOMPARE(three.verdict.time.tiedWithFirst, (Names{"easgd", "downpour"}));
-    QVERIFY(
-        three.headline().find(
-            "but the differences to 2 others, first of all Elastic server (EASGD) (22.0 s), are within the spread") !=
-        std::string::npos);
-    for (const LocalizedText& sentence : once.verdict.otherWinners) {  // One EASGD seed missed the target.
-        QVERIFY(!sentence.str().starts_with("Least traffic"));
+    for (const std::size_t count : {2U, 4U, 9U}) {
+        const double share = shareWithWinner(count, 3, 0.0);
+        QVERIFY2(share <= 0.07, qPrintable(QString::number(share)));  // 5 % and two standard errors.
+        qInfo("%zu equal protocols: %.3f", count, share);
     }
 }
 
-void TestRace::theHeadlineReportsWhenGossipLoses()
+void TestRace::aBetterProtocolIsUsuallyFound()
 {
-    const RaceAnalysis race =
-        analyzeRuns({"gosgd", "easgd"}, {ended("gosgd", 1, 10, 3000, 0.8), ended("easgd", 1, 9, 1000, 0.8)});
-    QCOMPARE(race.headline(), std::string("Gossip was not the fastest: Elastic server (EASGD) reached 80 % after 9.00 "
-                                          "s, the best gossip, Gossip (GoSGD), after 10.0 s."));
-    const RaceAnalysis never =
-        analyzeRuns({"gosgd", "easgd"}, {ended("gosgd", 1, 0, 3000, 0.7), ended("easgd", 1, 9, 1000, 0.8)});
-    QCOMPARE(never.headline(),
-             std::string("Gossip did not get there: Elastic server (EASGD) reached 80 % after 9.00 s, no gossip did."));
-    const RaceAnalysis without =
-        analyzeRuns({"allreduce", "easgd"}, {ended("allreduce", 1, 10, 3000, 0.8), ended("easgd", 1, 5, 1500, 0.8)});
-    QCOMPARE(without.headline(), std::string("Elastic server (EASGD) was the fastest: 80 % after 5.00 s, 2 times as "
-                                             "fast as All in step (all-reduce), with 1/2 of its traffic."));
+    for (const double share : {shareWithWinner(2, 3, 0.05), shareWithWinner(4, 5, 0.05)}) {
+        QVERIFY2(share >= 0.75, qPrintable(QString::number(share)));
+        qInfo("found: %.3f", share);
+    }
 }
 
-void TestRace::notReachedIsWorseThanAnyTime()
+void TestRace::manyCandidatesNeedStrongerEvidence()
 {
-    // A protocol that is fast with two seeds but misses the target with the third ranks behind one that always reaches
-    // it, and its range is unbounded.
-    const RaceAnalysis race =
-        analyzeRuns({"gosgd", "easgd"},
-                    {ended("gosgd", 1, 5, 30, 0.8), ended("gosgd", 2, 5, 30, 0.8), ended("gosgd", 3, 0, 30, 0.6),
-                     ended("easgd", 1, 9, 10, 0.8), ended("easgd", 2, 9, 10, 0.8), ended("easgd", 3, 9, 10, 0.8)});
-    QCOMPARE(race.verdict.time.order, (Names{"easgd", "gosgd"}));
-    QCOMPARE(race.verdict.time.tiedWithFirst, (Names{"gosgd"}));
-    QCOMPARE(race.standings[0].reached, 2);
-    QCOMPARE(race.standings[0].runs, 3);
-    const RaceAnalysis both =
-        analyzeRuns({"gosgd", "easgd"}, {ended("gosgd", 1, 5, 30, 0.8), ended("gosgd", 2, 0, 30, 0.6),
-                                         ended("easgd", 1, 9, 10, 0.8), ended("easgd", 2, 0, 10, 0.8)});
-    QCOMPARE(both.verdict.time.tiedWithFirst, (Names{"easgd"}));
-    QVERIFY(both.containsSentence("Gossip (GoSGD) got there with 1 of 2 seeds only."));
+    // t = 6 gives p = 0.027, which is significant alone but not as one of three comparisons.
+    const auto first = seedsOf("gosgd", {10, 10, 10});
+    const auto second = seedsOf("easgd", {15, 18, 15});
+    QVERIFY(analyzeArms({first, second}).verdict.time.hasWinner);
+    const RaceAnalysis race = analyzeArms({first, second, seedsOf("allreduce", {15, 15, 18})});
+    QVERIFY(!race.verdict.time.hasWinner);
+    QVERIFY(race.verdict.details.front().str().ends_with("Holm's correction for multiple comparisons."));
 }
 
-void TestRace::aMissedTargetSuggestsMoreEpochs()
+void TestRace::withFewerThanThreeSeedsOnlyValuesAreGiven()
 {
-    Scenario scenario;
-    scenario.stop.epochs = 2.5;
-    const std::string sentence = "Everybody stopped at epoch 2.5: with more epochs, others may reach the goal, too.";
-    QVERIFY(analyzeRuns({"gosgd", "easgd"}, {ended("gosgd", 1, 0, 30, 0.7), ended("easgd", 1, 9, 10, 0.8)}, scenario)
-                .containsSentence(sentence));
-    QVERIFY(!analyzeRuns({"gosgd", "easgd"}, {ended("gosgd", 1, 5, 30, 0.8), ended("easgd", 1, 9, 10, 0.8)}, scenario)
-                 .containsSentence(sentence));
+    const RaceAnalysis race = analyzeArms({seedsOf("gosgd", {10, 10}, 10, 0.9), seedsOf("easgd", {90, 90})});
+    QCOMPARE(race.headline(), "Time to target (80 %): from 10.0 s for " + kGossip + " to 90.0 s for " + kServer + ".");
+    QVERIFY(!race.standings[0].timeToTargetS->interval);
+    for (const RaceRanking& ranking : {race.verdict.time, race.verdict.traffic, race.verdict.quality}) {
+        QVERIFY(!ranking.hasWinner);
+    }
+    QVERIFY(
+        race.containsSentence("With fewer than three seeds, run-to-run variance is unknown, so no winner is named."));
+}
+
+void TestRace::aMissedTargetIsALowerBound()
+{
+    const auto steady = seedsOf("easgd", {9, 9, 9});
+    const RaceAnalysis once = analyzeArms({seedsOf("gosgd", {5, 5, 0}), steady});
+    QCOMPARE(once.verdict.time.order, (Names{"easgd", "gosgd"}));  // The mean of its lucky seeds does not count.
+    QVERIFY(!once.verdict.time.hasWinner);
+
+    auto never = seedsOf("gosgd", {0, 0, 0});
+    QVERIFY(analyzeArms({never, steady})
+                .containsSentence(kServer + " leads " + kGossip +
+                                  ", which missed the target, by at least 91.0 s (95 % CI 91.0 s to 91.0 s, n = 3)."));
+    for (RaceRun& run : never) {
+        run.timeS = 3.0;  // It might have arrived before the other protocol if it had not been stopped.
+    }
+    QVERIFY(!analyzeArms({never, steady}).verdict.time.hasWinner);
+    QCOMPARE(analyzeArms({never, seedsOf("easgd", {9, 9, 0})}).headline(),
+             std::string("Time to target (80 %): no winner, because none has a result with every seed."));
+}
+
+void TestRace::eachMissNamesWhatStoppedIt()
+{
+    RaceRun slow = ended("easgd", 1, 0, 10, 0.5);
+    slow.epochs = 0.2;
+    RaceRun fast = ended("gosgd", 1, 0, 10, 0.7);
+    fast.stoppedBy = "epochs";
+    fast.timeS = 4.0;
+    fast.epochs = 1.4;
+    const RaceAnalysis race = analyzeArms({{fast}, {slow}});
+    QVERIFY(race.containsSentence(
+        kServer + " missed the target in 1 of 1 runs: the time limit stopped it after 100 s, at epoch 0.2."));
+    QVERIFY(race.containsSentence(
+        kGossip + " missed the target in 1 of 1 runs: the epoch limit stopped it after 4.00 s, at epoch 1.4."));
+}
+
+void TestRace::aProtocolThatDidNotLearnIsNotBeaten()
+{
+    auto idle = seedsOf("easgd", {0, 0, 0}, 1000, 0.1);
+    idle[1].hasNotLearned = true;
+    const RaceAnalysis race = analyzeArms({seedsOf("gosgd", {10, 10, 10}), idle});
+    QVERIFY(!race.verdict.time.hasWinner);
+    QVERIFY(!race.verdict.quality.hasWinner);
+    QCOMPARE(race.verdict.quality.order, (Names{"gosgd"}));
+    QVERIFY(race.containsSentence(kServer + " gets no verdict: it has not learned in 1 of 3 runs."));
+}
+
+void TestRace::aProtocolWithoutMessagesIsFlagged()
+{
+    RaceRun silent = ended("gosgd", 1, 5, 0, 0.8);
+    RaceRun alone = ended("isolated", 1, 5, 0, 0.8);
+    silent.messages = alone.messages = 0;
+    const std::vector<LocalizedText> warnings = analyzeArms({{silent}, {alone}}).verdict.warnings;
+    QCOMPARE(warnings.size(), std::size_t(1));
+    QVERIFY(warnings[0].str().starts_with(kGossip + " never communicated in 1 of 1 runs"));
+}
+
+void TestRace::untunedLearningRatesAreMentioned()
+{
+    const RaceAnalysis race = analyzeArms({seedsOf("gosgd", {5, 5, 5}), seedsOf("easgd", {9, 9, 9})});
+    QCOMPARE(race.verdict.notes.size(), std::size_t(1));
+    QVERIFY(race.verdict.notes[0].str().find("--tune") != std::string::npos);
+    QVERIFY(raceVerdict({}, race.standings, true).notes.empty());
+}
+
+void TestRace::effectiveSettingsAreListedPerProtocol()
+{
+    const Scenario scenario = *parseScenario(R"({"network": {"compression": "int8"},
+        "protocol_overrides": {"pooled": {"learning_rate": 0.02, "batch_multiple": 4}}})");
+    RaceResult result;
+    const auto settingsOf = [&](std::size_t arm) {
+        std::string text;
+        for (const EffectiveSetting& setting : result.standings[arm].settings) {
+            text += setting.key + "=" + setting.value + " ";
+        }
+        return text;
+    };
+    concludeRace(result, scenario, {"gosgd", "pooled", "allreduce"}, {});
+    QCOMPARE(
+        settingsOf(0),
+        std::string(
+            "training.batch=32 training.learning_rate=0.1 network.compression=\"int8\" protocol.probability=0.02 "));
+    QVERIFY(settingsOf(1).starts_with("training.batch=128 training.learning_rate=0.02 "));
+    QVERIFY(settingsOf(2).find("network.compression=\"none\"") != std::string::npos);
+    QVERIFY(raceJson(scenario, result).find("\"training.learning_rate\": 0.02") != std::string::npos);
+    concludeRace(result, scenario, {"gosgd", "pooled"}, {{"gosgd", 0.3}, {"pooled", 0.1}});
+    QVERIFY(settingsOf(0).find("training.learning_rate=0.3 ") != std::string::npos);
 }
 
 void TestRace::anUnreachableTargetDoesNotSuggestMoreEpochs()
@@ -288,15 +387,13 @@ void TestRace::anUnreachableTargetDoesNotSuggestMoreEpochs()
     scenario.workers.groups = {{"A", {0, 1, 2, 3}}, {"B", {4, 5, 6, 7}}};
     scenario.dataset.partition.kind = PartitionKind::groups;
     scenario.dataset.partition.classes = {{"A", {0, 1, 2, 3, 4}}, {"B", {5, 6, 7, 8, 9}}};
-    const std::string more = "Everybody stopped at epoch 2.5: with more epochs, others may reach the goal, too.";
-    const RaceRun alone = ended("isolated", 1, 0, 0, 0.47);
-    const RaceAnalysis race = analyzeRuns({"gosgd", "isolated"}, {ended("gosgd", 1, 9, 30, 0.8), alone}, scenario);
-    QVERIFY(!race.containsSentence(more));
+    const RaceAnalysis race =
+        analyzeArms({{ended("gosgd", 1, 9, 30, 0.8)}, {ended("isolated", 1, 0, 0, 0.47)}}, scenario);
     QVERIFY(race.containsSentence(
-        "No exchange (isolated) cannot reach 80 % however long it learns: a plant alone comes to 50 % at "
-        "most."));
-    QVERIFY(
-        analyzeRuns({"gosgd", "isolated"}, {ended("gosgd", 1, 0, 30, 0.7), alone}, scenario).containsSentence(more));
+        "No exchange (isolated) cannot reach 80 % however long it trains: a site alone reaches 50 % at most."));
+    QVERIFY(std::ranges::none_of(race.verdict.notes, [](const LocalizedText& note) {
+        return note.str().find("stopped it") != std::string::npos;
+    }));
 }
 
 void TestRace::localModelsHaveTheirOwnMetric()
@@ -306,30 +403,23 @@ void TestRace::localModelsHaveTheirOwnMetric()
     const RaceAnalysis race = analyzeRuns({"gosgd"}, {raceRun});
     QCOMPARE(race.standings[0].accuracy->mean, 0.824);
     QCOMPARE(race.standings[0].workerAccuracyMean->mean, 0.678);
-    RaceRun alone = ended("isolated", 1, 0, 0, 0.1);  // The average of isolated models.
-    alone.curve.back().workerAccuracyMean = 0.45;
-    RaceRun pooled = ended("pooled", 1, 9, 0, 0.9);
-    pooled.curve.back().workerAccuracyMean = 0.9;
-    QVERIFY(analyzeRuns({"pooled", "isolated", "gosgd"}, {raceRun, alone, pooled})
-                .containsSentence(
-                    "On average a machine that learns alone is right on 45 % of the test pictures, with its own "
-                    "model; with Gossip (GoSGD) on 67.8 %."));
 }
 
 void TestRace::noProtocolReachesTheTarget()
 {
     const RaceAnalysis race =
         analyzeRuns({"gosgd", "easgd"}, {ended("gosgd", 1, 0, 3000, 0.7), ended("easgd", 1, 0, 1000, 0.75)});
-    QCOMPARE(race.headline(), std::string("Nobody reached 80 %. Elastic server (EASGD) came closest, with 75 %."));
+    QCOMPARE(race.headline(), std::string("No run reached the target accuracy of 80 %."));
     QVERIFY(race.verdict.time.order.empty());
     QVERIFY(race.verdict.traffic.order.empty());
-    QVERIFY(race.verdict.tradeOffs.empty());
+    QVERIFY(race.containsSentence("Final accuracy: from 75 % for " + kServer + " to 70 % for " + kGossip + "."));
     const RaceAnalysis none = analyzeRuns({"gosgd", "easgd"}, {});
     QCOMPARE(none.headline(), std::string("No run has come to its end yet."));
-    QVERIFY(raceVerdict(Scenario(), {}).headline.str().empty());
+    QVERIFY(raceVerdict(Scenario(), {}, false).headline.str().empty());
     RaceRun diverged = ended("gosgd", 1, 0, 3000, 0.1);
     diverged.outcome = RunState::failed;
-    QCOMPARE(analyzeRuns({"gosgd"}, {diverged}).headline(), std::string("Nobody reached 80 %: all runs failed."));
+    QCOMPARE(analyzeRuns({"gosgd"}, {diverged}).headline(),
+             std::string("There is no verdict: each candidate diverged or did not learn."));
 }
 
 void TestRace::withoutATargetTheMostAccurateIsNamed()
@@ -337,23 +427,13 @@ void TestRace::withoutATargetTheMostAccurateIsNamed()
     Scenario scenario;
     scenario.evaluation.goal = 0.0;
     scenario.stop.epochs = 3.0;
-    std::vector<RaceRun> raceRuns = {ended("easgd", 1, 0, 0, 0.6), ended("gosgd", 1, 0, 0, 0.9),
-                                     ended("easgd", 2, 0, 0, 0.7), ended("gosgd", 2, 0, 0, 0.8)};
-    const auto analyze = [&] { return analyzeRuns({"easgd", "gosgd"}, raceRuns, scenario); };
-    const RaceAnalysis clear = analyze();
-    QCOMPARE(clear.verdict.quality.order, (Names{"gosgd", "easgd"}));
-    QCOMPARE(clear.headline(),
-             "Best final accuracy: " + findProtocol("gosgd")->label + " with " + formatCompactPercent(0.85) + ".");
-    QVERIFY(clear.verdict.otherWinners.empty());
-    QVERIFY(clear.verdict.notes.empty());
-    QVERIFY(raceProgress({"gosgd"}, raceRuns, false).front().state == RaceProgress::State::finished);
-
-    raceRuns[2] = ended("easgd", 2, 0, 0, 0.82);
-    QVERIFY(analyze().headline().ends_with("is within the spread of the seeds."));
-    for (RaceRun& raceRun : raceRuns) {
-        raceRun.outcome = RunState::failed;
-    }
-    QCOMPARE(analyze().headline(), std::string("All runs failed."));
+    const auto gossip = seedsOf("gosgd", {0, 0, 0}, 0, 0.85);
+    const RaceAnalysis race = analyzeArms({seedsOf("easgd", {0, 0, 0}, 0, 0.65), gossip}, scenario);
+    QCOMPARE(race.verdict.quality.order, (Names{"gosgd", "easgd"}));
+    QCOMPARE(race.headline(), "Final accuracy: " + kGossip + " is best, with 85 % ± 0 %.");
+    QCOMPARE(race.verdict.details.size(), std::size_t(1));
+    QCOMPARE(race.verdict.notes.size(), std::size_t(1));  // The learning rates were not tuned.
+    QVERIFY(raceProgress({"gosgd"}, gossip, false).front().state == RaceProgress::State::finished);
 }
 
 void TestRace::aBudgetInStepsIsKept()
@@ -374,9 +454,7 @@ void TestRace::anInterruptedRaceComparesEqualSeeds()
                                          ended("gosgd", 2, 40, 30, 0.8), stopped});
     QVERIFY(race.standings[0].runs == 1);
     QVERIFY(race.standings[1].runs == 1);
-    QCOMPARE(race.headline(), std::string("Gossip (GoSGD) was the fastest: 80 % after 10.0 s, 2 times as fast as "
-                                          "Elastic server (EASGD), with 3 times its traffic."));
-    QVERIFY(race.containsSentence("One seed only: what others would give is not known."));
+    QCOMPARE(race.headline(), "Time to target (80 %): from 10.0 s for " + kGossip + " to 20.0 s for " + kServer + ".");
 }
 
 void TestRace::thereIsNoWinnerUntilEveryProtocolHasRun()
@@ -386,46 +464,49 @@ void TestRace::thereIsNoWinnerUntilEveryProtocolHasRun()
     const RaceAnalysis race = analyzeRuns({"gosgd", "isolated"}, {ended("gosgd", 1, 10, 30, 0.8), stopped});
     QCOMPARE(race.headline(), std::string("Nothing is decided yet: only 1 of 2 protocols came to the end of a run."));
     QVERIFY(race.verdict.time.order.empty());
-    QVERIFY(race.verdict.tradeOffs.empty());
-    QVERIFY(race.verdict.otherWinners.empty());
+    QVERIFY(race.verdict.details.empty());
 }
 
-void TestRace::equalTimesAreATie()
+void TestRace::timesWithinOneEvaluationIntervalAreATie()
+{
+    // Evaluations are 2 s apart, in which each protocol sends a fiftieth of its traffic.
+    const auto first = seedsOf("gosgd", {10, 10, 10}, 990);
+    const RaceAnalysis race = analyzeArms({first, seedsOf("easgd", {12, 12, 12}, 1000)});
+    QCOMPARE(race.verdict.time.tiedWithFirst, (Names{"easgd"}));
+    QCOMPARE(race.verdict.traffic.tiedWithFirst, (Names{"easgd"}));
+    QVERIFY(race.verdict.details.front().str().ends_with("is within one evaluation interval."));
+    const RaceAnalysis apart = analyzeArms({first, seedsOf("easgd", {14, 14, 14}, 1100)});
+    QVERIFY(apart.verdict.time.hasWinner);
+    QVERIFY(apart.verdict.traffic.hasWinner);
+}
+
+void TestRace::centralizedTrainingHasTrafficAndTrainingAloneHasNone()
 {
     const RaceAnalysis race =
-        analyzeRuns({"gosgd", "easgd"}, {ended("gosgd", 1, 10, 0, 0.8), ended("easgd", 1, 10, 0, 0.8)});
-    QCOMPARE(race.headline(),
-             std::string("Gossip (GoSGD) and Elastic server (EASGD) were equally fast: 80 % after 10.0 s."));
-    QCOMPARE(race.verdict.traffic.tiedWithFirst, (Names{"easgd"}));  // No division by zero traffic.
-    QVERIFY(race.containsSentence(
-        "Least traffic until then: Gossip (GoSGD) with 0 B, but Elastic server (EASGD) (0 B) is within "
-        "the spread of the seeds."));
-    const RaceAnalysis silent =
-        analyzeRuns({"gosgd", "isolated"}, {ended("gosgd", 1, 10, 2000, 0.8), ended("isolated", 1, 20, 0, 0.8)});
-    QCOMPARE(
-        silent.headline(),
-        std::string("Gossip (GoSGD) was the fastest: 80 % after 10.0 s, 2 times as fast as No exchange (isolated)."));
-    QVERIFY(silent.containsSentence(
-        "Gossip (GoSGD) lost neither in traffic nor in final accuracy."));  // Protocols without traffic do not count.
-    QCOMPARE(silent.verdict.traffic.order, (Names{"gosgd"}));
-    const RaceAnalysis alone = analyzeRuns({"isolated"}, {ended("isolated", 1, 20, 0, 0.8)});
-    QVERIFY(alone.verdict.traffic.order.empty());
+        analyzeArms({seedsOf("gosgd", {10}, 2000), seedsOf("isolated", {20}, 0), seedsOf("pooled", {20}, 500)});
+    QCOMPARE(race.verdict.traffic.order, (Names{"pooled", "gosgd"}));
 }
 
 void TestRace::reasonsComeFromWaitingAndBusyLinks()
 {
-    RaceRun waits = ended("allreduce", 1, 40, 3000, 0.8);
-    waits.waitedS = 60.0;
-    RaceRun busy = ended("easgd", 1, 30, 3000, 0.8);
-    busy.bottleneckShare = 0.97;
-    RaceRun winner = ended("gosgd", 1, 10, 3000, 0.8);
-    winner.waitedS = 1.0;
-    const RaceAnalysis race = analyzeRuns({"gosgd", "easgd", "allreduce"}, {winner, busy, waits});
+    auto waits = seedsOf("allreduce", {40, 40, 40});
+    auto busy = seedsOf("easgd", {30, 30, 30});
+    auto winner = seedsOf("gosgd", {10, 10, 10});
+    for (std::size_t i = 0; i < 3; ++i) {
+        waits[i].waitedS = 60.0;
+        busy[i].bottleneckShare = 0.97;
+        winner[i].waitedS = 1.0;
+    }
+    const RaceAnalysis race = analyzeArms({winner, busy, waits});
     QVERIFY(race.containsSentence(
         "All in step (all-reduce) lost 60 % of its time waiting for others, Gossip (GoSGD) lost 1 %."));
-    QVERIFY(race.containsSentence("With Elastic server (EASGD) the server's line was in use for 97 % of the time."));
-    winner.waitedS = 50.0;
-    QVERIFY(analyzeRuns({"gosgd", "allreduce"}, {winner, waits}).verdict.reasons.empty());
+    QVERIFY(race.containsSentence("With Elastic server (EASGD) the server's link was in use for 97 % of the time."));
+    for (RaceRun& run : winner) {
+        run.waitedS = 50.0;
+    }
+    QVERIFY(std::ranges::none_of(analyzeArms({winner, waits}).verdict.details, [](const LocalizedText& each) {
+        return each.str().find("waiting") != std::string::npos;
+    }));
 }
 
 void TestRace::divergedOrStoppedRunsHaveNoMetrics()

@@ -79,7 +79,6 @@ private Q_SLOTS:
     void aRaceStoppedBetweenSeedsIsReportedAsIncomplete();
     void aDestroyedRaceEnds();
     void divergenceIsAResult();
-    void aFewTestImagesDecideNothing();
     void localOnlyModelsAreEvaluatedOnTheSameImages();
     void withoutATargetAllSeeEquallyManySamples();
     void theLiveClockRacesToo();
@@ -320,27 +319,9 @@ void TestRaceRuns::divergenceIsAResult()
     QCOMPARE(result.runs[0].outcome, RunState::failed);
     QVERIFY(result.runs[0].reason.str().find("diverged") != std::string::npos);
     QCOMPARE(result.runs[1].outcome, RunState::finished);
+    QVERIFY(result.verdict.warnings.at(0).str().ends_with("gets no verdict: it diverged in 1 of 1 runs."));
     QVERIFY(!result.standings[0].accuracy);
     QVERIFY(result.standings[1].accuracy);
-}
-
-void TestRaceRuns::aFewTestImagesDecideNothing()
-{
-    const auto hasNote = [](const char* sentence, const std::vector<std::string>& settings,
-                            const std::vector<std::uint64_t>& seeds) {
-        const auto race = started(scenarioFrom(kSmall, settings),
-                                  {.protocols = {"gosgd", "allreduce"}, .seeds = seeds, .folder = {}, .threads = 2});
-        const std::vector<LocalizedText>& notes = race->wait().verdict.notes;
-        return std::any_of(notes.begin(), notes.end(), [sentence](const LocalizedText& note) {
-            return note.str().find(sentence) != std::string::npos;
-        });
-    };
-    const char* const kInconclusive = "nobody can tell which is better";
-    QVERIFY(hasNote(kInconclusive, {"evaluation.samples=12"}, {1}));
-    QVERIFY(!hasNote(kInconclusive, {"evaluation.samples=12"}, {1, 2}));  // The spread over seeds covers it.
-    // A protocol that hardly learns is worse on every image.
-    QVERIFY(hasNote("is better than All in step (all-reduce), and not by chance",
-                    {"evaluation.samples=0", "protocol_overrides.allreduce.learning_rate=0"}, {1}));
 }
 
 void TestRaceRuns::localOnlyModelsAreEvaluatedOnTheSameImages()
@@ -372,7 +353,7 @@ void TestRaceRuns::withoutATargetAllSeeEquallyManySamples()
         QVERIFY(!run.target);
     }
     QCOMPARE(result.verdict.quality.order.size(), std::size_t(3));
-    QVERIFY(result.verdict.headline.str().starts_with("Best final accuracy: "));
+    QVERIFY(result.verdict.headline.str().starts_with("Final accuracy: "));
 }
 
 void TestRaceRuns::theLiveClockRacesToo()

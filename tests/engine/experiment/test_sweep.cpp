@@ -38,6 +38,16 @@ void hasSentence(const Texts& texts, const std::string& wanted)
     QVERIFY2(std::find(texts.begin(), texts.end(), wanted) != texts.end(), (wanted + "\nis not in\n" + all).c_str());
 }
 
+bool mentions(const Texts& texts, const char* part)
+{
+    return std::ranges::any_of(texts, [part](const std::string& text) { return text.find(part) != std::string::npos; });
+}
+
+ExperimentPlan threeSeedPlan(const std::string& rest, const std::string& scenario = kSmallScenario)
+{
+    return planOf(smallSweep(R"("seeds": [1, 2, 3], )" + rest, scenario));
+}
+
 const char* const kProbabilityKeys = R"("keys": {"protocol.probability": [0.1, 0.2, 0.4]})";
 
 }  // namespace
@@ -58,8 +68,11 @@ private Q_SLOTS:
     void shardsCoverEveryRunExactlyOnce();
     void aRowFollowsFromASummary();
     void theTableHasTheColumnsOfTheContract();
-    void theBestIsNamedWithItsSpread();
+    void theBestIsNamedWithItsInterval();
     void inconclusiveResultsAreReported();
+    void aKeyWithoutEffectHasNoWinner();
+    void settingsAreChosenOnTheValidationSet();
+    void otherDataOrTargetsHaveNoWinner();
     void withoutAccuraciesTheClosestWorkersAreBest();
     void aBestValueAtTheEdgeOfTheRangeIsReported();
     void limitsLeaveOutWhatExceedsThem();
@@ -341,33 +354,80 @@ void TestSweep::theTableHasTheColumnsOfTheContract()
             "2-gosgd-1,gosgd,1,0.1,labels,finished,2.5,1000000,0.75,,,2000000,,,0.125\n"));
 }
 
-void TestSweep::theBestIsNamedWithItsSpread()
+void TestSweep::theBestIsNamedWithItsInterval()
 {
-    const ExperimentPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2], )") + kProbabilityKeys));
-    const Texts found = sentences(plan, {rowOf(0, 30, 1e6, 0.9), rowOf(1, 32, 1e6, 0.9), rowOf(2, 20, 2e6, 0.8),
-                                         rowOf(3, 22, 2e6, 0.8), rowOf(4, 10, 3e6, 0.7), rowOf(5, 0, 0, 0.4)});
-    hasSentence(
-        found,
-        "Soonest at 50 %: gosgd (protocol.probability 0.2), after 21.0 ± 1.00 s.");  // With 0.4, one seed missed.
-    hasSentence(found, "Least traffic until 50 %: gosgd (protocol.probability 0.1), with 1.0 MB ± 0 B.");
-    hasSentence(found, "Most accurate at the end: gosgd (protocol.probability 0.1), with 90 % ± 0 %.");
-    hasSentence(sentences(plan, {rowOf(0, 0, 0, 0.3)}), "No setting reached 50 %.");
+    const ExperimentPlan plan = threeSeedPlan(kProbabilityKeys);
+    auto rows = withThreeSeeds({rowOf(0, 60, 1e6, 0.9), rowOf(1, 20, 2e6, 0.8), rowOf(2, 0, 3e6, 0.4)});
+    rows[4].timeToTargetS = 23.0;
+    const Texts found = sentences(plan, rows);
+    QCOMPARE(found[0],
+             std::string("Time to target (50 %): gosgd (protocol.probability 0.2) is best, with 21.0 s ± 4.30 s."));
+    hasSentence(found, "Traffic to target (50 %): gosgd (protocol.probability 0.1) is best, with 1.0 MB ± 0 B.");
+    hasSentence(found, "Final accuracy: gosgd (protocol.probability 0.1) is best, with 90 % ± 0 %.");
+    QCOMPARE(bestSetting(plan, sweepSettings(plan, rows)), std::optional<std::size_t>(1));
+    hasSentence(sentences(plan, {rowOf(0, 0, 0, 0.3)}), "No run reached the target accuracy of 50 %.");
     hasSentence(sentences(plan, {}), "No run has come to its end yet.");
 }
 
 void TestSweep::inconclusiveResultsAreReported()
 {
-    const ExperimentPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2], )") + kProbabilityKeys));
-    const auto with = [&](double other) {
-        return sentences(plan, {rowOf(0, 30, 1, 0.9), rowOf(1, 30, 1, 0.9), rowOf(2, 20, 1, 0.8), rowOf(3, 24, 1, 0.8),
-                                rowOf(4, other, 1, 0.7), rowOf(5, 30, 1, 0.7)});
-    };
-    hasSentence(with(24.5), "That is clear: no other setting comes within the spread of its seeds.");
-    hasSentence(with(24.0), "That is not clear. Other settings within the spread of its seeds: 1.");
-    hasSentence(with(19.0), "With 1 of 2 seeds alone the same setting comes first.");
+    const ExperimentPlan plan = threeSeedPlan(kProbabilityKeys);
+    // Evaluations are 0.1 s apart.
+    const auto rows = withThreeSeeds({rowOf(0, 0.3, 1, 0.9), rowOf(1, 0.4, 1, 0.8), rowOf(2, 9, 1, 0.7)});
+    QVERIFY(!bestSetting(plan, sweepSettings(plan, rows)));
+    QVERIFY(mentions(sentences(plan, rows), "0.1) and gosgd (protocol.probability 0.2) are tied"));
     const ExperimentPlan one = planOf(smallSweep(kProbabilityKeys));
-    hasSentence(sentences(one, {rowOf(0, 1, 1, 1), rowOf(1, 2, 1, 1)}),
-                "One seed does not show what is chance: run the best settings with several.");
+    const std::vector<TrialResult> single{rowOf(0, 1, 1, 1), rowOf(1, 2, 1, 1)};
+    QVERIFY(!bestSetting(one, sweepSettings(one, single)));
+    QVERIFY(!mentions(sentences(one, single), "best"));
+    QVERIFY(mentions(sentences(one, single), "run-to-run variance is unknown"));
+}
+
+void TestSweep::aKeyWithoutEffectHasNoWinner()
+{
+    const ExperimentPlan plan = threeSeedPlan(R"("keys": {"dataset.partition.alpha": [0.1, 1, 10]})");
+    auto rows = withThreeSeeds({rowOf(0, 5, 1, 0.9), rowOf(1, 5, 1, 0.9), rowOf(2, 5, 1, 0.9)});
+    QVERIFY(!bestSetting(plan, sweepSettings(plan, rows)));
+    QVERIFY(mentions(sentences(plan, rows), "had no effect"));
+    QVERIFY(!mentions(sentences(plan, rows), "a better one may lie"));
+    rows.back().testAccuracy = 0.8;
+    QVERIFY(!mentions(sentences(plan, rows), "had no effect"));
+}
+
+void TestSweep::settingsAreChosenOnTheValidationSet()
+{
+    const ExperimentPlan plan = threeSeedPlan(kProbabilityKeys, smallWithoutTarget());
+    std::vector<TrialResult> settings{rowOf(0, 0, 1, 0.9), rowOf(1, 0, 1, 0.8)};
+    QVERIFY(mentions(sentences(plan, withThreeSeeds(settings)), "made on the test set and its result is optimistic"));
+    settings[0].validationScore = 0.7;
+    settings[1].validationScore = 0.85;
+    const auto rows = withThreeSeeds(settings);
+    QCOMPARE(bestSetting(plan, sweepSettings(plan, rows)), std::optional<std::size_t>(1));
+    hasSentence(sentences(plan, rows),
+                "gosgd (protocol.probability 0.2), chosen on the validation set, scores 80 % ± 0 % on the test set.");
+    QVERIFY(!mentions(sentences(plan, rows), "optimistic"));
+
+    ExperimentPlan halving = planOf(smallSweep(R"("kind": "halving", "budget_runs": 3, "keys": {
+        "protocol.probability": {"from": 0.01, "to": 1}})",
+                                               smallWithoutTarget()));
+    std::vector<TrialResult> firstRound;
+    for (std::size_t i = 0; i < halving.runs.size(); ++i) {
+        firstRound.emplace_back(rowOf(i, 0, 1, 0.01 * double(i))).validationScore = 0.9 - 0.01 * double(i);
+    }
+    QVERIFY(sweep::addRound(halving, firstRound));
+    QCOMPARE(halving.runs[firstRound.size()].values[0], halving.runs[0].values[0]);
+}
+
+void TestSweep::otherDataOrTargetsHaveNoWinner()
+{
+    std::vector<TrialResult> settings{rowOf(0, 1, 1, 0.9), rowOf(1, 9, 1, 0.8)};
+    const ExperimentPlan goals = threeSeedPlan(R"("keys": {"evaluation.goal": [0.3, 0.8]})");
+    QVERIFY(!bestSetting(goals, sweepSettings(goals, withThreeSeeds(settings))));
+    QVERIFY(sentences(goals, withThreeSeeds(settings))[0].ends_with("so they are not measured alike."));
+    settings[1].data = "other";
+    const ExperimentPlan plan = threeSeedPlan(kProbabilityKeys);
+    QVERIFY(!bestSetting(plan, sweepSettings(plan, withThreeSeeds(settings))));
+    QVERIFY(sentences(plan, withThreeSeeds(settings))[0].find("different data") != std::string::npos);
 }
 
 void TestSweep::withoutAccuraciesTheClosestWorkersAreBest()
@@ -375,23 +435,24 @@ void TestSweep::withoutAccuraciesTheClosestWorkersAreBest()
     const ExperimentPlan plan =
         planOf(smallSweep(R"("keys": {"topology.id": ["ring", "complete"]})", R"({"workload": "averaging"})"));
     TrialResult ring;
+    ring.messages = 1;
     ring.consensusDistance = 0.01;
     TrialResult complete = ring;
     complete.run = 1;
     complete.consensusDistance = 0.00012345;
     const Texts found = sentences(plan, {ring, complete});
-    QCOMPARE(found.front(),
-             std::string("Closest together at the end: gosgd (topology.id complete), at a distance of 0.000123."));
+    QCOMPARE(found.front(), std::string("Consensus distance: from 0.000123 for gosgd (topology.id complete) to 0.01 "
+                                        "for gosgd (topology.id ring)."));
     QCOMPARE(found.size(), std::size_t(2));
 }
 
 void TestSweep::aBestValueAtTheEdgeOfTheRangeIsReported()
 {
     const auto best = [](const std::string& values, std::size_t run) {
-        const ExperimentPlan plan = planOf(smallSweep("\"keys\": {\"protocol.probability\": " + values + "}"));
+        const ExperimentPlan plan = threeSeedPlan("\"keys\": {\"protocol.probability\": " + values + "}");
         std::vector<TrialResult> rows;
         for (std::size_t i = 0; i < plan.runs.size(); ++i) {
-            rows.push_back(rowOf(i, i == run ? 1.0 : 2.0, 1, 1));
+            rows.push_back(rowOf(i, i / 3 == run ? 1.0 : 2.0, 1, 1));
         }
         return sentences(plan, rows);
     };
@@ -407,13 +468,13 @@ void TestSweep::aBestValueAtTheEdgeOfTheRangeIsReported()
 
 void TestSweep::limitsLeaveOutWhatExceedsThem()
 {
-    const ExperimentPlan plan = planOf(smallSweep(
-        std::string(R"("goal": {"best": "accuracy", "at_most": {"bytes_sent": 4e6}}, )") + kProbabilityKeys));
-    const std::vector<TrialResult> rows{rowOf(0, 9, 1e6, 0.7), rowOf(1, 9, 2e6, 0.8), rowOf(2, 9, 2.1e6, 0.9)};
+    const ExperimentPlan plan = threeSeedPlan(
+        std::string(R"("goal": {"best": "accuracy", "at_most": {"bytes_sent": 4e6}}, )") + kProbabilityKeys);
+    const auto rows = withThreeSeeds({rowOf(0, 9, 1e6, 0.7), rowOf(1, 9, 2e6, 0.8), rowOf(2, 9, 2.1e6, 0.9)});
     QCOMPARE(bestSetting(plan, sweepSettings(plan, rows)), std::optional<std::size_t>(1));
     QCOMPARE(sentences(plan, rows).front(),
-             std::string("Most accurate at the end: gosgd (protocol.probability 0.2), with 80 %."));
-    hasSentence(sentences(plan, {rows[2]}), "No setting keeps to the limits of the goal.");
+             std::string("Final accuracy: gosgd (protocol.probability 0.2) is best, with 80 % ± 0 %."));
+    hasSentence(sentences(plan, {rows[6]}), "No setting keeps to the limits of the goal.");
 }
 
 void TestSweep::theParetoFrontHasTheUndominatedSettings()
@@ -455,8 +516,8 @@ void TestSweep::halvingPromotesTheBestThird()
     QCOMPARE(trialScenario(plan, plan.runs[14])->stop.steps, std::uint64_t(200));
     QVERIFY(!sweep::addRound(plan, rows));
     hasSentence(sentences(plan, rows), "Of 9 settings, the best 3 ran to the end.");
-    hasSentence(sentences(plan, rows),
-                "Soonest at 50 %: gosgd (protocol.probability " + plan.runs[8].values[0] + "), after 9.00 s.");
+    QVERIFY(sentences(plan, rows)[0].starts_with("Time to target (50 %): from 9.00 s for gosgd (protocol.probability " +
+                                                 plan.runs[8].values[0]));
 }
 
 void TestSweep::withoutATargetTheMostAccurateSettingIsBest()
@@ -464,14 +525,12 @@ void TestSweep::withoutATargetTheMostAccurateSettingIsBest()
     // The second specification is what sweep.json of version 0.2.0 contains by default.
     for (const std::string goal : {"", R"(, "goal": {"best": "time_to_target"})"}) {
         const ExperimentPlan plan =
-            planOf(smallSweep(R"("keys": {"training.batch": [4, 8, 16]})" + goal, smallWithoutTarget()));
-        const std::vector<TrialResult> rows = {rowOf(0, 0.0, 1e6, 0.6), rowOf(1, 0.0, 2e6, 0.9),
-                                               rowOf(2, 0.0, 1e6, 0.7)};
+            threeSeedPlan(R"("keys": {"training.batch": [4, 8, 16]})" + goal, smallWithoutTarget());
+        const std::vector<TrialResult> rows =
+            withThreeSeeds({rowOf(0, 0.0, 1e6, 0.6), rowOf(1, 0.0, 2e6, 0.9), rowOf(2, 0.0, 1e6, 0.7)});
         QCOMPARE(bestSetting(plan, sweepSettings(plan, rows)), std::optional<std::size_t>(1));
-        const std::vector<LocalizedText> findings = sweepFindings(plan, rows);
-        QCOMPARE(findings.size(), std::size_t(2));
-        QVERIFY(findings[0].str().starts_with("Most accurate at the end: gosgd (training.batch 8)"));
-        QVERIFY(findings[1].str().starts_with("One seed does not show"));
+        QVERIFY(sentences(plan, rows)[0].starts_with("Final accuracy: gosgd (training.batch 8) is best"));
+        QVERIFY(!mentions(sentences(plan, rows), "target"));
         QVERIFY(sweepJson(plan, "/nowhere").find("time_to_target") == std::string::npos);
     }
 }

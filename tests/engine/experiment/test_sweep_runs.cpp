@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "experiment/sweep_runs.h"
 #include "experiment/trial_directory.h"
 #include "tests/support/run_files.h"
 #include "tests/support/sweeps.h"
@@ -295,7 +296,7 @@ void TestSweepRuns::halvingFindsWhatTheWholeGridHas()
     QVERIFY(halving.isComplete);
     const auto best = [](const ExperimentOutcome& outcome) {
         const std::vector<ArmResult> settings = sweepSettings(outcome.plan, outcome.rows);
-        return settings[*bestSetting(outcome.plan, settings)];
+        return settings[sweep::rankSettings(outcome.plan, settings, outcome.plan.goal.best).front()];
     };
     const ArmResult found = best(halving);
     const ArmResult wanted = best(grid);

@@ -208,6 +208,17 @@ void TestReport::aModelThatHasNotLearnedIsNamedFirst()
     QCOMPARE(warnings.size(), std::size_t(1));
     QVERIFY(warnings[0].str().find("GoSGD") != std::string::npos);
     QVERIFY(warnings[0].str().ends_with("has not learned in 1 of 1 runs."));
+
+    // Each protocol has its own learning rate, and none is given for all.
+    const report::Document raced = read(options.folder);
+    std::vector<std::string> rates;
+    for (const report::Table::Row& row : first<report::Table>(find(raced, "How it was made"))->rows) {
+        if (row.cells.back().str() == "training.learning_rate") {
+            rates.push_back(row.cells[0].str() + " " + row.cells[1].str());
+        }
+    }
+    QCOMPARE(rates.size(), std::size_t(2));
+    QCOMPARE(rates[0], std::string("Gossip (GoSGD): Learning rate 1e-09"));
 }
 
 void TestReport::pricesAreNeverInvented()
@@ -322,10 +333,9 @@ void TestReport::aSweepComparesItsSettings()
     for (const auto& row : map.cells) {
         for (const report::HeatMap::Cell& cell : row) {
             best += cell.isBest ? 1 : 0;
-            QVERIFY(!cell.isBest || cell.score == 1.0);
         }
     }
-    QCOMPARE(best, 1);
+    QCOMPARE(best, 0);  // Two seeds support no winner.
     const auto* table = first<report::Table>(settings);
     QCOMPARE(table->rows.size(), std::size_t(4));
     QCOMPARE(table->columns.size(), std::size_t(5));
@@ -457,9 +467,9 @@ void TestReport::withoutATargetNoneIsMentioned()
                                      QRegularExpression::CaseInsensitiveOption);
     for (const auto& [folder, answer] :
          {std::pair(runIn(dir, scenario), "The final balanced accuracy is "),
-          std::pair(raceIn(dir, {"gosgd", "isolated", "pooled"}, {1}, scenario), "Best final accuracy: "),
+          std::pair(raceIn(dir, {"gosgd", "isolated", "pooled"}, {1}, scenario), "Final accuracy: "),
           std::pair(sweepIn(dir, smallSweep(R"("keys": {"training.batch": [4, 8]})", smallWithoutTarget())),
-                    "Most accurate at the end: ")}) {
+                    "ccuracy: from ")}) {
         const report::Document document = read(folder, options);
         const QStringList texts = textsOf(document);
         QCOMPARE(texts.filter(mention).join(u'\n'), QString());

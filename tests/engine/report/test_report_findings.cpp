@@ -12,33 +12,6 @@ using namespace gossip::report;
 
 namespace {
 
-SeedStats spread(double mean, double minimum, double maximum)
-{
-    return {3, mean, minimum, maximum};
-}
-
-RaceStanding standing(const std::string& protocol, double seconds, double bytes, double accuracy, double halfRange)
-{
-    RaceStanding made;
-    made.protocol = protocol;
-    made.runs = made.reached = 3;
-    made.timeToTargetS = spread(seconds, seconds - halfRange, seconds + halfRange);
-    made.bytesToTarget = spread(bytes, bytes, bytes);
-    made.accuracy = spread(accuracy, accuracy - halfRange / 100.0, accuracy + halfRange / 100.0);
-    made.waitedShare = spread(0.0, 0.0, 0.0);
-    made.bottleneckShare = spread(0.0, 0.0, 0.0);
-    return made;
-}
-
-RaceResult raceOf(std::vector<RaceStanding> standings)
-{
-    const Scenario scenario = *parseScenario(R"({"schema_version": 1})");
-    RaceResult race;
-    race.standings = std::move(standings);
-    race.verdict = raceVerdict(scenario, race.standings);
-    return race;
-}
-
 FaultImpact effectWith(double before, double during)
 {
     FaultImpact effect;
@@ -62,8 +35,6 @@ private Q_SLOTS:
     void localModelsAreMentionedOnlyIfWeaker();
     void aSlowdownOfUpToATenthIsNotWaiting();
     void withoutFaultsThereIsNoFaultFinding();
-    void defeatsOfGossipComeFirst();
-    void aDifferenceWithinTheSpreadIsNotALoss();
     void protocolsThatWaitAreNamed();
     void aHotSpotIsOneFromTwiceTheEvenShare();
     void fewImagesAreCalledFew();
@@ -123,43 +94,6 @@ void TestReportFindings::withoutFaultsThereIsNoFaultFinding()
     QVERIFY(!describeFaults({}));
     QVERIFY(!describeFaults({FaultImpact{}}));  // Too short to measure step rates.
     QVERIFY(!describeFaultImpact(FaultImpact{}));
-}
-
-void TestReportFindings::defeatsOfGossipComeFirst()
-{
-    // Fastest, but less accurate and with more traffic than others.
-    const RaceResult race =
-        raceOf({standing("gosgd", 2.0, 9e6, 0.80, 0.1), standing("local-sgd", 4.0, 3e6, 0.90, 0.1)});
-    const std::vector<LocalizedText> answer = conclusionsOf(race);
-    QVERIFY(answer.size() >= 3);
-    QVERIFY2(containsText(answer[0], "Gossip was not the most accurate"), answer[0].str().c_str());
-    QVERIFY2(containsText(answer[1], "Gossip did not send the least"), answer[1].str().c_str());
-    QVERIFY2(containsText(answer[2], "was the fastest"), answer[2].str().c_str());
-
-    // If the protocol is also slower, the race's headline already says so.
-    const std::vector<LocalizedText> slower =
-        conclusionsOf(raceOf({standing("gosgd", 4.0, 9e6, 0.80, 0.1), standing("local-sgd", 2.0, 3e6, 0.90, 0.1)}));
-    QVERIFY2(containsText(slower[0], "Gossip was not the fastest"), slower[0].str().c_str());
-
-    QVERIFY(describeGossipLosses(raceOf({standing("gosgd", 2.0, 1e6, 0.9, 0.1), standing("easgd", 4.0, 3e6, 0.8, 0.1)}))
-                .empty());
-}
-
-void TestReportFindings::aDifferenceWithinTheSpreadIsNotALoss()
-{
-    const auto raceWith = [](double halfRange) {
-        return raceOf({standing("gosgd", 2.0, 1e6, 0.80, halfRange), standing("local-sgd", 4.0, 3e6, 0.82, halfRange)});
-    };
-    QCOMPARE(describeGossipLosses(raceWith(0.9)).size(), std::size_t(1));
-    QVERIFY(describeGossipLosses(raceWith(1.1)).empty());
-    // A protocol that missed the target has no traffic to target, and the headline covers it.
-    RaceStanding missed = standing("gosgd", 2.0, 1e6, 0.9, 0.0);
-    missed.timeToTargetS.reset();
-    missed.bytesToTarget.reset();
-    missed.reached = 0;
-    const std::vector<LocalizedText> answer =
-        conclusionsOf(raceOf({missed, standing("local-sgd", 4.0, 3e6, 0.8, 0.0)}));
-    QVERIFY2(containsText(answer.front(), "Gossip did not get there"), answer.front().str().c_str());
 }
 
 void TestReportFindings::protocolsThatWaitAreNamed()

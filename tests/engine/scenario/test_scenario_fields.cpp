@@ -4,6 +4,8 @@
 #include "tests/support/run_files.h"
 
 #include <gossip/protocols/catalog.h>
+#include <gossip/scenario/command_line.h>
+#include <gossip/scenario/data_path.h>
 #include <gossip/scenario/key_labels.h>
 #include <gossip/scenario/parser.h>
 #include <gossip/spec/scenario.h>
@@ -39,6 +41,8 @@ void collectPaths(const Json& json, const std::string& path, std::set<std::strin
 class TestScenarioFields : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void anExplicitValueBeatsProtocolOverrides();
+    void aSingleRunUsesTheOverridesOfTheProtocolThatItChooses();
     void theFieldTableCoversEverySimpleKey();
     void fieldsDescribeThemselves();
     void keysAndValuesHaveReadableLabels();
@@ -206,6 +210,37 @@ void TestScenarioFields::aNewClockGetsItsOwnStepTime()
     QVERIFY(setFieldValue(s, "workers.step_ms", "30"));
     QVERIFY(setFieldValue(s, "clock", "\"simulated\""));
     QCOMPARE(s.workers.stepMs, 30.0);
+}
+
+void TestScenarioFields::anExplicitValueBeatsProtocolOverrides()
+{
+    const char* json = R"({"protocol_overrides": {"pooled": {"learning_rate": 0.02, "momentum": 0.5}}})";
+    const ProtocolOverrides left{{"pooled", {{"momentum", 0.5}}}};
+    QVERIFY(scenarioFrom(json, {"training.learning_rate=0.001"}).protocolOverrides == left);
+    Scenario edited = scenarioFrom(json);
+    QVERIFY(setFieldValue(edited, "training.learning_rate", "0.001"));
+    QVERIFY(edited.protocolOverrides == left);
+    const Scenario both =
+        scenarioFrom(json, {"protocol_overrides.pooled.learning_rate=0.3", "training.learning_rate=0.001"});
+    QCOMPARE(both.protocolOverrides.at("pooled").at("learning_rate"), 0.3);
+}
+
+void TestScenarioFields::aSingleRunUsesTheOverridesOfTheProtocolThatItChooses()
+{
+    const std::string path = GOSSIP_SOURCE_DIR "/resources/scenarios/healthy-cluster.json";
+    const std::string json = contentOf(path).toStdString();
+    const auto rateOf = [&](const std::vector<std::string>& settings) {
+        return scenarioForSingleRun(scenarioFrom(json, settings), settings)->training.learningRate;
+    };
+    QCOMPARE(rateOf({"protocol.id=downpour"}), 0.005);
+    QCOMPARE(rateOf({"training.learning_rate=0.3", "protocol.id=downpour"}), 0.3);
+    // The window keeps its learning rate when the protocol changes, so its command must state that rate.
+    Scenario edited = scenarioFrom(json, {"protocol.id=downpour"});
+    makePathAbsolute(edited.dataset, GOSSIP_SOURCE_DIR "/resources/scenarios");
+    const std::string command = commandLine(edited, path, "run");
+    QVERIFY2(command.find("--set training.learning_rate=" + fieldValue(edited, "training.learning_rate")) !=
+                 std::string::npos,
+             command.c_str());
 }
 
 QTEST_GUILESS_MAIN(TestScenarioFields)

@@ -210,6 +210,7 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
     QVERIFY(result != nullptr);
     QVERIFY(result->isComplete);
     QCOMPARE(find<QLabel>(page, "raceHeadline")->text(), engineText(result->verdict.headline));
+    QVERIFY(find<QLabel>(page, "raceSettings")->text().contains(QStringLiteral("xchange probability p")));
     QCOMPARE(find<RaceBars>(page, "raceBars")->bars().size(), std::size_t(4));
 
     const QString png = m_folder.filePath(QStringLiteral("race.png")),
@@ -336,7 +337,7 @@ void TestRacePage::withoutATargetAllTrainForTheBudgetInSteps()
     page.start();
     QTRY_VERIFY_WITH_TIMEOUT(page.race().result() != nullptr, kWaitTimeoutMs);
     QCOMPARE(page.race().result()->runs.front().steps, std::uint64_t(80));
-    QVERIFY(find<QLabel>(page, "raceHeadline")->text().startsWith(QStringLiteral("Best final accuracy: ")));
+    QVERIFY(find<QLabel>(page, "raceHeadline")->text().startsWith(QStringLiteral("Final accuracy: ")));
     const auto* bars = find<RaceBars>(page, "raceBars");
     QCOMPARE(bars->bars().front().protocol, page.race().result()->verdict.quality.order.front());
     QVERIFY(!(bars->accessibleName() + bars->accessibleDescription()).contains(QStringLiteral("goal")));

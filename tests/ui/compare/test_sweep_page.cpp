@@ -331,7 +331,12 @@ void TestSweepPage::withoutATargetSettingsAreRankedByAccuracy()
     const SweepTable table = sweepTable(*plan, {rowOf(0, 0.0, 2e6, 0.7), rowOf(1, 0.0, 2e6, 0.8)});
     QVERIFY(!table.hasTargetMetrics);
     QCOMPARE(table.metrics[std::size_t(objectiveMetricIndex(*plan))].name, QStringLiteral("Accuracy at the end"));
-    QVERIFY(table.points[1].isBest);
+    QVERIFY(!table.points[1].isBest);  // One seed supports no winner.
+    const gossip::ExperimentPlan repeated = planOf(
+        smallSweep(R"("seeds": [1, 2, 3], "keys": {"training.batch": [4, 8]})", gossip::test::smallWithoutTarget()));
+    QVERIFY(sweepTable(repeated, gossip::test::withThreeSeeds({rowOf(0, 0.0, 2e6, 0.7), rowOf(1, 0.0, 2e6, 0.8)}))
+                .points[1]
+                .isBest);
 }
 
 QTEST_MAIN(TestSweepPage)

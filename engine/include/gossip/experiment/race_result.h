@@ -2,10 +2,13 @@
 #pragma once
 
 #include <gossip/core/result.h>
+#include <gossip/experiment/arm_outcome.h>
 #include <gossip/metrics/records.h>
+#include <gossip/scenario/effective_settings.h>
 #include <gossip/spec/scenario.h>
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -46,6 +49,10 @@ struct RaceRun {
     std::optional<RacePoint> target;
 
     // The following fields are set when the run ends.
+    std::string stoppedBy;       ///< Summary::stoppedBy
+    bool hasNotLearned = false;  ///< RunWarning::notLearned
+    double epochs = 0.0;
+    Transfer extraTransfer;   ///< Summary::extraTransfer
     std::string busiestNode;  ///< The node that handled the most bytes: a worker's index or "server".
     std::uint64_t busiestNodeBytes = 0;
     /// The node whose busiest resource (uplink, downlink or a server's message handling) was in use the longest.
@@ -53,60 +60,41 @@ struct RaceRun {
     double bottleneckShare = 0.0;  ///< Fraction of the run's time for which that resource was in use.
 };
 
-/// Statistics of one metric over the seeds of one protocol or setting.
-struct SeedStats {
-    int count = 0;  ///< Number of seeds that have a value.
-    double mean = 0.0;
-    double minimum = 0.0;
-    double maximum = 0.0;
-    /// Returns the largest distance of any seed from the mean, so that mean ± this value covers all seeds.
-    [[nodiscard]] double maxDeviation() const;
-};
-
 /// The results of one protocol, aggregated over its completed runs. A metric is nullopt if no run has it.
-struct RaceStanding {
+struct RaceStanding : ArmOutcome {
     std::string protocol;
-    int runs = 0;
-    int reached = 0;  ///< Number of runs that reached the target accuracy. The next four metrics cover only these runs.
-    std::optional<SeedStats> timeToTargetS;
-    std::optional<SeedStats> bytesToTarget;
+    EffectiveSettings settings;  ///< Set by concludeRace().
     std::optional<SeedStats> messagesToTarget;
     std::optional<SeedStats> stepsToTarget;
-    /// Final attainable accuracy; for gossip protocols, that of the averaged model.
-    std::optional<SeedStats> accuracy;
     std::optional<SeedStats> workerAccuracyMean;  ///< Final mean accuracy of the workers' local models.
     std::optional<SeedStats> workerAccuracyMin;
-    std::optional<SeedStats> consensusDistance;
     std::optional<SeedStats> waitedShare;  ///< Fraction of the run's time spent waiting.
     std::optional<SeedStats> bottleneckShare;
     std::optional<SeedStats> busiestNodeBytes;
-    std::optional<SeedStats> endS;
-    std::optional<SeedStats> bytesSent;  ///< Until the end of the run.
 };
 
 enum class RaceMeasure { time, traffic, quality };
 
 /// The ranking of the protocols in one measure.
 struct RaceRanking {
-    std::vector<std::string> order;  ///< Protocol ids, best first. Protocols without a value are omitted.
-    /// Protocols whose range over the seeds overlaps the winner's. If there are any, the winner is not clear.
-    std::vector<std::string> tiedWithFirst;
+    /// Protocol ids, best first. Protocols without a value or without a verdict are omitted.
+    std::vector<std::string> order;
+    std::vector<std::string> tiedWithFirst;   ///< The protocols that the first has not been shown to beat.
+    std::map<std::string, Difference> leads;  ///< By rival: how much better the first is. Empty with too few seeds.
+    bool hasWinner = false;                   ///< True if the first is significantly better than all others.
 };
 
 /// The conclusions of a race as rankings and sentences for users. Protocol labels among the sentences' arguments are
 /// themselves translatable (GOSSIP_TEXT).
 struct RaceVerdict {
     RaceRanking time;
-    RaceRanking traffic;  ///< By bytes sent until the target. Protocols that never send are omitted.
-    RaceRanking quality;  ///< By final accuracy.
-    /// Names the fastest protocol; if gossip lost, it says that first. Without a target, it names the most accurate.
-    LocalizedText headline;
-    std::vector<LocalizedText> reasons;  ///< Explanations, as far as the metrics provide them.
-    /// The measures in which the fastest protocol lost, or a statement that there are none.
-    std::vector<LocalizedText> tradeOffs;
-    std::vector<LocalizedText> otherWinners;  ///< The winners in traffic and in final accuracy.
-    std::vector<LocalizedText> notes;         ///< Caveats.
-    LocalizedText conditions;                 ///< A one-line summary of the race's conditions.
+    RaceRanking traffic;                  ///< By bytes sent until the target. Protocols that never send are omitted.
+    RaceRanking quality;                  ///< By final accuracy.
+    LocalizedText headline;               ///< The result in time to the target or, without a target, in final accuracy.
+    std::vector<LocalizedText> details;   ///< The paired differences, their causes, and the other measures.
+    std::vector<LocalizedText> warnings;  ///< The protocols that get no verdict or never communicated.
+    std::vector<LocalizedText> notes;     ///< Caveats.
+    LocalizedText conditions;             ///< A one-line summary of the race's conditions.
 };
 
 /// The final result of a race.
@@ -124,7 +112,12 @@ struct RaceResult {
 /// ignored.
 std::vector<RaceStanding> raceStandings(const std::vector<std::string>& protocols, const std::vector<RaceRun>& runs);
 /// Ranks the protocols and writes the conclusions.
-RaceVerdict raceVerdict(const Scenario& scenario, const std::vector<RaceStanding>& standings);
+/// \param isTuned  Whether the learning rate was tuned for every protocol.
+RaceVerdict raceVerdict(const Scenario& scenario, const std::vector<RaceStanding>& standings, bool isTuned);
+/// Computes the standings, with their effective settings, and the verdict of \p result from its runs.
+/// \param tunedRates  The learning rate that tuning chose, by protocol. Empty if the race was not tuned.
+void concludeRace(RaceResult& result, const Scenario& scenario, const std::vector<std::string>& protocols,
+                  const std::map<std::string, double>& tunedRates);
 
 /// Returns the completed fraction of the whole race, from 0 to 1.
 double raceFractionDone(const std::vector<RaceRun>& runs);

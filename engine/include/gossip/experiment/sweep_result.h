@@ -7,6 +7,8 @@
 #include <gossip/metrics/records.h>
 
 #include <cstddef>
+#include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -27,6 +29,17 @@ struct TrialResult {
     std::optional<double> consensusDistance;
     std::optional<double> waitedShare;  ///< Fraction of the run's time spent waiting, averaged over the workers.
     std::optional<double> wallS;  ///< Real time. This is the only metric that depends on the computer and its load.
+
+    // The following fields are not columns of sweep.csv.
+    std::optional<double> score;            ///< Summary::score. Runs of version 0.2.0 have none.
+    std::optional<double> validationScore;  ///< Summary::validationScore
+    std::string stoppedBy;                  ///< Summary::stoppedBy
+    bool hasNotLearned = false;             ///< RunWarning::notLearned
+    double timeS = 0.0;                     ///< When the run ended, on its clock.
+    double epochs = 0.0;
+    std::uint64_t messages = 0;
+    Transfer extraTransfer;  ///< Summary::extraTransfer
+    std::string data;        ///< Summary::data
 };
 
 /// Parses a run's summary.json into a row; TrialResult::run is left at 0. Returns nullopt if the text is not a summary,
@@ -38,15 +51,9 @@ std::optional<TrialResult> parseSweepRow(const std::string& summaryJson);
 std::string sweepCsv(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
 /// The results of one setting (protocol and values), aggregated over its seeds. A metric is nullopt if no seed has it.
-struct ArmResult {
-    std::size_t run = 0;  ///< Index of its first run in ExperimentPlan::runs.
-    int runs = 0;         ///< Number of its runs that have ended.
-    int reached = 0;      ///< Number of those that reached the target accuracy.
-    std::optional<SeedStats> timeToTargetS;
-    std::optional<SeedStats> bytesToTarget;
-    std::optional<SeedStats> accuracy;  ///< Final accuracy in the scenario's `evaluation.metric`.
-    std::optional<SeedStats> bytesSent;
-    std::optional<SeedStats> consensusDistance;
+struct ArmResult : ArmOutcome {
+    std::size_t run = 0;                        ///< Index of its first run in ExperimentPlan::runs.
+    std::map<std::uint64_t, std::string> data;  ///< Summary::data, by seed.
     std::optional<SeedStats> waitedShare;
 };
 
@@ -54,13 +61,12 @@ struct ArmResult {
 /// earlier rounds ran for a shorter time.
 std::vector<ArmResult> sweepSettings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
-/// Returns the conclusions as sentences for users: the best setting in each measure with its variation over the seeds.
-/// For the goal's measure, they also say how reliable the ranking is and whether the best value lies at the edge of the
-/// tested range.
+/// Returns the conclusions as sentences for users: the result in each measure, starting with the goal's, and then the
+/// caveats. Settings are ranked by their validation score, or by their test score if they have none.
 std::vector<LocalizedText> sweepFindings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
-/// Returns the index in \p settings of the best setting by the plan's goal, or nullopt if no setting has a result
-/// within the goal's limits.
+/// Returns the index in \p settings of the setting that is significantly better by the plan's goal than all others
+/// within the goal's limits, or nullopt if there is no such winner.
 std::optional<std::size_t> bestSetting(const ExperimentPlan& plan, const std::vector<ArmResult>& settings);
 
 /// Returns the Pareto front over time to target, traffic to target and final accuracy, as indices into \p settings,

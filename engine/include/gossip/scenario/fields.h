@@ -32,7 +32,7 @@ const std::vector<FieldInfo>& scenarioFields();
 std::string fieldValue(const Scenario& scenario, std::string_view path);
 
 /// Sets a key from JSON text, adjusts the keys that depend on it and validates the result. On error, \p scenario is
-/// unchanged.
+/// unchanged. A new value replaces what `protocol_overrides` says about the key.
 Result<void> setFieldValue(Scenario& scenario, std::string_view path, std::string_view jsonValue);
 
 /// Returns the description of a scalar key, with its range narrowed by the other keys of \p scenario where that

@@ -19,6 +19,9 @@ FieldInfo describeKey(const std::string& path);
 /// the protocol's name.
 LocalizedText keyLabel(const std::string& path);
 
+/// Like keyLabel(), but a parameter such as "protocol.alpha" gets the label that it has in \p protocol.
+LocalizedText settingLabel(const std::string& protocol, const std::string& path);
+
 /// Returns true if the key's values are fractions that are displayed and entered as percentages. Momentum and factors
 /// are plain numbers.
 bool isPercent(std::string_view path);
