@@ -450,6 +450,10 @@ Result<BuiltDataset> DatasetBuilder::finish()
     data.classNames = m_report.classNames;
     data.groupNames = m_report.groupNames;
     data.preprocessing = m_input.preprocessing;
+    for (std::size_t i = 0; i < samples().size(); ++i) {
+        const bool isUploaded = samples()[i].label >= 0 && samples()[i].part != Split::test;
+        data.sourceBytes += isUploaded ? m_input.origins[i].sourceBytes : 0;
+    }
     data.test = collectSplit(Split::test);
     data.validation = collectSplit(Split::validation);
     data.train = collectSplit(Split::training);  // Must come last, because it consumes the pixel store.

@@ -19,6 +19,7 @@ struct SampleOrigin {
     std::string lot;    ///< The workpiece or lot, which a split by groups keeps together; empty if unknown.
     std::optional<Split> givenSplit;  ///< The split that the source specifies, if any.
     std::uint64_t contentHash = 0;    ///< Equal for duplicates.
+    std::uint64_t sourceBytes = 0;    ///< The size of the sample's file, or a row's share of its table.
 };
 
 /// The samples of a user dataset before splitting; the input of buildDataset().

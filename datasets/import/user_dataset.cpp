@@ -54,7 +54,7 @@ SourceSamples collectImageSamples(ImageSource& source, DecodedImages& decoded, s
         sample.reason = metadata.rejection;
         sample.perceptualHash = metadata.perceptualHash;
         input.samples.push_back(std::move(sample));
-        input.origins.push_back({file.group, std::move(source.lots[i]), file.split, metadata.contentHash});
+        input.origins.push_back({file.group, std::move(source.lots[i]), file.split, metadata.contentHash, file.bytes});
         traits.push_back({metadata.brightness, metadata.sharpness, metadata.height, metadata.width, file.modifiedNs});
     }
     for (auto& [name, reason] : source.unlabeled) {
@@ -144,6 +144,10 @@ Result<LoadedData> loadTableDataset(const CsvTable& table, const DatasetSpec& sp
         const int group = input.samples[sample].group;
         input.origins[sample] = {group < 0 ? "" : found->groupNames[std::size_t(group)], std::move(found->lots[row]),
                                  splitFromName(found->splitNames[row]), found->contentHashes[row]};
+    }
+    const std::size_t rows = input.origins.size();
+    for (std::size_t row = 0; row < rows; ++row) {  // The rounded shares add up to the whole file.
+        input.origins[row].sourceBytes = table.fileBytes * (row + 1) / rows - table.fileBytes * row / rows;
     }
     input.foundClasses = std::move(found->foundClasses);
     Result<BuiltDataset> built = buildDataset(std::move(input), spec);

@@ -380,11 +380,18 @@ Result<CsvTable> readUncompressedCsv(std::span<const std::uint8_t> bytes, const 
 
 Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string& source, const TextFormat& options)
 {
+    const auto read = [&](std::span<const std::uint8_t> text) {
+        Result<CsvTable> table = readUncompressedCsv(text, source, options);
+        if (table) {
+            table->fileBytes = bytes.size();
+        }
+        return table;
+    };
     if (!magicBytesOf(bytes).starts_with("\x1F\x8B")) {
-        return readUncompressedCsv(bytes, source, options);
+        return read(bytes);
     }
     const auto content = inflateAll(bytes, DeflateFormat::gzip, kMaxCsvBytes);
-    return content ? readUncompressedCsv(*content, source, options)
+    return content ? read(*content)
                    : error(GOSSIP_TEXT("%1: its gzip data are damaged or cut off, or hold more than %2 MB"),
                            {source, std::to_string(kMaxCsvBytes >> 20U)});
 }

@@ -25,6 +25,7 @@ public:
     bool hasHeader = true;             ///< True if the first row names the columns.
     std::size_t rowsAbove = 0;         ///< Rows skipped above the table, such as a title or equipment settings.
     std::vector<std::string> columns;  ///< Unique column names; an unnamed column is called e.g. "column 3".
+    std::uint64_t fileBytes = 0;       ///< The size of the file, before any decompression.
 
     [[nodiscard]] std::size_t rowCount() const { return m_rowNumbers.size(); }
     /// Returns a cell without surrounding whitespace. The view is valid for the lifetime of the table.

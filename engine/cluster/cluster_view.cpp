@@ -4,10 +4,13 @@
 #include "cluster/islands.h"
 #include "core/vector_ops.h"
 
+#include <gossip/metrics/derived_metrics.h>
+
 #include <algorithm>
 #include <cmath>
 #include <iterator>
 #include <numeric>
+#include <span>
 #include <utility>
 
 namespace gossip {
@@ -86,6 +89,12 @@ std::vector<WorkerStatus> ClusterView::statuses() const
 std::vector<std::vector<int>> ClusterView::islands() const
 {
     return islandsOf(m_nodes);
+}
+
+bool ClusterView::isTrainingAlone() const
+{
+    return trainsAlone(m_nodes.scenario) &&
+           std::ranges::all_of(islands(), [](const std::vector<int>& island) { return island.size() == 1; });
 }
 
 double ClusterView::weightAwaitingResend() const
@@ -196,9 +205,6 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
         result.metrics.workersAlive += row.alive ? 1 : 0;
         const bool isAtHand = m_nodes.placement.isLocal(worker.id) || std::exchange(worker.hasFreshModel, false);
         if (row.alive && isAtHand) {
-            if (m_nodes.work->samplesPerStep() == 0) {
-                row.value = double(worker.x.front());
-            }
             result.living.push_back(worker.id);
             result.parameters.push_back(worker.x);
         }
@@ -209,6 +215,12 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
         std::erase_if(island, [&](int worker) { return !result.rows[std::size_t(worker)].alive; });
     }
     std::erase_if(result.islands, [](const std::vector<int>& island) { return island.empty(); });
+    for (const std::vector<int>& island : result.islands) {
+        useSynchronizedModels(island, result.living, result.parameters);
+    }
+    for (std::size_t i = 0; i < result.living.size() && m_nodes.work->samplesPerStep() == 0; ++i) {
+        result.rows[std::size_t(result.living[i])].value = double(result.parameters[i].front());
+    }
     result.averagedModelCouldExist = result.islands.size() <= 1;
     MetricsRow& metrics = result.metrics;
     metrics.timeS = nowS;
@@ -254,6 +266,50 @@ void ClusterView::copyParameters(int id, FlatArray& out) const
     const Replica& worker = m_nodes.at(id);
     const Lock lock(worker.mutex);
     out = worker.x;
+}
+
+std::vector<FlatArray> ClusterView::modelsOf(const std::vector<int>& workers) const
+{
+    std::vector<FlatArray> models(workers.size());
+    for (std::size_t i = 0; i < workers.size(); ++i) {
+        copyParameters(workers[i], models[i]);
+    }
+    for (const std::vector<int>& island : islands()) {
+        useSynchronizedModels(island, workers, models);
+    }
+    return models;
+}
+
+/// Replaces the models of the island's workers with their own results of the last round that all of them have
+/// completed. Workers whose results differ, or that are more than one round apart, therefore still differ.
+/// \param models  One per entry of \p workers, which ascend.
+void ClusterView::useSynchronizedModels(const std::vector<int>& island, const std::vector<int>& workers,
+                                        std::vector<FlatArray>& models) const
+{
+    // No further round can complete while one worker is locked, so the others keep the models of the common round.
+    const Replica& first = m_nodes.at(island.front());
+    const Lock holdsRound(first.mutex);
+    const std::optional<SynchronizedModels> ofFirst = first.protocol->synchronizedModels();
+    if (!ofFirst || m_nodes.scenario.clock == Clock::distributed) {  // The rounds of other PCs are unknown.
+        return;
+    }
+    const auto visitAll = [&](const auto& visit) {
+        visit(island.front(), *ofFirst);
+        for (const int worker : std::span(island).subspan(1)) {
+            const Replica& other = m_nodes.at(worker);
+            const Lock lock(other.mutex);
+            visit(worker, *other.protocol->synchronizedModels());
+        }
+    };
+    std::uint32_t common = ofFirst->round;
+    visitAll([&](int, const SynchronizedModels& own) { common = std::min(common, own.round); });
+    visitAll([&](int worker, const SynchronizedModels& own) {
+        const auto model = own.round == common + 1 && !own.previous.empty() ? own.previous : own.latest;
+        const auto place = std::ranges::lower_bound(workers, worker);
+        if (place != workers.end() && *place == worker && !model.empty()) {
+            models[std::size_t(place - workers.begin())].assign(model.begin(), model.end());
+        }
+    });
 }
 
 void ClusterView::serializeInterval(Archive& archive)

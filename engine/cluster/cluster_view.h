@@ -56,6 +56,8 @@ public:
     [[nodiscard]] RunStatus status(double nowS) const;
     [[nodiscard]] std::vector<WorkerStatus> statuses() const;
     [[nodiscard]] std::vector<std::vector<int>> islands() const;
+    /// Returns true if the protocol does not communicate and no command has raised its exchange probability.
+    [[nodiscard]] bool isTrainingAlone() const;
     [[nodiscard]] std::uint64_t rejectedCount() const { return m_nodes.rejected.load(); }
     /// Returns how far skipped neighbors have shifted the global mean, or nullopt if no neighbor was skipped.
     [[nodiscard]] std::optional<double> meanDrift() const;
@@ -82,6 +84,9 @@ public:
     [[nodiscard]] std::vector<int> workersOfOutputModel() const;
     /// Copies one node's parameters. For a remote node these are the last ones received, or empty.
     void copyParameters(int node, FlatArray& out) const;
+    /// Returns the models of \p workers (in ascending order) as snapshot() does. They are the workers' parameters
+    /// unless the protocol has Protocol::synchronizedModels().
+    [[nodiscard]] std::vector<FlatArray> modelsOf(const std::vector<int>& workers) const;
 
 protected:
     ClusterView(const ClusterSetup& setup, ClusterHost& host) : m_nodes(setup, host) {}
@@ -91,6 +96,9 @@ protected:
     Nodes m_nodes;
 
 private:
+    void useSynchronizedModels(const std::vector<int>& island, const std::vector<int>& workers,
+                               std::vector<FlatArray>& models) const;
+
     double m_lastSnapshotS = 0.0;  ///< This and the next field are used only by snapshot(), so they need no lock.
     std::uint64_t m_stepsAtSnapshot = 0;
 };

@@ -36,7 +36,7 @@ struct ClusterSetup {
 /// The state shared by all components of a Cluster: the replicas, the network between them, and the active faults.
 ///
 /// Threading: thread-safe, except that a replica's guarded fields need its lock. There is one lock per replica, and no
-/// call holds two.
+/// call holds two, except that ClusterView::useSynchronizedModels() takes a second one with a higher worker number.
 struct Nodes {
     Nodes(const ClusterSetup& setup, ClusterHost& owner);
 

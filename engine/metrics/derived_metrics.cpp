@@ -91,6 +91,11 @@ bool communicates(const ProtocolSpec& protocol)
     return (info == nullptr || info->exchanges) && initialExchangeProbability(protocol).value_or(1.0) > 0.0;
 }
 
+bool trainsAlone(const Scenario& scenario)
+{
+    return !communicates(scenario.protocol) && effectiveWorkerCount(scenario) > 1;
+}
+
 std::vector<std::set<int>> classesOfGroups(const Scenario& scenario)
 {
     const PartitionSpec& partition = scenario.dataset.partition;

@@ -84,6 +84,11 @@ struct ConfusionTotals {
 
 LocalizedText describeNotLearned(const Scenario& scenario, const Summary& summary)
 {
+    if (!summary.final.averagedModelAttainable) {  // The evaluation does not cover the models that were judged.
+        return {GOSSIP_TEXT("The models have not learned: no worker has one that is clearly better than always "
+                            "answering the majority class."),
+                {}};
+    }
     const ConfusionTotals totals(summary.evaluation.value_or(Evaluation()).confusion);
     if (totals.classes < 2) {  // Only an edited summary.json has the warning without the counts.
         return {GOSSIP_TEXT("The model has not learned."), {}};

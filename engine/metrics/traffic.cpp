@@ -4,10 +4,24 @@
 #include "network/compression.h"
 #include "network/network.h"
 
+#include <gossip/core/format.h>
 #include <gossip/data/augment.h>
 #include <gossip/nn/model_catalog.h>
+#include <gossip/protocols/catalog.h>
+
+#include <algorithm>
 
 namespace gossip {
+
+namespace {
+
+/// Returns the time until \p bytes have arrived over one link.
+double linkSeconds(const NetworkSpec& network, double bytes)
+{
+    return network.latencyMs * 1e-3 + (network.bandwidthMbps > 0.0 ? bytes * 8e-6 / network.bandwidthMbps : 0.0);
+}
+
+}  // namespace
 
 std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dataset, std::uint64_t bytesSent,
                                  std::uint64_t messagesSent)
@@ -36,6 +50,36 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
 double allReduceBytes(int workers, double modelBytes, std::uint64_t steps)
 {
     return 2.0 * (workers - 1.0) * (modelBytes / workers + kHeaderBytes) * double(steps);
+}
+
+Transfer finalAveraging(const Scenario& scenario, std::size_t modelParameters)
+{
+    const auto others = std::uint64_t(scenario.workers.count - 1);
+    const std::uint64_t model = wireBytes(modelParameters, Compression::none);
+    const std::uint64_t oneWay = others * (model + kHeaderBytes);
+    const double chunk = double(model) / scenario.workers.count + kHeaderBytes;
+    const double ringS = double(others) * linkSeconds(scenario.network, chunk);
+    return {2.0 * std::min(ringS, linkSeconds(scenario.network, double(oneWay))), 2 * oneWay};
+}
+
+Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset)
+{
+    const auto rawBytes = [](const LabeledSamples& split) {
+        return split.pixels.size() + sizeof(float) * split.values.size();
+    };
+    const std::uint64_t bytes =
+        dataset.sourceBytes > 0 ? dataset.sourceBytes : rawBytes(dataset.train) + rawBytes(dataset.validation);
+    return {linkSeconds(network, double(bytes)), bytes};
+}
+
+std::optional<LocalizedText> extraTransferNote(const Scenario& scenario, const Summary& summary)
+{
+    if (summary.extraTransfer.bytes == 0) {
+        return std::nullopt;
+    }
+    return LocalizedText{isPooled(scenario.protocol) ? GOSSIP_TEXT("including %1 to upload the data")
+                                                     : GOSSIP_TEXT("including %1 for the final averaging"),
+                         {formatBytes(double(summary.extraTransfer.bytes))}};
 }
 
 }  // namespace gossip

@@ -234,6 +234,11 @@ void Recorder::takeRecord(double nowS, bool evaluate)
         pending.record.diagnostics =
             m_diagnostics.sample(snapshot, mean, pending.record.metrics.consensusDistance, evaluate);
         if (pending.job) {
+            pending.isAlone = m_cluster.isTrainingAlone();
+            if (pending.isAlone) {  // The average of unrelated models means nothing.
+                mean = snapshot.parameters.front();
+                snapshot.server.reset();
+            }
             planOutputModels(snapshot, std::move(mean), pending);
         }
     } else if (remote) {
@@ -332,10 +337,17 @@ void Recorder::complete(PendingRecord& pending)
     metrics.testLoss = m_lastEvaluation->loss;
     metrics.testAccuracy = m_lastEvaluation->accuracy;
     metrics.balancedAccuracy = m_lastEvaluation->balancedAccuracy;
+    double groupLossSum = 0.0;
     for (const auto& [row, number] : pending.groups) {
         const Evaluation own = pending.job->result(number);
+        groupLossSum += own.loss;
         pending.record.groups[row].testAccuracy = own.accuracy;
         pending.record.groups[row].balancedAccuracy = own.balancedAccuracy;
+    }
+    if (pending.isAlone && !pending.groups.empty()) {  // Every worker is a group of its own.
+        metrics.testLoss = groupLossSum / double(pending.groups.size());
+        metrics.testAccuracy = attainableAccuracy(pending.record, Metric::accuracy);
+        metrics.balancedAccuracy = attainableAccuracy(pending.record, Metric::balancedAccuracy);
     }
     m_target.add(pending.record);
 }

@@ -77,6 +77,7 @@ private:
     struct PendingRecord {
         Record record;
         std::shared_ptr<EvaluationJob> job;  ///< Null if the record needs no evaluation.
+        bool isAlone = false;                ///< If true, the first worker's model stands in for the output model.
         std::optional<std::size_t> outputModel;
         std::optional<std::size_t> averagedModel;                  ///< Set only if the output model is the server's.
         std::vector<std::pair<std::size_t, std::size_t>> workers;  ///< (row in record.workers, index in the job).

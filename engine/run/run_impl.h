@@ -8,6 +8,7 @@
 #include "run/recorder.h"
 #include "run/run_coordinator.h"
 #include "run/run_setup.h"
+#include "run/scored_model.h"
 #include "run/update_queue.h"
 #include "run_store/run_folder.h"
 
@@ -59,13 +60,16 @@ struct Run::Impl {
     [[nodiscard]] bool meetsStopLimits(const MetricsRow& end) const;
     Result<void> restoreHistory(const Checkpoint& checkpoint);
     void finalize(const Result<void>& recorded);
-    Result<void> writeResults(const std::optional<Inspection>& inspected);
+    Result<void> writeResults(const std::optional<Inspection>& inspected, const std::vector<ScoredModel>& scored);
     Result<void> writeModel(const std::string& name, ModelChoice choice, const InspectionRule& rule);
     void setOutcome(const Result<void>& recorded);
     [[nodiscard]] bool hasOutputModelDiverged() const;
     [[nodiscard]] int countDivergedWorkers() const;
     [[nodiscard]] bool hasDiverged() const;
-    [[nodiscard]] bool hasNotLearned(const std::optional<Inspection>& inspected) const;
+    [[nodiscard]] Transfer extraTransfer() const;
+    [[nodiscard]] std::vector<ScoredModel> evaluateScoredModels();
+    [[nodiscard]] FlatArray averageOf(const std::vector<int>& workers) const;
+    [[nodiscard]] std::optional<int> goodClass() const;
     [[nodiscard]] std::vector<std::string> classNames() const;
     void logRun(EventKind kind, const std::string& detail = {});
     [[nodiscard]] Result<FlatArray> parametersOf(ModelChoice choice) const;
@@ -86,6 +90,7 @@ struct Run::Impl {
     Recorder m_recorder;
     Checkpointer m_checkpointer;
     bool m_keepsState;
+    bool m_writesPredictions;
     std::vector<std::uint64_t> m_savedCommandIds;  // See RunCoordinator::attach().
 
     mutable Mutex m_timelineMutex;  // No other lock is acquired while this one is held.

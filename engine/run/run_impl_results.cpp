@@ -8,7 +8,7 @@
 
 #include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
-#include <gossip/metrics/learning_check.h>
+#include <gossip/metrics/traffic.h>
 #include <gossip/model_io/provenance.h>
 #include <gossip/nn/table_data.h>
 #include <gossip/protocols/catalog.h>
@@ -17,6 +17,8 @@
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
+#include <memory>
+#include <numeric>
 #include <optional>
 #include <string>
 #include <utility>
@@ -36,9 +38,10 @@ void Run::Impl::finalize(const Result<void>& recorded)
     m_summary.bytesByNode = m_cluster.network().bytesByNode();
     m_summary.busySByNode = m_cluster.network().busyByNode(m_summary.final.metrics.timeS);
     m_summary.target = m_recorder.target().target();
+    m_summary.extraTransfer = extraTransfer();
     if (const auto reached = m_recorder.target().reached()) {
-        m_summary.timeToTargetS = reached->timeS;
-        m_summary.bytesToTarget = reached->bytesSent;
+        m_summary.timeToTargetS = reached->timeS + m_summary.extraTransfer.seconds;
+        m_summary.bytesToTarget = reached->bytesSent + m_summary.extraTransfer.bytes;
         m_summary.stepsToTarget = reached->steps;
     }
     if (m_setup.scenario.workload == Workload::averaging) {
@@ -49,6 +52,9 @@ void Run::Impl::finalize(const Result<void>& recorded)
     if (m_summary.evaluation && m_summary.evaluation->probabilities.empty()) {  // A checkpoint stores only the counts.
         const auto again = evaluate({}, {.samples = m_setup.scenario.evaluation.samples, .probabilities = true});
         m_summary.evaluation = again ? std::optional(*again) : std::nullopt;
+    }
+    if (m_summary.evaluation && m_cluster.isTrainingAlone()) {
+        m_summary.evaluatedWorker = m_cluster.workersOfOutputModel().front();
     }
     m_summary.meanModelAccuracy = m_recorder.averagedModelAccuracy();
     if (m_summary.evaluation) {
@@ -75,7 +81,12 @@ void Run::Impl::finalize(const Result<void>& recorded)
     m_summary.data = m_setup.fingerprint.str();
     const std::optional<Inspection> inspected = inspection();
     setOutcome(outcome);
-    if (m_summary.outcome != RunState::failed && hasNotLearned(inspected)) {
+    const std::vector<ScoredModel> scored = evaluateScoredModels();
+    m_summary.score = meanScore(scored, &ScoredModel::test, m_setup.scenario.evaluation.metric);
+    m_summary.validationScore = meanScore(scored, &ScoredModel::validation, m_setup.scenario.evaluation.metric);
+    if (m_summary.score && std::ranges::none_of(scored, [this](const ScoredModel& model) {
+            return hasLearned(model, *m_setup.data->dataset, goodClass());
+        })) {
         m_summary.warnings.push_back(RunWarning::notLearned);
     }
     logRun(m_summary.outcome == RunState::finished  ? EventKind::finished
@@ -84,7 +95,7 @@ void Run::Impl::finalize(const Result<void>& recorded)
                                                     : EventKind::stopped,
            "by=" + m_summary.stoppedBy);
     if (outcome) {
-        outcome = writeResults(inspected);
+        outcome = writeResults(inspected, scored);
         if (!outcome) {
             setOutcome(outcome);
         }
@@ -113,6 +124,8 @@ void Run::Impl::setOutcome(const Result<void>& recorded)
     if (!recorded) {
         m_summary.failure = recorded.error().kind;
         m_summary.warnings.clear();
+        m_summary.score.reset();
+        m_summary.validationScore.reset();
         assign(RunState::failed, "error", recorded.error().message);
         return;
     }
@@ -193,23 +206,63 @@ bool Run::Impl::hasDiverged() const
     return hasOutputModelDiverged() || (!wasAttacked && countDivergedWorkers() > 0);
 }
 
-bool Run::Impl::hasNotLearned(const std::optional<Inspection>& inspected) const
+Transfer Run::Impl::extraTransfer() const
 {
-    if (!m_summary.evaluation || !failedToLearn(m_summary.evaluation->confusion) ||
-        (inspected && separatesDefects(*inspected))) {
-        return false;
+    const Scenario& scenario = m_setup.scenario;
+    if (!m_setup.data) {
+        return {};
     }
-    if (m_summary.final.averagedModelAttainable) {
-        return true;
+    if (isPooled(scenario.protocol)) {
+        return dataUpload(scenario.network, *m_setup.data->dataset);
     }
-    // The average of models that were trained apart says nothing about them, so the local models count too.
-    return std::ranges::none_of(m_cluster.workersOfOutputModel(), [this](int worker) {
-        const Result<Evaluation> own = evaluate({worker}, {.samples = m_setup.scenario.evaluation.samples});
-        return own && !failedToLearn(own->confusion);
-    });
+    const bool exists = m_cluster.isTrainingAlone() || m_cluster.server() ||
+                        findProtocol(scenario.protocol.id)->family == ProtocolFamily::allReduce;
+    return exists ? Transfer() : finalAveraging(scenario, m_setup.work->parameterCount());
 }
 
-Result<void> Run::Impl::writeResults(const std::optional<Inspection>& inspected)
+/// Evaluates the models that exist at the end, on all threads. Returns none if the run has failed or has no model.
+std::vector<ScoredModel> Run::Impl::evaluateScoredModels()
+{
+    if (m_summary.outcome == RunState::failed || !m_summary.evaluation) {
+        return {};
+    }
+    std::vector<ScoredModel> scored;
+    for (const GroupRow& island : m_summary.final.groups) {
+        scored.emplace_back().workers = island.workers;
+    }
+    if (scored.empty()) {
+        scored.emplace_back().workers = {m_summary.evaluatedWorker.value_or(ModelChoice::kOutput)};
+    }
+    const bool probabilities = m_writesPredictions || goodClass();
+    const auto job = std::make_shared<EvaluationJob>(m_setup.net, m_setup.data);
+    std::vector<std::pair<Evaluation*, std::size_t>> places;  // Where each result of the job belongs.
+    for (ScoredModel& model : scored) {
+        const Result<FlatArray> parameters =
+            m_summary.final.groups.empty() ? parametersOf({}) : Result<FlatArray>(averageOf(model.workers));
+        if (!parameters) {
+            return {};
+        }
+        places.emplace_back(&model.test, job->add(*parameters, {.probabilities = probabilities}));
+        if (!m_setup.data->validationOrder.empty()) {
+            places.emplace_back(&model.validation,
+                                job->add(*parameters, {.onValidation = true, .probabilities = probabilities}));
+        }
+    }
+    for (int thread = 0; thread < m_scheduler->threads(); ++thread) {
+        m_scheduler->enqueue([job](nn::ExecutionSlot* slot) {
+            while (job->runChunk(*slot)) {}
+        });
+    }
+    while (!job->isDone()) {
+        m_scheduler->runPendingWork();
+    }
+    for (const auto& [evaluation, index] : places) {
+        *evaluation = job->result(index);
+    }
+    return scored;
+}
+
+Result<void> Run::Impl::writeResults(const std::optional<Inspection>& inspected, const std::vector<ScoredModel>& scored)
 {
     if (!m_folder) {
         return {};
@@ -225,6 +278,10 @@ Result<void> Run::Impl::writeResults(const std::optional<Inspection>& inspected)
             rule.threshold = InspectionRule().threshold;  // The tuned threshold belongs to the final model.
             GOSSIP_TRY(writeModel("best.onnx", {ModelChoice::kBest}, rule));
         }
+    }
+    if (m_writesPredictions && !scored.empty()) {
+        GOSSIP_TRY(m_folder->writeFile("predictions.csv",
+                                       predictionsCsv(predictionsOf(scored, *m_setup.data->dataset, goodClass()))));
     }
     GOSSIP_TRY(m_folder->writeExchanges(m_summary.exchanges));
     return m_folder->writeSummary(m_setup.scenario, m_summary, classNames(), inspected);
@@ -258,20 +315,29 @@ Result<FlatArray> Run::Impl::parametersOf(ModelChoice choice) const
         return best ? Result<FlatArray>(best->parameters)
                     : error(GOSSIP_TEXT("Nothing has been evaluated yet, so no model is the best so far."));
     }
-    FlatArray copy;
-    const Error elsewhere = error(GOSSIP_TEXT("That model is on another PC, and was not sent here."));
-    if (const auto node = choice.worker >= 0 ? choice.worker : m_cluster.server()) {
-        m_cluster.copyParameters(*node, copy);
-        return copy.empty() ? elsewhere : Result<FlatArray>(copy);
+    const bool isAlone = m_cluster.isTrainingAlone();
+    std::vector<int> workers = choice.worker >= 0 ? std::vector{choice.worker} : m_cluster.workersOfOutputModel();
+    FlatArray model;
+    if (choice.worker < 0 && !isAlone && m_cluster.server()) {
+        m_cluster.copyParameters(*m_cluster.server(), model);
+    } else if (!workers.empty()) {
+        workers.resize(isAlone ? 1 : workers.size());
+        model = averageOf(workers);
     }
-    std::vector<FlatArray> models;
-    std::vector<std::size_t> members;
-    for (const int worker : m_cluster.workersOfOutputModel()) {
-        m_cluster.copyParameters(worker, copy);
-        members.push_back(models.size());
-        models.push_back(copy);
-    }
-    return models.empty() ? elsewhere : Result<FlatArray>(metrics::averageModels(models, members));
+    return model.empty() ? error(GOSSIP_TEXT("That model is on another PC, and was not sent here."))
+                         : Result<FlatArray>(std::move(model));
+}
+
+FlatArray Run::Impl::averageOf(const std::vector<int>& workers) const
+{
+    std::vector<std::size_t> all(workers.size());
+    std::iota(all.begin(), all.end(), std::size_t{0});
+    return metrics::averageModels(m_cluster.modelsOf(workers), all);
+}
+
+std::optional<int> Run::Impl::goodClass() const
+{
+    return findGoodClass(classNames(), m_setup.scenario.dataset.import.goodClass);
 }
 
 Result<Evaluation> Run::Impl::evaluate(ModelChoice choice, const EvaluateOptions& options) const
@@ -303,7 +369,7 @@ std::optional<Inspection> Run::Impl::inspection() const
         return std::nullopt;
     }
     const Dataset& data = *m_setup.data->dataset;
-    const auto good = findGoodClass(data.classNames, m_setup.scenario.dataset.import.goodClass);
+    const auto good = goodClass();
     if (!good) {
         return std::nullopt;
     }

@@ -218,6 +218,9 @@ void addSummary(const std::string& text, RunFiles& files)
     // The CSV files hold more of the last record and of the exchanges than the summary does.
     read->summary.final = files.records.empty() ? Record() : files.records.back();
     read->summary.exchanges = files.exchanges;
+    if (read->summary.evaluatedWorker >= files.scenario.workers.count) {
+        read->summary.evaluatedWorker.reset();
+    }
     files.summary = std::move(read->summary);
     files.classNames = std::move(read->classNames);
     files.versions = std::move(read->versions);

@@ -253,7 +253,7 @@ Result<void> RunFolder::resume(Marks marks, const Scenario& resolved)
     }
     std::error_code ignored;
     for (const char* name : {"summary.json", "model.onnx", "model.onnx.json", "model.onnx.py", "best.onnx",
-                             "best.onnx.json", "best.onnx.py"}) {
+                             "best.onnx.json", "best.onnx.py", "predictions.csv"}) {
         fs::remove(m_impl->file(name), ignored);
     }
     const std::string scenario = toPortableJson(resolved, path());

@@ -341,6 +341,21 @@ Json sumWeightsJson(const std::optional<WeightAccount>& account)
                 {"vanished", account->vanished}};
 }
 
+/// Derives the score of a run of version 0.2.0 or earlier. If the workers had no common model, their mean accuracy is
+/// the only result that the summary has about models that existed.
+std::optional<double> legacyScore(const SortedJson& json, const Summary& summary)
+{
+    if (summary.outcome == RunState::failed || !summary.evaluation) {
+        return std::nullopt;
+    }
+    Metric metric = Metric::accuracy;
+    readJsonValue(memberOrNull(json, "target_metric"), metric);
+    if (!summary.final.averagedModelAttainable) {
+        return metric == Metric::accuracy ? summary.final.metrics.workerAccuracyMean : std::nullopt;
+    }
+    return metric == Metric::accuracy ? summary.evaluation->accuracy : summary.evaluation->balancedAccuracy;
+}
+
 /// The arguments of summaryJson().
 struct SummarySource {
     const Scenario& scenario;
@@ -387,13 +402,21 @@ const std::vector<SummaryKey>& summaryKeys()
          [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.failure); }},
         {"warnings", [](Source s) { return warningsJson(s.scenario, s.summary); }, readSummaryWarnings},
         {"final", [](Source s) { return finalMetrics(s.summary.final.metrics); }, readFinalMetrics},
-        {"mean_model_could_exist", [](Source s) { return s.summary.final.averagedModelAttainable; }},
+        {"mean_model_could_exist", [](Source s) { return s.summary.final.averagedModelAttainable; },
+         [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.final.averagedModelAttainable); }},
+        memberKey("score", &Summary::score),
+        memberKey("validation_score", &Summary::validationScore),
+        {"extra_seconds", [](Source s) { return s.summary.extraTransfer.seconds; },
+         [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.extraTransfer.seconds); }},
+        {"extra_bytes", [](Source s) { return s.summary.extraTransfer.bytes; },
+         [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.extraTransfer.bytes); }},
         memberKey("target", &Summary::target),
         {"target_metric", [](Source s) { return nameOf(s.scenario.evaluation.metric); }},
         memberKey("time_to_target_s", &Summary::timeToTargetS),
         memberKey("bytes_to_target", &Summary::bytesToTarget),
         memberKey("steps_to_target", &Summary::stepsToTarget),
         {"evaluation", [](Source s) { return evaluationJson(s.summary.evaluation); }, readEvaluation},
+        memberKey("evaluated_worker", &Summary::evaluatedWorker),
         {"topology", [](Source s) { return topologySummaryJson(s.scenario, s.summary); }},
         {"mean_model_accuracy",
          [](Source s) { return s.summary.meanModelAccuracy ? Json(*s.summary.meanModelAccuracy) : omitted(); },
@@ -455,6 +478,9 @@ std::optional<SummaryFile> parseSummary(const std::string& text)
         if (key.read) {
             key.read(memberOrNull(json, key.name), file);
         }
+    }
+    if (!json.contains("score")) {
+        file.summary.score = legacyScore(json, file.summary);
     }
     // The states of a run in progress precede `finished` in the enum.
     return file.summary.outcome >= RunState::finished ? std::optional(std::move(file)) : std::nullopt;

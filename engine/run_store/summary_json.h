@@ -13,7 +13,7 @@ namespace gossip::io {
 
 /// What is read back from summary.json. A value that is missing or has the wrong type keeps its default.
 struct SummaryFile {
-    Summary summary;                    ///< Summary::final has only its metrics, and the exchanges are empty.
+    Summary summary;                    ///< Summary::final lacks workers and groups, and the exchanges are empty.
     std::optional<double> meanWaitedS;  ///< Time spent waiting for others, averaged over the workers.
     std::vector<std::string> classNames;
     std::optional<Inspection> inspection;

@@ -42,6 +42,8 @@ public:
     /// Adopts a state that was deferred because a step was in progress. Call at the start and the end of each step.
     void processDeferred(NodeContext& context);
     [[nodiscard]] std::uint32_t round() const { return m_round; }
+    /// Moves the mean into \p mean without copying it, and reuses that array's memory. Call only from `onAveraged`.
+    void takeMean(FlatArray& mean) { mean.swap(m_work); }
 
     [[nodiscard]] static bool handles(const ModelMessage& message);
     /// See Protocol::isValidMessage().

@@ -26,7 +26,7 @@ ProtocolEntry allReduce()
          .sendsFragments = true},
         [](const TrafficInputs& c) { return ringAllReduceTraffic(c, 1.0); },
         [](const ProtocolSpec& spec, int workers) {
-            return std::make_unique<LocalSgd>(1, workers, effectiveTimeout(spec));
+            return std::make_unique<AllReduceSgd>(workers, effectiveTimeout(spec));
         },
         {},
         [](Scenario& scenario) {

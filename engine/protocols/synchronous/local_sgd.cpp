@@ -4,15 +4,15 @@
 namespace gossip {
 
 LocalSgd::LocalSgd(int tau, int workers, double timeoutS)
-    : m_tau(std::uint32_t(tau)),
-      m_ring(workers, timeoutS,
+    : m_ring(workers, timeoutS,
              {.phase = [this] { return m_phase; },
               .onStateReplaced = [this](NodeContext& context, std::uint32_t phase) { resumeAtPhase(context, phase); },
               .onAveraged =
                   [this](NodeContext& context) {
                       m_phase = 0;
                       onAveraged(context);
-                  }})
+                  }}),
+      m_tau(std::uint32_t(tau))
 {}
 
 void LocalSgd::afterStep(NodeContext& context)
@@ -44,6 +44,42 @@ void LocalSgd::resumeAtPhase(NodeContext& context, std::uint32_t phase)
 void LocalSgd::serialize(Archive& archive)
 {
     archive(m_phase, m_ring);
+}
+
+void AllReduceSgd::mix(NodeContext& context)
+{
+    LocalSgd::mix(context);
+    if (m_latest.empty()) {  // The worker starts from the initial model or from one that it has adopted.
+        m_latest.assign(context.parameters().begin(), context.parameters().end());
+    }
+}
+
+void AllReduceSgd::onAveraged(NodeContext&)
+{
+    m_previous.swap(m_latest);
+    m_ring.takeMean(m_latest);
+}
+
+void AllReduceSgd::onStateReplaced(NodeContext&)
+{
+    m_latest.clear();
+    m_previous.clear();
+}
+
+void AllReduceSgd::serialize(Archive& archive)
+{
+    // Checkpoints of version 0.2.0 lack the models and begin with the phase, which never has this value.
+    constexpr std::uint32_t kHasModels = 0xFFFF'FFFF;
+    std::uint32_t first = kHasModels;
+    archive(first);
+    if (first != kHasModels) {
+        m_phase = first;
+        archive(m_ring);
+        return;
+    }
+    archive.parameters(m_latest);
+    archive.parameters(m_previous);
+    LocalSgd::serialize(archive);
 }
 
 }  // namespace gossip

@@ -8,11 +8,6 @@ namespace gossip {
 /// Local SGD (Stich: "Local SGD Converges Fast and Communicates Little", arXiv 1805.09767): every tau local steps, all
 /// workers average their parameters by ring all-reduce.
 /// Matrix form: K = 11ᵀ/M when tau divides t, otherwise I. Messages: 2(M − 1)/tau per step, each 1/M of the parameters.
-///
-/// With tau = 1 it is all-reduce SGD (x ← x − η mean_j g_j). The workers start identically, and the update (including
-/// momentum, Nesterov and weight decay) is linear in parameters, momentum and gradient. Averaging the updated
-/// parameters at every step, with each worker keeping its own momentum, therefore gives the same parameters as
-/// averaging the gradients. With gradient clipping, these are the workers' clipped gradients.
 class LocalSgd : public Protocol {
 public:
     LocalSgd(int tau, int workers, double timeoutS);
@@ -38,6 +33,10 @@ public:
     void onRestart(NodeContext& context) override { m_ring.onRestart(context); }
     void serialize(Archive& archive) override;
 
+protected:
+    std::uint32_t m_phase = 0;  ///< Local steps since the last average.
+    RingAverage m_ring;
+
 private:
     virtual void onAveraged(NodeContext&) {}  ///< Called when the parameters have become the mean.
     /// Called after adopting another worker's state, or after a restart.
@@ -45,8 +44,32 @@ private:
     void resumeAtPhase(NodeContext& context, std::uint32_t phase);
 
     std::uint32_t m_tau;
-    std::uint32_t m_phase = 0;  ///< Local steps since the last average.
-    RingAverage m_ring;
+};
+
+/// All-reduce SGD (x ← x − η mean_j g_j), which is local SGD with tau = 1. The workers start identically, and the
+/// update (including momentum, Nesterov and weight decay) is linear in parameters, momentum and gradient. Averaging the
+/// updated parameters at every step, with each worker keeping its own momentum, therefore gives the same parameters as
+/// averaging the gradients. With gradient clipping, these are the workers' clipped gradients.
+///
+/// The parameters that a worker contributes to a round are only an intermediate result, so it keeps its synchronized
+/// models for measurements. It needs two, because the workers do not finish a round at the same instant.
+class AllReduceSgd final : public LocalSgd {
+public:
+    AllReduceSgd(int workers, double timeoutS) : LocalSgd(1, workers, timeoutS) {}
+
+    void mix(NodeContext& context) override;
+    [[nodiscard]] std::optional<SynchronizedModels> synchronizedModels() const override
+    {
+        return SynchronizedModels{m_ring.round(), m_latest, m_previous};
+    }
+    void serialize(Archive& archive) override;
+
+private:
+    void onAveraged(NodeContext&) override;
+    void onStateReplaced(NodeContext&) override;
+
+    FlatArray m_latest;
+    FlatArray m_previous;
 };
 
 }  // namespace gossip

@@ -44,6 +44,9 @@ struct Dataset {
     /// User datasets only: JSON that describes how a file is converted to a sample. It is stored in the run folder and
     /// in exported models.
     std::string preprocessing = {};
+    /// User datasets only: the size of the source files of the training and validation samples. A row of a table counts
+    /// as an equal share of its file.
+    std::uint64_t sourceBytes = 0;
 };
 
 using DatasetPtr = std::shared_ptr<const Dataset>;

@@ -18,6 +18,8 @@ namespace gossip {
 /// Returns true if workers ever send messages. It is false for protocols without communication and for an exchange
 /// probability of 0.
 bool communicates(const ProtocolSpec& protocol);
+/// Returns true if there are several workers and they never communicate, so that each has a model of its own.
+bool trainsAlone(const Scenario& scenario);
 
 /// Returns the classes that each group of `workers.groups` holds when the data are partitioned by groups.
 std::vector<std::set<int>> classesOfGroups(const Scenario& scenario);

@@ -25,7 +25,8 @@ struct MetricsRow {
     double epochs = 0.0;
     std::optional<double> trainLoss;  ///< Mean cross-entropy, in nats, of the steps since the previous row.
     std::optional<double> testLoss;
-    std::optional<double> testAccuracy;  ///< Accuracy of the protocol's output model.
+    /// Accuracy of the protocol's output model or, if the workers train alone, the mean over their own models.
+    std::optional<double> testAccuracy;
     std::optional<double> workerAccuracyMin;
     std::optional<double> workerAccuracyMean;
     std::optional<double> consensusDistance;  ///< √((1/M) Σ‖xᵢ − x̄‖²) over the live workers.
@@ -241,6 +242,9 @@ struct Summary {
     std::optional<std::uint64_t> bytesToTarget;
     std::optional<std::uint64_t> stepsToTarget;
     std::optional<Evaluation> evaluation;  ///< Final evaluation of the output model.
+    /// Set if the workers trained alone. They then have no common model, so `evaluation`, `classes`, the inspection
+    /// results and the exported model are those of this worker.
+    std::optional<int> evaluatedWorker;
     /// Accuracy of the workers' averaged model, if the output model is a server's.
     std::optional<double> meanModelAccuracy;
     std::vector<ClassScore> classes;
@@ -277,6 +281,10 @@ struct Summary {
     /// communicate, the mean over their own models. Unset if the run failed or trains no model.
     std::optional<double> score;
     std::optional<double> validationScore;  ///< Like `score`, on the validation set if there is one.
+
+    /// Return the time and the traffic of the whole run, including `extraTransfer`.
+    [[nodiscard]] double totalSeconds() const { return final.metrics.timeS + extraTransfer.seconds; }
+    [[nodiscard]] std::uint64_t totalBytes() const { return final.metrics.bytesSent + extraTransfer.bytes; }
 
     [[nodiscard]] bool hasWarning(RunWarning warning) const
     {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <gossip/data/dataset.h>
+#include <gossip/metrics/records.h>
 #include <gossip/spec/scenario.h>
 
 #include <cstddef>
@@ -21,5 +22,16 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
 /// Returns the bytes that ring all-reduce would send for \p steps steps, summed over all workers. Per step, a worker
 /// sends 2(M−1) chunks of 1/M of the model, each with a 64-byte header. The result is 0 for a single worker.
 double allReduceBytes(int workers, double modelBytes, std::uint64_t steps);
+
+/// Returns the cost of averaging the models of all workers exactly, in f32, over the links of `scenario.network`. That
+/// takes 2(M−1) transfers of a model, either around a ring or to one worker and back, whichever is faster.
+Transfer finalAveraging(const Scenario& scenario, std::size_t modelParameters);
+
+/// Returns the cost of sending the training and validation samples to one machine over a link of \p network. Built-in
+/// data have no source files and count with their raw size.
+Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset);
+
+/// Explains Summary::extraTransfer in a few words, or returns nullopt if there is none.
+std::optional<LocalizedText> extraTransferNote(const Scenario& scenario, const Summary& summary);
 
 }  // namespace gossip

@@ -168,6 +168,13 @@ struct MixingBalance {
     void serialize(Archive& archive);
 };
 
+/// A worker's models at its last two synchronization points. A model that the worker does not have is empty.
+struct SynchronizedModels {
+    std::uint32_t round = 0;  ///< Counts the synchronization points up to `latest`.
+    std::span<const float> latest;
+    std::span<const float> previous;
+};
+
 /// A protocol's access to its own node and to the network; the engine implements it. Valid only during the call that
 /// passes it; that call holds the node's lock, so the protocol needs none.
 ///
@@ -344,6 +351,9 @@ public:
     virtual void visitPending(const WeightVisitor&) const {}
     /// Returns the mixing balance of a protocol in which neighbors wait for each other, or null.
     [[nodiscard]] virtual const MixingBalance* mixingBalance() const { return nullptr; }
+    /// Override this if the workers synchronize after every step, so that their parameters differ only while a round is
+    /// in progress. The engine then measures and exports these models instead of the parameters.
+    [[nodiscard]] virtual std::optional<SynchronizedModels> synchronizedModels() const { return std::nullopt; }
     /// Returns the current exchange probability, or nullopt if the protocol has none.
     [[nodiscard]] virtual std::optional<double> probability() const { return std::nullopt; }
 

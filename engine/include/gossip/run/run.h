@@ -41,9 +41,11 @@ struct RunOptions {
 
 /// Selects one of the models of a run for export or evaluation.
 struct ModelChoice {
-    static constexpr int kOutput = -1;  ///< The protocol's output model (for gossip, the average of the live workers).
-    static constexpr int kBest = -2;    ///< The output model at the best evaluation so far.
-    int worker = kOutput;               ///< A worker index, kOutput or kBest.
+    /// The protocol's output model: for gossip the average of the live workers, and for training alone the model of the
+    /// first live worker.
+    static constexpr int kOutput = -1;
+    static constexpr int kBest = -2;  ///< The output model at the best evaluation so far.
+    int worker = kOutput;             ///< A worker index, kOutput or kBest.
 };
 
 /// Options for an on-demand evaluation with Run::evaluate().

@@ -19,7 +19,9 @@ struct SplitPredictions {
 };
 
 struct ModelPredictions {
-    int worker = -1;  ///< The worker that owns this local model, or -1 for the run's output model.
+    /// The worker that ends up with this model, or -1 for the run's output model. Under a network partition, every
+    /// worker is listed with the model of its island.
+    int worker = -1;
     SplitPredictions test;
     SplitPredictions validation;
 };
