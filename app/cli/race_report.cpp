@@ -17,7 +17,7 @@ std::string wholePercent(double share)
 }
 
 /// Formats the time to the target accuracy and, if some seeds missed it, how many reached it.
-std::string timeCell(const RaceStanding& standing, int width)
+std::string timeCell(const ArmResult& standing, int width)
 {
     if (standing.runs == 0) {
         return padded("no run ended", width, true);
@@ -32,7 +32,7 @@ std::string timeCell(const RaceStanding& standing, int width)
 }
 
 /// Without a target accuracy, the time and the traffic are those of the whole run.
-std::string standingRow(const RaceStanding& standing, bool hasTarget)
+std::string standingRow(const ArmResult& standing, bool hasTarget)
 {
     return padded(standing.protocol, 16) +
            (hasTarget ? timeCell(standing, 22) : seedStatsCell(standing.endS, formatSeconds, 22)) +
@@ -55,10 +55,10 @@ std::string standingsHeading(double goal)
            padded("waiting %", 12, true) + padded("busiest %", 12, true) + padded("busiest machine", 22, true) + "\n";
 }
 
-std::string effectiveSettingsText(const std::vector<RaceStanding>& standings)
+std::string effectiveSettingsText(const std::vector<ArmResult>& standings)
 {
     std::string text;
-    for (const RaceStanding& standing : standings) {
+    for (const ArmResult& standing : standings) {
         std::string line;
         for (const EffectiveSetting& setting : standing.settings) {
             line += " " + setting.key + "=" + setting.value;
@@ -70,15 +70,15 @@ std::string effectiveSettingsText(const std::vector<RaceStanding>& standings)
 
 }  // namespace
 
-std::string raceText(const Scenario& scenario, const RaceResult& result, const std::string& folder)
+std::string raceText(const RaceResult& result, const std::string& folder)
 {
-    std::string text = titleText(scenario) + "\n" + result.verdict.conditions.str() + "\n\n";
+    std::string text = titleText(result.scenario) + "\n" + result.verdict.conditions.str() + "\n\n";
     text += standingsHeading(result.goal);
-    for (const RaceStanding& standing : result.standings) {
+    for (const ArmResult& standing : result.standings) {
         text += standingRow(standing, result.goal > 0.0);
     }
     const bool hasSpread = std::any_of(result.standings.begin(), result.standings.end(),
-                                       [](const RaceStanding& s) { return s.runs >= kMinSeedsForClaim; });
+                                       [](const ArmResult& s) { return s.runs >= kMinSeedsForClaim; });
     text += hasSpread ? "Mean over the seeds ± its 95 % confidence interval (CI).\n\n" : "\n";
     text += effectiveSettingsText(result.standings);
     text += result.verdict.headline.str() + "\n";

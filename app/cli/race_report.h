@@ -8,6 +8,6 @@
 namespace gossip::cli {
 
 /// Formats the result of a race for the terminal: a table followed by the verdict.
-std::string raceText(const Scenario& scenario, const RaceResult& result, const std::string& folder);
+std::string raceText(const RaceResult& result, const std::string& folder);
 
 }  // namespace gossip::cli

@@ -77,7 +77,7 @@ Result<void> raceAgainstGoSgd()
 
     const ExperimentOutcome& outcome = (*race)->wait();
     const RaceResult result = raceResult(outcome.plan, outcome.rows);
-    std::printf("mean of 3 seeds   averaged model  local models  consensus distance\n");
+    std::printf("mean of 3 seeds      final score  local models  consensus distance\n");
     for (const ArmResult& each : result.standings) {
         std::printf("%-16s  %14.3f  %12.3f  %18.3f\n", each.protocol.c_str(), each.accuracy.value().mean,
                     each.workerAccuracyMean.value().mean, each.consensusDistance.value().mean);

@@ -68,7 +68,8 @@ Result<std::vector<double>> readLearningRates(const Json& given)
     return rates;
 }
 
-/// Adds the runs of the first round in the order in which they execute, and checks the scenario of every protocol.
+/// Adds the runs of the first round in the order in which they execute, and checks the scenario of every protocol and
+/// rate.
 Result<void> addFirstRound(ExperimentPlan& plan)
 {
     for (const double rate : plan.learningRates) {
@@ -84,7 +85,7 @@ Result<void> addFirstRound(ExperimentPlan& plan)
     }
     plan.totalRuns =
         plan.protocols.size() * (std::max<std::size_t>(1, plan.learningRates.size()) + plan.seeds.size() - 1);
-    for (std::size_t i = 0; i < plan.protocols.size(); ++i) {
+    for (std::size_t i = 0; i < plan.runs.size() && plan.runs[i].seed == plan.seeds.front(); ++i) {
         Result<Scenario> own = trialScenario(plan, plan.runs[i]);
         GOSSIP_TRY(own);
         if (i == 0) {

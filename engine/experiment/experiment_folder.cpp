@@ -30,7 +30,7 @@ using scenario::Json;
 constexpr const char* kPlanFile = "experiment.json";
 constexpr const char* kOldSweepFile = "sweep.json";  // Where version 0.2.0 stored the plan of a sweep.
 
-std::optional<std::string> readDocumentIn(const std::string& folder, const char* name)
+std::optional<std::string> readDocumentIn(const std::string& folder, const std::string& name)
 {
     return platform::readFile((fs::path(folder) / name).string(), scenario::kMaxDocumentBytes);
 }
@@ -105,14 +105,18 @@ ExperimentKind kindOfPlan(const Result<Json>& plan)
 
 }  // namespace
 
+std::string planFileName(const std::string& folder)
+{
+    // A user may keep a specification named sweep.json anywhere, but only a sweep's folder also has its table.
+    std::error_code ignored;
+    const auto has = [&](const char* name) { return fs::exists(fs::path(folder) / name, ignored); };
+    return !has(kPlanFile) && has(kOldSweepFile) && has("sweep.csv") ? kOldSweepFile : kPlanFile;
+}
+
 std::optional<ExperimentKind> experimentKindOf(const std::string& folder)
 {
-    if (const auto text = readDocumentIn(folder, kPlanFile)) {
+    if (const auto text = readDocumentIn(folder, planFileName(folder))) {
         return kindOfPlan(scenario::parseStrictJson(*text));
-    }
-    std::error_code ignored;
-    if (fs::exists(fs::path(folder) / kOldSweepFile, ignored)) {
-        return ExperimentKind::sweep;
     }
     return isOldRaceFolder(folder) ? std::optional(ExperimentKind::race) : std::nullopt;
 }
@@ -124,8 +128,8 @@ std::string trialFolder(const std::string& folder, const Trial& run)
 
 Result<ExperimentPlan> sweep::readPlan(const std::string& folder)
 {
-    const auto current = readDocumentIn(folder, kPlanFile);
-    const auto text = current ? current : readDocumentIn(folder, kOldSweepFile);
+    const std::string file = planFileName(folder);
+    const auto text = readDocumentIn(folder, file);
     if (!text && isOldRaceFolder(folder)) {
         return readOldRacePlan(folder);
     }
@@ -139,7 +143,7 @@ Result<ExperimentPlan> sweep::readPlan(const std::string& folder)
     }
     const Result<Specification> read = readSpecification(*text, folder, {});
     GOSSIP_TRY(read);
-    return planSweep(*read, current ? SweepRules::current : SweepRules::version020);
+    return planSweep(*read, file == kPlanFile ? SweepRules::current : SweepRules::version020);
 }
 
 Result<void> sweep::writePlan(const ExperimentPlan& plan, const std::string& folder)

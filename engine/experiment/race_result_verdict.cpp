@@ -15,7 +15,7 @@ namespace gossip {
 
 namespace {
 
-using Standings = std::vector<RaceStanding>;
+using Standings = std::vector<ArmResult>;
 
 constexpr double kNotableWaitShare = 0.2;  // A smaller fraction of waiting time is not worth mentioning.
 constexpr double kSaturatedLinkShare = 0.8;
@@ -30,7 +30,7 @@ RaceRanking toRaceRanking(const ranking::Ranking& ranked, const Standings& stand
     RaceRanking named;
     named.hasWinner = ranked.winner().has_value();
     for (std::size_t place = 0; place < ranked.candidates; ++place) {
-        const RaceStanding& standing = standings[ranked.order[place]];
+        const ArmResult& standing = standings[ranked.order[place]];
         if (ranking::statsOf(standing, ranked.measure)) {
             named.order.push_back(standing.protocol);
         }
@@ -48,21 +48,21 @@ RaceRanking toRaceRanking(const ranking::Ranking& ranked, const Standings& stand
 }
 
 /// Explains what slowed the other protocols down, as far as the metrics show it.
-void addSlowdownCauses(const Standings& standings, const RaceStanding& winner, std::vector<LocalizedText>& sentences)
+void addSlowdownCauses(const Standings& standings, const ArmResult& winner, std::vector<LocalizedText>& sentences)
 {
     const auto mean = [](const std::optional<SeedStats>& stats) { return stats ? stats->mean : 0.0; };
-    const auto most = [&](std::optional<SeedStats> RaceStanding::*field) -> const RaceStanding& {
-        return *std::ranges::max_element(standings, {}, [&](const RaceStanding& each) {
+    const auto most = [&](std::optional<SeedStats> ArmResult::*field) -> const ArmResult& {
+        return *std::ranges::max_element(standings, {}, [&](const ArmResult& each) {
             return &each != &winner && each.getsVerdict() ? mean(each.*field) : -1.0;
         });
     };
-    const RaceStanding& waiting = most(&RaceStanding::waitedShare);
+    const ArmResult& waiting = most(&ArmResult::waitedShare);
     if (mean(waiting.waitedShare) >= std::max(kNotableWaitShare, 2.0 * mean(winner.waitedShare))) {
         sentences.push_back({GOSSIP_TEXT("%1 lost %2 of its time waiting for others, %3 lost %4."),
                              {raceProtocolLabel(waiting.protocol), formatCompactPercent(mean(waiting.waitedShare)),
                               raceProtocolLabel(winner.protocol), formatCompactPercent(mean(winner.waitedShare))}});
     }
-    const RaceStanding& busy = most(&RaceStanding::bottleneckShare);
+    const ArmResult& busy = most(&ArmResult::bottleneckShare);
     if (mean(busy.bottleneckShare) >= kSaturatedLinkShare) {
         sentences.push_back({findProtocol(busy.protocol)->hasServer
                                  ? GOSSIP_TEXT("With %1 the server's link was in use for %2 of the time.")
@@ -76,7 +76,7 @@ ranking::Arms raceArms(const Scenario& scenario, const Standings& standings, std
 {
     const double target = scenario.effectiveTargetAccuracy();
     ranking::Arms arms;
-    for (const RaceStanding& standing : standings) {
+    for (const ArmResult& standing : standings) {
         const std::optional<double> limit =
             standing.reached == 0 ? accuracyLimit(scenario::withProtocol(scenario, standing.protocol), nullptr)
                                   : std::nullopt;
@@ -111,7 +111,7 @@ LocalizedText raceConditionsText(const Scenario& scenario)
 
 }  // namespace
 
-RaceVerdict raceVerdict(const Scenario& scenario, const std::vector<RaceStanding>& standings, bool isTuned)
+RaceVerdict raceVerdict(const Scenario& scenario, const std::vector<ArmResult>& standings, bool isTuned)
 {
     RaceVerdict verdict;
     if (standings.empty()) {
@@ -119,7 +119,7 @@ RaceVerdict raceVerdict(const Scenario& scenario, const std::vector<RaceStanding
     }
     verdict.conditions = raceConditionsText(scenario);
     // Nothing is ranked while a protocol has no completed run, because that protocol might be the best.
-    const auto ended = std::ranges::count_if(standings, [](const RaceStanding& each) { return each.runs > 0; });
+    const auto ended = std::ranges::count_if(standings, [](const ArmResult& each) { return each.runs > 0; });
     if (ended < std::ssize(standings)) {
         verdict.headline = {
             ended == 0 ? GOSSIP_TEXT("No run has come to its end yet.")

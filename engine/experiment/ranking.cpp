@@ -43,7 +43,7 @@ int missingSeeds(const Arm& arm, Measure measure)
 
 bool isCandidate(const Arm& arm, Measure measure)
 {
-    const ArmOutcome& outcome = *arm.outcome;
+    const ArmResult& outcome = *arm.outcome;
     if (!outcome.getsVerdict() || !isToTarget(measure)) {
         return outcome.getsVerdict() && statsOf(outcome, measure);
     }
@@ -56,7 +56,7 @@ bool isCandidate(const Arm& arm, Measure measure)
 
 /// Returns the values by seed. A seed that missed the target is censored: it gets what its whole run took, which is
 /// less than the unknown true value.
-SeedValues valuesOrBounds(const ArmOutcome& outcome, Measure measure)
+SeedValues valuesOrBounds(const ArmResult& outcome, Measure measure)
 {
     const std::optional<SeedStats>& stats = statsOf(outcome, measure);
     SeedValues values = stats ? stats->values : SeedValues();
@@ -69,7 +69,7 @@ SeedValues valuesOrBounds(const ArmOutcome& outcome, Measure measure)
 /// Returns by how much the arm's value may be too large because the target is noticed only at the next evaluation.
 double resolutionOf(const Arm& arm, Measure measure)
 {
-    const ArmOutcome& outcome = *arm.outcome;
+    const ArmResult& outcome = *arm.outcome;
     const double intervalS = arm.evaluationIntervalS * kRoundingAllowance;
     if (measure == Measure::traffic && outcome.bytesSent && outcome.endS && outcome.endS->mean > 0.0) {
         return intervalS * outcome.bytesSent->mean / outcome.endS->mean;
@@ -198,7 +198,7 @@ std::optional<std::size_t> Ranking::winner() const
     return isClear ? std::optional(order.front()) : std::nullopt;
 }
 
-const std::optional<SeedStats>& statsOf(const ArmOutcome& outcome, Measure measure)
+const std::optional<SeedStats>& statsOf(const ArmResult& outcome, Measure measure)
 {
     switch (measure) {
     case Measure::time:
@@ -221,7 +221,7 @@ Ranking rank(const Arms& arms, Measure measure)
     std::iota(ranking.order.begin(), ranking.order.end(), std::size_t(0));
     std::ranges::stable_sort(ranking.order, {}, [&](std::size_t index) {
         constexpr double kNone = std::numeric_limits<double>::infinity();
-        const ArmOutcome& outcome = *arms[index].outcome;
+        const ArmResult& outcome = *arms[index].outcome;
         const std::optional<SeedStats>& stats = statsOf(outcome, measure);
         const std::optional<SeedStats>& score = outcome.validationScore ? outcome.validationScore : outcome.accuracy;
         return std::tuple(!isCandidate(arms[index], measure), !stats, missingSeeds(arms[index], measure),
@@ -284,7 +284,7 @@ std::vector<LocalizedText> describeWarnings(const Arms& arms)
 {
     std::vector<LocalizedText> sentences;
     for (const Arm& arm : arms) {
-        const ArmOutcome& outcome = *arm.outcome;
+        const ArmResult& outcome = *arm.outcome;
         const auto add = [&](int count, const char* text) {
             if (count > 0) {
                 sentences.push_back({text, {arm.name, std::to_string(count), std::to_string(outcome.runs)}});

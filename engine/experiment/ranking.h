@@ -2,7 +2,7 @@
 #pragma once
 
 #include <gossip/core/result.h>
-#include <gossip/experiment/arm_outcome.h>
+#include <gossip/experiment/arm_result.h>
 #include <gossip/spec/scenario.h>
 
 #include <cstddef>
@@ -16,7 +16,7 @@ enum class Measure { time, traffic, testScore, validationScore, consensus };
 
 /// One arm, as the ranking sees it.
 struct Arm {
-    const ArmOutcome* outcome = nullptr;
+    const ArmResult* outcome = nullptr;
     TextArgument name;
     double evaluationIntervalS = 0.0;  ///< The resolution of its time to the target.
     bool canReachTarget = true;        ///< False if it would miss the target accuracy however long it trained.
@@ -38,7 +38,7 @@ struct Ranking {
     [[nodiscard]] std::optional<std::size_t> winner() const;
 };
 
-const std::optional<SeedStats>& statsOf(const ArmOutcome& outcome, Measure measure);
+const std::optional<SeedStats>& statsOf(const ArmResult& outcome, Measure measure);
 
 Ranking rank(const Arms& arms, Measure measure);
 

@@ -3,8 +3,8 @@
 
 #include "experiment/comparison.h"
 #include "experiment/specification_paths.h"
-#include "experiment/sweep_columns.h"
 #include "experiment/sweep_names.h"
+#include "experiment/trial_metrics.h"
 #include "scenario/keys.h"
 #include "scenario/scenario_document.h"
 #include "scenario/simple_values.h"

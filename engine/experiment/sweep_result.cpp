@@ -2,12 +2,9 @@
 #include <gossip/experiment/sweep_result.h>
 
 #include "experiment/halving.h"
-#include "experiment/race_metrics.h"
-#include "experiment/sweep_columns.h"
 #include "experiment/sweep_runs.h"
+#include "experiment/trial_metrics.h"
 #include "metrics/run_state_names.h"
-#include "run_store/csv_builder.h"
-#include "run_store/summary_json.h"
 #include "scenario/scenario_document.h"
 #include "spec/enum_names.h"
 
@@ -15,9 +12,7 @@
 
 #include <algorithm>
 #include <array>
-#include <cmath>
 #include <cstdint>
-#include <iterator>
 #include <map>
 #include <set>
 #include <utility>
@@ -27,57 +22,6 @@ namespace gossip {
 namespace {
 
 using scenario::Json;
-
-void appendMetricFields(io::CsvBuilder& csv, const TrialResult& row)
-{
-    for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
-        const std::optional<double>& value = row.*column.metric;
-        const bool isCount = value && *value == std::trunc(*value) && std::abs(*value) <= scenario::kMaxSafeInteger;
-        isCount ? csv.field(std::int64_t(*value)) : csv.field(value);  // Writes 1000000 instead of 1e+06.
-    }
-}
-
-/// Returns the final accuracy, or nullopt for a failed (diverged) run.
-std::optional<double> finalAccuracy(const ExperimentPlan& plan, const TrialResult& row)
-{
-    const bool isBalanced = plan.firstScenario.evaluation.metric == Metric::balancedAccuracy;
-    return row.outcome == RunState::failed ? std::nullopt
-           : row.score                     ? row.score
-           : isBalanced                    ? row.balancedAccuracy
-                                           : row.testAccuracy;
-}
-
-ArmResult aggregateSetting(const ExperimentPlan& plan, const std::vector<const TrialResult*>& rows)
-{
-    const auto statsOf = [&](const auto& metric) {
-        SeedValues values;
-        for (const TrialResult* row : rows) {
-            if (const std::optional<double> value = metric(*row)) {
-                values[plan.runs[row->run].seed] = *value;
-            }
-        }
-        return race::computeSeedStats(std::move(values));
-    };
-    ArmResult setting;
-    setting.run = rows.front()->run;
-    for (const TrialResult* row : rows) {
-        const Trial& run = plan.runs[row->run];
-        race::countRun(setting, *row, run.protocol, row->timeToTargetS.has_value());
-        setting.data[run.seed] = row->data;
-    }
-    for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
-        if (column.cost != nullptr) {
-            setting.*column.cost = statsOf([&](const TrialResult& row) { return row.*column.metric; });
-        }
-    }
-    setting.accuracy = statsOf([&](const TrialResult& row) { return finalAccuracy(plan, row); });
-    setting.validationScore = statsOf([](const TrialResult& row) { return row.validationScore; });
-    setting.endS = statsOf([](const TrialResult& row) { return std::optional(row.timeS); });
-    setting.bytesSent = statsOf([](const TrialResult& row) {
-        return row.bytesSent ? std::optional(*row.bytesSent + double(row.extraTransfer.bytes)) : std::nullopt;
-    });
-    return setting;
-}
 
 /// Returns the score by which settings are chosen: the validation score, unless a setting has only a test score.
 ranking::Measure selectionScore(const std::vector<ArmResult>& settings)
@@ -102,75 +46,16 @@ bool isWithinLimits(const ExperimentPlan& plan, const ArmResult& setting)
     return std::all_of(sweep::kMetricColumns.begin(), sweep::kMetricColumns.end(),
                        [&](const sweep::MetricColumn& column) {
                            const auto limit = plan.goal.atMost.find(column.name);
-                           if (column.cost == nullptr || limit == plan.goal.atMost.end()) {
+                           if (!column.isCost || limit == plan.goal.atMost.end()) {
                                return true;
                            }
-                           const std::optional<SeedStats>& cost = setting.*column.cost;
-                           const double most = limit->second * (column.cost == &ArmResult::bytesSent ? share : 1.0);
+                           const std::optional<SeedStats>& cost = setting.*column.stats;
+                           const double most = limit->second * (column.stats == &ArmResult::bytesSent ? share : 1.0);
                            return cost && cost->count == setting.runs && cost->maximum <= most;
                        });
 }
 
 }  // namespace
-
-std::optional<TrialResult> parseSweepRow(const std::string& summaryJson)
-{
-    const std::optional<io::SummaryFile> file = io::parseSummary(summaryJson);
-    if (!file || file->summary.outcome == RunState::stopped || file->summary.stoppedBy == "error") {
-        return std::nullopt;
-    }
-    const Summary& summary = file->summary;
-    const MetricsRow& last = summary.final.metrics;
-    TrialResult row;
-    row.outcome = summary.outcome;
-    row.score = summary.score;
-    row.validationScore = summary.validationScore;
-    row.timeToTargetS = summary.timeToTargetS;
-    row.bytesToTarget = summary.bytesToTarget ? std::optional(double(*summary.bytesToTarget)) : std::nullopt;
-    row.testAccuracy = last.testAccuracy;
-    row.workerAccuracyMean = last.workerAccuracyMean;
-    row.balancedAccuracy = last.balancedAccuracy;
-    row.bytesSent = double(last.bytesSent);
-    row.consensusDistance = last.consensusDistance;
-    row.waitedShare =
-        file->meanWaitedS && last.timeS > 0.0 ? std::optional(*file->meanWaitedS / last.timeS) : std::nullopt;
-    row.wallS = summary.wallSeconds;
-    row.score = summary.score;
-    row.validationScore = summary.validationScore;
-    row.stoppedBy = summary.stoppedBy;
-    row.hasNotLearned = summary.hasWarning(RunWarning::notLearned);
-    row.timeS = last.timeS;
-    row.epochs = last.epochs;
-    row.messages = last.messagesSent;
-    row.extraTransfer = summary.extraTransfer;
-    row.data = summary.data;
-    return row;
-}
-
-std::string sweepCsv(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
-{
-    io::CsvBuilder csv;
-    csv.field("run").field("protocol").field("seed");
-    for (const std::string& key : plan.keys) {
-        csv.field(key);
-    }
-    csv.field("outcome");
-    for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
-        csv.field(column.name);
-    }
-    csv.endLine();
-    for (const TrialResult& row : rows) {
-        const Trial& run = plan.runs[row.run];
-        csv.field(run.name).field(run.protocol).field(run.seed);
-        for (const std::string& value : run.values) {
-            csv.field(sweep::unquoted(value));
-        }
-        csv.field(nameOf(row.outcome));
-        appendMetricFields(csv, row);
-        csv.endLine();
-    }
-    return csv.text();
-}
 
 std::vector<ArmResult> sweepSettings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
@@ -179,7 +64,7 @@ std::vector<ArmResult> sweepSettings(const ExperimentPlan& plan, const std::vect
         newest = std::max(newest, plan.runs[row.run].round);
     }
     std::map<std::pair<std::string, std::vector<std::string>>, std::size_t> places;
-    std::vector<std::vector<const TrialResult*>> groups;
+    std::vector<sweep::RowsBySeed> groups;
     for (const TrialResult& row : rows) {
         const Trial& run = plan.runs[row.run];
         if (run.round == newest) {
@@ -187,12 +72,13 @@ std::vector<ArmResult> sweepSettings(const ExperimentPlan& plan, const std::vect
             if (isNew) {
                 groups.emplace_back();
             }
-            groups[index->second].push_back(&row);
+            groups[index->second][run.seed] = &row;
         }
     }
     std::vector<ArmResult> settings;
-    std::transform(groups.begin(), groups.end(), std::back_inserter(settings),
-                   [&](const auto& group) { return aggregateSetting(plan, group); });
+    for (const sweep::RowsBySeed& group : groups) {
+        settings.push_back(sweep::aggregateArm(plan.runs[group.begin()->second->run].protocol, group));
+    }
     return settings;
 }
 
@@ -343,10 +229,9 @@ std::string sweepResultJson(const ExperimentPlan& plan, const std::vector<TrialR
         }
         each["outcome"] = nameOf(row.outcome);
         for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
-            const std::optional<double>& value = row.*column.metric;
+            const std::optional<double> value = column.of(row);
             each[column.name] = value ? Json(*value) : Json();
         }
-        each["validation_score"] = row.validationScore ? Json(*row.validationScore) : Json();
     }
     const std::vector<ArmResult> settings = sweepSettings(plan, rows);
     const auto settingJson = [&](std::size_t index) {

@@ -46,12 +46,12 @@ std::pair<std::string, std::optional<double>> busiestOf(const std::vector<Value>
     return {isServer ? "server" : std::to_string(node), double(*most)};
 }
 
-std::optional<SeedStats> statsOverSeeds(const std::vector<const TrialResult*>& rows, const sweep::MetricColumn& column)
+std::optional<SeedStats> statsOverSeeds(const sweep::RowsBySeed& rows, const sweep::MetricColumn& column)
 {
     SeedValues values;
-    for (const TrialResult* row : rows) {
+    for (const auto& [seed, row] : rows) {
         if (const std::optional<double> value = column.of(*row); value && std::isfinite(*value)) {
-            values[row->seed] = *value;
+            values[seed] = *value;
         }
     }
     if (values.empty()) {
@@ -172,20 +172,22 @@ void addSummary(TrialResult& row, const io::SummaryFile& file, const Scenario& s
     row.wallS = summary.wallSeconds;
 }
 
-ArmResult aggregateArm(const std::string& protocol, const std::vector<const TrialResult*>& rows)
+ArmResult aggregateArm(const std::string& protocol, const RowsBySeed& rows)
 {
     ArmResult arm;
     arm.protocol = protocol;
-    arm.run = rows.empty() ? 0 : rows.front()->run;
+    arm.run = rows.empty()
+                  ? 0
+                  : std::ranges::min_element(rows, {}, [](const auto& each) { return each.second->run; })->second->run;
     const ProtocolInfo* info = findProtocol(protocol);
-    for (const TrialResult* row : rows) {
+    for (const auto& [seed, row] : rows) {
         const bool hasDiverged = row->outcome == RunState::failed;
         ++arm.runs;
         arm.reached += row->timeToTargetS ? 1 : 0;
         arm.diverged += hasDiverged ? 1 : 0;
         arm.notLearned += row->hasNotLearned ? 1 : 0;
         arm.silent += !hasDiverged && info != nullptr && info->exchanges && row->messages == 0 ? 1 : 0;
-        arm.data[row->seed] = row->data;
+        arm.data[seed] = row->data;
         if (!row->timeToTargetS && !hasDiverged) {
             TargetMisses& misses = arm.misses[row->stoppedBy];
             ++misses.count;

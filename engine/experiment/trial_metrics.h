@@ -8,6 +8,8 @@
 #include <gossip/metrics/derived_metrics.h>
 
 #include <array>
+#include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -65,7 +67,8 @@ void addRecords(TrialResult& row, const std::vector<Record>& records, Metric met
 /// Sets everything but the curve from the summary of a run of \p scenario.
 void addSummary(TrialResult& row, const io::SummaryFile& file, const Scenario& scenario);
 
+using RowsBySeed = std::map<std::uint64_t, const TrialResult*>;
 /// Aggregates the given runs of one arm, regardless of how they ended.
-ArmResult aggregateArm(const std::string& protocol, const std::vector<const TrialResult*>& rows);
+ArmResult aggregateArm(const std::string& protocol, const RowsBySeed& rows);
 
 }  // namespace gossip::sweep

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/report/comparison.h>
 
-#include "experiment/race_curve.h"
-#include "experiment/race_metrics.h"
+#include "experiment/trial_metrics.h"
 #include "report/report_format.h"
 #include "report/sections.h"
 #include "scenario/keys.h"
@@ -136,30 +135,33 @@ std::vector<LocalizedText> comparisonCaveats(const std::vector<ComparedRun>& run
     return cautions;
 }
 
-RaceRun laneOfComparedRun(const ComparedRun& run, const Comparison& by)
+TrialResult laneOfComparedRun(const ComparedRun& run, const Comparison& by)
 {
-    RaceRun lane;
+    TrialResult lane;
     lane.protocol = run.scenario.protocol.id;
     lane.outcome = run.outcome.value_or(RunState::running);
-    lane.bytes = run.records.back().metrics.bytesSent;
+    lane.bytesSent = double(run.records.back().metrics.bytesSent);
     Scenario common = run.scenario;
     common.stop.targetAccuracy = by.targetAccuracy;
     common.evaluation.metric = by.metric;
     TargetAccuracyMonitor goal(common);
-    race::appendToCurve(run.records, by.metric, goal, lane);
+    sweep::addRecords(lane, run.records, by.metric, goal);
+    if (lane.outcome == RunState::failed) {
+        lane.score = lane.workerAccuracyMean = std::nullopt;
+    }
     return lane;
 }
 
 report::Table comparisonTable(const std::vector<ComparedRun>& runs, const Comparison& by)
 {
-    std::vector<RaceRun> lanes;
+    std::vector<TrialResult> lanes;
     std::transform(runs.begin(), runs.end(), std::back_inserter(lanes),
                    [&by](const ComparedRun& run) { return laneOfComparedRun(run, by); });
     const bool isReached =
-        std::any_of(lanes.begin(), lanes.end(), [](const RaceRun& lane) { return lane.target.has_value(); });
+        std::any_of(lanes.begin(), lanes.end(), [](const TrialResult& lane) { return lane.timeToTargetS.has_value(); });
     std::vector<std::optional<SeedStats>> sent;
-    std::transform(lanes.begin(), lanes.end(), std::back_inserter(sent), [](const RaceRun& lane) {
-        return race::computeSeedStats({{lane.seed, double(lane.bytes)}});
+    std::transform(lanes.begin(), lanes.end(), std::back_inserter(sent), [](const TrialResult& lane) {
+        return sweep::aggregateArm(lane.protocol, {{lane.seed, &lane}}).bytesSent;
     });
     const report::ByteFormatter bytes = report::makeByteFormatter(sent);
     report::Table table = report::makeMetricsTable(by.targetAccuracy, isReached, bytes);
@@ -171,14 +173,13 @@ report::Table comparisonTable(const std::vector<ComparedRun>& runs, const Compar
         table.columns.push_back({{GOSSIP_TEXT("Consensus distance"), {}}, true});
     }
     for (std::size_t i = 0; i < runs.size(); ++i) {
-        const RaceRun& lane = lanes[i];
-        const std::vector<const RaceRun*> own =
-            isTrainingRun(runs[i]) ? std::vector{&lane} : std::vector<const RaceRun*>();
-        const RaceStanding standing = race::computeStanding(lane.protocol, own);
+        const TrialResult& lane = lanes[i];
+        const ArmResult standing = sweep::aggregateArm(
+            lane.protocol, isTrainingRun(runs[i]) ? sweep::RowsBySeed{{lane.seed, &lane}} : sweep::RowsBySeed());
         report::Table::Row row =
             report::makeMetricsRow(standing, isReached ? standing.bytesToTarget : sent[i], isReached, bytes);
         if (isReached) {
-            row.cells.push_back(report::verbatim(bytes.text(double(lane.bytes))));
+            row.cells.push_back(report::verbatim(bytes.text(*lane.bytesSent)));
         }
         if (hasAveragingRuns) {
             const std::optional<double>& distance = runs[i].records.back().metrics.consensusDistance;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/findings.h"
 
-#include "experiment/race_metrics.h"
 #include "report/report_format.h"
 
 #include <gossip/core/format.h>
+#include <gossip/experiment/race_conditions.h>
 
 #include <algorithm>
 #include <cmath>
@@ -206,7 +206,7 @@ std::optional<LocalizedText> describeRetainedStepRates(std::vector<RetainedStepR
     // Among the protocols that kept their step rate, prefer to name a gossip protocol, as gossip is the report's
     // subject.
     const auto gossip = std::find_if(paces.begin(), paces.end(), [](const RetainedStepRate& pace) {
-        return pace.share >= kFullStepRateRatio && race::isGossip(pace.protocol);
+        return pace.share >= kFullStepRateRatio && isGossip(pace.protocol);
     });
     const TextArgument first = protocolLabel(gossip != paces.end() ? gossip->protocol : best.protocol);
     if (worst.share <= kStalledStepRateRatio) {

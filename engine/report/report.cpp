@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/report/report.h>
 
-#include "experiment/race_metrics.h"
 #include "report/findings.h"
 #include "report/report_format.h"
 #include "report/sections.h"
 #include "report/sweep_report.h"
 
 #include <gossip/core/format.h>
+#include <gossip/experiment/experiment.h>
+#include <gossip/experiment/race_conditions.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/learning_check.h>
 #include <gossip/model_io/model_file.h>
@@ -19,7 +20,6 @@
 #include <cstdio>
 #include <filesystem>
 #include <numeric>
-#include <set>
 #include <utility>
 
 namespace gossip::report {
@@ -162,24 +162,25 @@ Document buildRunReport(const RunReportData& run, const Options& options)
 /// there is none.
 const RunReportData* featuredRun(const RaceReportData& view)
 {
-    const auto gossip = std::find_if(view.runs.begin(), view.runs.end(), [](const RunReportData& run) {
-        return race::isGossip(run.scenario().protocol.id);
-    });
+    const auto gossip = std::find_if(view.runs.begin(), view.runs.end(),
+                                     [](const RunReportData& run) { return isGossip(run.scenario().protocol.id); });
     if (gossip != view.runs.end()) {
         return &*gossip;
     }
     return view.runs.empty() ? nullptr : &view.runs.front();
 }
 
-RaceReportData loadRaceData(RaceFolder race, const std::string& folder)
+Result<RaceReportData> readRaceData(const std::string& folder)
 {
-    RaceReportData view{std::move(race), {}};
-    for (const std::string& protocol : view.race.protocols) {
-        for (const RaceRun& lane : view.race.result.runs) {
-            if (lane.protocol != protocol || lane.state != RaceRun::State::ended) {
+    const Result<ExperimentOutcome> race = readExperimentFolder(folder);
+    GOSSIP_TRY(race);
+    RaceReportData view{{race->plan, raceResult(race->plan, race->rows)}, {}};
+    for (const std::string& protocol : race->plan.protocols) {
+        for (const TrialResult& lane : view.race.result.runs) {
+            if (lane.protocol != protocol || !lane.isDone()) {
                 continue;
             }
-            if (Result<RunReportData> run = readRun(raceRunFolder(folder, protocol, lane.seed))) {
+            if (Result<RunReportData> run = readRun(trialFolder(folder, race->plan.runs[lane.run]))) {
                 view.runs.push_back(std::move(*run));
                 break;
             }
@@ -188,26 +189,23 @@ RaceReportData loadRaceData(RaceFolder race, const std::string& folder)
     return view;
 }
 
-std::string raceArgumentsOf(const RaceFolder& race)
+std::string raceArgumentsOf(const ExperimentPlan& plan)
 {
     std::string protocols;
-    for (const std::string& protocol : race.protocols) {
+    for (const std::string& protocol : plan.protocols) {
         protocols += (protocols.empty() ? "" : ",") + protocol;
     }
     std::string seeds;
-    std::set<std::uint64_t> all;
-    for (const RaceRun& lane : race.result.runs) {
-        if (all.insert(lane.seed).second) {
-            seeds += (seeds.empty() ? "" : ",") + std::to_string(lane.seed);
-        }
+    for (const std::uint64_t seed : plan.seeds) {
+        seeds += (seeds.empty() ? "" : ",") + std::to_string(seed);
     }
-    return " --protocols " + protocols + " --seeds " + seeds;
+    return " --protocols " + protocols + " --seeds " + seeds + (plan.learningRates.empty() ? "" : " --tune");
 }
 
 std::vector<Table::Row> armSettingRows(const RaceFolder& race)
 {
     std::vector<Table::Row> rows;
-    for (const RaceStanding& standing : race.result.standings) {
+    for (const ArmResult& standing : race.result.standings) {
         for (const EffectiveSetting& setting : standing.settings) {
             rows.push_back(
                 {{{GOSSIP_TEXT("%1: %2"),
@@ -221,33 +219,33 @@ std::vector<Table::Row> armSettingRows(const RaceFolder& race)
 
 LocalizedText raceQuestionOf(const RaceFolder& race)
 {
-    const std::string protocols = std::to_string(race.protocols.size());
+    const std::string protocols = std::to_string(race.plan.protocols.size());
     if (race.result.goal <= 0.0) {
         return {GOSSIP_TEXT("Which of %1 methods makes the most accurate model, and with how much traffic?"),
                 {protocols}};
     }
     return {GOSSIP_TEXT("Which of %1 methods brings %2 machines to %3 soonest, with how little traffic, and how "
                         "good does the model become?"),
-            {protocols, std::to_string(race.scenario.workers.count), formatCompactPercent(race.result.goal)}};
+            {protocols, std::to_string(race.result.scenario.workers.count), formatCompactPercent(race.result.goal)}};
 }
 
 Document buildRaceReport(const RaceReportData& view, const std::string& folder, const Options& options)
 {
     const RaceFolder& race = view.race;
-    const Scenario& scenario = race.scenario;
+    const Scenario& scenario = race.result.scenario;
     Document document{.title = titleOf(scenario),
                       .kind = {isSynthetic(scenario, options)
                                    ? GOSSIP_TEXT("Comparison of %1 methods on synthetic data")
                                    : GOSSIP_TEXT("Comparison of %1 methods"),
-                               {std::to_string(race.protocols.size())}},
+                               {std::to_string(race.plan.protocols.size())}},
                       .conditions = race.result.verdict.conditions,
                       .question = raceQuestionOf(race),
                       .background = scenario.description,
-                      .warnings = race.warnings,
+                      .warnings = {},
                       .answer = conclusionsOf(race.result),
                       .keyMetrics = keyMetricsOf(race),
                       .sections = {},
-                      .date = modificationDateOf(folder, "scenario.json"),
+                      .date = modificationDateOf(folder, "race.csv"),
                       .scenario = scenario};
     if (!race.result.isComplete) {
         document.warnings.insert(
@@ -269,15 +267,16 @@ Document buildRaceReport(const RaceReportData& view, const std::string& folder, 
     addSection(document, costsSection(view.runs, options));
     addSection(document, settingsSection({.scenario = scenario,
                                           .datasetLabel = datasetLabelOf(scenario, options),
-                                          .versions = race.versions,
-                                          .machine = race.machine,
-                                          .commandLine = commandLineOf(scenario, "race") + raceArgumentsOf(race),
+                                          .versions = shown != nullptr ? shown->files.versions : "",
+                                          .machine = shown != nullptr ? shown->files.machine : "",
+                                          .commandLine = commandLineOf(scenario, "race") + raceArgumentsOf(race.plan),
                                           .isSingleProtocol = false,
                                           .wallSeconds = race.result.wallSeconds,
+                                          .hasSeveralRuns = true,
                                           .armRows = armSettingRows(race)}));
     if (shown != nullptr) {
         int seeds = 0;
-        for (const RaceStanding& standing : race.result.standings) {
+        for (const ArmResult& standing : race.result.standings) {
             seeds = std::max(seeds, standing.runs);
         }
         addSection(document, limitationsSection({.scenario = shown->scenario(),
@@ -310,7 +309,7 @@ Document buildSweepReport(const SweepReportData& view, const std::string& folder
                       .answer = sweepFindings(view.plan(), rows),
                       .keyMetrics = factsOf(view),
                       .sections = {},
-                      .date = modificationDateOf(folder, "sweep.json"),
+                      .date = modificationDateOf(folder, "sweep.csv"),
                       .scenario = scenario,
                       .names = sweepSettingLabels(view.plan(), rows)};
     if (!view.sweep.isComplete) {
@@ -329,9 +328,10 @@ Document buildSweepReport(const SweepReportData& view, const std::string& folder
                                           .datasetLabel = datasetLabelOf(scenario, options),
                                           .versions = view.run ? view.run->files.versions : "",
                                           .machine = view.run ? view.run->files.machine : "",
-                                          .commandLine = "gossiplab-cli sweep sweep.json",
+                                          .commandLine = "gossiplab-cli sweep " + planFileName(folder),
                                           .isSingleProtocol = view.plan().protocols.size() < 2,
                                           .wallSeconds = wallSecondsOf(rows),
+                                          .hasSeveralRuns = true,
                                           .sweptRows = sweptParameterRows(view)}));
     addSection(document, limitationsSection({.scenario = scenario,
                                              .run = view.run ? &*view.run : nullptr,
@@ -346,6 +346,11 @@ bool isSweepFolder(const std::string& folder)
     return experimentKindOf(folder) == ExperimentKind::sweep;
 }
 
+bool isRaceFolder(const std::string& folder)
+{
+    return experimentKindOf(folder) == ExperimentKind::race;
+}
+
 /// Returns the folder of the run whose model the report describes.
 Result<std::string> featuredModelFolder(const std::string& folder)
 {
@@ -356,10 +361,9 @@ Result<std::string> featuredModelFolder(const std::string& folder)
     if (!isRaceFolder(folder)) {
         return folder;
     }
-    Result<RaceFolder> race = readRaceFolder(folder);
-    GOSSIP_TRY(race);
-    const RaceReportData view = loadRaceData(std::move(*race), folder);
-    const RunReportData* shown = featuredRun(view);
+    const Result<RaceReportData> view = readRaceData(folder);
+    GOSSIP_TRY(view);
+    const RunReportData* shown = featuredRun(*view);
     return shown != nullptr ? Result<std::string>(shown->folder)
                             : error(GOSSIP_TEXT("No run in %1 came to its end, so there is no model."), {folder});
 }
@@ -386,9 +390,8 @@ Result<Document> buildReport(const std::string& folder, const Options& options)
         return view ? Result<Document>(buildSweepReport(*view, folder, options)) : view.error();
     }
     if (isRaceFolder(folder)) {
-        Result<RaceFolder> race = readRaceFolder(folder);
-        GOSSIP_TRY(race);
-        return buildRaceReport(loadRaceData(std::move(*race), folder), folder, options);
+        const Result<RaceReportData> view = readRaceData(folder);
+        return view ? Result<Document>(buildRaceReport(*view, folder, options)) : view.error();
     }
     Result<RunReportData> run = readRun(folder);
     GOSSIP_TRY(run);
@@ -402,8 +405,7 @@ Result<Scenario> readReportScenario(const std::string& folder)
         return view ? Result<Scenario>(std::move(view->scenario)) : view.error();
     }
     if (isRaceFolder(folder)) {
-        Result<RaceFolder> race = readRaceFolder(folder);
-        return race ? Result<Scenario>(std::move(race->scenario)) : race.error();
+        return readFolderScenario(folder);
     }
     Result<RunFiles> run = readRunFolder(folder);
     return run ? Result<Scenario>(std::move(run->scenario)) : run.error();

@@ -4,7 +4,7 @@
 #include "report/fault_impact.h"
 #include "report/report_format.h"
 
-#include <gossip/experiment/race_folder.h>
+#include <gossip/experiment/race_result.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/report/report.h>
 #include <gossip/run_store/run_files.h>
@@ -49,7 +49,13 @@ struct RunReportData {
 /// Reads a run folder. Fails if it cannot be read, has no records yet or holds only a part of a run.
 Result<RunReportData> readRun(const std::string& folder);
 
-/// The contents of a race folder, with the first readable completed run of each protocol.
+/// The contents of a race folder.
+struct RaceFolder {
+    ExperimentPlan plan;
+    RaceResult result;
+};
+
+/// A race with the first readable completed run of each protocol.
 struct RaceReportData {
     RaceFolder race;
     std::vector<RunReportData> runs;
@@ -71,7 +77,7 @@ Section faultsSection(const RaceReportData& race);
 Table makeMetricsTable(double goal, bool isReached, const ByteFormatter& bytes);
 /// Returns one row for makeMetricsTable().
 /// \param sent Bytes sent until the target accuracy was reached, or in total if no run reached it.
-Table::Row makeMetricsRow(const RaceStanding& standing, const std::optional<SeedStats>& sent, bool isReached,
+Table::Row makeMetricsRow(const ArmResult& standing, const std::optional<SeedStats>& sent, bool isReached,
                           const ByteFormatter& bytes);
 
 // Parts of both run and race reports.
@@ -92,6 +98,7 @@ struct ReproductionInfo {
     std::string commandLine;  ///< Shell command that repeats the experiment.
     bool isSingleProtocol = true;
     double wallSeconds = 0.0;
+    bool hasSeveralRuns = false;
     /// The swept parameters of a sweep, shown in place of the scenario's values.
     std::vector<Table::Row> sweptRows = {};
     /// The effective settings of the protocols of a race, also shown in place of the scenario's values.

@@ -17,9 +17,9 @@ namespace gossip::report {
 
 namespace {
 
-using StandingField = std::optional<SeedStats> RaceStanding::*;
+using StandingField = std::optional<SeedStats> ArmResult::*;
 using ValueFormatter = std::string (*)(double);
-using StandingMetric = std::function<std::optional<SeedStats>(const RaceStanding&)>;
+using StandingMetric = std::function<std::optional<SeedStats>(const ArmResult&)>;
 
 const RunReportData* findRunOfProtocol(const RaceReportData& view, const std::string& protocol)
 {
@@ -29,7 +29,7 @@ const RunReportData* findRunOfProtocol(const RaceReportData& view, const std::st
 }
 
 /// Returns the bytes that a protocol sent until it reached the target accuracy, or in total if no protocol reached it.
-std::optional<SeedStats> bytesSentBy(const RaceFolder& race, const RaceStanding& standing)
+std::optional<SeedStats> bytesSentBy(const RaceFolder& race, const ArmResult& standing)
 {
     return race.result.verdict.time.order.empty() ? standing.bytesSent : standing.bytesToTarget;
 }
@@ -40,7 +40,7 @@ BarFigure protocolBars(const RaceFolder& race, const StandingMetric& figure, Val
                        LocalizedText axis, const std::function<double(const std::string&)>& waited = {})
 {
     BarFigure bars{.title = std::move(title), .x = {std::move(axis)}, .bars = {}};
-    for (const RaceStanding& standing : race.result.standings) {
+    for (const ArmResult& standing : race.result.standings) {
         const std::optional<SeedStats> spread = figure(standing);
         Bar bar{.name = nameMessage(protocolLabel(standing.protocol)),
                 .colorRole = colorRoleOf(standing.protocol),
@@ -67,19 +67,13 @@ BarFigure protocolBars(const RaceFolder& race, const StandingMetric& figure, Val
 BarFigure timeBars(const RaceFolder& race)
 {
     const auto waited = [&race](const std::string& protocol) {
-        double sum = 0.0;
-        double seeds = 0.0;
-        for (const RaceRun& lane : race.result.runs) {
-            if (lane.target && lane.protocol == protocol) {
-                sum += lane.target->waitedS;
-                seeds += 1.0;
-            }
-        }
-        return seeds > 0.0 ? sum / seeds : 0.0;
+        const ArmResult& arm = *std::ranges::find(race.result.standings, protocol, &ArmResult::protocol);
+        return arm.waitedShare ? arm.waitedShare->mean * arm.timeToTargetS->mean : 0.0;
     };
     BarFigure bars = protocolBars(
-        race, [](const RaceStanding& each) { return each.timeToTargetS; }, formatSeconds,
-        {GOSSIP_TEXT("Time to %1"), {formatCompactPercent(race.result.goal)}}, timeAxis(race.scenario).title, waited);
+        race, [](const ArmResult& each) { return each.timeToTargetS; }, formatSeconds,
+        {GOSSIP_TEXT("Time to %1"), {formatCompactPercent(race.result.goal)}}, timeAxis(race.result.scenario).title,
+        waited);
     if (std::any_of(bars.bars.begin(), bars.bars.end(), [](const Bar& bar) { return bar.waited > 0.0; })) {
         bars.hatchingLabel = {GOSSIP_TEXT("hatched: waited for others"), {}};
     }
@@ -89,7 +83,7 @@ BarFigure timeBars(const RaceFolder& race)
 /// Returns the accuracy curves. The first seed of each protocol has a normal line, and further seeds have thin lines.
 LineFigure accuracyCurves(const RaceReportData& view)
 {
-    const Scenario& scenario = view.race.scenario;
+    const Scenario& scenario = view.race.result.scenario;
     LineFigure figure{.title = {GOSSIP_TEXT("Accuracy over time"), {}},
                       .x = timeAxis(scenario),
                       .y = accuracyAxis(scenario),
@@ -98,13 +92,13 @@ LineFigure accuracyCurves(const RaceReportData& view)
         figure.targetLine = {targetAccuracyLabel(scenario), view.race.result.goal};
     }
     std::set<std::string> drawn;
-    for (const RaceRun& lane : view.race.result.runs) {
+    for (const TrialResult& lane : view.race.result.runs) {
         Line line{nameMessage(protocolLabel(lane.protocol)),
                   colorRoleOf(lane.protocol),
                   {},
                   !drawn.insert(lane.protocol).second,
                   dashPatternOf(lane.protocol)};
-        for (const RacePoint& point : lane.curve) {
+        for (const CurvePoint& point : lane.curve) {
             line.points.push_back({point.timeS, point.accuracy});
         }
         if (!line.points.empty()) {
@@ -142,10 +136,10 @@ Table standingsTable(const RaceReportData& view)
     const bool isReached = !race.result.verdict.time.order.empty();  // By at least one protocol.
     std::vector<std::optional<SeedStats>> sent;
     std::transform(race.result.standings.begin(), race.result.standings.end(), std::back_inserter(sent),
-                   [&race](const RaceStanding& standing) { return bytesSentBy(race, standing); });
+                   [&race](const ArmResult& standing) { return bytesSentBy(race, standing); });
     const ByteFormatter bytes = makeByteFormatter(sent);
     Table table = makeMetricsTable(race.result.goal, isReached, bytes);
-    for (const RaceStanding& standing : race.result.standings) {
+    for (const ArmResult& standing : race.result.standings) {
         table.rows.push_back(makeMetricsRow(standing, sent[table.rows.size()], isReached, bytes));
     }
     addInspectionColumns(view, table);
@@ -180,7 +174,7 @@ Table makeMetricsTable(double goal, bool isReached, const ByteFormatter& bytes)
     return table;
 }
 
-Table::Row makeMetricsRow(const RaceStanding& standing, const std::optional<SeedStats>& sent, bool isReached,
+Table::Row makeMetricsRow(const ArmResult& standing, const std::optional<SeedStats>& sent, bool isReached,
                           const ByteFormatter& bytes)
 {
     Table::Row row{{nameMessage(protocolLabel(standing.protocol))},
@@ -208,9 +202,8 @@ std::vector<KeyMetric> keyMetricsOf(const RaceFolder& race)
         if (ranking.order.empty()) {
             return;
         }
-        const auto best =
-            std::find_if(race.result.standings.begin(), race.result.standings.end(),
-                         [&](const RaceStanding& each) { return each.protocol == ranking.order.front(); });
+        const auto best = std::find_if(race.result.standings.begin(), race.result.standings.end(),
+                                       [&](const ArmResult& each) { return each.protocol == ranking.order.front(); });
         facts.push_back({std::move(name), value(((*best).*field)->mean),
                          leaderNote(protocolLabel(best->protocol), ranking.hasWinner)});
     };
@@ -219,9 +212,9 @@ std::vector<KeyMetric> keyMetricsOf(const RaceFolder& race)
         facts.push_back(
             {{GOSSIP_TEXT("Time to %1"), {goal}}, {GOSSIP_TEXT("not reached"), {}}, {GOSSIP_TEXT("by no method"), {}}});
     }
-    add(verdict.time, &RaceStanding::timeToTargetS, secondsMessage, {GOSSIP_TEXT("Time to %1"), {goal}});
-    add(verdict.traffic, &RaceStanding::bytesToTarget, bytesMessage, {GOSSIP_TEXT("Data sent until then"), {}});
-    add(verdict.quality, &RaceStanding::accuracy, [](double share) { return verbatim(formatPercent(share)); },
+    add(verdict.time, &ArmResult::timeToTargetS, secondsMessage, {GOSSIP_TEXT("Time to %1"), {goal}});
+    add(verdict.traffic, &ArmResult::bytesToTarget, bytesMessage, {GOSSIP_TEXT("Data sent until then"), {}});
+    add(verdict.quality, &ArmResult::accuracy, [](double share) { return verbatim(formatPercent(share)); },
         {GOSSIP_TEXT("Accuracy at the end"), {}});
     return facts;
 }
@@ -239,7 +232,7 @@ Section metricsSection(const RaceReportData& view)
         bars.figures.emplace_back(timeBars(view.race));
     }
     BarFigure sent =
-        protocolBars(view.race, [&view](const RaceStanding& each) { return bytesSentBy(view.race, each); }, formatBytes,
+        protocolBars(view.race, [&view](const ArmResult& each) { return bytesSentBy(view.race, each); }, formatBytes,
                      {isReached ? GOSSIP_TEXT("Data sent until then") : GOSSIP_TEXT("Data sent in all"), {}}, {});
     std::erase_if(sent.bars, [](const Bar& bar) { return bar.value == 0.0; });  // Omit protocols that send nothing.
     if (!sent.bars.empty()) {
@@ -289,7 +282,7 @@ Section faultsSection(const RaceReportData& view)
     }
     Paragraph what{Paragraph::Kind::plain, {}};
     for (const FaultImpact& effect : view.runs.front().faultImpacts) {
-        what.sentences.push_back(faultLabel(effect.fault, view.race.scenario));
+        what.sentences.push_back(faultLabel(effect.fault, view.race.result.scenario));
         what.sentences.push_back(
             {GOSSIP_TEXT("(from %1 s to %2 s)."), {formatSeconds(effect.fromS), formatSeconds(effect.toS)}});
     }

@@ -141,7 +141,9 @@ Section settingsSection(const ReproductionInfo& reproduction)
         add(GOSSIP_TEXT("Computer"), verbatim(reproduction.machine));
     }
     if (reproduction.wallSeconds > 0.0) {
-        add(GOSSIP_TEXT("Real time that it took"), {GOSSIP_TEXT("%1 s"), {formatSeconds(reproduction.wallSeconds)}});
+        add(reproduction.hasSeveralRuns ? GOSSIP_TEXT("Real time, summed over the runs")
+                                        : GOSSIP_TEXT("Real time that it took"),
+            {GOSSIP_TEXT("%1 s"), {formatSeconds(reproduction.wallSeconds)}});
     }
     if (!origin.rows.empty()) {
         section.blocks.emplace_back(std::move(origin));
@@ -151,8 +153,9 @@ Section settingsSection(const ReproductionInfo& reproduction)
         {{reproduction.sweptRows.empty()
               ? GOSSIP_TEXT(
                     "This line repeats it. The scenario is inside this file, too: “gossiplab-cli show” prints it.")
-              : GOSSIP_TEXT("This line repeats it, with sweep.json from the search's folder. The scenario of the best "
-                            "setting is inside this file: “gossiplab-cli show” prints it."),
+              : GOSSIP_TEXT(
+                    "This line repeats it, with the plan file from the search's folder. The scenario of the best "
+                    "setting is inside this file: “gossiplab-cli show” prints it."),
           {}}}});
     section.blocks.emplace_back(Paragraph{Paragraph::Kind::command, {verbatim(reproduction.commandLine)}});
     return section;

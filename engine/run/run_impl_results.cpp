@@ -43,6 +43,7 @@ void Run::Impl::finalize(const Result<void>& recorded)
         m_summary.timeToTargetS = reached->timeS + m_summary.extraTransfer.seconds;
         m_summary.bytesToTarget = reached->bytesSent + m_summary.extraTransfer.bytes;
         m_summary.stepsToTarget = reached->steps;
+        m_summary.messagesToTarget = reached->messagesSent;
     }
     if (m_setup.scenario.workload == Workload::averaging) {
         m_summary.consensusContraction = m_recorder.consensusRate().perRound();

@@ -380,6 +380,18 @@ SummaryKey memberKey(const char* name, T Summary::*member)
             [member](const SortedJson& json, SummaryFile& file) { readJsonValue(json, file.summary.*member); }};
 }
 
+/// Like memberKey(), for a list of numbers.
+template <class T>
+SummaryKey listKey(const char* name, std::vector<T> Summary::*member)
+{
+    return {name, [member](const SummarySource& s) { return Json(s.summary.*member); },
+            [member](const SortedJson& json, SummaryFile& file) {
+                for (std::size_t i = 0; json.is_array() && i < json.size(); ++i) {
+                    readJsonValue(json[i], (file.summary.*member).emplace_back());
+                }
+            }};
+}
+
 /// Returns the keys in the order in which they are written and read.
 const std::vector<SummaryKey>& summaryKeys()
 {
@@ -415,6 +427,7 @@ const std::vector<SummaryKey>& summaryKeys()
         memberKey("time_to_target_s", &Summary::timeToTargetS),
         memberKey("bytes_to_target", &Summary::bytesToTarget),
         memberKey("steps_to_target", &Summary::stepsToTarget),
+        memberKey("messages_to_target", &Summary::messagesToTarget),
         {"evaluation", [](Source s) { return evaluationJson(s.summary.evaluation); }, readEvaluation},
         memberKey("evaluated_worker", &Summary::evaluatedWorker),
         {"topology", [](Source s) { return topologySummaryJson(s.scenario, s.summary); }},
@@ -430,8 +443,8 @@ const std::vector<SummaryKey>& summaryKeys()
         {"inspection", [](Source s) { return s.inspection ? inspectionJson(*s.inspection) : omitted(); },
          [](Value json, SummaryFile& file) { file.inspection = parseInspection(json); }},
         {"exchanges", [](Source s) { return exchangeTotals(s.summary.exchanges); }},
-        {"bytes_by_node", [](Source s) { return s.summary.bytesByNode; }},
-        {"busy_s_by_node", [](Source s) { return s.summary.busySByNode; }},
+        listKey("bytes_by_node", &Summary::bytesByNode),
+        listKey("busy_s_by_node", &Summary::busySByNode),
         memberKey("rejected_messages", &Summary::rejectedMessages),
         memberKey("sum_weight_lost", &Summary::sumWeightLost),
         {"sum_weights", [](Source s) { return sumWeightsJson(s.summary.weights); }},

@@ -4207,8 +4207,8 @@
         <translation>それまでのデータ量［%1］</translation>
     </message>
     <message>
-        <source>This line repeats it, with sweep.json from the search&apos;s folder. The scenario of the best setting is inside this file: “gossiplab-cli show” prints it.</source>
-        <translation>探索のフォルダーにある sweep.json と次のコマンドで、同じ探索を繰り返せます。いちばん良い設定の実験条件はこのファイルの中に入っていて、gossiplab-cli show で取り出せます。</translation>
+        <source>This line repeats it, with the plan file from the search&apos;s folder. The scenario of the best setting is inside this file: “gossiplab-cli show” prints it.</source>
+        <translation>探索のフォルダーにある計画のファイルと次のコマンドで、同じ探索を繰り返せます。いちばん良い設定の実験条件はこのファイルの中に入っていて、gossiplab-cli show で取り出せます。</translation>
     </message>
     <message>
         <source>The best of many.</source>

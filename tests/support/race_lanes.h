@@ -3,7 +3,6 @@
 
 #include <gossip/experiment/race_progress.h>
 
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,36 +10,27 @@
 /// Builds race results by hand, without running anything.
 namespace gossip::test {
 
-inline RacePoint pointAt(double timeS, double accuracy)
-{
-    RacePoint point;
-    point.timeS = timeS;
-    point.bytes = std::uint64_t(1e6 * timeS);
-    point.waitedS = 0.25 * timeS;
-    point.accuracy = accuracy;
-    point.workerAccuracyMean = accuracy - 0.1;
-    return point;
-}
-
 /// Returns a run with one seed that has advanced to \p timeS and reached the target accuracy at \p targetS.
-inline RaceRun laneOf(const std::string& protocol, RaceRun::State state, double timeS,
-                      std::optional<double> targetS = std::nullopt)
+inline TrialResult laneOf(const std::string& protocol, TrialResult::State state, double timeS,
+                          std::optional<double> targetS = std::nullopt)
 {
-    RaceRun lane;
+    TrialResult lane;
     lane.protocol = protocol;
     lane.state = state;
     lane.timeS = timeS;
-    lane.waitedS = 0.5 * timeS;
-    lane.bytes = std::uint64_t(1e6 * timeS);
-    lane.curve = {pointAt(0.5 * timeS, 0.4), pointAt(timeS, 0.7)};
+    lane.waitedShare = 0.5;
+    lane.bytesSent = 1e6 * timeS;
+    lane.score = 0.7;
+    lane.workerAccuracyMean = 0.6;
     if (targetS) {
-        lane.target = pointAt(*targetS, 0.8);
+        lane.timeToTargetS = targetS;
+        lane.bytesToTarget = 1e6 * *targetS;
     }
     return lane;
 }
 
 /// Returns the progress of a race that consists of one protocol's runs.
-inline RaceProgress progressOf(const std::vector<RaceRun>& lanes)
+inline RaceProgress progressOf(const std::vector<TrialResult>& lanes)
 {
     return raceProgress({lanes.front().protocol}, lanes).front();
 }

@@ -5,7 +5,7 @@
 #include "tests/support/sweeps.h"
 
 #include <gossip/experiment/experiment.h>
-#include <gossip/experiment/race.h>
+#include <gossip/experiment/race_result.h>
 
 #include <string>
 #include <vector>
@@ -37,12 +37,10 @@ inline std::string raceIn(const QTemporaryDir& dir, const std::vector<std::strin
                           const std::vector<std::uint64_t>& seeds, const Scenario& scenario = crashing())
 {
     const std::string folder = dir.filePath(QStringLiteral("race")).toStdString();
-    RaceOptions options;
-    options.protocols = protocols;
-    options.seeds = seeds;
-    options.folder = folder;
-    options.threads = 2;
-    Result<std::unique_ptr<Race>> race = Race::start(scenario, stripes(), options);
+    const Result<ExperimentPlan> plan = planComparison({.scenario = scenario, .protocols = protocols, .seeds = seeds});
+    const auto load = [](const Scenario&) -> Result<DatasetPtr> { return stripes(); };
+    const Result<std::unique_ptr<Experiment>> race =
+        plan ? Experiment::start(*plan, load, {.folder = folder, .threads = 2}) : plan.error();
     if (!race) {
         qFatal("%s", race.error().str().c_str());
     }

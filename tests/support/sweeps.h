@@ -19,10 +19,12 @@ inline const std::string kSmallScenario =
     "protocol": {"probability": 0.2}, "training": {"batch": 8, "learning_rate": 0.05}, "stop": {"steps": 200},
     "recording": {"every_s": 0.1}, "evaluation": {"every_s": 0.1, "samples": 100, "worker_samples": 20, "goal": 0.5}})";
 
-/// Returns a sweep specification for kSmallScenario with the JSON members \p rest, such as "keys".
+/// Returns a sweep specification for kSmallScenario with the JSON members \p rest, such as "keys". It has one
+/// seed unless they say otherwise.
 inline std::string smallSweep(const std::string& rest, const std::string& scenario = kSmallScenario)
 {
-    return "{\"scenario\": " + scenario + ", " + rest + "}";
+    const char* seeds = rest.find("\"seeds\"") == std::string::npos ? R"(, "seeds": [1], )" : ", ";
+    return "{\"scenario\": " + scenario + seeds + rest + "}";
 }
 
 /// Returns kSmallScenario without its target accuracy.
@@ -61,7 +63,7 @@ inline TrialResult rowOf(std::size_t run, double timeS, double bytes, double acc
     row.bytesSent = 2.0 * bytes;
     row.timeS = 100.0;
     row.messages = 1;
-    row.testAccuracy = accuracy;
+    row.score = row.testAccuracy = accuracy;
     return row;
 }
 
@@ -77,7 +79,7 @@ inline std::vector<TrialResult> withThreeSeeds(const std::vector<TrialResult>& s
     return rows;
 }
 
-/// Returns sweep.csv without its last column, the only one that depends on wall-clock time.
+/// Returns an experiment's table without its last column, the only one that depends on wall-clock time.
 inline QByteArray withoutWallTime(const QByteArray& csv)
 {
     QByteArrayList lines = csv.split('\n');

@@ -12,15 +12,15 @@
 
 namespace gossip::ui {
 
-std::vector<RaceCurves::Line> raceLines(RaceAxis axis, const std::vector<gossip::RaceRun>& lanes)
+std::vector<RaceCurves::Line> raceLines(RaceAxis axis, const std::vector<gossip::TrialResult>& lanes)
 {
     std::vector<RaceCurves::Line> lines;
-    for (const gossip::RaceRun& lane : lanes) {
+    for (const gossip::TrialResult& lane : lanes) {
         RaceCurves::Line line;
         line.protocol = lane.protocol;
         line.isLabeled = std::none_of(lines.begin(), lines.end(),
                                       [&](const RaceCurves::Line& other) { return other.protocol == lane.protocol; });
-        for (const gossip::RacePoint& point : lane.curve) {
+        for (const gossip::CurvePoint& point : lane.curve) {
             const double x = axis == RaceAxis::time      ? point.timeS
                              : axis == RaceAxis::traffic ? double(point.bytes)
                                                          : double(point.steps);
@@ -31,10 +31,10 @@ std::vector<RaceCurves::Line> raceLines(RaceAxis axis, const std::vector<gossip:
     return lines;
 }
 
-QString effectiveSettingsText(const std::vector<gossip::RaceStanding>& standings)
+QString effectiveSettingsText(const std::vector<gossip::ArmResult>& standings)
 {
     QStringList lines;
-    for (const gossip::RaceStanding& standing : standings) {
+    for (const gossip::ArmResult& standing : standings) {
         gossip::SettingLabel label;
         for (const gossip::EffectiveSetting& setting : standing.settings) {
             label.push_back(

@@ -3,7 +3,7 @@
 
 #include "ui/compare/race_curves.h"
 
-#include <gossip/experiment/race.h>
+#include <gossip/experiment/race_result.h>
 
 #include <QString>
 
@@ -13,9 +13,9 @@
 namespace gossip::ui {
 
 /// Returns one accuracy curve per lane. Only the first lane of each protocol is labeled.
-std::vector<RaceCurves::Line> raceLines(RaceAxis axis, const std::vector<gossip::RaceRun>& lanes);
+std::vector<RaceCurves::Line> raceLines(RaceAxis axis, const std::vector<gossip::TrialResult>& lanes);
 
 /// Returns one line per protocol that has effective settings.
-QString effectiveSettingsText(const std::vector<gossip::RaceStanding>& standings);
+QString effectiveSettingsText(const std::vector<gossip::ArmResult>& standings);
 
 }  // namespace gossip::ui

@@ -40,6 +40,7 @@ class TestCliRace : public QObject {
 private Q_SLOTS:
     void init();
     void aRacePrintsItsTableAndWritesItsFolder();
+    void aShardIsResumedAndPrintedAgain();
     void jsonOutputEqualsTheResultFile();
     void badInputIsOneSentenceAndExitTwo_data();
     void badInputIsOneSentenceAndExitTwo();
@@ -85,10 +86,10 @@ void TestCliRace::aRacePrintsItsTableAndWritesItsFolder()
     QVERIFY(!ended.out.contains(QStringLiteral("±")));  // Two seeds give no interval.
     QVERIFY(ended.out.contains(QStringLiteral(" protocol.tau=3")));
     QVERIFY(ended.out.contains(QStringLiteral("4 workers; latency 0 ms, bandwidth unlimited")));
-    QVERIFY2(ended.err.contains(QStringLiteral("easgd, seed 2 (4 of 4): ")), qPrintable(ended.err));
+    QVERIFY2(ended.err.contains(QStringLiteral("easgd-2: ")), qPrintable(ended.err));
     QCOMPARE(contentOf(at("out/race.csv")).count('\n'), 5);
-    for (const char* name : {"scenario.json", "curves.csv", "standings.csv", "race.json", "runs/gosgd-1/metrics.csv",
-                             "runs/easgd-2/summary.json"}) {
+    for (const char* name : {"scenario.json", "experiment.json", "standings.csv", "race.json",
+                             "runs/gosgd-1/metrics.csv", "runs/easgd-2/summary.json"}) {
         QVERIFY2(!contentOf(at(QStringLiteral("out/") + QLatin1String(name))).isEmpty(), name);
     }
     const auto runScenario = QJsonDocument::fromJson(contentOf(at("out/runs/easgd-1/scenario.json"))).object();
@@ -100,13 +101,27 @@ void TestCliRace::aRacePrintsItsTableAndWritesItsFolder()
     QCOMPARE(race({"small.json", "--protocols", "gosgd", "--out", at("out")}).code, 2);  // It is never overwritten.
 }
 
+void TestCliRace::aShardIsResumedAndPrintedAgain()
+{
+    QCOMPARE(
+        race({"small.json", "--protocols", "gosgd,isolated", "--seeds", "1", "--shard", "1/2", "--out", "out"}).code,
+        0);
+    QCOMPARE(contentOf(at("out/race.csv")).count('\n'), 2);
+    const Ended resumed = race({"out", "--resume"});
+    QVERIFY2(resumed.code == 0, qPrintable(resumed.err));
+    QVERIFY2(!resumed.err.contains(QStringLiteral("gosgd-1")), qPrintable(resumed.err));
+    QCOMPARE(contentOf(at("out/race.csv")).count('\n'), 3);
+    QCOMPARE(race({"out"}).out, resumed.out);
+}
+
 void TestCliRace::jsonOutputEqualsTheResultFile()
 {
     const Ended ended = race({"small.json", "--protocols", "gosgd,isolated", "--out", "here", "--json", "--quiet"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
     QVERIFY2(ended.err.isEmpty(), qPrintable(ended.err));
     QCOMPARE(ended.out.toUtf8(), contentOf(at("here/race.json")));
-    QCOMPARE(QJsonDocument::fromJson(ended.out.toUtf8()).object()["runs"].toArray().size(), 2);
+    QCOMPARE(QJsonDocument::fromJson(ended.out.toUtf8()).object()["runs"].toArray().size(),
+             6);  // Three seeds by default.
     const Ended named = race({"small.json", "--protocols", "gosgd", "--quiet"});
     QVERIFY2(named.code == 0, qPrintable(named.out));
     QVERIFY2(named.out.contains(QStringLiteral("Written to runs/small-race-")), qPrintable(named.out));
@@ -118,9 +133,9 @@ void TestCliRace::badInputIsOneSentenceAndExitTwo_data()
     QTest::addColumn<QString>("part");
     QTest::newRow("no protocols") << QStringList{"small.json"} << "--protocols is required";
     QTest::newRow("unknown protocol") << QStringList{"small.json", "--protocols", "gosgd,x"}
-                                      << "\"x\" is not known; allowed: gosgd,";
-    QTest::newRow("empty protocol") << QStringList{"small.json", "--protocols", ""} << "\"\" is not known";
-    QTest::newRow("twice") << QStringList{"small.json", "--protocols", "gosgd,gosgd"} << "gosgd is listed twice";
+                                      << "\"x\" is not allowed; allowed: gosgd,";
+    QTest::newRow("empty protocol") << QStringList{"small.json", "--protocols", ""} << "\"\" is not allowed";
+    QTest::newRow("twice") << QStringList{"small.json", "--protocols", "gosgd,gosgd"} << "\"gosgd\" is listed twice";
     QTest::newRow("seed twice") << QStringList{"small.json", "--protocols", "gosgd", "--seeds", "2,2"}
                                 << "2 is listed twice";
     QTest::newRow("no seed") << QStringList{"small.json", "--protocols", "gosgd", "--seeds", "one"} << "one";
@@ -130,6 +145,8 @@ void TestCliRace::badInputIsOneSentenceAndExitTwo_data()
                                                  "protocol_overrides.easgd.learning_rate=-1"}
                                   << "protocol_overrides.easgd.learning_rate: -1 is not allowed";
     QTest::newRow("no accuracy") << QStringList{"averaging", "--protocols", "gosgd"} << "set workload to training";
+    QTest::newRow("tuned shard") << QStringList{"small.json", "--protocols", "gosgd", "--tune", "--shard", "1/2"}
+                                 << "cannot be divided";
     QTest::newRow("no such folder") << QStringList{"small.json", "--protocols", "gosgd", "--out", "/proc/no"}
                                     << "/proc/no";
 }
@@ -156,8 +173,8 @@ void TestCliRace::interruptWritesPartialResults()
     QCOMPARE(kill(pid_t(process.processId()), SIGINT), 0);
     QVERIFY(process.waitForFinished(kPatienceMs));
     QCOMPARE(process.exitCode(), 0);
-    QCOMPARE(contentOf(at("out/race.csv")).count('\n'), 2);
-    QVERIFY(contentOf(at("out/curves.csv")).count('\n') > 2);
+    QCOMPARE(contentOf(at("out/race.csv")).count('\n'), 1);
+    QVERIFY(QFile::exists(at("out/runs/gosgd-1/checkpoint/state")));
     QVERIFY(!QJsonDocument::fromJson(contentOf(at("out/race.json"))).object()["is_complete"].toBool(true));
     QVERIFY(QString::fromUtf8(process.readAllStandardOutput())
                 .contains(QStringLiteral("The race was stopped before all runs came to their end.")));
@@ -169,7 +186,7 @@ void TestCliRace::aRaceWhoseRunsAllDivergeFails()
                               "training.momentum=0.99", "--out", at("out"), "--quiet"});
     QVERIFY2(ended.code == 1, qPrintable(ended.err));
     QVERIFY2(ended.err.contains(QStringLiteral("diverged")), qPrintable(ended.err));
-    QVERIFY(contentOf(at("out/race.csv")).contains("\ngosgd,1,failed,"));
+    QVERIFY(contentOf(at("out/race.csv")).contains("\ngosgd-1,gosgd,1,failed,"));
 }
 
 QTEST_GUILESS_MAIN(TestCliRace)

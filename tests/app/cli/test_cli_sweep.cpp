@@ -131,9 +131,9 @@ void TestCliSweep::jsonOutputContainsOnlyJson()
 
 void TestCliSweep::interruptPrintsTheResumeCommand()
 {
-    write("long.json", R"({"scenario": "small.json", "keys": {"stop.steps": [200, 1000000000]}})");
+    write("long.json", R"({"scenario": "small.json", "seeds": [1], "keys": {"stop.steps": [200, 1000000000]}})");
     QProcess process;
-    process.start(program(), {"sweep", at("long.json"), "--out", at("out"), "--quiet"});
+    process.start(program(), {"sweep", at("long.json"), "--out", at("out"), "--quiet", "--workers", "1"});
     QTRY_VERIFY_WITH_TIMEOUT(contentOf(at("out/runs/2-gosgd-1/metrics.csv")).count('\n') > 3, kProgramTimeoutMs);
     QCOMPARE(::kill(pid_t(process.processId()), SIGINT), 0);
     QVERIFY(process.waitForFinished(kProgramTimeoutMs));
@@ -162,11 +162,11 @@ void TestCliSweep::badInputIsOneSentenceAndExitTwo_data()
     QTest::newRow("nothing") << QStringList{} << "SPECIFICATION is required";
     QTest::newRow("no file") << QStringList{"none.json"} << "Cannot read the specification";
     QTest::newRow("no specification") << QStringList{"small.json"} << "this key is not known";
-    QTest::newRow("no sweep") << QStringList{"."} << "has no sweep.json";
+    QTest::newRow("no sweep") << QStringList{"."} << "has no experiment.json";
     QTest::newRow("shard") << QStringList{"nine.json", "--shard", "3/2"} << "allowed: a share and how many there are";
     QTest::newRow("no shard") << QStringList{"nine.json", "--shard", "2"} << "allowed: a share and how many there are";
-    QTest::newRow("workers") << QStringList{"nine.json", "--workers", "0"}
-                             << "0 is not allowed; allowed: whole numbers";
+    QTest::newRow("workers") << QStringList{"nine.json", "--workers", "257"}
+                             << "257 is not allowed; allowed: whole numbers";
     QTest::newRow("folder") << QStringList{"nine.json", "--out", "/proc/no"} << "/proc/no";
     QTest::newRow("no such scenario") << QStringList{"lost.json"} << "There is no scenario file lost";
 }

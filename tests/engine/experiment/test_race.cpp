@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "experiment/halving.h"
 #include "tests/support/race_lanes.h"
 
 #include <gossip/core/format.h>
-#include <gossip/experiment/race.h>
 #include <gossip/experiment/race_conditions.h>
+#include <gossip/experiment/race_result.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/parser.h>
 
@@ -22,30 +23,27 @@ namespace {
 
 /// Returns a finished run that reached the target accuracy at \p timeS (0 for never) after \p bytes and ended at
 /// \p accuracy.
-RaceRun ended(const std::string& protocol, std::uint64_t seed, double timeS, std::uint64_t bytes, double accuracy)
+TrialResult ended(const std::string& protocol, std::uint64_t seed, double timeS, std::uint64_t bytes, double accuracy)
 {
-    RaceRun raceRun;
+    TrialResult raceRun;
     raceRun.protocol = protocol;
     raceRun.seed = seed;
-    raceRun.state = RaceRun::State::ended;
+    raceRun.state = TrialResult::State::ended;
     raceRun.outcome = RunState::finished;
     raceRun.timeS = 100.0;
     raceRun.stoppedBy = "seconds";
-    raceRun.bytes = bytes;
+    raceRun.bytesSent = double(bytes);
     raceRun.messages = 1;
-    RacePoint point;
-    point.timeS = timeS;
-    point.bytes = bytes;
     if (timeS > 0.0) {
-        raceRun.target = point;
+        raceRun.timeToTargetS = timeS;
+        raceRun.bytesToTarget = double(bytes);
     }
-    point.accuracy = accuracy;
-    raceRun.curve = {point};
+    raceRun.score = accuracy;
     return raceRun;
 }
 
 struct RaceAnalysis {
-    std::vector<RaceStanding> standings;
+    std::vector<ArmResult> standings;
     RaceVerdict verdict;
     [[nodiscard]] std::string headline() const { return verdict.headline.str(); }
     [[nodiscard]] bool containsSentence(const std::string& sentence) const
@@ -59,7 +57,7 @@ struct RaceAnalysis {
     }
 };
 
-RaceAnalysis analyzeRuns(const std::vector<std::string>& protocols, const std::vector<RaceRun>& raceRuns,
+RaceAnalysis analyzeRuns(const std::vector<std::string>& protocols, const std::vector<TrialResult>& raceRuns,
                          const Scenario& scenario = {})
 {
     RaceAnalysis all;
@@ -69,21 +67,21 @@ RaceAnalysis analyzeRuns(const std::vector<std::string>& protocols, const std::v
 }
 
 /// Returns one run per entry of \p timesS, with the seeds 1, 2, …
-std::vector<RaceRun> seedsOf(const std::string& protocol, const std::vector<double>& timesS, std::uint64_t bytes = 1000,
-                             double accuracy = 0.8)
+std::vector<TrialResult> seedsOf(const std::string& protocol, const std::vector<double>& timesS,
+                                 std::uint64_t bytes = 1000, double accuracy = 0.8)
 {
-    std::vector<RaceRun> runs;
+    std::vector<TrialResult> runs;
     for (const double timeS : timesS) {
         runs.push_back(ended(protocol, runs.size() + 1, timeS, bytes, accuracy));
     }
     return runs;
 }
 
-RaceAnalysis analyzeArms(const std::vector<std::vector<RaceRun>>& arms, const Scenario& scenario = {})
+RaceAnalysis analyzeArms(const std::vector<std::vector<TrialResult>>& arms, const Scenario& scenario = {})
 {
     std::vector<std::string> ids;
-    std::vector<RaceRun> runs;
-    for (const std::vector<RaceRun>& arm : arms) {
+    std::vector<TrialResult> runs;
+    for (const std::vector<TrialResult>& arm : arms) {
         ids.push_back(arm.front().protocol);
         runs.insert(runs.end(), arm.begin(), arm.end());
     }
@@ -101,7 +99,7 @@ double shareWithWinner(std::size_t protocolCount, int seeds, double advantage)
     scenario.evaluation.goal = 0.0;
     int wins = 0;
     for (int trial = 0; trial < kTrials; ++trial) {
-        std::vector<std::vector<RaceRun>> arms(protocolCount);
+        std::vector<std::vector<TrialResult>> arms(protocolCount);
         for (int seed = 1; seed <= seeds; ++seed) {
             const double shared = 0.8 + 3.0 * noise(random);  // Some seeds are better for all protocols.
             for (std::size_t arm = 0; arm < protocolCount; ++arm) {
@@ -119,7 +117,7 @@ const std::string kGossip = "Gossip (GoSGD)";
 const std::string kServer = "Elastic server (EASGD)";
 
 using Names = std::vector<std::string>;
-using RaceRunState = RaceRun::State;
+using RaceRunState = TrialResult::State;
 
 }  // namespace
 
@@ -129,7 +127,7 @@ class TestRace : public QObject {
 private Q_SLOTS:
     void progressGrowsUntilTheTargetIsReached();
     void withSeveralSeedsProgressNeverShrinks();
-    void defaultConditionsHaveOneStragglerAndOrdinaryLinks();
+    void theScenariosOwnGossipIsRacedByDefault();
     void aMeanHasItsTInterval();
     void aWinnerIsNamedWithItsPairedDifference();
     void equalProtocolsRarelyHaveAWinner();
@@ -146,7 +144,7 @@ private Q_SLOTS:
     void localModelsHaveTheirOwnMetric();
     void noProtocolReachesTheTarget();
     void withoutATargetTheMostAccurateIsNamed();
-    void aBudgetInStepsIsKept();
+    void tuningChoosesOnValidationDataAndLosersDoNotCount();
     void anInterruptedRaceComparesEqualSeeds();
     void thereIsNoWinnerUntilEveryProtocolHasRun();
     void timesWithinOneEvaluationIntervalAreATie();
@@ -155,7 +153,6 @@ private Q_SLOTS:
     void divergedOrStoppedRunsHaveNoMetrics();
     void duringAPartitionAccuracyIsAveragedOverIslands();
     void standingsAreATableOfTheirOwn();
-    void runsThatEndedEarlyAreDone();
     void shippedScenariosCanBeRacedWithEveryProtocol();
 };
 
@@ -170,7 +167,6 @@ void TestRace::progressGrowsUntilTheTargetIsReached()
     const RaceProgress later = progressOf({laneOf("gosgd", RaceRunState::running, 30.0, 12.0)});
     QVERIFY(later.state == RaceProgress::State::reached);
     QVERIFY(later.seconds == 12.0);
-    QVERIFY(later.waitedShare == 0.25);
     QVERIFY(later.bytes == 12'000'000);
     QCOMPARE(later.accuracy, std::optional(0.7));  // This is the latest accuracy, not that at the target.
     QCOMPARE(later.localAccuracy, std::optional(0.6));
@@ -179,8 +175,8 @@ void TestRace::progressGrowsUntilTheTargetIsReached()
 
 void TestRace::withSeveralSeedsProgressNeverShrinks()
 {
-    std::vector<RaceRun> raceRuns = {laneOf("gosgd", RaceRunState::ended, 30.0, 12.0),
-                                     laneOf("gosgd", RaceRunState::queued, 0.0)};
+    std::vector<TrialResult> raceRuns = {laneOf("gosgd", RaceRunState::ended, 30.0, 12.0),
+                                         laneOf("gosgd", RaceRunState::queued, 0.0)};
     QCOMPARE(progressOf(raceRuns).seconds, 12.0);
     raceRuns[1] = laneOf("gosgd", RaceRunState::running, 2.0);
     QCOMPARE(progressOf(raceRuns).seconds, 12.0);
@@ -199,19 +195,9 @@ void TestRace::withSeveralSeedsProgressNeverShrinks()
     QVERIFY(half.seeds == 2);
 }
 
-void TestRace::defaultConditionsHaveOneStragglerAndOrdinaryLinks()
+void TestRace::theScenariosOwnGossipIsRacedByDefault()
 {
     Scenario scenario;
-    scenario.clock = Clock::live;
-    scenario.workers.count = 4;
-    scenario.stop.epochs = 20.0;
-    const Scenario race = withDefaultRaceConditions(scenario);
-    QCOMPARE(race.clock, Clock::simulated);
-    QCOMPARE(race.workers.speed, (std::vector<double>{1.0, 1.0, 1.0, 0.25}));
-    QVERIFY(race.network.bandwidthMbps == 100.0);
-    QVERIFY(race.network.latencyMs == 20.0);
-    QCOMPARE(race.stop.epochs, 8.0);
-    QVERIFY(checkScenario(race));
     QCOMPARE(defaultRaceProtocols(scenario), (Names{"gosgd", "easgd", "allreduce", "isolated"}));
     scenario.protocol.id = "gosgd-rr";
     QCOMPARE(defaultRaceProtocols(scenario), (Names{"gosgd-rr", "gosgd", "easgd", "allreduce", "isolated"}));
@@ -304,7 +290,7 @@ void TestRace::aMissedTargetIsALowerBound()
     QVERIFY(analyzeArms({never, steady})
                 .containsSentence(kServer + " leads " + kGossip +
                                   ", which missed the target, by at least 91.0 s (95 % CI 91.0 s to 91.0 s, n = 3)."));
-    for (RaceRun& run : never) {
+    for (TrialResult& run : never) {
         run.timeS = 3.0;  // It might have arrived before the other protocol if it had not been stopped.
     }
     QVERIFY(!analyzeArms({never, steady}).verdict.time.hasWinner);
@@ -314,9 +300,9 @@ void TestRace::aMissedTargetIsALowerBound()
 
 void TestRace::eachMissNamesWhatStoppedIt()
 {
-    RaceRun slow = ended("easgd", 1, 0, 10, 0.5);
+    TrialResult slow = ended("easgd", 1, 0, 10, 0.5);
     slow.epochs = 0.2;
-    RaceRun fast = ended("gosgd", 1, 0, 10, 0.7);
+    TrialResult fast = ended("gosgd", 1, 0, 10, 0.7);
     fast.stoppedBy = "epochs";
     fast.timeS = 4.0;
     fast.epochs = 1.4;
@@ -340,8 +326,8 @@ void TestRace::aProtocolThatDidNotLearnIsNotBeaten()
 
 void TestRace::aProtocolWithoutMessagesIsFlagged()
 {
-    RaceRun silent = ended("gosgd", 1, 5, 0, 0.8);
-    RaceRun alone = ended("isolated", 1, 5, 0, 0.8);
+    TrialResult silent = ended("gosgd", 1, 5, 0, 0.8);
+    TrialResult alone = ended("isolated", 1, 5, 0, 0.8);
     silent.messages = alone.messages = 0;
     const std::vector<LocalizedText> warnings = analyzeArms({{silent}, {alone}}).verdict.warnings;
     QCOMPARE(warnings.size(), std::size_t(1));
@@ -360,7 +346,8 @@ void TestRace::effectiveSettingsAreListedPerProtocol()
 {
     const Scenario scenario = *parseScenario(R"({"network": {"compression": "int8"},
         "protocol_overrides": {"pooled": {"learning_rate": 0.02, "batch_multiple": 4}}})");
-    RaceResult result;
+    const RaceResult result =
+        raceResult(*planComparison({.scenario = scenario, .protocols = {"gosgd", "pooled", "allreduce"}}), {});
     const auto settingsOf = [&](std::size_t arm) {
         std::string text;
         for (const EffectiveSetting& setting : result.standings[arm].settings) {
@@ -368,16 +355,13 @@ void TestRace::effectiveSettingsAreListedPerProtocol()
         }
         return text;
     };
-    concludeRace(result, scenario, {"gosgd", "pooled", "allreduce"}, {});
     QCOMPARE(
         settingsOf(0),
         std::string(
             "training.batch=32 training.learning_rate=0.1 network.compression=\"int8\" protocol.probability=0.02 "));
     QVERIFY(settingsOf(1).starts_with("training.batch=128 training.learning_rate=0.02 "));
     QVERIFY(settingsOf(2).find("network.compression=\"none\"") != std::string::npos);
-    QVERIFY(raceJson(scenario, result).find("\"training.learning_rate\": 0.02") != std::string::npos);
-    concludeRace(result, scenario, {"gosgd", "pooled"}, {{"gosgd", 0.3}, {"pooled", 0.1}});
-    QVERIFY(settingsOf(0).find("training.learning_rate=0.3 ") != std::string::npos);
+    QVERIFY(raceJson(result).find("\"training.learning_rate\": 0.02") != std::string::npos);
 }
 
 void TestRace::anUnreachableTargetDoesNotSuggestMoreEpochs()
@@ -398,8 +382,8 @@ void TestRace::anUnreachableTargetDoesNotSuggestMoreEpochs()
 
 void TestRace::localModelsHaveTheirOwnMetric()
 {
-    RaceRun raceRun = ended("gosgd", 1, 9, 30, 0.824);
-    raceRun.curve.back().workerAccuracyMean = 0.678;
+    TrialResult raceRun = ended("gosgd", 1, 9, 30, 0.824);
+    raceRun.workerAccuracyMean = 0.678;
     const RaceAnalysis race = analyzeRuns({"gosgd"}, {raceRun});
     QCOMPARE(race.standings[0].accuracy->mean, 0.824);
     QCOMPARE(race.standings[0].workerAccuracyMean->mean, 0.678);
@@ -416,7 +400,7 @@ void TestRace::noProtocolReachesTheTarget()
     const RaceAnalysis none = analyzeRuns({"gosgd", "easgd"}, {});
     QCOMPARE(none.headline(), std::string("No run has come to its end yet."));
     QVERIFY(raceVerdict(Scenario(), {}, false).headline.str().empty());
-    RaceRun diverged = ended("gosgd", 1, 0, 3000, 0.1);
+    TrialResult diverged = ended("gosgd", 1, 0, 3000, 0.1);
     diverged.outcome = RunState::failed;
     QCOMPARE(analyzeRuns({"gosgd"}, {diverged}).headline(),
              std::string("There is no verdict: each candidate diverged or did not learn."));
@@ -436,18 +420,47 @@ void TestRace::withoutATargetTheMostAccurateIsNamed()
     QVERIFY(raceProgress({"gosgd"}, gossip, false).front().state == RaceProgress::State::finished);
 }
 
-void TestRace::aBudgetInStepsIsKept()
+void TestRace::tuningChoosesOnValidationDataAndLosersDoNotCount()
 {
     Scenario scenario;
-    scenario.stop.steps = 9000;
-    const StopSpec stop = withDefaultRaceConditions(scenario).stop;
-    QCOMPARE(stop.epochs, 0.0);
-    QCOMPARE(stop.steps, std::uint64_t(9000));
+    scenario.protocolOverrides["easgd"]["learning_rate"] = 0.7;
+    ExperimentPlan plan =
+        *planComparison({.scenario = scenario, .protocols = {"gosgd", "easgd", "isolated"}, .tunesLearningRate = true});
+    QCOMPARE(plan.learningRates, (std::vector{0.1, 0.03, 0.3}));
+    QCOMPARE(plan.seeds, (std::vector<std::uint64_t>{1, 2, 3}));
+    QCOMPARE(plan.totalRuns, std::size_t(15));
+    QCOMPARE(plan.runs[1].name, std::string("easgd-1-lr0.1"));
+    QCOMPARE(trialScenario(plan, plan.runs[1])->training.learningRate, 0.1);
+    QCOMPARE(plan.firstScenario.dataset.split.validationShare, 0.1);
+
+    std::vector<TrialResult> rows;
+    for (const double validationScore : {0.6, 0.9, 0.5, 0.8, 0.7, 0.5, 0.7, 0.7, 0.5}) {
+        QVERIFY(!sweep::addRound(plan, rows));
+        QCOMPARE(chosenTrials(plan, rows)[0].runs, std::vector<std::size_t>{0});
+        // The test score points the other way.
+        rows.push_back(ended(plan.runs[rows.size()].protocol, 1, 0, 0, 1.0 - validationScore));
+        rows.back().run = rows.size() - 1;
+        rows.back().validationScore = validationScore;
+    }
+    rows[1].outcome = RunState::failed;
+    const RaceResult race = raceResult(plan, rows);
+    QVERIFY(!race.isComplete);
+    QCOMPARE(race.standings[0].runs, 1);
+    QCOMPARE(race.standings[0].accuracy->mean, 1.0 - 0.8);
+    QCOMPARE(race.standings[0].settings.at(0).value, std::string("0.03"));
+    QCOMPARE(race.standings[1].diverged, 0);
+    QVERIFY(sweep::addRound(plan, rows));
+    QCOMPARE(plan.runs.size(), plan.totalRuns);
+    QCOMPARE(plan.runs[9].name, std::string("gosgd-2-lr0.03"));
+    QCOMPARE(plan.runs[10].name, std::string("easgd-2-lr0.03"));
+    QCOMPARE(plan.runs[14].name, std::string("isolated-3-lr0.1"));
+    QCOMPARE(chosenTrials(plan, rows)[1].runs, (std::vector<std::size_t>{4, 10, 13}));
+    QVERIFY(!sweep::addRound(plan, rows));
 }
 
 void TestRace::anInterruptedRaceComparesEqualSeeds()
 {
-    RaceRun stopped = ended("easgd", 2, 11, 10, 0.8);
+    TrialResult stopped = ended("easgd", 2, 11, 10, 0.8);
     stopped.outcome = RunState::stopped;
     const RaceAnalysis race =
         analyzeRuns({"gosgd", "easgd"}, {ended("gosgd", 1, 10, 30, 0.8), ended("easgd", 1, 20, 10, 0.8),
@@ -459,7 +472,7 @@ void TestRace::anInterruptedRaceComparesEqualSeeds()
 
 void TestRace::thereIsNoWinnerUntilEveryProtocolHasRun()
 {
-    RaceRun stopped = ended("isolated", 1, 5, 0, 0.8);
+    TrialResult stopped = ended("isolated", 1, 5, 0, 0.8);
     stopped.outcome = RunState::stopped;
     const RaceAnalysis race = analyzeRuns({"gosgd", "isolated"}, {ended("gosgd", 1, 10, 30, 0.8), stopped});
     QCOMPARE(race.headline(), std::string("Nothing is decided yet: only 1 of 2 protocols came to the end of a run."));
@@ -493,16 +506,16 @@ void TestRace::reasonsComeFromWaitingAndBusyLinks()
     auto busy = seedsOf("easgd", {30, 30, 30});
     auto winner = seedsOf("gosgd", {10, 10, 10});
     for (std::size_t i = 0; i < 3; ++i) {
-        waits[i].waitedS = 60.0;
+        waits[i].waitedShare = 0.6;
         busy[i].bottleneckShare = 0.97;
-        winner[i].waitedS = 1.0;
+        winner[i].waitedShare = 0.01;
     }
     const RaceAnalysis race = analyzeArms({winner, busy, waits});
     QVERIFY(race.containsSentence(
         "All in step (all-reduce) lost 60 % of its time waiting for others, Gossip (GoSGD) lost 1 %."));
     QVERIFY(race.containsSentence("With Elastic server (EASGD) the server's link was in use for 97 % of the time."));
-    for (RaceRun& run : winner) {
-        run.waitedS = 50.0;
+    for (TrialResult& run : winner) {
+        run.waitedShare = 0.5;
     }
     QVERIFY(std::ranges::none_of(analyzeArms({winner, waits}).verdict.details, [](const LocalizedText& each) {
         return each.str().find("waiting") != std::string::npos;
@@ -511,16 +524,16 @@ void TestRace::reasonsComeFromWaitingAndBusyLinks()
 
 void TestRace::divergedOrStoppedRunsHaveNoMetrics()
 {
-    RaceRun diverged = ended("easgd", 1, 5, 100, 0.1);
+    TrialResult diverged = ended("easgd", 1, 5, 100, 0.1);
     diverged.outcome = RunState::failed;
-    diverged.target.reset();
-    RaceRun wild = ended("gosgd", 3, 20, 100, 0.8);
+    diverged.timeToTargetS = diverged.score = std::nullopt;
+    TrialResult wild = ended("gosgd", 3, 20, 100, 0.8);
     // The parameters are close to overflowing.
-    wild.curve.back().consensusDistance = std::numeric_limits<double>::quiet_NaN();
-    RaceRun stopped = ended("gosgd", 2, 5, 100, 0.9);
+    wild.consensusDistance = std::numeric_limits<double>::quiet_NaN();
+    TrialResult stopped = ended("gosgd", 2, 5, 100, 0.9);
     stopped.outcome = RunState::stopped;
-    RaceRun queued = ended("easgd", 2, 5, 100, 0.9);
-    queued.state = RaceRun::State::queued;
+    TrialResult queued = ended("easgd", 2, 5, 100, 0.9);
+    queued.state = TrialResult::State::queued;
     const RaceAnalysis race =
         analyzeRuns({"gosgd", "easgd"}, {ended("gosgd", 1, 10, 100, 0.8), diverged, stopped, queued, wild});
     QCOMPARE(race.standings[0].runs, 2);
@@ -560,16 +573,6 @@ void TestRace::standingsAreATableOfTheirOwn()
     QCOMPARE(rows[1].count(QLatin1Char(',')), rows[0].count(QLatin1Char(',')));
 }
 
-void TestRace::runsThatEndedEarlyAreDone()
-{
-    RaceRun running;
-    running.progress = 0.5;
-    RaceRun stopped = ended("gosgd", 1, 1.0, 1, 0.5);  // Reached the target early.
-    stopped.progress = 0.1;
-    QCOMPARE(raceFractionDone({running, stopped}), 0.75);
-    QCOMPARE(raceFractionDone({}), 0.0);
-}
-
 void TestRace::shippedScenariosCanBeRacedWithEveryProtocol()
 {
     const QDir folder(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/scenarios"));
@@ -581,7 +584,7 @@ void TestRace::shippedScenariosCanBeRacedWithEveryProtocol()
         QVERIFY2(scenario, qPrintable(name));
         for (const ProtocolInfo& protocol : protocols()) {
             if (scenario->workload == Workload::training) {
-                const Result<Scenario> own = raceScenario(*scenario, protocol.id, 2);
+                const Result<ExperimentPlan> own = planComparison({.scenario = *scenario, .protocols = {protocol.id}});
                 QVERIFY2(own,
                          own ? ""
                              : qPrintable(name + QStringLiteral(": ") + QString::fromStdString(own.error().str())));

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/run_files.h"
+#include "tests/support/sweeps.h"
 
-#include <gossip/experiment/race.h>
+#include <gossip/experiment/experiment.h>
+#include <gossip/experiment/race_result.h>
 #include <gossip/protocols/catalog.h>
+#include <gossip/run_store/run_files.h>
 
 #include <QDir>
 #include <QTemporaryDir>
@@ -27,19 +30,83 @@ const char* const kSmall =
 
 const std::vector<std::string> kRacedProtocols = {"gosgd", "easgd", "allreduce", "isolated"};
 
-std::unique_ptr<Race> started(const Scenario& scenario, const RaceOptions& options)
-{
-    Result<std::unique_ptr<Race>> race = Race::start(scenario, stripes(), options);
-    if (!race) {
-        qFatal("%s", race.error().str().c_str());
+struct RaceOptions {
+    std::vector<std::string> protocols;
+    std::vector<std::uint64_t> seeds;  ///< If empty, only the scenario's.
+    std::string folder;                ///< If empty, a temporary one.
+    int threads = 0;
+    bool sideBySide = false;
+    bool tunes = false;
+    bool resume = false;
+};
+
+/// A running race.
+class Race {
+public:
+    Result<void> start(const Scenario& scenario, const DatasetPtr& data, const RaceOptions& options)
+    {
+        Result<ExperimentPlan> plan =
+            planComparison({.scenario = scenario,
+                            .protocols = options.protocols,
+                            .seeds = options.seeds.empty() ? std::vector{scenario.seed} : options.seeds,
+                            .tunesLearningRate = options.tunes});
+        GOSSIP_TRY(plan);
+        auto started =
+            Experiment::start(std::move(*plan), [data](const Scenario&) { return Result<DatasetPtr>(data); },
+                              {.folder = options.folder.empty() ? m_dir.filePath("race").toStdString() : options.folder,
+                               .resume = options.resume,
+                               .threads = options.threads,
+                               .sideBySide = options.sideBySide});
+        GOSSIP_TRY(started);
+        m_experiment = std::move(*started);
+        return {};
     }
-    return std::move(*race);
+    [[nodiscard]] bool hasEnded() const { return m_experiment->hasEnded(); }
+    void requestStop() { m_experiment->requestStop(); }
+    [[nodiscard]] std::vector<TrialResult> runs() const
+    {
+        const std::vector<TrialResult> active = m_experiment->progress().active;
+        std::vector<TrialResult> rows = m_experiment->rows();
+        rows.insert(rows.end(), active.begin(), active.end());
+        return raceRuns(*m_experiment->plan(), rows);
+    }
+    const RaceResult& wait()
+    {
+        const ExperimentOutcome& outcome = m_experiment->wait();
+        if (outcome.failure || !outcome.problems.empty()) {
+            qFatal("%s", (outcome.failure ? outcome.failure->message : outcome.problems.front().reason).str().c_str());
+        }
+        return m_result = raceResult(outcome.plan, outcome.rows);
+    }
+
+private:
+    QTemporaryDir m_dir;
+    std::unique_ptr<Experiment> m_experiment;
+    RaceResult m_result;
+};
+
+std::unique_ptr<Race> started(const Scenario& scenario, const RaceOptions& options, const DatasetPtr& data = stripes())
+{
+    auto race = std::make_unique<Race>();
+    if (const Result<void> begun = race->start(scenario, data, options); !begun) {
+        qFatal("%s", begun.error().str().c_str());
+    }
+    return race;
 }
 
-/// race.csv, curves.csv and every run's own CSV files, by path below the race folder.
+Result<Scenario> raceScenario(const Scenario& scenario, const std::string& protocol, std::uint64_t seed)
+{
+    const Result<ExperimentPlan> plan =
+        planComparison({.scenario = scenario, .protocols = {protocol}, .seeds = {seed}});
+    GOSSIP_TRY(plan);
+    return plan->firstScenario;
+}
+
+/// race.csv, standings.csv and every run's own CSV files, by path below the race folder.
 CsvFiles filesOfRace(const std::string& folder, const std::vector<std::string>& runs)
 {
-    CsvFiles files{{"race.csv", contentOf(folder + "/race.csv")}, {"curves.csv", contentOf(folder + "/curves.csv")}};
+    CsvFiles files{{"race.csv", withoutWallTime(contentOf(folder + "/race.csv"))},
+                   {"standings.csv", contentOf(folder + "/standings.csv")}};
     for (const std::string& run : runs) {
         for (const auto& [name, content] : csvFiles(folder + "/runs/" + run)) {
             files[run + "/" + name] = content;
@@ -57,9 +124,9 @@ QList<QByteArrayList> rowsOf(const QByteArray& csv)
     return rows;
 }
 
-std::string refusal(const Scenario& scenario, const RaceOptions& options, DatasetPtr data = stripes())
+std::string refusal(const Scenario& scenario, const RaceOptions& options, const DatasetPtr& data = stripes())
 {
-    const auto race = Race::start(scenario, std::move(data), options);
+    const Result<void> race = Race().start(scenario, data, options);
     return race ? "" : race.error().str();
 }
 
@@ -77,6 +144,8 @@ private Q_SLOTS:
     void sideBySideRunsAdvanceTogether();
     void aStoppedRaceLeavesWhatItHas();
     void aRaceStoppedBetweenSeedsIsReportedAsIncomplete();
+    void aTunedRaceIsTheSameAfterStops();
+    void aMeasuredStepTimeHoldsForAllRunsAndAfterAResume();
     void aDestroyedRaceEnds();
     void divergenceIsAResult();
     void localOnlyModelsAreEvaluatedOnTheSameImages();
@@ -102,7 +171,6 @@ void TestRaceRuns::filesDoNotDependOnThreadsOrScheduling()
                                              .sideBySide = together});
         const RaceResult& result = race->wait();
         QVERIFY(result.isComplete);
-        QVERIFY(!result.failure);
         QCOMPARE(result.runs.size(), std::size_t(8));
         seen.push_back(filesOfRace(folder, runs));
         QVERIFY(!QDir(QString::fromStdString(folder + "/runs/gosgd-1/checkpoint")).exists());
@@ -117,7 +185,7 @@ void TestRaceRuns::filesDoNotDependOnThreadsOrScheduling()
     for (const QByteArrayList& row : rows) {
         QCOMPARE(row.size(), rows[0].size());
     }
-    QCOMPARE(rows[2].mid(0, 3), (QByteArrayList{"easgd", "3", "finished"}));
+    QCOMPARE(rows[2].mid(0, 4), (QByteArrayList{"easgd-3", "easgd", "3", "finished"}));
     QCOMPARE(rows[2][rows[0].indexOf("busiest_node")], QByteArray("server"));
     QCOMPARE(rows[4][rows[0].indexOf("bytes_sent")], QByteArray("0"));
     const auto document =
@@ -151,11 +219,11 @@ void TestRaceRuns::allStartAlikeAndFailAlike()
         started(scenarioFrom(kSmall, {"protocol.probability=0", "faults=[]"}),
                 {.protocols = {"gosgd", "isolated", "gossip-average"}, .seeds = {}, .folder = {}, .threads = 2});
     const RaceResult& result = race->wait();
-    for (const RaceRun& raceRun : result.runs) {
+    for (const TrialResult& raceRun : result.runs) {
         QCOMPARE(raceRun.curve.size(), result.runs[0].curve.size());
         QCOMPARE(raceRun.steps, result.runs[0].steps);
         QVERIFY(raceRun.curve.back().accuracy == result.runs[0].curve.back().accuracy);
-        QVERIFY(raceRun.curve.back().consensusDistance == result.runs[0].curve.back().consensusDistance);
+        QVERIFY(raceRun.consensusDistance == result.runs[0].consensusDistance);
     }
 }
 
@@ -165,7 +233,7 @@ void TestRaceRuns::aRaceRunEqualsAStandaloneRun()
     const std::string folder = dir.filePath(QStringLiteral("race")).toStdString();
     const Scenario scenario = scenarioFrom(kSmall, {"protocol_overrides.easgd.tau=3"});
     const auto race = started(scenario, {.protocols = {"easgd"}, .seeds = {5}, .folder = folder, .threads = 1});
-    const RaceRun raceRun = race->wait().runs[0];
+    const TrialResult raceRun = race->wait().runs[0];
     const Result<Scenario> own = raceScenario(scenario, "easgd", 5);
     QVERIFY(own);
     QVERIFY(own->protocol.parameters.at("tau") == 3.0);
@@ -173,12 +241,12 @@ void TestRaceRuns::aRaceRunEqualsAStandaloneRun()
     QVERIFY(own->protocolOverrides.empty());
     QVERIFY(filesOf(*own, 2) == csvFiles(folder + "/runs/easgd-5"));
     const auto summary = nlohmann::json::parse(contentOf(folder + "/runs/easgd-5/summary.json").toStdString());
-    QVERIFY(raceRun.target.has_value());
-    QCOMPARE(summary.at("time_to_target_s").get<double>(), raceRun.target->timeS);
-    QCOMPARE(summary.at("bytes_to_target").get<std::uint64_t>(), raceRun.target->bytes);
-    QCOMPARE(summary.at("final").at("bytes_sent").get<std::uint64_t>(), raceRun.bytes);
-    const auto bytes = summary.at("bytes_by_node").get<std::vector<std::uint64_t>>();
-    QCOMPARE(raceRun.busiestNodeBytes, *std::max_element(bytes.begin(), bytes.end()));
+    QVERIFY(raceRun.timeToTargetS.has_value());
+    QCOMPARE(summary.at("time_to_target_s").get<double>(), *raceRun.timeToTargetS);
+    QCOMPARE(summary.at("bytes_to_target").get<double>(), *raceRun.bytesToTarget);
+    QCOMPARE(summary.at("final").at("bytes_sent").get<double>(), *raceRun.bytesSent);
+    const auto bytes = summary.at("bytes_by_node").get<std::vector<double>>();
+    QCOMPARE(*raceRun.busiestNodeBytes, *std::max_element(bytes.begin(), bytes.end()));
     QVERIFY(raceRun.bottleneckShare > 0.0);
     QVERIFY(raceRun.bottleneckShare <= 1.0);
 }
@@ -239,16 +307,16 @@ void TestRaceRuns::sideBySideRunsAdvanceTogether()
     double widest = 0.0;
     int pollCount = 0;
     while (!race->hasEnded() && pollCount < 20) {
-        const std::vector<RaceRun> raceRuns = race->runs();
+        const std::vector<TrialResult> raceRuns = race->runs();
         QCOMPARE(raceRuns.size(), std::size_t(6));
-        const bool allRun = std::all_of(raceRuns.begin(), raceRuns.begin() + 3, [](const RaceRun& raceRun) {
-            return raceRun.state == RaceRun::State::running;
+        const bool allRun = std::all_of(raceRuns.begin(), raceRuns.begin() + 3, [](const TrialResult& raceRun) {
+            return raceRun.state == TrialResult::State::running;
         });
         if (allRun && raceRuns[2].timeS > 1.0) {
             ++pollCount;
             widest = std::max(widest, raceRuns[0].timeS / raceRuns[2].timeS);
             QVERIFY(raceRuns[0].timeS >= raceRuns[2].timeS);
-            QCOMPARE(raceRuns[3].state, RaceRun::State::queued);
+            QCOMPARE(raceRuns[3].state, TrialResult::State::queued);
             QVERIFY(raceRuns[0].progress > 0.0);
             QVERIFY(raceRuns[0].progress < 1.0);
             QVERIFY(!raceRuns[0].curve.empty());
@@ -272,14 +340,12 @@ void TestRaceRuns::aStoppedRaceLeavesWhatItHas()
     race->requestStop();
     const RaceResult& result = race->wait();
     QVERIFY(!result.isComplete);
-    QVERIFY(!result.failure);
-    QCOMPARE(result.runs[0].outcome, RunState::stopped);
-    QCOMPARE(result.runs[1].state, RaceRun::State::queued);
+    QCOMPARE(race->runs()[0].outcome, RunState::stopped);
+    QVERIFY(race->runs()[0].curve.size() >= 3);
+    QCOMPARE(race->runs().back().state, TrialResult::State::queued);
     QCOMPARE(result.standings[0].runs, 0);
     QCOMPARE(result.verdict.headline.str(), std::string("No run has come to its end yet."));
-    QCOMPARE(rowsOf(contentOf(folder + "/race.csv")).size(), 2);
-    QVERIFY(contentOf(folder + "/race.csv").contains("\ngosgd,1,stopped,"));
-    QVERIFY(rowsOf(contentOf(folder + "/curves.csv")).size() >= 4);
+    QCOMPARE(rowsOf(contentOf(folder + "/race.csv")).size(), 1);
     QVERIFY(QFile::exists(QString::fromStdString(folder + "/runs/gosgd-1/summary.json")));
     QVERIFY(!nlohmann::json::parse(contentOf(folder + "/race.json").toStdString()).at("is_complete").get<bool>());
 }
@@ -288,7 +354,10 @@ void TestRaceRuns::aRaceStoppedBetweenSeedsIsReportedAsIncomplete()
 {
     const auto race = started(scenarioFrom(kSmall),
                               {.protocols = kRacedProtocols, .seeds = {1, 2, 3, 4}, .folder = {}, .threads = 1});
-    while (race->runs()[kRacedProtocols.size() - 1].state != RaceRun::State::ended) {
+    const auto hasOneSeed = [&race] {
+        return std::ranges::count_if(race->runs(), &TrialResult::isDone) >= std::ssize(kRacedProtocols);
+    };
+    while (!hasOneSeed()) {
         std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
     race->requestStop();
@@ -296,9 +365,57 @@ void TestRaceRuns::aRaceStoppedBetweenSeedsIsReportedAsIncomplete()
     QVERIFY(!result.isComplete);
     QVERIFY(!result.verdict.notes.empty());
     QCOMPARE(result.verdict.notes.back().str(), std::string("The race was stopped before all runs came to their end."));
-    for (const RaceStanding& standing : result.standings) {
+    for (const ArmResult& standing : result.standings) {
         QVERIFY(standing.runs > 0);
         QVERIFY(standing.runs == result.standings.front().runs);
+    }
+}
+
+void TestRaceRuns::aTunedRaceIsTheSameAfterStops()
+{
+    auto data = std::make_shared<Dataset>(*stripes());
+    data->validation = data->test;
+    const QTemporaryDir dir;
+    const Scenario scenario = scenarioFrom(kSmall, {"training.learning_rate=0.02", "stop.seconds=1"});
+    RaceOptions options{.protocols = {"gosgd", "pooled"},
+                        .seeds = {1, 2},
+                        .folder = dir.filePath("whole").toStdString(),
+                        .tunes = true};
+    const RaceResult whole = started(scenario, options, data)->wait();
+    QVERIFY(whole.isComplete);
+    QCOMPARE(whole.runs.size(), std::size_t(4));
+    const Result<ExperimentOutcome> read = readExperimentFolder(options.folder);
+    QCOMPARE(read->rows.size(), std::size_t(8));
+    for (const TrialResult& row : read->rows) {
+        QVERIFY(row.validationScore);
+        QVERIFY(row.seed != 1 || row.validationScore <= whole.runs[row.protocol == "gosgd" ? 0 : 1].validationScore);
+    }
+
+    const CsvFiles expected = filesOfRace(options.folder, {});
+    options.folder = dir.filePath("stopped").toStdString();
+    options.resume = options.sideBySide = true;
+    const auto endedRuns = [&] { return contentOf(options.folder + "/race.csv").count('\n'); };
+    for (bool isComplete = false; !isComplete;) {
+        const auto before = std::max<qsizetype>(1, endedRuns());
+        const auto race = started(scenario, options, data);
+        QTRY_VERIFY_WITH_TIMEOUT(race->hasEnded() || endedRuns() > before, 60'000);
+        race->requestStop();
+        isComplete = race->wait().isComplete;
+    }
+    QVERIFY(filesOfRace(options.folder, {}) == expected);
+}
+
+void TestRaceRuns::aMeasuredStepTimeHoldsForAllRunsAndAfterAResume()
+{
+    const QTemporaryDir dir;
+    const Scenario scenario = scenarioFrom(kSmall, {"workers.step_ms=measure", "faults=[]", "stop={\"steps\": 20}"});
+    const RaceOptions options{
+        .protocols = {"gosgd", "isolated"}, .seeds = {}, .folder = dir.filePath("race").toStdString(), .resume = true};
+    const double stepMs = started(scenario, options)->wait().scenario.workers.stepMs;
+    QVERIFY(QDir(dir.filePath("race/runs/isolated-1")).removeRecursively());
+    QVERIFY(started(scenario, options)->wait().isComplete);
+    for (const char* run : {"/runs/gosgd-1", "/runs/isolated-1"}) {
+        QCOMPARE(readFolderScenario(options.folder + run)->workers.stepMs, stepMs);
     }
 }
 
@@ -315,7 +432,6 @@ void TestRaceRuns::divergenceIsAResult()
     const auto race = started(scenario, {.protocols = {"allreduce", "gosgd"}, .seeds = {}, .folder = {}, .threads = 2});
     const RaceResult& result = race->wait();
     QVERIFY(result.isComplete);
-    QVERIFY(!result.failure);
     QCOMPARE(result.runs[0].outcome, RunState::failed);
     QVERIFY(result.runs[0].reason.str().find("diverged") != std::string::npos);
     QCOMPARE(result.runs[1].outcome, RunState::finished);
@@ -326,17 +442,19 @@ void TestRaceRuns::divergenceIsAResult()
 
 void TestRaceRuns::localOnlyModelsAreEvaluatedOnTheSameImages()
 {
-    const auto curveWith = [](const std::string& setting) {
+    const auto runWith = [](const std::string& setting) {
         const auto race = started(scenarioFrom(kSmall, {setting}),
                                   {.protocols = {"isolated"}, .seeds = {}, .folder = {}, .threads = 1});
-        return race->wait().runs[0].curve;
+        return race->wait().runs[0];
     };
-    const std::vector<RacePoint> onFew = curveWith("evaluation.worker_samples=3");
-    const std::vector<RacePoint> onAll = curveWith("evaluation.worker_samples=100");
+    const std::vector<CurvePoint> onFew = runWith("evaluation.worker_samples=3").curve;
+    const TrialResult all = runWith("evaluation.worker_samples=100");
+    const std::vector<CurvePoint>& onAll = all.curve;
+    QCOMPARE(onFew.back().accuracy, *all.workerAccuracyMean);
     QVERIFY(!onFew.empty());
     QVERIFY(onFew.size() == onAll.size());
     for (std::size_t i = 0; i < onFew.size(); ++i) {
-        QCOMPARE(onFew[i].accuracy, *onAll[i].workerAccuracyMean);
+        QCOMPARE(onFew[i].accuracy, onAll[i].accuracy);
     }
 }
 
@@ -347,10 +465,10 @@ void TestRaceRuns::withoutATargetAllSeeEquallyManySamples()
     const auto race = started(scenario, {.protocols = {"gosgd", "isolated", "pooled"}, .seeds = {}, .folder = {}});
     const RaceResult& result = race->wait();
     QVERIFY(result.isComplete);
-    for (const RaceRun& run : result.runs) {
+    for (const TrialResult& run : result.runs) {
         QCOMPARE(run.steps, std::uint64_t(run.protocol == "pooled" ? 30 : 120));
-        QCOMPARE(run.curve.back().epochs, 120.0 * 8.0 / double(stripes()->train.count()));
-        QVERIFY(!run.target);
+        QCOMPARE(run.epochs, 120.0 * 8.0 / double(stripes()->train.count()));
+        QVERIFY(!run.timeToTargetS);
     }
     QCOMPARE(result.verdict.quality.order.size(), std::size_t(3));
     QVERIFY(result.verdict.headline.str().starts_with("Final accuracy: "));
@@ -364,7 +482,7 @@ void TestRaceRuns::theLiveClockRacesToo()
         scenario, {.protocols = {"gosgd", "allreduce"}, .seeds = {}, .folder = {}, .threads = 2, .sideBySide = true});
     const RaceResult& result = race->wait();
     QVERIFY(result.isComplete);
-    for (const RaceRun& raceRun : result.runs) {
+    for (const TrialResult& raceRun : result.runs) {
         QCOMPARE(raceRun.outcome, RunState::finished);
         QCOMPARE(raceRun.steps, std::uint64_t(300));
         QVERIFY(raceRun.progress == 1.0);
@@ -379,15 +497,15 @@ void TestRaceRuns::badInputIsRefusedWithASentence()
     QCOMPARE(refusal(scenario, {.protocols = {}, .seeds = {}, .folder = {}}),
              std::string("A race needs at least one protocol"));
     const std::string unknown = refusal(scenario, {.protocols = {"gosgd", "gosdg"}, .seeds = {}, .folder = {}});
-    QVERIFY2(unknown.starts_with("protocols: \"gosdg\" is not known; allowed: gosgd, "), unknown.c_str());
+    QVERIFY2(unknown.starts_with("protocols[1]: \"gosdg\" is not allowed; allowed: gosgd, "), unknown.c_str());
     QCOMPARE(refusal(scenario, {.protocols = {"gosgd", "easgd", "gosgd"}, .seeds = {}, .folder = {}}),
-             std::string("protocols: gosgd is listed twice; allowed: once"));
+             std::string("protocols[2]: \"gosgd\" is listed twice; allowed: once"));
     QCOMPARE(refusal(scenario, {.protocols = {"gosgd"}, .seeds = {1, 2, 1}, .folder = {}}),
-             std::string("seeds: 1 is listed twice; allowed: once"));
+             std::string("seeds[2]: 1 is listed twice; allowed: once"));
     const std::string wild = refusal(scenario, {.protocols = {"gosgd"}, .seeds = {~std::uint64_t{0}}, .folder = {}});
-    QVERIFY2(wild.find("seed: 18446744073709551615 is not allowed") != std::string::npos, wild.c_str());
+    QVERIFY2(wild.find("seeds[0]: 18446744073709551615 is not allowed") != std::string::npos, wild.c_str());
     QVERIFY(refusal(scenario, {.protocols = {"gosgd"}, .seeds = std::vector<std::uint64_t>(101), .folder = {}})
-                .starts_with("seeds: 101 are not allowed"));
+                .starts_with("seeds: "));
     QVERIFY(refusal(scenario, {.protocols = {"gosgd"}, .seeds = {}, .folder = {}, .threads = 5000})
                 .starts_with("threads: 5000"));
     QVERIFY(refusal(scenario, {.protocols = {"gosgd"}, .seeds = {}, .folder = {}}, nullptr).find("needs a data set") !=

@@ -2,12 +2,17 @@
 #include "datasets/import/import.h"
 #include "experiment/halving.h"
 #include "experiment/sobol.h"
+#include "experiment/specification.h"
+#include "experiment/trial_directory.h"
 #include "tests/support/sweeps.h"
 
 #include <gossip/experiment/experiment.h>
 #include <gossip/run_store/summary_writer.h>
 #include <gossip/scenario/parser.h>
 
+#include <QDir>
+#include <QFile>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <algorithm>
@@ -57,6 +62,7 @@ class TestSweep : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aGridHasEveryValueWithEveryOther();
+    void aSweepHasThreeSeedsAValidationSetAndEqualSamples();
     void tiedKeysChangeTogether();
     void aSweptKeyTakesPrecedenceOverProtocolOverrides();
     void rangesAreEvenAndKeepToWholeNumbers();
@@ -101,6 +107,16 @@ void TestSweep::aGridHasEveryValueWithEveryOther()
     QCOMPARE(last->clock, Clock::simulated);  // The default for sweeps.
     const ExperimentPlan live = planOf(smallSweep(R"("keys": {"clock": ["live"]})"));
     QCOMPARE(live.firstScenario.clock, Clock::live);
+}
+
+void TestSweep::aSweepHasThreeSeedsAValidationSetAndEqualSamples()
+{
+    const ExperimentPlan plan =
+        planOf(R"({"scenario": "small", "protocols": ["gosgd", "pooled"], "keys": {"protocol.batch_multiple": [4]}})");
+    QCOMPARE(plan.seeds, (std::vector<std::uint64_t>{1, 2, 3}));
+    QCOMPARE(plan.firstScenario.dataset.split.validationShare, 0.1);
+    QCOMPARE(plan.firstScenario.stop.steps, std::uint64_t(200));
+    QCOMPARE(trialScenario(plan, plan.runs.back())->stop.steps, std::uint64_t(50));
 }
 
 void TestSweep::tiedKeysChangeTogether()
@@ -255,6 +271,12 @@ void TestSweep::refusals_data()
     row("limit", smallSweep(R"("goal": {"at_most": {"bytes": 3}})"), "goal.at_most.bytes: this key is not known");
     row("keep", smallSweep(R"("keep": "all")"), "keep: \"all\" is not allowed; allowed: folders, figures");
     row("measured", smallSweep(R"("keys": {"workers.step_ms": ["measure"]})"), "for a sweep give a number");
+    row("other goals", smallSweep(R"("keys": {"evaluation.goal": [0.3, 0.8]})"),
+        "evaluation.goal decides how results are measured");
+    row("other targets", smallSweep(R"("keys": {"stop.target_accuracy": [0.3, 0.8]})"), "stop.target_accuracy decides");
+    row("other metrics", smallSweep(R"("keys": {"evaluation.metric": ["accuracy", "balanced_accuracy"]})"),
+        "evaluation.metric decides");
+    row("other test sets", smallSweep(R"("keys": {"dataset.split.seed": [1, 2]})"), "dataset.split decides");
     row("rounds", smallSweep(R"("kind": "halving", "budget_runs": 9, "keys": {"stop.steps": [10, 20]})"),
         "keys.stop.steps: this is said by kind for all runs");
 }
@@ -304,8 +326,24 @@ void TestSweep::shardsCoverEveryRunExactlyOnce()
 
 void TestSweep::aRowFollowsFromASummary()
 {
-    Scenario scenario;
+    const ExperimentPlan plan = planOf(smallSweep(R"("protocols": ["easgd"])"));
+    const Scenario& scenario = plan.firstScenario;
+    const QTemporaryDir dir;
+    const QDir folder(dir.filePath("runs/1-easgd-1"));
+    QVERIFY(folder.mkpath("."));
+    const auto rowFrom = [&](const std::string& summaryText) {
+        for (const auto& [name, text] :
+             {std::pair("scenario.json", toJson(scenario)), std::pair("summary.json", summaryText)}) {
+            QFile file(folder.filePath(name));
+            if (!file.open(QIODevice::WriteOnly) || file.write(text.c_str()) < 0) {
+                qFatal("Cannot write %s", name);
+            }
+        }
+        return *sweep::TrialDirectory(dir.path().toStdString(), plan, 0).readRow(scenario);
+    };
     Summary summary;
+    summary.extraTransfer = {2.0, 500};
+    summary.bytesByNode = {1, 2, 3, 4, 10};
     summary.timeToTargetS = 2.25;
     summary.bytesToTarget = 1'000'000;
     summary.wallSeconds = 0.5;
@@ -315,28 +353,30 @@ void TestSweep::aRowFollowsFromASummary()
     summary.final.metrics.bytesSent = 3'000'000;
     summary.final.workers.resize(2);
     summary.final.workers[1].waitedS = 4.0;
-    const std::optional<TrialResult> row = parseSweepRow(summaryJson(scenario, summary, {}));
+    const std::optional<TrialResult> row = rowFrom(summaryJson(scenario, summary, {}));
     QVERIFY(row);
     QCOMPARE(row->outcome, RunState::finished);
     QCOMPARE(row->timeToTargetS, std::optional(2.25));
     QCOMPARE(row->bytesToTarget, std::optional(1e6));
     QVERIFY(row->testAccuracy == 0.1 + 0.2);  // The value is bit-exact.
     QCOMPARE(row->balancedAccuracy, std::optional(0.25));
-    QCOMPARE(row->bytesSent, std::optional(3e6));
+    QCOMPARE(row->bytesSent, std::optional(3e6 + 500));
+    QCOMPARE(row->timeS, 10.0);
+    QCOMPARE(row->busiestNode, std::string("server"));
     QVERIFY(!row->workerAccuracyMean);
     QVERIFY(!row->consensusDistance);
     QCOMPARE(row->waitedShare, std::optional(0.25));
     QCOMPARE(row->wallS, std::optional(0.5));
 
     summary.outcome = RunState::stopped;
-    QVERIFY(!parseSweepRow(summaryJson(scenario, summary, {})));
+    QVERIFY(!rowFrom(summaryJson(scenario, summary, {})));
     summary.outcome = RunState::failed;
     summary.stoppedBy = "error";  // An error such as a full disk gives no result.
-    QVERIFY(!parseSweepRow(summaryJson(scenario, summary, {})));
+    QVERIFY(!rowFrom(summaryJson(scenario, summary, {})));
     summary.stoppedBy = "divergence";
-    QVERIFY(parseSweepRow(summaryJson(scenario, summary, {})));
+    QVERIFY(rowFrom(summaryJson(scenario, summary, {})));
     for (const char* broken : {"", "{", "3", R"({"outcome": 3})", R"({"outcome": "running"})"}) {
-        QVERIFY(!parseSweepRow(broken));
+        QVERIFY(!rowFrom(broken));
     }
 }
 
@@ -347,11 +387,15 @@ void TestSweep::theTableHasTheColumnsOfTheContract()
     TrialResult row = rowOf(1, 2.5, 1e6, 0.75);
     row.wallS = 0.125;
     QCOMPARE(
-        QByteArray::fromStdString(sweepCsv(plan, {row})),
+        QByteArray::fromStdString(trialsCsv(plan, {row})),
         QByteArray(
-            "run,protocol,seed,protocol.probability,dataset.partition.kind,outcome,time_to_target_s,bytes_to_target,"
-            "test_accuracy,worker_accuracy_mean,balanced_accuracy,bytes_sent,consensus_distance,waited_share,wall_s\n"
-            "2-gosgd-1,gosgd,1,0.1,labels,finished,2.5,1000000,0.75,,,2000000,,,0.125\n"));
+            "run,protocol,seed,protocol.probability,dataset.partition.kind,outcome,stopped_by,busiest_node,bottleneck_"
+            "node,"
+            "time_to_target_s,bytes_to_target,messages_to_target,steps_to_target,accuracy,validation_score,not_learned,"
+            "test_accuracy,balanced_accuracy,worker_accuracy_mean,worker_accuracy_min,time_s,steps,messages_sent,bytes_"
+            "sent,"
+            "consensus_distance,waited_s,waited_share,bottleneck_share,busiest_node_bytes,wall_s\n"
+            "2-gosgd-1,gosgd,1,0.1,labels,finished,,,,2.5,1000000,,,0.75,,0,0.75,,,,100,0,1,2000000,,,,,,0.125\n"));
 }
 
 void TestSweep::theBestIsNamedWithItsInterval()
@@ -421,7 +465,10 @@ void TestSweep::settingsAreChosenOnTheValidationSet()
 void TestSweep::otherDataOrTargetsHaveNoWinner()
 {
     std::vector<TrialResult> settings{rowOf(0, 1, 1, 0.9), rowOf(1, 9, 1, 0.8)};
-    const ExperimentPlan goals = threeSeedPlan(R"("keys": {"evaluation.goal": [0.3, 0.8]})");
+    // Only a folder of version 0.2.0 can hold such a sweep.
+    const std::string old = smallSweep(R"("seeds": [1, 2, 3], "keys": {"evaluation.goal": [0.3, 0.8]})");
+    const ExperimentPlan goals =
+        *sweep::planSweep(*sweep::readSpecification(old, "/nowhere", {}), sweep::SweepRules::version020);
     QVERIFY(!bestSetting(goals, sweepSettings(goals, withThreeSeeds(settings))));
     QVERIFY(sentences(goals, withThreeSeeds(settings))[0].ends_with("so they are not measured alike."));
     settings[1].data = "other";

@@ -13,7 +13,9 @@
 #include <QTest>
 
 #include <atomic>
+#include <filesystem>
 #include <memory>
+#include <optional>
 #include <vector>
 
 using namespace gossip;
@@ -52,6 +54,8 @@ private Q_SLOTS:
     void keepingOnlyMetricsGivesTheSameTable();
     void aPausedSweepStandsStill();
     void otherRunsAndSpecificationsAreRefused();
+    void runsOnChangedDataAreRefused();
+    void foldersOfVersion020OpenAndResume();
     void anInvalidRunIsReportedAndTheOthersContinue();
     void halvingIsTheSameAfterAStop();
     void halvingFindsWhatTheWholeGridHas();
@@ -161,23 +165,23 @@ void TestSweepRuns::anInterruptedRunResumesFromItsCheckpoint()
 void TestSweepRuns::aResumedRunIsPolledFromTheStart()
 {
     const ExperimentPlan endless = planOf(smallSweep(R"("keys": {"stop.steps": [1000000000]})"));
-    const Trial& only = endless.runs.front();
-    const Result<Scenario> scenario = trialScenario(endless, only);
-    QVERIFY(scenario);
     for (int i = 0; i < 2; ++i) {
-        const Result<std::unique_ptr<Run>> run =
-            sweep::TrialDirectory(at("looks"), only).start(*scenario, gossip::test::stripes(), 1);
+        Result<std::unique_ptr<Run>> run =
+            sweep::TrialDirectory(at("looks"), endless, 0).start(endless.firstScenario, gossip::test::stripes(), 1);
         QVERIFY(run);
-        RunUpdate begun;
-        (*run)->drain(begun);
-        QVERIFY(begun.status.timeS >= 2.0 * i);  // The second run resumes where the first stopped.
-        std::vector<double> pollTimes;           // Each is a chance to cancel.
-        sweep::runToEnd(**run, [&](const RunUpdate& update) {
-            pollTimes.push_back(update.status.timeS - begun.status.timeS);
-            if (pollTimes.back() > 2.0) {
-                (*run)->requestStop();
+        std::vector<std::unique_ptr<Run>> runs;
+        runs.push_back(std::move(*run));
+        std::optional<double> beganS;
+        std::vector<double> pollTimes;  // Each is a chance to cancel.
+        const auto onProgress = [&](std::size_t, Run& running, const RunUpdate& update) {
+            if (!beganS) {
+                beganS = update.status.timeS;
+            } else if (pollTimes.emplace_back(update.status.timeS - *beganS) > 2.0) {
+                running.requestStop();
             }
-        });
+        };
+        sweep::runToEnd(std::move(runs), onProgress, [](std::size_t, const Summary&) {});
+        QVERIFY(beganS >= 2.0 * i);  // The second run resumes where the first stopped.
         QVERIFY(!pollTimes.empty());
         QVERIFY(pollTimes.front() > 0.0);
         QVERIFY(pollTimes.front() < 0.02);
@@ -205,7 +209,7 @@ void TestSweepRuns::aPausedSweepStandsStill()
         const ExperimentProgress now = (*sweep)->progress();
         return now.active.empty() ? 0.0 : now.active.front().timeS;
     };
-    QTRY_VERIFY(timeS() > 0.0);
+    QTRY_VERIFY((*sweep)->progress().secondsLeft);
     (*sweep)->pause();
     double last = 0.0;
     int same = 0;
@@ -216,6 +220,10 @@ void TestSweepRuns::aPausedSweepStandsStill()
         return same >= 10;
     };
     QTRY_VERIFY(standsStill());
+    const std::optional<double> secondsLeft = (*sweep)->progress().secondsLeft;
+    same = 0;
+    QTRY_VERIFY(standsStill());
+    QVERIFY((*sweep)->progress().secondsLeft == secondsLeft);
     (*sweep)->resume();
     QTRY_VERIFY(timeS() > last);
     (*sweep)->pause();
@@ -233,17 +241,69 @@ void TestSweepRuns::otherRunsAndSpecificationsAreRefused()
     QVERIFY(refusal(m_plan, {.folder = folder}).find("is not empty") != std::string::npos);
     const ExperimentPlan other =
         planOf(smallSweep(R"("seeds": [1, 2], "keys": {"protocol.probability": [0.1, 0.6, 1]})"));
-    QVERIFY(refusal(other, {.folder = folder, .resume = true}).find("another specification") != std::string::npos);
+    QVERIFY(refusal(other, {.folder = folder, .resume = true}).find("other settings") != std::string::npos);
     // Runs of another sweep are placed in folders with the expected names.
     const ExperimentPlan alike = planOf(smallSweep(
         R"("protocols": ["gosgd", "easgd"], "seeds": [1, 2], "keys": {"protocol.probability": [0.2, 0.5, 1]})"));
     QVERIFY(QDir().mkpath(QString::fromStdString(at("mixed"))));
     QVERIFY(QFile::link(QString::fromStdString(at("whole/runs")), QString::fromStdString(at("mixed/runs"))));
     const std::string errorText = refusal(alike, {.folder = at("mixed"), .resume = true});
-    QVERIFY2(errorText.find("01-gosgd-1 holds a run of another sweep") != std::string::npos, errorText.c_str());
+    QVERIFY2(errorText.find("01-gosgd-1 holds a run of another experiment") != std::string::npos, errorText.c_str());
     QVERIFY(refusal(m_plan, {.folder = at("x"), .shard = 3, .shards = 2}).find("shard: 3 is not allowed") !=
             std::string::npos);
     QVERIFY(!QDir(QString::fromStdString(at("x"))).exists());
+}
+
+void TestSweepRuns::runsOnChangedDataAreRefused()
+{
+    const ExperimentPlan plan = planOf(smallSweep(R"("keys": {"training.learning_rate": [0.05, 0.051]})"));
+    const auto loadChanged = [](const Scenario&) -> Result<DatasetPtr> {
+        auto changed = std::make_shared<Dataset>(*gossip::test::stripes());
+        changed->test.labels[0] = changed->test.labels[0] == 0 ? 1 : 0;
+        return DatasetPtr(changed);
+    };
+    run(plan, {.shard = 1, .shards = 2}, "before");
+    const auto resumed = Experiment::start(plan, loadChanged, {.folder = at("before"), .resume = true});
+    QVERIFY(!resumed);
+    QVERIFY(resumed.error().str().starts_with("The data have changed"));
+
+    run(plan, {.shard = 2, .shards = 2}, "after", loadChanged);
+    QVERIFY(QDir().rename(m_folder.filePath("after/runs/2-gosgd-1"), m_folder.filePath("before/runs/2-gosgd-1")));
+    const Result<ExperimentOutcome> merged = readExperimentFolder(at("before"));
+    QVERIFY(!merged);
+    QVERIFY(merged.error().str().find("2-gosgd-1 used other data") != std::string::npos);
+}
+
+void TestSweepRuns::foldersOfVersion020OpenAndResume()
+{
+    for (const auto& [name, kind] :
+         {std::pair("race-0.2.0", ExperimentKind::race), std::pair("sweep-0.2.0", ExperimentKind::sweep)}) {
+        std::filesystem::copy(std::string(GOSSIP_SOURCE_DIR "/tests/support/data/") + name, at(name),
+                              std::filesystem::copy_options::recursive);
+        QVERIFY(experimentKindOf(at(name)) == kind);
+        const Result<ExperimentOutcome> old = readExperimentFolder(at(name));
+        QVERIFY2(old, old ? "" : old.error().str().c_str());
+        QVERIFY(old->isComplete);
+        QCOMPARE(old->rows.size(), std::size_t(2));
+        // These are the values in the folder's own table.
+        const TrialResult& gossip = old->rows[kind == ExperimentKind::race ? 1 : 0];
+        QCOMPARE(gossip.protocol, std::string("gosgd"));
+        QCOMPARE(gossip.timeToTargetS, std::optional(0.4));
+        QCOMPARE(gossip.bytesSent, std::optional(74152.0));
+        QCOMPARE(gossip.score, std::optional(0.28));
+        QCOMPARE(gossip.curve.size(), std::size_t(kind == ExperimentKind::race ? 5 : 0));
+
+        for (const Trial& trial : old->plan.runs) {
+            std::filesystem::remove(trialFolder(at(name), trial) + "/summary.json");
+        }
+        const ExperimentOutcome resumed = run(readExperimentFolder(at(name))->plan, {.resume = true}, name);
+        QVERIFY(resumed.isComplete);
+        for (const TrialResult& row : resumed.rows) {
+            QCOMPARE(row.steps, std::uint64_t(160));  // Version 0.2.0 did not equalize the samples.
+        }
+        QVERIFY(readExperimentFolder(at(name))->isComplete);
+    }
+    QVERIFY(!experimentKindOf(at("whole/runs/01-gosgd-1")));
 }
 
 void TestSweepRuns::anInvalidRunIsReportedAndTheOthersContinue()

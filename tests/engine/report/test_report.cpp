@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/report_folders.h"
 
-#include <gossip/experiment/race_folder.h>
 #include <gossip/report/report.h>
 
 #include <QDir>
@@ -132,6 +131,7 @@ private Q_SLOTS:
     void aRaceIsReadBack();
     void anInterruptedRaceGetsAWarning();
     void damagedRacesAreReadAsFarAsTheyGo();
+    void foldersOfVersion020AreReported();
     void aSweepComparesItsSettings();
     void anInterruptedSweepGetsAWarning();
     void theNumberOfSweptKeysDecidesTheChart_data();
@@ -196,21 +196,15 @@ void TestReport::aModelThatHasNotLearnedIsNamedFirst()
     }));
     QCOMPARE(document.keyMetrics.at(0).value.str(), std::string("not learned"));
 
-    RaceOptions options;
-    options.protocols = {"gosgd", "allreduce"};
-    options.seeds = {1};
-    options.folder = dir.filePath(QStringLiteral("race")).toStdString();
-    const auto race = Race::start(scenarioFrom(toJson(crashing()), {"protocol_overrides.gosgd.learning_rate=1e-9"}),
-                                  stripes(), options);
-    QVERIFY(race);
-    (*race)->wait();
-    const std::vector<LocalizedText> warnings = read(options.folder).warnings;
+    const std::string race = raceIn(dir, {"gosgd", "allreduce"}, {1},
+                                    scenarioFrom(toJson(crashing()), {"protocol_overrides.gosgd.learning_rate=1e-9"}));
+    const std::vector<LocalizedText> warnings = read(race).warnings;
     QCOMPARE(warnings.size(), std::size_t(1));
     QVERIFY(warnings[0].str().find("GoSGD") != std::string::npos);
     QVERIFY(warnings[0].str().ends_with("has not learned in 1 of 1 runs."));
 
     // Each protocol has its own learning rate, and none is given for all.
-    const report::Document raced = read(options.folder);
+    const report::Document raced = read(race);
     std::vector<std::string> rates;
     for (const report::Table::Row& row : first<report::Table>(find(raced, "How it was made"))->rows) {
         if (row.cells.back().str() == "training.learning_rate") {
@@ -249,15 +243,14 @@ void TestReport::aRaceIsReadBack()
 {
     const QTemporaryDir dir;
     const std::string folder = raceIn(dir, {"gosgd", "allreduce"}, {1, 2});
-    QVERIFY(isRaceFolder(folder));
-    const Result<RaceFolder> race = readRaceFolder(folder);
-    QVERIFY(race);
-    QVERIFY(race->result.isComplete);
-    QVERIFY(race->warnings.empty());
-    QCOMPARE(race->protocols, (std::vector<std::string>{"gosgd", "allreduce"}));
-    QCOMPARE(race->result.runs.size(), std::size_t(4));
+    const Result<ExperimentOutcome> there = readExperimentFolder(folder);
+    QVERIFY(there);
+    const RaceResult race = raceResult(there->plan, there->rows);
+    QVERIFY(race.isComplete);
+    QCOMPARE(there->plan.protocols, (std::vector<std::string>{"gosgd", "allreduce"}));
+    QCOMPARE(race.runs.size(), std::size_t(4));
     // The report computes the same metrics as the race itself, and therefore the same verdict.
-    QCOMPARE(QByteArray::fromStdString(standingsCsv(race->result.standings)), contentOf(folder + "/standings.csv"));
+    QCOMPARE(QByteArray::fromStdString(standingsCsv(race.standings)), contentOf(folder + "/standings.csv"));
 
     const report::Document document = read(folder);
     QVERIFY(document.warnings.empty());
@@ -275,24 +268,7 @@ void TestReport::anInterruptedRaceGetsAWarning()
     const QTemporaryDir dir;
     const std::string folder = raceIn(dir, {"gosgd", "isolated"}, {1});
     // Leaves the folder as if the race had been killed during its second run.
-    for (const char* name : {"/race.json", "/standings.csv"}) {
-        QVERIFY(QFile::remove(QString::fromStdString(folder + name)));
-    }
-    for (const char* name : {"/race.csv", "/curves.csv"}) {
-        QFile file(QString::fromStdString(folder + name));
-        QVERIFY(file.open(QIODevice::ReadOnly));
-        QByteArray kept;
-        for (const QByteArray& line : file.readAll().split('\n')) {
-            kept += line.isEmpty() || line.startsWith("isolated") ? QByteArray() : line + '\n';
-        }
-        file.close();
-        QVERIFY(file.open(QIODevice::WriteOnly));
-        file.write(kept);
-    }
-    const Result<RaceFolder> race = readRaceFolder(folder);
-    QVERIFY(race);
-    QVERIFY(!race->result.isComplete);
-    QCOMPARE(race->protocols.size(), std::size_t(2));
+    QVERIFY(QFile::remove(QString::fromStdString(folder + "/runs/isolated-1/summary.json")));
     const report::Document document = read(folder);
     QCOMPARE(document.warnings.size(), std::size_t(1));
     QVERIFY(document.answer.front().str().find("Nothing is decided yet") != std::string::npos);
@@ -302,14 +278,25 @@ void TestReport::damagedRacesAreReadAsFarAsTheyGo()
 {
     const QTemporaryDir dir;
     const std::string folder = raceIn(dir, {"gosgd"}, {1, 2});
-    QFile file(QString::fromStdString(folder + "/race.csv"));
-    QVERIFY(file.open(QIODevice::Append));
-    file.write("no-protocol,1,finished\n");
-    file.close();
-    const Result<RaceFolder> race = readRaceFolder(folder);
-    QVERIFY(race);
-    QCOMPARE(race->warnings.size(), std::size_t(1));
-    QCOMPARE(race->result.standings.at(0).runs, 2);
+    for (const char* name : {"/race.csv", "/runs/gosgd-1/metrics.csv"}) {
+        QFile file(QString::fromStdString(folder + name));
+        QVERIFY(file.open(QIODevice::Append));
+        file.write("no-protocol,1,finished\n");
+    }
+    const Result<ExperimentOutcome> there = readExperimentFolder(folder);
+    QVERIFY(there);
+    QCOMPARE(raceResult(there->plan, there->rows).standings.at(0).runs, 2);
+    QVERIFY(!read(folder).answer.empty());
+}
+
+void TestReport::foldersOfVersion020AreReported()
+{
+    const std::string data = GOSSIP_SOURCE_DIR "/tests/support/data/";
+    QCOMPARE(read(data + "race-0.2.0").kind.str(), std::string("Comparison of 2 methods"));
+    QCOMPARE(read(data + "sweep-0.2.0").kind.str(), std::string("Search among 2 settings"));
+    for (const char* name : {"race-0.2.0", "sweep-0.2.0"}) {
+        QVERIFY(read(data + name).answer.at(0).str().starts_with("Time to target (30 %): "));
+    }
 }
 
 void TestReport::aSweepComparesItsSettings()

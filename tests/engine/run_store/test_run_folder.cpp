@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/race_files.h"
 #include "run/file_marks.h"
 #include "run_store/run_folder.h"
 #include "run_store/run_tables.h"
 #include "run_store/summary_json.h"
 
+#include <gossip/experiment/trial_result.h>
 #include <gossip/network/event_format.h>
 #include <gossip/run_store/summary_writer.h>
 #include <gossip/scenario/parser.h>
@@ -188,11 +188,12 @@ void TestRunFolder::filesDocumentListsEveryColumn()
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray document = file.readAll();
     using namespace io;
+    std::string trials = trialsCsv({}, {});
+    trials.pop_back();
     for (const std::string& header :
          {metricsTable().header(), workersTable().header(), eventsTable().header(), groupsTable().header(),
           exchangesTable().header(), diagnosticsTable().header(), layersTable().header(), pairsTable().header(),
-          trajectoriesTable().header(), timelineTable().header(), race::runsTable().header(),
-          race::curvesTable().header()}) {
+          trajectoriesTable().header(), timelineTable().header(), trials}) {
         QVERIFY2(document.contains(QByteArray::fromStdString(header).replace(",", ", ")), header.c_str());
     }
 }

@@ -7,6 +7,7 @@
 #include "ui/compare/finished_runs_page.h"
 #include "ui/compare/finished_runs_presentation.h"
 #include "ui/compare/race_curves.h"
+#include "ui/compare/race_page.h"
 #include "ui/compare/sweep_page.h"
 #include "ui/session/workspace.h"
 
@@ -244,8 +245,8 @@ void TestFinishedRuns::aFolderOfManyRunsOpensWhereItBelongs()
     m_rig.window->setPage(Page::run);
     drop({race});
     QVERIFY(m_rig.window->page() == Page::compare);
-    QVERIFY(tabs->currentIndex() == 2);
-    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kWaitTimeoutMs);
+    QVERIFY(tabs->currentIndex() == 0);
+    QTRY_VERIFY_WITH_TIMEOUT(m_rig.window->findChild<RacePage*>()->result(), kWaitTimeoutMs);
     QCOMPARE(m_rig.workspace().document()->scenario().name, std::string("crashing"));
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/race_lanes.h"
+#include "tests/support/sweeps.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/report_dialog.h"
 #include "ui/common/theme/theme.h"
@@ -24,6 +25,7 @@
 #include <QTest>
 
 #include <algorithm>
+#include <filesystem>
 #include <memory>
 
 using namespace gossip::ui;
@@ -33,7 +35,7 @@ using gossip::test::progressOf;
 namespace {
 
 constexpr int kWaitTimeoutMs = 120000;
-using LaneState = gossip::RaceRun::State;
+using LaneState = gossip::TrialResult::State;
 
 /// Returns a scenario whose race takes only seconds.
 gossip::Scenario small()
@@ -70,6 +72,7 @@ private Q_SLOTS:
     void aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine();
     void theScenariosOwnGossipIsSelectedUntilTheUserChooses();
     void aRunIsComparedWithTheBaselines();
+    void anIncompleteRaceIsReopenedAndResumed();
     void aRaceCanBeCanceledAndThePageDestroyed();
     void withoutATargetAllTrainForTheBudgetInSteps();
 
@@ -189,10 +192,14 @@ void TestRacePage::aLiveScenarioIsRacedInVirtualTimeUnlessAsked()
     find<QComboBox>(page, "raceClock")->setCurrentIndex(1);
     QCOMPARE(page.scenario().clock, gossip::Clock::live);
     QVERIFY(find<QLabel>(page, "raceGrey")->text().contains(QStringLiteral("real time")));
-    find<QComboBox>(page, "raceConditions")->setCurrentIndex(1);
-    QCOMPARE(page.scenario().network.bandwidthMbps, 0.0);
-    find<QSpinBox>(page, "raceSeeds")->setValue(3);
+    QCOMPARE(gossip::toJson(page.scenario()), gossip::toJson(small()));  // Nothing is added to the user's scenario.
     QVERIFY(page.command().endsWith(QStringLiteral("--seeds 1,2,3")));
+    find<QAbstractButton>(page, "raceTune")->click();
+    QVERIFY(page.command().endsWith(QStringLiteral(" --tune")));
+    gossip::Scenario timed = small();
+    timed.stop = {.seconds = 0.25};
+    workspace.document()->setScenario(timed);
+    QCOMPARE(gossip::toJson(page.scenario()), gossip::toJson(timed));
 }
 
 void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
@@ -202,12 +209,13 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
     RacePage page(&workspace);
     page.resize(1180, 700);
     page.show();
+    find<QSpinBox>(page, "raceSeeds")->setValue(1);
     const QString command = page.command();
     QTest::mouseClick(find<QAbstractButton>(page, "raceStart"), Qt::LeftButton);
     QVERIFY(page.race().isActive());
     QTRY_VERIFY_WITH_TIMEOUT(!page.race().isActive(), kWaitTimeoutMs);
-    const gossip::RaceResult* result = page.race().result();
-    QVERIFY(result != nullptr);
+    const auto& result = page.result();
+    QVERIFY(result);
     QVERIFY(result->isComplete);
     QCOMPARE(find<QLabel>(page, "raceHeadline")->text(), engineText(result->verdict.headline));
     QVERIFY(find<QLabel>(page, "raceSettings")->text().contains(QStringLiteral("xchange probability p")));
@@ -249,14 +257,14 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
     shell.start(QStringLiteral("/bin/sh"), {QStringLiteral("-c"), command + QStringLiteral(" --out again")});
     QVERIFY(shell.waitForFinished(kWaitTimeoutMs));
     QVERIFY2(shell.exitCode() == 0, shell.readAllStandardError().constData());
-    const QString own = QString::fromStdString(page.race().options().folder);
+    const QString own = page.race().folder();
     const QStringList files = QDir(own).entryList({QStringLiteral("*.csv")}, QDir::Files);
     QVERIFY(!files.isEmpty());
     for (const QString& name : files) {
         QFile one(own + QLatin1Char('/') + name), two(m_folder.filePath(QStringLiteral("again/") + name));
         QVERIFY(one.open(QIODevice::ReadOnly));
         QVERIFY(two.open(QIODevice::ReadOnly));
-        QCOMPARE(one.readAll(), two.readAll());
+        QCOMPARE(gossip::test::withoutWallTime(one.readAll()), gossip::test::withoutWallTime(two.readAll()));
     }
 }
 
@@ -284,18 +292,42 @@ void TestRacePage::aRunIsComparedWithTheBaselines()
     gossip::Scenario run = small();  // This differs from the document's scenario.
     run.seed = 5;
     page.compareWithBaselines(run);
-    QTRY_VERIFY_WITH_TIMEOUT(page.race().result() != nullptr, kWaitTimeoutMs);
-    const gossip::RaceResult& result = *page.race().result();
+    QTRY_VERIFY_WITH_TIMEOUT(page.result(), kWaitTimeoutMs);
+    const gossip::RaceResult& result = *page.result();
     QVERIFY(result.isComplete);
     QCOMPARE(page.selectedProtocols().size(), std::size_t(3));
     for (const char* racer : {"gosgd", "isolated", "pooled"}) {
-        QVERIFY(std::any_of(result.runs.begin(), result.runs.end(),
-                            [racer](const gossip::RaceRun& lane) { return lane.protocol == racer && lane.seed == 5; }));
+        QVERIFY(std::any_of(result.runs.begin(), result.runs.end(), [racer](const gossip::TrialResult& lane) {
+            return lane.protocol == racer && lane.seed == 5;
+        }));
     }
     const auto labels = page.findChildren<QLabel*>();
     QVERIFY(std::any_of(labels.begin(), labels.end(), [](const QLabel* label) {
         return label->text().contains(QStringLiteral("a machine that learns alone is right on"));
     }));
+}
+
+void TestRacePage::anIncompleteRaceIsReopenedAndResumed()
+{
+    const QString folder = m_folder.filePath(QStringLiteral("old"));
+    std::filesystem::copy(GOSSIP_SOURCE_DIR "/tests/support/data/race-0.2.0", folder.toStdString(),
+                          std::filesystem::copy_options::recursive);
+    QVERIFY(QDir(folder + QStringLiteral("/runs/gosgd-1")).removeRecursively());
+    Workspace workspace;
+    RacePage page(&workspace);
+    page.show();
+    page.open(folder);
+    QTRY_VERIFY_WITH_TIMEOUT(page.result(), kWaitTimeoutMs);
+    QVERIFY(!page.result()->isComplete);
+    QCOMPARE(find<RaceBars>(page, "raceBars")->bars().size(), std::size_t(2));
+    auto* goOn = find<QAbstractButton>(page, "raceGoOn");
+    QVERIFY(goOn->isVisible());
+    goOn->click();
+    QVERIFY(workspace.hasBlocker(Workspace::Blocker::experiment));
+    QTRY_VERIFY_WITH_TIMEOUT(page.result(), kWaitTimeoutMs);
+    QVERIFY(page.result()->isComplete);
+    QVERIFY(!goOn->isVisible());
+    QVERIFY(!workspace.hasBlocker(Workspace::Blocker::experiment));
 }
 
 void TestRacePage::aRaceCanBeCanceledAndThePageDestroyed()
@@ -306,17 +338,17 @@ void TestRacePage::aRaceCanBeCanceledAndThePageDestroyed()
     workspace.document()->setScenario(scenario);
     auto page = std::make_unique<RacePage>(&workspace);
     page->show();
-    find<QComboBox>(*page, "raceConditions")->setCurrentIndex(1);
     find<QDoubleSpinBox>(*page, "raceEpochs")->setValue(500.0);
     QTest::mouseClick(find<QAbstractButton>(*page, "raceStart"), Qt::LeftButton);
-    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceController::Phase::racing, kWaitTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), ExperimentController::Phase::running, kWaitTimeoutMs);
     QVERIFY(!find<QAbstractButton>(*page, "raceProtocols")->isEnabled());
-    QTRY_VERIFY_WITH_TIMEOUT(!page->race().lanes().empty() && page->race().lanes().front().steps > 0, kWaitTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        !page->race().progress().active.empty() && page->race().progress().active.front().steps > 0, kWaitTimeoutMs);
     QTest::mouseClick(find<QAbstractButton>(*page, "raceCancel"), Qt::LeftButton);
     QTRY_VERIFY_WITH_TIMEOUT(!page->race().isActive(), kWaitTimeoutMs);
-    QVERIFY(!page->race().result()->isComplete);
+    QVERIFY(!page->result()->isComplete);
     QTest::mouseClick(find<QAbstractButton>(*page, "raceStart"), Qt::LeftButton);
-    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceController::Phase::racing, kWaitTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), ExperimentController::Phase::running, kWaitTimeoutMs);
     page.reset();  // Destroy the page during a comparison.
     QVERIFY(!workspace.run()->isActive());
 }
@@ -334,12 +366,13 @@ void TestRacePage::withoutATargetAllTrainForTheBudgetInSteps()
     auto* budget = find<QDoubleSpinBox>(page, "raceEpochs");
     QCOMPARE(budget->suffix(), QStringLiteral(" steps"));
     budget->setValue(80.0);
+    find<QSpinBox>(page, "raceSeeds")->setValue(1);
     page.start();
-    QTRY_VERIFY_WITH_TIMEOUT(page.race().result() != nullptr, kWaitTimeoutMs);
-    QCOMPARE(page.race().result()->runs.front().steps, std::uint64_t(80));
+    QTRY_VERIFY_WITH_TIMEOUT(page.result(), kWaitTimeoutMs);
+    QCOMPARE(page.result()->runs.front().steps, std::uint64_t(80));
     QVERIFY(find<QLabel>(page, "raceHeadline")->text().startsWith(QStringLiteral("Final accuracy: ")));
     const auto* bars = find<RaceBars>(page, "raceBars");
-    QCOMPARE(bars->bars().front().protocol, page.race().result()->verdict.quality.order.front());
+    QCOMPARE(bars->bars().front().protocol, page.result()->verdict.quality.order.front());
     QVERIFY(!(bars->accessibleName() + bars->accessibleDescription()).contains(QStringLiteral("goal")));
 }
 

@@ -249,10 +249,10 @@ void TestSweepPage::aSweepRunsAndItsCellsOpenTheirRuns()
     type(1, QStringLiteral("0, 50"));
     QTest::mouseClick(find<QAbstractButton>("searchStart"), Qt::LeftButton);
     QVERIFY(page.sweep().isActive());
-    QVERIFY(m_rig.workspace().hasBlocker(Workspace::Blocker::sweep));
+    QVERIFY(m_rig.workspace().hasBlocker(Workspace::Blocker::experiment));
     QTRY_VERIFY_WITH_TIMEOUT(!page.sweep().isActive(), kWaitTimeoutMs);
     QCOMPARE(page.sweep().rows().size(), std::size_t(4));
-    QVERIFY(!m_rig.workspace().hasBlocker(Workspace::Blocker::sweep));
+    QVERIFY(!m_rig.workspace().hasBlocker(Workspace::Blocker::experiment));
     QCOMPARE(find<QLabel>("searchHeadline")->text(), sweepSentences(*page.sweep().plan(), page.sweep().rows()).front());
 
     const QString png = m_files.filePath(QStringLiteral("a.png"));

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests that the manual covers every feature in both languages, and that F1 opens the right section.
-#include "experiment/race_files.h"
-#include "experiment/sweep_columns.h"
 #include "metrics/run_state_names.h"
 #include "run_store/run_tables.h"
 #include "scenario/keys.h"
@@ -14,7 +12,7 @@
 #include "ui/run/run_page.h"
 #include "ui/shell/manual_controls.h"
 
-#include <gossip/experiment/race_folder.h>
+#include <gossip/experiment/race_result.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/summary_writer.h>
 
@@ -60,16 +58,6 @@ QStringList columnsOfStandings()
     return columns;
 }
 
-QStringList columnsOfSweep()
-{
-    QStringList columns{QStringLiteral("run"), QStringLiteral("protocol"), QStringLiteral("seed"),
-                        QStringLiteral("outcome")};
-    for (const auto& column : gossip::sweep::kMetricColumns) {
-        columns << QLatin1String(column.name);
-    }
-    return columns;
-}
-
 QStringList keysOfSummary()
 {
     gossip::Summary summary;
@@ -96,10 +84,8 @@ QMap<QString, QStringList> writtenFiles()
             {QStringLiteral("pairs.csv"), columnsOf(pairsTable().header())},
             {QStringLiteral("timeline.csv"), columnsOf(timelineTable().header())},
             {QStringLiteral("paths.csv"), columnsOf(trajectoriesTable().header())},
-            {QStringLiteral("race.csv"), columnsOf(gossip::race::runsTable().header())},
-            {QStringLiteral("curves.csv"), columnsOf(gossip::race::curvesTable().header())},
+            {QStringLiteral("race.csv"), columnsOf(gossip::trialsCsv({}, {}))},
             {QStringLiteral("standings.csv"), columnsOfStandings()},
-            {QStringLiteral("sweep.csv"), columnsOfSweep()},
             {QStringLiteral("summary.json"), keysOfSummary()}};
 }
 

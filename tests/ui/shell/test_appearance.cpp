@@ -188,7 +188,7 @@ void TestAppearance::everyPageHasOnePrimaryButton()
     find<QPushButton>("raceStart")->click();
     check("before a race");
     auto& race = m_rig.window->findChild<RacePage*>()->race();
-    QTRY_COMPARE_WITH_TIMEOUT(race.phase(), RaceController::Phase::racing, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(race.phase(), ExperimentController::Phase::running, kPatienceMs);
     check("in a race");
     race.stop();
     QTRY_VERIFY_WITH_TIMEOUT(!race.isActive(), kPatienceMs);

@@ -232,7 +232,7 @@ void TestDisplayedValues::aRaceIsNamedAndRepeatedAsItWasStarted()
     epochs->setValue(500.0);
     const QString command = page->command();
     find<QPushButton>("raceStart")->click();
-    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceController::Phase::racing, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), ExperimentController::Phase::running, kPatienceMs);
     QString why;
     QVERIFY(workspace().document()->replaceWith(bundledPath(QStringLiteral("scenarios/slow-network.json")), &why));
     QCOMPARE(epochs->value(), 500.0);
@@ -243,7 +243,7 @@ void TestDisplayedValues::aRaceIsNamedAndRepeatedAsItWasStarted()
     QCOMPARE(protocolsOf(page->command()), protocolsOf(command));
     const auto* folder = find<QLabel>("recordingFolder");
     QVERIFY2(folder->text().startsWith(QStringLiteral("Recording")), qPrintable(folder->text()));
-    QCOMPARE(folder->toolTip(), QString::fromStdString(page->race().options().folder));
+    QCOMPARE(folder->toolTip(), page->race().folder());
     page->race().stop();
     QTRY_VERIFY_WITH_TIMEOUT(!page->race().isActive(), kPatienceMs);
     QVERIFY(epochs->value() != 500.0);  // The field now follows the open scenario.

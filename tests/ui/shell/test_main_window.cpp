@@ -324,10 +324,10 @@ void TestMainWindow::noRunBeginsBesideARace()
     testWorkspace().document()->setScenario(endlessScenario());
     auto* race = m_rig.window->findChild<RacePage*>();
     find<QAbstractButton>("raceStart")->click();
-    QTRY_VERIFY_WITH_TIMEOUT(race->race().phase() == RaceController::Phase::racing, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(race->race().phase() == ExperimentController::Phase::running, kPatienceMs);
     m_rig.window->actions().start->trigger();
     QCOMPARE(testWorkspace().run()->phase(), RunSession::Phase::idle);
-    QVERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("race is going on")));
+    QVERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("comparison is running")));
     race->race().stop();
     QTRY_VERIFY_WITH_TIMEOUT(!race->race().isActive(), kPatienceMs);
     m_rig.window->actions().start->trigger();

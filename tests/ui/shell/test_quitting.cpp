@@ -130,11 +130,11 @@ void TestQuitting::aRaceIsAskedAbout()
     QTemporaryDir folder;
     QString why;
     QVERIFY(workspace().document()->save(folder.filePath(QStringLiteral("own.json")), &why));
-    RaceController& race = m_rig.window->findChild<RacePage*>()->race();
+    ExperimentController& race = m_rig.window->findChild<RacePage*>()->race();
     m_rig.window->findChild<QDoubleSpinBox*>(QStringLiteral("raceEpochs"))->setValue(500.0);
     m_rig.window->findChild<QPushButton*>(QStringLiteral("raceStart"))->click();
-    QTRY_COMPARE_WITH_TIMEOUT(race.phase(), RaceController::Phase::racing, kPatienceMs);
-    closeAnswering({QStringLiteral("Keep racing")});
+    QTRY_COMPARE_WITH_TIMEOUT(race.phase(), ExperimentController::Phase::running, kPatienceMs);
+    closeAnswering({QStringLiteral("Keep comparing")});
     QVERIFY(m_rig.window->isVisible());
     QVERIFY(race.isActive());
     closeAnswering({QStringLiteral("End it and close")});

@@ -2,76 +2,17 @@
 #pragma once
 
 #include <gossip/core/result.h>
+#include <gossip/experiment/arm_result.h>
 #include <gossip/experiment/experiment_plan.h>
-#include <gossip/experiment/race_result.h>
-#include <gossip/metrics/records.h>
+#include <gossip/experiment/trial_result.h>
 
 #include <cstddef>
-#include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
-/// The results of a sweep's runs and the conclusions drawn from them.
+/// The conclusions that are drawn from a sweep's runs.
 namespace gossip {
-
-/// The metrics of one ended run: a row of sweep.csv. A metric is nullopt if the run does not have it.
-struct TrialResult {
-    std::size_t run = 0;  ///< Index into ExperimentPlan::runs.
-    RunState outcome = RunState::finished;
-    std::optional<double> score;            ///< Summary::score
-    std::optional<double> validationScore;  ///< Summary::validationScore
-    std::optional<double> timeToTargetS;
-    std::optional<double> bytesToTarget;
-    std::optional<double> testAccuracy;
-    std::optional<double> workerAccuracyMean;
-    std::optional<double> balancedAccuracy;
-    std::optional<double> bytesSent;
-    std::optional<double> consensusDistance;
-    std::optional<double> waitedShare;  ///< Fraction of the run's time spent waiting, averaged over the workers.
-    std::optional<double> wallS;  ///< Real time. This is the only metric that depends on the computer and its load.
-
-    // The following fields are not columns of sweep.csv.
-    std::optional<double> score;            ///< Summary::score. Runs of version 0.2.0 have none.
-    std::optional<double> validationScore;  ///< Summary::validationScore
-    std::string stoppedBy;                  ///< Summary::stoppedBy
-    bool hasNotLearned = false;             ///< RunWarning::notLearned
-    double timeS = 0.0;                     ///< When the run ended, on its clock.
-    double epochs = 0.0;
-    std::uint64_t messages = 0;
-    Transfer extraTransfer;  ///< Summary::extraTransfer
-    std::string data;        ///< Summary::data
-};
-
-/// Parses a run's summary.json into a row; TrialResult::run is left at 0. Returns nullopt if the text is not a summary,
-/// or if the run was stopped by the user or by a write error.
-std::optional<TrialResult> parseSweepRow(const std::string& summaryJson);
-
-/// Returns the contents of sweep.csv.
-/// \param rows  In the order of the plan.
-std::string sweepCsv(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
-
-/// The runs that are one protocol's results in a race or study. The runs that lost the tuning are not among them.
-struct ChosenTrials {
-    std::string protocol;
-    std::optional<double> learningRate;  ///< Unset if the plan does not tune. The first rate until `isTuned`.
-    bool isTuned = false;                ///< True once every protocol has tried every rate.
-    /// Indices into ExperimentPlan::runs, in the order of the seeds. They need not have ended. Until `isTuned`, a plan
-    /// that tunes has only the first seed.
-    std::vector<std::size_t> runs;
-};
-
-/// Returns one entry per protocol of a race or study, in the order of the plan. The rate with the best validation score
-/// is chosen. Diverged runs come last, and ties and missing scores go to the earliest rate.
-std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
-
-/// The results of one setting (protocol and values), aggregated over its seeds. A metric is nullopt if no seed has it.
-struct ArmResult : ArmOutcome {
-    std::size_t run = 0;                        ///< Index of its first run in ExperimentPlan::runs.
-    std::map<std::uint64_t, std::string> data;  ///< Summary::data, by seed.
-    std::optional<SeedStats> waitedShare;
-};
 
 /// Aggregates the rows by setting, in the order of the plan. With halving, only the newest round is included, because
 /// earlier rounds ran for a shorter time.

@@ -241,6 +241,7 @@ struct Summary {
     std::optional<double> timeToTargetS;
     std::optional<std::uint64_t> bytesToTarget;
     std::optional<std::uint64_t> stepsToTarget;
+    std::optional<std::uint64_t> messagesToTarget;
     std::optional<Evaluation> evaluation;  ///< Final evaluation of the output model.
     /// Set if the workers trained alone. They then have no common model, so `evaluation`, `classes`, the inspection
     /// results and the exported model are those of this worker.

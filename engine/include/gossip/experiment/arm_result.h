@@ -2,7 +2,10 @@
 #pragma once
 
 #include <gossip/metrics/statistics.h>
+#include <gossip/scenario/effective_settings.h>
 
+#include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>
@@ -28,9 +31,13 @@ struct TargetMisses {
     double meanEpochs = 0.0;
 };
 
-/// Everything by which an arm is judged. A metric is nullopt if no run has it.
-struct ArmOutcome {
-    int runs = 0;     ///< Number of its runs that have ended.
+/// One arm, aggregated over its ended runs. A metric is nullopt if no run has it; TrialResult explains the metrics.
+struct ArmResult {
+    std::string protocol;
+    std::size_t run = 0;                        ///< Index of its first ended run in ExperimentPlan::runs.
+    EffectiveSettings settings;                 ///< Set by raceResult().
+    std::map<std::uint64_t, std::string> data;  ///< Summary::data, by seed.
+    int runs = 0;                               ///< Number of its runs that have ended.
     int reached = 0;  ///< Number of runs that reached the target accuracy. The metrics to the target cover only these.
     int diverged = 0;
     int notLearned = 0;  ///< Number of runs with RunWarning::notLearned.
@@ -38,9 +45,16 @@ struct ArmOutcome {
     std::map<std::string, TargetMisses> misses;  ///< By Summary::stoppedBy.
     std::optional<SeedStats> timeToTargetS;
     std::optional<SeedStats> bytesToTarget;
+    std::optional<SeedStats> messagesToTarget;
+    std::optional<SeedStats> stepsToTarget;
     std::optional<SeedStats> accuracy;         ///< The final test score in the scenario's `evaluation.metric`.
     std::optional<SeedStats> validationScore;  ///< The same on the validation set.
     std::optional<SeedStats> consensusDistance;
+    std::optional<SeedStats> workerAccuracyMean;
+    std::optional<SeedStats> workerAccuracyMin;
+    std::optional<SeedStats> waitedShare;
+    std::optional<SeedStats> bottleneckShare;
+    std::optional<SeedStats> busiestNodeBytes;
     std::optional<SeedStats> endS;
     std::optional<SeedStats> bytesSent;  ///< Until the end of the run, including Summary::extraTransfer.
 
