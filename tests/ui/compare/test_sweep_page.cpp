@@ -193,8 +193,7 @@ void TestSweepPage::theScenarioProposesWhatToVary()
     const auto* setup = m_rig.window->findChild<SweepSetup*>();
     QVERIFY2(setup->plan(), qPrintable(setup->errorText()));
     QCOMPARE(setup->plan()->keys, (std::vector<std::string>{"protocol.probability", "network.loss"}));
-    QCOMPARE(setup->plan()->runs.size(), std::size_t(9));
-    find<QSpinBox>("searchSeeds")->setValue(3);
+    QCOMPARE(setup->plan()->runs.size(), std::size_t(27));  // Three seeds by default.
     QTest::mouseClick(find<QAbstractButton>("searchAddKey"), Qt::LeftButton);
     QCOMPARE(setup->plan()->keys.size(), std::size_t(3));
     QVERIFY(find<QLabel>("searchCost")->text().contains(QStringLiteral("81 runs")));
@@ -245,6 +244,7 @@ void TestSweepPage::anInvalidSweepIsExplainedAndNotStarted()
 void TestSweepPage::aSweepRunsAndItsCellsOpenTheirRuns()
 {
     SweepPage& page = openSweepPage(small());
+    find<QSpinBox>("searchSeeds")->setValue(1);
     type(0, QStringLiteral("10, 100"));
     type(1, QStringLiteral("0, 50"));
     QTest::mouseClick(find<QAbstractButton>("searchStart"), Qt::LeftButton);
@@ -298,6 +298,7 @@ void TestSweepPage::aStoppedSweepCanBeReopenedAndResumed()
     longer.stop.epochs = 500.0;
     SweepPage& page = openSweepPage(longer);
     find<QDoubleSpinBox>("searchEpochs")->setValue(500.0);
+    find<QSpinBox>("searchSeeds")->setValue(1);
     type(0, QStringLiteral("10, 100"));
     type(1, QStringLiteral("0"));
     QTest::mouseClick(find<QAbstractButton>("searchStart"), Qt::LeftButton);
@@ -323,6 +324,7 @@ void TestSweepPage::withoutATargetSettingsAreRankedByAccuracy()
 {
     const SweepPage& page = openSweepPage(*gossip::parseScenario(gossip::test::smallWithoutTarget()));
     const std::optional<gossip::ExperimentPlan>& plan = page.findChild<SweepSetup*>()->plan();
+    find<QSpinBox>("searchSeeds")->setValue(1);
     QTRY_VERIFY(plan.has_value());
     QCOMPARE(plan->firstScenario.stop.steps, std::uint64_t(200));
     QCOMPARE(plan->firstScenario.stop.epochs, 0.0);
