@@ -253,9 +253,9 @@ std::vector<LocalizedText> describe(const Arms& arms, const Ranking& ranking, co
     const Arm& first = arms[ranking.order.front()];
     std::vector<std::size_t> rivals(ranking.leads.size());
     std::iota(rivals.begin(), rivals.end(), std::size_t(0));
-    const auto beaten =
-        std::ranges::stable_partition(rivals, [&](std::size_t rival) { return !ranking.leads[rival].isSignificant; });
-    const std::size_t tied = rivals.size() - beaten.size();
+    const auto beaten = std::stable_partition(rivals.begin(), rivals.end(),
+                                              [&](std::size_t rival) { return !ranking.leads[rival].isSignificant; });
+    const auto tied = std::size_t(beaten - rivals.begin());
     rivals.resize(std::min(rivals.size(), isMainMeasure ? kMaxDescribedRivals : 1));
     for (const std::size_t rival : rivals) {
         sentences.push_back(describeLead(first, arms[ranking.order[rival + 1]], ranking.leads[rival], ranking.measure));

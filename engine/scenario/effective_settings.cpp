@@ -20,7 +20,7 @@ std::vector<EffectiveSettings> effectiveSettings(const Scenario& common, std::ve
     }
     std::vector<std::string> differing;
     for (const FieldInfo& field : scenarioFields()) {
-        // The default delivery follows from the protocol, and nobody chose it.
+        // The default delivery follows from the protocol, so it is not a choice.
         if (field.path == "seed" || field.path == "network.delivery" || field.path.starts_with("protocol.")) {
             continue;
         }

@@ -77,8 +77,8 @@ Result<Scenario> parseScenario(std::string_view json, const std::vector<std::str
     GOSSIP_TRY(scenario::inlineTraceFiles(*document, folder));
     // A value for one protocol is applied last, because a value for all protocols would remove it.
     std::vector<std::string> ordered = overrides;
-    std::ranges::stable_partition(ordered,
-                                  [](const std::string& each) { return !each.starts_with("protocol_overrides"); });
+    std::stable_partition(ordered.begin(), ordered.end(),
+                          [](const std::string& each) { return !each.starts_with("protocol_overrides"); });
     for (const std::string& each : ordered) {
         GOSSIP_TRY(scenario::applyOverride(*document, each));
     }
