@@ -157,11 +157,12 @@ CostEstimator::TimeTotals CostEstimator::totalsUntil(double timeS) const
 
 CostEstimate CostEstimator::result(const Prices& prices, const Summary* summary) const
 {
-    const TimeTotals sums = totalsUntil(m_endS);
+    const Transfer extra = summary != nullptr ? summary->extraTransfer : Transfer();
+    const TimeTotals sums = totalsUntil(m_endS + extra.seconds);
     CostEstimate estimate;
-    estimate.seconds = m_endS;
+    estimate.seconds = m_endS + extra.seconds;
     estimate.machineHours = sums.machineS / kSecondsPerHour;
-    estimate.gigabytes = double(m_bytes) / kBytesPerGigabyte;
+    estimate.gigabytes = double(m_bytes + extra.bytes) / kBytesPerGigabyte;
     estimate.machineCost = estimate.machineHours * prices.machineHour;
     estimate.trafficCost = estimate.gigabytes * prices.gigabyte;
     estimate.outageSeconds = sums.outageS;
