@@ -123,7 +123,7 @@ std::string allReduceComparisonText(const Scenario& resolved, const Summary& sum
     if (resolved.workload != Workload::training || metrics.bytesSent == 0 || computed <= 0.0) {
         return {};
     }
-    const std::string ratio = formatRatio(double(metrics.bytesSent) / computed);
+    const std::string ratio = formatRatio(double(summary.totalBytes()) / computed);
     return ", " + ratio + (ratio.starts_with("1/") ? " of" : " times") + " all-reduce (" + formatBytes(computed) +
            ", computed)";
 }
@@ -253,6 +253,9 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
     text += accuracyRows(summary);
     text += siteRows(summary, data);
     text += inspectionRows(readInspection(folder));
+    if (const auto note = evaluatedWorkerNote(resolved, summary)) {
+        text += summaryRow("Trained alone", note->str());
+    }
     if (summary.groupLimit) {
         text += summaryRow("One group alone", "at most " + formatPercent(*summary.groupLimit) +
                                                   " (computed from the classes that it holds)");
@@ -267,8 +270,12 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
     text +=
         summaryRow("Messages", formatCount(metrics.messagesSent) + " sent, " + formatCount(metrics.messagesDelivered) +
                                    " delivered, " + formatCount(metrics.messagesLost) + " lost");
-    text += summaryRow("Traffic",
-                       formatBytes(double(metrics.bytesSent)) + " sent" + allReduceComparisonText(resolved, summary));
+    text += summaryRow("Traffic", formatBytes(double(summary.totalBytes())) + " sent" +
+                                      allReduceComparisonText(resolved, summary));
+    if (const auto note = extraTransferNote(resolved, summary)) {
+        text +=
+            summaryRow("", note->str() + " (" + formatFixed(summary.extraTransfer.seconds, 1) + " s more, computed)");
+    }
     text += expectedTrafficRow(summary);
     text += incompleteExchangeRows(summary);
     if (const auto& account = summary.weights) {

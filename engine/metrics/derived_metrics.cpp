@@ -195,6 +195,16 @@ std::optional<LocalizedText> precisionNote(const PrecisionChoice& found)
     return std::nullopt;
 }
 
+std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary)
+{
+    if (!summary.evaluatedWorker) {
+        return std::nullopt;
+    }
+    return LocalizedText{GOSSIP_TEXT("Each worker trained alone, so the result is the mean over their own models. The "
+                                     "mistakes, the results by class and the exported model are those of worker %1."),
+                         {scenario.workerName(*summary.evaluatedWorker)}};
+}
+
 std::optional<LocalizedText> mergeNote(const Summary& summary)
 {
     if (summary.alteredMessages == 0) {

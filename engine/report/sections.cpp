@@ -45,6 +45,16 @@ std::optional<RunReportData::TargetPoint> RunReportData::targetPoint() const
     return row ? std::optional(TargetPoint{row->timeS, row->bytesSent}) : std::nullopt;
 }
 
+double RunReportData::bytesSent() const
+{
+    return double(files.summary ? files.summary->totalBytes() : lastMetrics().bytesSent);
+}
+
+std::optional<LocalizedText> RunReportData::extraTransferNote() const
+{
+    return files.summary ? gossip::extraTransferNote(scenario(), *files.summary) : std::nullopt;
+}
+
 double RunReportData::allReduceBytes() const
 {
     const std::optional<double> model =

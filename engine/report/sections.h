@@ -42,6 +42,8 @@ struct RunReportData {
     /// Returns nullopt if the run has no target accuracy or did not reach it.
     [[nodiscard]] std::optional<TargetPoint> targetPoint() const;
     [[nodiscard]] const MetricsRow& lastMetrics() const;  ///< Metrics of the last record; there is always at least one.
+    [[nodiscard]] double bytesSent() const;               ///< Includes Summary::extraTransfer.
+    [[nodiscard]] std::optional<LocalizedText> extraTransferNote() const;
     [[nodiscard]] double allReduceBytes() const;  ///< Bytes that all-reduce would send in as many steps; 0 if unknown.
     /// Number of test images in the final evaluation; 0 if unknown.
     [[nodiscard]] std::uint64_t testImageCount() const;

@@ -5,6 +5,7 @@
 #include "report/report_format.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/derived_metrics.h>
 
 #include <algorithm>
 #include <utility>
@@ -76,6 +77,9 @@ void addInspection(const Inspection& inspection, const ProductionAssumptions& te
 Section errorsSection(const RunReportData& run, const Options& options)
 {
     Section section{{GOSSIP_TEXT("What the model gets wrong"), {}}, {}};
+    if (const auto note = run.files.summary ? evaluatedWorkerNote(run.scenario(), *run.files.summary) : std::nullopt) {
+        section.blocks.emplace_back(Paragraph{Paragraph::Kind::plain, {*note}});
+    }
     if (run.inspection) {
         addInspection(*run.inspection, options.line, section.blocks);
     }

@@ -43,15 +43,16 @@ LineFigure accuracyLines(const RunReportData& run)
             own.push_back({record.metrics.timeS, *record.metrics.workerAccuracyMean});
         }
     }
-    LineFigure figure{.title = {GOSSIP_TEXT("Accuracy over time"), {}},
-                      .x = timeAxis(scenario),
-                      .y = accuracyAxis(scenario),
-                      .lines = {{{GOSSIP_TEXT("Model made of all"), {}},
-                                 colorRoleOf(scenario.protocol.id),
-                                 downsamplePoints(averaged),
-                                 false,
-                                 dashPatternOf(scenario.protocol.id)}},
-                      .faultSpans = faultSpansOf(run)};
+    LineFigure figure{
+        .title = {GOSSIP_TEXT("Accuracy over time"), {}},
+        .x = timeAxis(scenario),
+        .y = accuracyAxis(scenario),
+        .lines = {{{trainsAlone(scenario) ? GOSSIP_TEXT("Each alone (mean)") : GOSSIP_TEXT("Model made of all"), {}},
+                   colorRoleOf(scenario.protocol.id),
+                   downsamplePoints(averaged),
+                   false,
+                   dashPatternOf(scenario.protocol.id)}},
+        .faultSpans = faultSpansOf(run)};
     if (!own.empty() && scenario.workers.count > 1) {
         figure.lines.push_back(
             {{GOSSIP_TEXT("A machine's own"), {}}, ColorRole::running, downsamplePoints(std::move(own))});
@@ -90,8 +91,7 @@ BarFigure trafficBars(const RunReportData& run)
     const std::string& protocol = run.scenario().protocol.id;
     BarFigure bars{.title = {GOSSIP_TEXT("Data sent for as many steps"), {}},
                    .x = {},
-                   .bars = {bar(nameMessage(protocolLabel(protocol)), colorRoleOf(protocol),
-                                double(run.lastMetrics().bytesSent))}};
+                   .bars = {bar(nameMessage(protocolLabel(protocol)), colorRoleOf(protocol), run.bytesSent())}};
     if (const double other = run.allReduceBytes(); other > 0.0 && colorRoleOf(protocol) != ColorRole::allReduce) {
         bars.bars.push_back(bar({GOSSIP_TEXT("All-reduce (computed)"), {}}, ColorRole::allReduce, other));
     }
@@ -138,15 +138,16 @@ Table runMetricsTable(const RunReportData& run)
                                  atGoal ? secondsMessage(atGoal->timeS) : LocalizedText{GOSSIP_TEXT("not reached"), {}},
                                  clock));
     }
-    if (communicates(scenario.protocol)) {
+    if (communicates(scenario.protocol) || run.bytesSent() > 0.0) {
         if (atGoal) {
             rows.push_back(metricRow({GOSSIP_TEXT("Data sent until then"), {}},
                                      verbatim(formatBytes(double(atGoal->bytes))),
                                      {GOSSIP_TEXT("headers and repeats included"), {}}));
         }
-        rows.push_back(metricRow({GOSSIP_TEXT("Data sent in all"), {}}, verbatim(formatBytes(double(last.bytesSent))),
-                                 {GOSSIP_TEXT("%1 messages, of which %2 were lost"),
-                                  {formatCount(last.messagesSent), formatCount(last.messagesLost)}}));
+        const LocalizedText messages{GOSSIP_TEXT("%1 messages, of which %2 were lost"),
+                                     {formatCount(last.messagesSent), formatCount(last.messagesLost)}};
+        rows.push_back(metricRow({GOSSIP_TEXT("Data sent in all"), {}}, verbatim(formatBytes(run.bytesSent())),
+                                 run.extraTransferNote().value_or(messages)));
     }
     if (const auto accuracy = run.accuracy()) {
         rows.push_back(metricRow({GOSSIP_TEXT("Accuracy at the end"), {}}, verbatim(formatPercent(*accuracy)),
@@ -201,11 +202,15 @@ std::vector<LocalizedText> conclusionsOf(const RunReportData& run)
         add(describeInspectionErrors(run.inspection->misses(at), run.inspection->falseAlarms(at)));
     }
     if (colorRoleOf(scenario.protocol.id) != ColorRole::allReduce) {
-        add(describeTraffic(double(run.lastMetrics().bytesSent), run.allReduceBytes()));
+        add(describeTraffic(run.bytesSent(), run.allReduceBytes()));
     }
     add(describeFaults(run.faultImpacts));
     add(describeLocalModels(run.accuracy(), run.lastMetrics().workerAccuracyMean, run.lastMetrics().workerAccuracyMin));
-    return sentencesOf(std::move(findings));
+    std::vector<LocalizedText> sentences = sentencesOf(std::move(findings));
+    if (const auto note = run.files.summary ? evaluatedWorkerNote(scenario, *run.files.summary) : std::nullopt) {
+        sentences.push_back(*note);
+    }
+    return sentences;
 }
 
 std::vector<KeyMetric> keyMetricsOf(const RunReportData& run)
@@ -221,12 +226,13 @@ std::vector<KeyMetric> keyMetricsOf(const RunReportData& run)
                          {scenario.clock == Clock::simulated ? GOSSIP_TEXT("virtual time") : clockName(scenario), {}}});
     }
     const double other = run.allReduceBytes();
-    const auto sent = double(run.lastMetrics().bytesSent);
+    const double sent = run.bytesSent();
     facts.push_back({{GOSSIP_TEXT("Data sent"), {}},
                      verbatim(formatBytes(sent)),
                      other > 0.0 && sent > 0.0
                          ? LocalizedText{GOSSIP_TEXT("%1 of all-reduce (computed)"), {formatRatio(sent / other)}}
-                         : LocalizedText{GOSSIP_TEXT("%1 messages"), {formatCount(run.lastMetrics().messagesSent)}}});
+                         : run.extraTransferNote().value_or(LocalizedText{
+                               GOSSIP_TEXT("%1 messages"), {formatCount(run.lastMetrics().messagesSent)}})});
     if (run.inspection) {
         const ThresholdPoint& at = run.inspection->point();
         facts.push_back({{GOSSIP_TEXT("Missed defects"), {}},

@@ -7,6 +7,7 @@
 #include "run_store/run_tables.h"
 #include "run_store/summary_json.h"
 
+#include <gossip/metrics/derived_metrics.h>
 #include <gossip/network/event_format.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/data_path.h>
@@ -227,6 +228,17 @@ void addSummary(const std::string& text, RunFiles& files)
     files.machine = std::move(read->machine);
 }
 
+/// For workers that trained alone, version 0.2.0 recorded the results of their averaged model, which nobody had.
+void replaceAverageOfUnrelatedModels(Record& record)
+{
+    const std::optional<double> own = attainableAccuracy(record, Metric::accuracy);
+    if (int(record.groups.size()) == record.metrics.workersAlive && record.metrics.testAccuracy != own) {
+        record.metrics.testAccuracy = own;
+        record.metrics.balancedAccuracy = attainableAccuracy(record, Metric::balancedAccuracy);
+        record.metrics.testLoss.reset();
+    }
+}
+
 }  // namespace
 
 RunFolderState runFolderState(const std::string& folder)
@@ -268,6 +280,9 @@ Result<RunFiles> readRunFolder(const std::string& folder)
     files.scenario = std::move(*scenario);
     files.scenario.workers.count = effectiveWorkerCount(files.scenario);
     GOSSIP_TRY(RunCsvLoader(folder, files).readAll());
+    if (trainsAlone(files.scenario)) {
+        std::ranges::for_each(files.records, replaceAverageOfUnrelatedModels);
+    }
     if (const auto summary = io::readSummaryText(folder)) {
         addSummary(*summary, files);
     }

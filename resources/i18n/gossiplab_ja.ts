@@ -1691,6 +1691,10 @@
         <translation>%1 は実験が書いたものではないので、読み込みませんでした。</translation>
     </message>
     <message>
+        <source>The predictions in %1 are missing or damaged.</source>
+        <translation>予測結果のファイル %1 がないか、壊れています。</translation>
+    </message>
+    <message>
         <source>The evaluation was given up.</source>
         <translation>測定を途中でやめました。</translation>
     </message>
@@ -3547,6 +3551,14 @@
         <translation>統合モデル</translation>
     </message>
     <message>
+        <source>Each alone (mean)</source>
+        <translation>単独学習（平均）</translation>
+    </message>
+    <message>
+        <source>Each worker trained alone, so the result is the mean over their own models. The mistakes, the results by class and the exported model are those of worker %1.</source>
+        <translation>各計算機が単独で学習したため、結果は各モデルの成績の平均です。誤判定、クラス別の成績、保存するモデルは計算機 %1 のものです。</translation>
+    </message>
+    <message>
         <source>A machine&apos;s own</source>
         <translation>手元のモデル（平均）</translation>
     </message>
@@ -3589,6 +3601,14 @@
     <message>
         <source>%1 messages, of which %2 were lost</source>
         <translation>メッセージ%1件、うち消失%2件</translation>
+    </message>
+    <message>
+        <source>including %1 to upload the data</source>
+        <translation>データのアップロード %1 を含む</translation>
+    </message>
+    <message>
+        <source>including %1 for the final averaging</source>
+        <translation>最後のモデル平均化 %1 を含む</translation>
     </message>
     <message>
         <source>Accuracy at the end</source>
@@ -4113,6 +4133,10 @@
     <message>
         <source>The model has not learned.</source>
         <translation>モデルは学習できていません。</translation>
+    </message>
+    <message>
+        <source>The models have not learned: no worker has one that is clearly better than always answering the majority class.</source>
+        <translation>モデルは学習できていません。どの計算機のモデルも、最も多いクラスを常に答える場合と比べて明らかに良いとはいえません。</translation>
     </message>
     <message>
         <source>The model has not learned: it answers “%1” for %2 of %3 test samples, whatever their class.</source>
@@ -5889,6 +5913,10 @@
         <translation>全台（仮定）</translation>
     </message>
     <message>
+        <source>Each alone</source>
+        <translation>単独学習</translation>
+    </message>
+    <message>
         <source>Balanced</source>
         <translation>種類を均等に数えた値</translation>
     </message>
@@ -7150,6 +7178,10 @@ Hキーで復旧します。</translation>
         <translation>統合モデル</translation>
     </message>
     <message>
+        <source>First worker&apos;s model</source>
+        <translation>先頭の計算機のモデル</translation>
+    </message>
+    <message>
         <source>Something else is still being written. Try again in a moment.</source>
         <translation>ほかの書き出しが続いています。少し待ってからもう一度お試しください。</translation>
     </message>
@@ -7698,6 +7730,10 @@ their mean</source>
     <message>
         <source>If all models were collected</source>
         <translation>全台を集めた場合（仮定）</translation>
+    </message>
+    <message>
+        <source>Each alone (mean)</source>
+        <translation>単独学習（平均）</translation>
     </message>
     <message>
         <source>Single lines disturbed</source>
@@ -10607,6 +10643,18 @@ messages</source>
     <message>
         <source>If all were collected</source>
         <translation>全台を集めた場合（仮定）</translation>
+    </message>
+    <message>
+        <source>Each alone (mean)</source>
+        <translation>単独学習（平均）</translation>
+    </message>
+    <message>
+        <source>First worker&apos;s model</source>
+        <translation>先頭の計算機のモデル</translation>
+    </message>
+    <message>
+        <source>Data sent: %1</source>
+        <translation>通信量：%1</translation>
     </message>
     <message>
         <source>after %1 sent</source>

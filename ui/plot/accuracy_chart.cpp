@@ -63,7 +63,7 @@ void AccuracyChart::setReferencesShown(bool shown)
 void AccuracyChart::configure()
 {
     m_averaged.label = tr("Mean model");
-    m_unattainable.label = tr("If collected");
+    m_unattainable.label = gossip::trainsAlone(scenario()) ? tr("Each alone") : tr("If collected");
     m_local.label = tr("Workers' models");
     m_balanced.label = tr("Balanced");
     for (std::size_t i = 0; i < m_islandNames.size(); ++i) {

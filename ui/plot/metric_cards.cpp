@@ -218,8 +218,10 @@ void MetricCards::showAccuracy()
         m_cards[0]->displayAccuracy(tr("Mean model, accuracy"), m_facts.testImageCounts.outputModel,
                                     percentText(m_facts.accuracy), targetNote());
     } else {
-        m_cards[0]->displayAccuracy(tr("If all models were collected"), m_facts.testImageCounts.outputModel,
-                                    percentText(m_facts.accuracy), islandsText(m_facts.islands, m_scenario), false);
+        const bool isAlone = gossip::trainsAlone(m_scenario) && !m_facts.exchanges;
+        m_cards[0]->displayAccuracy(isAlone ? tr("Each alone (mean)") : tr("If all models were collected"),
+                                    m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy),
+                                    islandsText(m_facts.islands, m_scenario), isAlone);
     }
     QStringList note;
     note << tr("Lowest %1").arg(percentText(m_facts.workerAccuracyMin));
@@ -270,16 +272,17 @@ void MetricCards::showTraffic()
 {
     const auto model = gossip::modelBytes(m_scenario, m_dataset, m_facts.bytesSent, m_facts.messagesSent);
     const double computed = model ? gossip::allReduceBytes(m_facts.workers, *model, m_facts.steps) : 0.0;
-    const QString sent = byteCountText(m_facts.bytesSent);
+    const std::uint64_t total = m_facts.bytesSent + m_facts.extraBytes;
+    const QString sent = byteCountText(total);
     if (m_scenario.workload != gossip::Workload::training || m_facts.bytesSent == 0 || computed <= 0.0) {
         const QString messages = tr("%1 messages").arg(QLocale().toString(qulonglong(m_facts.messagesSent)));
         return m_cards[3]->displayRatio(tr("Data sent"), sent, {}, messages);
     }
-    const QString ratio = QString::fromStdString(gossip::formatRatio(double(m_facts.bytesSent) / computed));
+    const QString ratio = QString::fromStdString(gossip::formatRatio(double(total) / computed));
     m_cards[3]->displayRatio(tr("Data sent"), sent,
                              ratio.startsWith(QLatin1String("1/")) ? tr("%1 of all-reduce").arg(ratio)
                                                                    : tr("%1 × all-reduce").arg(ratio),
-                             tr("%1, computed").arg(byteCountText(std::uint64_t(computed), m_facts.bytesSent)));
+                             tr("%1, computed").arg(byteCountText(std::uint64_t(computed), total)));
 }
 
 }  // namespace gossip::ui

@@ -16,6 +16,7 @@
 #include "ui/session/scenario_io.h"
 
 #include <gossip/export/run_export.h>
+#include <gossip/metrics/derived_metrics.h>
 #include <gossip/model_io/model_file.h>
 #include <gossip/protocols/catalog.h>
 
@@ -243,7 +244,9 @@ void ExportPanel::fillModels()
     const bool ofFolder = m_run->hasRun() && m_run->engineRun() == nullptr;  // A run folder holds no local models.
     const int workers = ofFolder ? 0 : gossip::effectiveWorkerCount(scenario);
     const int chosen = std::max(0, m_model->currentIndex());
-    QStringList names{tr("Mean model")};
+    const gossip::Summary* summary = m_run->summary();
+    const bool isAlone = summary != nullptr ? summary->evaluatedWorker.has_value() : gossip::trainsAlone(scenario);
+    QStringList names{isAlone ? tr("First worker's model") : tr("Mean model")};
     if (!ofFolder || QFileInfo::exists(m_run->folder() + QLatin1String("/best.onnx"))) {
         names << tr("Best so far");
     }

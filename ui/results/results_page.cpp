@@ -22,6 +22,7 @@
 
 #include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/traffic.h>
 
 #include <QDir>
 #include <QFrame>
@@ -59,12 +60,6 @@ QTableView* makeResultTable(QWidget* parent, QAbstractItemModel* model)
     made->setWordWrap(false);
     made->setCornerButtonEnabled(false);
     return made;
-}
-
-/// Returns the caption for the averaged model, which is marked as hypothetical if the workers could not have formed it.
-QString averagedModelCaption(bool couldExist)
-{
-    return couldExist ? ResultsPage::tr("Mean model") : ResultsPage::tr("If all were collected");
 }
 
 }  // namespace
@@ -326,7 +321,7 @@ void ResultsPage::showMetrics()
     } else {
         showConsensusMetrics();
     }
-    m_cards[3]->display(tr("Data sent"), byteCountText(m_facts.bytesSent),
+    m_cards[3]->display(tr("Data sent"), byteCountText(bytesSent()),
                         tr("%1 messages").arg(QLocale().toString(qulonglong(m_facts.messagesSent))));
     m_partitionWarning->setText(
         m_run->isActive()
@@ -336,6 +331,11 @@ void ResultsPage::showMetrics()
                  "its accuracy is that of all workers collected in one place."));
     const bool isPartitioned = m_run->isActive() ? m_facts.components.size() > 1 : !m_facts.averagedModelAttainable;
     m_partitionWarning->setVisible(isPartitioned && scenario.workload == gossip::Workload::training);
+    if (const gossip::Summary* summary = m_run->summary(); summary != nullptr && summary->evaluatedWorker) {
+        m_partitionWarning->setText(engineText(*gossip::evaluatedWorkerNote(scenario, *summary)));
+    } else if (m_run->isActive() && isTrainingAlone()) {
+        m_partitionWarning->hide();
+    }
     showConditions();
 }
 
@@ -371,7 +371,7 @@ void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)
                             note);
     } else {
         m_cards[1]->display(tr("Training time"), secondsText(m_facts.timeS),
-                            tr("%1 sent").arg(byteCountText(m_facts.bytesSent)));
+                            tr("%1 sent").arg(byteCountText(bytesSent())));
     }
     m_cards[2]->displayAccuracy(tr("Workers' own models"), m_facts.testImageCounts.localModels,
                                 percentText(m_facts.workerAccuracyMean),
@@ -402,6 +402,9 @@ void ResultsPage::showConditions()
     }
     if (const auto note = summary != nullptr ? gossip::mergeNote(*summary) : std::nullopt) {
         parts << engineText(*note);
+    }
+    if (const auto note = summary != nullptr ? gossip::extraTransferNote(scenario, *summary) : std::nullopt) {
+        parts << tr("Data sent: %1").arg(engineText(*note));
     }
     m_conditions->setText(parts.join(tr(" · ")));
     for (QPushButton* button : {m_compare, m_report}) {
@@ -452,7 +455,7 @@ QString ResultsPage::comparisonText() const
     const gossip::McNemarResult models =
         gossip::mcNemarTest(*summary->evaluation, m_evaluation, m_run->dataset()->test);
     return engineText(gossip::describeMcNemarResult(models,
-                                                    averagedModelCaption(m_facts.averagedModelAttainable).toStdString(),
+                                                    outputModelName(m_facts.averagedModelAttainable).toStdString(),
                                                     workerText(m_run->scenario(), m_evaluatedWorker).toStdString()));
 }
 
@@ -468,9 +471,38 @@ void ResultsPage::updateSizes()
     }
 }
 
+bool ResultsPage::isTrainingAlone() const
+{
+    return gossip::trainsAlone(m_run->scenario()) && !m_facts.exchanges;
+}
+
+std::uint64_t ResultsPage::bytesSent() const
+{
+    return m_facts.bytesSent + (m_run->summary() != nullptr ? m_run->summary()->extraTransfer.bytes : 0);
+}
+
+/// Returns the caption for the accuracy in the records, which is marked as hypothetical if it is that of an averaged
+/// model that the workers could not have formed.
+QString ResultsPage::averagedModelCaption(bool couldExist) const
+{
+    return isTrainingAlone() ? tr("Each alone (mean)") : outputModelName(couldExist);
+}
+
+QString ResultsPage::outputModelName(bool couldExist) const
+{
+    const gossip::Summary* summary = m_run->summary();
+    if (summary != nullptr && summary->evaluatedWorker) {
+        return workerText(m_run->scenario(), *summary->evaluatedWorker);
+    }
+    if (summary == nullptr && isTrainingAlone()) {
+        return tr("First worker's model");
+    }
+    return couldExist ? tr("Mean model") : tr("If all were collected");
+}
+
 QString ResultsPage::evaluatedModelName() const
 {
-    return m_evaluatedWorker < 0 ? averagedModelCaption(m_evaluatedModelCouldExist)
+    return m_evaluatedWorker < 0 ? outputModelName(m_evaluatedModelCouldExist)
                                  : workerText(m_run->scenario(), m_evaluatedWorker);
 }
 

@@ -89,6 +89,7 @@ void RunOverviewTracker::apply(const gossip::RunUpdate& update)
 void RunOverviewTracker::finish(const gossip::Summary& summary)
 {
     m_facts.hasNotLearned = summary.hasWarning(gossip::RunWarning::notLearned);
+    m_facts.extraBytes = summary.extraTransfer.bytes;
 }
 
 void applyRecord(const gossip::Record& record, RunOverview& facts)

@@ -79,6 +79,7 @@ private Q_SLOTS:
     void init();
     void everyImageIsInExactlyOneSplit();
     void loadingGivesTheSameData();
+    void theUploadIsTheSizeOfTheSourceFiles();
     void givenSplitsAreKeptAndLeaksExcluded();
     void aSingleClassTrainingSplitIsRedrawn();
     void classesAreMergedAndLeftOut();
@@ -182,6 +183,32 @@ void TestUserImport::loadingGivesTheSameData()
     QVERIFY((*loaded)->train.names == import.data->train.names);
     QVERIFY((*loaded)->train.pixels == import.data->train.pixels);
     QVERIFY((*loaded)->test.names == import.data->test.names);
+}
+
+void TestUserImport::theUploadIsTheSizeOfTheSourceFiles()
+{
+    const Files files = user_files::images("ok", 20, 1) + user_files::images("ng", 20, 2);
+    write(files);
+    QByteArray table = "x,class\n";
+    for (int row = 0; row < 100; ++row) {
+        table += QByteArray::number(row * 1.5) + (row % 2 == 0 ? ",ok\n" : ",ng\n");
+    }
+    user_files::write(m_folder->path(), {{"all.zip", user_files::zip(files)}, {"rows.csv", table}});
+    DatasetSpec spec = scenario({"dataset.split.validation_share=0.1"}).dataset;
+    for (const char* source : {"data", "data", "all.zip"}) {  // The second import uses the cache.
+        spec.path = m_folder->filePath(QLatin1String(source)).toStdString();
+        const DatasetPtr data = *load(spec);
+        std::uint64_t expected = 0;
+        for (const LabeledSamples* split : {&data->train, &data->validation}) {
+            for (const std::string& name : split->names) {
+                expected += std::uint64_t(QFile(m_folder->filePath(QString::fromStdString("data/" + name))).size());
+            }
+        }
+        QVERIFY(expected > 0);
+        QCOMPARE(data->sourceBytes, expected);
+    }
+    spec.path = m_folder->filePath(QStringLiteral("rows.csv")).toStdString();
+    QVERIFY(std::abs(double((*load(spec))->sourceBytes) - 0.8 * double(table.size())) <= 20.0);
 }
 
 void TestUserImport::givenSplitsAreKeptAndLeaksExcluded()

@@ -513,7 +513,8 @@ void TestDocuments::aResumedRunLooksLikeOneRun()
     QVERIFY(history.facts().accuracy.has_value());
     m_window->actions().stop->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
-    QCOMPARE(*currentWorkspace().run()->summary()->timeToTargetS, targetMonitor.reached()->timeS);
+    const gossip::Summary& summary = *currentWorkspace().run()->summary();
+    QCOMPARE(*summary.timeToTargetS, targetMonitor.reached()->timeS + summary.extraTransfer.seconds);
     QVERIFY(!wasInterrupted(runFolderState(folder)));
 }
 

@@ -87,6 +87,7 @@ private Q_SLOTS:
     void aFewEpochsMayBeRaced();
     void aHintGoesWhenTheRunBegins();
     void aRunThatEndedPartitionedHasNoAveragedModel();
+    void trainingAloneNamesTheEvaluatedWorker();
     void aNameWithoutEndingGetsOne();
     void aMessageLeavesTheTimelineInSight();
     void theModelsButtonsAreScrolledTo();
@@ -323,6 +324,20 @@ void TestDisplayedValues::aRunThatEndedPartitionedHasNoAveragedModel()
     const QString all = texts.join(QLatin1Char('\n'));
     QVERIFY2(all.contains(QStringLiteral("(If all were collected, ")), qPrintable(all));
     QVERIFY2(!all.contains(QStringLiteral("(Mean model, ")), qPrintable(all));
+}
+
+void TestDisplayedValues::trainingAloneNamesTheEvaluatedWorker()
+{
+    gossip::Scenario scenario = shortScenario();
+    scenario.protocol = {"isolated", {}, {}};
+    runToTheEnd(scenario);
+    QString all;
+    for (const QLabel* label : m_rig.window->findChild<ResultsPage*>()->findChildren<QLabel*>()) {
+        all += label->text() + QLatin1Char('\n');
+    }
+    QVERIFY2(all.contains(QString::fromStdString("are those of worker " + scenario.workerName(0))), qPrintable(all));
+    QVERIFY2(!all.contains(QStringLiteral("collected")) && !all.contains(QStringLiteral("(Mean model")),
+             qPrintable(all));
 }
 
 void TestDisplayedValues::aNameWithoutEndingGetsOne()

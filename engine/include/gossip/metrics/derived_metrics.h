@@ -55,6 +55,9 @@ EvaluationSampleCounts evaluationSampleCounts(const EvaluationSpec& evaluation, 
 /// faster. Returns nullopt if there is nothing to report.
 std::optional<LocalizedText> precisionNote(const PrecisionChoice& found);
 
+/// Says whose model the detailed results belong to, or returns nullopt unless Summary::evaluatedWorker is set.
+std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary);
+
 /// Returns a note on how many messages robust aggregation (`protocol.merge`) altered, or nullopt if it altered none.
 std::optional<LocalizedText> mergeNote(const Summary& summary);
 
