@@ -369,10 +369,9 @@ void TestRace::effectiveSettingsAreListedPerProtocol()
         return text;
     };
     concludeRace(result, scenario, {"gosgd", "pooled", "allreduce"}, {});
-    QCOMPARE(
-        settingsOf(0),
-        std::string(
-            "training.batch=32 training.learning_rate=0.1 network.compression=\"int8\" protocol.probability=0.02 "));
+    QCOMPARE(QString::fromStdString(settingsOf(0)),
+             QStringLiteral("training.batch=32 training.learning_rate=0.1 workers.count=8 network.compression=\"int8\" "
+                            "protocol.probability=0.02 "));
     QVERIFY(settingsOf(1).starts_with("training.batch=128 training.learning_rate=0.02 "));
     QVERIFY(settingsOf(2).find("network.compression=\"none\"") != std::string::npos);
     QVERIFY(raceJson(scenario, result).find("\"training.learning_rate\": 0.02") != std::string::npos);
