@@ -95,8 +95,8 @@ int runCommand(const RunArguments& given)
     if (arguments.seed) {
         settings.push_back("seed=" + std::to_string(*arguments.seed));
     }
-    const Result<Scenario> given = readScenario(arguments.scenario, settings);
-    const Result<Scenario> scenario = given ? scenarioForSingleRun(*given, settings) : given;
+    const Result<Scenario> read = readScenario(arguments.scenario, settings);
+    const Result<Scenario> scenario = read ? scenarioForSingleRun(*read, settings) : read;
     if (!scenario) {
         return printDiagnostic(scenario.error().str(), kExitBadInput);
     }
