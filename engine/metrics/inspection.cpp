@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/metrics/inspection.h>
 
+#include "metrics/defect_scores.h"
+
 #include <algorithm>
 #include <array>
 #include <cmath>
 #include <string_view>
+#include <utility>
 
 namespace gossip {
 
@@ -26,53 +29,19 @@ std::string normalizeClassName(std::string_view name)
     return plain;
 }
 
-/// The sorted defect scores of one split, for counting the errors at any threshold.
-class DefectScores {
-public:
-    DefectScores(const LabeledSamples& split, int goodClass, const Evaluation& evaluation)
-    {
-        const std::size_t classes =
-            evaluation.sampleIndices.empty() ? 0 : evaluation.probabilities.size() / evaluation.sampleIndices.size();
-        for (std::size_t row = 0; row < evaluation.sampleIndices.size(); ++row) {
-            const std::span<const float> total = std::span(evaluation.probabilities).subspan(row * classes, classes);
-            (split.labels[evaluation.sampleIndices[row]] == goodClass ? m_good : m_defects)
-                .push_back(defectScore(total, goodClass));
-        }
-        std::sort(m_good.begin(), m_good.end());
-        std::sort(m_defects.begin(), m_defects.end());
+DefectScores defectScoresOf(const LabeledSamples& split, int goodClass, const Evaluation& evaluation)
+{
+    const std::size_t classes =
+        evaluation.sampleIndices.empty() ? 0 : evaluation.probabilities.size() / evaluation.sampleIndices.size();
+    std::vector<double> good;
+    std::vector<double> defects;
+    for (std::size_t row = 0; row < evaluation.sampleIndices.size(); ++row) {
+        const std::span<const float> answer = std::span(evaluation.probabilities).subspan(row * classes, classes);
+        (split.labels[evaluation.sampleIndices[row]] == goodClass ? good : defects)
+            .push_back(defectScore(answer, goodClass));
     }
-    [[nodiscard]] PieceCounts pieces() const { return {m_defects.size(), m_good.size()}; }
-    [[nodiscard]] InspectionErrors errorsAt(double threshold) const
-    {
-        const auto below = [threshold](const std::vector<double>& scores) {
-            return std::uint64_t(std::lower_bound(scores.begin(), scores.end(), threshold) - scores.begin());
-        };
-        return {below(m_defects), m_good.size() - below(m_good)};
-    }
-    /// Returns the candidate thresholds in increasing order: 0, the midpoint between every two adjacent scores, and the
-    /// default threshold.
-    [[nodiscard]] std::vector<double> thresholds() const
-    {
-        std::vector<double> scores(m_good.size() + m_defects.size());
-        std::merge(m_good.begin(), m_good.end(), m_defects.begin(), m_defects.end(), scores.begin());
-        scores.push_back(1.0);  // Adds a last threshold that lets all pieces pass, if one exists.
-        scores.erase(std::unique(scores.begin(), scores.end()), scores.end());
-        std::vector<double> found{0.0};
-        for (std::size_t i = 1; i < scores.size(); ++i) {
-            const double middle = scores[i - 1] + (scores[i] - scores[i - 1]) / 2.0;
-            found.push_back(middle > scores[i - 1] ? middle : scores[i]);
-        }
-        const auto usual = std::lower_bound(found.begin(), found.end(), kDefaultThreshold);
-        if (usual == found.end() || *usual != kDefaultThreshold) {
-            found.insert(usual, kDefaultThreshold);
-        }
-        return found;
-    }
-
-private:
-    std::vector<double> m_good;
-    std::vector<double> m_defects;
-};
+    return {std::move(good), std::move(defects)};
+}
 
 /// Returns true if \p middle lies on or above the line between its neighbors, so that it is never cheaper than both of
 /// them.
@@ -156,8 +125,8 @@ double defectScore(std::span<const float> probabilities, int goodClass)
 std::optional<Inspection> computeInspection(const Dataset& data, int goodClass, const Evaluation& test,
                                             const Evaluation& validation)
 {
-    const DefectScores tested(data.test, goodClass, test);
-    const DefectScores validated(data.validation, goodClass, validation);
+    const DefectScores tested = defectScoresOf(data.test, goodClass, test);
+    const DefectScores validated = defectScoresOf(data.validation, goodClass, validation);
     Inspection inspection;
     inspection.goodClass = data.classNames[std::size_t(goodClass)];
     inspection.test = tested.pieces();

@@ -53,14 +53,15 @@ struct StudyArmResult {
     Status status = Status::learned;   ///< A diverged arm has no other results than its settings and folder.
     Estimate score;                    ///< In the study's metric.
     std::vector<double> scoreBySite;   ///< Of the model that each site ends up with.
-    std::optional<Estimate> missRate;  ///< Set if there is a good class, like the next two.
+    std::optional<Estimate> missRate;  ///< Set if Study::hasMissRates, like the next two.
     double falseAlarmRate = 0.0;
     std::vector<double> missRateBySite;
-    std::optional<double> yearlyCost;  ///< Set if the prices suffice.
+    std::optional<Estimate> yearlyCost;  ///< Set if the prices suffice.
     double seconds = 0.0;              ///< Simulated, including the final averaging or the upload.
     double bytesSent = 0.0;            ///< Likewise.
     Scenario scenario;                 ///< The effective settings, with the first seed.
     std::string runFolder;             ///< The run with the first seed.
+    std::vector<std::string> runNames;  ///< The folders below runs/ that the results come from, one per seed.
     /// The rule for the model in `runFolder` at the study's operating point. Unset for StudyArm::local.
     std::optional<InspectionRule> rule;
 };
@@ -82,6 +83,7 @@ struct Study {
     Difference gossipOverLocal;
     Difference centralizedOverGossip;
     Difference centralizedOverLocal;
+    bool hasMissRates = false;  ///< True if the test set has good pieces and defects.
     /// The miss rate of gossip minus that of the sites alone.
     std::optional<Difference> missRateChange;
     bool usesCheapestThreshold = false;  ///< If false, miss rates are compared at equal false alarm rates.
@@ -89,6 +91,15 @@ struct Study {
 
     [[nodiscard]] const StudyArmResult& arm(StudyArm which) const { return arms[std::size_t(which)]; }
 };
+
+/// Returns true if the first of two methods is significantly better than the second.
+inline bool isClearGain(const Difference& difference)
+{
+    return difference.isSignificant && difference.mean > 0.0;
+}
+
+/// Applies the rule that engine/docs/comparisons.md describes to the arms and differences of \p study.
+StudyRecommendation recommend(const Study& study);
 
 /// Reads a study folder, which may be incomplete or being written, and computes the results with the prices that are
 /// stored in it. Blocks for up to a few seconds.

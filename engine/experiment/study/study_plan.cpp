@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/experiment/study.h>
+
+#include "experiment/race_metrics.h"
+#include "experiment/study/study_data.h"
+
+#include <gossip/data/partition.h>
+#include <gossip/nn/table_data.h>
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+constexpr int kStudySimulatedSites = 3;
+constexpr double kStudyValidationShare = 0.1;
+constexpr double kStudyStepMs = 10.0;
+constexpr double kStudyEvaluations = 10.0;
+
+/// Replaces each group of workers by one worker, so that training alone gives one model per site.
+void mergeWorkersOfEachSite(Scenario& scenario)
+{
+    const std::vector<int> siteOfWorker = scenario.groupOfWorker();
+    WorkersSpec& workers = scenario.workers;
+    if (workers.groups.size() < 2 || std::ranges::count(siteOfWorker, -1) > 0) {
+        return;
+    }
+    if (int(workers.groups.size()) < workers.count) {
+        for (auto& [label, holders] : scenario.dataset.partition.holders) {
+            std::set<int> sites;
+            for (const int worker : holders) {
+                sites.insert(siteOfWorker[std::size_t(worker)]);
+            }
+            holders.assign(sites.begin(), sites.end());
+        }
+        // These settings are about single workers and have no meaning for the merged ones.
+        scenario.dataset.labelNoiseByWorker.clear();
+        scenario.topology = {};
+        scenario.topologyChanges.clear();
+        scenario.traces = {};
+        workers.speed.clear();
+        workers.count = int(workers.groups.size());
+        for (int site = 0; site < workers.count; ++site) {
+            workers.groups[std::size_t(site)].second = {site};
+        }
+    }
+    workers.names.assign(std::size_t(workers.count), {});
+    for (const auto& [name, members] : workers.groups) {
+        workers.names[std::size_t(members.front())] = name;
+    }
+}
+
+/// Every arm must see equally many samples. A time limit would give the one centralized machine fewer.
+StopSpec equalBudget(const Scenario& scenario)
+{
+    StopSpec stop{.epochs = scenario.stop.epochs, .steps = scenario.stop.steps};
+    if (stop.epochs <= 0.0 && stop.steps == 0) {
+        const double stepsPerWorker = std::ceil(scenario.stop.seconds * 1000.0 / scenario.workers.stepMs);
+        stop.steps = std::uint64_t(stepsPerWorker) * std::uint64_t(scenario.workers.count);
+    }
+    return stop;
+}
+
+/// Only the final models count, so frequent evaluations would just take time.
+void limitEvaluations(Scenario& scenario, std::size_t trainingSamples)
+{
+    const StopSpec& stop = scenario.stop;
+    const double steps =
+        stop.steps > 0 ? double(stop.steps) : stop.epochs * double(trainingSamples) / scenario.training.batch;
+    const double seconds = steps / scenario.workers.count * scenario.workers.stepMs / 1000.0;
+    scenario.evaluation.everyS = std::max(scenario.evaluation.everyS, seconds / kStudyEvaluations);
+}
+
+std::vector<std::uint64_t> countByClass(const LabeledSamples& split, std::size_t classes)
+{
+    std::vector<std::uint64_t> counts(classes);
+    for (const std::uint16_t label : split.labels) {
+        ++counts[label];
+    }
+    return counts;
+}
+
+Result<StudyData> describeStudyData(const Scenario& scenario, const Dataset& data)
+{
+    const Result<ClassCounts> shares = classCounts(scenario, data);
+    GOSSIP_TRY(shares);
+    StudyData described;
+    described.isTable = isTable(data);
+    described.hasSimulatedSites = scenario.dataset.partition.kind != PartitionKind::sites;
+    described.classes = data.classNames;
+    described.goodClass = findGoodClass(data.classNames, scenario.dataset.import.goodClass);
+    for (std::size_t site = 0; site < shares->size(); ++site) {
+        const std::vector<std::string>& names = scenario.workers.names;
+        described.sites.push_back(names.empty() ? std::to_string(site + 1) : names[site]);
+        described.training.emplace_back((*shares)[site].begin(), (*shares)[site].end());
+    }
+    described.validation = countByClass(data.validation, data.classNames.size());
+    described.test = countByClass(data.test, data.classNames.size());
+    return described;
+}
+
+}  // namespace
+
+Scenario studyScenario(Scenario scenario)
+{
+    scenario.clock = Clock::simulated;
+    scenario.nodes = {};
+    scenario.faults.clear();
+    scenario.scenes.clear();
+    if (scenario.workers.stepMs <= 0.0 || scenario.workers.measureStep) {
+        scenario.workers.stepMs = kStudyStepMs;
+        scenario.workers.measureStep = false;
+    }
+    scenario.stop = equalBudget(scenario);
+    mergeWorkersOfEachSite(scenario);
+    if (scenario.workers.count < 2) {
+        scenario.workers = {.count = kStudySimulatedSites,
+                            .speed = {},
+                            .stepMs = scenario.workers.stepMs,
+                            .names = {},
+                            .groups = {}};
+        scenario.dataset.partition = {};
+    }
+    if (!race::isGossip(scenario.protocol.id)) {
+        scenario.protocol = {};
+        scenario.protocol.id = "gosgd-rr";
+    }
+    if (scenario.dataset.split.validationShare <= 0.0) {
+        scenario.dataset.split.validationShare = kStudyValidationShare;
+    }
+    scenario.evaluation.samples = 0;
+    scenario.evaluation.goal = 0.0;
+    return scenario;
+}
+
+Result<ExperimentPlan> planStudy(const Scenario& scenario, const DatasetPtr& data,
+                                 const std::vector<LocalizedText>& dataWarnings, std::vector<std::uint64_t> seeds)
+{
+    if (scenario.workload != Workload::training || !data) {
+        return error(GOSSIP_TEXT("A study compares trained models; choose data or a scenario that trains one."));
+    }
+    if (scenario.stop.epochs <= 0.0 && scenario.stop.steps == 0) {
+        return error(GOSSIP_TEXT("A study needs a training budget; set stop.steps or stop.epochs."));
+    }
+    Scenario first = scenario;  // Simulated sites are drawn anew for each seed; the counts are those of the first.
+    first.seed = seeds.empty() ? scenario.seed : seeds.front();
+    Result<StudyData> described = describeStudyData(first, *data);
+    GOSSIP_TRY(described);
+    described->warnings = dataWarnings;
+    limitEvaluations(first, data->train.count());
+    return planComparison({.experiment = ExperimentKind::study,
+                           .scenario = first,
+                           .protocols = {"isolated", scenario.protocol.id, "pooled"},  // In the order of StudyArm.
+                           .seeds = std::move(seeds),
+                           .tunesLearningRate = data->validation.count() > 0,
+                           .description = study::dataJson(*described)});
+}
+
+}  // namespace gossip

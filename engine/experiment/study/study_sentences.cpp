@@ -1,0 +1,369 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "experiment/study/study_sentences.h"
+
+#include "experiment/study/measurement.h"
+
+#include <gossip/core/format.h>
+#include <gossip/experiment/study_page.h>
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <numeric>
+#include <string>
+
+namespace gossip {
+
+namespace {
+
+using StudyStatus = StudyArmResult::Status;
+
+TextArgument studyMetricName(const Study& study)
+{
+    const bool isBalanced = study.scenario.evaluation.metric == Metric::balancedAccuracy;
+    return translatable(isBalanced ? GOSSIP_TEXT("balanced accuracy") : GOSSIP_TEXT("accuracy"));
+}
+
+std::string armScoreText(const Study& study, StudyArm arm)
+{
+    return study.arm(arm).status == StudyStatus::diverged ? "–" : formatPercent(study.arm(arm).score.mean);
+}
+
+/// Returns the name of the metric, followed by the scores in the order of the arms.
+std::vector<TextArgument> allScores(const Study& study)
+{
+    return {studyMetricName(study), armScoreText(study, StudyArm::local), armScoreText(study, StudyArm::gossip),
+            armScoreText(study, StudyArm::centralized)};
+}
+
+std::string signedPoints(double share)
+{
+    const std::string points = formatPercentagePoints(std::abs(share));
+    return points == formatPercentagePoints(0.0) ? points : (share < 0.0 ? "−" : "+") + points;
+}
+
+/// Returns the mean and the bounds of a difference that has an interval, in percentage points.
+std::vector<TextArgument> pointsWithBounds(const Difference& difference)
+{
+    return {signedPoints(difference.mean), signedPoints(difference.interval->low),
+            signedPoints(difference.interval->high)};
+}
+
+std::uint64_t totalOf(const std::vector<std::uint64_t>& counts)
+{
+    return std::accumulate(counts.begin(), counts.end(), std::uint64_t(0));
+}
+
+PieceCounts piecesOf(const std::vector<std::uint64_t>& counts, int goodClass)
+{
+    const std::uint64_t good = counts[std::size_t(goodClass)];
+    return {totalOf(counts) - good, good};
+}
+
+bool hasEnoughSeeds(const Study& study)
+{
+    return int(study.seeds.size()) >= kMinSeedsForClaim;
+}
+
+LocalizedText gossipHeadline(const Study& study)
+{
+    const StudyArmResult& local = study.arm(StudyArm::local);
+    const StudyArmResult& gossip = study.arm(StudyArm::gossip);
+    const bool isTable = study.data.isTable;
+    if (!study.missRateChange || !study.missRateChange->isSignificant) {
+        return {isTable ? GOSSIP_TEXT("Training together raises the %1 from %2 to %3, without moving a record.")
+                        : GOSSIP_TEXT("Training together raises the %1 from %2 to %3, without moving an image."),
+                {studyMetricName(study), formatPercent(local.score.mean), formatPercent(gossip.score.mean)}};
+    }
+    std::vector<TextArgument> rates{formatPercent(local.missRate->mean), formatPercent(gossip.missRate->mean)};
+    if (study.usesCheapestThreshold) {  // Fewer misses may then have been bought with more false alarms.
+        rates.insert(rates.end(), {formatPercent(local.falseAlarmRate), formatPercent(gossip.falseAlarmRate)});
+        return {GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, while false alarms go from %3 to %4."),
+                rates};
+    }
+    return {isTable ? GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, without moving a record.")
+                    : GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, without moving an image."),
+            rates};
+}
+
+std::vector<LocalizedText> gossipRecommendation(const Study& study)
+{
+    std::vector<LocalizedText> sentences{
+        {GOSSIP_TEXT("Gossip is recommended: it gains %1 points (%2 to %3) in %4 over each site alone."),
+         pointsWithBounds(study.gossipOverLocal)}};
+    sentences.back().arguments.push_back(studyMetricName(study));
+    if (study.centralizedOverGossip.interval) {
+        sentences.push_back({GOSSIP_TEXT("Centralized training differs from gossip by %1 points (%2 to %3)."),
+                             pointsWithBounds(study.centralizedOverGossip)});
+    }
+    sentences.push_back({GOSSIP_TEXT("Next, try the exported model on newly collected samples from every site."), {}});
+    return sentences;
+}
+
+std::vector<LocalizedText> centralizedRecommendation(const Study& study)
+{
+    const LocalizedText choice{
+        study.data.isTable
+            ? GOSSIP_TEXT("Centralized training is recommended, but the records must then leave their sites.")
+            : GOSSIP_TEXT("Centralized training is recommended, but the images must then leave their sites."),
+        {}};
+    if (study.arm(StudyArm::gossip).status == StudyStatus::learned && isClearGain(study.gossipOverLocal)) {
+        return {choice,
+                {GOSSIP_TEXT("If that is not allowed, gossip still gains %1 points (%2 to %3) over each site alone."),
+                 pointsWithBounds(study.gossipOverLocal)}};
+    }
+    return {choice, {GOSSIP_TEXT("Next, find out whether that is allowed."), {}}};
+}
+
+std::vector<LocalizedText> inconclusiveRecommendation(const Study& study)
+{
+    if (hasEnoughSeeds(study)) {
+        return {{GOSSIP_TEXT("No method can be recommended on this evidence."), {}},
+                {GOSSIP_TEXT("Next, repeat the study with more data or more seeds."), {}}};
+    }
+    return {{GOSSIP_TEXT("With fewer than three seeds the run-to-run variance is unknown, so there is no "
+                         "recommendation."),
+             {}},
+            {study.isComplete || int(study.plannedSeeds) < kMinSeedsForClaim
+                 ? GOSSIP_TEXT("Next, repeat the study with three seeds.")
+                 : GOSSIP_TEXT("It follows when the study is complete."),
+             {}}};
+}
+
+void addArmWarnings(const Study& study, std::vector<LocalizedText>& sentences)
+{
+    for (const StudyArm arm : kStudyArms) {
+        const TextArgument label = translatable(study::armLabel(arm));
+        if (study.arm(arm).status == StudyStatus::diverged) {
+            sentences.push_back({GOSSIP_TEXT("“%1” has no result, because its training diverged."), {label}});
+        } else if (study.arm(arm).status == StudyStatus::notLearned &&
+                   study.recommendation != StudyRecommendation::notLearned) {
+            sentences.push_back({GOSSIP_TEXT("“%1” did not learn: it is no better than guessing."), {label}});
+        }
+    }
+}
+
+void addInspectionWarnings(const Study& study, std::vector<LocalizedText>& sentences)
+{
+    if (study.recommendation == StudyRecommendation::gossip && !study.missRateChange->isSignificant) {
+        sentences.push_back({GOSSIP_TEXT("The difference in missed defects between gossip and each site alone could "
+                                         "be chance."),
+                             {}});
+    }
+    const auto missesMoreThanToday = [&study](const StudyArmResult& arm) {
+        return !arm.missRate || arm.missRate->mean > *study.prices.todaysMissRate;
+    };
+    if (study.prices.todaysMissRate && std::ranges::all_of(study.arms, missesMoreThanToday)) {
+        sentences.push_back({GOSSIP_TEXT("In this test, every method missed more defects than today's inspection (%1)."),
+                             {formatCompactPercent(*study.prices.todaysMissRate)}});
+    }
+}
+
+LocalizedText differenceSentence(const TextArgument& what, StudyArm first, StudyArm second,
+                                 const Difference& difference)
+{
+    LocalizedText sentence{
+        difference.isSignificant
+            ? GOSSIP_TEXT("“%1” minus “%2” in %3: %4 points (95 % interval %5 to %6, %7 seeds); significant.")
+            : GOSSIP_TEXT("“%1” minus “%2” in %3: %4 points (95 % interval %5 to %6, %7 seeds); not significant."),
+        {translatable(study::armLabel(first)), translatable(study::armLabel(second)), what}};
+    std::ranges::copy(pointsWithBounds(difference), std::back_inserter(sentence.arguments));
+    sentence.arguments.emplace_back(std::to_string(difference.count));
+    return sentence;
+}
+
+void addTuningEvidence(const Study& study, std::vector<LocalizedText>& sentences)
+{
+    if (!study.isTuned) {
+        sentences.push_back({study.learningRates.empty()
+                                 ? GOSSIP_TEXT("The learning rates were not tuned, because there are too few samples "
+                                               "for a validation set.")
+                                 : GOSSIP_TEXT("The learning rates have not been tuned yet."),
+                             {}});
+        return;
+    }
+    std::vector<double> rates = study.learningRates;
+    std::ranges::sort(rates);
+    std::string grid;
+    for (const double rate : rates) {
+        grid += (grid.empty() ? "" : ", ") + formatShortest(rate);
+    }
+    LocalizedText tuning{GOSSIP_TEXT("Each method tried the learning rates %1 on %2 validation samples. The best was %3 "
+                                     "alone, %4 with gossip and %5 centralized."),
+                         {grid, formatCount(totalOf(study.data.validation))}};
+    for (const StudyArmResult& arm : study.arms) {
+        tuning.arguments.emplace_back(formatShortest(arm.scenario.training.learningRate));
+    }
+    sentences.push_back(std::move(tuning));
+}
+
+}  // namespace
+
+const char* study::armLabel(StudyArm arm)
+{
+    return arm == StudyArm::local    ? GOSSIP_TEXT("Each site alone")
+           : arm == StudyArm::gossip ? GOSSIP_TEXT("Gossip")
+                                     : GOSSIP_TEXT("Centralized");
+}
+
+LocalizedText study::headline(const Study& study)
+{
+    switch (study.recommendation) {
+    case StudyRecommendation::gossip:
+        return gossipHeadline(study);
+    case StudyRecommendation::local:
+        return {GOSSIP_TEXT("Training together shows no clear gain: the %1 is %2 alone, %3 with gossip and %4 "
+                            "centralized."),
+                allScores(study)};
+    case StudyRecommendation::centralized:
+        return {GOSSIP_TEXT("Centralized training is clearly best: the %1 is %2 alone, %3 with gossip and %4 "
+                            "centralized."),
+                allScores(study)};
+    case StudyRecommendation::notLearned:
+        return {GOSSIP_TEXT("No method learned to tell the classes apart better than guessing."), {}};
+    case StudyRecommendation::inconclusive:
+        break;
+    }
+    return {hasEnoughSeeds(study)
+                ? GOSSIP_TEXT("The result is inconclusive: the %1 is %2 alone, %3 with gossip and %4 centralized.")
+                : GOSSIP_TEXT("First result: the %1 is %2 alone, %3 with gossip and %4 centralized."),
+            allScores(study)};
+}
+
+std::vector<LocalizedText> study::recommendation(const Study& study)
+{
+    switch (study.recommendation) {
+    case StudyRecommendation::gossip:
+        return gossipRecommendation(study);
+    case StudyRecommendation::local:
+        return {{GOSSIP_TEXT("Let each site train alone: gossip differs from that by %1 points (%2 to %3), which does "
+                             "not show a gain."),
+                 pointsWithBounds(study.gossipOverLocal)},
+                {GOSSIP_TEXT("Repeat the study when there are more data, or new kinds of samples at some sites."), {}}};
+    case StudyRecommendation::centralized:
+        return centralizedRecommendation(study);
+    case StudyRecommendation::notLearned:
+        return {{GOSSIP_TEXT("Do not use any of these models."), {}},
+                {GOSSIP_TEXT("Next, check the labels and whether the data show what distinguishes the classes, and "
+                             "collect more samples."),
+                 {}}};
+    case StudyRecommendation::inconclusive:
+        break;
+    }
+    return inconclusiveRecommendation(study);
+}
+
+std::vector<LocalizedText> study::warnings(const Study& study)
+{
+    std::vector<LocalizedText> sentences;
+    if (!study.isComplete) {
+        sentences.push_back({GOSSIP_TEXT("The study is not complete (%1 of %2 seeds), so the numbers may still change."),
+                             {std::to_string(study.seeds.size()), std::to_string(study.plannedSeeds)}});
+    }
+    addArmWarnings(study, sentences);
+    if (study.hasMissRates) {
+        addInspectionWarnings(study, sentences);
+    }
+    const double upload = study.arm(StudyArm::centralized).bytesSent;
+    if (const double models = study.arm(StudyArm::gossip).bytesSent; upload > 0.0 && upload < models) {
+        sentences.push_back({study.data.isTable
+                                 ? GOSSIP_TEXT("Uploading the records (%1) would take less traffic than gossip (%2).")
+                                 : GOSSIP_TEXT("Uploading the images (%1) would take less traffic than gossip (%2)."),
+                             {formatBytes(upload), formatBytes(models)}});
+    }
+    if (study.data.hasSimulatedSites) {
+        sentences.push_back({GOSSIP_TEXT("The data were divided among %1 simulated sites. Real sites can give another "
+                                         "result."),
+                             {std::to_string(study.data.sites.size())}});
+    }
+    if (!study.data.warnings.empty()) {
+        sentences.push_back({GOSSIP_TEXT("Read the warnings about the data (%1) before relying on these numbers."),
+                             {std::to_string(study.data.warnings.size())}});
+    }
+    return sentences;
+}
+
+std::vector<LocalizedText> study::notes(const Study& study)
+{
+    std::vector<LocalizedText> sentences{
+        {GOSSIP_TEXT("Every model was tested on the same %1 samples from all sites, which were not used for training. "
+                     "“Each site alone” is the mean over the sites."),
+         {formatCount(totalOf(study.data.test))}}};
+    if (hasEnoughSeeds(study)) {
+        sentences.push_back({GOSSIP_TEXT("Values are means over %1 seeds, with 95 % intervals in parentheses that cover "
+                                         "the seeds and the choice of test samples."),
+                             {std::to_string(study.seeds.size())}});
+    }
+    if (!study.hasMissRates) {
+        return sentences;
+    }
+    const PieceCounts test = piecesOf(study.data.test, *study.data.goodClass);
+    if (study.usesCheapestThreshold) {
+        sentences.push_back(
+            {GOSSIP_TEXT("Misses are out of %1 defects and false alarms out of %2 good samples, at the threshold that "
+                         "was cheapest on %3 validation samples."),
+             {formatCount(test.defects), formatCount(test.good), formatCount(totalOf(study.data.validation))}});
+    } else {
+        sentences.push_back({GOSSIP_TEXT("Misses are out of %1 defects, at the threshold that rejects up to %2 of the "
+                                         "%3 good test samples."),
+                             {formatCount(test.defects), formatCompactPercent(kCommonFalseAlarmRate),
+                              formatCount(test.good)}});
+    }
+    if (study.arm(StudyArm::gossip).yearlyCost) {
+        sentences.push_back({GOSSIP_TEXT("The costs cover only missed defects and false alarms, not equipment or "
+                                         "operation; today's cost includes the inspection itself."),
+                             {}});
+    }
+    return sentences;
+}
+
+std::vector<LocalizedText> studyEvidence(const Study& study)
+{
+    std::vector<LocalizedText> sentences;
+    if (study.seeds.empty()) {
+        return sentences;
+    }
+    const auto add = [&](const TextArgument& what, StudyArm first, StudyArm second, const Difference& difference) {
+        if (difference.interval) {
+            sentences.push_back(differenceSentence(what, first, second, difference));
+        }
+    };
+    add(studyMetricName(study), StudyArm::gossip, StudyArm::local, study.gossipOverLocal);
+    add(studyMetricName(study), StudyArm::centralized, StudyArm::gossip, study.centralizedOverGossip);
+    add(studyMetricName(study), StudyArm::centralized, StudyArm::local, study.centralizedOverLocal);
+    add(translatable(GOSSIP_TEXT("missed defects")), StudyArm::gossip, StudyArm::local,
+        study.missRateChange.value_or(Difference()));
+    if (!sentences.empty()) {
+        sentences.push_back({GOSSIP_TEXT("The differences are paired by seed and test sample. Significance is judged at "
+                                         "5 %, with Holm's correction for the three comparisons of the %1."),
+                             {studyMetricName(study)}});
+    }
+    addTuningEvidence(study, sentences);
+    return sentences;
+}
+
+std::vector<LocalizedText> studyLimitations(const Study& study)
+{
+    std::vector<LocalizedText> sentences{
+        {GOSSIP_TEXT("The results hold for samples like those in these data. Other products, equipment or kinds of "
+                     "defects need a new test."),
+         {}},
+        {GOSSIP_TEXT("Each site's own model was tested on samples from all sites. A site that will only ever see "
+                     "samples like its own may gain less from training together."),
+         {}},
+        {GOSSIP_TEXT("All training ran on one PC. Times and traffic come from a simulated network without faults."), {}},
+        {GOSSIP_TEXT("One model was trained for a fixed number of steps, and at most its learning rate was tuned. "
+                     "Another model or longer training may do better with any method."),
+         {}},
+        {GOSSIP_TEXT("Gossip sends models instead of data, but that is no guarantee of privacy: a model can reveal "
+                     "something about its training data."),
+         {}}};
+    if (study.hasMissRates) {
+        sentences.push_back({GOSSIP_TEXT("The exported model's threshold is chosen on validation data, so its rates in "
+                                         "use can differ from those in the table."),
+                             {}});
+    }
+    return sentences;
+}
+
+}  // namespace gossip

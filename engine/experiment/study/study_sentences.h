@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/core/result.h>
+#include <gossip/experiment/study.h>
+
+#include <vector>
+
+/// The sentences of StudyPage. The study must have results.
+namespace gossip::study {
+
+const char* armLabel(StudyArm arm);
+LocalizedText headline(const Study& study);
+std::vector<LocalizedText> recommendation(const Study& study);
+std::vector<LocalizedText> warnings(const Study& study);
+std::vector<LocalizedText> notes(const Study& study);
+
+}  // namespace gossip::study
