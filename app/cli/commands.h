@@ -12,6 +12,7 @@ class App;
 namespace gossip::cli {
 
 void addRunCommand(CLI::App& app, int& exitCode);
+void addStudyCommand(CLI::App& app, int& exitCode);
 void addRaceCommand(CLI::App& app, int& exitCode);
 void addSweepCommand(CLI::App& app, int& exitCode);
 void addListCommand(CLI::App& app, int& exitCode);

@@ -29,6 +29,7 @@ int dispatch(int argc, char** argv)
     CLI::App app("Gossip Lab on the command line: workers that learn together by gossip, without a server",
                  "gossiplab-cli");
     int exitCode = kExitDone;
+    addStudyCommand(app, exitCode);
     addRunCommand(app, exitCode);
     addRaceCommand(app, exitCode);
     addSweepCommand(app, exitCode);
@@ -47,7 +48,7 @@ int dispatch(int argc, char** argv)
     addDiagnosticsCommand(app, exitCode);
     app.set_version_flag("--version", versions());
     app.require_subcommand(1);
-    app.footer("Examples:\n  gossiplab-cli run two-plants\n  gossiplab-cli list datasets\n  gossiplab-cli run --help");
+    app.footer("Examples:\n  gossiplab-cli study our-images\n  gossiplab-cli run two-plants\n  gossiplab-cli list datasets\n  gossiplab-cli run --help");
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& stop) {

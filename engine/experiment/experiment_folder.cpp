@@ -5,6 +5,7 @@
 #include "experiment/comparison.h"
 #include "experiment/halving.h"
 #include "experiment/specification.h"
+#include "experiment/study/study_results.h"
 #include "experiment/sweep_names.h"
 #include "experiment/trial_directory.h"
 
@@ -92,8 +93,9 @@ Result<void> sweep::writeResultFiles(const ExperimentOutcome& outcome, const std
     };
     GOSSIP_TRY(write(std::string(nameOf(outcome.plan.experiment)) + ".csv", sweepCsv(outcome.plan, outcome.rows)));
     switch (outcome.plan.experiment) {
-    case ExperimentKind::race:
     case ExperimentKind::study:
+        return study::writeStudyFile(outcome, folder);
+    case ExperimentKind::race:
     case ExperimentKind::sweep:
         break;
     }

@@ -5,19 +5,16 @@
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
 #include "cli/data_warning_remedy.h"
-#include "cli/status_line.h"
-#include "datasets/catalog/inspect.h"
+#include "cli/user_data.h"
 #include "datasets/import/import.h"
 
 #include <gossip/core/atomic_file.h>
 #include <gossip/core/format.h>
 #include <gossip/scenario/data_path.h>
-#include <gossip/scenario/parser.h>
 
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
-#include <chrono>
 #include <filesystem>
 #include <memory>
 #include <optional>
@@ -41,74 +38,6 @@ struct DataArguments {
     bool json = false;
     bool quiet = false;
 };
-
-constexpr int kWrapWidth = 100;  ///< Line width for wrapped sentences, in characters.
-
-Result<Scenario> scenarioForImport(const DataArguments& arguments)
-{
-    Result<Scenario> scenario = parseScenario(R"({"schema_version": 1})", arguments.settings);
-    if (scenario) {
-        scenario->dataset.path = arguments.path;
-        makePathAbsolute(scenario->dataset, ".");
-    }
-    return scenario;
-}
-
-/// A split that the user has set explicitly takes precedence over the proposed one.
-datasets::ValidationPolicy splitModeFor(const DataArguments& arguments)
-{
-    const bool isExplicit = std::any_of(arguments.settings.begin(), arguments.settings.end(),
-                                        [](const std::string& each) { return each.starts_with("dataset.split"); });
-    return isExplicit ? datasets::ValidationPolicy::fromScenario : datasets::ValidationPolicy::proposed;
-}
-
-/// Shows the progress of a dataset inspection and, once it can be estimated, the remaining time.
-class ImportProgressPrinter {
-public:
-    explicit ImportProgressPrinter(bool quiet) : m_status(isStderrTerminal()), m_quiet(quiet) {}
-
-    bool operator()(double share)
-    {
-        constexpr double kMinShareForEstimate = 0.05;
-        const std::chrono::duration<double> took = std::chrono::steady_clock::now() - m_began;
-        std::string line = "Looking through the data";
-        if (share > 0.0) {
-            line += ": " + formatPercent(share);
-        }
-        if (share > kMinShareForEstimate && share < 1.0) {
-            line += ", about " + formatDuration(took.count() / share * (1.0 - share)) + " left";
-        }
-        if (!m_quiet) {
-            m_status.show(line);
-        }
-        return !stopRequested();
-    }
-    void clear() { m_status.clear(); }
-
-private:
-    StatusLine m_status;
-    bool m_quiet;
-    std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
-};
-
-/// Wraps \p sentence at kWrapWidth, with \p prefix before the first line and a hanging indent.
-std::string wrapWithPrefix(const std::string& prefix, const std::string& sentence)
-{
-    std::string text;
-    std::string line = prefix;
-    std::size_t begin = 0;
-    while (begin < sentence.size()) {
-        const std::size_t end = std::min(sentence.find(' ', begin), sentence.size());
-        const std::string word = sentence.substr(begin, end - begin);
-        if (line.size() > prefix.size() && line.size() + 1 + word.size() > std::size_t(kWrapWidth)) {
-            text += line + "\n";
-            line = std::string(prefix.size(), ' ');
-        }
-        line += (line.size() > prefix.size() ? " " : "") + word;
-        begin = end + 1;
-    }
-    return text + line + "\n";
-}
 
 /// Returns the path of the image that shows the effect of shrinking, which is written beside the scenario.
 std::string shrinkExamplePath(const DataArguments& arguments)
@@ -265,15 +194,8 @@ Result<void> writeImportFiles(const datasets::ImportResult& import, const DataAr
 /// Inspects a user dataset and prints its contents and the proposed training setup. Returns the exit code.
 int dataCommand(const DataArguments& arguments)
 {
-    const Result<Scenario> scenario = scenarioForImport(arguments);
-    if (!scenario) {
-        return printDiagnostic(scenario.error().str(), kExitBadInput);
-    }
     installSignalHandlers();
-    ImportProgressPrinter progress(arguments.quiet);
-    const Result<datasets::ImportResult> import = datasets::inspectDataset(
-        *scenario, [&progress](double share) { return progress(share); }, splitModeFor(arguments));
-    progress.clear();
+    const Result<datasets::ImportResult> import = inspectUserData(arguments.path, arguments.settings, arguments.quiet);
     if (!import) {
         return printDiagnostic(import.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }

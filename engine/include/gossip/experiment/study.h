@@ -101,9 +101,10 @@ inline bool isClearGain(const Difference& difference)
 /// Applies the rule that engine/docs/comparisons.md describes to the arms and differences of \p study.
 StudyRecommendation recommend(const Study& study);
 
-/// Reads a study folder, which may be incomplete or being written, and computes the results with the prices that are
-/// stored in it. Blocks for up to a few seconds.
-Result<Study> readStudy(const std::string& folder);
+/// Reads a study folder, which may be incomplete or being written, and computes the results. Blocks for up to a few
+/// seconds.
+/// \param prices  If unset, the prices that are stored in the folder are used.
+Result<Study> readStudy(const std::string& folder, const std::optional<ProductionAssumptions>& prices = {});
 
 /// Stores \p prices in a study folder, rewrites its study.json and returns the study at these prices.
 Result<Study> setStudyPrices(const std::string& folder, const ProductionAssumptions& prices);
