@@ -4,8 +4,10 @@
 #include "cli/common/number_options.h"
 
 #include <gossip/core/utf8.h>
+#include <gossip/run_store/prices_file.h>
 
 #include <algorithm>
+#include <functional>
 
 namespace gossip::cli {
 namespace {
@@ -13,10 +15,36 @@ namespace {
 constexpr OptionRange kPriceRange{0, 1e9, false};
 constexpr OptionRange kDefectsRange{0, 1000, false};
 
+/// Adds --prices and passes the contents of the file to \p use.
+void addPricesReader(CLI::App& command, const std::function<void(const ProductionAssumptions&)>& use)
+{
+    const auto read = [use](const std::string& path) {
+        const Result<ProductionAssumptions> prices = readPricesFile(path);
+        if (!prices) {
+            throw CLI::ValidationError("--prices", prices.error().str());
+        }
+        use(*prices);
+    };
+    command
+        .add_option_function<std::string>(
+            "--prices", read, "JSON file with parts per month, defect rate and costs of mistakes; see the manual")
+        ->type_name("FILE");
+}
+
 }  // namespace
+
+void addPricesFileOption(CLI::App& command, ProductionAssumptions& line)
+{
+    addPricesReader(command, [&line](const ProductionAssumptions& read) { line = read; });
+}
 
 void addPriceOptions(CLI::App& command, Prices& prices, ProductionAssumptions& line)
 {
+    // CLI11 applies options in the order in which they are added, so the single prices replace those of the file.
+    addPricesReader(command, [&prices, &line](const ProductionAssumptions& read) {
+        line = read;
+        prices.currency = read.currency;
+    });
     addNumberOption(command, "--machine-hour", prices.machineHour, kPriceRange,
                     "Price of one machine for an hour (default: 0)", "PRICE");
     addNumberOption(command, "--gigabyte", prices.gigabyte, kPriceRange, "Price of a gigabyte sent (default: 0)",
@@ -33,7 +61,8 @@ void addPriceOptions(CLI::App& command, Prices& prices, ProductionAssumptions& l
         const bool plain = characters && std::none_of(characters->begin(), characters->end(), isControl);
         return plain ? "" : "a name has no control characters and is UTF-8";
     };
-    command.add_option("--currency", prices.currency, "What the prices are in (default: JPY)")
+    const auto setCurrency = [&prices, &line](const std::string& name) { prices.currency = line.currency = name; };
+    command.add_option_function<std::string>("--currency", setCurrency, "What the prices are in (default: JPY)")
         ->type_name("NAME")
         ->check(CLI::Validator(isName, ""));
 }

@@ -12,7 +12,10 @@
 /// Groups of options that several commands have. The variables that they fill must outlive the parsing.
 namespace gossip::cli {
 
-/// Adds the prices of machines, traffic and inspection errors.
+/// Adds --prices FILE, which reads \p line from a prices file.
+void addPricesFileOption(CLI::App& command, ProductionAssumptions& line);
+/// Adds --prices and the options for single prices of machines, traffic and inspection errors, which take precedence
+/// over the file. Both results get the same currency.
 void addPriceOptions(CLI::App& command, Prices& prices, ProductionAssumptions& line);
 void addLanguageOption(CLI::App& command, std::string& language);
 /// Adds the options that say how to find the nodes of a cluster.

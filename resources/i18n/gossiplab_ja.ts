@@ -1687,6 +1687,22 @@
         <translation>%1 に scenario.json がありません。実験が書いたフォルダーを選んでください。</translation>
     </message>
     <message>
+        <source>%1: &quot;currency&quot; must be a text of at most %2 characters, such as &quot;JPY&quot;.</source>
+        <translation>%1：&quot;currency&quot; には &quot;JPY&quot; のような%2文字以内の文字列を指定してください。</translation>
+    </message>
+    <message>
+        <source>%1: &quot;%2&quot; is not a key of a prices file; allowed: %3.</source>
+        <translation>%1：&quot;%2&quot; は単価ファイルのキーではありません。使えるキー：%3。</translation>
+    </message>
+    <message>
+        <source>%1: &quot;%2&quot; must be a number from 0 to %3.</source>
+        <translation>%1：&quot;%2&quot; には0から%3までの数を指定してください。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read as a prices file, which is a small JSON object such as %2.</source>
+        <translation>%1 を単価ファイルとして読めません。単価ファイルは %2 のような小さなJSONオブジェクトです。</translation>
+    </message>
+    <message>
         <source>%1 is not one that a run writes; it was left out.</source>
         <translation>%1 は実験が書いたものではないので、読み込みませんでした。</translation>
     </message>
@@ -6188,6 +6204,97 @@
     <message>
         <source>At %1: %2 of %3 tests right.</source>
         <translation>%1 の時点：テスト用データ%3件のうち %2 が正解です。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::PriceStore</name>
+    <message>
+        <source>USD</source>
+        <comment>usual currency of this language&apos;s readers</comment>
+        <translation>円</translation>
+    </message>
+    <message>
+        <source>JPY</source>
+        <translation>円</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::PriceForm</name>
+    <message>
+        <source>Parts per month</source>
+        <translation>月間の検査数</translation>
+    </message>
+    <message>
+        <source>How many parts are inspected per month. It is needed for the cost per year.</source>
+        <translation>1か月に検査する個数です。年間費用の計算に必要です。</translation>
+    </message>
+    <message>
+        <source>Defect rate</source>
+        <translation>不良率</translation>
+    </message>
+    <message>
+        <source>The share of defective parts on your line. It is needed for the cost per year. Where defects are rare, most alarms are false alarms.</source>
+        <translation>実際のラインでの不良品の割合です。年間費用の計算に必要です。不良がまれなほど、NG判定の多くは過検出になります。</translation>
+    </message>
+    <message>
+        <source>Cost of a missed defect</source>
+        <translation>見逃し1個の費用</translation>
+    </message>
+    <message>
+        <source>What it costs when one defective part passes.</source>
+        <translation>不良品が1個流出したときにかかる費用です。</translation>
+    </message>
+    <message>
+        <source>Cost of a false alarm</source>
+        <translation>過検出1個の費用</translation>
+    </message>
+    <message>
+        <source>What it costs to inspect one good part again.</source>
+        <translation>良品1個を再検査するのにかかる費用です。</translation>
+    </message>
+    <message>
+        <source>Today&apos;s cost per month</source>
+        <translation>現在の月間検査費</translation>
+    </message>
+    <message>
+        <source>What your present inspection costs per month, without the defects that it misses.</source>
+        <translation>現在の検査に1か月でかかる費用です。見逃しによる費用は含めません。</translation>
+    </message>
+    <message>
+        <source>Today&apos;s miss rate</source>
+        <translation>現在の見逃し率</translation>
+    </message>
+    <message>
+        <source>The share of defective parts that pass your present inspection.</source>
+        <translation>不良品のうち、現在の検査で見逃している割合です。</translation>
+    </message>
+    <message>
+        <source>One PC for an hour</source>
+        <translation>PC 1台1時間</translation>
+    </message>
+    <message>
+        <source>What one PC costs for an hour, with power and space.</source>
+        <translation>PC 1台を1時間使う費用です。電気代や設置場所の費用も含めます。</translation>
+    </message>
+    <message>
+        <source>A gigabyte sent</source>
+        <translation>送信 1 GB</translation>
+    </message>
+    <message>
+        <source>What it costs to send a gigabyte. Leave it empty if you pay a flat rate.</source>
+        <translation>1 GBを送信する費用です。定額の回線では空欄のままにします。</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>通貨</translation>
+    </message>
+    <message>
+        <source>The currency of all prices. Amounts are not converted.</source>
+        <translation>すべての単価に共通の通貨です。金額は換算されません。</translation>
+    </message>
+    <message>
+        <source>%1: “%2” was not accepted. Enter a number from 0 to %3.</source>
+        <translation>%1：「%2」は使えません。0から%3までの数を入力してください。</translation>
     </message>
 </context>
 <context>

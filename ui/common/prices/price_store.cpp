@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/prices/price_store.h"
+
+#include "ui/common/format.h"
+
+#include <gossip/run_store/prices_file.h>
+
+#include <QSettings>
+
+#include <optional>
+
+namespace gossip::ui {
+
+namespace {
+
+// The first six keys are those of version 0.2.0, so that the prices entered there still apply.
+constexpr auto kCurrencySetting = "prices/currency";
+constexpr auto kMachineHourSetting = "prices/machine hour";
+constexpr auto kGigabyteSetting = "prices/gigabyte";
+constexpr auto kDefectsSetting = "inspection/defects per thousand";
+constexpr auto kMissSetting = "inspection/price of a miss";
+constexpr auto kFalseAlarmSetting = "inspection/price of a false alarm";
+constexpr auto kPartsSetting = "inspection/parts per month";
+constexpr auto kTodaysCostSetting = "inspection/monthly cost today";
+constexpr auto kTodaysMissRateSetting = "inspection/miss rate today";
+
+/// Returns nullopt if the setting is missing or, having been edited by hand, is not a number from 0 to \p maximum.
+std::optional<double> storedAmount(const char* key, double maximum = gossip::kMaxAmount)
+{
+    bool isNumber = false;
+    const double value = QSettings().value(QLatin1String(key)).toDouble(&isNumber);
+    return isNumber && value >= 0.0 && value <= maximum ? std::optional(value) : std::nullopt;
+}
+
+void storeAmount(const char* key, std::optional<double> value)
+{
+    if (value) {
+        QSettings().setValue(QLatin1String(key), *value);
+    } else {
+        QSettings().remove(QLatin1String(key));
+    }
+}
+
+std::string storedCurrency()
+{
+    const QString stored = QSettings().value(QLatin1String(kCurrencySetting)).toString();
+    return (stored.isEmpty() ? PriceStore::tr("USD", "usual currency of this language's readers") : stored)
+        .toStdString();
+}
+
+/// The currency is stored with every price, so that a change of the language does not turn yen into dollars.
+void storeCurrency(const std::string& currency)
+{
+    QSettings().setValue(QLatin1String(kCurrencySetting), QString::fromStdString(currency));
+}
+
+}  // namespace
+
+PriceStore& PriceStore::instance()
+{
+    static PriceStore store;
+    return store;
+}
+
+gossip::ProductionAssumptions PriceStore::assumptions()
+{
+    return {.defectsPerThousand = storedAmount(kDefectsSetting, 1000.0).value_or(0.0),
+            .missPrice = storedAmount(kMissSetting).value_or(0.0),
+            .falseAlarmPrice = storedAmount(kFalseAlarmSetting).value_or(0.0),
+            .partsPerMonth = storedAmount(kPartsSetting).value_or(0.0),
+            .todaysMonthlyCost = storedAmount(kTodaysCostSetting),
+            .todaysMissRate = storedAmount(kTodaysMissRateSetting, 1.0),
+            .currency = storedCurrency()};
+}
+
+gossip::Prices PriceStore::resourcePrices()
+{
+    return {storedAmount(kMachineHourSetting).value_or(0.0), storedAmount(kGigabyteSetting).value_or(0.0),
+            storedCurrency()};
+}
+
+void PriceStore::setAssumptions(const gossip::ProductionAssumptions& assumptions)
+{
+    if (assumptions == PriceStore::assumptions()) {
+        return;
+    }
+    storeAmount(kDefectsSetting, assumptions.defectsPerThousand);
+    storeAmount(kMissSetting, assumptions.missPrice);
+    storeAmount(kFalseAlarmSetting, assumptions.falseAlarmPrice);
+    storeAmount(kPartsSetting, assumptions.partsPerMonth);
+    storeAmount(kTodaysCostSetting, assumptions.todaysMonthlyCost);
+    storeAmount(kTodaysMissRateSetting, assumptions.todaysMissRate);
+    storeCurrency(assumptions.currency);
+    Q_EMIT instance().changed();
+}
+
+void PriceStore::setResourcePrices(double machineHour, double gigabyte)
+{
+    const gossip::Prices before = resourcePrices();
+    if (machineHour == before.machineHour && gigabyte == before.gigabyte) {
+        return;
+    }
+    storeAmount(kMachineHourSetting, machineHour);
+    storeAmount(kGigabyteSetting, gigabyte);
+    storeCurrency(before.currency);
+    Q_EMIT instance().changed();
+}
+
+QString currencyText(const std::string& currency)
+{
+    return currency == "JPY" ? PriceStore::tr("JPY") : QString::fromStdString(currency);
+}
+
+QString moneyText(double amount, const std::string& currency)
+{
+    return fixedText(amount, gossip::currencyDecimals(currency)) + u' ' + currencyText(currency);
+}
+
+}  // namespace gossip::ui
