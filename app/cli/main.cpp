@@ -48,7 +48,8 @@ int dispatch(int argc, char** argv)
     addDiagnosticsCommand(app, exitCode);
     app.set_version_flag("--version", versions());
     app.require_subcommand(1);
-    app.footer("Examples:\n  gossiplab-cli study our-images\n  gossiplab-cli run two-plants\n  gossiplab-cli list datasets\n  gossiplab-cli run --help");
+    app.footer("Examples:\n  gossiplab-cli study our-images\n  gossiplab-cli run two-plants\n  gossiplab-cli list "
+               "datasets\n  gossiplab-cli run --help");
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& stop) {

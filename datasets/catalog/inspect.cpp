@@ -74,4 +74,15 @@ Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgres
     return ImportResult{std::move(loaded->report), std::make_shared<const Dataset>(std::move(loaded->data))};
 }
 
+std::vector<LocalizedText> seriousWarnings(const ImportReport& report)
+{
+    std::vector<LocalizedText> texts;
+    for (const DataWarning& warning : report.concerns) {
+        if (warning.serious) {
+            texts.push_back(warning.text);
+        }
+    }
+    return texts;
+}
+
 }  // namespace gossip::datasets

@@ -7,6 +7,8 @@
 #include <gossip/core/result.h>
 #include <gossip/spec/scenario.h>
 
+#include <vector>
+
 namespace gossip::datasets {
 
 /// Scans the source, decodes it (or reads it from the cache) and splits it. Calling load() with the proposal's
@@ -20,5 +22,8 @@ Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress
 /// example image, and its report is empty unless the data is a user dataset.
 /// Threading: blocks, so do not call it on the GUI thread.
 Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgress& progress = {});
+
+/// Returns the texts of the warnings in \p report that say that results would be misleading.
+std::vector<LocalizedText> seriousWarnings(const ImportReport& report);
 
 }  // namespace gossip::datasets

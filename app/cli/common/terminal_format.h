@@ -5,8 +5,13 @@
 
 namespace gossip::cli {
 
-/// Pads \p text with spaces to \p width characters (UTF-8 code points). The text is left-aligned unless \p alignRight
-/// is set.
+/// Returns the number of terminal columns that UTF-8 text takes. Japanese characters take two.
+int displayWidth(const std::string& text);
+
+/// Pads \p text with spaces to \p width columns. The text is left-aligned unless \p alignRight is set.
 std::string padded(const std::string& text, int width, bool alignRight = false);
+
+/// Wraps \p sentence at 100 characters, with \p prefix before the first line and a hanging indent.
+std::string wrapWithPrefix(const std::string& prefix, const std::string& sentence);
 
 }  // namespace gossip::cli

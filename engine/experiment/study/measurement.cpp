@@ -166,7 +166,8 @@ Estimate estimateOverSeeds(const MeasurementsBySeed& rates, const std::vector<st
 {
     const Measurement mean = meanMeasurement(rates);
     // This is Kish's effective sample size: the number of equally weighted samples that would be as precise.
-    const double samples = 1.0 / std::inner_product(mean.weights.begin(), mean.weights.end(), mean.weights.begin(), 0.0);
+    const double samples =
+        1.0 / std::inner_product(mean.weights.begin(), mean.weights.end(), mean.weights.begin(), 0.0);
     return estimateRate(valuesOf(rates), testSetVariance(mean.contributions, labels), samples);
 }
 

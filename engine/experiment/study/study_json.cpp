@@ -114,7 +114,7 @@ std::string studyJson(const Study& study)
                            {"centralized_minus_gossip", studyItemJson(study.centralizedOverGossip)},
                            {"centralized_minus_local", studyItemJson(study.centralizedOverLocal)},
                            {"miss_rate_gossip_minus_local", studyItemJson(study.missRateChange)}};
-    json["operating_point"] = !study.hasMissRates          ? StudyJson()
+    json["operating_point"] = !study.hasMissRates           ? StudyJson()
                               : study.usesCheapestThreshold ? StudyJson("cheapest")
                                                             : StudyJson("equal-false-alarms");
     json["learning_rates"] = study.learningRates;

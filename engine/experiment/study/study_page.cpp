@@ -157,7 +157,7 @@ private:
                GOSSIP_TEXT("The total for one training. Gossip sends models, including the final averaging; "
                            "centralized training uploads the source files."),
                PageUnit::bytes, [&](const StudyArmResult& arm) {
-                   const char* const text = arm.bytesSent == 0.0   ? GOSSIP_TEXT("none")
+                   const char* const text = arm.bytesSent == 0.0  ? GOSSIP_TEXT("none")
                                             : &arm != centralized ? GOSSIP_TEXT("%1 of models")
                                             : isTable             ? GOSSIP_TEXT("%1 of records")
                                                                   : GOSSIP_TEXT("%1 of images");

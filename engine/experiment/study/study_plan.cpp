@@ -118,11 +118,8 @@ Scenario studyScenario(Scenario scenario)
     scenario.stop = equalBudget(scenario);
     mergeWorkersOfEachSite(scenario);
     if (scenario.workers.count < 2) {
-        scenario.workers = {.count = kStudySimulatedSites,
-                            .speed = {},
-                            .stepMs = scenario.workers.stepMs,
-                            .names = {},
-                            .groups = {}};
+        scenario.workers = {
+            .count = kStudySimulatedSites, .speed = {}, .stepMs = scenario.workers.stepMs, .names = {}, .groups = {}};
         scenario.dataset.partition = {};
     }
     if (!race::isGossip(scenario.protocol.id)) {

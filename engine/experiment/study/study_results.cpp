@@ -61,7 +61,8 @@ public:
         const std::vector<ChosenTrials> chosen = chosenTrials(plan, m_outcome.rows);
         std::optional<StudyData> data = study::parseData(plan.description);
         if (plan.experiment != ExperimentKind::study || chosen.size() != kStudyArms.size() || !data) {
-            return error(GOSSIP_TEXT("%1 does not hold a study; choose a folder that a study has written."), {m_folder});
+            return error(GOSSIP_TEXT("%1 does not hold a study; choose a folder that a study has written."),
+                         {m_folder});
         }
         Result<Scenario> gossip = trialScenario(plan, plan.runs[chosen[std::size_t(StudyArm::gossip)].runs.front()]);
         GOSSIP_TRY(gossip);
@@ -89,7 +90,8 @@ private:
             const auto isFinished = [&](std::size_t run) {
                 return m_outcome.plan.runs[run].seed == seed && m_outcomes.contains(run);
             };
-            if (std::ranges::all_of(chosen, [&](const auto& arm) { return std::ranges::any_of(arm.runs, isFinished); })) {
+            if (std::ranges::all_of(chosen,
+                                    [&](const auto& arm) { return std::ranges::any_of(arm.runs, isFinished); })) {
                 m_study.seeds.push_back(seed);
             }
         }
@@ -170,7 +172,8 @@ private:
             }
         };
         for (std::size_t model = 0; model < models.size(); ++model) {
-            const study::Measurement score = study::measureScore(models[model].test, m_study.scenario.evaluation.metric);
+            const study::Measurement score =
+                study::measureScore(models[model].test, m_study.scenario.evaluation.metric);
             addScaled(measured.score[seed], score, share);
             addToSites(result.scoreBySite, model, score.value);
             if (m_study.hasMissRates) {
@@ -238,8 +241,9 @@ private:
         const auto compare = [this](MeasurementsBySeed ArmMeasurements::*rate, StudyArm first, StudyArm second) {
             const MeasurementsBySeed& minuend = m_measurements[std::size_t(first)].*rate;
             const MeasurementsBySeed& subtrahend = m_measurements[std::size_t(second)].*rate;
-            return minuend.empty() || subtrahend.empty() ? Difference()
-                                                         : study::differenceOverSeeds(minuend, subtrahend, m_testLabels);
+            return minuend.empty() || subtrahend.empty()
+                       ? Difference()
+                       : study::differenceOverSeeds(minuend, subtrahend, m_testLabels);
         };
         std::vector<Difference> scores{compare(&ArmMeasurements::score, StudyArm::gossip, StudyArm::local),
                                        compare(&ArmMeasurements::score, StudyArm::centralized, StudyArm::gossip),

@@ -78,8 +78,9 @@ LocalizedText gossipHeadline(const Study& study)
     std::vector<TextArgument> rates{formatPercent(local.missRate->mean), formatPercent(gossip.missRate->mean)};
     if (study.usesCheapestThreshold) {  // Fewer misses may then have been bought with more false alarms.
         rates.insert(rates.end(), {formatPercent(local.falseAlarmRate), formatPercent(gossip.falseAlarmRate)});
-        return {GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, while false alarms go from %3 to %4."),
-                rates};
+        return {
+            GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, while false alarms go from %3 to %4."),
+            rates};
     }
     return {isTable ? GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, without moving a record.")
                     : GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, without moving an image."),
@@ -154,8 +155,9 @@ void addInspectionWarnings(const Study& study, std::vector<LocalizedText>& sente
         return !arm.missRate || arm.missRate->mean > *study.prices.todaysMissRate;
     };
     if (study.prices.todaysMissRate && std::ranges::all_of(study.arms, missesMoreThanToday)) {
-        sentences.push_back({GOSSIP_TEXT("In this test, every method missed more defects than today's inspection (%1)."),
-                             {formatCompactPercent(*study.prices.todaysMissRate)}});
+        sentences.push_back(
+            {GOSSIP_TEXT("In this test, every method missed more defects than today's inspection (%1)."),
+             {formatCompactPercent(*study.prices.todaysMissRate)}});
     }
 }
 
@@ -188,9 +190,10 @@ void addTuningEvidence(const Study& study, std::vector<LocalizedText>& sentences
     for (const double rate : rates) {
         grid += (grid.empty() ? "" : ", ") + formatShortest(rate);
     }
-    LocalizedText tuning{GOSSIP_TEXT("Each method tried the learning rates %1 on %2 validation samples. The best was %3 "
-                                     "alone, %4 with gossip and %5 centralized."),
-                         {grid, formatCount(totalOf(study.data.validation))}};
+    LocalizedText tuning{
+        GOSSIP_TEXT("Each method tried the learning rates %1 on %2 validation samples. The best was %3 "
+                    "alone, %4 with gossip and %5 centralized."),
+        {grid, formatCount(totalOf(study.data.validation))}};
     for (const StudyArmResult& arm : study.arms) {
         tuning.arguments.emplace_back(formatShortest(arm.scenario.training.learningRate));
     }
@@ -257,8 +260,9 @@ std::vector<LocalizedText> study::warnings(const Study& study)
 {
     std::vector<LocalizedText> sentences;
     if (!study.isComplete) {
-        sentences.push_back({GOSSIP_TEXT("The study is not complete (%1 of %2 seeds), so the numbers may still change."),
-                             {std::to_string(study.seeds.size()), std::to_string(study.plannedSeeds)}});
+        sentences.push_back(
+            {GOSSIP_TEXT("The study is not complete (%1 of %2 seeds), so the numbers may still change."),
+             {std::to_string(study.seeds.size()), std::to_string(study.plannedSeeds)}});
     }
     addArmWarnings(study, sentences);
     if (study.hasMissRates) {
@@ -290,9 +294,10 @@ std::vector<LocalizedText> study::notes(const Study& study)
                      "“Each site alone” is the mean over the sites."),
          {formatCount(totalOf(study.data.test))}}};
     if (hasEnoughSeeds(study)) {
-        sentences.push_back({GOSSIP_TEXT("Values are means over %1 seeds, with 95 % intervals in parentheses that cover "
-                                         "the seeds and the choice of test samples."),
-                             {std::to_string(study.seeds.size())}});
+        sentences.push_back(
+            {GOSSIP_TEXT("Values are means over %1 seeds, with 95 % intervals in parentheses that cover "
+                         "the seeds and the choice of test samples."),
+             {std::to_string(study.seeds.size())}});
     }
     if (!study.hasMissRates) {
         return sentences;
@@ -304,10 +309,10 @@ std::vector<LocalizedText> study::notes(const Study& study)
                          "was cheapest on %3 validation samples."),
              {formatCount(test.defects), formatCount(test.good), formatCount(totalOf(study.data.validation))}});
     } else {
-        sentences.push_back({GOSSIP_TEXT("Misses are out of %1 defects, at the threshold that rejects up to %2 of the "
-                                         "%3 good test samples."),
-                             {formatCount(test.defects), formatCompactPercent(kCommonFalseAlarmRate),
-                              formatCount(test.good)}});
+        sentences.push_back(
+            {GOSSIP_TEXT("Misses are out of %1 defects, at the threshold that rejects up to %2 of the "
+                         "%3 good test samples."),
+             {formatCount(test.defects), formatCompactPercent(kCommonFalseAlarmRate), formatCount(test.good)}});
     }
     if (study.arm(StudyArm::gossip).yearlyCost) {
         sentences.push_back({GOSSIP_TEXT("The costs cover only missed defects and false alarms, not equipment or "
@@ -334,9 +339,10 @@ std::vector<LocalizedText> studyEvidence(const Study& study)
     add(translatable(GOSSIP_TEXT("missed defects")), StudyArm::gossip, StudyArm::local,
         study.missRateChange.value_or(Difference()));
     if (!sentences.empty()) {
-        sentences.push_back({GOSSIP_TEXT("The differences are paired by seed and test sample. Significance is judged at "
-                                         "5 %, with Holm's correction for the three comparisons of the %1."),
-                             {studyMetricName(study)}});
+        sentences.push_back(
+            {GOSSIP_TEXT("The differences are paired by seed and test sample. Significance is judged at "
+                         "5 %, with Holm's correction for the three comparisons of the %1."),
+             {studyMetricName(study)}});
     }
     addTuningEvidence(study, sentences);
     return sentences;
@@ -351,7 +357,8 @@ std::vector<LocalizedText> studyLimitations(const Study& study)
         {GOSSIP_TEXT("Each site's own model was tested on samples from all sites. A site that will only ever see "
                      "samples like its own may gain less from training together."),
          {}},
-        {GOSSIP_TEXT("All training ran on one PC. Times and traffic come from a simulated network without faults."), {}},
+        {GOSSIP_TEXT("All training ran on one PC. Times and traffic come from a simulated network without faults."),
+         {}},
         {GOSSIP_TEXT("One model was trained for a fixed number of steps, and at most its learning rate was tuned. "
                      "Another model or longer training may do better with any method."),
          {}},

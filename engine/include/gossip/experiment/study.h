@@ -57,11 +57,11 @@ struct StudyArmResult {
     double falseAlarmRate = 0.0;
     std::vector<double> missRateBySite;
     std::optional<Estimate> yearlyCost;  ///< Set if the prices suffice.
-    double seconds = 0.0;              ///< Simulated, including the final averaging or the upload.
-    double bytesSent = 0.0;            ///< Likewise.
-    Scenario scenario;                 ///< The effective settings, with the first seed.
-    std::string runFolder;             ///< The run with the first seed.
-    std::vector<std::string> runNames;  ///< The folders below runs/ that the results come from, one per seed.
+    double seconds = 0.0;                ///< Simulated, including the final averaging or the upload.
+    double bytesSent = 0.0;              ///< Likewise.
+    Scenario scenario;                   ///< The effective settings, with the first seed.
+    std::string runFolder;               ///< The run with the first seed.
+    std::vector<std::string> runNames;   ///< The folders below runs/ that the results come from, one per seed.
     /// The rule for the model in `runFolder` at the study's operating point. Unset for StudyArm::local.
     std::optional<InspectionRule> rule;
 };
