@@ -5326,6 +5326,338 @@
         <source>%1 exists already, and is left as it is. Move it away, or choose another name.</source>
         <translation>%1 はすでにあるため、変更しません。別の場所に移すか、別の名前にしてください。</translation>
     </message>
+    <message>
+        <source>yen</source>
+        <translation>円</translation>
+    </message>
+    <message>
+        <source>The share of the defective test samples that the model lets pass.</source>
+        <translation>テスト用の不良品のうち、モデルが合格にした割合です。</translation>
+    </message>
+    <message>
+        <source>The share of the good test samples that the model rejects.</source>
+        <translation>テスト用の良品のうち、モデルが不合格にした割合です。</translation>
+    </message>
+    <message>
+        <source>The share of the test samples that get the right class, with every class counting equally. The recommendation rests on this row.</source>
+        <translation>テストデータで正しく判定できた割合を、クラスごとに求めて平均した値です。推奨はこの行に基づきます。</translation>
+    </message>
+    <message>
+        <source>The share of the test samples that get the right class. The recommendation rests on this row.</source>
+        <translation>テストデータのうち、正しく判定できた割合です。推奨はこの行に基づきます。</translation>
+    </message>
+    <message>
+        <source>The result of the model that the site ends up with, on the test samples of all sites.</source>
+        <translation>その拠点が最終的に持つモデルを、全拠点のテストデータで評価した結果です。</translation>
+    </message>
+    <message>
+        <source>Simulated site %1</source>
+        <translation>仮想拠点%1</translation>
+    </message>
+    <message>
+        <source>Best of %1 sites</source>
+        <translation>%1拠点中の最良</translation>
+    </message>
+    <message>
+        <source>Worst of %1 sites</source>
+        <translation>%1拠点中の最悪</translation>
+    </message>
+    <message>
+        <source>Training time (simulated)</source>
+        <translation>学習時間（試算）</translation>
+    </message>
+    <message>
+        <source>Calculated from the assumed time per step and the network, for one PC per site or one central PC. It was not measured.</source>
+        <translation>拠点ごとにPC1台、または集約先のPC1台で学習する場合の、仮定に基づく試算です。実測値ではありません。</translation>
+    </message>
+    <message>
+        <source>The total for one training. Gossip sends models, including the final averaging; centralized training uploads the source files.</source>
+        <translation>学習1回あたりの合計です。ゴシップ方式は最後の平均化を含めてモデルを送り、集約する場合は元のファイルを送ります。</translation>
+    </message>
+    <message>
+        <source>%1 of models</source>
+        <translation>モデル %1</translation>
+    </message>
+    <message>
+        <source>%1 of records</source>
+        <translation>データ %1</translation>
+    </message>
+    <message>
+        <source>%1 of images</source>
+        <translation>画像 %1</translation>
+    </message>
+    <message>
+        <source>Records leave the site</source>
+        <translation>データを拠点の外に出す</translation>
+    </message>
+    <message>
+        <source>Images leave the site</source>
+        <translation>画像を拠点の外に出す</translation>
+    </message>
+    <message>
+        <source>Whether the training data themselves are sent. Models that are sent can still reveal something about the data.</source>
+        <translation>学習データそのものを送るかどうかを示します。モデルだけを送る場合でも、データの一部が推測される可能性はあります。</translation>
+    </message>
+    <message>
+        <source>Cost per year (today: %1 %2)</source>
+        <translation>年間費用（現状は%1%2）</translation>
+    </message>
+    <message>
+        <source>Cost per year</source>
+        <translation>年間費用</translation>
+    </message>
+    <message>
+        <source>The cost of missed defects and false alarms at your prices. It needs the parts per month, the defect rate and the two prices.</source>
+        <translation>入力した単価で計算した、見逃しと過検出の費用です。月間の生産数、不良率、2つの単価が必要です。</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1%2</translation>
+    </message>
+    <message>
+        <source>There is no result yet.</source>
+        <translation>まだ結果はありません。</translation>
+    </message>
+    <message>
+        <source>A study compares trained models; choose data or a scenario that trains one.</source>
+        <translation>導入評価では学習したモデルを比較します。データか、学習を行うシナリオを選んでください。</translation>
+    </message>
+    <message>
+        <source>A study needs a training budget; set stop.steps or stop.epochs.</source>
+        <translation>導入評価には学習量の指定が必要です。stop.stepsまたはstop.epochsを設定してください。</translation>
+    </message>
+    <message>
+        <source>%1 does not hold a study; choose a folder that a study has written.</source>
+        <translation>%1は導入評価のフォルダーではありません。導入評価で作成したフォルダーを選んでください。</translation>
+    </message>
+    <message>
+        <source>The results in %1 do not belong to this study; delete that folder and resume the study.</source>
+        <translation>%1の結果は、この導入評価のものではありません。そのフォルダーを削除してから再開してください。</translation>
+    </message>
+    <message>
+        <source>Training together raises the %1 from %2 to %3, without moving a record.</source>
+        <translation>共同で学習すると、データを持ち出さずに%1が%2から%3に上がります。</translation>
+    </message>
+    <message>
+        <source>Training together raises the %1 from %2 to %3, without moving an image.</source>
+        <translation>共同で学習すると、画像を持ち出さずに%1が%2から%3に上がります。</translation>
+    </message>
+    <message>
+        <source>Training together cuts missed defects from %1 to %2, while false alarms go from %3 to %4.</source>
+        <translation>共同で学習すると、見逃しが%1から%2に減り、過検出は%3から%4になります。</translation>
+    </message>
+    <message>
+        <source>Training together cuts missed defects from %1 to %2, without moving a record.</source>
+        <translation>共同で学習すると、データを持ち出さずに見逃しが%1から%2に減ります。</translation>
+    </message>
+    <message>
+        <source>Training together cuts missed defects from %1 to %2, without moving an image.</source>
+        <translation>共同で学習すると、画像を持ち出さずに見逃しが%1から%2に減ります。</translation>
+    </message>
+    <message>
+        <source>Gossip is recommended: it gains %1 points (%2 to %3) in %4 over each site alone.</source>
+        <translation>ゴシップ方式を推奨します。各拠点のみで学習する場合と比べ、%4は%1ポイント（%2～%3）です。</translation>
+    </message>
+    <message>
+        <source>Centralized training differs from gossip by %1 points (%2 to %3).</source>
+        <translation>1か所に集約した場合は、ゴシップ方式と比べて%1ポイント（%2～%3）です。</translation>
+    </message>
+    <message>
+        <source>Next, try the exported model on newly collected samples from every site.</source>
+        <translation>次は、書き出したモデルを、各拠点で新しく集めたデータで試してください。</translation>
+    </message>
+    <message>
+        <source>Centralized training is recommended, but the records must then leave their sites.</source>
+        <translation>1か所に集約して学習することを推奨します。ただし、データを拠点の外に出す必要があります。</translation>
+    </message>
+    <message>
+        <source>Centralized training is recommended, but the images must then leave their sites.</source>
+        <translation>1か所に集約して学習することを推奨します。ただし、画像を拠点の外に出す必要があります。</translation>
+    </message>
+    <message>
+        <source>If that is not allowed, gossip still gains %1 points (%2 to %3) over each site alone.</source>
+        <translation>持ち出せない場合でも、ゴシップ方式なら各拠点のみと比べて%1ポイント（%2～%3）になります。</translation>
+    </message>
+    <message>
+        <source>Next, find out whether that is allowed.</source>
+        <translation>次は、持ち出しが認められるかどうかを確認してください。</translation>
+    </message>
+    <message>
+        <source>No method can be recommended on this evidence.</source>
+        <translation>この結果からは、どの方法も推奨できません。</translation>
+    </message>
+    <message>
+        <source>Next, repeat the study with more data or more seeds.</source>
+        <translation>次は、データまたは試行回数を増やして、もう一度評価してください。</translation>
+    </message>
+    <message>
+        <source>With fewer than three seeds the run-to-run variance is unknown, so there is no recommendation.</source>
+        <translation>試行が3回未満では結果のばらつきが分からないため、推奨は出せません。</translation>
+    </message>
+    <message>
+        <source>Next, repeat the study with three seeds.</source>
+        <translation>次は、試行回数を3回にして、もう一度評価してください。</translation>
+    </message>
+    <message>
+        <source>It follows when the study is complete.</source>
+        <translation>評価が完了すると推奨を表示します。</translation>
+    </message>
+    <message>
+        <source>“%1” has no result, because its training diverged.</source>
+        <translation>「%1」は学習が発散したため、結果がありません。</translation>
+    </message>
+    <message>
+        <source>“%1” did not learn: it is no better than guessing.</source>
+        <translation>「%1」は学習できませんでした。当て推量と変わらない結果です。</translation>
+    </message>
+    <message>
+        <source>The difference in missed defects between gossip and each site alone could be chance.</source>
+        <translation>ゴシップ方式と各拠点のみの見逃しの差は、偶然の範囲内です。</translation>
+    </message>
+    <message>
+        <source>In this test, every method missed more defects than today&apos;s inspection (%1).</source>
+        <translation>今回のテストでは、どの方法も現状の検査（%1）より見逃しが多い結果でした。</translation>
+    </message>
+    <message>
+        <source>“%1” minus “%2” in %3: %4 points (95 % interval %5 to %6, %7 seeds); significant.</source>
+        <translation>「%1」から「%2」を引いた%3の差は%4ポイントです（95 %信頼区間 %5～%6、試行%7回）。有意な差です。</translation>
+    </message>
+    <message>
+        <source>“%1” minus “%2” in %3: %4 points (95 % interval %5 to %6, %7 seeds); not significant.</source>
+        <translation>「%1」から「%2」を引いた%3の差は%4ポイントです（95 %信頼区間 %5～%6、試行%7回）。有意な差ではありません。</translation>
+    </message>
+    <message>
+        <source>The learning rates were not tuned, because there are too few samples for a validation set.</source>
+        <translation>データが少なく検証用データを確保できないため、学習率は調整していません。</translation>
+    </message>
+    <message>
+        <source>The learning rates have not been tuned yet.</source>
+        <translation>学習率はまだ調整していません。</translation>
+    </message>
+    <message>
+        <source>Each method tried the learning rates %1 on %2 validation samples. The best was %3 alone, %4 with gossip and %5 centralized.</source>
+        <translation>どの方法も、学習率%1を検証用データ%2件で比べました。最良の値は、各拠点のみが%3、ゴシップ方式が%4、集約が%5でした。</translation>
+    </message>
+    <message>
+        <source>Each site alone</source>
+        <translation>各拠点のみで学習</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>ゴシップ方式</translation>
+    </message>
+    <message>
+        <source>Centralized</source>
+        <translation>1か所に集約して学習</translation>
+    </message>
+    <message>
+        <source>Training together shows no clear gain: the %1 is %2 alone, %3 with gossip and %4 centralized.</source>
+        <translation>共同で学習しても明確な効果は見られません。%1は、各拠点のみで%2、ゴシップ方式で%3、集約で%4です。</translation>
+    </message>
+    <message>
+        <source>Centralized training is clearly best: the %1 is %2 alone, %3 with gossip and %4 centralized.</source>
+        <translation>1か所に集約する方法が明らかに優れています。%1は、各拠点のみで%2、ゴシップ方式で%3、集約で%4です。</translation>
+    </message>
+    <message>
+        <source>No method learned to tell the classes apart better than guessing.</source>
+        <translation>どの方法でも、当て推量より良い判定はできませんでした。</translation>
+    </message>
+    <message>
+        <source>The result is inconclusive: the %1 is %2 alone, %3 with gossip and %4 centralized.</source>
+        <translation>今回の結果では判断できません。%1は、各拠点のみで%2、ゴシップ方式で%3、集約で%4です。</translation>
+    </message>
+    <message>
+        <source>First result: the %1 is %2 alone, %3 with gossip and %4 centralized.</source>
+        <translation>速報：%1は、各拠点のみで%2、ゴシップ方式で%3、集約で%4です。</translation>
+    </message>
+    <message>
+        <source>Let each site train alone: gossip differs from that by %1 points (%2 to %3), which does not show a gain.</source>
+        <translation>各拠点のみでの学習を推奨します。ゴシップ方式との差は%1ポイント（%2～%3）で、効果は確認できません。</translation>
+    </message>
+    <message>
+        <source>Repeat the study when there are more data, or new kinds of samples at some sites.</source>
+        <translation>データが増えたときや、一部の拠点で新しい種類が出たときに、もう一度評価してください。</translation>
+    </message>
+    <message>
+        <source>Do not use any of these models.</source>
+        <translation>これらのモデルは使用しないでください。</translation>
+    </message>
+    <message>
+        <source>Next, check the labels and whether the data show what distinguishes the classes, and collect more samples.</source>
+        <translation>次は、ラベルが正しいか、クラスの違いがデータに表れているかを確認し、データを増やしてください。</translation>
+    </message>
+    <message>
+        <source>The study is not complete (%1 of %2 seeds), so the numbers may still change.</source>
+        <translation>評価は完了していません（試行%2回中%1回）。数値は変わることがあります。</translation>
+    </message>
+    <message>
+        <source>Uploading the records (%1) would take less traffic than gossip (%2).</source>
+        <translation>データを送る場合の通信量（%1）は、ゴシップ方式（%2）より少なく済みます。</translation>
+    </message>
+    <message>
+        <source>Uploading the images (%1) would take less traffic than gossip (%2).</source>
+        <translation>画像を送る場合の通信量（%1）は、ゴシップ方式（%2）より少なく済みます。</translation>
+    </message>
+    <message>
+        <source>The data were divided among %1 simulated sites. Real sites can give another result.</source>
+        <translation>データを%1か所の仮想拠点に分けて評価しました。実際の拠点では結果が異なることがあります。</translation>
+    </message>
+    <message>
+        <source>Read the warnings about the data (%1) before relying on these numbers.</source>
+        <translation>この数値を使う前に、データに関する注意（%1件）を確認してください。</translation>
+    </message>
+    <message>
+        <source>Every model was tested on the same %1 samples from all sites, which were not used for training. “Each site alone” is the mean over the sites.</source>
+        <translation>どのモデルも、学習に使っていない全拠点のテストデータ%1件で評価しました。「各拠点のみで学習」は拠点の平均です。</translation>
+    </message>
+    <message>
+        <source>Values are means over %1 seeds, with 95 % intervals in parentheses that cover the seeds and the choice of test samples.</source>
+        <translation>数値は試行%1回の平均です。かっこ内は、試行ごとのばらつきとテストデータの偏りを考慮した95 %信頼区間です。</translation>
+    </message>
+    <message>
+        <source>Misses are out of %1 defects and false alarms out of %2 good samples, at the threshold that was cheapest on %3 validation samples.</source>
+        <translation>見逃しは不良品%1件、過検出は良品%2件に対する割合です。判定しきい値は、検証用データ%3件で費用が最小になる値です。</translation>
+    </message>
+    <message>
+        <source>Misses are out of %1 defects, at the threshold that rejects up to %2 of the %3 good test samples.</source>
+        <translation>見逃しは不良品%1件に対する割合です。判定しきい値は、テスト用の良品%3件の過検出が%2以下になる値にそろえています。</translation>
+    </message>
+    <message>
+        <source>The costs cover only missed defects and false alarms, not equipment or operation; today&apos;s cost includes the inspection itself.</source>
+        <translation>費用は見逃しと過検出の分だけで、設備費や運用費は含みません。現状の費用には検査そのものの費用を含みます。</translation>
+    </message>
+    <message>
+        <source>missed defects</source>
+        <translation>見逃し</translation>
+    </message>
+    <message>
+        <source>The differences are paired by seed and test sample. Significance is judged at 5 %, with Holm&apos;s correction for the three comparisons of the %1.</source>
+        <translation>差は、同じシード、同じテストデータどうしで比べています。有意水準は5 %で、%1の3つの比較にはHolm法の補正をかけています。</translation>
+    </message>
+    <message>
+        <source>The results hold for samples like those in these data. Other products, equipment or kinds of defects need a new test.</source>
+        <translation>この結果は、今回と同じようなデータについてのものです。製品、設備、不良の種類が変わる場合は、改めて評価が必要です。</translation>
+    </message>
+    <message>
+        <source>Each site&apos;s own model was tested on samples from all sites. A site that will only ever see samples like its own may gain less from training together.</source>
+        <translation>各拠点のモデルは、全拠点のデータで評価しています。自拠点と同じようなデータしか扱わない拠点では、共同で学習する効果はこれより小さいことがあります。</translation>
+    </message>
+    <message>
+        <source>All training ran on one PC. Times and traffic come from a simulated network without faults.</source>
+        <translation>学習はすべて1台のPCで行いました。時間と通信量は、障害のないネットワークを仮定した試算です。</translation>
+    </message>
+    <message>
+        <source>One model was trained for a fixed number of steps, and at most its learning rate was tuned. Another model or longer training may do better with any method.</source>
+        <translation>モデルは1種類、学習量は一定で、調整の対象は学習率だけです。別のモデルや長い学習では、どの方法でも結果が良くなる可能性があります。</translation>
+    </message>
+    <message>
+        <source>Gossip sends models instead of data, but that is no guarantee of privacy: a model can reveal something about its training data.</source>
+        <translation>ゴシップ方式はデータの代わりにモデルを送りますが、機密保持を保証するものではありません。モデルから学習データの一部が推測される可能性があります。</translation>
+    </message>
+    <message>
+        <source>The exported model&apos;s threshold is chosen on validation data, so its rates in use can differ from those in the table.</source>
+        <translation>書き出すモデルの判定しきい値は検証用データで決めるため、運用時の見逃しや過検出は表の値と異なることがあります。</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>
