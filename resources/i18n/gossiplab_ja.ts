@@ -5420,19 +5420,19 @@
     </message>
     <message>
         <source>A study compares trained models; choose data or a scenario that trains one.</source>
-        <translation>導入評価では学習したモデルを比較します。データか、学習を行うシナリオを選んでください。</translation>
+        <translation>効果検証では学習したモデルを比較します。データか、学習を行うシナリオを選んでください。</translation>
     </message>
     <message>
         <source>A study needs a training budget; set stop.steps or stop.epochs.</source>
-        <translation>導入評価には学習量の指定が必要です。stop.stepsまたはstop.epochsを設定してください。</translation>
+        <translation>効果検証には学習量の指定が必要です。stop.stepsまたはstop.epochsを設定してください。</translation>
     </message>
     <message>
         <source>%1 does not hold a study; choose a folder that a study has written.</source>
-        <translation>%1は導入評価のフォルダーではありません。導入評価で作成したフォルダーを選んでください。</translation>
+        <translation>%1は効果検証のフォルダーではありません。効果検証で作成したフォルダーを選んでください。</translation>
     </message>
     <message>
         <source>The results in %1 do not belong to this study; delete that folder and resume the study.</source>
-        <translation>%1の結果は、この導入評価のものではありません。そのフォルダーを削除してから再開してください。</translation>
+        <translation>%1の結果は、この効果検証のものではありません。そのフォルダーを削除してから再開してください。</translation>
     </message>
     <message>
         <source>Training together raises the %1 from %2 to %3, without moving a record.</source>
