@@ -8,6 +8,7 @@
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/metrics/learning_check.h>
+#include <gossip/metrics/threshold.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/summary_writer.h>
@@ -104,7 +105,7 @@ std::string inspectionRows(const std::optional<Inspection>& inspection)
                            formatCount(std::uint64_t(std::llround(line.defects))) + " are defective as in the test");
     text += summaryRow("False alarms", proportionText(inspection->falseAlarms(point), "good pieces"));
     if (point.threshold != InspectionRule().threshold) {
-        text += summaryRow("", "Counted by the threshold " + formatFixed(point.threshold, 3) +
+        text += summaryRow("", "Counted by the threshold " + formatThreshold(point.threshold) +
                                    "; the table of classes by the most probable class.");
     }
     for (const LocalizedText& sentence : inspectionConclusions(*inspection, point)) {

@@ -3,6 +3,7 @@
 #include <gossip/metrics/inspection.h>
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/threshold.h>
 
 #include <algorithm>
 #include <cmath>
@@ -38,43 +39,29 @@ LocalizedText missRateConclusion(const Proportion& misses)
             {tested, formatErrorRate(limits.low), formatErrorRate(limits.high)}};
 }
 
-/// Describes the effect on the test set of the zero-miss threshold, regardless of the split on which that threshold was
-/// found.
-LocalizedText zeroMissAdvice(const Inspection& inspection)
-{
-    const ThresholdPoint& careful = inspection.curve[zeroMissIndex(inspection)];
-    return {
-        GOSSIP_TEXT("To let no defect pass, lower the threshold to %1: among the tested pieces that misses %2 of %3 "
-                    "defects, and %4 of %5 good ones are looked at again."),
-        {formatSignificant(careful.threshold, 2), std::to_string(careful.test.misses),
-         std::to_string(inspection.test.defects), std::to_string(careful.test.falseAlarms),
-         std::to_string(inspection.test.good)}};
-}
-
 LocalizedText thresholdSelectionNote(const Inspection& inspection, const ThresholdPoint& at)
 {
     const std::string few = std::to_string(kMinPiecesPerClass);
     if (inspection.validation) {
-        const std::string others = std::to_string(inspection.validation->defects + inspection.validation->good);
-        const double proposed = inspection.curve[lowestCostIndex(inspection, {})].threshold;
-        if (at.threshold == proposed) {
-            return {GOSSIP_TEXT("The threshold was chosen by %1 other pieces, so the tested ones judge it fairly."),
-                    {others}};
+        const std::string parts = formatCount(inspection.validation->defects + inspection.validation->good);
+        const ThresholdPoint& proposed = inspection.curve[lowestCostIndex(inspection, {})];
+        if (at == proposed || at == inspection.curve[zeroMissIndex(inspection)]) {
+            return {GOSSIP_TEXT("The threshold in use, %1, was chosen on %2 validation parts, so its test result is "
+                                "unbiased."),
+                    {formatThreshold(at.threshold), parts}};
         }
-        return {
-            GOSSIP_TEXT("By %1 other pieces the threshold would be %2. One that is chosen by the figures shown here "
-                        "will do a little worse in use."),
-            {others, formatSignificant(proposed, 2)}};
+        return {GOSSIP_TEXT("Without prices, the %1 validation parts suggest the threshold %2. A threshold that is "
+                            "picked by its test result will do a little worse in use."),
+                {parts, formatThreshold(proposed.threshold)}};
     }
     if (at.threshold == InspectionRule().threshold) {
-        return {
-            GOSSIP_TEXT("The threshold is the usual one, 0.5. To choose a better one fairly, keep a validation part "
-                        "with at least %1 defects and %1 good pieces."),
-            {few}};
+        return {GOSSIP_TEXT("The threshold in use is the default, %1. Choosing a better one without bias takes a "
+                            "validation set of at least %2 defects and %2 good parts."),
+                {formatThreshold(at.threshold), few}};
     }
-    return {GOSSIP_TEXT("This threshold is chosen by the very pieces that test it: in use it will do a little worse. "
-                        "A validation part with at least %1 defects and %1 good pieces would judge fairly."),
-            {few}};
+    return {GOSSIP_TEXT("The threshold in use, %1, was chosen on the test set, so it will do a little worse on new "
+                        "parts. An unbiased result takes a validation set of at least %2 defects and %2 good parts."),
+            {formatThreshold(at.threshold), few}};
 }
 
 }  // namespace
@@ -115,10 +102,9 @@ std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, c
                          "ones may be false alarms."),
              {std::to_string(falseAlarms.total), formatErrorRate(limits.low), formatErrorRate(limits.high)}});
     }
-    if (at.test.misses > 0 && at.threshold > inspection.curve[zeroMissIndex(inspection)].threshold) {
-        sentences.push_back(zeroMissAdvice(inspection));
-    }
     sentences.push_back(thresholdSelectionNote(inspection, at));
+    const std::vector<LocalizedText> zeroMiss = describeZeroMiss(inspection);
+    sentences.insert(sentences.end(), zeroMiss.begin(), zeroMiss.end());
     sentences.push_back({GOSSIP_TEXT("The ranges in use hold for this very model and for pieces like the tested ones; "
                                      "training again gives another model with other figures."),
                          {}});

@@ -189,16 +189,21 @@ def files_in(paths, endings):
             yield path
 
 
+def threshold(text):
+    """Reads "35%" or "0.35" as 0.35."""
+    return float(text[:-1]) / 100 if text.endswith("%") else float(text)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("files", nargs="+", type=pathlib.Path, help="images or CSV tables, or folders of them")
     parser.add_argument("--model", default=pathlib.Path(__file__).with_suffix(""), help="default: %(default)s")
-    parser.add_argument("--threshold", type=float, help="the defect score from which a sample is NG, from 0 to 1")
+    parser.add_argument("--threshold", type=threshold, help="the defect score from which a sample is NG: 35%% or 0.35")
     arguments = parser.parse_args()
     model = Classifier(arguments.model)
     if arguments.threshold is not None:
         if model.good_class is None or not 0 <= arguments.threshold <= 1:
-            parser.error("--threshold needs a value from 0 to 1 and a model with a good class")
+            parser.error("--threshold needs a value from 0% to 100% (0 to 1) and a model with a good class")
         model.threshold = arguments.threshold
     files = list(files_in(arguments.files, TABLE_ENDINGS if model.is_table else IMAGE_ENDINGS))
     if not files:

@@ -4,6 +4,7 @@
 #include "report/report_format.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/threshold.h>
 #include <gossip/report/dash_pattern.h>
 
 #include <utility>
@@ -112,6 +113,12 @@ Section costsSection(const std::vector<RunReportData>& runs, const Options& opti
                                     "good piece that is looked at again."),
                         {formatCostAmount(line.cost, prices), formatCostAmount(options.line.missPrice, prices),
                          formatCostAmount(options.line.falseAlarmPrice, prices)}}}});
+        if (const auto yearly = yearlyCostAt(inspection, inspection.point(), options.line)) {
+            section.blocks.emplace_back(Paragraph{
+                Paragraph::Kind::plain,
+                {{GOSSIP_TEXT("At %1 parts per month, that is %2 per year."),
+                  {formatCount(std::uint64_t(options.line.partsPerMonth)), formatCostAmount(*yearly, prices)}}}});
+        }
     }
     return section;
 }

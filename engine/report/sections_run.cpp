@@ -7,6 +7,7 @@
 #include <gossip/core/format.h>
 #include <gossip/distributed/node_agent.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/threshold.h>
 #include <gossip/report/dash_pattern.h>
 #include <gossip/spec/fault_kinds.h>
 
@@ -116,7 +117,7 @@ void addInspectionRows(const Inspection& inspection, std::vector<Table::Row>& ro
         return LocalizedText{GOSSIP_TEXT("%1 of %2 (%3)"),
                              {formatCount(of.count), formatCount(of.total), formatPercent(of.rate())}};
     };
-    const LocalizedText threshold{GOSSIP_TEXT("at threshold %1"), {formatFixed(inspection.point().threshold, 2)}};
+    const LocalizedText threshold{GOSSIP_TEXT("at threshold %1"), {formatThreshold(inspection.point().threshold)}};
     rows.push_back(
         metricRow({GOSSIP_TEXT("Missed defects"), {}}, share(inspection.misses(inspection.point())), threshold));
     rows.push_back(

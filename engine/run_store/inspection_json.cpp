@@ -3,10 +3,13 @@
 
 #include "run_store/json_access.h"
 
+#include <gossip/metrics/threshold.h>
+
 #include <algorithm>
 #include <cmath>
 #include <iterator>
 #include <utility>
+#include <vector>
 
 namespace gossip::io {
 
@@ -39,6 +42,32 @@ Json proportionJson(const Proportion& proportion)
 Json piecesJson(const PieceCounts& pieces)
 {
     return {{kDefectsKey, pieces.defects}, {kGoodKey, pieces.good}};
+}
+
+Json sentencesJson(const std::vector<LocalizedText>& sentences)
+{
+    Json json = Json::array();
+    for (const LocalizedText& sentence : sentences) {
+        json.push_back(sentence.str());
+    }
+    return json;
+}
+
+Json zeroMissJson(const Inspection& inspection)
+{
+    const ThresholdPoint& point = inspection.curve[zeroMissIndex(inspection)];
+    Json validation;
+    if (inspection.validation) {
+        validation = {{"misses", proportionJson({point.selection.misses, inspection.validation->defects})},
+                      {"false_alarms", proportionJson({point.selection.falseAlarms, inspection.validation->good})}};
+    }
+    return {{kThresholdKey, point.threshold},
+            {"misses", proportionJson(inspection.misses(point))},
+            {"false_alarms", proportionJson(inspection.falseAlarms(point))},
+            {"attainable", isAttainable(zeroMissOutcome(inspection))},
+            {"chosen_on", inspection.validation ? "validation" : "test"},
+            {"on_validation", std::move(validation)},
+            {"conclusions", sentencesJson(describeZeroMiss(inspection))}};
 }
 
 /// Reads the values of the `inspection` object and remembers whether any of them was invalid.
@@ -107,7 +136,6 @@ std::optional<Inspection> parseInspection(const SortedJson& json)
 Json inspectionJson(const Inspection& inspection)
 {
     const ThresholdPoint& point = inspection.point();
-    const ThresholdPoint& zeroMiss = inspection.curve[zeroMissIndex(inspection)];
     const ProductionForecast forecast = forecastProduction(inspection.test, point.test, {});
     Json curve = Json::array();
     for (const ThresholdPoint& each : inspection.curve) {
@@ -118,10 +146,6 @@ Json inspectionJson(const Inspection& inspection)
         }
         curve.push_back(std::move(row));
     }
-    Json sentences = Json::array();
-    for (const LocalizedText& sentence : inspectionConclusions(inspection, point)) {
-        sentences.push_back(sentence.str());
-    }
     return {
         {kGoodClassKey, inspection.goodClass},
         {kThresholdKey, point.threshold},
@@ -130,11 +154,8 @@ Json inspectionJson(const Inspection& inspection)
         {"misses", proportionJson(inspection.misses(point))},
         {"false_alarms", proportionJson(inspection.falseAlarms(point))},
         {"of_1000", {{"defects", forecast.defects}, {"missed", forecast.missed}, {"to_look_at", forecast.rejected()}}},
-        {"without_miss",
-         {{"threshold", zeroMiss.threshold},
-          {"misses", proportionJson(inspection.misses(zeroMiss))},
-          {"false_alarms", proportionJson(inspection.falseAlarms(zeroMiss))}}},
-        {"conclusions", std::move(sentences)},
+        {"without_miss", zeroMissJson(inspection)},
+        {"conclusions", sentencesJson(inspectionConclusions(inspection, point))},
         {kCurveKey, std::move(curve)}};
 }
 

@@ -27,6 +27,10 @@ _gossiplab_cli()
             COMPREPLY=($(compgen -W "debug info warning error off" -- "$cur"))
             return
             ;;
+        *\ --prices)
+            _filedir json
+            return
+            ;;
         *\ --set | *\ --seed | *\ --seeds | *\ --shard | *\ --threads | *\ --workers | *\ --machine-hour | *\ --gigabyte | *\ --currency | *\ --threshold | *\ --language | *\ --model)
             return
             ;;

@@ -2183,8 +2183,8 @@
         <translation>試した不良品は%1個だけです。実際の運用での見逃しは%2から%3まで考えられます。</translation>
     </message>
     <message>
-        <source>The threshold is the usual one, 0.5. To choose a better one fairly, keep a validation part with at least %1 defects and %1 good pieces.</source>
-        <translation>判定しきい値は標準の0.5です。もっとよい値を公平に選ぶには、不良品と良品を%1個以上ずつ、しきい値を選ぶために取り分けてください。</translation>
+        <source>The threshold in use is the default, %1. Choosing a better one without bias takes a validation set of at least %2 defects and %2 good parts.</source>
+        <translation>現在の判定しきい値は既定値の%1です。よりよい値を偏りなく選ぶには、不良品と良品が%2個以上ずつある検証データが必要です。</translation>
     </message>
     <message>
         <source>Only %1 good pieces were tested: in use anything from %2 to %3 of the good ones may be false alarms.</source>
@@ -2871,20 +2871,32 @@
         <translation>group のとき：フォルダーを除いたファイル名から部品の名前を見つける正規表現（名前をかっこで囲みます。例：^([^_]+)_）か、列の名前です。空欄：工場の列を使います。</translation>
     </message>
     <message>
-        <source>To let no defect pass, lower the threshold to %1: among the tested pieces that misses %2 of %3 defects, and %4 of %5 good ones are looked at again.</source>
-        <translation>見逃しをなくすには、判定しきい値を%1まで下げます。テスト用データでは不良品%3個のうち%2個を見逃し、良品%5個のうち%4個を再確認することになります。</translation>
+        <source>“No missed defects” cannot be attained without rejecting most or all good parts.</source>
+        <translation>「見逃しゼロ」は、良品の大半またはすべてをNGにしない限り達成できません。</translation>
     </message>
     <message>
-        <source>The threshold was chosen by %1 other pieces, so the tested ones judge it fairly.</source>
-        <translation>判定しきい値は別の%1個で選んだので、テスト用データでの成績は公平です。</translation>
+        <source>“No missed defects” is not attained: it holds on the validation set only.</source>
+        <translation>「見逃しゼロ」は検証データでしか成り立たず、達成できていません。</translation>
     </message>
     <message>
-        <source>By %1 other pieces the threshold would be %2. One that is chosen by the figures shown here will do a little worse in use.</source>
-        <translation>別の%1個で選ぶと、判定しきい値は%2になります。ここの数字を見て選んだ値は、実際の運用では少し悪くなります。</translation>
+        <source>On the validation set, the threshold %1 misses none of %2 defects and rejects %3 of %4 good parts; on the test set, it misses %5 of %6 and rejects %7 of %8.</source>
+        <translation>判定しきい値を%1にすると、検証データでは見逃しが%2個中0個、過検出が%4個中%3個、テストデータでは見逃しが%6個中%5個、過検出が%8個中%7個です。</translation>
     </message>
     <message>
-        <source>This threshold is chosen by the very pieces that test it: in use it will do a little worse. A validation part with at least %1 defects and %1 good pieces would judge fairly.</source>
-        <translation>この判定しきい値は、成績を測るデータそのもので選んでいます。実際の運用では少し悪くなります。公平に測るには、不良品と良品を%1個以上ずつ、しきい値を選ぶために取り分けてください。</translation>
+        <source>The threshold %1 misses none of %2 test defects and rejects %3 of %4 good parts, but it was chosen on the test set itself, so it may miss new defects.</source>
+        <translation>判定しきい値を%1にすると、テストデータでは見逃しが%2個中0個、過検出が%4個中%3個です。ただし、テストデータ自体で選んだ値のため、新しい不良品は見逃すおそれがあります。</translation>
+    </message>
+    <message>
+        <source>The threshold in use, %1, was chosen on %2 validation parts, so its test result is unbiased.</source>
+        <translation>現在の判定しきい値%1は検証データ%2個で選んだため、テストデータでの結果に偏りはありません。</translation>
+    </message>
+    <message>
+        <source>Without prices, the %1 validation parts suggest the threshold %2. A threshold that is picked by its test result will do a little worse in use.</source>
+        <translation>単価を考慮しない場合、検証データ%1個から選ばれる判定しきい値は%2です。テストデータでの結果を見て選んだ値は、実際の運用では成績が少し下がります。</translation>
+    </message>
+    <message>
+        <source>The threshold in use, %1, was chosen on the test set, so it will do a little worse on new parts. An unbiased result takes a validation set of at least %2 defects and %2 good parts.</source>
+        <translation>現在の判定しきい値%1はテストデータで選んだため、実際の運用では成績が少し下がります。偏りのない評価には、不良品と良品が%2個以上ずつある検証データが必要です。</translation>
     </message>
     <message>
         <source>The ranges in use hold for this very model and for pieces like the tested ones; training again gives another model with other figures.</source>
@@ -3409,6 +3421,10 @@
     <message>
         <source>Mistakes among 1,000 pieces cost %1: %2 for each defect that passes, %3 for each good piece that is looked at again.</source>
         <translation>1,000個あたりの間違いの費用は%1です（見逃し1個%2、良品の再確認1個%3）。</translation>
+    </message>
+    <message>
+        <source>At %1 parts per month, that is %2 per year.</source>
+        <translation>月間%1個を検査すると、年間%2になります。</translation>
     </message>
     <message>
         <source>From</source>
@@ -5574,18 +5590,6 @@
         <translation>次にクリックした部品を説明します。Shift+F1 でも使えます。</translation>
     </message>
     <message>
-        <source>What one machine costs for an hour, with power and space. The cost of the run follows at once.</source>
-        <translation>計算機1台の1時間あたりの費用（電気代や場所代を含む）です。実験の費用はすぐに計算し直されます。</translation>
-    </message>
-    <message>
-        <source>What it costs to send a gigabyte between the machines. Put 0 where lines cost the same however much is sent.</source>
-        <translation>計算機どうしで 1 GB を送る費用です。定額の回線では 0 にしてください。</translation>
-    </message>
-    <message>
-        <source>The currency of the prices, as it is to be shown. Amounts are not converted.</source>
-        <translation>表示に使う通貨です。金額の換算はしません。</translation>
-    </message>
-    <message>
         <source>Shows the run as it was one second before. The run itself goes on meanwhile.</source>
         <translation>1秒前の実験の様子を表示します。実験はそのまま続きます。</translation>
     </message>
@@ -6300,16 +6304,6 @@
 <context>
     <name>gossip::ui::CostPanel</name>
     <message>
-        <source>USD</source>
-        <comment>usual currency of this language&apos;s readers</comment>
-        <translation>円</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>amount, currency</comment>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
         <source>virtual time</source>
         <translation>仮想時間</translation>
     </message>
@@ -6340,14 +6334,6 @@
     <message>
         <source>What it would cost</source>
         <translation>費用の目安</translation>
-    </message>
-    <message>
-        <source>A gigabyte sent</source>
-        <translation>送信 1 GB</translation>
-    </message>
-    <message>
-        <source>Currency</source>
-        <translation>通貨</translation>
     </message>
     <message>
         <source>So far: %1 (%2)</source>
@@ -6395,16 +6381,12 @@
         <translation>「良品か不良か」で間違い1個の費用を入れると、このモデルで検査したときと検査しないときの費用がここに並びます。</translation>
     </message>
     <message>
-        <source>Mistakes among 1,000 pieces: %1. Without any inspection: %2.</source>
-        <translation>1,000個あたりの間違いの費用：%1。検査しない場合：%2。</translation>
+        <source>Mistakes among 1,000 parts: %1. Without any inspection: %2.</source>
+        <translation>1,000個あたりの誤判定の費用：%1。検査しない場合：%2。</translation>
     </message>
     <message>
         <source>With this threshold the inspection does not pay.</source>
         <translation>この判定しきい値では、検査しないほうが安くなります。</translation>
-    </message>
-    <message>
-        <source>A rented machine for an hour</source>
-        <translation>借りた計算機1台1時間</translation>
     </message>
 </context>
 <context>
@@ -8948,8 +8930,8 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
         <translation>変更…</translation>
     </message>
     <message>
-        <source>A piece counts as defective when the model is half sure of it.</source>
-        <translation>モデルが50 %以上確かだとしたものを不良とみなします。</translation>
+        <source>A part counts as defective from a defect probability of 50 %.</source>
+        <translation>不良の確率が50 %以上のものを不良品と判定します。</translation>
     </message>
     <message>
         <source>With %1 defects and as many good pieces, a better threshold could be chosen.</source>
@@ -8995,7 +8977,7 @@ in use %2 to %3</source>
         <translation>再確認する個数</translation>
     </message>
     <message>
-        <source>of 1,000 pieces;
+        <source>of 1,000 parts;
 %1 of them defective</source>
         <translation>1,000個のうち
 本当の不良は%1</translation>
@@ -9017,8 +8999,32 @@ in use %2 to %3</source>
         <translation>過検出を減らす</translation>
     </message>
     <message>
-        <source>No miss at all</source>
+        <source>No missed defects</source>
         <translation>見逃しゼロ</translation>
+    </message>
+    <message>
+        <source>No missed defects (not attainable)</source>
+        <translation>見逃しゼロ（達成できません）</translation>
+    </message>
+    <message>
+        <source>Enter your prices to see what it costs.</source>
+        <translation>単価を入力すると、費用を表示します。</translation>
+    </message>
+    <message>
+        <source>Cost per year: %1 (today: %2)</source>
+        <translation>年間費用：%1（現在：%2）</translation>
+    </message>
+    <message>
+        <source>Cost per year: %1</source>
+        <translation>年間費用：%1</translation>
+    </message>
+    <message>
+        <source>Cost per 1,000 parts: %1</source>
+        <translation>1,000個あたりの費用：%1</translation>
+    </message>
+    <message>
+        <source>Cost per 1,000 parts, at the test set&apos;s defect rate: %1</source>
+        <translation>1,000個あたりの費用：%1（テストデータの不良率で計算）</translation>
     </message>
     <message>
         <source>Cheapest</source>
@@ -9027,23 +9033,6 @@ in use %2 to %3</source>
     <message>
         <source>Balanced</source>
         <translation>両方を少なく</translation>
-    </message>
-    <message>
-        <source>Defects per 1,000 on your line</source>
-        <translation>ラインの不良品（1,000個あたり）</translation>
-    </message>
-    <message>
-        <source>A missed defect costs</source>
-        <translation>見逃し1個の費用</translation>
-    </message>
-    <message>
-        <source>A false alarm costs</source>
-        <translation>過検出1個の費用</translation>
-    </message>
-    <message>
-        <source>as tested</source>
-        <comment>as many defects as among the test pictures</comment>
-        <translation>テスト用と同じ</translation>
     </message>
     <message>
         <source>Class that is no defect</source>
@@ -9066,28 +9055,16 @@ in use %2 to %3</source>
         <translation>判定しきい値ごとの結果です。下ほど見逃しが少なく、左ほど過検出が少なくなります。クリックすると、いちばん近いしきい値を選びます。</translation>
     </message>
     <message>
-        <source>From how much suspicion on a piece is sorted out and looked at again. To the left more pieces are, and fewer defects pass.</source>
-        <translation>どれくらい不良が疑われたら、より分けて再確認するかを決めます。左にすると再確認が増え、見逃しが減ります。</translation>
+        <source>A part is rejected if its defect probability reaches the threshold. A lower threshold misses fewer defects and rejects more good parts.</source>
+        <translation>不良の確率が判定しきい値以上のものをNGと判定します。値を下げると、見逃しが減り、過検出が増えます。</translation>
     </message>
     <message>
-        <source>Chooses the highest threshold that lets no defect pass. The figures tell how many good pieces are then looked at in vain.</source>
-        <translation>見逃しが1個も出ない、いちばん高い判定しきい値を選びます。そのとき無駄に再確認する良品の数が上に出ます。</translation>
+        <source>Chooses the highest threshold that misses no defect of the validation set, or of the test set if there is no validation set. It is not attainable if that threshold rejects more than half of the good parts or still misses test defects.</source>
+        <translation>検証データで見逃しが出ない、最も高い判定しきい値を選びます。検証データがなければテストデータを使います。その値で良品の半数超がNGになる場合や、テストデータで見逃しが残る場合は、達成できないと表示します。</translation>
     </message>
     <message>
-        <source>Chooses the threshold at which mistakes cost least by your prices; without prices the one at which both rates together are lowest. It needs at least %1 defects and %1 good pieces.</source>
-        <translation>入力した費用で、間違いがいちばん安くなる判定しきい値を選びます。費用が空のときは、見逃し率と過検出率の和が最小になる値です。不良品と良品が%1個以上ずつ必要です。</translation>
-    </message>
-    <message>
-        <source>How many of 1,000 pieces on your line are defective. Where defects are rare, most alarms are false ones.</source>
-        <translation>ラインを流れる1,000個のうち、不良品は何個かです。不良がまれなほど、再確認するものの多くは良品になります。</translation>
-    </message>
-    <message>
-        <source>What it costs when a defect reaches the customer. Left empty, both kinds of mistakes weigh the same.</source>
-        <translation>不良品がお客様に届いたときの費用です。空のままなら、見逃しと過検出を同じ重さで考えます。</translation>
-    </message>
-    <message>
-        <source>What it costs to look at a good piece again. Left empty, both kinds of mistakes weigh the same.</source>
-        <translation>良品を再確認するときの費用です。空のままなら、見逃しと過検出を同じ重さで考えます。</translation>
+        <source>Chooses the threshold at which mistakes cost least at your prices, or without prices the one with the lowest sum of both rates. It uses the validation set if there is one, and needs at least %1 defects and %1 good parts.</source>
+        <translation>入力した単価で誤判定の費用が最小になる判定しきい値を選びます。単価がなければ、見逃し率と過検出率の和が最小になる値です。検証データがあればそれを使います。不良品と良品が%1個以上ずつ必要です。</translation>
     </message>
     <message>
         <source>Among the tests is no good piece, or no defect: nothing can be said.</source>

@@ -5,6 +5,7 @@
 #include "ui/common/engine_text.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/threshold.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/key_labels.h>
 
@@ -74,6 +75,11 @@ QString fixedText(double value, int decimals)
 QString estimateText(double value)
 {
     return withLocale(formatEstimate(value));
+}
+
+QString thresholdPercentText(double threshold)
+{
+    return withLocale(formatThreshold(threshold));
 }
 
 QString compactPercentText(double fraction)

@@ -23,6 +23,8 @@ QString percentText(std::optional<double> fraction, int decimals = 1);
 
 /// Formats a target or limit as a percentage without trailing zeros, such as "80 %" or "82.5 %".
 QString compactPercentText(double fraction);
+/// Formats a decision threshold in percent; see gossip::formatThreshold().
+QString thresholdPercentText(double threshold);
 /// Formats a target accuracy and names its metric unless that is plain accuracy, such as "80 % (balanced)".
 QString targetAccuracyText(double fraction, gossip::Metric metric);
 

@@ -3,6 +3,7 @@
 
 #include "datasets/catalog/catalog.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/prices/price_store.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/role.h"
 #include "ui/report/report_file.h"
@@ -48,15 +49,9 @@ gossip::Result<gossip::report::ImageGrid> loadMisclassifiedImages(const ReportSo
     return gossip::report::misclassifiedImages(source.folder, *dataset);
 }
 
-gossip::Result<void> buildAndWriteReport(const ReportSource& source, const std::string& path,
-                                         const std::string& language, bool withImages)
+gossip::Result<void> buildAndWriteReport(const ReportSource& source, gossip::report::Options options,
+                                         const std::string& path, const std::string& language, bool withImages)
 {
-    gossip::report::Options options{.prices = source.prices,
-                                    .line = source.line,
-                                    .isSynthetic = gossip::datasets::isSynthetic,
-                                    .datasetLabel = gossip::datasets::labelOf,
-                                    .areBuiltInClasses = gossip::datasets::areBuiltInClasses,
-                                    .images = {}};
     if (withImages) {
         auto images = loadMisclassifiedImages(source);
         GOSSIP_TRY(images);
@@ -166,11 +161,18 @@ void ReportDialog::generate(const QString& path)
 {
     const std::string language = m_language->currentData().toString().toStdString();
     const bool withImages = m_includeImages->isChecked();
+    const gossip::report::Options options{.prices = PriceStore::resourcePrices(),
+                                          .line = PriceStore::assumptions(),
+                                          .isSynthetic = gossip::datasets::isSynthetic,
+                                          .datasetLabel = gossip::datasets::labelOf,
+                                          .areBuiltInClasses = gossip::datasets::areBuiltInClasses,
+                                          .images = {}};
     m_writtenPath.clear();
     m_status->clear();
     m_progressDelay.start();
-    m_job.start([this, source = m_source, path, language, withImages]() -> BackgroundJob::Completion {
-        const gossip::Result<void> written = buildAndWriteReport(source, path.toStdString(), language, withImages);
+    m_job.start([this, source = m_source, options, path, language, withImages]() -> BackgroundJob::Completion {
+        const gossip::Result<void> written =
+            buildAndWriteReport(source, options, path.toStdString(), language, withImages);
         return [this, written, path] {
             m_writtenPath = written ? path : QString();
             showStatus(written ? tr("The report is in %1.").arg(QDir::toNativeSeparators(path))

@@ -22,14 +22,12 @@ namespace gossip::ui {
 
 /// The inputs of a report.
 struct ReportSource {
-    std::string folder;                  ///< The output folder of a run, race or sweep.
-    gossip::Prices prices;               ///< Prices entered by the user.
-    gossip::ProductionAssumptions line;  ///< Inspection line parameters entered by the user.
-    gossip::DatasetPtr dataset;          ///< If null, the dataset is loaded again when the report includes images.
+    std::string folder;          ///< The output folder of a run, race or sweep.
+    gossip::DatasetPtr dataset;  ///< If null, the dataset is loaded again when the report includes images.
 };
 
 /// A dialog that asks for the report's language, format and content, writes the report in the background, and offers to
-/// open it.
+/// open it. The report uses the prices in the PriceStore.
 class ReportDialog : public QDialog {
     Q_OBJECT
 public:

@@ -54,8 +54,7 @@ void RacePage::askAndExport(const QString& filter, bool (RacePage::*save)(const 
 
 void RacePage::makeReport()
 {
-    auto* dialog =
-        new ReportDialog({.folder = m_race->options().folder, .prices = {}, .line = {}, .dataset = nullptr}, this);
+    auto* dialog = new ReportDialog({.folder = m_race->options().folder, .dataset = nullptr}, this);
     dialog->open();
 }
 

@@ -28,11 +28,8 @@ void SweepPage::makeExports()
 
 void SweepPage::makeReport()
 {
-    auto* dialog = new ReportDialog({.folder = QDir::toNativeSeparators(m_sweep->folder()).toStdString(),
-                                     .prices = {},
-                                     .line = {},
-                                     .dataset = nullptr},
-                                    this);
+    auto* dialog = new ReportDialog(
+        {.folder = QDir::toNativeSeparators(m_sweep->folder()).toStdString(), .dataset = nullptr}, this);
     dialog->open();
 }
 

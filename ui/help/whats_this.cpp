@@ -224,14 +224,6 @@ const QHash<QString, const char*> kViewHelpTexts = {
                        "(SVG, PDF). Scenario, clock and seed stand below each.")},
     {QStringLiteral("openFolder"),
      QT_TRANSLATE_NOOP("explain", "Opens the folder of a run. Window and command line write the same files there.")},
-    {QStringLiteral("priceHour"),
-     QT_TRANSLATE_NOOP(
-         "explain", "What one machine costs for an hour, with power and space. The cost of the run follows at once.")},
-    {QStringLiteral("priceGigabyte"),
-     QT_TRANSLATE_NOOP("explain", "What it costs to send a gigabyte between the machines. Put 0 where lines cost the "
-                                  "same however much is sent.")},
-    {QStringLiteral("priceCurrency"),
-     QT_TRANSLATE_NOOP("explain", "The currency of the prices, as it is to be shown. Amounts are not converted.")},
     {QStringLiteral("reset"), QT_TRANSLATE_NOOP("explain", "Sets this value back to its default. Other values stay.")},
     {QStringLiteral("browse"),
      QT_TRANSLATE_NOOP(

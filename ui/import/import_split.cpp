@@ -299,7 +299,7 @@ QString ImportSplit::thresholdText() const
     if (report.goodClass.empty() || gossip::hasEnoughPieces(held)) {
         return {};
     }
-    const QString half = tr("A piece counts as defective when the model is half sure of it.");
+    const QString half = tr("A part counts as defective from a defect probability of 50 %.");
     const double needed = std::ceil(double(gossip::kMinPiecesPerClass) / gossip::datasets::kValidationShare);
     if (double(std::min(all.good, all.defects)) >= needed) {
         return half;

@@ -3,6 +3,8 @@
 
 #include "ui/common/format.h"
 #include "ui/common/language.h"
+#include "ui/common/prices/price_form.h"
+#include "ui/common/prices/price_store.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/session/run_session.h"
@@ -11,17 +13,10 @@
 
 #include <QGridLayout>
 #include <QHBoxLayout>
-#include <QSettings>
 
 namespace gossip::ui {
 
 namespace {
-
-constexpr double kMaxResourcePrice = 1e9;
-constexpr int kMaxCurrencyLength = 8;
-constexpr auto kHourKey = "prices/machine hour";
-constexpr auto kGigabyteKey = "prices/gigabyte";
-constexpr auto kCurrencyKey = "prices/currency";
 
 /// Formats machine time, for example "24 s", "6.5 min" or "3.2 h".
 QString machineTimeText(double hours)
@@ -32,16 +27,28 @@ QString machineTimeText(double hours)
                           : CostPanel::tr("%1 h").arg(numberText(hours));
 }
 
-/// Creates a spin box for a stored price. A price of 0 means "not set" and is shown as blank.
-QDoubleSpinBox* makePriceSpinBox(const char* name, const char* key, QWidget* parent)
+QString formatMoney(double amount)
 {
-    auto* box = new QDoubleSpinBox(parent);
-    box->setObjectName(QLatin1String(name));
-    box->setRange(0.0, kMaxResourcePrice);
-    box->setDecimals(2);
-    box->setSpecialValueText(QStringLiteral(" "));
-    box->setValue(QSettings().value(QLatin1String(key), 0.0).toDouble());
-    return box;
+    return moneyText(amount, PriceStore::assumptions().currency);
+}
+
+bool hasResourcePrices()
+{
+    const gossip::Prices prices = PriceStore::resourcePrices();
+    return prices.machineHour > 0.0 || prices.gigabyte > 0.0;
+}
+
+QString resourceCostText(const gossip::CostEstimate& estimate) const
+{
+    const QString machines = machineTimeText(estimate.machineHours);
+    if (!hasResourcePrices()) {
+        return CostPanel::tr("Machines: %1 together. With your prices above, the cost stands here.").arg(machines);
+    }
+    const QString cost = CostPanel::tr("Cost: %1 (machines, %2 together: %3; data: %4)")
+                             .arg(formatMoney(estimate.cost()), machines, formatMoney(estimate.machineCost),
+                                  formatMoney(estimate.trafficCost));
+    return estimate.costToTarget ? cost + CostPanel::tr("; until the goal %1").arg(formatMoney(*estimate.costToTarget))
+                                 : cost;
 }
 
 }  // namespace
@@ -50,23 +57,12 @@ CostPanel::CostPanel(RunSession* run, QWidget* parent)
     : QFrame(parent),
       m_run(run),
       m_title(new QLabel(this)),
-      m_mistakes(new QLabel(this)),
-      m_hourLabel(new QLabel(this)),
-      m_hour(makePriceSpinBox("priceHour", kHourKey, this)),
-      m_gigabyteLabel(new QLabel(this)),
-      m_gigabyte(makePriceSpinBox("priceGigabyte", kGigabyteKey, this)),
-      m_currencyLabel(new QLabel(this)),
-      m_currency(new QLineEdit(this))
+      m_mistakes(new QLabel(this))
 {
     setRole(this, "panel");
     setRole(m_title, "title");
-    m_currency->setObjectName(QStringLiteral("priceCurrency"));
-    m_currency->setMaxLength(kMaxCurrencyLength);
-    m_currency->setFixedWidth(64);
     makeLayout();
-    connect(m_hour, &QDoubleSpinBox::valueChanged, this, &CostPanel::savePrices);
-    connect(m_gigabyte, &QDoubleSpinBox::valueChanged, this, &CostPanel::savePrices);
-    connect(m_currency, &QLineEdit::textEdited, this, &CostPanel::savePrices);
+    connect(&PriceStore::instance(), &PriceStore::changed, this, &CostPanel::refresh);
     connect(m_run, &RunSession::started, this, &CostPanel::reset);
     connect(m_run, &RunSession::updated, this, [this](const gossip::RunUpdate& update) {
         for (const gossip::Event& event : update.delta.events) {
@@ -96,10 +92,7 @@ void CostPanel::makeLayout()
     head->setSpacing(8);
     head->addWidget(m_title);
     head->addStretch();
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_hourLabel, m_hour, m_gigabyteLabel, m_gigabyte,
-                                                           m_currencyLabel, m_currency}) {
-        head->addWidget(widget);
-    }
+    head->addWidget(new PriceForm(this, PriceForm::Subject::resources));
     grid->addLayout(head, 0, 0, 1, 2);
     m_mistakes->setObjectName(QStringLiteral("costOfMistakes"));
     m_mistakes->setTextFormat(Qt::PlainText);
@@ -115,21 +108,11 @@ void CostPanel::makeLayout()
     }
     grid->setColumnStretch(0, 1);
     grid->setColumnStretch(1, 1);
-    m_hourLabel->setBuddy(m_hour);
-    m_gigabyteLabel->setBuddy(m_gigabyte);
-    m_currencyLabel->setBuddy(m_currency);
 }
 
-gossip::Prices CostPanel::prices() const
-{
-    return {m_hour->value(), m_gigabyte->value(), m_currency->text().toStdString()};
-}
-
-void CostPanel::setInspectionOutcome(const std::optional<gossip::ProductionForecast>& line,
-                                     const gossip::ProductionAssumptions& terms)
+void CostPanel::setInspectionOutcome(const std::optional<gossip::ProductionForecast>& line)
 {
     m_inspectionOutcome = line;
-    m_costWithoutInspection = line ? line->defects * terms.missPrice : 0.0;
     refresh();
 }
 
@@ -148,22 +131,7 @@ void CostPanel::reset()
     refresh();
 }
 
-void CostPanel::savePrices()
-{
-    QSettings settings;
-    settings.setValue(QLatin1String(kHourKey), m_hour->value());
-    settings.setValue(QLatin1String(kGigabyteKey), m_gigabyte->value());
-    settings.setValue(QLatin1String(kCurrencyKey), m_currency->text());
-    refresh();
-}
-
-QString CostPanel::formatMoney(double amount) const
-{
-    return tr("%1 %2", "amount, currency")
-        .arg(fixedText(amount, gossip::currencyDecimals(m_currency->text().toStdString())), m_currency->text());
-}
-
-/// Returns the cost of mistakes per 1,000 pieces, a hint on what to enter first, or an empty string if the data has
+/// Returns the cost of mistakes per 1,000 parts, a hint on what to enter first, or an empty string if the data has
 /// nothing to inspect.
 QString CostPanel::mistakesText() const
 {
@@ -172,27 +140,16 @@ QString CostPanel::mistakesText() const
                    ? QString()
                    : tr("What mistakes cost stands here once “Good or defective” knows the good class.");
     }
-    if (m_inspectionOutcome->cost <= 0.0 && m_costWithoutInspection <= 0.0) {
+    const double withoutInspection = m_inspectionOutcome->defects * PriceStore::assumptions().missPrice;
+    if (m_inspectionOutcome->cost <= 0.0 && withoutInspection <= 0.0) {
         return tr("Say under “Good or defective” what a mistake costs: then both stand here, mistakes with this model "
                   "and without any inspection.");
     }
-    const QString both = tr("Mistakes among 1,000 pieces: %1. Without any inspection: %2.")
-                             .arg(formatMoney(m_inspectionOutcome->cost), formatMoney(m_costWithoutInspection));
-    return m_inspectionOutcome->cost < m_costWithoutInspection
+    const QString both = tr("Mistakes among 1,000 parts: %1. Without any inspection: %2.")
+                             .arg(formatMoney(m_inspectionOutcome->cost), formatMoney(withoutInspection));
+    return m_inspectionOutcome->cost < withoutInspection
                ? both
                : both + QLatin1Char(' ') + tr("With this threshold the inspection does not pay.");
-}
-
-QString CostPanel::costText(const gossip::CostEstimate& estimate) const
-{
-    const QString machines = machineTimeText(estimate.machineHours);
-    if (m_hour->value() <= 0.0 && m_gigabyte->value() <= 0.0) {
-        return tr("Machines: %1 together. With your prices above, the cost stands here.").arg(machines);
-    }
-    const QString cost = tr("Cost: %1 (machines, %2 together: %3; data: %4)")
-                             .arg(formatMoney(estimate.cost()), machines, formatMoney(estimate.machineCost),
-                                  formatMoney(estimate.trafficCost));
-    return estimate.costToTarget ? cost + tr("; until the goal %1").arg(formatMoney(*estimate.costToTarget)) : cost;
 }
 
 void CostPanel::refresh()
@@ -201,9 +158,9 @@ void CostPanel::refresh()
     const bool hasMistakes = !m_mistakes->text().isEmpty();
     m_mistakes->setVisible(hasMistakes);
     for (QLabel* line : m_resultLabels) {  // Hide the rental costs from inspection users who have entered no prices.
-        line->setVisible(!hasMistakes || m_hour->value() > 0.0 || m_gigabyte->value() > 0.0);
+        line->setVisible(!hasMistakes || hasResourcePrices());
     }
-    const gossip::Prices prices = this->prices();
+    const gossip::Prices prices = PriceStore::resourcePrices();
     const gossip::CostEstimate estimate =
         gossip::roundedForDisplay(m_meter.result(prices, m_run->summary()), prices.currency);
     const QString clock = m_run->scenario().clock == gossip::Clock::simulated
@@ -224,7 +181,7 @@ void CostPanel::refresh()
             ? tr("Data sent: %1, until the goal %2")
                   .arg(sent, byteCountText(std::uint64_t(*estimate.gigabytesToTarget * 1e9 + 0.5)))
             : tr("Data sent: %1").arg(sent));
-    m_resultLabels[2]->setText(costText(estimate));
+    m_resultLabels[2]->setText(resourceCostText(estimate));
     QString outages = estimate.outageSeconds > 0.0
                           ? tr("Outages: %1 with machines or lines down; machines stood still for %2")
                                 .arg(timeText(estimate.outageSeconds), machineTimeText(estimate.idleMachineHours))
@@ -238,15 +195,6 @@ void CostPanel::refresh()
 void CostPanel::retranslate()
 {
     m_title->setText(tr("What it would cost"));
-    m_hourLabel->setText(tr("A rented machine for an hour"));
-    m_gigabyteLabel->setText(tr("A gigabyte sent"));
-    m_currencyLabel->setText(tr("Currency"));
-    m_currency->setText(QSettings()
-                            .value(QLatin1String(kCurrencyKey), tr("USD", "usual currency of this language's readers"))
-                            .toString());
-    m_hour->setAccessibleName(m_hourLabel->text());
-    m_gigabyte->setAccessibleName(m_gigabyteLabel->text());
-    m_currency->setAccessibleName(m_currencyLabel->text());
     refresh();
 }
 

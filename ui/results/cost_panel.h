@@ -4,10 +4,8 @@
 #include <gossip/metrics/cost_estimate.h>
 #include <gossip/metrics/inspection.h>
 
-#include <QDoubleSpinBox>
 #include <QFrame>
 #include <QLabel>
-#include <QLineEdit>
 
 #include <array>
 #include <optional>
@@ -18,7 +16,7 @@ class RunSession;
 
 /// The "What it would cost" panel. For inspection data, it first compares the cost of the model's mistakes with the
 /// cost of no inspection. For users who rent machines, it shows the time to the target accuracy, the traffic, the total
-/// cost and the cost of outages. The user enters the prices, which are stored in the settings.
+/// cost and the cost of outages. The prices are those of the PriceStore.
 class CostPanel : public QFrame {
     Q_OBJECT
 public:
@@ -26,35 +24,23 @@ public:
 
     /// Sets the inspection outcome whose cost is shown.
     /// \param line The expected outcome on the production line, or nullopt if there is no inspection yet.
-    void setInspectionOutcome(const std::optional<gossip::ProductionForecast>& line,
-                              const gossip::ProductionAssumptions& terms);
-    [[nodiscard]] gossip::Prices prices() const;
+    void setInspectionOutcome(const std::optional<gossip::ProductionForecast>& line);
     /// Returns the displayed results, one string per label.
     [[nodiscard]] QStringList texts() const;
 
 private:
     void makeLayout();
     void reset();
-    void savePrices();
     [[nodiscard]] QString mistakesText() const;
-    [[nodiscard]] QString costText(const gossip::CostEstimate& estimate) const;
     void refresh();
     void retranslate();
-    [[nodiscard]] QString formatMoney(double amount) const;
 
     RunSession* m_run;
     gossip::CostEstimator m_meter;
     std::optional<gossip::ProductionForecast> m_inspectionOutcome;
-    double m_costWithoutInspection = 0.0;  ///< The cost for the same pieces if every defect passes.
     QLabel* m_title;
     QLabel* m_mistakes;
     std::array<QLabel*, 4> m_resultLabels{};  ///< Target accuracy, traffic, cost and outages.
-    QLabel* m_hourLabel;
-    QDoubleSpinBox* m_hour;
-    QLabel* m_gigabyteLabel;
-    QDoubleSpinBox* m_gigabyte;
-    QLabel* m_currencyLabel;
-    QLineEdit* m_currency;
 };
 
 }  // namespace gossip::ui

@@ -5,46 +5,34 @@
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/language.h"
+#include "ui/common/prices/price_form.h"
+#include "ui/common/prices/price_store.h"
 #include "ui/common/same_data.h"
 #include "ui/plot/metric_cards.h"
 #include "ui/results/threshold_chart.h"
 #include "ui/session/run_session.h"
 #include "ui/session/scenario_document.h"
 
+#include <gossip/metrics/threshold.h>
 #include <gossip/model_io/model_file.h>
 
 #include <QComboBox>
-#include <QDoubleSpinBox>
-#include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLocale>
 #include <QPushButton>
-#include <QSettings>
 #include <QSignalBlocker>
 #include <QSlider>
 #include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 namespace gossip::ui {
 
 namespace {
 
-constexpr double kMaxDefectsPerThousand = 999.0;  // A line without any good pieces has nothing to sort.
-constexpr double kMaxMistakePrice = 1e9;
 constexpr int kSaveRuleDelayMs = 400;  // Wait until the slider has come to rest.
-
-/// A production line parameter that the user enters, with its settings key.
-struct LineTermField {
-    const char* name;
-    const char* key;
-    double maximum;
-};
-constexpr std::array kLineTermFields{
-    LineTermField{"defectsPerThousand", "inspection/defects per thousand", kMaxDefectsPerThousand},
-    LineTermField{"missPrice", "inspection/price of a miss", kMaxMistakePrice},
-    LineTermField{"falseAlarmPrice", "inspection/price of a false alarm", kMaxMistakePrice}};
 
 /// Formats a measured rate with its confidence interval, for example "2.5 %, in use 0.9 to 7.1 %".
 QString rateWithIntervalText(const gossip::Proportion& share)
@@ -109,8 +97,9 @@ InspectionPanel::InspectionPanel(RunSession* run, ScenarioDocument* document, QW
       m_fewerMissesLabel(makeRoleLabel(QStringLiteral("muted"), m_curve)),
       m_threshold(new QSlider(Qt::Horizontal, m_curve)),
       m_fewerAlarmsLabel(makeRoleLabel(QStringLiteral("muted"), m_curve)),
+      m_thresholdText(makeRoleLabel(QStringLiteral("title"), m_curve)),
+      m_cost(makeRoleLabel({}, m_curve)),
       m_lineForm(new QWidget(this)),
-      m_thresholdText(makeRoleLabel(QStringLiteral("title"), m_lineForm)),
       m_noMiss(new QPushButton(m_lineForm)),
       m_cheapest(new QPushButton(m_lineForm)),
       m_conclusions(makeRoleLabel(QStringLiteral("muted"), this))
@@ -120,15 +109,8 @@ InspectionPanel::InspectionPanel(RunSession* run, ScenarioDocument* document, QW
     m_threshold->setObjectName(QStringLiteral("threshold"));
     m_noMiss->setObjectName(QStringLiteral("withoutMiss"));
     m_cheapest->setObjectName(QStringLiteral("cheapest"));
-    for (std::size_t i = 0; i < kLineTermFields.size(); ++i) {
-        m_termLabels[i] = makeRoleLabel({}, m_lineForm);
-        m_terms[i] = new QDoubleSpinBox(m_lineForm);
-        m_terms[i]->setObjectName(QLatin1String(kLineTermFields[i].name));
-        m_terms[i]->setRange(0.0, kLineTermFields[i].maximum);
-        m_terms[i]->setDecimals(i == 0 ? 1 : 2);
-        m_terms[i]->setValue(QSettings().value(QLatin1String(kLineTermFields[i].key), 0.0).toDouble());
-        m_termLabels[i]->setBuddy(m_terms[i]);
-    }
+    m_cost->setObjectName(QStringLiteral("thresholdCost"));
+    m_cost->setTextFormat(Qt::PlainText);
     makeLayout();
     connectControls();
     onLanguageChange(this, [this] { retranslate(); });
@@ -152,8 +134,8 @@ void InspectionPanel::makeLayout()
     }
     auto* row = new QHBoxLayout;
     row->setSpacing(20);
-    row->addWidget(makeCurve(), 3);
-    row->addLayout(makeForm(), 2);
+    row->addWidget(makeCurve(), 1);
+    row->addLayout(makeForm(), 1);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 8, 0, 0);
     column->addWidget(m_cardRow);
@@ -164,19 +146,25 @@ void InspectionPanel::makeLayout()
 
 QWidget* InspectionPanel::makeCurve()
 {
-    for (QLabel* end : {m_fewerMissesLabel, m_fewerAlarmsLabel}) {
-        end->setWordWrap(false);
+    for (QLabel* label : {m_fewerMissesLabel, m_fewerAlarmsLabel, m_thresholdText}) {
+        label->setWordWrap(false);
     }
     auto* slider = new QHBoxLayout;
     slider->setSpacing(8);
     slider->addWidget(m_fewerMissesLabel);
     slider->addWidget(m_threshold, 1);
     slider->addWidget(m_fewerAlarmsLabel);
+    auto* reading = new QHBoxLayout;
+    reading->setSpacing(16);
+    reading->addWidget(m_thresholdText);
+    reading->addWidget(m_cost, 1);
+    m_cost->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     auto* column = new QVBoxLayout(m_curve);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(2);
     column->addWidget(m_chart, 1);
     column->addLayout(slider);
+    column->addLayout(reading);
     return m_curve;
 }
 
@@ -190,18 +178,14 @@ QLayout* InspectionPanel::makeForm()
     classes->addStretch();
     auto* choices = new QHBoxLayout;
     choices->setSpacing(8);
-    choices->addWidget(m_thresholdText, 1);
     choices->addWidget(m_noMiss);
     choices->addWidget(m_cheapest);
-    auto* line = new QGridLayout(m_lineForm);
+    choices->addStretch();
+    auto* line = new QVBoxLayout(m_lineForm);
     line->setContentsMargins(0, 0, 0, 0);
-    line->setColumnStretch(0, 1);
-    line->setVerticalSpacing(6);
-    line->addLayout(choices, 0, 0, 1, 2);
-    for (std::size_t i = 0; i < kLineTermFields.size(); ++i) {
-        line->addWidget(m_termLabels[i], 1 + int(i), 0);
-        line->addWidget(m_terms[i], 1 + int(i), 1);
-    }
+    line->setSpacing(6);
+    line->addLayout(choices);
+    line->addWidget(new PriceForm(m_lineForm));
     auto* form = new QVBoxLayout;
     form->setSpacing(8);
     form->addLayout(classes);
@@ -223,15 +207,8 @@ void InspectionPanel::connectControls()
     connect(m_noMiss, &QPushButton::clicked, this,
             [this] { m_threshold->setValue(int(gossip::zeroMissIndex(*m_inspection))); });
     connect(m_cheapest, &QPushButton::clicked, this,
-            [this] { m_threshold->setValue(int(gossip::lowestCostIndex(*m_inspection, terms()))); });
-    for (QDoubleSpinBox* term : m_terms) {
-        connect(term, &QDoubleSpinBox::valueChanged, this, &InspectionPanel::saveTerms);
-    }
-}
-
-gossip::ProductionAssumptions InspectionPanel::terms() const
-{
-    return {m_terms[0]->value(), m_terms[1]->value(), m_terms[2]->value()};
+            [this] { m_threshold->setValue(int(gossip::lowestCostIndex(*m_inspection, PriceStore::assumptions()))); });
+    connect(&PriceStore::instance(), &PriceStore::changed, this, &InspectionPanel::refresh);
 }
 
 gossip::InspectionRule InspectionPanel::rule() const
@@ -242,21 +219,14 @@ gossip::InspectionRule InspectionPanel::rule() const
 
 std::optional<gossip::ProductionForecast> InspectionPanel::lineOutcome() const
 {
-    return m_inspection ? std::optional(gossip::forecastProduction(m_inspection->test, selectedPoint().test, terms()))
+    return m_inspection ? std::optional(gossip::forecastProduction(m_inspection->test, selectedPoint().test,
+                                                                   PriceStore::assumptions()))
                         : std::nullopt;
 }
 
 const gossip::ThresholdPoint& InspectionPanel::selectedPoint() const
 {
     return m_inspection->curve[std::size_t(m_threshold->value())];
-}
-
-void InspectionPanel::saveTerms()
-{
-    for (std::size_t i = 0; i < kLineTermFields.size(); ++i) {
-        QSettings().setValue(QLatin1String(kLineTermFields[i].key), m_terms[i]->value());
-    }
-    retranslate();
 }
 
 void InspectionPanel::clear()
@@ -371,7 +341,13 @@ void InspectionPanel::fillClasses()
         }
         chosen = m_goodClass.value_or(-1);
     } else if (m_inspection) {
-        names << engineText(m_inspection->goodClass);
+        std::vector<std::string> classNames;
+        if (m_run->summary() != nullptr) {
+            for (const gossip::ClassScore& score : m_run->summary()->classes) {
+                classNames.push_back(score.name);
+            }
+        }
+        names << classText(m_inspection->goodClass, classNames);
         chosen = 0;
     }
     m_class->clear();
@@ -386,6 +362,9 @@ void InspectionPanel::refresh()
     const bool canChoose = m_source.evaluation != nullptr || m_inspection;
     m_class->setVisible(canChoose);
     m_classLabel->setVisible(canChoose);
+    const bool isZeroMissAttainable = !m_inspection || gossip::isAttainable(gossip::zeroMissOutcome(*m_inspection));
+    m_noMiss->setText(isZeroMissAttainable ? tr("No missed defects") : tr("No missed defects (not attainable)"));
+    m_cheapest->setText(PriceStore::assumptions().hasPrices() ? tr("Cheapest") : tr("Balanced"));
     for (QWidget* part : {m_cardRow, m_curve, m_lineForm}) {
         part->setVisible(m_inspection.has_value());
     }
@@ -404,12 +383,13 @@ void InspectionPanel::showSelectedThreshold()
 {
     const gossip::ThresholdPoint& point = selectedPoint();
     m_chart->setInspection(m_inspection, std::size_t(m_threshold->value()));
-    m_thresholdText->setText(tr("Threshold: %1").arg(numberText(point.threshold, 2)));
+    m_thresholdText->setText(tr("Threshold: %1").arg(thresholdPercentText(point.threshold)));
+    m_cost->setText(costText());
     const gossip::ProductionForecast line = *this->lineOutcome();
     m_cards[0]->display(tr("Missed defects"), countOutOfText(m_inspection->misses(point)),
                         rateWithIntervalText(m_inspection->misses(point)));
     m_cards[1]->display(tr("To look at again"), fixedText(line.rejected(), 0),
-                        tr("of 1,000 pieces;\n%1 of them defective").arg(percentText(line.precision(), 0)));
+                        tr("of 1,000 parts;\n%1 of them defective").arg(percentText(line.precision(), 0)));
     m_cards[2]->display(tr("False alarms"), countOutOfText(m_inspection->falseAlarms(point)),
                         rateWithIntervalText(m_inspection->falseAlarms(point)));
     const bool isEnough = gossip::hasEnoughPieces(m_inspection->selectionPieces());
@@ -425,22 +405,29 @@ void InspectionPanel::showSelectedThreshold()
     Q_EMIT outcomeChanged();
 }
 
+/// Returns the cost of the mistakes at the selected threshold, per year if the prices allow it.
+QString InspectionPanel::costText() const
+{
+    const gossip::ProductionAssumptions line = PriceStore::assumptions();
+    if (!line.hasPrices()) {
+        return tr("Enter your prices to see what it costs.");
+    }
+    if (const std::optional<double> yearly = gossip::yearlyCostAt(*m_inspection, selectedPoint(), line)) {
+        const QString cost = moneyText(*yearly, line.currency);
+        const std::optional<double> today = gossip::todaysYearlyCost(line);
+        return today ? tr("Cost per year: %1 (today: %2)").arg(cost, moneyText(*today, line.currency))
+                     : tr("Cost per year: %1").arg(cost);
+    }
+    const QString cost = moneyText(lineOutcome()->cost, line.currency);
+    return line.defectsPerThousand > 0.0 ? tr("Cost per 1,000 parts: %1").arg(cost)
+                                         : tr("Cost per 1,000 parts, at the test set's defect rate: %1").arg(cost);
+}
+
 void InspectionPanel::retranslate()
 {
     m_classLabel->setText(tr("Good class:"));
     m_fewerMissesLabel->setText(tr("fewer misses"));
     m_fewerAlarmsLabel->setText(tr("fewer false alarms"));
-    m_noMiss->setText(tr("No miss at all"));
-    m_cheapest->setText(terms().hasPrices() ? tr("Cheapest") : tr("Balanced"));
-    m_termLabels[0]->setText(tr("Defects per 1,000 on your line"));
-    m_termLabels[1]->setText(tr("A missed defect costs"));
-    m_termLabels[2]->setText(tr("A false alarm costs"));
-    m_terms[0]->setSpecialValueText(tr("as tested", "as many defects as among the test pictures"));
-    for (std::size_t i = 0; i < kLineTermFields.size(); ++i) {
-        m_terms[i]->setAccessibleName(m_termLabels[i]->text());
-    }
-    m_terms[1]->setSpecialValueText(QStringLiteral(" "));  // No price has been entered.
-    m_terms[2]->setSpecialValueText(QStringLiteral(" "));
     m_class->setAccessibleName(tr("Class that is no defect"));
     m_threshold->setAccessibleName(tr("Threshold"));
     m_chart->setAccessibleName(tr("Missed defects against false alarms"));
@@ -455,21 +442,17 @@ void InspectionPanel::setHelpTexts()
     m_chart->setWhatsThis(
         tr("Shows what each threshold leads to: the lower, the fewer defects pass; the further left, the fewer good "
            "pieces are sorted out. A click chooses the nearest threshold."));
-    m_threshold->setWhatsThis(
-        tr("From how much suspicion on a piece is sorted out and looked at again. To the left more pieces are, and "
-           "fewer defects pass."));
-    m_noMiss->setWhatsThis(tr("Chooses the highest threshold that lets no defect pass. The figures tell how many good "
-                              "pieces are then looked at in vain."));
+    m_threshold->setWhatsThis(tr("A part is rejected if its defect probability reaches the threshold. A lower "
+                                 "threshold misses fewer defects and rejects more good parts."));
+    m_noMiss->setWhatsThis(
+        tr("Chooses the highest threshold that misses no defect of the validation set, or of the test set if there is "
+           "no validation set. It is not attainable if that threshold rejects more than half of the good parts or "
+           "still misses test defects."));
     m_cheapest->setWhatsThis(
-        tr("Chooses the threshold at which mistakes cost least by your prices; without prices the one at which both "
-           "rates together are lowest. It needs at least %1 defects and %1 good pieces.")
+        tr("Chooses the threshold at which mistakes cost least at your prices, or without prices the one with the "
+           "lowest sum of both rates. It uses the validation set if there is one, and needs at least %1 defects and %1 "
+           "good parts.")
             .arg(gossip::kMinPiecesPerClass));
-    m_terms[0]->setWhatsThis(
-        tr("How many of 1,000 pieces on your line are defective. Where defects are rare, most alarms are false ones."));
-    m_terms[1]->setWhatsThis(
-        tr("What it costs when a defect reaches the customer. Left empty, both kinds of mistakes weigh the same."));
-    m_terms[2]->setWhatsThis(
-        tr("What it costs to look at a good piece again. Left empty, both kinds of mistakes weigh the same."));
 }
 
 }  // namespace gossip::ui

@@ -18,7 +18,6 @@
 #include <string>
 
 class QComboBox;
-class QDoubleSpinBox;
 class QLabel;
 class QLayout;
 class QPushButton;
@@ -31,9 +30,9 @@ class RunSession;
 class ScenarioDocument;
 class ThresholdChart;
 
-/// Shows what the model's mistakes mean for inspecting pieces: how many defects are missed, how many pieces must be
-/// checked again, and the threshold that trades one against the other. The user's production line parameters are stored
-/// in the settings, and the threshold is written into the run's model file.
+/// Shows what the model's mistakes mean for inspecting parts: how many defects are missed, how many parts must be
+/// inspected again, the threshold that trades one against the other, and its cost at the prices of the PriceStore. The
+/// threshold is written into the run's model file.
 class InspectionPanel : public QWidget {
     Q_OBJECT
 public:
@@ -48,7 +47,6 @@ public:
     void setEvaluation(const gossip::Evaluation& evaluation, int worker);
     [[nodiscard]] const std::optional<gossip::Inspection>& inspection() const { return m_inspection; }
     [[nodiscard]] bool isBusy() const { return m_job.isBusy(); }
-    [[nodiscard]] gossip::ProductionAssumptions terms() const;
     /// Returns the expected outcome on the production line at the chosen threshold, or nullopt if there is no
     /// inspection.
     [[nodiscard]] std::optional<gossip::ProductionForecast> lineOutcome() const;
@@ -83,10 +81,10 @@ private:
     void recompute();
     void setInspection(std::optional<gossip::Inspection> inspection);
     void saveRule();
-    void saveTerms();
     void refresh();
     void showSelectedThreshold();
     [[nodiscard]] const gossip::ThresholdPoint& selectedPoint() const;
+    [[nodiscard]] QString costText() const;
     void retranslate();
     void setHelpTexts();
 
@@ -105,12 +103,11 @@ private:
     QLabel* m_fewerMissesLabel;
     QSlider* m_threshold;  ///< Its value is an index into the threshold curve.
     QLabel* m_fewerAlarmsLabel;
-    QWidget* m_lineForm;
     QLabel* m_thresholdText;
+    QLabel* m_cost;
+    QWidget* m_lineForm;
     QPushButton* m_noMiss;
     QPushButton* m_cheapest;
-    std::array<QLabel*, 3> m_termLabels{};
-    std::array<QDoubleSpinBox*, 3> m_terms{};  ///< Defects per 1,000, cost of a miss, cost of a false alarm.
     QLabel* m_conclusions;
     std::shared_ptr<std::atomic<bool>> m_canceled = std::make_shared<std::atomic<bool>>(false);
     QTimer m_saveTimer;

@@ -368,7 +368,7 @@ QString PredictionPanel::predictionText(const SamplePrediction& prediction) cons
     return sure + QLatin1Char('\n') +
            tr("%1: %2 for a defect, the threshold is %3.")
                .arg(verdictText(prediction.verdict), percentText(prediction.defectScore),
-                    numberText(100.0 * m_predictor->rule().threshold, 3) + QStringLiteral(" %"));
+                    thresholdPercentText(m_predictor->rule().threshold));
 }
 
 /// Reloads the selected image and computes the saliency map for the requested class in the background.

@@ -156,7 +156,7 @@ QWidget* ResultsPage::makeContentPage()
     m_costs = new CostPanel(m_run, page);
     column->addWidget(m_costs);
     connect(m_inspection, &InspectionPanel::outcomeChanged, m_costs, [this] {
-        m_costs->setInspectionOutcome(m_inspection->lineOutcome(), m_inspection->terms());
+        m_costs->setInspectionOutcome(m_inspection->lineOutcome());
         showConfusionNote();
     });
     column->addWidget(frame);
@@ -411,11 +411,8 @@ void ResultsPage::showConditions()
 
 void ResultsPage::makeReport()
 {
-    auto* dialog = new ReportDialog({.folder = QDir::toNativeSeparators(m_run->folder()).toStdString(),
-                                     .prices = m_costs->prices(),
-                                     .line = m_inspection->terms(),
-                                     .dataset = m_run->dataset()},
-                                    this);
+    auto* dialog = new ReportDialog(
+        {.folder = QDir::toNativeSeparators(m_run->folder()).toStdString(), .dataset = m_run->dataset()}, this);
     dialog->open();
 }
 
@@ -516,7 +513,8 @@ void ResultsPage::showConfusionNote()
 {
     QString note = tr("Rows: what it is. Columns: the class that the model finds most probable.");
     if (const double threshold = m_inspection->rule().threshold; threshold != gossip::InspectionRule().threshold) {
-        note += QLatin1Char(' ') + tr("“Good or defective” counts by the threshold %1.").arg(numberText(threshold, 2));
+        note += QLatin1Char(' ') +
+                tr("“Good or defective” counts by the threshold %1.").arg(thresholdPercentText(threshold));
     }
     m_confusionNote->setText(note);
 }

@@ -10,6 +10,7 @@
 #include <gossip/metrics/cost_estimate.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/inspection.h>
+#include <gossip/metrics/threshold.h>
 #include <gossip/run_store/run_files.h>
 
 #include <CLI/CLI.hpp>
@@ -50,8 +51,13 @@ std::optional<ThresholdPoint> cheapestPoint(const Inspection& inspection, const 
 Json productionLineJson(const Inspection& inspection, const ThresholdPoint& point, const ProductionAssumptions& terms)
 {
     const ProductionForecast line = forecastProduction(inspection.test, point.test, terms);
-    return {{"threshold", point.threshold},  {"defects", line.defects},         {"missed", line.missed},
-            {"to_look_at", line.rejected()}, {"true_alarms", line.precision()}, {"cost", line.cost}};
+    return {{"threshold", point.threshold},
+            {"defects", line.defects},
+            {"missed", line.missed},
+            {"to_look_at", line.rejected()},
+            {"true_alarms", line.precision()},
+            {"cost", line.cost},
+            {"cost_per_year", orNull(yearlyCostAt(inspection, point, terms))}};
 }
 
 /// Returns the inspection results per 1,000 pieces, or null if no class is marked as good.
@@ -106,12 +112,16 @@ std::string inspectionText(const std::optional<Inspection>& inspection, const Co
                        " to look at again (" + formatPercent(line.precision()) + " of them defective)\n";
     if (terms.hasPrices()) {
         text += padded("Mistakes", 16) + money(line.cost) + " at threshold " +
-                formatFixed(inspection->point().threshold, 2);
+                formatThreshold(inspection->point().threshold);
         if (const auto cheapest = cheapestPoint(*inspection, terms)) {
             text += "; cheapest: " + money(forecastProduction(inspection->test, cheapest->test, terms).cost) + " at " +
-                    formatFixed(cheapest->threshold, 2);
+                    formatThreshold(cheapest->threshold) + (inspection->validation ? "" : " (chosen on the test set)");
         }
         text += "\n";
+    }
+    if (const auto yearly = yearlyCostAt(*inspection, inspection->point(), terms)) {
+        const std::optional<double> today = todaysYearlyCost(terms);
+        text += padded("Per year", 16) + money(*yearly) + (today ? " (today: " + money(*today) + ")" : "") + "\n";
     }
     return text;
 }
@@ -190,7 +200,8 @@ void addCostCommand(CLI::App& app, int& exitCode)
     cost->footer("Seconds are the run's own: virtual ones on the simulated clock.\n\n"
                  "Examples:\n"
                  "  gossiplab-cli cost results/p002 --machine-hour 50 --gigabyte 10 --currency JPY\n"
-                 "  gossiplab-cli cost results/p002 --defects-per-thousand 10 --missed-defect 5000 --false-alarm 20");
+                 "  gossiplab-cli cost results/p002 --defects-per-thousand 10 --missed-defect 5000 --false-alarm 20\n"
+                 "  gossiplab-cli cost results/p002 --prices prices.json");
     cost->callback([arguments, &exitCode] { exitCode = costCommand(*arguments); });
 }
 

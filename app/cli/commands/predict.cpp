@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
 
-#include "cli/common/number_options.h"
+#include "cli/common/numbers.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
@@ -245,7 +245,18 @@ int predictCommand(const PredictArguments& arguments)
     return stopRequested() ? kExitFailed : printed;
 }
 
-constexpr OptionRange kFractionRange{0, 1, false};
+/// Parses "35%" or "0.35". Throws CLI::ValidationError for anything else.
+double parseThresholdOption(const std::string& text)
+{
+    const bool isPercent = text.ends_with('%');
+    const double whole = isPercent ? 100.0 : 1.0;
+    const std::string digits = isPercent ? text.substr(0, text.find_last_not_of(' ', text.size() - 2) + 1) : text;
+    const Result<double> number = readNumber(digits, {0.0, whole, false});
+    if (!number) {
+        throw CLI::ValidationError("--threshold", text + " is not allowed; allowed: 0% to 100%, or 0 to 1");
+    }
+    return *number / whole;
+}
 
 }  // namespace
 
@@ -257,9 +268,11 @@ void addPredictCommand(CLI::App& app, int& exitCode)
     predict->add_option("MODEL", arguments->model, "model.onnx of a run folder, or one that the window exported")
         ->required();
     predict->add_option("FILES", arguments->files, "Pictures, folders of them, or tables (CSV)")->required();
-    addNumberOption(*predict, "--threshold", arguments->threshold, kFractionRange,
-                    "How sure of a defect the model must be to call a piece NG, from 0 to 1 (default: the model's own)",
-                    "T");
+    predict
+        ->add_option_function<std::string>(
+            "--threshold", [arguments](const std::string& text) { arguments->threshold = parseThresholdOption(text); },
+            "Defect probability from which a part is NG, such as 35% or 0.35 (default: the model's own)")
+        ->type_name("T");
     CLI::Option* json = predict->add_flag_callback(
         "--json", [arguments] { arguments->format = PredictionFormat::json; },
         "Print JSON, with every class's probability");
@@ -275,7 +288,7 @@ void addPredictCommand(CLI::App& app, int& exitCode)
         "Exit codes: 0 done, 1 some files could not be read, 2 bad usage or bad input.\n\n"
         "Examples:\n"
         "  gossiplab-cli predict results/p002/model.onnx photographs\n"
-        "  gossiplab-cli predict model.onnx part-17.jpg part-18.jpg --threshold 0.3 --csv > answers.csv");
+        "  gossiplab-cli predict model.onnx part-17.jpg part-18.jpg --threshold 30% --csv > answers.csv");
     predict->callback([arguments, &exitCode] { exitCode = predictCommand(*arguments); });
 }
 

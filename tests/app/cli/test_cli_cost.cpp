@@ -3,6 +3,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -147,6 +148,22 @@ void TestCliCost::inspectionErrorsArePricedAtTheGivenDefectRate()
     QVERIFY2(text.contains("Of 1,000 pieces 10.0 defective: "), text.constData());
     QVERIFY2(text.contains(" JPY at threshold "), text.constData());
     QVERIFY(!cli({"cost", run}, &code).contains("threshold"));  // no price was given
+    QVERIFY2(QString::fromUtf8(text).contains(QRegularExpression(QStringLiteral("at threshold [0-9.]+ %"))),
+             text.constData());
+
+    // A prices file gives the same, and an option takes precedence over it wherever it stands.
+    QFile prices(m_folder.filePath(QStringLiteral("prices.json")));
+    QVERIFY(prices.open(QIODevice::WriteOnly));
+    prices.write(R"({"currency": "EUR", "parts_per_month": 5000, "defect_rate_percent": 1, "missed_defect_cost": 1000,
+                     "false_alarm_cost": 77})");
+    prices.close();
+    const QJsonDocument fromFile = QJsonDocument::fromJson(
+        cli({"cost", run, "--false-alarm", "2", "--prices", prices.fileName(), "--json"}, &code));
+    QCOMPARE(fromFile["currency"].toString(), QStringLiteral("EUR"));
+    QCOMPARE(fromFile["of_1000"]["cost"].toDouble(-1.0), cost);
+    QVERIFY(std::abs(fromFile["of_1000"]["cost_per_year"].toDouble(-1.0) - 60.0 * cost) < 1e-6);
+    QVERIFY(cli({"cost", run, "--prices", scenario}, &code).contains("is not a key of a prices file"));
+    QCOMPARE(code, 2);
 }
 
 void TestCliCost::invalidFolderOrPriceIsRejected()

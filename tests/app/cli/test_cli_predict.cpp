@@ -179,8 +179,9 @@ void TestCliPredict::verdictsFollowTheThreshold()
     QVERIFY(asStored < kImages);
     QCOMPARE(count({}, "OK  "), kImages - asStored);
     QCOMPARE(count({"--threshold", "0.3"}, "NG  "), asStored);
+    QCOMPARE(count({"--threshold", "30%"}, "NG  "), asStored);
     QCOMPARE(count({"--threshold", "0"}, "NG  "), kImages);
-    const Ended json = cli({"predict", modelCopy, "pictures", "--json", "--threshold", "0.9"});
+    const Ended json = cli({"predict", modelCopy, "pictures", "--json", "--threshold", "90 %"});
     const QJsonObject document = QJsonDocument::fromJson(json.out.toUtf8()).object();
     QCOMPARE(document.value("threshold").toDouble(), 0.9);
     for (const auto& each : document.value("answers").toArray()) {
@@ -237,6 +238,7 @@ void TestCliPredict::invalidModelOrEmptyInputIsRejected()
     QVERIFY(refused({m_model}, "FILES is required"));
     QVERIFY(refused({m_model, "pictures", "--json", "--csv"}, "--json"));
     QVERIFY(refused({m_model, "pictures", "--threshold", "2"}, "0 to 1"));
+    QVERIFY(refused({m_model, "pictures", "--threshold", "101%"}, "0% to 100%"));
     QVERIFY(QDir().mkpath(QStringLiteral("empty/er")));
     QVERIFY(refused({m_model, "empty"}, "There is nothing in empty"));
 }

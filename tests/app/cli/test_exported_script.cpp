@@ -210,6 +210,9 @@ void TestExportedScript::tableRowsGetTheAnswersOfPredict()
     QCOMPARE(answersOf(python({"table/model.onnx.py", "rows.csv", "--threshold", "0"}))["rows.csv2"].verdict,
              QString("NG"));
 
+    QCOMPARE(answersOf(python({"table/model.onnx.py", "rows.csv", "--threshold", "0%"}))["rows.csv2"].verdict,
+             QString("NG"));
+
     write("narrow.csv", "tool;型　式\nt1;H\n");
     const Ended narrow = python({"table/model.onnx.py", "narrow.csv"});
     QCOMPARE(narrow.code, 1);

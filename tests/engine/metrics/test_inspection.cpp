@@ -2,10 +2,13 @@
 #include "tests/support/seeds.h"
 
 #include <gossip/metrics/inspection.h>
+#include <gossip/metrics/threshold.h>
 #include <gossip/run_store/summary_writer.h>
 
 #include <QDir>
 #include <QFile>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -102,6 +105,8 @@ private Q_SLOTS:
     void byFewPiecesNoThresholdIsChosen();
     void rareDefectsGiveMostlyFalseAlarms();
     void conclusionsDependOnTheSampleSize();
+    void thresholdsReadInPercentAndNeverRoundToAnEnd();
+    void noMissedDefectsSaysWhenItCannotBeAttained();
     void mcNemarTestMatchesTheBinomialDistribution();
     void onlyImagesThatBothLookedAtAreCompared();
     void theSurestMistakesComeFirst();
@@ -315,12 +320,71 @@ void TestInspection::conclusionsDependOnTheSampleSize()
     QVERIFY(sentences(298, 0, 100).front().contains(QStringLiteral("below 1.0 %, about 300 defects")));
     QVERIFY(sentences(299, 0, 100).front().contains(QStringLiteral("fewer than 1.0 %")));
     QVERIFY(sentences(29, 1, 100).front().startsWith(QStringLiteral("Only 29 defects were tested")));
-    QCOMPARE(sentences(30, 0, 30).size(), 3);  // Includes notes on the threshold and intervals.
+    QCOMPARE(sentences(30, 0, 30).size(), 4);  // Includes notes on the threshold, zero misses and intervals.
     QCOMPARE(sentences(30, 1, 30).size(), 3);
-    QVERIFY(
-        sentences(30, 1, 30).front().startsWith(QStringLiteral("To let no defect pass, lower the threshold to 0.15")));
+    QVERIFY(sentences(30, 1, 30)[0].startsWith(QStringLiteral("The threshold in use is the default, 50 %.")));
+    QVERIFY(sentences(30, 1, 30)[1].startsWith(QStringLiteral("The threshold 15 % misses none of 30 test defects")));
     QVERIFY(sentences(30, 1, 30).back().contains(QStringLiteral("training again gives another model")));
     QVERIFY(sentences(30, 1, 29).front().startsWith(QStringLiteral("Only 29 good pieces were tested")));
+}
+
+void TestInspection::thresholdsReadInPercentAndNeverRoundToAnEnd()
+{
+    const std::pair<double, std::string> table[] = {
+        {0.0, "0 %"},         {0.5, "50 %"},           {0.1, "10 %"},          {0.3521, "35.2 %"}, {0.9, "90 %"},
+        {1.2e-5, "0.0012 %"}, {0.999987, "99.9987 %"}, {2.5e-11, "2.5e-09 %"}, {1.0, "100 %"}};
+    for (const auto& [threshold, text] : table) {
+        QCOMPARE(formatThreshold(threshold), text);
+    }
+    for (int exponent = 1; exponent <= 53; ++exponent) {
+        QVERIFY(QByteArray::fromStdString(formatThreshold(std::exp2(-exponent))).chopped(2).toDouble() > 0.0);
+        QVERIFY(QByteArray::fromStdString(formatThreshold(1.0 - std::exp2(-exponent))).chopped(2).toDouble() < 100.0);
+    }
+}
+
+void TestInspection::noMissedDefectsSaysWhenItCannotBeAttained()
+{
+    // There are 40 good parts and 30 defects, of which one has the given score.
+    const auto parts = [](float hardestDefect) {
+        ScoredPieces pieces(40, {0.125F, false});
+        pieces.insert(pieces.end(), 29, {0.875F, true});
+        pieces.push_back({hardestDefect, true});
+        return pieces;
+    };
+    const auto stored = [](const Inspection& inspection) {
+        const QByteArray summary = QByteArray::fromStdString(summaryJson({}, {}, {}, inspection));
+        return QJsonDocument::fromJson(summary)["inspection"]["without_miss"];
+    };
+    const auto says = [](const Inspection& inspection, const char* words) {
+        const auto sentences = inspectionConclusions(inspection, inspection.curve[zeroMissIndex(inspection)]);
+        return std::any_of(sentences.begin(), sentences.end(),
+                           [words](const LocalizedText& each) { return each.str().find(words) != std::string::npos; });
+    };
+    const Inspection confirmed = inspected(parts(0.375F), parts(0.375F));
+    QVERIFY(stored(confirmed)["attainable"].toBool());
+    QVERIFY(!says(confirmed, "attained"));
+
+    const Inspection missing = inspected(parts(0.1875F), parts(0.375F));
+    const QJsonValue missingJson = stored(missing);
+    QVERIFY(!missingJson["attainable"].toBool(true));
+    QCOMPARE(missingJson["chosen_on"].toString(), QStringLiteral("validation"));
+    QCOMPARE(missingJson["on_validation"]["misses"]["count"].toInt(-1), 0);
+    QCOMPARE(missingJson["misses"]["count"].toInt(), 1);
+    QVERIFY(says(missing, "is not attained"));
+    QVERIFY(says(missing, "On the validation set, the threshold 25 % misses none of 30 defects and rejects 0 of 40 "
+                          "good parts; on the test set, it misses 1 of 30 and rejects 0 of 40."));
+
+    for (const ScoredPieces& validation : {ScoredPieces(), parts(0.0625F)}) {
+        const Inspection rejecting = inspected(parts(0.0625F), validation);
+        QVERIFY(!stored(rejecting)["attainable"].toBool(true));
+        QVERIFY(says(rejecting, "cannot be attained without rejecting"));
+        QVERIFY(says(rejecting, "rejects 40 of 40"));
+    }
+
+    const Inspection unconfirmed = inspected(parts(0.375F));
+    QCOMPARE(stored(unconfirmed)["chosen_on"].toString(), QStringLiteral("test"));
+    QVERIFY(stored(unconfirmed)["on_validation"].isNull());
+    QVERIFY(says(unconfirmed, "chosen on the test set itself"));
 }
 
 /// Pascal's triangle gives the exact binomial probabilities for n coin flips.

@@ -11,8 +11,8 @@
 #include "ui/session/workspace.h"
 
 #include <QComboBox>
-#include <QDoubleSpinBox>
 #include <QLabel>
+#include <QLineEdit>
 #include <QListWidget>
 #include <QSettings>
 #include <QSignalSpy>
@@ -144,9 +144,11 @@ void TestUserTable::errorCostsComeBeforeComputeCosts()
     run({"dataset.import.good_class=rising"});
     const auto* costs = m_page->findChild<CostPanel*>();
     const auto setPrice = [this](const char* name, double price) {
-        m_page->findChild<QDoubleSpinBox*>(QLatin1String(name))->setValue(price);
+        auto* field = m_page->findChild<QLineEdit*>(QLatin1String(name));
+        field->setText(QString::number(price));
+        QTest::keyClick(field, Qt::Key_Return);
     };
-    setPrice("defectsPerThousand", 20.0);
+    setPrice("defectRate", 2.0);
     setPrice("missPrice", 200.0);
     setPrice("falseAlarmPrice", 5.0);
     const gossip::ProductionForecast line = *m_page->findChild<InspectionPanel*>()->lineOutcome();

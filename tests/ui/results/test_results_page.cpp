@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/format.h"
+#include "ui/common/prices/price_store.h"
 #include "ui/common/report_dialog.h"
 #include "ui/common/theme/theme.h"
 #include "ui/results/cost_panel.h"
@@ -17,7 +18,6 @@
 #include <QApplication>
 #include <QComboBox>
 #include <QDir>
-#include <QDoubleSpinBox>
 #include <QFile>
 #include <QLabel>
 #include <QListWidget>
@@ -29,6 +29,7 @@
 #include <QStandardPaths>
 #include <QTableView>
 #include <QTemporaryDir>
+#include <QTranslator>
 #include <QtTest>
 
 using namespace gossip::ui;
@@ -75,6 +76,8 @@ private Q_SLOTS:
     void withAGoodClassTheInspectionLeads();
     void theGoodClassIsChosenHereAndCanBeTakenBack();
     void anOpenedFolderStillHasItsCurve();
+    void theCostBesideTheSliderFollowsIt();
+    void anOpenedFolderKeepsTheUsersClassName();
     void aWorkerIsComparedWithTheAveragedModel();
     void wronglyLabelledImagesAreLeftOutByTheScenario();
     void eachSiteSeesWhatTheModelIsWorthToIt();
@@ -104,6 +107,7 @@ void TestResultsPage::initTestCase()
 void TestResultsPage::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
+    QSettings().clear();
     QSettings().setValue(QStringLiteral("runs folder"), m_folder->path());
     m_workspace = std::make_unique<Workspace>();
     m_history = std::make_unique<RunHistory>(m_workspace->run());
@@ -362,9 +366,8 @@ void TestResultsPage::noPriceIsInvented()
     const auto* panel = m_page->findChild<CostPanel*>();
     const QString texts = panel->texts().join(QLatin1Char('\n'));
     QVERIFY2(!texts.contains(QStringLiteral("USD")), qPrintable(texts));
-    m_page->findChild<QDoubleSpinBox*>(QStringLiteral("priceHour"))->setValue(60.0);
+    PriceStore::setResourcePrices(60.0, 0.0);
     QVERIFY(panel->texts().join(QLatin1Char('\n')).contains(QStringLiteral("USD")));
-    QSettings().remove(QStringLiteral("prices"));
 }
 
 void TestResultsPage::withAGoodClassTheInspectionLeads()
@@ -391,10 +394,9 @@ void TestResultsPage::withAGoodClassTheInspectionLeads()
     QTest::mouseClick(chart, Qt::LeftButton, {}, chart->positionOf(0).toPoint());
     QCOMPARE(threshold->value(), 0);
 
-    m_page->findChild<QDoubleSpinBox*>(QStringLiteral("missPrice"))->setValue(1000.0);
+    PriceStore::setAssumptions({.missPrice = 1000.0});
     m_page->findChild<QPushButton*>(QStringLiteral("cheapest"))->click();
-    QCOMPARE(std::size_t(threshold->value()), gossip::lowestCostIndex(counted, inspection()->terms()));
-    QSettings().remove(QStringLiteral("inspection"));
+    QCOMPARE(std::size_t(threshold->value()), gossip::lowestCostIndex(counted, PriceStore::assumptions()));
 }
 
 void TestResultsPage::theGoodClassIsChosenHereAndCanBeTakenBack()
@@ -430,6 +432,50 @@ void TestResultsPage::anOpenedFolderStillHasItsCurve()
     QVERIFY(inspection()->inspection()->curve == curve);
     QCOMPARE(threshold->value(), 7);
     QVERIFY(!m_page->findChild<QComboBox*>(QStringLiteral("goodClass"))->isEnabled());
+}
+
+void TestResultsPage::theCostBesideTheSliderFollowsIt()
+{
+    open({"stop.epochs=1", "dataset.import.good_class=rising"});
+    runToTheEnd();
+    QTRY_VERIFY_WITH_TIMEOUT(inspection()->inspection().has_value(), kRunMs);
+    const auto* cost = m_page->findChild<QLabel*>(QStringLiteral("thresholdCost"));
+    auto* threshold = m_page->findChild<QSlider*>(QStringLiteral("threshold"));
+    QVERIFY(cost->text().startsWith(QStringLiteral("Enter your prices")));
+
+    threshold->setValue(0);  // Every part is rejected, which makes 900 false alarms among 1,000 parts.
+    QVERIFY(allTexts(*inspection()).contains(QStringLiteral("Threshold: 0 %")));
+    gossip::ProductionAssumptions line{.defectsPerThousand = 100.0, .missPrice = 50.0, .falseAlarmPrice = 1.0};
+    PriceStore::setAssumptions(line);
+    QCOMPARE(cost->text(), QStringLiteral("Cost per 1,000 parts: 900 JPY"));
+    line.partsPerMonth = 50.0;
+    PriceStore::setAssumptions(line);
+    QCOMPARE(cost->text(), QStringLiteral("Cost per year: 540 JPY"));
+    threshold->setValue(threshold->maximum());
+    QVERIFY(cost->text() != QStringLiteral("Cost per year: 540 JPY"));
+}
+
+void TestResultsPage::anOpenedFolderKeepsTheUsersClassName()
+{
+    QFile table(m_folder->filePath(QStringLiteral("parts.csv")));
+    QVERIFY(table.open(QIODevice::WriteOnly));
+    table.write("width,height,label\n");
+    for (int row = 0; row < 200; ++row) {
+        table.write(QByteArray::number(row % 17 + 9 * (row % 2)) + ',' + QByteArray::number(row % 23) +
+                    (row % 2 == 0 ? ",good\n" : ",bent\n"));
+    }
+    table.close();
+    open({"stop.epochs=1", "dataset={\"path\": \"" + table.fileName().toStdString() + "\"}"});
+    runToTheEnd();
+    QTranslator japanese;
+    QVERIFY(japanese.load(QStringLiteral(":/i18n/gossiplab_ja.qm")));
+    QVERIFY(!japanese.translate("engine", "good").isEmpty());  // A built-in dataset has a class of this name.
+    QCoreApplication::installTranslator(&japanese);
+    QSignalSpy ended(m_workspace->run(), &RunSession::ended);
+    m_workspace->run()->open(m_workspace->run()->folder());
+    QVERIFY(ended.wait(kRunMs));
+    QTRY_VERIFY_WITH_TIMEOUT(inspection()->inspection().has_value(), kRunMs);
+    QCOMPARE(m_page->findChild<QComboBox*>(QStringLiteral("goodClass"))->currentText(), QStringLiteral("good"));
 }
 
 void TestResultsPage::aWorkerIsComparedWithTheAveragedModel()
