@@ -98,14 +98,14 @@ std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, c
     if (falseAlarms.total < kMinPiecesPerClass) {
         const ConfidenceInterval limits = confidenceIntervalOf(falseAlarms);
         sentences.push_back(
-            {GOSSIP_TEXT("Only %1 good pieces were tested: in use anything from %2 to %3 of the good "
+            {GOSSIP_TEXT("Only %1 good parts were tested: in use anything from %2 to %3 of the good "
                          "ones may be false alarms."),
              {std::to_string(falseAlarms.total), formatErrorRate(limits.low), formatErrorRate(limits.high)}});
     }
     sentences.push_back(thresholdSelectionNote(inspection, at));
     const std::vector<LocalizedText> zeroMiss = describeZeroMiss(inspection);
     sentences.insert(sentences.end(), zeroMiss.begin(), zeroMiss.end());
-    sentences.push_back({GOSSIP_TEXT("The ranges in use hold for this very model and for pieces like the tested ones; "
+    sentences.push_back({GOSSIP_TEXT("The ranges in use hold for this very model and for parts like the tested ones; "
                                      "training again gives another model with other figures."),
                          {}});
     return sentences;

@@ -2187,7 +2187,7 @@
         <translation>現在の判定しきい値は既定値の%1です。よりよい値を偏りなく選ぶには、不良品と良品が%2個以上ずつある検証データが必要です。</translation>
     </message>
     <message>
-        <source>Only %1 good pieces were tested: in use anything from %2 to %3 of the good ones may be false alarms.</source>
+        <source>Only %1 good parts were tested: in use anything from %2 to %3 of the good ones may be false alarms.</source>
         <translation>試した良品は%1個だけです。実際の運用での過検出は%2から%3まで考えられます。</translation>
     </message>
     <message>
@@ -2899,7 +2899,7 @@
         <translation>現在の判定しきい値%1はテストデータで選んだため、実際の運用では成績が少し下がります。偏りのない評価には、不良品と良品が%2個以上ずつある検証データが必要です。</translation>
     </message>
     <message>
-        <source>The ranges in use hold for this very model and for pieces like the tested ones; training again gives another model with other figures.</source>
+        <source>The ranges in use hold for this very model and for parts like the tested ones; training again gives another model with other figures.</source>
         <translation>「運用では」の範囲は、このモデルをテスト用データと同じような品物に使うときのものです。学習し直すと別のモデルになり、数字も変わります。</translation>
     </message>
     <message>
@@ -6245,39 +6245,39 @@
         <translation>見逃し1個の費用</translation>
     </message>
     <message>
-        <source>What it costs when one defective part passes.</source>
-        <translation>不良品が1個流出したときにかかる費用です。</translation>
+        <source>What it costs when one defective part passes. Include returns, rework and claims.</source>
+        <translation>不良品が1個流出したときにかかる費用です。返品、手直し、クレーム対応の費用も含めます。</translation>
     </message>
     <message>
         <source>Cost of a false alarm</source>
         <translation>過検出1個の費用</translation>
     </message>
     <message>
-        <source>What it costs to inspect one good part again.</source>
-        <translation>良品1個を再検査するのにかかる費用です。</translation>
+        <source>What it costs to inspect one good part again. If rejected parts are scrapped, enter the value of a part.</source>
+        <translation>良品1個を再検査するのにかかる費用です。NG品を廃棄する場合は、製品1個の価値を入力します。</translation>
     </message>
     <message>
         <source>Today&apos;s cost per month</source>
         <translation>現在の月間検査費</translation>
     </message>
     <message>
-        <source>What your present inspection costs per month, without the defects that it misses.</source>
-        <translation>現在の検査に1か月でかかる費用です。見逃しによる費用は含めません。</translation>
+        <source>What your present inspection costs per month, without the defects that it misses. It is needed for today&apos;s cost per year.</source>
+        <translation>現在の検査に1か月でかかる費用で、見逃しによる費用は含めません。現在の年間費用の計算に必要です。</translation>
     </message>
     <message>
         <source>Today&apos;s miss rate</source>
         <translation>現在の見逃し率</translation>
     </message>
     <message>
-        <source>The share of defective parts that pass your present inspection.</source>
-        <translation>不良品のうち、現在の検査で見逃している割合です。</translation>
+        <source>The share of defective parts that pass your present inspection. It is needed for today&apos;s cost per year.</source>
+        <translation>不良品のうち、現在の検査で見逃している割合です。現在の年間費用の計算に必要です。</translation>
     </message>
     <message>
         <source>One PC for an hour</source>
         <translation>PC 1台1時間</translation>
     </message>
     <message>
-        <source>What one PC costs for an hour, with power and space.</source>
+        <source>What one PC costs for an hour, with power and space. The cost of the run follows from it.</source>
         <translation>PC 1台を1時間使う費用です。電気代や設置場所の費用も含めます。</translation>
     </message>
     <message>
@@ -11850,7 +11850,7 @@ What has happened stays.</source>
 <context>
     <name>gossip::ui::ThresholdChart</name>
     <message>
-        <source>False alarms [% of the good pieces]</source>
+        <source>False alarms [% of the good parts]</source>
         <translation>過検出［良品に対する%］</translation>
     </message>
     <message>

@@ -38,7 +38,7 @@ bool hasResourcePrices()
     return prices.machineHour > 0.0 || prices.gigabyte > 0.0;
 }
 
-QString resourceCostText(const gossip::CostEstimate& estimate) const
+QString resourceCostText(const gossip::CostEstimate& estimate)
 {
     const QString machines = machineTimeText(estimate.machineHours);
     if (!hasResourcePrices()) {

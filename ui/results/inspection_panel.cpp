@@ -99,9 +99,9 @@ InspectionPanel::InspectionPanel(RunSession* run, ScenarioDocument* document, QW
       m_fewerAlarmsLabel(makeRoleLabel(QStringLiteral("muted"), m_curve)),
       m_thresholdText(makeRoleLabel(QStringLiteral("title"), m_curve)),
       m_cost(makeRoleLabel({}, m_curve)),
-      m_lineForm(new QWidget(this)),
-      m_noMiss(new QPushButton(m_lineForm)),
-      m_cheapest(new QPushButton(m_lineForm)),
+      m_noMiss(new QPushButton(this)),
+      m_cheapest(new QPushButton(this)),
+      m_prices(new PriceForm(this)),
       m_conclusions(makeRoleLabel(QStringLiteral("muted"), this))
 {
     m_class->setObjectName(QStringLiteral("goodClass"));
@@ -171,25 +171,17 @@ QWidget* InspectionPanel::makeCurve()
 QLayout* InspectionPanel::makeForm()
 {
     m_classLabel->setBuddy(m_class);
-    auto* classes = new QHBoxLayout;
-    classes->setSpacing(8);
-    classes->addWidget(m_classLabel);
-    classes->addWidget(m_class);
-    classes->addStretch();
     auto* choices = new QHBoxLayout;
     choices->setSpacing(8);
+    choices->addWidget(m_classLabel);
+    choices->addWidget(m_class);
+    choices->addStretch();
     choices->addWidget(m_noMiss);
     choices->addWidget(m_cheapest);
-    choices->addStretch();
-    auto* line = new QVBoxLayout(m_lineForm);
-    line->setContentsMargins(0, 0, 0, 0);
-    line->setSpacing(6);
-    line->addLayout(choices);
-    line->addWidget(new PriceForm(m_lineForm));
     auto* form = new QVBoxLayout;
     form->setSpacing(8);
-    form->addLayout(classes);
-    form->addWidget(m_lineForm);
+    form->addLayout(choices);
+    form->addWidget(m_prices);
     form->addStretch();
     return form;
 }
@@ -365,7 +357,7 @@ void InspectionPanel::refresh()
     const bool isZeroMissAttainable = !m_inspection || gossip::isAttainable(gossip::zeroMissOutcome(*m_inspection));
     m_noMiss->setText(isZeroMissAttainable ? tr("No missed defects") : tr("No missed defects (not attainable)"));
     m_cheapest->setText(PriceStore::assumptions().hasPrices() ? tr("Cheapest") : tr("Balanced"));
-    for (QWidget* part : {m_cardRow, m_curve, m_lineForm}) {
+    for (QWidget* part : std::initializer_list<QWidget*>{m_cardRow, m_curve, m_noMiss, m_cheapest, m_prices}) {
         part->setVisible(m_inspection.has_value());
     }
     m_conclusions->setText(

@@ -26,6 +26,7 @@ class QSlider;
 namespace gossip::ui {
 
 class MetricCard;
+class PriceForm;
 class RunSession;
 class ScenarioDocument;
 class ThresholdChart;
@@ -105,9 +106,9 @@ private:
     QLabel* m_fewerAlarmsLabel;
     QLabel* m_thresholdText;
     QLabel* m_cost;
-    QWidget* m_lineForm;
     QPushButton* m_noMiss;
     QPushButton* m_cheapest;
+    PriceForm* m_prices;
     QLabel* m_conclusions;
     std::shared_ptr<std::atomic<bool>> m_canceled = std::make_shared<std::atomic<bool>>(false);
     QTimer m_saveTimer;

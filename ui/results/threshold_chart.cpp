@@ -123,7 +123,7 @@ void ThresholdChart::drawAxes(QPainter& painter) const
         painter.drawText(QRectF(x - 30, area.bottom() + 3, 60, 16), int(Qt::AlignHCenter | Qt::AlignTop), text);
     }
     painter.drawText(QRectF(area.left(), area.bottom() + 19, area.width(), 18), int(Qt::AlignRight | Qt::AlignVCenter),
-                     tr("False alarms [% of the good pieces]"));
+                     tr("False alarms [% of the good parts]"));
     painter.setPen(theme().ink);
     painter.setFont(unscaledFont(13, true));
     const int tested = m_inspection ? int(m_inspection->test.defects + m_inspection->test.good) : 0;

@@ -325,7 +325,7 @@ void TestInspection::conclusionsDependOnTheSampleSize()
     QVERIFY(sentences(30, 1, 30)[0].startsWith(QStringLiteral("The threshold in use is the default, 50 %.")));
     QVERIFY(sentences(30, 1, 30)[1].startsWith(QStringLiteral("The threshold 15 % misses none of 30 test defects")));
     QVERIFY(sentences(30, 1, 30).back().contains(QStringLiteral("training again gives another model")));
-    QVERIFY(sentences(30, 1, 29).front().startsWith(QStringLiteral("Only 29 good pieces were tested")));
+    QVERIFY(sentences(30, 1, 29).front().startsWith(QStringLiteral("Only 29 good parts were tested")));
 }
 
 void TestInspection::thresholdsReadInPercentAndNeverRoundToAnEnd()

@@ -50,18 +50,24 @@ constexpr std::array kPriceFields{
                                  "The share of defective parts on your line. It is needed for the cost per year. "
                                  "Where defects are rare, most alarms are false alarms.")},
     PriceField{"missPrice", PriceUnit::money, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "Cost of a missed defect"),
-               QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "What it costs when one defective part passes.")},
-    PriceField{"falseAlarmPrice", PriceUnit::money, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "Cost of a false alarm"),
-               QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "What it costs to inspect one good part again.")},
-    PriceField{"todaysMonthlyCost", PriceUnit::money,
-               QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "Today's cost per month"),
                QT_TRANSLATE_NOOP("gossip::ui::PriceForm",
-                                 "What your present inspection costs per month, without the defects that it misses.")},
+                                 "What it costs when one defective part passes. Include returns, rework and claims.")},
+    PriceField{"falseAlarmPrice", PriceUnit::money, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "Cost of a false alarm"),
+               QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "What it costs to inspect one good part again. If rejected "
+                                                          "parts are scrapped, enter the value of a part.")},
+    PriceField{
+        "todaysMonthlyCost", PriceUnit::money, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "Today's cost per month"),
+        QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "What your present inspection costs per month, without the defects "
+                                                   "that it misses. It is needed for today's cost per year.")},
     PriceField{
         "todaysMissRate", PriceUnit::percent, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "Today's miss rate"),
-        QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "The share of defective parts that pass your present inspection.")},
-    PriceField{"priceHour", PriceUnit::money, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "One PC for an hour"),
-               QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "What one PC costs for an hour, with power and space.")},
+        QT_TRANSLATE_NOOP(
+            "gossip::ui::PriceForm",
+            "The share of defective parts that pass your present inspection. It is needed for today's cost per year.")},
+    PriceField{
+        "priceHour", PriceUnit::money, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "One PC for an hour"),
+        QT_TRANSLATE_NOOP("gossip::ui::PriceForm",
+                          "What one PC costs for an hour, with power and space. The cost of the run follows from it.")},
     PriceField{"priceGigabyte", PriceUnit::money, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "A gigabyte sent"),
                QT_TRANSLATE_NOOP("gossip::ui::PriceForm",
                                  "What it costs to send a gigabyte. Leave it empty if you pay a flat rate.")},

@@ -5,6 +5,7 @@
 
 #include <gossip/run_store/prices_file.h>
 
+#include <QCoreApplication>
 #include <QSettings>
 
 #include <optional>
@@ -44,8 +45,9 @@ void storeAmount(const char* key, std::optional<double> value)
 std::string storedCurrency()
 {
     const QString stored = QSettings().value(QLatin1String(kCurrencySetting)).toString();
-    return (stored.isEmpty() ? PriceStore::tr("USD", "usual currency of this language's readers") : stored)
-        .toStdString();
+    const QString usual =
+        QCoreApplication::translate("gossip::ui::PriceStore", "USD", "usual currency of this language's readers");
+    return (stored.isEmpty() ? usual : stored).toStdString();
 }
 
 /// The currency is stored with every price, so that a change of the language does not turn yen into dollars.
