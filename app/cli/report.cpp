@@ -8,6 +8,7 @@
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/metrics/learning_check.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/summary_writer.h>
@@ -45,27 +46,33 @@ std::string warningRows(const Scenario& resolved, const Summary& summary, const 
     return text;
 }
 
-std::string accuracyRows(const Summary& summary)
+std::string scoreRows(const Scenario& resolved, const Summary& summary)
 {
-    const MetricsRow& metrics = summary.final.metrics;
+    const Metric metric = resolved.evaluation.metric;
     std::string text;
-    if (metrics.testAccuracy) {
-        const std::string accuracy = formatPercent(*metrics.testAccuracy);
-        const std::string balanced = formatPercent(metrics.balancedAccuracy.value_or(*metrics.testAccuracy));
-        text +=
-            summaryRow("Test accuracy",
-                       accuracy + (balanced == accuracy ? "" : ", balanced (each class counts the same) " + balanced));
-        if (!summary.final.averagedModelAttainable) {
-            text += summaryRow(
-                "", "of a mean that nobody could form: not all workers could reach each other. Each part by itself:");
+    if (const std::optional<RunScore> score = finalScore(resolved, summary)) {
+        const std::string value = formatPercent(score->value);
+        const std::string interval = score->interval ? " (95 % CI " + formatPercent(score->interval->low) + " to " +
+                                                           formatPercent(score->interval->high) + ")"
+                                                     : "";
+        text += summaryRow("Test result", metricName(metric) + (" " + value) + interval);
+        if (score->isOfSeparateModels) {
+            text += summaryRow("", "the mean of separate models, because the workers ended without a common one:");
+        } else if (score->otherValue && formatPercent(*score->otherValue) != value) {
+            text += summaryRow("For comparison",
+                               metricName(score->otherMetric()) + (" " + formatPercent(*score->otherValue)));
         }
     }
     for (const GroupRow& group : summary.final.groups) {
-        text += summaryRow("  " + group.group, formatPercent(group.testAccuracy));
+        if (const std::optional<double> own = scoreOf(group, metric)) {
+            text += summaryRow("  " + group.group, formatPercent(*own));
+        }
     }
-    if (metrics.workerAccuracyMean && metrics.workerAccuracyMin) {
-        text += summaryRow("Single workers", formatPercent(*metrics.workerAccuracyMean) + " on average, " +
-                                                 formatPercent(*metrics.workerAccuracyMin) + " the lowest");
+    const std::optional<double> mean = meanLocalScore(summary.final.metrics, metric);
+    const std::optional<double> lowest = lowestLocalScore(summary.final.metrics, metric);
+    if (mean && lowest) {
+        text += summaryRow("Single workers", metricName(metric) + (" " + formatPercent(*mean)) + " on average, " +
+                                                 formatPercent(*lowest) + " the lowest");
     }
     return text;
 }
@@ -78,13 +85,13 @@ std::string proportionText(const Proportion& share, const std::string& what)
            ", 95 % certain)";
 }
 
-std::string siteRows(const Summary& summary, const DatasetPtr& data)
+std::string siteRows(const Summary& summary, const DatasetPtr& data, Metric metric)
 {
     std::string text;
     if (data && summary.evaluation) {
-        for (const SiteScore& score : siteScores(*summary.evaluation, *data)) {
-            text += summaryRow("  From " + score.site,
-                               formatPercent(score.correct.rate()) + " of " + formatCount(score.correct.total));
+        for (const SiteScore& score : siteScores(*summary.evaluation, *data, metric)) {
+            text += summaryRow("  From " + score.site, metricName(metric) + (" " + formatPercent(score.value)) +
+                                                           " on " + formatCount(score.samples) + " test samples");
         }
     }
     return text;
@@ -145,7 +152,7 @@ std::string targetRow(const Scenario& resolved, const Summary& summary)
         return {};
     }
     const std::string name = formatPercent(summary.target) + " after";
-    const std::string measure = resolved.evaluation.metric == Metric::balancedAccuracy ? " (balanced accuracy)" : "";
+    const std::string measure = std::string(" (") + metricName(resolved.evaluation.metric) + ")";
     if (!summary.timeToTargetS) {
         return summaryRow(name, "not reached" + measure);
     }
@@ -250,8 +257,8 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
         "Time", formatFixed(metrics.timeS, 1) + (resolved.clock == Clock::simulated ? " s of virtual time, " : " s, ") +
                     formatCount(metrics.steps) + " steps" +
                     (resolved.workload == Workload::training ? ", " + formatFixed(metrics.epochs, 2) + " epochs" : ""));
-    text += accuracyRows(summary);
-    text += siteRows(summary, data);
+    text += scoreRows(resolved, summary);
+    text += siteRows(summary, data, resolved.evaluation.metric);
     text += inspectionRows(readInspection(folder));
     if (summary.groupLimit) {
         text += summaryRow("One group alone", "at most " + formatPercent(*summary.groupLimit) +

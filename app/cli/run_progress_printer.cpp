@@ -2,6 +2,7 @@
 #include "cli/run_progress_printer.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/primary_metric.h>
 
 #include <gossip/network/event_format.h>
 
@@ -102,16 +103,15 @@ std::string RunProgressPrinter::qualityText() const
     if (m_scenario.workload != Workload::training) {
         return ", distance " + formatFixed(*m_latestEvaluation->metrics.consensusDistance, 4);
     }
-    const bool isBalanced = m_scenario.evaluation.metric == Metric::balancedAccuracy;
+    const Metric metric = m_scenario.evaluation.metric;
+    std::string text = std::string(", ") + metricName(metric);
     if (m_latestEvaluation->averagedModelAttainable || m_latestEvaluation->groups.empty()) {
-        return (isBalanced ? ", balanced accuracy " : ", accuracy ") +
-               formatPercent(attainableAccuracy(*m_latestEvaluation, m_scenario.evaluation.metric).value_or(0.0));
+        return text + " " + formatPercent(scoreOf(m_latestEvaluation->metrics, metric).value_or(0.0));
     }
-    // During a network partition the averaged model cannot be formed, so show the accuracy of each island.
-    std::string text = isBalanced ? ", balanced accuracy, cut apart:" : ", cut apart:";
+    // During a network partition the averaged model cannot be formed, so show the score of each island.
+    text += ", cut apart:";
     for (const GroupRow& group : m_latestEvaluation->groups) {
-        text += " " + group.group + " " +
-                formatPercent(isBalanced ? group.balancedAccuracy.value_or(0.0) : group.testAccuracy);
+        text += " " + group.group + " " + formatPercent(scoreOf(group, metric).value_or(0.0));
     }
     return text;
 }

@@ -7,6 +7,7 @@
 #include <gossip/core/atomic_file.h>
 #include <gossip/core/string_utils.h>
 #include <gossip/core/utf8.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/model_io/provenance.h>
 #include <gossip/run_store/run_files.h>
 #include <gossip/scenario/fields.h>
@@ -99,10 +100,45 @@ SheetInfo writeTable(lxw_workbook* book, const fs::path& path, lxw_format* headi
     return written;
 }
 
+std::optional<RunScore> readFinalScore(const fs::path& folder)
+{
+    const Result<RunFiles> run = readRunFolder(folder.string());
+    return run && run->summary ? finalScore(run->scenario, *run->summary) : std::nullopt;
+}
+
+/// Writes the run's result above the charts.
+void writeScore(lxw_workbook* book, lxw_worksheet* page, const RunScore& score, lxw_format* heading)
+{
+    constexpr double kWidth = 24.0;
+    lxw_format* percent = workbook_add_format(book);
+    format_set_num_format(percent, "0.0%");
+    worksheet_set_column(page, 0, 0, kWidth, nullptr);
+    worksheet_write_string(page, 0, 0, metricTitle(score.metric), heading);
+    worksheet_write_number(page, 0, 1, score.value, percent);
+    if (score.isOfSeparateModels) {
+        worksheet_write_string(page, 0, 2, "mean of separate models", nullptr);
+    }
+    if (score.interval) {
+        worksheet_write_string(page, 1, 0, "95 % confidence interval", nullptr);
+        worksheet_write_number(page, 1, 1, score.interval->low, percent);
+        worksheet_write_number(page, 1, 2, score.interval->high, percent);
+    }
+}
+
+/// Returns the columns of metrics.csv that hold \p metric.
+std::vector<const char*> scoreColumns(Metric metric)
+{
+    if (metric == Metric::balancedAccuracy) {
+        return {"balanced_accuracy", "worker_balanced_accuracy_mean", "worker_balanced_accuracy_min"};
+    }
+    return {"test_accuracy", "worker_accuracy_mean", "worker_accuracy_min"};
+}
+
 /// Adds a chart of \p columns of metrics.csv over time. \p position is its vertical slot on the sheet.
 void addChart(lxw_workbook* book, lxw_worksheet* page, int position, const SheetInfo& metrics, const char* title,
-              std::initializer_list<const char*> columns)
+              const std::vector<const char*>& columns)
 {
+    constexpr int kFirstRow = 3;  // The result is above.
     constexpr int kRowsEach = 22;
     lxw_chart* chart = workbook_add_chart(book, LXW_CHART_SCATTER_STRAIGHT);
     for (const char* column : columns) {
@@ -120,7 +156,7 @@ void addChart(lxw_workbook* book, lxw_worksheet* page, int position, const Sheet
     lxw_chart_options size{};
     size.x_scale = 1.6;
     size.y_scale = 1.4;
-    worksheet_insert_chart_opt(page, lxw_row_t(position * kRowsEach), 0, chart, &size);
+    worksheet_insert_chart_opt(page, lxw_row_t(kFirstRow + position * kRowsEach), 0, chart, &size);
 }
 
 /// Writes a sheet with the scenario's scalar keys for readers. The complete scenario is in the workbook's properties.
@@ -161,6 +197,9 @@ Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>
     format_set_bold(heading);
     const bool isRun = tables.front().stem() == "metrics";
     lxw_worksheet* page = isRun ? workbook_add_worksheet(book, "charts") : nullptr;
+    if (const std::optional<RunScore> score = isRun ? readFinalScore(tables.front().parent_path()) : std::nullopt) {
+        writeScore(book, page, *score, heading);
+    }
     std::vector<LocalizedText> notes;
     for (const fs::path& table : tables) {
         const SheetInfo sheet = writeTable(book, table, heading);
@@ -169,8 +208,8 @@ Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>
                              {table.filename().string(), std::to_string(kMaxSheetRows - 1)}});
         }
         if (sheet.name == "metrics" && page != nullptr && sheet.rows > 1) {
-            addChart(book, page, 0, sheet, "Accuracy",
-                     {"test_accuracy", "worker_accuracy_mean", "worker_accuracy_min"});
+            const Metric metric = scenario != nullptr ? scenario->evaluation.metric : Metric::accuracy;
+            addChart(book, page, 0, sheet, metricTitle(metric), scoreColumns(metric));
             addChart(book, page, 1, sheet, "Divergence", {"consensus_distance"});
         }
     }

@@ -9,7 +9,8 @@
 namespace gossip::io {
 
 /// Writes every CSV file of a directory as one sheet of an Excel workbook, with numeric cells stored as numbers. For a
-/// run, the first sheet has charts of accuracy and consensus distance, and the last sheet lists the settings.
+/// run, the first sheet has the result and charts of the primary metric and the consensus distance, and the last sheet
+/// lists the settings.
 /// \return A note for each table that was too long for a sheet.
 Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, const std::string& path);
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/lesson/lesson.h>
+#include <gossip/metrics/primary_metric.h>
 
 #include "lesson/lesson_metric_names.h"
 
@@ -80,9 +81,9 @@ LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, c
     const MetricsRow& last = summary.final.metrics;
     const bool isTraining = scenario.workload == Workload::training;
     const std::pair<const char*, MaybeNumber> all[] = {
-        {lesson::kAccuracy, last.testAccuracy},
-        {lesson::kAccuracyMean, last.workerAccuracyMean},
-        {lesson::kAccuracyWorst, last.workerAccuracyMin},
+        {lesson::kAccuracy, scoreOf(last, scenario.evaluation.metric)},
+        {lesson::kAccuracyMean, meanLocalScore(last, scenario.evaluation.metric)},
+        {lesson::kAccuracyWorst, lowestLocalScore(last, scenario.evaluation.metric)},
         {lesson::kDifferencesLeft, isTraining ? std::nullopt : ratio(last.consensusDistance, first.consensusDistance)},
         {lesson::kVoices, isTraining ? std::nullopt : effectiveSampleFraction(first, last)},
         {lesson::kStepsDone, stepsDone(scenario, last)},

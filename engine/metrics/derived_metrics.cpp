@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 
 namespace gossip {
 
@@ -37,15 +38,22 @@ std::vector<int> groupsOfIslands(const std::vector<std::vector<int>>& islands, c
     return found;
 }
 
-double fractionOfHeldClasses(const std::set<int>& held, const LabeledSamples& test, std::size_t limit)
+/// Returns the score of a model that recognizes exactly the classes in \p held.
+double scoreOfHeldClasses(const std::set<int>& held, const LabeledSamples& test, const Scenario& scenario)
 {
+    const auto limit = std::size_t(scenario.dataset.testLimit);
     const std::size_t count = limit == 0 ? test.count() : std::min(limit, test.count());
     if (count == 0) {
         return 0.0;
     }
-    const auto end = test.labels.begin() + std::ptrdiff_t(count);
-    const auto known = std::count_if(test.labels.begin(), end, [&](int label) { return held.contains(label); });
-    return double(known) / double(count);
+    const auto heldShare = [&held](const auto& labels) {
+        const auto known = std::count_if(labels.begin(), labels.end(), [&](int label) { return held.contains(label); });
+        return double(known) / double(labels.size());
+    };
+    const std::span labels(test.labels.data(), count);
+    return scenario.evaluation.metric == Metric::balancedAccuracy
+               ? heldShare(std::set<int>(labels.begin(), labels.end()))
+               : heldShare(labels);
 }
 
 /// Returns the classes that a group's workers hold: \p own, adjusted by the manual assignments in `partition.holders`.
@@ -78,7 +86,7 @@ std::optional<double> accuracyLimitBySites(const Scenario& scenario, const Datas
     double best = 0.0;
     for (const auto& [name, members] : scenario.workers.groups) {
         const std::set<int> held = applyClassHolders(own[name], members, scenario.dataset.partition);
-        best = std::max(best, fractionOfHeldClasses(held, dataset.test, std::size_t(scenario.dataset.testLimit)));
+        best = std::max(best, scoreOfHeldClasses(held, dataset.test, scenario));
     }
     return best < 1.0 ? std::optional(best) : std::nullopt;
 }
@@ -121,9 +129,8 @@ std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const Da
     }
     double best = 0.0;
     for (const std::set<int>& held : heldBy) {
-        best =
-            std::max(best, dataset ? fractionOfHeldClasses(held, dataset->test, std::size_t(scenario.dataset.testLimit))
-                                   : double(held.size()) / double(std::max<std::size_t>(1, all.size())));
+        best = std::max(best, dataset ? scoreOfHeldClasses(held, dataset->test, scenario)
+                                      : double(held.size()) / double(std::max<std::size_t>(1, all.size())));
     }
     return best;
 }

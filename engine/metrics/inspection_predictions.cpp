@@ -2,6 +2,8 @@
 // Per-image analysis of predictions: misclassifications, accuracy per site, and the paired comparison of two models.
 #include <gossip/metrics/inspection.h>
 
+#include <gossip/metrics/primary_metric.h>
+
 #include <algorithm>
 #include <cmath>
 #include <numbers>
@@ -83,24 +85,29 @@ LocalizedText describeMcNemarResult(const McNemarResult& models, const std::stri
              firstIsBetter ? ofSecond : ofFirst}};
 }
 
-std::vector<SiteScore> siteScores(const Evaluation& evaluation, const Dataset& dataset)
+std::vector<SiteScore> siteScores(const Evaluation& evaluation, const Dataset& dataset, Metric metric)
 {
     const LabeledSamples& test = dataset.test;
     if (test.groups.size() < test.count()) {
         return {};
     }
-    std::vector<SiteScore> scores;
-    for (const std::string& name : dataset.groupNames) {
-        scores.push_back({name, {0, 0}});
+    std::vector<std::vector<std::size_t>> rowsOfSite(dataset.groupNames.size());
+    for (std::size_t row = 0; row < evaluation.sampleIndices.size(); ++row) {
+        rowsOfSite[test.groups[evaluation.sampleIndices[row]]].push_back(row);
     }
     const PredictionView predictions(evaluation);
-    for (std::size_t row = 0; row < evaluation.sampleIndices.size(); ++row) {
-        const std::uint32_t image = evaluation.sampleIndices[row];
-        Proportion& correct = scores[test.groups[image]].correct;
-        ++correct.total;
-        correct.count += predictions.predictedClass(row) == test.labels[image] ? 1 : 0;
+    const std::size_t classes = evaluation.confusion.size();
+    std::vector<SiteScore> scores;
+    for (std::size_t site = 0; site < rowsOfSite.size(); ++site) {
+        if (rowsOfSite[site].empty()) {
+            continue;
+        }
+        std::vector confusion(classes, std::vector<std::uint64_t>(classes));
+        for (const std::size_t row : rowsOfSite[site]) {
+            ++confusion[test.labels[evaluation.sampleIndices[row]]][std::size_t(predictions.predictedClass(row))];
+        }
+        scores.push_back({dataset.groupNames[site], scoreOf(confusion, metric), rowsOfSite[site].size()});
     }
-    std::erase_if(scores, [](const SiteScore& score) { return score.correct.total == 0; });
     return scores;
 }
 

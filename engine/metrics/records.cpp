@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/metrics/records.h>
 
+#include <gossip/metrics/primary_metric.h>
+
 namespace gossip {
 
 std::optional<double> attainableAccuracy(const Record& record, Metric metric)
 {
-    const bool isBalanced = metric == Metric::balancedAccuracy;
     if (record.averagedModelAttainable || record.groups.empty()) {
-        return isBalanced ? record.metrics.balancedAccuracy : record.metrics.testAccuracy;
+        return scoreOf(record.metrics, metric);
     }
     double sum = 0.0;
     std::size_t workers = 0;
     for (const GroupRow& group : record.groups) {
-        const std::optional<double> own = isBalanced ? group.balancedAccuracy : std::optional(group.testAccuracy);
+        const std::optional<double> own = scoreOf(group, metric);
         if (!own) {
             return std::nullopt;
         }

@@ -13,6 +13,8 @@ namespace {
 
 constexpr double kUpperQuantile = 1.0 - kSignificanceLevel / 2.0;
 constexpr double kMaxDegreesOfFreedom = 1e4;  // Beyond this, the t distribution is normal to four digits.
+constexpr double kMaxExactTrials = 1e4;       // Beyond this, Wilson's limits equal the exact ones to 0.01 points.
+constexpr int kBisectionSteps = 30;
 
 double meanOverSeeds(const SeedValues& values)
 {
@@ -53,6 +55,26 @@ ConfidenceInterval tInterval(double mean, const MeanVariance& spread)
     return {mean - half, mean + half};
 }
 
+/// Returns how far the lower Clopper-Pearson limit lies below the observed rate.
+double distanceToExactLimit(double successes, double trials)
+{
+    if (successes <= 0.0) {
+        return 0.0;
+    }
+    const double rate = successes / trials;
+    if (trials > kMaxExactTrials) {
+        return rate - wilsonInterval(rate, trials).low;
+    }
+    // Bisection always ends, whereas GSL's inverse aborts the program if it does not converge.
+    double low = 0.0;
+    double high = rate;
+    for (int step = 0; step < kBisectionSteps; ++step) {
+        const double middle = (low + high) / 2.0;
+        (gsl_cdf_beta_P(middle, successes, trials - successes + 1.0) < kSignificanceLevel / 2.0 ? low : high) = middle;
+    }
+    return rate - low;
+}
+
 }  // namespace
 
 Estimate estimateMean(const SeedValues& values)
@@ -90,6 +112,35 @@ ConfidenceInterval wilsonInterval(double rate, double samples)
     const double middle = (rate + z * z / (2.0 * samples)) / shrinkage;
     const double half = z / shrinkage * std::sqrt(rate * (1.0 - rate) / samples + z * z / (4.0 * samples * samples));
     return {rate <= 0.0 ? 0.0 : middle - half, rate >= 1.0 ? 1.0 : middle + half};
+}
+
+ConfidenceInterval meanOfRatesInterval(const std::vector<std::pair<double, double>>& counts)
+{
+    if (counts.empty()) {
+        return {};
+    }
+    double sum = 0.0;
+    double variance = 0.0;
+    for (const auto& [successes, trials] : counts) {
+        const double rate = successes / trials;
+        sum += rate;
+        variance += trials > 1.0 ? rate * (1.0 - rate) / (trials - 1.0) : 0.25;  // One trial says nothing about it.
+    }
+    const double normalMargin = gsl_cdf_ugaussian_Pinv(kUpperQuantile) * std::sqrt(variance);
+    const auto margin = [&](bool isUpper) {
+        double squares = 0.0;
+        double distances = 0.0;
+        for (const auto& [successes, trials] : counts) {
+            const double distance = distanceToExactLimit(isUpper ? trials - successes : successes, trials);
+            squares += distance * distance;
+            distances += distance;
+        }
+        // The recovered variance alone is too small for many tiny classes. The margin never exceeds the case that all
+        // rates are at their limits together.
+        return std::min(std::max(std::sqrt(squares), normalMargin), distances);
+    };
+    const auto size = double(counts.size());
+    return {std::max(0.0, (sum - margin(false)) / size), std::min(1.0, (sum + margin(true)) / size)};
 }
 
 Difference pairedDifference(const SeedValues& first, const SeedValues& second, double testVariance, double resolution)

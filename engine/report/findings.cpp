@@ -5,6 +5,7 @@
 #include "report/report_format.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/primary_metric.h>
 
 #include <algorithm>
 #include <cmath>
@@ -40,23 +41,19 @@ Finding describeTarget(const TargetMetrics& metrics)
         return {{GOSSIP_TEXT("The run ended before anything was measured."), {}}, true};
     }
     const std::string accuracy = formatPercent(*metrics.accuracy);
+    const TextArgument name = translatable(metricName(metrics.metric));
     if (metrics.targetAccuracy <= 0.0) {
-        return {{metrics.metric == Metric::balancedAccuracy
-                     ? GOSSIP_TEXT("The final balanced accuracy is %1.")
-                     : GOSSIP_TEXT("At the end %1 of the test pictures are recognised."),
-                 {accuracy}}};
+        return {{GOSSIP_TEXT("The final %1 is %2."), {name, accuracy}}};
     }
     if (!metrics.reachedS) {
-        return {{GOSSIP_TEXT("The goal of %1 was not reached within %2 s: the model came to %3."),
-                 {goal, formatSeconds(metrics.durationS), accuracy}},
+        return {{GOSSIP_TEXT("The goal of %1 was not reached within %2 s: the final %3 is %4."),
+                 {goal, formatSeconds(metrics.durationS), name, accuracy}},
                 true};
     }
-    return {
-        {metrics.isVirtualTime
-             ? GOSSIP_TEXT("The goal of %1 was reached after %2 s of virtual time; at the end %3 of the test pictures "
-                           "are recognised.")
-             : GOSSIP_TEXT("The goal of %1 was reached after %2 s; at the end %3 of the test pictures are recognised."),
-         {goal, formatSeconds(*metrics.reachedS), accuracy}}};
+    return {{metrics.isVirtualTime
+                 ? GOSSIP_TEXT("The goal of %1 was reached after %2 s of virtual time; the final %3 is %4.")
+                 : GOSSIP_TEXT("The goal of %1 was reached after %2 s; the final %3 is %4."),
+             {goal, formatSeconds(*metrics.reachedS), name, accuracy}}};
 }
 
 std::optional<Finding> describeConsensus(std::optional<double> first, std::optional<double> last)
@@ -291,17 +288,13 @@ Finding describeBusiestNode(const BusiestNode& busiest, int nodes, const Scenari
              {name, share}}};
 }
 
-LocalizedText describeSampleSize(double accuracy, std::uint64_t images)
+LocalizedText describeSampleSize(Metric metric, std::uint64_t images, const ConfidenceInterval& interval)
 {
-    const auto right = std::uint64_t(std::llround(accuracy * double(images)));
-    const ConfidenceInterval limits = gossip::confidenceIntervalOf({std::min(right, images), images});
-    const std::string range = formatPercentRange(limits.low, limits.high);
-    return {
-        images < kSmallTestSetSize
-            ? GOSSIP_TEXT("Only %1 test pictures stand behind the accuracy. On others like them it may be anything "
-                          "from %2 (95 % certain).")
-            : GOSSIP_TEXT("%1 test pictures stand behind the accuracy. On others like them it is %2 (95 % certain)."),
-        {formatCount(images), range}};
+    return {images < kSmallTestSetSize
+                ? GOSSIP_TEXT("Only %1 test pictures stand behind the %2. On others like them it may be anything "
+                              "from %3 (95 % certain).")
+                : GOSSIP_TEXT("%1 test pictures stand behind the %2. On others like them it is %3 (95 % certain)."),
+            {formatCount(images), translatable(metricName(metric)), formatPercentRange(interval.low, interval.high)}};
 }
 
 LocalizedText describeSeedCount(int seeds)

@@ -83,8 +83,8 @@ struct BusiestNode {
 /// States whether the busiest node is a bottleneck.
 Finding describeBusiestNode(const BusiestNode& busiest, int nodes, const Scenario& scenario);
 
-/// States the 95 % confidence interval of an accuracy measured on the given number of test images.
-LocalizedText describeSampleSize(double accuracy, std::uint64_t images);
+/// States the 95 % confidence interval of a score that was measured on the given number of test images.
+LocalizedText describeSampleSize(Metric metric, std::uint64_t images, const ConfidenceInterval& interval);
 /// States what the number of seeds implies about run-to-run variance.
 LocalizedText describeSeedCount(int seeds);
 

@@ -2,6 +2,7 @@
 #include "report/report_format.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/spec/fault_kinds.h>
 
@@ -154,10 +155,7 @@ Axis timeAxis(const Scenario& scenario)
 
 Axis accuracyAxis(const Scenario& scenario)
 {
-    return {{scenario.evaluation.metric == Metric::balancedAccuracy ? GOSSIP_TEXT("Balanced accuracy")
-                                                                    : GOSSIP_TEXT("Accuracy"),
-             {}},
-            true};
+    return {{metricTitle(scenario.evaluation.metric), {}}, true};
 }
 
 LocalizedText targetAccuracyLabel(const Scenario& scenario)

@@ -20,14 +20,17 @@ const MetricsRow& RunReportData::lastMetrics() const
     return files.records.back().metrics;
 }
 
-std::optional<double> RunReportData::accuracy() const
+std::optional<RunScore> RunReportData::score() const
 {
-    for (auto record = files.records.rbegin(); record != files.records.rend(); ++record) {
-        if (const auto accuracy = attainableAccuracy(*record, scenario().evaluation.metric)) {
-            return accuracy;
+    std::optional<RunScore> found = files.summary ? finalScore(scenario(), *files.summary) : std::nullopt;
+    for (auto record = files.records.rbegin(); !found && record != files.records.rend(); ++record) {
+        if (record->metrics.testAccuracy) {
+            Summary until;
+            until.final = *record;
+            found = finalScore(scenario(), until);
         }
     }
-    return std::nullopt;
+    return found;
 }
 
 std::optional<RunReportData::TargetPoint> RunReportData::targetPoint() const
@@ -52,19 +55,6 @@ double RunReportData::allReduceBytes() const
             ? std::optional(4.0 * double(files.summary->modelParameters))
             : modelBytes(scenario(), nullptr, lastMetrics().bytesSent, lastMetrics().messagesSent);
     return model ? gossip::allReduceBytes(scenario().workers.count, *model, lastMetrics().steps) : 0.0;
-}
-
-std::uint64_t RunReportData::testImageCount() const
-{
-    std::uint64_t images = 0;
-    if (files.summary && files.summary->evaluation) {
-        for (const auto& row : files.summary->evaluation->confusion) {
-            for (const std::uint64_t count : row) {
-                images += count;
-            }
-        }
-    }
-    return images;
 }
 
 LocalizedText seedNote(const std::vector<RunReportData>& runs)

@@ -5,6 +5,7 @@
 #include "report/report_format.h"
 
 #include <gossip/experiment/race_folder.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/report/report.h>
 #include <gossip/run_store/run_files.h>
@@ -29,7 +30,9 @@ struct RunReportData {
     /// 0 if the run has no target.
     [[nodiscard]] double targetAccuracy() const { return isTraining() ? scenario().effectiveTargetAccuracy() : 0.0; }
     [[nodiscard]] double durationS() const;
-    [[nodiscard]] std::optional<double> accuracy() const;  ///< The final attainable accuracy.
+    [[nodiscard]] Metric metric() const { return scenario().evaluation.metric; }
+    /// Returns the run's result or, if it did not end with an evaluation, the latest attainable score.
+    [[nodiscard]] std::optional<RunScore> score() const;
     [[nodiscard]] bool hasNotLearned() const
     {
         return files.summary && files.summary->hasWarning(RunWarning::notLearned);
@@ -43,8 +46,6 @@ struct RunReportData {
     [[nodiscard]] std::optional<TargetPoint> targetPoint() const;
     [[nodiscard]] const MetricsRow& lastMetrics() const;  ///< Metrics of the last record; there is always at least one.
     [[nodiscard]] double allReduceBytes() const;  ///< Bytes that all-reduce would send in as many steps; 0 if unknown.
-    /// Number of test images in the final evaluation; 0 if unknown.
-    [[nodiscard]] std::uint64_t testImageCount() const;
 };
 /// Reads a run folder. Fails if it cannot be read, has no records yet or holds only a part of a run.
 Result<RunReportData> readRun(const std::string& folder);

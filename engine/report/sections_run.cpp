@@ -7,6 +7,7 @@
 #include <gossip/core/format.h>
 #include <gossip/distributed/node_agent.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/report/dash_pattern.h>
 #include <gossip/spec/fault_kinds.h>
 
@@ -39,11 +40,11 @@ LineFigure accuracyLines(const RunReportData& run)
         if (const auto accuracy = attainableAccuracy(record, scenario.evaluation.metric)) {
             averaged.push_back({record.metrics.timeS, *accuracy});
         }
-        if (record.metrics.workerAccuracyMean) {
-            own.push_back({record.metrics.timeS, *record.metrics.workerAccuracyMean});
+        if (const auto local = meanLocalScore(record.metrics, run.metric())) {
+            own.push_back({record.metrics.timeS, *local});
         }
     }
-    LineFigure figure{.title = {GOSSIP_TEXT("Accuracy over time"), {}},
+    LineFigure figure{.title = {GOSSIP_TEXT("%1 over time"), {translatable(metricTitle(run.metric()))}},
                       .x = timeAxis(scenario),
                       .y = accuracyAxis(scenario),
                       .lines = {{{GOSSIP_TEXT("Model made of all"), {}},
@@ -105,9 +106,17 @@ Table::Row metricRow(LocalizedText what, LocalizedText value, LocalizedText how 
     return {{std::move(what), std::move(value), std::move(how)}};
 }
 
-LocalizedText testImageCountNote(std::uint64_t images)
+LocalizedText finalScoreLabel(Metric metric)
 {
-    return images > 0 ? LocalizedText{GOSSIP_TEXT("on %1 test pictures"), {formatCount(images)}} : verbatim("");
+    return {GOSSIP_TEXT("%1 at the end"), {translatable(metricTitle(metric))}};
+}
+
+LocalizedText scoreNote(const RunScore& score)
+{
+    return score.interval ? LocalizedText{GOSSIP_TEXT("95 % CI %1, on %2 test images"),
+                                          {formatPercentRange(score.interval->low, score.interval->high),
+                                           formatCount(score.samples)}}
+                          : verbatim("");
 }
 
 void addInspectionRows(const Inspection& inspection, std::vector<Table::Row>& rows)
@@ -148,14 +157,15 @@ Table runMetricsTable(const RunReportData& run)
                                  {GOSSIP_TEXT("%1 messages, of which %2 were lost"),
                                   {formatCount(last.messagesSent), formatCount(last.messagesLost)}}));
     }
-    if (const auto accuracy = run.accuracy()) {
-        rows.push_back(metricRow({GOSSIP_TEXT("Accuracy at the end"), {}}, verbatim(formatPercent(*accuracy)),
-                                 testImageCountNote(run.testImageCount())));
-    }
-    if (last.workerAccuracyMean && last.workerAccuracyMin && scenario.workers.count > 1) {
+    if (const auto score = run.score()) {
         rows.push_back(
-            metricRow({GOSSIP_TEXT("Machines' own models"), {}}, verbatim(formatPercent(*last.workerAccuracyMean)),
-                      {GOSSIP_TEXT("on average; the weakest %1"), {formatPercent(*last.workerAccuracyMin)}}));
+            metricRow(finalScoreLabel(score->metric), verbatim(formatPercent(score->value)), scoreNote(*score)));
+    }
+    const std::optional<double> localMean = meanLocalScore(last, run.metric());
+    const std::optional<double> localMin = lowestLocalScore(last, run.metric());
+    if (localMean && localMin && scenario.workers.count > 1) {
+        rows.push_back(metricRow({GOSSIP_TEXT("Machines' own models"), {}}, verbatim(formatPercent(*localMean)),
+                                 {GOSSIP_TEXT("on average; the weakest %1"), {formatPercent(*localMin)}}));
     }
     if (run.inspection) {
         addInspectionRows(*run.inspection, rows);
@@ -173,6 +183,8 @@ std::vector<LocalizedText> conclusionsOf(const RunReportData& run)
 {
     const Scenario& scenario = run.scenario();
     const auto atGoal = run.targetPoint();
+    const std::optional<RunScore> score = run.score();
+    const std::optional<double> accuracy = score ? std::optional(score->value) : std::nullopt;
     std::vector<Finding> findings;
     if (run.hasNotLearned()) {  // A constant answer can reach a target accuracy, which is no success.
         findings.push_back({{GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}}, true});
@@ -180,7 +192,7 @@ std::vector<LocalizedText> conclusionsOf(const RunReportData& run)
         findings.push_back(describeTarget({.targetAccuracy = run.targetAccuracy(),
                                            .reachedS = atGoal ? std::optional(atGoal->timeS) : std::nullopt,
                                            .durationS = run.durationS(),
-                                           .accuracy = run.accuracy(),
+                                           .accuracy = accuracy,
                                            .isVirtualTime = scenario.clock == Clock::simulated,
                                            .metric = scenario.evaluation.metric}));
     }
@@ -204,7 +216,8 @@ std::vector<LocalizedText> conclusionsOf(const RunReportData& run)
         add(describeTraffic(double(run.lastMetrics().bytesSent), run.allReduceBytes()));
     }
     add(describeFaults(run.faultImpacts));
-    add(describeLocalModels(run.accuracy(), run.lastMetrics().workerAccuracyMean, run.lastMetrics().workerAccuracyMin));
+    add(describeLocalModels(accuracy, meanLocalScore(run.lastMetrics(), run.metric()),
+                            lowestLocalScore(run.lastMetrics(), run.metric())));
     return sentencesOf(std::move(findings));
 }
 
@@ -232,10 +245,8 @@ std::vector<KeyMetric> keyMetricsOf(const RunReportData& run)
         facts.push_back({{GOSSIP_TEXT("Missed defects"), {}},
                          verbatim(formatPercent(run.inspection->misses(at).rate())),
                          {GOSSIP_TEXT("false alarms: %1"), {formatPercent(run.inspection->falseAlarms(at).rate())}}});
-    } else if (const auto accuracy = run.accuracy()) {
-        facts.push_back({{GOSSIP_TEXT("Accuracy at the end"), {}},
-                         verbatim(formatPercent(*accuracy)),
-                         testImageCountNote(run.testImageCount())});
+    } else if (const auto score = run.score()) {
+        facts.push_back({finalScoreLabel(score->metric), verbatim(formatPercent(score->value)), scoreNote(*score)});
     }
     return facts;
 }
@@ -256,7 +267,7 @@ Section metricsSection(const RunReportData& run)
 {
     Section section{{GOSSIP_TEXT("Time, traffic, quality"), {}}, {}};
     section.blocks.emplace_back(runMetricsTable(run));
-    if (run.accuracy()) {
+    if (run.score()) {
         section.blocks.emplace_back(FigureRow{{accuracyLines(run)}});
     } else if (!run.isTraining()) {
         section.blocks.emplace_back(FigureRow{{distanceLines(run)}});
@@ -273,7 +284,7 @@ Section faultsSection(const RunReportData& run)
                 .columns = {{{GOSSIP_TEXT("Disturbance"), {}}},
                             {{GOSSIP_TEXT("From [s]"), {}}, true},
                             {{GOSSIP_TEXT("To [s]"), {}}, true},
-                            {{GOSSIP_TEXT("Accuracy before"), {}}, true},
+                            {{GOSSIP_TEXT("%1 before"), {translatable(metricTitle(run.metric()))}}, true},
                             {{GOSSIP_TEXT("at its end"), {}}, true},
                             {{GOSSIP_TEXT("The other machines"), {}}}},
                 .rows = {}};

@@ -193,9 +193,9 @@ Section limitationsSection(const LimitationsInput& input)
                   GOSSIP_TEXT("All %1 machines shared the processor of one PC. The times show the course of this "
                               "run and do not compare methods."),
                   {std::to_string(scenario.workers.count)}});
-    const std::optional<double> accuracy = input.run != nullptr ? input.run->accuracy() : std::nullopt;
-    if (accuracy && input.run->testImageCount() > 0) {
-        add(GOSSIP_TEXT("Other pictures."), describeSampleSize(*accuracy, input.run->testImageCount()));
+    const std::optional<RunScore> score = input.run != nullptr ? input.run->score() : std::nullopt;
+    if (score && score->interval) {
+        add(GOSSIP_TEXT("Other pictures."), describeSampleSize(score->metric, score->samples, *score->interval));
     }
     add(GOSSIP_TEXT("Chance."), describeSeedCount(input.seeds));
     if (input.settings > 1) {
@@ -231,8 +231,8 @@ Section limitationsSection(const LimitationsInput& input)
     if (input.run != nullptr && !input.run->files.records.back().averagedModelAttainable) {
         add(GOSSIP_TEXT("One model for all."),
             {GOSSIP_TEXT("At the end not all machines could reach each other, so each part has a model of its own. The "
-                         "accuracy is the mean of these."),
-             {}});
+                         "%1 is the mean of these."),
+             {translatable(metricName(input.run->metric()))}});
     }
     return section;
 }

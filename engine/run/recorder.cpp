@@ -3,6 +3,8 @@
 
 #include "metrics/consensus.h"
 
+#include <gossip/metrics/primary_metric.h>
+
 #include <algorithm>
 #include <cmath>
 #include <numeric>
@@ -11,11 +13,6 @@
 namespace gossip {
 
 namespace {
-
-double scoreOf(const Evaluation& evaluation, Metric metric)
-{
-    return metric == Metric::balancedAccuracy ? evaluation.balancedAccuracy : evaluation.accuracy;
-}
 
 /// Returns the first multiple of \p everyS after \p nowS, rounded to the simulated clock's nanosecond.
 double nextMultiple(double nowS, double everyS)
@@ -44,19 +41,23 @@ FlatArray measureConsensus(const std::vector<int>& workers, const std::vector<Fl
     return mean;
 }
 
-/// Computes the mean and minimum accuracy over the workers that were evaluated.
+/// Computes the mean and minimum of both metrics over the workers that were evaluated.
 void summarizeWorkerAccuracy(Record& record)
 {
-    double sum = 0.0;
-    int count = 0;
-    for (const WorkerRow& row : record.workers) {
-        if (row.testAccuracy) {
-            sum += *row.testAccuracy;
-            record.metrics.workerAccuracyMean = sum / ++count;
-            record.metrics.workerAccuracyMin =
-                std::min(record.metrics.workerAccuracyMin.value_or(1.0), *row.testAccuracy);
+    const auto summarize = [&record](Metric metric, std::optional<double>& mean, std::optional<double>& lowest) {
+        double sum = 0.0;
+        int count = 0;
+        for (const WorkerRow& row : record.workers) {
+            if (const std::optional<double> score = scoreOf(row, metric)) {
+                sum += *score;
+                mean = sum / ++count;
+                lowest = std::min(lowest.value_or(1.0), *score);
+            }
         }
-    }
+    };
+    MetricsRow& metrics = record.metrics;
+    summarize(Metric::accuracy, metrics.workerAccuracyMean, metrics.workerAccuracyMin);
+    summarize(Metric::balancedAccuracy, metrics.workerBalancedAccuracyMean, metrics.workerBalancedAccuracyMin);
 }
 
 void estimateFromSketches(const RemoteSnapshot& remote, Record& record)
@@ -69,7 +70,8 @@ void estimateFromSketches(const RemoteSnapshot& remote, Record& record)
             sketches.push_back(remote.sketches.at(row.worker));
         }
         if (row.alive && remote.accuracies.contains(row.worker)) {
-            row.testAccuracy = remote.accuracies.at(row.worker);
+            row.testAccuracy = remote.accuracies.at(row.worker).plain;
+            row.balancedAccuracy = remote.accuracies.at(row.worker).balanced;
         }
     }
     if (!workers.empty() && int(workers.size()) == record.metrics.workersAlive) {
@@ -316,7 +318,9 @@ void Recorder::complete(PendingRecord& pending)
     }
     m_evaluationCpuSeconds += pending.job->cpuSeconds();
     for (const auto& [row, number] : pending.workers) {
-        pending.record.workers[row].testAccuracy = pending.job->result(number).accuracy;
+        const Evaluation own = pending.job->result(number);
+        pending.record.workers[row].testAccuracy = own.accuracy;
+        pending.record.workers[row].balancedAccuracy = own.balancedAccuracy;
     }
     summarizeWorkerAccuracy(pending.record);
     if (!pending.outputModel) {

@@ -17,10 +17,16 @@ namespace gossip {
 
 class LiveScheduler;
 
+/// The results of a worker's local model, from 0 to 1.
+struct WorkerAccuracies {
+    double plain = 0.0;
+    double balanced = 0.0;
+};
+
 /// What is known about all workers of a distributed run when their full models are not available locally.
 struct RemoteSnapshot {
     std::map<int, FlatArray> sketches;
-    std::map<int, double> accuracies;  ///< By worker: the latest accuracy measured on the worker's own PC.
+    std::map<int, WorkerAccuracies> accuracies;  ///< By worker: the latest ones measured on the worker's own PC.
     std::optional<WeightAccount> weights = {};
     std::optional<double> valueMean = {};  ///< See MetricsRow::valueMean.
 };

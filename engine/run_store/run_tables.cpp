@@ -88,8 +88,10 @@ const CsvTable<MetricsRow>& metricsTable()
                     {"workers_alive", &MetricsRow::workersAlive},
                     {"samples_per_second", &MetricsRow::samplesPerSecond},
                     {"balanced_accuracy", &MetricsRow::balancedAccuracy},
-                    {"value_mean", &MetricsRow::valueMean}},
-        .addedColumns = 2};
+                    {"value_mean", &MetricsRow::valueMean},
+                    {"worker_balanced_accuracy_min", &MetricsRow::workerBalancedAccuracyMin},
+                    {"worker_balanced_accuracy_mean", &MetricsRow::workerBalancedAccuracyMean}},
+        .addedColumns = 4};
     return table;
 }
 
@@ -109,8 +111,9 @@ const CsvTable<WorkerRow>& workersTable()
                                                        {"log2_sum_weight", &WorkerRow::log2SumWeight},
                                                        {"test_accuracy", &WorkerRow::testAccuracy},
                                                        {"probability", &WorkerRow::probability},
-                                                       {"value", &WorkerRow::value}},
-                                           .addedColumns = 1};
+                                                       {"value", &WorkerRow::value},
+                                                       {"balanced_accuracy", &WorkerRow::balancedAccuracy}},
+                                           .addedColumns = 2};
     return table;
 }
 

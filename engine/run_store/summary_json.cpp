@@ -13,6 +13,7 @@
 #include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/learning_check.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/nn/versions.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/summary_writer.h>
@@ -192,18 +193,6 @@ std::vector<std::vector<std::uint64_t>> parseConfusionMatrix(const SortedJson& r
     return confusion;
 }
 
-/// Computes the balanced accuracy, which versions up to 0.2 did not write.
-double meanRecall(const std::vector<ClassScore>& classes)
-{
-    double sum = 0.0;
-    double known = 0.0;
-    for (const ClassScore& score : classes) {
-        sum += score.recall.value_or(0.0);
-        known += score.recall ? 1.0 : 0.0;
-    }
-    return sum / std::max(known, 1.0);
-}
-
 /// Needs the evaluation and the class names. An evaluation without a valid matrix is dropped.
 void readConfusionMatrix(const SortedJson& rows, SummaryFile& file)
 {
@@ -215,8 +204,8 @@ void readConfusionMatrix(const SortedJson& rows, SummaryFile& file)
     }
     summary.classes = classScores(confusion, file.classNames);
     summary.evaluation->confusion = std::move(confusion);
-    if (std::isnan(summary.evaluation->balancedAccuracy)) {
-        summary.evaluation->balancedAccuracy = meanRecall(summary.classes);
+    if (std::isnan(summary.evaluation->balancedAccuracy)) {  // Versions up to 0.2 did not write it.
+        summary.evaluation->balancedAccuracy = scoreOf(summary.evaluation->confusion, Metric::balancedAccuracy);
     }
 }
 
@@ -274,6 +263,11 @@ void readSummaryWarnings(const SortedJson& list, SummaryFile& file)
             file.summary.warnings.push_back(warning);
         }
     }
+}
+
+Json scoreIntervalJson(const std::optional<RunScore>& score)
+{
+    return score && score->interval ? Json{{"low", score->interval->low}, {"high", score->interval->high}} : Json();
 }
 
 Json classTable(const std::vector<ClassScore>& classes)
@@ -393,6 +387,8 @@ const std::vector<SummaryKey>& summaryKeys()
         memberKey("time_to_target_s", &Summary::timeToTargetS),
         memberKey("bytes_to_target", &Summary::bytesToTarget),
         memberKey("steps_to_target", &Summary::stepsToTarget),
+        {"metric", [](Source s) { return nameOf(s.scenario.evaluation.metric); }},
+        {"score_interval", [](Source s) { return scoreIntervalJson(finalScore(s.scenario, s.summary)); }},
         {"evaluation", [](Source s) { return evaluationJson(s.summary.evaluation); }, readEvaluation},
         {"topology", [](Source s) { return topologySummaryJson(s.scenario, s.summary); }},
         {"mean_model_accuracy",

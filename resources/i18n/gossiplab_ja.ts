@@ -3972,7 +3972,7 @@
     </message>
     <message>
         <source>Balanced accuracy</source>
-        <translation>正解率（種類ごとの平均）</translation>
+        <translation>クラス平均正解率</translation>
     </message>
     <message>
         <source>Accuracy</source>
@@ -4548,7 +4548,7 @@
     </message>
     <message>
         <source>balanced accuracy</source>
-        <translation>種類均等の正解率</translation>
+        <translation>クラス平均正解率</translation>
     </message>
     <message>
         <source>Speeds of the workers</source>
@@ -10207,7 +10207,7 @@ messages</source>
     </message>
     <message>
         <source>Time to %1 balanced accuracy</source>
-        <translation>種類均等の正解率が%1になるまでの時間</translation>
+        <translation>クラス平均正解率が%1になるまでの時間</translation>
     </message>
 </context>
 <context>
@@ -10235,7 +10235,7 @@ messages</source>
     </message>
     <message>
         <source>Balanced accuracy [%]</source>
-        <translation>種類均等の正解率 [%]</translation>
+        <translation>クラス平均正解率 [%]</translation>
     </message>
     <message>
         <source>Time [s]</source>
@@ -11736,7 +11736,7 @@ What has happened stays.</source>
     </message>
     <message>
         <source>Balanced accuracy</source>
-        <translation>バランス正解率</translation>
+        <translation>クラス平均正解率</translation>
     </message>
     <message>
         <source>Accuracy at the end</source>

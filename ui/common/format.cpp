@@ -5,6 +5,7 @@
 #include "ui/common/engine_text.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/key_labels.h>
 
@@ -81,11 +82,33 @@ QString compactPercentText(double fraction)
     return withLocale(formatCompactPercent(fraction));
 }
 
+QString metricNameText(gossip::Metric metric)
+{
+    return engineText(gossip::metricName(metric));
+}
+
+QString metricTitleText(gossip::Metric metric)
+{
+    return engineText(gossip::metricTitle(metric));
+}
+
+QString scoreText(std::optional<double> score, gossip::Metric metric)
+{
+    //: %1 is the name of a metric, %2 its value
+    return FormatTr::tr("%1 %2", "a score").arg(metricNameText(metric), percentText(score));
+}
+
+QString scoreCaption(gossip::Metric metric, bool isOfSeparateModels)
+{
+    return (isOfSeparateModels ? FormatTr::tr("Separate models, mean %1") : FormatTr::tr("Mean model, %1"))
+        .arg(metricNameText(metric));
+}
+
 QString targetAccuracyText(double fraction, gossip::Metric metric)
 {
-    //: A goal in balanced accuracy: each class counts the same
-    return metric == gossip::Metric::balancedAccuracy ? FormatTr::tr("%1 (balanced)").arg(compactPercentText(fraction))
-                                                      : compactPercentText(fraction);
+    return metric == gossip::Metric::accuracy ? compactPercentText(fraction)
+                                              : FormatTr::tr("%1 (%2)", "a target and its metric")
+                                                    .arg(compactPercentText(fraction), metricNameText(metric));
 }
 
 QString withTestCount(const QString& what, int images)

@@ -23,7 +23,15 @@ QString percentText(std::optional<double> fraction, int decimals = 1);
 
 /// Formats a target or limit as a percentage without trailing zeros, such as "80 %" or "82.5 %".
 QString compactPercentText(double fraction);
-/// Formats a target accuracy and names its metric unless that is plain accuracy, such as "80 % (balanced)".
+
+/// These translate gossip::metricName() and gossip::metricTitle().
+QString metricNameText(gossip::Metric metric);
+QString metricTitleText(gossip::Metric metric);
+/// Formats a score after the name of its metric, such as "balanced accuracy 80.7 %".
+QString scoreText(std::optional<double> score, gossip::Metric metric);
+/// Returns the title of a card that shows a run's score; see gossip::RunScore.
+QString scoreCaption(gossip::Metric metric, bool isOfSeparateModels);
+/// Formats a target and names its metric unless that is plain accuracy, such as "80 % (balanced accuracy)".
 QString targetAccuracyText(double fraction, gossip::Metric metric);
 
 /// Appends the number of test images to the name of an accuracy. A count of 0 means unknown and is omitted.

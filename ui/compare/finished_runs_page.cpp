@@ -3,6 +3,7 @@
 
 #include "ui/common/background_job.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/role.h"
@@ -306,6 +307,7 @@ void FinishedRunsPage::refresh()
     m_empty->setVisible(!hasRuns);
     setRole(m_add, hasRuns ? "" : "primary");
     m_comparison = gossip::compareRuns(m_runs);
+    m_metric->setItemText(int(PlottedMetric::accuracy), metricTitleText(m_comparison.metric));
     QStringList cautions;
     for (const gossip::LocalizedText& caution : m_comparison.caveats) {
         cautions << engineText(caution);

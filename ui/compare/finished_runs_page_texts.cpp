@@ -85,7 +85,7 @@ void FinishedRunsPage::retranslate()
            "what differs in their settings. Drop their folders on the window, or choose them."));
     m_add->setText(tr("Add runs…"));
     m_metricLabel->setText(tr("Show"));
-    const QString figures[] = {tr("Accuracy"), tr("Training loss"), tr("Model divergence")};
+    const QString figures[] = {metricTitleText(m_comparison.metric), tr("Training loss"), tr("Model divergence")};
     for (int i = 0; i < m_metric->count(); ++i) {
         m_metric->setItemText(i, figures[i]);
     }

@@ -5,6 +5,7 @@
 #include "ui/common/theme/theme.h"
 
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/primary_metric.h>
 
 #include <algorithm>
 #include <cmath>
@@ -30,21 +31,18 @@ QColor unattainableCurveColor()
 AccuracyChart::AccuracyChart(TimeAxis* axis, QWidget* parent)
     : TimeChart(axis, parent),
       m_workerBand(addBand(localModelsColor, 0.13)),
-      m_raw(addLine(QStringLiteral("test_accuracy_percent"),
-                    {[this] { return protocolColor(); }, 1.0, Qt::SolidLine, 0.35})),
-      m_local(addLine(QStringLiteral("worker_accuracy_mean_percent"), {localModelsColor, 2.0})),
+      m_raw(addLine(QString(), {[this] { return protocolColor(); }, 1.0, Qt::SolidLine, 0.35})),
+      m_local(addLine(QString(), {localModelsColor, 2.0})),
       m_unattainable(addLine(QString(), {unattainableCurveColor, 3.0})),
-      m_averaged(addLine(QString(), {[this] { return protocolColor(); }, 3.0})),
-      m_balanced(
-          addLine(QStringLiteral("balanced_accuracy_percent"), {[this] { return protocolColor(); }, 2.0, Qt::DotLine}))
+      m_averaged(addLine(QString(), {[this] { return protocolColor(); }, 3.0}))
 {
     m_averaged.rawValues = m_unattainable.rawValues = &m_rawMean;
     m_raw.showEndLabel = false;
     m_raw.showInHover = false;
-    for (std::size_t i = 0; i < kIslandPens.size(); ++i) {
-        m_islands.push_back(
-            &addLine(QStringLiteral("island_%1_accuracy_percent").arg(i + 1), {islandCurveColor, 2.0, kIslandPens[i]}));
+    for (const Qt::PenStyle pen : kIslandPens) {
+        m_islands.push_back(&addLine(QString(), {islandCurveColor, 2.0, pen}));
     }
+    nameColumns();
     setFixedRange(0.0, 100.0, {0.0, 25.0, 50.0, 75.0, 100.0});
 }
 
@@ -65,12 +63,23 @@ void AccuracyChart::configure()
     m_averaged.label = tr("Mean model");
     m_unattainable.label = tr("If collected");
     m_local.label = tr("Workers' models");
-    m_balanced.label = tr("Balanced");
+    nameColumns();
     for (std::size_t i = 0; i < m_islandNames.size(); ++i) {
         m_islands[i]->label = islandLabel(m_islandNames[i]);
     }
     setFixedRange(0.0, 100.0, {0.0, 25.0, 50.0, 75.0, 100.0});
     updateReferences();
+}
+
+void AccuracyChart::nameColumns()
+{
+    const bool isBalanced = metric() == gossip::Metric::balancedAccuracy;
+    const QString name = isBalanced ? QStringLiteral("balanced_accuracy") : QStringLiteral("accuracy");
+    m_raw.column = isBalanced ? QStringLiteral("balanced_accuracy_percent") : QStringLiteral("test_accuracy_percent");
+    m_local.column = QStringLiteral("worker_%1_mean_percent").arg(name);
+    for (std::size_t i = 0; i < m_islands.size(); ++i) {
+        m_islands[i]->column = QStringLiteral("island_%1_%2_percent").arg(i + 1).arg(name);
+    }
 }
 
 void AccuracyChart::updateReferences()
@@ -79,7 +88,7 @@ void AccuracyChart::updateReferences()
     if (m_referencesShown && scenario().workload == gossip::Workload::training) {
         const double goal = 100.0 * scenario().effectiveTargetAccuracy();
         if (goal > 0.0) {
-            const QString text = targetAccuracyText(scenario().effectiveTargetAccuracy(), scenario().evaluation.metric);
+            const QString text = compactPercentText(scenario().effectiveTargetAccuracy());
             lines.push_back({goal, tr("Goal %1").arg(text), Qt::DashDotLine});
         }
         if (const auto limit = gossip::singleSiteAccuracyLimit(scenario(), m_dataset)) {
@@ -93,7 +102,6 @@ void AccuracyChart::appendData(const gossip::RunUpdate& update)
 {
     for (const gossip::Record& record : update.delta.records) {
         appendAveraged(record);
-        appendBalanced(record);
         appendWorkers(record);
         appendIslands(record);
     }
@@ -101,11 +109,12 @@ void AccuracyChart::appendData(const gossip::RunUpdate& update)
 
 void AccuracyChart::appendAveraged(const gossip::Record& record)
 {
-    if (!record.metrics.testAccuracy) {
+    const std::optional<double> score = gossip::scoreOf(record.metrics, metric());
+    if (!score) {
         return;
     }
-    m_rawMean.append(record.metrics.timeS, 100.0 * *record.metrics.testAccuracy);
-    m_raw.buffer.append(record.metrics.timeS, 100.0 * *record.metrics.testAccuracy);
+    m_rawMean.append(record.metrics.timeS, 100.0 * *score);
+    m_raw.buffer.append(record.metrics.timeS, 100.0 * *score);
     m_medianMean.append(record.metrics.timeS, NAN);
     m_attainable.push_back(record.averagedModelAttainable);
 
@@ -125,14 +134,6 @@ void AccuracyChart::appendAveraged(const gossip::Record& record)
     }
 }
 
-void AccuracyChart::appendBalanced(const gossip::Record& record)
-{
-    const auto balanced = gossip::attainableAccuracy(record, gossip::Metric::balancedAccuracy);
-    if (balanced && usesBalancedAccuracy()) {
-        m_balanced.buffer.append(record.metrics.timeS, 100.0 * *balanced);
-    }
-}
-
 void AccuracyChart::appendWorkers(const gossip::Record& record)
 {
     double lowest = NAN;
@@ -140,10 +141,11 @@ void AccuracyChart::appendWorkers(const gossip::Record& record)
     double sum = 0.0;
     int count = 0;
     for (const gossip::WorkerRow& row : record.workers) {
-        if (!row.testAccuracy) {
+        const std::optional<double> score = gossip::scoreOf(row, metric());
+        if (!score) {
             continue;
         }
-        const double value = 100.0 * *row.testAccuracy;
+        const double value = 100.0 * *score;
         lowest = count == 0 ? value : std::min(lowest, value);
         highest = count == 0 ? value : std::max(highest, value);
         sum += value;
@@ -153,8 +155,8 @@ void AccuracyChart::appendWorkers(const gossip::Record& record)
     if (count > 0) {
         m_workerBand.append(metrics.timeS, lowest, highest);
     }
-    if (metrics.workerAccuracyMean) {
-        m_local.buffer.append(metrics.timeS, 100.0 * *metrics.workerAccuracyMean);
+    if (const std::optional<double> mean = gossip::meanLocalScore(metrics, metric())) {
+        m_local.buffer.append(metrics.timeS, 100.0 * *mean);
     } else if (count > 0) {
         m_local.buffer.append(metrics.timeS, sum / count);
     }
@@ -188,7 +190,8 @@ void AccuracyChart::appendIslands(const gossip::Record& record)
         }
         const auto index = std::size_t(found - m_islandNames.begin());
         m_islands[index]->label = islandLabel(name);
-        m_islands[index]->buffer.append(record.metrics.timeS, 100.0 * record.groups[island].testAccuracy);
+        m_islands[index]->buffer.append(record.metrics.timeS,
+                                        100.0 * gossip::scoreOf(record.groups[island], metric()).value_or(NAN));
         present[index] = true;
     }
     for (std::size_t i = 0; i < m_islands.size(); ++i) {
@@ -215,7 +218,7 @@ void AccuracyChart::clearData()
 
 QString AccuracyChart::title() const
 {
-    return tr("Accuracy [%]");
+    return tr("%1 [%]").arg(metricTitleText(metric()));
 }
 
 QString AccuracyChart::emptyText() const
@@ -234,9 +237,6 @@ QString AccuracyChart::valueText(double value) const
 QStringList AccuracyChart::labelsToReserve() const
 {
     QStringList labels{m_averaged.label, m_unattainable.label, m_local.label};
-    if (usesBalancedAccuracy()) {
-        labels.append(m_balanced.label);
-    }
     for (const auto& [name, workers] : scenario().workers.groups) {
         labels.append(islandLabel(name));
     }

@@ -9,12 +9,11 @@
 
 namespace gossip::ui {
 
-/// Plots accuracy over time for the averaged model, the local models and, during a network partition, each island's
-/// averaged model.
+/// Plots the run's primary metric over time for the averaged model, the local models and, during a network partition,
+/// each island's averaged model.
 ///
 /// While the workers could not really form the average of all models, its curve is gray and labeled accordingly.
-/// Otherwise it would look healthy although no site has such a model. If the target is a balanced accuracy, that metric
-/// gets its own curve, which always refers to attainable models.
+/// Otherwise it would look healthy although no site has such a model.
 class AccuracyChart : public TimeChart {
     Q_OBJECT
 public:
@@ -41,14 +40,11 @@ protected:
 
 private:
     void appendAveraged(const gossip::Record& record);
-    void appendBalanced(const gossip::Record& record);
     void appendWorkers(const gossip::Record& record);
     void appendIslands(const gossip::Record& record);
+    void nameColumns();
     void updateReferences();
-    [[nodiscard]] bool usesBalancedAccuracy() const
-    {
-        return scenario().evaluation.metric == gossip::Metric::balancedAccuracy;
-    }
+    [[nodiscard]] gossip::Metric metric() const { return scenario().evaluation.metric; }
     [[nodiscard]] QString islandLabel(const std::string& name) const;
 
     gossip::DatasetPtr m_dataset;
@@ -61,7 +57,6 @@ private:
     ChartLine& m_local;
     ChartLine& m_unattainable;
     ChartLine& m_averaged;
-    ChartLine& m_balanced;  ///< Used only if the target metric is balanced accuracy.
     std::vector<ChartLine*> m_islands;
     std::vector<std::string> m_islandNames;  // The island that each curve in m_islands shows.
 };

@@ -8,6 +8,7 @@
 
 #include <gossip/core/format.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/protocols/catalog.h>
 
@@ -19,6 +20,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 namespace gossip::ui {
 
@@ -33,16 +35,19 @@ const QString kNoValueText = QStringLiteral("–");
 
 QString islandsText(const std::vector<gossip::GroupRow>& islands, const gossip::Scenario& scenario)
 {
+    const auto score = [&](const gossip::GroupRow& island) {
+        return gossip::scoreOf(island, scenario.evaluation.metric).value_or(NAN);
+    };
     QStringList parts;
     if (islands.size() <= 2) {
         const std::vector<std::string> names = gossip::islandNames(islands, scenario);
         for (std::size_t i = 0; i < islands.size(); ++i) {
-            parts << MetricCards::tr("%1 alone %2").arg(islandText(names[i]), percentText(islands[i].testAccuracy));
+            parts << MetricCards::tr("%1 alone %2").arg(islandText(names[i]), percentText(score(islands[i])));
         }
         return parts.join(QLatin1Char('\n'));
     }
-    const auto [low, high] = std::minmax_element(
-        islands.begin(), islands.end(), [](const auto& a, const auto& b) { return a.testAccuracy < b.testAccuracy; });
+    const auto [low, high] = std::minmax_element(islands.begin(), islands.end(),
+                                                 [&](const auto& a, const auto& b) { return score(a) < score(b); });
     const bool single =
         std::all_of(islands.begin(), islands.end(), [](const auto& island) { return island.workers.size() == 1; });
     const int count = int(islands.size());
@@ -50,7 +55,7 @@ QString islandsText(const std::vector<gossip::GroupRow>& islands, const gossip::
     //: %1 and %2 are the lowest and highest accuracy
     return (single ? MetricCards::tr("%n alone\n(%1–%2 %)", nullptr, count)
                    : MetricCards::tr("%n parts\n(%1–%2 %)", nullptr, count))
-        .arg(percent(low->testAccuracy), percent(high->testAccuracy));
+        .arg(percent(score(*low)), percent(score(*high)));
 }
 
 }  // namespace
@@ -193,29 +198,26 @@ void MetricCards::refresh()
     showTraffic();
 }
 
-/// Describes the target accuracy and when it was reached. If the metric is balanced accuracy, which the card does
-/// not show, the note includes its current value.
+/// Describes the target accuracy, if there is one, and when it was reached.
 QString MetricCards::targetNote() const
 {
-    const bool isBalanced = m_facts.metric == gossip::Metric::balancedAccuracy;
-    const QString balanced = tr("Balanced %1").arg(percentText(m_facts.attainableBalancedAccuracy));
     if (m_facts.targetAccuracy <= 0.0) {
-        return isBalanced ? balanced : QString();
+        return {};
     }
     const QString goal = compactPercentText(m_facts.targetAccuracy);
     const QString reached = m_facts.targetReachedS ? timeText(*m_facts.targetReachedS) : QString();
-    if (isBalanced) {
-        return balanced + QLatin1Char('\n') +
-               (reached.isEmpty() ? tr("Goal %1").arg(goal) : tr("Goal %1 at %2").arg(goal, reached));
-    }
     return tr("Goal %1").arg(goal) +
            (reached.isEmpty() ? QString() : QLatin1Char('\n') + tr("reached at %1").arg(reached));
 }
 
 void MetricCards::showAccuracy()
 {
-    if (m_facts.averagedModelAttainable) {
-        m_cards[0]->displayAccuracy(tr("Mean model, accuracy"), m_facts.testImageCounts.outputModel,
+    if (const std::optional<gossip::RunScore>& result = m_facts.result) {
+        m_cards[0]->displayAccuracy(
+            scoreCaption(result->metric, result->isOfSeparateModels), int(result->samples), percentText(result->value),
+            result->isOfSeparateModels ? islandsText(m_facts.islands, m_scenario) : targetNote());
+    } else if (m_facts.averagedModelAttainable) {
+        m_cards[0]->displayAccuracy(scoreCaption(m_facts.metric, false), m_facts.testImageCounts.outputModel,
                                     percentText(m_facts.accuracy), targetNote());
     } else {
         m_cards[0]->displayAccuracy(tr("If all models were collected"), m_facts.testImageCounts.outputModel,

@@ -16,6 +16,7 @@
 #include "ui/session/scenario_io.h"
 
 #include <gossip/export/run_export.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/model_io/model_file.h>
 #include <gossip/protocols/catalog.h>
 
@@ -299,15 +300,16 @@ void ExportPanel::evaluateNow()
     }
     const gossip::ModelChoice choice = chosenModel();
     const QString name = m_model->currentText();
+    const gossip::Metric metric = m_run->scenario().evaluation.metric;
     startJob(tr("%1 is being tried on all that is held back …").arg(name),
-             [this, watched, choice, name]() -> BackgroundJob::Completion {
+             [this, watched, choice, name, metric]() -> BackgroundJob::Completion {
                  auto evaluation = watched->evaluate(choice, {.probabilities = true});
-                 return [this, evaluation = std::move(evaluation), choice, name] {
+                 return [this, evaluation = std::move(evaluation), choice, name, metric] {
                      if (!evaluation) {
                          return showStatus(engineText(evaluation.error()), false);
                      }
-                     showStatus(tr("%1 gets %2 of all %3 tests right.")
-                                    .arg(name, percentText(evaluation->accuracy),
+                     showStatus(tr("%1: %2 on all %3 test samples.")
+                                    .arg(name, scoreText(gossip::scoreOf(*evaluation, metric), metric),
                                          QLocale().toString(qulonglong(totalImageCount(evaluation->confusion)))),
                                 true);
                      Q_EMIT evaluated(*evaluation, choice.worker);

@@ -22,6 +22,7 @@
 
 #include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/primary_metric.h>
 
 #include <QDir>
 #include <QFrame>
@@ -328,32 +329,44 @@ void ResultsPage::showMetrics()
     }
     m_cards[3]->display(tr("Data sent"), byteCountText(m_facts.bytesSent),
                         tr("%1 messages").arg(QLocale().toString(qulonglong(m_facts.messagesSent))));
-    m_partitionWarning->setText(
-        m_run->isActive()
-            ? tr("Not all workers can reach each other now. Nobody can form the mean model: "
-                 "its accuracy is that of all workers collected in one place.")
-            : tr("At the end not all workers could reach each other. Nobody could have formed the mean model: "
-                 "its accuracy is that of all workers collected in one place."));
+    m_partitionWarning->setText(m_run->isActive()
+                                    ? tr("Not all workers can reach each other now. Nobody can form the mean model: "
+                                         "its accuracy is that of all workers collected in one place.")
+                                    : tr("At the end not all workers could reach each other, so the result is the mean "
+                                         "of their separate models. "
+                                         "The tables below are of a mean model that nobody could have formed."));
     const bool isPartitioned = m_run->isActive() ? m_facts.components.size() > 1 : !m_facts.averagedModelAttainable;
     m_partitionWarning->setVisible(isPartitioned && scenario.workload == gossip::Workload::training);
     showConditions();
 }
 
-/// Returns the note below the accuracy. It includes the balanced accuracy if class imbalance makes that differ.
-QString ResultsPage::accuracyNote() const
+void ResultsPage::showScore(const gossip::Scenario& scenario)
 {
-    const QString balanced = percentText(m_facts.averagedBalancedAccuracy);
-    return !m_facts.averagedBalancedAccuracy || balanced == percentText(m_facts.accuracy)
-               ? tr("of the tests\nare right")
-               : tr("of the tests;\nbalanced %1").arg(balanced);
+    const gossip::Summary* summary = m_run->summary();
+    const std::optional<gossip::RunScore> result =
+        summary != nullptr ? gossip::finalScore(scenario, *summary) : std::nullopt;
+    if (!result) {
+        const bool couldExist = m_facts.averagedModelAttainable;
+        return m_cards[0]->displayAccuracy(
+            couldExist ? scoreCaption(m_facts.metric, false) : averagedModelCaption(false),
+            m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy), QString(), couldExist);
+    }
+    QStringList note;
+    if (result->interval) {
+        note << tr("95 % CI %1–%2")
+                    .arg(fixedText(100.0 * result->interval->low, 1), percentText(result->interval->high));
+    }
+    if (result->otherValue && percentText(result->otherValue) != percentText(result->value)) {
+        note << scoreText(result->otherValue, result->otherMetric());
+    }
+    m_cards[0]->displayAccuracy(scoreCaption(result->metric, result->isOfSeparateModels), int(result->samples),
+                                percentText(result->value), note.join(QLatin1Char('\n')));
 }
 
 void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)
 {
     const gossip::Summary* summary = m_run->summary();
-    m_cards[0]->displayAccuracy(averagedModelCaption(m_facts.averagedModelAttainable),
-                                m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy), accuracyNote(),
-                                m_facts.averagedModelAttainable);
+    showScore(scenario);
     const auto reached = summary != nullptr ? summary->timeToTargetS : m_facts.targetReachedS;
     const double goal =
         summary != nullptr && summary->target > 0.0 ? summary->target : scenario.effectiveTargetAccuracy();
@@ -480,8 +493,10 @@ void ResultsPage::showMistakes()
     const QString model = evaluatedModelName();
     m_siteScores->setModelName(model);
     const int images = int(totalImageCount(m_evaluation.confusion));
-    const QString about =
-        known ? withTestCount(tr("%1, %2 right").arg(model, percentText(m_evaluation.accuracy)), images) : QString();
+    const gossip::Metric metric = m_run->scenario().evaluation.metric;
+    const QString about = withTestCount(
+        tr("%1, %2", "a model and its score").arg(model, scoreText(gossip::scoreOf(m_evaluation, metric), metric)),
+        images);
     m_scoresTitle->setText(known ? tr("Class by class (%1)").arg(about) : tr("Class by class"));
     m_confusionTitle->setText(tr("What it is taken for (confusion matrix)"));
     showConfusionNote();

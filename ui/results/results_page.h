@@ -63,7 +63,7 @@ private:
     void onRunEnded();
     void showMetrics();
     void showTrainingMetrics(const gossip::Scenario& scenario);
-    [[nodiscard]] QString accuracyNote() const;
+    void showScore(const gossip::Scenario& scenario);
     void showConsensusMetrics();
     void showConditions();
     void makeReport();

@@ -36,8 +36,9 @@ void SiteScoresPanel::setEvaluation(const gossip::Evaluation& evaluation)
 {
     // Compute the scores now, because the next run may use another dataset.
     const auto dataset = m_run->dataset();
+    m_metric = m_run->scenario().evaluation.metric;
     const bool isKnown = dataset && !evaluation.probabilities.empty();
-    m_sites = isKnown ? gossip::siteScores(evaluation, *dataset) : std::vector<gossip::SiteScore>();
+    m_sites = isKnown ? gossip::siteScores(evaluation, *dataset, m_metric) : std::vector<gossip::SiteScore>();
     refresh();
 }
 
@@ -51,14 +52,14 @@ void SiteScoresPanel::refresh()
 {
     QStringList sites;
     for (const gossip::SiteScore& score : m_sites) {
-        //: a site's name, the share that is right, the number of images
+        //: a site's name, its score, the number of images
         sites << tr("%1 %2 (of %3)")
-                     .arg(siteText(score.site), percentText(score.correct.rate()),
-                          QLocale().toString(qulonglong(score.correct.total)));
+                     .arg(siteText(score.site), percentText(score.value),
+                          QLocale().toString(qulonglong(score.samples)));
     }
-    m_scores->setText(sites.isEmpty()
-                          ? QString()
-                          : tr("%1, right on each plant's own test pictures: %2").arg(m_model, sites.join(tr(", "))));
+    m_scores->setText(sites.isEmpty() ? QString()
+                                      : tr("%1, %2 on each site's own test images: %3")
+                                            .arg(m_model, metricNameText(m_metric), sites.join(tr(", "))));
     m_compare->setText(tr("Compare with machines that learn alone"));
     const gossip::Scenario& scenario = m_run->scenario();
     const bool hasSites = scenario.workload == gossip::Workload::training && scenario.workers.groups.size() > 1;

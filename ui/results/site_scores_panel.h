@@ -35,6 +35,7 @@ private:
 
     RunSession* m_run;
     std::vector<gossip::SiteScore> m_sites;
+    gossip::Metric m_metric = gossip::Metric::accuracy;  ///< The metric of m_sites.
     QString m_model;
     QLabel* m_scores;
     QPushButton* m_compare;

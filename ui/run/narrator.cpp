@@ -117,9 +117,10 @@ QString Narrator::describeEnd(const RunOverview& facts)
     if (facts.hasNotLearned) {
         return tr("The run is over, but the model has not learned.\n[Results] says why and what to try.");
     }
-    const QString first = facts.accuracy && facts.averagedModelAttainable
-                              ? tr("The run is over. Mean model: %1 accuracy.").arg(percentText(facts.accuracy))
-                              : tr("The run is over.");
+    const QString first = facts.result ? tr("The run is over. %1: %2.")
+                                             .arg(scoreCaption(facts.result->metric, facts.result->isOfSeparateModels),
+                                                  percentText(facts.result->value))
+                                       : tr("The run is over.");
     return first + QLatin1Char('\n') + tr("[Results] has the details and everything to take away.");
 }
 

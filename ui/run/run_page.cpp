@@ -293,6 +293,7 @@ void RunPage::connectWorkspace()
     connect(m_workspace->run(), &RunSession::ended, this, [this] {
         m_faultsAtRunEnd = m_workspace->document()->scenario().faults;
         showRecordedFaults();
+        m_metricCards->applyImmediately(m_history->facts());
         refreshStatusText();
     });
     connect(m_workspace->run(), &RunSession::phaseChanged, this, [this] {

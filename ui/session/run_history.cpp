@@ -9,7 +9,7 @@ RunHistory::RunHistory(RunSession* run, QObject* parent) : QObject(parent), m_ru
 {
     connect(run, &RunSession::started, this, [this] { reset(m_run->scenario(), m_run->dataset()); });
     connect(run, &RunSession::updated, this, &RunHistory::addUpdate);
-    connect(run, &RunSession::ended, this, [this] { m_tracker.finish(*m_run->summary()); });
+    connect(run, &RunSession::ended, this, [this] { m_tracker.finish(m_scenario, *m_run->summary()); });
 }
 
 void RunHistory::reset(const gossip::Scenario& scenario)
@@ -23,7 +23,7 @@ void RunHistory::reset(const gossip::Scenario& scenario, const gossip::DatasetPt
     m_dataset = dataset;
     m_tracker.start(scenario, dataset);
     m_recording.reset();
-    m_workers.reset(scenario.workers.count);
+    m_workers.reset(scenario.workers.count, scenario.evaluation.metric);
     m_diagnostics.reset();
     m_momentS.reset();
     Q_EMIT wasReset();

@@ -86,8 +86,9 @@ void RunOverviewTracker::apply(const gossip::RunUpdate& update)
     applyWorkers(update);
 }
 
-void RunOverviewTracker::finish(const gossip::Summary& summary)
+void RunOverviewTracker::finish(const gossip::Scenario& scenario, const gossip::Summary& summary)
 {
+    m_facts.result = gossip::finalScore(scenario, summary);
     m_facts.hasNotLearned = summary.hasWarning(gossip::RunWarning::notLearned);
 }
 
@@ -99,12 +100,13 @@ void applyRecord(const gossip::Record& record, RunOverview& facts)
             known = value;
         }
     };
-    const bool isSinceHeal = row.workerAccuracyMean && facts.healedS && row.timeS > *facts.healedS;
+    const std::optional<double> localMean = gossip::meanLocalScore(row, facts.metric);
+    const bool isSinceHeal = localMean && facts.healedS && row.timeS > *facts.healedS;
     if (isSinceHeal && !facts.workerAccuracyMeanAtHeal) {
         facts.workerAccuracyMeanAtHeal = facts.workerAccuracyMean;
     }
-    updateIfSet(facts.workerAccuracyMean, row.workerAccuracyMean);
-    updateIfSet(facts.workerAccuracyMin, row.workerAccuracyMin);
+    updateIfSet(facts.workerAccuracyMean, localMean);
+    updateIfSet(facts.workerAccuracyMin, gossip::lowestLocalScore(row, facts.metric));
     updateIfSet(facts.consensusDistance, row.consensusDistance);
     updateIfSet(facts.relativeDistance, row.relativeConsensusDistance);
     updateIfSet(facts.valueMean, row.valueMean);
@@ -112,9 +114,8 @@ void applyRecord(const gossip::Record& record, RunOverview& facts)
     if (!row.testAccuracy) {
         return;  // No new evaluation: keep the last accuracy together with its attainability.
     }
-    facts.accuracy = row.testAccuracy;
+    facts.accuracy = gossip::scoreOf(row, facts.metric);
     facts.averagedBalancedAccuracy = row.balancedAccuracy;
-    facts.attainableBalancedAccuracy = gossip::attainableAccuracy(record, gossip::Metric::balancedAccuracy);
     facts.averagedModelAttainable = record.averagedModelAttainable;
     if (!record.groups.empty() || record.averagedModelAttainable) {
         facts.islands = record.groups;
@@ -128,7 +129,7 @@ void RunOverviewTracker::applyRecord(const gossip::Record& record)
     if (const auto reached = m_targetTracker.reached()) {
         m_facts.targetReachedS = reached->timeS;
     }
-    const std::optional<double>& accuracy = record.metrics.testAccuracy;
+    const std::optional<double> accuracy = gossip::scoreOf(record.metrics, m_facts.metric);
     const bool passed = m_facts.singleSiteLimit && record.averagedModelAttainable && accuracy > m_facts.singleSiteLimit;
     if (passed && !m_facts.singleSiteLimitPassedS) {
         m_facts.singleSiteLimitPassedS = record.metrics.timeS;

@@ -3,6 +3,7 @@
 
 #include <gossip/data/dataset.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/metrics/records.h>
 #include <gossip/metrics/run_status.h>
 #include <gossip/spec/scenario.h>
@@ -14,7 +15,8 @@
 namespace gossip::ui {
 
 /// The state of a run as shown by the metric cards and the status sentence: the latest value of each metric and the
-/// times of key events. Times are seconds on the run's clock; accuracies range from 0 to 1.
+/// times of key events. Times are seconds on the run's clock; accuracies range from 0 to 1 and are in `metric` unless
+/// their name says otherwise.
 struct RunOverview {
     gossip::RunState state = gossip::RunState::running;
     double timeS = 0.0;
@@ -44,8 +46,8 @@ struct RunOverview {
     /// The numbers of test images behind the accuracies; 0 if unknown.
     gossip::EvaluationSampleCounts testImageCounts;
     double targetAccuracy = 0.0;                       ///< 0 if there is no target.
-    gossip::Metric metric = gossip::Metric::accuracy;  ///< The metric that the target refers to.
-    std::optional<double> attainableBalancedAccuracy;  ///< The latest balanced accuracy that counts toward the target.
+    gossip::Metric metric = gossip::Metric::accuracy;  ///< The run's primary metric.
+    std::optional<gossip::RunScore> result;            ///< Set once the run has ended with an evaluation.
     /// The time of the first of two consecutive evaluations that meet the target.
     std::optional<double> targetReachedS;
     /// The best accuracy possible with one site's classes; set only if classes are partitioned by site.
@@ -71,7 +73,7 @@ public:
     /// \param dataset  May be null, in which case all classes have equal weight in the single-site limit.
     void start(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset);
     void apply(const gossip::RunUpdate& update);
-    void finish(const gossip::Summary& summary);
+    void finish(const gossip::Scenario& scenario, const gossip::Summary& summary);
     [[nodiscard]] const RunOverview& facts() const { return m_facts; }
 
 private:

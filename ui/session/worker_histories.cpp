@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/worker_histories.h"
 
+#include <gossip/metrics/primary_metric.h>
+
 #include <cmath>
 
 namespace gossip::ui {
@@ -20,8 +22,9 @@ void fillMissingValues(std::vector<float>& kept, const std::vector<float>& dropp
 
 }  // namespace
 
-void WorkerHistories::reset(int workers)
+void WorkerHistories::reset(int workers, gossip::Metric metric)
 {
+    m_metric = metric;
     m_workers = workers;
     m_samples.clear();
 }
@@ -37,7 +40,7 @@ void WorkerHistories::apply(const gossip::RunUpdate& update)
                 continue;
             }
             const auto i = std::size_t(row.worker);
-            sample.accuracy[i] = float(row.testAccuracy.value_or(NAN));
+            sample.accuracy[i] = float(gossip::scoreOf(row, m_metric).value_or(NAN));
             sample.loss[i] = float(row.trainLoss.value_or(NAN));
             sample.probability[i] = float(row.probability.value_or(NAN));
             sample.alive[i] = row.alive;

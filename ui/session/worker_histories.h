@@ -2,6 +2,7 @@
 #pragma once
 
 #include <gossip/metrics/run_status.h>
+#include <gossip/spec/scenario.h>
 
 #include <QPointF>
 
@@ -16,7 +17,7 @@ class WorkerHistories {
 public:
     static constexpr std::size_t kMaxValues = 6'000'000;  ///< 24 MB of floats.
 
-    void reset(int workers);
+    void reset(int workers, gossip::Metric metric);  ///< accuracy() is then in \p metric.
     void apply(const gossip::RunUpdate& update);
 
     /// Returns (seconds, value) points in time order. NaN means that the worker was down.
@@ -42,6 +43,7 @@ private:
     void downsample();
 
     int m_workers = 0;
+    gossip::Metric m_metric = gossip::Metric::accuracy;
     std::vector<Sample> m_samples;
 };
 

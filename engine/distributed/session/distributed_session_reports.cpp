@@ -43,8 +43,8 @@ void DistributedSession::forwardToObservers(const RunDelta& delta)
     const Lock lock(m_mutex);
     for (const Record& record : delta.records) {
         for (const WorkerRow& row : record.workers) {
-            if (row.testAccuracy) {
-                m_pendingDetails.accuracies[row.worker] = *row.testAccuracy;
+            if (row.testAccuracy && row.balancedAccuracy) {
+                m_pendingDetails.accuracies[row.worker] = {*row.testAccuracy, *row.balancedAccuracy};
             }
         }
     }
@@ -147,11 +147,13 @@ bool DistributedSession::isValid(int host, const ObserverDetails& details) const
         return node == kServerNode ? isNode(workers) : isNode(node) && node < workers;
     };
     const auto isItsWorker = [&](int node) { return holds(host, node) && node < workers; };
+    const auto isScore = [](double value) { return value >= 0.0 && value <= 1.0; };
     return details.bytesByNode.size() == m_hostOf.size() &&
            all_of(details.exchanges, [&](const ExchangeRow& row) { return holds(host, row.from) && isNode(row.to); }) &&
-           all_of(
-               details.accuracies,
-               [&](const auto& each) { return isItsWorker(each.first) && each.second >= 0.0 && each.second <= 1.0; }) &&
+           all_of(details.accuracies,
+                  [&](const auto& each) {
+                      return isItsWorker(each.first) && isScore(each.second.plain) && isScore(each.second.balanced);
+                  }) &&
            all_of(details.events,
                   [&](const Event& event) {
                       return isWorkerEvent(event) && isNamed(*event.worker) && isNamed(event.from.value_or(0));

@@ -36,6 +36,7 @@ static void serialize(Archive&, RestoreAll&) {}
 // Only the text of an argument is sent, so every argument that is received is literal.
 static void serialize(Archive& a, TextArgument& v) { a(v.text); }
 static void serialize(Archive& a, UndoCommand& v) { a(v.number); }
+static void serialize(Archive& a, WorkerAccuracies& v) { a(v.plain, v.balanced); }
 
 }  // namespace gossip
 

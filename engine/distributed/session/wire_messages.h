@@ -6,6 +6,7 @@
 #include "data/batches.h"
 #include "distributed/transport/wire.h"
 #include "run/run_command.h"
+#include "run/run_coordinator.h"
 
 #include <gossip/distributed/node_agent.h>
 
@@ -130,7 +131,7 @@ struct WeightBalance {
 struct ObserverDetails {
     std::vector<ExchangeRow> exchanges;  ///< Cumulative traffic from the sender's nodes.
     std::vector<std::uint64_t> bytesByNode;
-    std::map<int, double> accuracies;  ///< Accuracy of each of the sender's workers on the sender's own test set.
+    std::map<int, WorkerAccuracies> accuracies;  ///< For each of the sender's workers, on the sender's own test set.
     std::uint64_t rejected = 0;
     std::vector<Event> events;  ///< Events, losses and messages cover the time since the last report.
     std::vector<LossSample> losses;

@@ -493,7 +493,7 @@ void TestCli::aShortRunWritesEveryFile()
     QVERIFY(metrics.last()[1].toInt() >= 400);
     QCOMPARE(rowsOf(results.filePath(QStringLiteral("workers.csv"))).size(), metrics.size() * 4);
     QVERIFY(ended.out.contains(QStringLiteral("deep/results")));
-    QVERIFY(ended.out.contains(QStringLiteral("Test accuracy")));
+    QVERIFY(ended.out.contains(QStringLiteral("Test result     accuracy ")));
     QVERIFY(!ended.err.contains(QLatin1Char('\r')));  // Progress is rewritten only on a terminal.
 }
 

@@ -3,6 +3,7 @@
 #include "report/findings.h"
 #include "report/report_format.h"
 
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/scenario/parser.h>
 
 #include <QTest>
@@ -79,7 +80,7 @@ void TestReportFindings::aMissedTargetIsANegativeFinding()
     QVERIFY(!describeTarget(targetMetrics).isNegative);
     QCOMPARE(describeTarget(targetMetrics).sentence.str(),
              std::string("The goal of 80 % was reached after 2.50 s of virtual time; "
-                         "at the end 85.0 % of the test pictures are recognised."));
+                         "the final accuracy is 85.0 %."));
     targetMetrics.reachedS.reset();
     QVERIFY(describeTarget(targetMetrics).isNegative);
     QVERIFY(containsText(describeTarget(targetMetrics).sentence, "not reached within 4.00 s"));
@@ -183,9 +184,12 @@ void TestReportFindings::aHotSpotIsOneFromTwiceTheEvenShare()
 
 void TestReportFindings::fewImagesAreCalledFew()
 {
-    QVERIFY(containsText(describeSampleSize(0.9, 299), "Only 299"));
-    QVERIFY(!containsText(describeSampleSize(0.9, 300), "Only"));
-    QVERIFY(containsText(describeSampleSize(0.9, 2000), "88.6–91.2 %"));
+    const auto sentence = [](std::uint64_t images) {
+        return describeSampleSize(Metric::accuracy, images, scoreInterval({{1800, 200}, {0, 0}}, Metric::accuracy));
+    };
+    QVERIFY(containsText(sentence(299), "Only 299"));
+    QVERIFY(!containsText(sentence(300), "Only"));
+    QVERIFY(containsText(sentence(2000), "88.6–91.2 %"));
 }
 
 void TestReportFindings::oneSeedIsNotASpread()

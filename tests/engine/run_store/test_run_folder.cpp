@@ -173,10 +173,11 @@ void TestRunFolder::columnsHaveTheOrderOfTheContract()
         content("metrics.csv"),
         QByteArray("time_s,steps,epochs,train_loss,test_loss,test_accuracy,worker_accuracy_min,worker_accuracy_mean,"
                    "consensus_distance,relative_consensus_distance,messages_sent,messages_delivered,messages_lost,"
-                   "bytes_sent,staleness_mean,workers_alive,samples_per_second,balanced_accuracy,value_mean\n"));
+                   "bytes_sent,staleness_mean,workers_alive,samples_per_second,balanced_accuracy,value_mean,"
+                   "worker_balanced_accuracy_min,worker_balanced_accuracy_mean\n"));
     QCOMPARE(content("workers.csv"),
              QByteArray("time_s,worker,steps,train_loss,distance_to_mean,sum_weight,inbox,staleness,"
-                        "alive,speed,log2_sum_weight,test_accuracy,probability,value\n"));
+                        "alive,speed,log2_sum_weight,test_accuracy,probability,value,balanced_accuracy\n"));
     QCOMPARE(content("events.csv"), QByteArray("time_s,kind,subject,detail\n"));
     QCOMPARE(content("groups.csv"), QByteArray("time_s,group,workers,test_accuracy,balanced_accuracy\n"));
     QCOMPARE(content("exchanges.csv"), QByteArray("from,to,sent,delivered,lost,bytes\n"));

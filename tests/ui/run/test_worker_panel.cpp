@@ -228,7 +228,7 @@ void TestWorkerPanel::historiesHaveGapsWhereTheWorkerWasDown()
 {
     const gossip::Scenario scenario = gossip::fake::twoSites(4);
     WorkerHistories histories;
-    histories.reset(4);
+    histories.reset(4, gossip::Metric::accuracy);
     for (int i = 0; i < 6; ++i) {
         auto update = gossip::fake::updateAt(scenario, i, i % 2 == 0);
         for (auto& row : update.delta.records[0].workers) {
@@ -255,7 +255,7 @@ void TestWorkerPanel::thinnedHistoriesKeepTheirMeasurements()
     constexpr int kWorkers = 1000;
     const gossip::Scenario scenario = gossip::fake::noGroups(kWorkers);
     WorkerHistories histories;
-    histories.reset(kWorkers);
+    histories.reset(kWorkers, gossip::Metric::accuracy);
     auto update = gossip::fake::updateAt(scenario, 0.0, false);
     const int records = int(WorkerHistories::kMaxValues / (3 * kWorkers)) + 500;
     for (int i = 0; i < records; ++i) {

@@ -84,6 +84,7 @@ private Q_SLOTS:
     void fullExchangeIsReportedOnlyWithoutCrashes();
     void aFailedRunReportsWhenItFailed();
     void aConstantAnswerThatReachesTheTargetIsNotCelebrated();
+    void theFinalSentenceNamesThePrimaryMetric();
     void linkFaultsAreDetected();
     void silentWorkersAreNotPartitioned();
     void theStatusReportsAPartitionFirst();
@@ -228,6 +229,22 @@ void TestRunFacts::aConstantAnswerThatReachesTheTargetIsNotCelebrated()
     QVERIFY(Narrator::statusText(twoSites(), facts).contains(QStringLiteral("has reached")));
     facts.averagedBalancedAccuracy = 0.5;
     QVERIFY(!Narrator::statusText(twoSites(), facts).contains(QStringLiteral("has reached")));
+}
+
+void TestRunFacts::theFinalSentenceNamesThePrimaryMetric()
+{
+    gossip::Scenario scenario = twoSites();
+    scenario.evaluation.metric = gossip::Metric::balancedAccuracy;
+    gossip::RunUpdate end = updateAt(8);
+    end.status.state = gossip::RunState::finished;
+    gossip::Summary summary;
+    summary.score = 0.59;
+    RunOverviewTracker tracker;
+    tracker.start(scenario, nullptr);
+    tracker.apply(end);
+    tracker.finish(scenario, summary);
+    const QString text = Narrator::statusText(scenario, tracker.facts());
+    QVERIFY2(text.contains(QStringLiteral("balanced accuracy: 59.0 %")), qPrintable(text));
 }
 
 void TestRunFacts::linkFaultsAreDetected()

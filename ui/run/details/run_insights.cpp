@@ -4,6 +4,7 @@
 #include "ui/common/format.h"
 
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/primary_metric.h>
 
 #include <algorithm>
 #include <cmath>
@@ -162,11 +163,12 @@ void InsightDetector::updateSample(const gossip::Record& record)
     m_latest.epochs = row.epochs;
     m_latest.sent = row.messagesSent;
     m_latest.lost = row.messagesLost;
-    if (row.testAccuracy) {
-        m_latest.accuracy = record.averagedModelAttainable ? row.testAccuracy : std::nullopt;
+    const gossip::Metric metric = m_scenario.evaluation.metric;
+    if (const std::optional<double> score = gossip::scoreOf(row, metric)) {
+        m_latest.accuracy = record.averagedModelAttainable ? score : std::nullopt;
     }
-    if (row.workerAccuracyMean) {
-        m_latest.localAccuracyMean = row.workerAccuracyMean;
+    if (const std::optional<double> mean = gossip::meanLocalScore(row, metric)) {
+        m_latest.localAccuracyMean = mean;
     }
     if (row.consensusDistance) {
         m_latest.distance = row.consensusDistance;
@@ -178,8 +180,8 @@ void InsightDetector::updateSample(const gossip::Record& record)
         if (std::size_t(worker.worker) >= m_latest.workers.size()) {
             m_latest.workers.resize(std::size_t(worker.worker) + 1);
         }
-        if (worker.testAccuracy) {
-            m_latest.workers[std::size_t(worker.worker)] = worker.testAccuracy;
+        if (const std::optional<double> score = gossip::scoreOf(worker, metric)) {
+            m_latest.workers[std::size_t(worker.worker)] = score;
         }
     }
     StepCounts steps{row.timeS, {}};
@@ -203,7 +205,7 @@ void InsightDetector::detectMilestones(const gossip::Record& record, std::vector
         insight.bytes = bytes;
         insights.push_back(insight);
     };
-    const std::optional<double>& accuracy = record.metrics.testAccuracy;
+    const std::optional<double> accuracy = gossip::scoreOf(record.metrics, m_scenario.evaluation.metric);
     if (m_siteLimit && !m_limitReported && record.averagedModelAttainable && accuracy > m_siteLimit) {
         m_limitReported = true;
         report(Insight::Kind::siteLimitPassed, m_latest.timeS, *m_siteLimit, record.metrics.bytesSent);

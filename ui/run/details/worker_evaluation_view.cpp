@@ -8,6 +8,8 @@
 #include "ui/plot/heat_map.h"
 #include "ui/session/run_history.h"
 
+#include <gossip/metrics/primary_metric.h>
+
 #include <QHBoxLayout>
 #include <QLocale>
 #include <QProgressBar>
@@ -225,9 +227,10 @@ void WorkerEvaluationView::showResult(const WorkerResult& result)
             values.cells.push_back(sum == 0 ? NAN : double(count) / double(sum));
         }
     }
-    m_note->setText(
-        tr("At %1: %2 of %3 tests right.")
-            .arg(timeText(result.timeS), percentText(evaluation.accuracy), QLocale().toString(qulonglong(images))));
+    const gossip::Metric metric = m_history->scenario().evaluation.metric;
+    m_note->setText(tr("At %1: %2 on %3 test samples.")
+                        .arg(timeText(result.timeS), scoreText(gossip::scoreOf(evaluation, metric), metric),
+                             QLocale().toString(qulonglong(images))));
     m_gallery->setMistakes(evaluation.mistakes, m_history->dataset(), classNames());
     m_confusion->setValues(std::move(values));
     const auto kept = result.evaluation;

@@ -137,6 +137,7 @@ void WorkerPanel::begin()
          std::initializer_list<QWidget*>{m_accuracy, m_loss, m_dataTitle, m_dataNote, m_classes, m_evaluationView}) {
         part->setVisible(m_history->scenario().workload == gossip::Workload::training);
     }
+    retranslateViews();
     countClasses();
     refresh();
 }
@@ -302,8 +303,8 @@ void WorkerPanel::retranslate()
 void WorkerPanel::retranslateViews()
 {
     const auto percent = [](double value) { return percentText(value / 100.0); };
-    m_accuracy->setTexts(tr("Accuracy [%]"),
-                         tr("Share of test pictures that this worker's own model gets right, at each evaluation. "
+    m_accuracy->setTexts(tr("%1 [%]").arg(metricTitleText(m_history->scenario().evaluation.metric)),
+                         tr("The score of this worker's own model on test images, at each evaluation. "
                             "Mixing in others' models lifts it above what its own data could teach it."),
                          percent);
     m_loss->setTexts(tr("Mean training loss [nat]"),

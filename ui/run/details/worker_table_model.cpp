@@ -4,6 +4,8 @@
 #include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 
+#include <gossip/metrics/primary_metric.h>
+
 #include <QLocale>
 
 #include <cmath>
@@ -18,7 +20,7 @@ std::optional<double> nanToNullopt(double value)
 }
 
 /// Copies a record's measurements into the rows. A record without an evaluation keeps the previous accuracy.
-void applyRecord(const gossip::Record& record, std::vector<WorkerTableRow>& rows)
+void applyRecord(const gossip::Record& record, gossip::Metric metric, std::vector<WorkerTableRow>& rows)
 {
     for (const gossip::WorkerRow& measured : record.workers) {
         if (measured.worker < 0 || std::size_t(measured.worker) >= rows.size()) {
@@ -34,8 +36,8 @@ void applyRecord(const gossip::Record& record, std::vector<WorkerTableRow>& rows
         if (measured.staleness) {
             row.staleness = measured.staleness;
         }
-        if (measured.testAccuracy) {
-            row.accuracy = measured.testAccuracy;
+        if (const std::optional<double> score = gossip::scoreOf(measured, metric)) {
+            row.accuracy = score;
         }
     }
 }
@@ -45,6 +47,7 @@ void applyRecord(const gossip::Record& record, std::vector<WorkerTableRow>& rows
 void WorkerTableModel::begin(const gossip::Scenario& scenario, int workers)
 {
     beginResetModel();
+    m_metric = scenario.evaluation.metric;
     m_rows.assign(std::size_t(workers), {});
     for (int worker = 0; worker < workers; ++worker) {
         m_rows[std::size_t(worker)].name = workerText(scenario, worker);
@@ -70,7 +73,7 @@ void WorkerTableModel::showMoment(const gossip::RunUpdate& moment)
 void WorkerTableModel::updateRows(std::vector<WorkerTableRow> rows, const gossip::RunUpdate& update)
 {
     for (const gossip::Record& record : update.delta.records) {
-        applyRecord(record, rows);
+        applyRecord(record, m_metric, rows);
     }
     for (std::size_t worker = 0; worker < std::min(rows.size(), update.status.workers.size()); ++worker) {
         const gossip::WorkerStatus& status = update.status.workers[worker];
@@ -170,9 +173,9 @@ QVariant WorkerTableModel::headerData(int section, Qt::Orientation orientation, 
         return int((section <= State ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter);
     }
     if (role == Qt::DisplayRole) {
-        const QString titles[ColumnCount] = {tr("Name"),     tr("State"),    tr("Steps"), tr("Newest loss"),
-                                             tr("Distance"), tr("Weight w"), tr("Inbox"), tr("Age"),
-                                             tr("Speed"),    tr("Accuracy")};
+        const QString titles[ColumnCount] = {
+            tr("Name"),     tr("State"), tr("Steps"), tr("Newest loss"), tr("Distance"),
+            tr("Weight w"), tr("Inbox"), tr("Age"),   tr("Speed"),       metricTitleText(m_metric)};
         return titles[section];
     }
     if (role == Qt::ToolTipRole) {
@@ -186,7 +189,7 @@ QVariant WorkerTableModel::headerData(int section, Qt::Orientation orientation, 
             tr("Models that wait to be mixed in"),
             tr("Staleness: age of the models that it mixed in, in steps of their sender"),
             tr("Relative speed: 1 is normal, 0.25 is four times slower"),
-            tr("Share of test pictures that its own model gets right")};
+            tr("The score of its own model on test images")};
         return helps[section];
     }
     return {};

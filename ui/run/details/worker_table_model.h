@@ -23,7 +23,7 @@ struct WorkerTableRow {
     int inbox = 0;
     std::optional<double> staleness;  ///< In local steps of the sender.
     double speed = 1.0;
-    std::optional<double> accuracy;  ///< The latest accuracy of the local model, 0–1.
+    std::optional<double> accuracy;  ///< The local model's latest score in the primary metric, 0–1.
     /// Without training: the first component of the worker's value. `sumWeight` is from the same instant.
     std::optional<double> value;
     std::optional<double> sumWeight;
@@ -57,6 +57,7 @@ private:
     void updateRows(std::vector<WorkerTableRow> rows, const gossip::RunUpdate& update);
     [[nodiscard]] QString text(const WorkerTableRow& row, int column) const;
     std::vector<WorkerTableRow> m_rows;
+    gossip::Metric m_metric = gossip::Metric::accuracy;
 };
 
 }  // namespace gossip::ui

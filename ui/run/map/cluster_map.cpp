@@ -9,6 +9,7 @@
 #include "ui/run/map/worker_item.h"
 
 #include <gossip/data/start_values.h>
+#include <gossip/metrics/primary_metric.h>
 
 #include <QFontMetricsF>
 #include <QLocale>
@@ -155,8 +156,9 @@ void ClusterMap::apply(const gossip::RunUpdate& update)
     }
     for (const gossip::Record& record : update.delta.records) {
         recordLevels(record);
-        if (m_links.server() >= 0 && record.metrics.testAccuracy) {
-            m_levels.back() = *record.metrics.testAccuracy;  // The accuracy of the server's model.
+        const std::optional<double> score = gossip::scoreOf(record.metrics, m_scenario.evaluation.metric);
+        if (m_links.server() >= 0 && score) {
+            m_levels.back() = *score;  // The score of the server's model.
         }
     }
     if (update.status.server && m_links.server() >= 0) {
@@ -177,7 +179,8 @@ void ClusterMap::apply(const gossip::RunUpdate& update)
 void ClusterMap::recordLevels(const gossip::Record& record)
 {
     for (const gossip::WorkerRow& row : record.workers) {
-        const std::optional<double>& level = showsValues() ? row.value : row.testAccuracy;
+        const std::optional<double> level =
+            showsValues() ? row.value : gossip::scoreOf(row, m_scenario.evaluation.metric);
         if (level && row.worker >= 0 && std::size_t(row.worker) < m_levels.size()) {
             m_levels[std::size_t(row.worker)] = *level;
             m_valueScale.include(*level);

@@ -345,8 +345,8 @@ QString ClusterMap::toolTipOf(int node) const
         text += u'\n' + tr("sends broken data");
     }
     if (!std::isnan(level) && !showsValues()) {
-        text +=
-            u'\n' + withTestCount(tr("own model: accuracy %1 %").arg(fixedText(100.0 * level, 1)), m_testImageCount);
+        text += u'\n' + withTestCount(tr("own model: %1").arg(scoreText(level, m_scenario.evaluation.metric)),
+                                      m_testImageCount);
     }
     return text + number;
 }

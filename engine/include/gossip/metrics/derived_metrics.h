@@ -22,9 +22,9 @@ bool communicates(const ProtocolSpec& protocol);
 /// Returns the classes that each group of `workers.groups` holds when the data are partitioned by groups.
 std::vector<std::set<int>> classesOfGroups(const Scenario& scenario);
 
-/// Returns the highest accuracy that a group can reach without communication: the fraction of test images whose class
-/// the group holds, maximized over the groups. Returns nullopt unless the data are partitioned by groups or sites, and
-/// also if, with sites, one site has every class.
+/// Returns the highest score in `evaluation.metric` that a group can reach without communication: that of recognizing
+/// exactly the classes that the group holds, maximized over the groups. Returns nullopt unless the data are partitioned
+/// by groups or sites, and also if, with sites, one site has every class.
 /// \param dataset  May be null. All classes then count equally, and a partition by sites yields nullopt.
 std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const DatasetPtr& dataset);
 

@@ -180,15 +180,16 @@ McNemarResult mcNemarTest(const Evaluation& first, const Evaluation& second, con
 /// not significant.
 LocalizedText describeMcNemarResult(const McNemarResult& models, const std::string& first, const std::string& second);
 
-/// The accuracy of a model on the test images from one site.
+/// The score of a model on the test images from one site.
 struct SiteScore {
     std::string site;
-    Proportion correct;
+    double value = 0.0;  ///< For balanced accuracy, the mean over the classes that the site's test images have.
+    std::uint64_t samples = 0;
 };
 /// Returns the score of every site that has evaluated test images, or an empty vector if the dataset does not record
 /// sites.
 /// \param evaluation  Must include probabilities.
-std::vector<SiteScore> siteScores(const Evaluation& evaluation, const Dataset& dataset);
+std::vector<SiteScore> siteScores(const Evaluation& evaluation, const Dataset& dataset, Metric metric);
 
 /// A misclassification with the probability that the model gave to the predicted class.
 struct ConfidentMistake {

@@ -42,6 +42,8 @@ struct MetricsRow {
     /// For workloads without data: the mean of the first element of the workers' vectors, including messages in flight.
     /// This is the quantity that communication conserves. It is weighted for protocols with sum-weights.
     std::optional<double> valueMean;
+    std::optional<double> workerBalancedAccuracyMin;
+    std::optional<double> workerBalancedAccuracyMean;
     /// The output model's `evaluation.metric` on the validation set, if the data have one. Choices are made by it.
     std::optional<double> validationScore;
 };
@@ -59,10 +61,11 @@ struct WorkerRow {
     bool alive = true;
     double speed = 1.0;  ///< Relative speed; a straggler that is 4 times slower has 0.25.
     std::optional<double> log2SumWeight;
-    std::optional<double> testAccuracy;  ///< Measured at evaluations, on evaluation.worker_samples images.
-    double waitedS = 0.0;                ///< Cumulative time spent waiting for other nodes.
-    std::optional<double> probability;   ///< Current exchange probability, if the protocol has one.
-    std::optional<double> value;         ///< For workloads without data: the first element of the worker's vector.
+    std::optional<double> testAccuracy;      ///< Measured at evaluations, on evaluation.worker_samples images.
+    double waitedS = 0.0;                    ///< Cumulative time spent waiting for other nodes.
+    std::optional<double> probability;       ///< Current exchange probability, if the protocol has one.
+    std::optional<double> value;             ///< For workloads without data: the first element of the worker's vector.
+    std::optional<double> balancedAccuracy;  ///< Like testAccuracy, but the mean of the per-class recalls.
 };
 
 /// One row of groups.csv: the accuracy of the averaged model of a set of workers that can currently reach each other.

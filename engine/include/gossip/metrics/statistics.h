@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <utility>
 #include <vector>
 
 /// The statistics behind every claim that one method is better than another. All intervals are 95 % intervals, and all
@@ -44,6 +45,13 @@ Estimate estimateRate(const SeedValues& values, double testVariance, double samp
 
 /// Returns Wilson's score interval for a rate that was measured on \p samples samples, which need not be whole.
 ConfidenceInterval wilsonInterval(double rate, double samples);
+
+/// Returns an interval for the unweighted mean of independent rates, such as the recalls that make up a balanced
+/// accuracy. It combines the rates' Clopper-Pearson intervals by the method of variance estimates recovery (Zou, Huang
+/// and Zhang, Computational Statistics & Data Analysis 53, 2009), and is widened to the normal approximation where that
+/// is wider. It stays within 0 and 1 and is never a point.
+/// \param counts  For each rate, the successes and the trials, of which there must be at least one.
+ConfidenceInterval meanOfRatesInterval(const std::vector<std::pair<double, double>>& counts);
 
 /// The paired difference between two methods: the first minus the second, seed by seed.
 struct Difference : Estimate {
