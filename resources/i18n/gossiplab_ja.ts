@@ -3091,24 +3091,20 @@
         <translation>何も測定しないうちに実験が終わりました。</translation>
     </message>
     <message>
-        <source>At the end %1 of the test pictures are recognised.</source>
-        <translation>最後には、テスト用画像の%1を正しく見分けます。</translation>
+        <source>The final %1 is %2.</source>
+        <translation>最終的な%1は%2です。</translation>
     </message>
     <message>
-        <source>The final balanced accuracy is %1.</source>
-        <translation>最終的なクラス平均正解率は%1です。</translation>
+        <source>The goal of %1 was not reached within %2 s: the final %3 is %4.</source>
+        <translation>目標の%1には%2秒以内に届きませんでした。最終的な%3は%4です。</translation>
     </message>
     <message>
-        <source>The goal of %1 was not reached within %2 s: the model came to %3.</source>
-        <translation>目標の%1には%2秒以内に届きませんでした。モデルの正解率は%3でした。</translation>
+        <source>The goal of %1 was reached after %2 s of virtual time; the final %3 is %4.</source>
+        <translation>目標の%1に、仮想時間で%2秒後に到達しました。最終的な%3は%4です。</translation>
     </message>
     <message>
-        <source>The goal of %1 was reached after %2 s of virtual time; at the end %3 of the test pictures are recognised.</source>
-        <translation>目標の正解率%1に、仮想時間で%2秒後に到達しました。最終的な正解率は%3です。</translation>
-    </message>
-    <message>
-        <source>The goal of %1 was reached after %2 s; at the end %3 of the test pictures are recognised.</source>
-        <translation>目標の正解率%1に、%2秒後に到達しました。最終的な正解率は%3です。</translation>
+        <source>The goal of %1 was reached after %2 s; the final %3 is %4.</source>
+        <translation>目標の%1に、%2秒後に到達しました。最終的な%3は%4です。</translation>
     </message>
     <message>
         <source>The machines have not come closer: at the end they are %1 times as far apart as at first.</source>
@@ -3203,12 +3199,12 @@
         <translation>通信の集中はありません。最も忙しい計算機（%1）でも、関わったのは全メッセージの%2です。</translation>
     </message>
     <message>
-        <source>Only %1 test pictures stand behind the accuracy. On others like them it may be anything from %2 (95 % certain).</source>
-        <translation>正解率を測ったテスト用画像は%1枚だけです。似た別の画像での正解率は%2と考えられます（確からしさ95 %）。</translation>
+        <source>Only %1 test pictures stand behind the %2. On others like them it may be anything from %3 (95 % certain).</source>
+        <translation>%2を測ったテスト用画像は%1枚だけです。似た別の画像では%3と考えられます（95 %信頼区間）。</translation>
     </message>
     <message>
-        <source>%1 test pictures stand behind the accuracy. On others like them it is %2 (95 % certain).</source>
-        <translation>正解率はテスト用画像%1枚で測りました。似た別の画像での正解率は%2です（確からしさ95 %）。</translation>
+        <source>%1 test pictures stand behind the %2. On others like them it is %3 (95 % certain).</source>
+        <translation>%2はテスト用画像%1枚で測りました。似た別の画像では%3です（95 %信頼区間）。</translation>
     </message>
     <message>
         <source>Only one seed was run. Another one, with other first steps and other partners, gives other figures; how far apart they lie is not known.</source>
@@ -3567,8 +3563,20 @@
         <translation>全員同期方式（計算値）</translation>
     </message>
     <message>
-        <source>on %1 test pictures</source>
-        <translation>テスト用画像%1枚で測定</translation>
+        <source>95 % CI %1, on %2 test images</source>
+        <translation>95 %信頼区間 %1、テスト画像%2枚</translation>
+    </message>
+    <message>
+        <source>%1 over time</source>
+        <translation>%1の推移</translation>
+    </message>
+    <message>
+        <source>%1 at the end</source>
+        <translation>最終的な%1</translation>
+    </message>
+    <message>
+        <source>%1 before</source>
+        <translation>直前の%1</translation>
     </message>
     <message>
         <source>%1 of %2 (%3)</source>
@@ -3751,8 +3759,8 @@
         <translation>全体で1つのモデル。</translation>
     </message>
     <message>
-        <source>At the end not all machines could reach each other, so each part has a model of its own. The accuracy is the mean of these.</source>
-        <translation>最後の時点で一部の計算機どうしがつながっていなかったので、モデルはまとまりごとに別々です。正解率はその平均です。</translation>
+        <source>At the end not all machines could reach each other, so each part has a model of its own. The %1 is the mean of these.</source>
+        <translation>最後の時点で一部の計算機どうしがつながっていなかったので、モデルはまとまりごとに別々です。%1はその平均です。</translation>
     </message>
     <message>
         <source>Server</source>
@@ -5386,8 +5394,8 @@
         <translation>短い教材を開きます。予想し、実験し、理由を知る流れです。</translation>
     </message>
     <message>
-        <source>Shows how many of the test pictures are recognised, over the run&apos;s time. The wheel zooms, dragging moves, a double click follows the newest again.</source>
-        <translation>テスト用画像の正解率を実験の時間に沿って示します。ホイールで拡大、ドラッグで移動、ダブルクリックで最新に戻ります。</translation>
+        <source>Shows the accuracy or balanced accuracy on test images over time. The wheel zooms, dragging moves, a double click follows the newest again.</source>
+        <translation>テスト画像での正解率またはクラス平均正解率の推移を示します。ホイールで拡大、ドラッグで移動、ダブルクリックで最新に戻ります。</translation>
     </message>
     <message>
         <source>Shows how far the workers&apos; models are apart. The scale is logarithmic, so equal steps mean equal factors.</source>
@@ -5869,8 +5877,8 @@
         <translation>%1だけ</translation>
     </message>
     <message>
-        <source>Accuracy [%]</source>
-        <translation>正解率 [%]</translation>
+        <source>%1 [%]</source>
+        <translation>%1 [%]</translation>
     </message>
     <message>
         <source>Start the experiment and the accuracy appears here.</source>
@@ -5887,10 +5895,6 @@
     <message>
         <source>If collected</source>
         <translation>全台（仮定）</translation>
-    </message>
-    <message>
-        <source>Balanced</source>
-        <translation>種類を均等に数えた値</translation>
     </message>
     <message>
         <source>Goal %1</source>
@@ -6186,8 +6190,8 @@
         <translation>開いたフォルダーにあるのは記録だけで、各計算機のモデルはありません。答えを調べるには、実験をもう一度始めてください。</translation>
     </message>
     <message>
-        <source>At %1: %2 of %3 tests right.</source>
-        <translation>%1 の時点：テスト用データ%3件のうち %2 が正解です。</translation>
+        <source>At %1: %2 on %3 test samples.</source>
+        <translation>%1 の時点：%2（テストデータ%3件）</translation>
     </message>
 </context>
 <context>
@@ -6711,8 +6715,8 @@ gossiplab-cli node --join %1.member</translation>
         <translation>学習回数 %1</translation>
     </message>
     <message>
-        <source>own model: accuracy %1 %</source>
-        <translation>手元のモデルの正解率 %1 %</translation>
+        <source>own model: %1</source>
+        <translation>手元のモデルの%1</translation>
     </message>
     <message>
         <source>flights slowed</source>
@@ -7222,8 +7226,8 @@ Hキーで復旧します。</translation>
         <translation>%1をすべてのテスト用データで試しています…</translation>
     </message>
     <message>
-        <source>%1 gets %2 of all %3 tests right.</source>
-        <translation>%1の正解率は%2です（テスト用の全%3件）。</translation>
+        <source>%1: %2 on all %3 test samples.</source>
+        <translation>%1：%2（テストデータ全%3件）</translation>
     </message>
     <message>
         <source>Tests the model on all that is held back for it, while the run goes on too</source>
@@ -7692,10 +7696,6 @@ their mean</source>
         <translation>送ったデータ量</translation>
     </message>
     <message>
-        <source>Mean model, accuracy</source>
-        <translation>統合モデルの正解率</translation>
-    </message>
-    <message>
         <source>If all models were collected</source>
         <translation>全台を集めた場合（仮定）</translation>
     </message>
@@ -7735,14 +7735,6 @@ their mean</source>
     <message>
         <source>Workers&apos; models (mean)</source>
         <translation>手元のモデル（平均）</translation>
-    </message>
-    <message>
-        <source>Goal %1 at %2</source>
-        <translation>目標 %1（%2）</translation>
-    </message>
-    <message>
-        <source>Balanced %1</source>
-        <translation>種類均等 %1</translation>
     </message>
     <message>
         <source>Mean of the numbers</source>
@@ -7850,10 +7842,6 @@ their mean</source>
     <message>
         <source>Show</source>
         <translation>表示</translation>
-    </message>
-    <message>
-        <source>Accuracy</source>
-        <translation>正解率</translation>
     </message>
     <message>
         <source>Training loss</source>
@@ -9662,8 +9650,8 @@ Learning goes on with those that arrive.</source>
         <translation>［実験を始める］を押すと、学びながら教え合います。</translation>
     </message>
     <message>
-        <source>The run is over. Mean model: %1 accuracy.</source>
-        <translation>実験が終わりました。統合モデルの正解率は%1です。</translation>
+        <source>The run is over. %1: %2.</source>
+        <translation>実験が終わりました。%1は%2です。</translation>
     </message>
     <message>
         <source>Nobody stops. Once joined, they recover in seconds.</source>
@@ -9938,8 +9926,8 @@ messages</source>
         <translation>%1 %2（%3枚中）</translation>
     </message>
     <message>
-        <source>%1, right on each plant&apos;s own test pictures: %2</source>
-        <translation>%1の工場別の正解率（その工場のテスト用画像）：%2</translation>
+        <source>%1, %2 on each site&apos;s own test images: %3</source>
+        <translation>%1の拠点別の%2（その拠点のテスト画像）：%3</translation>
     </message>
     <message>
         <source>, </source>
@@ -10601,8 +10589,8 @@ messages</source>
         <translation>%1件</translation>
     </message>
     <message>
-        <source>At the end not all workers could reach each other. Nobody could have formed the mean model: its accuracy is that of all workers collected in one place.</source>
-        <translation>終了時、互いにつながらない計算機がありました。統合モデルはだれにも作れません。この正解率は全員分を1か所に集めた場合の値です。</translation>
+        <source>At the end not all workers could reach each other, so the result is the mean of their separate models. The tables below are of a mean model that nobody could have formed.</source>
+        <translation>終了時に互いにつながらないPCがあったため、結果は個別のモデルの平均です。下の表は、実際には作れない統合モデルの値です。</translation>
     </message>
     <message>
         <source>If all were collected</source>
@@ -10659,8 +10647,9 @@ lowest %1</source>
         <translation>・</translation>
     </message>
     <message>
-        <source>%1, %2 right</source>
-        <translation>%1、正解率 %2</translation>
+        <source>%1, %2</source>
+        <comment>a model and its score</comment>
+        <translation>%1、%2</translation>
     </message>
     <message>
         <source>Class by class (%1)</source>
@@ -10747,16 +10736,8 @@ lowest %1</source>
         <translation>画像で試す</translation>
     </message>
     <message>
-        <source>of the tests
-are right</source>
-        <translation>テスト用データの
-正解率</translation>
-    </message>
-    <message>
-        <source>of the tests;
-balanced %1</source>
-        <translation>テスト用データの正解率
-種類均等 %1</translation>
+        <source>95 % CI %1–%2</source>
+        <translation>95 %信頼区間 %1–%2</translation>
     </message>
     <message>
         <source>Rows: what it is. Columns: the class that the model finds most probable.</source>
@@ -12338,9 +12319,23 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
         <translation>%1工場</translation>
     </message>
     <message>
-        <source>%1 (balanced)</source>
-        <extracomment>A goal in balanced accuracy: each class counts the same</extracomment>
-        <translation>%1（種類均等）</translation>
+        <source>%1 %2</source>
+        <comment>a score</comment>
+        <extracomment>%1 is the name of a metric, %2 its value</extracomment>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>Separate models, mean %1</source>
+        <translation>個別モデルの%1の平均</translation>
+    </message>
+    <message>
+        <source>Mean model, %1</source>
+        <translation>統合モデルの%1</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a target and its metric</comment>
+        <translation>%1（%2）</translation>
     </message>
     <message>
         <source>%1 (synthetic data)</source>
@@ -12402,12 +12397,12 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
         <translation>この計算機を4分の1の速さにし、または元の速さに戻します。学習方式が決めていないかぎり、だれもこの1台を待ちません。</translation>
     </message>
     <message>
-        <source>Accuracy [%]</source>
-        <translation>正解率 [%]</translation>
+        <source>%1 [%]</source>
+        <translation>%1 [%]</translation>
     </message>
     <message>
-        <source>Share of test pictures that this worker&apos;s own model gets right, at each evaluation. Mixing in others&apos; models lifts it above what its own data could teach it.</source>
-        <translation>測定のたびに測った、この計算機の手元のモデルの正解率です。ほかのモデルを混ぜると、自分のデータだけで届く値より高くなります。</translation>
+        <source>The score of this worker&apos;s own model on test images, at each evaluation. Mixing in others&apos; models lifts it above what its own data could teach it.</source>
+        <translation>評価のたびにテスト画像で測った、このPCの手元のモデルの成績です。ほかのモデルを混ぜると、自分のデータだけで届く値より高くなります。</translation>
     </message>
     <message>
         <source>Mean loss of this worker&apos;s own batches between two records. It falls as the model fits the pictures that this worker holds.</source>
@@ -12481,10 +12476,6 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
         <translation>速さ</translation>
     </message>
     <message>
-        <source>Accuracy</source>
-        <translation>正解率</translation>
-    </message>
-    <message>
         <source>The worker&apos;s name</source>
         <translation>計算機の名前</translation>
     </message>
@@ -12521,8 +12512,8 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
         <translation>速さ：1が普通、0.25は4倍遅い</translation>
     </message>
     <message>
-        <source>Share of test pictures that its own model gets right</source>
-        <translation>手元のモデルの正解率（テスト用画像）</translation>
+        <source>The score of its own model on test images</source>
+        <translation>手元のモデルの成績（テスト画像）</translation>
     </message>
     <message>
         <source>not started</source>

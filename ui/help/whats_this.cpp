@@ -123,7 +123,7 @@ const QHash<QString, const char*> kViewHelpTexts = {
                        "Shows what disturbs the run and when: filled signs have happened, hollow ones are planned. A "
                        "click plans a fault, dragging moves what is still to come, and a double click edits it.")},
     {QStringLiteral("accuracyChart"),
-     QT_TRANSLATE_NOOP("explain", "Shows how many of the test pictures are recognised, over the run's time. The wheel "
+     QT_TRANSLATE_NOOP("explain", "Shows the accuracy or balanced accuracy on test images over time. The wheel "
                                   "zooms, dragging moves, a double click follows the newest again.")},
     {QStringLiteral("valueChart"),
      QT_TRANSLATE_NOOP("explain",
