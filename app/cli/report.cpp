@@ -146,13 +146,14 @@ std::string targetRow(const Scenario& resolved, const Summary& summary)
     }
     const std::string name = formatPercent(summary.target) + " after";
     const std::string measure = resolved.evaluation.metric == Metric::balancedAccuracy ? " (balanced accuracy)" : "";
+    const std::string split = "; " + targetSplitNote(summary.usedValidation).str();
     if (!summary.timeToTargetS) {
-        return summaryRow(name, "not reached" + measure);
+        return summaryRow(name, "not reached" + measure + split);
     }
     return summaryRow(name,
                       formatFixed(*summary.timeToTargetS, 1) + " s" +
                           (summary.bytesToTarget ? ", " + formatBytes(double(*summary.bytesToTarget)) + " sent" : "") +
-                          measure + (summary.hasWarning(RunWarning::notLearned) ? ", but not learned" : ""));
+                          measure + (summary.hasWarning(RunWarning::notLearned) ? ", but not learned" : "") + split);
 }
 
 /// Formats lost or pending sum-weight and half-completed exchanges. Returns an empty string if everything was

@@ -8,6 +8,7 @@
 #include "datasets/builtin/surface.h"
 #include "datasets/catalog/load_with_report.h"
 #include "datasets/import/user_dataset.h"
+#include "datasets/import/validation_holdout.h"
 #include "datasets/io/standard_folders.h"
 
 #include <gossip/core/string_utils.h>
@@ -15,6 +16,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <cstdlib>
 #include <filesystem>
 #include <iterator>
@@ -383,7 +385,8 @@ int trainingCount(const DatasetSpec& spec)
         return 0;
     }
     const int count = set->describe(spec).trainCount;
-    return spec.trainLimit > 0 ? std::min(spec.trainLimit, count) : count;
+    const int limited = spec.trainLimit > 0 ? std::min(spec.trainLimit, count) : count;
+    return limited - int(std::lround(spec.split.validationShare * limited));
 }
 
 Result<LoadedData> loadWithReport(const DatasetSpec& spec, const LoadProgress& progress)
@@ -394,9 +397,10 @@ Result<LoadedData> loadWithReport(const DatasetSpec& spec, const LoadProgress& p
         GOSSIP_TRY(loaded);
         Dataset& dataset = loaded->data;
         dataset.id = spec.path.empty() ? spec.id : datasetName(spec);
-        if (loaded->report.samples.empty()) {  // Loaders that produce a report apply the limits themselves.
+        if (loaded->report.samples.empty()) {  // Loaders that produce a report limit and split by themselves.
             truncateToLimit(dataset.train, dataset.shape, spec.trainLimit);
             truncateToLimit(dataset.test, dataset.shape, spec.testLimit);
+            holdOutValidationSet(dataset, spec.split);
         }
         if (progress && !progress(1.0)) {
             return loadCancelled();

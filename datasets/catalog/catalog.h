@@ -40,11 +40,11 @@ bool areBuiltInClasses(const std::vector<std::string>& names);
 bool isSynthetic(const DatasetSpec& spec);
 
 /// Returns the number of training images after applying the limit, or 0 for a user dataset, whose size is unknown until
-/// it is read.
+/// it is read. With a validation set, which is rounded per class, the number may be off by a few.
 int trainingCount(const DatasetSpec& spec);
 
-/// Loads a scenario's dataset and applies `train_limit` and `test_limit`. All input is bounded and validated; an error
-/// is one sentence that names the file.
+/// Loads a scenario's dataset and applies `train_limit`, `test_limit` and the split. All input is bounded and
+/// validated; an error is one sentence that names the file.
 /// Threading: blocks, so do not call it on the GUI thread.
 Result<DatasetPtr> load(const DatasetSpec& spec, const LoadProgress& progress = {});
 

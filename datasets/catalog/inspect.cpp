@@ -29,10 +29,14 @@ void describeStandardDataset(const Dataset& data, ImportReport& report)
     for (const std::uint16_t label : data.train.labels) {
         ++report.classes[label].training;
     }
+    for (const std::uint16_t label : data.validation.labels) {
+        ++report.classes[label].validation;
+    }
     for (const std::uint16_t label : data.test.labels) {
         ++report.classes[label].test;
     }
-    report.sizes = {{data.shape.height, data.shape.width, data.train.count() + data.test.count()}};
+    report.sizes = {
+        {data.shape.height, data.shape.width, data.train.count() + data.validation.count() + data.test.count()}};
 }
 
 }  // namespace

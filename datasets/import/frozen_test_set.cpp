@@ -25,16 +25,18 @@ namespace fs = std::filesystem;
 
 using SortedJson = nlohmann::json;
 
+/// The place in a key's split settings where version 0.2.0 stored the validation share. It counts as 0, because the
+/// validation set is drawn after the test set and has no effect on it.
+constexpr std::size_t kValidationSharePlace = 2;
+
 /// Returns the key of a test set: the source path and the split settings.
 SortedJson testSetKey(const DatasetSpec& spec)
 {
     std::error_code unknown;
     const fs::path place = fs::weakly_canonical(fs::absolute(spec.path, unknown), unknown);
     const SplitSpec& split = spec.split;
-    return {
-        {"source", place.string()},
-        {"split",
-         {int(split.kind), split.testShare, split.validationShare, split.seed, int(split.groupFrom), split.pattern}}};
+    return {{"source", place.string()},
+            {"split", {int(split.kind), split.testShare, 0.0, split.seed, int(split.groupFrom), split.pattern}}};
 }
 
 std::string canonicalJsonText(const SortedJson& json)
@@ -62,14 +64,13 @@ struct FrozenTestSet {
     std::vector<std::string> names;
 };
 
-/// Reads all test sets whose file name starts with \p prefix.
-std::vector<FrozenTestSet> readFrozenTestSets(const std::string& prefix)
+std::vector<FrozenTestSet> readFrozenTestSets()
 {
     std::vector<FrozenTestSet> sets;
     std::error_code none;
     for (fs::directory_iterator entry(frozenTestFolder(), none), end; !none && entry != end; entry.increment(none)) {
         const fs::path& path = entry->path();
-        if (path.extension() != ".json" || !path.filename().string().starts_with(prefix)) {
+        if (path.extension() != ".json") {
             continue;
         }
         std::ifstream file(path, std::ios::binary);
@@ -79,6 +80,9 @@ std::vector<FrozenTestSet> readFrozenTestSets(const std::string& prefix)
             continue;
         }
         FrozenTestSet kept{json["subject"], {}};
+        if (SortedJson& split = kept.subject["split"]; split.is_array() && split.size() > kValidationSharePlace) {
+            split[kValidationSharePlace] = 0.0;
+        }
         for (const SortedJson& name : json.value("names", SortedJson::array())) {
             if (name.is_string()) {
                 kept.names.push_back(name.get<std::string>());
@@ -116,13 +120,14 @@ std::unordered_set<std::string> loadFrozenTestSet(const DatasetSpec& spec,
 {
     const SortedJson subject = testSetKey(spec);
     std::unordered_set<std::string> names;
-    for (const FrozenTestSet& kept : readFrozenTestSets(jsonChecksum(subject))) {
+    const std::vector<FrozenTestSet> sets = readFrozenTestSets();
+    for (const FrozenTestSet& kept : sets) {
         if (canonicalJsonText(kept.subject) == canonicalJsonText(subject)) {
             names.insert(kept.names.begin(), kept.names.end());
         }
     }
     if (names.empty() && !present.empty()) {
-        for (const FrozenTestSet& kept : readFrozenTestSets("")) {
+        for (const FrozenTestSet& kept : sets) {
             if (isMoved(kept, subject, present)) {
                 names.insert(kept.names.begin(), kept.names.end());
             }

@@ -237,6 +237,21 @@ std::vector<std::optional<Split>> usableGivenSplits(std::span<const SplitCandida
     return given;
 }
 
+/// Returns the validation samples to training if they are all of one class, because a constant answer would be perfect
+/// on them.
+void dropOneClassValidation(std::span<const SplitCandidate> samples, std::vector<Split>& assignments)
+{
+    std::set<std::string_view> classes;
+    for (std::size_t i = 0; i < samples.size(); ++i) {
+        if (assignments[i] == Split::validation) {
+            classes.insert(samples[i].foundClass);
+        }
+    }
+    if (classes.size() < 2) {
+        std::ranges::replace(assignments, Split::validation, Split::training);
+    }
+}
+
 }  // namespace
 
 std::uint64_t samplingRank(std::string_view name, std::uint64_t seed)
@@ -266,6 +281,7 @@ SplitResult splitSamples(std::span<const SplitCandidate> samples, const SplitSpe
     splitter.draw(Split::test, splitSpec.testShare, free);
     if (splitSpec.validationShare > 0.0 && !validated) {
         splitter.draw(Split::validation, splitSpec.validationShare, std::vector<bool>(samples.size(), true));
+        dropOneClassValidation(samples, splitter.assignments);
     }
     split.assignments = std::move(splitter.assignments);
     const std::unordered_map<std::uint64_t, Split> highest =

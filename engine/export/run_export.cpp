@@ -66,6 +66,12 @@ bool isModelFormat(const std::string& path)
     return format != nullptr && format->write == nullptr;
 }
 
+Result<void> checkModelChoice(const std::string& folder, ModelChoice model)
+{
+    const auto file = model.worker == ModelChoice::kBest ? io::readSummaryFile(folder) : std::nullopt;
+    return file && !file->summary.usedValidation ? noBestModelError() : Result<void>();
+}
+
 std::string modelFileIn(const std::string& folder, ModelChoice model)
 {
     const auto existing = [&folder](const char* name) {
@@ -73,7 +79,7 @@ std::string modelFileIn(const std::string& folder, ModelChoice model)
         std::error_code unreadable;
         return std::filesystem::exists(path, unreadable) ? path.string() : std::string();
     };
-    if (model.worker >= 0) {
+    if (model.worker >= 0 || !checkModelChoice(folder, model)) {
         return {};
     }
     const std::string best = model.worker == ModelChoice::kBest ? existing("best.onnx") : std::string();
@@ -93,6 +99,7 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
     if (format->write != nullptr) {
         return format->write(folder, path);
     }
+    GOSSIP_TRY(checkModelChoice(folder, model));
     const std::string source = modelFileIn(folder, model);
     if (source.empty()) {
         return error(GOSSIP_TEXT("%1 holds no trained model: the run has not ended, or trained none."), {folder});

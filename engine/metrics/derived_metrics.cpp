@@ -203,6 +203,13 @@ std::optional<LocalizedText> mergeNote(const Summary& summary)
         {std::to_string(summary.alteredMessages), formatDistance(summary.weightedSumMoved)}};
 }
 
+LocalizedText targetSplitNote(bool usedValidation)
+{
+    return {usedValidation ? GOSSIP_TEXT("target judged on the validation set")
+                           : GOSSIP_TEXT("target judged on the test set"),
+            {}};
+}
+
 TargetAccuracyMonitor::TargetAccuracyMonitor(const Scenario& scenario)
     : m_target(scenario.workload == Workload::training ? scenario.effectiveTargetAccuracy() : 0.0),
       m_metric(scenario.evaluation.metric)
@@ -210,7 +217,8 @@ TargetAccuracyMonitor::TargetAccuracyMonitor(const Scenario& scenario)
 
 void TargetAccuracyMonitor::add(const Record& record)
 {
-    const std::optional<double> accuracy = attainableAccuracy(record, m_metric);
+    const std::optional<double> accuracy =
+        record.metrics.validationScore ? attainableValidationScore(record) : attainableAccuracy(record, m_metric);
     if (!accuracy) {
         return;
     }

@@ -146,7 +146,13 @@ RaceRun laneOfComparedRun(const ComparedRun& run, const Comparison& by)
     common.stop.targetAccuracy = by.targetAccuracy;
     common.evaluation.metric = by.metric;
     TargetAccuracyMonitor goal(common);
-    race::appendToCurve(run.records, by.metric, goal, lane);
+    std::vector<Record> records = run.records;
+    if (!by.usesValidation) {  // All runs are then judged on the test set.
+        for (Record& record : records) {
+            record.metrics.validationScore.reset();
+        }
+    }
+    race::appendToCurve(records, by.metric, goal, lane);
     return lane;
 }
 
@@ -278,6 +284,10 @@ Comparison compareRuns(const std::vector<ComparedRun>& runs)
         }
     }
     comparison.metric = metric.value_or(Metric::accuracy);
+    comparison.usesValidation = std::ranges::all_of(runs, [&](const ComparedRun& run) {
+        return !isTrainingRun(run) ||
+               (run.scenario.evaluation.metric == comparison.metric && hasValidationScores(run.records));
+    });
     comparison.table = comparisonTable(runs, comparison);
     comparison.caveats = comparisonCaveats(runs);
     return comparison;

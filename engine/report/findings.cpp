@@ -46,8 +46,11 @@ Finding describeTarget(const TargetMetrics& metrics)
                      : GOSSIP_TEXT("At the end %1 of the test pictures are recognised."),
                  {accuracy}}};
     }
-    if (!metrics.reachedS) {
-        return {{GOSSIP_TEXT("The goal of %1 was not reached within %2 s: the model came to %3."),
+    if (!metrics.reachedS) {  // The test accuracy may be above a target that the validation set has missed.
+        return {{metrics.usedValidation
+                     ? GOSSIP_TEXT("The target of %1 was not reached on the validation set within %2 s. On the test "
+                                   "set the model came to %3.")
+                     : GOSSIP_TEXT("The goal of %1 was not reached within %2 s: the model came to %3."),
                  {goal, formatSeconds(metrics.durationS), accuracy}},
                 true};
     }

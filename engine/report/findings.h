@@ -31,6 +31,7 @@ struct TargetMetrics {
     std::optional<double> accuracy;  ///< Final attainable accuracy; nullopt if the model was never evaluated.
     bool isVirtualTime = true;
     Metric metric = Metric::accuracy;  ///< The metric of `accuracy`.
+    bool usedValidation = false;       ///< True if the target was judged on the validation set.
 };
 /// Describes whether and when the target accuracy was reached.
 Finding describeTarget(const TargetMetrics& metrics);

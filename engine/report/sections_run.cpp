@@ -35,7 +35,11 @@ LineFigure accuracyLines(const RunReportData& run)
     const Scenario& scenario = run.scenario();
     std::vector<Point> averaged;
     std::vector<Point> own;
+    std::vector<Point> validation;
     for (const Record& record : run.files.records) {
+        if (const auto score = attainableValidationScore(record)) {
+            validation.push_back({record.metrics.timeS, *score});
+        }
         if (const auto accuracy = attainableAccuracy(record, scenario.evaluation.metric)) {
             averaged.push_back({record.metrics.timeS, *accuracy});
         }
@@ -58,6 +62,10 @@ LineFigure accuracyLines(const RunReportData& run)
     }
     if (run.targetAccuracy() > 0.0) {
         figure.targetLine = {targetAccuracyLabel(scenario), run.targetAccuracy()};
+        if (!validation.empty()) {  // This is the curve that reaches the target.
+            figure.lines.push_back(
+                {{GOSSIP_TEXT("Validation set"), {}}, ColorRole::muted, downsamplePoints(std::move(validation))});
+        }
     }
     return figure;
 }
@@ -129,9 +137,9 @@ Table runMetricsTable(const RunReportData& run)
     const MetricsRow& last = run.lastMetrics();
     const auto atGoal = run.targetPoint();
     const LocalizedText clock{scenario.clock == Clock::simulated
-                                  ? GOSSIP_TEXT("virtual time; confirmed by the next test")
-                                  : GOSSIP_TEXT("real time; confirmed by the next test"),
-                              {}};
+                                  ? GOSSIP_TEXT("virtual time; confirmed by the next evaluation; %1")
+                                  : GOSSIP_TEXT("real time; confirmed by the next evaluation; %1"),
+                              {translatable(targetSplitNote(hasValidationScores(run.files.records)).str())}};
     std::vector<Table::Row> rows;
     if (run.targetAccuracy() > 0.0) {
         rows.push_back(metricRow({GOSSIP_TEXT("Time to %1"), {formatCompactPercent(run.targetAccuracy())}},
@@ -182,7 +190,8 @@ std::vector<LocalizedText> conclusionsOf(const RunReportData& run)
                                            .durationS = run.durationS(),
                                            .accuracy = run.accuracy(),
                                            .isVirtualTime = scenario.clock == Clock::simulated,
-                                           .metric = scenario.evaluation.metric}));
+                                           .metric = scenario.evaluation.metric,
+                                           .usedValidation = hasValidationScores(run.files.records)}));
     }
     if (const auto late = lateRecordingNote(scenario, run.files.records.front().metrics.timeS)) {
         findings.push_back({*late, true});

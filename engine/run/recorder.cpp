@@ -92,7 +92,8 @@ Recorder::Recorder(const Scenario& scenario, ClusterView& cluster, Scheduler& sc
       m_folder(folder),
       m_coordinator(coordinator),
       m_target(scenario),
-      m_diagnostics(scenario, cluster, m_net.get())
+      m_diagnostics(scenario, cluster, m_net.get()),
+      m_usesValidation(m_data && !m_data->validationOrder.empty())
 {}
 
 void Recorder::recordStart()
@@ -252,6 +253,10 @@ void Recorder::planOutputModels(ClusterSnapshot& snapshot, FlatArray mean, Pendi
 {
     const EvaluateOptions options{.samples = m_scenario.evaluation.samples};
     const EvaluateOptions inDetail{.samples = m_scenario.evaluation.samples, .probabilities = true};
+    const EvaluateOptions onValidation{.samples = m_scenario.evaluation.samples, .onValidation = true};
+    if (m_usesValidation) {
+        pending.outputModelOnValidation = pending.job->add(snapshot.server ? *snapshot.server : mean, onValidation);
+    }
     if (snapshot.server) {
         pending.averagedModel = pending.job->add(std::move(mean), options);
         pending.outputModel = pending.job->add(std::move(*snapshot.server), inDetail);
@@ -268,9 +273,11 @@ void Recorder::planOutputModels(ClusterSnapshot& snapshot, FlatArray mean, Pendi
         for (const std::vector<int>& island : snapshot.islands) {
             std::vector<std::size_t> members;
             std::transform(island.begin(), island.end(), std::back_inserter(members), indexOf);
-            pending.groups.emplace_back(
-                pending.record.groups.size(),
-                pending.job->add(metrics::averageModels(snapshot.parameters, members), options));
+            FlatArray model = metrics::averageModels(snapshot.parameters, members);
+            if (m_usesValidation) {
+                pending.groupsOnValidation.push_back(pending.job->add(model, onValidation));
+            }
+            pending.groups.emplace_back(pending.record.groups.size(), pending.job->add(std::move(model), options));
             pending.record.groups.push_back({snapshot.timeS, nameOfIsland(island), island, 0.0});
         }
     }
@@ -325,7 +332,6 @@ void Recorder::complete(PendingRecord& pending)
     }
     MetricsRow& metrics = pending.record.metrics;
     m_lastEvaluation = pending.job->result(*pending.outputModel);
-    keepBest(pending.job->parameters(*pending.outputModel));
     if (pending.averagedModel) {
         m_averagedModelAccuracy = pending.job->result(*pending.averagedModel).accuracy;
     }
@@ -337,15 +343,26 @@ void Recorder::complete(PendingRecord& pending)
         pending.record.groups[row].testAccuracy = own.accuracy;
         pending.record.groups[row].balancedAccuracy = own.balancedAccuracy;
     }
+    if (pending.outputModelOnValidation) {
+        completeValidation(pending);
+    }
     m_target.add(pending.record);
 }
 
-void Recorder::keepBest(const FlatArray& parameters)
+/// Writes the validation scores into the record, and keeps the output model if it is the best so far.
+void Recorder::completeValidation(PendingRecord& pending)
 {
-    const double score = scoreOf(*m_lastEvaluation, m_scenario.evaluation.metric);
-    const std::shared_ptr<const BestModel> before = best();
-    if (!before || score > before->score) {
-        auto now = std::make_shared<const BestModel>(BestModel{score, parameters});
+    const Metric metric = m_scenario.evaluation.metric;
+    for (std::size_t row = 0; row < pending.groupsOnValidation.size(); ++row) {
+        pending.record.groups[row].validationScore =
+            scoreOf(pending.job->result(pending.groupsOnValidation[row]), metric);
+    }
+    const std::size_t model = *pending.outputModelOnValidation;
+    const Evaluation evaluation = pending.job->result(model);
+    m_lastValidationScore = scoreOf(evaluation, metric);
+    pending.record.metrics.validationScore = m_lastValidationScore;
+    if (std::isfinite(evaluation.loss) && !isPastBest()) {
+        auto now = std::make_shared<const BestModel>(BestModel{m_lastValidationScore, pending.job->parameters(model)});
         const Lock lock(m_bestMutex);
         m_best = std::move(now);
     }
@@ -359,7 +376,8 @@ std::shared_ptr<const Recorder::BestModel> Recorder::best() const
 
 bool Recorder::isPastBest() const
 {
-    return m_lastEvaluation && best()->score > scoreOf(*m_lastEvaluation, m_scenario.evaluation.metric);
+    const std::shared_ptr<const BestModel> kept = best();
+    return kept && kept->score > m_lastValidationScore;
 }
 
 void Recorder::publish(bool wait)
@@ -430,14 +448,39 @@ void Recorder::serialize(Archive& archive)
                 archive(count);
             }
         }
-        BestModel kept = archive.isLoading() ? BestModel{0.0, FlatArray(m_cluster.work().flatSize())} : *best();
-        archive.bounded(kept.score, 0.0, 1.0);
-        archive.floats(kept.parameters);
-        if (archive.isLoading()) {
-            const Lock lock(m_bestMutex);
-            m_best = std::make_shared<const BestModel>(std::move(kept));
-        }
+        serializeValidation(archive);
     });
+}
+
+void Recorder::serializeValidation(Archive& archive)
+{
+    // Version 0.2.0 stored a test score here, followed by the model that it had chosen by that score. Such a run goes
+    // on without validation, because its target was judged on the test set so far and its files lack the column.
+    constexpr double kNoTestScore = -1.0;
+    double testScore = kNoTestScore;
+    archive.bounded(testScore, kNoTestScore, 1.0);
+    if (testScore >= 0.0) {
+        FlatArray skipped(m_cluster.work().flatSize());
+        archive.floats(skipped);
+        m_usesValidation = false;
+        return;
+    }
+    const bool usesValidation = archive.flag(m_usesValidation);
+    archive.bounded(m_lastValidationScore, 0.0, 1.0);
+    const std::shared_ptr<const BestModel> saved = best();
+    std::optional<BestModel> kept = saved ? std::optional(*saved) : std::nullopt;
+    archive.optional(kept, [&](BestModel& model) {
+        if (archive.isLoading()) {
+            model.parameters = FlatArray(m_cluster.work().flatSize());
+        }
+        archive.bounded(model.score, 0.0, 1.0);
+        archive.floats(model.parameters);
+    });
+    if (archive.isLoading()) {
+        m_usesValidation = m_usesValidation && usesValidation;
+        const Lock lock(m_bestMutex);
+        m_best = kept ? std::make_shared<const BestModel>(std::move(*kept)) : nullptr;
+    }
 }
 
 }  // namespace gossip

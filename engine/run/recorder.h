@@ -61,14 +61,16 @@ public:
     /// Returns the accuracy of the workers' averaged model at the latest evaluation, if the output model is the
     /// server's.
     [[nodiscard]] std::optional<double> averagedModelAccuracy() const { return m_averagedModelAccuracy; }
-    /// The output model with the best `evaluation.metric` so far.
+    /// Returns true if evaluations include the validation set. May be called from any thread.
+    [[nodiscard]] bool usesValidation() const { return m_usesValidation; }
+    /// The output model with the best validation score so far, or the latest of equally good ones.
     struct BestModel {
         double score = 0.0;
         FlatArray parameters;
     };
-    /// Returns null before the first evaluation. May be called from any thread.
+    /// Returns null before the first evaluation and without a validation set. May be called from any thread.
     [[nodiscard]] std::shared_ptr<const BestModel> best() const;
-    /// Returns true if the latest evaluation was worse than an earlier one.
+    /// Returns true if the latest validation score was worse than an earlier one.
     [[nodiscard]] bool isPastBest() const;
     [[nodiscard]] double evaluationCpuSeconds() const { return m_evaluationCpuSeconds; }
 
@@ -81,6 +83,8 @@ private:
         std::optional<std::size_t> averagedModel;                  ///< Set only if the output model is the server's.
         std::vector<std::pair<std::size_t, std::size_t>> workers;  ///< (row in record.workers, index in the job).
         std::vector<std::pair<std::size_t, std::size_t>> groups;   ///< (row in record.groups, index in the job).
+        std::optional<std::size_t> outputModelOnValidation;
+        std::vector<std::size_t> groupsOnValidation;  ///< One per row in record.groups, or empty.
     };
     [[nodiscard]] ClusterSnapshot snapshotAt(double nowS);
     [[nodiscard]] double conservedMean(const ClusterSnapshot& taken) const;
@@ -90,7 +94,8 @@ private:
     void planWorkers(ClusterSnapshot snapshot, PendingRecord& pending);
     void launch(const std::shared_ptr<EvaluationJob>& job);
     void complete(PendingRecord& pending);
-    void keepBest(const FlatArray& parameters);
+    void completeValidation(PendingRecord& pending);
+    void serializeValidation(Archive& archive);
     void publish(bool wait);
     void write(const Record& record, bool evaluated);
     [[nodiscard]] std::string nameOfIsland(const std::vector<int>& island) const;
@@ -114,6 +119,8 @@ private:
     double m_evaluationCpuSeconds = 0.0;
     std::optional<Evaluation> m_lastEvaluation;
     std::optional<double> m_averagedModelAccuracy;
+    bool m_usesValidation;  ///< Changes only while a checkpoint is loaded.
+    double m_lastValidationScore = 0.0;
     mutable Mutex m_bestMutex;
     std::shared_ptr<const BestModel> m_best GOSSIP_GUARDED_BY(m_bestMutex);
     std::optional<Record> m_lastRecord;

@@ -35,6 +35,7 @@ void Run::Impl::finalize(const Result<void>& recorded)
     m_summary.exchanges = m_cluster.network().exchanges();
     m_summary.bytesByNode = m_cluster.network().bytesByNode();
     m_summary.busySByNode = m_cluster.network().busyByNode(m_summary.final.metrics.timeS);
+    m_summary.usedValidation = m_recorder.usesValidation();
     m_summary.target = m_recorder.target().target();
     if (const auto reached = m_recorder.target().reached()) {
         m_summary.timeToTargetS = reached->timeS;
@@ -247,6 +248,12 @@ Result<void> Run::Impl::writeModel(const std::string& name, ModelChoice choice, 
     return {};
 }
 
+Error noBestModelError()
+{
+    return error(GOSSIP_TEXT("This run has no best model, because it was not evaluated on a validation set. Set "
+                             "dataset.split.validation_share, for example to 0.15, and start a new run."));
+}
+
 Result<FlatArray> Run::Impl::parametersOf(ModelChoice choice) const
 {
     if (choice.worker >= m_cluster.workers()) {
@@ -254,6 +261,9 @@ Result<FlatArray> Run::Impl::parametersOf(ModelChoice choice) const
                      {std::to_string(choice.worker), std::to_string(m_cluster.workers() - 1)});
     }
     if (choice.worker == ModelChoice::kBest) {
+        if (!m_recorder.usesValidation()) {
+            return noBestModelError();
+        }
         const std::shared_ptr<const Recorder::BestModel> best = m_recorder.best();
         return best ? Result<FlatArray>(best->parameters)
                     : error(GOSSIP_TEXT("Nothing has been evaluated yet, so no model is the best so far."));

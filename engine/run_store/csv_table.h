@@ -68,7 +68,8 @@ struct CsvTable {
     }
 
     /// Appends \p row as one line.
-    void append(CsvBuilder& csv, const Row& row) const
+    /// \param maxColumns  Leaves out the later columns, for a file that an older version began.
+    void append(CsvBuilder& csv, const Row& row, std::size_t maxColumns = SIZE_MAX) const
     {
         const auto write = [&]<class Value>(const Value& value) {
             if constexpr (std::is_member_pointer_v<Value>) {
@@ -77,8 +78,8 @@ struct CsvTable {
                 value.write(csv, row);
             }
         };
-        for (const CsvColumn<Row>& column : columns) {
-            std::visit(write, column.value);
+        for (std::size_t i = 0; i < std::min(columns.size(), maxColumns); ++i) {
+            std::visit(write, columns[i].value);
         }
         csv.endLine();
     }

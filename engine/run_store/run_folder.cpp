@@ -5,6 +5,7 @@
 #include "core/files.h"
 #include "core/folder_lock.h"
 #include "run_store/csv_builder.h"
+#include "run_store/csv_reader.h"
 #include "run_store/diagnostics_csv.h"
 #include "run_store/run_log.h"
 #include "run_store/run_tables.h"
@@ -15,6 +16,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <system_error>
 #include <utility>
@@ -74,6 +76,8 @@ struct RunFolder::Impl {
     bool hasTimeline = false;
     bool hasLedger = false;
     int workerCount = 0;
+    /// The number of columns in each resumed file's header. A file of an older version keeps its columns.
+    std::map<std::string, std::size_t> resumedColumns;
     CsvBuilder csv;  // Reused to avoid an allocation per record.
     std::optional<Error> failure;
 
@@ -170,9 +174,10 @@ struct RunFolder::Impl {
     template <class Row>
     Result<void> appendLines(platform::AppendFile& target, const CsvTable<Row>& table, const std::vector<Row>& rows)
     {
+        const auto resumed = resumedColumns.find(table.fileName);
         csv.clear();
         for (const Row& row : rows) {
-            table.append(csv, row);
+            table.append(csv, row, resumed != resumedColumns.end() ? resumed->second : table.columns.size());
         }
         return rows.empty() ? Result<void>() : target.append(csv.text());
     }
@@ -247,6 +252,9 @@ Result<void> RunFolder::resume(Marks marks, const Scenario& resolved)
     for (std::size_t i = 0; i < files.size() && result; ++i) {
         result =
             Impl::storeOpenedFile(platform::AppendFile::resume(m_impl->file(files[i].name), marks[i]), *files[i].file);
+        if (CsvReader reader(m_impl->file(files[i].name)); reader.next()) {
+            m_impl->resumedColumns[files[i].name] = reader.fields().size();
+        }
     }
     if (!result) {
         return result;

@@ -88,8 +88,9 @@ const CsvTable<MetricsRow>& metricsTable()
                     {"workers_alive", &MetricsRow::workersAlive},
                     {"samples_per_second", &MetricsRow::samplesPerSecond},
                     {"balanced_accuracy", &MetricsRow::balancedAccuracy},
-                    {"value_mean", &MetricsRow::valueMean}},
-        .addedColumns = 2};
+                    {"value_mean", &MetricsRow::valueMean},
+                    {"validation_score", &MetricsRow::validationScore}},
+        .addedColumns = 3};
     return table;
 }
 
@@ -131,8 +132,9 @@ const CsvTable<GroupRow>& groupsTable()
                                                       {"group", &GroupRow::group},
                                                       groupMembersColumn("workers"),
                                                       {"test_accuracy", &GroupRow::testAccuracy},
-                                                      {"balanced_accuracy", &GroupRow::balancedAccuracy}},
-                                          .addedColumns = 1};
+                                                      {"balanced_accuracy", &GroupRow::balancedAccuracy},
+                                                      {"validation_score", &GroupRow::validationScore}},
+                                          .addedColumns = 2};
     return table;
 }
 

@@ -388,6 +388,7 @@ const std::vector<SummaryKey>& summaryKeys()
         {"warnings", [](Source s) { return warningsJson(s.scenario, s.summary); }, readSummaryWarnings},
         {"final", [](Source s) { return finalMetrics(s.summary.final.metrics); }, readFinalMetrics},
         {"mean_model_could_exist", [](Source s) { return s.summary.final.averagedModelAttainable; }},
+        memberKey("used_validation", &Summary::usedValidation),
         memberKey("target", &Summary::target),
         {"target_metric", [](Source s) { return nameOf(s.scenario.evaluation.metric); }},
         memberKey("time_to_target_s", &Summary::timeToTargetS),

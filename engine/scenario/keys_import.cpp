@@ -235,8 +235,8 @@ void addSplitKeys(Keys& keys)
     keys.push_back(valueKey(
         "dataset.split.validation_share", {0, 0.5},
         {GOSSIP_TEXT("Share for validation"),
-         GOSSIP_TEXT(
-             "Of every class: a threshold chosen on the test part would make the test look too good. 0: none.")},
+         GOSSIP_TEXT("Of every class, held out from training. It judges the target and chooses the best model and the "
+                     "threshold, so that the test set chooses nothing. 0: none.")},
         [](auto& s) -> auto& { return s.dataset.split.validationShare; }));
     keys.push_back(valueKey(
         "dataset.split.seed", {0, kMaxSafeInteger},

@@ -126,10 +126,9 @@ Result<void> checkLabelNoise(const Scenario& s)
 Result<void> checkSplit(const SplitSpec& split)
 {
     if (split.testShare + split.validationShare >= 1.0) {
-        return error(
-            GOSSIP_TEXT("dataset.split: %1 for testing and %2 for choosing a threshold leave nothing to learn from; "
-                        "allowed: less than 1 together"),
-            {formatForError(split.testShare), formatForError(split.validationShare)});
+        return error(GOSSIP_TEXT("dataset.split: %1 for testing and %2 for validation leave nothing to learn from; "
+                                 "allowed: less than 1 together"),
+                     {formatForError(split.testShare), formatForError(split.validationShare)});
     }
     if (split.kind == SplitKind::group && split.groupFrom == GroupSource::pattern && split.pattern.empty()) {
         return error(

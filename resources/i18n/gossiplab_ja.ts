@@ -2176,7 +2176,7 @@
     </message>
     <message>
         <source>These data have no validation part; dataset.split.validation_share makes one.</source>
-        <translation>このデータには、しきい値を選ぶための部分がありません。dataset.split.validation_share で取り分けられます。</translation>
+        <translation>このデータには検証データがありません。dataset.split.validation_share で取り分けられます。</translation>
     </message>
     <message>
         <source>dataset.import.good_class: there is no class %1; allowed: %2</source>
@@ -2615,7 +2615,7 @@
         <translation>training.precision：このプロセッサでは、oneDNN が bf16 で計算できません（AVX-512 が必要です）。f32 か auto を選んでください。</translation>
     </message>
     <message>
-        <source>dataset.split: %1 for testing and %2 for choosing a threshold leave nothing to learn from; allowed: less than 1 together</source>
+        <source>dataset.split: %1 for testing and %2 for validation leave nothing to learn from; allowed: less than 1 together</source>
         <translation>dataset.split：テスト用 %1 と検証用 %2 を取ると、学習用が残りません。合わせて1より小さくしてください</translation>
     </message>
     <message>
@@ -2743,8 +2743,8 @@
         <translation>検証用</translation>
     </message>
     <message>
-        <source>Of every class: a threshold chosen on the test part would make the test look too good. 0: none.</source>
-        <translation>各種類から取る割合です。しきい値をテスト用で選ぶと、成績が実際より良く見えてしまいます。0：取りません。</translation>
+        <source>Of every class, held out from training. It judges the target and chooses the best model and the threshold, so that the test set chooses nothing. 0: none.</source>
+        <translation>各クラスから取り分け、学習には使わない割合です。目標の判定と、最良のモデルや判定しきい値の選択に使い、テストデータでは何も選ばないようにします。0：取りません。</translation>
     </message>
     <message>
         <source>Seed of the split</source>
@@ -3101,6 +3101,14 @@
     <message>
         <source>The goal of %1 was not reached within %2 s: the model came to %3.</source>
         <translation>目標の%1には%2秒以内に届きませんでした。モデルの正解率は%3でした。</translation>
+    </message>
+    <message>
+        <source>The target of %1 was not reached on the validation set within %2 s. On the test set the model came to %3.</source>
+        <translation>検証データでは、%2秒以内に目標の%1に届きませんでした。テストデータでの結果は%3です。</translation>
+    </message>
+    <message>
+        <source>Validation set</source>
+        <translation>検証データ</translation>
     </message>
     <message>
         <source>The goal of %1 was reached after %2 s of virtual time; at the end %3 of the test pictures are recognised.</source>
@@ -3579,8 +3587,16 @@
         <translation>判定しきい値 %1</translation>
     </message>
     <message>
-        <source>virtual time; confirmed by the next test</source>
-        <translation>仮想時間。次の測定でも目標以上</translation>
+        <source>virtual time; confirmed by the next evaluation; %1</source>
+        <translation>仮想時間。次の測定でも目標以上。%1</translation>
+    </message>
+    <message>
+        <source>target judged on the validation set</source>
+        <translation>目標の判定は検証データ</translation>
+    </message>
+    <message>
+        <source>target judged on the test set</source>
+        <translation>目標の判定はテストデータ</translation>
     </message>
     <message>
         <source>headers and repeats included</source>
@@ -3989,6 +4005,10 @@
     <message>
         <source>Nothing has been evaluated yet, so no model is the best so far.</source>
         <translation>まだ一度も測っていないので、いちばんよいモデルは決まっていません。</translation>
+    </message>
+    <message>
+        <source>This run has no best model, because it was not evaluated on a validation set. Set dataset.split.validation_share, for example to 0.15, and start a new run.</source>
+        <translation>この実験は検証データで評価していないため、最良のモデルはありません。dataset.split.validation_share を 0.15 などに設定して、新しく実験してください。</translation>
     </message>
     <message>
         <source>Record who waited for whom</source>
@@ -5255,8 +5275,8 @@
         <translation>記録は実験の %1 秒目から始まっています。それより前に、目標に届いていた可能性があります。それまでに故障したPCの通信量は数えていません。</translation>
     </message>
     <message>
-        <source>real time; confirmed by the next test</source>
-        <translation>実時間。次の測定でも目標以上</translation>
+        <source>real time; confirmed by the next evaluation; %1</source>
+        <translation>実時間。次の測定でも目標以上。%1</translation>
     </message>
     <message>
         <source>Of a run on several PCs a folder keeps only model.onnx. Single workers&apos; models are exported from the window that watches it.</source>
@@ -5891,6 +5911,10 @@
     <message>
         <source>Balanced</source>
         <translation>種類を均等に数えた値</translation>
+    </message>
+    <message>
+        <source>Validation set</source>
+        <translation>検証データ</translation>
     </message>
     <message>
         <source>Goal %1</source>
@@ -7230,8 +7254,8 @@ Hキーで復旧します。</translation>
         <translation>すべてのテスト用データでモデルを試します。実験中でも使えます</translation>
     </message>
     <message>
-        <source>Best so far</source>
-        <translation>いちばんよかった時点</translation>
+        <source>Best on validation data</source>
+        <translation>検証データで最良のモデル</translation>
     </message>
     <message>
         <source>The file is being written …</source>

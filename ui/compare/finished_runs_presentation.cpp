@@ -62,11 +62,11 @@ QString faultsText(const gossip::Scenario& scenario)
     return all.isEmpty() ? kNone : all.join(QStringLiteral("; "));
 }
 
-/// Returns true if the key has an effect in the scenario. Import and split settings apply only to a user dataset.
+/// Returns true if the key has an effect in the scenario. A user dataset has all import and split settings.
 bool keyApplies(const gossip::Scenario& scenario, const std::string& path)
 {
     const bool isOfImport = path.starts_with("dataset.import.") || path.starts_with("dataset.split.");
-    return isOfImport ? !scenario.dataset.path.empty() : fieldApplies(scenario, path);
+    return (isOfImport && !scenario.dataset.path.empty()) || fieldApplies(scenario, path);
 }
 
 QString valueText(const gossip::Scenario& scenario, const SweepKey& key)

@@ -450,6 +450,12 @@ bool fieldApplies(const gossip::Scenario& scenario, const std::string& path)
     if (startsWith(path, "dataset.surface.")) {
         return scenario.dataset.path.empty() && scenario.dataset.id == "surface";
     }
+    if (path == "dataset.split.validation_share") {
+        return scenario.dataset.path.empty();  // A built-in dataset has no import page.
+    }
+    if (path == "dataset.split.seed") {
+        return scenario.dataset.path.empty() && scenario.dataset.split.validationShare > 0.0;
+    }
     if (startsWith(path, "dataset.import.") || startsWith(path, "dataset.split.")) {
         return false;  // These are edited on the import page, where their effect is visible.
     }

@@ -36,7 +36,8 @@ AccuracyChart::AccuracyChart(TimeAxis* axis, QWidget* parent)
       m_unattainable(addLine(QString(), {unattainableCurveColor, 3.0})),
       m_averaged(addLine(QString(), {[this] { return protocolColor(); }, 3.0})),
       m_balanced(
-          addLine(QStringLiteral("balanced_accuracy_percent"), {[this] { return protocolColor(); }, 2.0, Qt::DotLine}))
+          addLine(QStringLiteral("balanced_accuracy_percent"), {[this] { return protocolColor(); }, 2.0, Qt::DotLine})),
+      m_validation(addLine(QString(), {[this] { return protocolColor(); }, 2.0, Qt::DashLine}))
 {
     m_averaged.rawValues = m_unattainable.rawValues = &m_rawMean;
     m_raw.showEndLabel = false;
@@ -66,6 +67,7 @@ void AccuracyChart::configure()
     m_unattainable.label = tr("If collected");
     m_local.label = tr("Workers' models");
     m_balanced.label = tr("Balanced");
+    m_validation.label = tr("Validation set");
     for (std::size_t i = 0; i < m_islandNames.size(); ++i) {
         m_islands[i]->label = islandLabel(m_islandNames[i]);
     }
@@ -94,6 +96,7 @@ void AccuracyChart::appendData(const gossip::RunUpdate& update)
     for (const gossip::Record& record : update.delta.records) {
         appendAveraged(record);
         appendBalanced(record);
+        appendValidation(record);
         appendWorkers(record);
         appendIslands(record);
     }
@@ -130,6 +133,14 @@ void AccuracyChart::appendBalanced(const gossip::Record& record)
     const auto balanced = gossip::attainableAccuracy(record, gossip::Metric::balancedAccuracy);
     if (balanced && usesBalancedAccuracy()) {
         m_balanced.buffer.append(record.metrics.timeS, 100.0 * *balanced);
+    }
+}
+
+void AccuracyChart::appendValidation(const gossip::Record& record)
+{
+    const auto score = gossip::attainableValidationScore(record);
+    if (score && scenario().effectiveTargetAccuracy() > 0.0) {
+        m_validation.buffer.append(record.metrics.timeS, 100.0 * *score);
     }
 }
 

@@ -42,6 +42,7 @@ protected:
 private:
     void appendAveraged(const gossip::Record& record);
     void appendBalanced(const gossip::Record& record);
+    void appendValidation(const gossip::Record& record);
     void appendWorkers(const gossip::Record& record);
     void appendIslands(const gossip::Record& record);
     void updateReferences();
@@ -61,7 +62,8 @@ private:
     ChartLine& m_local;
     ChartLine& m_unattainable;
     ChartLine& m_averaged;
-    ChartLine& m_balanced;  ///< Used only if the target metric is balanced accuracy.
+    ChartLine& m_balanced;    ///< Used only if the target metric is balanced accuracy.
+    ChartLine& m_validation;  ///< Used only if a target is judged on the validation set.
     std::vector<ChartLine*> m_islands;
     std::vector<std::string> m_islandNames;  // The island that each curve in m_islands shows.
 };

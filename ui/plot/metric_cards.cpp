@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/plot/metric_cards.h"
 
+#include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/role.h"
@@ -54,6 +55,12 @@ QString islandsText(const std::vector<gossip::GroupRow>& islands, const gossip::
 }
 
 }  // namespace
+
+QString targetToolTip(const RunOverview& facts)
+{
+    return facts.targetAccuracy > 0.0 && facts.accuracy ? engineText(gossip::targetSplitNote(facts.usedValidation))
+                                                        : QString();
+}
 
 MetricCard::MetricCard(QWidget* parent)
     : QFrame(parent),
@@ -184,6 +191,7 @@ void MetricCards::applyImmediately(const RunOverview& facts)
 
 void MetricCards::refresh()
 {
+    m_cards[0]->setToolTip(targetToolTip(m_facts));
     if (m_scenario.workload == gossip::Workload::training) {
         showAccuracy();
     } else {

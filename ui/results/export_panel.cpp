@@ -244,8 +244,11 @@ void ExportPanel::fillModels()
     const int workers = ofFolder ? 0 : gossip::effectiveWorkerCount(scenario);
     const int chosen = std::max(0, m_model->currentIndex());
     QStringList names{tr("Mean model")};
-    if (!ofFolder || QFileInfo::exists(m_run->folder() + QLatin1String("/best.onnx"))) {
-        names << tr("Best so far");
+    const bool hasBest = ofFolder ? m_run->summary() != nullptr && m_run->summary()->usedValidation &&
+                                        QFileInfo::exists(m_run->folder() + QLatin1String("/best.onnx"))
+                                  : m_run->dataset() && m_run->dataset()->validation.count() > 0;
+    if (hasBest) {
+        names << tr("Best on validation data");
     }
     const int firstWorker = int(names.size());
     for (int worker = 0; worker < workers; ++worker) {

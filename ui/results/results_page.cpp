@@ -321,6 +321,7 @@ void ResultsPage::showMetrics()
         return;
     }
     const gossip::Scenario& scenario = m_run->scenario();
+    m_cards[1]->setToolTip(targetToolTip(m_facts));
     if (scenario.workload == gossip::Workload::training) {
         showTrainingMetrics(scenario);
     } else {

@@ -113,6 +113,7 @@ void applyRecord(const gossip::Record& record, RunOverview& facts)
         return;  // No new evaluation: keep the last accuracy together with its attainability.
     }
     facts.accuracy = row.testAccuracy;
+    facts.usedValidation = row.validationScore.has_value();
     facts.averagedBalancedAccuracy = row.balancedAccuracy;
     facts.attainableBalancedAccuracy = gossip::attainableAccuracy(record, gossip::Metric::balancedAccuracy);
     facts.averagedModelAttainable = record.averagedModelAttainable;

@@ -46,6 +46,8 @@ struct RunOverview {
     double targetAccuracy = 0.0;                       ///< 0 if there is no target.
     gossip::Metric metric = gossip::Metric::accuracy;  ///< The metric that the target refers to.
     std::optional<double> attainableBalancedAccuracy;  ///< The latest balanced accuracy that counts toward the target.
+    /// True once an evaluation has included the validation set, on which the target is then judged.
+    bool usedValidation = false;
     /// The time of the first of two consecutive evaluations that meet the target.
     std::optional<double> targetReachedS;
     /// The best accuracy possible with one site's classes; set only if classes are partitioned by site.

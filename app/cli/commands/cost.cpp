@@ -133,9 +133,11 @@ std::string costText(const RunFiles& run, const CostEstimate& exact, const CostA
     };
     line("Run", run.scenario.name + ", " + formatDuration(estimate.seconds) + " of " + clock);
     if (TargetAccuracyMonitor(run.scenario).target() > 0.0) {
-        line("Goal", estimate.secondsToTarget ? "reached after " + formatDuration(*estimate.secondsToTarget) + ", " +
-                                                    gigabytes(estimate.gigabytesToTarget.value_or(0.0))
-                                              : "not reached");
+        const std::string reached = estimate.secondsToTarget
+                                        ? "reached after " + formatDuration(*estimate.secondsToTarget) + ", " +
+                                              gigabytes(estimate.gigabytesToTarget.value_or(0.0))
+                                        : "not reached";
+        line("Goal", reached + "; " + targetSplitNote(hasValidationScores(run.records)).str());
     }
     line("Machine time", machineTime(estimate.machineHours) + priced(prices.machineHour, estimate.machineCost));
     line("Data sent", gigabytes(estimate.gigabytes) + priced(prices.gigabyte, estimate.trafficCost));

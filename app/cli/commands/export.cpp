@@ -70,7 +70,8 @@ int exportFromCheckpoint(const ExportArguments& arguments)
 /// Exports a folder to a file for another program. Returns the exit code.
 int exportCommand(const ExportArguments& arguments)
 {
-    if (isModelFormat(arguments.file) && modelFileIn(arguments.folder, arguments.model).empty()) {
+    if (isModelFormat(arguments.file) && checkModelChoice(arguments.folder, arguments.model) &&
+        modelFileIn(arguments.folder, arguments.model).empty()) {
         return exportFromCheckpoint(arguments);
     }
     const Result<std::vector<LocalizedText>> written = exportFolder(arguments.folder, arguments.file, arguments.model);
@@ -100,7 +101,7 @@ void addExportCommand(CLI::App& app, int& exitCode)
     };
     command
         ->add_option_function<std::string>("--model", setModel,
-                                           "Of .onnx and .safetensors: mean (default), best (of the best evaluation), "
+                                           "Of .onnx and .safetensors: mean (default), best (on the validation set), "
                                            "or a worker's number, counted from 0")
         ->type_name("WHICH");
     command->add_flag("--quiet", arguments->quiet, "No progress on standard error");

@@ -19,6 +19,7 @@ private Q_SLOTS:
     void theTraceShowsWaitsBetweenWorkers_data();
     void theTraceShowsWaitsBetweenWorkers();
     void aWorkersModelComesFromTheSavedState();
+    void aRunWithAValidationSetHasABestModel();
     void everyFileEmbedsItsScenario_data();
     void everyFileEmbedsItsScenario();
     void foldersAndTablesShowTheirScenario();
@@ -183,8 +184,21 @@ void TestCliExport::aWorkersModelComesFromTheSavedState()
     QVERIFY(first != mean);
     QVERIFY(second != mean);
     QVERIFY(first != second);
-    QVERIFY(model(QStringLiteral("best")).size() == mean.size());
+    QVERIFY(model(QStringLiteral("best")).contains("dataset.split.validation_share"));
     QVERIFY(model(QStringLiteral("4")).contains("no worker 4"));
+}
+
+void TestCliExport::aRunWithAValidationSetHasABestModel()
+{
+    run(QStringLiteral("validated"),
+        {QStringLiteral("clock=simulated"), QStringLiteral("dataset.split.validation_share=0.1")});
+    const test::Ended ended =
+        test::cli({QStringLiteral("export"), at(QStringLiteral("validated")), at(QStringLiteral("chosen.onnx")),
+                   QStringLiteral("--model"), QStringLiteral("best")});
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    const QString best = at(QStringLiteral("validated/best.onnx"));
+    QCOMPARE(test::contentOf(at(QStringLiteral("chosen.onnx"))),
+             test::contentOf(QFile::exists(best) ? best : at(QStringLiteral("validated/model.onnx"))));
 }
 
 void TestCliExport::everyFileEmbedsItsScenario_data()

@@ -7,6 +7,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
+#include <tuple>
+#include <vector>
 
 using namespace gossip;
 
@@ -22,6 +25,8 @@ private Q_SLOTS:
     void surfacesHaveTheNoiseThatIsAskedFor();
     void sitesHaveMostlyTheirOwnDefects();
     void limitsKeepSitesAndImagesTogether();
+    void aValidationSetIsHeldOutFromTheTrainingImages();
+    void tooFewImagesGiveNoValidationSet();
     void mnistIsFoundWhereItIsPut_data();
     void mnistIsFoundWhereItIsPut();
 };
@@ -153,6 +158,56 @@ void TestBuiltinDatasets::limitsKeepSitesAndImagesTogether()
     spec.trainLimit = 31;
     QCOMPARE(datasets::trainingCount(spec), 31);
     QCOMPARE(some.train.groups, std::vector<std::uint16_t>(all.train.groups.begin(), all.train.groups.begin() + 31));
+}
+
+void TestBuiltinDatasets::aValidationSetIsHeldOutFromTheTrainingImages()
+{
+    DatasetSpec spec;
+    spec.id = "surface";
+    spec.surface.count = 200;
+    const DatasetPtr whole = *datasets::load(spec);
+    QCOMPARE(whole->validation.count(), std::size_t(0));
+    spec.split.validationShare = 0.25;
+    const DatasetPtr data = *datasets::load(spec);
+    QVERIFY(data->test.pixels == whole->test.pixels && data->test.labels == whole->test.labels);
+
+    const auto samplesOf = [size = data->shape.size()](const LabeledSamples& split) {
+        std::multiset<std::tuple<int, int, QByteArray>> samples;
+        for (std::size_t i = 0; i < split.count(); ++i) {
+            samples.emplace(split.labels.at(i), split.groups.at(i),
+                            QByteArray(reinterpret_cast<const char*>(&split.pixels.at(i * size)), qsizetype(size)));
+        }
+        return samples;
+    };
+    auto both = samplesOf(data->train);
+    both.merge(samplesOf(data->validation));
+    QVERIFY(both == samplesOf(whole->train));
+    for (int label = 0; label < int(data->classNames.size()); ++label) {
+        const auto expected = 0.25 * double(std::ranges::count(whole->train.labels, label));
+        QVERIFY(std::abs(double(std::ranges::count(data->validation.labels, label)) - expected) <= 0.5);
+        for (int site = 0; site < spec.surface.sites; ++site) {
+            const double ofSite = 0.25 * double(countOf(whole->train, label, site));
+            QVERIFY(std::abs(double(countOf(data->validation, label, site)) - ofSite) <= 1.5);
+        }
+    }
+    QVERIFY(std::abs(datasets::trainingCount(spec) - int(data->train.count())) <= 3);
+
+    QVERIFY((*datasets::load(spec))->validation.pixels == data->validation.pixels);
+    spec.split.seed = 2;
+    QVERIFY((*datasets::load(spec))->validation.pixels != data->validation.pixels);
+}
+
+void TestBuiltinDatasets::tooFewImagesGiveNoValidationSet()
+{
+    DatasetSpec spec;
+    spec.id = "stripes";  // Its four classes alternate.
+    spec.split.validationShare = 0.5;
+    spec.trainLimit = 5;
+    QCOMPARE((*datasets::load(spec))->validation.count(), std::size_t(0));
+    spec.trainLimit = 6;
+    const DatasetPtr data = *datasets::load(spec);
+    QCOMPARE(data->validation.count(), std::size_t(2));
+    QCOMPARE(std::set(data->train.labels.begin(), data->train.labels.end()).size(), std::size_t(4));
 }
 
 void TestBuiltinDatasets::mnistIsFoundWhereItIsPut_data()

@@ -94,6 +94,8 @@ private Q_SLOTS:
     void unusableDatasetsGiveOneError_data();
     void unusableDatasetsGiveOneError();
     void aFrozenTestSetKeepsItsMembers();
+    void aLaterValidationShareKeepsTheFrozenTestSet();
+    void aTinyDatasetHasNoValidationSet();
     void aLimitKeepsTheFrozenTestSet();
     void aMovedFolderKeepsItsTestSet();
     void concurrentFreezesLoseNoTestImages();
@@ -470,6 +472,37 @@ void TestUserImport::aFrozenTestSetKeepsItsMembers()
     QCOMPARE(kept.entryList(QDir::Files).size(), 1);
     idxfiles::write(kept, kept.entryList(QDir::Files).first(), "{\"subject\": 3, \"names");
     QVERIFY(loadFrozenTestSet(asked.dataset).empty());
+}
+
+void TestUserImport::aLaterValidationShareKeepsTheFrozenTestSet()
+{
+    write(user_files::images("a", 30, 1) + user_files::images("b", 30, 2));
+    const DatasetPtr first = *load(scenario().dataset);
+    QVERIFY(freezeTestSet(scenario().dataset, *first));
+    write(user_files::images("a/new", 60, 5));
+    const DatasetSpec validated = scenario({"dataset.split.validation_share=0.2"}).dataset;
+    const DatasetPtr later = *load(validated);
+    QVERIFY(later->validation.count() > 0);
+    QVERIFY(std::ranges::includes(namesOf(later->test), namesOf(first->test)));
+    QCOMPARE(later->test.names, (*load(scenario().dataset))->test.names);
+
+    // Version 0.2.0 stored the share in the file.
+    const QDir kept(m_folder->filePath(QStringLiteral("share/gossiplab/tested")));
+    QFile file(kept.filePath(kept.entryList(QDir::Files).first()));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    QByteArray text = file.readAll();
+    QVERIFY(text.contains(",0.2,0.0,") && file.remove());
+    idxfiles::write(kept, QStringLiteral("old.json"), text.replace(",0.2,0.0,", ",0.2,0.15,"));
+    QCOMPARE(loadFrozenTestSet(validated).size(), first->test.count());
+}
+
+void TestUserImport::aTinyDatasetHasNoValidationSet()
+{
+    write(user_files::images("a", 10, 1) + user_files::images("b", 2, 2));
+    const DatasetPtr data = *load(scenario({"dataset.split.validation_share=0.5"}).dataset);
+    QCOMPARE(data->validation.count(), std::size_t(0));
+    QCOMPARE(data->train.names, (*load(scenario().dataset))->train.names);
+    QCOMPARE(std::ranges::count(data->train.labels, 1), 1);
 }
 
 void TestUserImport::aLimitKeepsTheFrozenTestSet()

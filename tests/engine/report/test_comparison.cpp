@@ -67,6 +67,7 @@ private Q_SLOTS:
     void theNumberOfComparedRunsIsLimited();
     void aRaceHasTheSameMetricsRunByRun();
     void allRunsAreTimedToTheLowestTarget();
+    void allRunsAreTimedOnTheSameSplit();
     void incomparableRunsGetACaveat();
     void averagingRunsShowTheirConsensusDistance();
 };
@@ -180,6 +181,20 @@ void TestComparison::allRunsAreTimedToTheLowestTarget()
     QCOMPARE(cell(comparison, 1, "Data sent until then [MB]"), std::string("6.00"));
     QCOMPARE(cell(comparison, 2, "Time to 55 % [s]"), std::string("not reached"));
     QCOMPARE(cell(comparison, 2, "Data sent in all [MB]"), std::string("3.00"));
+}
+
+void TestComparison::allRunsAreTimedOnTheSameSplit()
+{
+    const ComparedRun plain = runOf(small({"evaluation.goal=0.55"}));
+    ComparedRun validated = plain;
+    for (Record& record : validated.records) {
+        record.metrics.validationScore = *record.metrics.testAccuracy - 0.2;
+    }
+    QCOMPARE(cell(compareRuns({validated, validated}), 0, "Time to 55 % [s]"), std::string("8.00"));
+    QCOMPARE(cell(compareRuns({validated, plain}), 0, "Time to 55 % [s]"), std::string("6.00"));
+    ComparedRun balanced = validated;  // Its validation scores are not in the metric of the comparison.
+    balanced.scenario.evaluation.metric = Metric::balancedAccuracy;
+    QCOMPARE(cell(compareRuns({balanced, validated}), 0, "Time to 55 % [s]"), std::string("6.00"));
 }
 
 void TestComparison::incomparableRunsGetACaveat()

@@ -83,6 +83,8 @@ void TestReportFindings::aMissedTargetIsANegativeFinding()
     targetMetrics.reachedS.reset();
     QVERIFY(describeTarget(targetMetrics).isNegative);
     QVERIFY(containsText(describeTarget(targetMetrics).sentence, "not reached within 4.00 s"));
+    targetMetrics.usedValidation = true;
+    QVERIFY(containsText(describeTarget(targetMetrics).sentence, "not reached on the validation set"));
     targetMetrics.targetAccuracy = 0.0;
     QVERIFY(!describeTarget(targetMetrics).isNegative);
     targetMetrics.accuracy.reset();

@@ -173,12 +173,14 @@ void TestRunFolder::columnsHaveTheOrderOfTheContract()
         content("metrics.csv"),
         QByteArray("time_s,steps,epochs,train_loss,test_loss,test_accuracy,worker_accuracy_min,worker_accuracy_mean,"
                    "consensus_distance,relative_consensus_distance,messages_sent,messages_delivered,messages_lost,"
-                   "bytes_sent,staleness_mean,workers_alive,samples_per_second,balanced_accuracy,value_mean\n"));
+                   "bytes_sent,staleness_mean,workers_alive,samples_per_second,balanced_accuracy,value_mean,"
+                   "validation_score\n"));
     QCOMPARE(content("workers.csv"),
              QByteArray("time_s,worker,steps,train_loss,distance_to_mean,sum_weight,inbox,staleness,"
                         "alive,speed,log2_sum_weight,test_accuracy,probability,value\n"));
     QCOMPARE(content("events.csv"), QByteArray("time_s,kind,subject,detail\n"));
-    QCOMPARE(content("groups.csv"), QByteArray("time_s,group,workers,test_accuracy,balanced_accuracy\n"));
+    QCOMPARE(content("groups.csv"),
+             QByteArray("time_s,group,workers,test_accuracy,balanced_accuracy,validation_score\n"));
     QCOMPARE(content("exchanges.csv"), QByteArray("from,to,sent,delivered,lost,bytes\n"));
 }
 
@@ -354,11 +356,11 @@ void TestRunFolder::killedWriterLeavesWholeLinesButForTheLast()
 void TestRunFolder::tablesReadWhatTheyWriteAndOlderLines()
 {
     const auto& table = io::groupsTable();
-    std::vector<std::string> fields{"0.5", "north", "0 12", "0.25", "0.125"};
+    std::vector<std::string> fields{"0.5", "north", "0 12", "0.25", "0.125", "0.75"};
     const std::optional<GroupRow> row = table.parse(fields);
     QVERIFY(row);
-    QCOMPARE(table.text({*row}),
-             std::string("time_s,group,workers,test_accuracy,balanced_accuracy\n0.5,north,0 12,0.25,0.125\n"));
+    QCOMPARE(table.text({*row}), std::string("time_s,group,workers,test_accuracy,balanced_accuracy,validation_score\n"
+                                             "0.5,north,0 12,0.25,0.125,0.75\n"));
     fields.emplace_back("1");
     QVERIFY(!table.parse(fields));
     fields.resize(4);

@@ -236,6 +236,6 @@ row("size without width", R"({"dataset": {"import": {"size": 64}}})",
 row("a class merged into two", R"({"dataset": {"import": {"classes": {"a": ["x"], "b": ["x"]}}}})",
     "dataset.import.classes.b: \"x\" belongs to another class already; allowed: one");
 row("parts that leave nothing", R"({"dataset": {"split": {"test_share": 0.6, "validation_share": 0.5}}})",
-    "dataset.split: 0.6 for testing and 0.5 for choosing a threshold leave nothing to learn from; allowed: less than 1 together");
+    "dataset.split: 0.6 for testing and 0.5 for validation leave nothing to learn from; allowed: less than 1 together");
 row("lots without a pattern", R"({"dataset": {"split": {"kind": "group", "group_from": "pattern"}}})",
     "dataset.split.pattern: missing; allowed: a regular expression with one group in parentheses, such as ^([^_]+)_");

@@ -205,7 +205,7 @@ void TestResultsPage::onnxOfAnyWorkerIsWrittenOffTheWindowsThread()
 {
     runToTheEnd();
     auto* models = m_page->exports()->findChild<QComboBox*>();
-    QCOMPARE(models->count(), 4);  // The averaged model, the best model and two workers.
+    QCOMPARE(models->count(), 3);  // The averaged model and two workers. Only a validation set gives a best model.
     QList<QByteArray> written;
     for (int choice = 0; choice < models->count(); ++choice) {
         models->setCurrentIndex(choice);
@@ -218,8 +218,8 @@ void TestResultsPage::onnxOfAnyWorkerIsWrittenOffTheWindowsThread()
         written << file.readAll();
         QVERIFY(written.last().size() > 1000);
     }
-    QVERIFY(written[0] != written[2]);
-    QVERIFY(written[2] != written[3]);
+    QVERIFY(written[0] != written[1]);
+    QVERIFY(written[1] != written[2]);
 }
 
 void TestResultsPage::exportToAnImpossiblePlaceIsExplained()
@@ -325,8 +325,7 @@ void TestResultsPage::anOpenedFolderExportsItsModel()
     QVERIFY(ended.wait(kRunMs));
     QVERIFY(m_workspace->run()->engineRun() == nullptr);
     QVERIFY(m_page->findChild<QPushButton*>(QStringLiteral("exportOnnx"))->isEnabled());
-    // On the live clock an earlier evaluation is sometimes the best, which adds one choice.
-    QCOMPARE(choice->count(), QFile::exists(folder + QStringLiteral("/best.onnx")) ? 2 : 1);
+    QCOMPARE(choice->count(), 1);
     choice->setCurrentIndex(0);
     const QString taken = m_folder->filePath(QStringLiteral("taken.onnx"));
     m_page->exports()->exportModel(taken);

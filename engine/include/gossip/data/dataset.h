@@ -39,7 +39,7 @@ struct Dataset {
     std::vector<std::string> classNames;  ///< One English name per class.
     LabeledSamples train;
     LabeledSamples test;
-    LabeledSamples validation = {};  ///< Used to choose thresholds. Empty unless the split settings request it.
+    LabeledSamples validation = {};            ///< Used for every choice. Empty unless the split settings request it.
     std::vector<std::string> groupNames = {};  ///< User datasets only: the sites that the samples come from.
     /// User datasets only: JSON that describes how a file is converted to a sample. It is stored in the run folder and
     /// in exported models.

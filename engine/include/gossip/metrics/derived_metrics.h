@@ -56,8 +56,11 @@ std::optional<LocalizedText> precisionNote(const PrecisionChoice& found);
 /// Returns a note on how many messages robust aggregation (`protocol.merge`) altered, or nullopt if it altered none.
 std::optional<LocalizedText> mergeNote(const Summary& summary);
 
+/// Returns the phrase that says, beside a time to the target accuracy, on which samples the target was judged.
+LocalizedText targetSplitNote(bool usedValidation);
+
 /// Determines when the target accuracy was reached: at the first evaluation that reaches it and whose successor also
-/// does.
+/// does. It judges by attainableValidationScore() or, if the records have none, by attainableAccuracy().
 class TargetAccuracyMonitor {
 public:
     /// Creates a monitor without a target, for which reached() is always nullopt.
@@ -76,7 +79,7 @@ protected:
         double accuracy = 0.0;
         MetricsRow row;
     };
-    double m_target = 0.0;  ///< Compared with attainableAccuracy().
+    double m_target = 0.0;
     Metric m_metric = Metric::accuracy;
     /// The confirmed rows, each with a higher accuracy than all before it. They answer reached() for any target, which
     /// matters because a resumed run may have a different one.

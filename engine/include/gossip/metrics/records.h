@@ -72,6 +72,7 @@ struct GroupRow {
     std::vector<int> workers;
     double testAccuracy = 0.0;
     std::optional<double> balancedAccuracy = {};  ///< The mean of the per-class recalls.
+    std::optional<double> validationScore = {};   ///< See MetricsRow::validationScore.
 };
 
 /// The consensus distance of the workers within one layer.
@@ -132,12 +133,17 @@ struct Record {
     std::optional<WeightAccount> weights = {};
 };
 
-/// Returns the accuracy of a model that was actually available at the time of \p record, which is the value that target
-/// accuracies and races use. It is the accuracy of the output model or, during a network partition, the mean accuracy
-/// of the islands' models weighted by their numbers of workers.
+/// Returns the accuracy of a model that was actually available at the time of \p record, on the test set. It is the
+/// accuracy of the output model or, during a network partition, the mean accuracy of the islands' models weighted by
+/// their numbers of workers.
 /// \param metric  The `evaluation.metric` of the run's scenario.
 /// \return nullopt if the record has no evaluation.
 std::optional<double> attainableAccuracy(const Record& record, Metric metric);
+/// Like attainableAccuracy(), but on the validation set. Returns nullopt also if the run has none.
+std::optional<double> attainableValidationScore(const Record& record);
+/// Returns true if the run that made \p records used a validation set. Unlike Summary::usedValidation, this is also
+/// known for a run that has not ended.
+bool hasValidationScores(const std::vector<Record>& records);
 
 /// The minimum severity of the entries written to a run's log.jsonl.
 enum class LogLevel { debug, info, warning, error, off };
@@ -235,7 +241,9 @@ struct Summary {
     /// In the same order: how long the node's busiest resource (uplink, downlink or the server's message handling) was
     /// in use.
     std::vector<double> busySByNode;
-    double target = 0.0;  ///< The target for attainableAccuracy() that was timed.
+    /// True if the evaluations included a validation set. The target is then judged on it, and there is a best model.
+    bool usedValidation = false;
+    double target = 0.0;  ///< The target accuracy that was timed; see TargetAccuracyMonitor.
     /// Confirmed by the following evaluation. Unset if the target was not reached.
     std::optional<double> timeToTargetS;
     std::optional<std::uint64_t> bytesToTarget;

@@ -52,6 +52,8 @@ struct Comparison {
     Metric metric = Metric::accuracy;  ///< Accuracy metric; balanced accuracy only if all training runs use it.
     /// The lowest target accuracy of all runs, by which every run is timed; 0 if no run has one.
     double targetAccuracy = 0.0;
+    /// True if the target is judged on the validation set. That needs such scores, in `metric`, of all training runs.
+    bool usesValidation = false;
     report::Table table;                 ///< One row per run, with the same metrics as a race.
     std::vector<LocalizedText> caveats;  ///< Explains which metrics are not comparable between these runs, and why.
 };

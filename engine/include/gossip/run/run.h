@@ -42,9 +42,12 @@ struct RunOptions {
 /// Selects one of the models of a run for export or evaluation.
 struct ModelChoice {
     static constexpr int kOutput = -1;  ///< The protocol's output model (for gossip, the average of the live workers).
-    static constexpr int kBest = -2;    ///< The output model at the best evaluation so far.
+    static constexpr int kBest = -2;    ///< The output model with the best validation score so far.
     int worker = kOutput;               ///< A worker index, kOutput or kBest.
 };
+
+/// Returns the error for ModelChoice::kBest in a run without a validation set. The test set must not choose a model.
+Error noBestModelError();
 
 /// Options for an on-demand evaluation with Run::evaluate().
 struct EvaluateOptions {

@@ -69,8 +69,8 @@ struct ImportSpec {
     std::string goodClass;  ///< The defect-free class. If empty, it is detected by its name, and there may be none.
 };
 
-/// How a user dataset is split into training, validation (for choosing a threshold) and test samples. The split depends
-/// only on the sample names and on `seed`, never on the run's seed.
+/// How a user dataset is split into training, validation and test samples. The split depends only on the sample names
+/// and on `seed`, never on the run's seed. A standard dataset uses only `validationShare` and `seed`.
 struct SplitSpec {
     /// `given` follows the source's folders or split column, and is random where they specify nothing.
     SplitKind kind = SplitKind::given;
