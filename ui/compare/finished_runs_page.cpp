@@ -9,6 +9,8 @@
 #include "ui/common/theme/theme.h"
 #include "ui/compare/finished_runs_presentation.h"
 
+#include <gossip/metrics/derived_metrics.h>
+
 #include <QDir>
 #include <QFileInfo>
 #include <QHBoxLayout>
@@ -341,6 +343,9 @@ void FinishedRunsPage::refreshRuns()
 {
     const int selected = std::clamp(m_table->currentRow(), 0, std::max(0, int(m_runs.size()) - 1));
     const std::vector<gossip::report::Table::Column>& columns = m_comparison.table.columns;
+    m_table->horizontalHeader()->setToolTip(m_comparison.targetAccuracy > 0.0
+                                                ? engineText(gossip::targetSplitNote(m_comparison.usesValidation))
+                                                : QString());
     QStringList titles{tr("Run"), tr("Folder")};
     std::vector<bool> areNumbers(firstMetricColumn);
     for (const gossip::report::Table::Column& column : columns) {

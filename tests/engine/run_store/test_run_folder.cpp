@@ -237,7 +237,7 @@ void TestRunFolder::textWithCommasQuotesAndLineBreaksReadsBack()
     QCOMPARE(events.size(), 3);
     QCOMPARE(events[1], (QStringList{"1.5", "slow", "3", "factor=2,by=\"person\"\nline"}));
     QCOMPARE(events[2], (QStringList{"2", "crash", QString::fromUtf8("工場"), ""}));
-    QCOMPARE(readCsv(content("groups.csv"))[1], (QStringList{"0.1", "Plant \"A\", north", "0 1", "0.5", "0.25"}));
+    QCOMPARE(readCsv(content("groups.csv"))[1], (QStringList{"0.1", "Plant \"A\", north", "0 1", "0.5", "0.25", ""}));
 }
 
 void TestRunFolder::exchangesNameTheServer()
