@@ -74,6 +74,7 @@ class TestRunFacts : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theTargetCountsOnlyWhenTheNextEvaluationConfirmsIt();
+    void theTargetFollowsTheValidationSet();
     void theStopTargetTakesPrecedence();
     void anUnattainableAveragedModelReachesNoTarget();
     void aValueOnceMeasuredStaysUntilTheNextMeasurement();
@@ -106,6 +107,20 @@ void TestRunFacts::theTargetCountsOnlyWhenTheNextEvaluationConfirmsIt()
         trackerAfter({evaluatedAt(10, 0.81), evaluatedAt(12, 0.79), evaluatedAt(14, 0.82), evaluatedAt(16, 0.8),
                       evaluatedAt(18, 0.5)});
     QCOMPARE(*reached.facts().targetReachedS, 14.0);
+}
+
+void TestRunFacts::theTargetFollowsTheValidationSet()
+{
+    const auto validatedAt = [](double timeS, double score) {
+        gossip::RunUpdate update = evaluatedAt(timeS, 0.9);
+        update.delta.records.front().metrics.validationScore = score;
+        return update;
+    };
+    const RunOverview facts =
+        trackerAfter({validatedAt(10, 0.7), validatedAt(12, 0.82), validatedAt(14, 0.82)}).facts();
+    QVERIFY(facts.usedValidation);
+    QCOMPARE(*facts.targetReachedS, 12.0);
+    QVERIFY(!trackerAfter({evaluatedAt(10, 0.9)}).facts().usedValidation);
 }
 
 void TestRunFacts::theStopTargetTakesPrecedence()
