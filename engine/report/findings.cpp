@@ -45,8 +45,11 @@ Finding describeTarget(const TargetMetrics& metrics)
     if (metrics.targetAccuracy <= 0.0) {
         return {{GOSSIP_TEXT("The final %1 is %2."), {name, accuracy}}};
     }
-    if (!metrics.reachedS) {
-        return {{GOSSIP_TEXT("The goal of %1 was not reached within %2 s: the final %3 is %4."),
+    if (!metrics.reachedS) {  // The test accuracy may be above a target that the validation set has missed.
+        return {{metrics.usedValidation
+                     ? GOSSIP_TEXT("The target of %1 was not reached on the validation set within %2 s. On the test "
+                                   "set the final %3 is %4.")
+                     : GOSSIP_TEXT("The goal of %1 was not reached within %2 s: the final %3 is %4."),
                  {goal, formatSeconds(metrics.durationS), name, accuracy}},
                 true};
     }

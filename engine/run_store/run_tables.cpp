@@ -89,9 +89,10 @@ const CsvTable<MetricsRow>& metricsTable()
                     {"samples_per_second", &MetricsRow::samplesPerSecond},
                     {"balanced_accuracy", &MetricsRow::balancedAccuracy},
                     {"value_mean", &MetricsRow::valueMean},
+{"validation_score", &MetricsRow::validationScore},
                     {"worker_balanced_accuracy_min", &MetricsRow::workerBalancedAccuracyMin},
                     {"worker_balanced_accuracy_mean", &MetricsRow::workerBalancedAccuracyMean}},
-        .addedColumns = 4};
+        .addedColumns = 5};
     return table;
 }
 
@@ -134,8 +135,9 @@ const CsvTable<GroupRow>& groupsTable()
                                                       {"group", &GroupRow::group},
                                                       groupMembersColumn("workers"),
                                                       {"test_accuracy", &GroupRow::testAccuracy},
-                                                      {"balanced_accuracy", &GroupRow::balancedAccuracy}},
-                                          .addedColumns = 1};
+                                                      {"balanced_accuracy", &GroupRow::balancedAccuracy},
+                                                      {"validation_score", &GroupRow::validationScore}},
+                                          .addedColumns = 2};
     return table;
 }
 

@@ -34,7 +34,8 @@ AccuracyChart::AccuracyChart(TimeAxis* axis, QWidget* parent)
       m_raw(addLine(QString(), {[this] { return protocolColor(); }, 1.0, Qt::SolidLine, 0.35})),
       m_local(addLine(QString(), {localModelsColor, 2.0})),
       m_unattainable(addLine(QString(), {unattainableCurveColor, 3.0})),
-      m_averaged(addLine(QString(), {[this] { return protocolColor(); }, 3.0}))
+      m_averaged(addLine(QString(), {[this] { return protocolColor(); }, 3.0})),
+      m_validation(addLine(QString(), {[this] { return protocolColor(); }, 2.0, Qt::DashLine}))
 {
     m_averaged.rawValues = m_unattainable.rawValues = &m_rawMean;
     m_raw.showEndLabel = false;
@@ -63,6 +64,7 @@ void AccuracyChart::configure()
     m_averaged.label = tr("Mean model");
     m_unattainable.label = tr("If collected");
     m_local.label = tr("Workers' models");
+    m_validation.label = tr("Validation set");
     nameColumns();
     for (std::size_t i = 0; i < m_islandNames.size(); ++i) {
         m_islands[i]->label = islandLabel(m_islandNames[i]);
@@ -102,6 +104,7 @@ void AccuracyChart::appendData(const gossip::RunUpdate& update)
 {
     for (const gossip::Record& record : update.delta.records) {
         appendAveraged(record);
+        appendValidation(record);
         appendWorkers(record);
         appendIslands(record);
     }
@@ -131,6 +134,14 @@ void AccuracyChart::appendAveraged(const gossip::Record& record)
         const bool grayBeside = (i > 0 && !m_attainable[i - 1]) || (i + 1 < count && !m_attainable[i + 1]);
         m_averaged.buffer.setValue(i, grayHere ? NAN : m_medianMean.at(i).y());
         m_unattainable.buffer.setValue(i, grayHere || grayBeside ? m_medianMean.at(i).y() : NAN);
+    }
+}
+
+void AccuracyChart::appendValidation(const gossip::Record& record)
+{
+    const auto score = gossip::attainableValidationScore(record);
+    if (score && scenario().effectiveTargetAccuracy() > 0.0) {
+        m_validation.buffer.append(record.metrics.timeS, 100.0 * *score);
     }
 }
 

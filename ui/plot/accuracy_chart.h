@@ -40,6 +40,7 @@ protected:
 
 private:
     void appendAveraged(const gossip::Record& record);
+    void appendValidation(const gossip::Record& record);
     void appendWorkers(const gossip::Record& record);
     void appendIslands(const gossip::Record& record);
     void nameColumns();
@@ -57,6 +58,7 @@ private:
     ChartLine& m_local;
     ChartLine& m_unattainable;
     ChartLine& m_averaged;
+    ChartLine& m_validation;  ///< Used only if a target is judged on the validation set.
     std::vector<ChartLine*> m_islands;
     std::vector<std::string> m_islandNames;  // The island that each curve in m_islands shows.
 };

@@ -115,6 +115,7 @@ void applyRecord(const gossip::Record& record, RunOverview& facts)
         return;  // No new evaluation: keep the last accuracy together with its attainability.
     }
     facts.accuracy = gossip::scoreOf(row, facts.metric);
+    facts.usedValidation = row.validationScore.has_value();
     facts.averagedBalancedAccuracy = row.balancedAccuracy;
     facts.averagedModelAttainable = record.averagedModelAttainable;
     if (!record.groups.empty() || record.averagedModelAttainable) {

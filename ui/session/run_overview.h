@@ -48,6 +48,8 @@ struct RunOverview {
     double targetAccuracy = 0.0;                       ///< 0 if there is no target.
     gossip::Metric metric = gossip::Metric::accuracy;  ///< The run's primary metric.
     std::optional<gossip::RunScore> result;            ///< Set once the run has ended with an evaluation.
+    /// True once an evaluation has included the validation set, on which the target is then judged.
+    bool usedValidation = false;
     /// The time of the first of two consecutive evaluations that meet the target.
     std::optional<double> targetReachedS;
     /// The best accuracy possible with one site's classes; set only if classes are partitioned by site.
