@@ -99,6 +99,11 @@ bool communicates(const ProtocolSpec& protocol)
     return (info == nullptr || info->exchanges) && initialExchangeProbability(protocol).value_or(1.0) > 0.0;
 }
 
+bool trainsAlone(const Scenario& scenario)
+{
+    return !communicates(scenario.protocol) && effectiveWorkerCount(scenario) > 1;
+}
+
 std::vector<std::set<int>> classesOfGroups(const Scenario& scenario)
 {
     const PartitionSpec& partition = scenario.dataset.partition;
@@ -195,6 +200,16 @@ std::optional<LocalizedText> precisionNote(const PrecisionChoice& found)
             {formatSeconds(found.bf16Ms), formatSeconds(found.f32Ms)}};
     }
     return std::nullopt;
+}
+
+std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary)
+{
+    if (!summary.evaluatedWorker) {
+        return std::nullopt;
+    }
+    return LocalizedText{GOSSIP_TEXT("Each worker trained alone, so the result is the mean over their own models. The "
+                                     "mistakes, the results by class and the exported model are those of worker %1."),
+                         {scenario.workerName(*summary.evaluatedWorker)}};
 }
 
 std::optional<LocalizedText> mergeNote(const Summary& summary)

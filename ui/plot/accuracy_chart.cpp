@@ -62,7 +62,7 @@ void AccuracyChart::setReferencesShown(bool shown)
 void AccuracyChart::configure()
 {
     m_averaged.label = tr("Mean model");
-    m_unattainable.label = tr("If collected");
+    m_unattainable.label = gossip::trainsAlone(scenario()) ? tr("Each alone") : tr("If collected");
     m_local.label = tr("Workers' models");
     m_validation.label = tr("Validation set");
     nameColumns();

@@ -16,6 +16,7 @@
 #include "ui/session/scenario_io.h"
 
 #include <gossip/export/run_export.h>
+#include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/model_io/model_file.h>
 #include <gossip/protocols/catalog.h>
@@ -244,8 +245,10 @@ void ExportPanel::fillModels()
     const bool ofFolder = m_run->hasRun() && m_run->engineRun() == nullptr;  // A run folder holds no local models.
     const int workers = ofFolder ? 0 : gossip::effectiveWorkerCount(scenario);
     const int chosen = std::max(0, m_model->currentIndex());
-    QStringList names{tr("Mean model")};
-    const bool hasBest = ofFolder ? m_run->summary() != nullptr && m_run->summary()->usedValidation &&
+    const gossip::Summary* summary = m_run->summary();
+    const bool isAlone = summary != nullptr ? summary->evaluatedWorker.has_value() : gossip::trainsAlone(scenario);
+    QStringList names{isAlone ? tr("First worker's model") : tr("Mean model")};
+    const bool hasBest = ofFolder ? summary != nullptr && summary->usedValidation &&
                                         QFileInfo::exists(m_run->folder() + QLatin1String("/best.onnx"))
                                   : m_run->dataset() && m_run->dataset()->validation.count() > 0;
     if (hasBest) {

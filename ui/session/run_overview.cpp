@@ -90,6 +90,7 @@ void RunOverviewTracker::finish(const gossip::Scenario& scenario, const gossip::
 {
     m_facts.result = gossip::finalScore(scenario, summary);
     m_facts.hasNotLearned = summary.hasWarning(gossip::RunWarning::notLearned);
+    m_facts.extraBytes = summary.extraTransfer.bytes;
 }
 
 void applyRecord(const gossip::Record& record, RunOverview& facts)

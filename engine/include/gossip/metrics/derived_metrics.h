@@ -18,6 +18,8 @@ namespace gossip {
 /// Returns true if workers ever send messages. It is false for protocols without communication and for an exchange
 /// probability of 0.
 bool communicates(const ProtocolSpec& protocol);
+/// Returns true if there are several workers and they never communicate, so that each has a model of its own.
+bool trainsAlone(const Scenario& scenario);
 
 /// Returns the classes that each group of `workers.groups` holds when the data are partitioned by groups.
 std::vector<std::set<int>> classesOfGroups(const Scenario& scenario);
@@ -52,6 +54,9 @@ EvaluationSampleCounts evaluationSampleCounts(const EvaluationSpec& evaluation, 
 /// Returns a note for the user that explains the automatic choice of precision or warns that another precision is
 /// faster. Returns nullopt if there is nothing to report.
 std::optional<LocalizedText> precisionNote(const PrecisionChoice& found);
+
+/// Says whose model the detailed results belong to, or returns nullopt unless Summary::evaluatedWorker is set.
+std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary);
 
 /// Returns a note on how many messages robust aggregation (`protocol.merge`) altered, or nullopt if it altered none.
 std::optional<LocalizedText> mergeNote(const Summary& summary);
