@@ -36,18 +36,6 @@ Proportion pooledCounts(const std::vector<Proportion>& recalls)
     return all;
 }
 
-/// Returns an interval for the mean score of several models on the same samples, whose per-class results are unknown.
-/// It uses the largest variance that the class sizes allow: for balanced accuracy, that of classes that are all as
-/// small as the smallest.
-ConfidenceInterval separateModelsInterval(double value, const std::vector<Proportion>& recalls, Metric metric)
-{
-    const double samples =
-        metric == Metric::balancedAccuracy
-            ? double(recalls.size()) * double(std::ranges::min(recalls, {}, &Proportion::total).total)
-            : double(pooledCounts(recalls).total);
-    return wilsonInterval(value, samples);
-}
-
 }  // namespace
 
 const char* metricName(Metric metric)
@@ -119,27 +107,39 @@ ConfidenceInterval scoreInterval(const std::vector<std::vector<std::uint64_t>>& 
     return meanOfRatesInterval(counts);
 }
 
+ConfidenceInterval meanScoreInterval(double mean, const std::vector<std::vector<std::uint64_t>>& confusion,
+                                     Metric metric)
+{
+    const std::vector<Proportion> recalls = recallCounts(confusion);
+    if (metric == Metric::accuracy || recalls.empty()) {
+        return wilsonInterval(mean, double(pooledCounts(recalls).total));
+    }
+    return wilsonInterval(mean,
+                          double(recalls.size()) * double(std::ranges::min(recalls, {}, &Proportion::total).total));
+}
+
 std::optional<RunScore> finalScore(const Scenario& scenario, const Summary& summary)
 {
     RunScore score;
     score.metric = scenario.evaluation.metric;
-    // Failed runs and those of versions up to 0.2 have no score, but their last record may have an evaluation.
+    // Failed runs and some of earlier versions have no score, but their last record may have an evaluation.
     const std::optional<double> value = summary.score ? summary.score : attainableAccuracy(summary.final, score.metric);
     if (!value) {
         return std::nullopt;
     }
     score.value = *value;
     score.isOfSeparateModels = !summary.final.averagedModelAttainable && !summary.final.groups.empty();
-    if (!score.isOfSeparateModels) {
-        score.otherValue = scoreOf(summary.final.metrics, score.otherMetric());
+    // The final evaluation covers only `evaluation.samples` samples, whereas Summary::score covers all.
+    const auto confusion = summary.evaluation ? summary.evaluation->confusion : Evaluation().confusion;
+    const std::uint64_t evaluated = pooledCounts(recallCounts(confusion)).total;
+    score.samples = summary.scoreInterval ? summary.scoreSamples : evaluated;
+    score.interval = summary.scoreInterval;
+    if (!score.interval && evaluated > 0) {
+        score.interval = score.isOfSeparateModels ? meanScoreInterval(score.value, confusion, score.metric)
+                                                  : scoreInterval(confusion, score.metric);
     }
-    if (summary.evaluation) {
-        const std::vector<Proportion> recalls = recallCounts(summary.evaluation->confusion);
-        score.samples = pooledCounts(recalls).total;
-        if (score.samples > 0) {
-            score.interval = score.isOfSeparateModels ? separateModelsInterval(score.value, recalls, score.metric)
-                                                      : scoreInterval(summary.evaluation->confusion, score.metric);
-        }
+    if (!score.isOfSeparateModels && score.samples == evaluated) {
+        score.otherValue = scoreOf(summary.final.metrics, score.otherMetric());
     }
     return score;
 }

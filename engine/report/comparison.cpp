@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/report/comparison.h>
 
 #include "experiment/race_curve.h"
@@ -46,12 +47,14 @@ std::string testSetIdOf(const std::optional<Summary>& summary)
 
 ComparedRun toComparedRun(report::RunReportData view)
 {
+    const std::optional<RunScore> score = view.score();
     ComparedRun run{.folder = std::move(view.folder),
                     .scenario = std::move(view.files.scenario),
                     .records = {},
                     .outcome = {},
                     .testSetId = testSetIdOf(view.files.summary),
-                    .fileWarnings = std::move(view.files.readWarnings)};
+                    .fileWarnings = std::move(view.files.readWarnings),
+                    .score = score ? std::optional(score->value) : std::nullopt};
     for (Record& record : view.files.records) {
         run.records.push_back({.metrics = record.metrics,
                                .workers = {},
@@ -153,6 +156,14 @@ RaceRun laneOfComparedRun(const ComparedRun& run, const Comparison& by)
         }
     }
     race::appendToCurve(records, by.metric, goal, lane);
+    const auto last = std::find_if(records.rbegin(), records.rend(),
+                                   [](const Record& each) { return each.metrics.testAccuracy.has_value(); });
+    if (!lane.curve.empty() && last != records.rend()) {  // The table shows the same numbers as the run's own results.
+        RacePoint& end = lane.curve.back();
+        end.accuracy = run.score && run.scenario.evaluation.metric == by.metric ? *run.score : end.accuracy;
+        end.workerAccuracyMean = meanLocalScore(last->metrics, by.metric);
+        end.workerAccuracyMin = lowestLocalScore(last->metrics, by.metric);
+    }
     return lane;
 }
 
@@ -167,7 +178,7 @@ report::Table comparisonTable(const std::vector<ComparedRun>& runs, const Compar
     std::transform(lanes.begin(), lanes.end(), std::back_inserter(sent),
                    [](const RaceRun& lane) { return race::computeSeedStats({double(lane.bytes)}); });
     const report::ByteFormatter bytes = report::makeByteFormatter(sent);
-    report::Table table = report::makeMetricsTable(by.targetAccuracy, isReached, bytes);
+    report::Table table = report::makeMetricsTable(by.metric, by.targetAccuracy, isReached, bytes);
     if (isReached) {
         table.columns.push_back({{GOSSIP_TEXT("Data sent in all [%1]"), {bytes.unit}}, true});
     }

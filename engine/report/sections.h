@@ -71,7 +71,7 @@ Section faultsSection(const RaceReportData& race);
 
 /// Returns a table without rows that has the columns by which protocols and runs are compared.
 /// \param isReached True if at least one run reached the target accuracy.
-Table makeMetricsTable(double goal, bool isReached, const ByteFormatter& bytes);
+Table makeMetricsTable(Metric metric, double goal, bool isReached, const ByteFormatter& bytes);
 /// Returns one row for makeMetricsTable().
 /// \param sent Bytes sent until the target accuracy was reached, or in total if no run reached it.
 Table::Row makeMetricsRow(const RaceStanding& standing, const std::optional<SeedStats>& sent, bool isReached,

@@ -6,6 +6,7 @@
 #include "report/report_format.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/report/dash_pattern.h>
 
@@ -154,7 +155,7 @@ Table standingsTable(const RaceReportData& view)
     std::transform(race.result.standings.begin(), race.result.standings.end(), std::back_inserter(sent),
                    [&race](const RaceStanding& standing) { return bytesSentBy(race, standing); });
     const ByteFormatter bytes = makeByteFormatter(sent);
-    Table table = makeMetricsTable(race.result.goal, isReached, bytes);
+    Table table = makeMetricsTable(race.scenario.evaluation.metric, race.result.goal, isReached, bytes);
     for (const RaceStanding& standing : race.result.standings) {
         table.rows.push_back(makeMetricsRow(standing, sent[table.rows.size()], isReached, bytes));
     }
@@ -176,7 +177,7 @@ std::optional<double> minRelativeStepRate(const RunReportData& run)
 
 }  // namespace
 
-Table makeMetricsTable(double goal, bool isReached, const ByteFormatter& bytes)
+Table makeMetricsTable(Metric metric, double goal, bool isReached, const ByteFormatter& bytes)
 {
     Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Method"), {}}}}, .rows = {}};
     if (isReached) {
@@ -185,7 +186,7 @@ Table makeMetricsTable(double goal, bool isReached, const ByteFormatter& bytes)
     table.columns.push_back(
         {{isReached ? GOSSIP_TEXT("Data sent until then [%1]") : GOSSIP_TEXT("Data sent in all [%1]"), {bytes.unit}},
          true});
-    table.columns.push_back({{GOSSIP_TEXT("Accuracy at the end [%]"), {}}, true});
+    table.columns.push_back({{GOSSIP_TEXT("%1 at the end [%]"), {translatable(metricTitle(metric))}}, true});
     table.columns.push_back({{GOSSIP_TEXT("Machines' own models [%]"), {}}, true});
     return table;
 }

@@ -8,6 +8,7 @@
 
 #include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/model_io/provenance.h>
 #include <gossip/nn/table_data.h>
@@ -84,6 +85,13 @@ void Run::Impl::finalize(const Result<void>& recorded)
     setOutcome(outcome);
     const std::vector<ScoredModel> scored = evaluateScoredModels();
     m_summary.score = meanScore(scored, &ScoredModel::test, m_setup.scenario.evaluation.metric);
+    if (m_summary.score) {
+        const auto& confusion = scored.front().test.confusion;
+        const Metric metric = m_setup.scenario.evaluation.metric;
+        m_summary.scoreInterval = scored.size() > 1 ? meanScoreInterval(*m_summary.score, confusion, metric)
+                                                    : scoreInterval(confusion, metric);
+        m_summary.scoreSamples = m_setup.data->testOrder.size();
+    }
     m_summary.validationScore = meanScore(scored, &ScoredModel::validation, m_setup.scenario.evaluation.metric);
     if (m_summary.score && std::ranges::none_of(scored, [this](const ScoredModel& model) {
             return hasLearned(model, *m_setup.data->dataset, goodClass());
@@ -126,6 +134,7 @@ void Run::Impl::setOutcome(const Result<void>& recorded)
         m_summary.failure = recorded.error().kind;
         m_summary.warnings.clear();
         m_summary.score.reset();
+        m_summary.scoreInterval.reset();
         m_summary.validationScore.reset();
         assign(RunState::failed, "error", recorded.error().message);
         return;

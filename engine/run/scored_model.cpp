@@ -3,6 +3,7 @@
 
 #include <gossip/metrics/inspection.h>
 #include <gossip/metrics/learning_check.h>
+#include <gossip/metrics/primary_metric.h>
 
 #include <algorithm>
 #include <cstddef>
@@ -38,7 +39,7 @@ std::optional<double> meanScore(const std::vector<ScoredModel>& models, Evaluati
     std::size_t workers = 0;
     for (const ScoredModel& model : models) {
         if (const Evaluation& own = model.*split; !own.confusion.empty()) {
-            sum += (metric == Metric::accuracy ? own.accuracy : own.balancedAccuracy) * double(model.workers.size());
+            sum += scoreOf(own, metric) * double(model.workers.size());
             workers += model.workers.size();
         }
     }

@@ -265,9 +265,21 @@ void readSummaryWarnings(const SortedJson& list, SummaryFile& file)
     }
 }
 
-Json scoreIntervalJson(const std::optional<RunScore>& score)
+Json scoreIntervalJson(const Summary& summary)
 {
-    return score && score->interval ? Json{{"low", score->interval->low}, {"high", score->interval->high}} : Json();
+    const std::optional<ConfidenceInterval>& interval = summary.scoreInterval;
+    return interval ? Json{{"low", interval->low}, {"high", interval->high}, {"samples", summary.scoreSamples}}
+                    : Json();
+}
+
+void readScoreInterval(const SortedJson& json, SummaryFile& file)
+{
+    ConfidenceInterval interval;
+    if (readJsonValue(memberOrNull(json, "low"), interval.low) &&
+        readJsonValue(memberOrNull(json, "high"), interval.high) &&
+        readJsonValue(memberOrNull(json, "samples"), file.summary.scoreSamples)) {
+        file.summary.scoreInterval = interval;
+    }
 }
 
 Json classTable(const std::vector<ClassScore>& classes)
@@ -345,9 +357,9 @@ std::optional<double> legacyScore(const SortedJson& json, const Summary& summary
     Metric metric = Metric::accuracy;
     readJsonValue(memberOrNull(json, "target_metric"), metric);
     if (!summary.final.averagedModelAttainable) {
-        return metric == Metric::accuracy ? summary.final.metrics.workerAccuracyMean : std::nullopt;
+        return meanLocalScore(summary.final.metrics, metric);
     }
-    return metric == Metric::accuracy ? summary.evaluation->accuracy : summary.evaluation->balancedAccuracy;
+    return scoreOf(*summary.evaluation, metric);
 }
 
 /// The arguments of summaryJson().
@@ -398,7 +410,9 @@ const std::vector<SummaryKey>& summaryKeys()
         {"final", [](Source s) { return finalMetrics(s.summary.final.metrics); }, readFinalMetrics},
         {"mean_model_could_exist", [](Source s) { return s.summary.final.averagedModelAttainable; },
          [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.final.averagedModelAttainable); }},
+        {"metric", [](Source s) { return nameOf(s.scenario.evaluation.metric); }},
         memberKey("score", &Summary::score),
+        {"score_interval", [](Source s) { return scoreIntervalJson(s.summary); }, readScoreInterval},
         memberKey("validation_score", &Summary::validationScore),
         {"extra_seconds", [](Source s) { return s.summary.extraTransfer.seconds; },
          [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.extraTransfer.seconds); }},
@@ -410,8 +424,6 @@ const std::vector<SummaryKey>& summaryKeys()
         memberKey("time_to_target_s", &Summary::timeToTargetS),
         memberKey("bytes_to_target", &Summary::bytesToTarget),
         memberKey("steps_to_target", &Summary::stepsToTarget),
-        {"metric", [](Source s) { return nameOf(s.scenario.evaluation.metric); }},
-        {"score_interval", [](Source s) { return scoreIntervalJson(finalScore(s.scenario, s.summary)); }},
         {"evaluation", [](Source s) { return evaluationJson(s.summary.evaluation); }, readEvaluation},
         memberKey("evaluated_worker", &Summary::evaluatedWorker),
         {"topology", [](Source s) { return topologySummaryJson(s.scenario, s.summary); }},

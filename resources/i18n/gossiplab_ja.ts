@@ -3595,6 +3595,10 @@
         <translation>最終的な%1</translation>
     </message>
     <message>
+        <source>%1 at the end [%]</source>
+        <translation>最終的な%1 [%]</translation>
+    </message>
+    <message>
         <source>%1 before</source>
         <translation>直前の%1</translation>
     </message>
@@ -7756,10 +7760,6 @@ their mean</source>
         <translation>全台を集めた場合（仮定）</translation>
     </message>
     <message>
-        <source>Each alone (mean)</source>
-        <translation>単独学習（平均）</translation>
-    </message>
-    <message>
         <source>Single lines disturbed</source>
         <translation>一部の回線に障害</translation>
     </message>
@@ -10655,10 +10655,6 @@ messages</source>
     <message>
         <source>If all were collected</source>
         <translation>全台を集めた場合（仮定）</translation>
-    </message>
-    <message>
-        <source>Each alone (mean)</source>
-        <translation>単独学習（平均）</translation>
     </message>
     <message>
         <source>First worker&apos;s model</source>

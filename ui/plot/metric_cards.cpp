@@ -229,7 +229,7 @@ void MetricCards::showAccuracy()
                                     percentText(m_facts.accuracy), targetNote());
     } else {
         const bool isAlone = gossip::trainsAlone(m_scenario) && !m_facts.exchanges;
-        m_cards[0]->displayAccuracy(isAlone ? tr("Each alone (mean)") : tr("If all models were collected"),
+        m_cards[0]->displayAccuracy(isAlone ? scoreCaption(m_facts.metric, true) : tr("If all models were collected"),
                                     m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy),
                                     islandsText(m_facts.islands, m_scenario), isAlone);
     }

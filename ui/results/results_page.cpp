@@ -325,12 +325,11 @@ void ResultsPage::showMetrics()
     }
     m_cards[3]->display(tr("Data sent"), byteCountText(bytesSent()),
                         tr("%1 messages").arg(QLocale().toString(qulonglong(m_facts.messagesSent))));
-    m_partitionWarning->setText(m_run->isActive()
-                                    ? tr("Not all workers can reach each other now. Nobody can form the mean model: "
-                                         "its accuracy is that of all workers collected in one place.")
-                                    : tr("At the end not all workers could reach each other, so the result is the mean "
-                                         "of their separate models. "
-                                         "The tables below are of a mean model that nobody could have formed."));
+    m_partitionWarning->setText(
+        m_run->isActive() ? tr("Not all workers can reach each other now. Nobody can form the mean model: "
+                               "its accuracy is that of all workers collected in one place.")
+                          : tr("At the end not all workers could reach each other, so the result is the mean of their "
+                               "separate models. The tables below are of a mean model that nobody could have formed."));
     const bool isPartitioned = m_run->isActive() ? m_facts.components.size() > 1 : !m_facts.averagedModelAttainable;
     m_partitionWarning->setVisible(isPartitioned && scenario.workload == gossip::Workload::training);
     if (const gossip::Summary* summary = m_run->summary(); summary != nullptr && summary->evaluatedWorker) {
@@ -347,10 +346,11 @@ void ResultsPage::showScore(const gossip::Scenario& scenario)
     const std::optional<gossip::RunScore> result =
         summary != nullptr ? gossip::finalScore(scenario, *summary) : std::nullopt;
     if (!result) {
-        const bool couldExist = m_facts.averagedModelAttainable;
-        return m_cards[0]->displayAccuracy(
-            couldExist ? scoreCaption(m_facts.metric, false) : averagedModelCaption(false),
-            m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy), QString(), couldExist);
+        const bool isAlone = isTrainingAlone();
+        const bool exists = m_facts.averagedModelAttainable || isAlone;
+        return m_cards[0]->displayAccuracy(exists ? scoreCaption(m_facts.metric, isAlone) : outputModelName(false),
+                                           m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy),
+                                           QString(), exists);
     }
     QStringList note;
     if (result->interval) {
@@ -493,13 +493,6 @@ bool ResultsPage::isTrainingAlone() const
 std::uint64_t ResultsPage::bytesSent() const
 {
     return m_facts.bytesSent + (m_run->summary() != nullptr ? m_run->summary()->extraTransfer.bytes : 0);
-}
-
-/// Returns the caption for the accuracy in the records, which is marked as hypothetical if it is that of an averaged
-/// model that the workers could not have formed.
-QString ResultsPage::averagedModelCaption(bool couldExist) const
-{
-    return isTrainingAlone() ? tr("Each alone (mean)") : outputModelName(couldExist);
 }
 
 QString ResultsPage::outputModelName(bool couldExist) const

@@ -72,7 +72,6 @@ private:
     void showMistakes();
     [[nodiscard]] QString evaluatedModelName() const;
     [[nodiscard]] QString outputModelName(bool couldExist) const;
-    [[nodiscard]] QString averagedModelCaption(bool couldExist) const;
     [[nodiscard]] bool isTrainingAlone() const;
     [[nodiscard]] std::uint64_t bytesSent() const;  ///< Includes Summary::extraTransfer once the run has ended.
     void showConfusionNote();

@@ -41,6 +41,7 @@ private Q_SLOTS:
     void theIntervalIsAsWideAsTheSpreadOfLargeClasses();
     void recallsOfZeroAndOneLeaveAnInterval();
     void theResultOfSeparateModelsIsNotThatOfTheirAverage();
+    void theResultIsThatOfTheWholeTestSet();
     void sitesAreScoredInThePrimaryMetric();
     void theLimitOfOneSiteIsInThePrimaryMetric();
 };
@@ -128,6 +129,19 @@ void TestPrimaryMetric::theResultOfSeparateModelsIsNotThatOfTheirAverage()
     QCOMPARE(score.value, 0.6);
     QVERIFY(score.isOfSeparateModels && !score.otherValue);
     QVERIFY(score.interval->low < 0.45 && score.interval->high > 0.75 && score.interval->high < 0.9);
+}
+
+void TestPrimaryMetric::theResultIsThatOfTheWholeTestSet()
+{
+    Summary summary;
+    summary.evaluation = Evaluation{.confusion = confusionOf({5, 5}, {10, 10})};
+    summary.final.metrics.testAccuracy = summary.final.metrics.balancedAccuracy = 0.5;
+    summary.score = 0.6;
+    summary.scoreInterval = ConfidenceInterval{0.57, 0.63};
+    summary.scoreSamples = 1000;
+    const RunScore score = *finalScore(Scenario(), summary);
+    QVERIFY(score.value == 0.6 && score.samples == 1000 && score.interval->low == 0.57);
+    QVERIFY(!score.otherValue);
 }
 
 void TestPrimaryMetric::sitesAreScoredInThePrimaryMetric()

@@ -37,6 +37,12 @@ double scoreOf(const std::vector<std::vector<std::uint64_t>>& confusion, Metric 
 /// the per-class counts, so that a small class widens it however many samples the others have.
 ConfidenceInterval scoreInterval(const std::vector<std::vector<std::uint64_t>>& confusion, Metric metric);
 
+/// Returns the 95 % interval for \p mean, the mean score of several models on the same samples. It uses the largest
+/// variance that the class sizes allow: for balanced accuracy, that of classes that are all as small as the smallest.
+/// \param confusion  That of any model on these samples. Only its class sizes are used.
+ConfidenceInterval meanScoreInterval(double mean, const std::vector<std::vector<std::uint64_t>>& confusion,
+                                     Metric metric);
+
 /// The result of a run on the test set.
 struct RunScore {
     Metric metric = Metric::accuracy;
@@ -45,7 +51,8 @@ struct RunScore {
     bool isOfSeparateModels = false;
     std::uint64_t samples = 0;                   ///< The number of test samples; 0 if it is not known.
     std::optional<ConfidenceInterval> interval;  ///< Set if `samples` is known.
-    /// The same model's value in the metric that is not the primary one. Unset for separate models.
+    /// The same model's value in the metric that is not the primary one. Unset for separate models, and if it was
+    /// not measured on the same samples.
     std::optional<double> otherValue;
 
     [[nodiscard]] Metric otherMetric() const

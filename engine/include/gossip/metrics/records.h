@@ -2,6 +2,7 @@
 #pragma once
 
 #include <gossip/core/result.h>
+#include <gossip/metrics/statistics.h>
 #include <gossip/network/events.h>
 #include <gossip/spec/scenario.h>
 
@@ -291,7 +292,9 @@ struct Summary {
     /// The run's result in `evaluation.metric` on the test set: that of the output model or, if the workers never
     /// communicate, the mean over their own models. Unset if the run failed or trains no model.
     std::optional<double> score;
-    std::optional<double> validationScore;  ///< Like `score`, on the validation set if there is one.
+    std::optional<ConfidenceInterval> scoreInterval;  ///< The 95 % interval of `score`. Versions up to 0.2 lack it.
+    std::uint64_t scoreSamples = 0;                   ///< The number of test samples behind scoreInterval.
+    std::optional<double> validationScore;            ///< Like `score`, on the validation set if there is one.
 
     /// Return the time and the traffic of the whole run, including `extraTransfer`.
     [[nodiscard]] double totalSeconds() const { return final.metrics.timeS + extraTransfer.seconds; }

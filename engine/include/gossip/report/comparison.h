@@ -25,6 +25,7 @@ struct ComparedRun {
     std::optional<RunState> outcome;
     std::string testSetId;                    ///< Fingerprint of the test set; empty if unknown.
     std::vector<LocalizedText> fileWarnings;  ///< Warnings about truncated files.
+    std::optional<double> score = {};         ///< The result in the run's own primary metric; see finalScore().
 };
 
 /// The result of findRuns().
