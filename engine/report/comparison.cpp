@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/report/comparison.h>
 
 #include "experiment/race_curve.h"
@@ -46,12 +47,14 @@ std::string testSetIdOf(const std::optional<Summary>& summary)
 
 ComparedRun toComparedRun(report::RunReportData view)
 {
+    const std::optional<RunScore> score = view.score();
     ComparedRun run{.folder = std::move(view.folder),
                     .scenario = std::move(view.files.scenario),
                     .records = {},
                     .outcome = {},
                     .testSetId = testSetIdOf(view.files.summary),
-                    .fileWarnings = std::move(view.files.readWarnings)};
+                    .fileWarnings = std::move(view.files.readWarnings),
+                    .score = score ? std::optional(score->value) : std::nullopt};
     for (Record& record : view.files.records) {
         run.records.push_back({.metrics = record.metrics,
                                .workers = {},
@@ -146,7 +149,21 @@ RaceRun laneOfComparedRun(const ComparedRun& run, const Comparison& by)
     common.stop.targetAccuracy = by.targetAccuracy;
     common.evaluation.metric = by.metric;
     TargetAccuracyMonitor goal(common);
-    race::appendToCurve(run.records, by.metric, goal, lane);
+    std::vector<Record> records = run.records;
+    if (!by.usesValidation) {  // All runs are then judged on the test set.
+        for (Record& record : records) {
+            record.metrics.validationScore.reset();
+        }
+    }
+    race::appendToCurve(records, by.metric, goal, lane);
+    const auto last = std::find_if(records.rbegin(), records.rend(),
+                                   [](const Record& each) { return each.metrics.testAccuracy.has_value(); });
+    if (!lane.curve.empty() && last != records.rend()) {  // The table shows the same numbers as the run's own results.
+        RacePoint& end = lane.curve.back();
+        end.accuracy = run.score && run.scenario.evaluation.metric == by.metric ? *run.score : end.accuracy;
+        end.workerAccuracyMean = meanLocalScore(last->metrics, by.metric);
+        end.workerAccuracyMin = lowestLocalScore(last->metrics, by.metric);
+    }
     return lane;
 }
 
@@ -161,7 +178,7 @@ report::Table comparisonTable(const std::vector<ComparedRun>& runs, const Compar
     std::transform(lanes.begin(), lanes.end(), std::back_inserter(sent),
                    [](const RaceRun& lane) { return race::computeSeedStats({double(lane.bytes)}); });
     const report::ByteFormatter bytes = report::makeByteFormatter(sent);
-    report::Table table = report::makeMetricsTable(by.targetAccuracy, isReached, bytes);
+    report::Table table = report::makeMetricsTable(by.metric, by.targetAccuracy, isReached, bytes);
     if (isReached) {
         table.columns.push_back({{GOSSIP_TEXT("Data sent in all [%1]"), {bytes.unit}}, true});
     }
@@ -278,6 +295,10 @@ Comparison compareRuns(const std::vector<ComparedRun>& runs)
         }
     }
     comparison.metric = metric.value_or(Metric::accuracy);
+    comparison.usesValidation = std::ranges::all_of(runs, [&](const ComparedRun& run) {
+        return !isTrainingRun(run) ||
+               (run.scenario.evaluation.metric == comparison.metric && hasValidationScores(run.records));
+    });
     comparison.table = comparisonTable(runs, comparison);
     comparison.caveats = comparisonCaveats(runs);
     return comparison;

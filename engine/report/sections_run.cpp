@@ -8,6 +8,7 @@
 #include <gossip/distributed/node_agent.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/threshold.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/report/dash_pattern.h>
 #include <gossip/spec/fault_kinds.h>
 
@@ -36,29 +37,38 @@ LineFigure accuracyLines(const RunReportData& run)
     const Scenario& scenario = run.scenario();
     std::vector<Point> averaged;
     std::vector<Point> own;
+    std::vector<Point> validation;
     for (const Record& record : run.files.records) {
+        if (const auto score = attainableValidationScore(record)) {
+            validation.push_back({record.metrics.timeS, *score});
+        }
         if (const auto accuracy = attainableAccuracy(record, scenario.evaluation.metric)) {
             averaged.push_back({record.metrics.timeS, *accuracy});
         }
-        if (record.metrics.workerAccuracyMean) {
-            own.push_back({record.metrics.timeS, *record.metrics.workerAccuracyMean});
+        if (const auto local = meanLocalScore(record.metrics, run.metric())) {
+            own.push_back({record.metrics.timeS, *local});
         }
     }
-    LineFigure figure{.title = {GOSSIP_TEXT("Accuracy over time"), {}},
-                      .x = timeAxis(scenario),
-                      .y = accuracyAxis(scenario),
-                      .lines = {{{GOSSIP_TEXT("Model made of all"), {}},
-                                 colorRoleOf(scenario.protocol.id),
-                                 downsamplePoints(averaged),
-                                 false,
-                                 dashPatternOf(scenario.protocol.id)}},
-                      .faultSpans = faultSpansOf(run)};
+    LineFigure figure{
+        .title = {GOSSIP_TEXT("%1 over time"), {translatable(metricTitle(run.metric()))}},
+        .x = timeAxis(scenario),
+        .y = accuracyAxis(scenario),
+        .lines = {{{trainsAlone(scenario) ? GOSSIP_TEXT("Each alone (mean)") : GOSSIP_TEXT("Model made of all"), {}},
+                   colorRoleOf(scenario.protocol.id),
+                   downsamplePoints(averaged),
+                   false,
+                   dashPatternOf(scenario.protocol.id)}},
+        .faultSpans = faultSpansOf(run)};
     if (!own.empty() && scenario.workers.count > 1) {
         figure.lines.push_back(
             {{GOSSIP_TEXT("A machine's own"), {}}, ColorRole::running, downsamplePoints(std::move(own))});
     }
     if (run.targetAccuracy() > 0.0) {
         figure.targetLine = {targetAccuracyLabel(scenario), run.targetAccuracy()};
+        if (!validation.empty()) {  // This is the curve that reaches the target.
+            figure.lines.push_back(
+                {{GOSSIP_TEXT("Validation set"), {}}, ColorRole::muted, downsamplePoints(std::move(validation))});
+        }
     }
     return figure;
 }
@@ -91,8 +101,7 @@ BarFigure trafficBars(const RunReportData& run)
     const std::string& protocol = run.scenario().protocol.id;
     BarFigure bars{.title = {GOSSIP_TEXT("Data sent for as many steps"), {}},
                    .x = {},
-                   .bars = {bar(nameMessage(protocolLabel(protocol)), colorRoleOf(protocol),
-                                double(run.lastMetrics().bytesSent))}};
+                   .bars = {bar(nameMessage(protocolLabel(protocol)), colorRoleOf(protocol), run.bytesSent())}};
     if (const double other = run.allReduceBytes(); other > 0.0 && colorRoleOf(protocol) != ColorRole::allReduce) {
         bars.bars.push_back(bar({GOSSIP_TEXT("All-reduce (computed)"), {}}, ColorRole::allReduce, other));
     }
@@ -106,9 +115,17 @@ Table::Row metricRow(LocalizedText what, LocalizedText value, LocalizedText how 
     return {{std::move(what), std::move(value), std::move(how)}};
 }
 
-LocalizedText testImageCountNote(std::uint64_t images)
+LocalizedText finalScoreLabel(Metric metric)
 {
-    return images > 0 ? LocalizedText{GOSSIP_TEXT("on %1 test pictures"), {formatCount(images)}} : verbatim("");
+    return {GOSSIP_TEXT("%1 at the end"), {translatable(metricTitle(metric))}};
+}
+
+LocalizedText scoreNote(const RunScore& score)
+{
+    return score.interval ? LocalizedText{GOSSIP_TEXT("95 % CI %1, on %2 test images"),
+                                          {formatPercentRange(score.interval->low, score.interval->high),
+                                           formatCount(score.samples)}}
+                          : verbatim("");
 }
 
 void addInspectionRows(const Inspection& inspection, std::vector<Table::Row>& rows)
@@ -130,33 +147,35 @@ Table runMetricsTable(const RunReportData& run)
     const MetricsRow& last = run.lastMetrics();
     const auto atGoal = run.targetPoint();
     const LocalizedText clock{scenario.clock == Clock::simulated
-                                  ? GOSSIP_TEXT("virtual time; confirmed by the next test")
-                                  : GOSSIP_TEXT("real time; confirmed by the next test"),
-                              {}};
+                                  ? GOSSIP_TEXT("virtual time; confirmed by the next evaluation; %1")
+                                  : GOSSIP_TEXT("real time; confirmed by the next evaluation; %1"),
+                              {translatable(targetSplitNote(hasValidationScores(run.files.records)).str())}};
     std::vector<Table::Row> rows;
     if (run.targetAccuracy() > 0.0) {
         rows.push_back(metricRow({GOSSIP_TEXT("Time to %1"), {formatCompactPercent(run.targetAccuracy())}},
                                  atGoal ? secondsMessage(atGoal->timeS) : LocalizedText{GOSSIP_TEXT("not reached"), {}},
                                  clock));
     }
-    if (communicates(scenario.protocol)) {
+    if (communicates(scenario.protocol) || run.bytesSent() > 0.0) {
         if (atGoal) {
             rows.push_back(metricRow({GOSSIP_TEXT("Data sent until then"), {}},
                                      verbatim(formatBytes(double(atGoal->bytes))),
                                      {GOSSIP_TEXT("headers and repeats included"), {}}));
         }
-        rows.push_back(metricRow({GOSSIP_TEXT("Data sent in all"), {}}, verbatim(formatBytes(double(last.bytesSent))),
-                                 {GOSSIP_TEXT("%1 messages, of which %2 were lost"),
-                                  {formatCount(last.messagesSent), formatCount(last.messagesLost)}}));
+        const LocalizedText messages{GOSSIP_TEXT("%1 messages, of which %2 were lost"),
+                                     {formatCount(last.messagesSent), formatCount(last.messagesLost)}};
+        rows.push_back(metricRow({GOSSIP_TEXT("Data sent in all"), {}}, verbatim(formatBytes(run.bytesSent())),
+                                 run.extraTransferNote().value_or(messages)));
     }
-    if (const auto accuracy = run.accuracy()) {
-        rows.push_back(metricRow({GOSSIP_TEXT("Accuracy at the end"), {}}, verbatim(formatPercent(*accuracy)),
-                                 testImageCountNote(run.testImageCount())));
-    }
-    if (last.workerAccuracyMean && last.workerAccuracyMin && scenario.workers.count > 1) {
+    if (const auto score = run.score()) {
         rows.push_back(
-            metricRow({GOSSIP_TEXT("Machines' own models"), {}}, verbatim(formatPercent(*last.workerAccuracyMean)),
-                      {GOSSIP_TEXT("on average; the weakest %1"), {formatPercent(*last.workerAccuracyMin)}}));
+            metricRow(finalScoreLabel(score->metric), verbatim(formatPercent(score->value)), scoreNote(*score)));
+    }
+    const std::optional<double> localMean = meanLocalScore(last, run.metric());
+    const std::optional<double> localMin = lowestLocalScore(last, run.metric());
+    if (localMean && localMin && scenario.workers.count > 1) {
+        rows.push_back(metricRow({GOSSIP_TEXT("Machines' own models"), {}}, verbatim(formatPercent(*localMean)),
+                                 {GOSSIP_TEXT("on average; the weakest %1"), {formatPercent(*localMin)}}));
     }
     if (run.inspection) {
         addInspectionRows(*run.inspection, rows);
@@ -174,6 +193,8 @@ std::vector<LocalizedText> conclusionsOf(const RunReportData& run)
 {
     const Scenario& scenario = run.scenario();
     const auto atGoal = run.targetPoint();
+    const std::optional<RunScore> score = run.score();
+    const std::optional<double> accuracy = score ? std::optional(score->value) : std::nullopt;
     std::vector<Finding> findings;
     if (run.hasNotLearned()) {  // A constant answer can reach a target accuracy, which is no success.
         findings.push_back({{GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}}, true});
@@ -181,9 +202,10 @@ std::vector<LocalizedText> conclusionsOf(const RunReportData& run)
         findings.push_back(describeTarget({.targetAccuracy = run.targetAccuracy(),
                                            .reachedS = atGoal ? std::optional(atGoal->timeS) : std::nullopt,
                                            .durationS = run.durationS(),
-                                           .accuracy = run.accuracy(),
+                                           .accuracy = accuracy,
                                            .isVirtualTime = scenario.clock == Clock::simulated,
-                                           .metric = scenario.evaluation.metric}));
+                                           .metric = scenario.evaluation.metric,
+                                           .usedValidation = hasValidationScores(run.files.records)}));
     }
     if (const auto late = lateRecordingNote(scenario, run.files.records.front().metrics.timeS)) {
         findings.push_back({*late, true});
@@ -202,11 +224,16 @@ std::vector<LocalizedText> conclusionsOf(const RunReportData& run)
         add(describeInspectionErrors(run.inspection->misses(at), run.inspection->falseAlarms(at)));
     }
     if (colorRoleOf(scenario.protocol.id) != ColorRole::allReduce) {
-        add(describeTraffic(double(run.lastMetrics().bytesSent), run.allReduceBytes()));
+        add(describeTraffic(run.bytesSent(), run.allReduceBytes()));
     }
     add(describeFaults(run.faultImpacts));
-    add(describeLocalModels(run.accuracy(), run.lastMetrics().workerAccuracyMean, run.lastMetrics().workerAccuracyMin));
-    return sentencesOf(std::move(findings));
+    add(describeLocalModels(accuracy, meanLocalScore(run.lastMetrics(), run.metric()),
+                            lowestLocalScore(run.lastMetrics(), run.metric())));
+    std::vector<LocalizedText> sentences = sentencesOf(std::move(findings));
+    if (const auto note = run.files.summary ? evaluatedWorkerNote(scenario, *run.files.summary) : std::nullopt) {
+        sentences.push_back(*note);
+    }
+    return sentences;
 }
 
 std::vector<KeyMetric> keyMetricsOf(const RunReportData& run)
@@ -222,21 +249,20 @@ std::vector<KeyMetric> keyMetricsOf(const RunReportData& run)
                          {scenario.clock == Clock::simulated ? GOSSIP_TEXT("virtual time") : clockName(scenario), {}}});
     }
     const double other = run.allReduceBytes();
-    const auto sent = double(run.lastMetrics().bytesSent);
+    const double sent = run.bytesSent();
     facts.push_back({{GOSSIP_TEXT("Data sent"), {}},
                      verbatim(formatBytes(sent)),
                      other > 0.0 && sent > 0.0
                          ? LocalizedText{GOSSIP_TEXT("%1 of all-reduce (computed)"), {formatRatio(sent / other)}}
-                         : LocalizedText{GOSSIP_TEXT("%1 messages"), {formatCount(run.lastMetrics().messagesSent)}}});
+                         : run.extraTransferNote().value_or(LocalizedText{
+                               GOSSIP_TEXT("%1 messages"), {formatCount(run.lastMetrics().messagesSent)}})});
     if (run.inspection) {
         const ThresholdPoint& at = run.inspection->point();
         facts.push_back({{GOSSIP_TEXT("Missed defects"), {}},
                          verbatim(formatPercent(run.inspection->misses(at).rate())),
                          {GOSSIP_TEXT("false alarms: %1"), {formatPercent(run.inspection->falseAlarms(at).rate())}}});
-    } else if (const auto accuracy = run.accuracy()) {
-        facts.push_back({{GOSSIP_TEXT("Accuracy at the end"), {}},
-                         verbatim(formatPercent(*accuracy)),
-                         testImageCountNote(run.testImageCount())});
+    } else if (const auto score = run.score()) {
+        facts.push_back({finalScoreLabel(score->metric), verbatim(formatPercent(score->value)), scoreNote(*score)});
     }
     return facts;
 }
@@ -257,7 +283,7 @@ Section metricsSection(const RunReportData& run)
 {
     Section section{{GOSSIP_TEXT("Time, traffic, quality"), {}}, {}};
     section.blocks.emplace_back(runMetricsTable(run));
-    if (run.accuracy()) {
+    if (run.score()) {
         section.blocks.emplace_back(FigureRow{{accuracyLines(run)}});
     } else if (!run.isTraining()) {
         section.blocks.emplace_back(FigureRow{{distanceLines(run)}});
@@ -274,7 +300,7 @@ Section faultsSection(const RunReportData& run)
                 .columns = {{{GOSSIP_TEXT("Disturbance"), {}}},
                             {{GOSSIP_TEXT("From [s]"), {}}, true},
                             {{GOSSIP_TEXT("To [s]"), {}}, true},
-                            {{GOSSIP_TEXT("Accuracy before"), {}}, true},
+                            {{GOSSIP_TEXT("%1 before"), {translatable(metricTitle(run.metric()))}}, true},
                             {{GOSSIP_TEXT("at its end"), {}}, true},
                             {{GOSSIP_TEXT("The other machines"), {}}}},
                 .rows = {}};

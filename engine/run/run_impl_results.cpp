@@ -8,6 +8,7 @@
 
 #include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/model_io/provenance.h>
 #include <gossip/nn/table_data.h>
@@ -37,6 +38,7 @@ void Run::Impl::finalize(const Result<void>& recorded)
     m_summary.exchanges = m_cluster.network().exchanges();
     m_summary.bytesByNode = m_cluster.network().bytesByNode();
     m_summary.busySByNode = m_cluster.network().busyByNode(m_summary.final.metrics.timeS);
+    m_summary.usedValidation = m_recorder.usesValidation();
     m_summary.target = m_recorder.target().target();
     m_summary.extraTransfer = extraTransfer();
     if (const auto reached = m_recorder.target().reached()) {
@@ -83,6 +85,13 @@ void Run::Impl::finalize(const Result<void>& recorded)
     setOutcome(outcome);
     const std::vector<ScoredModel> scored = evaluateScoredModels();
     m_summary.score = meanScore(scored, &ScoredModel::test, m_setup.scenario.evaluation.metric);
+    if (m_summary.score) {
+        const auto& confusion = scored.front().test.confusion;
+        const Metric metric = m_setup.scenario.evaluation.metric;
+        m_summary.scoreInterval = scored.size() > 1 ? meanScoreInterval(*m_summary.score, confusion, metric)
+                                                    : scoreInterval(confusion, metric);
+        m_summary.scoreSamples = m_setup.data->testOrder.size();
+    }
     m_summary.validationScore = meanScore(scored, &ScoredModel::validation, m_setup.scenario.evaluation.metric);
     if (m_summary.score && std::ranges::none_of(scored, [this](const ScoredModel& model) {
             return hasLearned(model, *m_setup.data->dataset, goodClass());
@@ -125,6 +134,7 @@ void Run::Impl::setOutcome(const Result<void>& recorded)
         m_summary.failure = recorded.error().kind;
         m_summary.warnings.clear();
         m_summary.score.reset();
+        m_summary.scoreInterval.reset();
         m_summary.validationScore.reset();
         assign(RunState::failed, "error", recorded.error().message);
         return;
@@ -304,6 +314,12 @@ Result<void> Run::Impl::writeModel(const std::string& name, ModelChoice choice, 
     return {};
 }
 
+Error noBestModelError()
+{
+    return error(GOSSIP_TEXT("This run has no best model, because it was not evaluated on a validation set. Set "
+                             "dataset.split.validation_share, for example to 0.15, and start a new run."));
+}
+
 Result<FlatArray> Run::Impl::parametersOf(ModelChoice choice) const
 {
     if (choice.worker >= m_cluster.workers()) {
@@ -311,6 +327,9 @@ Result<FlatArray> Run::Impl::parametersOf(ModelChoice choice) const
                      {std::to_string(choice.worker), std::to_string(m_cluster.workers() - 1)});
     }
     if (choice.worker == ModelChoice::kBest) {
+        if (!m_recorder.usesValidation()) {
+            return noBestModelError();
+        }
         const std::shared_ptr<const Recorder::BestModel> best = m_recorder.best();
         return best ? Result<FlatArray>(best->parameters)
                     : error(GOSSIP_TEXT("Nothing has been evaluated yet, so no model is the best so far."));

@@ -13,6 +13,7 @@
 #include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/learning_check.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/nn/versions.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/summary_writer.h>
@@ -192,18 +193,6 @@ std::vector<std::vector<std::uint64_t>> parseConfusionMatrix(const SortedJson& r
     return confusion;
 }
 
-/// Computes the balanced accuracy, which versions up to 0.2 did not write.
-double meanRecall(const std::vector<ClassScore>& classes)
-{
-    double sum = 0.0;
-    double known = 0.0;
-    for (const ClassScore& score : classes) {
-        sum += score.recall.value_or(0.0);
-        known += score.recall ? 1.0 : 0.0;
-    }
-    return sum / std::max(known, 1.0);
-}
-
 /// Needs the evaluation and the class names. An evaluation without a valid matrix is dropped.
 void readConfusionMatrix(const SortedJson& rows, SummaryFile& file)
 {
@@ -215,8 +204,8 @@ void readConfusionMatrix(const SortedJson& rows, SummaryFile& file)
     }
     summary.classes = classScores(confusion, file.classNames);
     summary.evaluation->confusion = std::move(confusion);
-    if (std::isnan(summary.evaluation->balancedAccuracy)) {
-        summary.evaluation->balancedAccuracy = meanRecall(summary.classes);
+    if (std::isnan(summary.evaluation->balancedAccuracy)) {  // Versions up to 0.2 did not write it.
+        summary.evaluation->balancedAccuracy = scoreOf(summary.evaluation->confusion, Metric::balancedAccuracy);
     }
 }
 
@@ -273,6 +262,23 @@ void readSummaryWarnings(const SortedJson& list, SummaryFile& file)
         if (readJsonValue(memberOrNull(entry, kWarningIdKey), warning) && !file.summary.hasWarning(warning)) {
             file.summary.warnings.push_back(warning);
         }
+    }
+}
+
+Json scoreIntervalJson(const Summary& summary)
+{
+    const std::optional<ConfidenceInterval>& interval = summary.scoreInterval;
+    return interval ? Json{{"low", interval->low}, {"high", interval->high}, {"samples", summary.scoreSamples}}
+                    : Json();
+}
+
+void readScoreInterval(const SortedJson& json, SummaryFile& file)
+{
+    ConfidenceInterval interval;
+    if (readJsonValue(memberOrNull(json, "low"), interval.low) &&
+        readJsonValue(memberOrNull(json, "high"), interval.high) &&
+        readJsonValue(memberOrNull(json, "samples"), file.summary.scoreSamples)) {
+        file.summary.scoreInterval = interval;
     }
 }
 
@@ -351,9 +357,9 @@ std::optional<double> legacyScore(const SortedJson& json, const Summary& summary
     Metric metric = Metric::accuracy;
     readJsonValue(memberOrNull(json, "target_metric"), metric);
     if (!summary.final.averagedModelAttainable) {
-        return metric == Metric::accuracy ? summary.final.metrics.workerAccuracyMean : std::nullopt;
+        return meanLocalScore(summary.final.metrics, metric);
     }
-    return metric == Metric::accuracy ? summary.evaluation->accuracy : summary.evaluation->balancedAccuracy;
+    return scoreOf(*summary.evaluation, metric);
 }
 
 /// The arguments of summaryJson().
@@ -404,12 +410,15 @@ const std::vector<SummaryKey>& summaryKeys()
         {"final", [](Source s) { return finalMetrics(s.summary.final.metrics); }, readFinalMetrics},
         {"mean_model_could_exist", [](Source s) { return s.summary.final.averagedModelAttainable; },
          [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.final.averagedModelAttainable); }},
+        {"metric", [](Source s) { return nameOf(s.scenario.evaluation.metric); }},
         memberKey("score", &Summary::score),
+        {"score_interval", [](Source s) { return scoreIntervalJson(s.summary); }, readScoreInterval},
         memberKey("validation_score", &Summary::validationScore),
         {"extra_seconds", [](Source s) { return s.summary.extraTransfer.seconds; },
          [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.extraTransfer.seconds); }},
         {"extra_bytes", [](Source s) { return s.summary.extraTransfer.bytes; },
          [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.extraTransfer.bytes); }},
+        memberKey("used_validation", &Summary::usedValidation),
         memberKey("target", &Summary::target),
         {"target_metric", [](Source s) { return nameOf(s.scenario.evaluation.metric); }},
         memberKey("time_to_target_s", &Summary::timeToTargetS),

@@ -16,6 +16,8 @@
 #include "ui/session/scenario_io.h"
 
 #include <gossip/export/run_export.h>
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/model_io/model_file.h>
 #include <gossip/protocols/catalog.h>
 
@@ -243,9 +245,14 @@ void ExportPanel::fillModels()
     const bool ofFolder = m_run->hasRun() && m_run->engineRun() == nullptr;  // A run folder holds no local models.
     const int workers = ofFolder ? 0 : gossip::effectiveWorkerCount(scenario);
     const int chosen = std::max(0, m_model->currentIndex());
-    QStringList names{tr("Mean model")};
-    if (!ofFolder || QFileInfo::exists(m_run->folder() + QLatin1String("/best.onnx"))) {
-        names << tr("Best so far");
+    const gossip::Summary* summary = m_run->summary();
+    const bool isAlone = summary != nullptr ? summary->evaluatedWorker.has_value() : gossip::trainsAlone(scenario);
+    QStringList names{isAlone ? tr("First worker's model") : tr("Mean model")};
+    const bool hasBest = ofFolder ? summary != nullptr && summary->usedValidation &&
+                                        QFileInfo::exists(m_run->folder() + QLatin1String("/best.onnx"))
+                                  : m_run->dataset() && m_run->dataset()->validation.count() > 0;
+    if (hasBest) {
+        names << tr("Best on validation data");
     }
     const int firstWorker = int(names.size());
     for (int worker = 0; worker < workers; ++worker) {
@@ -299,15 +306,16 @@ void ExportPanel::evaluateNow()
     }
     const gossip::ModelChoice choice = chosenModel();
     const QString name = m_model->currentText();
+    const gossip::Metric metric = m_run->scenario().evaluation.metric;
     startJob(tr("%1 is being tried on all that is held back …").arg(name),
-             [this, watched, choice, name]() -> BackgroundJob::Completion {
+             [this, watched, choice, name, metric]() -> BackgroundJob::Completion {
                  auto evaluation = watched->evaluate(choice, {.probabilities = true});
-                 return [this, evaluation = std::move(evaluation), choice, name] {
+                 return [this, evaluation = std::move(evaluation), choice, name, metric] {
                      if (!evaluation) {
                          return showStatus(engineText(evaluation.error()), false);
                      }
-                     showStatus(tr("%1 gets %2 of all %3 tests right.")
-                                    .arg(name, percentText(evaluation->accuracy),
+                     showStatus(tr("%1: %2 on all %3 test samples.")
+                                    .arg(name, scoreText(gossip::scoreOf(*evaluation, metric), metric),
                                          QLocale().toString(qulonglong(totalImageCount(evaluation->confusion)))),
                                 true);
                      Q_EMIT evaluated(*evaluation, choice.worker);

@@ -22,6 +22,8 @@
 
 #include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/primary_metric.h>
+#include <gossip/metrics/traffic.h>
 
 #include <QDir>
 #include <QFrame>
@@ -59,12 +61,6 @@ QTableView* makeResultTable(QWidget* parent, QAbstractItemModel* model)
     made->setWordWrap(false);
     made->setCornerButtonEnabled(false);
     return made;
-}
-
-/// Returns the caption for the averaged model, which is marked as hypothetical if the workers could not have formed it.
-QString averagedModelCaption(bool couldExist)
-{
-    return couldExist ? ResultsPage::tr("Mean model") : ResultsPage::tr("If all were collected");
 }
 
 }  // namespace
@@ -321,39 +317,57 @@ void ResultsPage::showMetrics()
         return;
     }
     const gossip::Scenario& scenario = m_run->scenario();
+    m_cards[1]->setToolTip(targetToolTip(m_facts));
     if (scenario.workload == gossip::Workload::training) {
         showTrainingMetrics(scenario);
     } else {
         showConsensusMetrics();
     }
-    m_cards[3]->display(tr("Data sent"), byteCountText(m_facts.bytesSent),
+    m_cards[3]->display(tr("Data sent"), byteCountText(bytesSent()),
                         tr("%1 messages").arg(QLocale().toString(qulonglong(m_facts.messagesSent))));
     m_partitionWarning->setText(
-        m_run->isActive()
-            ? tr("Not all workers can reach each other now. Nobody can form the mean model: "
-                 "its accuracy is that of all workers collected in one place.")
-            : tr("At the end not all workers could reach each other. Nobody could have formed the mean model: "
-                 "its accuracy is that of all workers collected in one place."));
+        m_run->isActive() ? tr("Not all workers can reach each other now. Nobody can form the mean model: "
+                               "its accuracy is that of all workers collected in one place.")
+                          : tr("At the end not all workers could reach each other, so the result is the mean of their "
+                               "separate models. The tables below are of a mean model that nobody could have formed."));
     const bool isPartitioned = m_run->isActive() ? m_facts.components.size() > 1 : !m_facts.averagedModelAttainable;
     m_partitionWarning->setVisible(isPartitioned && scenario.workload == gossip::Workload::training);
+    if (const gossip::Summary* summary = m_run->summary(); summary != nullptr && summary->evaluatedWorker) {
+        m_partitionWarning->setText(engineText(*gossip::evaluatedWorkerNote(scenario, *summary)));
+    } else if (m_run->isActive() && isTrainingAlone()) {
+        m_partitionWarning->hide();
+    }
     showConditions();
 }
 
-/// Returns the note below the accuracy. It includes the balanced accuracy if class imbalance makes that differ.
-QString ResultsPage::accuracyNote() const
+void ResultsPage::showScore(const gossip::Scenario& scenario)
 {
-    const QString balanced = percentText(m_facts.averagedBalancedAccuracy);
-    return !m_facts.averagedBalancedAccuracy || balanced == percentText(m_facts.accuracy)
-               ? tr("of the tests\nare right")
-               : tr("of the tests;\nbalanced %1").arg(balanced);
+    const gossip::Summary* summary = m_run->summary();
+    const std::optional<gossip::RunScore> result =
+        summary != nullptr ? gossip::finalScore(scenario, *summary) : std::nullopt;
+    if (!result) {
+        const bool isAlone = isTrainingAlone();
+        const bool exists = m_facts.averagedModelAttainable || isAlone;
+        return m_cards[0]->displayAccuracy(exists ? scoreCaption(m_facts.metric, isAlone) : outputModelName(false),
+                                           m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy),
+                                           QString(), exists);
+    }
+    QStringList note;
+    if (result->interval) {
+        note << tr("95 % CI %1–%2")
+                    .arg(fixedText(100.0 * result->interval->low, 1), percentText(result->interval->high));
+    }
+    if (result->otherValue && percentText(result->otherValue) != percentText(result->value)) {
+        note << scoreText(result->otherValue, result->otherMetric());
+    }
+    m_cards[0]->displayAccuracy(scoreCaption(result->metric, result->isOfSeparateModels), int(result->samples),
+                                percentText(result->value), note.join(QLatin1Char('\n')));
 }
 
 void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)
 {
     const gossip::Summary* summary = m_run->summary();
-    m_cards[0]->displayAccuracy(averagedModelCaption(m_facts.averagedModelAttainable),
-                                m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy), accuracyNote(),
-                                m_facts.averagedModelAttainable);
+    showScore(scenario);
     const auto reached = summary != nullptr ? summary->timeToTargetS : m_facts.targetReachedS;
     const double goal =
         summary != nullptr && summary->target > 0.0 ? summary->target : scenario.effectiveTargetAccuracy();
@@ -371,7 +385,7 @@ void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)
                             note);
     } else {
         m_cards[1]->display(tr("Training time"), secondsText(m_facts.timeS),
-                            tr("%1 sent").arg(byteCountText(m_facts.bytesSent)));
+                            tr("%1 sent").arg(byteCountText(bytesSent())));
     }
     m_cards[2]->displayAccuracy(tr("Workers' own models"), m_facts.testImageCounts.localModels,
                                 percentText(m_facts.workerAccuracyMean),
@@ -402,6 +416,9 @@ void ResultsPage::showConditions()
     }
     if (const auto note = summary != nullptr ? gossip::mergeNote(*summary) : std::nullopt) {
         parts << engineText(*note);
+    }
+    if (const auto note = summary != nullptr ? gossip::extraTransferNote(scenario, *summary) : std::nullopt) {
+        parts << tr("Data sent: %1").arg(engineText(*note));
     }
     m_conditions->setText(parts.join(tr(" · ")));
     for (QPushButton* button : {m_compare, m_report}) {
@@ -449,7 +466,7 @@ QString ResultsPage::comparisonText() const
     const gossip::McNemarResult models =
         gossip::mcNemarTest(*summary->evaluation, m_evaluation, m_run->dataset()->test);
     return engineText(gossip::describeMcNemarResult(models,
-                                                    averagedModelCaption(m_facts.averagedModelAttainable).toStdString(),
+                                                    outputModelName(m_facts.averagedModelAttainable).toStdString(),
                                                     workerText(m_run->scenario(), m_evaluatedWorker).toStdString()));
 }
 
@@ -465,9 +482,31 @@ void ResultsPage::updateSizes()
     }
 }
 
+bool ResultsPage::isTrainingAlone() const
+{
+    return gossip::trainsAlone(m_run->scenario()) && !m_facts.exchanges;
+}
+
+std::uint64_t ResultsPage::bytesSent() const
+{
+    return m_facts.bytesSent + (m_run->summary() != nullptr ? m_run->summary()->extraTransfer.bytes : 0);
+}
+
+QString ResultsPage::outputModelName(bool couldExist) const
+{
+    const gossip::Summary* summary = m_run->summary();
+    if (summary != nullptr && summary->evaluatedWorker) {
+        return workerText(m_run->scenario(), *summary->evaluatedWorker);
+    }
+    if (summary == nullptr && isTrainingAlone()) {
+        return tr("First worker's model");
+    }
+    return couldExist ? tr("Mean model") : tr("If all were collected");
+}
+
 QString ResultsPage::evaluatedModelName() const
 {
-    return m_evaluatedWorker < 0 ? averagedModelCaption(m_evaluatedModelCouldExist)
+    return m_evaluatedWorker < 0 ? outputModelName(m_evaluatedModelCouldExist)
                                  : workerText(m_run->scenario(), m_evaluatedWorker);
 }
 
@@ -477,8 +516,10 @@ void ResultsPage::showMistakes()
     const QString model = evaluatedModelName();
     m_siteScores->setModelName(model);
     const int images = int(totalImageCount(m_evaluation.confusion));
-    const QString about =
-        known ? withTestCount(tr("%1, %2 right").arg(model, percentText(m_evaluation.accuracy)), images) : QString();
+    const gossip::Metric metric = m_run->scenario().evaluation.metric;
+    const QString about = withTestCount(
+        tr("%1, %2", "a model and its score").arg(model, scoreText(gossip::scoreOf(m_evaluation, metric), metric)),
+        images);
     m_scoresTitle->setText(known ? tr("Class by class (%1)").arg(about) : tr("Class by class"));
     m_confusionTitle->setText(tr("What it is taken for (confusion matrix)"));
     showConfusionNote();

@@ -63,7 +63,7 @@ private:
     void onRunEnded();
     void showMetrics();
     void showTrainingMetrics(const gossip::Scenario& scenario);
-    [[nodiscard]] QString accuracyNote() const;
+    void showScore(const gossip::Scenario& scenario);
     void showConsensusMetrics();
     void showConditions();
     void makeReport();
@@ -71,6 +71,9 @@ private:
     void showEvaluation(const gossip::Evaluation& evaluation, int worker, bool couldExist);
     void showMistakes();
     [[nodiscard]] QString evaluatedModelName() const;
+    [[nodiscard]] QString outputModelName(bool couldExist) const;
+    [[nodiscard]] bool isTrainingAlone() const;
+    [[nodiscard]] std::uint64_t bytesSent() const;  ///< Includes Summary::extraTransfer once the run has ended.
     void showConfusionNote();
     [[nodiscard]] QString comparisonText() const;
     void retranslate();

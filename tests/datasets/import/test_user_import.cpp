@@ -79,6 +79,7 @@ private Q_SLOTS:
     void init();
     void everyImageIsInExactlyOneSplit();
     void loadingGivesTheSameData();
+    void theUploadIsTheSizeOfTheSourceFiles();
     void givenSplitsAreKeptAndLeaksExcluded();
     void aSingleClassTrainingSplitIsRedrawn();
     void classesAreMergedAndLeftOut();
@@ -94,6 +95,8 @@ private Q_SLOTS:
     void unusableDatasetsGiveOneError_data();
     void unusableDatasetsGiveOneError();
     void aFrozenTestSetKeepsItsMembers();
+    void aLaterValidationShareKeepsTheFrozenTestSet();
+    void aTinyDatasetHasNoValidationSet();
     void aLimitKeepsTheFrozenTestSet();
     void aMovedFolderKeepsItsTestSet();
     void concurrentFreezesLoseNoTestImages();
@@ -182,6 +185,32 @@ void TestUserImport::loadingGivesTheSameData()
     QVERIFY((*loaded)->train.names == import.data->train.names);
     QVERIFY((*loaded)->train.pixels == import.data->train.pixels);
     QVERIFY((*loaded)->test.names == import.data->test.names);
+}
+
+void TestUserImport::theUploadIsTheSizeOfTheSourceFiles()
+{
+    const Files files = user_files::images("ok", 20, 1) + user_files::images("ng", 20, 2);
+    write(files);
+    QByteArray table = "x,class\n";
+    for (int row = 0; row < 100; ++row) {
+        table += QByteArray::number(row * 1.5) + (row % 2 == 0 ? ",ok\n" : ",ng\n");
+    }
+    user_files::write(m_folder->path(), {{"all.zip", user_files::zip(files)}, {"rows.csv", table}});
+    DatasetSpec spec = scenario({"dataset.split.validation_share=0.1"}).dataset;
+    for (const char* source : {"data", "data", "all.zip"}) {  // The second import uses the cache.
+        spec.path = m_folder->filePath(QLatin1String(source)).toStdString();
+        const DatasetPtr data = *load(spec);
+        std::uint64_t expected = 0;
+        for (const LabeledSamples* split : {&data->train, &data->validation}) {
+            for (const std::string& name : split->names) {
+                expected += std::uint64_t(QFile(m_folder->filePath(QString::fromStdString("data/" + name))).size());
+            }
+        }
+        QVERIFY(expected > 0);
+        QCOMPARE(data->sourceBytes, expected);
+    }
+    spec.path = m_folder->filePath(QStringLiteral("rows.csv")).toStdString();
+    QVERIFY(std::abs(double((*load(spec))->sourceBytes) - 0.8 * double(table.size())) <= 20.0);
 }
 
 void TestUserImport::givenSplitsAreKeptAndLeaksExcluded()
@@ -470,6 +499,37 @@ void TestUserImport::aFrozenTestSetKeepsItsMembers()
     QCOMPARE(kept.entryList(QDir::Files).size(), 1);
     idxfiles::write(kept, kept.entryList(QDir::Files).first(), "{\"subject\": 3, \"names");
     QVERIFY(loadFrozenTestSet(asked.dataset).empty());
+}
+
+void TestUserImport::aLaterValidationShareKeepsTheFrozenTestSet()
+{
+    write(user_files::images("a", 30, 1) + user_files::images("b", 30, 2));
+    const DatasetPtr first = *load(scenario().dataset);
+    QVERIFY(freezeTestSet(scenario().dataset, *first));
+    write(user_files::images("a/new", 60, 5));
+    const DatasetSpec validated = scenario({"dataset.split.validation_share=0.2"}).dataset;
+    const DatasetPtr later = *load(validated);
+    QVERIFY(later->validation.count() > 0);
+    QVERIFY(std::ranges::includes(namesOf(later->test), namesOf(first->test)));
+    QCOMPARE(later->test.names, (*load(scenario().dataset))->test.names);
+
+    // Version 0.2.0 stored the share in the file.
+    const QDir kept(m_folder->filePath(QStringLiteral("share/gossiplab/tested")));
+    QFile file(kept.filePath(kept.entryList(QDir::Files).first()));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    QByteArray text = file.readAll();
+    QVERIFY(text.contains(",0.2,0.0,") && file.remove());
+    idxfiles::write(kept, QStringLiteral("old.json"), text.replace(",0.2,0.0,", ",0.2,0.15,"));
+    QCOMPARE(loadFrozenTestSet(validated).size(), first->test.count());
+}
+
+void TestUserImport::aTinyDatasetHasNoValidationSet()
+{
+    write(user_files::images("a", 10, 1) + user_files::images("b", 2, 2));
+    const DatasetPtr data = *load(scenario({"dataset.split.validation_share=0.5"}).dataset);
+    QCOMPARE(data->validation.count(), std::size_t(0));
+    QCOMPARE(data->train.names, (*load(scenario().dataset))->train.names);
+    QCOMPARE(std::ranges::count(data->train.labels, 1), 1);
 }
 
 void TestUserImport::aLimitKeepsTheFrozenTestSet()

@@ -24,9 +24,9 @@ bool trainsAlone(const Scenario& scenario);
 /// Returns the classes that each group of `workers.groups` holds when the data are partitioned by groups.
 std::vector<std::set<int>> classesOfGroups(const Scenario& scenario);
 
-/// Returns the highest accuracy that a group can reach without communication: the fraction of test images whose class
-/// the group holds, maximized over the groups. Returns nullopt unless the data are partitioned by groups or sites, and
-/// also if, with sites, one site has every class.
+/// Returns the highest score in `evaluation.metric` that a group can reach without communication: that of recognizing
+/// exactly the classes that the group holds, maximized over the groups. Returns nullopt unless the data are partitioned
+/// by groups or sites, and also if, with sites, one site has every class.
 /// \param dataset  May be null. All classes then count equally, and a partition by sites yields nullopt.
 std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const DatasetPtr& dataset);
 
@@ -55,11 +55,17 @@ EvaluationSampleCounts evaluationSampleCounts(const EvaluationSpec& evaluation, 
 /// faster. Returns nullopt if there is nothing to report.
 std::optional<LocalizedText> precisionNote(const PrecisionChoice& found);
 
+/// Says whose model the detailed results belong to, or returns nullopt unless Summary::evaluatedWorker is set.
+std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary);
+
 /// Returns a note on how many messages robust aggregation (`protocol.merge`) altered, or nullopt if it altered none.
 std::optional<LocalizedText> mergeNote(const Summary& summary);
 
+/// Returns the phrase that says, beside a time to the target accuracy, on which samples the target was judged.
+LocalizedText targetSplitNote(bool usedValidation);
+
 /// Determines when the target accuracy was reached: at the first evaluation that reaches it and whose successor also
-/// does.
+/// does. It judges by attainableValidationScore() or, if the records have none, by attainableAccuracy().
 class TargetAccuracyMonitor {
 public:
     /// Creates a monitor without a target, for which reached() is always nullopt.
@@ -78,7 +84,7 @@ protected:
         double accuracy = 0.0;
         MetricsRow row;
     };
-    double m_target = 0.0;  ///< Compared with attainableAccuracy().
+    double m_target = 0.0;
     Metric m_metric = Metric::accuracy;
     /// The confirmed rows, each with a higher accuracy than all before it. They answer reached() for any target, which
     /// matters because a resumed run may have a different one.
