@@ -4,6 +4,7 @@
 #include "experiment/study/study_sentences.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/primary_metric.h>
 
 #include <algorithm>
 #include <cmath>
@@ -107,12 +108,13 @@ private:
 
     void addScoreRow()
     {
-        const bool isBalanced = m_study.scenario.evaluation.metric == Metric::balancedAccuracy;
-        addRow({isBalanced ? GOSSIP_TEXT("Balanced accuracy") : GOSSIP_TEXT("Accuracy"), {}},
-               isBalanced ? GOSSIP_TEXT("The share of the test samples that get the right class, with every class "
-                                        "counting equally. The recommendation rests on this row.")
-                          : GOSSIP_TEXT("The share of the test samples that get the right class. The recommendation "
-                                        "rests on this row."),
+        const Metric metric = m_study.scenario.evaluation.metric;
+        addRow({metricTitle(metric), {}},
+               metric == Metric::balancedAccuracy
+                   ? GOSSIP_TEXT("The share of the test samples that get the right class, with every class "
+                                 "counting equally. The recommendation rests on this row.")
+                   : GOSSIP_TEXT("The share of the test samples that get the right class. The recommendation "
+                                 "rests on this row."),
                PageUnit::share, [](const StudyArmResult& arm) { return estimateCell(arm.score); });
     }
 

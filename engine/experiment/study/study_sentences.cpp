@@ -5,6 +5,7 @@
 
 #include <gossip/core/format.h>
 #include <gossip/experiment/study_page.h>
+#include <gossip/metrics/primary_metric.h>
 
 #include <algorithm>
 #include <cmath>
@@ -20,8 +21,7 @@ using StudyStatus = StudyArmResult::Status;
 
 TextArgument studyMetricName(const Study& study)
 {
-    const bool isBalanced = study.scenario.evaluation.metric == Metric::balancedAccuracy;
-    return translatable(isBalanced ? GOSSIP_TEXT("balanced accuracy") : GOSSIP_TEXT("accuracy"));
+    return translatable(metricName(study.scenario.evaluation.metric));
 }
 
 std::string armScoreText(const Study& study, StudyArm arm)

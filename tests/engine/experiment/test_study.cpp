@@ -155,7 +155,7 @@ void TestStudy::sitesWithDifferentDefectsGainFromGossip()
     QCOMPARE(study.seeds, (std::vector<std::uint64_t>{1, 2, 3}));
     // A site that knows two of four classes can reach 50 % at most, whatever the average of the sites' models could do.
     for (const double score : study.arm(StudyArm::local).scoreBySite) {
-        QVERIFY(score > 0.45 && score <= 0.5);
+        QVERIFY2(score > 0.45 && score <= 0.5, studyJson(study).c_str());
     }
     QVERIFY(study.arm(StudyArm::gossip).score.interval->low > 0.9);
     QVERIFY(study.arm(StudyArm::centralized).score.interval->low > 0.9);
