@@ -29,10 +29,14 @@ void describeStandardDataset(const Dataset& data, ImportReport& report)
     for (const std::uint16_t label : data.train.labels) {
         ++report.classes[label].training;
     }
+    for (const std::uint16_t label : data.validation.labels) {
+        ++report.classes[label].validation;
+    }
     for (const std::uint16_t label : data.test.labels) {
         ++report.classes[label].test;
     }
-    report.sizes = {{data.shape.height, data.shape.width, data.train.count() + data.test.count()}};
+    report.sizes = {
+        {data.shape.height, data.shape.width, data.train.count() + data.validation.count() + data.test.count()}};
 }
 
 }  // namespace
@@ -72,6 +76,17 @@ Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgres
         addDataWarnings(*loaded, spec.import.fit);
     }
     return ImportResult{std::move(loaded->report), std::make_shared<const Dataset>(std::move(loaded->data))};
+}
+
+std::vector<LocalizedText> seriousWarnings(const ImportReport& report)
+{
+    std::vector<LocalizedText> texts;
+    for (const DataWarning& warning : report.concerns) {
+        if (warning.serious) {
+            texts.push_back(warning.text);
+        }
+    }
+    return texts;
 }
 
 }  // namespace gossip::datasets

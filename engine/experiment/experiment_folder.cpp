@@ -5,6 +5,7 @@
 #include "experiment/comparison.h"
 #include "experiment/halving.h"
 #include "experiment/specification.h"
+#include "experiment/study/study_results.h"
 #include "experiment/sweep_names.h"
 #include "experiment/trial_directory.h"
 #include "run_store/json_access.h"
@@ -183,6 +184,7 @@ Result<void> sweep::writeResultFiles(const ExperimentOutcome& outcome, const std
         return writeFileIn(folder, "race.json", raceJson(race));
     }
     case ExperimentKind::study:
+        return study::writeStudyFile(outcome, folder);
     case ExperimentKind::sweep:
         break;
     }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/report/comparison.h>
 
 #include "experiment/trial_metrics.h"
@@ -45,12 +46,14 @@ std::string testSetIdOf(const std::optional<Summary>& summary)
 
 ComparedRun toComparedRun(report::RunReportData view)
 {
+    const std::optional<RunScore> score = view.score();
     ComparedRun run{.folder = std::move(view.folder),
                     .scenario = std::move(view.files.scenario),
                     .records = {},
                     .outcome = {},
                     .testSetId = testSetIdOf(view.files.summary),
-                    .fileWarnings = std::move(view.files.readWarnings)};
+                    .fileWarnings = std::move(view.files.readWarnings),
+                    .score = score ? std::optional(score->value) : std::nullopt};
     for (Record& record : view.files.records) {
         run.records.push_back({.metrics = record.metrics,
                                .workers = {},
@@ -145,9 +148,20 @@ TrialResult laneOfComparedRun(const ComparedRun& run, const Comparison& by)
     common.stop.targetAccuracy = by.targetAccuracy;
     common.evaluation.metric = by.metric;
     TargetAccuracyMonitor goal(common);
-    sweep::addRecords(lane, run.records, by.metric, goal);
+    std::vector<Record> records = run.records;
+    if (!by.usesValidation) {  // All runs are then judged on the test set.
+        for (Record& record : records) {
+            record.metrics.validationScore.reset();
+        }
+    }
+    sweep::addRecords(lane, records, by.metric, goal);
+    const auto last = std::find_if(records.rbegin(), records.rend(),
+                                   [](const Record& each) { return each.metrics.testAccuracy.has_value(); });
     if (lane.outcome == RunState::failed) {
         lane.score = lane.workerAccuracyMean = std::nullopt;
+    } else if (lane.score && last != records.rend()) {  // The table shows the same numbers as the run's own results.
+        lane.score = run.score && run.scenario.evaluation.metric == by.metric ? run.score : lane.score;
+        lane.workerAccuracyMean = meanLocalScore(last->metrics, by.metric);
     }
     return lane;
 }
@@ -164,7 +178,7 @@ report::Table comparisonTable(const std::vector<ComparedRun>& runs, const Compar
         return sweep::aggregateArm(lane.protocol, {{lane.seed, &lane}}).bytesSent;
     });
     const report::ByteFormatter bytes = report::makeByteFormatter(sent);
-    report::Table table = report::makeMetricsTable(by.targetAccuracy, isReached, bytes);
+    report::Table table = report::makeMetricsTable(by.metric, by.targetAccuracy, isReached, bytes);
     if (isReached) {
         table.columns.push_back({{GOSSIP_TEXT("Data sent in all [%1]"), {bytes.unit}}, true});
     }
@@ -280,6 +294,10 @@ Comparison compareRuns(const std::vector<ComparedRun>& runs)
         }
     }
     comparison.metric = metric.value_or(Metric::accuracy);
+    comparison.usesValidation = std::ranges::all_of(runs, [&](const ComparedRun& run) {
+        return !isTrainingRun(run) ||
+               (run.scenario.evaluation.metric == comparison.metric && hasValidationScores(run.records));
+    });
     comparison.table = comparisonTable(runs, comparison);
     comparison.caveats = comparisonCaveats(runs);
     return comparison;

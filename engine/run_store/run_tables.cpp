@@ -88,8 +88,11 @@ const CsvTable<MetricsRow>& metricsTable()
                     {"workers_alive", &MetricsRow::workersAlive},
                     {"samples_per_second", &MetricsRow::samplesPerSecond},
                     {"balanced_accuracy", &MetricsRow::balancedAccuracy},
-                    {"value_mean", &MetricsRow::valueMean}},
-        .addedColumns = 2};
+                    {"value_mean", &MetricsRow::valueMean},
+{"validation_score", &MetricsRow::validationScore},
+                    {"worker_balanced_accuracy_min", &MetricsRow::workerBalancedAccuracyMin},
+                    {"worker_balanced_accuracy_mean", &MetricsRow::workerBalancedAccuracyMean}},
+        .addedColumns = 5};
     return table;
 }
 
@@ -109,8 +112,9 @@ const CsvTable<WorkerRow>& workersTable()
                                                        {"log2_sum_weight", &WorkerRow::log2SumWeight},
                                                        {"test_accuracy", &WorkerRow::testAccuracy},
                                                        {"probability", &WorkerRow::probability},
-                                                       {"value", &WorkerRow::value}},
-                                           .addedColumns = 1};
+                                                       {"value", &WorkerRow::value},
+                                                       {"balanced_accuracy", &WorkerRow::balancedAccuracy}},
+                                           .addedColumns = 2};
     return table;
 }
 
@@ -131,8 +135,9 @@ const CsvTable<GroupRow>& groupsTable()
                                                       {"group", &GroupRow::group},
                                                       groupMembersColumn("workers"),
                                                       {"test_accuracy", &GroupRow::testAccuracy},
-                                                      {"balanced_accuracy", &GroupRow::balancedAccuracy}},
-                                          .addedColumns = 1};
+                                                      {"balanced_accuracy", &GroupRow::balancedAccuracy},
+                                                      {"validation_score", &GroupRow::validationScore}},
+                                          .addedColumns = 2};
     return table;
 }
 

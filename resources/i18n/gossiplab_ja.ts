@@ -1611,6 +1611,22 @@
         <translation>%1 に scenario.json がありません。実験が書いたフォルダーを選んでください。</translation>
     </message>
     <message>
+        <source>%1: &quot;currency&quot; must be a text of at most %2 characters, such as &quot;JPY&quot;.</source>
+        <translation>%1：&quot;currency&quot; には &quot;JPY&quot; のような%2文字以内の文字列を指定してください。</translation>
+    </message>
+    <message>
+        <source>%1: &quot;%2&quot; is not a key of a prices file; allowed: %3.</source>
+        <translation>%1：&quot;%2&quot; は単価ファイルのキーではありません。使えるキー：%3。</translation>
+    </message>
+    <message>
+        <source>%1: &quot;%2&quot; must be a number from 0 to %3.</source>
+        <translation>%1：&quot;%2&quot; には0から%3までの数を指定してください。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read as a prices file, which is a small JSON object such as %2.</source>
+        <translation>%1 を単価ファイルとして読めません。単価ファイルは %2 のような小さなJSONオブジェクトです。</translation>
+    </message>
+    <message>
         <source>%1 is not one that a run writes; it was left out.</source>
         <translation>%1 は実験が書いたものではないので、読み込みませんでした。</translation>
     </message>
@@ -2259,16 +2275,16 @@
         <translation>試した不良品は%1個だけです。実際の運用での見逃しは%2から%3まで考えられます。</translation>
     </message>
     <message>
-        <source>The threshold is the usual one, 0.5. To choose a better one fairly, keep a validation part with at least %1 defects and %1 good pieces.</source>
-        <translation>判定しきい値は標準の0.5です。もっとよい値を公平に選ぶには、不良品と良品を%1個以上ずつ、しきい値を選ぶために取り分けてください。</translation>
+        <source>The threshold in use is the default, %1. Choosing a better one without bias takes a validation set of at least %2 defects and %2 good parts.</source>
+        <translation>現在の判定しきい値は既定値の%1です。よりよい値を偏りなく選ぶには、不良品と良品が%2個以上ずつある検証データが必要です。</translation>
     </message>
     <message>
-        <source>Only %1 good pieces were tested: in use anything from %2 to %3 of the good ones may be false alarms.</source>
+        <source>Only %1 good parts were tested: in use anything from %2 to %3 of the good ones may be false alarms.</source>
         <translation>試した良品は%1個だけです。実際の運用での過検出は%2から%3まで考えられます。</translation>
     </message>
     <message>
         <source>These data have no validation part; dataset.split.validation_share makes one.</source>
-        <translation>このデータには、しきい値を選ぶための部分がありません。dataset.split.validation_share で取り分けられます。</translation>
+        <translation>このデータには検証データがありません。dataset.split.validation_share で取り分けられます。</translation>
     </message>
     <message>
         <source>dataset.import.good_class: there is no class %1; allowed: %2</source>
@@ -2703,7 +2719,7 @@
         <translation>training.precision：このプロセッサでは、oneDNN が bf16 で計算できません（AVX-512 が必要です）。f32 か auto を選んでください。</translation>
     </message>
     <message>
-        <source>dataset.split: %1 for testing and %2 for choosing a threshold leave nothing to learn from; allowed: less than 1 together</source>
+        <source>dataset.split: %1 for testing and %2 for validation leave nothing to learn from; allowed: less than 1 together</source>
         <translation>dataset.split：テスト用 %1 と検証用 %2 を取ると、学習用が残りません。合わせて1より小さくしてください</translation>
     </message>
     <message>
@@ -2831,8 +2847,8 @@
         <translation>検証用</translation>
     </message>
     <message>
-        <source>Of every class: a threshold chosen on the test part would make the test look too good. 0: none.</source>
-        <translation>各種類から取る割合です。しきい値をテスト用で選ぶと、成績が実際より良く見えてしまいます。0：取りません。</translation>
+        <source>Of every class, held out from training. It judges the target and chooses the best model and the threshold, so that the test set chooses nothing. 0: none.</source>
+        <translation>各クラスから取り分け、学習には使わない割合です。目標の判定と、最良のモデルや判定しきい値の選択に使い、テストデータでは何も選ばないようにします。0：取りません。</translation>
     </message>
     <message>
         <source>Seed of the split</source>
@@ -2935,23 +2951,35 @@
         <translation>group のとき：フォルダーを除いたファイル名から部品の名前を見つける正規表現（名前をかっこで囲みます。例：^([^_]+)_）か、列の名前です。空欄：工場の列を使います。</translation>
     </message>
     <message>
-        <source>To let no defect pass, lower the threshold to %1: among the tested pieces that misses %2 of %3 defects, and %4 of %5 good ones are looked at again.</source>
-        <translation>見逃しをなくすには、判定しきい値を%1まで下げます。テスト用データでは不良品%3個のうち%2個を見逃し、良品%5個のうち%4個を再確認することになります。</translation>
+        <source>“No missed defects” cannot be attained without rejecting most or all good parts.</source>
+        <translation>「見逃しゼロ」は、良品の大半またはすべてをNGにしない限り達成できません。</translation>
     </message>
     <message>
-        <source>The threshold was chosen by %1 other pieces, so the tested ones judge it fairly.</source>
-        <translation>判定しきい値は別の%1個で選んだので、テスト用データでの成績は公平です。</translation>
+        <source>“No missed defects” is not attained: it holds on the validation set only.</source>
+        <translation>「見逃しゼロ」は検証データでしか成り立たず、達成できていません。</translation>
     </message>
     <message>
-        <source>By %1 other pieces the threshold would be %2. One that is chosen by the figures shown here will do a little worse in use.</source>
-        <translation>別の%1個で選ぶと、判定しきい値は%2になります。ここの数字を見て選んだ値は、実際の運用では少し悪くなります。</translation>
+        <source>On the validation set, the threshold %1 misses none of %2 defects and rejects %3 of %4 good parts; on the test set, it misses %5 of %6 and rejects %7 of %8.</source>
+        <translation>判定しきい値を%1にすると、検証データでは見逃しが%2個中0個、過検出が%4個中%3個、テストデータでは見逃しが%6個中%5個、過検出が%8個中%7個です。</translation>
     </message>
     <message>
-        <source>This threshold is chosen by the very pieces that test it: in use it will do a little worse. A validation part with at least %1 defects and %1 good pieces would judge fairly.</source>
-        <translation>この判定しきい値は、成績を測るデータそのもので選んでいます。実際の運用では少し悪くなります。公平に測るには、不良品と良品を%1個以上ずつ、しきい値を選ぶために取り分けてください。</translation>
+        <source>The threshold %1 misses none of %2 test defects and rejects %3 of %4 good parts, but it was chosen on the test set itself, so it may miss new defects.</source>
+        <translation>判定しきい値を%1にすると、テストデータでは見逃しが%2個中0個、過検出が%4個中%3個です。ただし、テストデータ自体で選んだ値のため、新しい不良品は見逃すおそれがあります。</translation>
     </message>
     <message>
-        <source>The ranges in use hold for this very model and for pieces like the tested ones; training again gives another model with other figures.</source>
+        <source>The threshold in use, %1, was chosen on %2 validation parts, so its test result is unbiased.</source>
+        <translation>現在の判定しきい値%1は検証データ%2個で選んだため、テストデータでの結果に偏りはありません。</translation>
+    </message>
+    <message>
+        <source>Without prices, the %1 validation parts suggest the threshold %2. A threshold that is picked by its test result will do a little worse in use.</source>
+        <translation>単価を考慮しない場合、検証データ%1個から選ばれる判定しきい値は%2です。テストデータでの結果を見て選んだ値は、実際の運用では成績が少し下がります。</translation>
+    </message>
+    <message>
+        <source>The threshold in use, %1, was chosen on the test set, so it will do a little worse on new parts. An unbiased result takes a validation set of at least %2 defects and %2 good parts.</source>
+        <translation>現在の判定しきい値%1はテストデータで選んだため、実際の運用では成績が少し下がります。偏りのない評価には、不良品と良品が%2個以上ずつある検証データが必要です。</translation>
+    </message>
+    <message>
+        <source>The ranges in use hold for this very model and for parts like the tested ones; training again gives another model with other figures.</source>
         <translation>「運用では」の範囲は、このモデルをテスト用データと同じような品物に使うときのものです。学習し直すと別のモデルになり、数字も変わります。</translation>
     </message>
     <message>
@@ -3147,24 +3175,28 @@
         <translation>何も測定しないうちに実験が終わりました。</translation>
     </message>
     <message>
-        <source>At the end %1 of the test pictures are recognised.</source>
-        <translation>最後には、テスト用画像の%1を正しく見分けます。</translation>
+        <source>The final %1 is %2.</source>
+        <translation>最終的な%1は%2です。</translation>
     </message>
     <message>
-        <source>The final balanced accuracy is %1.</source>
-        <translation>最終的なクラス平均正解率は%1です。</translation>
+        <source>The goal of %1 was not reached within %2 s: the final %3 is %4.</source>
+        <translation>目標の%1には%2秒以内に届きませんでした。最終的な%3は%4です。</translation>
     </message>
     <message>
-        <source>The goal of %1 was not reached within %2 s: the model came to %3.</source>
-        <translation>目標の%1には%2秒以内に届きませんでした。モデルの正解率は%3でした。</translation>
+        <source>The goal of %1 was reached after %2 s of virtual time; the final %3 is %4.</source>
+        <translation>目標の%1に、仮想時間で%2秒後に到達しました。最終的な%3は%4です。</translation>
     </message>
     <message>
-        <source>The goal of %1 was reached after %2 s of virtual time; at the end %3 of the test pictures are recognised.</source>
-        <translation>目標の正解率%1に、仮想時間で%2秒後に到達しました。最終的な正解率は%3です。</translation>
+        <source>The target of %1 was not reached on the validation set within %2 s. On the test set the final %3 is %4.</source>
+        <translation>検証データでは、%2秒以内に目標の%1に届きませんでした。テストデータでの最終的な%3は%4です。</translation>
     </message>
     <message>
-        <source>The goal of %1 was reached after %2 s; at the end %3 of the test pictures are recognised.</source>
-        <translation>目標の正解率%1に、%2秒後に到達しました。最終的な正解率は%3です。</translation>
+        <source>Validation set</source>
+        <translation>検証データ</translation>
+    </message>
+    <message>
+        <source>The goal of %1 was reached after %2 s; the final %3 is %4.</source>
+        <translation>目標の%1に、%2秒後に到達しました。最終的な%3は%4です。</translation>
     </message>
     <message>
         <source>The machines have not come closer: at the end they are %1 times as far apart as at first.</source>
@@ -3251,12 +3283,12 @@
         <translation>通信の集中はありません。最も忙しい計算機（%1）でも、関わったのは全メッセージの%2です。</translation>
     </message>
     <message>
-        <source>Only %1 test pictures stand behind the accuracy. On others like them it may be anything from %2 (95 % certain).</source>
-        <translation>正解率を測ったテスト用画像は%1枚だけです。似た別の画像での正解率は%2と考えられます（確からしさ95 %）。</translation>
+        <source>Only %1 test pictures stand behind the %2. On others like them it may be anything from %3 (95 % certain).</source>
+        <translation>%2を測ったテスト用画像は%1枚だけです。似た別の画像では%3と考えられます（95 %信頼区間）。</translation>
     </message>
     <message>
-        <source>%1 test pictures stand behind the accuracy. On others like them it is %2 (95 % certain).</source>
-        <translation>正解率はテスト用画像%1枚で測りました。似た別の画像での正解率は%2です（確からしさ95 %）。</translation>
+        <source>%1 test pictures stand behind the %2. On others like them it is %3 (95 % certain).</source>
+        <translation>%2はテスト用画像%1枚で測りました。似た別の画像では%3です（95 %信頼区間）。</translation>
     </message>
     <message>
         <source>Only one seed was run. Another one, with other first steps and other partners, gives other figures; how far apart they lie is not known.</source>
@@ -3435,6 +3467,10 @@
         <translation>1,000個あたりの間違いの費用は%1です（見逃し1個%2、良品の再確認1個%3）。</translation>
     </message>
     <message>
+        <source>At %1 parts per month, that is %2 per year.</source>
+        <translation>月間%1個を検査すると、年間%2になります。</translation>
+    </message>
+    <message>
         <source>From</source>
         <translation>送信元</translation>
     </message>
@@ -3599,8 +3635,24 @@
         <translation>全員同期方式（計算値）</translation>
     </message>
     <message>
-        <source>on %1 test pictures</source>
-        <translation>テスト用画像%1枚で測定</translation>
+        <source>95 % CI %1, on %2 test images</source>
+        <translation>95 %信頼区間 %1、テスト画像%2枚</translation>
+    </message>
+    <message>
+        <source>%1 over time</source>
+        <translation>%1の推移</translation>
+    </message>
+    <message>
+        <source>%1 at the end</source>
+        <translation>最終的な%1</translation>
+    </message>
+    <message>
+        <source>%1 at the end [%]</source>
+        <translation>最終的な%1 [%]</translation>
+    </message>
+    <message>
+        <source>%1 before</source>
+        <translation>直前の%1</translation>
     </message>
     <message>
         <source>%1 of %2 (%3)</source>
@@ -3611,8 +3663,16 @@
         <translation>判定しきい値 %1</translation>
     </message>
     <message>
-        <source>virtual time; confirmed by the next test</source>
-        <translation>仮想時間。次の測定でも目標以上</translation>
+        <source>virtual time; confirmed by the next evaluation; %1</source>
+        <translation>仮想時間。次の測定でも目標以上。%1</translation>
+    </message>
+    <message>
+        <source>target judged on the validation set</source>
+        <translation>目標の判定は検証データ</translation>
+    </message>
+    <message>
+        <source>target judged on the test set</source>
+        <translation>目標の判定はテストデータ</translation>
     </message>
     <message>
         <source>headers and repeats included</source>
@@ -3795,8 +3855,8 @@
         <translation>全体で1つのモデル。</translation>
     </message>
     <message>
-        <source>At the end not all machines could reach each other, so each part has a model of its own. The accuracy is the mean of these.</source>
-        <translation>最後の時点で一部の計算機どうしがつながっていなかったので、モデルはまとまりごとに別々です。正解率はその平均です。</translation>
+        <source>At the end not all machines could reach each other, so each part has a model of its own. The %1 is the mean of these.</source>
+        <translation>最後の時点で一部の計算機どうしがつながっていなかったので、モデルはまとまりごとに別々です。%1はその平均です。</translation>
     </message>
     <message>
         <source>Server</source>
@@ -4016,7 +4076,7 @@
     </message>
     <message>
         <source>Balanced accuracy</source>
-        <translation>正解率（種類ごとの平均）</translation>
+        <translation>クラス平均正解率</translation>
     </message>
     <message>
         <source>Accuracy</source>
@@ -4033,6 +4093,10 @@
     <message>
         <source>Nothing has been evaluated yet, so no model is the best so far.</source>
         <translation>まだ一度も測っていないので、いちばんよいモデルは決まっていません。</translation>
+    </message>
+    <message>
+        <source>This run has no best model, because it was not evaluated on a validation set. Set dataset.split.validation_share, for example to 0.15, and start a new run.</source>
+        <translation>この実験は検証データで評価していないため、最良のモデルはありません。dataset.split.validation_share を 0.15 などに設定して、新しく実験してください。</translation>
     </message>
     <message>
         <source>Record who waited for whom</source>
@@ -4588,7 +4652,7 @@
     </message>
     <message>
         <source>balanced accuracy</source>
-        <translation>種類均等の正解率</translation>
+        <translation>クラス平均正解率</translation>
     </message>
     <message>
         <source>Speeds of the workers</source>
@@ -5295,8 +5359,8 @@
         <translation>記録は実験の %1 秒目から始まっています。それより前に、目標に届いていた可能性があります。それまでに故障したPCの通信量は数えていません。</translation>
     </message>
     <message>
-        <source>real time; confirmed by the next test</source>
-        <translation>実時間。次の測定でも目標以上</translation>
+        <source>real time; confirmed by the next evaluation; %1</source>
+        <translation>実時間。次の測定でも目標以上。%1</translation>
     </message>
     <message>
         <source>Of a run on several PCs a folder keeps only model.onnx. Single workers&apos; models are exported from the window that watches it.</source>
@@ -5345,6 +5409,338 @@
     <message>
         <source>%1 exists already, and is left as it is. Move it away, or choose another name.</source>
         <translation>%1 はすでにあるため、変更しません。別の場所に移すか、別の名前にしてください。</translation>
+    </message>
+    <message>
+        <source>yen</source>
+        <translation>円</translation>
+    </message>
+    <message>
+        <source>The share of the defective test samples that the model lets pass.</source>
+        <translation>テスト用の不良品のうち、モデルが合格にした割合です。</translation>
+    </message>
+    <message>
+        <source>The share of the good test samples that the model rejects.</source>
+        <translation>テスト用の良品のうち、モデルが不合格にした割合です。</translation>
+    </message>
+    <message>
+        <source>The share of the test samples that get the right class, with every class counting equally. The recommendation rests on this row.</source>
+        <translation>テストデータで正しく判定できた割合を、クラスごとに求めて平均した値です。推奨はこの行に基づきます。</translation>
+    </message>
+    <message>
+        <source>The share of the test samples that get the right class. The recommendation rests on this row.</source>
+        <translation>テストデータのうち、正しく判定できた割合です。推奨はこの行に基づきます。</translation>
+    </message>
+    <message>
+        <source>The result of the model that the site ends up with, on the test samples of all sites.</source>
+        <translation>その拠点が最終的に持つモデルを、全拠点のテストデータで評価した結果です。</translation>
+    </message>
+    <message>
+        <source>Simulated site %1</source>
+        <translation>仮想拠点%1</translation>
+    </message>
+    <message>
+        <source>Best of %1 sites</source>
+        <translation>%1拠点中の最良</translation>
+    </message>
+    <message>
+        <source>Worst of %1 sites</source>
+        <translation>%1拠点中の最悪</translation>
+    </message>
+    <message>
+        <source>Training time (simulated)</source>
+        <translation>学習時間（試算）</translation>
+    </message>
+    <message>
+        <source>Calculated from the assumed time per step and the network, for one PC per site or one central PC. It was not measured.</source>
+        <translation>拠点ごとにPC1台、または集約先のPC1台で学習する場合の、仮定に基づく試算です。実測値ではありません。</translation>
+    </message>
+    <message>
+        <source>The total for one training. Gossip sends models, including the final averaging; centralized training uploads the source files.</source>
+        <translation>学習1回あたりの合計です。ゴシップ方式は最後の平均化を含めてモデルを送り、集約する場合は元のファイルを送ります。</translation>
+    </message>
+    <message>
+        <source>%1 of models</source>
+        <translation>モデル %1</translation>
+    </message>
+    <message>
+        <source>%1 of records</source>
+        <translation>データ %1</translation>
+    </message>
+    <message>
+        <source>%1 of images</source>
+        <translation>画像 %1</translation>
+    </message>
+    <message>
+        <source>Records leave the site</source>
+        <translation>データを拠点の外に出す</translation>
+    </message>
+    <message>
+        <source>Images leave the site</source>
+        <translation>画像を拠点の外に出す</translation>
+    </message>
+    <message>
+        <source>Whether the training data themselves are sent. Models that are sent can still reveal something about the data.</source>
+        <translation>学習データそのものを送るかどうかを示します。モデルだけを送る場合でも、データの一部が推測される可能性はあります。</translation>
+    </message>
+    <message>
+        <source>Cost per year (today: %1 %2)</source>
+        <translation>年間費用（現状は%1%2）</translation>
+    </message>
+    <message>
+        <source>Cost per year</source>
+        <translation>年間費用</translation>
+    </message>
+    <message>
+        <source>The cost of missed defects and false alarms at your prices. It needs the parts per month, the defect rate and the two prices.</source>
+        <translation>入力した単価で計算した、見逃しと過検出の費用です。月間の生産数、不良率、2つの単価が必要です。</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1%2</translation>
+    </message>
+    <message>
+        <source>There is no result yet.</source>
+        <translation>まだ結果はありません。</translation>
+    </message>
+    <message>
+        <source>A study compares trained models; choose data or a scenario that trains one.</source>
+        <translation>効果検証では学習したモデルを比較します。データか、学習を行うシナリオを選んでください。</translation>
+    </message>
+    <message>
+        <source>A study needs a training budget; set stop.steps or stop.epochs.</source>
+        <translation>効果検証には学習量の指定が必要です。stop.stepsまたはstop.epochsを設定してください。</translation>
+    </message>
+    <message>
+        <source>%1 does not hold a study; choose a folder that a study has written.</source>
+        <translation>%1は効果検証のフォルダーではありません。効果検証で作成したフォルダーを選んでください。</translation>
+    </message>
+    <message>
+        <source>The results in %1 do not belong to this study; delete that folder and resume the study.</source>
+        <translation>%1の結果は、この効果検証のものではありません。そのフォルダーを削除してから再開してください。</translation>
+    </message>
+    <message>
+        <source>Training together raises the %1 from %2 to %3, without moving a record.</source>
+        <translation>共同で学習すると、データを持ち出さずに%1が%2から%3に上がります。</translation>
+    </message>
+    <message>
+        <source>Training together raises the %1 from %2 to %3, without moving an image.</source>
+        <translation>共同で学習すると、画像を持ち出さずに%1が%2から%3に上がります。</translation>
+    </message>
+    <message>
+        <source>Training together cuts missed defects from %1 to %2, while false alarms go from %3 to %4.</source>
+        <translation>共同で学習すると、見逃しが%1から%2に減り、過検出は%3から%4になります。</translation>
+    </message>
+    <message>
+        <source>Training together cuts missed defects from %1 to %2, without moving a record.</source>
+        <translation>共同で学習すると、データを持ち出さずに見逃しが%1から%2に減ります。</translation>
+    </message>
+    <message>
+        <source>Training together cuts missed defects from %1 to %2, without moving an image.</source>
+        <translation>共同で学習すると、画像を持ち出さずに見逃しが%1から%2に減ります。</translation>
+    </message>
+    <message>
+        <source>Gossip is recommended: it gains %1 points (%2 to %3) in %4 over each site alone.</source>
+        <translation>ゴシップ方式を推奨します。各拠点のみで学習する場合と比べ、%4は%1ポイント（%2～%3）です。</translation>
+    </message>
+    <message>
+        <source>Centralized training differs from gossip by %1 points (%2 to %3).</source>
+        <translation>1か所に集約した場合は、ゴシップ方式と比べて%1ポイント（%2～%3）です。</translation>
+    </message>
+    <message>
+        <source>Next, try the exported model on newly collected samples from every site.</source>
+        <translation>次は、書き出したモデルを、各拠点で新しく集めたデータで試してください。</translation>
+    </message>
+    <message>
+        <source>Centralized training is recommended, but the records must then leave their sites.</source>
+        <translation>1か所に集約して学習することを推奨します。ただし、データを拠点の外に出す必要があります。</translation>
+    </message>
+    <message>
+        <source>Centralized training is recommended, but the images must then leave their sites.</source>
+        <translation>1か所に集約して学習することを推奨します。ただし、画像を拠点の外に出す必要があります。</translation>
+    </message>
+    <message>
+        <source>If that is not allowed, gossip still gains %1 points (%2 to %3) over each site alone.</source>
+        <translation>持ち出せない場合でも、ゴシップ方式なら各拠点のみと比べて%1ポイント（%2～%3）になります。</translation>
+    </message>
+    <message>
+        <source>Next, find out whether that is allowed.</source>
+        <translation>次は、持ち出しが認められるかどうかを確認してください。</translation>
+    </message>
+    <message>
+        <source>No method can be recommended on this evidence.</source>
+        <translation>この結果からは、どの方法も推奨できません。</translation>
+    </message>
+    <message>
+        <source>Next, repeat the study with more data or more seeds.</source>
+        <translation>次は、データまたは試行回数を増やして、もう一度評価してください。</translation>
+    </message>
+    <message>
+        <source>With fewer than three seeds the run-to-run variance is unknown, so there is no recommendation.</source>
+        <translation>試行が3回未満では結果のばらつきが分からないため、推奨は出せません。</translation>
+    </message>
+    <message>
+        <source>Next, repeat the study with three seeds.</source>
+        <translation>次は、試行回数を3回にして、もう一度評価してください。</translation>
+    </message>
+    <message>
+        <source>It follows when the study is complete.</source>
+        <translation>評価が完了すると推奨を表示します。</translation>
+    </message>
+    <message>
+        <source>“%1” has no result, because its training diverged.</source>
+        <translation>「%1」は学習が発散したため、結果がありません。</translation>
+    </message>
+    <message>
+        <source>“%1” did not learn: it is no better than guessing.</source>
+        <translation>「%1」は学習できませんでした。当て推量と変わらない結果です。</translation>
+    </message>
+    <message>
+        <source>The difference in missed defects between gossip and each site alone could be chance.</source>
+        <translation>ゴシップ方式と各拠点のみの見逃しの差は、偶然の範囲内です。</translation>
+    </message>
+    <message>
+        <source>In this test, every method missed more defects than today&apos;s inspection (%1).</source>
+        <translation>今回のテストでは、どの方法も現状の検査（%1）より見逃しが多い結果でした。</translation>
+    </message>
+    <message>
+        <source>“%1” minus “%2” in %3: %4 points (95 % interval %5 to %6, %7 seeds); significant.</source>
+        <translation>「%1」から「%2」を引いた%3の差は%4ポイントです（95 %信頼区間 %5～%6、試行%7回）。有意な差です。</translation>
+    </message>
+    <message>
+        <source>“%1” minus “%2” in %3: %4 points (95 % interval %5 to %6, %7 seeds); not significant.</source>
+        <translation>「%1」から「%2」を引いた%3の差は%4ポイントです（95 %信頼区間 %5～%6、試行%7回）。有意な差ではありません。</translation>
+    </message>
+    <message>
+        <source>The learning rates were not tuned, because there are too few samples for a validation set.</source>
+        <translation>データが少なく検証用データを確保できないため、学習率は調整していません。</translation>
+    </message>
+    <message>
+        <source>The learning rates have not been tuned yet.</source>
+        <translation>学習率はまだ調整していません。</translation>
+    </message>
+    <message>
+        <source>Each method tried the learning rates %1 on %2 validation samples. The best was %3 alone, %4 with gossip and %5 centralized.</source>
+        <translation>どの方法も、学習率%1を検証用データ%2件で比べました。最良の値は、各拠点のみが%3、ゴシップ方式が%4、集約が%5でした。</translation>
+    </message>
+    <message>
+        <source>Each site alone</source>
+        <translation>各拠点のみで学習</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>ゴシップ方式</translation>
+    </message>
+    <message>
+        <source>Centralized</source>
+        <translation>1か所に集約して学習</translation>
+    </message>
+    <message>
+        <source>Training together shows no clear gain: the %1 is %2 alone, %3 with gossip and %4 centralized.</source>
+        <translation>共同で学習しても明確な効果は見られません。%1は、各拠点のみで%2、ゴシップ方式で%3、集約で%4です。</translation>
+    </message>
+    <message>
+        <source>Centralized training is clearly best: the %1 is %2 alone, %3 with gossip and %4 centralized.</source>
+        <translation>1か所に集約する方法が明らかに優れています。%1は、各拠点のみで%2、ゴシップ方式で%3、集約で%4です。</translation>
+    </message>
+    <message>
+        <source>No method learned to tell the classes apart better than guessing.</source>
+        <translation>どの方法でも、当て推量より良い判定はできませんでした。</translation>
+    </message>
+    <message>
+        <source>The result is inconclusive: the %1 is %2 alone, %3 with gossip and %4 centralized.</source>
+        <translation>今回の結果では判断できません。%1は、各拠点のみで%2、ゴシップ方式で%3、集約で%4です。</translation>
+    </message>
+    <message>
+        <source>First result: the %1 is %2 alone, %3 with gossip and %4 centralized.</source>
+        <translation>速報：%1は、各拠点のみで%2、ゴシップ方式で%3、集約で%4です。</translation>
+    </message>
+    <message>
+        <source>Let each site train alone: gossip differs from that by %1 points (%2 to %3), which does not show a gain.</source>
+        <translation>各拠点のみでの学習を推奨します。ゴシップ方式との差は%1ポイント（%2～%3）で、効果は確認できません。</translation>
+    </message>
+    <message>
+        <source>Repeat the study when there are more data, or new kinds of samples at some sites.</source>
+        <translation>データが増えたときや、一部の拠点で新しい種類が出たときに、もう一度評価してください。</translation>
+    </message>
+    <message>
+        <source>Do not use any of these models.</source>
+        <translation>これらのモデルは使用しないでください。</translation>
+    </message>
+    <message>
+        <source>Next, check the labels and whether the data show what distinguishes the classes, and collect more samples.</source>
+        <translation>次は、ラベルが正しいか、クラスの違いがデータに表れているかを確認し、データを増やしてください。</translation>
+    </message>
+    <message>
+        <source>The study is not complete (%1 of %2 seeds), so the numbers may still change.</source>
+        <translation>評価は完了していません（試行%2回中%1回）。数値は変わることがあります。</translation>
+    </message>
+    <message>
+        <source>Uploading the records (%1) would take less traffic than gossip (%2).</source>
+        <translation>データを送る場合の通信量（%1）は、ゴシップ方式（%2）より少なく済みます。</translation>
+    </message>
+    <message>
+        <source>Uploading the images (%1) would take less traffic than gossip (%2).</source>
+        <translation>画像を送る場合の通信量（%1）は、ゴシップ方式（%2）より少なく済みます。</translation>
+    </message>
+    <message>
+        <source>The data were divided among %1 simulated sites. Real sites can give another result.</source>
+        <translation>データを%1か所の仮想拠点に分けて評価しました。実際の拠点では結果が異なることがあります。</translation>
+    </message>
+    <message>
+        <source>Read the warnings about the data (%1) before relying on these numbers.</source>
+        <translation>この数値を使う前に、データに関する注意（%1件）を確認してください。</translation>
+    </message>
+    <message>
+        <source>Every model was tested on the same %1 samples from all sites, which were not used for training. “Each site alone” is the mean over the sites.</source>
+        <translation>どのモデルも、学習に使っていない全拠点のテストデータ%1件で評価しました。「各拠点のみで学習」は拠点の平均です。</translation>
+    </message>
+    <message>
+        <source>Values are means over %1 seeds, with 95 % intervals in parentheses that cover the seeds and the choice of test samples.</source>
+        <translation>数値は試行%1回の平均です。かっこ内は、試行ごとのばらつきとテストデータの偏りを考慮した95 %信頼区間です。</translation>
+    </message>
+    <message>
+        <source>Misses are out of %1 defects and false alarms out of %2 good samples, at the threshold that was cheapest on %3 validation samples.</source>
+        <translation>見逃しは不良品%1件、過検出は良品%2件に対する割合です。判定しきい値は、検証用データ%3件で費用が最小になる値です。</translation>
+    </message>
+    <message>
+        <source>Misses are out of %1 defects, at the threshold that rejects up to %2 of the %3 good test samples.</source>
+        <translation>見逃しは不良品%1件に対する割合です。判定しきい値は、テスト用の良品%3件の過検出が%2以下になる値にそろえています。</translation>
+    </message>
+    <message>
+        <source>The costs cover only missed defects and false alarms, not equipment or operation; today&apos;s cost includes the inspection itself.</source>
+        <translation>費用は見逃しと過検出の分だけで、設備費や運用費は含みません。現状の費用には検査そのものの費用を含みます。</translation>
+    </message>
+    <message>
+        <source>missed defects</source>
+        <translation>見逃し</translation>
+    </message>
+    <message>
+        <source>The differences are paired by seed and test sample. Significance is judged at 5 %, with Holm&apos;s correction for the three comparisons of the %1.</source>
+        <translation>差は、同じシード、同じテストデータどうしで比べています。有意水準は5 %で、%1の3つの比較にはHolm法の補正をかけています。</translation>
+    </message>
+    <message>
+        <source>The results hold for samples like those in these data. Other products, equipment or kinds of defects need a new test.</source>
+        <translation>この結果は、今回と同じようなデータについてのものです。製品、設備、不良の種類が変わる場合は、改めて評価が必要です。</translation>
+    </message>
+    <message>
+        <source>Each site&apos;s own model was tested on samples from all sites. A site that will only ever see samples like its own may gain less from training together.</source>
+        <translation>各拠点のモデルは、全拠点のデータで評価しています。自拠点と同じようなデータしか扱わない拠点では、共同で学習する効果はこれより小さいことがあります。</translation>
+    </message>
+    <message>
+        <source>All training ran on one PC. Times and traffic come from a simulated network without faults.</source>
+        <translation>学習はすべて1台のPCで行いました。時間と通信量は、障害のないネットワークを仮定した試算です。</translation>
+    </message>
+    <message>
+        <source>One model was trained for a fixed number of steps, and at most its learning rate was tuned. Another model or longer training may do better with any method.</source>
+        <translation>モデルは1種類、学習量は一定で、調整の対象は学習率だけです。別のモデルや長い学習では、どの方法でも結果が良くなる可能性があります。</translation>
+    </message>
+    <message>
+        <source>Gossip sends models instead of data, but that is no guarantee of privacy: a model can reveal something about its training data.</source>
+        <translation>ゴシップ方式はデータの代わりにモデルを送りますが、機密保持を保証するものではありません。モデルから学習データの一部が推測される可能性があります。</translation>
+    </message>
+    <message>
+        <source>The exported model&apos;s threshold is chosen on validation data, so its rates in use can differ from those in the table.</source>
+        <translation>書き出すモデルの判定しきい値は検証用データで決めるため、運用時の見逃しや過検出は表の値と異なることがあります。</translation>
     </message>
 </context>
 <context>
@@ -5426,8 +5822,8 @@
         <translation>短い教材を開きます。予想し、実験し、理由を知る流れです。</translation>
     </message>
     <message>
-        <source>Shows how many of the test pictures are recognised, over the run&apos;s time. The wheel zooms, dragging moves, a double click follows the newest again.</source>
-        <translation>テスト用画像の正解率を実験の時間に沿って示します。ホイールで拡大、ドラッグで移動、ダブルクリックで最新に戻ります。</translation>
+        <source>Shows the accuracy or balanced accuracy on test images over time. The wheel zooms, dragging moves, a double click follows the newest again.</source>
+        <translation>テスト画像での正解率またはクラス平均正解率の推移を示します。ホイールで拡大、ドラッグで移動、ダブルクリックで最新に戻ります。</translation>
     </message>
     <message>
         <source>Shows how far the workers&apos; models are apart. The scale is logarithmic, so equal steps mean equal factors.</source>
@@ -5596,18 +5992,6 @@
     <message>
         <source>Explains the next control that is clicked. Shift+F1 explains the one that has the keyboard.</source>
         <translation>次にクリックした部品を説明します。Shift+F1 でも使えます。</translation>
-    </message>
-    <message>
-        <source>What one machine costs for an hour, with power and space. The cost of the run follows at once.</source>
-        <translation>計算機1台の1時間あたりの費用（電気代や場所代を含む）です。実験の費用はすぐに計算し直されます。</translation>
-    </message>
-    <message>
-        <source>What it costs to send a gigabyte between the machines. Put 0 where lines cost the same however much is sent.</source>
-        <translation>計算機どうしで 1 GB を送る費用です。定額の回線では 0 にしてください。</translation>
-    </message>
-    <message>
-        <source>The currency of the prices, as it is to be shown. Amounts are not converted.</source>
-        <translation>表示に使う通貨です。金額の換算はしません。</translation>
     </message>
     <message>
         <source>Shows the run as it was one second before. The run itself goes on meanwhile.</source>
@@ -5909,8 +6293,8 @@
         <translation>%1だけ</translation>
     </message>
     <message>
-        <source>Accuracy [%]</source>
-        <translation>正解率 [%]</translation>
+        <source>%1 [%]</source>
+        <translation>%1 [%]</translation>
     </message>
     <message>
         <source>Start the experiment and the accuracy appears here.</source>
@@ -5933,8 +6317,8 @@
         <translation>単独学習</translation>
     </message>
     <message>
-        <source>Balanced</source>
-        <translation>種類を均等に数えた値</translation>
+        <source>Validation set</source>
+        <translation>検証データ</translation>
     </message>
     <message>
         <source>Goal %1</source>
@@ -6230,22 +6614,103 @@
         <translation>開いたフォルダーにあるのは記録だけで、各計算機のモデルはありません。答えを調べるには、実験をもう一度始めてください。</translation>
     </message>
     <message>
-        <source>At %1: %2 of %3 tests right.</source>
-        <translation>%1 の時点：テスト用データ%3件のうち %2 が正解です。</translation>
+        <source>At %1: %2 on %3 test samples.</source>
+        <translation>%1 の時点：%2（テストデータ%3件）</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::CostPanel</name>
+    <name>gossip::ui::PriceStore</name>
     <message>
         <source>USD</source>
         <comment>usual currency of this language&apos;s readers</comment>
         <translation>円</translation>
     </message>
     <message>
-        <source>%1 %2</source>
-        <comment>amount, currency</comment>
-        <translation>%1 %2</translation>
+        <source>JPY</source>
+        <translation>円</translation>
     </message>
+</context>
+<context>
+    <name>gossip::ui::PriceForm</name>
+    <message>
+        <source>Parts per month</source>
+        <translation>月間の検査数</translation>
+    </message>
+    <message>
+        <source>How many parts are inspected per month. It is needed for the cost per year.</source>
+        <translation>1か月に検査する個数です。年間費用の計算に必要です。</translation>
+    </message>
+    <message>
+        <source>Defect rate</source>
+        <translation>不良率</translation>
+    </message>
+    <message>
+        <source>The share of defective parts on your line. It is needed for the cost per year. Where defects are rare, most alarms are false alarms.</source>
+        <translation>実際のラインでの不良品の割合です。年間費用の計算に必要です。不良がまれなほど、NG判定の多くは過検出になります。</translation>
+    </message>
+    <message>
+        <source>Cost of a missed defect</source>
+        <translation>見逃し1個の費用</translation>
+    </message>
+    <message>
+        <source>What it costs when one defective part passes. Include returns, rework and claims.</source>
+        <translation>不良品が1個流出したときにかかる費用です。返品、手直し、クレーム対応の費用も含めます。</translation>
+    </message>
+    <message>
+        <source>Cost of a false alarm</source>
+        <translation>過検出1個の費用</translation>
+    </message>
+    <message>
+        <source>What it costs to inspect one good part again. If rejected parts are scrapped, enter the value of a part.</source>
+        <translation>良品1個を再検査するのにかかる費用です。NG品を廃棄する場合は、製品1個の価値を入力します。</translation>
+    </message>
+    <message>
+        <source>Today&apos;s cost per month</source>
+        <translation>現在の月間検査費</translation>
+    </message>
+    <message>
+        <source>What your present inspection costs per month, without the defects that it misses. It is needed for today&apos;s cost per year.</source>
+        <translation>現在の検査に1か月でかかる費用で、見逃しによる費用は含めません。現在の年間費用の計算に必要です。</translation>
+    </message>
+    <message>
+        <source>Today&apos;s miss rate</source>
+        <translation>現在の見逃し率</translation>
+    </message>
+    <message>
+        <source>The share of defective parts that pass your present inspection. It is needed for today&apos;s cost per year.</source>
+        <translation>不良品のうち、現在の検査で見逃している割合です。現在の年間費用の計算に必要です。</translation>
+    </message>
+    <message>
+        <source>One PC for an hour</source>
+        <translation>PC 1台1時間</translation>
+    </message>
+    <message>
+        <source>What one PC costs for an hour, with power and space. The cost of the run follows from it.</source>
+        <translation>PC 1台を1時間使う費用です。電気代や設置場所の費用も含めます。</translation>
+    </message>
+    <message>
+        <source>A gigabyte sent</source>
+        <translation>送信 1 GB</translation>
+    </message>
+    <message>
+        <source>What it costs to send a gigabyte. Leave it empty if you pay a flat rate.</source>
+        <translation>1 GBを送信する費用です。定額の回線では空欄のままにします。</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>通貨</translation>
+    </message>
+    <message>
+        <source>The currency of all prices. Amounts are not converted.</source>
+        <translation>すべての単価に共通の通貨です。金額は換算されません。</translation>
+    </message>
+    <message>
+        <source>%1: “%2” was not accepted. Enter a number from 0 to %3.</source>
+        <translation>%1：「%2」は使えません。0から%3までの数を入力してください。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::CostPanel</name>
     <message>
         <source>virtual time</source>
         <translation>仮想時間</translation>
@@ -6277,14 +6742,6 @@
     <message>
         <source>What it would cost</source>
         <translation>費用の目安</translation>
-    </message>
-    <message>
-        <source>A gigabyte sent</source>
-        <translation>送信 1 GB</translation>
-    </message>
-    <message>
-        <source>Currency</source>
-        <translation>通貨</translation>
     </message>
     <message>
         <source>So far: %1 (%2)</source>
@@ -6332,16 +6789,12 @@
         <translation>「良品か不良か」で間違い1個の費用を入れると、このモデルで検査したときと検査しないときの費用がここに並びます。</translation>
     </message>
     <message>
-        <source>Mistakes among 1,000 pieces: %1. Without any inspection: %2.</source>
-        <translation>1,000個あたりの間違いの費用：%1。検査しない場合：%2。</translation>
+        <source>Mistakes among 1,000 parts: %1. Without any inspection: %2.</source>
+        <translation>1,000個あたりの誤判定の費用：%1。検査しない場合：%2。</translation>
     </message>
     <message>
         <source>With this threshold the inspection does not pay.</source>
         <translation>この判定しきい値では、検査しないほうが安くなります。</translation>
-    </message>
-    <message>
-        <source>A rented machine for an hour</source>
-        <translation>借りた計算機1台1時間</translation>
     </message>
 </context>
 <context>
@@ -6755,8 +7208,8 @@ gossiplab-cli node --join %1.member</translation>
         <translation>学習回数 %1</translation>
     </message>
     <message>
-        <source>own model: accuracy %1 %</source>
-        <translation>手元のモデルの正解率 %1 %</translation>
+        <source>own model: %1</source>
+        <translation>手元のモデルの%1</translation>
     </message>
     <message>
         <source>flights slowed</source>
@@ -7270,16 +7723,16 @@ Hキーで復旧します。</translation>
         <translation>%1をすべてのテスト用データで試しています…</translation>
     </message>
     <message>
-        <source>%1 gets %2 of all %3 tests right.</source>
-        <translation>%1の正解率は%2です（テスト用の全%3件）。</translation>
+        <source>%1: %2 on all %3 test samples.</source>
+        <translation>%1：%2（テストデータ全%3件）</translation>
     </message>
     <message>
         <source>Tests the model on all that is held back for it, while the run goes on too</source>
         <translation>すべてのテスト用データでモデルを試します。実験中でも使えます</translation>
     </message>
     <message>
-        <source>Best so far</source>
-        <translation>いちばんよかった時点</translation>
+        <source>Best on validation data</source>
+        <translation>検証データで最良のモデル</translation>
     </message>
     <message>
         <source>The file is being written …</source>
@@ -7740,16 +8193,8 @@ their mean</source>
         <translation>送ったデータ量</translation>
     </message>
     <message>
-        <source>Mean model, accuracy</source>
-        <translation>統合モデルの正解率</translation>
-    </message>
-    <message>
         <source>If all models were collected</source>
         <translation>全台を集めた場合（仮定）</translation>
-    </message>
-    <message>
-        <source>Each alone (mean)</source>
-        <translation>単独学習（平均）</translation>
     </message>
     <message>
         <source>Single lines disturbed</source>
@@ -7787,14 +8232,6 @@ their mean</source>
     <message>
         <source>Workers&apos; models (mean)</source>
         <translation>手元のモデル（平均）</translation>
-    </message>
-    <message>
-        <source>Goal %1 at %2</source>
-        <translation>目標 %1（%2）</translation>
-    </message>
-    <message>
-        <source>Balanced %1</source>
-        <translation>種類均等 %1</translation>
     </message>
     <message>
         <source>Mean of the numbers</source>
@@ -7902,10 +8339,6 @@ their mean</source>
     <message>
         <source>Show</source>
         <translation>表示</translation>
-    </message>
-    <message>
-        <source>Accuracy</source>
-        <translation>正解率</translation>
     </message>
     <message>
         <source>Training loss</source>
@@ -8893,8 +9326,8 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
         <translation>変更…</translation>
     </message>
     <message>
-        <source>A piece counts as defective when the model is half sure of it.</source>
-        <translation>モデルが50 %以上確かだとしたものを不良とみなします。</translation>
+        <source>A part counts as defective from a defect probability of 50 %.</source>
+        <translation>不良の確率が50 %以上のものを不良品と判定します。</translation>
     </message>
     <message>
         <source>With %1 defects and as many good pieces, a better threshold could be chosen.</source>
@@ -8940,7 +9373,7 @@ in use %2 to %3</source>
         <translation>再確認する個数</translation>
     </message>
     <message>
-        <source>of 1,000 pieces;
+        <source>of 1,000 parts;
 %1 of them defective</source>
         <translation>1,000個のうち
 本当の不良は%1</translation>
@@ -8962,8 +9395,32 @@ in use %2 to %3</source>
         <translation>過検出を減らす</translation>
     </message>
     <message>
-        <source>No miss at all</source>
+        <source>No missed defects</source>
         <translation>見逃しゼロ</translation>
+    </message>
+    <message>
+        <source>No missed defects (not attainable)</source>
+        <translation>見逃しゼロ（達成できません）</translation>
+    </message>
+    <message>
+        <source>Enter your prices to see what it costs.</source>
+        <translation>単価を入力すると、費用を表示します。</translation>
+    </message>
+    <message>
+        <source>Cost per year: %1 (today: %2)</source>
+        <translation>年間費用：%1（現在：%2）</translation>
+    </message>
+    <message>
+        <source>Cost per year: %1</source>
+        <translation>年間費用：%1</translation>
+    </message>
+    <message>
+        <source>Cost per 1,000 parts: %1</source>
+        <translation>1,000個あたりの費用：%1</translation>
+    </message>
+    <message>
+        <source>Cost per 1,000 parts, at the test set&apos;s defect rate: %1</source>
+        <translation>1,000個あたりの費用：%1（テストデータの不良率で計算）</translation>
     </message>
     <message>
         <source>Cheapest</source>
@@ -8972,23 +9429,6 @@ in use %2 to %3</source>
     <message>
         <source>Balanced</source>
         <translation>両方を少なく</translation>
-    </message>
-    <message>
-        <source>Defects per 1,000 on your line</source>
-        <translation>ラインの不良品（1,000個あたり）</translation>
-    </message>
-    <message>
-        <source>A missed defect costs</source>
-        <translation>見逃し1個の費用</translation>
-    </message>
-    <message>
-        <source>A false alarm costs</source>
-        <translation>過検出1個の費用</translation>
-    </message>
-    <message>
-        <source>as tested</source>
-        <comment>as many defects as among the test pictures</comment>
-        <translation>テスト用と同じ</translation>
     </message>
     <message>
         <source>Class that is no defect</source>
@@ -9011,28 +9451,16 @@ in use %2 to %3</source>
         <translation>判定しきい値ごとの結果です。下ほど見逃しが少なく、左ほど過検出が少なくなります。クリックすると、いちばん近いしきい値を選びます。</translation>
     </message>
     <message>
-        <source>From how much suspicion on a piece is sorted out and looked at again. To the left more pieces are, and fewer defects pass.</source>
-        <translation>どれくらい不良が疑われたら、より分けて再確認するかを決めます。左にすると再確認が増え、見逃しが減ります。</translation>
+        <source>A part is rejected if its defect probability reaches the threshold. A lower threshold misses fewer defects and rejects more good parts.</source>
+        <translation>不良の確率が判定しきい値以上のものをNGと判定します。値を下げると、見逃しが減り、過検出が増えます。</translation>
     </message>
     <message>
-        <source>Chooses the highest threshold that lets no defect pass. The figures tell how many good pieces are then looked at in vain.</source>
-        <translation>見逃しが1個も出ない、いちばん高い判定しきい値を選びます。そのとき無駄に再確認する良品の数が上に出ます。</translation>
+        <source>Chooses the highest threshold that misses no defect of the validation set, or of the test set if there is no validation set. It is not attainable if that threshold rejects more than half of the good parts or still misses test defects.</source>
+        <translation>検証データで見逃しが出ない、最も高い判定しきい値を選びます。検証データがなければテストデータを使います。その値で良品の半数超がNGになる場合や、テストデータで見逃しが残る場合は、達成できないと表示します。</translation>
     </message>
     <message>
-        <source>Chooses the threshold at which mistakes cost least by your prices; without prices the one at which both rates together are lowest. It needs at least %1 defects and %1 good pieces.</source>
-        <translation>入力した費用で、間違いがいちばん安くなる判定しきい値を選びます。費用が空のときは、見逃し率と過検出率の和が最小になる値です。不良品と良品が%1個以上ずつ必要です。</translation>
-    </message>
-    <message>
-        <source>How many of 1,000 pieces on your line are defective. Where defects are rare, most alarms are false ones.</source>
-        <translation>ラインを流れる1,000個のうち、不良品は何個かです。不良がまれなほど、再確認するものの多くは良品になります。</translation>
-    </message>
-    <message>
-        <source>What it costs when a defect reaches the customer. Left empty, both kinds of mistakes weigh the same.</source>
-        <translation>不良品がお客様に届いたときの費用です。空のままなら、見逃しと過検出を同じ重さで考えます。</translation>
-    </message>
-    <message>
-        <source>What it costs to look at a good piece again. Left empty, both kinds of mistakes weigh the same.</source>
-        <translation>良品を再確認するときの費用です。空のままなら、見逃しと過検出を同じ重さで考えます。</translation>
+        <source>Chooses the threshold at which mistakes cost least at your prices, or without prices the one with the lowest sum of both rates. It uses the validation set if there is one, and needs at least %1 defects and %1 good parts.</source>
+        <translation>入力した単価で誤判定の費用が最小になる判定しきい値を選びます。単価がなければ、見逃し率と過検出率の和が最小になる値です。検証データがあればそれを使います。不良品と良品が%1個以上ずつ必要です。</translation>
     </message>
     <message>
         <source>Among the tests is no good piece, or no defect: nothing can be said.</source>
@@ -9710,8 +10138,8 @@ Learning goes on with those that arrive.</source>
         <translation>［実験を始める］を押すと、学びながら教え合います。</translation>
     </message>
     <message>
-        <source>The run is over. Mean model: %1 accuracy.</source>
-        <translation>実験が終わりました。統合モデルの正解率は%1です。</translation>
+        <source>The run is over. %1: %2.</source>
+        <translation>実験が終わりました。%1は%2です。</translation>
     </message>
     <message>
         <source>Nobody stops. Once joined, they recover in seconds.</source>
@@ -9978,8 +10406,8 @@ messages</source>
         <translation>%1 %2（%3枚中）</translation>
     </message>
     <message>
-        <source>%1, right on each plant&apos;s own test pictures: %2</source>
-        <translation>%1の工場別の正解率（その工場のテスト用画像）：%2</translation>
+        <source>%1, %2 on each site&apos;s own test images: %3</source>
+        <translation>%1の拠点別の%2（その拠点のテスト画像）：%3</translation>
     </message>
     <message>
         <source>, </source>
@@ -10251,7 +10679,7 @@ messages</source>
     </message>
     <message>
         <source>Time to %1 balanced accuracy</source>
-        <translation>種類均等の正解率が%1になるまでの時間</translation>
+        <translation>クラス平均正解率が%1になるまでの時間</translation>
     </message>
 </context>
 <context>
@@ -10279,7 +10707,7 @@ messages</source>
     </message>
     <message>
         <source>Balanced accuracy [%]</source>
-        <translation>種類均等の正解率 [%]</translation>
+        <translation>クラス平均正解率 [%]</translation>
     </message>
     <message>
         <source>Time [s]</source>
@@ -10669,16 +11097,12 @@ messages</source>
         <translation>%1件</translation>
     </message>
     <message>
-        <source>At the end not all workers could reach each other. Nobody could have formed the mean model: its accuracy is that of all workers collected in one place.</source>
-        <translation>終了時、互いにつながらない計算機がありました。統合モデルはだれにも作れません。この正解率は全員分を1か所に集めた場合の値です。</translation>
+        <source>At the end not all workers could reach each other, so the result is the mean of their separate models. The tables below are of a mean model that nobody could have formed.</source>
+        <translation>終了時に互いにつながらないPCがあったため、結果は個別のモデルの平均です。下の表は、実際には作れない統合モデルの値です。</translation>
     </message>
     <message>
         <source>If all were collected</source>
         <translation>全台を集めた場合（仮定）</translation>
-    </message>
-    <message>
-        <source>Each alone (mean)</source>
-        <translation>単独学習（平均）</translation>
     </message>
     <message>
         <source>First worker&apos;s model</source>
@@ -10739,8 +11163,9 @@ lowest %1</source>
         <translation>・</translation>
     </message>
     <message>
-        <source>%1, %2 right</source>
-        <translation>%1、正解率 %2</translation>
+        <source>%1, %2</source>
+        <comment>a model and its score</comment>
+        <translation>%1、%2</translation>
     </message>
     <message>
         <source>Class by class (%1)</source>
@@ -10827,16 +11252,8 @@ lowest %1</source>
         <translation>画像で試す</translation>
     </message>
     <message>
-        <source>of the tests
-are right</source>
-        <translation>テスト用データの
-正解率</translation>
-    </message>
-    <message>
-        <source>of the tests;
-balanced %1</source>
-        <translation>テスト用データの正解率
-種類均等 %1</translation>
+        <source>95 % CI %1–%2</source>
+        <translation>95 %信頼区間 %1–%2</translation>
     </message>
     <message>
         <source>Rows: what it is. Columns: the class that the model finds most probable.</source>
@@ -11808,7 +12225,7 @@ What has happened stays.</source>
     </message>
     <message>
         <source>Balanced accuracy</source>
-        <translation>バランス正解率</translation>
+        <translation>クラス平均正解率</translation>
     </message>
     <message>
         <source>Accuracy at the end</source>
@@ -11838,7 +12255,7 @@ What has happened stays.</source>
 <context>
     <name>gossip::ui::ThresholdChart</name>
     <message>
-        <source>False alarms [% of the good pieces]</source>
+        <source>False alarms [% of the good parts]</source>
         <translation>過検出［良品に対する%］</translation>
     </message>
     <message>
@@ -12410,9 +12827,23 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
         <translation>%1工場</translation>
     </message>
     <message>
-        <source>%1 (balanced)</source>
-        <extracomment>A goal in balanced accuracy: each class counts the same</extracomment>
-        <translation>%1（種類均等）</translation>
+        <source>%1 %2</source>
+        <comment>a score</comment>
+        <extracomment>%1 is the name of a metric, %2 its value</extracomment>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>Separate models, mean %1</source>
+        <translation>個別モデルの%1の平均</translation>
+    </message>
+    <message>
+        <source>Mean model, %1</source>
+        <translation>統合モデルの%1</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a target and its metric</comment>
+        <translation>%1（%2）</translation>
     </message>
     <message>
         <source>%1 (synthetic data)</source>
@@ -12474,12 +12905,12 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
         <translation>この計算機を4分の1の速さにし、または元の速さに戻します。学習方式が決めていないかぎり、だれもこの1台を待ちません。</translation>
     </message>
     <message>
-        <source>Accuracy [%]</source>
-        <translation>正解率 [%]</translation>
+        <source>%1 [%]</source>
+        <translation>%1 [%]</translation>
     </message>
     <message>
-        <source>Share of test pictures that this worker&apos;s own model gets right, at each evaluation. Mixing in others&apos; models lifts it above what its own data could teach it.</source>
-        <translation>測定のたびに測った、この計算機の手元のモデルの正解率です。ほかのモデルを混ぜると、自分のデータだけで届く値より高くなります。</translation>
+        <source>The score of this worker&apos;s own model on test images, at each evaluation. Mixing in others&apos; models lifts it above what its own data could teach it.</source>
+        <translation>評価のたびにテスト画像で測った、このPCの手元のモデルの成績です。ほかのモデルを混ぜると、自分のデータだけで届く値より高くなります。</translation>
     </message>
     <message>
         <source>Mean loss of this worker&apos;s own batches between two records. It falls as the model fits the pictures that this worker holds.</source>
@@ -12553,10 +12984,6 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
         <translation>速さ</translation>
     </message>
     <message>
-        <source>Accuracy</source>
-        <translation>正解率</translation>
-    </message>
-    <message>
         <source>The worker&apos;s name</source>
         <translation>計算機の名前</translation>
     </message>
@@ -12593,8 +13020,8 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
         <translation>速さ：1が普通、0.25は4倍遅い</translation>
     </message>
     <message>
-        <source>Share of test pictures that its own model gets right</source>
-        <translation>手元のモデルの正解率（テスト用画像）</translation>
+        <source>The score of its own model on test images</source>
+        <translation>手元のモデルの成績（テスト画像）</translation>
     </message>
     <message>
         <source>not started</source>

@@ -3,11 +3,14 @@
 
 #include "ui/common/background_job.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/compare/finished_runs_presentation.h"
+
+#include <gossip/metrics/derived_metrics.h>
 
 #include <QDir>
 #include <QFileInfo>
@@ -306,6 +309,7 @@ void FinishedRunsPage::refresh()
     m_empty->setVisible(!hasRuns);
     setRole(m_add, hasRuns ? "" : "primary");
     m_comparison = gossip::compareRuns(m_runs);
+    m_metric->setItemText(int(PlottedMetric::accuracy), metricTitleText(m_comparison.metric));
     QStringList cautions;
     for (const gossip::LocalizedText& caution : m_comparison.caveats) {
         cautions << engineText(caution);
@@ -341,6 +345,9 @@ void FinishedRunsPage::refreshRuns()
 {
     const int selected = std::clamp(m_table->currentRow(), 0, std::max(0, int(m_runs.size()) - 1));
     const std::vector<gossip::report::Table::Column>& columns = m_comparison.table.columns;
+    m_table->horizontalHeader()->setToolTip(m_comparison.targetAccuracy > 0.0
+                                                ? engineText(gossip::targetSplitNote(m_comparison.usesValidation))
+                                                : QString());
     QStringList titles{tr("Run"), tr("Folder")};
     std::vector<bool> areNumbers(firstMetricColumn);
     for (const gossip::report::Table::Column& column : columns) {

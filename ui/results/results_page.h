@@ -63,7 +63,7 @@ private:
     void onRunEnded();
     void showMetrics();
     void showTrainingMetrics(const gossip::Scenario& scenario);
-    [[nodiscard]] QString accuracyNote() const;
+    void showScore(const gossip::Scenario& scenario);
     void showConsensusMetrics();
     void showConditions();
     void makeReport();
@@ -72,7 +72,6 @@ private:
     void showMistakes();
     [[nodiscard]] QString evaluatedModelName() const;
     [[nodiscard]] QString outputModelName(bool couldExist) const;
-    [[nodiscard]] QString averagedModelCaption(bool couldExist) const;
     [[nodiscard]] bool isTrainingAlone() const;
     [[nodiscard]] std::uint64_t bytesSent() const;  ///< Includes Summary::extraTransfer once the run has ended.
     void showConfusionNote();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <gossip/core/result.h>
+#include <gossip/metrics/statistics.h>
 #include <gossip/network/events.h>
 #include <gossip/spec/scenario.h>
 
@@ -43,6 +44,8 @@ struct MetricsRow {
     /// For workloads without data: the mean of the first element of the workers' vectors, including messages in flight.
     /// This is the quantity that communication conserves. It is weighted for protocols with sum-weights.
     std::optional<double> valueMean;
+    std::optional<double> workerBalancedAccuracyMin;
+    std::optional<double> workerBalancedAccuracyMean;
     /// The output model's `evaluation.metric` on the validation set, if the data have one. Choices are made by it.
     std::optional<double> validationScore;
 };
@@ -60,10 +63,11 @@ struct WorkerRow {
     bool alive = true;
     double speed = 1.0;  ///< Relative speed; a straggler that is 4 times slower has 0.25.
     std::optional<double> log2SumWeight;
-    std::optional<double> testAccuracy;  ///< Measured at evaluations, on evaluation.worker_samples images.
-    double waitedS = 0.0;                ///< Cumulative time spent waiting for other nodes.
-    std::optional<double> probability;   ///< Current exchange probability, if the protocol has one.
-    std::optional<double> value;         ///< For workloads without data: the first element of the worker's vector.
+    std::optional<double> testAccuracy;      ///< Measured at evaluations, on evaluation.worker_samples images.
+    double waitedS = 0.0;                    ///< Cumulative time spent waiting for other nodes.
+    std::optional<double> probability;       ///< Current exchange probability, if the protocol has one.
+    std::optional<double> value;             ///< For workloads without data: the first element of the worker's vector.
+    std::optional<double> balancedAccuracy;  ///< Like testAccuracy, but the mean of the per-class recalls.
 };
 
 /// One row of groups.csv: the accuracy of the averaged model of a set of workers that can currently reach each other.
@@ -73,6 +77,7 @@ struct GroupRow {
     std::vector<int> workers;
     double testAccuracy = 0.0;
     std::optional<double> balancedAccuracy = {};  ///< The mean of the per-class recalls.
+    std::optional<double> validationScore = {};   ///< See MetricsRow::validationScore.
 };
 
 /// The consensus distance of the workers within one layer.
@@ -133,12 +138,17 @@ struct Record {
     std::optional<WeightAccount> weights = {};
 };
 
-/// Returns the accuracy of a model that was actually available at the time of \p record, which is the value that target
-/// accuracies and races use. It is the accuracy of the output model or, during a network partition, the mean accuracy
-/// of the islands' models weighted by their numbers of workers.
+/// Returns the accuracy of a model that was actually available at the time of \p record, on the test set. It is the
+/// accuracy of the output model or, during a network partition, the mean accuracy of the islands' models weighted by
+/// their numbers of workers.
 /// \param metric  The `evaluation.metric` of the run's scenario.
 /// \return nullopt if the record has no evaluation.
 std::optional<double> attainableAccuracy(const Record& record, Metric metric);
+/// Like attainableAccuracy(), but on the validation set. Returns nullopt also if the run has none.
+std::optional<double> attainableValidationScore(const Record& record);
+/// Returns true if the run that made \p records used a validation set. Unlike Summary::usedValidation, this is also
+/// known for a run that has not ended.
+bool hasValidationScores(const std::vector<Record>& records);
 
 /// The minimum severity of the entries written to a run's log.jsonl.
 enum class LogLevel { debug, info, warning, error, off };
@@ -236,7 +246,9 @@ struct Summary {
     /// In the same order: how long the node's busiest resource (uplink, downlink or the server's message handling) was
     /// in use.
     std::vector<double> busySByNode;
-    double target = 0.0;  ///< The target for attainableAccuracy() that was timed.
+    /// True if the evaluations included a validation set. The target is then judged on it, and there is a best model.
+    bool usedValidation = false;
+    double target = 0.0;  ///< The target accuracy that was timed; see TargetAccuracyMonitor.
     /// Confirmed by the following evaluation. Unset if the target was not reached.
     std::optional<double> timeToTargetS;
     std::optional<std::uint64_t> bytesToTarget;
@@ -281,7 +293,9 @@ struct Summary {
     /// The run's result in `evaluation.metric` on the test set: that of the output model or, if the workers never
     /// communicate, the mean over their own models. Unset if the run failed or trains no model.
     std::optional<double> score;
-    std::optional<double> validationScore;  ///< Like `score`, on the validation set if there is one.
+    std::optional<ConfidenceInterval> scoreInterval;  ///< The 95 % interval of `score`. Versions up to 0.2 lack it.
+    std::uint64_t scoreSamples = 0;                   ///< The number of test samples behind scoreInterval.
+    std::optional<double> validationScore;            ///< Like `score`, on the validation set if there is one.
 
     /// Return the time and the traffic of the whole run, including `extraTransfer`.
     [[nodiscard]] double totalSeconds() const { return final.metrics.timeS + extraTransfer.seconds; }

@@ -25,6 +25,7 @@ struct ComparedRun {
     std::optional<RunState> outcome;
     std::string testSetId;                    ///< Fingerprint of the test set; empty if unknown.
     std::vector<LocalizedText> fileWarnings;  ///< Warnings about truncated files.
+    std::optional<double> score = {};         ///< The result in the run's own primary metric; see finalScore().
 };
 
 /// The result of findRuns().
@@ -52,6 +53,8 @@ struct Comparison {
     Metric metric = Metric::accuracy;  ///< Accuracy metric; balanced accuracy only if all training runs use it.
     /// The lowest target accuracy of all runs, by which every run is timed; 0 if no run has one.
     double targetAccuracy = 0.0;
+    /// True if the target is judged on the validation set. That needs such scores, in `metric`, of all training runs.
+    bool usesValidation = false;
     report::Table table;                 ///< One row per run, with the same metrics as a race.
     std::vector<LocalizedText> caveats;  ///< Explains which metrics are not comparable between these runs, and why.
 };
