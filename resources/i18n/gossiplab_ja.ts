@@ -1423,14 +1423,6 @@
         <translation>方式比較には、学習方式が少なくとも1つ必要です</translation>
     </message>
     <message>
-        <source>protocols: &quot;%1&quot; is not known; allowed: %2</source>
-        <translation>学習方式「%1」はありません。使えるもの：%2</translation>
-    </message>
-    <message>
-        <source>seeds: %1 are not allowed; allowed: at most %2</source>
-        <translation>乱数の種が%1個あります。%2個までにしてください</translation>
-    </message>
-    <message>
         <source>A race compares accuracies, which this workload has none of; set workload to training</source>
         <translation>方式比較では正解率を比べますが、この作業には正解率がありません。workload を training にしてください</translation>
     </message>
@@ -3165,10 +3157,6 @@
     <message>
         <source>%1 cannot be written: %2</source>
         <translation>%1 に書き込めません：%2</translation>
-    </message>
-    <message>
-        <source>%1, line %2: this is no line that a race writes; it and what follows was left out.</source>
-        <translation>%1 の%2行目：方式比較が書く形ではありません。ここから後は使いません。</translation>
     </message>
     <message>
         <source>The run ended before anything was measured.</source>
