@@ -9,6 +9,7 @@
 #include "cli/status_line.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/run_store/summary_writer.h>
 
 #include <algorithm>
@@ -63,7 +64,7 @@ private:
             return "diverged";
         }
         const std::string goal = row.timeToTargetS ? "goal after " + formatFixed(*row.timeToTargetS, 1) + " s, " : "";
-        const std::string name = metric == Metric::balancedAccuracy ? "balanced accuracy " : "accuracy ";
+        const std::string name = std::string(metricName(metric)) + " ";
         return goal + (row.score ? name + formatPercent(*row.score)
                                  : "distance " + formatFixed(row.consensusDistance.value_or(0.0), 4));
     }

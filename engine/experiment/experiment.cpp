@@ -32,10 +32,6 @@ Result<void> checkSweepOptions(const ExperimentPlan& plan, const ExperimentOptio
         return error(GOSSIP_TEXT("Halving needs all results of a round to choose the next, so it cannot be divided; "
                                  "more workers make it faster"));
     }
-    if (plan.learningRates.size() > 1 && plan.seeds.size() > 1 && options.shards > 1) {
-        return error(GOSSIP_TEXT(
-            "Tuning needs the results of all learning rates before the other seeds can run, so it cannot be divided"));
-    }
     // Each computer would measure other values.
     return options.shards > 1 ? sweep::requireNoMeasuredSettings(plan.firstScenario) : Result<void>();
 }

@@ -156,7 +156,7 @@ Result<void> Experiment::Impl::prepare()
         GOSSIP_TRY(lockExistingFolder());
     }
     {
-        // Later rounds count toward the total from the start. A plan with several rounds has no shards.
+        // Later rounds count toward the total from the start, except in a shard, which may not get to them.
         const Lock lock(m_mutex);
         m_shardRunCount =
             m_options.shards == 1 ? m_plan->totalRuns : runsOfShard(*m_plan, m_options.shard, m_options.shards).size();
@@ -234,6 +234,10 @@ Result<bool> Experiment::Impl::addRound()
     {
         const Lock lock(m_mutex);
         m_plan = std::make_shared<const ExperimentPlan>(std::move(now.plan));
+        if (m_options.shards > 1) {
+            m_shardRunCount = runsOfShard(*m_plan, m_options.shard, m_options.shards).size();
+            m_totalWork = double(m_shardRunCount);
+        }
     }
     GOSSIP_TRY(loadRowsAndQueueRuns(first));
     return true;

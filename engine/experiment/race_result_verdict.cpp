@@ -154,6 +154,13 @@ RaceVerdict raceVerdict(const Scenario& scenario, const std::vector<ArmResult>& 
     verdict.details.erase(verdict.details.begin());
 
     verdict.warnings = ranking::describeWarnings(arms);
+    if (main == Measure::time) {
+        const bool usedValidation =
+            std::ranges::any_of(standings, [](const ArmResult& each) { return each.validationScore.has_value(); });
+        verdict.notes.push_back(
+            {GOSSIP_TEXT("Time and traffic to the target include the final averaging or upload; %1."),
+             {translatable(targetSplitNote(usedValidation).text)}});
+    }
     append(verdict.notes, ranking::describeMisses(arms, scenario));
     if (scenario.evaluation.metric == Metric::balancedAccuracy) {
         verdict.notes.push_back(

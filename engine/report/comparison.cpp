@@ -53,7 +53,8 @@ ComparedRun toComparedRun(report::RunReportData view)
                     .outcome = {},
                     .testSetId = testSetIdOf(view.files.summary),
                     .fileWarnings = std::move(view.files.readWarnings),
-                    .score = score ? std::optional(score->value) : std::nullopt};
+                    .score = score ? std::optional(score->value) : std::nullopt,
+                    .extraTransfer = view.files.summary ? view.files.summary->extraTransfer : Transfer()};
     for (Record& record : view.files.records) {
         run.records.push_back({.metrics = record.metrics,
                                .workers = {},
@@ -143,7 +144,7 @@ TrialResult laneOfComparedRun(const ComparedRun& run, const Comparison& by)
     TrialResult lane;
     lane.protocol = run.scenario.protocol.id;
     lane.outcome = run.outcome.value_or(RunState::running);
-    lane.bytesSent = double(run.records.back().metrics.bytesSent);
+    lane.bytesSent = double(run.records.back().metrics.bytesSent + run.extraTransfer.bytes);
     Scenario common = run.scenario;
     common.stop.targetAccuracy = by.targetAccuracy;
     common.evaluation.metric = by.metric;
@@ -155,6 +156,10 @@ TrialResult laneOfComparedRun(const ComparedRun& run, const Comparison& by)
         }
     }
     sweep::addRecords(lane, records, by.metric, goal);
+    if (lane.timeToTargetS) {
+        *lane.timeToTargetS += run.extraTransfer.seconds;
+        *lane.bytesToTarget += double(run.extraTransfer.bytes);
+    }
     const auto last = std::find_if(records.rbegin(), records.rend(),
                                    [](const Record& each) { return each.metrics.testAccuracy.has_value(); });
     if (lane.outcome == RunState::failed) {

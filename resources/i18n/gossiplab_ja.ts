@@ -3047,10 +3047,6 @@
         <translation>%1 には設定の異なる実験が入っています。別のフォルダーを選んでください</translation>
     </message>
     <message>
-        <source>Tuning needs the results of all learning rates before the other seeds can run, so it cannot be divided</source>
-        <translation>学習率を調整するときは、すべての学習率の結果を見てから残りのシードに進むので、分担できません</translation>
-    </message>
-    <message>
         <source>workers.step_ms: &quot;measure&quot; differs from run to run; for a sweep give a number</source>
         <translation>workers.step_ms：&quot;measure&quot; は実験ごとに変わります。条件振りでは数値にしてください</translation>
     </message>
@@ -5729,6 +5725,10 @@
     <message>
         <source>The exported model&apos;s threshold is chosen on validation data, so its rates in use can differ from those in the table.</source>
         <translation>書き出すモデルの判定しきい値は検証用データで決めるため、運用時の見逃しや過検出は表の値と異なることがあります。</translation>
+    </message>
+    <message>
+        <source>Time and traffic to the target include the final averaging or upload; %1.</source>
+        <translation>目標までの時間と通信量には、最後の平均化やデータの送信を含みます（%1）。</translation>
     </message>
 </context>
 <context>

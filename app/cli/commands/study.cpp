@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
 
-#include "cli/common/number_options.h"
-#include "cli/common/numbers.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
+#include "cli/experiment_command.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
 #include "cli/study_report.h"
@@ -36,10 +35,7 @@ struct StudyArguments {
     std::vector<std::uint64_t> seeds;
     std::vector<std::string> settings;  ///< Scenario overrides of the form "a.b=value".
     ProductionAssumptions prices;
-    std::string folder;
-    bool resume = false;
-    bool json = false;
-    bool quiet = false;
+    ExperimentArguments common;
 };
 
 /// Returns the scenario that the argument names, or the one that is proposed for the data that it names.
@@ -53,7 +49,8 @@ Result<Scenario> scenarioToStudy(const StudyArguments& arguments)
     std::ranges::copy_if(arguments.settings, std::back_inserter(importSettings), [](const std::string& setting) {
         return setting.starts_with("dataset.") && !setting.starts_with("dataset.partition");
     });
-    const Result<datasets::ImportResult> import = inspectUserData(arguments.path, importSettings, arguments.quiet);
+    const Result<datasets::ImportResult> import =
+        inspectUserData(arguments.path, importSettings, arguments.common.quiet);
     GOSSIP_TRY(import);
     return parseScenario(toJson(import->report.proposal), arguments.settings, ".");
 }
@@ -76,28 +73,31 @@ int printStudy(const std::string& folder, const StudyArguments& arguments)
     if (!study) {
         return printDiagnostic(study.error().str(), kExitFailed);
     }
-    return printOutput(arguments.json ? studyJson(*study) : studyText(*study, folder));
+    return printOutput(arguments.common.json ? studyJson(*study) : studyText(*study, folder));
 }
 
-int studyCommand(const StudyArguments& arguments)
+int studyCommand(StudyArguments arguments)
 {
-    installSignalHandlers();
-    if (experimentKindOf(arguments.path)) {
-        return printStudy(arguments.path, arguments);
+    const DataLoader load = experimentLoader(arguments.common.quiet);
+    const auto print = [&arguments](const ExperimentOutcome&, const std::string& folder) {
+        return printStudy(folder, arguments);
+    };
+    if (!experimentKindOf(arguments.path)) {
+        installSignalHandlers();
+        Result<ExperimentPlan> plan = planNewStudy(arguments);
+        return plan ? runExperiment(std::move(*plan), arguments.common, load, print)
+                    : printDiagnostic(plan.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }
-    Result<ExperimentPlan> plan = planNewStudy(arguments);
-    if (!plan) {
-        return printDiagnostic(plan.error().str(), kExitBadInput);
+    if (!arguments.settings.empty() || !arguments.seeds.empty()) {
+        return printDiagnostic("--set and --seeds cannot change an existing study; start a new one from the data",
+                               kExitBadInput);
     }
-    const auto run = Experiment::start(*plan, [](const Scenario& s) { return loadData(s, true); },
-                                       {.folder = arguments.folder, .resume = arguments.resume});
-    if (!run) {
-        return printDiagnostic(run.error().str(), kExitBadInput);
+    Result<ExperimentOutcome> there = openExperiment(arguments.path, ExperimentKind::study, arguments.common);
+    if (!there) {
+        return printDiagnostic(there.error().str(), kExitBadInput);
     }
-    if (const auto failure = (*run)->wait().failure) {
-        printDiagnostic(failure->str(), kExitFailed);
-    }
-    return printStudy(arguments.folder, arguments);
+    return arguments.common.options.resume ? runExperiment(std::move(there->plan), arguments.common, load, print)
+                                           : print(*there, arguments.path);
 }
 
 constexpr const char* kStudyHelp =
@@ -130,10 +130,10 @@ void addStudyCommand(CLI::App& app, int& exitCode)
                      "Change one key of the import or the scenario, e.g. dataset.import.good_class=OK; may be repeated")
         ->type_name("KEY=VALUE")
         ->allow_extra_args(false);
+    addSeedsOption(*study, arguments->seeds);
     addPricesFileOption(*study, arguments->prices);
-    study->add_option("--out", arguments->folder, "Folder");
-    study->add_flag("--resume", arguments->resume, "Continue");
-    study->add_flag("--json", arguments->json, "JSON");
+    addExperimentOptions(*study, arguments->common);
+    addShardOption(*study, arguments->common.options);
     study->footer(kStudyHelp);
     study->callback([arguments, &exitCode] { exitCode = studyCommand(*arguments); });
 }

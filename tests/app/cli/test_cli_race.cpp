@@ -41,6 +41,7 @@ private Q_SLOTS:
     void init();
     void aRacePrintsItsTableAndWritesItsFolder();
     void aShardIsResumedAndPrintedAgain();
+    void aTunedRaceIsShardedInTwoPasses();
     void jsonOutputEqualsTheResultFile();
     void badInputIsOneSentenceAndExitTwo_data();
     void badInputIsOneSentenceAndExitTwo();
@@ -114,6 +115,21 @@ void TestCliRace::aShardIsResumedAndPrintedAgain()
     QCOMPARE(race({"out"}).out, resumed.out);
 }
 
+void TestCliRace::aTunedRaceIsShardedInTwoPasses()
+{
+    const QStringList tuned{"small.json", "--protocols", "gosgd", "--tune", "--resume", "--json", "--quiet", "--out"};
+    const auto resultOf = [&](const QStringList& rest) {
+        return QJsonDocument::fromJson(race(tuned + rest).out.toUtf8()).object();
+    };
+    // The second shard finds the tuning complete and goes on to its share of the other seeds.
+    for (const char* shard : {"1/2", "2/2"}) {
+        QCOMPARE(resultOf({"shards", "--shard", shard})["is_complete"], QJsonValue(false));
+    }
+    const QJsonObject sharded = resultOf({"shards", "--shard", "1/2"});
+    QCOMPARE(sharded["is_complete"], QJsonValue(true));
+    QCOMPARE(sharded["standings"], resultOf({"whole"})["standings"]);
+}
+
 void TestCliRace::jsonOutputEqualsTheResultFile()
 {
     const Ended ended = race({"small.json", "--protocols", "gosgd,isolated", "--out", "here", "--json", "--quiet"});
@@ -145,8 +161,6 @@ void TestCliRace::badInputIsOneSentenceAndExitTwo_data()
                                                  "protocol_overrides.easgd.learning_rate=-1"}
                                   << "protocol_overrides.easgd.learning_rate: -1 is not allowed";
     QTest::newRow("no accuracy") << QStringList{"averaging", "--protocols", "gosgd"} << "set workload to training";
-    QTest::newRow("tuned shard") << QStringList{"small.json", "--protocols", "gosgd", "--tune", "--shard", "1/2"}
-                                 << "cannot be divided";
     QTest::newRow("no such folder") << QStringList{"small.json", "--protocols", "gosgd", "--out", "/proc/no"}
                                     << "/proc/no";
 }

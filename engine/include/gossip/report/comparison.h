@@ -26,6 +26,7 @@ struct ComparedRun {
     std::string testSetId;                    ///< Fingerprint of the test set; empty if unknown.
     std::vector<LocalizedText> fileWarnings;  ///< Warnings about truncated files.
     std::optional<double> score = {};         ///< The result in the run's own primary metric; see finalScore().
+    Transfer extraTransfer = {};              ///< See Summary::extraTransfer.
 };
 
 /// The result of findRuns().
