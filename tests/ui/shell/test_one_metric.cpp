@@ -34,7 +34,7 @@ constexpr int kPatienceMs = 120000;
 constexpr const char* kImbalanced = R"({"schema_version": 1, "name": "imbalanced", "clock": "simulated",
     "dataset": {"id": "surface", "surface": {"count": 300, "imbalance": 9}}, "model": {"id": "softmax"},
     "workers": {"count": 2, "step_ms": 10}, "training": {"batch": 16}, "stop": {"steps": 20},
-    "evaluation": {"every_s": 0.05, "worker_samples": 0, "goal": 0, "metric": "balanced_accuracy"}})";
+    "evaluation": {"every_s": 0.1, "worker_samples": 0, "goal": 0, "metric": "balanced_accuracy"}})";
 
 QString percent(double fraction)
 {
