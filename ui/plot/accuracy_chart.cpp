@@ -75,7 +75,7 @@ void AccuracyChart::configure()
 
 void AccuracyChart::nameColumns()
 {
-    const bool isBalanced = metric() == gossip::Metric::balancedAccuracy;
+    const bool isBalanced = primaryMetric() == gossip::Metric::balancedAccuracy;
     const QString name = isBalanced ? QStringLiteral("balanced_accuracy") : QStringLiteral("accuracy");
     m_raw.column = isBalanced ? QStringLiteral("balanced_accuracy_percent") : QStringLiteral("test_accuracy_percent");
     m_local.column = QStringLiteral("worker_%1_mean_percent").arg(name);
@@ -112,7 +112,7 @@ void AccuracyChart::appendData(const gossip::RunUpdate& update)
 
 void AccuracyChart::appendAveraged(const gossip::Record& record)
 {
-    const std::optional<double> score = gossip::scoreOf(record.metrics, metric());
+    const std::optional<double> score = gossip::scoreOf(record.metrics, primaryMetric());
     if (!score) {
         return;
     }
@@ -152,7 +152,7 @@ void AccuracyChart::appendWorkers(const gossip::Record& record)
     double sum = 0.0;
     int count = 0;
     for (const gossip::WorkerRow& row : record.workers) {
-        const std::optional<double> score = gossip::scoreOf(row, metric());
+        const std::optional<double> score = gossip::scoreOf(row, primaryMetric());
         if (!score) {
             continue;
         }
@@ -166,7 +166,7 @@ void AccuracyChart::appendWorkers(const gossip::Record& record)
     if (count > 0) {
         m_workerBand.append(metrics.timeS, lowest, highest);
     }
-    if (const std::optional<double> mean = gossip::meanLocalScore(metrics, metric())) {
+    if (const std::optional<double> mean = gossip::meanLocalScore(metrics, primaryMetric())) {
         m_local.buffer.append(metrics.timeS, 100.0 * *mean);
     } else if (count > 0) {
         m_local.buffer.append(metrics.timeS, sum / count);
@@ -202,7 +202,7 @@ void AccuracyChart::appendIslands(const gossip::Record& record)
         const auto index = std::size_t(found - m_islandNames.begin());
         m_islands[index]->label = islandLabel(name);
         m_islands[index]->buffer.append(record.metrics.timeS,
-                                        100.0 * gossip::scoreOf(record.groups[island], metric()).value_or(NAN));
+                                        100.0 * gossip::scoreOf(record.groups[island], primaryMetric()).value_or(NAN));
         present[index] = true;
     }
     for (std::size_t i = 0; i < m_islands.size(); ++i) {
@@ -229,7 +229,7 @@ void AccuracyChart::clearData()
 
 QString AccuracyChart::title() const
 {
-    return tr("%1 [%]").arg(metricTitleText(metric()));
+    return tr("%1 [%]").arg(metricTitleText(primaryMetric()));
 }
 
 QString AccuracyChart::emptyText() const

@@ -45,7 +45,7 @@ private:
     void appendIslands(const gossip::Record& record);
     void nameColumns();
     void updateReferences();
-    [[nodiscard]] gossip::Metric metric() const { return scenario().evaluation.metric; }
+    [[nodiscard]] gossip::Metric primaryMetric() const { return scenario().evaluation.metric; }
     [[nodiscard]] QString islandLabel(const std::string& name) const;
 
     gossip::DatasetPtr m_dataset;
