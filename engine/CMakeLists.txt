@@ -48,10 +48,6 @@ gossip_engine_module(cluster
 gossip_engine_module(run
     MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
             gossip_scenario gossip_run_store gossip_model_io gossip_cluster)
-gossip_engine_module(export
-    MODULES gossip_core gossip_spec gossip_network gossip_protocols gossip_nn gossip_scenario gossip_run_store
-            gossip_model_io gossip_run
-    LIBRARIES gossip::xlsxwriter nlohmann_json::nlohmann_json)
 gossip_engine_module(distributed distributed/transport distributed/session distributed/node
     MODULES gossip_core gossip_spec gossip_network gossip_protocols gossip_data gossip_nn gossip_scenario
             gossip_run_store gossip_cluster gossip_run
@@ -60,6 +56,10 @@ gossip_engine_module(experiment
     MODULES gossip_core gossip_spec gossip_protocols gossip_data gossip_nn gossip_metrics gossip_scenario
             gossip_run_store gossip_run
     LIBRARIES nlohmann_json::nlohmann_json)
+gossip_engine_module(export
+    MODULES gossip_core gossip_spec gossip_network gossip_protocols gossip_nn gossip_metrics gossip_scenario
+            gossip_run_store gossip_model_io gossip_run gossip_experiment
+    LIBRARIES gossip::xlsxwriter nlohmann_json::nlohmann_json)
 gossip_engine_module(lesson
     MODULES gossip_core gossip_spec gossip_protocols gossip_data gossip_metrics gossip_scenario gossip_run)
 gossip_engine_module(report

@@ -32,7 +32,7 @@ gossip_ui_module(session
 gossip_ui_module(documents
     MODULES gossip_engine gossip_ui_common gossip_ui_session)
 gossip_ui_module(plot
-    MODULES gossip_engine gossip_ui_plot_layout gossip_ui_common gossip_ui_session)
+    MODULES gossip_engine gossip_ui_plot_layout gossip_ui_report gossip_ui_common gossip_ui_session)
 gossip_ui_module(forms
     MODULES gossip_engine gossip_datasets gossip_ui_common)
 

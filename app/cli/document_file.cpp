@@ -41,6 +41,11 @@ int writeDocument(const std::string& file, const std::string& language, const Do
     return written ? kExitDone : printDiagnostic(written.error().str(), kExitFailed);
 }
 
+Result<TextTranslator> exportTranslator(const std::string& language)
+{
+    return ui::translatorFor(language.empty() ? systemLanguage() : language);
+}
+
 }  // namespace gossip::cli
 
 #else
@@ -51,6 +56,14 @@ int writeDocument(const std::string&, const std::string&, const DocumentFactory&
 {
     return printDiagnostic("This build makes no reports: it was made without Qt. Build it with GOSSIP_GUI=ON",
                            kExitFailed);
+}
+
+Result<TextTranslator> exportTranslator(const std::string& language)
+{
+    if (language == "ja") {
+        return error("This build has no Japanese texts: it was made without Qt. Build it with GOSSIP_GUI=ON");
+    }
+    return TextTranslator(&LocalizedText::str);
 }
 
 }  // namespace gossip::cli

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <gossip/export/run_export.h>
 #include <gossip/report/report.h>
 
 #include <functional>
@@ -15,5 +16,9 @@ using DocumentFactory = std::function<Result<report::Document>(const std::string
 /// \param language  "ja" or "en". If empty, the system language is used.
 /// \return The exit code.
 int writeDocument(const std::string& file, const std::string& language, const DocumentFactory& make);
+
+/// Returns the translator for exportFolder(). A build without Qt has only English, and fails if Japanese is asked for.
+/// \param language  As for writeDocument().
+Result<TextTranslator> exportTranslator(const std::string& language);
 
 }  // namespace gossip::cli

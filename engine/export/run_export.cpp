@@ -21,8 +21,16 @@ using ExportNotes = std::vector<LocalizedText>;
 
 struct ExporterEntry {
     ExportFormat info;
-    Result<ExportNotes> (*write)(const std::string& folder, const std::string& path);  ///< Null for model formats.
+    /// Null for model formats.
+    Result<ExportNotes> (*write)(const std::string& folder, const std::string& path, const TextTranslator& translate);
 };
+
+/// Adapts the writer of a format that has no translated texts.
+template <auto Write>
+Result<ExportNotes> writeUntranslated(const std::string& folder, const std::string& path, const TextTranslator&)
+{
+    return Write(folder, path);
+}
 
 const std::vector<ExporterEntry>& exporterTable()
 {
@@ -31,10 +39,10 @@ const std::vector<ExporterEntry>& exporterTable()
          io::writeWorkbook},
         {{".onnx", "The trained model, for any ONNX runtime; FILE.json describes it and FILE.py runs it"}, nullptr},
         {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},
-        {{".tfevents", "TensorBoard: the figures over time"}, io::writeTensorBoardEvents},
+        {{".tfevents", "TensorBoard: the figures over time"}, writeUntranslated<io::writeTensorBoardEvents>},
         {{".json", "Perfetto (ui.perfetto.dev): who computed, waited and sent when; the run must have "
                    "recorded it (recording.timeline)"},
-         io::writeChromeTrace},
+         writeUntranslated<io::writeChromeTrace>},
     };
     return all;
 }
@@ -80,7 +88,8 @@ std::string modelFileIn(const std::string& folder, ModelChoice model)
     return best.empty() ? existing("model.onnx") : best;  // Without best.onnx, the final model was the best.
 }
 
-Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path, ModelChoice model)
+Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path, ModelChoice model,
+                                                const TextTranslator& translate)
 {
     const ExporterEntry* format = findExporter(path);
     if (format == nullptr) {
@@ -91,7 +100,7 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
         return error(GOSSIP_TEXT("%1: the file's ending says what is written; allowed: %2"), {path, known});
     }
     if (format->write != nullptr) {
-        return format->write(folder, path);
+        return format->write(folder, path, translate);
     }
     const std::string source = modelFileIn(folder, model);
     if (source.empty()) {

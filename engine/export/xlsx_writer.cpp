@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "export/xlsx_writer.h"
 
+#include "export/study_sheets.h"
 #include "run_store/csv_builder.h"
 #include "run_store/csv_reader.h"
 
 #include <gossip/core/atomic_file.h>
 #include <gossip/core/string_utils.h>
 #include <gossip/core/utf8.h>
+#include <gossip/experiment/experiment.h>
 #include <gossip/model_io/provenance.h>
 #include <gossip/run_store/run_files.h>
 #include <gossip/scenario/fields.h>
@@ -21,6 +23,7 @@
 #include <optional>
 #include <string_view>
 #include <system_error>
+#include <utility>
 
 namespace gossip::io {
 
@@ -147,7 +150,9 @@ void writeSettings(lxw_workbook* book, const Scenario& scenario, lxw_format* hea
 
 /// Writes the workbook to the temporary file \p path.
 /// \param scenario  Null if the directory has no single scenario.
+/// \param study  Null unless the directory holds a study.
 Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>& tables, const Scenario* scenario,
+                                                     const Study* study, const TextTranslator& translate,
                                                      const std::string& provenance, const std::string& path)
 {
     lxw_workbook_options options{};
@@ -159,7 +164,10 @@ Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>
     workbook_set_properties(book, &properties);
     lxw_format* heading = workbook_add_format(book);
     format_set_bold(heading);
-    const bool isRun = tables.front().stem() == "metrics";
+    if (study != nullptr) {
+        writeStudySheets(book, *study, translate);
+    }
+    const bool isRun = study == nullptr && tables.front().stem() == "metrics";
     lxw_worksheet* page = isRun ? workbook_add_worksheet(book, "charts") : nullptr;
     std::vector<LocalizedText> notes;
     for (const fs::path& table : tables) {
@@ -185,18 +193,28 @@ Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>
 
 }  // namespace
 
-Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, const std::string& path)
+Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, const std::string& path,
+                                                 const TextTranslator& translate)
 {
+    std::optional<Study> study;
+    if (experimentKindOf(folder) == ExperimentKind::study) {
+        Result<Study> read = readStudy(folder);
+        GOSSIP_TRY(read);
+        study = std::move(*read);
+    }
     const std::vector<fs::path> tables = listCsvFiles(folder);
-    if (tables.empty()) {
+    if (tables.empty() && !study) {
         return error(GOSSIP_TEXT("%1 holds no tables (CSV files)."), {folder});
     }
-    const Result<Scenario> scenario = readFolderScenario(folder);  // Fails for a sweep, which has many scenarios.
+    // This fails for a sweep, which has many scenarios.
+    const Result<Scenario> scenario = study ? study->scenario : readFolderScenario(folder);
     const std::string provenance = scenario ? provenanceJson(*scenario, fs::path(path).parent_path().string()) : "";
     const std::string temporaryPath = path + ".part";
     // Check this first, because the library would print the error itself.
     GOSSIP_TRY(platform::writeFileAtomically(temporaryPath, {}));
-    auto written = writeWorkbookFile(tables, scenario ? &*scenario : nullptr, provenance, temporaryPath);
+    // The arms of a study differ in their settings, so one sheet of settings would mislead.
+    auto written = writeWorkbookFile(tables, scenario && !study ? &*scenario : nullptr, study ? &*study : nullptr,
+                                     translate, provenance, temporaryPath);
     std::error_code code;
     if (written) {
         fs::rename(temporaryPath, path, code);

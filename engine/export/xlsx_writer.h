@@ -2,6 +2,7 @@
 #pragma once
 
 #include <gossip/core/result.h>
+#include <gossip/export/run_export.h>
 
 #include <string>
 #include <vector>
@@ -9,8 +10,10 @@
 namespace gossip::io {
 
 /// Writes every CSV file of a directory as one sheet of an Excel workbook, with numeric cells stored as numbers. For a
-/// run, the first sheet has charts of accuracy and consensus distance, and the last sheet lists the settings.
+/// run, the first sheet has charts of accuracy and consensus distance, and the last sheet lists the settings. For a
+/// study, the first two sheets show its result and its data, in the language of \p translate.
 /// \return A note for each table that was too long for a sheet.
-Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, const std::string& path);
+Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, const std::string& path,
+                                                 const TextTranslator& translate);
 
 }  // namespace gossip::io

@@ -5,10 +5,12 @@
 #include "report/findings.h"
 #include "report/report_format.h"
 #include "report/sections.h"
+#include "report/study_report.h"
 #include "report/sweep_report.h"
 #include "run_store/summary_json.h"
 
 #include <gossip/core/format.h>
+#include <gossip/experiment/experiment.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/learning_check.h>
 #include <gossip/model_io/model_file.h>
@@ -16,7 +18,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdio>
 #include <filesystem>
 #include <numeric>
 #include <set>
@@ -29,19 +30,12 @@ namespace {
 constexpr std::size_t kMaxReportImages = 24;  // Fills one page.
 constexpr std::size_t kMaxPredictedImages = 10'000;
 
-/// Returns the file's modification date (UTC), such as "2026-12-22", or an empty string on failure.
+/// Returns the file's modification date, or an empty string on failure.
 std::string modificationDateOf(const std::string& folder, const char* name)
 {
     std::error_code failed;
     const auto written = std::filesystem::last_write_time(std::filesystem::path(folder) / name, failed);
-    if (failed) {
-        return {};
-    }
-    const std::chrono::year_month_day day(
-        std::chrono::floor<std::chrono::days>(std::chrono::file_clock::to_sys(written)));
-    char text[32];
-    std::snprintf(text, sizeof text, "%04d-%02u-%02u", int(day.year()), unsigned(day.month()), unsigned(day.day()));
-    return text;
+    return failed ? std::string() : formatLocalDate(std::chrono::file_clock::to_sys(written));
 }
 
 /// Appends the section unless it is empty.
@@ -353,6 +347,10 @@ bool isSweepFolder(const std::string& folder)
 /// Returns the folder of the run whose model the report describes.
 Result<std::string> featuredModelFolder(const std::string& folder)
 {
+    if (experimentKindOf(folder) == ExperimentKind::study) {
+        const Result<StudyArmResult> arm = readGossipArm(folder);
+        return arm ? Result<std::string>(arm->runFolder) : arm.error();
+    }
     if (isSweepFolder(folder)) {
         const Result<SweepReportData> view = readSweepReportData(folder);
         return view ? Result<std::string>(bestRunFolder(*view, folder)) : view.error();
@@ -385,6 +383,10 @@ Evaluation predictSubsample(const ModelFile& model, const LabeledSamples& images
 
 Result<Document> buildReport(const std::string& folder, const Options& options)
 {
+    if (experimentKindOf(folder) == ExperimentKind::study) {
+        const Result<Study> study = readStudyAtPrices(folder, options.line);
+        return study ? Result<Document>(buildStudyReport(*study, options)) : study.error();
+    }
     if (isSweepFolder(folder)) {
         const Result<SweepReportData> view = readSweepReportData(folder);
         return view ? Result<Document>(buildSweepReport(*view, folder, options)) : view.error();
@@ -401,6 +403,10 @@ Result<Document> buildReport(const std::string& folder, const Options& options)
 
 Result<Scenario> readReportScenario(const std::string& folder)
 {
+    if (experimentKindOf(folder) == ExperimentKind::study) {
+        const Result<StudyArmResult> arm = readGossipArm(folder);
+        return arm ? Result<Scenario>(arm->scenario) : arm.error();
+    }
     if (isSweepFolder(folder)) {
         Result<SweepReportData> view = readSweepReportData(folder);
         return view ? Result<Scenario>(std::move(view->scenario)) : view.error();

@@ -6,6 +6,7 @@
 #include <gossip/spec/fault_kinds.h>
 
 #include <algorithm>
+#include <ctime>
 #include <utility>
 #include <vector>
 
@@ -34,6 +35,15 @@ LocalizedText secondsMessage(double seconds)
 LocalizedText bytesMessage(double bytes)
 {
     return verbatim(formatBytes(bytes));
+}
+
+std::string formatLocalDate(std::chrono::system_clock::time_point time)
+{
+    const std::time_t seconds = std::chrono::system_clock::to_time_t(time);
+    std::tm local{};
+    char text[32];
+    const bool isValid = localtime_r(&seconds, &local) != nullptr && std::strftime(text, sizeof text, "%F", &local) > 0;
+    return isValid ? text : "";
 }
 
 LocalizedText seedStatsMessage(const std::optional<SeedStats>& spread, const std::function<std::string(double)>& text)

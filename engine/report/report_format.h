@@ -4,6 +4,7 @@
 #include <gossip/experiment/race_result.h>
 #include <gossip/report/report.h>
 
+#include <chrono>
 #include <functional>
 #include <optional>
 #include <string>
@@ -20,6 +21,9 @@ LocalizedText nameMessage(TextArgument name);
 std::string formatPercentRange(double low, double high);  ///< "82.8–86.0 %"
 LocalizedText secondsMessage(double seconds);             ///< "2.40 s"
 LocalizedText bytesMessage(double bytes);                 ///< "47.0 MB"
+
+/// Returns the date in this computer's time zone, such as "2026-12-22".
+std::string formatLocalDate(std::chrono::system_clock::time_point time);
 
 /// Formats the mean and, if the seeds differ, their range on a second line. Returns a dash for nullopt.
 LocalizedText seedStatsMessage(const std::optional<SeedStats>& spread, const std::function<std::string(double)>& text);

@@ -23,6 +23,9 @@ _gossiplab_cli()
             compopt -o nospace
             return
             ;;
+        report\ --title | report\ --author | report\ --company)
+            return
+            ;;
         run\ --log-level)
             COMPREPLY=($(compgen -W "debug info warning error off" -- "$cur"))
             return

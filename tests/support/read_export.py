@@ -14,7 +14,9 @@ import openpyxl
 
 def workbook(path):
     book = openpyxl.load_workbook(path)
-    told = {"sheets": {}, "charts": [], "comments": book.properties.description}
+    told = {"sheets": {}, "order": book.sheetnames, "charts": [],
+            "formats": {cell.coordinate: cell.number_format for row in book.worksheets[0].iter_rows() for cell in row},
+            "comments": book.properties.description}
     for sheet in book:
         told["sheets"][sheet.title] = [{cell.column_letter: cell.value for cell in row if cell.value is not None}
                                        for row in sheet.iter_rows()]

@@ -7,6 +7,10 @@
 #include "ui/common/theme/role.h"
 #include "ui/report/report_file.h"
 
+#include <gossip/experiment/experiment.h>
+#include <gossip/experiment/study.h>
+#include <gossip/export/run_export.h>
+
 #include <QCheckBox>
 #include <QComboBox>
 #include <QDesktopServices>
@@ -15,13 +19,17 @@
 #include <QFileInfo>
 #include <QFormLayout>
 #include <QLabel>
+#include <QLineEdit>
 #include <QLocale>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QSettings>
+#include <QStandardPaths>
 #include <QUrl>
 #include <QVBoxLayout>
 
 #include <chrono>
+#include <initializer_list>
 #include <utility>
 
 namespace gossip::ui {
@@ -30,6 +38,7 @@ namespace {
 
 constexpr std::chrono::seconds kReportProgressDelay{1};
 constexpr int kReportDialogWidth = 420;
+constexpr int kStudyReportDialogWidth = 560;
 
 /// Collects the misclassified images for the report. The result is empty if the run did not train on images.
 gossip::Result<gossip::report::ImageGrid> loadMisclassifiedImages(const ReportSource& source)
@@ -49,14 +58,16 @@ gossip::Result<gossip::report::ImageGrid> loadMisclassifiedImages(const ReportSo
 }
 
 gossip::Result<void> buildAndWriteReport(const ReportSource& source, const std::string& path,
-                                         const std::string& language, bool withImages)
+                                         const std::string& language, bool withImages,
+                                         const gossip::report::StudyReportOptions& study)
 {
     gossip::report::Options options{.prices = source.prices,
                                     .line = source.line,
                                     .isSynthetic = gossip::datasets::isSynthetic,
                                     .datasetLabel = gossip::datasets::labelOf,
                                     .areBuiltInClasses = gossip::datasets::areBuiltInClasses,
-                                    .images = {}};
+                                    .images = {},
+                                    .study = study};
     if (withImages) {
         auto images = loadMisclassifiedImages(source);
         GOSSIP_TRY(images);
@@ -66,72 +77,164 @@ gossip::Result<void> buildAndWriteReport(const ReportSource& source, const std::
     return document ? writeReport(*document, path, language) : gossip::Result<void>(document.error());
 }
 
+gossip::Result<void> writeStudyWorkbook(const ReportSource& source, const std::string& path,
+                                        const std::string& language)
+{
+    GOSSIP_TRY(gossip::report::readStudyAtPrices(source.folder, source.line));
+    GOSSIP_TRY(gossip::exportFolder(source.folder, path, {}, translatorFor(language)));
+    return {};
+}
+
 }  // namespace
 
 ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
     : QDialog(parent),
       m_source(std::move(source)),
+      m_isStudy(gossip::experimentKindOf(m_source.folder) == gossip::ExperimentKind::study),
+      m_form(new QFormLayout),
       m_language(new QComboBox(this)),
       m_format(new QComboBox(this)),
       m_includeImages(new QCheckBox(tr("With the pictures that the model gets wrong"), this)),
+      m_privacyNote(new QLabel(tr("They leave this PC with the file."), this)),
       m_status(new QLabel(this)),
       m_progress(new QProgressBar(this)),
-      m_generateButton(new QPushButton(tr("Make the report…"), this)),
+      m_generateButton(new QPushButton(m_isStudy ? tr("Save as…") : tr("Make the report…"), this)),
+      m_saveButton(new QPushButton(tr("Save"), this)),
       m_openButton(new QPushButton(tr("Open"), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Report"));
-    setMinimumWidth(kReportDialogWidth);
+    setMinimumWidth(m_isStudy ? kStudyReportDialogWidth : kReportDialogWidth);
     m_language->setObjectName(QStringLiteral("reportLanguage"));
     m_format->setObjectName(QStringLiteral("reportKind"));
     m_includeImages->setObjectName(QStringLiteral("reportPictures"));
     m_generateButton->setObjectName(QStringLiteral("reportMake"));
+    m_saveButton->setObjectName(QStringLiteral("reportSave"));
     m_openButton->setObjectName(QStringLiteral("reportOpen"));
     m_language->addItem(QStringLiteral("日本語"), QStringLiteral("ja"));
     m_language->addItem(QStringLiteral("English"), QStringLiteral("en"));
     m_language->setCurrentIndex(QLocale().language() == QLocale::Japanese ? 0 : 1);
     m_format->addItem(tr("PDF, to print and hand on"), QStringLiteral("pdf"));
     m_format->addItem(tr("Web page, to read on screen"), QStringLiteral("html"));
-    auto* privacyNote = new QLabel(tr("They leave this PC with the file."), this);
-    setRole(privacyNote, "muted");
-    privacyNote->hide();
-    connect(m_includeImages, &QCheckBox::toggled, privacyNote, &QLabel::setVisible);
+    setRole(m_privacyNote, "muted");
+    connect(m_includeImages, &QCheckBox::toggled, this, &ReportDialog::refresh);
     m_progress->setRange(0, 0);
     m_progress->setTextVisible(false);
     m_status->setWordWrap(true);
     m_status->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    setRole(m_generateButton, "primary");
+    QPushButton* primary = m_isStudy ? m_saveButton : m_generateButton;
+    setRole(primary, "primary");
 
-    auto* form = new QFormLayout;
-    form->addRow(tr("Language"), m_language);
-    form->addRow(tr("Kind"), m_format);
-    form->addRow(QString(), m_includeImages);
-    form->addRow(QString(), privacyNote);
+    m_form->addRow(tr("Language"), m_language);
+    m_form->addRow(tr("Kind"), m_format);
+    m_form->addRow(QString(), m_includeImages);
+    m_form->addRow(QString(), m_privacyNote);
+    if (m_isStudy) {
+        addStudyFields();
+    }
     auto* buttons = new QDialogButtonBox(this);
+    buttons->addButton(m_saveButton, QDialogButtonBox::ActionRole);
     buttons->addButton(m_generateButton, QDialogButtonBox::ActionRole);
     buttons->addButton(m_openButton, QDialogButtonBox::ActionRole);
     buttons->addButton(tr("Close"), QDialogButtonBox::RejectRole);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(24, 20, 24, 16);
     column->setSpacing(12);
-    column->addLayout(form);
+    column->addLayout(m_form);
     column->addWidget(m_progress);
     column->addWidget(m_status);
     column->addWidget(buttons);
+    m_saveButton->setVisible(m_isStudy);
+    primary->setDefault(true);
 
     m_progressDelay.setSingleShot(true);
     m_progressDelay.setInterval(kReportProgressDelay);
     connect(&m_progressDelay, &QTimer::timeout, this, [this] { m_progress->setVisible(m_job.isBusy()); });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_generateButton, &QPushButton::clicked, this, &ReportDialog::askForPathAndGenerate);
+    connect(m_saveButton, &QPushButton::clicked, this, [this] { generate(proposedPath()); });
     connect(m_openButton, &QPushButton::clicked, this,
             [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_writtenPath)); });
     connect(&m_job, &BackgroundJob::busyChanged, this, &ReportDialog::refresh);
     refresh();
 }
 
+void ReportDialog::addStudyFields()
+{
+    m_format->addItem(tr("Excel workbook, to calculate with"), QStringLiteral("xlsx"));
+    connect(m_format, &QComboBox::currentIndexChanged, this, &ReportDialog::refresh);
+    // The name of each field is also its key in the settings.
+    const auto addField = [this, row = m_form->rowCount() - 2](const QString& label, const QString& name) {
+        auto* field = new QLineEdit(QSettings().value(name).toString(), this);
+        field->setObjectName(name);
+        connect(field, &QLineEdit::textChanged, this,
+                [name](const QString& text) { QSettings().setValue(name, text); });
+        m_form->insertRow(row, label, field);
+        return field;
+    };
+    m_company = addField(tr("Company"), QStringLiteral("reportCompany"));
+    m_author = addField(tr("Author"), QStringLiteral("reportAuthor"));
+    m_title = addField(tr("Title"), QStringLiteral("reportTitle"));
+    m_title->setPlaceholderText(engineText(gossip::report::studyQuestion()));
+    setTabOrder(m_format, m_title);
+    setTabOrder(m_title, m_author);
+    setTabOrder(m_author, m_company);
+
+    m_appendix = new QCheckBox(tr("With an appendix: settings, messages and command line"), this);
+    m_appendix->setObjectName(QStringLiteral("reportAppendix"));
+    m_form->addRow(QString(), m_appendix);
+    setTabOrder(m_includeImages, m_appendix);
+    m_destination = new QLabel(this);
+    m_destination->setTextFormat(Qt::PlainText);
+    m_destination->setWordWrap(true);
+    setRole(m_destination, "muted");
+    m_form->addRow(tr("Save to"), m_destination);
+
+    m_dataKindJob.start([this, folder = m_source.folder]() -> BackgroundJob::Completion {
+        const gossip::Result<gossip::Study> study = gossip::readStudy(folder);
+        return [this, isTable = study && study->data.isTable] {
+            m_hasImages = !isTable;
+            refresh();
+        };
+    });
+}
+
+gossip::report::StudyReportOptions ReportDialog::studyOptions() const
+{
+    if (!m_isStudy) {
+        return {};
+    }
+    const auto textOf = [](const QLineEdit* field) { return field->text().trimmed().toStdString(); };
+    return {textOf(m_title), textOf(m_author), textOf(m_company), m_appendix->isChecked()};
+}
+
+/// Returns a path among the user's documents at which no file exists yet.
+QString ReportDialog::proposedPath() const
+{
+    const QDir documents(QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation));
+    const QString name = QDir(QString::fromStdString(m_source.folder)).dirName();
+    const QString stem = (documents.exists() ? documents : QDir::home()).filePath(name);
+    const QString ending = QLatin1Char('.') + m_format->currentData().toString();
+    QString path = stem + ending;
+    for (int copy = 2; QFileInfo::exists(path); ++copy) {
+        path = stem + QLatin1Char('-') + QString::number(copy) + ending;
+    }
+    return path;
+}
+
 void ReportDialog::refresh()
 {
+    const bool isWorkbook = m_format->currentData().toString() == QLatin1String("xlsx");
+    const bool offersImages = m_hasImages && !isWorkbook;
+    m_form->setRowVisible(m_includeImages, offersImages);
+    m_form->setRowVisible(m_privacyNote, offersImages && m_includeImages->isChecked());
+    if (m_isStudy) {
+        for (QWidget* field : std::initializer_list<QWidget*>{m_title, m_author, m_company, m_appendix}) {
+            m_form->setRowVisible(field, !isWorkbook);
+        }
+        m_destination->setText(QDir::toNativeSeparators(proposedPath()));
+    }
+    m_saveButton->setEnabled(!m_job.isBusy());
     m_generateButton->setEnabled(!m_job.isBusy());
     m_openButton->setVisible(!m_writtenPath.isEmpty() && !m_job.isBusy());
     m_progress->setVisible(false);
@@ -153,10 +256,10 @@ void ReportDialog::showStatus(const QString& text, bool succeeded)
 void ReportDialog::askForPathAndGenerate()
 {
     const QString extension = m_format->currentData().toString();
-    const QString name = QFileInfo(QString::fromStdString(m_source.folder)).fileName();
-    const QString filter = extension == QLatin1String("pdf") ? tr("PDF (*.pdf)") : tr("Web page (*.html)");
-    const QString path =
-        askWhereToSave(this, tr("Make the report"), QDir::home().filePath(name + QLatin1Char('.') + extension), filter);
+    const QString filter = extension == QLatin1String("pdf")    ? tr("PDF (*.pdf)")
+                           : extension == QLatin1String("xlsx") ? tr("Excel workbook (*.xlsx)")
+                                                                : tr("Web page (*.html)");
+    const QString path = askWhereToSave(this, tr("Make the report"), proposedPath(), filter);
     if (!path.isEmpty()) {
         generate(path);
     }
@@ -165,12 +268,16 @@ void ReportDialog::askForPathAndGenerate()
 void ReportDialog::generate(const QString& path)
 {
     const std::string language = m_language->currentData().toString().toStdString();
-    const bool withImages = m_includeImages->isChecked();
+    const bool withImages = m_hasImages && m_includeImages->isChecked();
+    const gossip::report::StudyReportOptions study = studyOptions();
     m_writtenPath.clear();
     m_status->clear();
     m_progressDelay.start();
-    m_job.start([this, source = m_source, path, language, withImages]() -> BackgroundJob::Completion {
-        const gossip::Result<void> written = buildAndWriteReport(source, path.toStdString(), language, withImages);
+    m_job.start([this, source = m_source, path, language, withImages, study]() -> BackgroundJob::Completion {
+        const gossip::Result<void> written =
+            path.endsWith(QLatin1String(".xlsx"), Qt::CaseInsensitive)
+                ? writeStudyWorkbook(source, path.toStdString(), language)
+                : buildAndWriteReport(source, path.toStdString(), language, withImages, study);
         return [this, written, path] {
             m_writtenPath = written ? path : QString();
             showStatus(written ? tr("The report is in %1.").arg(QDir::toNativeSeparators(path))

@@ -14,7 +14,9 @@
 
 class QCheckBox;
 class QComboBox;
+class QFormLayout;
 class QLabel;
+class QLineEdit;
 class QProgressBar;
 class QPushButton;
 
@@ -22,41 +24,57 @@ namespace gossip::ui {
 
 /// The inputs of a report.
 struct ReportSource {
-    std::string folder;                  ///< The output folder of a run, race or sweep.
+    std::string folder;                  ///< The output folder of a run, race, sweep or study.
     gossip::Prices prices;               ///< Prices entered by the user.
     gossip::ProductionAssumptions line;  ///< Inspection line parameters entered by the user.
     gossip::DatasetPtr dataset;          ///< If null, the dataset is loaded again when the report includes images.
 };
 
 /// A dialog that asks for the report's language, format and content, writes the report in the background, and offers to
-/// open it.
+/// open it. For a study, it also asks for the title, author and company, which it remembers, offers the workbook, and
+/// proposes a new file so that one click saves.
 class ReportDialog : public QDialog {
     Q_OBJECT
 public:
     ReportDialog(ReportSource source, QWidget* parent);
 
     /// Starts writing the report.
-    /// \param path  The output file; must end in .pdf or .html.
+    /// \param path  The output file; must end in .pdf or .html, or for a study's workbook in .xlsx.
     void generate(const QString& path);
     [[nodiscard]] QString statusText() const;  ///< The success or error message of the last attempt.
     [[nodiscard]] bool isBusy() const { return m_job.isBusy(); }
 
 private:
+    void addStudyFields();
+    [[nodiscard]] gossip::report::StudyReportOptions studyOptions() const;
+    [[nodiscard]] QString proposedPath() const;
     void askForPathAndGenerate();
     void refresh();
     void showStatus(const QString& text, bool succeeded);
 
     ReportSource m_source;
+    bool m_isStudy;
+    bool m_hasImages = true;
     QString m_writtenPath;
+    QFormLayout* m_form;
     QComboBox* m_language;
     QComboBox* m_format;
     QCheckBox* m_includeImages;
+    QLabel* m_privacyNote;
+    // The next five are null unless the source is a study.
+    QLineEdit* m_title = nullptr;
+    QLineEdit* m_author = nullptr;
+    QLineEdit* m_company = nullptr;
+    QCheckBox* m_appendix = nullptr;
+    QLabel* m_destination = nullptr;
     QLabel* m_status;
     QProgressBar* m_progress;
     QPushButton* m_generateButton;
+    QPushButton* m_saveButton;  ///< Saves a study's report without asking for a path.
     QPushButton* m_openButton;
-    QTimer m_progressDelay;  ///< Delays the progress bar, so that it does not flash for quick reports.
-    BackgroundJob m_job;     // Declared last, so that its task ends before the other members are destroyed.
+    QTimer m_progressDelay;       ///< Delays the progress bar, so that it does not flash for quick reports.
+    BackgroundJob m_dataKindJob;  ///< Finds out whether a study has images.
+    BackgroundJob m_job;          // Declared last, so that its task ends before the other members are destroyed.
 };
 
 }  // namespace gossip::ui

@@ -2,6 +2,7 @@
 #include "ui/plot/slide.h"
 
 #include "ui/common/theme/theme.h"
+#include "ui/report/pdf_updates.h"
 
 #include <gossip/model_io/provenance.h>
 
@@ -113,7 +114,7 @@ bool Slide::savePdf(const QString& path) const
         QPainter painter(&writer);
         paint(painter);
     }
-    return saveFileAtomically(path, bytes);
+    return saveFileAtomically(path, makePdfSearchable(bytes));
 }
 
 bool saveFileAtomically(const QString& path, const QByteArray& content)

@@ -13,8 +13,7 @@ namespace {
 
 using gossip::report::ColorRole;
 
-constexpr double kLigatureBreakingSpacing = 0.01;  // Pixels. Disables ligatures such as "ffi", which break text search.
-constexpr double kMeasuringFontSize = 200.0;       // Pixels. Large enough that rounding to whole pixels is negligible.
+constexpr double kMeasuringFontSize = 200.0;  // Pixels. Large enough that rounding to whole pixels is negligible.
 
 const QJsonObject& themes()
 {
@@ -107,7 +106,6 @@ QFont reportFont(double pixels, bool isBold)
     font.setPixelSize(int(pixels + 0.5));
     font.setBold(isBold);
     font.setHintingPreference(QFont::PreferNoHinting);
-    font.setLetterSpacing(QFont::AbsoluteSpacing, kLigatureBreakingSpacing);
     return font;
 }
 

@@ -37,6 +37,14 @@ p{margin:10px 0}
 pre{white-space:pre-wrap;overflow-wrap:anywhere;font:13px/1.5 "Noto Sans Mono","DejaVu Sans Mono",monospace}
 .facts{display:flex;gap:24px;border-top:1px solid var(--ink);border-bottom:1px solid var(--grid);padding:12px 0;margin:26px 0;break-inside:avoid}
 .facts div{flex:1}.facts span{display:block}.facts b{display:block;font-size:32px;line-height:1.3}
+.headline{color:var(--primary);margin-top:28px}.advice{border-color:var(--primary);font-size:17px;margin-top:24px}
+.study{table-layout:fixed;min-width:480px;font-size:16px;border-bottom:1px solid var(--ink)}
+.study th,.study td,.study th:last-child,.study td:last-child{padding:8px;text-align:center;vertical-align:middle;font-size:inherit;color:inherit;border:0;overflow-wrap:anywhere}
+.study thead th{font-weight:700;border-bottom:1px solid var(--ink)}.study tr>:first-child{width:31%;padding-left:0;text-align:left}
+.study tr+tr{border-top:1px solid var(--grid)}.study .small{font-weight:400;white-space:nowrap}
+.study .recommended{background:color-mix(in srgb,var(--primary) 10%,transparent);font-weight:700}
+.study .detail{border:0;color:var(--muted);font-size:13.5px}.study .detail>*{padding-top:0;font-weight:400}.study .detail>:first-child{padding-left:18px}
+.summary{break-after:page}
 .wide{overflow-x:auto}
 table{border-collapse:collapse;width:100%;font-size:14px;line-height:1.45;margin:14px 0 8px}
 th{text-align:left;vertical-align:bottom;color:var(--muted);font-weight:400;font-size:12.5px;border-bottom:1px solid var(--ink)}
@@ -65,7 +73,14 @@ public:
 
     QString body()
     {
-        addSummary();
+        addParagraph("small", m_language.text(m_document.kind));
+        m_text += QStringLiteral("<h1>%1</h1>\n").arg(m_language.titleOf(m_document).toHtmlEscaped());
+        addParagraph("small", m_language.datedConditionsOf(m_document));
+        if (m_document.studyPage) {
+            addStudyPage(*m_document.studyPage);
+        } else {
+            addSummary();
+        }
         for (const rep::Section& section : m_document.sections) {
             m_text += QStringLiteral("<section>") + tag("h2", section.title);
             for (const rep::Block& block : section.blocks) {
@@ -113,12 +128,50 @@ private:
         }
     }
 
+    void addStudyPage(const StudyPage& page)
+    {
+        m_text += QStringLiteral("<section class=\"summary\">");
+        addParagraph("answer headline", m_language.text(page.headline));
+        if (!page.rows.empty()) {
+            addStudyTable(page);
+        }
+        addParagraph("framed advice", m_language.text(page.recommendation));
+        for (const LocalizedText& warning : page.warnings) {
+            addParagraph("framed warning", m_language.text(warning));
+        }
+        addParagraph("small", m_language.text(page.notes));
+        m_text += QStringLiteral("</section>\n");
+    }
+
+    void addStudyTable(const StudyPage& page)
+    {
+        const auto classOf = [&page](StudyArm arm) {
+            return arm == page.recommended ? QStringLiteral(" class=\"recommended\"") : QString();
+        };
+        m_text += QStringLiteral("<div class=\"wide\"><table class=\"study\"><thead><tr><th></th>");
+        for (const StudyArm arm : kStudyArms) {
+            m_text += QStringLiteral("<th scope=\"col\"%1>%2</th>")
+                          .arg(classOf(arm), escaped(page.columns[std::size_t(arm)]));
+        }
+        m_text += QStringLiteral("</tr></thead><tbody>\n");
+        for (const StudyPage::Row& row : page.rows) {
+            m_text += QStringLiteral("<tr%1><th scope=\"row\">%2</th>")
+                          .arg(row.isDetail ? QStringLiteral(" class=\"detail\"") : QString(), escaped(row.label));
+            for (const StudyArm arm : kStudyArms) {
+                const StudyPage::Cell& each = row.cells[std::size_t(arm)];
+                const QString interval =
+                    each.interval.text.empty()
+                        ? QString()
+                        : QStringLiteral(" <span class=\"small\">%1</span>").arg(escaped(each.interval));
+                m_text += QStringLiteral("<td%1>%2%3</td>").arg(classOf(arm), escaped(each.text), interval);
+            }
+            m_text += QStringLiteral("</tr>\n");
+        }
+        m_text += QStringLiteral("</tbody></table></div>\n");
+    }
+
     void addSummary()
     {
-        addParagraph("small", m_language.text(m_document.kind));
-        m_text += QStringLiteral("<h1>%1</h1>\n").arg(m_language.text(m_document.title).toHtmlEscaped());
-        addParagraph("small", m_language.text(m_document.conditions) +
-                                  QString::fromStdString(m_document.date.empty() ? "" : " · " + m_document.date));
         addParagraph("framed warning", m_language.text(m_document.warnings));
         addParagraph("question", m_language.text(m_document.question));
         if (!m_document.answer.empty()) {
@@ -245,7 +298,7 @@ private:
 
 QByteArray renderHtml(const rep::Document& document, const ReportLanguage& language, const std::string& provenance)
 {
-    const QString title = language.text(document.title).toHtmlEscaped();
+    const QString title = language.titleOf(document).toHtmlEscaped();
     const QString head =
         QStringLiteral("<!DOCTYPE html>\n<html lang=\"%1\">\n<head>\n<meta charset=\"utf-8\">\n"
                        "<meta name=\"viewport\" content=\"width=device-width\">\n<title>")

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/report/image_grid_layout.h"
 
+#include "ui/report/figures.h"
+
 #include <QPainter>
 
 #include <algorithm>
@@ -13,6 +15,9 @@ constexpr std::size_t kImagesPerRow = 6;
 constexpr double kBetweenImages = 12.0;
 constexpr double kCaptionHeight = 34.0;
 constexpr double kCaptionSize = 7.0;
+// The lengths to which captions are shortened, in image widths, so that they do not run into each other.
+constexpr double kBoldRoom = 0.9;
+constexpr double kTwoLinesRoom = 2.0;
 
 }  // namespace
 
@@ -48,11 +53,11 @@ std::vector<LayoutItem> layoutImageGrid(const gossip::report::ImageGrid& images,
                 const QPointF corner(rect.left() + double(i - first) * (side + kBetweenImages), rect.top());
                 canvas.painter().drawImage(
                     QRectF(kUnitsPerPoint * corner, kUnitsPerPoint * scale * QSizeF(image.size())), image);
-                TextLayout(language.text(images.images[i].trueLabel), side,
-                           {.size = kCaptionSize, .isBold = true, .leading = 1.3})
+                TextLayout(elideToWidth(language.text(images.images[i].trueLabel), kCaptionSize, kBoldRoom * side),
+                           side, {.size = kCaptionSize, .isBold = true, .leading = 1.3})
                     .draw(corner + QPointF(0.0, side + 4.0), canvas);
-                TextLayout(language.text(images.images[i].prediction), side,
-                           {.size = kCaptionSize, .color = QStringLiteral("muted"), .leading = 1.3})
+                TextLayout(elideToWidth(language.text(images.images[i].prediction), kCaptionSize, kTwoLinesRoom * side),
+                           side, {.size = kCaptionSize, .color = QStringLiteral("muted"), .leading = 1.3})
                     .draw(corner + QPointF(0.0, side + 14.0), canvas);
             }
         };

@@ -4,7 +4,8 @@
 #include "ui/report/figures.h"
 #include "ui/report/image_grid_layout.h"
 #include "ui/report/pagination.h"
-#include "ui/report/pdf_outline.h"
+#include "ui/report/pdf_updates.h"
+#include "ui/report/study_table_layout.h"
 #include "ui/report/table_layout.h"
 
 #include <gossip/model_io/provenance.h>
@@ -34,6 +35,7 @@ constexpr double kPageContentWidth = kPageSize.width() - 2.0 * kPageSideMargin;
 constexpr double kPageContentHeight = kPageSize.height() - kPageTopMargin - kPageBottomMargin;
 constexpr double kBetweenFigures = 22.0;
 constexpr double kBulletIndent = 11.0;
+constexpr double kStudyPageShrink = 0.96;
 
 /// Returns true if two blocks must stay on one page: a paragraph introduces the block after it, and a note explains the
 /// table or figure before it.
@@ -50,14 +52,19 @@ bool belongTogether(const rep::Block& block, const rep::Block& next)
 /// Converts a document into layout items.
 class PdfComposer {
 public:
-    PdfComposer(const rep::Document& document, const ReportLanguage& language)
+    PdfComposer(const rep::Document& document, const ReportLanguage& language, double width = kPageContentWidth)
         : m_document(document),
-          m_language(language)
+          m_language(language),
+          m_width(width)
     {}
 
     std::vector<LayoutItem> compose()
     {
-        addSummary();
+        if (m_document.studyPage) {
+            addFittedStudyPage();
+        } else {
+            addSummary();
+        }
         for (const rep::Section& section : m_document.sections) {
             addText(m_language.text(section.title), {.size = 14.0, .isBold = true, .leading = 1.3}, 24.0, true);
             m_items.back().bookmark = m_language.text(section.title);
@@ -71,6 +78,60 @@ public:
     }
 
 private:
+    /// Adds the study's page as one item of a page's height. Longer content is set wider and then scaled down to fit.
+    void addFittedStudyPage()
+    {
+        for (double scale = 1.0;; scale *= kStudyPageShrink) {
+            PdfComposer page(m_document, m_language, m_width / scale);
+            page.addStudyPage(*m_document.studyPage);
+            double height = 0.0;
+            for (const LayoutItem& item : page.m_items) {
+                height += item.gap + item.height;
+            }
+            if (height * scale > kPageContentHeight) {
+                continue;
+            }
+            const auto draw = [items = std::move(page.m_items), scale](const QRectF& rect, PainterCanvas& canvas) {
+                canvas.painter().save();
+                canvas.painter().translate(kUnitsPerPoint * rect.topLeft());
+                canvas.painter().scale(scale, scale);
+                double top = 0.0;
+                for (const LayoutItem& item : items) {
+                    item.draw(QRectF(0.0, top + item.gap, rect.width() / scale, item.height), canvas);
+                    top += item.gap + item.height;
+                }
+                canvas.painter().restore();
+            };
+            m_items.push_back({.height = kPageContentHeight, .draw = draw, .bookmark = m_language.titleOf(m_document)});
+            return;
+        }
+    }
+
+    void addStudyPage(const StudyPage& page)
+    {
+        const TextLayout::Style muted{.size = 9.5, .color = QStringLiteral("muted")};
+        addText(m_language.text(m_document.kind), muted, 0.0);
+        addText(m_language.titleOf(m_document), {.size = 21.0, .isBold = true, .leading = 1.25, .isBalanced = true},
+                6.0);
+        addText(m_language.datedConditionsOf(m_document), muted, 8.0);
+        addText(m_language.text(page.headline),
+                {.size = 14.0, .color = QStringLiteral("primary"), .isBold = true, .leading = 1.45, .isBalanced = true},
+                24.0);
+        if (!page.rows.empty()) {
+            m_items.push_back(layoutStudyTable(page, m_width, m_language));
+        }
+        if (!page.recommendation.empty()) {
+            addFramed(m_language.text(page.recommendation), {.size = 11.0}, QStringLiteral("primary"));
+            m_items.back().gap = 18.0;
+        }
+        for (const LocalizedText& warning : page.warnings) {
+            add(rep::Paragraph{rep::Paragraph::Kind::warning, {warning}});
+            m_items.back().gap = 6.0;
+        }
+        add(rep::Paragraph{rep::Paragraph::Kind::note, page.notes});
+        m_items.back().gap = 14.0;
+    }
+
     void addSummary()
     {
         addText(m_language.text(m_document.kind), {.size = 9.5, .color = QStringLiteral("muted")}, 0.0, true);
@@ -98,7 +159,7 @@ private:
     void addText(const QString& text, const TextLayout::Style& style, double gap, bool keepWithNext = false,
                  double indent = 0.0)
     {
-        const TextLayout layout(text, kPageContentWidth - indent, style);
+        const TextLayout layout(text, m_width - indent, style);
         m_items.push_back({.height = layout.height(),
                            .gap = gap,
                            .keepWithNext = keepWithNext,
@@ -114,7 +175,7 @@ private:
         if (count == 0) {
             return;
         }
-        const double width = kPageContentWidth / double(count);
+        const double width = m_width / double(count);
         std::vector<TextLayout> texts;
         double noteHeight = 0.0;
         for (const rep::KeyMetric& fact : m_document.keyMetrics) {
@@ -184,7 +245,7 @@ private:
     /// Adds text on a shaded background with a colored bar on its left.
     void addFramed(const QString& text, const TextLayout::Style& style, const QString& color)
     {
-        const TextLayout layout(text, kPageContentWidth - 24.0, style);
+        const TextLayout layout(text, m_width - 24.0, style);
         m_items.push_back({.height = layout.height() + 15.0,
                            .gap = 10.0,
                            .draw = [layout, color](const QRectF& rect, PainterCanvas& canvas) {
@@ -199,7 +260,7 @@ private:
         if (!table.title.text.empty()) {
             addText(m_language.text(table.title), {.size = 9.0, .isBold = true}, 16.0, true);
         }
-        for (LayoutItem& item : layoutTable(table, kPageContentWidth, m_language)) {
+        for (LayoutItem& item : layoutTable(table, m_width, m_language)) {
             m_items.push_back(std::move(item));
         }
         if (!table.note.text.empty()) {
@@ -211,7 +272,7 @@ private:
     void add(const rep::FigureRow& figures)
     {
         const std::size_t perRow = figures.figures.size() == 1 ? 1 : 2;
-        const double width = (kPageContentWidth - kBetweenFigures * double(perRow - 1)) / double(perRow);
+        const double width = (m_width - kBetweenFigures * double(perRow - 1)) / double(perRow);
         for (std::size_t first = 0; first < figures.figures.size(); first += perRow) {
             const std::size_t end = std::min(first + perRow, figures.figures.size());
             FigureHeight height;
@@ -241,13 +302,14 @@ private:
     void add(const rep::ImageGrid& images)
     {
         addText(m_language.text(images.title), {.size = 9.0, .isBold = true}, 16.0, true);
-        for (LayoutItem& item : layoutImageGrid(images, kPageContentWidth, m_language)) {
+        for (LayoutItem& item : layoutImageGrid(images, m_width, m_language)) {
             m_items.push_back(std::move(item));
         }
     }
 
     const rep::Document& m_document;
     const ReportLanguage& m_language;
+    double m_width;
     std::vector<LayoutItem> m_items;
 };
 
@@ -261,7 +323,7 @@ void drawHeaderAndFooter(const rep::Document& document, const ReportLanguage& la
     const double end = kPageSize.width() - kPageSideMargin;
     if (page > 1) {
         canvas.drawText({kPageSideMargin, 36.0},
-                        elideToWidth(language.text(document.title), small.size, 0.7 * kPageContentWidth), small);
+                        elideToWidth(language.titleOf(document), small.size, 0.7 * kPageContentWidth), small);
         canvas.drawText({end, 36.0}, QStringLiteral("Gossip Lab"), right);
         canvas.drawPolyline({{kPageSideMargin, 42.0}, {end, 42.0}}, {QStringLiteral("grid"), 0.5});
     }
@@ -282,7 +344,7 @@ QByteArray renderPdf(const rep::Document& document, const ReportLanguage& langua
     QPdfWriter writer(&buffer);
     writer.setPageLayout(QPageLayout(QPageSize(QPageSize::A4), QPageLayout::Portrait, {}));
     writer.setResolution(72 * kUnitsPerPoint);
-    writer.setTitle(language.text(document.title));
+    writer.setTitle(language.titleOf(document));
     writer.setCreator(QStringLiteral("Gossip Lab"));
     writer.setDocumentXmpMetadata(QByteArray::fromStdString(gossip::provenanceXmp(provenance)));
     const std::vector<LayoutItem> items = PdfComposer(document, language).compose();
@@ -311,7 +373,7 @@ QByteArray renderPdf(const rep::Document& document, const ReportLanguage& langua
             placed.item->draw(QRectF(kPageSideMargin, top, kPageContentWidth, placed.height), canvas);
         }
     }
-    return painter.end() ? addPdfOutline(pdf, bookmarks, language.code()) : QByteArray();
+    return painter.end() ? addPdfOutline(makePdfSearchable(pdf), bookmarks, language.code()) : QByteArray();
 }
 
 }  // namespace gossip::ui

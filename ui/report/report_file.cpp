@@ -39,6 +39,13 @@ bool endsWith(const std::string& path, const char* ending)
 
 }  // namespace
 
+TextTranslator translatorFor(const std::string& language)
+{
+    return [translator = std::make_shared<const ReportLanguage>(language)](const LocalizedText& message) {
+        return translator->text(message).toStdString();
+    };
+}
+
 bool hasReportExtension(const std::string& path)
 {
     return endsWith(path, ".pdf") || endsWith(path, ".html") || endsWith(path, ".htm");

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <gossip/core/result.h>
+#include <gossip/export/run_export.h>
 #include <gossip/report/report.h>
 
 #include <string>
@@ -14,6 +15,9 @@ namespace gossip::ui {
 /// Threading: may be called from any thread. Blocks for a few tenths of a second.
 /// \param language "ja" or "en", independent of the system language.
 Result<void> writeReport(const report::Document& document, const std::string& path, const std::string& language);
+
+/// Returns the function with which exportFolder() translates into "ja" or "en". It must be used by one thread only.
+TextTranslator translatorFor(const std::string& language);
 
 /// Returns true if \p path has the extension of a supported report format.
 bool hasReportExtension(const std::string& path);

@@ -41,6 +41,9 @@ public:
     /// Translates the sentences and joins them with sentenceSeparator().
     [[nodiscard]] QString text(const std::vector<gossip::LocalizedText>& sentences) const;
     [[nodiscard]] QString text(const gossip::report::TextByLanguage& texts) const;
+    [[nodiscard]] QString titleOf(const gossip::report::Document& document) const;
+    /// Returns the document's conditions, followed by its date.
+    [[nodiscard]] QString datedConditionsOf(const gossip::report::Document& document) const;
     [[nodiscard]] QString sentenceSeparator() const;
 
 private:

@@ -64,6 +64,11 @@ TableColumnLayout layoutTableColumns(const rep::Table& table, double width, cons
     }
     const double between = columns > kWideTableColumns ? kNarrowColumnGap : kColumnGap;
     const double room = width - between * double(columns - 1);
+    if (std::accumulate(least.begin(), least.end(), 0.0) > room) {  // Break long words rather than leave the page.
+        for (double& each : least) {
+            each = std::min(each, room / double(columns));
+        }
+    }
     const double sumLeast = std::accumulate(least.begin(), least.end(), 0.0);
     const double sumNatural = std::accumulate(natural.begin(), natural.end(), 0.0);
     double left = 0.0;

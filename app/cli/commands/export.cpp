@@ -4,7 +4,9 @@
 #include "cli/common/numbers.h"
 #include "cli/common/output.h"
 #include "cli/common/terminal_format.h"
+#include "cli/document_file.h"
 #include "cli/scenario_file.h"
+#include "cli/shared_options.h"
 #include "datasets/import/import.h"
 
 #include <gossip/core/format.h>
@@ -24,8 +26,9 @@ namespace {
 
 /// Arguments of the `export` command.
 struct ExportArguments {
-    std::string folder;  ///< The folder of a run, race or sweep.
+    std::string folder;  ///< The folder of a run, race, sweep or study.
     std::string file;
+    std::string language;  ///< Of a study's workbook: "ja" or "en". If empty, the system language is used.
     ModelChoice model;
     bool quiet = false;
 };
@@ -73,7 +76,12 @@ int exportCommand(const ExportArguments& arguments)
     if (isModelFormat(arguments.file) && modelFileIn(arguments.folder, arguments.model).empty()) {
         return exportFromCheckpoint(arguments);
     }
-    const Result<std::vector<LocalizedText>> written = exportFolder(arguments.folder, arguments.file, arguments.model);
+    const Result<TextTranslator> translate = exportTranslator(arguments.language);
+    if (!translate) {
+        return printDiagnostic(translate.error().str(), kExitFailed);
+    }
+    const Result<std::vector<LocalizedText>> written =
+        exportFolder(arguments.folder, arguments.file, arguments.model, *translate);
     if (!written) {
         return printDiagnostic(written.error().str(), kExitBadInput);
     }
@@ -89,7 +97,8 @@ void addExportCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<ExportArguments>();
     CLI::App* command = app.add_subcommand("export", "Turn a run's folder into a file for another program");
-    command->add_option("FOLDER", arguments->folder, "Folder of a run (for .xlsx also of a race or sweep)")->required();
+    command->add_option("FOLDER", arguments->folder, "Folder of a run (for .xlsx also of a race, sweep or study)")
+        ->required();
     command->add_option("FILE", arguments->file, "What to write; its ending says which format (see below)")->required();
     const auto setModel = [arguments](const std::string& text) {
         const Result<ModelChoice> model = readModelChoice(text);
@@ -103,6 +112,7 @@ void addExportCommand(CLI::App& app, int& exitCode)
                                            "Of .onnx and .safetensors: mean (default), best (of the best evaluation), "
                                            "or a worker's number, counted from 0")
         ->type_name("WHICH");
+    addLanguageOption(*command, arguments->language);
     command->add_flag("--quiet", arguments->quiet, "No progress on standard error");
     std::string formats = "Formats:\n";
     for (const ExportFormat& format : exportFormats()) {
@@ -111,6 +121,7 @@ void addExportCommand(CLI::App& app, int& exitCode)
     command->footer(formats + "Each file says what scenario it comes from: gossiplab-cli show FILE.\n\n"
                               "Examples:\n"
                               "  gossiplab-cli export results/p002 p002.xlsx\n"
+                              "  gossiplab-cli export results/study study.xlsx --language ja\n"
                               "  gossiplab-cli export results/p002 worker3.onnx --model 3\n"
                               "  gossiplab-cli run two-plants --set recording.timeline=true --out results/traced\n"
                               "  gossiplab-cli export results/traced who-waited.json");

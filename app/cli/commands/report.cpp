@@ -21,10 +21,11 @@ namespace {
 
 /// Arguments of the `report` command.
 struct ReportArguments {
-    std::string folder;    ///< The folder of a run, race or sweep.
+    std::string folder;    ///< The folder of a run, race, sweep or study.
     std::string file;      ///< Output file, ending in .pdf or .html.
     std::string language;  ///< "ja" or "en". If empty, the system language is used.
     bool images = false;   ///< Whether to include the misclassified test images.
+    report::StudyReportOptions study;
     Prices prices;
     ProductionAssumptions line;  ///< Terms of the production line, in the same currency as `prices`.
 };
@@ -49,7 +50,8 @@ int reportCommand(const ReportArguments& arguments)
                                                       .isSynthetic = datasets::isSynthetic,
                                                       .datasetLabel = datasets::labelOf,
                                                       .areBuiltInClasses = datasets::areBuiltInClasses,
-                                                      .images = std::move(*images)});
+                                                      .images = std::move(*images),
+                                                      .study = arguments.study});
     });
 }
 
@@ -61,15 +63,24 @@ void addReportCommand(CLI::App& app, int& exitCode)
     CLI::App* report = app.add_subcommand(
         "report",
         "A report to hand on, as PDF or web page: the answer in sentences, figures, tables, what it does not show");
-    report->add_option("FOLDER", arguments->folder, "Folder of a run, a race or a sweep, also of one that broke off")
+    report
+        ->add_option("FOLDER", arguments->folder,
+                     "Folder of a study, a run, a race or a sweep, also of one that broke off")
         ->required();
     report->add_option("FILE", arguments->file, "What to write: a name that ends in .pdf or .html")->required();
     addLanguageOption(*report, arguments->language);
     report->add_flag("--pictures", arguments->images,
                      "With the test pictures that the model gets wrong: they leave this machine with the file");
+    report->add_option("--title", arguments->study.title, "Of a study: the title (default: the study's question)");
+    report->add_option("--author", arguments->study.author, "Of a study: the author's name");
+    report->add_option("--company", arguments->study.company, "Of a study: the company or department");
+    report->add_flag("--appendix", arguments->study.hasAppendix,
+                     "Of a study: add the settings of each arm, the exchange matrix and the command line");
     addPriceOptions(*report, arguments->prices, arguments->line);
-    report->footer("Needs no display. The scenario is inside the file.\n\n"
+    report->footer("Needs no display. The scenario is inside the file.\n"
+                   "Prices given for a study replace those stored in its folder.\n\n"
                    "Examples:\n"
+                   "  gossiplab-cli report results/study report.pdf --author \"A. Sato\" --company \"Example Works\"\n"
                    "  gossiplab-cli report results/p002 report.pdf --language ja\n"
                    "  gossiplab-cli report runs/slow-network-race-20261222-101500 comparison.html --machine-hour 50");
     report->callback([arguments, &exitCode] { exitCode = reportCommand(*arguments); });

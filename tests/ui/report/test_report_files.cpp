@@ -3,8 +3,9 @@
 #include "datasets/catalog/catalog.h"
 #include "tests/support/report_folders.h"
 #include "ui/common/report_dialog.h"
+#include "ui/plot/slide.h"
 #include "ui/report/pagination.h"
-#include "ui/report/pdf_outline.h"
+#include "ui/report/pdf_updates.h"
 #include "ui/report/report_file.h"
 #include "ui/report/report_language.h"
 
@@ -71,6 +72,7 @@ class TestReportFiles : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aPdfIsReadBackInBothLanguages();
+    void theTextOfAPdfIsSearchable();
     void aWebPageIsWholeAndLoadsNothing();
     void aSweepIsReadBackInBothLanguages();
     void sixtyFourWorkersHaveRoom();
@@ -105,6 +107,28 @@ void TestReportFiles::aPdfIsReadBackInBothLanguages()
     for (const char* part : {"1台が故障", "障害の影響", "故障中：1", "この報告書では分からないこと"}) {
         QVERIFY2(textOf(japanese).contains(QString::fromUtf8(part)), part);
     }
+}
+
+/// Each of these characters shares its glyph with a radical or another character, or is part of a ligature.
+void TestReportFiles::theTextOfAPdfIsSearchable()
+{
+    if (!hasPdfToText()) {
+        QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
+    }
+    const QTemporaryDir dir;
+    const QString text = QStringLiteral("見逃し・入力・長野西工場・黄色と青 traffic–first");
+    report::Document document;
+    document.answer = {{"%1", {text.toStdString()}}};
+    const QString report = dir.filePath(QStringLiteral("report.pdf"));
+    QVERIFY(writeReport(document, report.toStdString(), "ja"));
+    QVERIFY2(textOf(report).contains(text), qPrintable(textOf(report)));
+
+    Slide slide;
+    slide.title = text;
+    slide.draw = [](QPainter&, const QSizeF&) {};
+    const QString chart = dir.filePath(QStringLiteral("chart.pdf"));
+    QVERIFY(slide.savePdf(chart));
+    QVERIFY2(textOf(chart).contains(text), qPrintable(textOf(chart)));
 }
 
 void TestReportFiles::aWebPageIsWholeAndLoadsNothing()
@@ -235,6 +259,7 @@ void TestReportFiles::anUnknownPdfComesBackAsItIs()
     const std::vector<Bookmark> one{{QStringLiteral("Title"), 0, 100.0}};
     for (const QByteArray& pdf : {QByteArray(), QByteArray("%PDF-1.7 trailer"), QByteArray("nothing of the kind")}) {
         QCOMPARE(addPdfOutline(pdf, one, QStringLiteral("en")), pdf);
+        QCOMPARE(makePdfSearchable(pdf), pdf);
     }
 }
 

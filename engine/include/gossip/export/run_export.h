@@ -4,6 +4,7 @@
 #include <gossip/core/result.h>
 #include <gossip/run/run.h>
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -20,12 +21,17 @@ struct ExportFormat {
 /// Returns all export formats, the most commonly used first.
 const std::vector<ExportFormat>& exportFormats();
 
+/// Returns a message in the user's language.
+using TextTranslator = std::function<std::string(const LocalizedText&)>;
+
 /// Atomically exports a run directory to \p path, in the format given by its extension. Interrupted runs are supported.
-/// The directory of a race or sweep can only be exported as .xlsx. May block for seconds if the run is long.
+/// The directory of a race, sweep or study can only be exported as .xlsx. May block for seconds if the run is long.
 /// \param model  For model formats: the output model or the best model. Use Run::exportSavedModel() for the others.
+/// \param translate  For the first sheets of a study's workbook.
 /// \return ExportNotes for the user, for example about rows that did not fit.
 Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path,
-                                                ModelChoice model = {});
+                                                ModelChoice model = {},
+                                                const TextTranslator& translate = &LocalizedText::str);
 
 /// Returns true if the extension of \p path is that of a model format.
 bool isModelFormat(const std::string& path);

@@ -3,6 +3,7 @@
 
 #include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
+#include <gossip/experiment/study_page.h>
 #include <gossip/experiment/sweep_labels.h>
 #include <gossip/metrics/cost_estimate.h>
 #include <gossip/metrics/inspection.h>
@@ -17,7 +18,7 @@
 #include <variant>
 #include <vector>
 
-/// The content model of a report on a run, race or sweep: sections, sentences, tables and figures. All texts are
+/// The content model of a report on a run, race, sweep or study: sections, sentences, tables and figures. All texts are
 /// untranslated values; the UI's report writers translate and typeset them. Times are seconds on the run's clock, and
 /// fractions range from 0 to 1.
 namespace gossip::report {
@@ -185,7 +186,7 @@ struct KeyMetric {
 
 /// A complete report, independent of language and output format.
 struct Document {
-    TextByLanguage title;
+    TextByLanguage title;      ///< If empty, the question is the title.
     LocalizedText kind;        ///< The type of report, such as "Report of a run".
     LocalizedText conditions;  ///< One-line summary of the experimental conditions.
     LocalizedText question;
@@ -194,9 +195,19 @@ struct Document {
     std::vector<LocalizedText> answer;    ///< Conclusions derived from the metrics, the most important first.
     std::vector<KeyMetric> keyMetrics;    ///< Time, traffic and accuracy.
     std::vector<Section> sections;
-    std::string date;            ///< Date of the measurement, such as "2026-12-22".
+    std::string date;            ///< Local date of the measurement or of a study's report, such as "2026-12-22".
     Scenario scenario;           ///< The resolved scenario, embedded in the report file as provenance.
     SettingLabelMap names = {};  ///< Explains the text arguments that name a sweep setting.
+    /// Set for a study. It fills the first page, in place of the question, warnings, answer and key metrics.
+    std::optional<StudyPage> studyPage = {};
+};
+
+/// The choices that apply only to the report of a study. Each text may be empty.
+struct StudyReportOptions {
+    std::string title;
+    std::string author;
+    std::string company;
+    bool hasAppendix = false;  ///< Adds the settings of each arm, the exchange matrix and the command line.
 };
 
 /// Inputs to a report that the folder does not contain.
@@ -210,13 +221,22 @@ struct Options {
     /// Set to datasets::areBuiltInClasses(). Only such class names are translated.
     bool (*areBuiltInClasses)(const std::vector<std::string>& names) = nullptr;
     ImageGrid images;  ///< The result of misclassifiedImages() if the report should show them; otherwise empty.
+    StudyReportOptions study = {};
 };
 
-/// Builds the report for a run, race or sweep folder, which may be incomplete. Blocks while reading the folder.
+/// Builds the report for a run, race, sweep or study folder, which may be incomplete. Blocks while reading the folder.
+/// A study is read with readStudyAtPrices(), and its report has at most four pages before the appendix.
 Result<Document> buildReport(const std::string& folder, const Options& options = {});
 
-/// Reads the scenario of a run, race or sweep folder, from which the test images for misclassifiedImages() can be
-/// loaded. For a sweep, returns the scenario of its best setting.
+/// Returns the question that a study answers, which is the default title of its report.
+LocalizedText studyQuestion();
+
+/// Reads a study. If \p prices state more than a currency, they first replace those in the folder, so that the folder
+/// accounts for every number of a report.
+Result<Study> readStudyAtPrices(const std::string& folder, const ProductionAssumptions& prices);
+
+/// Reads the scenario of a run, race, sweep or study folder, from which the test images for misclassifiedImages() can
+/// be loaded. For a sweep, returns the scenario of its best setting, and for a study that of its gossip arm.
 Result<Scenario> readReportScenario(const std::string& folder);
 
 /// Returns the test images that the folder's model misclassifies with the highest confidence. Runs inference on the
