@@ -3564,7 +3564,7 @@
     </message>
     <message>
         <source>Class</source>
-        <translation>種類</translation>
+        <translation>クラス</translation>
     </message>
     <message>
         <source>Recognised</source>
