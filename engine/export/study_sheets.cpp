@@ -128,7 +128,7 @@ public:
             }
         };
         for (std::size_t site = 0; site < data.sites.size(); ++site) {
-            writeCounts({GOSSIP_TEXT("Training data at %1"), {data.sites[site]}}, data.training[site]);
+            writeCounts({GOSSIP_TEXT("Training data at site %1"), {data.sites[site]}}, data.training[site]);
         }
         writeCounts({GOSSIP_TEXT("Validation data"), {}}, data.validation);
         writeCounts({GOSSIP_TEXT("Test data"), {}}, data.test);

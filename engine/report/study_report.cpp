@@ -7,6 +7,7 @@
 #include <gossip/core/format.h>
 #include <gossip/core/utf8.h>
 #include <gossip/experiment/study_page.h>
+#include <gossip/protocols/catalog.h>
 #include <gossip/scenario/command_line.h>
 #include <gossip/scenario/key_labels.h>
 #include <gossip/scenario/parser.h>
@@ -18,6 +19,7 @@
 #include <numeric>
 #include <string_view>
 #include <utility>
+#include <variant>
 #include <vector>
 
 namespace gossip::report {
@@ -88,7 +90,8 @@ std::vector<CountGroup> siteGroupsOf(const StudyData& data)
 {
     std::vector<CountGroup> groups;
     for (std::size_t i = 0; i < data.sites.size(); ++i) {
-        groups.push_back({withShortNames(verbatim(data.sites[i]), kMaxStudyNameLength), {i}});
+        const LocalizedText name{data.hasSimulatedSites ? GOSSIP_TEXT("Simulated site %1") : "%1", {data.sites[i]}};
+        groups.push_back({withShortNames(name, kMaxStudyNameLength), {i}});
     }
     return limitGroups(std::move(groups), kMaxStudySiteColumns, GOSSIP_TEXT("%1 other sites"));
 }
@@ -111,12 +114,13 @@ Table sampleCountsTable(const StudyData& data, const Options& options)
 {
     const std::vector<CountGroup> sites = siteGroupsOf(data);
     std::vector<CountGroup> classes = classGroupsOf(data, options);
-    Table table{.title = {},
-                .columns = {{{GOSSIP_TEXT("Class"), {}}}},
-                .rows = {},
-                .note = {GOSSIP_TEXT("The column of a site counts its training data. Settings are chosen on the "
-                                     "validation data, and the results are measured on the test data."),
-                         {}}};
+    Table table{
+        .title = {},
+        .columns = {{{GOSSIP_TEXT("Class"), {}}}},
+        .rows = {},
+        .note = {
+            GOSSIP_TEXT("The column of a site counts its training data. The results are measured on the test data."),
+            {}}};
     for (const CountGroup& site : sites) {
         table.columns.push_back({site.name, true});
     }
@@ -234,10 +238,19 @@ Table armSettingsTable(const Study& study, const StudyPage& page)
     }
     for (const StudyArm arm : kStudyArms) {
         const Scenario& scenario = study.arm(arm).scenario;
-        for (const auto& parameter : scenario.protocol.parameters) {
-            const std::string path = "protocol." + parameter.first;
+        const ProtocolInfo* protocol = findProtocol(scenario.protocol.id);
+        if (protocol == nullptr) {
+            continue;
+        }
+        for (const ParameterInfo& info : protocol->parameters) {
+            const auto set = scenario.protocol.parameters.find(info.key);
+            const bool isMain = info.choices.empty() && info.onlyFor.empty();
+            if (set == scenario.protocol.parameters.end() || (!isMain && set->second == info.defaultValue)) {
+                continue;
+            }
+            const std::string path = "protocol." + info.key;
             Table::Row row{std::vector<LocalizedText>(table.columns.size(), verbatim("–"))};
-            row.cells.front() = keyLabel(path);
+            row.cells.front() = {info.label, {}};
             row.cells[1 + std::size_t(arm)] = valueLabel(path, fieldValue(scenario, path));
             table.rows.push_back(std::move(row));
         }
@@ -250,8 +263,11 @@ void addStudyAppendix(const Study& study, const StudyPage& page, std::vector<Sec
     sections.push_back({{GOSSIP_TEXT("Appendix: effective settings"), {}}, {armSettingsTable(study, page)}});
     const Result<RunReportData> run = readRun(study.arm(StudyArm::gossip).runFolder);
     if (run) {
-        sections.push_back(
-            {{GOSSIP_TEXT("Appendix: messages between the sites"), {}}, exchangesSection({*run}).blocks});
+        Section exchanges = exchangesSection({*run});
+        exchanges.title = {GOSSIP_TEXT("Appendix: messages between the sites"), {}};
+        // A study makes no claim about bottlenecks, so only the matrix is kept.
+        std::erase_if(exchanges.blocks, [](const Block& block) { return std::holds_alternative<Paragraph>(block); });
+        sections.push_back(std::move(exchanges));
     }
     std::string command = bundledScenarioCommand(study.scenario, "study").value_or("gossiplab-cli study scenario.json");
     for (std::size_t i = 0; i < study.seeds.size(); ++i) {

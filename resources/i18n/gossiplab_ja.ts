@@ -3479,8 +3479,8 @@
         <translation>テストデータ</translation>
     </message>
     <message>
-        <source>The column of a site counts its training data. Settings are chosen on the validation data, and the results are measured on the test data.</source>
-        <translation>拠点の列は学習データの件数です。設定は検証データで選び、結果はテストデータで測定しています。</translation>
+        <source>The column of a site counts its training data. The results are measured on the test data.</source>
+        <translation>拠点の列は学習データの件数です。結果はテストデータで測定しています。</translation>
     </message>
     <message>
         <source>This section is abridged. The study&apos;s workbook lists every site, class and warning.</source>
@@ -3547,8 +3547,8 @@
         <translation>データ件数</translation>
     </message>
     <message>
-        <source>Training data at %1</source>
-        <translation>学習データ（%1）</translation>
+        <source>Training data at site %1</source>
+        <translation>学習データ（拠点 %1）</translation>
     </message>
     <message>
         <source>95 % confidence interval</source>
