@@ -27,12 +27,12 @@ namespace gossip::report {
 namespace {
 
 // These limits keep the report within four pages. Lengths are in characters.
-constexpr std::size_t kMaxStudySiteColumns = 6;
-constexpr std::size_t kMaxStudyClassRows = 12;
-constexpr std::size_t kMaxStudyWarnings = 6;
+constexpr std::size_t kMaxStudySiteColumns = 5;
+constexpr std::size_t kMaxStudyClassRows = 10;
+constexpr std::size_t kMaxStudyWarnings = 5;
 constexpr std::size_t kMaxStudyImages = 12;
 constexpr std::size_t kMaxStudyNameLength = 24;
-constexpr std::size_t kMaxStudyArgumentLength = 60;
+constexpr std::size_t kMaxStudyArgumentLength = 40;
 constexpr std::size_t kMaxStudyTitleLength = 120;
 
 /// Shortens the user's names in \p message.

@@ -187,8 +187,8 @@ void TestStudyReport::fourPagesSufficeForAnyData()
         const QStringList pages = pagesOf(write(document, "large.pdf", code));
         QVERIFY2(pages.size() <= 4, qPrintable(QString::number(pages.size())));
         QVERIFY(withoutSpaces(pages.front()).endsWith("Endofpageone."));
-        // Text beyond the paper's edge would not be extracted. The other 45 sites have 89 other classes of 100 images.
-        for (const char* part : {"400,500", "450,000", "8,900 8,900"}) {
+        // Text beyond the paper's edge would not be extracted. The other 46 sites have 91 other classes of 100 images.
+        for (const char* part : {"418,600", "460,000", "9,100 9,100"}) {
             QVERIFY2(pages[1].contains(part), part);
         }
         const LocalizedText synthetic{
