@@ -158,7 +158,7 @@ set(threaded_tests ${command_tests}
     test_simulated_clock test_sweep_runs test_failed_training)
 
 if(GOSSIP_GUI)
-    list(APPEND threaded_tests test_background_job test_workspace test_recorder test_import_page)
+    list(APPEND threaded_tests test_background_job test_workspace test_recorder test_import_page test_study_screen)
     set_property(TEST test_package PROPERTY LABELS package)   # It checks what users install, so no sanitizer runs it.
     set_property(TEST test_cluster_dialog PROPERTY RUN_SERIAL ON)
     set_property(TEST test_lessons test_every_page test_window_lifecycle PROPERTY COST 90)

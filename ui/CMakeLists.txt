@@ -41,6 +41,8 @@ gossip_ui_module(prepare
     MODULES gossip_engine gossip_datasets gossip_ui_common gossip_ui_session gossip_ui_forms)
 gossip_ui_module(import
     MODULES gossip_engine gossip_datasets gossip_ui_common gossip_ui_session gossip_ui_forms)
+gossip_ui_module(study
+    MODULES gossip_engine gossip_datasets gossip_ui_common gossip_ui_session)
 gossip_ui_module(run/map
     MODULES gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_common gossip_ui_plot)
 gossip_ui_module(run/timeline
@@ -67,7 +69,7 @@ gossip_ui_module(help
 gossip_ui_module(shell
     MODULES gossip_engine gossip_datasets gossip_ui_common gossip_ui_session gossip_ui_documents gossip_ui_plot gossip_ui_forms
             gossip_ui_prepare gossip_ui_import gossip_ui_run_map gossip_ui_run_timeline gossip_ui_run gossip_ui_compare
-            gossip_ui_results gossip_ui_learn gossip_ui_cluster gossip_ui_help)
+            gossip_ui_study gossip_ui_results gossip_ui_learn gossip_ui_cluster gossip_ui_help)
 
 # Embedded resources. Colors and translations belong to the reports, which the command line links without the window.
 set(resources ${PROJECT_SOURCE_DIR}/resources)

@@ -58,8 +58,9 @@ QString openFromCommandLine(gossip::ui::MainWindow& window, const QCommandLinePa
                                            "A lesson is begun so: gossiplab --lesson ID [--locked [--hand-in FOLDER]]");
     }
     if (!hasLesson) {
-        window.openAtStart(given);
-        if (given.isEmpty()) {
+        if (!given.isEmpty()) {
+            window.openAtStart(given);
+        } else if (!window.openLastWork()) {
             window.startTourOnFirstLaunch();
         }
         return {};

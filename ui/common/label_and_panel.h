@@ -3,6 +3,7 @@
 
 #include <QFrame>
 #include <QLabel>
+#include <QScrollArea>
 #include <QString>
 
 /// Factories for the basic widgets of a page. Roles are defined by the style sheet, window.css.
@@ -21,6 +22,17 @@ inline QFrame* makePanel(QWidget* parent)
     auto* frame = new QFrame(parent);
     frame->setProperty("role", QStringLiteral("panel"));
     return frame;
+}
+
+/// Wraps a page in a scroll area, for windows that are too small for it.
+inline QScrollArea* scrollable(QWidget* page, QWidget* parent = nullptr)
+{
+    auto* area = new QScrollArea(parent);
+    area->setWidget(page);
+    area->setWidgetResizable(true);
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    return area;
 }
 
 }  // namespace gossip::ui

@@ -11,7 +11,7 @@
 namespace gossip::ui {
 
 namespace {
-constexpr std::array<IconShape, kPageCount> kPageIcons = {IconShape::prepare, IconShape::nodes, IconShape::bars,
+constexpr std::array<IconShape, kPageCount> kPageIcons = {IconShape::prepare, IconShape::scales, IconShape::nodes, IconShape::bars,
                                                           IconShape::results, IconShape::learn};
 constexpr Px kRailWidth(72);
 constexpr Px kRailButtonHeight(56);
@@ -57,6 +57,8 @@ QString PageRail::title(Page page)
     switch (page) {
     case Page::prepare:
         return tr("Prepare");
+    case Page::study:
+        return tr("Study");
     case Page::run:
         return tr("Run");
     case Page::compare:

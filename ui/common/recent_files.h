@@ -10,10 +10,19 @@ namespace gossip::ui {
 enum class RecentKind {
     scenarios,  ///< The user's own scenario files that were opened or saved.
     data,       ///< Datasets that were used for training.
-    runs        ///< Run folders.
+    runs,        ///< Run folders.
+    experiments  ///< The folders of studies, races and sweeps.
 };
 
 QStringList recentFiles(RecentKind kind);
-void addRecentFile(RecentKind kind, const QString& path);
+void addRecentFile(RecentKind kind, const QString& path);  ///< Also makes it the last work.
+
+/// What the user worked on most recently, which the program opens at its next start.
+struct LastWork {
+    RecentKind kind = RecentKind::scenarios;
+    QString path;  ///< Empty if there is none.
+};
+LastWork lastWork();
+void setLastWork(RecentKind kind, const QString& path);
 
 }  // namespace gossip::ui

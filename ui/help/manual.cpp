@@ -63,7 +63,7 @@ QString webPage(const Manual& manual, const QString& file)
 const QStringList& Manual::files()
 {
     static const QStringList names = {
-        QStringLiteral("index.html"),       QStringLiteral("window.html"),   QStringLiteral("own-data.html"),
+        QStringLiteral("index.html"),       QStringLiteral("window.html"),   QStringLiteral("own-data.html"), QStringLiteral("study.html"),
         QStringLiteral("several-pcs.html"), QStringLiteral("trouble.html"),  QStringLiteral("terms.html"),
         QStringLiteral("protocols.html"),   QStringLiteral("settings.html"), QStringLiteral("files.html"),
         QStringLiteral("commands.html"),    QStringLiteral("controls.html")};
@@ -116,6 +116,9 @@ QString Manual::linkFor(const QWidget* control) const
             if (found.isEmpty() && !words.isEmpty()) {
                 found = findLink([&words](const Section& section) { return section.searchText.contains(words); });
             }
+        }
+        if (found.isEmpty()) {
+            found = control->property("manual").toString();
         }
         if (!found.isEmpty()) {
             return found;

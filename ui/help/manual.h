@@ -31,7 +31,7 @@ public:
     [[nodiscard]] QString html(const QString& file) const { return m_html.value(file); }
     [[nodiscard]] const QList<Section>& sections() const { return m_sections; }
     /// Returns the link to the section that describes \p control or its nearest described ancestor, or an empty string
-    /// if there is none.
+    /// if there is none. A widget can name its link in the property "manual".
     [[nodiscard]] QString linkFor(const QWidget* control) const;
 
     /// Writes every chapter into \p folder as a standalone web page. Returns true if all files were written.

@@ -99,7 +99,7 @@ QWidget* ImportPage::makeNotice()
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(makeBackButton(page), 0, Qt::AlignLeft);
-    column->addWidget(notice, 1);
+    column->addWidget(scrollable(notice, page), 1);
     return page;
 }
 
@@ -168,10 +168,12 @@ QWidget* ImportPage::makeContent()
     m_views->addWidget(m_images);
     m_assignments = new ImportAssignments(m_views);
     m_views->addWidget(m_assignments);
+    // Only the views scroll, so that the proposal's buttons are always in sight.
+    QScrollArea* views = scrollable(m_views, page);
     m_proposal = new ImportProposal(m_session, page);
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
-    row->addWidget(m_views, 1);
+    row->addWidget(views, 1);
     row->addWidget(m_proposal);
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
@@ -191,6 +193,7 @@ void ImportPage::connectSignals()
             deactivate();
         }
     });
+    connect(m_proposal, &ImportProposal::studyRequested, this, &ImportPage::studyRequested);
     connect(m_proposal, &ImportProposal::trainingRequested, this, &ImportPage::trainingRequested);
     connect(m_proposal, &ImportProposal::settingsRequested, this, [this] {
         commitEditors();

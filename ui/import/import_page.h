@@ -45,7 +45,8 @@ public:
     [[nodiscard]] QString blockingReason() const;
 
 Q_SIGNALS:
-    void trainingRequested();
+    void studyRequested();
+    void trainingRequested();  ///< Requests a single run.
     void scenarioFormRequested();  ///< Requests the form of the whole scenario, which now uses this data.
 
 protected:

@@ -63,14 +63,17 @@ ImportProposal::ImportProposal(ImportSession* session, QWidget* parent)
       m_augmentationTitle(makeRoleLabel(QStringLiteral("title"), this)),
       m_augmentationFields(new ImportFields(kAugmentationFieldPaths, QBoxLayout::TopToBottom, this)),
       m_otherImage(new QPushButton(this)),
+      m_study(new QPushButton(this)),
       m_train(new QPushButton(this)),
       m_settings(new QPushButton(this))
 {
     setProperty("role", QStringLiteral("panel"));
     m_size->setObjectName(QStringLiteral("importSize"));
     m_train->setObjectName(QStringLiteral("importLearn"));
-    m_train->setProperty("role", QStringLiteral("primary"));
-    m_train->setIcon(themedIcon(IconShape::play, true));
+    m_train->setProperty("role", QStringLiteral("quiet"));
+    m_study->setObjectName(QStringLiteral("importStudy"));
+    m_study->setProperty("role", QStringLiteral("primary"));
+    m_study->setIcon(themedIcon(IconShape::play, true));
     m_settings->setObjectName(QStringLiteral("importSettings"));
     m_settings->setProperty("role", QStringLiteral("quiet"));
     m_sizeLabel->setBuddy(m_size);
@@ -115,11 +118,15 @@ ImportProposal::ImportProposal(ImportSession* session, QWidget* parent)
     column->setSpacing(6);
     column->addWidget(m_title);
     column->addWidget(scroll, 1);
-    column->addWidget(m_train);
-    column->addWidget(m_settings);
+    column->addWidget(m_study);
+    auto* others = new QHBoxLayout;
+    others->addWidget(m_train);
+    others->addWidget(m_settings);
+    column->addLayout(others);
 
     connectFields();
     connect(m_session, &ImportSession::changed, this, &ImportProposal::refresh);
+    connect(m_study, &QPushButton::clicked, this, &ImportProposal::studyRequested);
     connect(m_train, &QPushButton::clicked, this, &ImportProposal::trainingRequested);
     connect(m_settings, &QPushButton::clicked, this, &ImportProposal::settingsRequested);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportProposal::retranslate);
@@ -248,6 +255,7 @@ void ImportProposal::refresh()
     updatePreviews(shown);
     m_sites->setText(sitesText(shown));
     m_sites->setVisible(!m_sites->text().isEmpty());
+    m_study->setEnabled(m_session->isReady());
     m_train->setEnabled(m_session->isReady());
     m_settings->setEnabled(m_session->isReady());
 }
@@ -318,7 +326,8 @@ void ImportProposal::retranslate()
     m_otherImage->setText(tr("Another picture"));
     m_sizeLabel->setText(tr("Picture size"));
     m_size->setAccessibleName(m_sizeLabel->text());
-    m_train->setText(tr("Learn from these  F5"));
+    m_study->setText(tr("Is gossip worth it? Run the study"));
+    m_train->setText(tr("Train only once  F5"));
     m_settings->setText(tr("All settings…"));
     refresh();
 }

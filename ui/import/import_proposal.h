@@ -18,7 +18,8 @@ namespace gossip::ui {
 class ImportFields;
 class AugmentationPreview;
 
-/// Panel that shows the proposed training settings for a user dataset as a form, with the button that starts training.
+/// Panel that shows the proposed training settings for a user dataset as a form, with the buttons that start
+/// the study or a single run.
 class ImportProposal : public QFrame {
     Q_OBJECT
 public:
@@ -36,7 +37,8 @@ public:
     [[nodiscard]] QString validationError() const;  ///< The message of the first invalid entry, or an empty string.
 
 Q_SIGNALS:
-    void trainingRequested();
+    void studyRequested();
+    void trainingRequested();  ///< Requests a single run.
     void settingsRequested();  ///< Requests the full settings on the Prepare page.
 
 private:
@@ -60,6 +62,7 @@ private:
     QPushButton* m_otherImage;
     std::map<std::string, AugmentationPreview*> m_previews;  ///< The preview of each augmentation, by scenario key.
     std::size_t m_previewImage = 0;                          ///< Index of the training image that the previews show.
+    QPushButton* m_study;
     QPushButton* m_train;
     QPushButton* m_settings;
 };

@@ -44,6 +44,7 @@ void Actions::makeAll()
     quit = makeAction("quit", QKeySequence(QStringLiteral("Ctrl+Q")));
     undo = makeAction("undo", QKeySequence::Undo);
     redo = makeAction("redo", QKeySequence(QStringLiteral("Ctrl+Shift+Z")));
+    study = makeAction("study", QKeySequence(Qt::Key_F6));
     start = makeAction("start", QKeySequence(Qt::Key_F5));
     pause = makeAction("pause", QKeySequence(Qt::Key_Space));
     step = makeAction("step", QKeySequence(Qt::Key_F10));
@@ -118,6 +119,8 @@ void Actions::fillMenus(QMenuBar* bar)
     m_view->addAction(presenter);
 
     m_run = bar->addMenu(QString());
+    m_run->addAction(study);
+    m_run->addSeparator();
     m_run->addActions({start, pause, step, stop});
     m_run->addSeparator();
     m_run->addActions({crash, slow, cut, restore});
@@ -139,7 +142,7 @@ void Actions::retranslate()
     m_help->setTitle(tr("&Help"));
     newScenario->setText(tr("&New scenario"));
     open->setText(tr("&Open scenario…"));
-    openFolder->setText(tr("Open a &run folder…"));
+    openFolder->setText(tr("Open a study or &run folder…"));
     examples->setTitle(tr("&Examples"));
     recent->setTitle(tr("Re&cent"));
     save->setText(tr("&Save scenario"));
@@ -149,6 +152,7 @@ void Actions::retranslate()
     copyCommand->setText(tr("&Copy as command"));
     quit->setText(tr("&Quit"));
     setUndoTexts({}, {});
+    study->setText(tr("Run the stu&dy"));
     start->setText(tr("&Start or go on"));
     pause->setText(tr("&Pause or go on"));
     step->setText(tr("One s&tep"));

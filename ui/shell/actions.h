@@ -26,7 +26,7 @@ public:
 
     QAction *newScenario, *open, *openFolder, *save, *saveAs, *saveReplay, *exportModel, *copyCommand, *quit;
     QAction *undo, *redo;
-    QAction *start, *pause, *step, *stop, *crash, *slow, *cut, *restore, *cluster;
+    QAction *study, *start, *pause, *step, *stop, *crash, *slow, *cut, *restore, *cluster;
     QAction *earlier, *later, *toLive;  ///< Navigation through the run's history.
     QAction *simple, *detailed, *presenter;
     std::array<QAction*, kPageCount> pages;

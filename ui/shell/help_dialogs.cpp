@@ -101,12 +101,12 @@ void showShortcuts(QWidget* parent, const Actions& actions)
     };
     beginColumn();
     for (const QAction* action :
-         {actions.start, actions.pause, actions.step, actions.stop, actions.restore, actions.earlier, actions.later,
+         {actions.study, actions.start, actions.pause, actions.step, actions.stop, actions.restore, actions.earlier, actions.later,
           actions.toLive, actions.undo, actions.redo, actions.open, actions.save, actions.exportModel, actions.detailed,
           actions.presenter, actions.manual, actions.quit}) {
         line(action->shortcut().toString(QKeySequence::NativeText), withoutAccessKey(action->text()));
     }
-    line(QStringLiteral("Ctrl+1 … Ctrl+5"), HelpDialogsTr::tr("The five pages"));
+    line(QStringLiteral("Ctrl+1 … Ctrl+6"), HelpDialogsTr::tr("The six pages"));
     beginColumn();
     line(HelpDialogsTr::tr("On the map: arrows"), HelpDialogsTr::tr("Select a worker"));
     line(HelpDialogsTr::tr("On the map: Shift or Ctrl with arrows"), HelpDialogsTr::tr("Select several, move them"));

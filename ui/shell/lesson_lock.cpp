@@ -62,10 +62,10 @@ void LessonLock::hideRestrictedControls()
     const Actions& a = m_window->actions();
     for (QAction* action :
          {a.newScenario, a.open, a.openFolder, a.examples->menuAction(), a.recent->menuAction(), a.save, a.saveAs,
-          a.saveReplay, a.exportModel, a.copyCommand, a.presenter, a.tour, a.cluster}) {
+          a.saveReplay, a.exportModel, a.copyCommand, a.presenter, a.tour, a.cluster, a.study}) {
         action->setVisible(false);  // This also disables its shortcut.
     }
-    for (const Page page : {Page::compare, Page::results, Page::learn}) {
+    for (const Page page : {Page::study, Page::compare, Page::results, Page::learn}) {
         a.pages[std::size_t(page)]->setVisible(false);
         m_window->findChild<PageRail*>()->hideButton(page);
     }

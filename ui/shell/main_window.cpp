@@ -4,6 +4,7 @@
 #include "datasets/catalog/inspect.h"
 #include "ui/cluster/cluster_dialog.h"
 #include "ui/common/format.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/language.h"
 #include "ui/common/message_bar.h"
 #include "ui/common/theme/theme.h"
@@ -35,6 +36,8 @@
 #include "ui/shell/manual_controls.h"
 #include "ui/shell/status_line.h"
 #include "ui/shell/tour_bar.h"
+#include "ui/study/study_presenter.h"
+#include "ui/study/study_screen.h"
 
 #include <gossip/scenario/command_line.h>
 
@@ -78,17 +81,6 @@ constexpr int kTitleBarHeight = 32;          // Pixels reserved for the window m
 constexpr auto kGeometryKey = "window/geometry";
 constexpr auto kDetailedShortcut = "Ctrl+D";
 constexpr auto kDetailedSettingsKey = "window/detailed";
-/// Wraps a page in a scroll area, for windows that are too small for it.
-QScrollArea* scrollable(QWidget* page, QWidget* parent = nullptr)
-{
-    auto* area = new QScrollArea(parent);
-    area->setWidget(page);
-    area->setWidgetResizable(true);
-    area->setFrameShape(QFrame::NoFrame);
-    area->setFocusPolicy(Qt::NoFocus);
-    return area;
-}
-
 const QStringList kLanguages = {QStringLiteral("system"), QStringLiteral("ja"), QStringLiteral("en")};
 
 }  // namespace
@@ -262,6 +254,8 @@ void MainWindow::makePages()
             m_blockerMessage = tr("A race is going on. End it first; then a run has all cores.");
         } else if (error == Workspace::Blocker::sweep) {
             m_blockerMessage = tr("A search is going on. End it first; it can go on later from where it was.");
+        } else if (error == Workspace::Blocker::study) {
+            m_blockerMessage = tr("A study is running. Wait until it has finished, or cancel it.");
         } else if (error == Workspace::Blocker::guess) {
             setPage(Page::run);
             m_blockerMessage = tr("Make your guess first.");
@@ -289,6 +283,7 @@ void MainWindow::makePages()
     m_files = new ScenarioFiles(m_workspace, m_work, this);
     m_pages->addWidget(m_prepare);
     m_prepare->addWidget(scrollable(prepare, m_prepare));
+    m_pages->addWidget(makeStudy());
     m_pages->addWidget(m_runPage);  // Adapts to small sizes without scrolling.
     m_pages->addWidget(m_compare);
     m_pages->addWidget(scrollable(results, m_pages));
@@ -326,7 +321,7 @@ void MainWindow::makePages()
         m_race->compareWithBaselines(run);
     });
     connect(prepare, &PreparePage::saveRequested, m_files, &ScenarioFiles::save);
-    m_prepare->addWidget(scrollable(makeImport(), m_prepare));
+    m_prepare->addWidget(makeImport());
     connect(prepare, &PreparePage::dataRequested, this, &MainWindow::showData);
 }
 
@@ -358,19 +353,25 @@ void MainWindow::layOut()
     m_runBar->yieldToPrimaryButtonsOf(normalView);
     m_presenter = new PresenterPage(m_workspace, m_runPage);
     m_rootStack->addWidget(m_presenter);
+    m_studyPresenter = new StudyPresenter(&m_study->session());
+    m_rootStack->addWidget(m_studyPresenter);
 }
 
 void MainWindow::setPresenterMode(bool on)
 {
-    if (on == (m_rootStack->currentWidget() == m_presenter)) {
+    if (on == (m_rootStack->currentIndex() != 0)) {
         return;
     }
-    if (on) {
+    if (on && page() == Page::study && m_study->session().hasResults()) {
+        m_rootStack->setCurrentWidget(m_studyPresenter);
+    } else if (on) {
         setPage(Page::run);
         m_rootStack->setCurrentWidget(m_presenter);
         m_presenter->enter();
     } else {
-        m_presenter->leave();
+        if (m_rootStack->currentWidget() == m_presenter) {
+            m_presenter->leave();
+        }
         m_rootStack->setCurrentIndex(0);
     }
     menuBar()->setVisible(!on);
@@ -463,6 +464,7 @@ void MainWindow::connectView()
     connect(m_runPage, &RunPage::detailedChanged, this, &MainWindow::setDetailed);
     connect(a.presenter, &QAction::toggled, this, &MainWindow::setPresenterMode);
     connect(m_presenter, &PresenterPage::leaveRequested, this, [this] { setPresenterMode(false); });
+    connect(m_studyPresenter, &StudyPresenter::leaveRequested, this, [this] { setPresenterMode(false); });
     for (int i = 0; i < 3; ++i) {
         connect(a.themes[std::size_t(i)], &QAction::triggered, this,
                 [i] { ThemeStore::instance().setChoice(ThemeChoice(i)); });
@@ -472,7 +474,8 @@ void MainWindow::connectView()
     connect(a.manual, &QAction::triggered, this, [this] {
         const QWidget* control = QApplication::focusWidget();
         // The rail has the initial focus, so focus there does not indicate what the user wants help with.
-        ManualWindow::open(this, m_rail->isAncestorOf(control) ? nullptr : control, controlsHtml);
+        const bool isOnPage = page() == Page::study ? m_study->isAncestorOf(control) : !m_rail->isAncestorOf(control);
+        ManualWindow::open(this, isOnPage ? control : m_pages->currentWidget(), controlsHtml);
     });
     connect(a.shortcuts, &QAction::triggered, this, [this] { showShortcuts(this, *m_actions); });
     connect(a.whatsThis, &QAction::triggered, this, &QWhatsThis::enterWhatsThisMode);
@@ -530,8 +533,13 @@ void MainWindow::showDetailed(bool detailed)
 
 void MainWindow::setPage(Page page)
 {
+    if (m_rootStack->currentWidget() == m_studyPresenter && page != Page::study) {
+        setPresenterMode(false);
+    }
     m_pages->setCurrentIndex(int(page));
     m_rail->setPage(page);
+    refreshRunBar();
+    refreshTitle();
     const bool imports = m_prepare->currentIndex() == 1;
     m_runPage->editor()->setForegroundStack(page != Page::prepare ? nullptr
                                             : imports             ? m_import->history()
@@ -615,7 +623,8 @@ void MainWindow::refreshActions()
 void MainWindow::refreshTitle()
 {
     const gossip::Scenario& scenario = m_race->race().isActive() ? m_race->race().scenario() : m_workspace->scenario();
-    setWindowTitle(scenarioTitle(scenario) + QStringLiteral("[*]"));
+    const QString study = page() == Page::study ? m_study->session().title() : QString();
+    setWindowTitle((study.isEmpty() ? scenarioTitle(scenario) : study) + QStringLiteral("[*]"));
     setWindowModified(m_workspace->document()->isModified());
 }
 

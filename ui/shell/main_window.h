@@ -34,6 +34,8 @@ class RunHistory;
 class RunPage;
 class ScenarioFiles;
 class StatusLine;
+class StudyPresenter;
+class StudyScreen;
 class TourBar;
 
 /// The main window: menus, run bar, page rail, pages and status line. It stores its state in QSettings.
@@ -44,8 +46,12 @@ public:
     explicit MainWindow(Language& language, QWidget* parent = nullptr);
     ~MainWindow() override;
 
-    /// Opens a scenario file, run folder or user dataset at startup. An empty path opens the first example.
+    /// Opens a scenario file, run folder, experiment folder or user dataset at startup. An empty path opens the first
+    /// example.
     void openAtStart(const QString& path);
+    /// Opens what the user last worked on. If that is gone, or if there is work to recover, opens the first example.
+    /// \return True if the last work was opened.
+    bool openLastWork();
     /// Starts the guided tour of the first example, unless the user has been offered it before.
     void startTourOnFirstLaunch();
     void beginLesson(const gossip::Lesson& lesson);
@@ -76,6 +82,9 @@ protected:
 private:
     void makePages();
     QWidget* makeImport();
+    QWidget* makeStudy();
+    void startStudy();
+    void refreshRunBar();
     QWidget* makeLearn();
     void connectTour();
     void showData();
@@ -116,7 +125,8 @@ private:
     MessageBar* m_messageBar;
     PageRail* m_rail;
     QStackedWidget* m_pages;
-    QStackedWidget* m_rootStack;  ///< Holds the normal view and the presenter view.
+    QStackedWidget* m_rootStack;  ///< Holds the normal view and the presenter views.
+    StudyScreen* m_study = nullptr;
     RunPage* m_runPage = nullptr;
     RacePage* m_race = nullptr;
     ComparePages* m_compare = nullptr;
@@ -126,6 +136,7 @@ private:
     LessonLock* m_lock = nullptr;  ///< Null unless the window is locked to a lesson.
     StatusLine* m_status = nullptr;
     PresenterPage* m_presenter = nullptr;
+    StudyPresenter* m_studyPresenter = nullptr;
     Actions* m_actions;
     QString m_blockerMessage;  ///< The last message that explained why a run cannot start.
     bool m_closing = false;    ///< Closing is confirmed, and the active work is writing its files.

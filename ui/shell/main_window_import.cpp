@@ -3,6 +3,7 @@
 #include "ui/shell/main_window.h"
 
 #include "ui/common/message_bar.h"
+#include "ui/common/recent_files.h"
 #include "ui/compare/finished_runs_page.h"
 #include "ui/documents/ongoing_work.h"
 #include "ui/documents/scenario_files.h"
@@ -22,6 +23,14 @@ QWidget* MainWindow::makeImport()
     m_importPage = new ImportPage(m_workspace, m_import);
     connect(m_importPage, &ImportPage::trainingRequested, this,
             [this] { m_work->afterEndingRun(tr("End it and learn"), [this] { m_workspace->start(); }); });
+    connect(m_importPage, &ImportPage::studyRequested, this, &MainWindow::startStudy);
+    connect(m_import, &ImportSession::changed, this, [this] {
+        // The path alone does not say which of its subfolders were chosen, so such a choice is not reopened.
+        if (const gossip::DatasetSpec& dataset = m_import->requested().dataset;
+            m_import->isReady() && dataset.import.classes.empty()) {
+            setLastWork(RecentKind::data, QString::fromStdString(dataset.path));
+        }
+    });
     connect(m_importPage, &ImportPage::scenarioFormRequested, this, [this] { showImport(false); });
     connect(m_files, &ScenarioFiles::dataOpened, this, [this](const QString& path, const QStringList& folders) {
         m_messageBar->hide();

@@ -15,6 +15,7 @@
 #include "ui/run/run_page.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/main_window.h"
+#include "ui/study/study_screen.h"
 
 #include <QAbstractButton>
 #include <QCoreApplication>
@@ -45,6 +46,7 @@ std::vector<ControlsSection> makeControlsSections()
     return {{ManualControlsTr::tr("On every page")},
             {PageRail::title(Page::prepare), {&PreparePage::staticMetaObject}},
             {ImportPage::tr("Own data"), {&ImportPage::staticMetaObject}},
+            {PageRail::title(Page::study), {&StudyScreen::staticMetaObject}},
             {PageRail::title(Page::run), {&RunPage::staticMetaObject}},
             {PageRail::title(Page::compare), {&ComparePages::staticMetaObject}},
             {PageRail::title(Page::results), {&ResultsPage::staticMetaObject}},

@@ -117,13 +117,13 @@ void TestTeaching::aLockedWindowHasNoWayOut()
     });
     watch.start(10);
     for (const char* keys :
-         {"Ctrl+3", "Ctrl+4", "Ctrl+5", "Ctrl+N", "Ctrl+O", "Ctrl+Shift+O", "Ctrl+S", "Ctrl+E", "F11"}) {
+         {"Ctrl+2", "Ctrl+4", "Ctrl+5", "Ctrl+6", "F6", "Ctrl+N", "Ctrl+O", "Ctrl+Shift+O", "Ctrl+S", "Ctrl+E", "F11"}) {
         QTest::keySequence(&window, QKeySequence(QLatin1String(keys)));
         QVERIFY2(find<LessonBar>()->isVisible(), keys);
     }
     for (const Page page : {Page::run, Page::prepare}) {
         window.setPage(page);
-        for (const char* name : {"page3", "page4", "page5", "toResults", "toRace", "lessonClose", "ownData",
+        for (const char* name : {"page2", "page4", "page5", "page6", "toResults", "toRace", "lessonClose", "ownData",
                                  "exampleList", "saveFromPrepare", "browse"}) {
             QVERIFY2(!find<QWidget>(name)->isVisible(), name);
         }

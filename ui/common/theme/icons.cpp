@@ -48,6 +48,16 @@ IconPaths pageIconPaths(IconShape shape)
             addIconLine(d.lines, 1.5, y, 14.5, y);
             d.areas.addEllipse(QPointF(x, y), 2.1, 2.1);
         }
+    } else if (shape == IconShape::scales) {
+        addIconLine(d.lines, 8, 1.8, 8, 14);
+        addIconLine(d.lines, 5, 14, 11, 14);
+        addIconLine(d.lines, 3, 4, 13, 4);
+        for (const double x : {3.0, 13.0}) {
+            addIconLine(d.lines, x, 4, x, 8.5);
+            d.areas.moveTo(x, 8.5);
+            d.areas.arcTo(x - 2.8, 5.7, 5.6, 5.6, 180, 180);
+            d.areas.closeSubpath();
+        }
     } else if (shape == IconShape::nodes) {
         d.lines.addPolygon(QPolygonF({{3.5, 3.5}, {12.5, 3.5}, {12.5, 12.5}, {3.5, 12.5}, {3.5, 3.5}, {12.5, 12.5}}));
         for (const auto& at : {QPointF(3.5, 3.5), QPointF(12.5, 3.5), QPointF(12.5, 12.5), QPointF(3.5, 12.5)}) {

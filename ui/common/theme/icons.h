@@ -16,6 +16,7 @@ enum class IconShape {
     step,
     stop,
     prepare,
+    scales,
     nodes,
     bars,
     results,

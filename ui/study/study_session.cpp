@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/study/study_session.h"
+
+#include "datasets/catalog/inspect.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/common/prices/price_store.h"
+#include "ui/session/workspace.h"
+
+#include <QDir>
+#include <QFileInfo>
+
+#include <utility>
+#include <vector>
+
+namespace gossip::ui {
+
+namespace {
+
+/// Returns true if no number is given. The currency always has a value.
+bool areBlank(const gossip::ProductionAssumptions& prices)
+{
+    return prices == gossip::ProductionAssumptions{.currency = prices.currency};
+}
+
+/// Loads the data, leaves it in \p loader for the runs, and plans the study. Blocks.
+gossip::Result<gossip::ExperimentPlan> loadAndPlanStudy(const gossip::Scenario& scenario, DatasetLoader& loader,
+                                                        const gossip::datasets::LoadProgress& progress)
+{
+    if (scenario.workload != gossip::Workload::training) {
+        return gossip::planStudy(scenario, nullptr, {});  // It explains why there is nothing to study.
+    }
+    const auto loaded = gossip::datasets::loadWithWarnings(scenario.dataset, progress);
+    GOSSIP_TRY(loaded);
+    loader.store(scenario.dataset, loaded->data);
+    std::vector<gossip::LocalizedText> warnings;
+    for (const gossip::datasets::DataWarning& warning : loaded->report.concerns) {
+        if (warning.serious) {
+            warnings.push_back(warning.text);
+        }
+    }
+    return gossip::planStudy(scenario, loaded->data, warnings);
+}
+
+}  // namespace
+
+StudySession::StudySession(Workspace* workspace, QObject* parent)
+    : QObject(parent),
+      m_workspace(workspace),
+      m_experiment(workspace->datasetLoader())
+{
+    connect(&m_experiment, &ExperimentController::phaseChanged, this, &StudySession::onPhaseChanged);
+    connect(&m_experiment, &ExperimentController::updated, this, &StudySession::onUpdated);
+    connect(&m_experiment, &ExperimentController::failed, this, [this](const QString& message) {
+        m_resumesAfterOpening = false;
+        Q_EMIT failed(message);
+    });
+    connect(&PriceStore::instance(), &PriceStore::changed, this, [this] {
+        if (hasOtherPrices()) {
+            requestRead();
+        }
+    });
+}
+
+QString StudySession::title() const
+{
+    return m_study ? titleWithDataNote(m_study->scenario) : m_started ? titleWithDataNote(*m_started) : QString();
+}
+
+void StudySession::reset(const QString& folder)
+{
+    m_folder = folder;
+    m_started.reset();
+    m_study.reset();
+    m_finishedRuns = 0;
+    m_isReadRequested = false;
+    m_isOutdated = false;
+    Q_EMIT replaced();
+}
+
+bool StudySession::start()
+{
+    if (!m_workspace->checkCanStart()) {
+        return false;
+    }
+    reset({});
+    m_started = gossip::studyScenario(m_workspace->document()->scenario());
+    const QString threadError = m_planning.startCancelable(
+        [this, scenario = *m_started, &loader = m_workspace->datasetLoader()](const std::stop_token& stop) {
+            const auto plan = loadAndPlanStudy(scenario, loader, [this, &stop](double share) {
+                m_planning.post([this, share] {
+                    m_loadedShare = share;
+                    Q_EMIT progressed();
+                });
+                return !stop.stop_requested();
+            });
+            return [this, plan, stop] { onPlanned(plan, stop.stop_requested()); };
+        });
+    if (threadError.isEmpty()) {
+        m_loadedShare = 0.0;
+    } else {
+        Q_EMIT failed(threadError);
+    }
+    announceChange();
+    return true;
+}
+
+void StudySession::onPlanned(const gossip::Result<gossip::ExperimentPlan>& plan, bool wasCanceled)
+{
+    m_loadedShare.reset();
+    if (plan && !wasCanceled) {
+        m_experiment.start(*plan);
+    } else if (!wasCanceled) {
+        Q_EMIT failed(engineText(plan.error()));
+    }
+    announceChange();
+}
+
+void StudySession::cancel()
+{
+    m_resumesAfterOpening = false;
+    m_planning.requestStop();
+    m_experiment.stop();
+}
+
+void StudySession::resume()
+{
+    if (canResume() && !m_workspace->run()->isActive() && !m_workspace->checkExperimentActive()) {
+        m_resumesAfterOpening = true;
+        m_experiment.open(m_folder);
+    }
+}
+
+bool StudySession::open(const QString& folder)
+{
+    const QString absolute = QDir::cleanPath(QFileInfo(folder).absoluteFilePath());
+    if (isActive()) {
+        return absolute == QDir::cleanPath(m_folder);
+    }
+    reset(absolute);
+    m_isOutdated = true;
+    requestRead();
+    announceChange();
+    return true;
+}
+
+void StudySession::onPhaseChanged()
+{
+    if (m_experiment.phase() == ExperimentController::Phase::running) {
+        m_folder = m_experiment.folder();
+    }
+    // The last runs may have ended since the latest update.
+    if (!m_folder.isEmpty() && m_experiment.phase() != ExperimentController::Phase::preparing) {
+        m_isOutdated = true;
+        requestRead();
+    }
+    announceChange();
+}
+
+void StudySession::onUpdated()
+{
+    if (!m_experiment.isActive() && std::exchange(m_resumesAfterOpening, false)) {
+        m_experiment.runRemaining();
+    } else if (const std::size_t finished = m_experiment.rows().size(); finished != m_finishedRuns) {
+        m_finishedRuns = finished;
+        requestRead();
+    }
+    Q_EMIT progressed();
+}
+
+void StudySession::announceChange()
+{
+    m_workspace->setBlocker(Workspace::Blocker::study, isActive());
+    Q_EMIT changed();
+}
+
+/// Prices matter only to data with a good class.
+bool StudySession::hasOtherPrices() const
+{
+    const gossip::ProductionAssumptions prices = PriceStore::assumptions();
+    return m_study && m_study->data.goodClass && m_study->prices != prices &&
+           !(areBlank(prices) && areBlank(m_study->prices));
+}
+
+void StudySession::requestRead()
+{
+    m_isReadRequested = !m_folder.isEmpty();
+    readIfRequested();
+}
+
+/// Reads run one at a time, and the requests that arrive meanwhile are answered by one more.
+void StudySession::readIfRequested()
+{
+    if (m_reading.isBusy() || !std::exchange(m_isReadRequested, false)) {
+        return;
+    }
+    const auto prices = hasOtherPrices() ? std::optional(PriceStore::assumptions()) : std::nullopt;
+    m_reading.start([this, folder = m_folder, prices]() -> BackgroundJob::Completion {
+        const std::string path = QDir::toNativeSeparators(folder).toStdString();
+        auto study = prices ? gossip::setStudyPrices(path, *prices) : gossip::readStudy(path);
+        std::optional<gossip::Error> priceError;
+        if (prices && !study) {  // The folder may be read-only.
+            priceError = study.error();
+            study = gossip::readStudy(path);
+        }
+        return [this, folder, study, priceError] {
+            if (folder == m_folder) {
+                onRead(study);
+                if (study && priceError) {
+                    Q_EMIT failed(tr("The study keeps its own prices, because yours cannot be saved in its folder. %1")
+                                      .arg(engineText(*priceError)));
+                }
+            }
+            readIfRequested();
+        };
+    });
+}
+
+void StudySession::onRead(const gossip::Result<gossip::Study>& study)
+{
+    m_isOutdated = m_isOutdated && m_isReadRequested;
+    if (!study) {
+        Q_EMIT failed(engineText(study.error()));
+        return announceChange();
+    }
+    const bool isFirst = !m_study;
+    m_study = *study;
+    if (isFirst && hasOtherPrices()) {
+        if (areBlank(PriceStore::assumptions())) {
+            PriceStore::setAssumptions(m_study->prices);
+        } else {
+            m_isReadRequested = true;
+        }
+    }
+    announceChange();
+}
+
+}  // namespace gossip::ui
