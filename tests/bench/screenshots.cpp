@@ -22,6 +22,7 @@
 #include "ui/run/run_page.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/main_window.h"
+#include "ui/study/study_screen.h"
 
 #include <QAbstractButton>
 #include <QDir>
@@ -249,6 +250,23 @@ void captureAugmentationViews(MainWindow& window, ScreenshotTaker& camera)
     session->history()->undo();
 }
 
+/// Runs the study of the data on the import page, and returns to that page.
+void captureStudyViews(MainWindow& window, ScreenshotTaker& camera)
+{
+    const StudySession& session = window.findChild<StudyScreen*>()->session();
+    window.findChild<QPushButton*>(QStringLiteral("importStudy"))->click();
+    until([&] { return session.hasResults(); });
+    camera.take(QStringLiteral("study-running"));
+    until([&] { return !session.isActive() && !session.isOutdated(); });
+    camera.take(QStringLiteral("study"));
+    window.setPresenterMode(true);
+    camera.take(QStringLiteral("study-presenter"));
+    window.setPresenterMode(false);
+    window.setPage(Page::prepare);
+}
+
+const QStringList kStudyViews = {QStringLiteral("study-running"), QStringLiteral("study"), QStringLiteral("study-presenter")};
+
 /// Captures the steps from dropping a folder of images to the results of training on it.
 void captureUserDatasetViews(MainWindow& window, ScreenshotTaker& camera)
 {
@@ -263,6 +281,9 @@ void captureUserDatasetViews(MainWindow& window, ScreenshotTaker& camera)
     open(exampleData.images());
     camera.take(QStringLiteral("import"));
     captureAugmentationViews(window, camera);
+    if (camera.wantsAny(kStudyViews)) {
+        captureStudyViews(window, camera);
+    }
     window.findChild<QPushButton*>(QStringLiteral("importNearCopies"))->click();
     camera.take(QStringLiteral("near-copies"));
     if (!camera.wantsAny({QStringLiteral("inspection"), QStringLiteral("mistakes"), QStringLiteral("try")})) {
@@ -300,6 +321,7 @@ int main(int argc, char** argv)
     ScreenshotTaker camera(stage, window, arguments[1], arguments.mid(2));
     QTest::qWait(kSettleMs);
     camera.take(QStringLiteral("prepare"), [&] { window.setPage(Page::prepare); });
+    camera.take(QStringLiteral("study-empty"), [&] { window.setPage(Page::study); });
     if (camera.wantsAny({QStringLiteral("learn"), QStringLiteral("lesson")})) {
         captureLessonViews(window, camera);
     }
@@ -311,7 +333,7 @@ int main(int argc, char** argv)
     if (camera.wantsAny({QStringLiteral("race"), QStringLiteral("race-curves")})) {
         captureRaceViews(window, camera);
     }
-    if (camera.wantsAny({QStringLiteral("import-table"), QStringLiteral("import"), QStringLiteral("variations"),
+    if (camera.wantsAny(kStudyViews) || camera.wantsAny({QStringLiteral("import-table"), QStringLiteral("import"), QStringLiteral("variations"),
                          QStringLiteral("near-copies"), QStringLiteral("inspection"), QStringLiteral("mistakes"),
                          QStringLiteral("try")})) {
         captureUserDatasetViews(window, camera);

@@ -278,14 +278,14 @@ gossip::RaceOptions RacePage::options() const
 void RacePage::start()
 {
     if (!m_workspace->checkBlocked(Workspace::Blocker::invalidEntry) &&
-        !m_workspace->checkBlocked(Workspace::Blocker::sweep)) {
+        !m_workspace->checkExperimentActive()) {
         m_race->start(scenario(), options());
     }
 }
 
 void RacePage::compareWithBaselines(const gossip::Scenario& run)
 {
-    if (m_workspace->checkBlocked(Workspace::Blocker::sweep)) {
+    if (m_workspace->checkBlocked(Workspace::Blocker::sweep) || m_workspace->checkBlocked(Workspace::Blocker::study)) {
         return;
     }
     m_protocolMenu->setCheckedIds({run.protocol.id, "isolated", "pooled"});

@@ -201,7 +201,7 @@ void SweepPage::connectAll()
     connect(m_open, &QPushButton::clicked, this, &SweepPage::askForFolder);
     connect(m_stop, &QPushButton::clicked, m_sweep, &ExperimentController::stop);
     connect(m_goOn, &QPushButton::clicked, this, [this] {
-        if (!m_workspace->checkBlocked(Workspace::Blocker::race)) {
+        if (!m_workspace->checkExperimentActive()) {
             m_sweep->runRemaining();
         }
     });
@@ -235,7 +235,7 @@ bool SweepPage::canStart() const
 void SweepPage::start()
 {
     if (canStart() && !m_workspace->checkBlocked(Workspace::Blocker::invalidEntry) &&
-        !m_workspace->checkBlocked(Workspace::Blocker::race) && m_setup->plan()) {
+        !m_workspace->checkExperimentActive() && m_setup->plan()) {
         m_estimateDebounce.stop();
         m_sweep->start(*m_setup->plan());
     }
@@ -245,7 +245,7 @@ void SweepPage::start()
 /// nothing else is running. Successive halving is not estimated, as that would mean trying all of its settings.
 void SweepPage::requestTimeEstimate()
 {
-    if (isVisible() && !m_estimatedSeconds && canStart() && !m_workspace->hasBlocker(Workspace::Blocker::race) &&
+    if (isVisible() && !m_estimatedSeconds && canStart() && !m_workspace->hasBlocker(Workspace::Blocker::race) && !m_workspace->hasBlocker(Workspace::Blocker::study) &&
         m_setup->plan()->kind != gossip::SweepKind::halving) {
         m_sweep->estimate(*m_setup->plan());
     }

@@ -22,6 +22,12 @@ OngoingWork::OngoingWork(Workspace* workspace, RaceController* race, ExperimentC
     connect(m_sweep, &ExperimentController::phaseChanged, this, &OngoingWork::onPhaseChanged, Qt::QueuedConnection);
 }
 
+void OngoingWork::trackStudy(ExperimentController* study)
+{
+    m_study = study;
+    connect(m_study, &ExperimentController::phaseChanged, this, &OngoingWork::onPhaseChanged, Qt::QueuedConnection);
+}
+
 void OngoingWork::onPhaseChanged()
 {
     if (m_afterRunEnds && !m_workspace->run()->isActive()) {
@@ -47,6 +53,9 @@ bool OngoingWork::confirmEnd(const QString& acceptText) const
         m_sweep->phase() == ExperimentController::Phase::paused) {
         return ask(tr("A search is going on. End it?"), m_sweep->folder(), acceptText, tr("Keep searching"));
     }
+    if (m_study->phase() == ExperimentController::Phase::running) {
+        return ask(tr("A study is running. End it? You can resume it later."), m_study->folder(), acceptText, tr("Keep running"));
+    }
     return true;
 }
 
@@ -68,6 +77,7 @@ void OngoingWork::stopAll()
     m_workspace->run()->leave();
     m_race->stop();
     m_sweep->stop();
+    m_study->stop();
 }
 
 void OngoingWork::afterEndingRun(const QString& acceptText, const std::function<void()>& then)

@@ -13,17 +13,18 @@
 
 namespace gossip::ui {
 
-/// Tracks the run, race and sweep that must end before the window closes or other work starts. It asks the user for
+/// Tracks the run, race, sweep and study that must end before the window closes or other work starts. It asks the user for
 /// confirmation and then stops them in an orderly way.
 class OngoingWork : public QObject {
     Q_OBJECT
 public:
     /// \param window  The parent of the confirmation dialogs.
     OngoingWork(Workspace* workspace, RaceController* race, ExperimentController* sweep, QWidget* window);
+    void trackStudy(ExperimentController* study);  ///< Must be called before any other member.
 
     [[nodiscard]] bool isActive() const
     {
-        return m_workspace->run()->isActive() || m_race->isActive() || m_sweep->isActive();
+        return m_workspace->run()->isActive() || m_race->isActive() || m_sweep->isActive() || m_study->isActive();
     }
     /// Returns true if all work may be ended. The user is asked only if something would be lost.
     /// \param acceptText  The label of the confirming button.
@@ -44,6 +45,7 @@ private:
     Workspace* m_workspace;
     RaceController* m_race;
     ExperimentController* m_sweep;
+    ExperimentController* m_study = nullptr;
     QWidget* m_window;
     std::function<void()> m_afterRunEnds;  ///< Called once the run has ended.
 };

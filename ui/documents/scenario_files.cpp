@@ -64,9 +64,14 @@ bool isRunFolder(const QString& folder)
     return QFile::exists(folder + QLatin1String("/scenario.json"));
 }
 
-bool isSweepOutputFolder(const QString& folder)
+/// Returns the folder of the experiment that \p path names, or an empty string. The file dialog for scenarios cannot
+/// choose folders, so an experiment's JSON files stand for their folder.
+QString experimentFolderOf(const QString& path)
 {
-    return gossip::experimentKindOf(folder.toStdString()) == gossip::ExperimentKind::sweep;
+    const QFileInfo info(path);
+    const bool isOwnFile = info.fileName() == QLatin1String("study.json") || info.fileName() == QLatin1String("experiment.json");
+    const QString folder = isOwnFile ? info.absolutePath() : QDir::cleanPath(info.absoluteFilePath());
+    return info.exists() && gossip::experimentKindOf(folder.toStdString()) ? folder : QString();
 }
 
 /// Returns true if \p path can only be a user dataset. Whether it is usable is determined later by inspecting it.
@@ -91,17 +96,16 @@ ScenarioFiles::ScenarioFiles(Workspace* workspace, OngoingWork* work, QWidget* w
 
 void ScenarioFiles::openAtStart(const QString& given)
 {
+    const bool isExperiment = !experimentFolderOf(given).isEmpty();
     const bool data = isUserDatasetPath(given);
-    const QString path = data ? QString() : resolveScenarioPath(given);
+    const QString path = data || isExperiment ? QString() : resolveScenarioPath(given);
     QString error;
     if (path.isEmpty() || !m_workspace->document()->open(path, &error)) {
         const QString first = error;
         if (!m_workspace->document()->open(firstExamplePath(), &error)) {
             Q_EMIT failed(error);
-        } else if (openEmbeddedScenario(given)) {
+        } else if (openExperiment(given) || openEmbeddedScenario(given)) {
             return;
-        } else if (isSweepOutputFolder(given)) {
-            Q_EMIT sweepOpened(given);
         } else if (!first.isEmpty()) {
             Q_EMIT failed(tr("%1 (The first example is open instead.)").arg(first));
         } else if (data) {
@@ -111,6 +115,43 @@ void ScenarioFiles::openAtStart(const QString& given)
     }
     addToRecent(path);
     showRun(path);
+}
+
+QString ScenarioFiles::lastWorkIfAvailable()
+{
+    const auto [kind, path] = lastWork();
+    QString error;
+    const bool isAvailable = kind == RecentKind::data          ? isUserDatasetPath(path)
+                             : kind == RecentKind::experiments ? experimentFolderOf(path) == path
+                                                               : readScenario(path, &error).has_value();
+    return isAvailable ? path : QString();
+}
+
+void ScenarioFiles::addToRecentOnStart(const ExperimentController* controller)
+{
+    connect(controller, &ExperimentController::phaseChanged, this, [controller](ExperimentController::Phase phase) {
+        if (phase == ExperimentController::Phase::running) {
+            addRecentFile(RecentKind::experiments, controller->folder());
+        }
+    });
+}
+
+bool ScenarioFiles::openExperiment(const QString& path)
+{
+    const QString folder = experimentFolderOf(path);
+    if (folder.isEmpty()) {
+        return false;
+    }
+    addRecentFile(RecentKind::experiments, folder);
+    const auto kind = gossip::experimentKindOf(folder.toStdString());
+    if (kind == gossip::ExperimentKind::study) {
+        Q_EMIT studyOpened(folder);
+    } else if (kind == gossip::ExperimentKind::race) {
+        Q_EMIT raceOpened(folder);
+    } else {
+        Q_EMIT sweepOpened(folder);
+    }
+    return true;
 }
 
 void ScenarioFiles::showRun(const QString& path)
@@ -208,7 +249,7 @@ void ScenarioFiles::openDropped(const QStringList& paths)
                          tr("Several things at once are understood when they are folders of pictures that lie "
                             "side by side, one for each class."));
     }
-    if (!isRunFolder(info.absolutePath()) && openEmbeddedScenario(path)) {
+    if (openExperiment(path) || (!isRunFolder(info.absolutePath()) && openEmbeddedScenario(path))) {
         return;
     }
     const bool otherJson =
@@ -221,9 +262,6 @@ void ScenarioFiles::openDropped(const QStringList& paths)
         if (isRunFolder(folder)) {
             return openPath(folder);
         }
-    }
-    if (isSweepOutputFolder(path)) {
-        return Q_EMIT sweepOpened(path);
     }
     if (isUserDatasetPath(path)) {
         return Q_EMIT dataOpened(path, {});
@@ -263,7 +301,7 @@ void ScenarioFiles::askAndOpen()
 
 void ScenarioFiles::askAndOpenFolder()
 {
-    const QString path = QFileDialog::getExistingDirectory(m_window, tr("Open a run folder"), lastScenarioFolder());
+    const QString path = QFileDialog::getExistingDirectory(m_window, tr("Open a study or run folder"), lastScenarioFolder());
     if (!path.isEmpty()) {
         openDropped({path});
     }
@@ -345,7 +383,7 @@ bool ScenarioFiles::maybeSave()
 void ScenarioFiles::addToRecent(const QString& path)
 {
     if (isBundled(path)) {
-        return;
+        return setLastWork(RecentKind::scenarios, path);
     }
     addRecentFile(isRunFolder(path) ? RecentKind::runs : RecentKind::scenarios, path);
     QSettings().setValue(QLatin1String(kScenarioFolderSettingsKey), QFileInfo(path).absolutePath());
@@ -358,10 +396,10 @@ void ScenarioFiles::addRunToRecent()
     if (run.engineRun() == nullptr) {
         return;
     }
-    addRecentFile(RecentKind::runs, run.folder());
     if (!run.scenario().dataset.path.empty()) {
         addRecentFile(RecentKind::data, QString::fromStdString(run.scenario().dataset.path));
     }
+    addRecentFile(RecentKind::runs, run.folder());  // Added last, so that it is the last work.
 }
 
 void ScenarioFiles::fillExamples(QMenu* menu)
@@ -391,20 +429,21 @@ void ScenarioFiles::fillRecent(QMenu* menu)
 {
     menu->clear();
     const std::pair<RecentKind, QString> kinds[] = {
-        {RecentKind::data, tr("Own data")}, {RecentKind::scenarios, tr("Scenarios")}, {RecentKind::runs, tr("Runs")}};
+        {RecentKind::experiments, tr("Studies and comparisons")}, {RecentKind::data, tr("Own data")}, {RecentKind::scenarios, tr("Scenarios")}, {RecentKind::runs, tr("Runs")}};
     for (const auto& [kind, title] : kinds) {
         const QStringList files = recentFiles(kind);
-        const bool isData = kind == RecentKind::data;
         if (!files.isEmpty()) {
             addMenuHeading(*menu, title);
         }
         for (const QString& file : files) {
-            connect(menu->addAction(QDir::toNativeSeparators(file)), &QAction::triggered, this, [this, file, isData] {
-                if (isData) {
+            connect(menu->addAction(QDir::toNativeSeparators(file)), &QAction::triggered, this, [this, file, kind = kind] {
+                if (kind == RecentKind::data) {
                     // If the data is missing, the import page reports it and helps locate it.
                     Q_EMIT dataOpened(file, {});
-                } else {
+                } else if (kind != RecentKind::experiments) {
                     openPath(file);
+                } else if (!openExperiment(file)) {
+                    Q_EMIT failed(tr("%1 has been moved or deleted.").arg(QDir::toNativeSeparators(file)));
                 }
             });
         }

@@ -22,9 +22,13 @@ class ScenarioFiles : public QObject {
 public:
     ScenarioFiles(Workspace* workspace, OngoingWork* work, QWidget* window);
 
-    /// Opens a scenario file, run folder, user dataset or bundled scenario name at startup. An empty string opens the
-    /// first example.
+    /// Opens a scenario file, run folder, experiment folder, user dataset or bundled scenario name at startup. An empty
+    /// string opens the first example.
     void openAtStart(const QString& given);
+    /// Returns the path of the user's last work, or an empty string if that no longer is what it was.
+    [[nodiscard]] static QString lastWorkIfAvailable();
+    /// Adds the folder of every experiment that \p controller starts or resumes to the recent files.
+    void addToRecentOnStart(const ExperimentController* controller);
     /// Opens \p path after the checks of prepareToOpen().
     /// \param then  Called after opening; not called if opening fails or the user cancels.
     void openPath(const QString& path, const std::function<void()>& then = {});
@@ -36,7 +40,7 @@ public:
     /// ends the active run if the user agrees.
     /// \param then  Called once no run is active; not called if the user cancels.
     void prepareToOpen(const QString& path, const std::function<void()>& then);
-    /// Opens whatever was dropped on the window: a scenario, a run folder or one of its files, an exported image, model
+    /// Opens whatever was dropped on the window: a scenario, a run or experiment folder or one of its files, an exported image, model
     /// or report with an embedded scenario, a user dataset, or several sibling image folders.
     void openDropped(const QStringList& paths);
     void restore(const RecoveryData& recovered);  ///< Restores the unsaved edits of a terminated window.
@@ -60,8 +64,12 @@ Q_SIGNALS:
     void interruptedRunOpened(const QString& folder);
     void raceOpened(const QString& folder);   ///< The race's scenario has already been opened.
     void sweepOpened(const QString& folder);  ///< The edited scenario is unchanged.
+    void studyOpened(const QString& folder);  ///< The edited scenario is unchanged.
 
 private:
+    /// Opens the experiment whose folder, study.json or experiment.json is \p path.
+    /// \return False if there is none.
+    bool openExperiment(const QString& path);
     bool open(const QString& path);
     /// Opens the scenario embedded in an exported file.
     /// \return False if the file is not an export or contains no scenario.

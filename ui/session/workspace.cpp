@@ -45,10 +45,14 @@ bool Workspace::checkBlocked(Blocker blocker)
     return blocked;
 }
 
+bool Workspace::checkExperimentActive()
+{
+    return checkBlocked(Blocker::race) || checkBlocked(Blocker::sweep) || checkBlocked(Blocker::study);
+}
+
 bool Workspace::checkCanStart()
 {
-    return !m_run.isActive() && !checkBlocked(Blocker::invalidEntry) && !checkBlocked(Blocker::race) &&
-           !checkBlocked(Blocker::sweep) && !checkBlocked(Blocker::data) && !checkBlocked(Blocker::guess);
+    return !m_run.isActive() && !checkBlocked(Blocker::invalidEntry) && !checkExperimentActive() && !checkBlocked(Blocker::data) && !checkBlocked(Blocker::guess);
 }
 
 void Workspace::start()
@@ -69,7 +73,7 @@ void Workspace::step()
 
 void Workspace::resumeFromCheckpoint(const QString& folder)
 {
-    if (m_run.isActive() || checkBlocked(Blocker::race) || checkBlocked(Blocker::sweep)) {
+    if (m_run.isActive() || checkExperimentActive()) {
         return;
     }
     if (QString why; m_document.open(folder, &why)) {

@@ -26,15 +26,17 @@ public:
 
     /// A condition that prevents a run from starting:
     /// - invalidEntry: a form field is invalid. This also blocks races and saving.
-    /// - race, sweep: a race or a sweep is in progress. Each also blocks the other.
+    /// - race, sweep, study: such an experiment is in progress. Each also blocks the others.
     /// - data: the user dataset being shown is not ready for training.
     /// - guess: the student has not yet made the lesson's prediction.
-    enum class Blocker { invalidEntry, race, sweep, data, guess };
+    enum class Blocker { invalidEntry, race, sweep, study, data, guess };
     Q_ENUM(Blocker)
     void setBlocker(Blocker blocker, bool active);
     [[nodiscard]] bool hasBlocker(Blocker blocker) const { return m_blockers.contains(blocker); }
     /// Commits pending edits, then returns true and emits refused() if \p blocker is active.
     [[nodiscard]] bool checkBlocked(Blocker blocker);
+    /// Like checkBlocked(), for any race, sweep or study.
+    [[nodiscard]] bool checkExperimentActive();
     /// Returns true if no run is active and no blocker is set. Emits refused() for the first active blocker.
     [[nodiscard]] bool checkCanStart();
 

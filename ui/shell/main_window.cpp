@@ -281,6 +281,7 @@ void MainWindow::makePages()
     m_compare = new ComparePages(scrollable(m_race), scrollable(sweepPage), scrollable(m_finished));
     m_work = new OngoingWork(m_workspace, &m_race->race(), &sweepPage->sweep(), this);
     m_files = new ScenarioFiles(m_workspace, m_work, this);
+    m_files->addToRecentOnStart(&sweepPage->sweep());
     m_pages->addWidget(m_prepare);
     m_prepare->addWidget(scrollable(prepare, m_prepare));
     m_pages->addWidget(makeStudy());
@@ -474,8 +475,9 @@ void MainWindow::connectView()
     connect(a.manual, &QAction::triggered, this, [this] {
         const QWidget* control = QApplication::focusWidget();
         // The rail has the initial focus, so focus there does not indicate what the user wants help with.
+        const QWidget* pageHelp = page() == Page::study ? m_study : nullptr;
         const bool isOnPage = page() == Page::study ? m_study->isAncestorOf(control) : !m_rail->isAncestorOf(control);
-        ManualWindow::open(this, isOnPage ? control : m_pages->currentWidget(), controlsHtml);
+        ManualWindow::open(this, isOnPage ? control : pageHelp, controlsHtml);
     });
     connect(a.shortcuts, &QAction::triggered, this, [this] { showShortcuts(this, *m_actions); });
     connect(a.whatsThis, &QAction::triggered, this, &QWhatsThis::enterWhatsThisMode);

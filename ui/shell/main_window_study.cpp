@@ -27,7 +27,7 @@ QWidget* MainWindow::makeStudy()
         showData();
         setPage(Page::prepare);
     });
-    connect(m_study, &StudyScreen::trainingRequested, this, [this](gossip::Scenario scenario) {
+    connect(m_study, &StudyScreen::trainingRequested, this, [this](const gossip::Scenario& scenario) {
         m_files->openScenario(scenario, tr("Scenario of the study"), [this] { m_workspace->start(); });
     });
     connect(m_files, &ScenarioFiles::studyOpened, this, [this, session](const QString& folder) {

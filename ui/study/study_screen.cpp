@@ -175,7 +175,6 @@ void StudyScreen::refreshButtons()
     setUp(m_prices, tr("Prices…"),
           tr("Lets you enter your production volume and what mistakes cost. The study then shows the cost per year, "
              "without training again."));
-    m_prices->setVisible(study && study->data.goodClass);
 }
 
 void StudyScreen::showMessage(const QString& text, bool isError)

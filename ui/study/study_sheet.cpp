@@ -62,7 +62,6 @@ StudySheet::StudySheet(Arrangement arrangement, QWidget* parent)
       m_table(makePanel(this)),
       m_grid(new QGridLayout(m_table)),
       m_emphasis(new QFrame(m_table)),
-      m_footer(new QHBoxLayout),
       m_advice(new QFrame(this)),
       m_recommendation(makeSheetLabel("studyRecommendation", "", m_advice)),
       m_warnings(makeSheetLabel("studyWarnings", "warning", m_advice)),
@@ -83,7 +82,6 @@ StudySheet::StudySheet(Arrangement arrangement, QWidget* parent)
     advice->addWidget(m_recommendation);
     advice->addWidget(m_warnings);
     advice->addStretch();
-    m_footer->addStretch();
     const bool isSlide = arrangement == Arrangement::slide;
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -92,11 +90,6 @@ StudySheet::StudySheet(Arrangement arrangement, QWidget* parent)
     column->addLayout(body);
     body->addWidget(m_table, isSlide ? 7 : 0);
     body->addWidget(m_advice, isSlide ? 3 : 0);
-    if (!isSlide) {
-        body->insertLayout(1, m_footer);
-    } else {
-        column->addLayout(m_footer);
-    }
     column->addWidget(m_notes);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &StudySheet::refresh);
     onLanguageChange(this, [this] { refresh(); });
@@ -234,10 +227,12 @@ void StudySheet::placeCostButton()
     }
     const auto cost = std::find_if(m_page.rows.begin(), m_page.rows.end(),
                                    [](const auto& row) { return row.unit == gossip::StudyPage::Unit::money; });
-    QHBoxLayout* place = cost == m_page.rows.end() ? m_footer : m_rows[std::size_t(cost - m_page.rows.begin())].heading;
-    if (place->indexOf(m_costButton) < 0) {
-        place->addWidget(m_costButton);  // This also removes it from its former place.
+    if (cost != m_page.rows.end()) {
+        if (QHBoxLayout* place = m_rows[std::size_t(cost - m_page.rows.begin())].heading; place->indexOf(m_costButton) < 0) {
+            place->addWidget(m_costButton);  // This also removes it from its former place.
+        }
     }
+    m_costButton->setVisible(cost != m_page.rows.end());
 }
 
 }  // namespace gossip::ui

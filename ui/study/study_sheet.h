@@ -30,7 +30,7 @@ public:
     void setPage(const gossip::StudyPage& page);
     /// Sets the size of the table's text in pixels. All other texts and distances follow it.
     void setTextSize(int px);
-    /// Keeps \p button beside the label of the costs, or below the table if the page has no costs.
+    /// Keeps \p button beside the label of the costs, and hides it while the page has none.
     void setCostButton(QWidget* button);
 
 private:
@@ -55,7 +55,6 @@ private:
     QFrame* m_emphasis;  ///< Lies behind the recommended column.
     std::array<QLabel*, gossip::kStudyArms.size()> m_columns{};
     std::vector<RowWidgets> m_rows;  ///< Those beyond the page's rows are hidden.
-    QHBoxLayout* m_footer;
     QWidget* m_costButton = nullptr;
     QFrame* m_advice;
     QLabel* m_recommendation;
