@@ -5534,12 +5534,24 @@
         <translation>グラフの横に詳細を開きます。計算機、誤差、通信量、記録があります。</translation>
     </message>
     <message>
-        <source>Shows one sentence, three figures, map and accuracy on the whole screen, to be read from three metres. Esc leads back.</source>
-        <translation>一文、3つの数字、やり取りの図、正解率を全画面に表示します。3 m 離れても読めます。Esc で戻ります。</translation>
+        <source>Shows one sentence, three figures, map and accuracy on the whole screen, to be read from three metres. On the Study page it shows the study. Esc leads back.</source>
+        <translation>一文、3つの数字、やり取りの図、正解率を全画面に表示します。3 m 離れても読めます。［効果検証］ページでは、その結果を表示します。Esc で戻ります。</translation>
     </message>
     <message>
-        <source>Leads to this page of the window. The keys Ctrl+1 to Ctrl+5 do the same.</source>
-        <translation>この画面を開きます。キー Ctrl+1～Ctrl+5 でも切り替えられます。</translation>
+        <source>Leads to this page of the window. The keys Ctrl+1 to Ctrl+6 do the same.</source>
+        <translation>この画面を開きます。キー Ctrl+1～Ctrl+6 でも切り替えられます。</translation>
+    </message>
+    <message>
+        <source>Leads to the study. It answers whether training together by gossip is worth it on your data.</source>
+        <translation>効果検証を開きます。お手元のデータで、ゴシップ方式の共同学習が有効かどうかが分かります。</translation>
+    </message>
+    <message>
+        <source>Trains on these data at each site alone, by gossip and centralized. One page then compares the three and recommends one.</source>
+        <translation>このデータを、各拠点のみ、ゴシップ方式、1か所に集約の3通りで学習します。結果を1画面で比べ、推奨する方式を示します。</translation>
+    </message>
+    <message>
+        <source>Starts a new study of the open scenario or data. Earlier studies stay in their folders.</source>
+        <translation>開いている実験条件やデータで、新しい効果検証を始めます。以前の効果検証はフォルダーに残ります。</translation>
     </message>
     <message>
         <source>Chooses light or dark colours. As the system: the window follows the desktop.</source>
@@ -5932,8 +5944,12 @@
         <translation>実験条件を開く(&amp;O)…</translation>
     </message>
     <message>
-        <source>Open a &amp;run folder…</source>
-        <translation>実験フォルダーを開く(&amp;R)…</translation>
+        <source>Open a study or &amp;run folder…</source>
+        <translation>効果検証・実験のフォルダーを開く(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Run the stu&amp;dy</source>
+        <translation>効果検証を始める(&amp;D)</translation>
     </message>
     <message>
         <source>&amp;Examples</source>
@@ -8042,8 +8058,8 @@ their mean</source>
         <translation>キー操作</translation>
     </message>
     <message>
-        <source>The five pages</source>
-        <translation>5つのページ</translation>
+        <source>The six pages</source>
+        <translation>6つのページ</translation>
     </message>
     <message>
         <source>On the map: arrows</source>
@@ -8760,8 +8776,12 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
         <translation>画像の大きさ</translation>
     </message>
     <message>
-        <source>Learn from these  F5</source>
-        <translation>このデータで学習  F5</translation>
+        <source>Is gossip worth it? Run the study</source>
+        <translation>ゴシップ方式の効果を検証する</translation>
+    </message>
+    <message>
+        <source>Train only once  F5</source>
+        <translation>1回だけ学習する  F5</translation>
     </message>
     <message>
         <source>All settings…</source>
@@ -9378,6 +9398,18 @@ Predicted for exchanges alone: %2</source>
         <translation>終えて学習を始める</translation>
     </message>
     <message>
+        <source>End it and run the study</source>
+        <translation>終えて効果検証を始める</translation>
+    </message>
+    <message>
+        <source>Scenario of the study</source>
+        <translation>効果検証の実験条件</translation>
+    </message>
+    <message>
+        <source>A study is running. Wait until the study has finished, or cancel it.</source>
+        <translation>効果検証を実行中です。終わるのを待つか、中断してください。</translation>
+    </message>
+    <message>
         <source>A search is going on. End it first; it can go on later from where it was.</source>
         <translation>最適な設定を探しています。先に終えてください。あとで続きから再開できます。</translation>
     </message>
@@ -9809,6 +9841,10 @@ What was recorded until then is kept.</source>
         <translation>実験を続ける</translation>
     </message>
     <message>
+        <source>A study is running. End it? You can resume it later.</source>
+        <translation>効果検証を実行中です。中断しますか。後で再開できます。</translation>
+    </message>
+    <message>
         <source>A race is going on. End it?</source>
         <translation>方式比較が続いています。終えますか？</translation>
     </message>
@@ -9844,6 +9880,10 @@ What was recorded until then is kept.</source>
     <message>
         <source>Prepare</source>
         <translation>準備</translation>
+    </message>
+    <message>
+        <source>Study</source>
+        <translation>効果検証</translation>
     </message>
     <message>
         <source>Run</source>
@@ -10826,6 +10866,14 @@ balanced %1</source>
         <translation>1ステップ</translation>
     </message>
     <message>
+        <source>Study under way</source>
+        <translation>効果検証を実行中</translation>
+    </message>
+    <message>
+        <source>Wait until the study has finished, or cancel it.</source>
+        <translation>効果検証が終わるのを待つか、中断してください。</translation>
+    </message>
+    <message>
         <source>One step of every worker (F10)</source>
         <translation>全台が1回だけ学習します（F10）</translation>
     </message>
@@ -11027,8 +11075,16 @@ What has happened stays.</source>
         <translation>実験条件 (*.json)</translation>
     </message>
     <message>
-        <source>Open a run folder</source>
-        <translation>実験フォルダーを開く</translation>
+        <source>Open a study or run folder</source>
+        <translation>効果検証・実験のフォルダーを開く</translation>
+    </message>
+    <message>
+        <source>Studies and comparisons</source>
+        <translation>効果検証と比較</translation>
+    </message>
+    <message>
+        <source>%1 has been moved or deleted.</source>
+        <translation>%1 は移動または削除されています。</translation>
     </message>
     <message>
         <source>Save scenario</source>
@@ -11120,6 +11176,256 @@ What has happened stays.</source>
     <message>
         <source>Your own</source>
         <translation>自分の実験条件</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::StudyDetails</name>
+    <message>
+        <source>Details of the study</source>
+        <translation>効果検証の詳細</translation>
+    </message>
+    <message>
+        <source>Open the folder</source>
+        <translation>フォルダーを開く</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>閉じる</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>根拠</translation>
+    </message>
+    <message>
+        <source>What the study does not show</source>
+        <translation>この検証では分からないこと</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>データ</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>設定</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>フォルダー</translation>
+    </message>
+    <message>
+        <source>Class</source>
+        <translation>クラス</translation>
+    </message>
+    <message>
+        <source>Training: %1</source>
+        <translation>学習用：%1</translation>
+    </message>
+    <message>
+        <source>Validation</source>
+        <translation>検証用</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>テスト用</translation>
+    </message>
+    <message>
+        <source>Protocol</source>
+        <translation>学習方式</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::StudyIntro</name>
+    <message>
+        <source>Is gossip worth it on your data?</source>
+        <translation>お手元のデータで、ゴシップ方式は有効か</translation>
+    </message>
+    <message>
+        <source>The study trains in three ways, tests them on the same data, and recommends one.</source>
+        <translation>3つの方式で学習し、同じテストデータで比べて、推奨する方式を示します。</translation>
+    </message>
+    <message>
+        <source>Every site trains its own model on its own data. Nothing is sent.</source>
+        <translation>各拠点が、自拠点のデータだけでモデルを学習します。何も送りません。</translation>
+    </message>
+    <message>
+        <source>The sites exchange models and learn from each other. The data stay where they are.</source>
+        <translation>拠点どうしがモデルを交換して、共同で学習します。データは拠点の外に出ません。</translation>
+    </message>
+    <message>
+        <source>All data are uploaded to one computer, which trains one model.</source>
+        <translation>すべてのデータを1台のPCに送り、1つのモデルを学習します。</translation>
+    </message>
+    <message>
+        <source>The scenario to be studied: %1</source>
+        <translation>検証する実験条件：%1</translation>
+    </message>
+    <message>
+        <source>A first result appears here as soon as each way has been trained once. It is refined while you read.</source>
+        <translation>各方式を1回ずつ学習した時点で、ここに速報を表示します。その後も学習が進むにつれて更新します。</translation>
+    </message>
+    <message>
+        <source>Run the study</source>
+        <translation>効果検証を始める</translation>
+    </message>
+    <message>
+        <source>Starts the study of the open scenario. Everything is computed on this PC.</source>
+        <translation>開いている実験条件で効果検証を始めます。計算はすべてこのPCで行います。</translation>
+    </message>
+    <message>
+        <source>Use your own data…</source>
+        <translation>自分のデータを使う…</translation>
+    </message>
+    <message>
+        <source>Lets you choose your own images or table for the study. You can also drop them on the window.</source>
+        <translation>効果検証に使う画像や表を選びます。ウィンドウにドロップしてもかまいません。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::StudyProgress</name>
+    <message>
+        <source>%1 of %2 runs finished.</source>
+        <translation>学習 %2 回のうち %1 回が完了しました。</translation>
+    </message>
+    <message>
+        <source>%1 Now training: %2</source>
+        <translation>%1実行中：%2</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>Less than a minute left</source>
+        <translation>残り1分未満</translation>
+    </message>
+    <message>
+        <source>About %1 min left</source>
+        <translation>残り約%1分</translation>
+    </message>
+    <message>
+        <source>Saving what has been trained so far…</source>
+        <translation>ここまでの学習を保存しています…</translation>
+    </message>
+    <message>
+        <source>Reading the data…</source>
+        <translation>データを読み込んでいます…</translation>
+    </message>
+    <message>
+        <source>The study is unfinished, so these results are preliminary.</source>
+        <translation>効果検証は途中で止まっています。以下は暫定の結果です。</translation>
+    </message>
+    <message>
+        <source>The study stopped before its first result.</source>
+        <translation>効果検証は、最初の結果が出る前に止まりました。</translation>
+    </message>
+    <message>
+        <source>Progress of the study</source>
+        <translation>効果検証の進み具合</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>中断</translation>
+    </message>
+    <message>
+        <source>Stops the study. What has been trained is kept, and you can resume later.</source>
+        <translation>効果検証を中断します。学習済みの分は残り、後で再開できます。</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>再開</translation>
+    </message>
+    <message>
+        <source>Continues the study where it stopped. The data must still be in the same place.</source>
+        <translation>効果検証を続きから再開します。データが元の場所にある必要があります。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::StudyScreen</name>
+    <message>
+        <source>Make a report</source>
+        <translation>報告書を作る</translation>
+    </message>
+    <message>
+        <source>Writes a report for management or an Excel workbook. Its first page is this page.</source>
+        <translation>管理者向けの報告書、または Excel ブックを作成します。1ページ目はこの画面と同じ内容です。</translation>
+    </message>
+    <message>
+        <source>Export the model</source>
+        <translation>モデルを書き出す</translation>
+    </message>
+    <message>
+        <source>Saves the model of gossip as ONNX, with its threshold and a Python script that runs it. If centralized training is recommended, its model is saved instead.</source>
+        <translation>ゴシップ方式のモデルを、判定しきい値と実行用の Python スクリプトとともに ONNX 形式で保存します。集約が推奨された場合は、そのモデルを保存します。</translation>
+    </message>
+    <message>
+        <source>There is no model worth exporting, because it learned nothing from these data.</source>
+        <translation>このデータでは学習できなかったため、書き出せるモデルがありません。</translation>
+    </message>
+    <message>
+        <source>The model is being written…</source>
+        <translation>モデルを書き出しています…</translation>
+    </message>
+    <message>
+        <source>Watch it train</source>
+        <translation>学習の様子を見る</translation>
+    </message>
+    <message>
+        <source>Trains by gossip once more on the Run page, with the settings of the study. The study stays as it is.</source>
+        <translation>効果検証と同じ設定で、ゴシップ方式の学習を［実験］ページでもう一度実行します。効果検証の結果は変わりません。</translation>
+    </message>
+    <message>
+        <source>Wait until the study has finished, or cancel it.</source>
+        <translation>効果検証が終わるのを待つか、中断してください。</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>詳細</translation>
+    </message>
+    <message>
+        <source>Shows the evidence, the limitations, the data and the settings. It also leads to the study&apos;s folder.</source>
+        <translation>根拠、この検証の限界、データ、設定を表示します。効果検証のフォルダーも開けます。</translation>
+    </message>
+    <message>
+        <source>Prices…</source>
+        <translation>単価を入力…</translation>
+    </message>
+    <message>
+        <source>Lets you enter your production volume and what mistakes cost. The study then shows the cost per year, without training again.</source>
+        <translation>検査数と、誤判定1件あたりの費用を入力します。学習し直すことなく、年間費用を表示します。</translation>
+    </message>
+    <message>
+        <source>Prices</source>
+        <translation>単価</translation>
+    </message>
+    <message>
+        <source>The cost per year needs the number of parts, the defect rate and the cost of mistakes. The whole program uses these prices.</source>
+        <translation>年間費用の計算には、検査数、不良率、誤判定の費用が必要です。単価はソフト全体で共通です。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>閉じる</translation>
+    </message>
+    <message>
+        <source>ONNX model (*.onnx)</source>
+        <translation>ONNX モデル (*.onnx)</translation>
+    </message>
+    <message>
+        <source>The model of &quot;%1&quot; is in %2. Beside it, %3.json describes its input and the Python script %3.py runs it.</source>
+        <translation>「%1」のモデルを %2 に保存しました。同じ場所の %3.json は入力の説明、%3.py は実行用の Python スクリプトです。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::StudySession</name>
+    <message>
+        <source>The study keeps its own prices, because yours cannot be saved in its folder. %1</source>
+        <translation>フォルダーに単価を保存できないため、この効果検証に保存されている単価で表示します。%1</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::StudySheet</name>
+    <message>
+        <source>Recommended</source>
+        <translation>推奨</translation>
     </message>
 </context>
 <context>

@@ -265,7 +265,8 @@ void captureStudyViews(MainWindow& window, ScreenshotTaker& camera)
     window.setPage(Page::prepare);
 }
 
-const QStringList kStudyViews = {QStringLiteral("study-running"), QStringLiteral("study"), QStringLiteral("study-presenter")};
+const QStringList kStudyViews = {QStringLiteral("study-running"), QStringLiteral("study"),
+                                 QStringLiteral("study-presenter")};
 
 /// Captures the steps from dropping a folder of images to the results of training on it.
 void captureUserDatasetViews(MainWindow& window, ScreenshotTaker& camera)
@@ -333,7 +334,8 @@ int main(int argc, char** argv)
     if (camera.wantsAny({QStringLiteral("race"), QStringLiteral("race-curves")})) {
         captureRaceViews(window, camera);
     }
-    if (camera.wantsAny(kStudyViews) || camera.wantsAny({QStringLiteral("import-table"), QStringLiteral("import"), QStringLiteral("variations"),
+    if (camera.wantsAny(kStudyViews) ||
+        camera.wantsAny({QStringLiteral("import-table"), QStringLiteral("import"), QStringLiteral("variations"),
                          QStringLiteral("near-copies"), QStringLiteral("inspection"), QStringLiteral("mistakes"),
                          QStringLiteral("try")})) {
         captureUserDatasetViews(window, camera);

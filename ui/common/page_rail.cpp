@@ -11,8 +11,8 @@
 namespace gossip::ui {
 
 namespace {
-constexpr std::array<IconShape, kPageCount> kPageIcons = {IconShape::prepare, IconShape::scales, IconShape::nodes, IconShape::bars,
-                                                          IconShape::results, IconShape::learn};
+constexpr std::array<IconShape, kPageCount> kPageIcons = {IconShape::prepare, IconShape::scales,  IconShape::nodes,
+                                                          IconShape::bars,    IconShape::results, IconShape::learn};
 constexpr Px kRailWidth(72);
 constexpr Px kRailButtonHeight(56);
 constexpr Px kRailIconSize(20);

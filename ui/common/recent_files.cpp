@@ -16,7 +16,7 @@ QString recentFilesSettingsKey(RecentKind kind)
 {
     return kind == RecentKind::scenarios ? QStringLiteral("recent files")
            : kind == RecentKind::data    ? QStringLiteral("recent data")
-           : kind == RecentKind::runs ? QStringLiteral("recent runs")
+           : kind == RecentKind::runs    ? QStringLiteral("recent runs")
                                          : QStringLiteral("recent experiments");
 }
 

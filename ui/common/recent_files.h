@@ -8,8 +8,8 @@
 namespace gossip::ui {
 
 enum class RecentKind {
-    scenarios,  ///< The user's own scenario files that were opened or saved.
-    data,       ///< Datasets that were used for training.
+    scenarios,   ///< The user's own scenario files that were opened or saved.
+    data,        ///< Datasets that were used for training.
     runs,        ///< Run folders.
     experiments  ///< The folders of studies, races and sweeps.
 };

@@ -277,8 +277,7 @@ gossip::RaceOptions RacePage::options() const
 
 void RacePage::start()
 {
-    if (!m_workspace->checkBlocked(Workspace::Blocker::invalidEntry) &&
-        !m_workspace->checkExperimentActive()) {
+    if (!m_workspace->checkBlocked(Workspace::Blocker::invalidEntry) && !m_workspace->checkExperimentActive()) {
         m_race->start(scenario(), options());
     }
 }

@@ -245,8 +245,8 @@ void SweepPage::start()
 /// nothing else is running. Successive halving is not estimated, as that would mean trying all of its settings.
 void SweepPage::requestTimeEstimate()
 {
-    if (isVisible() && !m_estimatedSeconds && canStart() && !m_workspace->hasBlocker(Workspace::Blocker::race) && !m_workspace->hasBlocker(Workspace::Blocker::study) &&
-        m_setup->plan()->kind != gossip::SweepKind::halving) {
+    if (isVisible() && !m_estimatedSeconds && canStart() && !m_workspace->hasBlocker(Workspace::Blocker::race) &&
+        !m_workspace->hasBlocker(Workspace::Blocker::study) && m_setup->plan()->kind != gossip::SweepKind::halving) {
         m_sweep->estimate(*m_setup->plan());
     }
 }

@@ -54,7 +54,8 @@ bool OngoingWork::confirmEnd(const QString& acceptText) const
         return ask(tr("A search is going on. End it?"), m_sweep->folder(), acceptText, tr("Keep searching"));
     }
     if (m_study->phase() == ExperimentController::Phase::running) {
-        return ask(tr("A study is running. End it? You can resume it later."), m_study->folder(), acceptText, tr("Keep running"));
+        return ask(tr("A study is running. End it? You can resume it later."), m_study->folder(), acceptText,
+                   tr("Keep running"));
     }
     return true;
 }

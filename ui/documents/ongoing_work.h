@@ -13,8 +13,8 @@
 
 namespace gossip::ui {
 
-/// Tracks the run, race, sweep and study that must end before the window closes or other work starts. It asks the user for
-/// confirmation and then stops them in an orderly way.
+/// Tracks the run, race, sweep and study that must end before the window closes or other work starts. It asks the user
+/// for confirmation and then stops them in an orderly way.
 class OngoingWork : public QObject {
     Q_OBJECT
 public:

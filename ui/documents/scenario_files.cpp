@@ -69,7 +69,8 @@ bool isRunFolder(const QString& folder)
 QString experimentFolderOf(const QString& path)
 {
     const QFileInfo info(path);
-    const bool isOwnFile = info.fileName() == QLatin1String("study.json") || info.fileName() == QLatin1String("experiment.json");
+    const bool isOwnFile =
+        info.fileName() == QLatin1String("study.json") || info.fileName() == QLatin1String("experiment.json");
     const QString folder = isOwnFile ? info.absolutePath() : QDir::cleanPath(info.absoluteFilePath());
     return info.exists() && gossip::experimentKindOf(folder.toStdString()) ? folder : QString();
 }
@@ -301,7 +302,8 @@ void ScenarioFiles::askAndOpen()
 
 void ScenarioFiles::askAndOpenFolder()
 {
-    const QString path = QFileDialog::getExistingDirectory(m_window, tr("Open a study or run folder"), lastScenarioFolder());
+    const QString path =
+        QFileDialog::getExistingDirectory(m_window, tr("Open a study or run folder"), lastScenarioFolder());
     if (!path.isEmpty()) {
         openDropped({path});
     }
@@ -428,24 +430,27 @@ void ScenarioFiles::fillExamples(QMenu* menu)
 void ScenarioFiles::fillRecent(QMenu* menu)
 {
     menu->clear();
-    const std::pair<RecentKind, QString> kinds[] = {
-        {RecentKind::experiments, tr("Studies and comparisons")}, {RecentKind::data, tr("Own data")}, {RecentKind::scenarios, tr("Scenarios")}, {RecentKind::runs, tr("Runs")}};
+    const std::pair<RecentKind, QString> kinds[] = {{RecentKind::experiments, tr("Studies and comparisons")},
+                                                    {RecentKind::data, tr("Own data")},
+                                                    {RecentKind::scenarios, tr("Scenarios")},
+                                                    {RecentKind::runs, tr("Runs")}};
     for (const auto& [kind, title] : kinds) {
         const QStringList files = recentFiles(kind);
         if (!files.isEmpty()) {
             addMenuHeading(*menu, title);
         }
         for (const QString& file : files) {
-            connect(menu->addAction(QDir::toNativeSeparators(file)), &QAction::triggered, this, [this, file, kind = kind] {
-                if (kind == RecentKind::data) {
-                    // If the data is missing, the import page reports it and helps locate it.
-                    Q_EMIT dataOpened(file, {});
-                } else if (kind != RecentKind::experiments) {
-                    openPath(file);
-                } else if (!openExperiment(file)) {
-                    Q_EMIT failed(tr("%1 has been moved or deleted.").arg(QDir::toNativeSeparators(file)));
-                }
-            });
+            connect(menu->addAction(QDir::toNativeSeparators(file)), &QAction::triggered, this,
+                    [this, file, kind = kind] {
+                        if (kind == RecentKind::data) {
+                            // If the data is missing, the import page reports it and helps locate it.
+                            Q_EMIT dataOpened(file, {});
+                        } else if (kind != RecentKind::experiments) {
+                            openPath(file);
+                        } else if (!openExperiment(file)) {
+                            Q_EMIT failed(tr("%1 has been moved or deleted.").arg(QDir::toNativeSeparators(file)));
+                        }
+                    });
         }
     }
     if (menu->isEmpty()) {

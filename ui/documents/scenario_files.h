@@ -40,8 +40,8 @@ public:
     /// ends the active run if the user agrees.
     /// \param then  Called once no run is active; not called if the user cancels.
     void prepareToOpen(const QString& path, const std::function<void()>& then);
-    /// Opens whatever was dropped on the window: a scenario, a run or experiment folder or one of its files, an exported image, model
-    /// or report with an embedded scenario, a user dataset, or several sibling image folders.
+    /// Opens whatever was dropped on the window: a scenario, a run or experiment folder or one of its files, an
+    /// exported image, model or report with an embedded scenario, a user dataset, or several sibling image folders.
     void openDropped(const QStringList& paths);
     void restore(const RecoveryData& recovered);  ///< Restores the unsaved edits of a terminated window.
     void newScenario(const std::function<void()>& then);

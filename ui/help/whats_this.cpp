@@ -100,7 +100,8 @@ const QHash<QString, const char*> kViewHelpTexts = {
          "explain",
          "Leads to the scenario: data, model, workers, protocol and network. Changes count from the next start on.")},
     {QStringLiteral("page2"),
-     QT_TRANSLATE_NOOP("explain", "Leads to the study. It answers whether training together by gossip is worth it on your data.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "Leads to the study. It answers whether training together by gossip is worth it on your data.")},
     {QStringLiteral("page3"),
      QT_TRANSLATE_NOOP(
          "explain",
@@ -332,7 +333,8 @@ const QHash<QString, const char*> kImportHelpTexts = {
      QT_TRANSLATE_NOOP("explain", "To how many pixels every picture is made smaller or larger. Small ones are learnt "
                                   "fast, large ones show fine defects.")},
     {QStringLiteral("importStudy"),
-     QT_TRANSLATE_NOOP("explain", "Trains on these data at each site alone, by gossip and centralized. One page then compares the three and recommends one.")},
+     QT_TRANSLATE_NOOP("explain", "Trains on these data at each site alone, by gossip and centralized. One page then "
+                                  "compares the three and recommends one.")},
     {QStringLiteral("importLearn"),
      QT_TRANSLATE_NOOP("explain", "Starts a run that learns from these data as this page says. F5 does the same.")},
     {QStringLiteral("importSettings"),
@@ -352,7 +354,8 @@ const QHash<QString, const char*> kActionHelpTexts = {
     {QStringLiteral("saveAs"),
      QT_TRANSLATE_NOOP("explain", "Saves the scenario under another name. The window goes on with the new file.")},
     {QStringLiteral("study"),
-     QT_TRANSLATE_NOOP("explain", "Starts a new study of the open scenario or data. Earlier studies stay in their folders.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "Starts a new study of the open scenario or data. Earlier studies stay in their folders.")},
     {QStringLiteral("saveReplay"),
      QT_TRANSLATE_NOOP("explain", "Saves the run's scenario with everything that was disturbed by hand. Running that "
                                   "file repeats the same disturbances.")},

@@ -46,7 +46,7 @@ public:
 
 Q_SIGNALS:
     void studyRequested();
-    void trainingRequested();  ///< Requests a single run.
+    void trainingRequested();      ///< Requests a single run.
     void scenarioFormRequested();  ///< Requests the form of the whole scenario, which now uses this data.
 
 protected:

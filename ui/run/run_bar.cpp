@@ -208,7 +208,7 @@ void RunBar::refresh()
         phase == RunSession::Phase::ended && m_workspace->run()->scenario().clock == gossip::Clock::distributed;
     m_start->setText(sweepActive                            ? tr("Search under way")
                      : raceActive                           ? tr("Race under way")
-                     : studyActive ? tr("Study under way")
+                     : studyActive                          ? tr("Study under way")
                      : paused                               ? tr("Go on  F5")
                      : wasDistributed                       ? tr("Start on this PC  F5")
                      : phase == RunSession::Phase::ended    ? tr("Start again  F5")
@@ -217,9 +217,10 @@ void RunBar::refresh()
                      : phase == RunSession::Phase::loading  ? tr("Reading data…")
                                                             : tr("Running"));
     m_start->setEnabled((inactive && !raceActive && !sweepActive && !studyActive) || paused);
-    m_start->setToolTip(sweepActive  ? tr("End the search first; then a run has all cores.")
-                        : raceActive ? tr("End the race first; then a run has all cores.")
- : studyActive ? tr("Wait until the study has finished, or cancel it.") : QString());
+    m_start->setToolTip(sweepActive   ? tr("End the search first; then a run has all cores.")
+                        : raceActive  ? tr("End the race first; then a run has all cores.")
+                        : studyActive ? tr("Wait until the study has finished, or cancel it.")
+                                      : QString());
     // Never shrink, so that neighboring widgets do not move.
     m_start->setMinimumWidth(std::max(m_start->minimumWidth(), m_start->sizeHint().width()));
     if (paused && m_pause->hasFocus()) {

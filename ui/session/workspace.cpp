@@ -52,7 +52,8 @@ bool Workspace::checkExperimentActive()
 
 bool Workspace::checkCanStart()
 {
-    return !m_run.isActive() && !checkBlocked(Blocker::invalidEntry) && !checkExperimentActive() && !checkBlocked(Blocker::data) && !checkBlocked(Blocker::guess);
+    return !m_run.isActive() && !checkBlocked(Blocker::invalidEntry) && !checkExperimentActive() &&
+           !checkBlocked(Blocker::data) && !checkBlocked(Blocker::guess);
 }
 
 void Workspace::start()

@@ -101,9 +101,9 @@ void showShortcuts(QWidget* parent, const Actions& actions)
     };
     beginColumn();
     for (const QAction* action :
-         {actions.study, actions.start, actions.pause, actions.step, actions.stop, actions.restore, actions.earlier, actions.later,
-          actions.toLive, actions.undo, actions.redo, actions.open, actions.save, actions.exportModel, actions.detailed,
-          actions.presenter, actions.manual, actions.quit}) {
+         {actions.study, actions.start, actions.pause, actions.step, actions.stop, actions.restore, actions.earlier,
+          actions.later, actions.toLive, actions.undo, actions.redo, actions.open, actions.save, actions.exportModel,
+          actions.detailed, actions.presenter, actions.manual, actions.quit}) {
         line(action->shortcut().toString(QKeySequence::NativeText), withoutAccessKey(action->text()));
     }
     line(QStringLiteral("Ctrl+1 … Ctrl+6"), HelpDialogsTr::tr("The six pages"));

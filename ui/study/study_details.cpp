@@ -29,8 +29,8 @@ namespace {
 constexpr Px kDetailsWidth(820);
 constexpr Px kDetailsHeight(600);
 /// The settings that are listed even if all arms share them.
-const std::vector<std::string> kMainSettingPaths = {"model.id",           "workers.count", "training.learning_rate",
-                                                    "training.batch",     "stop.steps",    "stop.epochs",
+const std::vector<std::string> kMainSettingPaths = {"model.id",         "workers.count", "training.learning_rate",
+                                                    "training.batch",   "stop.steps",    "stop.epochs",
                                                     "training.sampling"};
 
 QString detailsHeading(const QString& text)

@@ -92,7 +92,7 @@ void StudyIntro::refresh()
     }
     const bool isEmpty = !m_session->isActive() && !m_session->isOutdated() && !m_session->study();
     m_next->setText(
-        isEmpty ? tr("Open scenario: %1").arg(scenarioTitle(m_workspace->document()->scenario()))
+        isEmpty ? tr("The scenario to be studied: %1").arg(scenarioTitle(m_workspace->document()->scenario()))
         : m_session->isActive()
             ? tr("A first result appears here as soon as each way has been trained once. It is refined while you read.")
             : QString());

@@ -33,7 +33,10 @@ StudyPresenter::StudyPresenter(const StudySession* session, QWidget* parent)
     connect(escape, &QShortcut::activated, this, &StudyPresenter::leaveRequested);
     connect(m_session, &StudySession::changed, this, &StudyPresenter::refresh);
     // The sheet must have its new texts before they are measured.
-    onLanguageChange(m_sheet, [this] { QMetaObject::invokeMethod(this, [this] { refresh(); }, Qt::QueuedConnection); });
+    onLanguageChange(m_sheet, [this] {
+        QMetaObject::invokeMethod(
+            this, [this] { refresh(); }, Qt::QueuedConnection);
+    });
 }
 
 void StudyPresenter::showEvent(QShowEvent* event)

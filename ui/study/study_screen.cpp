@@ -225,13 +225,14 @@ void StudyScreen::exportModel(const QString& path)
     const QString done =
         tr("The model of \"%1\" is in %2. Beside it, %3.json describes its input and the Python script %3.py runs it.")
             .arg(engineText(gossip::studyPage(study).columns[std::size_t(arm)]), target, QFileInfo(path).fileName());
-    m_exporting.start([this, result = study.arm(arm), file = target.toStdString(), done]() -> BackgroundJob::Completion {
-        gossip::Result<void> written = gossip::ModelFile::convert(result.runFolder + "/model.onnx", file);
-        if (written && result.rule) {
-            written = gossip::ModelFile::setInspection(file, *result.rule);
-        }
-        return [this, written, done] { showMessage(written ? done : engineText(written.error()), !written); };
-    });
+    m_exporting.start(
+        [this, result = study.arm(arm), file = target.toStdString(), done]() -> BackgroundJob::Completion {
+            gossip::Result<void> written = gossip::ModelFile::convert(result.runFolder + "/model.onnx", file);
+            if (written && result.rule) {
+                written = gossip::ModelFile::setInspection(file, *result.rule);
+            }
+            return [this, written, done] { showMessage(written ? done : engineText(written.error()), !written); };
+        });
 }
 
 }  // namespace gossip::ui

@@ -228,7 +228,8 @@ void StudySheet::placeCostButton()
     const auto cost = std::find_if(m_page.rows.begin(), m_page.rows.end(),
                                    [](const auto& row) { return row.unit == gossip::StudyPage::Unit::money; });
     if (cost != m_page.rows.end()) {
-        if (QHBoxLayout* place = m_rows[std::size_t(cost - m_page.rows.begin())].heading; place->indexOf(m_costButton) < 0) {
+        if (QHBoxLayout* place = m_rows[std::size_t(cost - m_page.rows.begin())].heading;
+            place->indexOf(m_costButton) < 0) {
             place->addWidget(m_costButton);  // This also removes it from its former place.
         }
     }

@@ -116,8 +116,8 @@ void TestTeaching::aLockedWindowHasNoWayOut()
         }
     });
     watch.start(10);
-    for (const char* keys :
-         {"Ctrl+2", "Ctrl+4", "Ctrl+5", "Ctrl+6", "F6", "Ctrl+N", "Ctrl+O", "Ctrl+Shift+O", "Ctrl+S", "Ctrl+E", "F11"}) {
+    for (const char* keys : {"Ctrl+2", "Ctrl+4", "Ctrl+5", "Ctrl+6", "F6", "Ctrl+N", "Ctrl+O", "Ctrl+Shift+O", "Ctrl+S",
+                             "Ctrl+E", "F11"}) {
         QTest::keySequence(&window, QKeySequence(QLatin1String(keys)));
         QVERIFY2(find<LessonBar>()->isVisible(), keys);
     }

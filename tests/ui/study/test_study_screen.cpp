@@ -109,8 +109,8 @@ void TestStudyScreen::initTestCase()
     std::mt19937 random(1);
     for (int site = 0; site < 3; ++site) {
         for (const bool isGood : {true, false}) {
-            const QString folder =
-                QStringLiteral("%1/%2/%3").arg(images(), QChar(u'A' + site), QLatin1String(isGood ? "good" : "scratch"));
+            const QString folder = QStringLiteral("%1/%2/%3")
+                                       .arg(images(), QChar(u'A' + site), QLatin1String(isGood ? "good" : "scratch"));
             QVERIFY(QDir().mkpath(folder));
             for (int i = 0; i < kImages; ++i) {
                 QImage image(kSide, kSide, QImage::Format_Grayscale8);
@@ -144,7 +144,8 @@ void TestStudyScreen::dropImages()
                           {"stop.steps", "600"},
                           {"training.augment.flip", "false"},
                           {"training.augment.flip_vertical", "false"},
-                          {"training.augment.shift", "0"}},
+                          { "training.augment.shift",
+                            "0" }},
                          QStringLiteral("Shorter"), {});
     QCOMPARE(m_rig.workspace().document()->scenario().stop.steps, std::uint64_t(600));
 }
