@@ -17,7 +17,7 @@ std::string wholePercent(double share)
 }
 
 /// Formats the time to the target accuracy and, if some seeds missed it, how many reached it.
-std::string timeCell(const RaceStanding& standing, int width)
+std::string timeCell(const ArmResult& standing, int width)
 {
     if (standing.runs == 0) {
         return padded("no run ended", width, true);
@@ -32,7 +32,7 @@ std::string timeCell(const RaceStanding& standing, int width)
 }
 
 /// Without a target accuracy, the time and the traffic are those of the whole run.
-std::string standingRow(const RaceStanding& standing, bool hasTarget)
+std::string standingRow(const ArmResult& standing, bool hasTarget)
 {
     return padded(standing.protocol, 16) +
            (hasTarget ? timeCell(standing, 22) : seedStatsCell(standing.endS, formatSeconds, 22)) +
@@ -55,21 +55,34 @@ std::string standingsHeading(double goal)
            padded("waiting %", 12, true) + padded("busiest %", 12, true) + padded("busiest machine", 22, true) + "\n";
 }
 
+std::string effectiveSettingsText(const std::vector<ArmResult>& standings)
+{
+    std::string text;
+    for (const ArmResult& standing : standings) {
+        std::string line;
+        for (const EffectiveSetting& setting : standing.settings) {
+            line += " " + setting.key + "=" + setting.value;
+        }
+        text += line.empty() ? "" : padded(standing.protocol, 16) + line + "\n";
+    }
+    return text.empty() ? text : "Effective settings:\n" + text + "\n";
+}
+
 }  // namespace
 
-std::string raceText(const Scenario& scenario, const RaceResult& result, const std::string& folder)
+std::string raceText(const RaceResult& result, const std::string& folder)
 {
-    std::string text = titleText(scenario) + "\n" + result.verdict.conditions.str() + "\n\n";
+    std::string text = titleText(result.scenario) + "\n" + result.verdict.conditions.str() + "\n\n";
     text += standingsHeading(result.goal);
-    for (const RaceStanding& standing : result.standings) {
+    for (const ArmResult& standing : result.standings) {
         text += standingRow(standing, result.goal > 0.0);
     }
-    const bool hasSpread =
-        std::any_of(result.standings.begin(), result.standings.end(), [](const RaceStanding& s) { return s.runs > 1; });
-    text += hasSpread ? "Mean over the seeds ± the seed furthest from it.\n\n" : "\n";
+    const bool hasSpread = std::any_of(result.standings.begin(), result.standings.end(),
+                                       [](const ArmResult& s) { return s.runs >= kMinSeedsForClaim; });
+    text += hasSpread ? "Mean over the seeds ± its 95 % confidence interval (CI).\n\n" : "\n";
+    text += effectiveSettingsText(result.standings);
     text += result.verdict.headline.str() + "\n";
-    for (const auto* part :
-         {&result.verdict.reasons, &result.verdict.tradeOffs, &result.verdict.otherWinners, &result.verdict.notes}) {
+    for (const auto* part : {&result.verdict.details, &result.verdict.warnings, &result.verdict.notes}) {
         for (const LocalizedText& sentence : *part) {
             text += sentence.str() + "\n";
         }

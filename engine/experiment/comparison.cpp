@@ -68,7 +68,8 @@ Result<std::vector<double>> readLearningRates(const Json& given)
     return rates;
 }
 
-/// Adds the runs of the first round in the order in which they execute, and checks the scenario of every protocol.
+/// Adds the runs of the first round in the order in which they execute, and checks the scenario of every protocol and
+/// rate.
 Result<void> addFirstRound(ExperimentPlan& plan)
 {
     for (const double rate : plan.learningRates) {
@@ -84,7 +85,7 @@ Result<void> addFirstRound(ExperimentPlan& plan)
     }
     plan.totalRuns =
         plan.protocols.size() * (std::max<std::size_t>(1, plan.learningRates.size()) + plan.seeds.size() - 1);
-    for (std::size_t i = 0; i < plan.protocols.size(); ++i) {
+    for (std::size_t i = 0; i < plan.runs.size() && plan.runs[i].seed == plan.seeds.front(); ++i) {
         Result<Scenario> own = trialScenario(plan, plan.runs[i]);
         GOSSIP_TRY(own);
         if (i == 0) {
@@ -173,6 +174,11 @@ Result<ExperimentPlan> planComparison(const ComparisonSpec& comparison)
     return sweep::readComparison(std::move(document), std::filesystem::current_path(ignored).string());
 }
 
+Scenario comparisonScenario(const ExperimentPlan& plan)
+{
+    return *parseScenario(plan.scenario);  // Planning has validated it.
+}
+
 Result<ExperimentPlan> sweep::withMeasuredSettings(const ExperimentPlan& plan, const Scenario& measured)
 {
     const Scenario& own = plan.firstScenario;
@@ -188,7 +194,11 @@ Result<ExperimentPlan> sweep::withMeasuredSettings(const ExperimentPlan& plan, c
             scenario::setValueAtPath(document["scenario"], key, *scenario::findValue(values, key));
         }
     }
-    return readComparison(std::move(document), {});
+    Result<ExperimentPlan> resolved = readComparison(std::move(document), {});
+    if (resolved) {
+        resolved->runs = plan.runs;  // These may include a later round.
+    }
+    return resolved;
 }
 
 std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
@@ -197,7 +207,7 @@ std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::ve
     const std::size_t count = plan.protocols.size();
     std::vector<const TrialResult*> tried(count * plan.learningRates.size(), nullptr);
     for (const TrialResult& row : rows) {
-        if (row.run < tried.size()) {
+        if (row.run < tried.size() && row.isDone()) {
             tried[row.run] = &row;
         }
     }

@@ -2,25 +2,19 @@
 #include <gossip/experiment/sweep_result.h>
 
 #include "experiment/halving.h"
-#include "experiment/race_metrics.h"
-#include "experiment/sweep_columns.h"
 #include "experiment/sweep_runs.h"
+#include "experiment/trial_metrics.h"
 #include "metrics/run_state_names.h"
-#include "run_store/csv_builder.h"
-#include "run_store/summary_json.h"
 #include "scenario/scenario_document.h"
 #include "spec/enum_names.h"
 
-#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/key_labels.h>
 
 #include <algorithm>
 #include <array>
-#include <cmath>
 #include <cstdint>
-#include <iterator>
-#include <limits>
 #include <map>
-#include <tuple>
+#include <set>
 #include <utility>
 
 namespace gossip {
@@ -29,44 +23,19 @@ namespace {
 
 using scenario::Json;
 
-void appendMetricFields(io::CsvBuilder& csv, const TrialResult& row)
+/// Returns the score by which settings are chosen: the validation score, unless a setting has only a test score.
+ranking::Measure selectionScore(const std::vector<ArmResult>& settings)
 {
-    for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
-        const std::optional<double>& value = row.*column.metric;
-        const bool isCount = value && *value == std::trunc(*value) && std::abs(*value) <= scenario::kMaxSafeInteger;
-        isCount ? csv.field(std::int64_t(*value)) : csv.field(value);  // Writes 1000000 instead of 1e+06.
-    }
+    const bool isValidated =
+        std::ranges::all_of(settings, [](const ArmResult& each) { return each.validationScore || !each.accuracy; });
+    return isValidated ? ranking::Measure::validationScore : ranking::Measure::testScore;
 }
 
-/// Returns the final accuracy, or nullopt for a failed (diverged) run.
-std::optional<double> finalAccuracy(const ExperimentPlan& plan, const TrialResult& row)
+/// Returns the run's value of \p key as JSON text, or an empty text if the sweep does not set it.
+std::string sweptValue(const ExperimentPlan& plan, const ArmResult& setting, const char* key)
 {
-    const bool isBalanced = plan.firstScenario.evaluation.metric == Metric::balancedAccuracy;
-    return row.outcome == RunState::failed ? std::nullopt : isBalanced ? row.balancedAccuracy : row.testAccuracy;
-}
-
-ArmResult aggregateSetting(const ExperimentPlan& plan, const std::vector<const TrialResult*>& rows)
-{
-    const auto statsOf = [&rows](const auto& metric) {
-        std::vector<double> values;
-        for (const TrialResult* row : rows) {
-            if (const std::optional<double> value = metric(*row)) {
-                values.push_back(*value);
-            }
-        }
-        return race::computeSeedStats(std::move(values));
-    };
-    ArmResult setting;
-    setting.run = rows.front()->run;
-    setting.runs = int(rows.size());
-    for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
-        if (column.cost != nullptr) {
-            setting.*column.cost = statsOf([&](const TrialResult& row) { return row.*column.metric; });
-        }
-    }
-    setting.accuracy = statsOf([&](const TrialResult& row) { return finalAccuracy(plan, row); });
-    setting.reached = setting.timeToTargetS ? setting.timeToTargetS->count : 0;
-    return setting;
+    const auto found = std::ranges::find(plan.keys, key);
+    return found == plan.keys.end() ? "" : plan.runs[setting.run].values[std::size_t(found - plan.keys.begin())];
 }
 
 /// Returns true if a setting is within the goal's limits. In a shortened round of halving, the limit on bytes sent is
@@ -77,66 +46,16 @@ bool isWithinLimits(const ExperimentPlan& plan, const ArmResult& setting)
     return std::all_of(sweep::kMetricColumns.begin(), sweep::kMetricColumns.end(),
                        [&](const sweep::MetricColumn& column) {
                            const auto limit = plan.goal.atMost.find(column.name);
-                           if (column.cost == nullptr || limit == plan.goal.atMost.end()) {
+                           if (!column.isCost || limit == plan.goal.atMost.end()) {
                                return true;
                            }
-                           const std::optional<SeedStats>& cost = setting.*column.cost;
-                           const double most = limit->second * (column.cost == &ArmResult::bytesSent ? share : 1.0);
+                           const std::optional<SeedStats>& cost = setting.*column.stats;
+                           const double most = limit->second * (column.stats == &ArmResult::bytesSent ? share : 1.0);
                            return cost && cost->count == setting.runs && cost->maximum <= most;
                        });
 }
 
 }  // namespace
-
-std::optional<TrialResult> parseSweepRow(const std::string& summaryJson)
-{
-    const std::optional<io::SummaryFile> file = io::parseSummary(summaryJson);
-    if (!file || file->summary.outcome == RunState::stopped || file->summary.stoppedBy == "error") {
-        return std::nullopt;
-    }
-    const Summary& summary = file->summary;
-    const MetricsRow& last = summary.final.metrics;
-    TrialResult row;
-    row.outcome = summary.outcome;
-    row.score = summary.score;
-    row.validationScore = summary.validationScore;
-    row.timeToTargetS = summary.timeToTargetS;
-    row.bytesToTarget = summary.bytesToTarget ? std::optional(double(*summary.bytesToTarget)) : std::nullopt;
-    row.testAccuracy = last.testAccuracy;
-    row.workerAccuracyMean = last.workerAccuracyMean;
-    row.balancedAccuracy = last.balancedAccuracy;
-    row.bytesSent = double(last.bytesSent);
-    row.consensusDistance = last.consensusDistance;
-    row.waitedShare =
-        file->meanWaitedS && last.timeS > 0.0 ? std::optional(*file->meanWaitedS / last.timeS) : std::nullopt;
-    row.wallS = summary.wallSeconds;
-    return row;
-}
-
-std::string sweepCsv(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
-{
-    io::CsvBuilder csv;
-    csv.field("run").field("protocol").field("seed");
-    for (const std::string& key : plan.keys) {
-        csv.field(key);
-    }
-    csv.field("outcome");
-    for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
-        csv.field(column.name);
-    }
-    csv.endLine();
-    for (const TrialResult& row : rows) {
-        const Trial& run = plan.runs[row.run];
-        csv.field(run.name).field(run.protocol).field(run.seed);
-        for (const std::string& value : run.values) {
-            csv.field(sweep::unquoted(value));
-        }
-        csv.field(nameOf(row.outcome));
-        appendMetricFields(csv, row);
-        csv.endLine();
-    }
-    return csv.text();
-}
 
 std::vector<ArmResult> sweepSettings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
@@ -145,7 +64,7 @@ std::vector<ArmResult> sweepSettings(const ExperimentPlan& plan, const std::vect
         newest = std::max(newest, plan.runs[row.run].round);
     }
     std::map<std::pair<std::string, std::vector<std::string>>, std::size_t> places;
-    std::vector<std::vector<const TrialResult*>> groups;
+    std::vector<sweep::RowsBySeed> groups;
     for (const TrialResult& row : rows) {
         const Trial& run = plan.runs[row.run];
         if (run.round == newest) {
@@ -153,12 +72,13 @@ std::vector<ArmResult> sweepSettings(const ExperimentPlan& plan, const std::vect
             if (isNew) {
                 groups.emplace_back();
             }
-            groups[index->second].push_back(&row);
+            groups[index->second][run.seed] = &row;
         }
     }
     std::vector<ArmResult> settings;
-    std::transform(groups.begin(), groups.end(), std::back_inserter(settings),
-                   [&](const auto& group) { return aggregateSetting(plan, group); });
+    for (const sweep::RowsBySeed& group : groups) {
+        settings.push_back(sweep::aggregateArm(plan.runs[group.begin()->second->run].protocol, group));
+    }
     return settings;
 }
 
@@ -179,51 +99,102 @@ RankingMetric rankingMetric(const ExperimentPlan& plan, SweepMeasure measure)
     }
 }
 
+ranking::Arms armsOf(const ExperimentPlan& plan, const std::vector<ArmResult>& settings)
+{
+    ranking::Arms arms;
+    for (const ArmResult& setting : settings) {
+        const std::optional<double> intervalS = parseJsonNumber(sweptValue(plan, setting, "evaluation.every_s"));
+        arms.push_back({&setting, translatable(settingName(plan, plan.runs[setting.run])),
+                        intervalS.value_or(plan.firstScenario.evaluation.everyS)});
+    }
+    return arms;
+}
+
+std::optional<LocalizedText> whyIncomparable(const ExperimentPlan& plan, const std::vector<ArmResult>& settings,
+                                             SweepMeasure measure)
+{
+    std::vector<const char*> yardsticks{"evaluation.metric"};
+    if (measure != SweepMeasure::accuracy) {
+        yardsticks.insert(yardsticks.end(), {"evaluation.goal", "stop.target_accuracy"});
+    }
+    for (const char* key : yardsticks) {
+        if (std::ranges::any_of(settings, [&](const ArmResult& each) {
+                return sweptValue(plan, each, key) != sweptValue(plan, settings.front(), key);
+            })) {
+            return LocalizedText{
+                GOSSIP_TEXT("No winner is named: the settings differ in “%1”, so they are not measured alike."),
+                {translatable(describeKey(key).label)}};
+        }
+    }
+    std::map<std::uint64_t, std::string> dataBySeed;
+    for (const ArmResult& setting : settings) {
+        for (const auto& [seed, data] : setting.data) {
+            if (dataBySeed.try_emplace(seed, data).first->second != data) {
+                return LocalizedText{GOSSIP_TEXT("No winner is named: the settings ran on different data, so a better "
+                                                 "result may only mean an easier test."),
+                                     {}};
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+ranking::Ranking sweepRanking(const ExperimentPlan& plan, const std::vector<ArmResult>& settings, SweepMeasure measure)
+{
+    using ranking::Measure;
+    const ranking::Arms all = armsOf(plan, settings);
+    ranking::Arms arms;
+    std::vector<std::size_t> indices;
+    std::set<std::pair<std::string, std::vector<std::string>>> seen;
+    for (std::size_t index = 0; index < settings.size(); ++index) {
+        Trial run = plan.runs[settings[index].run];
+        for (std::size_t key = 0; key < plan.keys.size(); ++key) {
+            run.values[key] = keyAppliesTo(plan, run.protocol, plan.keys[key]) ? run.values[key] : "";
+        }
+        if (isWithinLimits(plan, settings[index]) && seen.emplace(run.protocol, run.values).second) {
+            arms.push_back(all[index]);
+            indices.push_back(index);
+        }
+    }
+    ranking::Ranking ranked = ranking::rank(arms, plan.firstScenario.workload != Workload::training ? Measure::consensus
+                                                  : measure == SweepMeasure::accuracy      ? selectionScore(settings)
+                                                  : measure == SweepMeasure::bytesToTarget ? Measure::traffic
+                                                                                           : Measure::time);
+    for (std::size_t& index : ranked.order) {
+        index = indices[index];
+    }
+    if (whyIncomparable(plan, settings, measure)) {
+        ranked.leads.clear();
+    }
+    return ranked;
+}
+
 std::vector<std::size_t> rankSettings(const ExperimentPlan& plan, const std::vector<ArmResult>& settings,
                                       SweepMeasure measure)
 {
-    const RankingMetric wanted = rankingMetric(plan, measure);
-    const auto sortKey = [&](std::size_t index) {
-        const ArmResult& setting = settings[index];
-        const std::optional<SeedStats>& metric = setting.*wanted.metric;
-        const double none = std::numeric_limits<double>::infinity();
-        const bool neverSends = measure == SweepMeasure::bytesToTarget &&
-                                // A protocol that never sends must not win on traffic.
-                                !findProtocol(plan.runs[setting.run].protocol)->exchanges;
-        return std::tuple(neverSends, setting.runs - (metric ? metric->count : 0),
-                          metric ? wanted.sign * metric->mean : none,
-                          setting.accuracy ? -setting.accuracy->mean : none);
-    };
-    std::vector<std::size_t> order;
-    for (std::size_t index = 0; index < settings.size(); ++index) {
-        if (isWithinLimits(plan, settings[index])) {
-            order.push_back(index);
-        }
-    }
-    std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return sortKey(a) < sortKey(b); });
-    return order;
+    return sweepRanking(plan, settings, measure).order;
 }
 
 }  // namespace sweep
 
 std::optional<std::size_t> bestSetting(const ExperimentPlan& plan, const std::vector<ArmResult>& settings)
 {
-    const std::vector<std::size_t> order = sweep::rankSettings(plan, settings, plan.goal.best);
-    return order.empty() || !(settings[order.front()].*sweep::rankingMetric(plan, plan.goal.best).metric)
-               ? std::nullopt
-               : std::optional(order.front());
+    return sweep::sweepRanking(plan, settings, plan.goal.best).winner();
 }
 
 std::vector<std::size_t> sweepParetoFront(const std::vector<ArmResult>& settings)
 {
-    const auto costs = [&settings](std::size_t index) {
+    const ranking::Measure score = selectionScore(settings);
+    const auto costs = [&](std::size_t index) {
         const ArmResult& setting = settings[index];
-        return std::array{setting.timeToTargetS->mean, setting.bytesToTarget->mean, -setting.accuracy->mean};
+        return std::array{setting.timeToTargetS->mean, setting.bytesToTarget->mean,
+                          -ranking::statsOf(setting, score)->mean};
     };
     std::vector<std::size_t> order;
     for (std::size_t index = 0; index < settings.size(); ++index) {
         const ArmResult& setting = settings[index];
-        if (setting.reached == setting.runs && setting.timeToTargetS && setting.bytesToTarget && setting.accuracy) {
+        if (setting.getsVerdict() && setting.reached == setting.runs && setting.timeToTargetS &&
+            setting.bytesToTarget && setting.accuracy) {
             order.push_back(index);
         }
     }
@@ -258,7 +229,7 @@ std::string sweepResultJson(const ExperimentPlan& plan, const std::vector<TrialR
         }
         each["outcome"] = nameOf(row.outcome);
         for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
-            const std::optional<double>& value = row.*column.metric;
+            const std::optional<double> value = column.of(row);
             each[column.name] = value ? Json(*value) : Json();
         }
     }
@@ -267,8 +238,13 @@ std::string sweepResultJson(const ExperimentPlan& plan, const std::vector<TrialR
         const Trial& run = plan.runs[settings[index].run];
         return Json{{"run", run.name}, {"protocol", run.protocol}, {"setting", sweepSettingText(plan, run)}};
     };
-    if (const std::optional<std::size_t> best = bestSetting(plan, settings)) {
+    const ranking::Ranking ranked = sweep::sweepRanking(plan, settings, plan.goal.best);
+    if (const std::optional<std::size_t> best = ranked.winner()) {
         document["best"] = settingJson(*best);
+    }
+    document["order"] = Json::array();
+    for (std::size_t place = 0; place < ranked.candidates; ++place) {
+        document["order"].push_back(settingJson(ranked.order[place]));
     }
     for (const std::size_t index : sweepParetoFront(settings)) {
         document["front"].push_back(settingJson(index));

@@ -341,6 +341,21 @@ Json sumWeightsJson(const std::optional<WeightAccount>& account)
                 {"vanished", account->vanished}};
 }
 
+/// Derives the score of a run of version 0.2.0 or earlier. If the workers had no common model, their mean accuracy is
+/// the only result that the summary has about models that existed.
+std::optional<double> legacyScore(const SortedJson& json, const Summary& summary)
+{
+    if (summary.outcome == RunState::failed || !summary.evaluation) {
+        return std::nullopt;
+    }
+    Metric metric = Metric::accuracy;
+    readJsonValue(memberOrNull(json, "target_metric"), metric);
+    if (!summary.final.averagedModelAttainable) {
+        return metric == Metric::accuracy ? summary.final.metrics.workerAccuracyMean : std::nullopt;
+    }
+    return metric == Metric::accuracy ? summary.evaluation->accuracy : summary.evaluation->balancedAccuracy;
+}
+
 /// The arguments of summaryJson().
 struct SummarySource {
     const Scenario& scenario;
@@ -365,6 +380,18 @@ SummaryKey memberKey(const char* name, T Summary::*member)
             [member](const SortedJson& json, SummaryFile& file) { readJsonValue(json, file.summary.*member); }};
 }
 
+/// Like memberKey(), for a list of numbers.
+template <class T>
+SummaryKey listKey(const char* name, std::vector<T> Summary::*member)
+{
+    return {name, [member](const SummarySource& s) { return Json(s.summary.*member); },
+            [member](const SortedJson& json, SummaryFile& file) {
+                for (std::size_t i = 0; json.is_array() && i < json.size(); ++i) {
+                    readJsonValue(json[i], (file.summary.*member).emplace_back());
+                }
+            }};
+}
+
 /// Returns the keys in the order in which they are written and read.
 const std::vector<SummaryKey>& summaryKeys()
 {
@@ -387,13 +414,22 @@ const std::vector<SummaryKey>& summaryKeys()
          [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.failure); }},
         {"warnings", [](Source s) { return warningsJson(s.scenario, s.summary); }, readSummaryWarnings},
         {"final", [](Source s) { return finalMetrics(s.summary.final.metrics); }, readFinalMetrics},
-        {"mean_model_could_exist", [](Source s) { return s.summary.final.averagedModelAttainable; }},
+        {"mean_model_could_exist", [](Source s) { return s.summary.final.averagedModelAttainable; },
+         [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.final.averagedModelAttainable); }},
+        memberKey("score", &Summary::score),
+        memberKey("validation_score", &Summary::validationScore),
+        {"extra_seconds", [](Source s) { return s.summary.extraTransfer.seconds; },
+         [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.extraTransfer.seconds); }},
+        {"extra_bytes", [](Source s) { return s.summary.extraTransfer.bytes; },
+         [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.extraTransfer.bytes); }},
         memberKey("target", &Summary::target),
         {"target_metric", [](Source s) { return nameOf(s.scenario.evaluation.metric); }},
         memberKey("time_to_target_s", &Summary::timeToTargetS),
         memberKey("bytes_to_target", &Summary::bytesToTarget),
         memberKey("steps_to_target", &Summary::stepsToTarget),
+        memberKey("messages_to_target", &Summary::messagesToTarget),
         {"evaluation", [](Source s) { return evaluationJson(s.summary.evaluation); }, readEvaluation},
+        memberKey("evaluated_worker", &Summary::evaluatedWorker),
         {"topology", [](Source s) { return topologySummaryJson(s.scenario, s.summary); }},
         {"mean_model_accuracy",
          [](Source s) { return s.summary.meanModelAccuracy ? Json(*s.summary.meanModelAccuracy) : omitted(); },
@@ -407,8 +443,8 @@ const std::vector<SummaryKey>& summaryKeys()
         {"inspection", [](Source s) { return s.inspection ? inspectionJson(*s.inspection) : omitted(); },
          [](Value json, SummaryFile& file) { file.inspection = parseInspection(json); }},
         {"exchanges", [](Source s) { return exchangeTotals(s.summary.exchanges); }},
-        {"bytes_by_node", [](Source s) { return s.summary.bytesByNode; }},
-        {"busy_s_by_node", [](Source s) { return s.summary.busySByNode; }},
+        listKey("bytes_by_node", &Summary::bytesByNode),
+        listKey("busy_s_by_node", &Summary::busySByNode),
         memberKey("rejected_messages", &Summary::rejectedMessages),
         memberKey("sum_weight_lost", &Summary::sumWeightLost),
         {"sum_weights", [](Source s) { return sumWeightsJson(s.summary.weights); }},
@@ -455,6 +491,9 @@ std::optional<SummaryFile> parseSummary(const std::string& text)
         if (key.read) {
             key.read(memberOrNull(json, key.name), file);
         }
+    }
+    if (!json.contains("score")) {
+        file.summary.score = legacyScore(json, file.summary);
     }
     // The states of a run in progress precede `finished` in the enum.
     return file.summary.outcome >= RunState::finished ? std::optional(std::move(file)) : std::nullopt;

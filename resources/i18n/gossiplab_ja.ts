@@ -1443,84 +1443,8 @@
         <translation>まだ最後まで終わった実験がありません。</translation>
     </message>
     <message>
-        <source>Nobody reached %1. %2 came closest, with %3.</source>
-        <translation>どの方式も目標 %1 に届きませんでした。最も近かったのは%2の %3 です。</translation>
-    </message>
-    <message>
-        <source>Gossip did not get there: %1 reached %2 after %3 s, no gossip did.</source>
-        <translation>ゴシップ型の方式は目標に届きませんでした：%1は %2 まで%3秒でした。</translation>
-    </message>
-    <message>
-        <source>Gossip was not the fastest: %1 reached %2 after %3 s, the best gossip, %4, after %5 s.</source>
-        <translation>ゴシップ型は最速ではありません：%1が目標 %2 まで%3秒、ゴシップ型で最も速い%4は%5秒でした。</translation>
-    </message>
-    <message>
-        <source>%1 and %2 were equally fast: %3 after %4 s.</source>
-        <translation>%1と%2は同じ速さでした：目標 %3 まで%4秒。</translation>
-    </message>
-    <message>
-        <source>%1 was the fastest on average, %2 after %3 s, but the difference to %4 (%5 s) is within the spread of the seeds.</source>
-        <translation>平均では%1が最速（目標 %2 まで%3秒）ですが、%4（%5秒）との差は誤差の範囲です。</translation>
-    </message>
-    <message>
-        <source>%1 was the fastest on average, %2 after %3 s, but the differences to %4 others, first of all %5 (%6 s), are within the spread of the seeds.</source>
-        <translation>平均では%1が最速（目標 %2 まで%3秒）ですが、%5（%6秒）など%4方式との差は誤差の範囲です。</translation>
-    </message>
-    <message>
-        <source>Only %1 reached %2, after %3 s.</source>
-        <translation>目標 %2 に届いたのは%1だけです（%3秒）。</translation>
-    </message>
-    <message>
-        <source>%1 was the fastest: %2 after %3 s, %4 times as fast as %5.</source>
-        <translation>%1が%3秒で最速（目標 %2）。%5より%4倍速く届きました。</translation>
-    </message>
-    <message>
-        <source>%1 was the fastest: %2 after %3 s, %4 times as fast as %5, with %6 times its traffic.</source>
-        <translation>%1が%3秒で最速（目標 %2）。%5より%4倍速く、通信量は約%6倍。</translation>
-    </message>
-    <message>
         <source>%1 lost %2 of its time waiting for others, %3 lost %4.</source>
         <translation>%1は時間の %2 を待つことに費やしました（%3は %4）。</translation>
-    </message>
-    <message>
-        <source>With %1 the server&apos;s line was in use for %2 of the time.</source>
-        <translation>%1では、中央サーバーの回線が時間の %2 の間ふさがっていました。</translation>
-    </message>
-    <message>
-        <source>With %1 the busiest machine&apos;s line was in use for %2 of the time.</source>
-        <translation>%1では、最も忙しい計算機の回線が時間の %2 の間ふさがっていました。</translation>
-    </message>
-    <message>
-        <source>For that %1 sent %2, %3 times as much as %4.</source>
-        <translation>その代わり%1が送ったデータ量は %2 で、%4の%3倍です。</translation>
-    </message>
-    <message>
-        <source>%1 ends at %2, %3 points below %4.</source>
-        <translation>%1の最終正解率は %2 で、%4より%3ポイント下です。</translation>
-    </message>
-    <message>
-        <source>%1 lost neither in traffic nor in final accuracy.</source>
-        <translation>%1は、通信量でも最終正解率でも負けていません。</translation>
-    </message>
-    <message>
-        <source>%1 got there with %2 of %3 seeds only.</source>
-        <translation>%1が目標に届いたのは、乱数の種%3個のうち%2個だけです。</translation>
-    </message>
-    <message>
-        <source>Least traffic until then: %1 with %2, but %3 (%4) is within the spread of the seeds.</source>
-        <translation>目標までの通信量が最も少ないのは%1（%2）ですが、%3（%4）との差は誤差の範囲です。</translation>
-    </message>
-    <message>
-        <source>Least traffic until then: %1 with %2.</source>
-        <translation>目標までの通信量が最も少ないのは%1（%2）です。</translation>
-    </message>
-    <message>
-        <source>Best final accuracy: %1 with %2, but %3 (%4) is within the spread of the seeds.</source>
-        <translation>最終正解率が最も高いのは%1（%2）ですが、%3（%4）との差は誤差の範囲です。</translation>
-    </message>
-    <message>
-        <source>Best final accuracy: %1 with %2.</source>
-        <translation>最終正解率が最も高いのは%1（%2）です。</translation>
     </message>
     <message>
         <source>The race was stopped before all runs came to their end.</source>
@@ -1691,6 +1615,10 @@
         <translation>%1 は実験が書いたものではないので、読み込みませんでした。</translation>
     </message>
     <message>
+        <source>The predictions in %1 are missing or damaged.</source>
+        <translation>予測結果のファイル %1 がないか、壊れています。</translation>
+    </message>
+    <message>
         <source>The evaluation was given up.</source>
         <translation>測定を途中でやめました。</translation>
     </message>
@@ -1701,18 +1629,6 @@
     <message>
         <source>Distances by layer and by pair, exchanges beside expected ones and the models&apos; paths, in CSV files of their own.</source>
         <translation>層ごと・2台ごとの距離、情報交換の測定と見込み、モデルの道すじを、別のCSVファイルに記録します。</translation>
-    </message>
-    <message>
-        <source>%1 got to %2 with more seeds than anybody, after %3 s; %4 with %5 of %6, after %7 s.</source>
-        <translation>%1が最も多くの乱数の種で目標 %2 に届きました（%3秒）。%4が届いたのは%6回のうち%5回です（%7秒）。</translation>
-    </message>
-    <message>
-        <source>Everybody stopped at epoch %1: with more epochs, others may reach the goal, too.</source>
-        <translation>どの方式も%1周回で打ち切りました。周回を増やせば、ほかの方式も届くかもしれません。</translation>
-    </message>
-    <message>
-        <source>%1 cannot reach %2 however long it learns: a plant alone comes to %3 at most.</source>
-        <translation>%1はいくら学習しても%2に届きません。1工場だけでは最高で%3です。</translation>
     </message>
     <message>
         <source>How much the latency varies: every message takes a random time longer, on average 0.8 times this (half-normal, standard deviation 0.6 times this).</source>
@@ -1839,10 +1755,6 @@
         <translation>%1：UTF-8として読めません。ファイル名やフォルダー名もUTF-8にしてください</translation>
     </message>
     <message>
-        <source>%1 was the fastest: %2 after %3 s, %4 times as fast as %5, with %6 of its traffic.</source>
-        <translation>%1が%3秒で最速（目標 %2）。%5より%4倍速く、通信量は約%6。</translation>
-    </message>
-    <message>
         <source>Put cifar-10-binary.tar.gz (the binary version from its makers&apos; page) or the unpacked folder cifar-10-batches-bin into %1.</source>
         <translation>cifar-10-binary.tar.gz（作成者のページにあるバイナリー版）か、それを展開したフォルダー cifar-10-batches-bin を %1 に置いてください。</translation>
     </message>
@@ -1851,16 +1763,196 @@
         <translation>%1：%2。ファイルが削除されました</translation>
     </message>
     <message>
+        <source>%1 and %2 are tied: the difference of %3 (95 % CI %4 to %5, n = %6) is within one evaluation interval.</source>
+        <translation>%1 と %2 は同等です。差は %3（95 %信頼区間 %4～%5、n = %6）で、評価間隔1回分以内です。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 cannot be told apart, because too few runs have a result.</source>
+        <translation>結果のある実験が少ないため、%1 と %2 の優劣は判断できません。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 cannot be told apart: the difference is %3 (95 % CI %4 to %5, n = %6).</source>
+        <translation>%1 と %2 の優劣は判断できません。差は %3（95 %信頼区間 %4～%5、n = %6）です。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 cannot be told apart: the difference of %3 (95 % CI %4 to %5, n = %6) is not significant after Holm&apos;s correction for multiple comparisons.</source>
+        <translation>%1 と %2 の優劣は判断できません。差は %3（95 %信頼区間 %4～%5、n = %6）ですが、Holm 法で多重比較を補正すると有意ではありません。</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach %2 however long it trains: a site alone reaches %3 at most.</source>
+        <translation>%1 は、どれだけ学習しても %2 には届きません。1拠点だけでは最大でも %3 です。</translation>
+    </message>
+    <message>
+        <source>%1 gets no verdict: it diverged in %2 of %3 runs.</source>
+        <translation>%1 は判定の対象外です。%3 回中 %2 回の実験で発散しました。</translation>
+    </message>
+    <message>
+        <source>%1 gets no verdict: it has not learned in %2 of %3 runs.</source>
+        <translation>%1 は判定の対象外です。%3 回中 %2 回の実験で学習できていません。</translation>
+    </message>
+    <message>
+        <source>%1 leads %2 by %3 (95 % CI %4 to %5, n = %6).</source>
+        <translation>%1 は %2 より %3 優れています（95 %信頼区間 %4～%5、n = %6）。</translation>
+    </message>
+    <message>
+        <source>%1 leads %2, which missed the target, by at least %3 (95 % CI %4 to %5, n = %6).</source>
+        <translation>%1 は、目標に届かなかった %2 より少なくとも %3 優れています（95 %信頼区間 %4～%5、n = %6）。</translation>
+    </message>
+    <message>
+        <source>%1 missed the target in %2 of %3 runs: %4 stopped it after %5 s, at epoch %6.</source>
+        <translation>%1 は %3 回中 %2 回の実験で目標に届きませんでした。%4により、%5 秒、%6 エポックで停止しました。</translation>
+    </message>
+    <message>
+        <source>%1 more cannot be told apart from %2 either.</source>
+        <translation>ほかの %1 件も、%2 との優劣は判断できません。</translation>
+    </message>
+    <message>
+        <source>%1 never communicated in %2 of %3 runs: its workers trained alone until the final averaging.</source>
+        <translation>%1 は %3 回中 %2 回の実験で一度も通信していません。最後の平均化まで、各PCが単独で学習しました。</translation>
+    </message>
+    <message>
+        <source>%1 seeds were run. Tables show their mean with its 95 % confidence interval (CI), and the thin lines on bars their range.</source>
+        <translation>%1 個のシードで実行しました。表は平均とその95 %信頼区間を、棒グラフの細い線は最小から最大までの範囲を示します。</translation>
+    </message>
+    <message>
+        <source>%1%2: %3 is best, with %4.</source>
+        <translation>%1%2：%3 が最良で、%4 です。</translation>
+    </message>
+    <message>
+        <source>%1%2: %4 for %3.</source>
+        <translation>%1%2：%3 は %4 です。</translation>
+    </message>
+    <message>
+        <source>%1%2: %4 for %3; no other has a comparable result.</source>
+        <translation>%1%2：%3 は %4 です。ほかに比較できる結果はありません。</translation>
+    </message>
+    <message>
+        <source>%1%2: from %4 for %3 to %6 for %5.</source>
+        <translation>%1%2：%3 の %4 から、%5 の %6 までの範囲です。</translation>
+    </message>
+    <message>
+        <source>%1%2: no clear winner, from %4 for %3 to %6 for %5.</source>
+        <translation>%1%2：明確な最良はありません。%3 の %4 から、%5 の %6 までの範囲です。</translation>
+    </message>
+    <message>
+        <source>%1%2: no winner, because none has a result with every seed.</source>
+        <translation>%1%2：すべてのシードで結果が得られた候補がないため、最良は決められません。</translation>
+    </message>
+    <message>
+        <source>%1, chosen on the validation set, scores %2 on the test set.</source>
+        <translation>検証データで選んだ %1 の、テストデータでの値は %2 です。</translation>
+    </message>
+    <message>
+        <source>%1; clear winner</source>
+        <translation>%1（明確に最良）</translation>
+    </message>
+    <message>
+        <source>%1; no clear winner</source>
+        <translation>%1（明確な最良はなし）</translation>
+    </message>
+    <message>
+        <source>Balanced validation accuracy</source>
+        <translation>検証データのクラス平均正解率</translation>
+    </message>
+    <message>
+        <source>Final accuracy</source>
+        <translation>最終正解率</translation>
+    </message>
+    <message>
+        <source>Final balanced accuracy</source>
+        <translation>最終のクラス平均正解率</translation>
+    </message>
+    <message>
+        <source>No run reached the target accuracy of %1.</source>
+        <translation>目標正解率 %1 に届いた実験はありません。</translation>
+    </message>
+    <message>
+        <source>No winner is named: the settings differ in “%1”, so they are not measured alike.</source>
+        <translation>設定によって「%1」が異なり、同じ基準で測っていないため、最良は判定しません。</translation>
+    </message>
+    <message>
+        <source>No winner is named: the settings ran on different data, so a better result may only mean an easier test.</source>
+        <translation>設定によってデータが異なるため、最良は判定しません。結果が良いのは、テストが易しいだけの可能性があります。</translation>
+    </message>
+    <message>
+        <source>Only %1 seeds were run, which is too few to estimate the run-to-run variance.</source>
+        <translation>シードは %1 個だけで、実験ごとのばらつきを見積もるには足りません。</translation>
+    </message>
+    <message>
+        <source>The learning rates were not tuned, which can change the order; “gossiplab-cli race --tune” tunes every protocol alike.</source>
+        <translation>学習率を調整していないため、調整すると順位が変わる可能性があります。「gossiplab-cli race --tune」を使うと、すべての方式を同じ方法で調整できます。</translation>
+    </message>
+    <message>
+        <source>The stronger the color, the better; a clear winner has a frame.</source>
+        <translation>色が濃いほど良い結果です。明確に最良の設定には枠が付きます。</translation>
+    </message>
+    <message>
+        <source>There are %1 more such cases.</source>
+        <translation>同様のものが、ほかに %1 件あります。</translation>
+    </message>
+    <message>
+        <source>There is no result that could be ranked.</source>
+        <translation>順位を付けられる結果がありません。</translation>
+    </message>
+    <message>
+        <source>There is no verdict: each candidate diverged or did not learn.</source>
+        <translation>すべての候補が発散したか学習できなかったため、判定できません。</translation>
+    </message>
+    <message>
+        <source>These runs have no validation scores, so the choice was made on the test set and its result is optimistic.</source>
+        <translation>検証データでの値がないため、テストデータで選びました。この結果は実際より良く見えます。</translation>
+    </message>
+    <message>
+        <source>Time to target</source>
+        <translation>目標到達までの時間</translation>
+    </message>
+    <message>
+        <source>Traffic to target</source>
+        <translation>目標到達までの通信量</translation>
+    </message>
+    <message>
+        <source>Validation accuracy</source>
+        <translation>検証データの正解率</translation>
+    </message>
+    <message>
+        <source>With %1 the busiest worker&apos;s link was in use for %2 of the time.</source>
+        <translation>%1 では、最も混雑したPCの回線が全体の %2 の時間、使用中でした。</translation>
+    </message>
+    <message>
+        <source>With %1 the server&apos;s link was in use for %2 of the time.</source>
+        <translation>%1 では、サーバーの回線が全体の %2 の時間、使用中でした。</translation>
+    </message>
+    <message>
+        <source>With fewer than three seeds, run-to-run variance is unknown, so no winner is named.</source>
+        <translation>シードが3個未満では実験ごとのばらつきが分からないため、最良は判定しません。</translation>
+    </message>
+    <message>
+        <source>a stall</source>
+        <translation>学習の停滞</translation>
+    </message>
+    <message>
+        <source>an unrecorded cause</source>
+        <translation>記録のない原因</translation>
+    </message>
+    <message>
+        <source>the epoch limit</source>
+        <translation>エポック数の上限</translation>
+    </message>
+    <message>
+        <source>the step limit</source>
+        <translation>ステップ数の上限</translation>
+    </message>
+    <message>
+        <source>the time limit</source>
+        <translation>時間の上限</translation>
+    </message>
+    <message>
+        <source>“%1” had no effect: runs that differ only in it have the same results.</source>
+        <translation>「%1」は結果に影響しませんでした。この項目だけが異なる実験の結果は同じです。</translation>
+    </message>
+    <message>
         <source>Nothing is decided yet: only %1 of %2 protocols came to the end of a run.</source>
         <translation>まだ勝敗は決まっていません。最後まで終わった実験があるのは %2 方式のうち %1 方式だけです。</translation>
-    </message>
-    <message>
-        <source>Nobody reached %1: all runs failed.</source>
-        <translation>どの方式も目標 %1 に届きませんでした。すべての実験が失敗しました。</translation>
-    </message>
-    <message>
-        <source>All runs failed.</source>
-        <translation>すべての実験が失敗しました。</translation>
     </message>
     <message>
         <source>%1, line %2: a quote opens a cell, and none closes it</source>
@@ -2217,10 +2309,6 @@
     <message>
         <source>training.augment.shift: %1 would leave little of pictures of %2 × %3 pixels; allowed: 0 (none) to %4</source>
         <translation>training.augment.shift：%1 では %2 × %3 画素の画像がほとんど残りません。使えるのは0（なし）～%4です</translation>
-    </message>
-    <message>
-        <source>The goal and the mean model&apos;s accuracy are balanced: each class counts the same, however many pictures it has. Those of the machines&apos; own models are not.</source>
-        <translation>目標と平均モデルの正解率は、枚数によらずどの種類も同じ重みで数えています。計算機の手元のモデルの正解率は、全体に対する割合のままです。</translation>
     </message>
     <message>
         <source>The final accuracy is balanced: each class counts the same, however many samples it has. The accuracy of the local models is not.</source>
@@ -2819,14 +2907,6 @@
         <translation>dataset.partition：計算機%1に学習用画像が1枚も渡りません。種類を渡すか、枚数（dataset.train_limit）を増やすか、別の配り方にしてください</translation>
     </message>
     <message>
-        <source>On average a machine that learns alone is right on %1 of the test pictures, with its own model; with %2 on %3.</source>
-        <translation>計算機の手元のモデルは、単独で学習するとテスト用画像の平均%1に正解し、%2では%3に正解します。</translation>
-    </message>
-    <message>
-        <source>One seed only: what others would give is not known.</source>
-        <translation>乱数の種は1個だけです。ほかの種でどうなるかはわかりません。</translation>
-    </message>
-    <message>
         <source>%1: %2 is no class&apos;s number; allowed: numbers from 0</source>
         <translation>%1：%2 は種類の番号ではありません。使えるのは0からの番号です</translation>
     </message>
@@ -2879,8 +2959,20 @@
         <translation>%1：%2 は使えません。[0.01, 0.1] のような値の一覧か、{&quot;from&quot;: 0.01, &quot;to&quot;: 1, &quot;count&quot;: 5, &quot;scale&quot;: &quot;log&quot;} のような範囲にしてください</translation>
     </message>
     <message>
-        <source>%1 holds a run of another sweep; choose another folder</source>
-        <translation>%1 には別の条件振りの実験が入っています。別のフォルダーを選んでください</translation>
+        <source>%1 holds a run of another experiment; choose another folder</source>
+        <translation>%1 には別の比較の実験が入っています。別のフォルダーを選んでください</translation>
+    </message>
+    <message>
+        <source>%1 used other data than the runs before it, so they cannot be compared</source>
+        <translation>%1 はそれまでの実験と異なるデータを使っているため、比較できません</translation>
+    </message>
+    <message>
+        <source>The data have changed since the runs in %1 were made; restore them or choose another folder</source>
+        <translation>%1 の実験のあとでデータが変わっています。データを元に戻すか、別のフォルダーを選んでください</translation>
+    </message>
+    <message>
+        <source>%1 decides how results are measured, so it must be the same for all runs; set it in the scenario</source>
+        <translation>%1 は結果の測り方を決める項目なので、実験ごとに変えることはできません。実験条件で設定してください</translation>
     </message>
     <message>
         <source>The specification is %1; allowed: an object such as {&quot;scenario&quot;: &quot;two-plants&quot;, &quot;keys&quot;: {&quot;protocol.probability&quot;: [0.01, 0.1]}}</source>
@@ -2969,46 +3061,6 @@
     <message>
         <source>Of %1 settings, the best %2 ran to the end.</source>
         <translation>%1通りの設定のうち、良いほうの%2通りを最後まで実験しました。</translation>
-    </message>
-    <message>
-        <source>No setting reached %1.</source>
-        <translation>目標 %1 に届いた設定はありませんでした。</translation>
-    </message>
-    <message>
-        <source>Closest together at the end: %1, at a distance of %2.</source>
-        <translation>最後にモデルのばらつきが最も小さいのは%1（%2）です。</translation>
-    </message>
-    <message>
-        <source>Soonest at %1: %2, after %3 s.</source>
-        <translation>目標 %1 に最も早く届いたのは%2（%3秒）です。</translation>
-    </message>
-    <message>
-        <source>Least traffic until %1: %2, with %3.</source>
-        <translation>目標 %1 までの通信量が最も少ないのは%2（%3）です。</translation>
-    </message>
-    <message>
-        <source>Most accurate at the end: %1, with %2.</source>
-        <translation>最終正解率が最も高いのは%1（%2）です。</translation>
-    </message>
-    <message>
-        <source>One seed does not show what is chance: run the best settings with several.</source>
-        <translation>乱数の種が1つでは、偶然の差かどうか分かりません。良い設定を、いくつかの種で実験してください。</translation>
-    </message>
-    <message>
-        <source>That is clear: no other setting comes within the spread of its seeds.</source>
-        <translation>この差は明らかです。誤差の範囲に入る設定は、ほかにありません。</translation>
-    </message>
-    <message>
-        <source>That is not clear. Other settings within the spread of its seeds: %1.</source>
-        <translation>この差は明らかではありません。誤差の範囲に入る設定が、ほかに%1通りあります。</translation>
-    </message>
-    <message>
-        <source>With %1 of %2 seeds alone the same setting comes first.</source>
-        <translation>乱数の種を1つずつ見ると、%2個のうち%1個で同じ設定が1位です。</translation>
-    </message>
-    <message>
-        <source>In %1 of %2 runs the training diverged.</source>
-        <translation>%2回のうち%1回の実験で、学習が発散しました。</translation>
     </message>
     <message>
         <source>%1 runs equal others: what differs in them does not count for their protocol.</source>
@@ -3187,14 +3239,6 @@
         <translation>%1では、残りの計算機がふだんの速さで学習を続けました。%2では、ふだんの%3に落ちました。</translation>
     </message>
     <message>
-        <source>Gossip was not the most accurate: %1 ended at %2, the best gossip, %3, at %4.</source>
-        <translation>正解率ではゴシップ方式が負けました。最終の正解率は%1が%2、ゴシップで最もよい%3は%4です。</translation>
-    </message>
-    <message>
-        <source>Gossip did not send the least: until the goal %1 needed %2, the best gossip, %3, %4.</source>
-        <translation>データ量ではゴシップ方式が負けました。目標までに送った量は%1が%2、ゴシップで最も少ない%3は%4です。</translation>
-    </message>
-    <message>
         <source>Everything goes through the server: it takes part in %1 of all messages.</source>
         <translation>すべてのやり取りがサーバーを通ります。全メッセージの%1にサーバーが関わりました。</translation>
     </message>
@@ -3217,10 +3261,6 @@
     <message>
         <source>Only one seed was run. Another one, with other first steps and other partners, gives other figures; how far apart they lie is not known.</source>
         <translation>乱数の種は1つだけです。種を変えると、学習の始まりも情報交換の相手も変わり、結果も変わります。どのくらい変わるかは分かりません。</translation>
-    </message>
-    <message>
-        <source>%1 seeds were run. Shown are their mean and, below it, the least and the largest; a further seed may lie outside.</source>
-        <translation>乱数の種を%1通り試しました。示したのは平均と、その下に最小と最大です。別の種では、この範囲を外れることもあります。</translation>
     </message>
     <message>
         <source>How quickly do %1 machines agree when each tells others its numbers?</source>
@@ -3257,10 +3297,6 @@
     <message>
         <source>not learned</source>
         <translation>学習不成立</translation>
-    </message>
-    <message>
-        <source>With %1 the model has not learned in %2 of %3 runs.</source>
-        <translation>%1では、%3回のうち%2回でモデルが学習できていません。</translation>
     </message>
     <message>
         <source>Report of a run on synthetic data</source>
@@ -3495,24 +3531,8 @@
         <translation>なし</translation>
     </message>
     <message>
-        <source>%1; others within the spread</source>
-        <translation>%1（ほかも誤差の範囲）</translation>
-    </message>
-    <message>
         <source>by no method</source>
         <translation>どの方式も届かず</translation>
-    </message>
-    <message>
-        <source>Soonest at %1</source>
-        <translation>%1に最も早く到達</translation>
-    </message>
-    <message>
-        <source>Least data until then</source>
-        <translation>それまでのデータ量が最少</translation>
-    </message>
-    <message>
-        <source>Best accuracy at the end</source>
-        <translation>最終の正解率が最高</translation>
     </message>
     <message>
         <source>Time, traffic, quality</source>
@@ -3549,6 +3569,14 @@
     <message>
         <source>Model made of all</source>
         <translation>統合モデル</translation>
+    </message>
+    <message>
+        <source>Each alone (mean)</source>
+        <translation>単独学習（平均）</translation>
+    </message>
+    <message>
+        <source>Each worker trained alone, so the result is the mean over their own models. The mistakes, the results by class and the exported model are those of worker %1.</source>
+        <translation>各計算機が単独で学習したため、結果は各モデルの成績の平均です。誤判定、クラス別の成績、保存するモデルは計算機 %1 のものです。</translation>
     </message>
     <message>
         <source>A machine&apos;s own</source>
@@ -3593,6 +3621,14 @@
     <message>
         <source>%1 messages, of which %2 were lost</source>
         <translation>メッセージ%1件、うち消失%2件</translation>
+    </message>
+    <message>
+        <source>including %1 to upload the data</source>
+        <translation>データのアップロード %1 を含む</translation>
+    </message>
+    <message>
+        <source>including %1 for the final averaging</source>
+        <translation>最後のモデル平均化 %1 を含む</translation>
     </message>
     <message>
         <source>Accuracy at the end</source>
@@ -3689,6 +3725,10 @@
     <message>
         <source>Real time that it took</source>
         <translation>計算にかかった実時間</translation>
+    </message>
+    <message>
+        <source>Real time, summed over the runs</source>
+        <translation>計算にかかった実時間（全実験の合計）</translation>
     </message>
     <message>
         <source>This line repeats it. The scenario is inside this file, too: “gossiplab-cli show” prints it.</source>
@@ -4119,6 +4159,10 @@
         <translation>モデルは学習できていません。</translation>
     </message>
     <message>
+        <source>The models have not learned: no worker has one that is clearly better than always answering the majority class.</source>
+        <translation>モデルは学習できていません。どの計算機のモデルも、最も多いクラスを常に答える場合と比べて明らかに良いとはいえません。</translation>
+    </message>
+    <message>
         <source>The model has not learned: it answers “%1” for %2 of %3 test samples, whatever their class.</source>
         <translation>モデルは学習できていません。実際のクラスにかかわらず、テストデータ%3件のうち%2件を「%1」と判定しています。</translation>
     </message>
@@ -4187,8 +4231,8 @@
         <translation>それまでのデータ量［%1］</translation>
     </message>
     <message>
-        <source>This line repeats it, with sweep.json from the search&apos;s folder. The scenario of the best setting is inside this file: “gossiplab-cli show” prints it.</source>
-        <translation>探索のフォルダーにある sweep.json と次のコマンドで、同じ探索を繰り返せます。いちばん良い設定の実験条件はこのファイルの中に入っていて、gossiplab-cli show で取り出せます。</translation>
+        <source>This line repeats it, with the plan file from the search&apos;s folder. The scenario of the best setting is inside this file: “gossiplab-cli show” prints it.</source>
+        <translation>探索のフォルダーにある計画のファイルと次のコマンドで、同じ探索を繰り返せます。いちばん良い設定の実験条件はこのファイルの中に入っていて、gossiplab-cli show で取り出せます。</translation>
     </message>
     <message>
         <source>The best of many.</source>
@@ -4217,10 +4261,6 @@
     <message>
         <source>No run of the sweep in %1 has come to its end yet; there is nothing to report.</source>
         <translation>%1 の探索では、まだどの実験も最後まで進んでいません。報告できるものがありません。</translation>
-    </message>
-    <message>
-        <source>Closest together at the end</source>
-        <translation>最後のばらつきが最小</translation>
     </message>
     <message>
         <source>Data sent until %1</source>
@@ -4257,10 +4297,6 @@
     <message>
         <source>by any setting</source>
         <translation>どの設定も届かず</translation>
-    </message>
-    <message>
-        <source>The stronger the colour, the better; the best has a frame.</source>
-        <translation>色が強いほど良い結果です。枠で囲んだものが1位です。</translation>
     </message>
     <message>
         <source>The best %1 of %2 settings.</source>
@@ -5905,6 +5941,10 @@
         <translation>全台（仮定）</translation>
     </message>
     <message>
+        <source>Each alone</source>
+        <translation>単独学習</translation>
+    </message>
+    <message>
         <source>Balanced</source>
         <translation>種類を均等に数えた値</translation>
     </message>
@@ -7170,6 +7210,10 @@ Hキーで復旧します。</translation>
         <translation>統合モデル</translation>
     </message>
     <message>
+        <source>First worker&apos;s model</source>
+        <translation>先頭の計算機のモデル</translation>
+    </message>
+    <message>
         <source>Something else is still being written. Try again in a moment.</source>
         <translation>ほかの書き出しが続いています。少し待ってからもう一度お試しください。</translation>
     </message>
@@ -7718,6 +7762,10 @@ their mean</source>
     <message>
         <source>If all models were collected</source>
         <translation>全台を集めた場合（仮定）</translation>
+    </message>
+    <message>
+        <source>Each alone (mean)</source>
+        <translation>単独学習（平均）</translation>
     </message>
     <message>
         <source>Single lines disturbed</source>
@@ -9362,8 +9410,8 @@ Predicted for exchanges alone: %2</source>
         <translation>この実験をそのまま繰り返すコマンド（%1文字）をコピーしました。端末に貼り付けて実行できます。</translation>
     </message>
     <message>
-        <source>A race is going on. End it first; then a run has all cores.</source>
-        <translation>方式比較の途中です。終えてから始めると、実験が全コアを使えます。</translation>
+        <source>A comparison is running. End it first; you can resume it later.</source>
+        <translation>比較を実行中です。先に終えてください。あとで再開できます。</translation>
     </message>
     <message>
         <source>%1 Until that is mended nothing starts and nothing is saved.</source>
@@ -9408,10 +9456,6 @@ Predicted for exchanges alone: %2</source>
     <message>
         <source>A study is running. Wait until the study has finished, or cancel it.</source>
         <translation>効果検証を実行中です。終わるのを待つか、中断してください。</translation>
-    </message>
-    <message>
-        <source>A search is going on. End it first; it can go on later from where it was.</source>
-        <translation>最適な設定を探しています。先に終えてください。あとで続きから再開できます。</translation>
     </message>
     <message>
         <source>Where runs are written</source>
@@ -9841,15 +9885,11 @@ What was recorded until then is kept.</source>
         <translation>実験を続ける</translation>
     </message>
     <message>
-        <source>A study is running. End it? You can resume it later.</source>
-        <translation>効果検証を実行中です。中断しますか。後で再開できます。</translation>
+        <source>A comparison is running. End it? You can resume it later.</source>
+        <translation>比較を実行中です。終えますか？ あとで再開できます。</translation>
     </message>
     <message>
-        <source>A race is going on. End it?</source>
-        <translation>方式比較が続いています。終えますか？</translation>
-    </message>
-    <message>
-        <source>Keep racing</source>
+        <source>Keep comparing</source>
         <translation>比較を続ける</translation>
     </message>
     <message>
@@ -9861,14 +9901,6 @@ What was recorded until then is kept.</source>
 %1</source>
         <translation>ここまでの記録はフォルダーに残ります。
 %1</translation>
-    </message>
-    <message>
-        <source>A search is going on. End it?</source>
-        <translation>最適な設定を探しています。終えますか？</translation>
-    </message>
-    <message>
-        <source>Keep searching</source>
-        <translation>続ける</translation>
     </message>
     <message>
         <source>End the recording here? The other PCs go on with the run.</source>
@@ -10183,6 +10215,10 @@ messages</source>
         <translation> ステップ</translation>
     </message>
     <message>
+        <source> s</source>
+        <translation> 秒</translation>
+    </message>
+    <message>
         <source> epochs</source>
         <translation> 周回</translation>
     </message>
@@ -10307,12 +10343,12 @@ messages</source>
         <translation>比較を終えています</translation>
     </message>
     <message>
-        <source>Under way</source>
-        <translation>進行中です</translation>
+        <source>%1 of %2 runs</source>
+        <translation>%2 回中 %1 回</translation>
     </message>
     <message>
-        <source>about %1 left</source>
-        <translation>残りおよそ %1</translation>
+        <source>%1, about %2 left</source>
+        <translation>%1、残りおよそ %2</translation>
     </message>
     <message>
         <source>Who reaches the goal first?</source>
@@ -10321,6 +10357,10 @@ messages</source>
     <message>
         <source>Which protocol ends most accurate?</source>
         <translation>最終正解率が最も高いのはどの方式でしょう。</translation>
+    </message>
+    <message>
+        <source>Effective settings</source>
+        <translation>実際の設定</translation>
     </message>
     <message>
         <source>Let protocols race</source>
@@ -10355,16 +10395,24 @@ messages</source>
         <translation>中止</translation>
     </message>
     <message>
-        <source>Conditions</source>
-        <translation>条件</translation>
+        <source>Resume the race</source>
+        <translation>比較を再開する</translation>
     </message>
     <message>
-        <source>One slow, 100 Mbit/s, 20 ms</source>
-        <translation>1台だけ低速、100 Mbit/s、20 ms</translation>
+        <source>Open…</source>
+        <translation>開く…</translation>
     </message>
     <message>
-        <source>As the scenario says</source>
-        <translation>実験条件のとおり</translation>
+        <source>Open the folder of a race</source>
+        <translation>方式比較のフォルダーを開く</translation>
+    </message>
+    <message>
+        <source>%1 is not the folder of a race.</source>
+        <translation>%1 は方式比較のフォルダーではありません。</translation>
+    </message>
+    <message>
+        <source>Tune learning rates</source>
+        <translation>学習率を調整</translation>
     </message>
     <message>
         <source>Clock</source>
@@ -10491,8 +10539,20 @@ messages</source>
         <translation>どの方式を比べるかを選びます。最初は4方式で、ほかの方式も加えられます。</translation>
     </message>
     <message>
-        <source>Under which conditions they race. The usual ones have one machine four times slower than the others and an ordinary line between them.</source>
-        <translation>どの条件で比べるかを選びます。標準の条件では、1台だけ4倍遅く、回線はふつうの速さです。</translation>
+        <source>Each protocol tries 1, 0.3 and 3 times the scenario&apos;s learning rate with the first seed, and keeps the one that is best on validation data. This takes two more runs per protocol.</source>
+        <translation>各方式が最初のシードで実験条件の1倍、0.3倍、3倍の学習率を試し、検証データで最も良いものを使います。実験が方式ごとに2回増えます。</translation>
+    </message>
+    <message>
+        <source>Open an earlier race</source>
+        <translation>前の方式比較を開く</translation>
+    </message>
+    <message>
+        <source>Shows a race that was run before, also by gossiplab-cli. If it is incomplete, it can be resumed.</source>
+        <translation>以前の方式比較を表示します。gossiplab-cli で実行したものも開けます。途中のものは再開できます。</translation>
+    </message>
+    <message>
+        <source>Executes the runs that are missing. Those that have ended are kept.</source>
+        <translation>残りの実験を実行します。終わった実験の結果はそのまま使います。</translation>
     </message>
     <message>
         <source>Virtual time models how long steps and transfers take, so that speeds can be compared. Real time shares this PC&apos;s cores among all workers and says little about speed.</source>
@@ -10651,6 +10711,18 @@ messages</source>
     <message>
         <source>If all were collected</source>
         <translation>全台を集めた場合（仮定）</translation>
+    </message>
+    <message>
+        <source>Each alone (mean)</source>
+        <translation>単独学習（平均）</translation>
+    </message>
+    <message>
+        <source>First worker&apos;s model</source>
+        <translation>先頭の計算機のモデル</translation>
+    </message>
+    <message>
+        <source>Data sent: %1</source>
+        <translation>通信量：%1</translation>
     </message>
     <message>
         <source>after %1 sent</source>
@@ -10866,14 +10938,6 @@ balanced %1</source>
         <translation>1ステップ</translation>
     </message>
     <message>
-        <source>Study under way</source>
-        <translation>効果検証を実行中</translation>
-    </message>
-    <message>
-        <source>Wait until the study has finished, or cancel it.</source>
-        <translation>効果検証が終わるのを待つか、中断してください。</translation>
-    </message>
-    <message>
         <source>One step of every worker (F10)</source>
         <translation>全台が1回だけ学習します（F10）</translation>
     </message>
@@ -10938,12 +11002,12 @@ balanced %1</source>
         <translation>方式を比較する</translation>
     </message>
     <message>
-        <source>Race under way</source>
-        <translation>方式比較中</translation>
+        <source>Comparison under way</source>
+        <translation>比較中</translation>
     </message>
     <message>
-        <source>End the race first; then a run has all cores.</source>
-        <translation>方式比較を終えてから始めると、実験が全コアを使えます。</translation>
+        <source>End the comparison first; then a run has all cores.</source>
+        <translation>比較を終えてから始めると、実験が全コアを使えます。</translation>
     </message>
     <message>
         <source>Go on with it</source>
@@ -10956,14 +11020,6 @@ balanced %1</source>
     <message>
         <source> · about %1 left</source>
         <translation>・残り約%1</translation>
-    </message>
-    <message>
-        <source>Search under way</source>
-        <translation>設定を探しています</translation>
-    </message>
-    <message>
-        <source>End the search first; then a run has all cores.</source>
-        <translation>先に探索を終えてください。そうすれば実験が全コアを使えます。</translation>
     </message>
     <message>
         <source>Real time of the cluster  %1</source>

@@ -9,6 +9,7 @@
 #include <QTest>
 
 #include <string>
+#include <vector>
 
 namespace gossip::test {
 
@@ -18,10 +19,12 @@ inline const std::string kSmallScenario =
     "protocol": {"probability": 0.2}, "training": {"batch": 8, "learning_rate": 0.05}, "stop": {"steps": 200},
     "recording": {"every_s": 0.1}, "evaluation": {"every_s": 0.1, "samples": 100, "worker_samples": 20, "goal": 0.5}})";
 
-/// Returns a sweep specification for kSmallScenario with the JSON members \p rest, such as "keys".
+/// Returns a sweep specification for kSmallScenario with the JSON members \p rest, such as "keys". It has one
+/// seed unless they say otherwise.
 inline std::string smallSweep(const std::string& rest, const std::string& scenario = kSmallScenario)
 {
-    return "{\"scenario\": " + scenario + ", " + rest + "}";
+    const char* seeds = rest.find("\"seeds\"") == std::string::npos ? R"(, "seeds": [1], )" : ", ";
+    return "{\"scenario\": " + scenario + seeds + rest + "}";
 }
 
 /// Returns kSmallScenario without its target accuracy.
@@ -58,11 +61,25 @@ inline TrialResult rowOf(std::size_t run, double timeS, double bytes, double acc
         row.bytesToTarget = bytes;
     }
     row.bytesSent = 2.0 * bytes;
-    row.testAccuracy = accuracy;
+    row.timeS = 100.0;
+    row.messages = 1;
+    row.score = row.testAccuracy = accuracy;
     return row;
 }
 
-/// Returns sweep.csv without its last column, the only one that depends on wall-clock time.
+/// Returns the rows of a sweep with three seeds, in which all seeds of a setting have that setting's row.
+inline std::vector<TrialResult> withThreeSeeds(const std::vector<TrialResult>& settings)
+{
+    std::vector<TrialResult> rows;
+    for (const TrialResult& setting : settings) {
+        for (std::size_t seed = 0; seed < 3; ++seed) {
+            rows.emplace_back(setting).run = 3 * setting.run + seed;
+        }
+    }
+    return rows;
+}
+
+/// Returns an experiment's table without its last column, the only one that depends on wall-clock time.
 inline QByteArray withoutWallTime(const QByteArray& csv)
 {
     QByteArrayList lines = csv.split('\n');

@@ -62,7 +62,7 @@ Q_SIGNALS:
     void dataOpened(const QString& path, const QStringList& folders);
     void failed(const QString& message);
     void interruptedRunOpened(const QString& folder);
-    void raceOpened(const QString& folder);   ///< The race's scenario has already been opened.
+    void raceOpened(const QString& folder);
     void sweepOpened(const QString& folder);  ///< The edited scenario is unchanged.
     void studyOpened(const QString& folder);  ///< The edited scenario is unchanged.
 

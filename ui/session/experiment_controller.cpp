@@ -18,13 +18,14 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kSweepPollMs = 200;
+constexpr int kExperimentPollMs = 100;
 
-struct PreparedSweep {
-    std::unique_ptr<gossip::Experiment> sweep;
+struct PreparedExperiment {
+    std::unique_ptr<gossip::Experiment> experiment;
     /// This and `folder` are set if an existing folder was opened for viewing.
     std::optional<gossip::ExperimentOutcome> outcome;
     QString folder;
+    std::optional<gossip::ExperimentPlan> plan;  ///< Set if the experiment has only been planned so far.
     std::optional<gossip::Error> error;
 };
 
@@ -34,9 +35,10 @@ struct ExperimentController::Impl {
     Impl(ExperimentController* owner, DatasetLoader& loader) : controller(owner), data(loader) {}
 
     void setPhase(Phase next);
-    void prepare(std::function<PreparedSweep(const std::stop_token&)> work);
+    void prepare(std::function<PreparedExperiment(const std::stop_token&)> work);
     void begin(gossip::ExperimentPlan first, bool resumes);
-    void onPrepared(PreparedSweep prepared);
+    void beginInNewFolder(const gossip::ExperimentPlan& first);
+    void onPrepared(PreparedExperiment prepared);
     void showOutcome(gossip::ExperimentOutcome outcome);
     void poll();
     void finish();
@@ -53,7 +55,7 @@ struct ExperimentController::Impl {
     bool hasFolder = false;  ///< An experiment cannot be continued until its folder exists.
     bool isComplete = false;
     QTimer timer;
-    std::unique_ptr<gossip::Experiment> sweep;
+    std::unique_ptr<gossip::Experiment> experiment;
     std::optional<gossip::ExperimentPlan>
         pendingEstimate;  ///< The latest estimate request that has not been started yet.
     // The jobs are declared last, so that their tasks end before the other members are destroyed.
@@ -90,11 +92,11 @@ gossip::DataLoader ExperimentController::Impl::loader(const std::stop_token& sto
 }
 
 /// Runs \p work on the preparation thread and passes its result to onPrepared() on the GUI thread.
-void ExperimentController::Impl::prepare(std::function<PreparedSweep(const std::stop_token&)> work)
+void ExperimentController::Impl::prepare(std::function<PreparedExperiment(const std::stop_token&)> work)
 {
     setPhase(Phase::preparing);
     const auto onThread = [this, work = std::move(work)](const std::stop_token& stop) {
-        auto prepared = std::make_shared<PreparedSweep>(work(stop));
+        auto prepared = std::make_shared<PreparedExperiment>(work(stop));
         return [this, prepared] { onPrepared(std::move(*prepared)); };
     };
     if (const QString threadError = preparation.startCancelable(onThread); !threadError.isEmpty()) {
@@ -107,12 +109,13 @@ void ExperimentController::Impl::begin(gossip::ExperimentPlan first, bool resume
 {
     controller->cancelEstimate();
     const gossip::ExperimentOptions options{.folder = QDir::toNativeSeparators(folder).toStdString(),
-                                            .resume = resumes};
+                                            .resume = resumes,
+                                            .sideBySide = first.experiment == gossip::ExperimentKind::race};
     prepare([this, options, first = std::move(first)](const std::stop_token& stop) {
-        PreparedSweep prepared;
+        PreparedExperiment prepared;
         auto started = gossip::Experiment::start(first, loader(stop), options);
         if (started) {
-            prepared.sweep = std::move(*started);
+            prepared.experiment = std::move(*started);
         } else {
             prepared.error = started.error();
         }
@@ -120,21 +123,39 @@ void ExperimentController::Impl::begin(gossip::ExperimentPlan first, bool resume
     });
 }
 
-void ExperimentController::Impl::onPrepared(PreparedSweep prepared)
+void ExperimentController::Impl::beginInNewFolder(const gossip::ExperimentPlan& first)
+{
+    const char* prefix = first.experiment == gossip::ExperimentKind::race    ? "race-"
+                         : first.experiment == gossip::ExperimentKind::study ? "study-"
+                                                                             : "search-";
+    folder = uniqueRunFolder(first.firstScenario, prefix);
+    plan = std::make_shared<const gossip::ExperimentPlan>(first);
+    rows.clear();
+    progress = {};
+    hasFolder = false;
+    isComplete = false;
+    begin(first, false);
+}
+
+void ExperimentController::Impl::onPrepared(PreparedExperiment prepared)
 {
     if (prepared.error) {
         const bool wasStopped = phase == Phase::stopping;
         setPhase(Phase::idle);
         return wasStopped ? void() : Q_EMIT controller->failed(engineText(*prepared.error));
     }
+    if (prepared.plan) {
+        return phase == Phase::stopping ? setPhase(Phase::idle) : beginInNewFolder(*prepared.plan);
+    }
     if (prepared.outcome) {
         folder = prepared.folder;
+        progress = {};
         return showOutcome(std::move(*prepared.outcome));
     }
-    sweep = std::move(prepared.sweep);
-    plan = sweep->plan();
+    experiment = std::move(prepared.experiment);
+    plan = experiment->plan();
     if (phase == Phase::stopping) {
-        sweep->requestStop();
+        experiment->requestStop();
     } else {
         setPhase(Phase::running);
     }
@@ -142,7 +163,7 @@ void ExperimentController::Impl::onPrepared(PreparedSweep prepared)
     poll();
 }
 
-/// Displays the results of a sweep that is not running, and returns to the idle phase.
+/// Displays the results of an experiment that is not running, and returns to the idle phase.
 void ExperimentController::Impl::showOutcome(gossip::ExperimentOutcome outcome)
 {
     plan = std::make_shared<const gossip::ExperimentPlan>(std::move(outcome.plan));
@@ -155,20 +176,22 @@ void ExperimentController::Impl::showOutcome(gossip::ExperimentOutcome outcome)
 
 void ExperimentController::Impl::poll()
 {
-    if (sweep->hasEnded()) {
+    if (experiment->hasEnded()) {
         return finish();
     }
-    plan = sweep->plan();
-    rows = sweep->rows();
-    progress = sweep->progress();
+    // In this order, a run that ends meanwhile is not lost, and the plan has every run that the others name.
+    progress = experiment->progress();
+    rows = experiment->rows();
+    plan = experiment->plan();
     Q_EMIT controller->updated();
 }
 
 void ExperimentController::Impl::finish()
 {
     timer.stop();
-    const gossip::ExperimentOutcome outcome = sweep->wait();  // Does not block, because the sweep has ended.
-    sweep.reset();
+    const gossip::ExperimentOutcome outcome = experiment->wait();  // Does not block, because the experiment has ended.
+    progress = experiment->progress();
+    experiment.reset();
     const bool wasStopped = phase == Phase::stopping;
     showOutcome(outcome);
     Q_EMIT controller->ended();
@@ -211,13 +234,13 @@ ExperimentController::ExperimentController(DatasetLoader& data, QObject* parent)
     : QObject(parent),
       m_impl(std::make_unique<Impl>(this, data))
 {
-    m_impl->timer.setInterval(kSweepPollMs);
+    m_impl->timer.setInterval(kExperimentPollMs);
     connect(&m_impl->timer, &QTimer::timeout, this, [this] { m_impl->poll(); });
 }
 
 ExperimentController::~ExperimentController()
 {
-    m_impl->preparation.requestStop();  // A running sweep still loads its data with the token of its preparation.
+    m_impl->preparation.requestStop();  // A running experiment still loads its data with the token of its preparation.
 }
 
 ExperimentController::Phase ExperimentController::phase() const
@@ -269,16 +292,27 @@ void ExperimentController::start(const gossip::ExperimentPlan& plan)
     if (isActive()) {
         return;
     }
-    const char* prefix = plan.experiment == gossip::ExperimentKind::race    ? "race-"
-                         : plan.experiment == gossip::ExperimentKind::study ? "study-"
-                                                                            : "search-";
-    m_impl->folder = uniqueRunFolder(plan.firstScenario, prefix);
-    m_impl->plan = std::make_shared<const gossip::ExperimentPlan>(plan);
-    m_impl->rows.clear();
-    m_impl->progress = {};
-    m_impl->hasFolder = false;
-    m_impl->isComplete = false;
-    m_impl->begin(plan, false);
+    m_impl->beginInNewFolder(plan);
+}
+
+void ExperimentController::planAndStart(const Planner& planner)
+{
+    if (isActive()) {
+        return;
+    }
+    m_impl->prepare([this, planner](const std::stop_token& stop) {
+        PreparedExperiment prepared;
+        auto planned = planner([this, &stop](double share) {
+            m_impl->preparation.post([this, share] { Q_EMIT loadProgress(share); });
+            return !stop.stop_requested();
+        });
+        if (planned) {
+            prepared.plan = std::move(*planned);
+        } else {
+            prepared.error = planned.error();
+        }
+        return prepared;
+    });
 }
 
 void ExperimentController::runRemaining()
@@ -294,7 +328,7 @@ void ExperimentController::open(const QString& folder)
         return;
     }
     m_impl->prepare([folder](const std::stop_token&) {
-        PreparedSweep prepared;
+        PreparedExperiment prepared;
         auto outcome = gossip::readExperimentFolder(QDir::toNativeSeparators(folder).toStdString());
         if (outcome) {
             prepared.outcome = std::move(*outcome);
@@ -309,7 +343,7 @@ void ExperimentController::open(const QString& folder)
 void ExperimentController::pause()
 {
     if (m_impl->phase == Phase::running) {
-        m_impl->sweep->pause();
+        m_impl->experiment->pause();
         m_impl->setPhase(Phase::paused);
     }
 }
@@ -317,7 +351,7 @@ void ExperimentController::pause()
 void ExperimentController::resume()
 {
     if (m_impl->phase == Phase::paused) {
-        m_impl->sweep->resume();
+        m_impl->experiment->resume();
         m_impl->setPhase(Phase::running);
     }
 }
@@ -328,7 +362,7 @@ void ExperimentController::stop()
         m_impl->preparation.requestStop();
         m_impl->setPhase(Phase::stopping);
     } else if (m_impl->phase == Phase::running || m_impl->phase == Phase::paused) {
-        m_impl->sweep->requestStop();
+        m_impl->experiment->requestStop();
         m_impl->setPhase(Phase::stopping);
     }
 }

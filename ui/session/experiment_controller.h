@@ -6,6 +6,7 @@
 #include <QObject>
 #include <QString>
 
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -44,10 +45,16 @@ public:
     void estimate(const gossip::ExperimentPlan& plan);
     void cancelEstimate();
 
+    /// Makes a plan on a background thread. It reports the fraction done, and gives up when that call returns false.
+    using Planner = std::function<gossip::Result<gossip::ExperimentPlan>(const std::function<bool(double)>& progress)>;
+    /// Like start(), for a plan that depends on the data and therefore takes time to make.
+    void planAndStart(const Planner& planner);
+
 public Q_SLOTS:
-    void start(const gossip::ExperimentPlan& plan);  ///< Starts it in a new folder under runsFolder().
-    void runRemaining();                             ///< Executes the runs that are missing from folder().
-    void open(const QString& folder);                ///< Loads and displays the experiment in a folder.
+    void start(const gossip::ExperimentPlan&
+                   plan);              ///< Starts it in a new folder under runsFolder(). A race runs side by side.
+    void runRemaining();               ///< Executes the runs that are missing from folder().
+    void open(const QString& folder);  ///< Loads and displays the experiment in a folder.
     void pause();
     void resume();
     void stop();

@@ -250,12 +250,8 @@ void MainWindow::makePages()
 {
     auto* prepare = new PreparePage(m_workspace);
     connect(m_workspace, &Workspace::refused, this, [this, prepare](Workspace::Blocker error) {
-        if (error == Workspace::Blocker::race) {
-            m_blockerMessage = tr("A race is going on. End it first; then a run has all cores.");
-        } else if (error == Workspace::Blocker::sweep) {
-            m_blockerMessage = tr("A search is going on. End it first; it can go on later from where it was.");
-        } else if (error == Workspace::Blocker::study) {
-            m_blockerMessage = tr("A study is running. Wait until it has finished, or cancel it.");
+        if (error == Workspace::Blocker::experiment) {
+            m_blockerMessage = tr("A comparison is running. End it first; you can resume it later.");
         } else if (error == Workspace::Blocker::guess) {
             setPage(Page::run);
             m_blockerMessage = tr("Make your guess first.");
@@ -279,8 +275,9 @@ void MainWindow::makePages()
     auto* sweepPage = new SweepPage(m_workspace);
     m_finished = new FinishedRunsPage;
     m_compare = new ComparePages(scrollable(m_race), scrollable(sweepPage), scrollable(m_finished));
-    m_work = new OngoingWork(m_workspace, &m_race->race(), &sweepPage->sweep(), this);
+    m_work = new OngoingWork(m_workspace, this);
     m_files = new ScenarioFiles(m_workspace, m_work, this);
+    m_files->addToRecentOnStart(&m_race->race());
     m_files->addToRecentOnStart(&sweepPage->sweep());
     m_pages->addWidget(m_prepare);
     m_prepare->addWidget(scrollable(prepare, m_prepare));
@@ -290,9 +287,8 @@ void MainWindow::makePages()
     m_pages->addWidget(scrollable(results, m_pages));
     m_pages->addWidget(scrollable(makeLearn(), m_pages));
     m_status = new StatusLine(m_history, &m_race->race(), m_runPage->map()->viewport());
-    connect(&m_race->race(), &RaceController::phaseChanged, this, [this] {
-        const RaceController& race = m_race->race();
-        m_runBar->setRaceScenario(race.isActive() ? std::optional(race.scenario()) : std::nullopt);
+    connect(&m_race->race(), &ExperimentController::phaseChanged, this, [this] {
+        m_runBar->setRaceScenario(m_race->race().isActive() ? std::optional(m_race->shownScenario()) : std::nullopt);
         refreshTitle();
     });
     connect(results, &ResultsPage::startRequested, m_workspace, &Workspace::start);
@@ -309,8 +305,8 @@ void MainWindow::makePages()
         sweepPage->sweep().open(folder);
     });
     connect(m_files, &ScenarioFiles::raceOpened, this, [this](const QString& folder) {
-        m_finished->addFolders({folder});
-        showComparison(Comparison::finishedRuns);
+        showComparison(Comparison::race);
+        m_race->open(folder);
     });
     connect(results, &ResultsPage::folderComparisonRequested, this, [this](const QString& folder) {
         if (m_finished->compareWith(folder)) {
@@ -624,7 +620,7 @@ void MainWindow::refreshActions()
 
 void MainWindow::refreshTitle()
 {
-    const gossip::Scenario& scenario = m_race->race().isActive() ? m_race->race().scenario() : m_workspace->scenario();
+    const gossip::Scenario scenario = m_race->race().isActive() ? m_race->shownScenario() : m_workspace->scenario();
     const QString study = page() == Page::study ? m_study->session().title() : QString();
     setWindowTitle((study.isEmpty() ? scenarioTitle(scenario) : study) + QStringLiteral("[*]"));
     setWindowModified(m_workspace->document()->isModified());

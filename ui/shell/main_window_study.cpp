@@ -16,7 +16,6 @@ QWidget* MainWindow::makeStudy()
 {
     m_study = new StudyScreen(m_workspace);
     StudySession* session = &m_study->session();
-    m_work->trackStudy(&session->experiment());
     m_files->addToRecentOnStart(&session->experiment());
     connect(m_actions->study, &QAction::triggered, this, &MainWindow::startStudy);
     connect(m_study, &StudyScreen::startRequested, this, &MainWindow::startStudy);
@@ -33,7 +32,7 @@ QWidget* MainWindow::makeStudy()
     connect(m_files, &ScenarioFiles::studyOpened, this, [this, session](const QString& folder) {
         m_messageBar->hide();
         if (!session->open(folder)) {
-            m_messageBar->showError(tr("A study is running. Wait until it has finished, or cancel it."));
+            m_messageBar->showError(tr("A study is running. Wait until the study has finished, or cancel it."));
         }
         setPage(Page::study);
     });

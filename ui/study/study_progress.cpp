@@ -25,15 +25,6 @@ namespace {
 constexpr int kStudyProgressSteps = 1000;
 constexpr Px kStudyProgressWidth(180);
 
-double finishedShare(const gossip::ExperimentProgress& progress)
-{
-    auto finished = double(progress.ended);
-    for (const gossip::ExperimentProgress::ActiveRun& run : progress.active) {
-        finished += run.progress;
-    }
-    return progress.total == 0 ? 0.0 : finished / double(progress.total);
-}
-
 }  // namespace
 
 StudyProgress::StudyProgress(StudySession* session, QWidget* parent)
@@ -62,7 +53,9 @@ StudyProgress::StudyProgress(StudySession* session, QWidget* parent)
     connect(m_cancel, &QPushButton::clicked, m_session, &StudySession::cancel);
     connect(m_resume, &QPushButton::clicked, this, &StudyProgress::resumeRequested);
     connect(m_session, &StudySession::changed, this, &StudyProgress::refresh);
-    connect(m_session, &StudySession::progressed, this, &StudyProgress::refresh);
+    connect(&m_session->experiment(), &ExperimentController::loadProgress, this,
+            [this](double share) { m_bar->setValue(int(share * kStudyProgressSteps)); });
+    connect(&m_session->experiment(), &ExperimentController::updated, this, &StudyProgress::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &StudyProgress::refresh);
     onLanguageChange(this, [this] { refresh(); });
     refresh();
@@ -76,12 +69,11 @@ QString StudyProgress::trainingText() const
     QStringList arms;
     if (m_session->study()) {
         const gossip::StudyPage page = gossip::studyPage(*m_session->study());
-        for (const gossip::Trial& trial : plan.runs) {
-            const auto isTrial = [&trial](const auto& run) { return run.name == trial.name; };
+        for (const gossip::TrialResult& trial : progress.active) {
             // A study's protocols are in the order of its arms.
             const auto arm = std::size_t(std::find(plan.protocols.begin(), plan.protocols.end(), trial.protocol) -
                                          plan.protocols.begin());
-            if (arm < page.columns.size() && std::any_of(progress.active.begin(), progress.active.end(), isTrial)) {
+            if (arm < page.columns.size()) {
                 arms << engineText(page.columns[arm]);
             }
         }
@@ -113,9 +105,9 @@ void StudyProgress::refresh()
                         : m_session->hasResults()  ? tr("The study is unfinished, so these results are preliminary.")
                                                    : tr("The study stopped before its first result."));
     m_timeLeft->setText(isTraining ? timeLeftText() : QString());
-    const double share = isTraining || phase == Phase::stopping ? finishedShare(m_session->experiment().progress())
-                                                                : m_session->loadedShare().value_or(0.0);
-    m_bar->setValue(int(share * kStudyProgressSteps));
+    if (phase != Phase::stopping) {
+        m_bar->setValue(isTraining ? int(m_session->experiment().progress().fraction * kStudyProgressSteps) : 0);
+    }
     m_bar->setFixedWidth(kStudyProgressWidth.rounded());
     m_bar->setAccessibleName(tr("Progress of the study"));
     m_bar->setVisible(isActive);

@@ -49,6 +49,7 @@ StudySession::StudySession(Workspace* workspace, QObject* parent)
       m_workspace(workspace),
       m_experiment(workspace->datasetLoader())
 {
+    workspace->track(&m_experiment);
     connect(&m_experiment, &ExperimentController::phaseChanged, this, &StudySession::onPhaseChanged);
     connect(&m_experiment, &ExperimentController::updated, this, &StudySession::onUpdated);
     connect(&m_experiment, &ExperimentController::failed, this, [this](const QString& message) {
@@ -85,47 +86,21 @@ bool StudySession::start()
     }
     reset({});
     m_started = gossip::studyScenario(m_workspace->document()->scenario());
-    const QString threadError = m_planning.startCancelable(
-        [this, scenario = *m_started, &loader = m_workspace->datasetLoader()](const std::stop_token& stop) {
-            const auto plan = loadAndPlanStudy(scenario, loader, [this, &stop](double share) {
-                m_planning.post([this, share] {
-                    m_loadedShare = share;
-                    Q_EMIT progressed();
-                });
-                return !stop.stop_requested();
-            });
-            return [this, plan, stop] { onPlanned(plan, stop.stop_requested()); };
-        });
-    if (threadError.isEmpty()) {
-        m_loadedShare = 0.0;
-    } else {
-        Q_EMIT failed(threadError);
-    }
-    announceChange();
+    m_experiment.planAndStart([scenario = *m_started, &loader = m_workspace->datasetLoader()](const auto& progress) {
+        return loadAndPlanStudy(scenario, loader, progress);
+    });
     return true;
-}
-
-void StudySession::onPlanned(const gossip::Result<gossip::ExperimentPlan>& plan, bool wasCanceled)
-{
-    m_loadedShare.reset();
-    if (plan && !wasCanceled) {
-        m_experiment.start(*plan);
-    } else if (!wasCanceled) {
-        Q_EMIT failed(engineText(plan.error()));
-    }
-    announceChange();
 }
 
 void StudySession::cancel()
 {
     m_resumesAfterOpening = false;
-    m_planning.requestStop();
     m_experiment.stop();
 }
 
 void StudySession::resume()
 {
-    if (canResume() && !m_workspace->run()->isActive() && !m_workspace->checkExperimentActive()) {
+    if (canResume() && !m_workspace->run()->isActive() && !m_workspace->checkBlocked(Workspace::Blocker::experiment)) {
         m_resumesAfterOpening = true;
         m_experiment.open(m_folder);
     }
@@ -140,7 +115,7 @@ bool StudySession::open(const QString& folder)
     reset(absolute);
     m_isOutdated = true;
     requestRead();
-    announceChange();
+    Q_EMIT changed();
     return true;
 }
 
@@ -154,7 +129,7 @@ void StudySession::onPhaseChanged()
         m_isOutdated = true;
         requestRead();
     }
-    announceChange();
+    Q_EMIT changed();
 }
 
 void StudySession::onUpdated()
@@ -165,13 +140,6 @@ void StudySession::onUpdated()
         m_finishedRuns = finished;
         requestRead();
     }
-    Q_EMIT progressed();
-}
-
-void StudySession::announceChange()
-{
-    m_workspace->setBlocker(Workspace::Blocker::study, isActive());
-    Q_EMIT changed();
 }
 
 /// Prices matter only to data with a good class.
@@ -221,7 +189,7 @@ void StudySession::onRead(const gossip::Result<gossip::Study>& study)
     m_isOutdated = m_isOutdated && m_isReadRequested;
     if (!study) {
         Q_EMIT failed(engineText(study.error()));
-        return announceChange();
+        return Q_EMIT changed();
     }
     const bool isFirst = !m_study;
     m_study = *study;
@@ -232,7 +200,7 @@ void StudySession::onRead(const gossip::Result<gossip::Study>& study)
             m_isReadRequested = true;
         }
     }
-    announceChange();
+    Q_EMIT changed();
 }
 
 }  // namespace gossip::ui

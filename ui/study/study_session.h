@@ -33,9 +33,7 @@ public:
     [[nodiscard]] const QString& folder() const { return m_folder; }  ///< Empty until the folder exists.
     /// Returns the title of the study's scenario, or an empty string if there is no study.
     [[nodiscard]] QString title() const;
-    /// Returns the fraction of the data that has been read, while a new study is reading it.
-    [[nodiscard]] std::optional<double> loadedShare() const { return m_loadedShare; }
-    [[nodiscard]] bool isActive() const { return m_loadedShare || m_experiment.isActive(); }
+    [[nodiscard]] bool isActive() const { return m_experiment.isActive(); }
     /// True while study() is older than the folder's results.
     [[nodiscard]] bool isOutdated() const { return m_isOutdated; }
     [[nodiscard]] bool canResume() const { return !isActive() && !m_isOutdated && m_study && !m_study->isComplete; }
@@ -52,15 +50,12 @@ public:
 Q_SIGNALS:
     void replaced();  ///< Another study has been started or opened.
     void changed();   ///< Anything but the progress may have changed.
-    void progressed();
     void failed(const QString& message);
 
 private:
     void reset(const QString& folder);
-    void onPlanned(const gossip::Result<gossip::ExperimentPlan>& plan, bool wasCanceled);
     void onPhaseChanged();
     void onUpdated();
-    void announceChange();
     void requestRead();
     void readIfRequested();
     void onRead(const gossip::Result<gossip::Study>& study);
@@ -71,14 +66,11 @@ private:
     QString m_folder;
     std::optional<gossip::Scenario> m_started;  ///< The scenario of a study that was started here.
     std::optional<gossip::Study> m_study;
-    std::optional<double> m_loadedShare;
     std::size_t m_finishedRuns = 0;  ///< As of the latest request to read the results.
     bool m_isReadRequested = false;
     bool m_isOutdated = false;
     bool m_resumesAfterOpening = false;
-    // The jobs are declared last, so that their tasks end before the other members are destroyed.
-    BackgroundJob m_planning;
-    BackgroundJob m_reading;
+    BackgroundJob m_reading;  // Declared last, so that its task ends before the other members are destroyed.
 };
 
 }  // namespace gossip::ui

@@ -193,8 +193,7 @@ void TestSweepPage::theScenarioProposesWhatToVary()
     const auto* setup = m_rig.window->findChild<SweepSetup*>();
     QVERIFY2(setup->plan(), qPrintable(setup->errorText()));
     QCOMPARE(setup->plan()->keys, (std::vector<std::string>{"protocol.probability", "network.loss"}));
-    QCOMPARE(setup->plan()->runs.size(), std::size_t(9));
-    find<QSpinBox>("searchSeeds")->setValue(3);
+    QCOMPARE(setup->plan()->runs.size(), std::size_t(27));  // Three seeds by default.
     QTest::mouseClick(find<QAbstractButton>("searchAddKey"), Qt::LeftButton);
     QCOMPARE(setup->plan()->keys.size(), std::size_t(3));
     QVERIFY(find<QLabel>("searchCost")->text().contains(QStringLiteral("81 runs")));
@@ -245,14 +244,15 @@ void TestSweepPage::anInvalidSweepIsExplainedAndNotStarted()
 void TestSweepPage::aSweepRunsAndItsCellsOpenTheirRuns()
 {
     SweepPage& page = openSweepPage(small());
+    find<QSpinBox>("searchSeeds")->setValue(1);
     type(0, QStringLiteral("10, 100"));
     type(1, QStringLiteral("0, 50"));
     QTest::mouseClick(find<QAbstractButton>("searchStart"), Qt::LeftButton);
     QVERIFY(page.sweep().isActive());
-    QVERIFY(m_rig.workspace().hasBlocker(Workspace::Blocker::sweep));
+    QVERIFY(m_rig.workspace().hasBlocker(Workspace::Blocker::experiment));
     QTRY_VERIFY_WITH_TIMEOUT(!page.sweep().isActive(), kWaitTimeoutMs);
     QCOMPARE(page.sweep().rows().size(), std::size_t(4));
-    QVERIFY(!m_rig.workspace().hasBlocker(Workspace::Blocker::sweep));
+    QVERIFY(!m_rig.workspace().hasBlocker(Workspace::Blocker::experiment));
     QCOMPARE(find<QLabel>("searchHeadline")->text(), sweepSentences(*page.sweep().plan(), page.sweep().rows()).front());
 
     const QString png = m_files.filePath(QStringLiteral("a.png"));
@@ -298,6 +298,7 @@ void TestSweepPage::aStoppedSweepCanBeReopenedAndResumed()
     longer.stop.epochs = 500.0;
     SweepPage& page = openSweepPage(longer);
     find<QDoubleSpinBox>("searchEpochs")->setValue(500.0);
+    find<QSpinBox>("searchSeeds")->setValue(1);
     type(0, QStringLiteral("10, 100"));
     type(1, QStringLiteral("0"));
     QTest::mouseClick(find<QAbstractButton>("searchStart"), Qt::LeftButton);
@@ -323,6 +324,7 @@ void TestSweepPage::withoutATargetSettingsAreRankedByAccuracy()
 {
     const SweepPage& page = openSweepPage(*gossip::parseScenario(gossip::test::smallWithoutTarget()));
     const std::optional<gossip::ExperimentPlan>& plan = page.findChild<SweepSetup*>()->plan();
+    find<QSpinBox>("searchSeeds")->setValue(1);
     QTRY_VERIFY(plan.has_value());
     QCOMPARE(plan->firstScenario.stop.steps, std::uint64_t(200));
     QCOMPARE(plan->firstScenario.stop.epochs, 0.0);
@@ -331,7 +333,12 @@ void TestSweepPage::withoutATargetSettingsAreRankedByAccuracy()
     const SweepTable table = sweepTable(*plan, {rowOf(0, 0.0, 2e6, 0.7), rowOf(1, 0.0, 2e6, 0.8)});
     QVERIFY(!table.hasTargetMetrics);
     QCOMPARE(table.metrics[std::size_t(objectiveMetricIndex(*plan))].name, QStringLiteral("Accuracy at the end"));
-    QVERIFY(table.points[1].isBest);
+    QVERIFY(!table.points[1].isBest);  // One seed supports no winner.
+    const gossip::ExperimentPlan repeated = planOf(
+        smallSweep(R"("seeds": [1, 2, 3], "keys": {"training.batch": [4, 8]})", gossip::test::smallWithoutTarget()));
+    QVERIFY(sweepTable(repeated, gossip::test::withThreeSeeds({rowOf(0, 0.0, 2e6, 0.7), rowOf(1, 0.0, 2e6, 0.8)}))
+                .points[1]
+                .isBest);
 }
 
 QTEST_MAIN(TestSweepPage)

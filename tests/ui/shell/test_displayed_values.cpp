@@ -87,6 +87,7 @@ private Q_SLOTS:
     void aFewEpochsMayBeRaced();
     void aHintGoesWhenTheRunBegins();
     void aRunThatEndedPartitionedHasNoAveragedModel();
+    void trainingAloneNamesTheEvaluatedWorker();
     void aNameWithoutEndingGetsOne();
     void aMessageLeavesTheTimelineInSight();
     void theModelsButtonsAreScrolledTo();
@@ -232,7 +233,7 @@ void TestDisplayedValues::aRaceIsNamedAndRepeatedAsItWasStarted()
     epochs->setValue(500.0);
     const QString command = page->command();
     find<QPushButton>("raceStart")->click();
-    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceController::Phase::racing, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), ExperimentController::Phase::running, kPatienceMs);
     QString why;
     QVERIFY(workspace().document()->replaceWith(bundledPath(QStringLiteral("scenarios/slow-network.json")), &why));
     QCOMPARE(epochs->value(), 500.0);
@@ -243,7 +244,7 @@ void TestDisplayedValues::aRaceIsNamedAndRepeatedAsItWasStarted()
     QCOMPARE(protocolsOf(page->command()), protocolsOf(command));
     const auto* folder = find<QLabel>("recordingFolder");
     QVERIFY2(folder->text().startsWith(QStringLiteral("Recording")), qPrintable(folder->text()));
-    QCOMPARE(folder->toolTip(), QString::fromStdString(page->race().options().folder));
+    QCOMPARE(folder->toolTip(), page->race().folder());
     page->race().stop();
     QTRY_VERIFY_WITH_TIMEOUT(!page->race().isActive(), kPatienceMs);
     QVERIFY(epochs->value() != 500.0);  // The field now follows the open scenario.
@@ -323,6 +324,20 @@ void TestDisplayedValues::aRunThatEndedPartitionedHasNoAveragedModel()
     const QString all = texts.join(QLatin1Char('\n'));
     QVERIFY2(all.contains(QStringLiteral("(If all were collected, ")), qPrintable(all));
     QVERIFY2(!all.contains(QStringLiteral("(Mean model, ")), qPrintable(all));
+}
+
+void TestDisplayedValues::trainingAloneNamesTheEvaluatedWorker()
+{
+    gossip::Scenario scenario = shortScenario();
+    scenario.protocol = {"isolated", {}, {}};
+    runToTheEnd(scenario);
+    QString all;
+    for (const QLabel* label : m_rig.window->findChild<ResultsPage*>()->findChildren<QLabel*>()) {
+        all += label->text() + QLatin1Char('\n');
+    }
+    QVERIFY2(all.contains(QString::fromStdString("are those of worker " + scenario.workerName(0))), qPrintable(all));
+    QVERIFY2(!all.contains(QStringLiteral("collected")) && !all.contains(QStringLiteral("(Mean model")),
+             qPrintable(all));
 }
 
 void TestDisplayedValues::aNameWithoutEndingGetsOne()

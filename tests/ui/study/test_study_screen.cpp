@@ -287,7 +287,7 @@ void TestStudyScreen::aCanceledStudyIsResumedAfterARestart()
     whenRunning([this] { m_rig.window->close(); });
     click(find("studyResume"));
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.window->isVisible(), kPatienceMs);
-    QVERIFY2(question.contains(QStringLiteral("A study is running")), qPrintable(question));
+    QVERIFY2(question.contains(QStringLiteral("is running. End it?")), qPrintable(question));
 
     QVERIFY(restart());
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
@@ -429,7 +429,7 @@ void TestStudyScreen::aScenarioWithoutTrainingIsRefusedWithAReason()
     QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("studyMessage")->isVisible(), kPatienceMs);
     QVERIFY(find<QLabel>("studyMessage")->text().contains(QStringLiteral("trained models")));
     QVERIFY(find("studyStart")->isVisible());
-    QVERIFY(!m_rig.workspace().hasBlocker(Workspace::Blocker::study));
+    QVERIFY(!m_rig.workspace().hasBlocker(Workspace::Blocker::experiment));
 }
 
 QTEST_MAIN(TestStudyScreen)
