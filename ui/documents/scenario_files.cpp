@@ -142,24 +142,26 @@ bool ScenarioFiles::openExperiment(const QString& path)
     if (folder.isEmpty()) {
         return false;
     }
-    addRecentFile(RecentKind::experiments, folder);
-    const auto kind = gossip::experimentKindOf(folder.toStdString());
-    if (kind == gossip::ExperimentKind::study) {
-        Q_EMIT studyOpened(folder);
-    } else if (kind == gossip::ExperimentKind::race) {
-        Q_EMIT raceOpened(folder);
+    if (gossip::experimentKindOf(folder.toStdString()) == gossip::ExperimentKind::race && isRunFolder(folder)) {
+        openPath(folder);  // The race page sets up the next race from the scenario being edited.
     } else {
-        Q_EMIT sweepOpened(folder);
+        addToRecent(folder);
+        showRun(folder);
     }
     return true;
 }
 
 void ScenarioFiles::showRun(const QString& path)
 {
+    const auto kind = gossip::experimentKindOf(path.toStdString());
     if (QFileInfo(path).isDir() && QFile::exists(path + QLatin1String("/metrics.csv"))) {
         m_workspace->run()->open(path);
-    } else if (gossip::experimentKindOf(path.toStdString()) == gossip::ExperimentKind::race) {
+    } else if (kind == gossip::ExperimentKind::study) {
+        Q_EMIT studyOpened(path);
+    } else if (kind == gossip::ExperimentKind::race) {
         Q_EMIT raceOpened(path);
+    } else if (kind == gossip::ExperimentKind::sweep) {
+        Q_EMIT sweepOpened(path);
     }
 }
 
@@ -386,7 +388,10 @@ void ScenarioFiles::addToRecent(const QString& path)
     if (isBundled(path)) {
         return setLastWork(RecentKind::scenarios, path);
     }
-    addRecentFile(isRunFolder(path) ? RecentKind::runs : RecentKind::scenarios, path);
+    addRecentFile(gossip::experimentKindOf(path.toStdString()) ? RecentKind::experiments
+                  : isRunFolder(path)                          ? RecentKind::runs
+                                                               : RecentKind::scenarios,
+                  path);
     QSettings().setValue(QLatin1String(kScenarioFolderSettingsKey), QFileInfo(path).absolutePath());
 }
 

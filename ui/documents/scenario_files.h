@@ -74,7 +74,7 @@ private:
     /// Opens the scenario embedded in an exported file.
     /// \return False if the file is not an export or contains no scenario.
     bool openEmbeddedScenario(const QString& path);
-    void showRun(const QString& path);  ///< Displays the results if the path is a run or race folder.
+    void showRun(const QString& path);  ///< Displays the results if the path is the folder of a run or experiment.
     void addToRecent(const QString& path);
     void addRunToRecent();
     QString askForSavePath(const QString& title);

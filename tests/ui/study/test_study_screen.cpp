@@ -381,13 +381,13 @@ void TestStudyScreen::pricesGiveCostsAndAreAdoptedFromAStudy()
     QVERIFY(PriceStore::assumptions() == prices);
 }
 
-/// Permissions do not stop the root user, so a folder stands where the prices would be written.
+/// Permissions do not stop the root user, so a folder stands where study.json would be written.
 void TestStudyScreen::aStudyThatCannotBeWrittenStillOpens()
 {
     const QString copy = copyOfStudy(QStringLiteral("read-only"));
     QFile::remove(copy + QStringLiteral("/study.json"));
     QVERIFY(QDir(copy).mkpath(QStringLiteral("study.json/occupied")));
-    PriceStore::setAssumptions({.missPrice = 1.0});
+    PriceStore::setAssumptions({.partsPerMonth = 1.0});
     openStudy(copy);
     QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("studyMessage")->isVisible(), kPatienceMs);
     QVERIFY(find<QLabel>("studyMessage")->text().contains(QStringLiteral("cannot be saved")));
