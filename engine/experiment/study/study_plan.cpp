@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/study.h>
 
-#include "experiment/race_metrics.h"
 #include "experiment/study/study_data.h"
 
 #include <gossip/data/partition.h>
+#include <gossip/experiment/race_conditions.h>
 #include <gossip/nn/table_data.h>
 
 #include <algorithm>
@@ -122,7 +122,7 @@ Scenario studyScenario(Scenario scenario)
             .count = kStudySimulatedSites, .speed = {}, .stepMs = scenario.workers.stepMs, .names = {}, .groups = {}};
         scenario.dataset.partition = {};
     }
-    if (!race::isGossip(scenario.protocol.id)) {
+    if (!isGossip(scenario.protocol.id)) {
         scenario.protocol = {};
         scenario.protocol.id = "gosgd-rr";
     }
