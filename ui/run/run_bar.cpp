@@ -224,7 +224,7 @@ void RunBar::refresh()
     m_pause->setEnabled(running);
     m_step->setText(tr("1 step"));
     m_step->setToolTip(tr("One step of every worker (F10)"));
-    m_step->setEnabled((inactive && !raceActive) || running || paused);
+    m_step->setEnabled((inactive && !isComparing) || running || paused);
     m_stop->setText(tr("End"));
     m_stop->setToolTip(tr("Ends the run, evaluates and writes everything (Shift+F5)"));
     m_stop->setEnabled(running || paused || phase == RunSession::Phase::loading);
