@@ -141,13 +141,13 @@ void TestStudyScreen::dropImages()
     auto* import = m_rig.window->findChild<ImportSession*>();
     QTRY_VERIFY_WITH_TIMEOUT(import->isReady(), kPatienceMs);
     import->setOverrides({{"model.id", "\"softmax\""},
-                          {"stop.steps", "600"},
+                          {"stop.steps", "3000"},
                           {"training.augment.flip", "false"},
                           {"training.augment.flip_vertical", "false"},
                           { "training.augment.shift",
                             "0" }},
                          QStringLiteral("Shorter"), {});
-    QCOMPARE(m_rig.workspace().document()->scenario().stop.steps, std::uint64_t(600));
+    QCOMPARE(m_rig.workspace().document()->scenario().stop.steps, std::uint64_t(3000));
 }
 
 void TestStudyScreen::openStudy(const QString& folder)
@@ -178,23 +178,24 @@ bool TestStudyScreen::restart()
 void TestStudyScreen::aDroppedFolderBecomesAReportInFourClicks()
 {
     dropImages();
+    const auto* headline = screen()->findChild<QLabel*>(QStringLiteral("studyHeadline"));
     QString firstHeadline;
     const QObject receiver;
     connect(&session(), &StudySession::changed, &receiver, [&] {
         if (firstHeadline.isEmpty() && session().hasResults() && !session().study()->isComplete &&
-            find<QLabel>("studyHeadline")->isVisible() && find("studyCancel")->isVisible()) {
-            firstHeadline = find<QLabel>("studyHeadline")->text();
+            headline->isVisible() && find("studyCancel")->isVisible()) {
+            firstHeadline = headline->text();
         }
     });
     click(find("importStudy"));
     QCOMPARE(m_rig.window->page(), Page::study);
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
-    QVERIFY(session().study()->isComplete);
-    QVERIFY2(!firstHeadline.isEmpty(), "A first result must be shown while the study is still running.");
-    QVERIFY(!find("studyCancel")->isVisible() && !find("studyResume")->isVisible());
     m_study = session().folder();
     processPendingEvents();
     m_texts = sheetTexts(screen());
+    QVERIFY(session().study()->isComplete);
+    QVERIFY2(!firstHeadline.isEmpty(), "A first result must be shown while the study is still running.");
+    QVERIFY(!find("studyCancel")->isVisible() && !find("studyResume")->isVisible());
 
     const gossip::StudyPage page = gossip::studyPage(*gossip::readStudy(m_study.toStdString()));
     QCOMPARE(m_texts.front(), engineText(page.headline));
