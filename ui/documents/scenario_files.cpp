@@ -63,9 +63,15 @@ bool isRunFolder(const QString& folder)
     return QFile::exists(folder + QLatin1String("/scenario.json"));
 }
 
-bool isSweepOutputFolder(const QString& folder)
+/// Returns the folder of the experiment that \p path names, or an empty string. The file dialog for scenarios cannot
+/// choose folders, so an experiment's JSON files stand for their folder.
+QString experimentFolderOf(const QString& path)
 {
-    return gossip::experimentKindOf(folder.toStdString()) == gossip::ExperimentKind::sweep;
+    const QFileInfo info(path);
+    const bool isOwnFile =
+        info.fileName() == QLatin1String("study.json") || info.fileName() == QLatin1String("experiment.json");
+    const QString folder = isOwnFile ? info.absolutePath() : QDir::cleanPath(info.absoluteFilePath());
+    return info.exists() && gossip::experimentKindOf(folder.toStdString()) ? folder : QString();
 }
 
 /// Returns true if \p path can only be a user dataset. Whether it is usable is determined later by inspecting it.
@@ -90,17 +96,16 @@ ScenarioFiles::ScenarioFiles(Workspace* workspace, OngoingWork* work, QWidget* w
 
 void ScenarioFiles::openAtStart(const QString& given)
 {
+    const bool isExperiment = !experimentFolderOf(given).isEmpty();
     const bool data = isUserDatasetPath(given);
-    const QString path = data ? QString() : resolveScenarioPath(given);
+    const QString path = data || isExperiment ? QString() : resolveScenarioPath(given);
     QString error;
     if (path.isEmpty() || !m_workspace->document()->open(path, &error)) {
         const QString first = error;
         if (!m_workspace->document()->open(firstExamplePath(), &error)) {
             Q_EMIT failed(error);
-        } else if (openEmbeddedScenario(given)) {
+        } else if (openExperiment(given) || openEmbeddedScenario(given)) {
             return;
-        } else if (isSweepOutputFolder(given)) {
-            Q_EMIT sweepOpened(given);
         } else if (!first.isEmpty()) {
             Q_EMIT failed(tr("%1 (The first example is open instead.)").arg(first));
         } else if (data) {
@@ -112,12 +117,51 @@ void ScenarioFiles::openAtStart(const QString& given)
     showRun(path);
 }
 
+QString ScenarioFiles::lastWorkIfAvailable()
+{
+    const auto [kind, path] = lastWork();
+    QString error;
+    const bool isAvailable = kind == RecentKind::data          ? isUserDatasetPath(path)
+                             : kind == RecentKind::experiments ? experimentFolderOf(path) == path
+                                                               : readScenario(path, &error).has_value();
+    return isAvailable ? path : QString();
+}
+
+void ScenarioFiles::addToRecentOnStart(const ExperimentController* controller)
+{
+    connect(controller, &ExperimentController::phaseChanged, this, [controller](ExperimentController::Phase phase) {
+        if (phase == ExperimentController::Phase::running) {
+            addRecentFile(RecentKind::experiments, controller->folder());
+        }
+    });
+}
+
+bool ScenarioFiles::openExperiment(const QString& path)
+{
+    const QString folder = experimentFolderOf(path);
+    if (folder.isEmpty()) {
+        return false;
+    }
+    if (gossip::experimentKindOf(folder.toStdString()) == gossip::ExperimentKind::race && isRunFolder(folder)) {
+        openPath(folder);  // The race page sets up the next race from the scenario being edited.
+    } else {
+        addToRecent(folder);
+        showRun(folder);
+    }
+    return true;
+}
+
 void ScenarioFiles::showRun(const QString& path)
 {
+    const auto kind = gossip::experimentKindOf(path.toStdString());
     if (QFileInfo(path).isDir() && QFile::exists(path + QLatin1String("/metrics.csv"))) {
         m_workspace->run()->open(path);
-    } else if (gossip::experimentKindOf(path.toStdString()) == gossip::ExperimentKind::race) {
+    } else if (kind == gossip::ExperimentKind::study) {
+        Q_EMIT studyOpened(path);
+    } else if (kind == gossip::ExperimentKind::race) {
         Q_EMIT raceOpened(path);
+    } else if (kind == gossip::ExperimentKind::sweep) {
+        Q_EMIT sweepOpened(path);
     }
 }
 
@@ -207,7 +251,7 @@ void ScenarioFiles::openDropped(const QStringList& paths)
                          tr("Several things at once are understood when they are folders of pictures that lie "
                             "side by side, one for each class."));
     }
-    if (!isRunFolder(info.absolutePath()) && openEmbeddedScenario(path)) {
+    if (openExperiment(path) || (!isRunFolder(info.absolutePath()) && openEmbeddedScenario(path))) {
         return;
     }
     const bool otherJson =
@@ -220,9 +264,6 @@ void ScenarioFiles::openDropped(const QStringList& paths)
         if (isRunFolder(folder)) {
             return openPath(folder);
         }
-    }
-    if (isSweepOutputFolder(path)) {
-        return Q_EMIT sweepOpened(path);
     }
     if (isUserDatasetPath(path)) {
         return Q_EMIT dataOpened(path, {});
@@ -262,7 +303,8 @@ void ScenarioFiles::askAndOpen()
 
 void ScenarioFiles::askAndOpenFolder()
 {
-    const QString path = QFileDialog::getExistingDirectory(m_window, tr("Open a run folder"), lastScenarioFolder());
+    const QString path =
+        QFileDialog::getExistingDirectory(m_window, tr("Open a study or run folder"), lastScenarioFolder());
     if (!path.isEmpty()) {
         openDropped({path});
     }
@@ -344,9 +386,12 @@ bool ScenarioFiles::maybeSave()
 void ScenarioFiles::addToRecent(const QString& path)
 {
     if (isBundled(path)) {
-        return;
+        return setLastWork(RecentKind::scenarios, path);
     }
-    addRecentFile(isRunFolder(path) ? RecentKind::runs : RecentKind::scenarios, path);
+    addRecentFile(gossip::experimentKindOf(path.toStdString()) ? RecentKind::experiments
+                  : isRunFolder(path)                          ? RecentKind::runs
+                                                               : RecentKind::scenarios,
+                  path);
     QSettings().setValue(QLatin1String(kScenarioFolderSettingsKey), QFileInfo(path).absolutePath());
 }
 
@@ -357,10 +402,10 @@ void ScenarioFiles::addRunToRecent()
     if (run.engineRun() == nullptr) {
         return;
     }
-    addRecentFile(RecentKind::runs, run.folder());
     if (!run.scenario().dataset.path.empty()) {
         addRecentFile(RecentKind::data, QString::fromStdString(run.scenario().dataset.path));
     }
+    addRecentFile(RecentKind::runs, run.folder());  // Added last, so that it is the last work.
 }
 
 void ScenarioFiles::fillExamples(QMenu* menu)
@@ -389,23 +434,27 @@ void ScenarioFiles::fillExamples(QMenu* menu)
 void ScenarioFiles::fillRecent(QMenu* menu)
 {
     menu->clear();
-    const std::pair<RecentKind, QString> kinds[] = {
-        {RecentKind::data, tr("Own data")}, {RecentKind::scenarios, tr("Scenarios")}, {RecentKind::runs, tr("Runs")}};
+    const std::pair<RecentKind, QString> kinds[] = {{RecentKind::experiments, tr("Studies and comparisons")},
+                                                    {RecentKind::data, tr("Own data")},
+                                                    {RecentKind::scenarios, tr("Scenarios")},
+                                                    {RecentKind::runs, tr("Runs")}};
     for (const auto& [kind, title] : kinds) {
         const QStringList files = recentFiles(kind);
-        const bool isData = kind == RecentKind::data;
         if (!files.isEmpty()) {
             addMenuHeading(*menu, title);
         }
         for (const QString& file : files) {
-            connect(menu->addAction(QDir::toNativeSeparators(file)), &QAction::triggered, this, [this, file, isData] {
-                if (isData) {
-                    // If the data is missing, the import page reports it and helps locate it.
-                    Q_EMIT dataOpened(file, {});
-                } else {
-                    openPath(file);
-                }
-            });
+            connect(menu->addAction(QDir::toNativeSeparators(file)), &QAction::triggered, this,
+                    [this, file, kind = kind] {
+                        if (kind == RecentKind::data) {
+                            // If the data is missing, the import page reports it and helps locate it.
+                            Q_EMIT dataOpened(file, {});
+                        } else if (kind != RecentKind::experiments) {
+                            openPath(file);
+                        } else if (!openExperiment(file)) {
+                            Q_EMIT failed(tr("%1 has been moved or deleted.").arg(QDir::toNativeSeparators(file)));
+                        }
+                    });
         }
     }
     if (menu->isEmpty()) {

@@ -25,6 +25,7 @@ struct PreparedExperiment {
     /// This and `folder` are set if an existing folder was opened for viewing.
     std::optional<gossip::ExperimentOutcome> outcome;
     QString folder;
+    std::optional<gossip::ExperimentPlan> plan;  ///< Set if the experiment has only been planned so far.
     std::optional<gossip::Error> error;
 };
 
@@ -36,6 +37,7 @@ struct ExperimentController::Impl {
     void setPhase(Phase next);
     void prepare(std::function<PreparedExperiment(const std::stop_token&)> work);
     void begin(gossip::ExperimentPlan first, bool resumes);
+    void beginInNewFolder(const gossip::ExperimentPlan& first);
     void onPrepared(PreparedExperiment prepared);
     void showOutcome(gossip::ExperimentOutcome outcome);
     void poll();
@@ -121,12 +123,29 @@ void ExperimentController::Impl::begin(gossip::ExperimentPlan first, bool resume
     });
 }
 
+void ExperimentController::Impl::beginInNewFolder(const gossip::ExperimentPlan& first)
+{
+    const char* prefix = first.experiment == gossip::ExperimentKind::race    ? "race-"
+                         : first.experiment == gossip::ExperimentKind::study ? "study-"
+                                                                             : "search-";
+    folder = uniqueRunFolder(first.firstScenario, prefix);
+    plan = std::make_shared<const gossip::ExperimentPlan>(first);
+    rows.clear();
+    progress = {};
+    hasFolder = false;
+    isComplete = false;
+    begin(first, false);
+}
+
 void ExperimentController::Impl::onPrepared(PreparedExperiment prepared)
 {
     if (prepared.error) {
         const bool wasStopped = phase == Phase::stopping;
         setPhase(Phase::idle);
         return wasStopped ? void() : Q_EMIT controller->failed(engineText(*prepared.error));
+    }
+    if (prepared.plan) {
+        return phase == Phase::stopping ? setPhase(Phase::idle) : beginInNewFolder(*prepared.plan);
     }
     if (prepared.outcome) {
         folder = prepared.folder;
@@ -273,16 +292,27 @@ void ExperimentController::start(const gossip::ExperimentPlan& plan)
     if (isActive()) {
         return;
     }
-    const char* prefix = plan.experiment == gossip::ExperimentKind::race    ? "race-"
-                         : plan.experiment == gossip::ExperimentKind::study ? "study-"
-                                                                            : "search-";
-    m_impl->folder = uniqueRunFolder(plan.firstScenario, prefix);
-    m_impl->plan = std::make_shared<const gossip::ExperimentPlan>(plan);
-    m_impl->rows.clear();
-    m_impl->progress = {};
-    m_impl->hasFolder = false;
-    m_impl->isComplete = false;
-    m_impl->begin(plan, false);
+    m_impl->beginInNewFolder(plan);
+}
+
+void ExperimentController::planAndStart(const Planner& planner)
+{
+    if (isActive()) {
+        return;
+    }
+    m_impl->prepare([this, planner](const std::stop_token& stop) {
+        PreparedExperiment prepared;
+        auto planned = planner([this, &stop](double share) {
+            m_impl->preparation.post([this, share] { Q_EMIT loadProgress(share); });
+            return !stop.stop_requested();
+        });
+        if (planned) {
+            prepared.plan = std::move(*planned);
+        } else {
+            prepared.error = planned.error();
+        }
+        return prepared;
+    });
 }
 
 void ExperimentController::runRemaining()

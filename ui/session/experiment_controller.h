@@ -6,6 +6,7 @@
 #include <QObject>
 #include <QString>
 
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -43,6 +44,11 @@ public:
     /// estimated(). A new request supersedes any earlier one.
     void estimate(const gossip::ExperimentPlan& plan);
     void cancelEstimate();
+
+    /// Makes a plan on a background thread. It reports the fraction done, and gives up when that call returns false.
+    using Planner = std::function<gossip::Result<gossip::ExperimentPlan>(const std::function<bool(double)>& progress)>;
+    /// Like start(), for a plan that depends on the data and therefore takes time to make.
+    void planAndStart(const Planner& planner);
 
 public Q_SLOTS:
     void start(const gossip::ExperimentPlan&
