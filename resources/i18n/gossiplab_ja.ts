@@ -5858,6 +5858,18 @@
         <source>Time and traffic to the target include the final averaging or upload; %1.</source>
         <translation>目標までの時間と通信量には、最後の平均化やデータの送信を含みます（%1）。</translation>
     </message>
+    <message>
+        <source>The recommendation rests on the %1. In this test, “%2” had the lower cost.</source>
+        <translation>推奨は%1に基づきます。今回のテストでは、費用は「%2」のほうが低い結果でした。</translation>
+    </message>
+    <message>
+        <source>The recommendation rests on the %1. In this test, “%2” missed fewer defects.</source>
+        <translation>推奨は%1に基づきます。今回のテストでは、見逃しは「%2」のほうが少ない結果でした。</translation>
+    </message>
+    <message>
+        <source>Gossip changes the missed defects by %1 points (%2 to %3), compared with each site alone.</source>
+        <translation>ゴシップ方式の見逃しは、各拠点のみと比べて%1ポイント（%2～%3）です。</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>

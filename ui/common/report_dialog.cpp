@@ -70,10 +70,10 @@ gossip::Result<void> buildAndWriteReport(const ReportSource& source, gossip::rep
     return document ? writeReport(*document, path, language) : gossip::Result<void>(document.error());
 }
 
-gossip::Result<void> writeStudyWorkbook(const ReportSource& source, const std::string& path,
-                                        const std::string& language)
+gossip::Result<void> writeStudyWorkbook(const ReportSource& source, const gossip::ProductionAssumptions& prices,
+                                        const std::string& path, const std::string& language)
 {
-    GOSSIP_TRY(gossip::report::readStudyAtPrices(source.folder, source.line));
+    GOSSIP_TRY(gossip::report::readStudyAtPrices(source.folder, prices));
     GOSSIP_TRY(gossip::exportFolder(source.folder, path, {}, translatorFor(language)));
     return {};
 }
@@ -268,14 +268,14 @@ void ReportDialog::generate(const QString& path)
                                           .datasetLabel = gossip::datasets::labelOf,
                                           .areBuiltInClasses = gossip::datasets::areBuiltInClasses,
                                           .images = {},
-.study = studyOptions()};
+                                          .study = studyOptions()};
     m_writtenPath.clear();
     m_status->clear();
     m_progressDelay.start();
     m_job.start([this, source = m_source, options, path, language, withImages]() -> BackgroundJob::Completion {
         const gossip::Result<void> written =
             path.endsWith(QLatin1String(".xlsx"), Qt::CaseInsensitive)
-                ? writeStudyWorkbook(source, path.toStdString(), language)
+                ? writeStudyWorkbook(source, options.line, path.toStdString(), language)
                 : buildAndWriteReport(source, options, path.toStdString(), language, withImages);
         return [this, written, path] {
             m_writtenPath = written ? path : QString();

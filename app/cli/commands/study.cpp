@@ -110,7 +110,7 @@ Exit codes: 0 done, whatever the answer; 1 a run could not be done or written; 2
 Examples:
   gossiplab-cli study our-images --out results/study
   gossiplab-cli study results/study --prices prices.json
-  gossiplab-cli report results/study
+  gossiplab-cli report results/study report.pdf
   gossiplab-cli study three-plants --seeds 1-5)";
 
 }  // namespace

@@ -205,22 +205,6 @@ private:
     std::vector<StudyPage::Row> m_rows;
 };
 
-std::optional<StudyArm> recommendedArm(StudyRecommendation recommendation)
-{
-    switch (recommendation) {
-    case StudyRecommendation::gossip:
-        return StudyArm::gossip;
-    case StudyRecommendation::local:
-        return StudyArm::local;
-    case StudyRecommendation::centralized:
-        return StudyArm::centralized;
-    case StudyRecommendation::inconclusive:
-    case StudyRecommendation::notLearned:
-        break;
-    }
-    return std::nullopt;
-}
-
 }  // namespace
 
 StudyPage studyPage(const Study& study)
@@ -234,7 +218,7 @@ StudyPage studyPage(const Study& study)
         return page;
     }
     page.headline = study::headline(study);
-    page.recommended = recommendedArm(study.recommendation);
+    page.recommended = study::recommendedArm(study.recommendation);
     page.rows = StudyTable(study).build();
     page.recommendation = study::recommendation(study);
     page.warnings = study::warnings(study);

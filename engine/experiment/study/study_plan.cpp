@@ -94,8 +94,7 @@ Result<StudyData> describeStudyData(const Scenario& scenario, const Dataset& dat
     described.classes = data.classNames;
     described.goodClass = findGoodClass(data.classNames, scenario.dataset.import.goodClass);
     for (std::size_t site = 0; site < shares->size(); ++site) {
-        const std::vector<std::string>& names = scenario.workers.names;
-        described.sites.push_back(names.empty() ? std::to_string(site + 1) : names[site]);
+        described.sites.push_back(scenario.workerName(int(site)));
         described.training.emplace_back((*shares)[site].begin(), (*shares)[site].end());
     }
     described.validation = countByClass(data.validation, data.classNames.size());
@@ -121,6 +120,9 @@ Scenario studyScenario(Scenario scenario)
         scenario.workers = {
             .count = kStudySimulatedSites, .speed = {}, .stepMs = scenario.workers.stepMs, .names = {}, .groups = {}};
         scenario.dataset.partition = {};
+    }
+    for (int site = int(scenario.workers.names.size()); site < scenario.workers.count; ++site) {
+        scenario.workers.names.push_back(std::to_string(site + 1));
     }
     if (!isGossip(scenario.protocol.id)) {
         scenario.protocol = {};

@@ -295,7 +295,8 @@ StudyRecommendation recommend(const Study& study)
     if (hasLearned(StudyArm::gossip) && isClearGain(study.gossipOverLocal) && !gossipMissesMore) {
         return StudyRecommendation::gossip;
     }
-    if (hasLearned(StudyArm::local) && hasLearned(StudyArm::gossip) && !centralizedBeatsLocal &&
+    const bool gossipMissesFewer = study.missRateChange && study.missRateChange->isSignificant && !gossipMissesMore;
+    if (hasLearned(StudyArm::local) && hasLearned(StudyArm::gossip) && !centralizedBeatsLocal && !gossipMissesFewer &&
         study.gossipOverLocal.interval->low <= 0.0) {
         return StudyRecommendation::local;
     }

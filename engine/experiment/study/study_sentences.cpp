@@ -144,8 +144,38 @@ void addArmWarnings(const Study& study, std::vector<LocalizedText>& sentences)
     }
 }
 
+/// The recommendation follows the score, which counts every confusion alike. The user's costs may tell another story.
+void addTradeOffWarning(const Study& study, std::vector<LocalizedText>& sentences)
+{
+    const std::optional<StudyArm> recommended = study::recommendedArm(study.recommendation);
+    if (!recommended) {
+        return;
+    }
+    const bool hasCosts = study.arm(*recommended).yearlyCost.has_value();
+    const auto lossOf = [&](StudyArm arm) {
+        return (hasCosts ? study.arm(arm).yearlyCost : study.arm(arm).missRate)->mean;
+    };
+    // The arms are ordered by effort, and only one that takes less effort is a reason to hesitate.
+    for (const StudyArm arm : kStudyArms) {
+        if (arm < *recommended && study.arm(arm).status == StudyStatus::learned && lossOf(arm) < lossOf(*recommended)) {
+            sentences.push_back({hasCosts ? GOSSIP_TEXT("The recommendation rests on the %1. In this test, “%2” had "
+                                                        "the lower cost.")
+                                          : GOSSIP_TEXT("The recommendation rests on the %1. In this test, “%2” missed "
+                                                        "fewer defects."),
+                                 {studyMetricName(study), translatable(study::armLabel(arm))}});
+            return;
+        }
+    }
+}
+
 void addInspectionWarnings(const Study& study, std::vector<LocalizedText>& sentences)
 {
+    addTradeOffWarning(study, sentences);
+    if (study.recommendation == StudyRecommendation::inconclusive && study.missRateChange->isSignificant) {
+        sentences.push_back({GOSSIP_TEXT("Gossip changes the missed defects by %1 points (%2 to %3), compared with "
+                                         "each site alone."),
+                             pointsWithBounds(*study.missRateChange)});
+    }
     if (study.recommendation == StudyRecommendation::gossip && !study.missRateChange->isSignificant) {
         sentences.push_back({GOSSIP_TEXT("The difference in missed defects between gossip and each site alone could "
                                          "be chance."),
@@ -207,6 +237,22 @@ const char* study::armLabel(StudyArm arm)
     return arm == StudyArm::local    ? GOSSIP_TEXT("Each site alone")
            : arm == StudyArm::gossip ? GOSSIP_TEXT("Gossip")
                                      : GOSSIP_TEXT("Centralized");
+}
+
+std::optional<StudyArm> study::recommendedArm(StudyRecommendation recommendation)
+{
+    switch (recommendation) {
+    case StudyRecommendation::gossip:
+        return StudyArm::gossip;
+    case StudyRecommendation::local:
+        return StudyArm::local;
+    case StudyRecommendation::centralized:
+        return StudyArm::centralized;
+    case StudyRecommendation::inconclusive:
+    case StudyRecommendation::notLearned:
+        break;
+    }
+    return std::nullopt;
 }
 
 LocalizedText study::headline(const Study& study)

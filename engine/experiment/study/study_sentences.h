@@ -4,12 +4,14 @@
 #include <gossip/core/result.h>
 #include <gossip/experiment/study.h>
 
+#include <optional>
 #include <vector>
 
 /// The sentences of StudyPage. The study must have results.
 namespace gossip::study {
 
 const char* armLabel(StudyArm arm);
+std::optional<StudyArm> recommendedArm(StudyRecommendation recommendation);
 LocalizedText headline(const Study& study);
 std::vector<LocalizedText> recommendation(const Study& study);
 std::vector<LocalizedText> warnings(const Study& study);

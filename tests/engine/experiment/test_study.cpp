@@ -291,6 +291,7 @@ void TestStudy::theRecommendationFollowsTheDocumentedRule_data()
     QTest::newRow("a tiny lead of centralized") << "LLL" << 0.2 << 0.01 << 0.21 << 0.0 << gossip;
     QTest::newRow("gossip is worse") << "LLL" << -0.1 << 0.1 << 0.0 << 0.0 << local;
     QTest::newRow("gossip misses more") << "LLL" << 0.1 << 0.0 << 0.1 << 0.1 << inconclusive;
+    QTest::newRow("gossip only misses fewer") << "LLL" << 0.0 << 0.0 << 0.0 << -0.1 << inconclusive;
     QTest::newRow("gossip is somewhere between") << "LLL" << 0.0 << 0.0 << 0.1 << 0.0 << inconclusive;
     QTest::newRow("sites alone learn nothing") << "NLL" << 0.4 << 0.0 << 0.4 << 0.0 << gossip;
     QTest::newRow("gossip diverged") << "LDL" << 0.0 << 0.0 << 0.1 << 0.0 << centralized;
