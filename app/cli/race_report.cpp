@@ -38,8 +38,8 @@ std::string standingRow(const ArmResult& standing, bool hasTarget)
            (hasTarget ? timeCell(standing, 22) : seedStatsCell(standing.endS, formatSeconds, 22)) +
            seedStatsCell(hasTarget ? standing.bytesToTarget : standing.bytesSent, formatBytes, 22) +
            seedStatsCell(standing.accuracy, formatPercentagePoints, 15) +
-           seedStatsCell(standing.workerAccuracyMean, formatPercentagePoints, 15) +
-           seedStatsCell(standing.workerAccuracyMin, formatPercentagePoints, 13) +
+           seedStatsCell(standing.localScore, formatPercentagePoints, 15) +
+           seedStatsCell(standing.lowestLocalScore, formatPercentagePoints, 13) +
            seedStatsCell(
                standing.consensusDistance, [](double value) { return formatFixed(value, 2); }, 15) +
            seedStatsCell(standing.waitedShare, wholePercent, 12) +

@@ -65,7 +65,7 @@ void fillProgressMetrics(RaceProgress& progress, const std::vector<const TrialRe
         waited.add(run->waitedShare);
         bytes.add(run->timeToTargetS ? run->bytesToTarget : run->bytesSent);
         accuracy.add(run->score);
-        own.add(run->workerAccuracyMean);
+        own.add(run->localScore);
     }
     progress.seconds = seconds.value().value_or(0.0);
     progress.waitedShare = waited.value().value_or(0.0);

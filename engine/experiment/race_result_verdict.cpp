@@ -165,7 +165,7 @@ RaceVerdict raceVerdict(const Scenario& scenario, const std::vector<ArmResult>& 
     if (scenario.evaluation.metric == Metric::balancedAccuracy) {
         verdict.notes.push_back(
             {GOSSIP_TEXT("The final accuracy is balanced: each class counts the same, however many samples it "
-                         "has. The accuracy of the local models is not."),
+                         "has."),
              {}});
     }
     if (const std::optional<LocalizedText> note = ranking::describeTooFewSeeds(arms)) {

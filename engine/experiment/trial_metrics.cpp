@@ -7,6 +7,7 @@
 #include "scenario/json_document.h"
 #include "spec/enum_names.h"
 
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/protocols/catalog.h>
 
 #include <algorithm>
@@ -19,12 +20,14 @@ namespace gossip {
 
 namespace {
 
-void takeEvaluation(TrialResult& row, const MetricsRow& metrics)
+void takeEvaluation(TrialResult& row, const MetricsRow& metrics, Metric metric)
 {
     row.testAccuracy = metrics.testAccuracy;
     row.balancedAccuracy = metrics.balancedAccuracy;
     row.workerAccuracyMean = metrics.workerAccuracyMean;
     row.workerAccuracyMin = metrics.workerAccuracyMin;
+    row.localScore = meanLocalScore(metrics, metric);
+    row.lowestLocalScore = lowestLocalScore(metrics, metric);
     row.consensusDistance = metrics.consensusDistance;
 }
 
@@ -129,7 +132,7 @@ void addRecords(TrialResult& row, const std::vector<Record>& records, Metric met
         if (const std::optional<double> accuracy = attainableAccuracy(record, metric)) {
             row.curve.push_back({metrics.timeS, metrics.steps, metrics.bytesSent, *accuracy});
             row.score = accuracy;
-            takeEvaluation(row, metrics);
+            takeEvaluation(row, metrics, metric);
             target.add(record);
         }
     }
@@ -158,7 +161,7 @@ void addSummary(TrialResult& row, const io::SummaryFile& file, const Scenario& s
     row.messagesToTarget = summary.messagesToTarget;
     row.stepsToTarget = summary.stepsToTarget;
     row.score = summary.score;
-    takeEvaluation(row, summary.outcome == RunState::failed ? MetricsRow() : last);
+    takeEvaluation(row, summary.outcome == RunState::failed ? MetricsRow() : last, scenario.evaluation.metric);
     row.outcome = summary.outcome;
     row.reason = summary.reason;
     row.stoppedBy = summary.stoppedBy;

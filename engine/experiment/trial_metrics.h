@@ -43,6 +43,8 @@ inline constexpr std::array kMetricColumns = {
     MetricColumn{"balanced_accuracy", columnValue<&TrialResult::balancedAccuracy>},
     MetricColumn{"worker_accuracy_mean", columnValue<&TrialResult::workerAccuracyMean>, &ArmResult::workerAccuracyMean},
     MetricColumn{"worker_accuracy_min", columnValue<&TrialResult::workerAccuracyMin>, &ArmResult::workerAccuracyMin},
+    MetricColumn{"local_score", columnValue<&TrialResult::localScore>, &ArmResult::localScore},
+    MetricColumn{"lowest_local_score", columnValue<&TrialResult::lowestLocalScore>, &ArmResult::lowestLocalScore},
     MetricColumn{"time_s", columnValue<&TrialResult::timeS>, &ArmResult::endS},
     MetricColumn{"steps", columnValue<&TrialResult::steps>},
     MetricColumn{"messages_sent", columnValue<&TrialResult::messages>},

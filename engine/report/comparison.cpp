@@ -160,13 +160,10 @@ TrialResult laneOfComparedRun(const ComparedRun& run, const Comparison& by)
         *lane.timeToTargetS += run.extraTransfer.seconds;
         *lane.bytesToTarget += double(run.extraTransfer.bytes);
     }
-    const auto last = std::find_if(records.rbegin(), records.rend(),
-                                   [](const Record& each) { return each.metrics.testAccuracy.has_value(); });
     if (lane.outcome == RunState::failed) {
-        lane.score = lane.workerAccuracyMean = std::nullopt;
-    } else if (lane.score && last != records.rend()) {  // The table shows the same numbers as the run's own results.
+        lane.score = lane.localScore = std::nullopt;
+    } else if (lane.score) {  // The table shows the same numbers as the run's own results.
         lane.score = run.score && run.scenario.evaluation.metric == by.metric ? run.score : lane.score;
-        lane.workerAccuracyMean = meanLocalScore(last->metrics, by.metric);
     }
     return lane;
 }

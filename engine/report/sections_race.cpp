@@ -190,7 +190,7 @@ Table::Row makeMetricsRow(const ArmResult& standing, const std::optional<SeedSta
     row.cells.push_back(mayHaveTraffic ? seedStatsMessage(sent, bytes.text)
                                        : LocalizedText{GOSSIP_TEXT("nothing"), {}});
     row.cells.push_back(seedStatsMessage(standing.accuracy, formatPercentagePoints));
-    row.cells.push_back(seedStatsMessage(standing.workerAccuracyMean, formatPercentagePoints));
+    row.cells.push_back(seedStatsMessage(standing.localScore, formatPercentagePoints));
     return row;
 }
 

@@ -351,7 +351,11 @@ Result<Study> readStudyAtPrices(const std::string& folder, const ProductionAssum
     ProductionAssumptions none;
     none.currency = prices.currency;
     Result<Study> study = readStudy(folder);
-    return !study || prices == none || prices == study->prices ? study : setStudyPrices(folder, prices);
+    if (!study || prices == none || prices == study->prices) {
+        return study;
+    }
+    study = setStudyPrices(folder, prices);
+    return study ? study : readStudy(folder, prices);  // The folder may be read-only.
 }
 
 }  // namespace gossip::report

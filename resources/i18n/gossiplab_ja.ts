@@ -2319,8 +2319,8 @@
         <translation>training.augment.shift：%1 では %2 × %3 画素の画像がほとんど残りません。使えるのは0（なし）～%4です</translation>
     </message>
     <message>
-        <source>The final accuracy is balanced: each class counts the same, however many samples it has. The accuracy of the local models is not.</source>
-        <translation>最終正解率は、件数によらずどのクラスも同じ重みで数えたクラス平均正解率です。各拠点のモデルの正解率は、全体に対する割合のままです。</translation>
+        <source>The final accuracy is balanced: each class counts the same, however many samples it has.</source>
+        <translation>最終的な正解率はクラス平均正解率です。データの数にかかわらず、どのクラスも同じ重みで数えます。</translation>
     </message>
     <message>
         <source>dataset.partition.kind: &quot;%1&quot; needs workers.groups</source>
@@ -12053,10 +12053,6 @@ What has happened stays.</source>
 </context>
 <context>
     <name>gossip::ui::StudySession</name>
-    <message>
-        <source>The study keeps its own prices, because yours cannot be saved in its folder. %1</source>
-        <translation>フォルダーに単価を保存できないため、この効果検証に保存されている単価で表示します。%1</translation>
-    </message>
 </context>
 <context>
     <name>gossip::ui::StudySheet</name>

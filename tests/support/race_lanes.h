@@ -21,7 +21,7 @@ inline TrialResult laneOf(const std::string& protocol, TrialResult::State state,
     lane.waitedShare = 0.5;
     lane.bytesSent = 1e6 * timeS;
     lane.score = 0.7;
-    lane.workerAccuracyMean = 0.6;
+    lane.localScore = 0.6;
     if (targetS) {
         lane.timeToTargetS = targetS;
         lane.bytesToTarget = 1e6 * *targetS;

@@ -11,7 +11,6 @@
 #include <QFileInfo>
 
 #include <utility>
-#include <vector>
 
 namespace gossip::ui {
 
@@ -33,13 +32,7 @@ gossip::Result<gossip::ExperimentPlan> loadAndPlanStudy(const gossip::Scenario& 
     const auto loaded = gossip::datasets::loadWithWarnings(scenario.dataset, progress);
     GOSSIP_TRY(loaded);
     loader.store(scenario.dataset, loaded->data);
-    std::vector<gossip::LocalizedText> warnings;
-    for (const gossip::datasets::DataWarning& warning : loaded->report.concerns) {
-        if (warning.serious) {
-            warnings.push_back(warning.text);
-        }
-    }
-    return gossip::planStudy(scenario, loaded->data, warnings);
+    return gossip::planStudy(scenario, loaded->data, gossip::datasets::seriousWarnings(loaded->report));
 }
 
 }  // namespace
@@ -166,18 +159,12 @@ void StudySession::readIfRequested()
     m_reading.start([this, folder = m_folder, prices]() -> BackgroundJob::Completion {
         const std::string path = QDir::toNativeSeparators(folder).toStdString();
         auto study = prices ? gossip::setStudyPrices(path, *prices) : gossip::readStudy(path);
-        std::optional<gossip::Error> priceError;
         if (prices && !study) {  // The folder may be read-only.
-            priceError = study.error();
-            study = gossip::readStudy(path);
+            study = gossip::readStudy(path, prices);
         }
-        return [this, folder, study, priceError] {
+        return [this, folder, study] {
             if (folder == m_folder) {
                 onRead(study);
-                if (study && priceError) {
-                    Q_EMIT failed(tr("The study keeps its own prices, because yours cannot be saved in its folder. %1")
-                                      .arg(engineText(*priceError)));
-                }
             }
             readIfRequested();
         };

@@ -382,10 +382,10 @@ void TestRace::anUnreachableTargetDoesNotSuggestMoreEpochs()
 void TestRace::localModelsHaveTheirOwnMetric()
 {
     TrialResult raceRun = ended("gosgd", 1, 9, 30, 0.824);
-    raceRun.workerAccuracyMean = 0.678;
+    raceRun.localScore = 0.678;
     const RaceAnalysis race = analyzeRuns({"gosgd"}, {raceRun});
     QCOMPARE(race.standings[0].accuracy->mean, 0.824);
-    QCOMPARE(race.standings[0].workerAccuracyMean->mean, 0.678);
+    QCOMPARE(race.standings[0].localScore->mean, 0.678);
 }
 
 void TestRace::noProtocolReachesTheTarget()

@@ -52,6 +52,8 @@ struct ArmResult {
     std::optional<SeedStats> consensusDistance;
     std::optional<SeedStats> workerAccuracyMean;
     std::optional<SeedStats> workerAccuracyMin;
+    std::optional<SeedStats> localScore;
+    std::optional<SeedStats> lowestLocalScore;
     std::optional<SeedStats> waitedShare;
     std::optional<SeedStats> bottleneckShare;
     std::optional<SeedStats> busiestNodeBytes;

@@ -51,6 +51,8 @@ struct TrialResult {
     std::optional<double> balancedAccuracy;
     std::optional<double> workerAccuracyMean;
     std::optional<double> workerAccuracyMin;
+    std::optional<double> localScore;  ///< The mean over the local models, in the primary metric like the next.
+    std::optional<double> lowestLocalScore;
     std::optional<double> consensusDistance;
     std::vector<CurvePoint> curve;  ///< In chronological order. Of an ended run, only a race reads it back.
 
