@@ -51,6 +51,7 @@ StudySession::StudySession(Workspace* workspace, QObject* parent)
     });
     connect(&PriceStore::instance(), &PriceStore::changed, this, [this] {
         if (hasOtherPrices()) {
+            m_savesPrices = true;
             requestRead();
         }
     });
@@ -69,6 +70,7 @@ void StudySession::reset(const QString& folder)
     m_finishedRuns = 0;
     m_isReadRequested = false;
     m_isOutdated = false;
+    m_savesPrices = folder.isEmpty();
     Q_EMIT replaced();
 }
 
@@ -155,11 +157,13 @@ void StudySession::readIfRequested()
     if (m_reading.isBusy() || !std::exchange(m_isReadRequested, false)) {
         return;
     }
-    const auto prices = hasOtherPrices() ? std::optional(PriceStore::assumptions()) : std::nullopt;
-    m_reading.start([this, folder = m_folder, prices]() -> BackgroundJob::Completion {
+    const gossip::ProductionAssumptions own = PriceStore::assumptions();
+    const auto prices = m_savesPrices || !areBlank(own) ? std::optional(own) : std::nullopt;
+    const bool saves = m_savesPrices && (m_study ? hasOtherPrices() : !areBlank(own));
+    m_reading.start([this, folder = m_folder, prices, saves]() -> BackgroundJob::Completion {
         const std::string path = QDir::toNativeSeparators(folder).toStdString();
-        auto study = prices ? gossip::setStudyPrices(path, *prices) : gossip::readStudy(path);
-        if (prices && !study) {  // The folder may be read-only.
+        auto study = saves ? gossip::setStudyPrices(path, *prices) : gossip::readStudy(path, prices);
+        if (saves && !study) {  // The folder may be read-only.
             study = gossip::readStudy(path, prices);
         }
         return [this, folder, study] {
@@ -180,12 +184,8 @@ void StudySession::onRead(const gossip::Result<gossip::Study>& study)
     }
     const bool isFirst = !m_study;
     m_study = *study;
-    if (isFirst && hasOtherPrices()) {
-        if (areBlank(PriceStore::assumptions())) {
-            PriceStore::setAssumptions(m_study->prices);
-        } else {
-            m_isReadRequested = true;
-        }
+    if (isFirst && hasOtherPrices() && areBlank(PriceStore::assumptions())) {
+        PriceStore::setAssumptions(m_study->prices);
     }
     Q_EMIT changed();
 }

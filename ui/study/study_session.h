@@ -70,6 +70,8 @@ private:
     bool m_isReadRequested = false;
     bool m_isOutdated = false;
     bool m_resumesAfterOpening = false;
+    /// Merely looking at a study leaves the prices in its folder alone. They are replaced once the user edits prices.
+    bool m_savesPrices = false;
     BackgroundJob m_reading;  // Declared last, so that its task ends before the other members are destroyed.
 };
 

@@ -380,6 +380,13 @@ void TestStudyScreen::pricesGiveCostsAndAreAdoptedFromAStudy()
     QVERIFY(!PriceStore::assumptions().hasPrices());
     openStudy(copy);
     QVERIFY(PriceStore::assumptions() == prices);
+
+    // Looking at a study with other prices leaves those in its folder alone.
+    m_rig.open();
+    PriceStore::setAssumptions({.partsPerMonth = 1.0});
+    openStudy(copy);
+    QCOMPARE(session().study()->prices.partsPerMonth, 1.0);
+    QVERIFY(gossip::readStudy(copy.toStdString())->prices == prices);
 }
 
 /// Permissions do not stop the root user, so a folder stands where study.json would be written.
@@ -388,10 +395,9 @@ void TestStudyScreen::aStudyThatCannotBeWrittenStillOpens()
     const QString copy = copyOfStudy(QStringLiteral("read-only"));
     QFile::remove(copy + QStringLiteral("/study.json"));
     QVERIFY(QDir(copy).mkpath(QStringLiteral("study.json/occupied")));
-    PriceStore::setAssumptions({.partsPerMonth = 1.0});
     openStudy(copy);
-    QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("studyMessage")->isVisible(), kPatienceMs);
-    QVERIFY(find<QLabel>("studyMessage")->text().contains(QStringLiteral("cannot be saved")));
+    PriceStore::setAssumptions({.partsPerMonth = 1.0});
+    QTRY_COMPARE_WITH_TIMEOUT(session().study()->prices.partsPerMonth, 1.0, kPatienceMs);
     QCOMPARE(sheetTexts(screen()).front(), m_texts.front());
 }
 
