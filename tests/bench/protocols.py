@@ -13,7 +13,7 @@ SCENARIOS = ["healthy-cluster", "slow-network", "straggler", "lossy-network", "c
 PROTOCOLS = ["gosgd", "gosgd-rr", "ad-psgd", "divshare", "local-sgd", "diloco", "allreduce", "easgd"]
 # Every protocol gets the same options, and a grid of learning rates around the same value.
 SETTINGS = ["training.learning_rate=0.1", "training.clip_norm=2", 'training.schedule={"kind": "wsd", "decay_share": 0.3}',
-            "network.compression=int8"]
+            "network.compression=int8", "evaluation.samples=1000"]
 
 
 def race(cli, scenario, folder):
