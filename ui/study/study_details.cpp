@@ -60,7 +60,7 @@ QString detailsTable(const QList<QStringList>& rows)
         }
         html += QLatin1String("</tr>");
     }
-    return QStringLiteral("<table width=\"100%\" cellpadding=\"4\" style=\"border-collapse:collapse\">") + html +
+    return QStringLiteral("<table width=\"99%\" cellpadding=\"4\" style=\"border-collapse:collapse\">") + html +
            QLatin1String("</table>");
 }
 

@@ -199,6 +199,8 @@ void StudySheet::refreshRow(std::size_t index)
     const QString help = engineText(row.help);
     // Qt wraps a tooltip only if it is rich text.
     const QString tip = help.isEmpty() ? help : QStringLiteral("<p>%1</p>").arg(help.toHtmlEscaped());
+    // Amounts of money are long, and their interval would be wrapped in the middle.
+    const QString separator = row.unit == gossip::StudyPage::Unit::money ? QStringLiteral("<br>") : QStringLiteral(" ");
     setRole(widgets.label, row.isDetail ? "muted" : "");
     widgets.label->setFont(unscaledFont(px));
     widgets.label->setContentsMargins(row.isDetail ? m_textPx : 0, above, 0, below);
@@ -213,7 +215,7 @@ void StudySheet::refreshRow(std::size_t index)
         cell->setFont(unscaledFont(px, !row.isDetail && m_page.recommended == gossip::kStudyArms[arm]));
         cell->setContentsMargins(m_textPx / 3, above, m_textPx / 3, below);
         cell->setText(text.toHtmlEscaped() +
-                      (interval.isEmpty() ? interval : QLatin1Char(' ') + coloredHtml(interval, theme().muted)));
+                      (interval.isEmpty() ? interval : separator + coloredHtml(interval, theme().muted)));
         cell->setToolTip(tip);
         cell->setAccessibleName(
             QStringLiteral("%1, %2: %3 %4").arg(label, engineText(m_page.columns[arm]), text, interval).trimmed());
