@@ -120,6 +120,9 @@ void ScenarioFiles::openAtStart(const QString& given)
 QString ScenarioFiles::lastWorkIfAvailable()
 {
     const auto [kind, path] = lastWork();
+    if (path.isEmpty()) {
+        return {};
+    }
     QString error;
     const bool isAvailable = kind == RecentKind::data          ? isUserDatasetPath(path)
                              : kind == RecentKind::experiments ? experimentFolderOf(path) == path

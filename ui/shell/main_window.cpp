@@ -469,11 +469,9 @@ void MainWindow::connectView()
                 [this, i] { m_language.setChoice(kLanguages.at(i)); });
     }
     connect(a.manual, &QAction::triggered, this, [this] {
-        const QWidget* control = QApplication::focusWidget();
+        const QWidget* control = page() == Page::study ? m_study : QApplication::focusWidget();
         // The rail has the initial focus, so focus there does not indicate what the user wants help with.
-        const QWidget* pageHelp = page() == Page::study ? m_study : nullptr;
-        const bool isOnPage = page() == Page::study ? m_study->isAncestorOf(control) : !m_rail->isAncestorOf(control);
-        ManualWindow::open(this, isOnPage ? control : pageHelp, controlsHtml);
+        ManualWindow::open(this, m_rail->isAncestorOf(control) ? nullptr : control, controlsHtml);
     });
     connect(a.shortcuts, &QAction::triggered, this, [this] { showShortcuts(this, *m_actions); });
     connect(a.whatsThis, &QAction::triggered, this, &QWhatsThis::enterWhatsThisMode);

@@ -374,7 +374,7 @@ void TestStudyScreen::pricesGiveCostsAndAreAdoptedFromAStudy()
         .defectsPerThousand = 10.0, .missPrice = 5000.0, .falseAlarmPrice = 50.0, .partsPerMonth = 10000.0};
     PriceStore::setAssumptions(prices);
     QTRY_VERIFY_WITH_TIMEOUT(session().study()->arm(gossip::StudyArm::gossip).yearlyCost.has_value(), kPatienceMs);
-    QVERIFY(sheetTexts(screen()).last().contains(QStringLiteral("yen")));
+    QCOMPARE(sheetTexts(screen()).filter(QStringLiteral(" yen")).size(), 3);
 
     m_rig.open();
     QVERIFY(!PriceStore::assumptions().hasPrices());
