@@ -43,7 +43,9 @@ std::vector<ProtocolEntry> referenceEntries()
              scenario.workers.count = 1;
              scenario.workers.speed.clear();
              scenario.traces = {};
-             scenario.training.batch *= int(scenario.protocol.parameters.at("batch_multiple"));
+             const double multiple = scenario.protocol.parameters.at("batch_multiple");
+             scenario.training.batch *= int(multiple);
+             scenario.workers.stepMs *= multiple;  // The one machine is no faster than a worker.
          }},
     };
 }

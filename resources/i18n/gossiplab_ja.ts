@@ -5652,7 +5652,7 @@
     </message>
     <message>
         <source>Gossip is recommended: it gains %1 points (%2 to %3) in %4 over each site alone.</source>
-        <translation>ゴシップ方式を推奨します。各拠点のみで学習する場合と比べ、%4は%1ポイント（%2～%3）です。</translation>
+        <translation>ゴシップ方式を推奨します。各拠点のみで学習する場合より、%4が%1ポイント（%2～%3）高くなります。</translation>
     </message>
     <message>
         <source>Centralized training differs from gossip by %1 points (%2 to %3).</source>
@@ -5672,7 +5672,7 @@
     </message>
     <message>
         <source>If that is not allowed, gossip still gains %1 points (%2 to %3) over each site alone.</source>
-        <translation>持ち出せない場合でも、ゴシップ方式なら各拠点のみと比べて%1ポイント（%2～%3）になります。</translation>
+        <translation>持ち出せない場合でも、ゴシップ方式なら各拠点のみより%1ポイント（%2～%3）高くなります。</translation>
     </message>
     <message>
         <source>Next, find out whether that is allowed.</source>
@@ -5869,6 +5869,14 @@
     <message>
         <source>Gossip changes the missed defects by %1 points (%2 to %3), compared with each site alone.</source>
         <translation>ゴシップ方式の見逃しは、各拠点のみと比べて%1ポイント（%2～%3）です。</translation>
+    </message>
+    <message>
+        <source>The learning rates have not been tuned yet, so the numbers may still change a lot.</source>
+        <translation>学習率をまだ調整していないため、数値は大きく変わることがあります。</translation>
+    </message>
+    <message>
+        <source>Where the best rate is at an end of this range, a rate beyond it may be better still.</source>
+        <translation>最良の値が範囲の端にある場合は、範囲の外にさらに良い値がある可能性があります。</translation>
     </message>
 </context>
 <context>

@@ -11,7 +11,7 @@ namespace gossip::cli {
 
 namespace {
 
-constexpr std::size_t kWrapWidth = 100;
+constexpr int kWrapWidth = 100;
 
 }  // namespace
 
@@ -42,7 +42,7 @@ std::string wrapWithPrefix(const std::string& prefix, const std::string& sentenc
     while (begin < sentence.size()) {
         const std::size_t end = std::min(sentence.find(' ', begin), sentence.size());
         const std::string word = sentence.substr(begin, end - begin);
-        if (line.size() > prefix.size() && line.size() + 1 + word.size() > kWrapWidth) {
+        if (line.size() > prefix.size() && displayWidth(line) + 1 + displayWidth(word) > kWrapWidth) {
             text += line + "\n";
             line = std::string(prefix.size(), ' ');
         }

@@ -17,6 +17,7 @@ namespace gossip {
 namespace {
 
 constexpr int kStudySimulatedSites = 3;
+constexpr int kMaxCentralizedBatch = 256;
 constexpr double kStudyValidationShare = 0.1;
 constexpr double kStudyStepMs = 10.0;
 constexpr double kStudyEvaluations = 10.0;
@@ -128,6 +129,9 @@ Scenario studyScenario(Scenario scenario)
         scenario.protocol = {};
         scenario.protocol.id = "gosgd-rr";
     }
+    // With the batches of all sites in one, the same learning rates suit centralized training as suit gossip.
+    const int batches = std::clamp(kMaxCentralizedBatch / scenario.training.batch, 1, scenario.workers.count);
+    scenario.protocolOverrides["pooled"].try_emplace("batch_multiple", batches);
     if (scenario.dataset.split.validationShare <= 0.0) {
         scenario.dataset.split.validationShare = kStudyValidationShare;
     }

@@ -49,6 +49,13 @@ std::vector<TextArgument> pointsWithBounds(const Difference& difference)
             signedPoints(difference.interval->high)};
 }
 
+/// Like pointsWithBounds(), without signs, for a difference that is clearly positive.
+std::vector<TextArgument> gainWithBounds(const Difference& gain)
+{
+    return {formatPercentagePoints(gain.mean), formatPercentagePoints(gain.interval->low),
+            formatPercentagePoints(gain.interval->high)};
+}
+
 std::uint64_t totalOf(const std::vector<std::uint64_t>& counts)
 {
     return std::accumulate(counts.begin(), counts.end(), std::uint64_t(0));
@@ -91,7 +98,7 @@ std::vector<LocalizedText> gossipRecommendation(const Study& study)
 {
     std::vector<LocalizedText> sentences{
         {GOSSIP_TEXT("Gossip is recommended: it gains %1 points (%2 to %3) in %4 over each site alone."),
-         pointsWithBounds(study.gossipOverLocal)}};
+         gainWithBounds(study.gossipOverLocal)}};
     sentences.back().arguments.push_back(studyMetricName(study));
     if (study.centralizedOverGossip.interval) {
         sentences.push_back({GOSSIP_TEXT("Centralized training differs from gossip by %1 points (%2 to %3)."),
@@ -111,7 +118,7 @@ std::vector<LocalizedText> centralizedRecommendation(const Study& study)
     if (study.arm(StudyArm::gossip).status == StudyStatus::learned && isClearGain(study.gossipOverLocal)) {
         return {choice,
                 {GOSSIP_TEXT("If that is not allowed, gossip still gains %1 points (%2 to %3) over each site alone."),
-                 pointsWithBounds(study.gossipOverLocal)}};
+                 gainWithBounds(study.gossipOverLocal)}};
     }
     return {choice, {GOSSIP_TEXT("Next, find out whether that is allowed."), {}}};
 }
@@ -228,6 +235,14 @@ void addTuningEvidence(const Study& study, std::vector<LocalizedText>& sentences
         tuning.arguments.emplace_back(formatShortest(arm.scenario.training.learningRate));
     }
     sentences.push_back(std::move(tuning));
+    const auto isAtEdge = [&rates](const StudyArmResult& arm) {
+        return arm.scenario.training.learningRate == rates.front() ||
+               arm.scenario.training.learningRate == rates.back();
+    };
+    if (std::ranges::any_of(study.arms, isAtEdge)) {
+        sentences.push_back(
+            {GOSSIP_TEXT("Where the best rate is at an end of this range, a rate beyond it may be better still."), {}});
+    }
 }
 
 }  // namespace
@@ -305,7 +320,10 @@ std::vector<LocalizedText> study::recommendation(const Study& study)
 std::vector<LocalizedText> study::warnings(const Study& study)
 {
     std::vector<LocalizedText> sentences;
-    if (!study.isComplete) {
+    if (!study.isTuned && !study.learningRates.empty()) {
+        sentences.push_back(
+            {GOSSIP_TEXT("The learning rates have not been tuned yet, so the numbers may still change a lot."), {}});
+    } else if (!study.isComplete) {
         sentences.push_back(
             {GOSSIP_TEXT("The study is not complete (%1 of %2 seeds), so the numbers may still change."),
              {std::to_string(study.seeds.size()), std::to_string(study.plannedSeeds)}});
