@@ -167,11 +167,12 @@ Result<ExperimentOutcome> openExperiment(const std::string& folder, ExperimentKi
     if (!arguments.options.folder.empty()) {
         return error("--out names a folder, and so does the first argument; leave out one of them");
     }
-    if (const std::optional<ExperimentKind> found = experimentKindOf(folder); found && *found != kind) {
-        return error("%1 holds a %2; use gossiplab-cli %2", {folder, commandOf(*found)});
-    }
     arguments.options.folder = folder;
-    return readExperimentFolder(folder);
+    Result<ExperimentOutcome> outcome = readExperimentFolder(folder);
+    if (outcome && outcome->plan.experiment != kind) {
+        return error("%1 holds a %2; use gossiplab-cli %2", {folder, commandOf(outcome->plan.experiment)});
+    }
+    return outcome;
 }
 
 int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, const DataLoader& load,

@@ -139,7 +139,12 @@ Result<ExperimentPlan> sweep::readPlan(const std::string& folder)
             GOSSIP_TEXT("%1 has no experiment.json; choose a folder that a race, a sweep or a study has written."),
             {folder});
     }
-    if (Result<Json> document = scenario::parseStrictJson(*text); kindOfPlan(document) != ExperimentKind::sweep) {
+    Result<Json> document = scenario::parseStrictJson(*text);
+    if (!document) {
+        return error(GOSSIP_TEXT("%1 is damaged: %2"),
+                     {(fs::path(folder) / file).string(), translatable(document.error().str())});
+    }
+    if (kindOfPlan(document) != ExperimentKind::sweep) {
         return readComparison(std::move(*document), folder);
     }
     const Result<Specification> read = readSpecification(*text, folder, {});

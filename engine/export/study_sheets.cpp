@@ -86,8 +86,10 @@ public:
         worksheet_set_column(m_sheet, 0, 0, kStudyLabelWidth, nullptr);
     }
 
-    void writePage(const StudyPage& page, const std::string& currency)
+    void writePage(const Study& study)
     {
+        const StudyPage page = studyPage(study);
+        const std::string& currency = study.prices.currency;
         worksheet_gridlines(m_sheet, LXW_HIDE_ALL_GRIDLINES);
         worksheet_fit_to_pages(m_sheet, 1, 1);
         for (const StudyArm arm : kStudyArms) {
@@ -105,7 +107,9 @@ public:
         }
         writeParagraphs(page.recommendation, {.isBold = true});
         writeParagraphs(page.warnings, {.ink = kWarningInk});
-        writeParagraphs(page.notes, {.size = 9.0, .ink = kMutedInk});
+        for (const auto& smallPrint : {page.notes, studyEvidence(study), studyLimitations(study)}) {
+            writeParagraphs(smallPrint, {.size = 9.0, .ink = kMutedInk});
+        }
     }
 
     /// Writes a row for each site and split, and a column for each class.
@@ -253,7 +257,7 @@ private:
 
 void writeStudySheets(lxw_workbook* book, const Study& study, const TextTranslator& translate)
 {
-    StudySheetWriter(book, GOSSIP_TEXT("Study result"), translate).writePage(studyPage(study), study.prices.currency);
+    StudySheetWriter(book, GOSSIP_TEXT("Study result"), translate).writePage(study);
     StudySheetWriter(book, GOSSIP_TEXT("Sample counts"), translate).writeData(study.data);
 }
 

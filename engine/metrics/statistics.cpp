@@ -4,6 +4,7 @@
 #include <gsl/gsl_cdf.h>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <numeric>
 
@@ -32,11 +33,21 @@ struct MeanVariance {
     double variance = 0.0;
     double degreesOfFreedom = 0.0;
 
-    [[nodiscard]] double criticalValue() const { return gsl_cdf_tdist_Pinv(kUpperQuantile, degreesOfFreedom); }
+    [[nodiscard]] double halfWidth() const
+    {
+        return gsl_cdf_tdist_Pinv(kUpperQuantile, degreesOfFreedom) * std::sqrt(variance);
+    }
+    [[nodiscard]] double pValueOf(double mean) const
+    {
+        const double t = std::abs(mean) / std::sqrt(variance);
+        return std::isfinite(t) ? 2.0 * gsl_cdf_tdist_Q(t, degreesOfFreedom) : 0.0;
+    }
 };
 
+/// Returns the variance over the seeds alone, and the same with \p testVariance added. A claim must hold under both,
+/// because with few seeds the second has so many more degrees of freedom that it can give the narrower interval.
 /// Requires at least two values.
-MeanVariance varianceOfMean(const SeedValues& values, double mean, double testVariance)
+std::array<MeanVariance, 2> variancesOfMean(const SeedValues& values, double mean, double testVariance)
 {
     double squares = 0.0;
     for (const auto& [seed, value] : values) {
@@ -46,12 +57,17 @@ MeanVariance varianceOfMean(const SeedValues& values, double mean, double testVa
     const double overSeeds = squares / (count - 1.0) / count;
     const double total = overSeeds + testVariance;
     const double ratio = testVariance > 0.0 ? total / overSeeds : 1.0;
-    return {total, std::min((count - 1.0) * ratio * ratio, kMaxDegreesOfFreedom)};
+    return {{{overSeeds, count - 1.0}, {total, std::min((count - 1.0) * ratio * ratio, kMaxDegreesOfFreedom)}}};
 }
 
-ConfidenceInterval tInterval(double mean, const MeanVariance& spread)
+double halfWidthOf(const std::array<MeanVariance, 2>& variances)
 {
-    const double half = spread.criticalValue() * std::sqrt(spread.variance);
+    return std::max(variances[0].halfWidth(), variances[1].halfWidth());
+}
+
+ConfidenceInterval tInterval(double mean, const std::array<MeanVariance, 2>& variances)
+{
+    const double half = halfWidthOf(variances);
     return {mean - half, mean + half};
 }
 
@@ -81,7 +97,7 @@ Estimate estimateMean(const SeedValues& values)
 {
     Estimate estimate{int(values.size()), meanOverSeeds(values), {}};
     if (estimate.count >= kMinSeedsForClaim) {
-        estimate.interval = tInterval(estimate.mean, varianceOfMean(values, estimate.mean, 0.0));
+        estimate.interval = tInterval(estimate.mean, variancesOfMean(values, estimate.mean, 0.0));
     }
     return estimate;
 }
@@ -92,11 +108,11 @@ Estimate estimateRate(const SeedValues& values, double testVariance, double samp
     if (estimate.count < kMinSeedsForClaim) {
         return estimate;
     }
-    const MeanVariance spread = varianceOfMean(values, estimate.mean, testVariance);
+    const double standardError =
+        halfWidthOf(variancesOfMean(values, estimate.mean, testVariance)) / gsl_cdf_ugaussian_Pinv(kUpperQuantile);
     double effectiveSamples = samples;
-    if (const double binomial = estimate.mean * (1.0 - estimate.mean); binomial > 0.0 && spread.variance > 0.0) {
-        const double ratio = gsl_cdf_ugaussian_Pinv(kUpperQuantile) / spread.criticalValue();
-        effectiveSamples = std::min(samples, binomial / spread.variance * ratio * ratio);
+    if (const double binomial = estimate.mean * (1.0 - estimate.mean); binomial > 0.0 && standardError > 0.0) {
+        effectiveSamples = std::min(samples, binomial / (standardError * standardError));
     }
     estimate.interval = wilsonInterval(estimate.mean, effectiveSamples);
     return estimate;
@@ -157,11 +173,10 @@ Difference pairedDifference(const SeedValues& first, const SeedValues& second, d
     if (difference.count < kMinSeedsForClaim) {
         return difference;
     }
-    const MeanVariance spread = varianceOfMean(differences, difference.mean, testVariance);
-    difference.interval = tInterval(difference.mean, spread);
+    const auto variances = variancesOfMean(differences, difference.mean, testVariance);
+    difference.interval = tInterval(difference.mean, variances);
     if (std::abs(difference.mean) > resolution) {
-        const double t = std::abs(difference.mean) / std::sqrt(spread.variance);
-        difference.pValue = std::isfinite(t) ? 2.0 * gsl_cdf_tdist_Q(t, spread.degreesOfFreedom) : 0.0;
+        difference.pValue = std::max(variances[0].pValueOf(difference.mean), variances[1].pValueOf(difference.mean));
     }
     difference.isSignificant = difference.pValue < kSignificanceLevel;
     return difference;

@@ -5671,11 +5671,11 @@
         <translation>1か所に集約して学習することを推奨します。ただし、画像を拠点の外に出す必要があります。</translation>
     </message>
     <message>
-        <source>If that is not allowed, gossip still gains %1 points (%2 to %3) over each site alone.</source>
-        <translation>持ち出せない場合でも、ゴシップ方式なら各拠点のみより%1ポイント（%2～%3）高くなります。</translation>
+        <source>If the data must stay, gossip still gains %1 points (%2 to %3) in %4 over each site alone.</source>
+        <translation>持ち出せない場合でも、ゴシップ方式なら各拠点のみより%4が%1ポイント（%2～%3）高くなります。</translation>
     </message>
     <message>
-        <source>Next, find out whether that is allowed.</source>
+        <source>Next, find out whether the data may be moved.</source>
         <translation>次は、持ち出しが認められるかどうかを確認してください。</translation>
     </message>
     <message>
@@ -5751,8 +5751,8 @@
         <translation>共同で学習しても明確な効果は見られません。%1は、各拠点のみで%2、ゴシップ方式で%3、集約で%4です。</translation>
     </message>
     <message>
-        <source>Centralized training is clearly best: the %1 is %2 alone, %3 with gossip and %4 centralized.</source>
-        <translation>1か所に集約する方法が明らかに優れています。%1は、各拠点のみで%2、ゴシップ方式で%3、集約で%4です。</translation>
+        <source>Centralized training does best: the %1 is %2 alone, %3 with gossip and %4 centralized.</source>
+        <translation>1か所に集約する方法が最も良い結果です。%1は、各拠点のみで%2、ゴシップ方式で%3、集約で%4です。</translation>
     </message>
     <message>
         <source>No method learned to tell the classes apart better than guessing.</source>
@@ -5835,8 +5835,8 @@
         <translation>この結果は、今回と同じようなデータについてのものです。製品、設備、不良の種類が変わる場合は、改めて評価が必要です。</translation>
     </message>
     <message>
-        <source>Each site&apos;s own model was tested on samples from all sites. A site that will only ever see samples like its own may gain less from training together.</source>
-        <translation>各拠点のモデルは、全拠点のデータで評価しています。自拠点と同じようなデータしか扱わない拠点では、共同で学習する効果はこれより小さいことがあります。</translation>
+        <source>Each site&apos;s own model was tuned and tested on samples from all sites. A site that will only ever see samples like its own may gain nothing from training together, or lose.</source>
+        <translation>各拠点のモデルは、全拠点のデータで調整し、評価しています。自拠点と同じようなデータしか扱わない拠点では、共同で学習しても効果がないか、かえって悪くなることがあります。</translation>
     </message>
     <message>
         <source>All training ran on one PC. Times and traffic come from a simulated network without faults.</source>
@@ -5859,12 +5859,12 @@
         <translation>目標までの時間と通信量には、最後の平均化やデータの送信を含みます（%1）。</translation>
     </message>
     <message>
-        <source>The recommendation rests on the %1. In this test, “%2” had the lower cost.</source>
-        <translation>推奨は%1に基づきます。今回のテストでは、費用は「%2」のほうが低い結果でした。</translation>
+        <source>The recommendation rests on the %1. “%2” had the lower cost, which may be chance.</source>
+        <translation>推奨は%1に基づきます。費用は「%2」のほうが低い結果でしたが、偶然の可能性もあります。</translation>
     </message>
     <message>
-        <source>The recommendation rests on the %1. In this test, “%2” missed fewer defects.</source>
-        <translation>推奨は%1に基づきます。今回のテストでは、見逃しは「%2」のほうが少ない結果でした。</translation>
+        <source>The recommendation rests on the %1. “%2” missed fewer defects, which may be chance.</source>
+        <translation>推奨は%1に基づきます。見逃しは「%2」のほうが少ない結果でしたが、偶然の可能性もあります。</translation>
     </message>
     <message>
         <source>Gossip changes the missed defects by %1 points (%2 to %3), compared with each site alone.</source>
@@ -5877,6 +5877,38 @@
     <message>
         <source>Where the best rate is at an end of this range, a rate beyond it may be better still.</source>
         <translation>最良の値が範囲の端にある場合は、範囲の外にさらに良い値がある可能性があります。</translation>
+    </message>
+    <message>
+        <source>It gains %1 points (%2 to %3) in %4 over gossip.</source>
+        <translation>ゴシップ方式より%4が%1ポイント（%2～%3）高くなります。</translation>
+    </message>
+    <message>
+        <source>The recommended method has not been shown to cost less than today&apos;s inspection.</source>
+        <translation>推奨する方法でも、現状の検査より費用が下がるとは言えません。</translation>
+    </message>
+    <message>
+        <source>The test covers every class, but some sites have never seen some of them. A site that will not meet those classes may be as well off alone.</source>
+        <translation>テストは全種類が対象ですが、一部の種類のデータを持たない拠点があります。その種類が発生しない拠点では、各拠点のみの学習で十分な場合があります。</translation>
+    </message>
+    <message>
+        <source>The training time assumes %1 ms per step and no time for sending data.</source>
+        <translation>学習時間は、1ステップを%1 ms、通信時間を0と仮定しています。</translation>
+    </message>
+    <message>
+        <source>Only the kinds of defects that a site has seen</source>
+        <translation>自拠点にある種類の不良のみ</translation>
+    </message>
+    <message>
+        <source>Only the classes that a site has seen</source>
+        <translation>自拠点にある種類のみ</translation>
+    </message>
+    <message>
+        <source>Each site&apos;s result on only the classes in its own training data, averaged over the sites. This matters if a site will never meet the other classes.</source>
+        <translation>自拠点の学習データにある種類だけで評価した結果を、拠点で平均した値です。ほかの種類が発生しない拠点では、こちらが重要です。</translation>
+    </message>
+    <message>
+        <source>%1 is damaged: %2</source>
+        <translation>%1が壊れています：%2</translation>
     </message>
 </context>
 <context>

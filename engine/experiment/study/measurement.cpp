@@ -151,6 +151,20 @@ double cheapestThreshold(const SplitPredictions& split, int goodClass, const Pro
     });
 }
 
+std::optional<double> rateOnClasses(const Measurement& rate, const std::vector<std::uint16_t>& labels,
+                                    const std::vector<std::uint64_t>& counts)
+{
+    double counted = 0.0;
+    double weight = 0.0;
+    for (std::size_t i = 0; i < labels.size(); ++i) {
+        if (rate.weights[i] > 0.0 && counts[labels[i]] > 0) {
+            counted += rate.contributions[i];
+            weight += rate.weights[i];
+        }
+    }
+    return weight > 0.0 ? std::optional(counted / weight) : std::nullopt;
+}
+
 void addScaled(Measurement& sum, const Measurement& part, double factor)
 {
     sum.value += factor * part.value;

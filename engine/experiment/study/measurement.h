@@ -43,6 +43,11 @@ InspectionMeasurements measureAtCommonFalseAlarmRate(const SplitPredictions& tes
 double thresholdAtCommonFalseAlarmRate(const SplitPredictions& split, int goodClass);
 double cheapestThreshold(const SplitPredictions& split, int goodClass, const ProductionAssumptions& prices);
 
+/// Returns the rate on the test samples of those classes whose entry in \p counts is not 0, or nullopt if there are
+/// none.
+std::optional<double> rateOnClasses(const Measurement& rate, const std::vector<std::uint16_t>& labels,
+                                    const std::vector<std::uint64_t>& counts);
+
 /// Adds \p factor times \p part to \p sum, which may be empty.
 void addScaled(Measurement& sum, const Measurement& part, double factor);
 

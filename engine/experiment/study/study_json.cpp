@@ -65,7 +65,8 @@ StudyJson studyArmJson(const Study& study, const StudyArmResult& arm)
         json["by_site"] = bySiteJson(study, arm.scoreBySite);
         json["miss_rate"] = studyItemJson(arm.missRate);
         json["miss_rate_by_site"] = bySiteJson(study, arm.missRateBySite);
-        json["false_alarm_rate"] = arm.missRate ? StudyJson(arm.falseAlarmRate) : StudyJson();
+        json["false_alarm_rate"] = arm.missRate ? studyItemJson(arm.falseAlarmRate) : StudyJson();
+        json["on_known_classes"] = arm.onKnownClasses ? StudyJson(*arm.onKnownClasses) : StudyJson();
         json["cost_per_year"] = studyItemJson(arm.yearlyCost);
         json["time_s"] = arm.seconds;
         json["bytes_sent"] = std::uint64_t(arm.bytesSent + 0.5);

@@ -71,6 +71,7 @@ public:
         addScoreRow();
         if (!m_study.hasMissRates) {
             addSiteRows(&StudyArmResult::scoreBySite, false);
+            addKnownClassesRow(GOSSIP_TEXT("Only the classes that a site has seen"));
         }
         addEffortRows();
         if (m_study.hasMissRates) {
@@ -101,9 +102,10 @@ private:
                GOSSIP_TEXT("The share of the defective test samples that the model lets pass."), PageUnit::share,
                [](const StudyArmResult& arm) { return estimateCell(*arm.missRate); });
         addSiteRows(&StudyArmResult::missRateBySite, true);
+        addKnownClassesRow(GOSSIP_TEXT("Only the kinds of defects that a site has seen"));
         addRow({GOSSIP_TEXT("False alarms"), {}},
                GOSSIP_TEXT("The share of the good test samples that the model rejects."), PageUnit::share,
-               [](const StudyArmResult& arm) { return shareCell(arm.falseAlarmRate); });
+               [](const StudyArmResult& arm) { return estimateCell(arm.falseAlarmRate); });
     }
 
     void addScoreRow()
@@ -142,6 +144,19 @@ private:
                     const auto [lowest, highest] = std::ranges::minmax(arm.*bySite);
                     return shareCell(isBest == isLowerBetter ? lowest : highest);
                 });
+        }
+    }
+
+    void addKnownClassesRow(const char* label)
+    {
+        if (std::ranges::any_of(m_study.arms,
+                                [](const StudyArmResult& arm) { return arm.onKnownClasses.has_value(); })) {
+            addRow(
+                {label, {}},
+                GOSSIP_TEXT("Each site's result on only the classes in its own training data, averaged over the sites. "
+                            "This matters if a site will never meet the other classes."),
+                PageUnit::share, [](const StudyArmResult& arm) { return shareCell(*arm.onKnownClasses); })
+                .isDetail = true;
         }
     }
 

@@ -5,6 +5,7 @@
 
 #include <gossip/data/partition.h>
 #include <gossip/experiment/race_conditions.h>
+#include <gossip/metrics/derived_metrics.h>
 #include <gossip/nn/table_data.h>
 
 #include <algorithm>
@@ -125,7 +126,7 @@ Scenario studyScenario(Scenario scenario)
     for (int site = int(scenario.workers.names.size()); site < scenario.workers.count; ++site) {
         scenario.workers.names.push_back(std::to_string(site + 1));
     }
-    if (!isGossip(scenario.protocol.id)) {
+    if (!isGossip(scenario.protocol.id) || !communicates(scenario.protocol)) {
         scenario.protocol = {};
         scenario.protocol.id = "gosgd-rr";
     }

@@ -11,8 +11,10 @@
 #include <gossip/run_store/prices_file.h>
 
 #include <algorithm>
+#include <cmath>
 #include <filesystem>
 #include <map>
+#include <numeric>
 #include <system_error>
 #include <utility>
 
@@ -38,11 +40,31 @@ Result<ProductionAssumptions> storedPrices(const std::string& folder)
     return std::filesystem::exists(path, ignored) ? readPricesFile(path) : ProductionAssumptions();
 }
 
+/// Returns true if some site has no training sample of a class that is tested.
+bool lacksClasses(const StudyData& data)
+{
+    return std::ranges::any_of(data.training, [&data](const std::vector<std::uint64_t>& counts) {
+        return !std::ranges::equal(counts, data.test,
+                                   [](auto trained, auto tested) { return trained > 0 || tested == 0; });
+    });
+}
+
+bool hasClassSizes(const std::vector<std::uint16_t>& labels, std::vector<std::uint64_t> sizes)
+{
+    for (const std::uint16_t label : labels) {
+        if (label >= sizes.size() || sizes[label]-- == 0) {
+            return false;
+        }
+    }
+    return std::ranges::all_of(sizes, [](std::uint64_t left) { return left == 0; });
+}
+
 /// The rates of one arm, each averaged over the sites.
 struct ArmMeasurements {
     MeasurementsBySeed score;
     MeasurementsBySeed misses;
     MeasurementsBySeed falseAlarms;
+    std::vector<double> onKnownClasses;  ///< One value per seed and site.
 };
 
 /// Computes a Study from the runs in its folder.
@@ -124,7 +146,7 @@ private:
             const std::optional<io::SummaryFile> file = io::readSummaryFile(folder);
             const Result<std::vector<ModelPredictions>> models = readPredictions(folder);
             GOSSIP_TRY(models);
-            if (!file || !fitsStudy(arm, *models)) {
+            if (!file || !fitsStudy(*models) || !measureModels(arm, trial.seed, *models, file->summary)) {
                 return error(GOSSIP_TEXT("The results in %1 do not belong to this study; delete that folder and resume "
                                          "the study."),
                              {folder});
@@ -132,7 +154,6 @@ private:
             notLearned += file->summary.hasWarning(RunWarning::notLearned) ? 1 : 0;
             result.seconds += file->summary.totalSeconds() / double(trials.size());
             result.bytesSent += double(file->summary.totalBytes()) / double(trials.size());
-            measureModels(arm, trial.seed, *models);
         }
         if (2 * notLearned > trials.size()) {
             result.status = StudyArmResult::Status::notLearned;
@@ -143,7 +164,7 @@ private:
 
     /// Checks that the run has the expected models and the same test set as the others. The first run also decides on
     /// the operating point.
-    bool fitsStudy(std::size_t arm, const std::vector<ModelPredictions>& models)
+    bool fitsStudy(const std::vector<ModelPredictions>& models)
     {
         const ModelPredictions& first = models.front();
         const std::optional<int>& good = m_study.data.goodClass;
@@ -155,37 +176,52 @@ private:
             m_canValidate = canValidate;
             m_study.usesCheapestThreshold = hasMissRates && canValidate && m_study.prices.hasPrices();
         }
-        return first.test.labels == m_testLabels && hasMissRates == m_study.hasMissRates &&
-               canValidate == m_canValidate &&
-               models.size() == (StudyArm(arm) == StudyArm::local ? m_study.data.sites.size() : 1);
+        return first.test.labels == m_testLabels && hasClassSizes(m_testLabels, m_study.data.test) &&
+               hasMissRates == m_study.hasMissRates && canValidate == m_canValidate &&
+               (models.size() == 1 || models.size() == m_study.data.sites.size());
     }
 
-    void measureModels(std::size_t arm, std::uint64_t seed, const std::vector<ModelPredictions>& models)
+    /// Adds the rates of one run. Returns false if its predictions contradict the score in its \p summary.
+    bool measureModels(std::size_t arm, std::uint64_t seed, const std::vector<ModelPredictions>& models,
+                       const Summary& summary)
     {
         StudyArmResult& result = m_study.arms[arm];
         ArmMeasurements& measured = m_measurements[arm];
         const double share = 1.0 / double(models.size());
-        const auto addToSites = [&](std::vector<double>& bySite, std::size_t model, double value) {
-            bySite.resize(m_study.data.sites.size());
-            for (std::size_t site = 0; site < bySite.size(); ++site) {
-                bySite[site] += models.size() == 1 || site == model ? value / double(m_study.seeds.size()) : 0.0;
-            }
-        };
+        const auto seeds = double(m_study.seeds.size());
+        const std::size_t sites = m_study.data.sites.size();
+        result.scoreBySite.resize(sites);
+        result.missRateBySite.resize(m_study.hasMissRates ? sites : 0);
         for (std::size_t model = 0; model < models.size(); ++model) {
             const study::Measurement score =
                 study::measureScore(models[model].test, m_study.scenario.evaluation.metric);
             addScaled(measured.score[seed], score, share);
-            addToSites(result.scoreBySite, model, score.value);
+            study::InspectionMeasurements rates;
             if (m_study.hasMissRates) {
-                const study::InspectionMeasurements rates = measureInspection(models[model]);
+                rates = measureInspection(models[model]);
                 addScaled(measured.misses[seed], rates.misses, share);
                 addScaled(measured.falseAlarms[seed], rates.falseAlarms, share);
-                addToSites(result.missRateBySite, model, rates.misses.value);
+            }
+            for (std::size_t site = 0; site < sites; ++site) {
+                if (models.size() > 1 && site != model) {
+                    continue;  // That site ends up with another model.
+                }
+                result.scoreBySite[site] += score.value / seeds;
+                if (m_study.hasMissRates) {
+                    result.missRateBySite[site] += rates.misses.value / seeds;
+                }
+                if (const auto known = study::rateOnClasses(m_study.hasMissRates ? rates.misses : score, m_testLabels,
+                                                            m_study.data.training[site])) {
+                    measured.onKnownClasses.push_back(*known);
+                }
             }
         }
         if (m_study.hasMissRates && StudyArm(arm) != StudyArm::local && seed == m_study.seeds.front()) {
             result.rule = {m_study.data.classes[std::size_t(*m_study.data.goodClass)], thresholdOf(models.front())};
         }
+        // Rounding can break a tie between two classes differently for one sample.
+        const study::Measurement& score = measured.score[seed];
+        return std::abs(score.value - summary.score.value_or(-1.0)) < 1.5 * std::ranges::max(score.weights);
     }
 
     [[nodiscard]] double thresholdOf(const ModelPredictions& model) const
@@ -208,9 +244,15 @@ private:
     void estimateArm(const ArmMeasurements& measured, StudyArmResult& result) const
     {
         result.score = study::estimateOverSeeds(measured.score, m_testLabels);
+        if (const std::vector<double>& known = measured.onKnownClasses; !known.empty() && lacksClasses(m_study.data)) {
+            result.onKnownClasses = std::accumulate(known.begin(), known.end(), 0.0) / double(known.size());
+        }
         if (m_study.hasMissRates) {
             result.missRate = study::estimateOverSeeds(measured.misses, m_testLabels);
-            result.falseAlarmRate = study::estimateOverSeeds(measured.falseAlarms, m_testLabels).mean;
+            result.falseAlarmRate = study::estimateOverSeeds(measured.falseAlarms, m_testLabels);
+            if (!m_study.usesCheapestThreshold) {
+                result.falseAlarmRate.interval.reset();
+            }
             result.yearlyCost = estimateCost(measured);
         }
     }

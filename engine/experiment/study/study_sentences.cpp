@@ -84,7 +84,8 @@ LocalizedText gossipHeadline(const Study& study)
     }
     std::vector<TextArgument> rates{formatPercent(local.missRate->mean), formatPercent(gossip.missRate->mean)};
     if (study.usesCheapestThreshold) {  // Fewer misses may then have been bought with more false alarms.
-        rates.insert(rates.end(), {formatPercent(local.falseAlarmRate), formatPercent(gossip.falseAlarmRate)});
+        rates.insert(rates.end(),
+                     {formatPercent(local.falseAlarmRate.mean), formatPercent(gossip.falseAlarmRate.mean)});
         return {
             GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, while false alarms go from %3 to %4."),
             rates};
@@ -110,17 +111,26 @@ std::vector<LocalizedText> gossipRecommendation(const Study& study)
 
 std::vector<LocalizedText> centralizedRecommendation(const Study& study)
 {
-    const LocalizedText choice{
-        study.data.isTable
-            ? GOSSIP_TEXT("Centralized training is recommended, but the records must then leave their sites.")
-            : GOSSIP_TEXT("Centralized training is recommended, but the images must then leave their sites."),
-        {}};
-    if (study.arm(StudyArm::gossip).status == StudyStatus::learned && isClearGain(study.gossipOverLocal)) {
-        return {choice,
-                {GOSSIP_TEXT("If that is not allowed, gossip still gains %1 points (%2 to %3) over each site alone."),
-                 gainWithBounds(study.gossipOverLocal)}};
+    std::vector<LocalizedText> sentences{
+        {study.data.isTable
+             ? GOSSIP_TEXT("Centralized training is recommended, but the records must then leave their sites.")
+             : GOSSIP_TEXT("Centralized training is recommended, but the images must then leave their sites."),
+         {}}};
+    const auto addGain = [&](const char* text, const Difference& gain) {
+        sentences.push_back({text, gainWithBounds(gain)});
+        sentences.back().arguments.push_back(studyMetricName(study));
+    };
+    if (isClearGain(study.centralizedOverGossip)) {
+        addGain(GOSSIP_TEXT("It gains %1 points (%2 to %3) in %4 over gossip."), study.centralizedOverGossip);
     }
-    return {choice, {GOSSIP_TEXT("Next, find out whether that is allowed."), {}}};
+    if (study.arm(StudyArm::gossip).status == StudyStatus::learned && isClearGain(study.gossipOverLocal)) {
+        addGain(
+            GOSSIP_TEXT("If the data must stay, gossip still gains %1 points (%2 to %3) in %4 over each site alone."),
+            study.gossipOverLocal);
+    } else {
+        sentences.push_back({GOSSIP_TEXT("Next, find out whether the data may be moved."), {}});
+    }
+    return sentences;
 }
 
 std::vector<LocalizedText> inconclusiveRecommendation(const Study& study)
@@ -165,11 +175,12 @@ void addTradeOffWarning(const Study& study, std::vector<LocalizedText>& sentence
     // The arms are ordered by effort, and only one that takes less effort is a reason to hesitate.
     for (const StudyArm arm : kStudyArms) {
         if (arm < *recommended && study.arm(arm).status == StudyStatus::learned && lossOf(arm) < lossOf(*recommended)) {
-            sentences.push_back({hasCosts ? GOSSIP_TEXT("The recommendation rests on the %1. In this test, “%2” had "
-                                                        "the lower cost.")
-                                          : GOSSIP_TEXT("The recommendation rests on the %1. In this test, “%2” missed "
-                                                        "fewer defects."),
-                                 {studyMetricName(study), translatable(study::armLabel(arm))}});
+            sentences.push_back(
+                {hasCosts
+                     ? GOSSIP_TEXT("The recommendation rests on the %1. “%2” had the lower cost, which may be chance.")
+                     : GOSSIP_TEXT(
+                           "The recommendation rests on the %1. “%2” missed fewer defects, which may be chance."),
+                 {studyMetricName(study), translatable(study::armLabel(arm))}});
             return;
         }
     }
@@ -187,6 +198,15 @@ void addInspectionWarnings(const Study& study, std::vector<LocalizedText>& sente
         sentences.push_back({GOSSIP_TEXT("The difference in missed defects between gossip and each site alone could "
                                          "be chance."),
                              {}});
+    }
+    const std::optional<double> today = todaysYearlyCost(study.prices);
+    const auto isClearlyCheaper = [&today](const StudyArmResult& arm) {
+        return arm.yearlyCost && arm.yearlyCost->interval && arm.yearlyCost->interval->high < *today;
+    };
+    if (const auto recommended = study::recommendedArm(study.recommendation);
+        today && recommended && !isClearlyCheaper(study.arm(*recommended))) {
+        sentences.push_back(
+            {GOSSIP_TEXT("The recommended method has not been shown to cost less than today's inspection."), {}});
     }
     const auto missesMoreThanToday = [&study](const StudyArmResult& arm) {
         return !arm.missRate || arm.missRate->mean > *study.prices.todaysMissRate;
@@ -280,8 +300,7 @@ LocalizedText study::headline(const Study& study)
                             "centralized."),
                 allScores(study)};
     case StudyRecommendation::centralized:
-        return {GOSSIP_TEXT("Centralized training is clearly best: the %1 is %2 alone, %3 with gossip and %4 "
-                            "centralized."),
+        return {GOSSIP_TEXT("Centralized training does best: the %1 is %2 alone, %3 with gossip and %4 centralized."),
                 allScores(study)};
     case StudyRecommendation::notLearned:
         return {GOSSIP_TEXT("No method learned to tell the classes apart better than guessing."), {}};
@@ -329,6 +348,12 @@ std::vector<LocalizedText> study::warnings(const Study& study)
              {std::to_string(study.seeds.size()), std::to_string(study.plannedSeeds)}});
     }
     addArmWarnings(study, sentences);
+    if (study.arm(StudyArm::local).onKnownClasses) {
+        sentences.push_back(
+            {GOSSIP_TEXT("The test covers every class, but some sites have never seen some of them. A site "
+                         "that will not meet those classes may be as well off alone."),
+             {}});
+    }
     if (study.hasMissRates) {
         addInspectionWarnings(study, sentences);
     }
@@ -362,6 +387,10 @@ std::vector<LocalizedText> study::notes(const Study& study)
             {GOSSIP_TEXT("Values are means over %1 seeds, with 95 % intervals in parentheses that cover "
                          "the seeds and the choice of test samples."),
              {std::to_string(study.seeds.size())}});
+    }
+    if (study.scenario.network.bandwidthMbps <= 0.0) {
+        sentences.push_back({GOSSIP_TEXT("The training time assumes %1 ms per step and no time for sending data."),
+                             {formatShortest(study.scenario.workers.stepMs)}});
     }
     if (!study.hasMissRates) {
         return sentences;
@@ -418,8 +447,8 @@ std::vector<LocalizedText> studyLimitations(const Study& study)
         {GOSSIP_TEXT("The results hold for samples like those in these data. Other products, equipment or kinds of "
                      "defects need a new test."),
          {}},
-        {GOSSIP_TEXT("Each site's own model was tested on samples from all sites. A site that will only ever see "
-                     "samples like its own may gain less from training together."),
+        {GOSSIP_TEXT("Each site's own model was tuned and tested on samples from all sites. A site that will only ever "
+                     "see samples like its own may gain nothing from training together, or lose."),
          {}},
         {GOSSIP_TEXT("All training ran on one PC. Times and traffic come from a simulated network without faults."),
          {}},

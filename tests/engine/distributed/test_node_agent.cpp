@@ -534,7 +534,7 @@ private Q_SLOTS:
             StatusReport detailed = Insider::report();
             detailed.balance = WeightBalance{0.5, {0.5}, 0.0, {{1, {0.1}}}};
             detailed.details = ObserverDetails{
-                {{2, 0}}, {0, 0, 0, 0}, {{2, 0.5}}, 0, {{0.0, EventKind::rejoined, "", ""}}, {{0.0, 2}}, {{}}};
+                {{2, 0}}, {0, 0, 0, 0}, {{2, {0.5, 0.5}}}, 0, {{0.0, EventKind::rejoined, "", ""}}, {{0.0, 2}}, {{}}};
             detailed.details->events.front().worker = 2;
             int rounds = 0;
             QVERIFY(rogue.until([&] {

@@ -159,6 +159,9 @@ void TestStudy::sitesWithDifferentDefectsGainFromGossip()
     }
     QVERIFY(study.arm(StudyArm::gossip).score.interval->low > 0.9);
     QVERIFY(study.arm(StudyArm::centralized).score.interval->low > 0.9);
+    // Each site finds its own kind of defect alone, and the page must not hide that.
+    QVERIFY(*study.arm(StudyArm::local).onKnownClasses < 0.02 && study.arm(StudyArm::local).missRate->mean > 0.2);
+    QVERIFY(mentions(joined(studyPage(study).warnings), "may be as well off alone"));
     QCOMPARE(study.arm(StudyArm::local).bytesSent, 0.0);
     QVERIFY(study.arm(StudyArm::gossip).bytesSent > 0.0);
 
@@ -247,7 +250,7 @@ void TestStudy::pricesChooseTheThresholdAndGiveACost()
     QVERIFY(setStudyPrices(folder(), prices));
     const StudyArmResult careful = readStudy(folder())->arm(StudyArm::gossip);
     QCOMPARE(careful.yearlyCost->mean,
-             12000.0 * (0.01 * careful.missRate->mean * 50000.0 + 0.99 * careful.falseAlarmRate * 10.0));
+             12000.0 * (0.01 * careful.missRate->mean * 50000.0 + 0.99 * careful.falseAlarmRate.mean * 10.0));
     prices.missPrice = 50.0;
     const StudyArmResult lenient = readStudy(folder(), prices)->arm(StudyArm::gossip);
     QVERIFY(careful.missRate->mean < 0.05 && lenient.missRate->mean > 0.2);

@@ -62,6 +62,12 @@ void TestStatistics::aPairedTestAgreesWithSciPy()
     QVERIFY(isNear(found.interval->low, 0.0053875));
     QVERIFY(isNear(found.interval->high, 0.0812792));
     QVERIFY(found.isSignificant);
+    // More uncertainty never strengthens a claim, although it brings more degrees of freedom.
+    for (const double testVariance : {1e-5, 1e-4, 1e-3}) {
+        const Difference wider =
+            pairedDifference({{1, 0.81}, {2, 0.86}, {3, 0.84}}, {{1, 0.78}, {2, 0.80}, {3, 0.80}}, testVariance);
+        QVERIFY(wider.pValue >= found.pValue && wider.interval->low <= found.interval->low);
+    }
 }
 
 void TestStatistics::fewerThanThreeSeedsSupportNoClaim()

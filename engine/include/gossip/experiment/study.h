@@ -54,8 +54,11 @@ struct StudyArmResult {
     Estimate score;                    ///< In the study's metric.
     std::vector<double> scoreBySite;   ///< Of the model that each site ends up with.
     std::optional<Estimate> missRate;  ///< Set if Study::hasMissRates, like the next two.
-    double falseAlarmRate = 0.0;
+    Estimate falseAlarmRate;           ///< It has no interval where it is the same for all arms by construction.
     std::vector<double> missRateBySite;
+    /// The miss rate or, without one, the score on only those classes that a site has in its training data, averaged
+    /// over the sites. Unset if every site has every class.
+    std::optional<double> onKnownClasses;
     std::optional<Estimate> yearlyCost;  ///< Set if the prices suffice.
     double seconds = 0.0;                ///< Simulated, including the final averaging or the upload.
     double bytesSent = 0.0;              ///< Likewise.
