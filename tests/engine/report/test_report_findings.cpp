@@ -13,6 +13,11 @@ using namespace gossip::report;
 
 namespace {
 
+SeedStats spread(double mean, double minimum, double maximum)
+{
+    return {{3, mean, {}}, minimum, maximum, {}};
+}
+
 FaultImpact effectWith(double before, double during)
 {
     FaultImpact effect;
