@@ -131,8 +131,7 @@ void addShardOption(CLI::App& command, ExperimentOptions& options)
     command
         .add_option_function<std::string>(
             "--shard", [&options](const std::string& text) { parseShard(text, options); },
-            "Do only the K-th of N shares, on this PC; the folders' runs/ put together are the whole " +
-                command.get_name())
+            "Do only the K-th of N shares, on this PC; then put the folders' runs/ together and use --resume")
         ->type_name("K/N");
 }
 
@@ -178,8 +177,12 @@ Result<ExperimentOutcome> openExperiment(const std::string& folder, ExperimentKi
 int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, const DataLoader& load,
                   const OutcomePrinter& print)
 {
-    installSignalHandlers();  // Not earlier; see runCommand().
     ExperimentOptions options = arguments.options;
+    if (options.resume && options.folder.empty()) {
+        return printDiagnostic("--resume needs the folder of the results; give it as the first argument or with --out",
+                               kExitBadInput);
+    }
+    installSignalHandlers();  // Not earlier; see runCommand().
     if (options.folder.empty()) {
         options.folder = defaultExperimentFolder(plan, options);
     }

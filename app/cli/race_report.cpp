@@ -5,6 +5,7 @@
 #include "cli/report.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/primary_metric.h>
 
 #include <algorithm>
 
@@ -37,7 +38,7 @@ std::string standingRow(const ArmResult& standing, bool hasTarget)
     return padded(standing.protocol, 16) +
            (hasTarget ? timeCell(standing, 22) : seedStatsCell(standing.endS, formatSeconds, 22)) +
            seedStatsCell(hasTarget ? standing.bytesToTarget : standing.bytesSent, formatBytes, 22) +
-           seedStatsCell(standing.accuracy, formatPercentagePoints, 15) +
+           seedStatsCell(standing.accuracy, formatPercentagePoints, 21) +
            seedStatsCell(standing.localScore, formatPercentagePoints, 15) +
            seedStatsCell(standing.lowestLocalScore, formatPercentagePoints, 13) +
            seedStatsCell(
@@ -47,12 +48,13 @@ std::string standingRow(const ArmResult& standing, bool hasTarget)
            seedStatsCell(standing.busiestNodeBytes, formatBytes, 22) + "\n";
 }
 
-std::string standingsHeading(double goal)
+std::string standingsHeading(double goal, Metric metric)
 {
     return padded("", 16) + padded(goal > 0.0 ? formatPercent(goal) + " after [s]" : "time [s]", 22, true) +
-           padded(goal > 0.0 ? "traffic until then" : "traffic", 22, true) + padded("mean model %", 15, true) +
-           padded("own models %", 15, true) + padded("worst one %", 13, true) + padded("divergence", 15, true) +
-           padded("waiting %", 12, true) + padded("busiest %", 12, true) + padded("busiest machine", 22, true) + "\n";
+           padded(goal > 0.0 ? "traffic until then" : "traffic", 22, true) +
+           padded(std::string(metricName(metric)) + " %", 21, true) + padded("own models %", 15, true) +
+           padded("worst one %", 13, true) + padded("divergence", 15, true) + padded("waiting %", 12, true) +
+           padded("busiest %", 12, true) + padded("busiest machine", 22, true) + "\n";
 }
 
 std::string effectiveSettingsText(const std::vector<ArmResult>& standings)
@@ -73,7 +75,7 @@ std::string effectiveSettingsText(const std::vector<ArmResult>& standings)
 std::string raceText(const RaceResult& result, const std::string& folder)
 {
     std::string text = titleText(result.scenario) + "\n" + result.verdict.conditions.str() + "\n\n";
-    text += standingsHeading(result.goal);
+    text += standingsHeading(result.goal, result.scenario.evaluation.metric);
     for (const ArmResult& standing : result.standings) {
         text += standingRow(standing, result.goal > 0.0);
     }

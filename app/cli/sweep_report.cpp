@@ -5,6 +5,7 @@
 #include "cli/report.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/primary_metric.h>
 
 #include <nlohmann/json.hpp>
 
@@ -49,14 +50,13 @@ struct SweepTableColumn {
 std::vector<SweepTableColumn> sweepTableColumns(const Scenario& scenario)
 {
     std::vector<SweepTableColumn> columns;
-    if (scenario.workload == Workload::training && scenario.effectiveTargetAccuracy() <= 0.0) {
-        columns = {{scenario.evaluation.metric == Metric::balancedAccuracy ? "balanced accuracy %" : "accuracy %",
-                    &ArmResult::accuracy, formatPercentagePoints, 21}};
-    } else if (scenario.workload == Workload::training) {
-        columns = {{formatPercent(scenario.effectiveTargetAccuracy()) + " after [s]", &ArmResult::timeToTargetS,
-                    formatSeconds, 18},
-                   {"traffic until then", &ArmResult::bytesToTarget, formatBytes, 21},
-                   {"accuracy %", &ArmResult::accuracy, formatPercentagePoints, 14}};
+    if (scenario.workload == Workload::training) {
+        if (const double target = scenario.effectiveTargetAccuracy(); target > 0.0) {
+            columns = {{formatPercent(target) + " after [s]", &ArmResult::timeToTargetS, formatSeconds, 18},
+                       {"traffic until then", &ArmResult::bytesToTarget, formatBytes, 21}};
+        }
+        columns.push_back({std::string(metricName(scenario.evaluation.metric)) + " %", &ArmResult::accuracy,
+                           formatPercentagePoints, 21});
     }
     columns.push_back({"traffic", &ArmResult::bytesSent, formatBytes, 21});
     columns.push_back({"divergence", &ArmResult::consensusDistance, formatDistance, 20});
@@ -111,7 +111,7 @@ std::string sweepText(const ExperimentOutcome& outcome, const std::string& folde
     if (!outcome.rows.empty()) {
         text += sweepTable(outcome) + "\n";
     }
-    for (const LocalizedText& sentence : sweepFindings(outcome.plan, outcome.rows)) {
+    for (const LocalizedText& sentence : sweepFindings(outcome.plan, outcome.rows).all()) {
         text += sentence.str() + "\n";
     }
     if (!outcome.isComplete) {

@@ -2,6 +2,7 @@
 #include <gossip/experiment/race_progress.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace gossip {
 
@@ -17,18 +18,14 @@ double secondsOf(const TrialResult& run)
     return run.timeToTargetS.value_or(run.timeS);
 }
 
-/// Selects the runs to aggregate: those that reached the target if there are any, else those that have ended, else the
-/// active ones.
-std::vector<const TrialResult*> selectCountedRuns(std::vector<const TrialResult*> runs)
+using RaceRuns = std::vector<const TrialResult*>;
+
+/// Returns the runs that are \p wanted if there are any, and otherwise all.
+RaceRuns preferring(RaceRuns runs, bool (*wanted)(const TrialResult&))
 {
-    std::erase_if(runs, [](const TrialResult* run) { return run->state == TrialResult::State::queued; });
-    const auto keep = [&runs](bool (*wanted)(const TrialResult&)) {
-        if (std::any_of(runs.begin(), runs.end(), [wanted](const TrialResult* run) { return wanted(*run); })) {
-            std::erase_if(runs, [wanted](const TrialResult* run) { return !wanted(*run); });
-        }
-    };
-    keep(isDecided);
-    keep([](const TrialResult& run) { return run.timeToTargetS.has_value(); });
+    if (std::ranges::any_of(runs, [wanted](const TrialResult* run) { return wanted(*run); })) {
+        std::erase_if(runs, [wanted](const TrialResult* run) { return !wanted(*run); });
+    }
     return runs;
 }
 
@@ -50,8 +47,10 @@ private:
     int m_count = 0;
 };
 
-void fillProgressMetrics(RaceProgress& progress, const std::vector<const TrialResult*>& runs)
+/// Time and traffic are those of the runs that reached the target, if any did. The scores are those of all.
+void fillProgressMetrics(RaceProgress& progress, const RaceRuns& counted)
 {
+    const RaceRuns runs = preferring(counted, [](const TrialResult& run) { return run.timeToTargetS.has_value(); });
     OptionalMean seconds;
     OptionalMean waited;
     OptionalMean bytes;
@@ -64,6 +63,8 @@ void fillProgressMetrics(RaceProgress& progress, const std::vector<const TrialRe
         seconds.add(lasted);
         waited.add(run->waitedShare);
         bytes.add(run->timeToTargetS ? run->bytesToTarget : run->bytesSent);
+    }
+    for (const TrialResult* run : counted) {
         accuracy.add(run->score);
         own.add(run->localScore);
     }
@@ -74,14 +75,16 @@ void fillProgressMetrics(RaceProgress& progress, const std::vector<const TrialRe
     progress.localAccuracy = own.value();
 }
 
-RaceProgress progressOf(const std::string& protocol, const std::vector<const TrialResult*>& runs, bool hasTarget)
+RaceProgress progressOf(const std::string& protocol, const RaceRuns& runs, bool hasTarget)
 {
     RaceProgress progress;
     progress.protocol = protocol;
     progress.seeds = int(runs.size());
     progress.reached = int(
         std::count_if(runs.begin(), runs.end(), [](const TrialResult* run) { return run->timeToTargetS.has_value(); }));
-    const std::vector<const TrialResult*> counted = selectCountedRuns(runs);
+    RaceRuns started = runs;
+    std::erase_if(started, [](const TrialResult* run) { return run->state == TrialResult::State::queued; });
+    const RaceRuns counted = preferring(std::move(started), isDecided);
     fillProgressMetrics(progress, counted);
     if (!counted.empty()) {
         const bool over = std::all_of(runs.begin(), runs.end(), [](const TrialResult* run) { return isDecided(*run); });
@@ -100,7 +103,7 @@ std::vector<RaceProgress> raceProgress(const std::vector<std::string>& protocols
 {
     std::vector<RaceProgress> all;
     for (const std::string& protocol : protocols) {
-        std::vector<const TrialResult*> own;
+        RaceRuns own;
         for (const TrialResult& run : runs) {
             if (run.protocol == protocol) {
                 own.push_back(&run);

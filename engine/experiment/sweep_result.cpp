@@ -217,7 +217,7 @@ std::string sweepResultJson(const ExperimentPlan& plan, const std::vector<TrialR
 {
     Json document{{"schema_version", 1}, {"name", plan.firstScenario.name}, {"sentences", Json::array()},
                   {"best", Json()},      {"front", Json::array()},          {"runs", Json::array()}};
-    for (const LocalizedText& sentence : sweepFindings(plan, rows)) {
+    for (const LocalizedText& sentence : sweepFindings(plan, rows).all()) {
         document["sentences"].push_back(sentence.str());
     }
     for (const TrialResult& row : rows) {

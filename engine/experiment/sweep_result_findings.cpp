@@ -5,7 +5,9 @@
 #include "experiment/sweep_runs.h"
 
 #include <gossip/core/format.h>
+#include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/key_labels.h>
+#include <gossip/scenario/parser.h>
 
 #include <algorithm>
 #include <map>
@@ -117,12 +119,45 @@ void addMeasureFindings(Findings& findings, const ExperimentPlan& plan, const st
     }
 }
 
+/// States the settings that are not swept and yet differ from the scenario's, such as a protocol's own learning rate.
+void addEffectiveSettings(Findings& findings, const ExperimentPlan& plan)
+{
+    std::set<std::string> protocols;
+    std::vector<Scenario> arms;
+    for (const Trial& run : plan.runs) {
+        if (protocols.insert(run.protocol).second) {
+            arms.push_back(*trialScenario(plan, run));  // Planning has validated it.
+        }
+    }
+    const Result<Scenario> common = parseScenario(plan.scenario);  // It may be valid only with the swept values.
+    const std::vector<EffectiveSettings> settings = effectiveSettings(common ? *common : plan.firstScenario, arms);
+    for (std::size_t arm = 0; arm < arms.size(); ++arm) {
+        std::string list;
+        for (const EffectiveSetting& setting : settings[arm]) {
+            const auto covers = [&setting](const std::string& swept) { return setting.key.starts_with(swept); };
+            if (!setting.key.starts_with("protocol.") && std::ranges::none_of(plan.keys, covers)) {
+                list += (list.empty() ? "" : ", ") + setting.key + "=" + setting.value;
+            }
+        }
+        if (!list.empty()) {
+            findings.push_back({GOSSIP_TEXT("%1 ran with %2."), {arms[arm].protocol.id, list}});
+        }
+    }
+}
+
 }  // namespace
 
-std::vector<LocalizedText> sweepFindings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
+std::vector<LocalizedText> SweepFindings::all() const
+{
+    Findings sentences = results;
+    sentences.insert(sentences.end(), caveats.begin(), caveats.end());
+    return sentences;
+}
+
+SweepFindings sweepFindings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
     if (rows.empty()) {
-        return {LocalizedText{GOSSIP_TEXT("No run has come to its end yet."), {}}};
+        return {{LocalizedText{GOSSIP_TEXT("No run has come to its end yet."), {}}}, {}};
     }
     const Scenario& scenario = plan.firstScenario;
     const std::vector<ArmResult> settings = sweepSettings(plan, rows);
@@ -139,28 +174,29 @@ std::vector<LocalizedText> sweepFindings(const ExperimentPlan& plan, const std::
             }
         }
     }
+    Findings caveats;
     for (std::size_t key = 0; key < plan.keys.size(); ++key) {
         if (keyHadNoEffect(plan, rows, key)) {
-            findings.push_back({GOSSIP_TEXT("“%1” had no effect: runs that differ only in it have the same results."),
-                                {translatable(describeKey(plan.keys[key]).label)}});
+            caveats.push_back({GOSSIP_TEXT("“%1” had no effect: runs that differ only in it have the same results."),
+                               {translatable(describeKey(plan.keys[key]).label)}});
         }
     }
-    if (plan.kind == SweepKind::halving) {
-        findings.push_back(
+    if (plan.kind == SweepKind::halving && rows.size() == plan.totalRuns) {
+        caveats.push_back(
             {GOSSIP_TEXT("Of %1 settings, the best %2 ran to the end."),
              {std::to_string(std::ranges::count(plan.runs, 0, &Trial::round)), std::to_string(settings.size())}});
     }
-    addSettingRemarks(findings, ranking::describeWarnings(arms));
-    addSettingRemarks(findings, ranking::describeMisses(arms, scenario));
+    addSettingRemarks(caveats, ranking::describeWarnings(arms));
+    addSettingRemarks(caveats, ranking::describeMisses(arms, scenario));
+    addEffectiveSettings(caveats, plan);
     if (plan.duplicateRuns > 0) {
-        findings.push_back(
-            {GOSSIP_TEXT("%1 runs equal others: what differs in them does not count for their protocol."),
-             {std::to_string(plan.duplicateRuns)}});
+        caveats.push_back({GOSSIP_TEXT("%1 runs equal others: what differs in them does not count for their protocol."),
+                           {std::to_string(plan.duplicateRuns)}});
     }
     if (const std::optional<LocalizedText> note = ranking::describeTooFewSeeds(arms)) {
-        findings.push_back(*note);
+        caveats.push_back(*note);
     }
-    return findings;
+    return {std::move(findings), std::move(caveats)};
 }
 
 }  // namespace gossip

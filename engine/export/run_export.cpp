@@ -22,12 +22,12 @@ using ExportNotes = std::vector<LocalizedText>;
 struct ExporterEntry {
     ExportFormat info;
     /// Null for model formats.
-    Result<ExportNotes> (*write)(const std::string& folder, const std::string& path, const TextTranslator& translate);
+    Result<ExportNotes> (*write)(const std::string& folder, const std::string& path, const StudyExportOptions& study);
 };
 
 /// Adapts the writer of a format that has no translated texts.
 template <auto Write>
-Result<ExportNotes> writeUntranslated(const std::string& folder, const std::string& path, const TextTranslator&)
+Result<ExportNotes> writeUntranslated(const std::string& folder, const std::string& path, const StudyExportOptions&)
 {
     return Write(folder, path);
 }
@@ -95,7 +95,7 @@ std::string modelFileIn(const std::string& folder, ModelChoice model)
 }
 
 Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path, ModelChoice model,
-                                                const TextTranslator& translate)
+                                                const StudyExportOptions& study)
 {
     const ExporterEntry* format = findExporter(path);
     if (format == nullptr) {
@@ -106,7 +106,7 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
         return error(GOSSIP_TEXT("%1: the file's ending says what is written; allowed: %2"), {path, known});
     }
     if (format->write != nullptr) {
-        return format->write(folder, path, translate);
+        return format->write(folder, path, study);
     }
     GOSSIP_TRY(checkModelChoice(folder, model));
     const std::string source = modelFileIn(folder, model);

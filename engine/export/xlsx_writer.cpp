@@ -8,8 +8,8 @@
 #include <gossip/core/atomic_file.h>
 #include <gossip/core/string_utils.h>
 #include <gossip/core/utf8.h>
-#include <gossip/metrics/primary_metric.h>
 #include <gossip/experiment/experiment.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/model_io/provenance.h>
 #include <gossip/run_store/run_files.h>
 #include <gossip/scenario/fields.h>
@@ -233,11 +233,11 @@ Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>
 }  // namespace
 
 Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, const std::string& path,
-                                                 const TextTranslator& translate)
+                                                 const StudyExportOptions& options)
 {
     std::optional<Study> study;
     if (experimentKindOf(folder) == ExperimentKind::study) {
-        Result<Study> read = readStudy(folder);
+        Result<Study> read = readStudy(folder, options.prices);
         GOSSIP_TRY(read);
         study = std::move(*read);
     }
@@ -253,7 +253,7 @@ Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, cons
     GOSSIP_TRY(platform::writeFileAtomically(temporaryPath, {}));
     // The arms of a study differ in their settings, so one sheet of settings would mislead.
     auto written = writeWorkbookFile(tables, scenario && !study ? &*scenario : nullptr, study ? &*study : nullptr,
-                                     translate, provenance, temporaryPath);
+                                     options.translate, provenance, temporaryPath);
     std::error_code code;
     if (written) {
         fs::rename(temporaryPath, path, code);

@@ -39,13 +39,15 @@ LocalizedText missRateConclusion(const Proportion& misses)
             {tested, formatErrorRate(limits.low), formatErrorRate(limits.high)}};
 }
 
-LocalizedText thresholdSelectionNote(const Inspection& inspection, const ThresholdPoint& at)
+LocalizedText thresholdSelectionNote(const Inspection& inspection, const ThresholdPoint& at,
+                                     const ProductionAssumptions& prices)
 {
     const std::string few = std::to_string(kMinPiecesPerClass);
     if (inspection.validation) {
         const std::string parts = formatCount(inspection.validation->defects + inspection.validation->good);
         const ThresholdPoint& proposed = inspection.curve[lowestCostIndex(inspection, {})];
-        if (at == proposed || at == inspection.curve[zeroMissIndex(inspection)]) {
+        if (at == proposed || at == inspection.curve[lowestCostIndex(inspection, prices)] ||
+            at == inspection.curve[zeroMissIndex(inspection)]) {
             return {GOSSIP_TEXT("The threshold in use, %1, was chosen on %2 validation parts, so its test result is "
                                 "unbiased."),
                     {formatThreshold(at.threshold), parts}};
@@ -87,7 +89,8 @@ std::uint64_t zeroCountSampleSize(double rate)
     return std::uint64_t(std::ceil(std::log(kSignificanceLevel) / std::log1p(-rate)));
 }
 
-std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, const ThresholdPoint& at)
+std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, const ThresholdPoint& at,
+                                                 const ProductionAssumptions& prices)
 {
     const Proportion misses = inspection.misses(at);
     const Proportion falseAlarms = inspection.falseAlarms(at);
@@ -102,7 +105,7 @@ std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, c
                          "ones may be false alarms."),
              {std::to_string(falseAlarms.total), formatErrorRate(limits.low), formatErrorRate(limits.high)}});
     }
-    sentences.push_back(thresholdSelectionNote(inspection, at));
+    sentences.push_back(thresholdSelectionNote(inspection, at, prices));
     const std::vector<LocalizedText> zeroMiss = describeZeroMiss(inspection);
     sentences.insert(sentences.end(), zeroMiss.begin(), zeroMiss.end());
     sentences.push_back({GOSSIP_TEXT("The ranges in use hold for this very model and for parts like the tested ones; "

@@ -129,17 +129,16 @@ std::optional<RunScore> finalScore(const Scenario& scenario, const Summary& summ
     }
     score.value = *value;
     score.isOfSeparateModels = !summary.final.averagedModelAttainable && !summary.final.groups.empty();
-    // The final evaluation covers only `evaluation.samples` samples, whereas Summary::score covers all.
-    const auto confusion = summary.evaluation ? summary.evaluation->confusion : Evaluation().confusion;
-    const std::uint64_t evaluated = pooledCounts(recallCounts(confusion)).total;
-    score.samples = summary.scoreInterval ? summary.scoreSamples : evaluated;
-    score.interval = summary.scoreInterval;
-    if (!score.interval && evaluated > 0) {
-        score.interval = score.isOfSeparateModels ? meanScoreInterval(score.value, confusion, score.metric)
-                                                  : scoreInterval(confusion, score.metric);
+    if (!summary.evaluation) {
+        return score;
     }
-    if (!score.isOfSeparateModels && score.samples == evaluated) {
-        score.otherValue = scoreOf(summary.final.metrics, score.otherMetric());
+    const auto& confusion = summary.evaluation->confusion;
+    score.samples = pooledCounts(recallCounts(confusion)).total;
+    if (score.samples > 0 && score.isOfSeparateModels) {
+        score.interval = meanScoreInterval(score.value, confusion, score.metric);
+    } else if (score.samples > 0) {
+        score.interval = scoreInterval(confusion, score.metric);
+        score.otherValue = scoreOf(confusion, score.otherMetric());
     }
     return score;
 }

@@ -24,6 +24,17 @@ public:
         archive.sequence(m_confirmed, serializeReached);
         archive.optional(m_latest, serializeReached);
     }
+
+    /// Follows serialize(), except in checkpoints of version 0.2.0.
+    void serializeMessageCounts(Archive& archive)
+    {
+        for (Reached& each : m_confirmed) {
+            archive(each.row.messagesSent);
+        }
+        if (m_latest) {
+            archive(m_latest->row.messagesSent);
+        }
+    }
 };
 
 }  // namespace gossip::metrics

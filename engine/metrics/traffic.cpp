@@ -52,14 +52,17 @@ double allReduceBytes(int workers, double modelBytes, std::uint64_t steps)
     return 2.0 * (workers - 1.0) * (modelBytes / workers + kHeaderBytes) * double(steps);
 }
 
-Transfer finalAveraging(const Scenario& scenario, std::size_t modelParameters)
+Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t modelParameters)
 {
-    const auto others = std::uint64_t(scenario.workers.count - 1);
+    if (workers < 2) {
+        return {};
+    }
+    const auto others = std::uint64_t(workers - 1);
     const std::uint64_t model = wireBytes(modelParameters, Compression::none);
     const std::uint64_t oneWay = others * (model + kHeaderBytes);
-    const double chunk = double(model) / scenario.workers.count + kHeaderBytes;
-    const double ringS = double(others) * linkSeconds(scenario.network, chunk);
-    return {2.0 * std::min(ringS, linkSeconds(scenario.network, double(oneWay))), 2 * oneWay};
+    const double chunk = double(model) / workers + kHeaderBytes;
+    const double ringS = double(others) * linkSeconds(network, chunk);
+    return {2.0 * std::min(ringS, linkSeconds(network, double(oneWay))), 2 * oneWay};
 }
 
 Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset)

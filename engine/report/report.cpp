@@ -10,7 +10,6 @@
 #include <gossip/core/format.h>
 #include <gossip/experiment/experiment.h>
 #include <gossip/experiment/race_conditions.h>
-#include <gossip/experiment/experiment.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/learning_check.h>
 #include <gossip/model_io/model_file.h>
@@ -300,7 +299,7 @@ Document buildSweepReport(const SweepReportData& view, const std::string& folder
                       .question = questionOf(view),
                       .background = scenario.description,
                       .warnings = {},
-                      .answer = sweepFindings(view.plan(), rows),
+                      .answer = sweepFindings(view.plan(), rows).all(),
                       .keyMetrics = factsOf(view),
                       .sections = {},
                       .date = modificationDateOf(folder, "sweep.csv"),

@@ -104,7 +104,7 @@ Section costsSection(const std::vector<RunReportData>& runs, const Options& opti
         assumptions.sentences.push_back({GOSSIP_TEXT("It is virtual time: with slower machines it grows."), {}});
     }
     section.blocks.emplace_back(std::move(assumptions));
-    if (runs.front().inspection && options.line.hasPrices()) {
+    if (runs.size() == 1 && runs.front().inspection && options.line.hasPrices()) {
         const Inspection& inspection = *runs.front().inspection;
         const ProductionForecast line = forecastProduction(inspection.test, inspection.point().test, options.line);
         section.blocks.emplace_back(

@@ -67,7 +67,7 @@ void addInspection(const Inspection& inspection, const ProductionAssumptions& te
          {GOSSIP_TEXT("Of 1,000 pieces with %1 defective ones, %2 defects would pass and %3 pieces would be looked at "
                       "again."),
           {formatFixed(line.defects, 0), formatFixed(line.missed, 1), formatFixed(line.rejected(), 0)}}}});
-    for (const LocalizedText& conclusion : inspectionConclusions(inspection, at)) {
+    for (const LocalizedText& conclusion : inspectionConclusions(inspection, at, terms)) {
         blocks.emplace_back(Paragraph{Paragraph::Kind::listItem, {conclusion}});
     }
 }

@@ -22,13 +22,6 @@ using StandingField = std::optional<SeedStats> ArmResult::*;
 using ValueFormatter = std::string (*)(double);
 using StandingMetric = std::function<std::optional<SeedStats>(const ArmResult&)>;
 
-const RunReportData* findRunOfProtocol(const RaceReportData& view, const std::string& protocol)
-{
-    const auto found = std::find_if(view.runs.begin(), view.runs.end(),
-                                    [&](const RunReportData& run) { return run.scenario().protocol.id == protocol; });
-    return found != view.runs.end() ? &*found : nullptr;
-}
-
 /// Returns the bytes that a protocol sent until it reached the target accuracy, or in total if no protocol reached it.
 std::optional<SeedStats> bytesSentBy(const RaceFolder& race, const ArmResult& standing)
 {
@@ -76,7 +69,7 @@ BarFigure timeBars(const RaceFolder& race)
         {GOSSIP_TEXT("Time to %1"), {formatCompactPercent(race.result.goal)}}, timeAxis(race.result.scenario).title,
         waited);
     if (std::any_of(bars.bars.begin(), bars.bars.end(), [](const Bar& bar) { return bar.waited > 0.0; })) {
-        bars.hatchingLabel = {GOSSIP_TEXT("hatched: waited for others"), {}};
+        bars.hatchingLabel = {GOSSIP_TEXT("hatched: share of the run spent waiting"), {}};
     }
     return bars;
 }
@@ -85,7 +78,7 @@ BarFigure timeBars(const RaceFolder& race)
 LineFigure accuracyCurves(const RaceReportData& view)
 {
     const Scenario& scenario = view.race.result.scenario;
-    LineFigure figure{.title = {GOSSIP_TEXT("Accuracy over time"), {}},
+    LineFigure figure{.title = {GOSSIP_TEXT("%1 over time"), {translatable(metricTitle(scenario.evaluation.metric))}},
                       .x = timeAxis(scenario),
                       .y = accuracyAxis(scenario),
                       .lines = {}};
@@ -112,25 +105,6 @@ LineFigure accuracyCurves(const RaceReportData& view)
     return figure;
 }
 
-/// Adds columns for the missed defects and false alarms of the displayed runs, if the dataset has a "good" class.
-void addInspectionColumns(const RaceReportData& view, Table& table)
-{
-    if (std::none_of(view.runs.begin(), view.runs.end(), [](const RunReportData& run) { return run.inspection; })) {
-        return;
-    }
-    table.columns.push_back({{GOSSIP_TEXT("Missed defects"), {}}, true});
-    table.columns.push_back({{GOSSIP_TEXT("False alarms"), {}}, true});
-    for (std::size_t i = 0; i < table.rows.size(); ++i) {
-        const RunReportData* run = findRunOfProtocol(view, view.race.result.standings[i].protocol);
-        const bool isKnown = run != nullptr && run->inspection;
-        const auto share = [&](Proportion (Inspection::*of)(const ThresholdPoint&) const) {
-            return verbatim(isKnown ? formatPercent(((*run->inspection).*of)(run->inspection->point()).rate()) : "–");
-        };
-        table.rows[i].cells.push_back(share(&Inspection::misses));
-        table.rows[i].cells.push_back(share(&Inspection::falseAlarms));
-    }
-}
-
 Table standingsTable(const RaceReportData& view)
 {
     const RaceFolder& race = view.race;
@@ -143,7 +117,6 @@ Table standingsTable(const RaceReportData& view)
     for (const ArmResult& standing : race.result.standings) {
         table.rows.push_back(makeMetricsRow(standing, sent[table.rows.size()], isReached, bytes));
     }
-    addInspectionColumns(view, table);
     return table;
 }
 
@@ -216,7 +189,7 @@ std::vector<KeyMetric> keyMetricsOf(const RaceFolder& race)
     add(verdict.time, &ArmResult::timeToTargetS, secondsMessage, {GOSSIP_TEXT("Time to %1"), {goal}});
     add(verdict.traffic, &ArmResult::bytesToTarget, bytesMessage, {GOSSIP_TEXT("Data sent until then"), {}});
     add(verdict.quality, &ArmResult::accuracy, [](double share) { return verbatim(formatPercent(share)); },
-        {GOSSIP_TEXT("Accuracy at the end"), {}});
+        {GOSSIP_TEXT("%1 at the end"), {translatable(metricTitle(race.result.scenario.evaluation.metric))}});
     return facts;
 }
 

@@ -273,12 +273,14 @@ void addStudyAppendix(const Study& study, const StudyPage& page, std::vector<Sec
     for (std::size_t i = 0; i < study.seeds.size(); ++i) {
         command += (i == 0 ? " --seeds " : ",") + std::to_string(study.seeds[i]);
     }
+    command += study.prices.isBlank() ? "" : " --prices prices.json";
     sections.push_back(
         {{GOSSIP_TEXT("Appendix: repeating the study"), {}},
-         {Paragraph{Paragraph::Kind::plain,
-                    {{GOSSIP_TEXT("This line repeats it. The scenario is inside this file, too: “gossiplab-cli show” "
-                                  "prints it."),
-                      {}}}},
+         {Paragraph{
+              Paragraph::Kind::plain,
+              {{GOSSIP_TEXT("This line repeats it. If it names scenario.json, first save the output of “gossiplab-cli "
+                            "show” for this report under that name. Prices are in the study's folder."),
+                {}}}},
           Paragraph{Paragraph::Kind::command, {verbatim(command)}}}});
     if (run) {
         sections.back().blocks.emplace_back(Paragraph{Paragraph::Kind::note, {verbatim(run->files.versions)}});
@@ -348,10 +350,8 @@ Result<StudyArmResult> readGossipArm(const std::string& folder)
 
 Result<Study> readStudyAtPrices(const std::string& folder, const ProductionAssumptions& prices)
 {
-    ProductionAssumptions none;
-    none.currency = prices.currency;
     Result<Study> study = readStudy(folder);
-    if (!study || prices == none || prices == study->prices) {
+    if (!study || prices.isBlank() || prices == study->prices) {
         return study;
     }
     study = setStudyPrices(folder, prices);

@@ -5,6 +5,7 @@
 #include "report/report_format.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/scenario/key_labels.h>
 
 #include <algorithm>
@@ -137,9 +138,10 @@ std::vector<SweepMetricInfo> sweepMetricsFor(const Scenario& scenario)
         return {{SweepMeasure::timeToTarget, distance, distance,
                  [](double value) { return verbatim(formatDistance(value)); }}};
     }
+    const TextArgument metric = translatable(metricTitle(scenario.evaluation.metric));
     const SweepMetricInfo accuracy{SweepMeasure::accuracy,
-                                   {GOSSIP_TEXT("Accuracy at the end"), {}},
-                                   {GOSSIP_TEXT("Accuracy at the end [%]"), {}},
+                                   {GOSSIP_TEXT("%1 at the end"), {metric}},
+                                   {GOSSIP_TEXT("%1 at the end [%]"), {metric}},
                                    [](double share) { return verbatim(formatPercent(share)); },
                                    0.01};
     if (scenario.effectiveTargetAccuracy() <= 0.0) {

@@ -6,6 +6,7 @@
 #include "report/report_format.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/report/dash_pattern.h>
 #include <gossip/scenario/key_labels.h>
 
@@ -168,7 +169,9 @@ std::vector<SettingMetricColumn> settingColumns(const SweepReportData& view)
                 bytes(GOSSIP_TEXT("Data sent in all [%1]"), &Setting::bytesSent)};
     }
     const SettingMetricColumn accuracy{
-        {GOSSIP_TEXT("Accuracy at the end [%]"), {}}, &Setting::accuracy, formatPercentagePoints};
+        {GOSSIP_TEXT("%1 at the end [%]"), {translatable(metricTitle(view.scenario.evaluation.metric))}},
+        &Setting::accuracy,
+        formatPercentagePoints};
     if (std::none_of(view.settings.begin(), view.settings.end(),
                      [](const Setting& each) { return each.reached > 0; })) {
         return {accuracy, bytes(GOSSIP_TEXT("Data sent in all [%1]"), &Setting::bytesSent)};

@@ -259,16 +259,15 @@ void Recorder::takeRecord(double nowS, bool evaluate)
 void Recorder::planOutputModels(ClusterSnapshot& snapshot, FlatArray mean, PendingRecord& pending)
 {
     const EvaluateOptions options{.samples = m_scenario.evaluation.samples};
-    const EvaluateOptions inDetail{.samples = m_scenario.evaluation.samples, .probabilities = true};
     const EvaluateOptions onValidation{.samples = m_scenario.evaluation.samples, .onValidation = true};
     if (m_usesValidation) {
         pending.outputModelOnValidation = pending.job->add(snapshot.server ? *snapshot.server : mean, onValidation);
     }
     if (snapshot.server) {
         pending.averagedModel = pending.job->add(std::move(mean), options);
-        pending.outputModel = pending.job->add(std::move(*snapshot.server), inDetail);
+        pending.outputModel = pending.job->add(std::move(*snapshot.server), options);
     } else {
-        pending.outputModel = pending.job->add(std::move(mean), inDetail);
+        pending.outputModel = pending.job->add(std::move(mean), options);
     }
     const auto indexOf = [&](int worker) {
         return std::size_t(std::lower_bound(snapshot.living.begin(), snapshot.living.end(), worker) -
@@ -378,7 +377,8 @@ void Recorder::completeValidation(PendingRecord& pending)
     const Evaluation evaluation = pending.job->result(model);
     m_lastValidationScore = scoreOf(evaluation, metric);
     pending.record.metrics.validationScore = m_lastValidationScore;
-    if (std::isfinite(evaluation.loss) && !isPastBest()) {
+    const bool exists = pending.record.averagedModelAttainable || pending.isAlone;
+    if (exists && std::isfinite(evaluation.loss) && !isPastBest()) {
         auto now = std::make_shared<const BestModel>(BestModel{m_lastValidationScore, pending.job->parameters(model)});
         const Lock lock(m_bestMutex);
         m_best = std::move(now);
@@ -482,6 +482,7 @@ void Recorder::serializeValidation(Archive& archive)
         m_usesValidation = false;
         return;
     }
+    m_target.serializeMessageCounts(archive);
     const bool usesValidation = archive.flag(m_usesValidation);
     archive.bounded(m_lastValidationScore, 0.0, 1.0);
     const std::shared_ptr<const BestModel> saved = best();

@@ -67,7 +67,7 @@ struct Run::Impl {
     [[nodiscard]] int countDivergedWorkers() const;
     [[nodiscard]] bool hasDiverged() const;
     [[nodiscard]] Transfer extraTransfer() const;
-    [[nodiscard]] std::vector<ScoredModel> evaluateScoredModels();
+    [[nodiscard]] std::vector<ScoredModel> evaluateFinalModels();
     [[nodiscard]] FlatArray averageOf(const std::vector<int>& workers) const;
     [[nodiscard]] std::optional<int> goodClass() const;
     [[nodiscard]] std::vector<std::string> classNames() const;
@@ -75,7 +75,6 @@ struct Run::Impl {
     [[nodiscard]] Result<FlatArray> parametersOf(ModelChoice choice) const;
     [[nodiscard]] Result<io::TrainedModel> modelOf(ModelChoice choice, const InspectionRule& rule) const;
     [[nodiscard]] Result<Evaluation> evaluate(ModelChoice choice, const EvaluateOptions& options) const;
-    [[nodiscard]] std::optional<Inspection> inspection() const;
     [[nodiscard]] RunState stateNow() const;
     [[nodiscard]] std::vector<Fault> timeline() const;
     void setTimeline(std::vector<Fault> faults);

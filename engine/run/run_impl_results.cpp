@@ -52,17 +52,10 @@ void Run::Impl::finalize(const Result<void>& recorded)
     }
     // The answers of a diverged model mean nothing, and an earlier evaluation would pass for its own.
     m_summary.evaluation = hasOutputModelDiverged() ? std::nullopt : m_recorder.lastEvaluation();
-    if (m_summary.evaluation && m_summary.evaluation->probabilities.empty()) {  // A checkpoint stores only the counts.
-        const auto again = evaluate({}, {.samples = m_setup.scenario.evaluation.samples, .probabilities = true});
-        m_summary.evaluation = again ? std::optional(*again) : std::nullopt;
-    }
     if (m_summary.evaluation && m_cluster.isTrainingAlone()) {
         m_summary.evaluatedWorker = m_cluster.workersOfOutputModel().front();
     }
     m_summary.meanModelAccuracy = m_recorder.averagedModelAccuracy();
-    if (m_summary.evaluation) {
-        m_summary.classes = classScores(m_summary.evaluation->confusion, m_setup.data->dataset->classNames);
-    }
     m_summary.wallSeconds = m_checkpointer.wallSeconds();
     m_summary.evaluationShare = m_recorder.evaluationCpuSeconds() / (m_summary.wallSeconds * m_setup.threads);
     m_summary.rejectedMessages = m_cluster.rejectedCount() + (m_coordinator ? m_coordinator->rejectedElsewhere() : 0);
@@ -82,17 +75,23 @@ void Run::Impl::finalize(const Result<void>& recorded)
     m_summary.precision = m_setup.precision;
     m_summary.threads = m_setup.threads;
     m_summary.data = m_setup.fingerprint.str();
-    const std::optional<Inspection> inspected = inspection();
     setOutcome(outcome);
-    const std::vector<ScoredModel> scored = evaluateScoredModels();
-    m_summary.score = meanScore(scored, &ScoredModel::test, m_setup.scenario.evaluation.metric);
-    if (m_summary.score) {
-        const auto& confusion = scored.front().test.confusion;
-        const Metric metric = m_setup.scenario.evaluation.metric;
-        m_summary.scoreInterval = scored.size() > 1 ? meanScoreInterval(*m_summary.score, confusion, metric)
-                                                    : scoreInterval(confusion, metric);
-        m_summary.scoreSamples = m_setup.data->testOrder.size();
+    std::vector<ScoredModel> scored = evaluateFinalModels();
+    std::optional<Inspection> inspected;
+    if (!scored.empty()) {
+        const ScoredModel& output = scored.back();
+        m_summary.evaluation = output.test;
+        if (const std::optional<int> good = goodClass()) {
+            inspected = computeInspection(*m_setup.data->dataset, *good, output.test, output.validation);
+        }
+        if (scored.size() > 1) {
+            scored.pop_back();  // The islands' models are the ones that exist.
+        }
     }
+    if (m_summary.evaluation) {
+        m_summary.classes = classScores(m_summary.evaluation->confusion, classNames());
+    }
+    m_summary.score = meanScore(scored, &ScoredModel::test, m_setup.scenario.evaluation.metric);
     m_summary.validationScore = meanScore(scored, &ScoredModel::validation, m_setup.scenario.evaluation.metric);
     if (m_summary.score && std::ranges::none_of(scored, [this](const ScoredModel& model) {
             return hasLearned(model, *m_setup.data->dataset, goodClass());
@@ -135,7 +134,6 @@ void Run::Impl::setOutcome(const Result<void>& recorded)
         m_summary.failure = recorded.error().kind;
         m_summary.warnings.clear();
         m_summary.score.reset();
-        m_summary.scoreInterval.reset();
         m_summary.validationScore.reset();
         assign(RunState::failed, "error", recorded.error().message);
         return;
@@ -228,35 +226,46 @@ Transfer Run::Impl::extraTransfer() const
     }
     const bool exists = m_cluster.isTrainingAlone() || m_cluster.server() ||
                         findProtocol(scenario.protocol.id)->family == ProtocolFamily::allReduce;
-    return exists ? Transfer() : finalAveraging(scenario, m_setup.work->parameterCount());
+    if (exists) {
+        return {};
+    }
+    const std::size_t parameters = m_setup.work->parameterCount();
+    if (m_summary.final.groups.empty()) {
+        return finalAveraging(scenario.network, m_summary.final.metrics.workersAlive, parameters);
+    }
+    Transfer total;  // Each island averages its own models, all at the same time.
+    for (const GroupRow& island : m_summary.final.groups) {
+        const Transfer own = finalAveraging(scenario.network, int(island.workers.size()), parameters);
+        total = {std::max(total.seconds, own.seconds), total.bytes + own.bytes};
+    }
+    return total;
 }
 
-/// Evaluates the models that exist at the end, on all threads. Returns none if the run has failed or has no model.
-std::vector<ScoredModel> Run::Impl::evaluateScoredModels()
+/// Evaluates the model of each island, if there are several, and last the output model, on all threads. Returns none if
+/// the run has failed or no model is left.
+std::vector<ScoredModel> Run::Impl::evaluateFinalModels()
 {
-    if (m_summary.outcome == RunState::failed || !m_summary.evaluation) {
+    const bool hasSurvivor = m_summary.final.metrics.workersAlive > 0 || m_cluster.server();
+    if (m_summary.outcome == RunState::failed || !m_summary.evaluation || !hasSurvivor) {
         return {};
     }
     std::vector<ScoredModel> scored;
     for (const GroupRow& island : m_summary.final.groups) {
         scored.emplace_back().workers = island.workers;
     }
-    if (scored.empty()) {
-        scored.emplace_back().workers = {m_summary.evaluatedWorker.value_or(ModelChoice::kOutput)};
-    }
-    const bool probabilities = m_writesPredictions || goodClass();
+    scored.emplace_back().workers = {m_summary.evaluatedWorker.value_or(ModelChoice::kOutput)};
     const auto job = std::make_shared<EvaluationJob>(m_setup.net, m_setup.data);
     std::vector<std::pair<Evaluation*, std::size_t>> places;  // Where each result of the job belongs.
     for (ScoredModel& model : scored) {
         const Result<FlatArray> parameters =
-            m_summary.final.groups.empty() ? parametersOf({}) : Result<FlatArray>(averageOf(model.workers));
+            &model == &scored.back() ? parametersOf({}) : Result<FlatArray>(averageOf(model.workers));
         if (!parameters) {
             return {};
         }
-        places.emplace_back(&model.test, job->add(*parameters, {.probabilities = probabilities}));
+        places.emplace_back(&model.test, job->add(*parameters, {.probabilities = true}));
         if (!m_setup.data->validationOrder.empty()) {
             places.emplace_back(&model.validation,
-                                job->add(*parameters, {.onValidation = true, .probabilities = probabilities}));
+                                job->add(*parameters, {.onValidation = true, .probabilities = true}));
         }
     }
     for (int thread = 0; thread < m_scheduler->threads(); ++thread) {
@@ -380,24 +389,6 @@ Result<Evaluation> Run::Impl::evaluate(ModelChoice choice, const EvaluateOptions
         }
     }
     return job.result(model);
-}
-
-/// Returns the inspection results of the final output model, or nullopt if no class is known to be the good one.
-std::optional<Inspection> Run::Impl::inspection() const
-{
-    if (!m_summary.evaluation) {
-        return std::nullopt;
-    }
-    const Dataset& data = *m_setup.data->dataset;
-    const auto good = goodClass();
-    if (!good) {
-        return std::nullopt;
-    }
-    Result<Evaluation> validation = Evaluation();
-    if (data.validation.count() > 0) {
-        validation = evaluate({}, {.onValidation = true, .probabilities = true});
-    }
-    return computeInspection(data, *good, *m_summary.evaluation, *validation);
 }
 
 Result<io::TrainedModel> Run::Impl::modelOf(ModelChoice choice, const InspectionRule& rule) const

@@ -284,9 +284,11 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     setup.work = makeWorkFactory(running, setup.net, setup.data);
     GOSSIP_TRY(checkMemory(setup, own.workers.empty() ? running.workers.count : int(own.workers.size())));
     if (running.workers.measureStep) {
-        setup.scenario.workers.stepMs = measuredStepMs(setup);
+        // Centralized training is measured with its larger batch, but a scenario states the time for its own.
+        const int batchMultiple = std::max(1, setup.effective.training.batch / setup.scenario.training.batch);
+        setup.scenario.workers.stepMs = measuredStepMs(setup) / batchMultiple;
         setup.scenario.workers.measureStep = false;
-        setup.effective.workers.stepMs = setup.scenario.workers.stepMs;
+        setup.effective.workers.stepMs = setup.scenario.workers.stepMs * batchMultiple;
         setup.effective.workers.measureStep = false;
     }
     return setup;

@@ -22,7 +22,7 @@ struct ScoredModel {
 /// Returns the mean score of the models, weighted by their numbers of workers, or nullopt if \p split is empty.
 std::optional<double> meanScore(const std::vector<ScoredModel>& models, Evaluation ScoredModel::*split, Metric metric);
 
-/// Applies the rule of learning_check.h. If there is a good class, the evaluations must include probabilities.
+/// Applies the rule of learning_check.h. The evaluations must include probabilities.
 bool hasLearned(const ScoredModel& model, const Dataset& data, std::optional<int> goodClass);
 
 /// Returns the answers of each worker's model, ordered by worker. The evaluations must include probabilities.

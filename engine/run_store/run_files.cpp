@@ -98,7 +98,7 @@ private:
 
     bool addGroupRow(const GroupRow& row)
     {
-        if (int(row.workers.size()) > workers() ||
+        if (row.workers.empty() || int(row.workers.size()) > workers() || !std::ranges::is_sorted(row.workers) ||
             std::ranges::any_of(row.workers, [this](int worker) { return worker >= workers(); })) {
             return false;
         }
@@ -219,6 +219,9 @@ void addSummary(const std::string& text, RunFiles& files)
     // The CSV files hold more of the last record and of the exchanges than the summary does.
     read->summary.final = files.records.empty() ? Record() : files.records.back();
     read->summary.exchanges = files.exchanges;
+    if (read->isOfOldRules && read->summary.score && !read->summary.final.groups.empty()) {
+        read->summary.score = attainableAccuracy(read->summary.final, files.scenario.evaluation.metric);
+    }
     if (read->summary.evaluatedWorker >= files.scenario.workers.count) {
         read->summary.evaluatedWorker.reset();
     }

@@ -265,21 +265,12 @@ void readSummaryWarnings(const SortedJson& list, SummaryFile& file)
     }
 }
 
-Json scoreIntervalJson(const Summary& summary)
+Json scoreIntervalJson(const Scenario& scenario, const Summary& summary)
 {
-    const std::optional<ConfidenceInterval>& interval = summary.scoreInterval;
-    return interval ? Json{{"low", interval->low}, {"high", interval->high}, {"samples", summary.scoreSamples}}
-                    : Json();
-}
-
-void readScoreInterval(const SortedJson& json, SummaryFile& file)
-{
-    ConfidenceInterval interval;
-    if (readJsonValue(memberOrNull(json, "low"), interval.low) &&
-        readJsonValue(memberOrNull(json, "high"), interval.high) &&
-        readJsonValue(memberOrNull(json, "samples"), file.summary.scoreSamples)) {
-        file.summary.scoreInterval = interval;
-    }
+    const std::optional<RunScore> score = summary.score ? finalScore(scenario, summary) : std::nullopt;
+    return score && score->interval
+               ? Json{{"low", score->interval->low}, {"high", score->interval->high}, {"samples", score->samples}}
+               : Json();
 }
 
 Json classTable(const std::vector<ClassScore>& classes)
@@ -424,7 +415,7 @@ const std::vector<SummaryKey>& summaryKeys()
          [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.final.averagedModelAttainable); }},
         {"metric", [](Source s) { return nameOf(s.scenario.evaluation.metric); }},
         memberKey("score", &Summary::score),
-        {"score_interval", [](Source s) { return scoreIntervalJson(s.summary); }, readScoreInterval},
+        {"score_interval", [](Source s) { return scoreIntervalJson(s.scenario, s.summary); }},
         memberKey("validation_score", &Summary::validationScore),
         {"extra_seconds", [](Source s) { return s.summary.extraTransfer.seconds; },
          [](Value json, SummaryFile& file) { readJsonValue(json, file.summary.extraTransfer.seconds); }},
@@ -501,7 +492,8 @@ std::optional<SummaryFile> parseSummary(const std::string& text)
             key.read(memberOrNull(json, key.name), file);
         }
     }
-    if (!json.contains("score")) {
+    file.isOfOldRules = !json.contains("score");
+    if (file.isOfOldRules) {
         file.summary.score = legacyScore(json, file.summary);
     }
     // The states of a run in progress precede `finished` in the enum.

@@ -3647,12 +3647,8 @@
         <translation>%1までの時間</translation>
     </message>
     <message>
-        <source>hatched: waited for others</source>
-        <translation>斜線：ほかを待っていた時間</translation>
-    </message>
-    <message>
-        <source>Accuracy over time</source>
-        <translation>正解率の推移</translation>
+        <source>hatched: share of the run spent waiting</source>
+        <translation>斜線：実験全体に占める待ち時間の割合</translation>
     </message>
     <message>
         <source>Missed defects</source>
@@ -3665,10 +3661,6 @@
     <message>
         <source>Time to %1 [s]</source>
         <translation>%1までの時間［秒］</translation>
-    </message>
-    <message>
-        <source>Accuracy at the end [%]</source>
-        <translation>最終の正解率［%］</translation>
     </message>
     <message>
         <source>Machines&apos; own models [%]</source>
@@ -3801,10 +3793,6 @@
     <message>
         <source>including %1 for the final averaging</source>
         <translation>最後のモデル平均化 %1 を含む</translation>
-    </message>
-    <message>
-        <source>Accuracy at the end</source>
-        <translation>最終の正解率</translation>
     </message>
     <message>
         <source>Machines&apos; own models</source>
@@ -5909,6 +5897,18 @@
     <message>
         <source>%1 is damaged: %2</source>
         <translation>%1が壊れています：%2</translation>
+    </message>
+    <message>
+        <source>This line repeats it. If it names scenario.json, first save the output of “gossiplab-cli show” for this report under that name. Prices are in the study&apos;s folder.</source>
+        <translation>次のコマンドで再現できます。コマンドに scenario.json がある場合は、この報告書に対する「gossiplab-cli show」の出力を、先にその名前で保存してください。単価は効果検証のフォルダーにあります。</translation>
+    </message>
+    <message>
+        <source>No winner is named, because an earlier version did some of these runs and did not count the final averaging or the upload.</source>
+        <translation>一部の実験は以前のバージョンで実行されており、最終平均化やアップロードが計上されていないため、優劣は判定しません。</translation>
+    </message>
+    <message>
+        <source>%1 ran with %2.</source>
+        <translation>%1 の実際の設定は %2 です。</translation>
     </message>
 </context>
 <context>
@@ -10618,8 +10618,8 @@ messages</source>
         <translation>、</translation>
     </message>
     <message>
-        <source>Compare with machines that learn alone</source>
-        <translation>単独学習と比べる</translation>
+        <source>Is gossip worth it? Run the study</source>
+        <translation>ゴシップ方式の効果を検証する</translation>
     </message>
 </context>
 <context>
@@ -10868,10 +10868,6 @@ messages</source>
     <message>
         <source>Machines&apos; own models</source>
         <translation>手元のモデル</translation>
-    </message>
-    <message>
-        <source>Mean model</source>
-        <translation>統合モデル</translation>
     </message>
     <message>
         <source>waiting for others or the line</source>
@@ -11163,8 +11159,8 @@ messages</source>
         <translation>各方式をどこまで学習させるかです。増やすと時間がかかり、最終的な正解率がよく分かります。</translation>
     </message>
     <message>
-        <source>How often the race is repeated with other random draws. With several the whiskers show whether a difference is more than chance.</source>
-        <translation>乱数を変えて何回繰り返すかです。複数にすると、差が偶然かどうかをひげの長さで判断できます。</translation>
+        <source>How often the race is repeated with other random draws. A winner is named only with three or more.</source>
+        <translation>乱数を変えて比較を繰り返す回数です。3回以上のときだけ優劣を判定します。</translation>
     </message>
     <message>
         <source>Saves the picture or the figures, or copies the command line that repeats this race. Nothing leaves this PC by itself.</source>
@@ -11493,7 +11489,7 @@ lowest %1</source>
     </message>
     <message>
         <source>95 % CI %1–%2</source>
-        <translation>95 %信頼区間 %1–%2</translation>
+        <translation>95 %区間 %1–%2</translation>
     </message>
     <message>
         <source>Rows: what it is. Columns: the class that the model finds most probable.</source>
@@ -12382,6 +12378,10 @@ What has happened stays.</source>
     <message>
         <source>Puts the answer in sentences, figures and tables, to print or hand on. PDF or web page, in Japanese or English.</source>
         <translation>結果を文章と図と表にまとめ、印刷したり渡したりできるファイルにします。PDFかWebページ、日本語か英語を選べます。</translation>
+    </message>
+    <message>
+        <source>%1 is not the folder of a search.</source>
+        <translation>%1 は探索のフォルダーではありません。</translation>
     </message>
 </context>
 <context>

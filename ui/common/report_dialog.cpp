@@ -73,8 +73,9 @@ gossip::Result<void> buildAndWriteReport(const ReportSource& source, gossip::rep
 gossip::Result<void> writeStudyWorkbook(const ReportSource& source, const gossip::ProductionAssumptions& prices,
                                         const std::string& path, const std::string& language)
 {
-    GOSSIP_TRY(gossip::report::readStudyAtPrices(source.folder, prices));
-    GOSSIP_TRY(gossip::exportFolder(source.folder, path, {}, translatorFor(language)));
+    const gossip::Result<gossip::Study> study = gossip::report::readStudyAtPrices(source.folder, prices);
+    GOSSIP_TRY(study);
+    GOSSIP_TRY(gossip::exportFolder(source.folder, path, {}, {translatorFor(language), study->prices}));
     return {};
 }
 
@@ -156,8 +157,9 @@ void ReportDialog::addStudyFields()
 {
     m_format->addItem(tr("Excel workbook, to calculate with"), QStringLiteral("xlsx"));
     connect(m_format, &QComboBox::currentIndexChanged, this, &ReportDialog::refresh);
+    const int row = m_form->rowCount() - 2;
     // The name of each field is also its key in the settings.
-    const auto addField = [this, row = m_form->rowCount() - 2](const QString& label, const QString& name) {
+    const auto addField = [this, row](const QString& label, const QString& name) {
         auto* field = new QLineEdit(QSettings().value(name).toString(), this);
         field->setObjectName(name);
         connect(field, &QLineEdit::textChanged, this,
@@ -167,7 +169,9 @@ void ReportDialog::addStudyFields()
     };
     m_company = addField(tr("Company"), QStringLiteral("reportCompany"));
     m_author = addField(tr("Author"), QStringLiteral("reportAuthor"));
-    m_title = addField(tr("Title"), QStringLiteral("reportTitle"));
+    m_title = new QLineEdit(this);  // It belongs to this study, so it is not remembered.
+    m_title->setObjectName(QStringLiteral("reportTitle"));
+    m_form->insertRow(row, tr("Title"), m_title);
     m_title->setPlaceholderText(engineText(gossip::report::studyQuestion()));
     setTabOrder(m_format, m_title);
     setTabOrder(m_title, m_author);
@@ -182,14 +186,6 @@ void ReportDialog::addStudyFields()
     m_destination->setWordWrap(true);
     setRole(m_destination, "muted");
     m_form->addRow(tr("Save to"), m_destination);
-
-    m_dataKindJob.start([this, folder = m_source.folder]() -> BackgroundJob::Completion {
-        const gossip::Result<gossip::Study> study = gossip::readStudy(folder);
-        return [this, isTable = study && study->data.isTable] {
-            m_hasImages = !isTable;
-            refresh();
-        };
-    });
 }
 
 gossip::report::StudyReportOptions ReportDialog::studyOptions() const
@@ -218,7 +214,7 @@ QString ReportDialog::proposedPath() const
 void ReportDialog::refresh()
 {
     const bool isWorkbook = m_format->currentData().toString() == QLatin1String("xlsx");
-    const bool offersImages = m_hasImages && !isWorkbook;
+    const bool offersImages = m_source.hasImages && !isWorkbook;
     m_form->setRowVisible(m_includeImages, offersImages);
     m_form->setRowVisible(m_privacyNote, offersImages && m_includeImages->isChecked());
     if (m_isStudy) {
@@ -261,7 +257,7 @@ void ReportDialog::askForPathAndGenerate()
 void ReportDialog::generate(const QString& path)
 {
     const std::string language = m_language->currentData().toString().toStdString();
-    const bool withImages = m_hasImages && m_includeImages->isChecked();
+    const bool withImages = m_source.hasImages && m_includeImages->isChecked();
     const gossip::report::Options options{.prices = PriceStore::resourcePrices(),
                                           .line = PriceStore::assumptions(),
                                           .isSynthetic = gossip::datasets::isSynthetic,

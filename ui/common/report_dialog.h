@@ -26,11 +26,12 @@ namespace gossip::ui {
 struct ReportSource {
     std::string folder;          ///< The output folder of a run, race, sweep or study.
     gossip::DatasetPtr dataset;  ///< If null, the dataset is loaded again when the report includes images.
+    bool hasImages = true;       ///< False for a table.
 };
 
 /// A dialog that asks for the report's language, format and content, writes the report in the background, and offers to
-/// open it. For a study, it also asks for the title, author and company, which it remembers, offers the workbook, and
-/// proposes a new file so that one click saves. The report uses the prices in the PriceStore.
+/// open it. For a study, it also asks for a title and the author and company, which it remembers, offers the workbook,
+/// and proposes a new file so that one click saves. The report uses the prices in the PriceStore.
 class ReportDialog : public QDialog {
     Q_OBJECT
 public:
@@ -52,7 +53,6 @@ private:
 
     ReportSource m_source;
     bool m_isStudy;
-    bool m_hasImages = true;
     QString m_writtenPath;
     QFormLayout* m_form;
     QComboBox* m_language;
@@ -70,9 +70,8 @@ private:
     QPushButton* m_generateButton;
     QPushButton* m_saveButton;  ///< Saves a study's report without asking for a path.
     QPushButton* m_openButton;
-    QTimer m_progressDelay;       ///< Delays the progress bar, so that it does not flash for quick reports.
-    BackgroundJob m_dataKindJob;  ///< Finds out whether a study has images.
-    BackgroundJob m_job;          // Declared last, so that its task ends before the other members are destroyed.
+    QTimer m_progressDelay;  ///< Delays the progress bar, so that it does not flash for quick reports.
+    BackgroundJob m_job;     // Declared last, so that its task ends before the other members are destroyed.
 };
 
 }  // namespace gossip::ui

@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <utility>
 
 namespace gossip::ui {
 
@@ -37,11 +38,11 @@ constexpr int kBarTicks = 6;
 constexpr double kAxisHeadroom = 1.05;  // Axis length relative to the longest bar while the race is running.
 
 /// Returns the key by which the bars are sorted, the smallest on top.
-double raceBarRank(const RaceProgress& bar)
+std::pair<int, double> raceBarRank(const RaceProgress& bar)
 {
-    return bar.state == RaceProgress::State::reached    ? bar.seconds
-           : bar.state == RaceProgress::State::finished ? -bar.accuracy.value_or(0.0)
-                                                        : std::numeric_limits<double>::infinity();
+    return {-bar.reached, bar.state == RaceProgress::State::reached    ? bar.seconds
+                          : bar.state == RaceProgress::State::finished ? -bar.accuracy.value_or(0.0)
+                                                                       : std::numeric_limits<double>::infinity()};
 }
 
 }  // namespace
@@ -154,7 +155,7 @@ RaceBars::Columns RaceBars::columnsFor(const QSizeF& size) const
         return std::max(small.horizontalAdvance(heading), metrics.horizontalAdvance(QStringLiteral("88.8 %"))) + 24.0;
     };
     columns.accuracy = columns.localAccuracy - widthOf(tr("Machines' own models"));
-    columns.right = columns.accuracy - widthOf(tr("Mean model")) - kFlagWidth;
+    columns.right = columns.accuracy - widthOf(metricTitleText(m_metric)) - kFlagWidth;
     // Running bars are all equally long, so extend the axis in steps to make their growth visible.
     const bool over = std::none_of(m_bars.begin(), m_bars.end(), [](const RaceProgress& bar) {
         return bar.state == RaceProgress::State::running || bar.state == RaceProgress::State::waiting;
@@ -187,7 +188,7 @@ void RaceBars::drawHeading(QPainter& painter, const Columns& columns) const
     const QString time = hasTarget() ? goal.arg(percentText(m_targetAccuracy, 0)) : tr("Training time");
     painter.drawText(line.adjusted(columns.left, 0, 0, 0), int(Qt::AlignLeft | Qt::AlignVCenter), time);
     painter.drawText(QRectF(0, 0, columns.accuracy, kHeading), int(Qt::AlignRight | Qt::AlignVCenter),
-                     tr("Mean model"));
+                     metricTitleText(m_metric));
     painter.drawText(QRectF(0, 0, columns.localAccuracy, kHeading), int(Qt::AlignRight | Qt::AlignVCenter),
                      tr("Machines' own models"));
     painter.drawText(QRectF(0, 0, columns.traffic, kHeading), int(Qt::AlignRight | Qt::AlignVCenter), trafficHeading());

@@ -277,26 +277,14 @@ std::vector<std::uint64_t> RacePage::seedsFrom(std::uint64_t first) const
 
 void RacePage::start()
 {
-    if (!m_workspace->checkBlocked(Workspace::Blocker::invalidEntry) &&
-        !m_workspace->checkBlocked(Workspace::Blocker::experiment)) {
-        startRace(scenario());
+    if (m_workspace->checkBlocked(Workspace::Blocker::invalidEntry) ||
+        m_workspace->checkBlocked(Workspace::Blocker::experiment)) {
+        return;
     }
-}
-
-void RacePage::compareWithBaselines(const gossip::Scenario& run)
-{
-    if (!m_workspace->checkBlocked(Workspace::Blocker::experiment)) {
-        m_protocolMenu->setCheckedIds({run.protocol.id, "isolated", "pooled"});
-        m_clock->setCurrentIndex(0);
-        startRace(gossip::withClock(run, gossip::Clock::simulated));
-    }
-}
-
-void RacePage::startRace(const gossip::Scenario& scenario)
-{
-    const auto plan = gossip::planComparison({.scenario = scenario,
+    const gossip::Scenario raced = scenario();
+    const auto plan = gossip::planComparison({.scenario = raced,
                                               .protocols = selectedProtocols(),
-                                              .seeds = seedsFrom(scenario.seed),
+                                              .seeds = seedsFrom(raced.seed),
                                               .tunesLearningRate = m_tune->isChecked()});
     if (plan) {
         m_race->start(*plan);

@@ -55,8 +55,6 @@ public:
 public Q_SLOTS:
     void start();
     void open(const QString& folder);  ///< Displays an earlier race, which can then be continued.
-    /// Races the scenario of a run against the two baselines, local-only and centralized training.
-    void compareWithBaselines(const gossip::Scenario& run);
 
 Q_SIGNALS:
     void failed(const QString& sentence);
@@ -67,7 +65,6 @@ private:
     QWidget* makeCurves();
     void makeExports();
     void connectRace();
-    void startRace(const gossip::Scenario& scenario);
     void askForFolder();
     void readRace();
     void refresh();

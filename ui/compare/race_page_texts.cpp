@@ -149,8 +149,7 @@ void RacePage::updateHelpTexts()
         tr("How long each protocol trains at most. A larger budget takes longer and shows the final quality better."));
     explainControl(
         m_seeds, m_seedsLabel->text(),
-        tr("How often the race is repeated with other random draws. With several the whiskers show whether a "
-           "difference is more than chance."));
+        tr("How often the race is repeated with other random draws. A winner is named only with three or more."));
     explainControl(m_tabs, tr("Picture of the race"),
                    tr("Chooses between the bars, which say who was first, and the curves. Both show the same race."));
     explainControl(

@@ -26,7 +26,6 @@ namespace {
 constexpr int kEstimateDebounceMs = 700;
 constexpr int kCharts = 4;
 constexpr Px kSetupWidth(292);
-constexpr std::size_t kMaxReasons = 4;  // Sentences shown below the headline.
 
 }  // namespace
 
@@ -350,7 +349,6 @@ void SweepPage::refreshSummary()
     QStringList sentences = sweepSentences(*plan, m_sweep->rows());
     const QString first = sentences.takeFirst();
     m_headline->setText(m_sweep->isActive() ? tr("So far: %1").arg(first) : first);
-    sentences = sentences.mid(0, kMaxReasons);
     m_reasons->setText((sentences << conditionsText()).join(QLatin1Char(' ')));
 }
 
@@ -367,8 +365,10 @@ void SweepPage::askForFolder()
 {
     const QString folder = QFileDialog::getExistingDirectory(this, tr("Open the folder of a search"),
                                                              QFileInfo(m_sweep->folder()).absolutePath());
-    if (!folder.isEmpty()) {
+    if (!folder.isEmpty() && gossip::experimentKindOf(folder.toStdString()) == gossip::ExperimentKind::sweep) {
         m_sweep->open(folder);
+    } else if (!folder.isEmpty()) {
+        Q_EMIT failed(tr("%1 is not the folder of a search.").arg(QDir::toNativeSeparators(folder)));
     }
 }
 

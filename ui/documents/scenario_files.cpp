@@ -64,12 +64,13 @@ bool isRunFolder(const QString& folder)
 }
 
 /// Returns the folder of the experiment that \p path names, or an empty string. The file dialog for scenarios cannot
-/// choose folders, so an experiment's JSON files stand for their folder.
+/// choose folders, so an experiment's own files stand for their folder.
 QString experimentFolderOf(const QString& path)
 {
     const QFileInfo info(path);
-    const bool isOwnFile =
-        info.fileName() == QLatin1String("study.json") || info.fileName() == QLatin1String("experiment.json");
+    static const QStringList ownFiles =
+        QStringLiteral("experiment.json prices.json study.json study.csv sweep.csv race.csv").split(u' ');
+    const bool isOwnFile = ownFiles.contains(info.fileName());
     const QString folder = isOwnFile ? info.absolutePath() : QDir::cleanPath(info.absoluteFilePath());
     return info.exists() && gossip::experimentKindOf(folder.toStdString()) ? folder : QString();
 }

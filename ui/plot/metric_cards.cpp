@@ -106,7 +106,8 @@ MetricCard::MetricCard(QWidget* parent)
 void MetricCard::display(const QString& title, const QString& value, const QString& note, bool healthy)
 {
     m_plainTitle = title;
-    m_title->setText(title);
+    m_testCount = 0;
+    fitTitle();
     m_value->setText(value);
     m_note->setText(note);
     if (healthy != m_healthy) {
@@ -119,7 +120,8 @@ void MetricCard::displayAccuracy(const QString& title, int images, const QString
                                  bool healthy)
 {
     display(title, value, note, healthy);
-    m_title->setText(withTestCount(title, images));
+    m_testCount = images;
+    fitTitle();
 }
 
 void MetricCard::displayRatio(const QString& title, const QString& value, const QString& ratio, const QString& note)
@@ -135,6 +137,17 @@ void MetricCard::resizeEvent(QResizeEvent* event)
     if ((event->oldSize().width() < kNarrowCardWidth) != (event->size().width() < kNarrowCardWidth)) {
         applyTheme();
     }
+    fitTitle();
+}
+
+/// Where the title does not fit, the number of test images is left to the tooltip.
+void MetricCard::fitTitle()
+{
+    const QString whole = withTestCount(m_plainTitle, m_testCount);
+    const QFontMetrics metrics(m_title->font());
+    const bool fits = metrics.horizontalAdvance(whole) <= m_title->width();
+    m_title->setText(fits ? whole : metrics.elidedText(m_plainTitle, Qt::ElideRight, m_title->width()));
+    m_title->setToolTip(fits ? QString() : whole);
 }
 
 void MetricCard::applyTheme()
@@ -144,6 +157,7 @@ void MetricCard::applyTheme()
     const bool large = textScale() > 1.0;  // A large window has space for digits that are legible from a distance.
     setFixedHeight((large ? kLargeCardHeight : kCardHeight).rounded());
     m_title->setFont(uiFont(narrow ? 11 : 12));
+    fitTitle();
     m_value->setFont(uiFont(large ? 35 : narrow ? 21 : 28, true));
     m_ratio->setFont(uiFont(large ? 18 : narrow ? 11 : 15, true));
     m_note->setFont(uiFont(12));

@@ -41,8 +41,10 @@ protected:
 
 private:
     void applyTheme();
+    void fitTitle();
 
     QString m_plainTitle;
+    int m_testCount = 0;
     QLabel* m_title;
     QLabel* m_value;
     QLabel* m_ratio;

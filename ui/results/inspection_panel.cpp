@@ -390,7 +390,8 @@ void InspectionPanel::showSelectedThreshold()
     if (!m_saveError.isEmpty()) {
         sentences << m_saveError;
     }
-    for (const gossip::LocalizedText& sentence : gossip::inspectionConclusions(*m_inspection, point)) {
+    for (const gossip::LocalizedText& sentence :
+         gossip::inspectionConclusions(*m_inspection, point, PriceStore::assumptions())) {
         sentences << engineText(sentence);
     }
     m_conclusions->setText(sentences.join(QLatin1Char(' ')));

@@ -145,7 +145,7 @@ QWidget* ResultsPage::makeContentPage()
     column->addLayout(about);
     column->addWidget(m_partitionWarning);
     m_siteScores = new SiteScoresPanel(m_run, page);
-    connect(m_siteScores, &SiteScoresPanel::comparisonRequested, this, &ResultsPage::comparisonRequested);
+    connect(m_siteScores, &SiteScoresPanel::studyRequested, this, &ResultsPage::studyRequested);
     column->addWidget(m_siteScores);
     column->addWidget(m_tabs, 1);
     column->addStretch();

@@ -43,7 +43,7 @@ public:
 
 Q_SIGNALS:
     void startRequested();                                  ///< The start button of the empty page was clicked.
-    void comparisonRequested(const gossip::Scenario& run);  ///< Asks to compare the run with local-only training.
+    void studyRequested(const gossip::Scenario& run);       ///< Asks for a study of the run's scenario.
     void remedyRequested(const gossip::Remedy& remedy);     ///< The user chose a remedy after a failure.
     void folderComparisonRequested(const QString& folder);  ///< Asks to compare the run in \p folder with other runs.
 

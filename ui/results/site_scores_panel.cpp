@@ -17,16 +17,16 @@ SiteScoresPanel::SiteScoresPanel(RunSession* run, QWidget* parent)
     : QWidget(parent),
       m_run(run),
       m_scores(makeRoleLabel(QString(), this)),
-      m_compare(new QPushButton(this))
+      m_study(new QPushButton(this))
 {
     m_scores->setObjectName(QStringLiteral("plantScores"));
     m_scores->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_compare->setObjectName(QStringLiteral("compareWithAlone"));
+    m_study->setObjectName(QStringLiteral("resultsStudy"));
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->addWidget(m_scores, 1);
-    row->addWidget(m_compare);
-    connect(m_compare, &QPushButton::clicked, this, [this] { Q_EMIT comparisonRequested(m_run->scenario()); });
+    row->addWidget(m_study);
+    connect(m_study, &QPushButton::clicked, this, [this] { Q_EMIT studyRequested(m_run->scenario()); });
     connect(m_run, &RunSession::phaseChanged, this, &SiteScoresPanel::refresh);
     onLanguageChange(this, [this] { refresh(); });
     refresh();
@@ -60,12 +60,12 @@ void SiteScoresPanel::refresh()
     m_scores->setText(sites.isEmpty() ? QString()
                                       : tr("%1, %2 on each site's own test images: %3")
                                             .arg(m_model, metricNameText(m_metric), sites.join(tr(", "))));
-    m_compare->setText(tr("Compare with machines that learn alone"));
+    m_study->setText(tr("Is gossip worth it? Run the study"));
     const gossip::Scenario& scenario = m_run->scenario();
     const bool hasSites = scenario.workload == gossip::Workload::training && scenario.workers.groups.size() > 1;
     const bool canCompare =
         m_run->hasRun() && !m_run->isActive() && hasSites && gossip::communicates(scenario.protocol);
-    m_compare->setVisible(canCompare);
+    m_study->setVisible(canCompare);
     setVisible(canCompare || !sites.isEmpty());
 }
 

@@ -27,8 +27,8 @@ public:
     void setModelName(const QString& model);
 
 Q_SIGNALS:
-    /// The user asked to repeat the run and compare it with local-only training.
-    void comparisonRequested(const gossip::Scenario& run);
+    /// The user asked for a study of the run's scenario.
+    void studyRequested(const gossip::Scenario& run);
 
 private:
     void refresh();
@@ -38,7 +38,7 @@ private:
     gossip::Metric m_metric = gossip::Metric::accuracy;  ///< The metric of m_sites.
     QString m_model;
     QLabel* m_scores;
-    QPushButton* m_compare;
+    QPushButton* m_study;
 };
 
 }  // namespace gossip::ui

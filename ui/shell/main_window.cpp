@@ -286,7 +286,7 @@ void MainWindow::makePages()
     m_pages->addWidget(m_compare);
     m_pages->addWidget(scrollable(results, m_pages));
     m_pages->addWidget(scrollable(makeLearn(), m_pages));
-    m_status = new StatusLine(m_history, &m_race->race(), m_runPage->map()->viewport());
+    m_status = new StatusLine(m_history, m_workspace, m_runPage->map()->viewport());
     connect(&m_race->race(), &ExperimentController::phaseChanged, this, [this] {
         m_runBar->setRaceScenario(m_race->race().isActive() ? std::optional(m_race->shownScenario()) : std::nullopt);
         refreshTitle();
@@ -313,9 +313,8 @@ void MainWindow::makePages()
             showComparison(Comparison::finishedRuns);
         }
     });
-    connect(results, &ResultsPage::comparisonRequested, this, [this](const gossip::Scenario& run) {
-        showComparison(Comparison::race);
-        m_race->compareWithBaselines(run);
+    connect(results, &ResultsPage::studyRequested, this, [this](const gossip::Scenario& run) {
+        m_files->openScenario(run, tr("Scenario of the study"), [this] { startStudy(); });
     });
     connect(prepare, &PreparePage::saveRequested, m_files, &ScenarioFiles::save);
     m_prepare->addWidget(makeImport());

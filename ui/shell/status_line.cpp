@@ -7,6 +7,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/session/experiment_controller.h"
 #include "ui/session/run_history.h"
+#include "ui/session/workspace.h"
 
 #include <QDir>
 #include <QEvent>
@@ -26,10 +27,10 @@ constexpr double kMaxFolderWidthFraction = 0.28;  // Relative to the width of th
 constexpr Px kMaxFolderLabelWidth(420);           // Longer paths are elided in the middle.
 }  // namespace
 
-StatusLine::StatusLine(RunHistory* history, const ExperimentController* race, QWidget* painted, QWidget* parent)
+StatusLine::StatusLine(RunHistory* history, const Workspace* workspace, QWidget* painted, QWidget* parent)
     : QWidget(parent),
       m_history(history),
-      m_race(race),
+      m_workspace(workspace),
       m_painted(painted),
       m_privacy(new QLabel(this)),
       m_speed(new QLabel(this)),
@@ -52,7 +53,6 @@ StatusLine::StatusLine(RunHistory* history, const ExperimentController* race, QW
     m_folder->setTextInteractionFlags(Qt::TextSelectableByMouse);
     painted->installEventFilter(this);
     connect(m_history->run(), &RunSession::phaseChanged, this, &StatusLine::refresh);
-    connect(m_race, &ExperimentController::phaseChanged, this, &StatusLine::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &StatusLine::refresh);
     connect(&m_timer, &QTimer::timeout, this, &StatusLine::refresh);
     m_timer.start(kStatusRefreshMs);
@@ -77,7 +77,8 @@ QString StatusLine::speedText() const
 
 QString StatusLine::folder() const
 {
-    return QDir::toNativeSeparators(m_race->isActive() ? m_race->folder() : m_history->run()->folder());
+    const auto active = m_workspace->activeExperiments();
+    return QDir::toNativeSeparators(active.empty() ? m_history->run()->folder() : active.front()->folder());
 }
 
 QString StatusLine::folderText() const
@@ -92,9 +93,9 @@ QString StatusLine::folderText() const
     shown = QFontMetrics(uiFont(12))
                 .elidedText(shown, Qt::ElideMiddle,
                             int(std::min<double>(kMaxFolderLabelWidth, kMaxFolderWidthFraction * width())));
-    return m_race->isActive() || m_history->run()->isActive() ? tr("Recording: %1").arg(shown)
-           : m_history->isEmpty()                             ? tr("The run before this is in %1").arg(shown)
-                                                              : tr("Recorded in %1").arg(shown);
+    return !m_workspace->activeExperiments().empty() || m_history->run()->isActive() ? tr("Recording: %1").arg(shown)
+           : m_history->isEmpty() ? tr("The run before this is in %1").arg(shown)
+                                  : tr("Recorded in %1").arg(shown);
 }
 
 void StatusLine::refresh()

@@ -8,8 +8,8 @@
 
 namespace gossip::ui {
 
-class ExperimentController;
 class RunHistory;
+class Workspace;
 
 /// The status line at the bottom of the window: privacy note, throughput, frame rate, skipped samples and output
 /// folder.
@@ -17,7 +17,7 @@ class StatusLine : public QWidget {
     Q_OBJECT
 public:
     /// \param painted  The widget whose paint events are counted as frames.
-    StatusLine(RunHistory* history, const ExperimentController* race, QWidget* painted, QWidget* parent = nullptr);
+    StatusLine(RunHistory* history, const Workspace* workspace, QWidget* painted, QWidget* parent = nullptr);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -25,11 +25,11 @@ protected:
 private:
     void refresh();
     [[nodiscard]] QString speedText() const;
-    [[nodiscard]] QString folder() const;  ///< The folder of the active race, or otherwise of the run.
+    [[nodiscard]] QString folder() const;  ///< The folder of the active experiment, or otherwise of the run.
     [[nodiscard]] QString folderText() const;
 
     RunHistory* m_history;
-    const ExperimentController* m_race;
+    const Workspace* m_workspace;
     QWidget* m_painted;
     QLabel* m_privacy;
     QLabel* m_speed;

@@ -72,6 +72,7 @@ StudyScreen::StudyScreen(Workspace* workspace, QWidget* parent)
     connect(m_report, &QPushButton::clicked, this, [this] {
         ReportSource source;
         source.folder = QDir::toNativeSeparators(m_session.folder()).toStdString();
+        source.hasImages = !m_session.study()->data.isTable;
         (new ReportDialog(std::move(source), this))->open();
     });
     connect(m_export, &QPushButton::clicked, this, &StudyScreen::askForPathAndExport);

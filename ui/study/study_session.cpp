@@ -16,12 +16,6 @@ namespace gossip::ui {
 
 namespace {
 
-/// Returns true if no number is given. The currency always has a value.
-bool areBlank(const gossip::ProductionAssumptions& prices)
-{
-    return prices == gossip::ProductionAssumptions{.currency = prices.currency};
-}
-
 /// Loads the data, leaves it in \p loader for the runs, and plans the study. Blocks.
 gossip::Result<gossip::ExperimentPlan> loadAndPlanStudy(const gossip::Scenario& scenario, DatasetLoader& loader,
                                                         const gossip::datasets::LoadProgress& progress)
@@ -142,7 +136,7 @@ bool StudySession::hasOtherPrices() const
 {
     const gossip::ProductionAssumptions prices = PriceStore::assumptions();
     return m_study && m_study->data.goodClass && m_study->prices != prices &&
-           !(areBlank(prices) && areBlank(m_study->prices));
+           !(prices.isBlank() && m_study->prices.isBlank());
 }
 
 void StudySession::requestRead()
@@ -158,8 +152,8 @@ void StudySession::readIfRequested()
         return;
     }
     const gossip::ProductionAssumptions own = PriceStore::assumptions();
-    const auto prices = m_savesPrices || !areBlank(own) ? std::optional(own) : std::nullopt;
-    const bool saves = m_savesPrices && (m_study ? hasOtherPrices() : !areBlank(own));
+    const auto prices = m_savesPrices || !own.isBlank() ? std::optional(own) : std::nullopt;
+    const bool saves = m_savesPrices && (m_study ? hasOtherPrices() : !own.isBlank());
     m_reading.start([this, folder = m_folder, prices, saves]() -> BackgroundJob::Completion {
         const std::string path = QDir::toNativeSeparators(folder).toStdString();
         auto study = saves ? gossip::setStudyPrices(path, *prices) : gossip::readStudy(path, prices);
@@ -184,7 +178,7 @@ void StudySession::onRead(const gossip::Result<gossip::Study>& study)
     }
     const bool isFirst = !m_study;
     m_study = *study;
-    if (isFirst && hasOtherPrices() && areBlank(PriceStore::assumptions())) {
+    if (isFirst && hasOtherPrices() && PriceStore::assumptions().isBlank()) {
         PriceStore::setAssumptions(m_study->prices);
     }
     Q_EMIT changed();

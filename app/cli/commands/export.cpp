@@ -82,7 +82,7 @@ int exportCommand(const ExportArguments& arguments)
         return printDiagnostic(translate.error().str(), kExitFailed);
     }
     const Result<std::vector<LocalizedText>> written =
-        exportFolder(arguments.folder, arguments.file, arguments.model, *translate);
+        exportFolder(arguments.folder, arguments.file, arguments.model, {.translate = *translate});
     if (!written) {
         return printDiagnostic(written.error().str(), kExitBadInput);
     }

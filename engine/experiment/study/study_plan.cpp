@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/study.h>
 
+#include "experiment/comparison.h"
 #include "experiment/study/study_data.h"
 
 #include <gossip/data/partition.h>
@@ -19,7 +20,6 @@ namespace {
 
 constexpr int kStudySimulatedSites = 3;
 constexpr int kMaxCentralizedBatch = 256;
-constexpr double kStudyValidationShare = 0.1;
 constexpr double kStudyStepMs = 10.0;
 constexpr double kStudyEvaluations = 10.0;
 
@@ -134,7 +134,7 @@ Scenario studyScenario(Scenario scenario)
     const int batches = std::clamp(kMaxCentralizedBatch / scenario.training.batch, 1, scenario.workers.count);
     scenario.protocolOverrides["pooled"].try_emplace("batch_multiple", batches);
     if (scenario.dataset.split.validationShare <= 0.0) {
-        scenario.dataset.split.validationShare = kStudyValidationShare;
+        scenario.dataset.split.validationShare = sweep::kDefaultValidationShare;
     }
     scenario.evaluation.samples = 0;
     scenario.evaluation.goal = 0.0;

@@ -86,9 +86,7 @@ public:
             return error(GOSSIP_TEXT("%1 does not hold a study; choose a folder that a study has written."),
                          {m_folder});
         }
-        Result<Scenario> gossip = trialScenario(plan, plan.runs[chosen[std::size_t(StudyArm::gossip)].runs.front()]);
-        GOSSIP_TRY(gossip);
-        m_study.scenario = std::move(*gossip);
+        m_study.scenario = comparisonScenario(plan);
         m_study.data = std::move(*data);
         m_study.prices = prices;
         m_study.isComplete = m_outcome.isComplete;

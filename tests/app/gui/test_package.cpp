@@ -120,8 +120,8 @@ void TestPackage::manualsNameEveryOptionAndNoOther_data()
     QTest::addColumn<QString>("help");
     const QString window = runProgram(installed("bin/gossiplab"), words("--help")).out;
     QString commands = cli(words("--help")).out;
-    for (const char* command : {"run", "race", "sweep", "list", "cost", "report", "data", "predict", "export", "show",
-                                "lesson", "net invite", "node", "observe", "control"}) {
+    for (const char* command : {"study", "run", "race", "sweep", "list", "cost", "report", "data", "predict", "export",
+                                "show", "lesson", "net invite", "node", "observe", "control"}) {
         commands += cli(words(command) + words("--help")).out;
     }
     for (const char* language : {"", "ja/"}) {
@@ -157,8 +157,8 @@ void TestPackage::completionAsksTheProgram()
         return shell(script.arg(library, line), m_folder.path()).out.trimmed();
     };
     QCOMPARE(offered(QStringLiteral("gossiplab-cli ")),
-             QStringLiteral("run race sweep list cost report data predict export show lesson net node observe control "
-                            "diagnostics"));
+             QStringLiteral("study run race sweep list cost report data predict export show lesson net node observe "
+                            "control diagnostics"));
     QCOMPARE(optionsIn(offered(QStringLiteral("gossiplab-cli race --"))), optionsIn(cli(words("race --help")).out));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli run two")), QStringLiteral("two-plants"));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli race straggler --protocols gosgd,elast")),

@@ -223,6 +223,7 @@ void TestStudy::aBadLearningRateIsTunedAwayForEveryArm()
     for (const StudyArmResult& arm : study.arms) {
         QCOMPARE(arm.scenario.training.learningRate, 0.0015);
     }
+    QCOMPARE(study.scenario.training.learningRate, 0.0005);  // A repetition must try the same rates.
 }
 
 void TestStudy::dataWithoutSitesOrGoodClassAreDividedIntoThree()

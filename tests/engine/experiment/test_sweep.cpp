@@ -28,7 +28,7 @@ using Texts = std::vector<std::string>;
 Texts sentences(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
     Texts texts;
-    for (const LocalizedText& each : sweepFindings(plan, rows)) {
+    for (const LocalizedText& each : sweepFindings(plan, rows).all()) {
         texts.push_back(each.str());
     }
     return texts;
@@ -77,6 +77,8 @@ private Q_SLOTS:
     void theBestIsNamedWithItsInterval();
     void inconclusiveResultsAreReported();
     void aKeyWithoutEffectHasNoWinner();
+    void aProtocolsOwnLearningRateIsShown();
+    void runsOfAnEarlierVersionHaveNoWinner();
     void settingsAreChosenOnTheValidationSet();
     void otherDataOrTargetsHaveNoWinner();
     void withoutAccuraciesTheClosestWorkersAreBest();
@@ -436,6 +438,27 @@ void TestSweep::aKeyWithoutEffectHasNoWinner()
     QVERIFY(!mentions(sentences(plan, rows), "a better one may lie"));
     rows.back().testAccuracy = 0.8;
     QVERIFY(!mentions(sentences(plan, rows), "had no effect"));
+}
+
+void TestSweep::aProtocolsOwnLearningRateIsShown()
+{
+    const ExperimentPlan plan =
+        planOf(smallSweep(R"("protocols": ["gosgd", "easgd"], "keys": {"network.loss": [0, 0.1]})",
+                          R"({"dataset": {"id": "stripes"}, "training": {"learning_rate": 0.05},
+            "protocol_overrides": {"easgd": {"learning_rate": 0.02}}})"));
+    const Texts texts = sentences(plan, {rowOf(0, 5, 1, 0.9)});
+    hasSentence(texts, "gosgd ran with training.learning_rate=0.05.");
+    hasSentence(texts, "easgd ran with training.learning_rate=0.02.");
+}
+
+void TestSweep::runsOfAnEarlierVersionHaveNoWinner()
+{
+    const ExperimentPlan plan = threeSeedPlan(kProbabilityKeys);
+    auto rows = withThreeSeeds({rowOf(0, 50, 1, 0.9), rowOf(1, 5, 1, 0.9), rowOf(2, 90, 1, 0.9)});
+    QVERIFY(bestSetting(plan, sweepSettings(plan, rows)));
+    rows.front().isOfOldRules = true;
+    QVERIFY(!bestSetting(plan, sweepSettings(plan, rows)));
+    QVERIFY(mentions(sentences(plan, rows), "an earlier version"));
 }
 
 void TestSweep::settingsAreChosenOnTheValidationSet()

@@ -134,14 +134,12 @@ void TestPrimaryMetric::theResultOfSeparateModelsIsNotThatOfTheirAverage()
 void TestPrimaryMetric::theResultIsThatOfTheWholeTestSet()
 {
     Summary summary;
-    summary.evaluation = Evaluation{.confusion = confusionOf({5, 5}, {10, 10})};
-    summary.final.metrics.testAccuracy = summary.final.metrics.balancedAccuracy = 0.5;
+    summary.evaluation = Evaluation{.confusion = confusionOf({100, 500}, {400, 600})};
+    summary.final.metrics.testAccuracy = summary.final.metrics.balancedAccuracy = 0.5;  // Of fewer samples.
     summary.score = 0.6;
-    summary.scoreInterval = ConfidenceInterval{0.57, 0.63};
-    summary.scoreSamples = 1000;
     const RunScore score = *finalScore(Scenario(), summary);
-    QVERIFY(score.value == 0.6 && score.samples == 1000 && score.interval->low == 0.57);
-    QVERIFY(!score.otherValue);
+    QVERIFY(score.value == 0.6 && score.samples == 1000 && std::abs(score.interval->low - 0.5693) < 1e-4);
+    QCOMPARE(*score.otherValue, (100.0 / 400.0 + 500.0 / 600.0) / 2.0);
 }
 
 void TestPrimaryMetric::sitesAreScoredInThePrimaryMetric()

@@ -119,6 +119,9 @@ private Q_SLOTS:
     void trainingAloneReportsNothingOfTheAverage();
     void localSgdPaysForAnAverageThatItNeverFormed();
     void aModelThatExistsCostsNothingExtra();
+    void onlyWorkersThatReachEachOtherAverage();
+    void deadWorkersHaveNoScore();
+    void theConfusionMatrixIsThatOfTheScore();
     void theFinalAveragingTakesTheFasterWay();
     void centralizedTrainingPaysForTheUpload();
     void oldSummariesGetAScore();
@@ -206,15 +209,39 @@ void TestScoredModels::aModelThatExistsCostsNothingExtra()
     }
 }
 
+void TestScoredModels::onlyWorkersThatReachEachOtherAverage()
+{
+    // Three workers take four transfers, whether the fourth worker is cut off or has crashed.
+    const std::string crash = R"(faults=[{"at_s": 0.35, "kind": "crash", "workers": [3]}])";
+    for (const std::string& fault : {kPartition, crash}) {
+        QCOMPARE(SmallRun({fault}).summary.extraTransfer.bytes, 4 * (kModelBytes + kHeader));
+    }
+}
+
+void TestScoredModels::deadWorkersHaveNoScore()
+{
+    const SmallRun run({R"(faults=[{"at_s": 0.6, "kind": "crash", "workers": [0, 1, 2, 3]}])"});
+    QVERIFY(!run.summary.score);
+    QCOMPARE(run.summary.extraTransfer.bytes, std::uint64_t{0});
+}
+
+void TestScoredModels::theConfusionMatrixIsThatOfTheScore()
+{
+    const SmallRun run({"evaluation.samples=30"});
+    const auto& confusion = run.summary.evaluation->confusion;
+    QCOMPARE(confusion[0][0] + confusion[0][1] + confusion[1][0] + confusion[1][1], std::uint64_t{96});
+    QVERIFY(isClose(run.summary.score, double(confusion[0][0] + confusion[1][1]) / 96.0));
+}
+
 void TestScoredModels::theFinalAveragingTakesTheFasterWay()
 {
     // At 8 Mbit/s a byte takes 1 µs. The ring has six rounds of a quarter of the model.
     Scenario scenario = smallScenario({"network.bandwidth_mbps=8"});
-    QVERIFY(isClose(finalAveraging(scenario, 1'000'000).seconds, 6 * (0.002 + 1.000064)));
+    QVERIFY(isClose(finalAveraging(scenario.network, 4, 1'000'000).seconds, 6 * (0.002 + 1.000064)));
     scenario.network.latencyMs = 5000;
-    QVERIFY(isClose(finalAveraging(scenario, 1'000'000).seconds, 2 * (5.0 + 3 * 4.000064)));
+    QVERIFY(isClose(finalAveraging(scenario.network, 4, 1'000'000).seconds, 2 * (5.0 + 3 * 4.000064)));
     scenario.network.bandwidthMbps = 0;
-    QVERIFY(isClose(finalAveraging(scenario, 1'000'000).seconds, 10.0));
+    QVERIFY(isClose(finalAveraging(scenario.network, 4, 1'000'000).seconds, 10.0));
 }
 
 void TestScoredModels::centralizedTrainingPaysForTheUpload()

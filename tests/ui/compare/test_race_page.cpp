@@ -71,7 +71,6 @@ private Q_SLOTS:
     void aLiveScenarioIsRacedInVirtualTimeUnlessAsked();
     void aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine();
     void theScenariosOwnGossipIsSelectedUntilTheUserChooses();
-    void aRunIsComparedWithTheBaselines();
     void anIncompleteRaceIsReopenedAndResumed();
     void aRaceCanBeCanceledAndThePageDestroyed();
     void withoutATargetAllTrainForTheBudgetInSteps();
@@ -283,28 +282,6 @@ void TestRacePage::theScenariosOwnGossipIsSelectedUntilTheUserChooses()
     page.findChild<ProtocolMenu*>()->setCheckedIds(chosen);
     workspace.document()->setScenario(small());
     QCOMPARE(page.selectedProtocols(), chosen);
-}
-
-void TestRacePage::aRunIsComparedWithTheBaselines()
-{
-    Workspace workspace;
-    RacePage page(&workspace);
-    gossip::Scenario run = small();  // This differs from the document's scenario.
-    run.seed = 5;
-    page.compareWithBaselines(run);
-    QTRY_VERIFY_WITH_TIMEOUT(page.result(), kWaitTimeoutMs);
-    const gossip::RaceResult& result = *page.result();
-    QVERIFY(result.isComplete);
-    QCOMPARE(page.selectedProtocols().size(), std::size_t(3));
-    for (const char* racer : {"gosgd", "isolated", "pooled"}) {
-        QVERIFY(std::any_of(result.runs.begin(), result.runs.end(), [racer](const gossip::TrialResult& lane) {
-            return lane.protocol == racer && lane.seed == 5;
-        }));
-    }
-    const auto labels = page.findChildren<QLabel*>();
-    QVERIFY(std::any_of(labels.begin(), labels.end(), [](const QLabel* label) {
-        return label->text().contains(QStringLiteral("a machine that learns alone is right on"));
-    }));
 }
 
 void TestRacePage::anIncompleteRaceIsReopenedAndResumed()

@@ -317,6 +317,7 @@ void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()
         dialog.show();
         QVERIFY(!dialog.findChild<QCheckBox*>("reportAppendix")->isChecked());
         dialog.findChild<QLineEdit*>("reportAuthor")->setText("A. Sato");
+        dialog.findChild<QLineEdit*>("reportTitle")->setText("Line 2");
         for (const char* name : {"study.pdf", "study-2.pdf"}) {  // An earlier report is never overwritten.
             dialog.findChild<QPushButton*>("reportSave")->click();
             QTRY_VERIFY_WITH_TIMEOUT(!dialog.isBusy(), kProgramTimeoutMs);
@@ -327,6 +328,7 @@ void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()
     dialog.show();
     const auto* author = dialog.findChild<QLineEdit*>("reportAuthor");
     QCOMPARE(author->text(), QString("A. Sato"));
+    QVERIFY(dialog.findChild<QLineEdit*>("reportTitle")->text().isEmpty());
     QVERIFY(author->isVisible());
     dialog.findChild<QComboBox*>("reportKind")->setCurrentIndex(2);
     QVERIFY(!author->isVisible());

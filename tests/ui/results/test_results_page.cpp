@@ -525,7 +525,7 @@ void TestResultsPage::wronglyLabelledImagesAreLeftOutByTheScenario()
 
 void TestResultsPage::eachSiteSeesWhatTheModelIsWorthToIt()
 {
-    auto* compare = m_page->findChild<QPushButton*>(QStringLiteral("compareWithAlone"));
+    auto* compare = m_page->findChild<QPushButton*>(QStringLiteral("resultsStudy"));
     runToTheEnd();
     QVERIFY(!compare->isVisible());  // no sites
     open({"stop.epochs=1", "dataset.id=surface", "dataset.surface.count=300", "workers.count=3",
@@ -536,7 +536,7 @@ void TestResultsPage::eachSiteSeesWhatTheModelIsWorthToIt()
     const QString scores = m_page->findChild<QLabel*>(QStringLiteral("plantScores"))->text();
     QVERIFY2(scores.contains(QStringLiteral("(of %1), Plant B ").arg(ofA)), qPrintable(scores));
     QVERIFY(allTexts(*m_page).contains(QStringLiteral("(synthetic data)")));
-    QSignalSpy wanted(m_page.get(), &ResultsPage::comparisonRequested);
+    QSignalSpy wanted(m_page.get(), &ResultsPage::studyRequested);
     QVERIFY(compare->isVisible());
     compare->click();
     QCOMPARE(wanted.size(), 1);

@@ -21,7 +21,7 @@ struct RaceProgress {
     double minS = 0.0;  ///< minS and maxS give the range of that time over the seeds.
     double maxS = 0.0;
     double waitedShare = 0.0;             ///< Fraction of the runs' time spent waiting, from 0 to 1.
-    std::optional<double> accuracy;       ///< Latest accuracy of the averaged model or the server's model.
+    std::optional<double> accuracy;       ///< The mean of TrialResult::score.
     std::optional<double> localAccuracy;  ///< Latest mean accuracy of the workers' local models.
     std::uint64_t bytes = 0;              ///< Bytes sent up to `seconds`.
     int reached = 0;                      ///< Number of seeds that reached the target.

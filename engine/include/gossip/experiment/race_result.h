@@ -15,8 +15,6 @@
 /// parameters, fault times and clock. planComparison() plans it, and Experiment runs it.
 namespace gossip {
 
-enum class RaceMeasure { time, traffic, quality };
-
 /// The ranking of the protocols in one measure.
 struct RaceRanking {
     /// Protocol ids, best first. Protocols without a value or without a verdict are omitted.

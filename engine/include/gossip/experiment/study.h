@@ -73,7 +73,7 @@ enum class StudyRecommendation { gossip, local, centralized, inconclusive, notLe
 
 /// A study as far as it has run.
 struct Study {
-    Scenario scenario;
+    Scenario scenario;  ///< As it was before the tuning, so that the study can be repeated from it.
     StudyData data;
     ProductionAssumptions prices;
     bool isComplete = false;

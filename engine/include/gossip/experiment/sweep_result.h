@@ -18,9 +18,16 @@ namespace gossip {
 /// earlier rounds ran for a shorter time.
 std::vector<ArmResult> sweepSettings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
-/// Returns the conclusions as sentences for users: the result in each measure, starting with the goal's, and then the
-/// caveats. Settings are ranked by their validation score, or by their test score if they have none.
-std::vector<LocalizedText> sweepFindings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
+/// The conclusions of a sweep as sentences for users.
+struct SweepFindings {
+    std::vector<LocalizedText> results;  ///< The result in each measure, starting with the goal's. Never empty.
+    std::vector<LocalizedText> caveats;  ///< Warnings and effective settings, none of which may be left out.
+
+    [[nodiscard]] std::vector<LocalizedText> all() const;
+};
+
+/// Settings are ranked by their validation score, or by their test score if they have none.
+SweepFindings sweepFindings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
 /// Returns the index in \p settings of the setting that is significantly better by the plan's goal than all others
 /// within the goal's limits, or nullopt if there is no such winner.

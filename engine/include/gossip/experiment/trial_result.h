@@ -62,8 +62,9 @@ struct TrialResult {
     std::string stoppedBy;                  ///< Summary::stoppedBy
     std::optional<double> validationScore;  ///< Summary::validationScore
     bool hasNotLearned = false;             ///< RunWarning::notLearned
-    std::string data;                       ///< Summary::data
-    std::string busiestNode;                ///< The node that handled the most bytes: a worker's index or "server".
+    bool isOfOldRules = false;  ///< True if version 0.2.0 did the run, and counted no Summary::extraTransfer.
+    std::string data;           ///< Summary::data
+    std::string busiestNode;    ///< The node that handled the most bytes: a worker's index or "server".
     std::optional<double> busiestNodeBytes;
     /// The node whose busiest resource (uplink, downlink or a server's message handling) was in use the longest.
     std::string bottleneckNode;

@@ -2,9 +2,11 @@
 #pragma once
 
 #include <gossip/core/result.h>
+#include <gossip/metrics/inspection.h>
 #include <gossip/run/run.h>
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -24,14 +26,18 @@ const std::vector<ExportFormat>& exportFormats();
 /// Returns a message in the user's language.
 using TextTranslator = std::function<std::string(const LocalizedText&)>;
 
+/// How the first sheets of a study's workbook are written.
+struct StudyExportOptions {
+    TextTranslator translate = &LocalizedText::str;
+    std::optional<ProductionAssumptions> prices = {};  ///< If unset, those in the study's folder are used.
+};
+
 /// Atomically exports a run directory to \p path, in the format given by its extension. Interrupted runs are supported.
 /// The directory of a race, sweep or study can only be exported as .xlsx. May block for seconds if the run is long.
 /// \param model  For model formats: the output model or the best model. Use Run::exportSavedModel() for the others.
-/// \param translate  For the first sheets of a study's workbook.
 /// \return ExportNotes for the user, for example about rows that did not fit.
 Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path,
-                                                ModelChoice model = {},
-                                                const TextTranslator& translate = &LocalizedText::str);
+                                                ModelChoice model = {}, const StudyExportOptions& study = {});
 
 /// Returns true if the extension of \p path is that of a model format.
 bool isModelFormat(const std::string& path);

@@ -126,6 +126,8 @@ struct ProductionAssumptions {
     std::string currency = "JPY";                  ///< Free text.
 
     [[nodiscard]] bool hasPrices() const { return missPrice > 0.0 || falseAlarmPrice > 0.0; }
+    /// Returns true if no number is given.
+    [[nodiscard]] bool isBlank() const { return *this == ProductionAssumptions{.currency = currency}; }
     bool operator==(const ProductionAssumptions&) const = default;
 };
 
@@ -158,7 +160,8 @@ std::size_t lowestCostIndex(const Inspection& inspection, const ProductionAssump
 std::size_t zeroMissIndex(const Inspection& inspection);
 
 /// Returns sentences for the user on what can and cannot be concluded at the threshold \p at, given the sample sizes.
-std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, const ThresholdPoint& at);
+std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, const ThresholdPoint& at,
+                                                 const ProductionAssumptions& prices = {});
 
 /// Reads the inspection results from summary.json in a run directory. Returns nullopt if the run has no good class or
 /// has not ended.

@@ -254,7 +254,7 @@ struct Summary {
     std::optional<std::uint64_t> bytesToTarget;
     std::optional<std::uint64_t> stepsToTarget;
     std::optional<std::uint64_t> messagesToTarget;
-    std::optional<Evaluation> evaluation;  ///< Final evaluation of the output model.
+    std::optional<Evaluation> evaluation;  ///< Of the final output model, on the whole test set.
     /// Set if the workers trained alone. They then have no common model, so `evaluation`, `classes`, the inspection
     /// results and the exported model are those of this worker.
     std::optional<int> evaluatedWorker;
@@ -293,9 +293,7 @@ struct Summary {
     /// The run's result in `evaluation.metric` on the test set: that of the output model or, if the workers never
     /// communicate, the mean over their own models. Unset if the run failed or trains no model.
     std::optional<double> score;
-    std::optional<ConfidenceInterval> scoreInterval;  ///< The 95 % interval of `score`. Versions up to 0.2 lack it.
-    std::uint64_t scoreSamples = 0;                   ///< The number of test samples behind scoreInterval.
-    std::optional<double> validationScore;            ///< Like `score`, on the validation set if there is one.
+    std::optional<double> validationScore;  ///< Like `score`, on the validation set if there is one.
 
     /// Return the time and the traffic of the whole run, including `extraTransfer`.
     [[nodiscard]] double totalSeconds() const { return final.metrics.timeS + extraTransfer.seconds; }

@@ -23,9 +23,9 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
 /// sends 2(M−1) chunks of 1/M of the model, each with a 64-byte header. The result is 0 for a single worker.
 double allReduceBytes(int workers, double modelBytes, std::uint64_t steps);
 
-/// Returns the cost of averaging the models of all workers exactly, in f32, over the links of `scenario.network`. That
-/// takes 2(M−1) transfers of a model, either around a ring or to one worker and back, whichever is faster.
-Transfer finalAveraging(const Scenario& scenario, std::size_t modelParameters);
+/// Returns the cost of averaging the models of M \p workers exactly, in f32, over the links of \p network. That takes
+/// 2(M−1) transfers of a model, either around a ring or to one worker and back, whichever is faster.
+Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t modelParameters);
 
 /// Returns the cost of sending the training and validation samples to one machine over a link of \p network. Built-in
 /// data have no source files and count with their raw size.

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/programs.h"
+
+#include <QFileInfo>
+#include <QJsonArray>
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <random>
+
+using namespace gossip::test;
+
+/// Tests the `gossiplab-cli study` command on a table from three plants, each of which has seen another kind of defect.
+class TestCliStudy : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void theAnswerNamesTheSitesAndTheCheaperUpload();
+    void theFolderIsPrintedAgainAndEqualsItsJson();
+    void pricesAreStoredWithTheStudy();
+    void aFinishedStudyCannotBeChanged();
+
+private:
+    QTemporaryDir m_folder;
+    QString m_table = m_folder.filePath("parts.csv");
+    QString m_study = m_folder.filePath("study");
+    QString m_answer;
+};
+
+void TestCliStudy::initTestCase()
+{
+    QFile file(m_table);
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    file.write("site,width,height,depth,label\n");
+    const QByteArrayList defects{"wide", "tall", "deep"};
+    std::mt19937 random(1);
+    std::normal_distribution noise;
+    for (int row = 0; row < 900; ++row) {
+        const int site = row % 3;
+        const bool isGood = row / 3 % 2 == 0;
+        QByteArrayList cells{"plant " + QByteArray(1, char('A' + site))};
+        for (int column = 0; column < 3; ++column) {
+            cells << QByteArray::number(noise(random) + (!isGood && column == site ? 5.0 : 0.0));
+        }
+        file.write(cells.join(',') + ',' + (isGood ? "good" : defects[site]) + '\n');
+    }
+    file.close();
+    const Ended ended = cli({"study", m_table, "--set", "stop.steps=900", "--out", m_study, "--quiet"});
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    m_answer = ended.out;
+}
+
+void TestCliStudy::theAnswerNamesTheSitesAndTheCheaperUpload()
+{
+    const QString answer = m_answer.simplified();
+    for (const char* words : {"Training together", "plant C", "Gossip is recommended", "Uploading the records"}) {
+        QVERIFY2(answer.contains(words), qPrintable(m_answer));
+    }
+    QVERIFY2(!answer.contains("target") && !answer.contains("simulated sites"), qPrintable(m_answer));
+
+    const QJsonObject arms = jsonFile(m_study + "/study.json")["arms"].toObject();
+    const auto bytesOf = [&arms](const char* arm) { return arms[arm]["bytes_sent"].toDouble(); };
+    QCOMPARE(bytesOf("local"), 0.0);
+    // The test rows are not uploaded.
+    const auto tableBytes = double(QFileInfo(m_table).size());
+    QVERIFY(bytesOf("centralized") > 0.6 * tableBytes && bytesOf("centralized") < tableBytes);
+    QVERIFY(bytesOf("gossip") > bytesOf("centralized"));
+}
+
+void TestCliStudy::theFolderIsPrintedAgainAndEqualsItsJson()
+{
+    QCOMPARE(cli({"study", m_study}).out, m_answer);
+    QCOMPARE(cli({"study", m_study, "--resume", "--quiet"}).out, m_answer);
+    QCOMPARE(cli({"study", m_study, "--json"}).out.toUtf8(), contentOf(m_study + "/study.json"));
+    QCOMPARE(jsonFile(m_study + "/study.json")["seeds"].toArray(), (QJsonArray{1, 2, 3}));
+}
+
+void TestCliStudy::pricesAreStoredWithTheStudy()
+{
+    QFile prices(m_folder.filePath("prices.json"));
+    QVERIFY(prices.open(QIODevice::WriteOnly));
+    prices.write(R"({"parts_per_month": 1000, "defect_rate_percent": 1, "missed_defect_cost": 5000,
+                     "false_alarm_cost": 100})");
+    prices.close();
+    const Ended priced = cli({"study", m_study, "--prices", prices.fileName()});
+    QVERIFY2(priced.code == 0, qPrintable(priced.err));
+    QVERIFY2(priced.out.contains(" yen") && !m_answer.contains(" yen"), qPrintable(priced.out));
+    QCOMPARE(cli({"study", m_study}).out, priced.out);
+}
+
+void TestCliStudy::aFinishedStudyCannotBeChanged()
+{
+    const QByteArray before = contentOf(m_study + "/study.json");
+    QCOMPARE(cli({"study", m_study, "--seeds", "1-5"}).code, 2);
+    QCOMPARE(cli({"study", m_table, "--out", m_study}).code, 2);
+    QCOMPARE(cli({"study", m_table, "--resume"}).code, 2);  // It would start over in a new folder.
+    QCOMPARE(cli({"study", m_table, "--set", "stop.steps=600", "--out", m_study, "--resume"}).code, 2);
+    QCOMPARE(contentOf(m_study + "/study.json"), before);
+}
+
+QTEST_GUILESS_MAIN(TestCliStudy)
+#include "test_cli_study.moc"
