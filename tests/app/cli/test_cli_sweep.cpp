@@ -66,7 +66,10 @@ private:
 void TestCliSweep::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
-    write("small.json", QByteArray::fromStdString(kSmallScenario).replace("\"goal\": 0.5", "\"goal\": 0.2"));
+    // A linear model does not learn the stripes, and would get no verdict.
+    write(
+        "small.json",
+        QByteArray::fromStdString(kSmallScenario).replace("softmax", "mlp").replace("\"goal\": 0.5", "\"goal\": 0.2"));
     write("nine.json", kNineRunSweep);
 }
 

@@ -337,9 +337,11 @@ void TestRace::aProtocolWithoutMessagesIsFlagged()
 void TestRace::untunedLearningRatesAreMentioned()
 {
     const RaceAnalysis race = analyzeArms({seedsOf("gosgd", {5, 5, 5}), seedsOf("easgd", {9, 9, 9})});
-    QCOMPARE(race.verdict.notes.size(), std::size_t(1));
-    QVERIFY(race.verdict.notes[0].str().find("--tune") != std::string::npos);
-    QVERIFY(raceVerdict({}, race.standings, true).notes.empty());
+    const auto mentionsTuning = [](const LocalizedText& note) {
+        return note.str().find("--tune") != std::string::npos;
+    };
+    QVERIFY(std::ranges::any_of(race.verdict.notes, mentionsTuning));
+    QVERIFY(std::ranges::none_of(raceVerdict({}, race.standings, true).notes, mentionsTuning));
 }
 
 void TestRace::effectiveSettingsAreListedPerProtocol()

@@ -391,13 +391,12 @@ void TestSweep::theTableHasTheColumnsOfTheContract()
     QCOMPARE(
         QByteArray::fromStdString(trialsCsv(plan, {row})),
         QByteArray(
-            "run,protocol,seed,protocol.probability,dataset.partition.kind,outcome,stopped_by,busiest_node,bottleneck_"
-            "node,"
-            "time_to_target_s,bytes_to_target,messages_to_target,steps_to_target,accuracy,validation_score,not_learned,"
-            "test_accuracy,balanced_accuracy,worker_accuracy_mean,worker_accuracy_min,time_s,steps,messages_sent,bytes_"
-            "sent,"
-            "consensus_distance,waited_s,waited_share,bottleneck_share,busiest_node_bytes,wall_s\n"
-            "2-gosgd-1,gosgd,1,0.1,labels,finished,,,,2.5,1000000,,,0.75,,0,0.75,,,,100,0,1,2000000,,,,,,0.125\n"));
+            "run,protocol,seed,protocol.probability,dataset.partition.kind,outcome,stopped_by,busiest_node,"
+            "bottleneck_node,time_to_target_s,bytes_to_target,messages_to_target,steps_to_target,accuracy,"
+            "validation_score,not_learned,test_accuracy,balanced_accuracy,worker_accuracy_mean,worker_accuracy_min,"
+            "local_score,lowest_local_score,time_s,steps,messages_sent,bytes_sent,consensus_distance,waited_s,"
+            "waited_share,bottleneck_share,busiest_node_bytes,wall_s\n"
+            "2-gosgd-1,gosgd,1,0.1,labels,finished,,,,2.5,1000000,,,0.75,,0,0.75,,,,,,100,0,1,2000000,,,,,,0.125\n"));
 }
 
 void TestSweep::theBestIsNamedWithItsInterval()

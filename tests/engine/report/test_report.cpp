@@ -454,7 +454,7 @@ void TestReport::withoutATargetNoneIsMentioned()
                                      QRegularExpression::CaseInsensitiveOption);
     for (const auto& [folder, answer] :
          {std::pair(runIn(dir, scenario), "The final balanced accuracy is "),
-          std::pair(raceIn(dir, {"gosgd", "isolated", "pooled"}, {1}, scenario), "Final accuracy: "),
+          std::pair(raceIn(dir, {"gosgd", "isolated", "pooled"}, {1}, scenario), "Final balanced accuracy: "),
           std::pair(sweepIn(dir, smallSweep(R"("keys": {"training.batch": [4, 8]})", smallWithoutTarget())),
                     "ccuracy: from ")}) {
         const report::Document document = read(folder, options);

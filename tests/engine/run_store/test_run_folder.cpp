@@ -224,7 +224,7 @@ void TestRunFolder::numbersReadBackExactlyAndUnmeasuredStaysEmpty()
     QCOMPARE(row["samples_per_second"], QString());
     const auto workers = readCsv(content("workers.csv"));
     QCOMPARE(workers.size(), 3);
-    QCOMPARE(workers[2].join('|'), QString("0.1|1|0|||0.125|0||0|1|-3|0.30000000000000004|0.02|"));
+    QCOMPARE(workers[2].join('|'), QString("0.1|1|0|||0.125|0||0|1|-3|0.30000000000000004|0.02||"));
 }
 
 void TestRunFolder::textWithCommasQuotesAndLineBreaksReadsBack()

@@ -147,7 +147,7 @@ void TestRunReader::foldersOfEarlierVersionsAreRead()
 {
     const ObservedRun observedRun(scenarioWithFaults());
     for (const auto& [name, columns] :
-         {std::pair("metrics.csv", 3), std::pair("workers.csv", 1), std::pair("groups.csv", 2)}) {
+         {std::pair("metrics.csv", 5), std::pair("workers.csv", 2), std::pair("groups.csv", 2)}) {
         QList<QByteArray> lines = contentOf(observedRun.folder + "/" + name).split('\n');
         for (QByteArray& line : lines) {
             for (int column = 0; column < columns; ++column) {  // Earlier versions lacked the last columns.

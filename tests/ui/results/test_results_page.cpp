@@ -168,8 +168,8 @@ void TestResultsPage::endedRunShowsWhatItsSummarySays()
     const gossip::Summary& summary = *m_workspace->run()->summary();
     QVERIFY(summary.evaluation.has_value());
     const QString texts = allTexts(*m_page);
-    QVERIFY2(texts.contains(percentText(summary.final.metrics.testAccuracy)), qPrintable(texts));
-    QVERIFY2(texts.contains(byteCountText(summary.final.metrics.bytesSent)), qPrintable(texts));
+    QVERIFY2(texts.contains(percentText(summary.score)), qPrintable(texts));
+    QVERIFY2(texts.contains(byteCountText(summary.totalBytes())), qPrintable(texts));
     QVERIFY(texts.contains(protocolText("gosgd")));
     QVERIFY(texts.contains(QStringLiteral("seed 1")));
     int tables = 0;

@@ -238,7 +238,7 @@ void TestStartActions::endingARunClearsTheEarlierEvaluation()
     start();
     auto* exports = m_rig.window->findChild<ExportPanel*>();
     find<QPushButton>("evaluateNow")->click();
-    QTRY_VERIFY_WITH_TIMEOUT(exports->statusText().contains(QStringLiteral("gets")), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(exports->statusText().contains(QStringLiteral("test samples")), kPatienceMs);
     end();
     QVERIFY2(exports->statusText().isEmpty(), qPrintable(exports->statusText()));
 }
