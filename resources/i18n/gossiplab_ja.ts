@@ -6354,8 +6354,8 @@
         <translation>すべての種類を「データの配り方」のとおりに分け直します。手で渡した分は「元に戻す」で戻ります。</translation>
     </message>
     <message>
-        <source>Lets the same run race against machines that never exchange anything and against one machine with all the data. The page Compare shows what exchanging brings.</source>
-        <translation>同じ実験を、通信しない計算機と、全データを持つ1台の計算機と比べます。通信の効果は「比較」のページに出ます。</translation>
+        <source>Trains each site alone, by gossip and centralized, with the scenario of this run. The page Study then says whether gossip is worth it.</source>
+        <translation>この実験の条件で、各拠点のみ、ゴシップ方式、集約の3通りの学習を行います。ゴシップ方式に効果があるかどうかは「効果検証」ページに表示されます。</translation>
     </message>
     <message>
         <source>Shows pairs of pictures that look alike, the most alike first. A slider says how different they may be.</source>

@@ -208,9 +208,9 @@ const QHash<QString, const char*> kViewHelpTexts = {
     {QStringLiteral("exportModelChoice"),
      QT_TRANSLATE_NOOP(
          "explain", "Chooses whose model is evaluated or exported. The mean model is what gossip is meant to give.")},
-    {QStringLiteral("compareWithAlone"),
-     QT_TRANSLATE_NOOP("explain", "Lets the same run race against machines that never exchange anything and against "
-                                  "one machine with all the data. The page Compare shows what exchanging brings.")},
+    {QStringLiteral("resultsStudy"),
+     QT_TRANSLATE_NOOP("explain", "Trains each site alone, by gossip and centralized, with the scenario of this run. "
+                                  "The page Study then says whether gossip is worth it.")},
     {QStringLiteral("evaluateNow"),
      QT_TRANSLATE_NOOP("explain",
                        "Tries the chosen model on all test pictures. The tables above then show its numbers.")},

@@ -29,7 +29,7 @@ struct Table {
     const char* firstClass = "good";
     bool hasSites = true;
     int samples = 600;         ///< In each split.
-    bool isGoodPlain = false;  ///< If true, no column marks the good class, so an unknown defect looks good.
+    bool isGoodPlain = false;  ///< If true, no column marks the good class, so that unknown defects are missed.
 };
 
 DatasetPtr makeTable(const Table& table)
@@ -156,9 +156,9 @@ void TestStudy::sitesWithDifferentDefectsGainFromGossip()
     QVERIFY2(study.recommendation == StudyRecommendation::gossip, studyJson(study).c_str());
     QVERIFY(study.isComplete && study.isTuned);
     QCOMPARE(study.seeds, (std::vector<std::uint64_t>{1, 2, 3}));
-    // A site that knows two of four classes reaches about 50 %, whatever the average of the sites' models could do.
+    // A site knows two of the four classes and cannot tell the other two apart, so it stays between 50 and 75 %.
     for (const double score : study.arm(StudyArm::local).scoreBySite) {
-        QVERIFY2(score > 0.45 && score < 0.55, studyJson(study).c_str());
+        QVERIFY2(score > 0.45 && score < 0.78, studyJson(study).c_str());
     }
     QVERIFY(study.arm(StudyArm::gossip).score.interval->low > 0.9);
     QVERIFY(study.arm(StudyArm::centralized).score.interval->low > 0.9);

@@ -584,9 +584,13 @@ void TestSweep::halvingPromotesTheBestThird()
     QCOMPARE(plan.runs[14].seed, std::uint64_t(3));
     QCOMPARE(trialScenario(plan, plan.runs[14])->stop.steps, std::uint64_t(200));
     QVERIFY(!sweep::addRound(plan, rows));
-    hasSentence(sentences(plan, rows), "Of 9 settings, the best 3 ran to the end.");
+    QVERIFY(!mentions(sentences(plan, rows), "ran to the end"));
     QVERIFY(sentences(plan, rows)[0].starts_with("Time to target (50 %): from 9.00 s for gosgd (protocol.probability " +
                                                  plan.runs[8].values[0]));
+    for (std::size_t i = 12; i < 15; ++i) {
+        rows.push_back(rowOf(i, 9.0, 1, 0.9));
+    }
+    hasSentence(sentences(plan, rows), "Of 9 settings, the best 1 ran to the end.");
 }
 
 void TestSweep::withoutATargetTheMostAccurateSettingIsBest()

@@ -448,6 +448,8 @@ void TestReport::withoutATargetNoneIsMentioned()
     scenario.evaluation.metric = Metric::balancedAccuracy;
     scenario.faults.clear();
     scenario.stop = {.steps = 120};
+    // A linear model does not learn the stripes, and would get no verdict.
+    const std::string swept = QByteArray::fromStdString(smallWithoutTarget()).replace("softmax", "mlp").toStdString();
     report::Options options;
     options.prices.machineHour = 50.0;
     const QRegularExpression mention(QStringLiteral("goal|target|reach|soonest|until then|time to|^0 epochs"),
@@ -455,8 +457,7 @@ void TestReport::withoutATargetNoneIsMentioned()
     for (const auto& [folder, answer] :
          {std::pair(runIn(dir, scenario), "The final balanced accuracy is "),
           std::pair(raceIn(dir, {"gosgd", "isolated", "pooled"}, {1}, scenario), "Final balanced accuracy: "),
-          std::pair(sweepIn(dir, smallSweep(R"("keys": {"training.batch": [4, 8]})", smallWithoutTarget())),
-                    "ccuracy: from ")}) {
+          std::pair(sweepIn(dir, smallSweep(R"("keys": {"training.batch": [4, 8]})", swept)), "ccuracy: from ")}) {
         const report::Document document = read(folder, options);
         const QStringList texts = textsOf(document);
         QCOMPARE(texts.filter(mention).join(u'\n'), QString());

@@ -243,8 +243,8 @@ void TestDisplayedValues::aRaceIsNamedAndRepeatedAsItWasStarted()
     QVERIFY2(page->command().contains(QStringLiteral("small")), qPrintable(page->command()));
     QCOMPARE(protocolsOf(page->command()), protocolsOf(command));
     const auto* folder = find<QLabel>("recordingFolder");
+    QTRY_COMPARE_WITH_TIMEOUT(folder->toolTip(), page->race().folder(), kPatienceMs);
     QVERIFY2(folder->text().startsWith(QStringLiteral("Recording")), qPrintable(folder->text()));
-    QCOMPARE(folder->toolTip(), page->race().folder());
     page->race().stop();
     QTRY_VERIFY_WITH_TIMEOUT(!page->race().isActive(), kPatienceMs);
     QVERIFY(epochs->value() != 500.0);  // The field now follows the open scenario.

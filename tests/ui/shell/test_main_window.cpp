@@ -194,6 +194,8 @@ void TestMainWindow::slidersActWhileRunningAndEditTheScenarioAtRest()
 void TestMainWindow::anUnattainableAccuracyIsGrayedOut()
 {
     MetricCards cardsWidget;
+    cardsWidget.resize(1200, 100);  // Narrow cards shorten their titles.
+    cardsWidget.show();
     cardsWidget.start(endlessScenario(), nullptr);
     RunOverview facts;
     facts.workers = 4;
