@@ -229,7 +229,8 @@ Table armSettingsTable(const Study& study, const StudyPage& page)
         Table::Row row{{{field.label, {}}}};
         for (const StudyArmResult& arm : study.arms) {
             const std::string value = fieldValue(arm.scenario, field.path);
-            isShown = isShown || value != fieldValue(defaults, field.path);
+            const bool isUnusedLimit = field.path.starts_with("stop.") && value == "0";
+            isShown = isShown || (value != fieldValue(defaults, field.path) && !isUnusedLimit);
             row.cells.push_back(valueLabel(field.path, value));
         }
         if (isShown) {

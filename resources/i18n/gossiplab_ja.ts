@@ -5696,7 +5696,7 @@
     </message>
     <message>
         <source>The difference in missed defects between gossip and each site alone could be chance.</source>
-        <translation>ゴシップ方式と各拠点のみの見逃しの差は、偶然の範囲内です。</translation>
+        <translation>ゴシップ方式と各拠点のみで見逃しに差があるかどうかは、今回のデータでは判断できません。</translation>
     </message>
     <message>
         <source>In this test, every method missed more defects than today&apos;s inspection (%1).</source>
@@ -5719,8 +5719,8 @@
         <translation>学習率はまだ調整していません。</translation>
     </message>
     <message>
-        <source>Each method tried the learning rates %1 on %2 validation samples. The best was %3 alone, %4 with gossip and %5 centralized.</source>
-        <translation>どの方法も、学習率%1を検証用データ%2件で比べました。最良の値は、各拠点のみが%3、ゴシップ方式が%4、集約が%5でした。</translation>
+        <source>With the first seed, each method tried the learning rates %1 on %2 validation samples. The best was %3 alone, %4 with gossip and %5 centralized.</source>
+        <translation>最初のシードで、どの方法も、学習率%1を検証用データ%2件で比べました。最良の値は、各拠点のみが%3、ゴシップ方式が%4、集約が%5でした。</translation>
     </message>
     <message>
         <source>Each site alone</source>
@@ -5879,8 +5879,8 @@
         <translation>テストは全種類が対象ですが、一部の種類のデータを持たない拠点があります。その種類が発生しない拠点では、各拠点のみの学習で十分な場合があります。</translation>
     </message>
     <message>
-        <source>The training time assumes %1 ms per step and no time for sending data.</source>
-        <translation>学習時間は、1ステップを%1 ms、通信時間を0と仮定しています。</translation>
+        <source>The training time assumes that a PC takes %1 ms per %2 samples, and no time for sending data.</source>
+        <translation>学習時間は、PC1台が%2件を%1 msで処理し、通信時間は0と仮定しています。</translation>
     </message>
     <message>
         <source>Only the kinds of defects that a site has seen</source>
@@ -5909,6 +5909,34 @@
     <message>
         <source>%1 ran with %2.</source>
         <translation>%1 の実際の設定は %2 です。</translation>
+    </message>
+    <message>
+        <source>Whether centralized training is better is open: it differs by %1 points (%2 to %3).</source>
+        <translation>1か所に集約した場合との差は%1ポイント（%2～%3）で、どちらが優れているかは判断できません。</translation>
+    </message>
+    <message>
+        <source>The test includes kinds of defects that some sites have never seen. Of the kinds that they have seen, the sites missed fewer alone (%1) than with gossip (%2).</source>
+        <translation>テストには、一部の拠点にない種類の不良も含まれます。自拠点にある種類の不良に限ると、見逃しは各拠点のみ（%1）のほうがゴシップ方式（%2）より少ない結果でした。</translation>
+    </message>
+    <message>
+        <source>The test includes classes that some sites have never seen. On the classes that they have seen, the sites did better alone (%1) than with gossip (%2).</source>
+        <translation>テストには、一部の拠点にないクラスも含まれます。自拠点にあるクラスに限ると、各拠点のみ（%1）のほうがゴシップ方式（%2）より良い結果でした。</translation>
+    </message>
+    <message>
+        <source>In this estimate, the recommended method costs more than today&apos;s inspection.</source>
+        <translation>今回の試算では、推奨する方法でも現状の検査より費用が高くなります。</translation>
+    </message>
+    <message>
+        <source>False alarms (set equal)</source>
+        <translation>過検出（同じ値に設定）</translation>
+    </message>
+    <message>
+        <source>Model of %1</source>
+        <translation>%1のモデル</translation>
+    </message>
+    <message>
+        <source>Model of simulated site %1</source>
+        <translation>仮想拠点%1のモデル</translation>
     </message>
 </context>
 <context>

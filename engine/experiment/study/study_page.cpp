@@ -103,9 +103,10 @@ private:
                [](const StudyArmResult& arm) { return estimateCell(*arm.missRate); });
         addSiteRows(&StudyArmResult::missRateBySite, true);
         addKnownClassesRow(GOSSIP_TEXT("Only the kinds of defects that a site has seen"));
-        addRow({GOSSIP_TEXT("False alarms"), {}},
-               GOSSIP_TEXT("The share of the good test samples that the model rejects."), PageUnit::share,
-               [](const StudyArmResult& arm) { return estimateCell(arm.falseAlarmRate); });
+        addRow(
+            {m_study.usesCheapestThreshold ? GOSSIP_TEXT("False alarms") : GOSSIP_TEXT("False alarms (set equal)"), {}},
+            GOSSIP_TEXT("The share of the good test samples that the model rejects."), PageUnit::share,
+            [](const StudyArmResult& arm) { return estimateCell(arm.falseAlarmRate); });
     }
 
     void addScoreRow()
@@ -131,8 +132,9 @@ private:
         const std::vector<std::string>& sites = m_study.data.sites;
         if (sites.size() <= kMaxSiteRows) {
             for (std::size_t site = 0; site < sites.size(); ++site) {
-                add(m_study.data.hasSimulatedSites ? LocalizedText{GOSSIP_TEXT("Simulated site %1"), {sites[site]}}
-                                                   : literalText(sites[site]),
+                add({m_study.data.hasSimulatedSites ? GOSSIP_TEXT("Model of simulated site %1")
+                                                    : GOSSIP_TEXT("Model of %1"),
+                     {sites[site]}},
                     [&](const StudyArmResult& arm) { return shareCell((arm.*bySite)[site]); });
             }
             return;

@@ -7,6 +7,7 @@
 #include "run_store/summary_json.h"
 
 #include <gossip/experiment/study.h>
+#include <gossip/protocols/protocol.h>
 #include <gossip/run_store/predictions.h>
 #include <gossip/run_store/prices_file.h>
 
@@ -134,6 +135,7 @@ private:
         Result<Scenario> scenario = trialScenario(m_outcome.plan, trials.front());
         GOSSIP_TRY(scenario);
         result.scenario = std::move(*scenario);
+        applyProtocolOverrides(result.scenario);
         result.runFolder = trialFolder(m_folder, trials.front());
         if (result.status == StudyArmResult::Status::diverged) {
             return {};

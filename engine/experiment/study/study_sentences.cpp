@@ -102,8 +102,11 @@ std::vector<LocalizedText> gossipRecommendation(const Study& study)
          gainWithBounds(study.gossipOverLocal)}};
     sentences.back().arguments.push_back(studyMetricName(study));
     if (study.centralizedOverGossip.interval) {
-        sentences.push_back({GOSSIP_TEXT("Centralized training differs from gossip by %1 points (%2 to %3)."),
-                             pointsWithBounds(study.centralizedOverGossip)});
+        sentences.push_back(
+            {study.centralizedOverGossip.isSignificant
+                 ? GOSSIP_TEXT("Centralized training differs from gossip by %1 points (%2 to %3).")
+                 : GOSSIP_TEXT("Whether centralized training is better is open: it differs by %1 points (%2 to %3)."),
+             pointsWithBounds(study.centralizedOverGossip)});
     }
     sentences.push_back({GOSSIP_TEXT("Next, try the exported model on newly collected samples from every site."), {}});
     return sentences;
@@ -161,6 +164,28 @@ void addArmWarnings(const Study& study, std::vector<LocalizedText>& sentences)
     }
 }
 
+void addKnownClassesWarning(const Study& study, std::vector<LocalizedText>& sentences)
+{
+    const std::optional<double>& alone = study.arm(StudyArm::local).onKnownClasses;
+    const std::optional<double>& gossip = study.arm(StudyArm::gossip).onKnownClasses;
+    if (!alone) {
+        return;
+    }
+    if (gossip && (study.hasMissRates ? *alone < *gossip : *alone > *gossip)) {
+        sentences.push_back(
+            {study.hasMissRates
+                 ? GOSSIP_TEXT("The test includes kinds of defects that some sites have never seen. Of the kinds that "
+                               "they have seen, the sites missed fewer alone (%1) than with gossip (%2).")
+                 : GOSSIP_TEXT("The test includes classes that some sites have never seen. On the classes that they "
+                               "have seen, the sites did better alone (%1) than with gossip (%2)."),
+             {formatPercent(*alone), formatPercent(*gossip)}});
+    } else {
+        sentences.push_back({GOSSIP_TEXT("The test covers every class, but some sites have never seen some of them. A "
+                                         "site that will not meet those classes may be as well off alone."),
+                             {}});
+    }
+}
+
 /// The recommendation follows the score, which counts every confusion alike. The user's costs may tell another story.
 void addTradeOffWarning(const Study& study, std::vector<LocalizedText>& sentences)
 {
@@ -205,8 +230,12 @@ void addInspectionWarnings(const Study& study, std::vector<LocalizedText>& sente
     };
     if (const auto recommended = study::recommendedArm(study.recommendation);
         today && recommended && !isClearlyCheaper(study.arm(*recommended))) {
+        const std::optional<Estimate>& cost = study.arm(*recommended).yearlyCost;
         sentences.push_back(
-            {GOSSIP_TEXT("The recommended method has not been shown to cost less than today's inspection."), {}});
+            {cost && cost->mean > *today
+                 ? GOSSIP_TEXT("In this estimate, the recommended method costs more than today's inspection.")
+                 : GOSSIP_TEXT("The recommended method has not been shown to cost less than today's inspection."),
+             {}});
     }
     const auto missesMoreThanToday = [&study](const StudyArmResult& arm) {
         return !arm.missRate || arm.missRate->mean > *study.prices.todaysMissRate;
@@ -248,8 +277,9 @@ void addTuningEvidence(const Study& study, std::vector<LocalizedText>& sentences
         grid += (grid.empty() ? "" : ", ") + formatShortest(rate);
     }
     LocalizedText tuning{
-        GOSSIP_TEXT("Each method tried the learning rates %1 on %2 validation samples. The best was %3 "
-                    "alone, %4 with gossip and %5 centralized."),
+        GOSSIP_TEXT(
+            "With the first seed, each method tried the learning rates %1 on %2 validation samples. The best was %3 "
+            "alone, %4 with gossip and %5 centralized."),
         {grid, formatCount(totalOf(study.data.validation))}};
     for (const StudyArmResult& arm : study.arms) {
         tuning.arguments.emplace_back(formatShortest(arm.scenario.training.learningRate));
@@ -348,12 +378,7 @@ std::vector<LocalizedText> study::warnings(const Study& study)
              {std::to_string(study.seeds.size()), std::to_string(study.plannedSeeds)}});
     }
     addArmWarnings(study, sentences);
-    if (study.arm(StudyArm::local).onKnownClasses) {
-        sentences.push_back(
-            {GOSSIP_TEXT("The test covers every class, but some sites have never seen some of them. A site "
-                         "that will not meet those classes may be as well off alone."),
-             {}});
-    }
+    addKnownClassesWarning(study, sentences);
     if (study.hasMissRates) {
         addInspectionWarnings(study, sentences);
     }
@@ -389,8 +414,10 @@ std::vector<LocalizedText> study::notes(const Study& study)
              {std::to_string(study.seeds.size())}});
     }
     if (study.scenario.network.bandwidthMbps <= 0.0) {
-        sentences.push_back({GOSSIP_TEXT("The training time assumes %1 ms per step and no time for sending data."),
-                             {formatShortest(study.scenario.workers.stepMs)}});
+        sentences.push_back(
+            {GOSSIP_TEXT(
+                 "The training time assumes that a PC takes %1 ms per %2 samples, and no time for sending data."),
+             {formatShortest(study.scenario.workers.stepMs), std::to_string(study.scenario.training.batch)}});
     }
     if (!study.hasMissRates) {
         return sentences;

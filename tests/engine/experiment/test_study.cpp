@@ -164,7 +164,10 @@ void TestStudy::sitesWithDifferentDefectsGainFromGossip()
     QVERIFY(study.arm(StudyArm::centralized).score.interval->low > 0.9);
     // Each site finds its own kind of defect alone, and the page must not hide that.
     QVERIFY(*study.arm(StudyArm::local).onKnownClasses < 0.02 && study.arm(StudyArm::local).missRate->mean > 0.2);
-    QVERIFY(mentions(joined(studyPage(study).warnings), "may be as well off alone"));
+    QVERIFY(mentions(joined(studyPage(study).warnings), "have never seen"));
+    Study harmful = study;
+    harmful.arms[std::size_t(StudyArm::gossip)].onKnownClasses = 0.25;
+    QVERIFY(mentions(joined(studyPage(harmful).warnings), "than with gossip (25.0 %)"));
     QCOMPARE(study.arm(StudyArm::local).bytesSent, 0.0);
     QVERIFY(study.arm(StudyArm::gossip).bytesSent > 0.0);
 
@@ -172,6 +175,7 @@ void TestStudy::sitesWithDifferentDefectsGainFromGossip()
     const nlohmann::json json = nlohmann::json::parse(file);
     QCOMPARE(json["recommendation"].get<std::string>(), "gossip");
     QCOMPARE(json["metric"].get<std::string>(), "balanced_accuracy");
+    QCOMPARE(json["arms"]["centralized"]["settings"]["training"]["batch"].get<int>(), 3 * 8);
     const nlohmann::json& local = json["arms"]["local"];
     const auto bySite = local["by_site"].get<std::map<std::string, double>>();
     QCOMPARE(local["score"]["mean"].get<double>(), (bySite.at("A") + bySite.at("B") + bySite.at("C")) / 3.0);
