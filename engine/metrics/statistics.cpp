@@ -46,15 +46,16 @@ struct MeanVariance {
 
 /// Returns the variance over the seeds alone, and the same with \p testVariance added. A claim must hold under both,
 /// because with few seeds the second has so many more degrees of freedom that it can give the narrower interval.
-/// Requires at least two values.
-std::array<MeanVariance, 2> variancesOfMean(const SeedValues& values, double mean, double testVariance)
+/// Requires at least two values, whose sample variance is taken to be at least \p minVariance.
+std::array<MeanVariance, 2> variancesOfMean(const SeedValues& values, double mean, double testVariance,
+                                            double minVariance = 0.0)
 {
     double squares = 0.0;
     for (const auto& [seed, value] : values) {
         squares += (value - mean) * (value - mean);
     }
     const auto count = double(values.size());
-    const double overSeeds = squares / (count - 1.0) / count;
+    const double overSeeds = std::max(squares / (count - 1.0), minVariance) / count;
     const double total = overSeeds + testVariance;
     const double ratio = testVariance > 0.0 ? total / overSeeds : 1.0;
     return {{{overSeeds, count - 1.0}, {total, std::min((count - 1.0) * ratio * ratio, kMaxDegreesOfFreedom)}}};
@@ -173,7 +174,10 @@ Difference pairedDifference(const SeedValues& first, const SeedValues& second, d
     if (difference.count < kMinSeedsForClaim) {
         return difference;
     }
-    const auto variances = variancesOfMean(differences, difference.mean, testVariance);
+    // Values on a coarse grid often give the same difference with every seed, which would pass for certainty. The two
+    // rounding errors alone have this variance.
+    const double roundingVariance = resolution * resolution / 6.0;
+    const auto variances = variancesOfMean(differences, difference.mean, testVariance, roundingVariance);
     difference.interval = tInterval(difference.mean, variances);
     if (std::abs(difference.mean) > resolution) {
         difference.pValue = std::max(variances[0].pValueOf(difference.mean), variances[1].pValueOf(difference.mean));

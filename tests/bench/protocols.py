@@ -44,14 +44,32 @@ def print_table(title, races, text_of):
 
 
 def ranked(ranking, column, scale, decimals):
-    """Returns a cell formatter that puts in bold the first protocol and those that cannot be told apart from it."""
+    """Returns a cell formatter that puts the best mean in bold, with a star if it beats all others significantly."""
 
     def text_of(result, standing):
         text = cell(standing, column, scale, decimals)
-        leaders = result[ranking]["order"][:1] + result[ranking]["level_with_the_first"]
-        return f"**{text}**" if standing["protocol"] in leaders and "±" in text else text
+        if result[ranking]["order"][:1] != [standing["protocol"]] or "±" not in text:
+            return text
+        return f"**{text}**" + (" ★" if result[ranking]["winner"] else "")
 
     return text_of
+
+
+def print_leads(races):
+    print("## Who is fastest, by how much and at what traffic\n")
+    print("| scenario | fastest | s | MB | next | its MB | lead in s (95 % CI) | significantly faster than |")
+    print("|---|---|--:|--:|---|--:|--:|---|")
+    for scenario, result in races.items():
+        standings = {standing["protocol"]: standing for standing in result["standings"]}
+        ranking = result["time"]
+        first, second = ranking["order"][:2]
+        lead = ranking["leads"][second]
+        beaten = [protocol for protocol in ranking["leads"] if protocol not in ranking["level_with_the_first"]]
+        megabytes = [f"{standings[protocol]['bytes_to_target']['mean'] / 1e6:.0f}" for protocol in (first, second)]
+        print(f"| {scenario} | {first} | {standings[first]['time_to_target_s']['mean']:.2f} | {megabytes[0]} | {second} "
+              f"| {megabytes[1]} | {lead['mean']:.2f} ({lead['interval']['low']:.2f} to {lead['interval']['high']:.2f}) "
+              f"| {', '.join(beaten) or 'none'} |")
+    print()
 
 
 def main():
@@ -60,6 +78,7 @@ def main():
     parser.add_argument("--cli", default="build/release/bin/gossiplab-cli")
     arguments = parser.parse_args()
     races = {scenario: race(arguments.cli, scenario, f"{arguments.out}/{scenario}") for scenario in SCENARIOS}
+    print_leads(races)
     print_table("Seconds to the target", races, ranked("time", "time_to_target_s", 1, 2))
     print_table("Megabytes to the target", races, ranked("traffic", "bytes_to_target", 1e-6, 0))
     print_table("Final accuracy in percent", races, ranked("quality", "accuracy", 100, 1))

@@ -289,7 +289,7 @@ void TestRace::aMissedTargetIsALowerBound()
     auto never = seedsOf("gosgd", {0, 0, 0});
     QVERIFY(analyzeArms({never, steady})
                 .containsSentence(kServer + " leads " + kGossip +
-                                  ", which missed the target, by at least 91.0 s (95 % CI 91.0 s to 91.0 s, n = 3)."));
+                                  ", which missed the target, by at least 91.0 s (95 % CI 89.0 s to 93.0 s, n = 3)."));
     for (TrialResult& run : never) {
         run.timeS = 3.0;  // It might have arrived before the other protocol if it had not been stopped.
     }

@@ -46,6 +46,7 @@ private Q_SLOTS:
     void fewerThanThreeSeedsSupportNoClaim();
     void onlyCommonSeedsArePaired();
     void aDifferenceWithinTheResolutionIsATie();
+    void equalRoundedDifferencesAreNotCertain();
     void holmsCorrectionAgreesWithATextbookExample();
     void identicalMethodsRarelyDiffer_data();
     void identicalMethodsRarelyDiffer();
@@ -84,6 +85,13 @@ void TestStatistics::onlyCommonSeedsArePaired()
     QCOMPARE(found.count, 1);
     QCOMPARE(found.mean, 3.0);
     QCOMPARE(pairedDifference({{1, 5.0}}, {}).count, 0);
+}
+
+void TestStatistics::equalRoundedDifferencesAreNotCertain()
+{
+    const Difference lead = pairedDifference({{1, 3.0}, {2, 4.0}, {3, 5.0}}, {{1, 1.0}, {2, 2.0}, {3, 3.0}}, 0.0, 1.0);
+    QVERIFY(std::abs(lead.interval->high - (2.0 + 4.302653 / std::sqrt(18.0))) < 1e-5);
+    QVERIFY(lead.pValue > 0.01);
 }
 
 void TestStatistics::aDifferenceWithinTheResolutionIsATie()
