@@ -1840,7 +1840,7 @@
     </message>
     <message>
         <source>%1%2: no clear winner, from %4 for %3 to %6 for %5.</source>
-        <translation>%1%2：明確な最良はありません。%3 の %4 から、%5 の %6 までの範囲です。</translation>
+        <translation>%1%2：明確な優劣はつきません。%3 の %4 から、%5 の %6 までの範囲です。</translation>
     </message>
     <message>
         <source>%1%2: no winner, because none has a result with every seed.</source>
@@ -1856,7 +1856,7 @@
     </message>
     <message>
         <source>%1; no clear winner</source>
-        <translation>%1（明確な最良はなし）</translation>
+        <translation>%1（明確な優劣なし）</translation>
     </message>
     <message>
         <source>Balanced validation accuracy</source>
@@ -5620,23 +5620,23 @@
     </message>
     <message>
         <source>Training together raises the %1 from %2 to %3, without moving a record.</source>
-        <translation>共同で学習すると、データを持ち出さずに%1が%2から%3に上がります。</translation>
+        <translation>各拠点のみの場合に比べ、共同学習ではデータを持ち出さずに%1が%2から%3に上がります。</translation>
     </message>
     <message>
         <source>Training together raises the %1 from %2 to %3, without moving an image.</source>
-        <translation>共同で学習すると、画像を持ち出さずに%1が%2から%3に上がります。</translation>
+        <translation>各拠点のみの場合に比べ、共同学習では画像を持ち出さずに%1が%2から%3に上がります。</translation>
     </message>
     <message>
         <source>Training together cuts missed defects from %1 to %2, while false alarms go from %3 to %4.</source>
-        <translation>共同で学習すると、見逃しが%1から%2に減り、過検出は%3から%4になります。</translation>
+        <translation>各拠点のみの場合に比べ、共同学習では見逃しが%1から%2に減り、過検出は%3から%4になります。</translation>
     </message>
     <message>
         <source>Training together cuts missed defects from %1 to %2, without moving a record.</source>
-        <translation>共同で学習すると、データを持ち出さずに見逃しが%1から%2に減ります。</translation>
+        <translation>各拠点のみの場合に比べ、共同学習ではデータを持ち出さずに見逃しが%1から%2に減ります。</translation>
     </message>
     <message>
         <source>Training together cuts missed defects from %1 to %2, without moving an image.</source>
-        <translation>共同で学習すると、画像を持ち出さずに見逃しが%1から%2に減ります。</translation>
+        <translation>各拠点のみの場合に比べ、共同学習では画像を持ち出さずに見逃しが%1から%2に減ります。</translation>
     </message>
     <message>
         <source>Gossip is recommended: it gains %1 points (%2 to %3) in %4 over each site alone.</source>
@@ -5796,7 +5796,7 @@
     </message>
     <message>
         <source>Values are means over %1 seeds, with 95 % intervals in parentheses that cover the seeds and the choice of test samples.</source>
-        <translation>数値は試行%1回の平均です。かっこ内は、試行ごとのばらつきとテストデータの偏りを考慮した95 %信頼区間です。</translation>
+        <translation>数値は試行%1回の平均です。かっこ内は、試行とテストデータの選び方によるばらつきを考慮した95 %信頼区間です。</translation>
     </message>
     <message>
         <source>Misses are out of %1 defects and false alarms out of %2 good samples, at the threshold that was cheapest on %3 validation samples.</source>
@@ -5912,7 +5912,7 @@
     </message>
     <message>
         <source>Whether centralized training is better is open: it differs by %1 points (%2 to %3).</source>
-        <translation>1か所に集約した場合との差は%1ポイント（%2～%3）で、どちらが優れているかは判断できません。</translation>
+        <translation>1か所に集約した場合は、ゴシップ方式と比べて%1ポイント（%2～%3）ですが、どちらが優れているかは判断できません。</translation>
     </message>
     <message>
         <source>The test includes kinds of defects that some sites have never seen. Of the kinds that they have seen, the sites missed fewer alone (%1) than with gossip (%2).</source>
@@ -5923,8 +5923,8 @@
         <translation>テストには、一部の拠点にないクラスも含まれます。自拠点にあるクラスに限ると、各拠点のみ（%1）のほうがゴシップ方式（%2）より良い結果でした。</translation>
     </message>
     <message>
-        <source>In this estimate, the recommended method costs more than today&apos;s inspection.</source>
-        <translation>今回の試算では、推奨する方法でも現状の検査より費用が高くなります。</translation>
+        <source>Do not replace today&apos;s inspection yet: in this estimate, it costs less.</source>
+        <translation>ただし、試算では現状の検査のほうが費用が低いため、まだ置き換えないでください。</translation>
     </message>
     <message>
         <source>False alarms (set equal)</source>
@@ -5937,6 +5937,10 @@
     <message>
         <source>Model of simulated site %1</source>
         <translation>仮想拠点%1のモデル</translation>
+    </message>
+    <message>
+        <source>The costs assume %1 parts per month, of which %2 % are defective, %3 %5 for a missed defect and %4 %5 for a false alarm.</source>
+        <translation>費用の前提は、月間の検査数%1個、不良率%2 %、見逃し1件あたり%3%5、過検出1件あたり%4%5です。</translation>
     </message>
 </context>
 <context>
@@ -11241,6 +11245,10 @@ messages</source>
     <message>
         <source>but for what the scenario&apos;s tables say</source>
         <translation>実験条件の表にあるものは表のとおり</translation>
+    </message>
+    <message>
+        <source>Differences and settings</source>
+        <translation>差と設定の詳細</translation>
     </message>
 </context>
 <context>

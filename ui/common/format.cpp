@@ -5,14 +5,15 @@
 #include "ui/common/engine_text.h"
 
 #include <gossip/core/format.h>
-#include <gossip/metrics/threshold.h>
 #include <gossip/metrics/primary_metric.h>
+#include <gossip/metrics/threshold.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/key_labels.h>
 
 #include <QCoreApplication>
 #include <QLocale>
 
+#include <algorithm>
 #include <cmath>
 
 namespace gossip::ui {
@@ -65,7 +66,10 @@ QString numberText(std::optional<double> value, int digits)
     if (!value || !std::isfinite(*value)) {
         return kDash;
     }
-    return withLocale(formatSignificant(*value, digits));
+    // Numbers such as 1000 keep all their digits, which read better than an exponent.
+    const double size = std::round(std::abs(*value));
+    const int wholeDigits = size >= 1.0 && size < 1e6 ? int(std::log10(size)) + 1 : 0;
+    return withLocale(formatSignificant(*value, std::max(digits, wholeDigits)));
 }
 
 QString fixedText(double value, int decimals)

@@ -58,7 +58,7 @@ RacePage::RacePage(Workspace* workspace, QWidget* parent)
       m_curves(new RaceCurves),
       m_axes(new QButtonGroup(this)),
       m_logarithmic(new QPushButton(this)),
-      m_settings(new QLabel)
+      m_details(new QLabel)
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 4, 8, 4);
@@ -71,13 +71,13 @@ RacePage::RacePage(Workspace* workspace, QWidget* parent)
     scroll->setFocusPolicy(Qt::NoFocus);
     m_tabs->addTab(scroll, QString());
     m_tabs->addTab(makeCurves(), QString());
-    m_settings->setObjectName(QStringLiteral("raceSettings"));
-    m_settings->setWordWrap(true);
-    m_settings->setTextFormat(Qt::PlainText);
-    m_settings->setAlignment(Qt::AlignTop | Qt::AlignLeft);
-    m_settings->setMargin(12);
+    m_details->setObjectName(QStringLiteral("raceSettings"));
+    m_details->setWordWrap(true);
+    m_details->setTextFormat(Qt::PlainText);
+    m_details->setAlignment(Qt::AlignTop | Qt::AlignLeft);
+    m_details->setMargin(12);
     auto* settings = new QScrollArea(this);
-    settings->setWidget(m_settings);
+    settings->setWidget(m_details);
     settings->setWidgetResizable(true);
     settings->setFrameShape(QFrame::NoFrame);
     m_tabs->addTab(settings, QString());
@@ -433,6 +433,7 @@ void RacePage::showVerdict()
     m_headline->setFont(uiFont(24, true));
     m_reasons->setFont(uiFont(15));
     QStringList reasons;
+    QStringList details;
     if (racing) {
         m_headline->setText(shownScenario().effectiveTargetAccuracy() > 0.0 ? tr("Who reaches the goal first?")
                                                                             : tr("Which protocol ends most accurate?"));
@@ -446,7 +447,12 @@ void RacePage::showVerdict()
                                   "a network."));
     } else {
         m_headline->setText(engineText(result->verdict.headline));
-        for (const auto* part : {&result->verdict.details, &result->verdict.warnings, &result->verdict.notes}) {
+        for (const gossip::LocalizedText& sentence : result->verdict.details) {
+            details << engineText(sentence);
+        }
+        reasons = details.mid(0, 1);  // The comparison with the closest rival. More would push the chart away.
+        details << QString() << tr("Effective settings") << effectiveSettingsText(result->standings);
+        for (const auto* part : {&result->verdict.warnings, &result->verdict.notes}) {
             for (const gossip::LocalizedText& sentence : *part) {
                 reasons << engineText(sentence);
             }
@@ -454,8 +460,8 @@ void RacePage::showVerdict()
     }
     m_reasons->setText(reasons.join(QLatin1Char(' ')));
     m_reasons->setVisible(!reasons.isEmpty());
-    m_settings->setText(racing || result == nullptr ? QString() : effectiveSettingsText(result->standings));
-    m_tabs->setTabEnabled(2, !m_settings->text().isEmpty());
+    m_details->setText(details.join(QLatin1Char('\n')).trimmed());
+    m_tabs->setTabEnabled(2, !m_details->text().isEmpty());
     const bool simulated = shownScenario().clock == gossip::Clock::simulated;
     const QString clock = simulated ? tr("Seconds are virtual time (simulation).")
                                     : tr("Seconds are this PC's real time, one protocol after the other.");
@@ -484,7 +490,7 @@ void RacePage::retranslate()
     m_copyCommand->setText(tr("Copy as command"));
     m_tabs->setTabText(0, tr("Who is first"));
     m_tabs->setTabText(1, tr("Curves"));
-    m_tabs->setTabText(2, tr("Effective settings"));
+    m_tabs->setTabText(2, tr("Differences and settings"));
     const QString axes[] = {tr("Over time"), tr("Over data sent"), tr("Over steps")};
     for (int axis = 0; axis < 3; ++axis) {
         m_axes->button(axis)->setText(axes[axis]);

@@ -117,7 +117,7 @@ private:
     RaceCurves* m_curves;
     QButtonGroup* m_axes;
     QPushButton* m_logarithmic;
-    QLabel* m_settings;
+    QLabel* m_details;
 };
 
 }  // namespace gossip::ui

@@ -53,11 +53,6 @@ std::string roundedAmount(double amount)
     return formatCount(std::uint64_t(std::round(amount / step) * step));
 }
 
-TextArgument currencyName(const std::string& currency)
-{
-    return currency == "JPY" ? translatable(GOSSIP_TEXT("yen")) : TextArgument(currency);
-}
-
 /// Builds the table of a study that has results.
 class StudyTable {
 public:
@@ -196,7 +191,7 @@ private:
 
     void addCostRow()
     {
-        const TextArgument currency = currencyName(m_study.prices.currency);
+        const TextArgument currency = study::currencyName(m_study.prices.currency);
         const std::optional<double> today = todaysYearlyCost(m_study.prices);
         addRow(today ? LocalizedText{GOSSIP_TEXT("Cost per year (today: %1 %2)"), {roundedAmount(*today), currency}}
                      : LocalizedText{GOSSIP_TEXT("Cost per year"), {}},

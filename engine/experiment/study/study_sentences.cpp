@@ -151,6 +151,29 @@ std::vector<LocalizedText> inconclusiveRecommendation(const Study& study)
              {}}};
 }
 
+std::vector<LocalizedText> methodRecommendation(const Study& study)
+{
+    switch (study.recommendation) {
+    case StudyRecommendation::gossip:
+        return gossipRecommendation(study);
+    case StudyRecommendation::local:
+        return {{GOSSIP_TEXT("Let each site train alone: gossip differs from that by %1 points (%2 to %3), which does "
+                             "not show a gain."),
+                 pointsWithBounds(study.gossipOverLocal)},
+                {GOSSIP_TEXT("Repeat the study when there are more data, or new kinds of samples at some sites."), {}}};
+    case StudyRecommendation::centralized:
+        return centralizedRecommendation(study);
+    case StudyRecommendation::notLearned:
+        return {{GOSSIP_TEXT("Do not use any of these models."), {}},
+                {GOSSIP_TEXT("Next, check the labels and whether the data show what distinguishes the classes, and "
+                             "collect more samples."),
+                 {}}};
+    case StudyRecommendation::inconclusive:
+        break;
+    }
+    return inconclusiveRecommendation(study);
+}
+
 void addArmWarnings(const Study& study, std::vector<LocalizedText>& sentences)
 {
     for (const StudyArm arm : kStudyArms) {
@@ -224,19 +247,6 @@ void addInspectionWarnings(const Study& study, std::vector<LocalizedText>& sente
                                          "be chance."),
                              {}});
     }
-    const std::optional<double> today = todaysYearlyCost(study.prices);
-    const auto isClearlyCheaper = [&today](const StudyArmResult& arm) {
-        return arm.yearlyCost && arm.yearlyCost->interval && arm.yearlyCost->interval->high < *today;
-    };
-    if (const auto recommended = study::recommendedArm(study.recommendation);
-        today && recommended && !isClearlyCheaper(study.arm(*recommended))) {
-        const std::optional<Estimate>& cost = study.arm(*recommended).yearlyCost;
-        sentences.push_back(
-            {cost && cost->mean > *today
-                 ? GOSSIP_TEXT("In this estimate, the recommended method costs more than today's inspection.")
-                 : GOSSIP_TEXT("The recommended method has not been shown to cost less than today's inspection."),
-             {}});
-    }
     const auto missesMoreThanToday = [&study](const StudyArmResult& arm) {
         return !arm.missRate || arm.missRate->mean > *study.prices.todaysMissRate;
     };
@@ -304,6 +314,11 @@ const char* study::armLabel(StudyArm arm)
                                      : GOSSIP_TEXT("Centralized");
 }
 
+TextArgument study::currencyName(const std::string& currency)
+{
+    return currency == "JPY" ? translatable(GOSSIP_TEXT("yen")) : TextArgument(currency);
+}
+
 std::optional<StudyArm> study::recommendedArm(StudyRecommendation recommendation)
 {
     switch (recommendation) {
@@ -345,25 +360,18 @@ LocalizedText study::headline(const Study& study)
 
 std::vector<LocalizedText> study::recommendation(const Study& study)
 {
-    switch (study.recommendation) {
-    case StudyRecommendation::gossip:
-        return gossipRecommendation(study);
-    case StudyRecommendation::local:
-        return {{GOSSIP_TEXT("Let each site train alone: gossip differs from that by %1 points (%2 to %3), which does "
-                             "not show a gain."),
-                 pointsWithBounds(study.gossipOverLocal)},
-                {GOSSIP_TEXT("Repeat the study when there are more data, or new kinds of samples at some sites."), {}}};
-    case StudyRecommendation::centralized:
-        return centralizedRecommendation(study);
-    case StudyRecommendation::notLearned:
-        return {{GOSSIP_TEXT("Do not use any of these models."), {}},
-                {GOSSIP_TEXT("Next, check the labels and whether the data show what distinguishes the classes, and "
-                             "collect more samples."),
-                 {}}};
-    case StudyRecommendation::inconclusive:
-        break;
+    std::vector<LocalizedText> sentences = methodRecommendation(study);
+    const std::optional<double> today = todaysYearlyCost(study.prices);
+    const std::optional<StudyArm> arm = recommendedArm(study.recommendation);
+    const std::optional<Estimate> cost = arm ? study.arm(*arm).yearlyCost : std::nullopt;
+    if (today && cost && !(cost->interval && cost->interval->high < *today)) {
+        sentences.push_back(
+            {cost->mean > *today
+                 ? GOSSIP_TEXT("Do not replace today's inspection yet: in this estimate, it costs less.")
+                 : GOSSIP_TEXT("The recommended method has not been shown to cost less than today's inspection."),
+             {}});
     }
-    return inconclusiveRecommendation(study);
+    return sentences;
 }
 
 std::vector<LocalizedText> study::warnings(const Study& study)
@@ -465,6 +473,17 @@ std::vector<LocalizedText> studyEvidence(const Study& study)
              {studyMetricName(study)}});
     }
     addTuningEvidence(study, sentences);
+    if (const ProductionAssumptions& prices = study.prices; study.arm(StudyArm::gossip).yearlyCost) {
+        const auto number = [](double value) {
+            return value == std::floor(value) && value < 1e15 ? formatCount(std::uint64_t(value))
+                                                              : formatShortest(value);
+        };
+        sentences.push_back(
+            {GOSSIP_TEXT("The costs assume %1 parts per month, of which %2 % are defective, %3 %5 for a missed defect "
+                         "and %4 %5 for a false alarm."),
+             {number(prices.partsPerMonth), formatSignificant(prices.defectsPerThousand / 10.0, 4),
+              number(prices.missPrice), number(prices.falseAlarmPrice), study::currencyName(prices.currency)}});
+    }
     return sentences;
 }
 

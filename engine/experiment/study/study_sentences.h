@@ -5,12 +5,14 @@
 #include <gossip/experiment/study.h>
 
 #include <optional>
+#include <string>
 #include <vector>
 
 /// The sentences of StudyPage. The study must have results.
 namespace gossip::study {
 
 const char* armLabel(StudyArm arm);
+TextArgument currencyName(const std::string& currency);
 std::optional<StudyArm> recommendedArm(StudyRecommendation recommendation);
 LocalizedText headline(const Study& study);
 std::vector<LocalizedText> recommendation(const Study& study);

@@ -259,6 +259,10 @@ void TestStudy::pricesChooseTheThresholdAndGiveACost()
     const StudyArmResult careful = readStudy(folder())->arm(StudyArm::gossip);
     QCOMPARE(careful.yearlyCost->mean,
              12000.0 * (0.01 * careful.missRate->mean * 50000.0 + 0.99 * careful.falseAlarmRate.mean * 10.0));
+    QVERIFY(mentions(joined(studyEvidence(*readStudy(folder()))), "1,000 parts per month, of which 1 % are defective"));
+    prices.todaysMonthlyCost = 1.0;
+    prices.todaysMissRate = 0.0;
+    QVERIFY(mentions(joined(studyPage(*readStudy(folder(), prices)).recommendation), "Do not replace"));
     prices.missPrice = 50.0;
     const StudyArmResult lenient = readStudy(folder(), prices)->arm(StudyArm::gossip);
     QVERIFY(careful.missRate->mean < 0.05 && lenient.missRate->mean > 0.2);
