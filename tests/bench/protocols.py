@@ -44,13 +44,11 @@ def print_table(title, races, text_of):
 
 
 def ranked(ranking, column, scale, decimals):
-    """Returns a cell formatter that puts the best mean in bold, with a star if it beats all others significantly."""
+    """Returns a cell formatter that puts the best mean in bold."""
 
     def text_of(result, standing):
         text = cell(standing, column, scale, decimals)
-        if result[ranking]["order"][:1] != [standing["protocol"]] or "±" not in text:
-            return text
-        return f"**{text}**" + (" ★" if result[ranking]["winner"] else "")
+        return f"**{text}**" if result[ranking]["order"][:1] == [standing["protocol"]] and "±" in text else text
 
     return text_of
 
