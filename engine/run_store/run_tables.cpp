@@ -89,7 +89,7 @@ const CsvTable<MetricsRow>& metricsTable()
                     {"samples_per_second", &MetricsRow::samplesPerSecond},
                     {"balanced_accuracy", &MetricsRow::balancedAccuracy},
                     {"value_mean", &MetricsRow::valueMean},
-{"validation_score", &MetricsRow::validationScore},
+                    {"validation_score", &MetricsRow::validationScore},
                     {"worker_balanced_accuracy_min", &MetricsRow::workerBalancedAccuracyMin},
                     {"worker_balanced_accuracy_mean", &MetricsRow::workerBalancedAccuracyMean}},
         .addedColumns = 5};
