@@ -4,6 +4,7 @@
 
 #include <gossip/core/format.h>
 #include <gossip/experiment/race_conditions.h>
+#include <gossip/experiment/race_progress.h>
 #include <gossip/experiment/race_result.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/parser.h>
@@ -139,6 +140,7 @@ private Q_SLOTS:
     void aProtocolThatDidNotLearnIsNotBeaten();
     void aProtocolWithoutMessagesIsFlagged();
     void untunedLearningRatesAreMentioned();
+    void theBarsScoreAlsoTheSeedsThatMissedTheTarget();
     void effectiveSettingsAreListedPerProtocol();
     void anUnreachableTargetDoesNotSuggestMoreEpochs();
     void localModelsHaveTheirOwnMetric();
@@ -342,6 +344,14 @@ void TestRace::untunedLearningRatesAreMentioned()
     };
     QVERIFY(std::ranges::any_of(race.verdict.notes, mentionsTuning));
     QVERIFY(std::ranges::none_of(raceVerdict({}, race.standings, true).notes, mentionsTuning));
+}
+
+void TestRace::theBarsScoreAlsoTheSeedsThatMissedTheTarget()
+{
+    const RaceProgress bar =
+        raceProgress({"gosgd"}, {ended("gosgd", 1, 5, 1, 0.9), ended("gosgd", 2, 0, 1, 0.6)}).front();
+    QCOMPARE(bar.seconds, 5.0);
+    QCOMPARE(*bar.accuracy, 0.75);
 }
 
 void TestRace::effectiveSettingsAreListedPerProtocol()

@@ -133,8 +133,9 @@ void TestValidationSet::withoutAValidationSetThereIsNoBestModel()
 
 void TestValidationSet::islandsAreJudgedByTheirOwnModels()
 {
-    finishedRun(validatedStripes(), {R"(faults=[{"at_s": 0, "kind": "partition", "groups": [[0], [1]]}])",
-                                     "evaluation.metric=balanced_accuracy", "stop.seconds=0.4"});
+    const auto run =
+        finishedRun(validatedStripes(), {R"(faults=[{"at_s": 0, "kind": "partition", "groups": [[0], [1]]}])",
+                                         "evaluation.metric=balanced_accuracy", "stop.seconds=0.4"});
     const RunFiles files = *readRunFolder(path("run"));
     bool differs = false;
     for (const Record& record : files.records) {  // The two splits are equal, so their scores must be.
@@ -143,6 +144,8 @@ void TestValidationSet::islandsAreJudgedByTheirOwnModels()
         differs = differs || attainableValidationScore(record) != record.metrics.validationScore;
     }
     QVERIFY(differs);
+    // After the start, nobody had the average of the two, so it cannot be the best model.
+    QVERIFY(run->evaluate({ModelChoice::kBest}, {})->accuracy < run->evaluate({}, {})->accuracy);
 }
 
 void TestValidationSet::aResumedRunKeepsItsBestModel()
