@@ -460,7 +460,8 @@ void RunPage::resizeEvent(QResizeEvent* event)
 void RunPage::applyTheme()
 {
     m_statusLabel->setFont(uiFont(14));
-    m_statusLabel->setFixedHeight(2 * m_statusLabel->fontMetrics().lineSpacing() + 4);
+    // Two lines are reserved, so that the charts stay in place. A result with a long metric name may need a third.
+    m_statusLabel->setMinimumHeight(2 * m_statusLabel->fontMetrics().lineSpacing() + 4);
     updateLayout();
 }
 
