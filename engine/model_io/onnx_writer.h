@@ -32,6 +32,8 @@ struct TrainedModel {
     std::string provenance;     ///< The result of provenanceJson().
     std::string preprocessing;  ///< Dataset::preprocessing. Empty unless the model was trained on a user dataset.
     InspectionRule inspection;  ///< Its good class is empty if there is no rule.
+    /// For a partial model of a run on several PCs: the PCs that its final averaging did not include.
+    std::vector<std::string> missingSites;
 };
 
 /// Returns true if the dimensions and the number of the model's parameters are those of \p expected.

@@ -24,6 +24,8 @@ public:
         ProcessId process = 0;
         int host = Placement::kObserver;
         bool isController = false;
+        /// Steps that each local worker takes before any parameters leave this process.
+        std::uint64_t privateSteps = 0;
     };
     DistributedSession(std::shared_ptr<transport::Wire> wire, std::shared_ptr<CommandLog> commandLog, const Role& role);
 

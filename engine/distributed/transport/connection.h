@@ -13,7 +13,7 @@
 namespace gossip::transport {
 
 /// Version of the wire format. Increment it whenever the serialized form of any message changes.
-inline constexpr std::uint32_t kWireVersion = 3;
+inline constexpr std::uint32_t kWireVersion = 4;
 /// Returns kWireVersion and kStateVersion as one string, such as "2.17".
 std::string wireVersion();
 

@@ -3,6 +3,7 @@
 
 #include <gossip/distributed/members.h>
 #include <gossip/run/run.h>
+#include <gossip/run_store/cluster_result.h>
 
 #include <cstdint>
 #include <functional>
@@ -137,6 +138,9 @@ public:
     /// can be observed at a time.
     /// \param dataPath  The path from which the user dataset was read; it is recorded in the run folder.
     Result<std::unique_ptr<Run>> observe(DatasetPtr dataset, const std::string& dataPath, RunOptions options);
+    /// Fetches the result of the newest finished run from the nodes' disks into \p folder, which must be new or empty:
+    /// clusterResultFiles(), and the model unless the run keeps models from observers. Needs no local data.
+    Result<ClusterResult> fetchResult(const std::string& folder, const ContinuePredicate& shouldContinue);
     /// Runs the main loop of a node: takes part in one run after another until NodeOptions::shouldContinue returns
     /// false.
     Result<void> serve(const NodeOptions& options);

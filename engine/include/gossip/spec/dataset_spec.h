@@ -56,11 +56,15 @@ struct ImportSpec {
     ImportFit fit = ImportFit::pad;  ///< How images with a different aspect ratio are fitted.
     /// With `automatic`, 10- and 12-bit data in 16-bit files are scaled by the range that the whole dataset uses.
     ImportRange range = ImportRange::automatic;
+    /// If not empty, the two 16-bit values that become black and white. It takes precedence over `range`.
+    std::vector<int> levels;
     std::string fileColumn;  ///< For lists and tables. An empty column name is detected automatically.
     std::string labelColumn;
     std::string groupColumn;
     std::string splitColumn;
     std::vector<std::string> leaveOut;  ///< Table columns that are not used as features.
+    /// The categories of text columns, by column name. A column that is not listed gets those that occur in it.
+    std::vector<std::pair<std::string, std::vector<std::string>>> categories;
     MissingValues missing = MissingValues::fill;
     TextFormat text;
     /// Merges source classes and drops those not listed. If empty, all classes are kept unchanged.
