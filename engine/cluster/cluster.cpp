@@ -40,7 +40,9 @@ std::optional<StepTicket> Cluster::beginStep(int id, double nowS, Outbox& outbox
         if (worker.state != ReplicaState::running || worker.suspended || !m_nodes.steps.start()) {
             return std::nullopt;
         }
-        worker.protocol->mix(view);
+        if (!worker.isPrivate()) {
+            worker.protocol->mix(view);
+        }
         worker.work->prepareStep(
             {worker.steps.load(), m_nodes.epochsDone(), worker.corruption == CorruptMode::labelFlip});
         worker.gradientPoint = worker.protocol->gradientPoint(worker.x);
@@ -80,7 +82,11 @@ bool Cluster::finishStep(const StepTicket& ticket, float loss, double nowS, Outb
             m_nodes.steps.end();
             m_nodes.lastProgressS.store(nowS, std::memory_order_relaxed);
             m_nodes.listener.onLoss({nowS, worker.id, loss, worker.stepBeganS});
-            worker.protocol->afterStep(view);
+            if (worker.isPrivate()) {
+                --worker.privateStepsLeft;
+            } else {
+                worker.protocol->afterStep(view);
+            }
         } else {
             m_nodes.steps.drop();  // Another worker may make up for the dropped step.
             if (sameLife) {
@@ -100,6 +106,8 @@ void Cluster::deliver(ModelMessage&& message, double nowS, Outbox& outbox)
 {
     if (!m_nodes.placement.isLocal(message.to)) {
         m_nodes.placement.transport->send(std::move(message));
+    } else if (m_nodes.at(message.to).isPrivate() && isAlive(message.to)) {
+        m_router.onUndeliverable(std::move(message), nowS);
     } else if (!receive(message, nowS, outbox)) {
         m_router.trace(message, MessageStatus::lost, nowS);
         m_router.onLost(std::move(message), nowS);
@@ -125,7 +133,7 @@ bool Cluster::receive(ModelMessage& message, double nowS, Outbox& outbox)
         const Lock lock(worker.mutex);
         const bool adoptable = worker.state == ReplicaState::rejoining && message.content == MessageContent::model;
         // A message is counted in its sender's process.
-        arrives = (worker.state == ReplicaState::running || adoptable) &&
+        arrives = ((worker.isAlive() && !worker.isPrivate()) || adoptable) &&
                   (m_nodes.placement.isLocal(message.from)
                        ? m_nodes.network.deliver(message.from, message.to, message.payloadBytes + kHeaderBytes)
                        : m_nodes.network.connected(message.from, message.to));

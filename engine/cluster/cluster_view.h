@@ -42,6 +42,8 @@ public:
 
     [[nodiscard]] bool isLocal(int node) const { return m_nodes.placement.isLocal(node); }
     [[nodiscard]] bool isAlive(int node) const { return m_nodes.at(node).isAlive(); }
+    /// Returns true if the node's parameters must not leave this process yet; see Placement::privateSteps.
+    [[nodiscard]] bool isPrivate(int node) const { return m_nodes.at(node).isPrivate(); }
     [[nodiscard]] bool allDiverged() const;
     [[nodiscard]] bool anyWorkerCanStep() const;  ///< True if a worker is running and not suspended, or is rejoining.
     [[nodiscard]] std::uint64_t stepsDone() const { return m_nodes.steps.done(); }

@@ -20,6 +20,7 @@ constexpr double kMaxRetryDelayS = 2.0;  // Between two attempts to send a relia
 MessageRouter::MessageRouter(Nodes& nodes)
     : m_nodes(nodes),
       m_reliable(isReliable(nodes.scenario.network.delivery, nodes.scenario.protocol)),
+      m_isTraining(nodes.scenario.workload == Workload::training),
       m_ids(nodes.scenario.clock == Clock::simulated)  // The simulated clock sends from a single thread.
 {
     constexpr unsigned kCounterBits = 48;  // The high bits hold the host, so that IDs are unique across processes.
@@ -58,6 +59,11 @@ void MessageRouter::onLost(ModelMessage&& message, double nowS)
         message.deadlineS = 0.0;  // The receiver no longer waits for it, but weight is valid whenever it arrives.
         message.mergePolicy = MergePolicy::byWeight;
     }
+    const bool isCutOff =
+        !m_nodes.at(message.to).isAlive() || !m_nodes.activeFaults()->canDeliver(message.from, message.to);
+    if (m_reliable && isCutOff && isWeightPerishable(message, nowS) && reclaim(message)) {
+        return;
+    }
     if (!m_reliable || !mayRetry(message, atS)) {
         drop(message);
     } else if (parkAtSender(message)) {
@@ -75,19 +81,41 @@ void MessageRouter::onDelivered(const ModelMessage& message, double nowS)
 void MessageRouter::onUndeliverable(ModelMessage&& message, double nowS)
 {
     trace(message, MessageStatus::lost, nowS);
-    if (!m_reliable && reclaim(message)) {
+    if ((!m_reliable || isWeightPerishable(message, nowS)) && reclaim(message)) {
         m_nodes.network.countLost(message.from, message.to);
     } else {
         onLost(std::move(message), nowS);
     }
 }
 
+bool MessageRouter::isWeightPerishable(const ModelMessage& message, double nowS) const
+{
+    const bool isAwaited = message.mergePolicy == MergePolicy::never &&
+                           (nowS <= message.deadlineS || effectiveTimeout(m_nodes.scenario.protocol) == 0.0);
+    return m_isTraining && !message.weight.isZero() && !isAwaited;
+}
+
+bool MessageRouter::isOutdated(const ModelMessage& message) const
+{
+    return message.senderIncarnation < m_nodes.at(message.from).firstCurrentIncarnation;
+}
+
+/// Gives the weight of a message back to its sender. In training it returns on the sender's current model. Otherwise
+/// nothing is learned meanwhile, and it returns with its own values, which keeps the weighted mean.
 bool MessageRouter::reclaim(ModelMessage& message)
 {
     Replica& sender = m_nodes.at(message.from);
     const Lock lock(sender.mutex);
-    return sender.isAlive() && sender.incarnation == message.senderIncarnation && !sender.corruption &&
-           sender.protocol->reclaim(message);
+    if (!m_isTraining || message.weight.isZero()) {
+        return sender.isAlive() && sender.incarnation == message.senderIncarnation && !sender.corruption &&
+               sender.protocol->reclaim(message);
+    }
+    if (sender.keptWeight) {
+        m_nodes.ledger.add(WeightLoss::dead, message.weight, message.values());
+        *sender.keptWeight += message.weight.value();
+        return true;
+    }
+    return sender.isAlive() && m_nodes.returnWeight(sender, message.weight);
 }
 
 void MessageRouter::onReceiverLost(ModelMessage&& message, double nowS)

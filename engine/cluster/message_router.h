@@ -34,6 +34,11 @@ public:
     /// Called by the Transport when the receiving process is gone and may have accepted the message. Its weight is lost
     /// with that process.
     void onReceiverLost(ModelMessage&& message, double nowS);
+    /// Returns true if \p message carries a sum-weight that should go back to its sender rather than arrive late. In
+    /// training, late weight would pull its receiver back to the old model that travels with it.
+    [[nodiscard]] bool isWeightPerishable(const ModelMessage& message, double nowS) const;
+    /// Returns true if the sender has discarded the model that \p message carries.
+    [[nodiscard]] bool isOutdated(const ModelMessage& message) const;
     /// Returns true if a message awaiting retransmission could be delivered under the current conditions.
     [[nodiscard]] bool couldArrive(const ModelMessage& message) const;
     /// Records the sum-weight, or the half of a pairwise exchange, that is lost with the message.
@@ -52,6 +57,7 @@ private:
 
     Nodes& m_nodes;
     const bool m_reliable;  ///< True if lost messages are retransmitted.
+    const bool m_isTraining;
     Counter m_ids;
 };
 

@@ -130,6 +130,39 @@ void NodeLifecycle::setAway(bool isAway, double nowS, Outbox& outbox)
     m_skipStateRequests = false;
 }
 
+void NodeLifecycle::discardModels(double nowS)
+{
+    const Lock changing(m_nodes.faultChangeMutex);
+    for (const auto& node : m_nodes.replicas) {
+        const Lock lock(node->mutex);
+        if (!m_nodes.placement.isLocal(node->id) || !node->isAlive()) {
+            continue;
+        }
+        double held = 0.0;
+        if (const std::optional<SumWeight> own = node->protocol->sumWeight()) {
+            held = own->value();
+            node->protocol->visitPending([&held](const SumWeight& weight, auto) { held += weight.value(); });
+        }
+        takeDown(*node, ReplicaState::crashed, nowS);
+        node->keptWeight = held;
+        node->firstCurrentIncarnation = node->incarnation.load();
+    }
+}
+
+void NodeLifecycle::adoptModels(int host, double nowS, Outbox& outbox)
+{
+    const Lock changing(m_nodes.faultChangeMutex);
+    std::vector<int> elsewhere(m_nodes.replicas.size());
+    std::iota(elsewhere.begin(), elsewhere.end(), 0);
+    std::erase_if(elsewhere, [&](int node) { return m_nodes.placement.host(node) == host; });
+    for (const auto& node : m_nodes.replicas) {
+        if (m_nodes.placement.isLocal(node->id) && node->state == ReplicaState::crashed &&
+            !m_nodes.activeFaults()->isDown(node->id)) {
+            rejoin(*node, nowS, outbox, elsewhere);
+        }
+    }
+}
+
 void NodeLifecycle::logChange(const ActiveFaults& now, const ActiveFaults::Change& change)
 {
     for (const std::uint64_t id : change.ended) {
@@ -183,6 +216,7 @@ void NodeLifecycle::takeDown(Replica& worker, ReplicaState newState, double nowS
         m_nodes.ledger.add(WeightLoss::dead, worker.pendingRestore->weight, worker.pendingRestore->values());
         worker.pendingRestore.reset();
     }
+    worker.keptWeight.reset();
     worker.state = newState;
     ++worker.incarnation;
 }
@@ -193,12 +227,12 @@ void NodeLifecycle::diverge(Replica& worker, double nowS)
     m_nodes.listener.onEvent(makeWorkerEvent(nowS, EventKind::diverged, m_nodes.scenarioId(worker.id)));
 }
 
-void NodeLifecycle::rejoin(Replica& worker, double nowS, Outbox& outbox)
+void NodeLifecycle::rejoin(Replica& worker, double nowS, Outbox& outbox, std::vector<int> peersNotToAsk)
 {
     {
         const Lock lock(worker.mutex);
         worker.state = ReplicaState::rejoining;
-        worker.askedPeers.clear();
+        worker.askedPeers = std::move(peersNotToAsk);
     }
     askNextPeer(worker, nowS, outbox);
 }
@@ -289,6 +323,13 @@ void NodeLifecycle::finishRejoin(Replica& worker, ReplicaContext& view, std::opt
 {
     if (worker.work) {
         worker.work->reset();
+    }
+    if (const std::optional<double> kept = std::exchange(worker.keptWeight, std::nullopt)) {
+        // A node that found no peer has already got the weight of its own model back.
+        const double regained = helper ? 0.0 : worker.protocol->sumWeight().value_or(SumWeight()).value();
+        if (const SumWeight rest(std::max(0.0, *kept - regained)); !rest.isZero() && m_nodes.returnWeight(worker, rest)) {
+            m_nodes.ledger.restore(rest, worker.x);
+        }
     }
     view.makeRunnable();
     m_nodes.listener.onEvent(makeWorkerEvent(view.nowS(), EventKind::rejoined, m_nodes.scenarioId(worker.id), helper));

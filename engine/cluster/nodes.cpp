@@ -69,6 +69,7 @@ Nodes::Nodes(const ClusterSetup& setup, ClusterHost& owner)
             replicas.back()->state = ReplicaState::crashed;  // Until its first report arrives.
         } else if (id < workers()) {
             add(initialParameters(id), work->makeLocal(id), makeProtocol(scenario.protocol, workers()));
+            replicas.back()->privateStepsLeft = placement.privateSteps;
         } else {
             add(meanInitialParameters(), nullptr, makeServer(scenario.protocol, workers()));
         }
@@ -76,6 +77,18 @@ Nodes::Nodes(const ClusterSetup& setup, ClusterHost& owner)
     for (const auto& replica : replicas) {
         m_prefetchTargets.push_back({replica.get(), replica->protocol.get(), replica->work.get(), replica->x.data()});
     }
+}
+
+bool Nodes::returnWeight(Replica& node, const SumWeight& weight)
+{
+    ModelMessage own;
+    own.from = own.to = node.id;
+    own.parameters = arrays.acquire();
+    std::ranges::copy(node.x, own.parameters->begin());
+    own.count = node.x.size();
+    own.weight = weight;
+    own.senderStep = node.steps;
+    return node.protocol->reclaim(own);
 }
 
 FlatArray Nodes::initialParameters(int worker) const

@@ -63,6 +63,8 @@ struct Nodes {
         return (at(node).unreachableHosts >> placement.host(other) & 1U) == 0;
     }
     [[nodiscard]] double epochsDone() const;
+    /// Adds \p weight to a live node's sum-weight, on its current model. Returns false if its protocol declines.
+    bool returnWeight(Replica& node, const SumWeight& weight) GOSSIP_REQUIRES(node.mutex);
     /// Prefetches the data of a node that a step or a message will access. With many nodes, it is unlikely to be
     /// cached.
     void prefetch(int node, bool isStep, PrefetchDistance nearness) const;

@@ -46,6 +46,8 @@ struct alignas(64) Replica {
     void serialize(Archive& archive, int nodes);
 
     [[nodiscard]] bool isAlive() const { return state == ReplicaState::running; }
+    /// Returns true while the worker neither sends nor receives models; see Placement::privateSteps.
+    [[nodiscard]] bool isPrivate() const { return privateStepsLeft > 0; }
     [[nodiscard]] double waitedUntil(double nowS) const GOSSIP_REQUIRES(mutex)
     {
         return waitedS + (suspended ? nowS - suspendedSinceS : 0.0);
@@ -66,6 +68,7 @@ struct alignas(64) Replica {
     mutable Mutex mutex;
     std::atomic<std::uint64_t> incarnation{0};  ///< Incremented at every crash, which invalidates the step in progress.
     std::atomic<std::uint64_t>& steps;          ///< An element of Nodes::stepsByNode; read by receivers.
+    std::atomic<std::uint64_t> privateStepsLeft{0};
 
     FlatArray x GOSSIP_GUARDED_BY(mutex);
     const std::unique_ptr<LocalWork> work;  ///< Its compute() runs without the lock; its other members need it.
@@ -90,6 +93,10 @@ struct alignas(64) Replica {
     double waitedS GOSSIP_GUARDED_BY(mutex) = 0.0;  ///< Total duration of earlier suspensions.
     /// A state reply that is deferred because the rejoining worker's dropped step is still computing.
     std::optional<ModelMessage> pendingRestore GOSSIP_GUARDED_BY(mutex);
+    /// Messages of earlier incarnations carry a model that was discarded; see NodeLifecycle::discardModels().
+    std::atomic<std::uint64_t> firstCurrentIncarnation{0};
+    /// While the node replaces a discarded model: the sum-weight that it gets back afterward.
+    std::optional<double> keptWeight GOSSIP_GUARDED_BY(mutex);
     std::vector<int> askedPeers GOSSIP_GUARDED_BY(mutex);  ///< Peers asked for their state during the current rejoin.
     RandomStream rejoinRandom GOSSIP_GUARDED_BY(mutex);    ///< Selects the peer to ask.
     RandomStream corruptNoise GOSSIP_GUARDED_BY(mutex);

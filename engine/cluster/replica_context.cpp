@@ -88,6 +88,9 @@ void ReplicaContext::send(const OutgoingMessage& outgoing)
     require(outgoing.values.size() == size ||
                 (outgoing.content != MessageContent::model && outgoing.mergePolicy == MergePolicy::never),
             "sent a model or a mergeable message that is not a whole parameter array");
+    if (m_replica.isPrivate() && !outgoing.values.empty()) {
+        return;  // Only a protocol that announces a restart gets here.
+    }
     ModelMessage& message = m_outbox.emplace_back();
     message.from = m_replica.id;
     message.to = outgoing.to;

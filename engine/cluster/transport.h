@@ -3,6 +3,7 @@
 
 #include <gossip/protocols/protocol.h>
 
+#include <cstdint>
 #include <vector>
 
 namespace gossip {
@@ -28,6 +29,9 @@ struct Placement {
     std::vector<int> hostOf = {};  ///< Host of each node; hosts are numbered from 0 to at most 63.
     int localHost = 0;             ///< This process's host number, or kObserver.
     Transport* transport = nullptr;
+    /// Steps that each local worker takes on its own before any of its parameters leave it. A model that has seen only
+    /// one batch would give that batch away.
+    std::uint64_t privateSteps = 0;
 
     [[nodiscard]] int host(int node) const { return hostOf.empty() ? localHost : hostOf[std::size_t(node)]; }
     [[nodiscard]] bool isLocal(int node) const { return host(node) == localHost; }

@@ -6,12 +6,15 @@
 #include "run/run_command.h"
 #include "run/run_setup.h"
 
+#include <gossip/run_store/cluster_result.h>
+
 #include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
 namespace gossip {
 
@@ -51,6 +54,8 @@ public:
 
     /// Returns the workers and the data that this process holds.
     [[nodiscard]] virtual NodeShare share() const = 0;
+    /// Returns the scenario as all processes received it, without anything that is local to this PC.
+    [[nodiscard]] virtual const Scenario& sharedScenario() const = 0;
     /// Returns which host holds each node, and the transport to the other hosts.
     [[nodiscard]] virtual Placement placement() = 0;
     /// Returns true if this process holds no workers and only records the run.
@@ -77,6 +82,14 @@ public:
     /// Called after the last step. Blocks until the messages in flight are acknowledged. The next snapshot then
     /// contains the final weight account, unless the run continues without this process.
     virtual void drain() = 0;
+    /// Called after drain() in a training run. Blocks until the reachable PCs have averaged their models.
+    /// \return The common model, or nullopt if there is none or this process may not have it.
+    virtual std::optional<FlatArray> averageFinalModels() = 0;
+    /// Called after averageFinalModels(). Tells the other PCs how the final model did on this PC's test data, and
+    /// blocks until they have done the same.
+    /// \param counts  One entry per class, or none if this PC has not tested the model.
+    /// \return A row per PC, or none if this process is an observer that has not seen the end of the run.
+    virtual std::vector<SiteResult> exchangeTestCounts(std::vector<ClassCounts> counts) = 0;
 
     /// Returns true if this process has ended while the run continues on the other PCs.
     [[nodiscard]] virtual bool hasLeft() const = 0;

@@ -216,6 +216,11 @@ void Run::Impl::controlLoop(bool resumed)
     if (m_coordinator) {
         m_coordinator->drain();
     }
+    if (m_coordinator && m_setup.net) {
+        std::optional<FlatArray> common = m_coordinator->averageFinalModels();
+        const Lock lock(m_mutex);
+        m_commonModel = std::move(common);
+    }
     m_recorder.flush();
     if (recorded && m_recorder.writeStatus() && !limited) {
         // Saved before the final record, so that a resumed run looks as if it had never stopped.

@@ -60,6 +60,8 @@ struct Run::Impl {
     [[nodiscard]] bool meetsStopLimits(const MetricsRow& end) const;
     Result<void> restoreHistory(const Checkpoint& checkpoint);
     void finalize(const Result<void>& recorded);
+    void exchangeTestCounts(const std::vector<ScoredModel>& scored);
+    [[nodiscard]] std::optional<ClusterResult> clusterResult() const;
     Result<void> writeResults(const std::optional<Inspection>& inspected, const std::vector<ScoredModel>& scored);
     Result<void> writeModel(const std::string& name, ModelChoice choice, const InspectionRule& rule);
     void setOutcome(const Result<void>& recorded);
@@ -101,6 +103,9 @@ struct Run::Impl {
     double m_horizonS GOSSIP_GUARDED_BY(m_mutex);        // The clock does not advance beyond this time.
     double m_settledS GOSSIP_GUARDED_BY(m_mutex) = 0.0;  // Everything due by this time has been handled and recorded.
     bool m_hasEnded GOSSIP_GUARDED_BY(m_mutex) = false;
+    // On several PCs: the result of the final averaging, and the sites' tests of it.
+    std::optional<FlatArray> m_commonModel GOSSIP_GUARDED_BY(m_mutex);
+    std::optional<ClusterResult> m_clusterResult GOSSIP_GUARDED_BY(m_mutex);
     Summary m_summary;  // Written by the control thread before it sets m_hasEnded.
     std::atomic<bool> m_stopRequested{false};
     std::atomic<std::uint64_t> m_commands{0};

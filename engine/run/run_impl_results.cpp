@@ -32,6 +32,7 @@ void Run::Impl::finalize(const Result<void>& recorded)
     m_summary.final = m_recorder.finish();
     m_summary.weights = m_summary.final.weights;
     if (m_coordinator && m_coordinator->isObserver()) {
+        exchangeTestCounts({});
         m_coordinator->detach();  // An observer keeps what it has seen; a node stays attached for later observers.
     }
     Result<void> outcome = recorded ? m_recorder.writeStatus() : recorded;
@@ -77,12 +78,17 @@ void Run::Impl::finalize(const Result<void>& recorded)
     m_summary.data = m_setup.fingerprint.str();
     setOutcome(outcome);
     std::vector<ScoredModel> scored = evaluateFinalModels();
+    if (m_coordinator && !m_coordinator->isObserver()) {
+        exchangeTestCounts(scored);
+    }
     std::optional<Inspection> inspected;
     if (!scored.empty()) {
         const ScoredModel& output = scored.back();
         m_summary.evaluation = output.test;
         if (const std::optional<int> good = goodClass()) {
-            inspected = computeInspection(*m_setup.data->dataset, *good, output.test, output.validation);
+            // All PCs get the same model, so its threshold is not tuned on the data of one.
+            inspected = computeInspection(*m_setup.data->dataset, *good, output.test,
+                                          m_coordinator ? Evaluation() : output.validation);
         }
         if (scored.size() > 1) {
             scored.pop_back();  // The islands' models are the ones that exist.
@@ -120,6 +126,33 @@ void Run::Impl::finalize(const Result<void>& recorded)
     const Lock lock(m_mutex);
     m_hasEnded = true;
     m_changed.notifyAll();
+}
+
+void Run::Impl::exchangeTestCounts(const std::vector<ScoredModel>& scored)
+{
+    if (!m_setup.net) {
+        return;
+    }
+    const std::optional<int> good = goodClass();
+    std::vector<ClassCounts> counts;
+    for (std::size_t label = 0; !scored.empty() && label < scored.back().test.confusion.size(); ++label) {
+        const std::vector<std::uint64_t>& answers = scored.back().test.confusion[label];
+        counts.push_back({std::accumulate(answers.begin(), answers.end(), std::uint64_t{0}), answers[label],
+                          good ? answers[std::size_t(*good)] : 0});
+    }
+    std::vector<SiteResult> sites = m_coordinator->exchangeTestCounts(std::move(counts));
+    if (!sites.empty()) {
+        ClusterResult result{m_setup.scenario.name,       classNames(),    good, m_coordinator->share().usesLocalDataset,
+                             m_cluster.isTrainingAlone(), std::move(sites)};
+        const Lock lock(m_mutex);
+        m_clusterResult = std::move(result);
+    }
+}
+
+std::optional<ClusterResult> Run::Impl::clusterResult() const
+{
+    const Lock lock(m_mutex);
+    return m_clusterResult;
 }
 
 void Run::Impl::setOutcome(const Result<void>& recorded)
@@ -246,7 +279,9 @@ Transfer Run::Impl::extraTransfer() const
 std::vector<ScoredModel> Run::Impl::evaluateFinalModels()
 {
     const bool hasSurvivor = m_summary.final.metrics.workersAlive > 0 || m_cluster.server();
-    if (m_summary.outcome == RunState::failed || !m_summary.evaluation || !hasSurvivor) {
+    // A node has evaluated only its own workers so far, and may have got the common model without any of them.
+    const bool hasModel = m_coordinator ? bool(parametersOf({})) : m_summary.evaluation && hasSurvivor;
+    if (m_summary.outcome == RunState::failed || !hasModel) {
         return {};
     }
     std::vector<ScoredModel> scored;
@@ -293,10 +328,18 @@ Result<void> Run::Impl::writeResults(const std::optional<Inspection>& inspected,
     GOSSIP_TRY(m_coordinator ? m_folder->writeFile("cluster.json", m_coordinator->statusJson()) : Result<void>());
     if (m_setup.data && parametersOf({}) && !hasOutputModelDiverged()) {
         InspectionRule rule = inspected ? inspected->rule() : InspectionRule();
+        if (m_coordinator && goodClass()) {  // A site whose test set lacks defects still gets the same model.
+            rule.goodClass = classNames()[std::size_t(*goodClass())];
+        }
         GOSSIP_TRY(writeModel("model.onnx", {}, rule));
         if (m_recorder.isPastBest()) {
             rule.threshold = InspectionRule().threshold;  // The tuned threshold belongs to the final model.
             GOSSIP_TRY(writeModel("best.onnx", {ModelChoice::kBest}, rule));
+        }
+    }
+    if (const std::optional<ClusterResult> result = clusterResult()) {
+        for (const auto& [name, contents] : clusterResultFiles(*result)) {
+            GOSSIP_TRY(m_folder->writeFile(name, contents));
         }
     }
     if (m_writesPredictions && !scored.empty()) {
@@ -343,6 +386,9 @@ Result<FlatArray> Run::Impl::parametersOf(ModelChoice choice) const
         const std::shared_ptr<const Recorder::BestModel> best = m_recorder.best();
         return best ? Result<FlatArray>(best->parameters)
                     : error(GOSSIP_TEXT("Nothing has been evaluated yet, so no model is the best so far."));
+    }
+    if (const Lock lock(m_mutex); m_commonModel && choice.worker < 0) {
+        return *m_commonModel;
     }
     const bool isAlone = m_cluster.isTrainingAlone();
     std::vector<int> workers = choice.worker >= 0 ? std::vector{choice.worker} : m_cluster.workersOfOutputModel();
@@ -423,6 +469,13 @@ Result<io::TrainedModel> Run::Impl::modelOf(ModelChoice choice, const Inspection
     // Models get shared, so store only the last component of the data path rather than the author's folders.
     Scenario stored = m_setup.scenario;
     stored.dataset.path = std::filesystem::path(stored.dataset.path).filename().string();
+    if (m_coordinator) {  // The model must be the same on all PCs, whatever their data are called.
+        stored = m_coordinator->sharedScenario();
+        stored.dataset.path = m_coordinator->share().usesLocalDataset ? "data" : "";
+    }
+    if (const std::optional<ClusterResult> result = clusterResult(); result && choice.worker == ModelChoice::kOutput) {
+        model.missingSites = result->missingSites();
+    }
     model.provenance = provenanceJson(stored, {});
     return model;
 }

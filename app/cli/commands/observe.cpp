@@ -43,9 +43,8 @@ struct ObserveArguments {
 };
 
 /// Returns the active run. If there is none, waits for the next run or, with --last, returns the previous one.
-Result<SharedRun> waitForRun(NodeAgent& agent, const ObserveArguments& arguments)
+Result<SharedRun> waitForRun(const NodeAgent& agent, const ObserveArguments& arguments)
 {
-    GOSSIP_TRY(agent.waitForNodes(notStopped));
     const ClusterStatus first = agent.status();
     const std::uint64_t endedRunId = first.run && !first.isRunning && !arguments.last ? first.run->id : 0;
     for (bool isAnnounced = arguments.quiet; notStopped(); std::this_thread::sleep_for(std::chrono::milliseconds(50))) {
@@ -62,14 +61,29 @@ Result<SharedRun> waitForRun(NodeAgent& agent, const ObserveArguments& arguments
     return error("Stopped before a run had begun");
 }
 
+/// Saves the result that the nodes have on their disks, after waiting for the end of an active run.
+int fetchResult(NodeAgent& agent, const ObserveArguments& arguments)
+{
+    const ClusterStatus status = agent.status();
+    if (status.isRunning && !arguments.quiet) {
+        printDiagnostic("Waiting for the result. To record the run as well, name test samples here by --data",
+                        kExitDone);
+    }
+    Scenario named;
+    named.name = status.run ? status.run->scenario.name : status.name;
+    const std::string folder = arguments.folder.empty() ? defaultRunFolder(named) : arguments.folder;
+    const Result<ClusterResult> result = agent.fetchResult(folder, notStopped);
+    if (!result) {
+        return printDiagnostic(result.error().str(), kExitFailed);
+    }
+    const bool hasModel = std::filesystem::exists(folder + "/model.onnx");
+    return printOutput(arguments.json ? clusterResultFiles(*result).front().second
+                                      : siteTable(*result) + (hasModel ? "The model and this table are in " : "This table is in ") + folder + "\n");
+}
+
 int recordObservedRun(NodeAgent& agent, SharedRun shared, const ObserveArguments& arguments)
 {
     Scenario& scenario = shared.scenario;
-    if (shared.usesUserDataset && arguments.data.empty()) {
-        return printDiagnostic(
-            "This run is on each PC's own data; name by --data the samples here that its models are to be tested on",
-            kExitBadInput);
-    }
     scenario.dataset.path = shared.usesUserDataset ? std::filesystem::absolute(arguments.data).string() : "";
     const Result<DatasetPtr> data = loadData(scenario, arguments.quiet);
     const std::string folder = arguments.folder.empty() ? defaultRunFolder(scenario) : arguments.folder;
@@ -123,8 +137,18 @@ int observeCommand(const ObserveArguments& arguments)
     if (!agent) {
         return printDiagnostic(agent.error().str(), kExitBadInput);
     }
+    if (const Result<void> found = (*agent)->waitForNodes(notStopped); !found) {
+        return printDiagnostic(found.error().str(), kExitFailed);
+    }
+    if (arguments.last && !(*agent)->status().run) {  // The nodes have been restarted since their last run.
+        return fetchResult(**agent, arguments);
+    }
     const Result<SharedRun> run = waitForRun(**agent, arguments);
-    return run ? recordObservedRun(**agent, *run, arguments) : printDiagnostic(run.error().str(), kExitFailed);
+    if (!run) {
+        return printDiagnostic(run.error().str(), kExitFailed);
+    }
+    return run->usesUserDataset && arguments.data.empty() ? fetchResult(**agent, arguments)
+                                                          : recordObservedRun(**agent, *run, arguments);
 }
 
 }  // namespace
@@ -135,7 +159,7 @@ void addObserveCommand(CLI::App& app, int& exitCode)
     CLI::App& observe = *app.add_subcommand("observe", "Record a cluster's run into the usual run folder");
     observe.callback([arguments, &exitCode] { exitCode = observeCommand(*arguments); });
     addJoinOptions(observe, arguments->agent);
-    observe.add_option("--data", arguments->data, "Of runs on own data: the samples here that models are tested on")
+    observe.add_option("--data", arguments->data, "Of runs on own data: test samples here (default: fetch only the result)")
         ->type_name("PATH");
     observe
         .add_option("--out", arguments->folder, "Folder for the results, new or empty (default: runs/<name>-<time>)")

@@ -18,25 +18,6 @@ using namespace distributed;
 
 namespace {
 
-constexpr double kDefaultWaitS = 5.0;
-
-/// Polls until \p isDone returns true. Returns false on timeout, and fails if \p shouldContinue cancels the wait.
-Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredicate& shouldContinue,
-                       double timeoutS = kDefaultWaitS)
-{
-    const double untilS = transport::steadyS() + timeoutS;
-    while (!isDone()) {
-        if (!shouldContinue()) {
-            return error(GOSSIP_TEXT("Waiting for the other PCs was given up."));
-        }
-        if (transport::steadyS() > untilS) {
-            return false;
-        }
-        std::this_thread::sleep_for(std::chrono::milliseconds(20));
-    }
-    return true;
-}
-
 Result<void> waitForAgreement(const NodeAgent::Impl& agent, const ContinuePredicate& shouldContinue)
 {
     const Result<bool> agreed = waitUntil([&] { return agent.isSynchronized(); }, shouldContinue);
@@ -45,11 +26,6 @@ Result<void> waitForAgreement(const NodeAgent::Impl& agent, const ContinuePredic
                ? Result<void>()
                : error(GOSSIP_TEXT(
                      "Not all PCs have confirmed in time. They pass it on among themselves; look at how they stand."));
-}
-
-Error missingRoleError(const std::string& name, const std::string& role)
-{
-    return error(GOSSIP_TEXT("%1 was invited without the role %2. Use another member file."), {name, role});
 }
 
 Error noRunError()
@@ -143,6 +119,27 @@ Result<void> issueAndWait(NodeAgent::Impl& agent, RunCommand what, const Continu
 }
 
 }  // namespace
+
+Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredicate& shouldContinue,
+                       double timeoutS)
+{
+    const double untilS = transport::steadyS() + timeoutS;
+    while (!isDone()) {
+        if (!shouldContinue()) {
+            return error(GOSSIP_TEXT("Waiting for the other PCs was given up."));
+        }
+        if (transport::steadyS() > untilS) {
+            return false;
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    }
+    return true;
+}
+
+Error missingRoleError(const std::string& name, const std::string& role)
+{
+    return error(GOSSIP_TEXT("%1 was invited without the role %2. Use another member file."), {name, role});
+}
 
 Result<DatasetProfile> profileDatasetForRun(const CommandLog& commandLog, const std::string& name, int host,
                                             DatasetPtr dataset)

@@ -99,6 +99,8 @@ void NodeAgent::Impl::poll()
     if (m_proposer != 0 && !m_replies.empty()) {
         send(std::exchange(m_proposer, 0), m_proposal, m_replies.begin()->second.second);
     }
+    m_mesh->maxBodyBytes = std::max(m_mesh->maxBodyBytes, m_results.maxBodyBytes());
+    m_results.tick(*m_mesh, m_peers);
     if (m_session) {
         m_session->tick(m_peers);
         m_mesh->maxBodyBytes = std::max(m_mesh->maxBodyBytes, m_session->maxBodyBytes());
@@ -176,6 +178,9 @@ RejectReason NodeAgent::Impl::handleMessage(const transport::PeerInfo& from, con
         }
     } else if (std::holds_alternative<DuplicateNode>(envelope->payload)) {
         m_duplicateWarningUntilS = steadyS() + spec().silentS;
+    } else if (std::holds_alternative<ResultRequest>(envelope->payload) ||
+               std::holds_alternative<ResultReply>(envelope->payload)) {
+        return m_results.handleMessage(*m_mesh, from, *envelope, wireMessage.body);
     } else if (m_session && isNewest(envelope->run)) {
         return m_session->handleMessage(from, envelope->payload, wireMessage.body);
     } else if (!isNewest(envelope->run) && std::holds_alternative<ChannelMessage>(envelope->payload)) {

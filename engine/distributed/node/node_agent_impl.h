@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "distributed/node/result_exchange.h"
 #include "distributed/session/distributed_session.h"
 #include "distributed/transport/encrypted_mesh.h"
 
@@ -24,6 +25,7 @@ public:
     ~Impl();
 
     [[nodiscard]] ClusterStatus status() const;
+    [[nodiscard]] distributed::ResultExchange& results() { return m_results; }
     /// Returns the log of the newest run, or null if no run is known.
     [[nodiscard]] CommandLogPtr commandLog() const;
     /// Makes the given run the newest, unless a newer one is known.
@@ -86,6 +88,7 @@ private:
     const transport::Member m_self;
     const std::string m_cluster;
     const transport::Signer m_signer;
+    distributed::ResultExchange m_results;
 
     mutable Mutex m_mutex;
     std::vector<transport::Member> m_members GOSSIP_GUARDED_BY(m_mutex);
@@ -107,6 +110,11 @@ private:
     ProposalReplies m_replies GOSSIP_GUARDED_BY(m_mutex);
     std::jthread m_thread;
 };
+
+/// Polls until \p isDone returns true. Returns false on timeout, and fails if \p shouldContinue cancels the wait.
+Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredicate& shouldContinue,
+                       double timeoutS = 5.0);
+Error missingRoleError(const std::string& name, const std::string& role);
 
 /// Computes the profile of this PC's dataset as the run would use it. If the run has already started, fails unless the
 /// dataset is compatible with it.

@@ -50,6 +50,7 @@ private:
     Result<DatasetProfile> prepare(const CommandLog& commandLog);
     Result<void> joinRun(int host);
     void pollRun();
+    void storeResult();
     void saveUnfinishedRun();
     void notifyChanges();
     Error reportLocally(const Error& why) const;
@@ -196,8 +197,21 @@ void NodeService::pollRun()
     }
     m_options.notify(summary.reason);
     if (std::error_code ignored; m_session->phase() == SessionPhase::ended) {
+        storeResult();
         fs::remove(unfinishedRunFile(), ignored);
         m_agent.setState(PcState::ended);
+    }
+}
+
+void NodeService::storeResult()
+{
+    if (m_commandLog->run.scenario.workload != Workload::training) {
+        return;
+    }
+    const Result<void> stored = m_agent.results().store(
+        {m_commandLog->run.id, m_commandLog->manifest.serial, m_runFolder, m_session->sharesFinalModel()});
+    if (!stored) {
+        m_options.notify(stored.error().message);
     }
 }
 
@@ -273,6 +287,7 @@ Result<void> NodeAgent::serve(const NodeOptions& options)
     const auto lock =
         failure ? platform::fileError(options.folder, failure) : platform::FolderLock::acquire(options.folder);
     GOSSIP_TRY(lock);
+    m_impl->results().open(options.folder);
     NodeService node(*m_impl, options);
     GOSSIP_TRY(options.resume ? node.restoreUnfinishedRun() : Result<void>());
     while (options.shouldContinue()) {

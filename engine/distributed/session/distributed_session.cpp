@@ -66,6 +66,9 @@ void DistributedSession::attach(Attachment run, std::set<std::uint64_t> appliedI
     ModelCodec codec(run.setup.effective, run.setup.net);
     m_run.emplace(AttachedRun{std::move(run), std::move(codec)});
     m_snapshots.emplace(m_sender, cluster(), m_run->codec, m_commandLog->run.scenario.evaluation.everyS / 2);
+    if (m_run->setup.net) {
+        m_averaging.emplace(m_sender, m_run->codec, m_role.host);
+    }
     m_resumedS = m_run->scheduler.now();
     withChannelContext([this](const ReliableChannel::CallContext& context) {
         context.cluster.lifecycle().setAway(!isInitialNode(), context.nowS, context.outbox);
@@ -82,6 +85,7 @@ void DistributedSession::detach()
     const Lock lock(m_mutex);
     m_channel.close();
     m_snapshots.reset();
+    m_averaging.reset();
     m_run.reset();
 }
 
@@ -192,6 +196,7 @@ RejectReason DistributedSession::handleMessage(const transport::PeerInfo& from, 
         RemoteProcess& observer = m_observers[from.process];
         observer.lastReportS = steadyS();
         observer.report.stampS = report->stampS;
+        observer.report.final.source = report->final.source;
     } else if (request &&
                (request->wantsModels ? observes && spec().evaluation == Evaluator::observer : observes || isHost)) {
         recordCut(request->cut);
@@ -211,7 +216,7 @@ RejectReason DistributedSession::handleMessage(const transport::PeerInfo& from, 
             refusal = m_channel.handleMessage(*host, from.process, *channelMessage, body, context);
         });
     } else {
-        refusal = kMalformed;
+        refusal = handleFinalModel(*host, payload, body);
     }
     return refusal;
 }
@@ -255,6 +260,7 @@ void DistributedSession::tick(const std::map<ProcessId, transport::PeerInfo>& pe
         m_channel.resendControlMessages();
     }
     m_snapshots->sendRequests(isHeartbeatDue);
+    advanceFinalAveraging();
     sendReports(peers, isHeartbeatDue);
     m_ticked.notifyAll();
 }
@@ -380,15 +386,20 @@ bool DistributedSession::allHaveReached(SessionPhase phase) const
                        [phase](const RemoteProcess& host) { return !host.isUp() || host.report.phase >= phase; });
 }
 
+void DistributedSession::waitUntil(const std::function<bool()>& isDone, double untilS)
+{
+    while (!isDone() && !m_isAbandoned && steadyS() < untilS) {
+        m_ticked.waitFor(m_mutex, kSessionPollInterval);
+    }
+}
+
 void DistributedSession::drain()
 {
     const Lock lock(m_mutex);
     const bool leaves = isLeaving();
     const double untilS = steadyS() + (leaves ? spec().silentS : spec().deadAfterS);
     const auto waitFor = [&](SessionPhase ofOthers) GOSSIP_REQUIRES(m_mutex) {
-        while (!(m_channel.isIdle() && allHaveReached(ofOthers)) && !m_isAbandoned && steadyS() < untilS) {
-            m_ticked.waitFor(m_mutex, kSessionPollInterval);
-        }
+        waitUntil([&]() GOSSIP_REQUIRES(m_mutex) { return m_channel.isIdle() && allHaveReached(ofOthers); }, untilS);
     };
     waitFor(SessionPhase::waiting);
     setPhase(leaves ? SessionPhase::left : SessionPhase::drained);

@@ -3,6 +3,7 @@
 
 #include "cluster/lost_weight_ledger.h"
 #include "distributed/session/command_log.h"
+#include "distributed/session/final_averaging.h"
 #include "distributed/session/reliable_channel.h"
 #include "distributed/session/snapshot_collector.h"
 #include "run/run_coordinator.h"
@@ -34,7 +35,8 @@ public:
     // --- RunCoordinator ---
 
     [[nodiscard]] NodeShare share() const override { return m_commandLog->shareOf(m_role.host); }
-    [[nodiscard]] Placement placement() override { return {m_hostOf, m_role.host, &m_channel}; }
+    [[nodiscard]] const Scenario& sharedScenario() const override { return m_commandLog->run.scenario; }
+    [[nodiscard]] Placement placement() override { return {m_hostOf, m_role.host, &m_channel, m_role.privateSteps}; }
     [[nodiscard]] bool isObserver() const override { return m_role.host == Placement::kObserver; }
     void attach(Attachment run, std::set<std::uint64_t> appliedIds) override;
     [[nodiscard]] std::set<std::uint64_t> appliedCommandIds() const override;
@@ -44,6 +46,8 @@ public:
     [[nodiscard]] bool isEvaluatedElsewhere() const override;
     std::optional<RemoteSnapshot> pollSnapshot() override;
     void drain() override;
+    std::optional<FlatArray> averageFinalModels() override;
+    std::vector<SiteResult> exchangeTestCounts(std::vector<ClassCounts> counts) override;
     [[nodiscard]] bool hasLeft() const override { return phase() == SessionPhase::left; }
     [[nodiscard]] std::uint64_t rejectedElsewhere() const override;
     [[nodiscard]] std::string statusJson() const override { return toJson(pcs()); }
@@ -65,6 +69,8 @@ public:
     [[nodiscard]] std::vector<PcStatus> pcs() const;
     [[nodiscard]] std::size_t maxBodyBytes() const;
     [[nodiscard]] SessionPhase phase() const;
+    /// Returns true if the run has ended with a common model that observers may have.
+    [[nodiscard]] bool sharesFinalModel() const;
 
 private:
     /// The attached run, with the codec for its models.
@@ -77,7 +83,9 @@ private:
         ProcessId process = 0;            ///< 0 until the first report arrives.
         PcState state = PcState::absent;  ///< PcState::running while the process is reachable.
         double lastReportS = 0.0;
+        double heardSinceS = 0.0;  ///< Since when its reports have arrived without an outage.
         StatusReport report;
+        std::vector<std::uint64_t> stepsAtReport;  ///< By node: the steps that this process knew of after that report.
         std::optional<ObserverDetails> lastDetails;
         ProcessId lastDetailsProcess = 0;
         /// Clock error and offset in seconds, from the newest reports.
@@ -105,6 +113,17 @@ private:
     void detectPartition() GOSSIP_REQUIRES(m_mutex);
     void beginSnapshot() GOSSIP_REQUIRES(m_mutex);
 
+    // The final averaging and the test of its model.
+    void contribute() GOSSIP_REQUIRES(m_mutex);
+    void advanceFinalAveraging() GOSSIP_REQUIRES(m_mutex);
+    RejectReason handleFinalModel(int host, const Payload& payload, const MessageBody& body) GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] std::vector<FinalAveraging::Peer> finalPeers() const GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] int partitionSideOf(int host) const GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] FinalStatus referenceStatus() const GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] double finalTimeoutS() const;
+    /// Waits until \p isDone returns true, the session is abandoned or the time \p untilS has come.
+    void waitUntil(const std::function<bool()>& isDone, double untilS) GOSSIP_REQUIRES(m_mutex);
+
     // Sending and receiving status reports.
     void sendReports(const std::map<ProcessId, transport::PeerInfo>& peers, bool isHeartbeatDue)
         GOSSIP_REQUIRES(m_mutex);
@@ -113,6 +132,8 @@ private:
     [[nodiscard]] bool isValid(int host, const StatusReport& report) const;
     [[nodiscard]] bool isValid(int host, const ObserverDetails& details) const;
     void handleReport(int host, ProcessId from, const StatusReport& report) GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool hasFallenBehind(const RemoteProcess& host, const StatusReport& report) const
+        GOSSIP_REQUIRES(m_mutex);
     bool catchUpWith(const StatusReport& report) GOSSIP_REQUIRES(m_mutex);
     void synchronizeClock(RemoteProcess& host) GOSSIP_REQUIRES(m_mutex);
     void addTrafficCounts(RemoteProcess& host, const ObserverDetails& details) GOSSIP_REQUIRES(m_mutex);
@@ -129,6 +150,11 @@ private:
     MessageSender m_sender GOSSIP_GUARDED_BY(m_mutex);
     std::optional<AttachedRun> m_run GOSSIP_GUARDED_BY(m_mutex);
     std::optional<SnapshotCollector> m_snapshots GOSSIP_GUARDED_BY(m_mutex);
+    std::optional<FinalAveraging> m_averaging GOSSIP_GUARDED_BY(m_mutex);  ///< Set while a training run is attached.
+    FinalStatus m_reportedFinal GOSSIP_GUARDED_BY(m_mutex);
+    double m_averagingDeadlineS GOSSIP_GUARDED_BY(m_mutex) = 0.0;  ///< 0 until the final averaging begins.
+    double m_fellBehindS GOSSIP_GUARDED_BY(m_mutex) = 0.0;  ///< When the local models were last found to be outdated.
+    bool m_endsBehind GOSSIP_GUARDED_BY(m_mutex) = false;   ///< That happened too late to replace them.
     std::vector<RemoteProcess> m_hosts GOSSIP_GUARDED_BY(m_mutex);
     std::map<ProcessId, RemoteProcess> m_observers GOSSIP_GUARDED_BY(m_mutex);
     SessionPhase m_phase GOSSIP_GUARDED_BY(m_mutex) = SessionPhase::waiting;

@@ -4,6 +4,7 @@
 #include "cluster/live_scheduler.h"
 
 #include <gossip/network/event_format.h>
+#include <gossip/protocols/catalog.h>
 
 #include <algorithm>
 
@@ -89,6 +90,7 @@ StatusReport DistributedSession::makeReport() const
     report.logDigest = m_commandLog->digest();
     report.cut = m_channel.cutNumber;
     report.balance = m_balance;
+    report.final = m_reportedFinal;
     for (std::size_t host = 0; host < m_hosts.size(); ++host) {
         report.unreachableHosts |= std::uint64_t(!m_hosts[host].isUp() && int(host) != m_role.host) << host;
     }
@@ -181,25 +183,66 @@ void DistributedSession::handleReport(int hostIndex, ProcessId from, const Statu
     if (report.phase == SessionPhase::left) {
         return;
     }
+    const bool wasOutage = host.process != from || report.stampS - host.report.stampS > spec().silentS;
+    const bool isBehind = wasOutage && hasFallenBehind(host, report);
+    const bool adopts = isBehind && report.phase == SessionPhase::running && m_run->scheduler.endReason() == ClusterEnd::none;
     host.process = from;
     host.lastReportS = transport::steadyS();
+    host.heardSinceS = wasOutage ? host.lastReportS : host.heardSinceS;
     host.report = report;
+    if (isBehind) {
+        m_fellBehindS = host.lastReportS;
+        m_endsBehind = !adopts;
+    }
+    if (adopts) {  // This must precede the first message to that host.
+        withChannelContext([](const auto& turn) { turn.cluster.lifecycle().discardModels(turn.nowS); });
+    }
     synchronizeClock(host);
     if (!host.isUp()) {
         setHostState(hostIndex, PcState::running);
     }
-    withChannelContext([&report](const ReliableChannel::CallContext& turn) {
+    withChannelContext([&](const ReliableChannel::CallContext& turn) {
         for (const NodeReport& node : report.nodes) {
             turn.cluster.directory().updateProxy(node, report.unreachableHosts, turn.nowS);
         }
         for (std::size_t node = 0; node < report.steps.size(); ++node) {
             turn.cluster.directory().updateSteps(int(node), report.steps[node], turn.nowS);
         }
+        if (adopts) {
+            turn.cluster.lifecycle().adoptModels(hostIndex, turn.nowS, turn.outbox);
+        }
     });
+    host.stepsAtReport = cluster().directory().steps();
     if (report.details) {
         addTrafficCounts(host, *report.details);
         forwardToListener(*report.details);
     }
+}
+
+/// Returns true if, during the outage that \p report ends, the other side has trained clearly more than this one: this
+/// PC was frozen, or cut off with a minority. Mixing its models in would then undo part of the others' progress. Sides
+/// of similar size merge as their protocol has it.
+bool DistributedSession::hasFallenBehind(const RemoteProcess& host, const StatusReport& report) const
+{
+    constexpr double kClearlyMore = 1.4;
+    const Scenario& scenario = sharedScenario();
+    // Workers that wait for each other indefinitely cannot get ahead.
+    if (!m_averaging || isObserver() || m_phase == SessionPhase::waiting || m_fellBehindS > host.lastReportS ||
+        effectiveTimeout(scenario.protocol) == 0.0 || cluster().isTrainingAlone() ||
+        std::ranges::none_of(report.nodes, [](const NodeReport& node) { return node.state == ReplicaState::running; })) {
+        return false;
+    }
+    const std::vector<std::uint64_t> known = cluster().directory().steps();
+    double ours = 0.0;
+    double theirs = 0.0;
+    for (std::size_t node = 0; node < known.size(); ++node) {
+        const RemoteProcess& holder = m_hosts[std::size_t(m_hostOf[node])];
+        const bool isOurSide = cluster().isLocal(int(node)) ||
+                               (&holder != &host && holder.isUp() && holder.heardSinceS <= host.lastReportS);
+        const double before = host.stepsAtReport.empty() ? 0.0 : double(host.stepsAtReport[node]);
+        (isOurSide ? ours : theirs) += std::max(0.0, double(isOurSide ? known[node] : report.steps[node]) - before);
+    }
+    return theirs > kClearlyMore * ours + scenario.workers.count;
 }
 
 /// Advances the local clock to the time in \p report, so that no clock stays behind another. Log entries are applied

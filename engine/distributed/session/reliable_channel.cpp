@@ -68,9 +68,29 @@ void ReliableChannel::processOutgoing(const CallContext& context)
     }
     for (ModelMessage& message : posted) {
         Host& host = m_hosts[std::size_t(m_hostOf[std::size_t(message.to)])];
+        MessageRouter& router = context.cluster.router();
+        if (router.isOutdated(message) ||
+            (router.isWeightPerishable(message, context.nowS) && message.mergePolicy == MergePolicy::byWeight &&
+             hasTooMuchUnsettled(host, message.from))) {
+            --m_waiting[std::size_t(message.from)];
+            router.onUndeliverable(std::move(message), context.nowS);
+            continue;
+        }
         enqueue(host, std::move(message), context);
         flush(host, context);
     }
+}
+
+/// One queued push is already too much, because all later ones would be merged into it.
+bool ReliableChannel::hasTooMuchUnsettled(const Host& host, int sender)
+{
+    const auto isSendersWeight = [sender](const ModelMessage& each) {
+        return each.from == sender && !each.weight.isZero();
+    };
+    return host.isUp && (std::ranges::any_of(host.queue, isSendersWeight) ||
+                         std::ranges::count_if(m_links[host.process].unacknowledged, [&](const auto& push) {
+                             return isSendersWeight(push.second);
+                         }) >= kMaxUnsettledPushes);
 }
 
 void ReliableChannel::enqueue(Host& host, ModelMessage&& message, const CallContext& context)

@@ -15,13 +15,15 @@ namespace gossip::distributed {
 ///
 /// Flow control: no further push is sent to a process while kWindowBytes are unacknowledged. A push larger than the
 /// window is sent only after the receiver has granted it. Queued messages are merged if their protocol allows it;
-/// otherwise they keep their sender from sending more.
+/// otherwise they keep their sender from sending more. In training, a worker has at most kMaxUnsettledPushes pushes
+/// of sum-weight unsettled toward one process, so that its weight cannot drain into a link that has failed.
 ///
 /// Threading: the members of Transport may be called from any thread, all others from one thread at a time.
 class ReliableChannel final : public Transport {
 public:
     static constexpr std::size_t kWindowBytes = std::size_t{2} << 20U;
     static constexpr std::size_t kWindowPushes = 64;
+    static constexpr std::ptrdiff_t kMaxUnsettledPushes = 4;
 
     /// \param hostOf  Host index of each node; see Placement.
     /// \param inboxModels  Maximum number of large pushes that are granted at the same time.
@@ -77,6 +79,7 @@ private:
         std::deque<ModelMessage> queue;
     };
 
+    [[nodiscard]] bool hasTooMuchUnsettled(const Host& host, int sender);
     void enqueue(Host& host, ModelMessage&& message, const CallContext& context);
     void flush(Host& host, const CallContext& context);
     bool canSendNext(const Host& host, PeerState& link);

@@ -10,7 +10,7 @@ const std::map<int, FlatArray>& SnapshotCollector::sketches()
     if (!m_sketchedS || transport::steadyS() - *m_sketchedS > m_sketchMaxAgeS) {
         FlatArray x;
         for (int worker = 0; worker < m_cluster.workers(); ++worker) {
-            if (m_cluster.isLocal(worker)) {
+            if (m_cluster.isLocal(worker) && !m_cluster.isPrivate(worker)) {
                 m_cluster.copyParameters(worker, x);
                 m_sketches[worker] = m_codec.sketch(x);
             }
@@ -25,7 +25,7 @@ std::map<int, MessageBody> SnapshotCollector::models() const
     std::map<int, MessageBody> all;
     FlatArray x;
     for (int node = 0; node <= m_cluster.server().value_or(m_cluster.workers() - 1); ++node) {
-        if (m_cluster.isLocal(node)) {
+        if (m_cluster.isLocal(node) && !m_cluster.isPrivate(node)) {
             m_cluster.copyParameters(node, x);
             all[node] = m_codec.encodeModel(x);
         }

@@ -18,6 +18,7 @@ static void serialize(Archive& a, PcState& v) { a.enumeration(v, PcState::refuse
 // The kind of an event is sent by name. The receiver rejects a report that contains an unknown one.
 static void serialize(Archive& a, EventKind& v) { std::string name = eventKindName(v); a(name);
     if (a.isLoading()) { v = parseEventKind(name); } }
+static void serialize(Archive& a, ClassCounts& v) { a(v.tested, v.correct, v.calledGood); }
 static void serialize(Archive& a, EndFaults& v) { a(v.faultIds); }
 static void serialize(Archive& a, Event& v) { a(v.kind, v.worker, v.from, v.counted); }
 static void serialize(Archive& a, ExchangeRow& v) { a(v.from, v.to, v.sent, v.delivered, v.lost, v.bytes); }
@@ -60,8 +61,14 @@ static void serialize(Archive& a, Offer& v) { a(v.number); }
 static void serialize(Archive& a, Grant& v) { a(v.number); }
 static void serialize(Archive& a, ObserverDetails& v) { a(v.exchanges, v.bytesByNode, v.accuracies, v.rejected,
     v.events, v.losses, v.messages); }
+static void serialize(Archive& a, FinalStatus& v) { a(v.source, v.received, v.contributors, v.modelChecksum,
+    v.counts); }
+static void serialize(Archive& a, Contribution& v) { a(v.workers, v.isServerModel); }
+static void serialize(Archive& a, CommonModel& v) { a(v.contributors); }
+static void serialize(Archive& a, ResultRequest& v) { a(v.wantsModel); }
+static void serialize(Archive& a, ResultReply& v) { a(v.serial, v.sites, v.modelBytes); }
 static void serialize(Archive& a, StatusReport& v) { a(v.phase, v.timeS, v.logDigest, v.stampS, v.echoS,
-    v.unreachableHosts, v.nodes, v.cut, v.steps, v.balance, v.details); }
+    v.unreachableHosts, v.nodes, v.cut, v.steps, v.balance, v.details, v.final); }
 static void serialize(Archive& a, SnapshotRequest& v) { a(v.id, v.wantsModels, v.cut); }
 static void serialize(Archive& a, SnapshotReply& v) { a(v.requestId, v.node, v.balance); }
 static void serialize(Archive& a, Envelope& v) { a(v.run, v.payload); }

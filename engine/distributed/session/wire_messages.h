@@ -142,6 +142,28 @@ struct ObserverDetails {
 /// it has ended while the run continues on the other PCs.
 enum class SessionPhase : std::uint8_t { waiting, running, drained, ended, left };
 
+/// How far a process has got with the final averaging; see FinalAveraging.
+struct FinalStatus {
+    std::optional<int> source;   ///< The host from which the process expects the common model.
+    std::uint64_t received = 0;  ///< Bit mask of the hosts whose Contribution it has.
+    /// Once it has finished: the bit mask of the hosts whose models the common model contains. 0 if there is none.
+    std::optional<std::uint64_t> contributors;
+    std::uint32_t modelChecksum = 0;
+    /// Once it has tested the model on its own data: the counts by class. Empty if it could not test.
+    std::optional<std::vector<ClassCounts>> counts;
+
+    bool operator==(const FinalStatus&) const = default;
+};
+/// A host's part in the final averaging. The body holds the mean of its workers' models, or the server's model.
+struct Contribution {
+    std::uint32_t workers = 0;  ///< 0 if the host has nothing to contribute; there is no body then.
+    bool isServerModel = false;
+};
+/// The result of the final averaging. The body holds the model, unless no host contributed.
+struct CommonModel {
+    std::uint64_t contributors = 0;  ///< Bit mask of hosts.
+};
+
 /// The periodic report of one DistributedSession to the other processes of the run.
 struct StatusReport {
     SessionPhase phase = SessionPhase::waiting;
@@ -156,6 +178,7 @@ struct StatusReport {
     std::vector<std::uint64_t> steps;
     std::optional<WeightBalance> balance;  ///< Set once the sender has ended.
     std::optional<ObserverDetails> details;
+    FinalStatus final;
 };
 
 /// Requests the models of a process's nodes, or their sketches.
@@ -174,8 +197,22 @@ struct SnapshotReply {
     std::optional<WeightBalance> balance = {};  ///< In the final reply: the balance at the cut.
 };
 
+// --- Messages that fetch the result of a finished run ---
+
+/// Asks a node for the result of the last run that it finished.
+struct ResultRequest {
+    bool wantsModel = false;
+};
+/// Answers a ResultRequest. Its envelope names that run, or 0 if there is none. The body holds model.onnx if it was
+/// requested.
+struct ResultReply {
+    std::uint64_t serial = 0;  ///< RunManifest::serial of that run.
+    std::string sites;         ///< The contents of sites.json.
+    std::uint64_t modelBytes = 0;  ///< The size of model.onnx, or 0 if the node does not hand it out.
+};
+
 using Payload = std::variant<Heartbeat, RunManifest, ProposalReply, DuplicateNode, LogEntries, ChannelMessage,
-                             StatusReport, SnapshotRequest, SnapshotReply>;
+                             StatusReport, SnapshotRequest, SnapshotReply, Contribution, CommonModel, ResultRequest, ResultReply>;
 /// The header of a wire message: a payload and the id of the run that it belongs to.
 struct Envelope {
     std::uint64_t run = 0;

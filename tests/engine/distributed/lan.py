@@ -15,6 +15,7 @@ import sys
 import tempfile
 import threading
 import time
+import unittest
 
 PROGRAM = os.path.abspath(os.environ.get("GOSSIP_CLI", "build/release/bin/gossiplab-cli"))
 HAS_NAMESPACES = "GOSSIP_OWN_NETWORK" in os.environ
@@ -26,6 +27,15 @@ def enter_own_network():
     trial = "unshare -rn sh -c 'ip tuntap add mode tap && nsenter -t $$ -n true'"
     if not HAS_NAMESPACES and subprocess.run(trial, shell=True, capture_output=True).returncode == 0:
         os.execvpe("unshare", ["unshare", "-rn", sys.executable, "-B", *sys.argv], {**os.environ, "GOSSIP_OWN_NETWORK": "1"})
+
+
+def main():
+    """Runs the tests of the calling script."""
+    enter_own_network()
+    result = unittest.main(exit=False, verbosity=2, warnings="ignore").result
+    for test, why in result.skipped:
+        print(f"SKIP   : {test}: {why}")
+    raise SystemExit(not result.wasSuccessful())
 
 
 def until(condition, what, seconds=60):
@@ -64,8 +74,9 @@ class Switch(threading.Thread):
                 holder.stdout.readline()
             self.holders[name] = holder
             tap = os.open("/dev/net/tun", os.O_RDWR | os.O_NONBLOCK)
-            fcntl.ioctl(tap, 0x400454CA, struct.pack("16sH22x", b"lan0", 0x1002))  # TUNSETIFF: a TAP without a header
-            subprocess.run(["ip", "link", "set", "lan0", "netns", str(holder.pid)], check=True)
+            device = f"lan{holder.pid}"  # Several switches may be at work.
+            fcntl.ioctl(tap, 0x400454CA, struct.pack("16sH22x", device.encode(), 0x1002))  # TUNSETIFF: a TAP without a header
+            subprocess.run(["ip", "link", "set", device, "netns", str(holder.pid), "name", "lan0"], check=True)
             subprocess.run([*self.plug(name), "ip", "-batch", "-"], check=True, text=True, input=(
                 f"link set lo up\naddress add 10.9.0.{number}/24 broadcast + dev lan0\nlink set lan0 address 02:00:00:00:00:{number:02x} up\n"))
             self.ports = {**self.ports, number: (name, tap)}

@@ -357,8 +357,4 @@ class Long(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    lan.enter_own_network()
-    result = unittest.main(exit=False, verbosity=2, warnings="ignore").result
-    for test, why in result.skipped:
-        print(f"SKIP   : {test}: {why}")
-    raise SystemExit(not result.wasSuccessful())
+    lan.main()

@@ -1,0 +1,149 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests what real outages do to accuracy and to the final model. Usage: test_outages.py [Class[.test]]
+
+The rule is that a PC's return never leaves the others worse off than its death would have. Each schedule of faults is
+therefore run twice: as it is, and with the affected PCs killed for good when their first fault begins.
+"""
+import collections
+import concurrent.futures
+import json
+import os
+import random
+import signal
+import time
+import unittest
+
+import lan
+from lan import Cluster, until
+
+SECONDS = 10
+# The learning rate is low, so that accuracy still rises at the end and a model that falls back does not recover.
+SLOW_LEARNING = {"dataset": {"id": "digits"}, "model": {"id": "softmax"}, "training": {"batch": 16, "learning_rate": 0.004, "momentum": 0},
+                 "stop": {"seconds": SECONDS}, "evaluation": {"every_s": SECONDS}, "nodes": {"silent_s": 1.5}}
+TOLERANCE = 0.03
+RECONNECT_S = 3.5  # A PC whose faults end this long before the run does must take part in its end.
+GOSGD = {"id": "gosgd", "probability": 0.3}
+needs_lines = unittest.skipUnless(lan.HAS_NAMESPACES, "no right to make network namespaces")
+
+# `kind` is plug, freeze, kill or one-way. A one-way fault drops what `pc` sends to the PCs in `deaf`.
+Fault = collections.namedtuple("Fault", "pc kind begin end deaf", defaults=[""])
+Outcome = collections.namedtuple("Outcome", "model sites weights")
+
+
+def set_fault(c, fault, is_on):
+    others = [name for name in c.switch.holders if name != fault.pc]
+    cuts = {(fault.pc, name) for name in fault.deaf} if fault.kind == "one-way" else {
+        pair for name in others for pair in ((fault.pc, name), (name, fault.pc))}
+    if fault.kind == "freeze":
+        c.processes[fault.pc].send_signal(signal.SIGSTOP if is_on else signal.SIGCONT)
+    elif fault.kind == "kill":
+        c.kill(fault.pc) if is_on else c.launch(fault.pc, fault.pc, "node", f"--join={fault.pc}.member", "--port=0", "--resume")
+    else:
+        c.switch.cuts = c.switch.cuts | cuts if is_on else c.switch.cuts - cuts
+
+
+def outcome_at(c, name):
+    until((c.folder / name / "last-result").exists, f"the result of {name}", 120)
+    folder = max((c.folder / name).glob("*/sites.json")).parent
+    return Outcome((folder / "model.onnx").read_bytes(), json.loads((folder / "sites.json").read_text()),
+                   json.loads((folder / "summary.json").read_text()))
+
+
+def run(names, protocol, faults, stay_dead, seed=1):
+    """Returns the outcome at each PC that is alive at the end."""
+    changes = sorted([(f.begin, True, f) for f in faults] + [(f.end, False, f) for f in faults if not stay_dead])
+    with Cluster(names, lines=True) as c:
+        c.start({**SLOW_LEARNING, "seed": seed, "protocol": protocol, "workers": {"count": len(names), "step_ms": 20}})
+        until(lambda: all((c.folder / name / "unfinished").exists() for name in names), "the start")
+        start = time.monotonic()
+        for at, is_on, fault in changes:
+            time.sleep(max(0, start + at - time.monotonic()))  # Real time is under test.
+            if not stay_dead:
+                set_fault(c, fault, is_on)
+            elif fault.pc in c.processes:
+                c.kill(fault.pc)
+        return {name: outcome_at(c, name) for name in c.processes}
+
+
+def accuracy_at(outcome, name):
+    counts = next(site for site in outcome.sites["sites"] if site["name"] == name)["counts"]
+    return sum(each["correct"] for each in counts) / sum(each["tested"] for each in counts)
+
+
+def check(names, protocol, faults, seed=1):
+    """Runs a schedule and its twin. Returns the two accuracies."""
+    outcomes = run(names, protocol, faults, False, seed)
+    witness = next(name for name in names if all(fault.pc != name for fault in faults))
+    own = outcomes[witness]
+    back_in_time = {name for name in names if all(f.end <= SECONDS - RECONNECT_S for f in faults if f.pc == name)}
+    for name, outcome in outcomes.items():
+        contributors = {site["name"] for site in outcome.sites["sites"] if site["contributed"]}
+        if name in back_in_time:
+            assert outcome.model == own.model, f"{name} has another model than {witness}: {contributors}"
+            assert back_in_time <= contributors, f"the model of {name} has only {contributors}"
+        else:
+            assert outcome.model == own.model or contributors != set(names), f"{name} does not call its model partial"
+    if weights := own.weights.get("sum_weights"):
+        assert abs(sum(weights.values()) - 1) < 1e-9 and min(weights.values()) > -1e-9 and abs(weights["in_flight"]) < 1e-9, weights
+        if back_in_time == set(names) and all(fault.kind != "kill" for fault in faults):
+            assert abs(weights["living"] - 1) < 1e-9, weights
+    returned, dead = accuracy_at(own, witness), accuracy_at(run(names, protocol, faults, True, seed)[witness], witness)
+    assert dead > 0.5, f"even without a return, accuracy is only {dead:.3f}"
+    assert returned >= dead - TOLERANCE, f"accuracy is {returned:.3f} after the return, and {dead:.3f} without it"
+    return returned, dead
+
+
+def random_case(seed):
+    chance = random.Random(seed)
+    names = "ABCDE"[:chance.randint(3, 5)]
+    faults = []
+    for pc in chance.sample(names, chance.randint(1, len(names) - 2)):
+        begin = chance.uniform(0.3, 5)
+        while begin < SECONDS - 1:
+            end = begin + chance.uniform(0.5, 8)
+            deaf = "".join(chance.sample(names.replace(pc, ""), chance.randint(1, len(names) - 1)))
+            faults.append(Fault(pc, chance.choice(["plug", "freeze", "kill", "one-way"]), round(begin, 1), round(end, 1), deaf))
+            begin = end + chance.uniform(0.5, 10)
+    return names, {**GOSGD, "id": chance.choice(["gosgd", "gosgd", "gosgd-rr"])}, faults, seed
+
+
+def outages_of(protocol):
+    """The last PC leaves when it has learned next to nothing, and returns shortly before the end."""
+    return [("ABC", protocol, [Fault("C", kind, 0.5, SECONDS - 2.5)]) for kind in ("plug", "freeze")]
+
+
+class Schedules(unittest.TestCase):
+    def check_all(self, cases):
+        """The PCs mostly wait for their next step, so several clusters run at once."""
+        differences = []
+        with concurrent.futures.ProcessPoolExecutor(int(os.environ.get("GOSSIP_CLUSTERS", 6))) as pool:
+            for case, future in [(case, pool.submit(check, *case)) for case in cases]:
+                with self.subTest(case):
+                    returned, dead = future.result()
+                    differences.append(100 * (returned - dead))
+                    print(f"{100 * returned:.1f} % with the return, {100 * dead:.1f} % without: {case}", flush=True)
+        if differences:
+            print(f"{len(differences)} of {len(cases)} schedules passed; a return changed accuracy by {min(differences):+.1f} to {max(differences):+.1f} points")
+
+
+@needs_lines
+class Outages(Schedules):
+    def test_a_returning_pc_does_no_more_harm_than_a_dead_one(self):
+        self.check_all([*outages_of(GOSGD), outages_of({"id": "push-sum", "overlap": True})[0], outages_of({"id": "gossip-average", "probability": 0.3})[1],
+                        ("ABC", GOSGD, [Fault("A", "plug", 1, 5)]), ("ABC", GOSGD, [Fault("A", "plug", 2, SECONDS + 3)])])
+
+
+@needs_lines
+class ManyOutages(Schedules):
+    def test_every_protocol(self):
+        with Cluster("") as c:
+            ids = [entry["id"] for entry in json.loads(c.call("protocols", "--json"))]
+        # With a timeout, the workers go on without the absent PC. Otherwise nothing is learned that could be lost.
+        self.check_all([case for id in ids if id not in ("isolated", "pooled") for case in outages_of({"id": id, "timeout_s": 0.5})])
+
+    def test_random_schedules(self):
+        self.check_all([random_case(seed) for seed in range(1, 101)])
+
+
+if __name__ == "__main__":
+    lan.main()
