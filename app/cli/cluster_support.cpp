@@ -6,9 +6,13 @@
 #include "cli/common/terminal_format.h"
 
 #include <gossip/core/format.h>
+#include <gossip/run_store/cluster_result_text.h>
 
+#include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <vector>
 
 namespace gossip::cli {
 
@@ -50,6 +54,32 @@ std::string pcTable(const ClusterStatus& status)
         problems += problem.str() + "\n";
     }
     return text + problems;
+}
+
+std::string siteTable(const ClusterResult& result)
+{
+    const ClusterResultText description = describeClusterResult(result);
+    std::vector<std::vector<LocalizedText>> rows{description.header};
+    rows.insert(rows.end(), description.rows.begin(), description.rows.end());
+    std::vector<std::string> lines(rows.size());
+    for (std::size_t column = 0; column < description.header.size(); ++column) {
+        int width = 0;
+        for (const std::vector<LocalizedText>& row : rows) {
+            width = std::max(width, displayWidth(row[column].str()));
+        }
+        for (std::size_t i = 0; i < rows.size(); ++i) {
+            lines[i] += (column > 0 ? "  " : "") + padded(rows[i][column].str(), width, column > 0);
+        }
+    }
+    std::string text = description.warning ? wrapWithPrefix("Warning: ", description.warning->str()) + "\n" : "";
+    text += description.title.str() + "\n";
+    for (const std::string& line : lines) {
+        text += line + "\n";
+    }
+    for (const LocalizedText& note : description.notes) {
+        text += wrapWithPrefix("", note.str());
+    }
+    return text;
 }
 
 }  // namespace gossip::cli

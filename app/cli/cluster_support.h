@@ -3,6 +3,7 @@
 
 #include <gossip/core/result.h>
 #include <gossip/distributed/node_agent.h>
+#include <gossip/run_store/cluster_result.h>
 
 #include <functional>
 #include <string>
@@ -18,5 +19,8 @@ int withConnectedAgent(const NodeAgentOptions& options, const std::function<Resu
 
 /// Returns a table of the cluster's PCs, followed by their problems.
 std::string pcTable(const ClusterStatus& status);
+
+/// Returns the result of a run on several PCs: a warning if the model is partial, a row per site, and notes.
+std::string siteTable(const ClusterResult& result);
 
 }  // namespace gossip::cli

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cmath>
 #include <cstddef>
 
 namespace gossip {
@@ -30,6 +31,15 @@ std::string csvField(std::string_view text)
         }
     }
     return quoted + '"';
+}
+
+std::string withoutFormula(const std::string& text)
+{
+    const std::optional<double> number = parseCsvNumber(text);
+    const bool isNumber = number && std::isfinite(*number);
+    const bool formula =
+        !isNumber && !text.empty() && std::string_view("=+-@").find(text.front()) != std::string_view::npos;
+    return formula ? '\'' + text : text;
 }
 
 std::string toLowerAscii(std::string_view text)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <gossip/core/result.h>
+#include <gossip/metrics/inspection.h>
 
 #include <cstdint>
 #include <optional>
@@ -43,6 +44,7 @@ struct ClusterResult {
     std::vector<SiteResult> sites;  ///< Every PC that was to take part, in the order of `nodes.hosts`.
 
     /// Returns the PCs that the final averaging did not include. If there are any, the model is partial.
+    /// Separate models are not averaged, so there are none for them.
     [[nodiscard]] std::vector<std::string> missingSites() const;
     bool operator==(const ClusterResult&) const = default;
 };
@@ -50,10 +52,27 @@ struct ClusterResult {
 inline constexpr const char* kClusterResultFile = "sites.json";
 
 /// Returns the names and contents of the files that hold \p result in a run folder: sites.json and sites.csv.
+/// Very long names are shortened, and control characters in names are replaced.
 std::vector<std::pair<std::string, std::string>> clusterResultFiles(const ClusterResult& result);
 /// Parses the contents of sites.json, which may come from another PC. Fails if they are inconsistent.
 Result<ClusterResult> parseClusterResult(std::string_view json);
 /// Reads sites.json from a folder. Returns nullopt if there is none or it is damaged.
 std::optional<ClusterResult> readClusterResult(const std::string& folder);
+
+/// The metrics that follow from the counts of one site, or of all sites together: one row of sites.csv.
+struct SiteMetrics {
+    std::string site;          ///< Empty for all sites together.
+    bool contributed = false;  ///< For all sites together: true if every site did.
+    std::uint64_t testSamples = 0;
+    std::optional<double> accuracy;           ///< Unset without test samples.
+    std::optional<double> balancedAccuracy;   ///< The mean recall of the classes that were tested.
+    std::optional<Proportion> missedDefects;  ///< Unset without a good class, or if no defect was tested.
+    std::optional<Proportion> falseAlarms;    ///< Unset without a good class, or if it was not tested.
+    std::vector<std::string> untestedClasses;
+};
+
+/// Returns one entry per site and, for a user dataset, a last one for all sites together.
+/// \param result  Must be consistent, as those of parseClusterResult() are.
+std::vector<SiteMetrics> siteMetrics(const ClusterResult& result);
 
 }  // namespace gossip

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/core/result.h>
+#include <gossip/run_store/cluster_result.h>
+
+#include <optional>
+#include <string>
+#include <vector>
+
+/// The wording of a result on several PCs, which the command line, the window and the report share.
+namespace gossip {
+
+/// A ClusterResult as people read it.
+struct ClusterResultText {
+    std::optional<LocalizedText> warning;  ///< Set if the model is partial. It is shown first, and prominently.
+    LocalizedText title;
+    std::vector<LocalizedText> header;
+    std::vector<std::vector<LocalizedText>> rows;  ///< One per entry of siteMetrics(), each as long as `header`.
+    std::vector<LocalizedText> notes;              ///< What was tested, and which sites and classes were not.
+};
+
+ClusterResultText describeClusterResult(const ClusterResult& result);
+
+/// Returns the warning for a model whose final averaging lacked \p missingSites, or nullopt if there are none.
+std::optional<LocalizedText> partialModelWarning(const std::vector<std::string>& missingSites);
+
+}  // namespace gossip
