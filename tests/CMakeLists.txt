@@ -127,16 +127,22 @@ endforeach()
 set_property(TEST test_layers_avx2 test_golden_avx2 test_lesson_answers APPEND PROPERTY ENVIRONMENT ONEDNN_MAX_CPU_ISA=AVX2)
 
 # Several PCs as processes, in network namespaces where those can be created.
-foreach(suite Runs Failures Attacks Lines Long)
-    string(TOLOWER test_cluster_${suite} name)
-    gossip_add_test(${name} cluster ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/engine/distributed/test_pcs.py ${suite})
+function(gossip_add_cluster_test name script)
+    gossip_add_test(${name} cluster ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/engine/distributed/${script} ${ARGN})
     set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT GOSSIP_CLI=$<TARGET_FILE:gossiplab-cli>)
     set_property(TEST ${name} PROPERTY RUN_SERIAL ON)
+endfunction()
+foreach(suite Runs Failures Attacks Lines Long)
+    string(TOLOWER test_cluster_${suite} name)
+    gossip_add_cluster_test(${name} test_pcs.py ${suite})
 endforeach()
+gossip_add_cluster_test(test_cluster_outages test_outages.py Outages)
+gossip_add_cluster_test(test_many_outages test_outages.py ManyOutages)
+gossip_add_cluster_test(test_cluster_results test_results.py)
 
 gossip_add_test(test_many_sweep_kills stress test_cli_sweep killedAgainAndAgainItEndsAsIfNeverKilled)
 set_property(TEST test_many_sweep_kills APPEND PROPERTY ENVIRONMENT GOSSIP_KILLS=20)
-set_tests_properties(test_cluster_long test_many_sweep_kills test_fault_schedules test_live_commands test_many_images
+set_tests_properties(test_cluster_long test_many_outages test_many_sweep_kills test_fault_schedules test_live_commands test_many_images
     PROPERTIES LABELS stress TIMEOUT 3600)
 
 # --- Scheduling ---

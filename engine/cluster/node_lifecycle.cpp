@@ -327,7 +327,8 @@ void NodeLifecycle::finishRejoin(Replica& worker, ReplicaContext& view, std::opt
     if (const std::optional<double> kept = std::exchange(worker.keptWeight, std::nullopt)) {
         // A node that found no peer has already got the weight of its own model back.
         const double regained = helper ? 0.0 : worker.protocol->sumWeight().value_or(SumWeight()).value();
-        if (const SumWeight rest(std::max(0.0, *kept - regained)); !rest.isZero() && m_nodes.returnWeight(worker, rest)) {
+        if (const SumWeight rest(std::max(0.0, *kept - regained));
+            !rest.isZero() && m_nodes.returnWeight(worker, rest)) {
             m_nodes.ledger.restore(rest, worker.x);
         }
     }

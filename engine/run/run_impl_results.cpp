@@ -142,8 +142,9 @@ void Run::Impl::exchangeTestCounts(const std::vector<ScoredModel>& scored)
     }
     std::vector<SiteResult> sites = m_coordinator->exchangeTestCounts(std::move(counts));
     if (!sites.empty()) {
-        ClusterResult result{m_setup.scenario.name,       classNames(),    good, m_coordinator->share().usesLocalDataset,
-                             m_cluster.isTrainingAlone(), std::move(sites)};
+        ClusterResult result{
+            m_setup.scenario.name,       classNames(),    good, m_coordinator->share().usesLocalDataset,
+            m_cluster.isTrainingAlone(), std::move(sites)};
         const Lock lock(m_mutex);
         m_clusterResult = std::move(result);
     }

@@ -77,8 +77,10 @@ int fetchResult(NodeAgent& agent, const ObserveArguments& arguments)
         return printDiagnostic(result.error().str(), kExitFailed);
     }
     const bool hasModel = std::filesystem::exists(folder + "/model.onnx");
-    return printOutput(arguments.json ? clusterResultFiles(*result).front().second
-                                      : siteTable(*result) + (hasModel ? "The model and this table are in " : "This table is in ") + folder + "\n");
+    return printOutput(arguments.json
+                           ? clusterResultFiles(*result).front().second
+                           : siteTable(*result) +
+                                 (hasModel ? "The model and this table are in " : "This table is in ") + folder + "\n");
 }
 
 int recordObservedRun(NodeAgent& agent, SharedRun shared, const ObserveArguments& arguments)
@@ -159,7 +161,9 @@ void addObserveCommand(CLI::App& app, int& exitCode)
     CLI::App& observe = *app.add_subcommand("observe", "Record a cluster's run into the usual run folder");
     observe.callback([arguments, &exitCode] { exitCode = observeCommand(*arguments); });
     addJoinOptions(observe, arguments->agent);
-    observe.add_option("--data", arguments->data, "Of runs on own data: test samples here (default: fetch only the result)")
+    observe
+        .add_option("--data", arguments->data,
+                    "Of runs on own data: test samples here (default: fetch only the result)")
         ->type_name("PATH");
     observe
         .add_option("--out", arguments->folder, "Folder for the results, new or empty (default: runs/<name>-<time>)")

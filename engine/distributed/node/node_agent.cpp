@@ -120,8 +120,7 @@ Result<void> issueAndWait(NodeAgent::Impl& agent, RunCommand what, const Continu
 
 }  // namespace
 
-Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredicate& shouldContinue,
-                       double timeoutS)
+Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredicate& shouldContinue, double timeoutS)
 {
     const double untilS = transport::steadyS() + timeoutS;
     while (!isDone()) {

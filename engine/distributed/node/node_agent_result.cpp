@@ -55,7 +55,8 @@ Result<std::vector<io::ExportedFile>> downloadModel(ResultExchange& exchange, co
                                                     const ContinuePredicate& shouldContinue)
 {
     exchange.request(offered.node, offered.offer.reply.modelBytes);
-    GOSSIP_TRY(waitUntil([&] { return exchange.isAnswered(); }, shouldContinue, std::numeric_limits<double>::infinity()));
+    GOSSIP_TRY(
+        waitUntil([&] { return exchange.isAnswered(); }, shouldContinue, std::numeric_limits<double>::infinity()));
     const ResultExchange::Offer answer = exchange.offers()[offered.node];
     if (!answer.model || answer.run != offered.offer.run) {
         return error(GOSSIP_TEXT("The PC with the model stopped answering while it was sending it. Try again."));
@@ -105,8 +106,8 @@ Result<ClusterResult> NodeAgent::fetchResult(const std::string& folder, const Co
         return error(GOSSIP_TEXT("%1 exists already, and is left as it is. Move it away, or choose another name."),
                      {folder});
     }
-    GOSSIP_TRY(waitUntil([this] { return !status().isRunning; }, shouldContinue,
-                         std::numeric_limits<double>::infinity()));
+    GOSSIP_TRY(
+        waitUntil([this] { return !status().isRunning; }, shouldContinue, std::numeric_limits<double>::infinity()));
     Result<ClusterResult> result = fetchInto(folder, *m_impl, shouldContinue);
     m_impl->results().stopRequesting();
     return result;

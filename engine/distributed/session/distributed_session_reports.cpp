@@ -185,7 +185,8 @@ void DistributedSession::handleReport(int hostIndex, ProcessId from, const Statu
     }
     const bool wasOutage = host.process != from || report.stampS - host.report.stampS > spec().silentS;
     const bool isBehind = wasOutage && hasFallenBehind(host, report);
-    const bool adopts = isBehind && report.phase == SessionPhase::running && m_run->scheduler.endReason() == ClusterEnd::none;
+    const bool adopts =
+        isBehind && report.phase == SessionPhase::running && m_run->scheduler.endReason() == ClusterEnd::none;
     host.process = from;
     host.lastReportS = transport::steadyS();
     host.heardSinceS = wasOutage ? host.lastReportS : host.heardSinceS;
@@ -229,7 +230,8 @@ bool DistributedSession::hasFallenBehind(const RemoteProcess& host, const Status
     // Workers that wait for each other indefinitely cannot get ahead.
     if (!m_averaging || isObserver() || m_phase == SessionPhase::waiting || m_fellBehindS > host.lastReportS ||
         effectiveTimeout(scenario.protocol) == 0.0 || cluster().isTrainingAlone() ||
-        std::ranges::none_of(report.nodes, [](const NodeReport& node) { return node.state == ReplicaState::running; })) {
+        std::ranges::none_of(report.nodes,
+                             [](const NodeReport& node) { return node.state == ReplicaState::running; })) {
         return false;
     }
     const std::vector<std::uint64_t> known = cluster().directory().steps();

@@ -206,13 +206,14 @@ struct ResultRequest {
 /// Answers a ResultRequest. Its envelope names that run, or 0 if there is none. The body holds model.onnx if it was
 /// requested.
 struct ResultReply {
-    std::uint64_t serial = 0;  ///< RunManifest::serial of that run.
-    std::string sites;         ///< The contents of sites.json.
+    std::uint64_t serial = 0;      ///< RunManifest::serial of that run.
+    std::string sites;             ///< The contents of sites.json.
     std::uint64_t modelBytes = 0;  ///< The size of model.onnx, or 0 if the node does not hand it out.
 };
 
-using Payload = std::variant<Heartbeat, RunManifest, ProposalReply, DuplicateNode, LogEntries, ChannelMessage,
-                             StatusReport, SnapshotRequest, SnapshotReply, Contribution, CommonModel, ResultRequest, ResultReply>;
+using Payload =
+    std::variant<Heartbeat, RunManifest, ProposalReply, DuplicateNode, LogEntries, ChannelMessage, StatusReport,
+                 SnapshotRequest, SnapshotReply, Contribution, CommonModel, ResultRequest, ResultReply>;
 /// The header of a wire message: a payload and the id of the run that it belongs to.
 struct Envelope {
     std::uint64_t run = 0;

@@ -188,6 +188,68 @@ private Q_SLOTS:
         QCOMPARE(rig.refused["malformed"], 0);
     }
 
+    void weightDoesNotDrainIntoAHostThatHasSilentlyFailed()
+    {
+        Scenario scenario = averaging("workers.count=2 protocol.probability=1");
+        scenario.workload = Workload::training;
+        SplitRig rig(scenario, 2);
+        rig.stopped = 1;
+        rig.parts[1]->serial.applyCommand(faultOf(FaultKind::crash, {1}));
+        rig.rounds(100);
+        const double held = rig.balances().at(rig.parts[0]->id).held.weight;
+        QCOMPARE(held, std::ldexp(0.5, -ReliableChannel::kMaxUnsettledPushes));
+        rig.rest();
+        QCOMPARE(rig.account().living, 0.5);
+    }
+
+    void aHostThatAdoptsTheOthersModelKeepsItsWeight_data() { addRows(kWeighted.mid(0, 3), 2); }
+    void aHostThatAdoptsTheOthersModelKeepsItsWeight()
+    {
+        QFETCH(QString, settings);
+        QFETCH(int, parts);
+        QFETCH(quint64, seed);
+        Scenario scenario = averaging(settings, seed);
+        scenario.workload = Workload::training;
+        SplitRig rig(scenario, parts);
+        rig.cutOff = 0;
+        rig.rounds(300);
+        const float ofOthers = rig.models()[1].front();
+        QVERIFY(std::abs(rig.models()[0].front() - ofOthers) > 1e-3F);
+        rig.rest();
+        rig.parts[0]->withCallContext([](const auto& turn) {
+            turn.cluster.lifecycle().discardModels(turn.nowS);
+            turn.cluster.lifecycle().adoptModels(1, turn.nowS, turn.outbox);
+        });
+        rig.rounds(50);
+        rig.rest();
+        for (const FlatArray& x : rig.models()) {
+            QVERIFY(std::abs(x.front() - ofOthers) < 1e-4F);
+        }
+        QVERIFY(std::abs(rig.account().living - 1.0) < 1e-12);
+    }
+
+    void noParametersLeaveAWorkerDuringItsPrivateSteps_data() { addRows(multiHostProtocols(), 1); }
+    void noParametersLeaveAWorkerDuringItsPrivateSteps()
+    {
+        constexpr std::uint64_t kPrivateSteps = 7;
+        QFETCH(QString, settings);
+        QFETCH(int, parts);
+        SplitRig rig(averaging(settings), parts, 1, kPrivateSteps);
+        int models = 0;
+        std::uint64_t earliest = kPrivateSteps;
+        rig.beforeDelivery = [&](const SplitRig::InTransit& each) {
+            if (const std::optional<Push> push = contentOf<Push>(each); push && each.wireMessage.body) {
+                const auto message =
+                    rig.codec.decodeMessage(push->message, each.wireMessage.body, rig.holderOf(0).arrays());
+                earliest = message->from < kWorkers ? std::min(earliest, message->senderStep) : earliest;
+                ++models;
+            }
+        };
+        QVERIFY(allStep(rig));
+        QVERIFY(models > 0);
+        QCOMPARE(earliest, kPrivateSteps);
+    }
+
     void theLedgerMakesOneUnderFaultsAndKills_data() { addRows(kWeighted, 5); }
     void theLedgerMakesOneUnderFaultsAndKills()
     {

@@ -27,7 +27,7 @@ needs_lines = unittest.skipUnless(lan.HAS_NAMESPACES, "no right to make network 
 
 # `kind` is plug, freeze, kill or one-way. A one-way fault drops what `pc` sends to the PCs in `deaf`.
 Fault = collections.namedtuple("Fault", "pc kind begin end deaf", defaults=[""])
-Outcome = collections.namedtuple("Outcome", "model sites weights")
+Outcome = collections.namedtuple("Outcome", "model sites summary")
 
 
 def set_fault(c, fault, is_on):
@@ -66,8 +66,8 @@ def run(names, protocol, faults, stay_dead, seed=1):
 
 
 def accuracy_at(outcome, name):
-    counts = next(site for site in outcome.sites["sites"] if site["name"] == name)["counts"]
-    return sum(each["correct"] for each in counts) / sum(each["tested"] for each in counts)
+    site = next(site for site in outcome.sites["sites"] if site["name"] == name)
+    return sum(site["correct"]) / sum(site["tested"])
 
 
 def check(names, protocol, faults, seed=1):
@@ -83,7 +83,7 @@ def check(names, protocol, faults, seed=1):
             assert back_in_time <= contributors, f"the model of {name} has only {contributors}"
         else:
             assert outcome.model == own.model or contributors != set(names), f"{name} does not call its model partial"
-    if weights := own.weights.get("sum_weights"):
+    if weights := own.summary.get("sum_weights"):
         assert abs(sum(weights.values()) - 1) < 1e-9 and min(weights.values()) > -1e-9 and abs(weights["in_flight"]) < 1e-9, weights
         if back_in_time == set(names) and all(fault.kind != "kill" for fault in faults):
             assert abs(weights["living"] - 1) < 1e-9, weights
@@ -129,7 +129,7 @@ class Schedules(unittest.TestCase):
 @needs_lines
 class Outages(Schedules):
     def test_a_returning_pc_does_no_more_harm_than_a_dead_one(self):
-        self.check_all([*outages_of(GOSGD), outages_of({"id": "push-sum", "overlap": True})[0], outages_of({"id": "gossip-average", "probability": 0.3})[1],
+        self.check_all([*outages_of(GOSGD), outages_of({"id": "push-sum", "overlap": 1})[0], outages_of({"id": "gossip-average", "probability": 0.3})[1],
                         ("ABC", GOSGD, [Fault("A", "plug", 1, 5)]), ("ABC", GOSGD, [Fault("A", "plug", 2, SECONDS + 3)])])
 
 
@@ -137,7 +137,7 @@ class Outages(Schedules):
 class ManyOutages(Schedules):
     def test_every_protocol(self):
         with Cluster("") as c:
-            ids = [entry["id"] for entry in json.loads(c.call("protocols", "--json"))]
+            ids = [entry["id"] for entry in json.loads(c.call("list", "protocols", "--json"))]
         # With a timeout, the workers go on without the absent PC. Otherwise nothing is learned that could be lost.
         self.check_all([case for id in ids if id not in ("isolated", "pooled") for case in outages_of({"id": id, "timeout_s": 0.5})])
 

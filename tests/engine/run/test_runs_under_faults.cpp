@@ -92,6 +92,7 @@ private Q_SLOTS:
     void theEndOfATimedFaultLeavesLaterOnes_data() { addClocks(); }
     void theEndOfATimedFaultLeavesLaterOnes();
     void aPartitionLastsWhileAnyOfItsFaultsIsActive();
+    void retransmissionAfterAPartitionDoesNotUndoTraining();
     void aLastingDeadLinkStallsABarrier_data() { addClocks(); }
     void aLastingDeadLinkStallsABarrier();
     void aWatchedStallMakesNoTimePassAndEndsWithARestore();
@@ -126,6 +127,28 @@ void TestRunsUnderFaults::aPartitionLastsWhileAnyOfItsFaultsIsActive()
          std::vector<std::pair<double, std::size_t>>{{0.9, 1}, {1.1, 2}, {5.0, 2}, {6.1, 2}, {8.9, 2}, {9.1, 1}}) {
         QVERIFY(run->runUntil(atS));
         QVERIFY2(statusOf(*run).islands.size() == islands, qPrintable(QString::number(atS)));
+    }
+}
+
+/// Pushes that wait for the end of a partition would collect all weight, on the untrained models of its beginning.
+void TestRunsUnderFaults::retransmissionAfterAPartitionDoesNotUndoTraining()
+{
+    for (const std::string seed : {"1", "2", "3"}) {
+        Scenario scenario = scenarioFrom(kBarrier, {"protocol.id=gosgd", "protocol.probability=0.3", "seed=" + seed,
+                                                    "network.delivery=reliable", "training.learning_rate=0.0002",
+                                                    "training.momentum=0", "stop.seconds=6"});
+        scenario.faults = {partitionAt(0.01, 3.0)};
+        scenario.faults.front().groups = {{0, 1}, {2, 3}};
+        const auto run = startRun(scenario);
+        run->wait();
+        RunUpdate update;
+        run->drain(update);
+        double lastLoss = 1e9;
+        for (const Record& record : update.delta.records) {
+            QVERIFY2(record.metrics.testLoss.value_or(0.0) < lastLoss,
+                     qPrintable(QString::number(record.metrics.timeS)));
+            lastLoss = record.metrics.testLoss.value_or(lastLoss);
+        }
     }
 }
 

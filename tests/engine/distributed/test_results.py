@@ -1,0 +1,82 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests the result of a run on each site's own images: one model for all, tested at every site."""
+import shutil
+import signal
+import unittest
+
+import lan
+from lan import Cluster, rows, until
+from test_pcs import LEARNING, write_pictures
+
+CLASSES = ["OK", "dent", "scratch", "stain"]
+OWN = {**LEARNING, "dataset": {"path": "a", "classes": CLASSES}, "workers": {"count": 3, "step_ms": 5}, "stop": {"steps": 900}}
+
+
+def start_sites(c):
+    """Every site has good parts and one kind of defect, in a folder of another name."""
+    for name, defect in zip("ABC", CLASSES[1:]):
+        folder = c.folder / name.lower()
+        write_pictures(folder, CLASSES)
+        for other in set(CLASSES[1:]) - {defect}:
+            shutil.rmtree(folder / other)
+        c.node(name, f"--data={folder.name}")
+
+
+def result_of(c, name):
+    until((c.folder / name / "last-result").exists, f"the result of {name}")
+    return max((c.folder / name).glob("*/sites.csv")).parent
+
+
+def fetch(c, out, member="plant.net/owner", code=0):
+    return c.call("observe", f"--join={member}.member", "--last", f"--out={out}", *c.finding(), code=code)
+
+
+class Results(unittest.TestCase):
+    def test_every_site_gets_and_tests_the_same_model(self):
+        with Cluster("ABC", nodes=False) as c:
+            start_sites(c)
+            c.start(OWN)
+            c.observe("seen", "--data=b")
+            c.result()
+            folders = [result_of(c, name) for name in "ABC"] + [c.folder / "seen"]
+            fetch(c, "fetched")
+            for name in "ABC":
+                c.kill(name)
+            c.node("C")  # Neither this node nor the owner's PC has any data now.
+            self.assertIn("restarted", fetch(c, "restarted"))
+            for file in "model.onnx", "model.onnx.json", "sites.csv":
+                self.assertEqual(len({(folder / file).read_bytes() for folder in [*folders, c.folder / "fetched", c.folder / "restarted"]}), 1, file)
+            table = rows(c.folder / "fetched/sites.csv")
+            self.assertEqual([row["untested_classes"] for row in table], ["scratch;stain", "dent;stain", "dent;scratch", ""])
+            self.assertEqual([(row["test_accuracy"], row["missed_defects"]) for row in table], [("1", "0")] * 4)
+            self.assertIn("role observer", fetch(c, "stolen", member="B", code=1))
+            self.assertIn("exists already", fetch(c, "fetched", code=1))
+
+    def test_a_site_that_is_absent_at_the_end_is_named(self):
+        with Cluster("ABC", nodes=False) as c:
+            start_sites(c)
+            c.start(OWN, "stop.steps=0", "stop.seconds=4")
+            until((c.folder / "C/unfinished").exists, "C to take part")
+            c.alive("A", 3)
+            c.processes["C"].send_signal(signal.SIGSTOP)
+            result_of(c, "A")
+            said = fetch(c, "fetched")
+            self.assertRegex(said, "(?s)partial.*stain")
+            self.assertEqual([(row["site"], row["test_samples"] != "0") for row in rows(c.folder / "fetched/sites.csv")][:3],
+                             [("A", True), ("B", True), ("C", False)])
+            c.processes["C"].send_signal(signal.SIGCONT)
+            self.assertIn("missing_sites", (result_of(c, "C") / "model.onnx.json").read_text())
+
+    def test_no_model_leaves_a_site_that_is_stopped_after_a_few_steps(self):
+        with Cluster("ABC", nodes=False) as c:
+            start_sites(c)
+            c.start(OWN, "workers.step_ms=10000")
+            c.observe("seen", "--data=a")
+            c.alive("seen", 3)
+            self.assertEqual(c.finish()["final"]["messages_sent"], 0)
+            fetch(c, "fetched")
+            self.assertEqual([list(c.folder.glob(f"{name}/*.onnx")) for name in ("seen", "fetched")], [[], []])
+
+
+if __name__ == "__main__":
+    lan.main()
