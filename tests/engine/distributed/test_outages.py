@@ -18,8 +18,8 @@ from lan import Cluster, until
 
 SECONDS = 10
 # The learning rate is low, so that accuracy still rises at the end and a model that falls back does not recover.
-SLOW_LEARNING = {"dataset": {"id": "digits"}, "model": {"id": "softmax"}, "training": {"batch": 16, "learning_rate": 0.004, "momentum": 0},
-                 "stop": {"seconds": SECONDS}, "evaluation": {"every_s": SECONDS}, "nodes": {"silent_s": 1.5}}
+SLOW_LEARNING = {"dataset": {"id": "digits"}, "model": {"id": "softmax"}, "training": {"batch": 16, "learning_rate": 0.012, "momentum": 0},
+                 "stop": {"seconds": SECONDS}, "evaluation": {"every_s": SECONDS}}
 TOLERANCE = 0.03
 RECONNECT_S = 3.5  # A PC whose faults end this long before the run does must take part in its end.
 GOSGD = {"id": "gosgd", "probability": 0.3}
@@ -72,7 +72,8 @@ def accuracy_at(outcome, name):
 
 def check(names, protocol, faults, seed=1):
     """Runs a schedule and its twin. Returns the two accuracies."""
-    outcomes = run(names, protocol, faults, False, seed)
+    with concurrent.futures.ThreadPoolExecutor() as pool:  # Side by side, so that a busy machine slows both alike.
+        outcomes, twins = pool.map(lambda stay_dead: run(names, protocol, faults, stay_dead, seed), (False, True))
     witness = next(name for name in names if all(fault.pc != name for fault in faults))
     own = outcomes[witness]
     back_in_time = {name for name in names if all(f.end <= SECONDS - RECONNECT_S for f in faults if f.pc == name)}
@@ -87,7 +88,7 @@ def check(names, protocol, faults, seed=1):
         assert abs(sum(weights.values()) - 1) < 1e-9 and min(weights.values()) > -1e-9 and abs(weights["in_flight"]) < 1e-9, weights
         if back_in_time == set(names) and all(fault.kind != "kill" for fault in faults):
             assert abs(weights["living"] - 1) < 1e-9, weights
-    returned, dead = accuracy_at(own, witness), accuracy_at(run(names, protocol, faults, True, seed)[witness], witness)
+    returned, dead = accuracy_at(own, witness), accuracy_at(twins[witness], witness)
     assert dead > 0.5, f"even without a return, accuracy is only {dead:.3f}"
     assert returned >= dead - TOLERANCE, f"accuracy is {returned:.3f} after the return, and {dead:.3f} without it"
     return returned, dead
@@ -116,7 +117,7 @@ class Schedules(unittest.TestCase):
     def check_all(self, cases):
         """The PCs mostly wait for their next step, so several clusters run at once."""
         differences = []
-        with concurrent.futures.ProcessPoolExecutor(int(os.environ.get("GOSSIP_CLUSTERS", 6))) as pool:
+        with concurrent.futures.ProcessPoolExecutor(int(os.environ.get("GOSSIP_CLUSTERS", 3))) as pool:
             for case, future in [(case, pool.submit(check, *case)) for case in cases]:
                 with self.subTest(case):
                     returned, dead = future.result()

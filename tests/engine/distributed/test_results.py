@@ -61,7 +61,7 @@ class Results(unittest.TestCase):
             c.processes["C"].send_signal(signal.SIGSTOP)
             result_of(c, "A")
             said = fetch(c, "fetched")
-            self.assertRegex(said, "(?s)partial.*stain")
+            self.assertRegex(said, "(?s)Partial.*stain")
             self.assertEqual([(row["site"], row["test_samples"] != "0") for row in rows(c.folder / "fetched/sites.csv")][:3],
                              [("A", True), ("B", True), ("C", False)])
             c.processes["C"].send_signal(signal.SIGCONT)
