@@ -38,8 +38,8 @@ std::string pcTable(const ClusterStatus& status)
     std::string problems;
     for (const PcStatus& pc : status.pcs) {
         const PcMetrics& metrics = pc.metrics;
-        text += padded(pc.name, 16) + " " + padded(pcStateLabel(metrics.state).str(), 18) + padded(pc.host, 16) +
-                padded(formatCount(pc.workers.size()), 8, true);
+        text += padded(pc.name, 16) + " " + padded(pcStateLabel(metrics.state).str(), 18) +
+                padded(pcAddressLabel(pc).str(), 16) + padded(formatCount(pc.workers.size()), 8, true);
         for (const std::uint64_t amount : {metrics.residentBytes, metrics.exchangeBytes, metrics.measuringBytes}) {
             text += padded(pc.heardAgoS ? formatBytes(double(amount)) : "-", 11, true);
         }

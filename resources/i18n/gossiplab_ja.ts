@@ -5271,6 +5271,10 @@
         <translation>参加中</translation>
     </message>
     <message>
+        <source>via %1</source>
+        <translation>%1 経由</translation>
+    </message>
+    <message>
         <source>done, and ready</source>
         <translation>終了・準備完了</translation>
     </message>

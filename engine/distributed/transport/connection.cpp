@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/transport/connection.h"
 
+#include "distributed/transport/member_list.h"
+
 #include <gossip/core/archive.h>
+
+#include <cstring>
 
 namespace gossip::transport {
 
@@ -44,9 +48,32 @@ std::string wireVersion()
     return std::to_string(kWireVersion) + "." + std::to_string(kStateVersion);
 }
 
+ProcessId deriveProcessId(const std::string& key, std::uint64_t nonce)
+{
+    ProcessId process = 0;
+    std::memcpy(&process, keyedHash(std::to_string(nonce), key).data(), sizeof process);
+    return process | 1U;
+}
+
+Connection::Connection(Socket& socket, std::string route)
+    : m_sink([&socket, route = std::move(route)](std::string_view frame, const auto& owner) {
+          return socket.send(route, frame, owner);
+      })
+{}
+
 void Connection::send(const ControlFrame& signal)
 {
-    isBroken = isBroken || !m_socket.send(m_route, versionPrefix() + toBytes(signal));
+    isBroken = isBroken || !m_sink(versionPrefix() + toBytes(signal), {});
+}
+
+void Connection::send(const ControlFrame& signal, std::function<void()> onReleased)
+{
+    const std::shared_ptr<const std::string> frame(new std::string(versionPrefix().append(toBytes(signal))),
+                                                   [onReleased = std::move(onReleased)](const std::string* bytes) {
+                                                       delete bytes;
+                                                       onReleased();
+                                                   });
+    isBroken = isBroken || !m_sink(*frame, frame);
 }
 
 void Connection::send(WireMessage message)
@@ -54,12 +81,12 @@ void Connection::send(WireMessage message)
     const std::string_view body = message.body ? *message.body : std::string_view();
     send(MessageStart{std::move(message.header), body.size()});
     for (std::size_t first = 0; first < body.size() && !isBroken; first += kFrameBytes) {
-        isBroken = !m_socket.send(m_route, body.substr(first, kFrameBytes), message.body);
+        isBroken = !m_sink(body.substr(first, kFrameBytes), message.body);
     }
 }
 
-std::variant<std::monostate, ControlFrame, WireMessage, Connection::Rejection>
-Connection::receiveFrame(std::string_view frame, std::size_t maxBodyBytes, const BufferPool& buffers)
+Connection::Received Connection::receiveFrame(std::string_view frame, std::size_t maxBodyBytes,
+                                              const BufferPool& buffers)
 {
     lastReceivedS = steadyS();
     if (m_incoming.bodyBytes > 0) {

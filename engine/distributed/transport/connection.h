@@ -2,9 +2,11 @@
 #pragma once
 
 #include "distributed/transport/buffer_pool.h"
+#include "distributed/transport/relay_frames.h"
 #include "distributed/transport/socket.h"
 #include "distributed/transport/wire.h"
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -16,6 +18,8 @@ namespace gossip::transport {
 inline constexpr std::uint32_t kWireVersion = 4;
 /// Returns kWireVersion and kStateVersion as one string, such as "2.17".
 std::string wireVersion();
+/// Returns the id of the process that greets with \p nonce and holds the member key \p key.
+ProcessId deriveProcessId(const std::string& key, std::uint64_t nonce);
 
 /// Sent on each connection, first as a greeting and then periodically to show that the connection is alive.
 struct KeepAlive {
@@ -42,15 +46,20 @@ struct MessageStart {
     std::uint64_t bodyBytes = 0;
 };
 /// Any frame that is not a piece of a message body.
-using ControlFrame = std::variant<KeepAlive, MemberListUpdate, AddressBook, MessageStart>;
+using ControlFrame = std::variant<KeepAlive, MemberListUpdate, AddressBook, MessageStart, RelayFrame>;
 
 /// One authenticated connection to another process. Splits outgoing messages into frames and reassembles incoming ones.
 class Connection {
 public:
     /// \param route  Routing id of the connection; see Socket::send().
-    Connection(Socket& socket, std::string route) : m_socket(socket), m_route(std::move(route)) {}
+    Connection(Socket& socket, std::string route);
+    /// Takes an outgoing frame and its owner, as Socket::send() does.
+    using FrameSink = std::function<bool(std::string_view, const std::shared_ptr<const std::string>&)>;
+    explicit Connection(FrameSink sink) : m_sink(std::move(sink)) {}
 
     void send(const ControlFrame& signal);
+    /// \param onReleased  Called once, on any thread, when the frame no longer takes memory.
+    void send(const ControlFrame& signal, std::function<void()> onReleased);
     void send(WireMessage message);
 
     /// Describes why a frame was rejected.
@@ -58,25 +67,27 @@ public:
         const char* reason;
         std::string version = {};  ///< Wire version of the peer, if a version mismatch is the reason.
     };
+    using Received = std::variant<std::monostate, ControlFrame, WireMessage, Rejection>;
     /// Processes one received frame.
     /// \param maxBodyBytes  A message with a larger body is rejected and its frames are discarded.
     /// \return The control frame or message that this frame completes, a rejection, or std::monostate if nothing is
     /// complete.
-    std::variant<std::monostate, ControlFrame, WireMessage, Rejection>
-    receiveFrame(std::string_view frame, std::size_t maxBodyBytes, const BufferPool& buffers);
+    Received receiveFrame(std::string_view frame, std::size_t maxBodyBytes, const BufferPool& buffers);
 
     std::string key;  ///< Public key of the peer, authenticated by the handshake.
     std::string host;
     int descriptor = -1;  ///< File descriptor of an accepted connection; -1 for an outgoing one.
     /// The peer's first KeepAlive. Before it arrives, only the lane is known, and only on the connecting side.
     KeepAlive peer;
+    std::uint64_t nonce = 0;                     ///< The nonce from which `peer.process` was derived.
+    std::map<ProcessId, std::string> neighbors;  ///< The nodes to which the peer offers to forward, with their keys.
+    std::uint64_t advertisedNeighbors = 0;  ///< Version of this process's own Neighbors that the peer was last sent.
     double openedS = steadyS();
     double lastReceivedS = openedS;
     bool isBroken = false;  ///< If true, nothing more is sent on this connection.
 
 private:
-    Socket& m_socket;
-    std::string m_route;
+    FrameSink m_sink;
     MessageStart m_incoming;              ///< The message being received; bodyBytes counts the bytes still missing.
     std::shared_ptr<std::string> m_body;  ///< Body received so far, or null if the body is being discarded.
 };

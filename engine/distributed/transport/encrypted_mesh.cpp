@@ -6,7 +6,6 @@
 #include <zmq.h>
 
 #include <algorithm>
-#include <cstring>
 #include <set>
 #include <thread>
 
@@ -15,13 +14,6 @@ namespace gossip::transport {
 namespace {
 
 constexpr const char* kWakeEndpoint = "inproc://bell";
-
-ProcessId deriveProcessId(const std::string& key, std::uint64_t nonce)
-{
-    ProcessId process = 0;
-    std::memcpy(&process, keyedHash(std::to_string(nonce), key).data(), sizeof process);
-    return process | 1U;
-}
 
 }  // namespace
 
@@ -75,6 +67,7 @@ Result<void> EncryptedMesh::listen(int port, const std::string& interface)
                      {place, zmq_strerror(zmq_errno())});
     }
     m_port = m_listener.port();
+    m_relay.isNode = true;
     if (m_beacon) {
         m_beacon->announce(m_self.key, m_port);
     }
@@ -105,6 +98,15 @@ bool EncryptedMesh::isOpen(const Connection& connection) const
 
 void EncryptedMesh::send(ProcessId to, Lane lane, WireMessage message)
 {
+    if (Connection* connection = directConnection(to, lane)) {
+        connection->send(std::move(message));
+    } else {
+        m_relay.send(to, lane, std::move(message));
+    }
+}
+
+Connection* EncryptedMesh::directConnection(ProcessId to, Lane lane)
+{
     Connection* oldest = nullptr;  // If both sides have connected to each other, all messages use the older connection.
     for (auto& [place, connection] : m_connections) {
         if (connection.peer.process == to && connection.peer.lane == lane && isOpen(connection) &&
@@ -112,9 +114,7 @@ void EncryptedMesh::send(ProcessId to, Lane lane, WireMessage message)
             oldest = &connection;
         }
     }
-    if (oldest != nullptr) {
-        oldest->send(std::move(message));
-    }
+    return oldest;
 }
 
 std::optional<PeerInfo> EncryptedMesh::peerInfoOf(const Connection& connection) const
@@ -127,7 +127,7 @@ std::optional<PeerInfo> EncryptedMesh::peerInfoOf(const Connection& connection) 
                     connection.peer.port != 0 && member->roles.worker, connection.host};
 }
 
-std::map<ProcessId, PeerInfo> EncryptedMesh::connectedPeers() const
+std::map<ProcessId, PeerInfo> EncryptedMesh::directPeers() const
 {
     std::map<ProcessId, PeerInfo> found;
     std::set<ProcessId> inBulk;
@@ -207,7 +207,9 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
             }
         }
         auto taken = connection.receiveFrame(frames.back().bytes(), maxBodyBytes, m_buffers);
-        if (const auto* signal = std::get_if<ControlFrame>(&taken)) {
+        if (auto* relayed = std::get_if<RelayFrame>(std::get_if<ControlFrame>(&taken))) {
+            handleRelayFrame(connection, std::move(*relayed), arrivals);
+        } else if (const auto* signal = std::get_if<ControlFrame>(&taken)) {
             handleControlFrame(connection, *signal);
         } else if (const auto* refusal = std::get_if<Connection::Rejection>(&taken)) {
             ++refused[refusal->reason];
@@ -273,6 +275,7 @@ void EncryptedMesh::handleGreeting(Connection& connection, const KeepAlive& keep
     const Lane lane = connection.descriptor < 0 ? connection.peer.lane : keepAlive.lane;
     connection.peer = keepAlive;
     connection.peer.lane = lane;
+    connection.nonce = keepAlive.process;
     connection.peer.process = deriveProcessId(connection.key, keepAlive.process);
     m_handshakeFailures.discount(keepAlive.failedKeyAttempts);
     if (lane == Lane::control && peerInfoOf(connection)) {
@@ -326,6 +329,7 @@ void EncryptedMesh::runMaintenance()
         return;
     }
     m_lastMaintenanceS = nowS;
+    maintainRelay(nowS, nowS - m_lastKeepAliveS >= kHeartbeatS);
     if (nowS - m_lastKeepAliveS >= kHeartbeatS) {
         m_lastKeepAliveS = nowS;
         refused["unreadable"] += m_handshakeFailures.takeCount();

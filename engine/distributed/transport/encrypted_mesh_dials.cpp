@@ -152,6 +152,7 @@ void EncryptedMesh::disconnect(DialTarget& dial)
 
 void EncryptedMesh::close()
 {
+    m_relay.close();
     m_connections.clear();
     m_dialTargets.clear();
     m_beacon.reset();

@@ -52,6 +52,7 @@ class Switch(threading.Thread):
         super().__init__(daemon=True)
         self.delay, self.loss, self.mbps = 0.0, 0.0, float("inf")
         self.cuts = set()  # (from, to)
+        self.behind_nat = set()  # These PCs can open TCP connections but receive no requests for one.
         self.capture = None  # Set this to a list to record every packet.
         self.ports, self.holders, self.is_on = {}, {}, True
 
@@ -71,6 +72,9 @@ class Switch(threading.Thread):
             self.ports = {**self.ports, number: (name, tap)}
         return ["nsenter", "-t", str(self.holders[name].pid), "-n"]
 
+    def address(self, name):
+        return f"10.9.0.{list(self.holders).index(name) + 1}"
+
     def run(self):
         chance, due, free, count = random.Random(1), [], {}, 0
 
@@ -87,7 +91,10 @@ class Switch(threading.Thread):
                 if self.capture is not None:
                     self.capture.append(packet)
                 left = chance.random() >= self.loss and served((tap, "up"), time.monotonic(), packet)
+                is_syn = packet[12:15] == b"\x08\x00\x45" and packet[23] == 6 and packet[47] & 0x12 == 0x02  # TCP over IPv4
                 for name, to in [ports[packet[5]]] if packet[0] == 2 and packet[5] in ports else ports.values():
+                    if is_syn and name in self.behind_nat:
+                        continue
                     if left and to != tap and (names[tap], name) not in self.cuts and (at := served(to, left + self.delay, packet)):
                         heapq.heappush(due, (at, count := count + 1, to, packet))
             while due and due[0][0] <= time.monotonic():
