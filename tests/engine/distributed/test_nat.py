@@ -10,7 +10,7 @@ from test_pcs import LEARNING, above, needs_lines
 
 @needs_lines
 class Nat(unittest.TestCase):
-    def cluster(self, c):
+    def start_nodes(self, c):
         """Starts A, which all can reach, and B and C behind NAT."""
         c.switch.behind_nat, c.switch.delay = {"B", "C", "owner"}, 0.005
         c.node("A", finding=["--no-beacon"])
@@ -20,7 +20,7 @@ class Nat(unittest.TestCase):
 
     def test_two_sites_train_together_through_a_node_outside_the_run(self):
         with Cluster("ABC", lines=True, nodes=False) as c:
-            self.cluster(c)
+            self.start_nodes(c)
             c.start(LEARNING, "workers.count=2", 'nodes.hosts={"B": [0], "C": [1]}', 'workers.groups={"B": [0], "C": [1]}',
                     'dataset.partition={"kind": "groups", "classes": {"B": [0, 1, 2, 3, 4], "C": [5, 6, 7, 8, 9]}}')
             self.assertRegex(c.control("status"), r"\nA .* 10\.9\.0\.\d+ .*\nB .* via A .*\nC .* via A ")
@@ -35,17 +35,17 @@ class Nat(unittest.TestCase):
 
     def test_the_relay_may_restart_and_direct_connections_take_over(self):
         with Cluster("ABC", lines=True, nodes=False) as c:
-            self.cluster(c)
+            self.start_nodes(c)
             c.start(LEARNING, "workers.count=2", 'nodes.hosts={"B": [0], "C": [1]}')
             c.alive("B", 2)
             c.kill("A")
             c.alive("B", 1)
-            c.node("A", f"--port={c.ports['A']}", finding=["--no-beacon"])
+            c.launch("A", "A", "node", "--join=A.member", f"--port={c.ports['A']}", "--no-beacon")
             c.observe()
             c.alive("B", 2)
             c.alive("seen", 2)
             c.switch.behind_nat = set()
-            until(lambda: not any(pc["relay"] for pc in c.status().values()), "direct connections")
+            until(lambda: all(pc["host"] for pc in c.status().values()), "direct connections")
             self.assertAlmostEqual(c.finish()["sum_weights"]["living"], 1, 12)
 
 
