@@ -25,7 +25,7 @@ packages=(
     libdnnl-dev libtbb-dev nlohmann-json3-dev libcli11-dev libeigen3-dev
     libonnx-dev libprotobuf-dev protobuf-compiler zlib1g-dev libarchive-dev libxlsxwriter-dev
     libzip-dev libpng-dev libutf8proc-dev libfmt-dev libspdlog-dev libgsl-dev
-    libzmq3-dev libczmq-dev libsodium-dev               # several PCs
+    libzmq3-dev libsodium-dev                           # several PCs
     dataset-fashion-mnist fonts-noto-cjk
 )
 

@@ -7,6 +7,7 @@
 
 #include <gossip/core/format.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 
@@ -33,13 +34,17 @@ int withConnectedAgent(const NodeAgentOptions& options, const std::function<Resu
 
 std::string pcTable(const ClusterStatus& status)
 {
-    std::string text =
-        "PC               State             Address          Workers     Memory  Exchanges  Measuring  Refused\n";
+    int addressWidth = 16;  // Enough for IPv4.
+    for (const PcStatus& pc : status.pcs) {
+        addressWidth = std::max(addressWidth, int(pc.host.size()) + 1);
+    }
+    std::string text = "PC               State             " + padded("Address", addressWidth) +
+                       " Workers     Memory  Exchanges  Measuring  Refused\n";
     std::string problems;
     for (const PcStatus& pc : status.pcs) {
         const PcMetrics& metrics = pc.metrics;
-        text += padded(pc.name, 16) + " " + padded(pcStateLabel(metrics.state).str(), 18) + padded(pc.host, 16) +
-                padded(formatCount(pc.workers.size()), 8, true);
+        text += padded(pc.name, 16) + " " + padded(pcStateLabel(metrics.state).str(), 18) +
+                padded(pc.host, addressWidth) + padded(formatCount(pc.workers.size()), 8, true);
         for (const std::uint64_t amount : {metrics.residentBytes, metrics.exchangeBytes, metrics.measuringBytes}) {
             text += padded(pc.heardAgoS ? formatBytes(double(amount)) : "-", 11, true);
         }

@@ -36,6 +36,9 @@ endfunction()
 install_manual(gossiplab-cli command)
 install(FILES ${desktop}/gossiplab-cli.bash RENAME gossiplab-cli
     DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions COMPONENT command)
+# The service is installed but not enabled, because it needs an invitation first.
+install(FILES ${desktop}/gossiplab-node.service DESTINATION lib/systemd/system COMPONENT command)
+install(FILES ${desktop}/gossiplab.sysusers RENAME gossiplab.conf DESTINATION lib/sysusers.d COMPONENT command)
 releases_as(debian releases)
 file(WRITE ${made}/changelog "${releases}")
 install_compressed(${made}/changelog ${CMAKE_INSTALL_DATADIR}/doc/gossiplab command)

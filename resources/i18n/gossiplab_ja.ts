@@ -5419,8 +5419,8 @@
         <translation>招待ファイル %1 を読めません。ファイルがあるか、このユーザーのものかを確かめてください。</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is no address; allowed: HOST or HOST:PORT, such as 192.168.1.20:47800</source>
-        <translation>「%1」はアドレスではありません。192.168.1.20:47800 のように、HOST か HOST:PORT の形で指定してください</translation>
+        <source>&quot;%1&quot; is no address; allowed: HOST or HOST:PORT, such as 192.168.1.20:47800 or [fd00::20]:47800</source>
+        <translation>「%1」はアドレスではありません。192.168.1.20:47800 や [fd00::20]:47800 のように、HOST か HOST:PORT の形で指定してください</translation>
     </message>
     <message>
         <source>%1 is not the folder of a cluster&apos;s owner: it has no readable owner.key.</source>
@@ -5445,6 +5445,10 @@
     <message>
         <source>This system&apos;s ZeroMQ cannot encrypt (CURVE), so no other PC is spoken to.</source>
         <translation>このシステムの ZeroMQ は暗号化（CURVE）に対応していないため、ほかのPCとは通信しません。</translation>
+    </message>
+    <message>
+        <source>The network interface %1 is not up or has no address. It is used as soon as it has one. If that does not happen, check its name with: ip address</source>
+        <translation>ネットワークインターフェース %1 は、停止しているか、アドレスがありません。アドレスが付き次第、使用します。いつまでも変わらない場合は、ip address コマンドで名前を確認してください。</translation>
     </message>
     <message>
         <source>Cannot listen on %1: %2. A second node on the same PC needs another --port.</source>

@@ -27,10 +27,10 @@ CONFINED = [
     (r"#include <onnx", r"engine/model_io/", ("engine/nn/a.h", "#include <onnx/onnx_pb.h>"), "ONNX belongs to model_io"),
     (r"#include <Eigen", r"engine/topology/", ("engine/nn/a.h", "#include <Eigen/Core>"), "Eigen belongs to topology"),
     (r"#include <spdlog/", r"engine/run_store/run_log\.cpp", ("engine/run/a.h", "#include <spdlog/spdlog.h>"), "log through RunLog"),
-    (r"#include <(c?zmq|sodium)", r"engine/distributed/transport/", ("engine/run/a.h", "#include <zmq.h>"),
+    (r"#include <(zmq|sodium|sys/socket\.h|netinet/|arpa/|netdb\.h)", r"engine/distributed/transport/", ("engine/run/a.h", "#include <zmq.h>"),
      "only the transport can send anything"),
-    (r"#include <(Qt(Network|WebSockets|WebEngine)|QNetwork|Q(Tcp|Udp|Ssl|Web)(Socket|Server)|QHost|sys/socket\.h|netinet/|arpa/"
-     r"|netdb\.h|curl/|boost/asio)", r"$", ("ui/help/a.h", "#include <QTcpSocket>"), "only the transport can send anything"),
+    (r"#include <(Qt(Network|WebSockets|WebEngine)|QNetwork|Q(Tcp|Udp|Ssl|Web)(Socket|Server)|QHost"
+     r"|curl/|boost/asio)", r"$", ("ui/help/a.h", "#include <QTcpSocket>"), "only the transport can send anything"),
     (r'#include ("|<gossip/)data/', r"(?!engine/distributed/transport/)",
      ("engine/distributed/transport/a.h", "#include <gossip/data/dataset.h>"), "the transport must not see a user's data"),
     (r"std::\w*mutex|std::(scoped_lock|lock_guard|unique_lock|condition_variable)|Q(Mutex|ReadWriteLock|WaitCondition)",

@@ -63,10 +63,11 @@ QString webPage(const Manual& manual, const QString& file)
 const QStringList& Manual::files()
 {
     static const QStringList names = {
-        QStringLiteral("index.html"), QStringLiteral("window.html"),      QStringLiteral("own-data.html"),
-        QStringLiteral("study.html"), QStringLiteral("several-pcs.html"), QStringLiteral("trouble.html"),
-        QStringLiteral("terms.html"), QStringLiteral("protocols.html"),   QStringLiteral("settings.html"),
-        QStringLiteral("files.html"), QStringLiteral("commands.html"),    QStringLiteral("controls.html")};
+        QStringLiteral("index.html"),    QStringLiteral("window.html"),      QStringLiteral("own-data.html"),
+        QStringLiteral("study.html"),    QStringLiteral("several-pcs.html"), QStringLiteral("it-guide.html"),
+        QStringLiteral("trouble.html"),  QStringLiteral("terms.html"),       QStringLiteral("protocols.html"),
+        QStringLiteral("settings.html"), QStringLiteral("files.html"),       QStringLiteral("commands.html"),
+        QStringLiteral("controls.html")};
     return names;
 }
 

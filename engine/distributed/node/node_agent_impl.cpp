@@ -31,7 +31,7 @@ void sanitizeRemote(LocalizedText& message)
 
 void sanitizeRemote(PcMetrics& metrics)
 {
-    constexpr std::size_t kMaxKinds = 16;
+    constexpr std::size_t kMaxKinds = 32;
     sanitizeRemote(metrics.problem);
     for (const auto& [why, count] : std::exchange(metrics.refused, {})) {
         if (std::string reason = why; metrics.refused.size() < kMaxKinds) {
@@ -126,12 +126,15 @@ void NodeAgent::Impl::sendHeartbeats()
     m_members = m_mesh->memberList().members;
     m_incompatibleVersions = m_mesh->incompatibleVersions;
     m_rejectingAddresses = m_mesh->rejectingAddresses();
+    m_unavailableInterface = m_mesh->unavailableInterface();
     m_ownHeartbeat.metrics.residentBytes = platform::processUsage().residentBytes;
     m_ownHeartbeat.metrics.refused = m_mesh->refused;
     std::erase_if(m_ownHeartbeat.metrics.refused, [](const auto& each) { return each.second == 0; });
     m_ownHeartbeat.logDigest = m_commandLog ? m_commandLog->digest() : 0;
     if (m_session) {
         m_session->fillHeartbeat(m_ownHeartbeat);
+        // A member's node and two observers may each wait for all local models, a server's and a few pushes.
+        m_mesh->maxQueuedBodies = 3 * (m_session->share().workers.size() + 3);
         (void)pcs();  // The session stores the result for the run folder.
     }
     for (const auto& [process, contact] : m_peers) {
@@ -177,11 +180,22 @@ RejectReason NodeAgent::Impl::handleMessage(const transport::PeerInfo& from, con
     } else if (std::holds_alternative<DuplicateNode>(envelope->payload)) {
         m_duplicateWarningUntilS = steadyS() + spec().silentS;
     } else if (m_session && isNewest(envelope->run)) {
-        return m_session->handleMessage(from, envelope->payload, wireMessage.body);
+        return admitToSession(from) ? m_session->handleMessage(from, envelope->payload, wireMessage.body) : "too-many";
     } else if (!isNewest(envelope->run) && std::holds_alternative<ChannelMessage>(envelope->payload)) {
         return "other-scenario";
     }
     return nullptr;
+}
+
+/// A session keeps an account for every node process that it has met, and a member can invent any number of them.
+bool NodeAgent::Impl::admitToSession(const transport::PeerInfo& from)
+{
+    constexpr std::size_t kMaxProcessesPerMember = 1000;
+    std::set<ProcessId>& known = m_sessionProcesses[from.name];
+    if (from.isNode && known.size() < kMaxProcessesPerMember) {
+        known.insert(from.process);
+    }
+    return !from.isNode || known.contains(from.process);
 }
 
 void NodeAgent::Impl::handleHeartbeat(const ReceivedHeartbeat& other)
@@ -258,6 +272,7 @@ void NodeAgent::Impl::replaceRunIfNewer(const CommandLogPtr& runLog)
     }
     m_commandLog = runLog;
     m_entriesSent = 0;
+    m_sessionProcesses.clear();
     m_ownHeartbeat = {{}, runLog->manifest.serial};
     m_ownHeartbeat.metrics.state = PcState::preparing;
     requestHeartbeat();
@@ -318,6 +333,12 @@ ClusterStatus NodeAgent::Impl::status() const
             {GOSSIP_TEXT(
                  "No PC that answers is in the run any more. Start their nodes with --resume, or end the recording."),
              {}});
+    }
+    if (!m_unavailableInterface.empty()) {
+        status.problems.push_back(
+            {GOSSIP_TEXT("The network interface %1 is not up or has no address. It is used as soon as "
+                         "it has one. If that does not happen, check its name with: ip address"),
+             {m_unavailableInterface}});
     }
     if (!m_rejectingAddresses.ofMembers.empty()) {
         status.problems.push_back(

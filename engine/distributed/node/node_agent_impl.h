@@ -6,6 +6,7 @@
 
 #include <gossip/distributed/node_agent.h>
 
+#include <set>
 #include <thread>
 
 namespace gossip {
@@ -63,6 +64,7 @@ private:
                                             const distributed::RunManifest& manifest) GOSSIP_REQUIRES(m_mutex);
     distributed::RejectReason handlePayload(const distributed::LogEntries& entries) GOSSIP_REQUIRES(m_mutex);
     void replaceRunIfNewer(const CommandLogPtr& runLog) GOSSIP_REQUIRES(m_mutex);
+    bool admitToSession(const transport::PeerInfo& from) GOSSIP_REQUIRES(m_mutex);
     void sendHeartbeats() GOSSIP_REQUIRES(m_mutex);
     void bringUpToDate(const ReceivedHeartbeat& other) GOSSIP_REQUIRES(m_mutex);
     void send(transport::ProcessId to, const CommandLogPtr& about, distributed::Payload payload);
@@ -91,9 +93,12 @@ private:
     std::vector<transport::Member> m_members GOSSIP_GUARDED_BY(m_mutex);
     std::map<std::string, std::string> m_incompatibleVersions GOSSIP_GUARDED_BY(m_mutex);
     transport::EncryptedMesh::RejectingAddresses m_rejectingAddresses GOSSIP_GUARDED_BY(m_mutex);
+    std::string m_unavailableInterface GOSSIP_GUARDED_BY(m_mutex);
     std::map<transport::ProcessId, transport::PeerInfo> m_peers GOSSIP_GUARDED_BY(m_mutex);
     /// By member name: the one process that is accepted as that member's node.
     std::map<std::string, ReceivedHeartbeat> m_nodes GOSSIP_GUARDED_BY(m_mutex);
+    /// By member name: the node processes that have sent messages to m_session.
+    std::map<std::string, std::set<transport::ProcessId>> m_sessionProcesses GOSSIP_GUARDED_BY(m_mutex);
     distributed::Heartbeat m_ownHeartbeat GOSSIP_GUARDED_BY(m_mutex);
     double m_lastHeartbeatS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     double m_duplicateWarningUntilS GOSSIP_GUARDED_BY(m_mutex) = 0.0;

@@ -40,6 +40,9 @@ void SnapshotCollector::recordCut(std::uint64_t number, WeightBalance balance, b
 
 void SnapshotCollector::answerRequest(ProcessId to, const SnapshotRequest& request)
 {
+    if (m_answered.size() > std::size_t{4} * kMaxMembers) {  // Observers come and go without limit.
+        std::erase_if(m_answered, [](const auto& each) { return each.second.lastBody.expired(); });
+    }
     AnsweredRequest& answered = m_answered[to];
     const auto send = [&](int node, MessageBody body) {
         answered.lastBody = body;

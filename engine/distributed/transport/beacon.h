@@ -1,30 +1,38 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <memory>
+#include "distributed/transport/address.h"
+
+#include <array>
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
 
 namespace gossip::transport {
 
-/// Node discovery on the local network. Twice a second a node broadcasts its port and a tag that can only be
-/// interpreted with the member list. A broadcast is not trusted: it merely suggests an address to connect to.
+/// Node discovery on the local network, by IPv4 broadcast and IPv6 multicast. A node announces its port and a tag that
+/// can only be interpreted with the member list. An announcement is not trusted: it merely suggests an address to
+/// connect to. Nothing here depends on the network being up when the object is made.
 /// Threading: one thread at a time.
 class Beacon {
 public:
-    /// \param interface  Network interface to use; if empty, the first one that can broadcast. If no interface can,
-    /// nothing is sent or received.
-    explicit Beacon(const std::string& interface);
+    Beacon();
     ~Beacon();
-    /// Starts broadcasting that the member with public key \p key listens on \p port.
-    void announce(const std::string& key, int port);
-    /// Returns the address and key of each member in \p keys whose broadcast has arrived since the last call.
+    Beacon(const Beacon&) = delete;
+    Beacon& operator=(const Beacon&) = delete;
+
+    /// Announces once that the member with public key \p key listens on \p port.
+    void announce(const std::string& key, int port) const;
+    /// Returns the address and key of each member in \p keys whose announcement has arrived since the last call. A
+    /// member that is heard over IPv4 is not also reported with its IPv6 address.
     std::vector<std::pair<std::string, std::string>> takeDiscovered(const std::vector<std::string>& keys);
 
+    std::vector<LocalAddress> addresses;  ///< Announcements are sent and heard on the interfaces of these.
+
 private:
-    struct Actor;
-    std::unique_ptr<Actor> m_actor;
+    std::array<int, 2> m_receivers;  ///< UDP sockets for IPv6 and IPv4; -1 if the system refuses one.
+    std::map<std::string, double> m_heardOverIpv4UntilS;  ///< By key.
 };
 
 }  // namespace gossip::transport

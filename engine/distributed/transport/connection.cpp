@@ -46,13 +46,22 @@ std::string wireVersion()
 
 void Connection::send(const ControlFrame& signal)
 {
-    isBroken = isBroken || !m_socket.send(m_route, versionPrefix() + toBytes(signal));
+    if (!isBroken && sendBudget.isExceeded()) {
+        hasExceededSendBudget = true;
+        isBroken = true;
+    }
+    if (!isBroken) {
+        const auto frame =
+            sendBudget.chargeFrame(std::make_shared<const std::string>(versionPrefix() + toBytes(signal)));
+        isBroken = !m_socket.send(m_route, *frame, frame);
+    }
 }
 
 void Connection::send(WireMessage message)
 {
     const std::string_view body = message.body ? *message.body : std::string_view();
     send(MessageStart{std::move(message.header), body.size()});
+    message.body = message.body ? sendBudget.chargeBody(message.body) : nullptr;
     for (std::size_t first = 0; first < body.size() && !isBroken; first += kFrameBytes) {
         isBroken = !m_socket.send(m_route, body.substr(first, kFrameBytes), message.body);
     }
@@ -97,12 +106,19 @@ Connection::receiveFrame(std::string_view frame, std::size_t maxBodyBytes, const
         return WireMessage{std::move(m_incoming.header)};
     }
     if (m_incoming.bodyBytes > maxBodyBytes) {
+        discardMessage();
         return Rejection{"oversized"};
     }
     m_body = buffers.acquire();
     m_body->clear();
     m_body->reserve(m_incoming.bodyBytes);
     return {};
+}
+
+void Connection::discardMessage()
+{
+    std::string().swap(m_incoming.header);
+    m_body.reset();
 }
 
 }  // namespace gossip::transport

@@ -2,7 +2,9 @@
 #pragma once
 
 #include "distributed/transport/buffer_pool.h"
+#include "distributed/transport/send_budget.h"
 #include "distributed/transport/socket.h"
+#include "distributed/transport/tcp_connection.h"
 #include "distributed/transport/wire.h"
 
 #include <map>
@@ -65,8 +67,18 @@ public:
     std::variant<std::monostate, ControlFrame, WireMessage, Rejection>
     receiveFrame(std::string_view frame, std::size_t maxBodyBytes, const BufferPool& buffers);
 
+    [[nodiscard]] bool isReceivingBody() const { return m_body != nullptr; }
+    /// Frees the message that is being received, and ignores the rest of it.
+    void discardMessage();
+
     std::string key;  ///< Public key of the peer, authenticated by the handshake.
     std::string host;
+    bool isAccepted = false;  ///< False for an outgoing connection.
+    TcpConnection tcp;        ///< Set once the connection is established.
+    bool wasEstablished = false;
+    std::uint64_t deliveredBytes = 0;  ///< The sum of Frame::wireBytes() of the frames received.
+    SendBudget sendBudget;             ///< Sending beyond it breaks the connection.
+    bool hasExceededSendBudget = false;
     int descriptor = -1;  ///< File descriptor of an accepted connection; -1 for an outgoing one.
     /// The peer's first KeepAlive. Before it arrives, only the lane is known, and only on the connecting side.
     KeepAlive peer;

@@ -56,29 +56,44 @@ Result<std::unique_ptr<EncryptedMesh>> EncryptedMesh::open(const MeshOptions& op
         mesh->m_dialTargets[*address].nextAttemptS = steadyS() + std::min(staggerS, 2.0);
     }
     if (options.beacon) {
-        mesh->m_beacon.emplace(options.interface);
+        mesh->m_beacon.emplace();
     }
-    GOSSIP_TRY(options.port ? mesh->listen(*options.port, options.interface) : Result<void>());
+    mesh->m_interface = options.interface;
+    GOSSIP_TRY(options.port ? mesh->listen(*options.port) : Result<void>());
+    mesh->followLocalAddresses();
     return mesh;
 }
 
-Result<void> EncryptedMesh::listen(int port, const std::string& interface)
+Result<void> EncryptedMesh::listen(int port)
 {
     m_listener.configureForNetwork();
     m_listener.setOption(ZMQ_CURVE_SERVER, 1);
     m_listener.setOption(ZMQ_CURVE_SECRETKEY, m_file.secret);
     m_listener.setOption(ZMQ_ZAP_DOMAIN, "gossiplab");
     m_listener.setOption(ZMQ_ROUTER_MANDATORY, 1);
-    const std::string place = (interface.empty() ? "*" : interface) + ":" + (port == 0 ? "*" : std::to_string(port));
-    if (!m_authenticator.bind("inproc://zeromq.zap.01") || !m_listener.bind("tcp://" + place)) {
-        return error(GOSSIP_TEXT("Cannot listen on %1: %2. A second node on the same PC needs another --port."),
-                     {place, zmq_strerror(zmq_errno())});
-    }
-    m_port = m_listener.port();
-    if (m_beacon) {
-        m_beacon->announce(m_self.key, m_port);
-    }
+    // Otherwise ZeroMQ would keep a second connection with the same routing id, and its frames, unread forever.
+    m_listener.setOption(ZMQ_ROUTER_HANDOVER, 1);
+    m_authenticator.bind("inproc://zeromq.zap.01");
+    const Result<int> opened = m_listeningPort.open(port, !m_interface.empty());
+    GOSSIP_TRY(opened);
+    m_port = *opened;
     return {};
+}
+
+/// The network may come up after this process has started, and its addresses may change.
+void EncryptedMesh::followLocalAddresses()
+{
+    const std::vector<LocalAddress> current = localAddresses(m_interface);
+    m_unavailableInterface = current.empty() ? m_interface : "";
+    if (m_port != 0) {
+        m_listeningPort.update(current);
+    }
+    if (m_beacon) {
+        m_beacon->addresses = current;
+        if (m_port != 0) {
+            m_beacon->announce(m_self.key, m_port);
+        }
+    }
 }
 
 void EncryptedMesh::wake()
@@ -191,14 +206,23 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
         handleSocketEvent(socket, *event);
     }
     if (&socket == &m_listener) {
-        m_handshakeFailures.finishEvents();
+        m_handshakeFailures.finishEvents(m_accepted.countAnonymous());
+        m_accepted.evictExcess(refused);
     }
-    for (int left = kMaxFramesPerCall; left > 0; --left) {
+    std::uint64_t bytes = 0;
+    for (int left = kMaxFramesPerCall; left > 0 && bytes < kMaxUndeliveredBytes; --left) {
         const std::vector<Frame> frames = socket.receive();
         if (frames.empty()) {
             return;
         }
         Connection& connection = connectionFor(socket, frames);
+        bytes += frames.back().wireBytes();
+        connection.deliveredBytes += frames.back().wireBytes();
+        if (frames.size() > (connection.isAccepted ? 2U : 1U)) {  // A ROUTER socket puts the routing id first.
+            connection.isBroken = true;
+            ++refused["malformed"];
+            continue;
+        }
         // On a saturated link keep-alives are delayed, so bulk data also count as a sign of life.
         for (auto& [place, other] : m_connections) {
             if (other.peer.process == connection.peer.process && other.peer.lane < connection.peer.lane &&
@@ -233,14 +257,18 @@ Connection& EncryptedMesh::connectionFor(Socket& socket, const std::vector<Frame
         return known->second;
     }
     // A connecting peer may choose its routing id, including one that another peer used before.
-    m_connections.erase({&socket, route});
+    if (const auto replaced = m_connections.extract({&socket, route})) {
+        m_accepted.shutDown(replaced.mapped().descriptor);
+    }
     Connection& connection = m_connections.try_emplace({&socket, route}, socket, route).first->second;
     connection.key = key;
-    connection.host = frames.back().property("Peer-Address");
+    connection.host = canonicalIp(frames.back().property("Peer-Address"));
+    connection.isAccepted = true;
+    connection.sendBudget = m_sendBudgets[key];
     sendKeepAlive(connection);
     // The descriptor of a closed connection may have been reused.
     connection.descriptor = connection.isBroken ? -1 : frames.back().descriptor();
-    m_handshakeFailures.markAuthenticated(connection.descriptor);
+    connection.tcp = m_accepted.identify(connection.descriptor);
     return connection;
 }
 
@@ -260,9 +288,11 @@ void EncryptedMesh::handleControlFrame(Connection& connection, const ControlFram
             ++refused["malformed"];
         }
     } else if (const auto from = peerInfoOf(connection); from && (from->isNode || from->roles.controller)) {
+        int left = 4 * kMaxMembers;  // A huge address book must not keep this thread from its other work.
         for (const auto& [address, key] : std::get<AddressBook>(signal).keyByAddress) {
-            const bool isLoopback = address.starts_with("127.") && address.find(':') != std::string::npos;
-            addAddress(isLoopback ? connection.host + address.substr(address.find(':')) : address, key);
+            if (left-- > 0) {
+                addAddress(translatePassedAddress(address, connection.host), key);
+            }
         }
     }
 }
@@ -270,7 +300,7 @@ void EncryptedMesh::handleControlFrame(Connection& connection, const ControlFram
 void EncryptedMesh::handleGreeting(Connection& connection, const KeepAlive& keepAlive)
 {
     // The connecting side determines the lane.
-    const Lane lane = connection.descriptor < 0 ? connection.peer.lane : keepAlive.lane;
+    const Lane lane = connection.isAccepted ? keepAlive.lane : connection.peer.lane;
     connection.peer = keepAlive;
     connection.peer.lane = lane;
     connection.peer.process = deriveProcessId(connection.key, keepAlive.process);
@@ -284,6 +314,13 @@ void EncryptedMesh::handleGreeting(Connection& connection, const KeepAlive& keep
 void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event)
 {
     const bool isListener = &socket == &m_listener;
+    if (isListener) {
+        m_accepted.recordEvent(event);
+    } else if (event.kind == ZMQ_EVENT_CONNECTED) {
+        Connection& connection = m_connections.at({&socket, {}});
+        connection.tcp = TcpConnection(event.value);
+        connection.wasEstablished = true;
+    }
     // After a frame that it cannot decrypt, libzmq may stop reading a connection while keeping it open and writing to
     // it. It does not report which connection is affected.
     if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
@@ -294,14 +331,16 @@ void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event
     } else if (isListener || event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
         m_handshakeFailures.recordEvent(event);
     }
-    if (event.kind == ZMQ_EVENT_DISCONNECTED || (event.kind == ZMQ_EVENT_CLOSED && !isListener)) {
+    // If a descriptor is accepted again, its previous connection has ended, even if ZeroMQ has not reported that.
+    if (event.kind == ZMQ_EVENT_DISCONNECTED || event.kind == ZMQ_EVENT_ACCEPTED ||
+        (event.kind == ZMQ_EVENT_CLOSED && !isListener)) {
         for (auto& [place, connection] : m_connections) {
             if (place.first == &socket && (!isListener || connection.descriptor == event.value)) {
                 connection.isBroken = true;
                 connection.descriptor = -1;
+                m_lastMaintenanceS = 0.0;
             }
         }
-        m_lastMaintenanceS = 0.0;
     }
     if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH || event.kind == ZMQ_EVENT_DISCONNECTED) {
         for (auto& [address, dial] : m_dialTargets) {
@@ -331,7 +370,9 @@ void EncryptedMesh::runMaintenance()
         refused["unreadable"] += m_handshakeFailures.takeCount();
         reloadMemberFile();
         sendKeepAlives();
+        followLocalAddresses();
     }
+    enforceLimits();
     updateDialTargets();
     std::erase_if(m_connections, [&](const auto& each) {
         return each.first.first == &m_listener && each.second.isBroken && nowS - each.second.lastReceivedS > silentS;
@@ -353,9 +394,6 @@ void EncryptedMesh::sendKeepAlives()
         // After a network partition TCP retries at growing intervals, so opening a new connection is faster.
         connection.isBroken = isNotAdmitted || !isOpen(connection) ||
                               (connection.peer.process != 0 && !heard.contains(connection.peer.process));
-        if (connection.isBroken && connection.descriptor >= 0) {
-            shutDownConnection(std::exchange(connection.descriptor, -1));
-        }
         sendKeepAlive(connection);
         if (known.keyByAddress != m_advertisedAddresses && connection.peer.lane == Lane::control &&
             peerInfoOf(connection)) {

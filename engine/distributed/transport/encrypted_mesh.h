@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "distributed/transport/accepted_connections.h"
 #include "distributed/transport/beacon.h"
 #include "distributed/transport/connection.h"
 #include "distributed/transport/handshake_failures.h"
+#include "distributed/transport/listening_port.h"
 #include "distributed/transport/member_list.h"
 
 #include <gossip/core/mutex.h>
@@ -25,7 +27,7 @@ struct MeshOptions {
     std::optional<int> port = {};
     std::vector<std::string> peers = {};
     bool beacon = false;
-    std::string interface = {};  ///< Network interface, or empty for all.
+    std::string interface = {};  ///< Network interface, or empty for all. It need not be up yet.
 };
 
 /// The Wire between PCs: ZeroMQ with CURVE encryption over TCP, with every process connected to every node. A node
@@ -63,10 +65,17 @@ public:
         std::vector<std::string> ofOthers;  ///< Processes without a key from the list: strangers and revoked members.
     };
     [[nodiscard]] RejectingAddresses rejectingAddresses() const;
+    /// Returns MeshOptions::interface while that interface has no address, and otherwise an empty string.
+    [[nodiscard]] const std::string& unavailableInterface() const { return m_unavailableInterface; }
 
+    /// A member's node, window and commands need two connections each, and more if they connect both ways at once.
+    static constexpr std::size_t kMaxConnectionsPerMember = 32;
+    /// What ZeroMQ may hold of one member's data. A full queue of body frames and one frame of the largest size fit.
+    static constexpr std::uint64_t kMaxUndeliveredBytes = 4 * Socket::kMaxFrameBytes;
     static constexpr double kHeartbeatS = 0.5;
-    double silentS = 2.0;          ///< A control connection counts as lost after this many seconds of silence.
-    std::size_t maxBodyBytes = 0;  ///< Messages with a larger body are rejected.
+    double silentS = 2.0;             ///< A control connection counts as lost after this many seconds of silence.
+    std::size_t maxBodyBytes = 0;     ///< Messages with a larger body are rejected.
+    std::size_t maxQueuedBodies = 8;  ///< SendBudget::maxBodies for each member.
     std::map<std::string, std::uint64_t> refused;  ///< Number of rejected connections and messages, by reason.
     /// The wireVersion() of each member that uses a different one, until it connects successfully.
     std::map<std::string, std::string> incompatibleVersions;
@@ -81,8 +90,9 @@ private:
         bool isRejecting = false;             ///< The address does not admit this member.
         bool isSelf = false;  ///< The address is this process's own; all PCs may be given the same address list.
         double nextAttemptS = 0.0;
-        std::string ipAddress;  ///< IPv4 address of the host, or empty if unknown.
-        std::future<std::string> pendingLookup;
+        std::vector<std::string> ipAddresses;  ///< Of the host; empty if unknown.
+        std::size_t failedConnects = 0;        ///< Selects one of ipAddresses, so that all are tried in turn.
+        std::future<std::vector<std::string>> pendingLookup;
         double nextLookupS = 0.0;
         double lastAdvertisedS = 0.0;  ///< When the address was last advertised.
         std::array<std::unique_ptr<Socket>, 2> lanes;
@@ -90,7 +100,8 @@ private:
     using ConnectionKey = std::pair<Socket*, std::string>;  ///< Socket and routing id.
 
     EncryptedMesh(MemberFile file, std::string path);
-    Result<void> listen(int port, const std::string& interface);
+    Result<void> listen(int port);
+    void followLocalAddresses();
     void answerHandshakes();
     void readSocket(Socket& socket, std::vector<ReceivedMessage>& arrivals);
     Connection& connectionFor(Socket& socket, const std::vector<Frame>& frames);
@@ -99,6 +110,7 @@ private:
     void handleSocketEvent(Socket& socket, const Socket::Event& event);
     void sendKeepAlive(Connection& connection, std::uint32_t failedKeyAttempts = 0);
     void runMaintenance();
+    void enforceLimits();
     void sendKeepAlives();
     void reloadMemberFile();
     void updateMemberList(const MemberList& list);
@@ -122,7 +134,11 @@ private:
     const ProcessId m_process;
     std::filesystem::file_time_type m_memberFileTime;
     int m_port = 0;
+    std::string m_interface;
+    std::string m_unavailableInterface;
     HandshakeFailures m_handshakeFailures;
+    AcceptedConnections m_accepted;
+    std::map<std::string, SendBudget> m_sendBudgets;  ///< By member's key.
     BufferPool m_buffers;
     double m_lastKeepAliveS = 0.0;
     double m_lastMaintenanceS = 0.0;
@@ -134,6 +150,7 @@ private:
     /// Answers ZeroMQ's authentication requests (ZAP). Must outlive m_listener, which would otherwise admit every peer.
     Socket m_authenticator;
     Socket m_listener;
+    ListeningPort m_listeningPort{m_listener};
     Socket m_wakeReceiver;
     std::atomic<bool> m_isWakePending{false};
     Mutex m_wakeMutex;

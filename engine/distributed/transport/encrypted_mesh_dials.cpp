@@ -16,14 +16,18 @@ void EncryptedMesh::addAddress(const std::string& address, const std::string& ke
     }
     m_dialTargets[*checked].key = key;
     m_dialTargets[*checked].lastAdvertisedS = steadyS();
-    std::multimap<double, DialTarget*> unproved;
-    for (auto& [other, dial] : m_dialTargets) {
-        if (dial.key == key && !dial.isConfigured && !dial.lanes.back()) {
-            unproved.emplace(dial.lastAdvertisedS, &dial);
+    std::multimap<double, decltype(m_dialTargets)::iterator> unproved;
+    for (auto each = m_dialTargets.begin(); each != m_dialTargets.end(); ++each) {
+        if (const DialTarget& dial = each->second; dial.key == key && !dial.isConfigured && !dial.lanes.back()) {
+            unproved.emplace(dial.lastAdvertisedS, each);
         }
     }
     if (unproved.size() > kMaxAddressesPerKey) {
-        unproved.begin()->second->key.clear();  // updateDialTargets() removes targets without a key.
+        const auto oldest = unproved.begin()->second;
+        oldest->second.key.clear();  // updateDialTargets() removes targets without a key, once they are not in use.
+        if (!oldest->second.lanes.front() && !oldest->second.pendingLookup.valid()) {
+            m_dialTargets.erase(oldest);
+        }
     }
 }
 
@@ -33,7 +37,7 @@ AddressBook EncryptedMesh::addresses() const
     AddressBook known;
     for (const auto& [place, channel] : m_connections) {
         if (channel.peer.port != 0 && isOpen(channel) && peerInfoOf(channel)) {
-            known.keyByAddress[channel.host + ":" + std::to_string(channel.peer.port)] = channel.key;
+            known.keyByAddress[joinAddress(channel.host, std::to_string(channel.peer.port))] = channel.key;
         }
     }
     return known;
@@ -82,11 +86,14 @@ void EncryptedMesh::updateDialTarget(const std::string& address, DialTarget& dia
 {
     constexpr double kRetryIntervalS = 0.5;
     const auto isOver = [this](const auto& socket) { return socket && !isOpen(m_connections.at({socket.get(), {}})); };
-    if (std::any_of(dial.lanes.begin(), dial.lanes.end(), isOver) || dial.isSelf) {
+    if (std::any_of(dial.lanes.begin(), dial.lanes.end(), isOver) || dial.isSelf ||
+        (dial.key.empty() && !dial.isConfigured)) {
+        dial.failedConnects +=
+            dial.lanes.front() && !m_connections.at({dial.lanes.front().get(), {}}).wasEstablished ? 1 : 0;
         disconnect(dial);
     }
     resolveHost(address, dial);
-    if (!dial.lanes.front() && !dial.isSelf && !dial.ipAddress.empty() && steadyS() >= dial.nextAttemptS) {
+    if (!dial.lanes.front() && !dial.isSelf && !dial.ipAddresses.empty() && steadyS() >= dial.nextAttemptS) {
         dial.nextAttemptS = steadyS() + kRetryIntervalS;
         const std::vector<std::string> keys = memberList().admittedKeys();
         const bool canConnect =
@@ -113,12 +120,12 @@ void EncryptedMesh::updateDialTarget(const std::string& address, DialTarget& dia
 void EncryptedMesh::resolveHost(const std::string& address, DialTarget& dial)
 {
     constexpr double kLookupIntervalS = 5.0;
-    const std::string host = address.substr(0, address.find(':'));
-    if (host.find_first_not_of("0123456789.") == std::string::npos) {
-        dial.ipAddress = host;
+    const std::string host = hostOf(address);
+    if (!canonicalIp(host).empty()) {
+        dial.ipAddresses = {host};
     } else if (dial.pendingLookup.valid() &&
                dial.pendingLookup.wait_for(std::chrono::seconds(0)) != std::future_status::timeout) {
-        dial.ipAddress = dial.pendingLookup.get();
+        dial.ipAddresses = dial.pendingLookup.get();
         dial.nextLookupS = steadyS() + kLookupIntervalS;
     } else if (!dial.pendingLookup.valid() && !dial.lanes.back() && steadyS() >= dial.nextLookupS &&
                (dial.isConfigured || !dial.key.empty())) {
@@ -136,9 +143,15 @@ void EncryptedMesh::connect(const std::string& address, DialTarget& dial, Lane l
     socket.setOption(ZMQ_CURVE_SECRETKEY, m_file.secret);
     Connection& channel = m_connections.try_emplace({&socket, {}}, socket, std::string()).first->second;
     channel.key = key;
-    channel.host = dial.ipAddress;
+    // The bulk lane goes where the control lane has succeeded.
+    channel.host = lane == Lane::bulk ? m_connections.at({dial.lanes.front().get(), {}}).host
+                                      : dial.ipAddresses[dial.failedConnects % dial.ipAddresses.size()];
+    channel.sendBudget = m_sendBudgets[key];
     channel.peer.lane = lane;
-    channel.isBroken = !socket.connect("tcp://" + dial.ipAddress + address.substr(address.find(':')));
+    socket.setOption(ZMQ_IPV6, int(isIpv6(channel.host)));
+    // A member that guessed the routing id could take over the connection.
+    socket.setOption(ZMQ_ROUTING_ID, std::to_string(randomId()));
+    channel.isBroken = !socket.connect("tcp://" + joinAddress(channel.host, portOf(address)));
     sendKeepAlive(channel, dial.failedKeyAttempts);
 }
 

@@ -3,8 +3,6 @@
 
 #include "distributed/transport/wire.h"
 
-#include <gossip/spec/scenario.h>
-
 #include <zmq.h>
 
 #include <algorithm>
@@ -16,16 +14,8 @@ void HandshakeFailures::recordEvent(const Socket::Event& event)
 {
     constexpr int kOutcomes = ZMQ_EVENT_HANDSHAKE_SUCCEEDED | ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL |
                               ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL | ZMQ_EVENT_HANDSHAKE_FAILED_AUTH;
-    constexpr std::size_t kMaxUnauthenticated = std::size_t{4} * kMaxMembers;
     if (event.kind == ZMQ_EVENT_ACCEPTED) {
         ++m_pendingHandshakes;
-        m_unauthenticated.insert(event.value);
-        if (m_unauthenticated.size() > kMaxUnauthenticated) {
-            // Otherwise strangers could use up all file descriptors, including those that the run needs.
-            shutDownConnection(event.value);
-        }
-    } else if (event.kind == ZMQ_EVENT_DISCONNECTED) {
-        m_unauthenticated.erase(event.value);
     } else if ((event.kind & kOutcomes) != 0 && m_pendingHandshakes > 0) {
         --m_pendingHandshakes;
     }
@@ -35,9 +25,9 @@ void HandshakeFailures::recordEvent(const Socket::Event& event)
 }
 
 /// If a peer does not speak ZeroMQ at all, the only event after the accept is the disconnect.
-void HandshakeFailures::finishEvents()
+void HandshakeFailures::finishEvents(std::size_t anonymous)
 {
-    for (; m_pendingHandshakes > m_unauthenticated.size(); --m_pendingHandshakes) {
+    for (; m_pendingHandshakes > anonymous; --m_pendingHandshakes) {
         countFailure();
     }
 }

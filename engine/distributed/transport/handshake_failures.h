@@ -3,8 +3,8 @@
 
 #include "distributed/transport/socket.h"
 
+#include <cstddef>
 #include <cstdint>
-#include <set>
 
 namespace gossip::transport {
 
@@ -15,9 +15,8 @@ class HandshakeFailures {
 public:
     void recordEvent(const Socket::Event& event);
     /// Call after all pending socket events have been recorded. Counts handshakes that ended without an outcome event.
-    void finishEvents();
-    /// Records that a member has sent data on the connection \p descriptor.
-    void markAuthenticated(int descriptor) { m_unauthenticated.erase(descriptor); }
+    /// \param anonymous  The number of open connections on which no member has sent data.
+    void finishEvents(std::size_t anonymous);
     /// Subtracts \p tries failures that a member has reported as its own key attempts.
     void discount(std::uint64_t tries);
     /// Returns and resets the failure count, or returns 0 while the grace period for discount() is still running.
@@ -26,7 +25,6 @@ public:
 private:
     void countFailure();
 
-    std::set<int> m_unauthenticated;      ///< Descriptors of open connections on which no member has sent data.
     std::size_t m_pendingHandshakes = 0;  ///< Handshakes for which no outcome was reported.
     std::uint64_t m_recent = 0;
     double m_sinceS = 0.0;

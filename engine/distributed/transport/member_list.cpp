@@ -4,13 +4,10 @@
 #include "core/files.h"
 #include "distributed/transport/wire.h"
 
-#include <gossip/core/utf8.h>
-
 #include <nlohmann/json.hpp>
 #include <sodium.h>
 
 #include <algorithm>
-#include <charconv>
 
 namespace gossip::transport {
 
@@ -184,22 +181,6 @@ std::string keyedHash(const std::string& content, const std::string& key)
     crypto_generichash(sodiumBytes(tag), tag.size(), sodiumBytes(content), content.size(), sodiumBytes(key),
                        key.size());
     return tag;
-}
-
-Result<std::string> normalizeAddress(const std::string& text)
-{
-    constexpr std::size_t kMaxHostLength = 253;
-    constexpr std::string_view kHostCharacters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_";
-    const std::string host = text.substr(0, text.find(':'));
-    std::uint16_t port = host == text ? kClusterPort : 0;
-    const char* const end = text.data() + text.size();
-    const bool isWhole = host == text || std::from_chars(text.data() + host.size() + 1, end, port).ptr == end;
-    if (!isWhole || port == 0 || host.empty() || host.size() > kMaxHostLength ||
-        host.find_first_not_of(kHostCharacters) != std::string::npos) {
-        return error(GOSSIP_TEXT("\"%1\" is no address; allowed: HOST or HOST:PORT, such as 192.168.1.20:47800"),
-                     {truncateForDisplay(text, 60)});
-    }
-    return host + ":" + std::to_string(port);
 }
 
 std::string publicKeyOf(const std::string& secret)

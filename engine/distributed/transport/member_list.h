@@ -76,9 +76,6 @@ bool verifySignature(const std::string& content, const std::string& signature, c
 /// Returns a 16-byte keyed hash (BLAKE2b). It cannot be computed without the key, and its value cannot be chosen.
 std::string keyedHash(const std::string& content, const std::string& key);
 
-/// Validates HOST or HOST:PORT, where HOST is a name or an IPv4 address, and returns "HOST:PORT". The port defaults to
-/// kClusterPort.
-Result<std::string> normalizeAddress(const std::string& text);
 std::string publicKeyOf(const std::string& secret);
 std::string toHex(std::string_view bytes);
 /// Decodes hexadecimal text. Returns an empty string unless the text encodes exactly \p bytes bytes.

@@ -4,6 +4,7 @@
 #include "core/file_handle.h"
 #include "core/files.h"
 #include "core/folder_lock.h"
+#include "distributed/transport/address.h"
 #include "distributed/transport/member_list.h"
 #include "distributed/transport/wire.h"
 

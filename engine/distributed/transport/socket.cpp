@@ -3,13 +3,14 @@
 
 #include "distributed/transport/wire.h"
 
-#include <czmq.h>  // ZeroMQ, and the system's calls under one name everywhere
+#include <zmq.h>
 
 #include <array>
 #include <cerrno>
 #include <cmath>
 #include <cstdint>
 #include <cstring>
+#include <utility>
 
 namespace gossip::transport {
 
@@ -30,26 +31,13 @@ int retryOnInterrupt(const Call& call)
 
 ZmqContext makeZmqContext()
 {
-    return {zmq_ctx_new(), [](void* context) { retryOnInterrupt([context] { return zmq_ctx_term(context); }); }};
-}
-
-void shutDownConnection(int descriptor)
-{
-    constexpr int kBothWays = 2;
-    shutdown(descriptor, kBothWays);
-}
-
-std::string resolveHostName(const std::string& host)
-{
-    addrinfo wanted{};
-    wanted.ai_family = AF_INET;
-    addrinfo* found = nullptr;
-    std::array<char, NI_MAXHOST> text{};
-    if (getaddrinfo(host.c_str(), nullptr, &wanted, &found) == 0) {
-        getnameinfo(found->ai_addr, found->ai_addrlen, text.data(), text.size(), nullptr, 0, NI_NUMERICHOST);
-        freeaddrinfo(found);
-    }
-    return text.data();
+    ZmqContext made(zmq_ctx_new(),
+                    [](void* context) { retryOnInterrupt([context] { return zmq_ctx_term(context); }); });
+    // Otherwise a frame of a few bytes can keep a whole receive buffer alive, and the bytes that were read would say
+    // little about the memory in use. zmq.h declares this option only among its drafts.
+    constexpr int kZeroCopyReceive = 10;
+    zmq_ctx_set(made.get(), kZeroCopyReceive, 0);
+    return made;
 }
 
 Frame::Frame()
@@ -75,6 +63,15 @@ std::string Frame::property(const char* name) const
 int Frame::descriptor() const
 {
     return zmq_msg_get(m_message.get(), ZMQ_SRCFD);
+}
+
+/// See https://rfc.zeromq.org/spec/26/ for the MESSAGE command and https://rfc.zeromq.org/spec/23/ for the framing.
+std::uint64_t Frame::wireBytes() const
+{
+    constexpr std::uint64_t kCurveBytes = 33;
+    constexpr std::uint64_t kMaxShortFrameBytes = 255;
+    const std::uint64_t size = bytes().size() + kCurveBytes;
+    return size + (size > kMaxShortFrameBytes ? 9 : 2);
 }
 
 Socket::Socket(ZmqContext context, int type)
@@ -106,9 +103,9 @@ void Socket::configureForNetwork()
 {
     const std::int64_t largest = kMaxFrameBytes;
     zmq_setsockopt(m_socket, ZMQ_MAXMSGSIZE, &largest, sizeof largest);
-    setOption(ZMQ_RCVHWM, 64);     // In frames. A ROUTER socket hangs with a value of 1.
-    setOption(ZMQ_SNDHWM, 65536);  // All frames of a model are queued at once, without copying.
-    setOption(ZMQ_HANDSHAKE_IVL, 5000);
+    setOption(ZMQ_RCVHWM, 64);        // In frames. A ROUTER socket hangs with a value of 1.
+    setOption(ZMQ_SNDHWM, 65536);     // All frames of a model are queued at once, without copying.
+    setOption(ZMQ_BACKLOG, 1024);     // With a full backlog, the system would turn away members along with strangers.
     setOption(ZMQ_TCP_MAXRT, 10000);  // Lets the system close a dead connection and free the data queued for it.
     setOption(ZMQ_TCP_KEEPALIVE, 1);
     setOption(ZMQ_TCP_KEEPALIVE_IDLE, 10);
@@ -125,17 +122,22 @@ bool Socket::bind(const std::string& endpoint)
     return retryOnInterrupt([&] { return zmq_bind(m_socket, endpoint.c_str()); }) == 0;
 }
 
+void Socket::unbind(const std::string& endpoint)
+{
+    retryOnInterrupt([&] { return zmq_unbind(m_socket, endpoint.c_str()); });
+}
+
 bool Socket::connect(const std::string& endpoint)
 {
     return retryOnInterrupt([&] { return zmq_connect(m_socket, endpoint.c_str()); }) == 0;
 }
 
-int Socket::port() const
+std::string Socket::lastEndpoint() const
 {
     std::array<char, 256> endpoint{};
     std::size_t size = endpoint.size();
     zmq_getsockopt(m_socket, ZMQ_LAST_ENDPOINT, endpoint.data(), &size);
-    return std::stoi(std::strrchr(endpoint.data(), ':') + 1);
+    return endpoint.data();
 }
 
 bool Socket::send(std::string_view route, std::string_view bytes, const std::shared_ptr<const std::string>& owner)
@@ -170,10 +172,11 @@ void Socket::send(const std::vector<std::string>& frames)
 
 std::vector<Frame> Socket::receive()
 {
+    constexpr std::size_t kMaxFrames = 8;
     m_isQuiet = false;
     std::vector<Frame> frames;
     do {
-        zmq_msg_t* message = frames.emplace_back().m_message.get();
+        zmq_msg_t* message = (frames.size() < kMaxFrames ? frames.emplace_back() : frames.back()).m_message.get();
         if (retryOnInterrupt([&] { return zmq_msg_recv(message, m_socket, ZMQ_DONTWAIT); }) < 0) {
             return {};
         }

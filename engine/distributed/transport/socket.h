@@ -4,6 +4,7 @@
 #include <gossip/network/events.h>
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
@@ -12,18 +13,12 @@
 
 struct zmq_msg_t;
 
-/// RAII wrappers for ZeroMQ objects. Only Socket::waitFor() and resolveHostName() block.
+/// RAII wrappers for ZeroMQ objects. Only Socket::waitFor() blocks.
 /// Threading: one thread at a time.
 namespace gossip::transport {
 
 using ZmqContext = std::shared_ptr<void>;
 ZmqContext makeZmqContext();
-
-/// Shuts down a connection that a ROUTER socket has accepted. ZeroMQ has no call for this.
-void shutDownConnection(int descriptor);
-/// Returns the IPv4 address of \p host, or an empty string if it has none. May block for a long time; left to ZeroMQ,
-/// the lookup would stall all connections.
-std::string resolveHostName(const std::string& host);
 
 /// One received ZeroMQ frame.
 class Frame {
@@ -34,6 +29,8 @@ public:
     /// not set.
     [[nodiscard]] std::string property(const char* name) const;
     [[nodiscard]] int descriptor() const;
+    /// Returns the number of bytes that the frame took on a TCP connection with CURVE.
+    [[nodiscard]] std::uint64_t wireBytes() const;
 
 private:
     friend class Socket;
@@ -54,15 +51,17 @@ public:
     /// nextEvent().
     void configureForNetwork();
     bool bind(const std::string& endpoint);
+    void unbind(const std::string& endpoint);
     bool connect(const std::string& endpoint);
-    [[nodiscard]] int port() const;  ///< The port that the socket is bound to.
+    [[nodiscard]] std::string lastEndpoint() const;  ///< The endpoint that was bound last, with its actual port.
 
     /// Sends one frame without blocking. Returns false on failure.
     /// \param route  Routing id of the connection for a ROUTER socket, otherwise empty.
     /// \param owner  If set, it keeps \p bytes alive and they are sent without copying.
     bool send(std::string_view route, std::string_view bytes, const std::shared_ptr<const std::string>& owner = {});
     void send(const std::vector<std::string>& frames);
-    /// Returns the frames of the next message, or an empty list if no message is waiting.
+    /// Returns the frames of the next message, or an empty list if no message is waiting. Of a message with
+    /// more than eight frames, only eight are returned.
     std::vector<Frame> receive();
 
     struct Event {

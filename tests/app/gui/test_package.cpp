@@ -25,6 +25,7 @@ private Q_SLOTS:
     void manualsNameEveryOptionAndNoOther();
     void completionAsksTheProgram();
     void theDesktopFilesAreValid();
+    void theServiceIsValidAndItsCommandWorks();
     void theMimeTypeMatchesOnlyScenarioFiles();
     void theDebianPackagePassesLintian();
 
@@ -186,6 +187,27 @@ void TestPackage::theDesktopFilesAreValid()
     QVERIFY2(metainfo.code == 0 || lacksOnlyThat, qPrintable(metainfo.out));
 }
 
+void TestPackage::theServiceIsValidAndItsCommandWorks()
+{
+    const QString unit = installed("lib/systemd/system/gossiplab-node.service");
+    QVERIFY(contentOf(unit).contains("\nUser=gossiplab\n"));
+    QVERIFY(contentOf(installed("lib/sysusers.d/gossiplab.conf")).contains("\nu gossiplab "));
+    // The node accepts the options and then misses its invitation.
+    const Ended node = shell(
+        QStringLiteral("cd \"$0\"; bin/$(sed -n 's|/var/lib|.|g; s/^ExecStart=//p' lib/systemd/system/*.service)"),
+        m_folder.path());
+    QVERIFY2(node.code == 2 && node.err.contains(QStringLiteral("node.member")), qPrintable(node.err));
+
+    if (QStandardPaths::findExecutable(QStringLiteral("systemd-analyze")).isEmpty()) {
+        QSKIP("systemd is not installed");
+    }
+    const Ended verified =
+        shell(QStringLiteral("cd \"$0\"; sed \"s|^ExecStart=|&$0/bin/|\" lib/systemd/system/*.service >node.service; "
+                             "systemd-analyze verify --man=no ./node.service"),
+              m_folder.path());
+    QVERIFY2(verified.code == 0 && !verified.err.contains(QStringLiteral("node.service")), qPrintable(verified.err));
+}
+
 void TestPackage::theMimeTypeMatchesOnlyScenarioFiles()
 {
     const QString system = QStringLiteral("/usr/share/mime/packages/freedesktop.org.xml");
@@ -224,7 +246,9 @@ void TestPackage::theDebianPackagePassesLintian()
     QVERIFY(contents.contains(QStringLiteral("/usr/bin/gossiplab\n")));
     QVERIFY(contents.contains(QStringLiteral("/usr/bin/gossiplab-cli\n")));
     QVERIFY(!contents.contains(QStringLiteral("/usr/include/")));
-    QVERIFY(!contents.contains(QStringLiteral("/usr/lib/")));
+    QVERIFY(contents.contains(QStringLiteral("/usr/lib/systemd/system/gossiplab-node.service\n")));
+    QVERIFY(!contents.contains(QRegularExpression(QStringLiteral("/usr/lib/(?!\\n|systemd/|sysusers\\.d/)"))));
+    QVERIFY(!contents.contains(QStringLiteral(".wants/")));  // The service is not enabled.
     Ended lintianResult = runProgram(QStringLiteral("lintian"), words("--allow-root --fail-on none")
                                                                     << installed("package/") + packages.first());
     // theDesktopFilesAreValid() checks the AppStream warnings individually.
