@@ -78,11 +78,12 @@ std::optional<Datagram> receiveDatagram(int descriptor)
 {
     std::array<char, kTagBytes + sizeof "65535"> bytes{};
     alignas(cmsghdr) std::array<char, CMSG_SPACE(sizeof(in6_pktinfo))> control{};
-    sockaddr_storage sender{};
+    sockaddr_storage storage{};
+    auto* sender = reinterpret_cast<sockaddr*>(&storage);
     iovec piece{bytes.data(), bytes.size()};
     msghdr message{};
-    message.msg_name = &sender;
-    message.msg_namelen = sizeof sender;
+    message.msg_name = sender;
+    message.msg_namelen = sizeof storage;
     message.msg_iov = &piece;
     message.msg_iovlen = 1;
     message.msg_control = control.data();
@@ -91,7 +92,7 @@ std::optional<Datagram> receiveDatagram(int descriptor)
     if (size < 0) {
         return std::nullopt;
     }
-    Datagram datagram{{bytes.data(), std::size_t(size)}, ipOf(reinterpret_cast<const sockaddr&>(sender))};
+    Datagram datagram{{bytes.data(), std::size_t(size)}, ipOf(*sender)};
     if (const cmsghdr* header = CMSG_FIRSTHDR(&message)) {
         const std::size_t offset =
             header->cmsg_level == IPPROTO_IP ? offsetof(in_pktinfo, ipi_ifindex) : offsetof(in6_pktinfo, ipi6_ifindex);

@@ -11,9 +11,7 @@ import unittest
 
 import lan
 from lan import Cluster, until
-
-VECTORS = {"workload": "averaging", "workers": {"count": 4, "step_ms": 20}, "protocol": {"id": "gosgd", "probability": 0.3},
-           "stop": {"seconds": 600}, "recording": {"every_s": 0.1}}
+from test_pcs import VECTORS, Proxy
 
 
 def ip(c, pc, *commands):
@@ -44,7 +42,7 @@ class Networks(unittest.TestCase):
             heading, *table = c.control("status").splitlines()  # A is found by its beacon.
             self.assertEqual([row[heading.index("Address"):heading.index("Workers")].strip() for row in table], list(expected.values()))
             c.start(VECTORS)
-            c.alive("B", 4)
+            c.alive("B", 6)
 
     def test_nodes_are_found_when_their_network_comes_late_and_when_it_changes(self):
         with Cluster("AB", lines=True, nodes=False) as c:
@@ -57,13 +55,13 @@ class Networks(unittest.TestCase):
             ip(c, "B", "link set lan0 down", "link set lan0 name late0 up", "address add 10.9.0.12/24 dev late0")
             until(lambda: hosts(c) == {"A": "10.9.0.11", "B": "10.9.0.12"}, "both nodes")
             c.start(VECTORS)
-            c.alive("A", 4)
+            c.alive("A", 6)
             ip(c, "B", "address flush dev late0", "address add 10.9.0.22/24 dev late0")
             ip(c, "A", "address flush dev lan0", "address add 10.9.0.12/24 dev lan0")  # This was B's address.
             ip(c, "owner", "neighbor flush dev lan0")
             until(lambda: hosts(c) == {"A": "10.9.0.12", "B": "10.9.0.22"}, "the new addresses")
-            delivered = int(c.alive("A", 4)["messages_delivered"])
-            c.records("A", lambda row: row["workers_alive"] == "4" and int(row["messages_delivered"]) > delivered + 20, "exchanges")
+            delivered = int(c.alive("A", 6)["messages_delivered"])
+            c.records("A", lambda row: row["workers_alive"] == "6" and int(row["messages_delivered"]) > delivered + 20, "exchanges")
 
             ip(c, "B", "address add 10.8.0.1/32 dev lo")
             listening = subprocess.check_output([*c.switch.plug("B"), "cat", "/proc/net/tcp", "/proc/net/tcp6"], text=True)
@@ -75,7 +73,7 @@ class Strangers(unittest.TestCase):
     def test_idle_connections_neither_hide_a_node_nor_use_up_its_descriptors(self):
         with Cluster("AB") as c:
             c.start(VECTORS)
-            c.alive("A", 4)
+            c.alive("A", 6)
             held, is_over = collections.deque(), threading.Event()
 
             def open_one(source):
@@ -113,6 +111,23 @@ class Strangers(unittest.TestCase):
             until(lambda: len(os.listdir(f"/proc/{c.processes['A'].pid}/fd")) < 100, "the rest to time out")
             for line in held:
                 line.close()
+
+    def test_connections_that_are_stuck_after_a_replay_do_not_pile_up(self):
+        class ReplayingProxy(Proxy):
+            mischief = property(lambda self: lambda data: data + data, lambda self, _: None)
+
+        with Cluster("A") as c:
+            def descriptors():
+                return len(os.listdir(f"/proc/{c.processes['A'].pid}/fd"))
+
+            before, proxies = descriptors(), [ReplayingProxy(c.ports["A"]) for _ in range(10)]
+            peers = ",".join(f"127.0.0.1:{proxy.door.getsockname()[1]}" for proxy in proxies)
+            c.call("net", "invite", "B")
+            c.node("B", finding=["--no-beacon", f"--peers={peers}"])
+            until(lambda: c.status()["A"]["refused"].get("replayed", 0) >= 10, "the replays")
+            c.kill("B")
+            until(lambda: descriptors() <= before + 3, "the stuck connections to be freed")
+            self.assertEqual(c.status()["A"]["state"], "idle")
 
 
 if __name__ == "__main__":
