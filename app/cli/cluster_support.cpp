@@ -37,13 +37,17 @@ int withConnectedAgent(const NodeAgentOptions& options, const std::function<Resu
 
 std::string pcTable(const ClusterStatus& status)
 {
-    std::string text =
-        "PC               State             Address          Workers     Memory  Exchanges  Measuring  Refused\n";
+    int addressWidth = 16;  // Enough for IPv4.
+    for (const PcStatus& pc : status.pcs) {
+        addressWidth = std::max(addressWidth, int(pcAddressLabel(pc).str().size()) + 1);
+    }
+    std::string text = "PC               State             " + padded("Address", addressWidth) +
+                       " Workers     Memory  Exchanges  Measuring  Refused\n";
     std::string problems;
     for (const PcStatus& pc : status.pcs) {
         const PcMetrics& metrics = pc.metrics;
         text += padded(pc.name, 16) + " " + padded(pcStateLabel(metrics.state).str(), 18) +
-                padded(pcAddressLabel(pc).str(), 16) + padded(formatCount(pc.workers.size()), 8, true);
+                padded(pcAddressLabel(pc).str(), addressWidth) + padded(formatCount(pc.workers.size()), 8, true);
         for (const std::uint64_t amount : {metrics.residentBytes, metrics.exchangeBytes, metrics.measuringBytes}) {
             text += padded(pc.heardAgoS ? formatBytes(double(amount)) : "-", 11, true);
         }

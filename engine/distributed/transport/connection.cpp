@@ -63,7 +63,15 @@ Connection::Connection(Socket& socket, std::string route)
 
 void Connection::send(const ControlFrame& signal)
 {
-    isBroken = isBroken || !m_sink(versionPrefix() + toBytes(signal), {});
+    if (!isBroken && sendBudget.isExceeded()) {
+        hasExceededSendBudget = true;
+        isBroken = true;
+    }
+    if (!isBroken) {
+        const auto frame =
+            sendBudget.chargeFrame(std::make_shared<const std::string>(versionPrefix() + toBytes(signal)));
+        isBroken = !m_sink(*frame, frame);
+    }
 }
 
 void Connection::send(const ControlFrame& signal, std::function<void()> onReleased)
@@ -80,6 +88,7 @@ void Connection::send(WireMessage message)
 {
     const std::string_view body = message.body ? *message.body : std::string_view();
     send(MessageStart{std::move(message.header), body.size()});
+    message.body = message.body ? sendBudget.chargeBody(message.body) : nullptr;
     for (std::size_t first = 0; first < body.size() && !isBroken; first += kFrameBytes) {
         isBroken = !m_sink(body.substr(first, kFrameBytes), message.body);
     }
@@ -124,12 +133,19 @@ Connection::Received Connection::receiveFrame(std::string_view frame, std::size_
         return WireMessage{std::move(m_incoming.header)};
     }
     if (m_incoming.bodyBytes > maxBodyBytes) {
+        discardMessage();
         return Rejection{"oversized"};
     }
     m_body = buffers.acquire();
     m_body->clear();
     m_body->reserve(m_incoming.bodyBytes);
     return {};
+}
+
+void Connection::discardMessage()
+{
+    std::string().swap(m_incoming.header);
+    m_body.reset();
 }
 
 }  // namespace gossip::transport
