@@ -25,7 +25,7 @@ function(gossip_ui_module folder)
 endfunction()
 
 # Shared by the features.
-gossip_ui_module(common common/prices common/theme
+gossip_ui_module(common common/cluster common/prices common/theme
     MODULES gossip_engine gossip_datasets gossip_ui_report)
 gossip_ui_module(session
     MODULES gossip_engine gossip_datasets gossip_ui_common)

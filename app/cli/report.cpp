@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/report.h"
 
+#include "cli/cluster_support.h"
 #include "cli/common/terminal_format.h"
 #include "datasets/catalog/catalog.h"
 
@@ -12,6 +13,7 @@
 #include <gossip/metrics/threshold.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/protocols/catalog.h>
+#include <gossip/run_store/cluster_result_text.h>
 #include <gossip/run_store/summary_writer.h>
 
 #include <algorithm>
@@ -56,7 +58,8 @@ std::string scoreRows(const Scenario& resolved, const Summary& summary)
         const std::string interval = score->interval ? " (95 % CI " + formatPercent(score->interval->low) + " to " +
                                                            formatPercent(score->interval->high) + ")"
                                                      : "";
-        text += summaryRow("Test result", metricName(metric) + (" " + value) + interval);
+        text += summaryRow(singlePcTestNote(resolved) ? "This PC's test" : "Test result",
+                           metricName(metric) + (" " + value) + interval);
         if (score->isOfSeparateModels) {
             text += summaryRow("", "the mean of separate models, because the workers ended without a common one:");
         } else if (score->otherValue && formatPercent(*score->otherValue) != value) {
@@ -242,6 +245,12 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
 {
     const MetricsRow& metrics = summary.final.metrics;
     std::string text = titleText(resolved) + "\n";
+    if (const std::optional<ClusterResult> sites = readClusterResult(folder)) {
+        text += "\n" + siteTable(*sites) + "\n";
+    }
+    if (const std::optional<LocalizedText> note = singlePcTestNote(resolved)) {
+        text += wrapWithPrefix("", note->str());
+    }
     text += summaryRow("Outcome", outcomeName(summary.outcome) + ": " + summary.reason.str());
     text += warningRows(resolved, summary, folder);
     text += summaryRow(

@@ -8,9 +8,11 @@
 
 #include <gossip/core/string_utils.h>
 #include <gossip/model_io/model_file.h>
+#include <gossip/run_store/cluster_result_text.h>
 
 #include <algorithm>
 #include <filesystem>
+#include <optional>
 #include <system_error>
 
 namespace gossip {
@@ -118,6 +120,10 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
     const auto file = io::readSummaryFile(folder);
     if (file && file->summary.hasWarning(RunWarning::notLearned)) {
         notes.push_back({GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}});
+    }
+    const std::optional<ClusterResult> sites = readClusterResult(folder);
+    if (const auto partial = sites ? describeClusterResult(*sites).warning : std::nullopt) {
+        notes.push_back(*partial);
     }
     return notes;
 }

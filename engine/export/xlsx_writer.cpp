@@ -11,6 +11,7 @@
 #include <gossip/experiment/experiment.h>
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/model_io/provenance.h>
+#include <gossip/run_store/cluster_result_text.h>
 #include <gossip/run_store/run_files.h>
 #include <gossip/scenario/fields.h>
 
@@ -110,7 +111,7 @@ std::optional<RunScore> readFinalScore(const fs::path& folder)
 }
 
 /// Writes the run's result above the charts.
-void writeScore(lxw_workbook* book, lxw_worksheet* page, const RunScore& score, lxw_format* heading)
+void writeScore(lxw_workbook* book, lxw_worksheet* page, const RunScore& score, bool isOfThisPc, lxw_format* heading)
 {
     constexpr double kWidth = 24.0;
     lxw_format* percent = workbook_add_format(book);
@@ -121,10 +122,39 @@ void writeScore(lxw_workbook* book, lxw_worksheet* page, const RunScore& score, 
     if (score.isOfSeparateModels) {
         worksheet_write_string(page, 0, 2, "mean of separate models", nullptr);
     }
+    if (isOfThisPc) {
+        worksheet_write_string(page, 0, score.isOfSeparateModels ? 5 : 2, "on this PC's test data only", heading);
+    }
     if (score.interval) {
         worksheet_write_string(page, 1, 0, "95 % confidence interval", nullptr);
         worksheet_write_number(page, 1, 1, score.interval->low, percent);
         worksheet_write_number(page, 1, 2, score.interval->high, percent);
+    }
+}
+
+/// Writes the result of a run on several PCs for readers. The sheet of sites.csv has the same values as numbers.
+void writeClusterResult(lxw_workbook* book, const ClusterResultText& text, lxw_format* heading)
+{
+    constexpr double kWidth = 22.0;
+    lxw_worksheet* sheet = workbook_add_worksheet(book, "result");
+    worksheet_set_column(sheet, 0, lxw_col_t(text.header.size() - 1), kWidth, nullptr);
+    lxw_row_t row = 0;
+    const auto addRow = [&](const std::vector<LocalizedText>& cells, lxw_format* format) {
+        for (std::size_t i = 0; i < cells.size(); ++i) {
+            worksheet_write_string(sheet, row, lxw_col_t(i), cells[i].str().c_str(), format);
+        }
+        ++row;
+    };
+    if (text.warning) {
+        addRow({*text.warning}, heading);
+    }
+    addRow({text.title}, heading);
+    addRow(text.header, heading);
+    for (const std::vector<LocalizedText>& cells : text.rows) {
+        addRow(cells, nullptr);
+    }
+    for (const LocalizedText& note : text.notes) {
+        addRow({note}, nullptr);
     }
 }
 
@@ -203,10 +233,13 @@ Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>
     if (study != nullptr) {
         writeStudySheets(book, *study, translate);
     }
+    if (const auto sites = study == nullptr ? readClusterResult(tables.front().parent_path().string()) : std::nullopt) {
+        writeClusterResult(book, describeClusterResult(*sites), heading);
+    }
     const bool isRun = study == nullptr && tables.front().stem() == "metrics";
     lxw_worksheet* page = isRun ? workbook_add_worksheet(book, "charts") : nullptr;
     if (const std::optional<RunScore> score = isRun ? readFinalScore(tables.front().parent_path()) : std::nullopt) {
-        writeScore(book, page, *score, heading);
+        writeScore(book, page, *score, scenario != nullptr && singlePcTestNote(*scenario), heading);
     }
     std::vector<LocalizedText> notes;
     for (const fs::path& table : tables) {

@@ -108,7 +108,7 @@ Description describeInput(const TrainedModel& model)
 std::string describeModel(const TrainedModel& model, std::string_view onnx)
 {
     const std::optional<int> good = findGoodClass(model.classNames, model.inspection.goodClass);
-    const Description description{
+    Description description{
         {"format", kModelDescriptionFormat},
         {"schema_version", 1},
         {"model_checksum", std::string(onnx.substr(onnx.size() - kChecksumDigits))},
@@ -122,6 +122,9 @@ std::string describeModel(const TrainedModel& model, std::string_view onnx)
         {"outputs", Description::array({kProbabilitiesOutputName, kLogitsOutputName})},
         {"preprocessing", describePreprocessing(model)},
         {kProvenanceName, model.provenance}};
+    if (!model.missingSites.empty()) {
+        description["missing_sites"] = model.missingSites;
+    }
     // Class names come from file names, so invalid UTF-8 is replaced instead of rejected.
     return description.dump(2, ' ', false, Description::error_handler_t::replace) + '\n';
 }

@@ -200,6 +200,10 @@ const InspectionRule& ModelFile::inspection() const
 {
     return m_impl->model.inspection;
 }
+const std::vector<std::string>& ModelFile::missingSites() const
+{
+    return m_impl->model.missingSites;
+}
 
 Prediction ModelFile::predict(const LabeledSamples& samples, std::size_t index) const
 {

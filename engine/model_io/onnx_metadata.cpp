@@ -3,9 +3,11 @@
 
 #include "core/checksum.h"
 
+#include <gossip/core/utf8.h>
 #include <gossip/model_io/provenance.h>
 #include <gossip/scenario/fields.h>
 #include <gossip/scenario/parser.h>
+#include <gossip/spec/scenario.h>
 
 #include <nlohmann/json.hpp>
 
@@ -57,6 +59,15 @@ bool hasValidNormalization(const TrainedModel& model)
                        [&](float value) { return finite(value) && value > 0.0F; });
 }
 
+/// The names are shown in warnings, so they must be few, short and free of control characters.
+bool hasValidMissingSites(const TrainedModel& model)
+{
+    constexpr std::size_t kMaxNameLength = 200;
+    const auto isPrintable = [](const std::string& name) { return name == truncateForDisplay(name, kMaxNameLength); };
+    return !model.missingSites.empty() && model.missingSites.size() <= std::size_t(kMaxMembers) &&
+           std::all_of(model.missingSites.begin(), model.missingSites.end(), isPrintable);
+}
+
 /// Returns the value of a metadata entry, or an empty string if it is missing.
 std::string metadataValue(const Metadata& metadata, const char* key)
 {
@@ -94,6 +105,9 @@ Metadata metadataOf(const TrainedModel& model)
         metadata["inspection"] =
             dumpCompactJson({{"good_class", model.inspection.goodClass}, {"threshold", model.inspection.threshold}});
     }
+    if (!model.missingSites.empty()) {
+        metadata["missing_sites"] = dumpCompactJson(model.missingSites);
+    }
     return metadata;
 }
 
@@ -128,6 +142,11 @@ std::string applyMetadata(const Metadata& metadata, TrainedModel& model)
     };
     if (metadata.count("inspection") != 0 && !tryReadJson(metadataValue(metadata, "inspection"), readInspection)) {
         return "inspection";
+    }
+    const auto readMissingSites = [&](const SortedJson& json) { json.get_to(model.missingSites); };
+    if (metadata.count("missing_sites") != 0 &&
+        !(tryReadJson(metadataValue(metadata, "missing_sites"), readMissingSites) && hasValidMissingSites(model))) {
+        return "missing_sites";
     }
     return {};
 }

@@ -13,6 +13,7 @@
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/learning_check.h>
 #include <gossip/model_io/model_file.h>
+#include <gossip/run_store/cluster_result_text.h>
 #include <gossip/scenario/command_line.h>
 #include <gossip/scenario/key_labels.h>
 
@@ -99,6 +100,9 @@ LocalizedText questionOf(const Scenario& scenario)
 
 void addRunWarnings(const RunReportData& run, std::vector<LocalizedText>& warnings)
 {
+    if (const auto partial = run.clusterResult ? describeClusterResult(*run.clusterResult).warning : std::nullopt) {
+        warnings.push_back(*partial);
+    }
     if (run.files.summary) {
         for (const RunWarning warning : run.files.summary->warnings) {
             warnings.push_back(describeWarning(warning, run.scenario(), *run.files.summary));
@@ -135,10 +139,11 @@ Document buildRunReport(const RunReportData& run, const Options& options)
                       .date = modificationDateOf(run.folder, "metrics.csv"),
                       .scenario = scenario};
     addRunWarnings(run, document.warnings);
-    addSection(document, metricsSection(run));
+    addSection(document, sitesSection(run));
+    addSection(document, withSinglePcNote(metricsSection(run), run));
     addSection(document, faultsSection(run));
     addSection(document, exchangesSection({run}));
-    addSection(document, errorsSection(run, options));
+    addSection(document, withSinglePcNote(errorsSection(run, options), run));
     addSection(document, costsSection({run}, options));
     addSection(document, settingsSection({.scenario = scenario,
                                           .datasetLabel = datasetLabelOf(scenario, options),

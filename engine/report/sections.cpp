@@ -85,6 +85,7 @@ Result<RunReportData> readRun(const std::string& folder)
     RunReportData run{
         .folder = folder, .files = std::move(*files), .inspection = readInspection(folder), .faultImpacts = {}};
     run.faultImpacts = faultImpactsOf(run.files);
+    run.clusterResult = readClusterResult(folder);
     return run;
 }
 

@@ -8,6 +8,7 @@
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/report/report.h>
+#include <gossip/run_store/cluster_result.h>
 #include <gossip/run_store/run_files.h>
 
 #include <cstdint>
@@ -24,6 +25,7 @@ struct RunReportData {
     RunFiles files;
     std::optional<Inspection> inspection;
     std::vector<FaultImpact> faultImpacts;
+    std::optional<ClusterResult> clusterResult = {};  ///< Set for a run on several PCs that has a result per site.
 
     [[nodiscard]] const Scenario& scenario() const { return files.scenario; }
     [[nodiscard]] bool isTraining() const { return scenario().workload == Workload::training; }
@@ -69,6 +71,15 @@ std::vector<LocalizedText> conclusionsOf(const RunReportData& run);
 std::vector<KeyMetric> keyMetricsOf(const RunReportData& run);
 Section metricsSection(const RunReportData& run);
 Section faultsSection(const RunReportData& run);
+
+// Parts of the report of a run on several PCs.
+Section sitesSection(const RunReportData& run);
+/// Returns the findings from the test data of all sites. They replace those from one PC's test data. The list is empty
+/// unless the sites tested on their own data.
+std::vector<LocalizedText> siteConclusionsOf(const RunReportData& run);
+std::vector<KeyMetric> siteKeyMetricsOf(const RunReportData& run);  ///< Empty if siteConclusionsOf() is.
+/// Puts singlePcTestNote() at the top of a section with test results, if it applies to the run.
+Section withSinglePcNote(Section section, const RunReportData& run);
 
 // Parts of a race report.
 std::vector<KeyMetric> keyMetricsOf(const RaceFolder& race);

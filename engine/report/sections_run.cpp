@@ -10,6 +10,7 @@
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/metrics/threshold.h>
 #include <gossip/report/dash_pattern.h>
+#include <gossip/run_store/cluster_result_text.h>
 #include <gossip/spec/fault_kinds.h>
 
 #include <utility>
@@ -195,10 +196,17 @@ std::vector<LocalizedText> conclusionsOf(const RunReportData& run)
     const auto atGoal = run.targetPoint();
     const std::optional<RunScore> score = run.score();
     const std::optional<double> accuracy = score ? std::optional(score->value) : std::nullopt;
+    std::vector<LocalizedText> sentences = siteConclusionsOf(run);
+    const bool usesLocalTest = sentences.empty();
+    if (const auto note = singlePcTestNote(scenario); note && usesLocalTest) {
+        sentences.push_back(*note);
+    }
     std::vector<Finding> findings;
     if (run.hasNotLearned()) {  // A constant answer can reach a target accuracy, which is no success.
-        findings.push_back({{GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}}, true});
-    } else if (run.isTraining()) {
+        sentences.insert(
+            sentences.begin(),
+            LocalizedText{GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}});
+    } else if (run.isTraining() && usesLocalTest) {
         findings.push_back(describeTarget({.targetAccuracy = run.targetAccuracy(),
                                            .reachedS = atGoal ? std::optional(atGoal->timeS) : std::nullopt,
                                            .durationS = run.durationS(),
@@ -219,7 +227,7 @@ std::vector<LocalizedText> conclusionsOf(const RunReportData& run)
         add(describeConsensus(run.files.records.front().metrics.consensusDistance,
                               run.lastMetrics().consensusDistance));
     }
-    if (run.inspection) {
+    if (run.inspection && usesLocalTest) {
         const ThresholdPoint& at = run.inspection->point();
         add(describeInspectionErrors(run.inspection->misses(at), run.inspection->falseAlarms(at)));
     }
@@ -227,9 +235,13 @@ std::vector<LocalizedText> conclusionsOf(const RunReportData& run)
         add(describeTraffic(run.bytesSent(), run.allReduceBytes()));
     }
     add(describeFaults(run.faultImpacts));
-    add(describeLocalModels(accuracy, meanLocalScore(run.lastMetrics(), run.metric()),
-                            lowestLocalScore(run.lastMetrics(), run.metric())));
-    std::vector<LocalizedText> sentences = sentencesOf(std::move(findings));
+    if (usesLocalTest) {
+        add(describeLocalModels(accuracy, meanLocalScore(run.lastMetrics(), run.metric()),
+                                lowestLocalScore(run.lastMetrics(), run.metric())));
+    }
+    for (LocalizedText& sentence : sentencesOf(std::move(findings))) {
+        sentences.push_back(std::move(sentence));
+    }
     if (const auto note = run.files.summary ? evaluatedWorkerNote(scenario, *run.files.summary) : std::nullopt) {
         sentences.push_back(*note);
     }
@@ -240,13 +252,22 @@ std::vector<KeyMetric> keyMetricsOf(const RunReportData& run)
 {
     const Scenario& scenario = run.scenario();
     const auto atGoal = run.targetPoint();
-    std::vector<KeyMetric> facts;
+    std::vector<KeyMetric> facts = siteKeyMetricsOf(run);
+    const bool usesLocalTest = facts.empty();
+    const auto addTestResult = [&](KeyMetric fact) {
+        if (singlePcTestNote(scenario)) {
+            fact.note = {GOSSIP_TEXT("on this PC's test data only"), {}};
+        }
+        if (usesLocalTest) {
+            facts.push_back(std::move(fact));
+        }
+    };
     if (run.hasNotLearned()) {
-        facts.push_back({{GOSSIP_TEXT("Result"), {}}, {GOSSIP_TEXT("not learned"), {}}, verbatim("")});
+        facts = {{{GOSSIP_TEXT("Result"), {}}, {GOSSIP_TEXT("not learned"), {}}, verbatim("")}};
     } else if (run.targetAccuracy() > 0.0) {
-        facts.push_back({{GOSSIP_TEXT("Time to %1"), {formatCompactPercent(run.targetAccuracy())}},
-                         atGoal ? secondsMessage(atGoal->timeS) : LocalizedText{GOSSIP_TEXT("not reached"), {}},
-                         {scenario.clock == Clock::simulated ? GOSSIP_TEXT("virtual time") : clockName(scenario), {}}});
+        addTestResult({{GOSSIP_TEXT("Time to %1"), {formatCompactPercent(run.targetAccuracy())}},
+                       atGoal ? secondsMessage(atGoal->timeS) : LocalizedText{GOSSIP_TEXT("not reached"), {}},
+                       {scenario.clock == Clock::simulated ? GOSSIP_TEXT("virtual time") : clockName(scenario), {}}});
     }
     const double other = run.allReduceBytes();
     const double sent = run.bytesSent();
@@ -258,11 +279,11 @@ std::vector<KeyMetric> keyMetricsOf(const RunReportData& run)
                                GOSSIP_TEXT("%1 messages"), {formatCount(run.lastMetrics().messagesSent)}})});
     if (run.inspection) {
         const ThresholdPoint& at = run.inspection->point();
-        facts.push_back({{GOSSIP_TEXT("Missed defects"), {}},
-                         verbatim(formatPercent(run.inspection->misses(at).rate())),
-                         {GOSSIP_TEXT("false alarms: %1"), {formatPercent(run.inspection->falseAlarms(at).rate())}}});
+        addTestResult({{GOSSIP_TEXT("Missed defects"), {}},
+                       verbatim(formatPercent(run.inspection->misses(at).rate())),
+                       {GOSSIP_TEXT("false alarms: %1"), {formatPercent(run.inspection->falseAlarms(at).rate())}}});
     } else if (const auto score = run.score()) {
-        facts.push_back({finalScoreLabel(score->metric), verbatim(formatPercent(score->value)), scoreNote(*score)});
+        addTestResult({finalScoreLabel(score->metric), verbatim(formatPercent(score->value)), scoreNote(*score)});
     }
     return facts;
 }

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <filesystem>
+#include <system_error>
 #include <utility>
 
 namespace gossip {
@@ -138,6 +140,35 @@ std::optional<LocalizedText> partialModelWarning(const std::vector<std::string>&
     return LocalizedText{GOSSIP_TEXT("Partial model: its final averaging did not include %1, and it is untested there. "
                                      "Before you use it there, train again with all PCs connected."),
                          {formatNameList(missingSites)}};
+}
+
+std::optional<LocalizedText> singlePcTestNote(const Scenario& resolved)
+{
+    if (resolved.clock != Clock::distributed || resolved.workload != Workload::training ||
+        resolved.dataset.path.empty()) {
+        return std::nullopt;
+    }
+    return LocalizedText{GOSSIP_TEXT("The test results below were measured only on this PC's test data. Other sites "
+                                     "may get different results."),
+                         {}};
+}
+
+std::vector<LocalizedText> describeNodeModel(const std::string& folder)
+{
+    const std::string model = (std::filesystem::path(folder) / "model.onnx").string();
+    if (std::error_code unreadable; !std::filesystem::exists(model, unreadable)) {
+        return {};
+    }
+    const std::optional<ClusterResult> result = readClusterResult(folder);
+    if (!result || result->isOfSeparateModels) {
+        return {{GOSSIP_TEXT("This PC's own model is in %1. It is not a common model of all sites."), {model}}};
+    }
+    if (const std::optional<LocalizedText> warning = describeClusterResult(*result).warning) {
+        return {
+            {GOSSIP_TEXT("The partial model is in %1, and the results per site are in sites.csv beside it."), {model}},
+            *warning};
+    }
+    return {{GOSSIP_TEXT("The common model is in %1, and the results per site are in sites.csv beside it."), {model}}};
 }
 
 }  // namespace gossip

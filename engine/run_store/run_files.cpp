@@ -10,6 +10,7 @@
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/network/event_format.h>
 #include <gossip/protocols/catalog.h>
+#include <gossip/run_store/cluster_result.h>
 #include <gossip/scenario/data_path.h>
 #include <gossip/scenario/parser.h>
 
@@ -18,6 +19,7 @@
 #include <filesystem>
 #include <iterator>
 #include <set>
+#include <system_error>
 
 namespace gossip {
 
@@ -288,6 +290,12 @@ Result<RunFiles> readRunFolder(const std::string& folder)
     }
     if (const auto summary = io::readSummaryText(folder)) {
         addSummary(*summary, files);
+    }
+    if (std::error_code unreadable;
+        std::filesystem::exists(folder + "/" + kClusterResultFile, unreadable) && !readClusterResult(folder)) {
+        files.readWarnings.push_back(
+            {GOSSIP_TEXT("%1 is damaged, so the results per site are unknown, and the model may be partial."),
+             {kClusterResultFile}});
     }
     return files;
 }

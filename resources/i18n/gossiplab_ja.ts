@@ -3323,6 +3323,114 @@
         <translation>実験の報告書</translation>
     </message>
     <message>
+        <source>Site</source>
+        <translation>拠点</translation>
+    </message>
+    <message>
+        <source>Test samples</source>
+        <translation>テストデータ数</translation>
+    </message>
+    <message>
+        <source>All sites</source>
+        <translation>全拠点</translation>
+    </message>
+    <message>
+        <source>Sites that tested</source>
+        <translation>テストした拠点の合計</translation>
+    </message>
+    <message>
+        <source>%1 (not included)</source>
+        <translation>%1（平均化に不参加）</translation>
+    </message>
+    <message>
+        <source>No site tested these classes: %1.</source>
+        <translation>どの拠点でもテストされていないクラス：%1。</translation>
+    </message>
+    <message>
+        <source>Classes that were not tested at &quot;%1&quot;: %2.</source>
+        <translation>「%1」でテストされていないクラス：%2。</translation>
+    </message>
+    <message>
+        <source>There is no test result from %1, so the accuracy there is unknown.</source>
+        <translation>%1 のテスト結果がないため、その拠点での正解率は不明です。</translation>
+    </message>
+    <message>
+        <source>Partial model: its final averaging did not include %1.</source>
+        <translation>部分モデルです。最終平均化に %1 が含まれていません。</translation>
+    </message>
+    <message>
+        <source>Partial model: its final averaging did not include %1, and it is untested there. Before you use it there, train again with all PCs connected.</source>
+        <translation>部分モデルです。最終平均化に %1 が含まれておらず、その拠点ではテストされていません。その拠点で使う前に、すべてのPCを接続して学習し直してください。</translation>
+    </message>
+    <message>
+        <source>Each site&apos;s own model</source>
+        <translation>各拠点のモデル</translation>
+    </message>
+    <message>
+        <source>This protocol does not communicate, so there is no common model. Each site tested its own model.</source>
+        <translation>この学習方式は通信しないため、共同モデルはありません。各拠点がそれぞれのモデルをテストしました。</translation>
+    </message>
+    <message>
+        <source>The common model at each site</source>
+        <translation>共同モデルの拠点別の成績</translation>
+    </message>
+    <message>
+        <source>Each site used its own test data and sent only counts.</source>
+        <translation>各拠点が自拠点のテストデータで評価し、件数だけを送りました。</translation>
+    </message>
+    <message>
+        <source>All sites used the same built-in test set, so the rows are not added up.</source>
+        <translation>すべての拠点が同じ内蔵のテストデータを使ったため、合計は示しません。</translation>
+    </message>
+    <message>
+        <source>The common model has the default threshold, because a threshold tuned at one site would not suit the others.</source>
+        <translation>1つの拠点で調整した値はほかの拠点に合わないため、共同モデルの判定しきい値は既定値です。</translation>
+    </message>
+    <message>
+        <source>The test results below were measured only on this PC&apos;s test data. Other sites may get different results.</source>
+        <translation>以下の成績は、このPCのテストデータだけで測ったものです。ほかの拠点では異なる場合があります。</translation>
+    </message>
+    <message>
+        <source>This PC&apos;s own model is in %1. It is not a common model of all sites.</source>
+        <translation>このPCのモデルを %1 に保存しました。全拠点の共同モデルではありません。</translation>
+    </message>
+    <message>
+        <source>The partial model is in %1, and the results per site are in sites.csv beside it.</source>
+        <translation>部分モデルを %1 に保存しました。拠点別の成績は、同じフォルダーの sites.csv にあります。</translation>
+    </message>
+    <message>
+        <source>The common model is in %1, and the results per site are in sites.csv beside it.</source>
+        <translation>共同モデルを %1 に保存しました。拠点別の成績は、同じフォルダーの sites.csv にあります。</translation>
+    </message>
+    <message>
+        <source>%1 is damaged or from another version of Gossip Lab: &quot;%2&quot; is missing or invalid.</source>
+        <translation>%1 は壊れているか、別のバージョンの Gossip Lab のものです。「%2」がないか、値が正しくありません。</translation>
+    </message>
+    <message>
+        <source>%1 is damaged, so the results per site are unknown, and the model may be partial.</source>
+        <translation>%1 が壊れているため、拠点別の成績は不明です。モデルは部分モデルの可能性があります。</translation>
+    </message>
+    <message>
+        <source>Each site tested its own model (%1 sites): the %2 is %3 overall and lowest at &quot;%4&quot;, with %5.</source>
+        <translation>各拠点がそれぞれのモデルをテストしました（%1 拠点）。%2は全体で%3、最も低い「%4」で%5です。</translation>
+    </message>
+    <message>
+        <source>On the sites&apos; own test data (%1 sites), the %2 is %3 overall and lowest at &quot;%4&quot;, with %5.</source>
+        <translation>各拠点のテストデータ（%1 拠点）での%2は全体で%3、最も低い「%4」で%5です。</translation>
+    </message>
+    <message>
+        <source>on the test data of %1 sites</source>
+        <translation>%1 拠点のテストデータで測定</translation>
+    </message>
+    <message>
+        <source>Lowest site</source>
+        <translation>最も低い拠点</translation>
+    </message>
+    <message>
+        <source>on this PC&apos;s test data only</source>
+        <translation>このPCのテストデータのみで測定</translation>
+    </message>
+    <message>
         <source>%1 · %2 machines · %3 · seed %4</source>
         <translation>%1 · 計算機%2台 · %3 · 乱数の種 %4</translation>
     </message>
@@ -7311,6 +7419,18 @@
         <translation>このウィンドウでの記録を終えます。各PCは実験を続けます。</translation>
     </message>
     <message>
+        <source>Save their model…</source>
+        <translation>モデルを保存…</translation>
+    </message>
+    <message>
+        <source>Fetches the model of the last finished run and its results per site. It needs no data on this PC, and also works after the PCs were restarted.</source>
+        <translation>最後に終了した実験のモデルと拠点別の成績を受け取ります。このPCにデータは不要で、各PCを再起動した後でも使えます。</translation>
+    </message>
+    <message>
+        <source>Choose where to save their model</source>
+        <translation>モデルの保存先を選ぶ</translation>
+    </message>
+    <message>
         <source>Close</source>
         <translation>閉じる</translation>
     </message>
@@ -7375,6 +7495,37 @@ gossiplab-cli node --join %1.member</translation>
     <message>
         <source>That run is on each PC&apos;s own data. First drop on the window the pictures that its model is to be tested on here.</source>
         <translation>この実験は、各PCが自分のデータで学習しています。ここでモデルの確認に使う画像を、先にウィンドウにドロップしてください。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::FetchResultDialog</name>
+    <message>
+        <source>Open the folder</source>
+        <translation>フォルダーを開く</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>閉じる</translation>
+    </message>
+    <message>
+        <source>Result of the last run</source>
+        <translation>最後の実験の結果</translation>
+    </message>
+    <message>
+        <source>Fetching the result from the PCs…</source>
+        <translation>各PCから結果を受け取っています…</translation>
+    </message>
+    <message>
+        <source>The model of “%1” and its results per site are in %2.</source>
+        <translation>「%1」のモデルと拠点別の成績を %2 に保存しました。</translation>
+    </message>
+    <message>
+        <source>The results per site of “%1” are in %2. The model of this run stays on the PCs.</source>
+        <translation>「%1」の拠点別の成績を %2 に保存しました。この実験のモデルは各PCだけに保存されています。</translation>
     </message>
 </context>
 <context>
@@ -13369,6 +13520,14 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
     <message>
         <source>Mean model, %1</source>
         <translation>統合モデルの%1</translation>
+    </message>
+    <message>
+        <source>This PC&apos;s data, %1</source>
+        <translation>このPCのデータでの%1</translation>
+    </message>
+    <message>
+        <source>This PC&apos;s data, mean %1</source>
+        <translation>このPCのデータでの%1（平均）</translation>
     </message>
     <message>
         <source>%1 (%2)</source>

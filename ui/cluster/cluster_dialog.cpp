@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/cluster_dialog.h"
 
+#include "ui/cluster/fetch_result_dialog.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/explain_control.h"
 #include "ui/common/format.h"
@@ -9,6 +10,7 @@
 #include "ui/common/theme/role.h"
 
 #include <QBoxLayout>
+#include <QDateTime>
 #include <QFileDialog>
 #include <QHeaderView>
 #include <QMessageBox>
@@ -98,6 +100,7 @@ void ClusterDialog::makeButtons()
     m_start = makeButton("startOnPcs", [this] { attachToRun(true); });
     m_watch = makeButton("watchPcs", [this] { attachToRun(false); });
     m_leave = makeButton("leavePcs", [this] { m_workspace->run()->leave(); });
+    m_saveResult = makeButton("saveClusterResult", [this] { promptSaveResult(); });
     m_close = makeButton("closeCluster", [this] { hide(); });
 }
 
@@ -140,7 +143,7 @@ void ClusterDialog::layOut()
     addRow({m_invite, m_revoke, m_addressLabel, m_address});
     column->addWidget(m_next);
     column->addWidget(m_problems);
-    addRow({m_start, m_watch, m_leave, nullptr, m_close});
+    addRow({m_start, m_watch, m_leave, m_saveResult, nullptr, m_close});
 }
 
 void ClusterDialog::retranslate()
@@ -165,6 +168,10 @@ void ClusterDialog::retranslate()
     name(m_watch, tr("Watch their run"),
          tr("Shows and records the run that is going on, from now on. Of one that has ended it fetches the result."));
     name(m_leave, tr("Stop watching"), tr("Ends the recording in this window. The PCs go on with the run."));
+    name(
+        m_saveResult, tr("Save their model…"),
+        tr("Fetches the model of the last finished run and its results per site. It needs no data on this PC, and also "
+           "works after the PCs were restarted."));
     name(m_close, tr("Close"), tr("Hides this list. A run goes on, and is still recorded."));
     m_addressLabel->setText(tr("Address of a PC"));
     m_addressLabel->setIndent(2 * fontMetrics().height());
@@ -246,6 +253,7 @@ void ClusterDialog::refresh()
                          selectedNode()->metrics.state != gossip::PcState::revoked);
     m_start->setEnabled(mayWatch && status.roles.controller && !status.isRunning);
     m_watch->setEnabled(mayWatch && status.run);
+    m_saveResult->setEnabled(status.roles.observer && !status.connectedNodes().empty());
     m_leave->setEnabled(run.isDistributed());
     const QPushButton* next = !m_agent             ? m_create
                               : status.pcs.empty() ? m_invite
@@ -311,11 +319,27 @@ void ClusterDialog::revoke()
     }
 }
 
+void ClusterDialog::promptSaveResult()
+{
+    saveResult(QFileDialog::getExistingDirectory(this, tr("Choose where to save their model"), QDir::homePath()));
+}
+
+void ClusterDialog::saveResult(const QString& parentFolder)
+{
+    if (!parentFolder.isEmpty()) {
+        const QString name = QStringLiteral("model-") + QDateTime::currentDateTime().toString(u"yyyyMMdd-HHmmss");
+        (new FetchResultDialog(m_agent, QDir(parentFolder).filePath(name), this))->open();
+    }
+}
+
 void ClusterDialog::attachToRun(bool startsNewRun)
 {
     const std::optional<gossip::SharedRun> existingRun = startsNewRun ? std::nullopt : m_agent->status().run;
     const gossip::Scenario& edited = m_workspace->document()->scenario();
     if (existingRun && existingRun->usesUserDataset && edited.dataset.path.empty()) {
+        if (!m_agent->status().isRunning) {
+            return promptSaveResult();
+        }
         m_error = tr("That run is on each PC's own data. First drop on the window the pictures that its model is to be "
                      "tested on here.");
         return refresh();

@@ -27,6 +27,8 @@ public:
     void createCluster(const QString& folder);
     void join(const QString& memberFile);
     void invite(const QString& memberFile);  ///< The node is named after the file.
+    /// Fetches the result of the last run into a new folder inside \p parentFolder.
+    void saveResult(const QString& parentFolder);
 
 private:
     ClusterDialog(Workspace* workspace, QWidget* window);
@@ -43,6 +45,7 @@ private:
     bool checkResult(const gossip::Result<void>& result);
     void revoke();
     void attachToRun(bool startsNewRun);
+    void promptSaveResult();
 
     Workspace* m_workspace;
     std::shared_ptr<gossip::NodeAgent> m_agent;
@@ -57,6 +60,7 @@ private:
     QLabel* m_next = new QLabel;
     QLabel* m_problems = new QLabel;
     QPushButton *m_create{}, *m_join{}, *m_invite{}, *m_revoke{}, *m_start{}, *m_watch{}, *m_leave{}, *m_close{};
+    QPushButton* m_saveResult{};
 };
 
 }  // namespace gossip::ui

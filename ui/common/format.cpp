@@ -8,6 +8,7 @@
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/metrics/threshold.h>
 #include <gossip/protocols/catalog.h>
+#include <gossip/run_store/cluster_result_text.h>
 #include <gossip/scenario/key_labels.h>
 
 #include <QCoreApplication>
@@ -108,8 +109,12 @@ QString scoreText(std::optional<double> score, gossip::Metric metric)
     return FormatTr::tr("%1 %2", "a score").arg(metricNameText(metric), percentText(score));
 }
 
-QString scoreCaption(gossip::Metric metric, bool isOfSeparateModels)
+QString scoreCaption(const gossip::Scenario& scenario, gossip::Metric metric, bool isOfSeparateModels)
 {
+    if (gossip::singlePcTestNote(scenario)) {
+        return (isOfSeparateModels ? FormatTr::tr("This PC's data, mean %1") : FormatTr::tr("This PC's data, %1"))
+            .arg(metricNameText(metric));
+    }
     return (isOfSeparateModels ? FormatTr::tr("Separate models, mean %1") : FormatTr::tr("Mean model, %1"))
         .arg(metricNameText(metric));
 }

@@ -31,8 +31,9 @@ QString metricNameText(gossip::Metric metric);
 QString metricTitleText(gossip::Metric metric);
 /// Formats a score after the name of its metric, such as "balanced accuracy 80.7 %".
 QString scoreText(std::optional<double> score, gossip::Metric metric);
-/// Returns the title of a card that shows a run's score; see gossip::RunScore.
-QString scoreCaption(gossip::Metric metric, bool isOfSeparateModels);
+/// Returns the title of a card that shows a run's score; see gossip::RunScore. If each site has its own data, the
+/// title says that the score is this PC's.
+QString scoreCaption(const gossip::Scenario& scenario, gossip::Metric metric, bool isOfSeparateModels);
 /// Formats a target and names its metric unless that is plain accuracy, such as "80 % (balanced accuracy)".
 QString targetAccuracyText(double fraction, gossip::Metric metric);
 

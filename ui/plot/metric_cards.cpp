@@ -235,15 +235,17 @@ QString MetricCards::targetNote() const
 void MetricCards::showAccuracy()
 {
     if (const std::optional<gossip::RunScore>& result = m_facts.result) {
-        m_cards[0]->displayAccuracy(
-            scoreCaption(result->metric, result->isOfSeparateModels), int(result->samples), percentText(result->value),
-            result->isOfSeparateModels ? islandsText(m_facts.islands, m_scenario) : targetNote());
+        m_cards[0]->displayAccuracy(scoreCaption(m_scenario, result->metric, result->isOfSeparateModels),
+                                    int(result->samples), percentText(result->value),
+                                    result->isOfSeparateModels ? islandsText(m_facts.islands, m_scenario)
+                                                               : targetNote());
     } else if (m_facts.averagedModelAttainable) {
-        m_cards[0]->displayAccuracy(scoreCaption(m_facts.metric, false), m_facts.testImageCounts.outputModel,
-                                    percentText(m_facts.accuracy), targetNote());
+        m_cards[0]->displayAccuracy(scoreCaption(m_scenario, m_facts.metric, false),
+                                    m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy), targetNote());
     } else {
         const bool isAlone = gossip::trainsAlone(m_scenario) && !m_facts.exchanges;
-        m_cards[0]->displayAccuracy(isAlone ? scoreCaption(m_facts.metric, true) : tr("If all models were collected"),
+        m_cards[0]->displayAccuracy(isAlone ? scoreCaption(m_scenario, m_facts.metric, true)
+                                            : tr("If all models were collected"),
                                     m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy),
                                     islandsText(m_facts.islands, m_scenario), isAlone);
     }

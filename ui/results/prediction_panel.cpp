@@ -11,6 +11,8 @@
 #include "ui/results/saliency_view.h"
 #include "ui/session/run_session.h"
 
+#include <gossip/run_store/cluster_result_text.h>
+
 #include <QComboBox>
 #include <QDir>
 #include <QDragEnterEvent>
@@ -88,6 +90,7 @@ PredictionPanel::PredictionPanel(RunSession* run, RuleProvider rule, QWidget* pa
       m_folder(new QPushButton(this)),
       m_save(new QPushButton(this)),
       m_status(makeRoleLabel(QStringLiteral("muted"), this)),
+      m_partialWarning(makeRoleLabel(QStringLiteral("alert"), this)),
       m_progress(new QProgressBar(this)),
       m_stop(new QPushButton(this)),
       m_pages(new QStackedWidget(this)),
@@ -103,6 +106,7 @@ PredictionPanel::PredictionPanel(RunSession* run, RuleProvider rule, QWidget* pa
                                                       {m_folder, "tryFolder"},
                                                       {m_save, "tryCsv"},
                                                       {m_stop, "tryStop"},
+                                                      {m_partialWarning, "tryPartialModel"},
                                                       {m_table, "tryAnswers"},
                                                       {m_saliencyClass, "tryWhy"},
                                                       {m_saliencyView, "tryPicture"},
@@ -160,6 +164,8 @@ QFrame* PredictionPanel::makeTablePane()
     QFrame* frame = makePanel(this);
     auto* column = new QVBoxLayout(frame);
     column->setContentsMargins(12, 8, 12, 8);
+    m_partialWarning->setTextFormat(Qt::PlainText);
+    column->addWidget(m_partialWarning);
     column->addWidget(m_pages, 1);
     column->addLayout(buttons);
     return frame;
@@ -281,6 +287,14 @@ void PredictionPanel::reset(const std::shared_ptr<const Predictor>& predictor)
     m_predictionLabel->clear();
     m_status->clear();
     fillClasses();
+    showPartialWarning();
+}
+
+void PredictionPanel::showPartialWarning()
+{
+    const auto warning = m_predictor ? gossip::partialModelWarning(m_predictor->model().missingSites()) : std::nullopt;
+    m_partialWarning->setText(warning ? engineText(*warning) : QString());
+    m_partialWarning->setVisible(warning.has_value());
 }
 
 void PredictionPanel::appendPredictions(const std::vector<SamplePrediction>& newest, std::size_t done)
@@ -455,6 +469,7 @@ void PredictionPanel::retranslate()
     setHelpTexts();
     m_predictions->retranslate();
     fillClasses();
+    showPartialWarning();
     if (const SamplePrediction* prediction = selectedPrediction()) {
         m_predictionLabel->setText(predictionText(*prediction));
         fitColumns();

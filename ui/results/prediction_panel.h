@@ -72,6 +72,7 @@ private:
     void updateSaliency();
     [[nodiscard]] QString predictionText(const datasets::SamplePrediction& prediction) const;
     void fillClasses();
+    void showPartialWarning();
     void retranslate();
     void setHelpTexts();
 
@@ -88,6 +89,7 @@ private:
     QPushButton* m_folder;
     QPushButton* m_save;
     QLabel* m_status;
+    QLabel* m_partialWarning;
     QProgressBar* m_progress;
     QPushButton* m_stop;
     QStackedWidget* m_pages;

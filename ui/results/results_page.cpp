@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/results/results_page.h"
 
+#include "ui/common/cluster/cluster_result_view.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/explain_control.h"
 #include "ui/common/format.h"
@@ -24,6 +25,7 @@
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/metrics/traffic.h>
+#include <gossip/run_store/cluster_result_text.h>
 
 #include <QDir>
 #include <QFrame>
@@ -131,6 +133,11 @@ QWidget* ResultsPage::makeContentPage()
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(8);
+    m_clusterResult = new ClusterResultView(page);
+    column->addWidget(m_clusterResult);
+    m_singlePcNote = makeRoleLabel(QStringLiteral("title"), page);
+    m_singlePcNote->setObjectName(QStringLiteral("singlePcNote"));
+    column->addWidget(m_singlePcNote);
     column->addWidget(makeMetricCards());
     m_report = new QPushButton(page);
     m_report->setObjectName(QStringLiteral("makeReport"));
@@ -290,6 +297,7 @@ void ResultsPage::onRunStarted()
     m_inspection->clear();
     m_confidentMistakes->setEvaluation({}, nullptr);
     m_siteScores->setEvaluation({});
+    m_clusterResult->setResult({});
     m_autoOpenInspection = true;
     m_tabs->setVisible(m_run->scenario().workload == gossip::Workload::training);
     m_exports->refresh();
@@ -303,6 +311,9 @@ void ResultsPage::onRunStarted()
 
 void ResultsPage::onRunEnded()
 {
+    if (!m_run->folder().isEmpty()) {
+        m_clusterResult->setResult(gossip::readClusterResult(m_run->folder().toStdString()));
+    }
     if (const gossip::Summary* summary = m_run->summary(); summary != nullptr && summary->evaluation) {
         showEvaluation(*summary->evaluation, -1, m_facts.averagedModelAttainable);
     }
@@ -317,6 +328,9 @@ void ResultsPage::showMetrics()
         return;
     }
     const gossip::Scenario& scenario = m_run->scenario();
+    const std::optional<gossip::LocalizedText> singlePcNote = gossip::singlePcTestNote(scenario);
+    m_singlePcNote->setText(singlePcNote ? engineText(*singlePcNote) : QString());
+    m_singlePcNote->setVisible(singlePcNote.has_value());
     m_cards[1]->setToolTip(targetToolTip(m_facts));
     if (scenario.workload == gossip::Workload::training) {
         showTrainingMetrics(scenario);
@@ -348,9 +362,9 @@ void ResultsPage::showScore(const gossip::Scenario& scenario)
     if (!result) {
         const bool isAlone = isTrainingAlone();
         const bool exists = m_facts.averagedModelAttainable || isAlone;
-        return m_cards[0]->displayAccuracy(exists ? scoreCaption(m_facts.metric, isAlone) : outputModelName(false),
-                                           m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy),
-                                           QString(), exists);
+        return m_cards[0]->displayAccuracy(
+            exists ? scoreCaption(scenario, m_facts.metric, isAlone) : outputModelName(false),
+            m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy), QString(), exists);
     }
     QStringList note;
     if (result->interval) {
@@ -360,8 +374,8 @@ void ResultsPage::showScore(const gossip::Scenario& scenario)
     if (result->otherValue && percentText(result->otherValue) != percentText(result->value)) {
         note << scoreText(result->otherValue, result->otherMetric());
     }
-    m_cards[0]->displayAccuracy(scoreCaption(result->metric, result->isOfSeparateModels), int(result->samples),
-                                percentText(result->value), note.join(QLatin1Char('\n')));
+    m_cards[0]->displayAccuracy(scoreCaption(scenario, result->metric, result->isOfSeparateModels),
+                                int(result->samples), percentText(result->value), note.join(QLatin1Char('\n')));
 }
 
 void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)

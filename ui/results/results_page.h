@@ -20,6 +20,7 @@ class QTabWidget;
 
 namespace gossip::ui {
 
+class ClusterResultView;
 class CostPanel;
 class ExportPanel;
 class MetricCard;
@@ -91,6 +92,8 @@ private:
     QStackedWidget* m_stack = nullptr;
     QLabel* m_emptyText = nullptr;
     QPushButton* m_emptyStart = nullptr;
+    ClusterResultView* m_clusterResult = nullptr;
+    QLabel* m_singlePcNote = nullptr;
     MetricCard* m_cards[4] = {};
     QLabel* m_conditions = nullptr;
     QPushButton* m_report = nullptr;

@@ -62,7 +62,7 @@ QString Narrator::textBeforeRun(const gossip::Scenario& scenario, bool loading)
 QString Narrator::statusText(const gossip::Scenario& scenario, const RunOverview& facts)
 {
     if (facts.state != gossip::RunState::running && facts.state != gossip::RunState::paused) {
-        return describeEnd(facts);
+        return describeEnd(scenario, facts);
     }
     if (facts.state == gossip::RunState::paused) {
         return tr("Paused. Everything stands still.\nSpace goes on, F10 makes one step of every worker.");
@@ -101,7 +101,7 @@ QString Narrator::sceneCaption(const gossip::Scenario& scenario, const RunOvervi
     return sceneText(*std::prev(next));
 }
 
-QString Narrator::describeEnd(const RunOverview& facts)
+QString Narrator::describeEnd(const gossip::Scenario& scenario, const RunOverview& facts)
 {
     switch (facts.state) {
     case gossip::RunState::stopping:
@@ -117,10 +117,11 @@ QString Narrator::describeEnd(const RunOverview& facts)
     if (facts.hasNotLearned) {
         return tr("The run is over, but the model has not learned.\n[Results] says why and what to try.");
     }
-    const QString first = facts.result ? tr("The run is over. %1: %2.")
-                                             .arg(scoreCaption(facts.result->metric, facts.result->isOfSeparateModels),
-                                                  percentText(facts.result->value))
-                                       : tr("The run is over.");
+    const QString first = facts.result
+                              ? tr("The run is over. %1: %2.")
+                                    .arg(scoreCaption(scenario, facts.result->metric, facts.result->isOfSeparateModels),
+                                         percentText(facts.result->value))
+                              : tr("The run is over.");
     return first + QLatin1Char('\n') + tr("[Results] has the details and everything to take away.");
 }
 

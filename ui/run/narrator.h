@@ -26,7 +26,7 @@ public:
     [[nodiscard]] static QString sceneCaption(const gossip::Scenario& scenario, const RunOverview& facts);
 
 private:
-    static QString describeEnd(const RunOverview& facts);
+    static QString describeEnd(const gossip::Scenario& scenario, const RunOverview& facts);
     static QString describeNoExchange(const gossip::Scenario& scenario, const RunOverview& facts);
     static QString listAffectedWorkers(const gossip::Scenario& scenario, const RunOverview& facts);
     static QString describePartition(const gossip::Scenario& scenario, const RunOverview& facts);

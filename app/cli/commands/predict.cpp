@@ -10,6 +10,7 @@
 
 #include <CLI/CLI.hpp>
 #include <gossip/core/format.h>
+#include <gossip/run_store/cluster_result_text.h>
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
@@ -114,6 +115,9 @@ public:
             head["good_class"] = predictor().rule().goodClass;
             head["threshold"] = predictor().rule().threshold;
         }
+        if (!predictor().model().missingSites().empty()) {
+            head["missing_sites"] = predictor().model().missingSites();
+        }
         std::string text = textOf(head);
         text.pop_back();
         return text + ", \"answers\": [";
@@ -209,6 +213,9 @@ int predictCommand(const PredictArguments& arguments)
     const Result<ModelFilePtr> model = ModelFile::read(arguments.model);
     if (!model) {
         return printDiagnostic(model.error().str(), kExitBadInput);
+    }
+    if (const std::optional<LocalizedText> warning = partialModelWarning((*model)->missingSites())) {
+        printDiagnostic(warning->str(), kExitDone);
     }
     InspectionRule rule = (*model)->inspection();
     rule.threshold = arguments.threshold.value_or(rule.threshold);

@@ -7,6 +7,7 @@
 #include "distributed/node/node_agent_impl.h"
 
 #include <gossip/core/archive.h>
+#include <gossip/run_store/cluster_result_text.h>
 #include <gossip/run_store/summary_writer.h>
 
 #include <filesystem>
@@ -195,6 +196,9 @@ void NodeService::pollRun()
         return m_agent.setState(PcState::refused, reportLocally({summary.reason}).message);
     }
     m_options.notify(summary.reason);
+    for (const LocalizedText& sentence : describeNodeModel((fs::path(m_options.folder) / m_runFolder).string())) {
+        m_options.notify(sentence);
+    }
     if (std::error_code ignored; m_session->phase() == SessionPhase::ended) {
         fs::remove(unfinishedRunFile(), ignored);
         m_agent.setState(PcState::ended);

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/catalog.h"
+#include "model_io/model_export.h"
+#include "model_io/onnx_reader.h"
 #include "tests/support/programs.h"
 #include "tests/support/run_files.h"
 
@@ -71,6 +73,7 @@ private Q_SLOTS:
     void archivesGiveTheSameOutputAsFolders();
     void unreadableFilesAreReportedAndSkipped();
     void verdictsFollowTheThreshold();
+    void aPartialModelIsUsedWithAWarning();
     void tableRowsArePredicted();
     void invalidModelOrEmptyInputIsRejected();
 
@@ -189,6 +192,18 @@ void TestCliPredict::verdictsFollowTheThreshold()
         QCOMPARE(each.toObject().value("verdict").toString(), score >= 0.9 ? QString("NG") : QString("OK"));
         QVERIFY(std::abs(score + each.toObject().value("probabilities").toArray()[1].toDouble() - 1.0) < 1e-5);
     }
+}
+
+void TestCliPredict::aPartialModelIsUsedWithAWarning()
+{
+    io::TrainedModel model = *io::fromOnnx(test::contentOf(m_model).toStdString(), "model.onnx");
+    model.missingSites = {"nagoya"};
+    QVERIFY(bool(io::writeModel(model, "partial.onnx")));
+    const Ended ended = cli({"predict", "partial.onnx", "pictures/0/000.pgm", "--json", "--quiet"});
+    QCOMPARE(ended.code, 0);
+    QVERIFY(ended.err.contains(QStringLiteral("Partial model: its final averaging did not include \"nagoya\"")));
+    QCOMPARE(QJsonDocument::fromJson(ended.out.toUtf8()).object().value("missing_sites").toArray(),
+             QJsonArray{"nagoya"});
 }
 
 void TestCliPredict::tableRowsArePredicted()

@@ -104,6 +104,7 @@ class TestModelFile : public QObject {
 private Q_SLOTS:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
     void aModelSurvivesARoundTrip();
+    void aPartialModelKeepsItsMark();
     void predictionsMatchThoseOfTheRun_data();
     void predictionsMatchThoseOfTheRun();
     void theRunsFolderHasItsThreshold();
@@ -156,6 +157,30 @@ void TestModelFile::aModelSurvivesARoundTrip()
     QCOMPARE(back->inspection.goodClass, model.inspection.goodClass);
     QCOMPARE(back->inspection.threshold, model.inspection.threshold);
     QCOMPARE(bytesOf(*back), bytes);
+}
+
+void TestModelFile::aPartialModelKeepsItsMark()
+{
+    TrainedModel model = linearModel();
+    const auto whole = *io::onnxFiles(model, "m.onnx");
+    model.missingSites = {"B", "名古屋"};
+    const auto partial = *io::onnxFiles(model, "m.onnx");
+    const auto again = *io::onnxFiles(*fromOnnx(partial[0].bytes, "m.onnx"), "m.onnx");
+    for (std::size_t i = 0; i < partial.size(); ++i) {
+        QVERIFY(again[i].bytes == partial[i].bytes);
+        QCOMPARE(whole[i].bytes.find("missing_sites"), std::string::npos);
+    }
+    write(file() + ".source", partial[0].bytes);
+    QVERIFY(bool(ModelFile::convert(file() + ".source", file())));
+    QVERIFY(bool(ModelFile::setInspection(file(), {"good", 0.3})));
+    QCOMPARE(read()->missingSites(), model.missingSites);
+    QCOMPARE(description().at("missing_sites").get<std::vector<std::string>>(), model.missingSites);
+    QVERIFY(bool(ModelFile::convert(file(), file() + ".safetensors")));
+    QVERIFY(contentOf(file() + ".safetensors").contains("missing_sites"));
+    for (const char* hostile : {"[]", "[1]", "B", R"(["\u001b[2J"])"}) {
+        const auto change = [hostile](auto& proto) { entryOf(proto, "missing_sites") = hostile; };
+        QVERIFY2(!fromOnnx(changed(partial[0].bytes, change, true), "m.onnx"), hostile);
+    }
 }
 
 void TestModelFile::predictionsMatchThoseOfTheRun_data()

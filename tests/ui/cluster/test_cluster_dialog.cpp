@@ -3,8 +3,12 @@
 #include "tests/support/node_thread.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/cluster/cluster_dialog.h"
+#include "ui/cluster/fetch_result_dialog.h"
 #include "ui/plot/accuracy_chart.h"
 #include "ui/run/run_page.h"
+
+#include <QPointer>
+#include <QProgressBar>
 
 using namespace gossip::ui;
 using gossip::test::NodeThread;
@@ -80,6 +84,63 @@ private Q_SLOTS:
                                  kWaitMs);
         QVERIFY(QFile::exists(rig.workspace().run()->folder() + QStringLiteral("/model.onnx")));
         QVERIFY(gossip::readRunFolder(rig.workspace().run()->folder().toStdString())->readWarnings.empty());
+    }
+
+    void theResultIsSavedWithoutDataAfterARestart()
+    {
+        const QTemporaryDir folder;
+        const auto path = [&folder](const char* name) { return folder.filePath(QLatin1String(name)); };
+        WindowRig rig;
+        rig.open();
+        ClusterDialog* dialog = ClusterDialog::showFor(&rig.workspace(), rig.window.get());
+        const auto* save = dialog->findChild<QPushButton*>(QStringLiteral("saveClusterResult"));
+        QVERIFY(!save->isEnabled());
+        dialog->createCluster(path("plant.net"));
+        dialog->invite(path("A.member"));
+        dialog->invite(path("B.member"));
+        gossip::Scenario scenario = endlessScenario();
+        const gossip::DatasetPtr data = *gossip::datasets::load(scenario.dataset, {});
+        scenario.stop.seconds = 2.0;
+        scenario.dataset.path = "/each-site-has-its-own";
+        const std::string ownerFile = gossip::ownerMemberFile(path("plant.net").toStdString());
+        {
+            const NodeThread a(path("A.member").toStdString(), {}, data);
+            const NodeThread b(path("B.member").toStdString(), {a.address}, data);
+            const auto owner =
+                gossip::NodeAgent::open({.memberFile = ownerFile, .peers = {a.address}, .beacon = false});
+            QTRY_COMPARE_WITH_TIMEOUT((*owner)->status().connectedNodes().size(), 2U, kWaitMs);
+            const gossip::Result<void> started = (*owner)->start(scenario, [] { return true; });
+            QVERIFY2(bool(started), started ? "" : started.error().str().c_str());
+            QTRY_VERIFY_WITH_TIMEOUT(a.pcMetrics().state == gossip::PcState::ended &&
+                                         b.pcMetrics().state == gossip::PcState::ended,
+                                     kWaitMs);
+        }
+        const NodeThread restarted(path("A.member").toStdString(), {});
+        dialog->findChild<QLineEdit*>()->setText(QString::fromStdString(restarted.address));
+        dialog->join(QString::fromStdString(ownerFile));
+        QTRY_VERIFY_WITH_TIMEOUT(save->isEnabled(), kWaitMs);
+
+        const auto fetchInto = [&](const char* name) {
+            QDir().mkpath(path(name));
+            dialog->saveResult(path(name));
+            return QPointer(dialog->findChild<FetchResultDialog*>());
+        };
+        const QPointer canceled = fetchInto("canceled");
+        canceled->findChild<QPushButton*>(QStringLiteral("closeFetch"))->click();
+        QTRY_VERIFY_WITH_TIMEOUT(canceled.isNull(), kWaitMs);
+
+        const QPointer fetch = fetchInto("saved");
+        QTRY_VERIFY_WITH_TIMEOUT(fetch->findChild<QProgressBar*>()->isHidden(), kWaitMs);
+        const QString status = fetch->findChild<QLabel*>(QStringLiteral("fetchStatus"))->text();
+        const QFileInfoList saved = QDir(path("saved")).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot);
+        QVERIFY2(saved.size() == 1 && status.contains(saved[0].filePath()), qPrintable(status));
+        QVERIFY(QFile::exists(saved[0].filePath() + QStringLiteral("/model.onnx")));
+        QStringList cells;
+        for (const QLabel* cell : fetch->findChildren<QLabel*>(QStringLiteral("siteCell"))) {
+            cells << cell->text();
+        }
+        QVERIFY2(cells.contains(u"A") && cells.contains(u"B") && cells.contains(u"All sites"),
+                 qPrintable(cells.join(u'|')));
     }
 };
 

@@ -57,6 +57,8 @@ public:
     /// dataset.
     [[nodiscard]] const std::string& preprocessing() const;
     [[nodiscard]] const InspectionRule& inspection() const;  ///< Its good class is empty if the model has no rule.
+    /// For a partial model of a run on several PCs, returns the PCs that its final averaging did not include.
+    [[nodiscard]] const std::vector<std::string>& missingSites() const;
 
     /// Classifies the sample at \p index.
     /// \param samples  Must have the shape shape(). Labels are not needed.

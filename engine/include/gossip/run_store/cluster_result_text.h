@@ -3,6 +3,7 @@
 
 #include <gossip/core/result.h>
 #include <gossip/run_store/cluster_result.h>
+#include <gossip/spec/scenario.h>
 
 #include <optional>
 #include <string>
@@ -24,5 +25,12 @@ ClusterResultText describeClusterResult(const ClusterResult& result);
 
 /// Returns the warning for a model whose final averaging lacked \p missingSites, or nullopt if there are none.
 std::optional<LocalizedText> partialModelWarning(const std::vector<std::string>& missingSites);
+
+/// Returns the note that must precede the test results of a run on each site's own data, because the summary, the
+/// metrics and the inspection of such a run cover only one PC's test data. Returns nullopt for other runs.
+std::optional<LocalizedText> singlePcTestNote(const Scenario& resolved);
+
+/// Tells the user of a node, after its run has ended, which model the run folder \p folder holds and where.
+std::vector<LocalizedText> describeNodeModel(const std::string& folder);
 
 }  // namespace gossip
