@@ -6058,6 +6058,14 @@
         <source>The costs assume %1 parts per month, of which %2 % are defective, %3 %5 for a missed defect and %4 %5 for a false alarm.</source>
         <translation>費用の前提は、月間の検査数%1個、不良率%2 %、見逃し1件あたり%3%5、過検出1件あたり%4%5です。</translation>
     </message>
+    <message>
+        <source>The PC with the model stopped answering while it was sending it. Try again.</source>
+        <translation>モデルを送信していたPCが応答しなくなりました。もう一度お試しください。</translation>
+    </message>
+    <message>
+        <source>No PC that answers has a trained model from the last run. Start the nodes that took part in it, with the same --out folder as then.</source>
+        <translation>応答しているPCには、前回の実験の学習済みモデルがありません。その実験に参加したノードを、当時と同じ --out フォルダーで起動してください。</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>

@@ -18,6 +18,7 @@
 #include <gossip/run_store/summary_writer.h>
 
 #include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
 
 #include <chrono>
 #include <filesystem>
@@ -83,6 +84,18 @@ int fetchResult(NodeAgent& agent, const ObserveArguments& arguments)
                                  (hasModel ? "The model and this table are in " : "This table is in ") + folder + "\n");
 }
 
+/// Returns the summary, whose test results are this PC's, with the contents of sites.json as "cluster_result".
+std::string observedRunJson(const Scenario& scenario, const Summary& summary, const DatasetPtr& data,
+                            const std::string& folder)
+{
+    auto json = nlohmann::ordered_json::parse(
+        summaryJson(scenario, summary, data ? data->classNames : std::vector<std::string>(), readInspection(folder)));
+    if (const std::optional<ClusterResult> result = readClusterResult(folder)) {
+        json["cluster_result"] = nlohmann::ordered_json::parse(clusterResultFiles(*result).front().second);
+    }
+    return json.dump(2) + "\n";
+}
+
 int recordObservedRun(NodeAgent& agent, SharedRun shared, const ObserveArguments& arguments)
 {
     Scenario& scenario = shared.scenario;
@@ -125,10 +138,9 @@ int recordObservedRun(NodeAgent& agent, SharedRun shared, const ObserveArguments
         progress->finish();
     }
     const Summary& summary = (*run)->wait();
-    const int printed = printOutput(
-        arguments.json ? summaryJson(scenario, summary, *data ? (*data)->classNames : std::vector<std::string>(),
-                                     readInspection(folder))
-                       : summaryText(scenario, summary, *data, folder) + "\n" + pcTable(agent.status()));
+    const int printed =
+        printOutput(arguments.json ? observedRunJson(scenario, summary, *data, folder)
+                                   : summaryText(scenario, summary, *data, folder) + "\n" + pcTable(agent.status()));
     return summary.outcome == RunState::failed ? printDiagnostic(summary.reason.str(), kExitFailed) : printed;
 }
 
