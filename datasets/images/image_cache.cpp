@@ -33,14 +33,14 @@ constexpr const char* kPartialCacheExtension = ".part";
 /// Header of a cache file. It is followed by `textBytes` of JSON, one CachedImageRecord per image, the pixels, and a
 /// CRC-32 of all preceding bytes.
 struct CacheHeader {
-    std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '4'};
+    std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '5'};
     std::uint64_t key = 0;
     std::uint64_t files = 0;
     std::uint64_t textBytes = 0;
     std::int32_t channels = 0;
     std::int32_t height = 0;
     std::int32_t width = 0;
-    std::int32_t unused = 0;  ///< Explicit padding, so that no indeterminate bytes are written.
+    std::int32_t has16BitImages = 0;  ///< It takes four bytes, so that the header has no indeterminate padding.
 };
 
 /// ImageMetadata without the rejection reason, which is rare and stored in the JSON part.
@@ -150,6 +150,7 @@ std::optional<DecodedImages> readCacheFile(std::fstream& file, std::uint64_t fil
     std::vector<CachedImageRecord> records(files);
     DecodedImages images;
     images.shape = *shape;
+    images.has16BitImages = head.has16BitImages != 0;
     images.metadata.resize(files);
     images.pixels.resize(files * shape->size());
     pieces.read(std::span(text));
@@ -184,6 +185,7 @@ void writeCacheFile(std::fstream& file, std::uint64_t key, const DecodedImages& 
     head.channels = images.shape.channels;
     head.height = images.shape.height;
     head.width = images.shape.width;
+    head.has16BitImages = images.has16BitImages ? 1 : 0;
     std::vector<CachedImageRecord> records(images.metadata.size());
     std::transform(images.metadata.begin(), images.metadata.end(), records.begin(), [](const ImageMetadata& facts) {
         return CachedImageRecord{facts.contentHash, facts.perceptualHash, facts.height,

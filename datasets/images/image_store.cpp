@@ -122,7 +122,7 @@ private:
     void write(std::size_t number, const ScaledImage& small) GOSSIP_REQUIRES(m_mutex);
 
     const ImportColor m_color;
-    const ImportRange m_range;
+    const bool m_measuresRange;
     Mutex m_mutex;
     ImagePreprocessing m_preprocessing GOSSIP_GUARDED_BY(m_mutex);
     DecodedImages m_images GOSSIP_GUARDED_BY(m_mutex);
@@ -134,8 +134,12 @@ private:
 
 SampleCollector::SampleCollector(std::size_t files, ImageSize size, const ImportSpec& options)
     : m_color(options.color),
-      m_range(options.range)
+      m_measuresRange(options.range == ImportRange::automatic && options.levels.empty())
 {
+    if (!options.levels.empty()) {
+        m_preprocessing.black = options.levels.front();
+        m_preprocessing.white = options.levels.back();
+    }
     m_preprocessing.fit = options.fit;
     m_preprocessing.shape = {options.color == ImportColor::rgb ? 3 : 1, size.height, size.width};
     m_images.metadata.resize(files);
@@ -190,7 +194,7 @@ void SampleCollector::write(std::size_t number, const ScaledImage& small)
 DecodedImages SampleCollector::finish()
 {
     const Lock lock(m_mutex);
-    if (m_range == ImportRange::automatic && m_minValue < m_maxValue) {
+    if (m_measuresRange && m_minValue < m_maxValue) {
         m_preprocessing.black = m_minValue;
         m_preprocessing.white = m_maxValue;
     }
@@ -198,6 +202,7 @@ DecodedImages SampleCollector::finish()
         write(number, small);
     }
     m_images.shape = m_preprocessing.shape;
+    m_images.has16BitImages = !m_waiting.empty();
     m_images.preprocessing = toJson(m_preprocessing);
     return std::move(m_images);
 }
@@ -245,6 +250,9 @@ std::uint64_t imageCacheKey(const ImageFiles& files, const ImportSpec& options, 
     addText(reader);
     for (const int choice : {options.height, options.width, int(options.color), int(options.fit), int(options.range)}) {
         hash.add(std::uint64_t(choice));
+    }
+    for (const int level : options.levels) {
+        hash.add(std::uint64_t(level));
     }
     for (const ImageFile& file : files.files()) {
         addText(file.name);

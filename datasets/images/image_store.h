@@ -28,6 +28,7 @@ struct DecodedImages {
     std::vector<std::uint8_t> pixels;     ///< files × C × H × W, planar; zeros for rejected files.
     std::string preprocessing;            ///< See Dataset::preprocessing.
     LocalizedText cacheWarning = {};      ///< Why the result could not be cached; empty if there is nothing to report.
+    bool has16BitImages = false;
 };
 
 /// Decodes all images in parallel with bounded memory, or loads them from the cache if the same files were imported

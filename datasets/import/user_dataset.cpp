@@ -21,6 +21,18 @@
 namespace gossip::datasets {
 namespace {
 
+/// Returns the name of the column that holds the classes, or an empty string if there is none.
+std::string labelColumnName(const std::vector<ColumnReport>& columns)
+{
+    // A list's column that was chosen for both the files and the classes is reported as that of the files.
+    for (const ColumnReport::Role role : {ColumnReport::Role::label, ColumnReport::Role::file}) {
+        if (const auto found = std::ranges::find(columns, role, &ColumnReport::role); found != columns.end()) {
+            return found->name;
+        }
+    }
+    return {};
+}
+
 std::vector<SizeReport> countImageSizes(const std::vector<ImageMetadata>& metadata)
 {
     std::map<std::pair<int, int>, std::size_t> counts;
@@ -116,10 +128,13 @@ Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec,
     LoadedData loaded;
     std::vector<SizeReport> sizes = countImageSizes(decoded->metadata);
     SourceSamples input = collectImageSamples(source, *decoded, loaded.traits);
+    const bool has16BitImages = decoded->has16BitImages;
     *decoded = {};
     Result<BuiltDataset> built = buildDataset(std::move(input), spec);
     GOSSIP_TRY(built);
     loaded.data = std::move(built->data);
+    loaded.data.has16BitImages = has16BitImages;
+    loaded.data.labelColumn = labelColumnName(source.columns);
     loaded.report = std::move(built->report);
     loaded.files = std::move(source.files);
     loaded.report.kind = source.kind;
@@ -152,7 +167,8 @@ Result<LoadedData> loadTableDataset(const CsvTable& table, const DatasetSpec& sp
     input.foundClasses = std::move(found->foundClasses);
     Result<BuiltDataset> built = buildDataset(std::move(input), spec);
     GOSSIP_TRY(built);
-    encodeTableFeatures(built->data, table, found->columns, built->report.samples);
+    GOSSIP_TRY(encodeTableFeatures(built->data, table, found->columns, built->report.samples, spec.import));
+    built->data.labelColumn = labelColumnName(found->columns);
     LoadedData loaded{std::move(built->data), std::move(built->report), {}};
     loaded.report.kind = SourceKind::table;
     loaded.report.columns = std::move(found->columns);

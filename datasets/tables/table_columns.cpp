@@ -79,6 +79,7 @@ void addNumericStats(ColumnStats& facts, const CsvTable& table, std::size_t colu
             facts.firstMalformedRow = malformedCount++ == 0 ? row : facts.firstMalformedRow;
         }
     }
+    facts.isBlank = numbers.empty() && malformedCount == 0;
     // One malformed cell per twenty numbers is tolerated as a typo.
     facts.isNumber = !numbers.empty() && (codes + malformedCount) * 20 <= numbers.size();
     if (facts.isNumber) {

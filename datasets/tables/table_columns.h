@@ -21,6 +21,7 @@ struct ColumnStats {
     std::size_t missing = 0;    ///< Empty cells and, in a numeric column, non-numeric cells.
     std::size_t distinct = 0;   ///< Number of distinct values, up to kMaxDistinctValues.
     bool isNumber = false;      ///< True if nearly all cells are numbers rather than text or codes such as 007.
+    bool isBlank = false;       ///< True if every cell is empty or a marker such as "NA".
     std::size_t malformed = 0;  ///< Non-numeric cells of a numeric column, other than markers such as "NA".
     std::size_t firstMalformedRow = 0;
     bool isCounter = false;        ///< True if the column only numbers the rows.

@@ -21,9 +21,12 @@ using Json = nlohmann::ordered_json;
 constexpr std::size_t kMaxShownNameLength = 60;
 constexpr std::size_t kMaxPreprocessingJsonBytes = std::size_t{1} << 26U;
 
-Json featureColumnToJson(const FeatureColumn& column)
+Json featureColumnToJson(const FeatureColumn& column, bool hasPlace)
 {
-    Json document{{"name", column.name}, {"place", column.place}};
+    Json document{{"name", column.name}};
+    if (hasPlace) {
+        document["place"] = column.place;
+    }
     if (!column.categories.empty()) {
         document["categories"] = column.categories;
         document["others"] = column.hasOthers;
@@ -37,7 +40,7 @@ FeatureColumn featureColumnFromJson(const Json& document)
 {
     FeatureColumn column;
     document.at("name").get_to(column.name);
-    column.place = jsonUnsigned(document.at("place"));
+    column.place = document.contains("place") ? jsonUnsigned(document["place"]) : 0;
     document.at("usual").get_to(column.usual);
     if (document.contains("categories")) {
         document["categories"].get_to(column.categories);
@@ -94,8 +97,9 @@ Result<std::vector<std::size_t>> TablePreprocessing::columnIndicesIn(const CsvTa
 {
     std::vector<std::size_t> places;
     for (const FeatureColumn& column : columns) {
-        const std::optional<std::size_t> place =
-            table.hasHeader && text.header != "no" ? table.columnNamed(column.name) : std::optional(column.place);
+        const std::optional<std::size_t> place = !hasPlaces || (table.hasHeader && text.header != "no")
+                                                     ? table.columnNamed(column.name)
+                                                     : std::optional(column.place);
         if (!place || *place >= table.columns.size()) {
             return error(GOSSIP_TEXT("The column \"%1\" is missing; the model was trained with it"),
                          {truncateForDisplay(column.name, kMaxShownNameLength)});
@@ -148,7 +152,7 @@ std::string toJson(const TablePreprocessing& preprocessing)
 {
     Json columns = Json::array();
     for (const FeatureColumn& column : preprocessing.columns) {
-        columns.push_back(featureColumnToJson(column));
+        columns.push_back(featureColumnToJson(column, preprocessing.hasPlaces));
     }
     const Json text{{"encoding", preprocessing.text.encoding},
                     {"separator", preprocessing.text.separator},
@@ -167,6 +171,7 @@ Result<TablePreprocessing> parseTablePreprocessing(std::string_view json)
                 preprocessing.text = textFormatFromJson(document);
                 for (const Json& column : document.at("columns")) {
                     preprocessing.columns.push_back(featureColumnFromJson(column));
+                    preprocessing.hasPlaces = preprocessing.hasPlaces && column.contains("place");
                 }
             }
         }

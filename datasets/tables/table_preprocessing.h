@@ -15,8 +15,6 @@
 
 namespace gossip::datasets {
 
-inline constexpr std::size_t kMaxCategories = 32;  ///< Per column; less frequent values share one "other" category.
-
 /// An input column and its encoding: one value for a number, or a one-hot vector for a category.
 struct FeatureColumn {
     std::string name;
@@ -37,8 +35,11 @@ struct FeatureColumn {
 ///      "columns": [{"name": "Torque", "place": 6, "usual": 40.1},
 ///                  {"name": "Type", "place": 2, "categories": ["H", "L", "M"], "others": false, "usual": 1}]}
 struct TablePreprocessing {
-    TextFormat text;  ///< Format of the training table; "auto" in models written by older versions.
+    /// Format of the training table. What is "auto" is detected in each file, as in models that several sites share and
+    /// in those written by older versions.
+    TextFormat text;
     std::vector<FeatureColumn> columns;
+    bool hasPlaces = true;  ///< If false, the JSON has no "place", and columns are found only by name.
 
     [[nodiscard]] std::size_t width() const;  ///< Number of values per sample.
     /// Returns the indices of the feature columns in another table. Fails if one is missing.

@@ -109,7 +109,8 @@ TableSampleBuilder::TableSampleBuilder(const CsvTable& table, const std::string&
       m_roles(std::move(roles))
 {
     for (const std::size_t column : m_roles.featureColumns()) {
-        m_columns.push_back(fitFeatureColumn(table, column, m_roles.stats[column].isNumber, allRows(table)));
+        m_columns.push_back(
+            fitFeatureColumn(table, column, m_roles.roles[column] == ColumnReport::Role::number, allRows(table)));
     }
 }
 

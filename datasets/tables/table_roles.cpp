@@ -44,6 +44,9 @@ public:
     {
         Result<void> done = applyConfiguredRoles();
         if (done) {
+            done = applyListedFeatures();
+        }
+        if (done) {
             detectGroupAndSplitColumns();
             done = assignLotColumn();
         }
@@ -62,6 +65,7 @@ public:
 private:
     Result<OptionalColumnIndex> findConfiguredColumn(const std::string& name, const char* key) const;
     Result<void> applyConfiguredRoles();
+    Result<void> applyListedFeatures();
     Result<void> assignLotColumn();
     void detectGroupAndSplitColumns();
     Result<void> detectLabelColumn();
@@ -124,6 +128,31 @@ Result<void> RoleChooser::applyConfiguredRoles()
     GOSSIP_TRY(label);
     if (*label) {
         assignLabel(**label);
+    }
+    return {};
+}
+
+/// Makes features of the columns that the scenario lists, unless it gives them another role. They stay features even if
+/// they are constant or blank in this table, because they need not be so at another site.
+Result<void> RoleChooser::applyListedFeatures()
+{
+    const ImportSpec& options = m_spec.import;
+    for (const auto& [name, categories] : options.categories) {
+        const Result<OptionalColumnIndex> column = findConfiguredColumn(name, "dataset.import.categories");
+        GOSSIP_TRY(column);
+        if (!m_assigned[**column] && (options.columns.empty() || std::ranges::count(options.columns, name) > 0)) {
+            assignRole(**column, Role::category);
+        }
+    }
+    for (const std::string& name : options.columns) {
+        const Result<OptionalColumnIndex> column = findConfiguredColumn(name, "dataset.import.columns");
+        GOSSIP_TRY(column);
+        if (const ColumnStats& stats = m_chosen.stats[**column]; !m_assigned[**column]) {
+            assignRole(**column, stats.isNumber || stats.isBlank ? Role::number : Role::category);
+        }
+    }
+    for (const auto& [name, value] : options.fill) {
+        GOSSIP_TRY(findConfiguredColumn(name, "dataset.import.fill"));
     }
     return {};
 }
@@ -216,6 +245,10 @@ void RoleChooser::excludeUninformativeColumns()
         const bool isSerial = columnStats.isNumber && columnStats.distinct == columnStats.filled &&
                               columnStats.filled > kMaxGuessedClasses &&
                               keywordScore(name, ColumnKeyword::identifier) > 0;
+        if (!m_spec.import.columns.empty()) {
+            assignRole(column, Role::excluded);  // Only the listed columns are features.
+            continue;
+        }
         if (columnStats.distinct < 2) {
             constant.push_back(name);
         } else if (columnStats.isCounter) {

@@ -18,11 +18,12 @@
 namespace gossip::datasets {
 
 /// Fills in the feature values and `preprocessing` of a dataset that has already been split. Fill values and categories
-/// are fitted to the training split only.
+/// that \p options does not give are fitted to the training split only. Fails if a training row has a category that is
+/// not among those listed for its column.
 /// \param columns  See TableSamples::columns.
 /// \param samples  One report per table row, with its split.
-void encodeTableFeatures(Dataset& data, const CsvTable& table, const std::vector<ColumnReport>& columns,
-                         const std::vector<SampleReport>& samples);
+Result<void> encodeTableFeatures(Dataset& data, const CsvTable& table, const std::vector<ColumnReport>& columns,
+                                 const std::vector<SampleReport>& samples, const ImportSpec& options);
 
 /// Table rows encoded for prediction.
 struct PreparedRows {

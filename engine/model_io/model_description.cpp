@@ -44,7 +44,9 @@ Description describeImagePreprocessing(const nlohmann::json& stored, const Image
 Description describeColumn(const nlohmann::json& stored)
 {
     Description column{{"name", stored.at("name").get<std::string>()},
-                       {"position", std::lround(stored.at("place").get<double>())}};
+                       {"position", stored.contains("place")
+                                        ? Description(std::lround(stored.at("place").get<double>()))
+                                        : Description()}};
     const auto fill = stored.at("usual").get<double>();
     if (stored.contains("categories")) {
         column["categories"] = stored.at("categories").get<std::vector<std::string>>();

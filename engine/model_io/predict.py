@@ -8,6 +8,7 @@ Keep NAME.onnx, its description NAME.onnx.json (format gossiplab-model) and this
 Gossip Lab replaces all three whenever it writes the model, so make your changes in a copy and give that --model.
 """
 import argparse
+import contextlib
 import csv
 import io
 import json
@@ -129,26 +130,57 @@ def encode(cell, column, decimal):
     return [column["fill"]]
 
 
-def table_samples(path, settings):
-    """Returns the row number and the model's input for each row of a CSV file in the format of the training table."""
-    with open(path, encoding=settings["encoding"], newline="") as file:
-        lines = csv.reader((line.lstrip("\ufeff") for line in file), delimiter=settings["separator"])
-        rows = [(number, [cell.strip() for cell in cells]) for number, cells in enumerate(lines, 1)]
+def read_text(path, settings):
+    """If the encoding is "auto", picks the one in which the most names of columns and categories appear."""
+    data = pathlib.Path(path).read_bytes()
+    if settings["encoding"] != "auto":
+        return data.decode(settings["encoding"])
+    texts = []
+    for encoding in ("utf-16-le", "utf-16-be") if b"\0" in data else ("utf-8", "cp932", "cp1252"):
+        with contextlib.suppress(UnicodeError):
+            texts.append(data.decode(encoding))
+    words = ["\n", *(word for column in settings["columns"] for word in (column["name"], *column.get("categories", [])))]
+    return max(texts, key=lambda text: sum(word in text for word in words))
+
+
+def read_cells(text, separator, settings):
+    """Returns the row number and the cells of the model's columns for each row. Raises KeyError if a column is missing."""
+    lines = csv.reader(io.StringIO(text.lstrip("\ufeff"), newline=""), delimiter=separator)
+    rows = [(number, [cell.strip() for cell in cells]) for number, cells in enumerate(lines, 1)]
     rows = [(number, cells) for number, cells in rows if any(cells)]
     columns = settings["columns"]
     positions = [column["position"] for column in columns]
     width = max((len(cells) for _, cells in rows), default=0)
     if settings["header"] and rows:
         names = [re.sub("[ \t\r\n]+", " ", name) or f"column {i}" for i, name in enumerate(rows.pop(0)[1], 1)]
-        positions = [names.index(column["name"]) if column["name"] in names else width for column in columns]
+        positions = [names.index(column["name"]) if column["name"] in names else None for column in columns]
     for column, position in zip(columns, positions):
-        if position >= width:
-            raise ValueError(f"the column {column['name']!r} is missing; the file must have the encoding "
-                             f"{settings['encoding']} and the separator {settings['separator']!r} of the training table")
+        if position is None or position >= width:
+            raise KeyError(column["name"])
+    return [(number, [cells[position] if position < len(cells) else "" for position in positions]) for number, cells in rows]
+
+
+def detect_decimal(rows, separator):
+    """Decides by the unambiguous numbers, such as 12,5 but not 1,234."""
+    kinds = [(number_in(cell, ".") is not None, number_in(cell, ",") is not None, "," in cell) for _, cells in rows for cell in cells]
+    points, commas = (sum(kind[:2] == only for kind in kinds) for only in ((True, False), (False, True)))
+    return "," if commas > points or (commas + points == 0 and any(map(all, kinds)) and separator != ",") else "."
+
+
+def table_samples(path, settings):
+    """Returns the row number and the model's input for each row of a CSV file in the format of the training table."""
+    text, columns = read_text(path, settings), settings["columns"]
+    separators = "\t;|," if settings["separator"] == "auto" else settings["separator"]
+    separator = max(separators, key=lambda each: sum(each in line for line in text.splitlines()))
+    try:
+        rows = read_cells(text, separator, settings)
+    except KeyError as missing:
+        raise ValueError(f"the column {missing} is missing; the file must have the encoding "
+                         f"{settings['encoding']} and the separator {settings['separator']!r} of the training table") from None
+    decimal = detect_decimal(rows, separator) if settings["decimal"] == "auto" else settings["decimal"]
     samples = []  # All rows are encoded first, so that a file in the wrong format gets no answers at all.
     for number, cells in rows:
-        cells = [cells[position] if position < len(cells) else "" for position in positions]
-        samples.append((number, np.concatenate([encode(*each, settings["decimal"]) for each in zip(cells, columns)])))
+        samples.append((number, np.concatenate([encode(*each, decimal) for each in zip(cells, columns)])))
     return samples
 
 

@@ -3,6 +3,8 @@
 
 #include "scenario/compound_values.h"
 
+#include <algorithm>
+#include <limits>
 #include <set>
 
 namespace gossip::scenario {
@@ -129,6 +131,72 @@ Result<void> readScaling(const Json& json, Scenario& s)
     return {};
 }
 
+Result<void> readLevels(const Json& json, Scenario& s)
+{
+    constexpr double kMaxLevel = 65535;
+    const std::string path = "dataset.import.levels";
+    if (!json.is_array() || (!json.empty() && json.size() != 2)) {
+        return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: [black, white], two 16-bit values"),
+                     {path, formatForError(json)});
+    }
+    std::vector<int> levels;
+    for (const Json& each : json) {
+        const Result<std::int64_t> level = levels.empty()
+                                               ? readInteger(each, pathTo(path, 0), 0, kMaxLevel - 1)
+                                               : readInteger(each, pathTo(path, 1), levels.front() + 1, kMaxLevel);
+        GOSSIP_TRY(level);
+        levels.push_back(int(*level));
+    }
+    s.dataset.import.levels = std::move(levels);
+    return {};
+}
+
+Json writeCategories(const Scenario& s)
+{
+    Json json = Json::object();
+    for (const auto& [column, categories] : s.dataset.import.categories) {
+        json[column] = categories;
+    }
+    return omitIfEmpty(json);
+}
+
+Result<void> readCategories(const Json& json, Scenario& s)
+{
+    const std::string path = "dataset.import.categories";
+    GOSSIP_TRY(requireObject(json, path));
+    s.dataset.import.categories.clear();
+    for (const auto& [column, list] : json.items()) {
+        const std::string where = pathTo(path, column);
+        GOSSIP_TRY(readText(column, where, 1, kMaxImportNameLength));
+        Result<std::vector<std::string>> names = readNames(list, where, kMaxImportNames, kMaxImportNameLength);
+        GOSSIP_TRY(names);
+        const std::size_t count = names->size() - std::size_t(std::ranges::count(*names, kOtherCategories));
+        if (count == 0 || count > kMaxCategories) {
+            return error(
+                GOSSIP_TEXT("%1: %2 categories are not allowed; allowed: 1 to %3, and \"*\" for all other values"),
+                {where, std::to_string(count), std::to_string(kMaxCategories)});
+        }
+        s.dataset.import.categories.emplace_back(column, std::move(*names));
+    }
+    return {};
+}
+
+Result<void> readFill(const Json& json, Scenario& s)
+{
+    constexpr auto kMaxFill = double(std::numeric_limits<float>::max());
+    const std::string path = "dataset.import.fill";
+    GOSSIP_TRY(requireObject(json, path));
+    s.dataset.import.fill.clear();
+    for (const auto& [column, value] : json.items()) {
+        const std::string where = pathTo(path, column);
+        GOSSIP_TRY(readText(column, where, 1, kMaxImportNameLength));
+        const Result<double> number = readNumber(value, where, -kMaxFill, kMaxFill);
+        GOSSIP_TRY(number);
+        s.dataset.import.fill[column] = *number;
+    }
+    return {};
+}
+
 void addImageKeys(Keys& keys)
 {
     keys.push_back(enumKey(
@@ -154,6 +222,8 @@ void addImageKeys(Keys& keys)
          GOSSIP_TEXT("Of pictures with 16 bits: auto takes the range that the whole set uses, as of cameras with 10 or "
                      "12 bits; full takes all 16.")},
         [](auto& s) -> auto& { return s.dataset.import.range; }));
+    keys.push_back(compoundKey(
+        "dataset.import.levels", [](const Scenario& s) { return omitIfEmpty(s.dataset.import.levels); }, readLevels));
 }
 
 Key columnKey(const std::string& path, std::string ImportSpec::*member, KeyTexts texts)
@@ -182,6 +252,11 @@ void addColumnKeys(Keys& keys)
                               GOSSIP_TEXT("Of a list or table: the column that says train, validation or test; empty: "
                                           "found by its name, or none.")}));
     keys.push_back(nameListKey("dataset.import.leave_out", &ImportSpec::leaveOut));
+    keys.push_back(nameListKey("dataset.import.columns", &ImportSpec::columns));
+    keys.back().write = [](const Scenario& s) { return omitIfEmpty(s.dataset.import.columns); };
+    keys.push_back(compoundKey("dataset.import.categories", writeCategories, readCategories));
+    keys.push_back(compoundKey(
+        "dataset.import.fill", [](const Scenario& s) { return omitIfEmpty(s.dataset.import.fill); }, readFill));
     keys.push_back(enumKey(
         "dataset.import.missing",
         {GOSSIP_TEXT("Empty cells"),

@@ -5239,16 +5239,16 @@
         <translation>届いた値を、これより遠いとは見なしません。距離を指定してください。この方式では、0 は制限なしです。</translation>
     </message>
     <message>
-        <source>Other sizes: the samples of %1 are %2, those of %3 are %4. For pictures set dataset.import.size and dataset.import.colour.</source>
-        <translation>大きさが違います。%1 のデータは %2、%3 は %4 です。画像なら dataset.import.size と dataset.import.colour を指定してください。</translation>
+        <source>Other sizes: the samples of %1 are %2, those of %3 are %4.</source>
+        <translation>大きさが違います。%1 のデータは %2、%3 は %4 です。</translation>
     </message>
     <message>
         <source>Other data: the shipped set has %2 training samples on %1, and %4 on %3.</source>
         <translation>データが違います。付属データの学習用の件数が、%1 では %2、%3 では %4 です。</translation>
     </message>
     <message>
-        <source>The processors of %1 and %2 lay the model out differently, and this protocol or int8 sends it in parts. Take one that sends whole models, such as gosgd, or start all nodes with ONEDNN_MAX_CPU_ISA=AVX2.</source>
-        <translation>%1 と %2 のCPUではモデルの並べ方が違い、この学習方式や int8 はモデルを分けて送ります。gosgd のようにモデル全体を送る方式にするか、すべての node を ONEDNN_MAX_CPU_ISA=AVX2 を付けて起動してください。</translation>
+        <source>The processors of %1 and %2 lay the model out differently, and this protocol or int8 sends it in parts. Start all nodes with ONEDNN_MAX_CPU_ISA=AVX2, or send whole models by adding:%3</source>
+        <translation>%1 と %2 のCPUではモデルの並べ方が違い、この学習方式や int8 はモデルを分けて送ります。すべての node を ONEDNN_MAX_CPU_ISA=AVX2 を付けて起動するか、次の指定を加えてモデル全体を送ってください：%3</translation>
     </message>
     <message>
         <source>This is no run for several PCs.</source>
@@ -5483,12 +5483,68 @@
         <translation>dataset.classes：このデータには種類「%1」もあります。一覧にあるのは %2 です</translation>
     </message>
     <message>
+        <source>dataset.import.categories: the column &quot;%1&quot; also has %2. List these too, or add &quot;*&quot; for all other values</source>
+        <translation>dataset.import.categories：列「%1」には %2 もあります。これらを追加するか、その他の値を表す「*」を加えてください</translation>
+    </message>
+    <message>
+        <source>%1: %2 is not allowed; allowed: [black, white], two 16-bit values</source>
+        <translation>%1：%2 は使えません。使える値：[黒, 白] の2つの16ビット値</translation>
+    </message>
+    <message>
+        <source>%1: %2 categories are not allowed; allowed: 1 to %3, and &quot;*&quot; for all other values</source>
+        <translation>%1：カテゴリを %2 個にはできません。使えるのは 1～%3 個と、その他の値を表す「*」です</translation>
+    </message>
+    <message>
         <source>Other classes: %1 has %2; %3 has %4. Give them the same names, or list the classes of all PCs in dataset.classes.</source>
         <translation>種類が違います：%1 には %2、%3 には %4 があります。名前をそろえるか、すべてのPCの種類を dataset.classes に並べてください。</translation>
     </message>
     <message>
-        <source>Other columns: %1 learns from %2, %3 from %4, and number %5 of them differs in its name or categories. Compare them by gossiplab-cli data.</source>
-        <translation>列が違います：%1 は %2 列、%3 は %4 列から学習し、その %5 番目の名前か区分が違います。gossiplab-cli data で比べてください。</translation>
+        <source>%1 and %2 cannot prepare their data in the same way. Give all PCs images, or all PCs tables with the same columns; gossiplab-cli data shows what a PC has.</source>
+        <translation>%1 と %2 では、データに同じ前処理をできません。すべてのPCで画像を使うか、すべてのPCで同じ列の表を使ってください。各PCのデータは gossiplab-cli data で確認できます。</translation>
+    </message>
+    <message>
+        <source>%1 To start it on several PCs, add: %2</source>
+        <translation>%1複数台のPCで始めるには、次の指定を加えてください：%2</translation>
+    </message>
+    <message>
+        <source>On several PCs the real network and clock replace these settings: %1.</source>
+        <translation>複数台のPCでは実際の回線と時計を使うため、次の設定は使われません：%1。</translation>
+    </message>
+    <message>
+        <source>Only %1 of the %2 PCs take part, because each needs a worker. Raise workers.count to use all.</source>
+        <translation>PCごとにワーカーが必要なため、%2 台のうち %1 台だけが参加します。すべてを使うには workers.count を増やしてください。</translation>
+    </message>
+    <message>
+        <source>Invited, but not connected: %1. The model would not learn from their data and would not be tested on them. Start their nodes, or confirm by --without-absent.</source>
+        <translation>招待済みで未接続のPCがあります：%1。そのPCのデータは、学習にもテストにも使われません。node を起動するか、このまま始める場合は --without-absent を付けてください。</translation>
+    </message>
+    <message>
+        <source>On several PCs the scenario must list the classes and categories of a table, because every PC and every user of the model sees them. To list the values of %1 as they are on this PC, add: %2</source>
+        <translation>表のクラスとカテゴリは、すべてのPCとモデルの利用者に見えるため、複数台のPCでは実験条件に書く必要があります。このPCにある %1 の値を使うには、次の指定を加えてください：%2</translation>
+    </message>
+    <message>
+        <source>The scenario does not list the names in this PC&apos;s table. If the other PCs may see them, the run can be started with: %1</source>
+        <translation>このPCの表にある名前が、実験条件に書かれていません。ほかのPCに見せてよければ、次の指定で実験を始められます：%1</translation>
+    </message>
+    <message>
+        <source>%1 has a table or an image list, whose names it does not send. List them in dataset.classes and, for a table, dataset.import.columns: its node shows the --set options on that PC. Or let dataset.path name a copy of the data on this PC.</source>
+        <translation>%1 のデータは表か画像の一覧で、その中の名前は送られません。dataset.classes と、表の場合は dataset.import.columns に名前を書いてください。必要な --set は、そのPCの node に表示されます。このPCにあるデータのコピーを dataset.path に指定することもできます。</translation>
+    </message>
+    <message>
+        <source>At %1 there is text in %2, and dataset.import.categories lists no categories for it. Its node shows the --set option with the values on that PC.</source>
+        <translation>%1 では %2 に文字列がありますが、dataset.import.categories にそのカテゴリがありません。値を含む --set は、そのPCの node に表示されます。</translation>
+    </message>
+    <message>
+        <source>%1 has a class that dataset.classes does not list. Its node shows the name on that PC; add it by %2</source>
+        <translation>%1 には、dataset.classes にないクラスがあります。名前はそのPCの node に表示されます。次の指定で追加してください：%2</translation>
+    </message>
+    <message>
+        <source>At %1 the column &quot;%2&quot; has values that dataset.import.categories does not list. Its node shows them on that PC. List them too, or treat all other values alike by %3</source>
+        <translation>%1 の列「%2」には、dataset.import.categories にない値があります。値はそのPCの node に表示されます。それらを追加するか、次の指定でその他の値を1つにまとめてください：%3</translation>
+    </message>
+    <message>
+        <source>%1 has no column &quot;%2&quot;. Give the column the same name on all PCs, or change %3.</source>
+        <translation>%1 には列「%2」がありません。すべてのPCで列の名前をそろえるか、%3 を変更してください。</translation>
     </message>
     <message>
         <source>dataset.scaling: it has %1 entries; allowed: %2, one for each channel or input of these data</source>
@@ -7359,6 +7415,10 @@ gossiplab-cli node --join %1.member</translation>
     <message>
         <source>Ready to start “%1”.</source>
         <translation>「%1」を始められます。</translation>
+    </message>
+    <message>
+        <source>Invited, but not connected: %1. The model would not learn from their data and would not be tested on them. Start without them?</source>
+        <translation>招待済みで未接続のPCがあります：%1。そのPCのデータは、学習にもテストにも使われません。このまま始めますか？</translation>
     </message>
     <message>
         <source>Cluster %1, as %2</source>
@@ -9986,6 +10046,25 @@ Predicted for exchanges alone: %2</source>
     <message>
         <source>Your guesses are not handed in yet. Tell your teacher; it is tried again with every run. %1</source>
         <translation>予想はまだ提出されていません。先生に伝えてください。実験のたびに提出をやり直します。%1</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ListedValuesDialog</name>
+    <message>
+        <source>Classes and categories</source>
+        <translation>クラスとカテゴリ</translation>
+    </message>
+    <message>
+        <source>Every PC and every user of the model will see these names. Add those that occur only at other sites, one per line. Among categories, * stands for all other values, and the first one replaces empty cells.</source>
+        <translation>これらの名前は、すべてのPCとモデルの利用者に見えます。ほかの拠点にしかない名前は、1行に1つずつ追加してください。カテゴリでは、* がその他のすべての値を表し、空のセルは先頭の値で補います。</translation>
+    </message>
+    <message>
+        <source>Classes</source>
+        <translation>クラス</translation>
+    </message>
+    <message>
+        <source>Share and start</source>
+        <translation>共有して始める</translation>
     </message>
 </context>
 <context>

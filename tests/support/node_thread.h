@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/catalog/catalog.h"
+
 #include <gossip/distributed/node_agent.h>
 
 #include <algorithm>
@@ -11,14 +13,15 @@ namespace gossip::test {
 /// Runs a cluster node in this process, on its own port and without discovery beacons.
 struct NodeThread {
     /// \param data  the dataset that the node uses, whichever one the scenario names
-    NodeThread(const std::string& memberFile, const std::vector<std::string>& peers, const DatasetPtr& data = {})
+    /// \param dataPath  if not empty, the node loads this user dataset instead
+    NodeThread(const std::string& memberFile, const std::vector<std::string>& peers, const DatasetPtr& data = {}, const std::string& dataPath = {})
         : station(std::move(*NodeAgent::open({.memberFile = memberFile, .peers = peers, .beacon = false, .port = 0}))),
           address("127.0.0.1:" + std::to_string(station->status().port)),
-          thread([this, memberFile, data](const std::stop_token& stop) {
-              (void)station->serve({.dataPath = "/secret-folder",
+          thread([this, memberFile, data, dataPath](const std::stop_token& stop) {
+              (void)station->serve({.dataPath = dataPath.empty() ? "/secret-folder" : dataPath,
                                     .folder = memberFile + "-secret-runs",
                                     .threads = 1,
-                                    .load = [data](const Scenario&) { return data; },
+                                    .load = [&](const Scenario& scenario) { return dataPath.empty() ? Result<DatasetPtr>(data) : datasets::load(scenario.dataset, {}); },
                                     .notify = [](const LocalizedText&) {},
                                     .shouldContinue = [&stop] { return !stop.stop_requested(); }});
           })

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/cluster_dialog.h"
 
+#include "ui/cluster/listed_values_dialog.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/explain_control.h"
 #include "ui/common/format.h"
 #include "ui/common/language.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/role.h"
+
+#include <gossip/distributed/run_start.h>
 
 #include <QBoxLayout>
 #include <QFileDialog>
@@ -95,8 +98,8 @@ void ClusterDialog::makeButtons()
         invite(askWhereToSave(this, tr("Name the file as the PC is to be called"), proposal, members()));
     });
     m_revoke = makeButton("revokePc", [this] { revoke(); });
-    m_start = makeButton("startOnPcs", [this] { attachToRun(true); });
-    m_watch = makeButton("watchPcs", [this] { attachToRun(false); });
+    m_start = makeButton("startOnPcs", [this] { prepareStart(); });
+    m_watch = makeButton("watchPcs", [this] { attachToRun(m_workspace->document()->scenario(), {}); });
     m_leave = makeButton("leavePcs", [this] { m_workspace->run()->leave(); });
     m_close = makeButton("closeCluster", [this] { hide(); });
 }
@@ -224,7 +227,13 @@ void ClusterDialog::refresh()
     m_title->setText(
         m_agent ? tr("Cluster %1, as %2").arg(QString::fromStdString(status.name), QString::fromStdString(status.self))
                 : tr("No cluster yet"));
-    m_next->setText(nextStepText(status));
+    QStringList next{nextStepText(status)};
+    if (!status.isRunning && !status.connectedNodes().empty()) {
+        for (const gossip::LocalizedText& note : gossip::startNotes(m_workspace->document()->scenario(), status)) {
+            next << engineText(note);
+        }
+    }
+    m_next->setText(next.join(QLatin1Char('\n')));
     QStringList problems{m_error};
     for (const gossip::LocalizedText& problem : status.problems) {
         problems << engineText(problem);
@@ -244,7 +253,7 @@ void ClusterDialog::refresh()
     m_invite->setEnabled(!ownerFolder().empty());
     m_revoke->setEnabled(m_invite->isEnabled() && selectedNode() &&
                          selectedNode()->metrics.state != gossip::PcState::revoked);
-    m_start->setEnabled(mayWatch && status.roles.controller && !status.isRunning);
+    m_start->setEnabled(mayWatch && status.roles.controller && !status.isRunning && !m_loading.isBusy());
     m_watch->setEnabled(mayWatch && status.run);
     m_leave->setEnabled(run.isDistributed());
     const QPushButton* next = !m_agent             ? m_create
@@ -311,10 +320,72 @@ void ClusterDialog::revoke()
     }
 }
 
-void ClusterDialog::attachToRun(bool startsNewRun)
+void ClusterDialog::prepareStart()
 {
-    const std::optional<gossip::SharedRun> existingRun = startsNewRun ? std::nullopt : m_agent->status().run;
-    const gossip::Scenario& edited = m_workspace->document()->scenario();
+    if (!m_workspace->checkCanStart()) {
+        hide();  // The main window shows why.
+        return;
+    }
+    const gossip::Scenario& scenario = m_workspace->document()->scenario();
+    if (scenario.workload != gossip::Workload::training || scenario.dataset.path.empty()) {
+        return confirmStart(nullptr);
+    }
+    if (const gossip::DatasetPtr cached = m_workspace->datasetLoader().cached(scenario.dataset)) {
+        return confirmStart(cached);
+    }
+    const auto load = [this, spec = scenario.dataset](const std::stop_token& stop) mutable {
+        const auto isWanted = [&stop](double) { return !stop.stop_requested(); };
+        DatasetLoader loader;  // That of the workspace may be destroyed before this dialog.
+        gossip::Result<gossip::DatasetPtr> data = loader.load(spec, isWanted);
+        if (!data) {  // The lists may be incomplete, and then the user is to see what they lack.
+            spec.classes.clear();
+            spec.import.categories.clear();
+            data = loader.load(spec, isWanted);
+        }
+        return [this, data] {
+            if (checkResult(data ? gossip::Result<void>() : data.error()) && isVisible()) {
+                confirmStart(*data);
+            }
+        };
+    };
+    m_error = m_loading.startCancelable(load);
+    refresh();
+}
+
+void ClusterDialog::confirmStart(const gossip::DatasetPtr& localData)
+{
+    gossip::Scenario scenario = m_workspace->document()->scenario();
+    QStringList absent;
+    for (const std::string& name : gossip::absentPcs(scenario, m_agent->status())) {
+        absent << QString::fromStdString(name);
+    }
+    const QString question =
+        tr("Invited, but not connected: %1. The model would not learn from their data and would not "
+           "be tested on them. Start without them?")
+            .arg(absent.join(QStringLiteral(", ")));
+    if (!absent.isEmpty() && QMessageBox::question(this, windowTitle(), question, QMessageBox::Yes | QMessageBox::No,
+                                                   QMessageBox::No) != QMessageBox::Yes) {
+        return;
+    }
+    if (localData && !localData->labelColumn.empty()) {
+        ListedValuesDialog lists(gossip::withValuesOf(scenario.dataset, *localData), this);
+        if (lists.exec() != QDialog::Accepted) {
+            return;
+        }
+        scenario.dataset = lists.spec();
+        if (const auto checked = gossip::checkScenario(scenario); !checked) {
+            checkResult(checked.error());
+            return;
+        }
+    }
+    attachToRun(scenario, gossip::StartOptions{!absent.isEmpty(), localData});
+    // This comes last, because no run can start while the import page looks through the data again.
+    m_workspace->document()->edit(scenario, {ListedValuesDialog::tr("Classes and categories"), {}});
+}
+
+void ClusterDialog::attachToRun(const gossip::Scenario& edited, const std::optional<gossip::StartOptions>& startOptions)
+{
+    const std::optional<gossip::SharedRun> existingRun = startOptions ? std::nullopt : m_agent->status().run;
     if (existingRun && existingRun->usesUserDataset && edited.dataset.path.empty()) {
         m_error = tr("That run is on each PC's own data. First drop on the window the pictures that its model is to be "
                      "tested on here.");
@@ -327,7 +398,7 @@ void ClusterDialog::attachToRun(bool startsNewRun)
         if (existingRun && existingRun->usesUserDataset) {
             scenario.dataset.path = edited.dataset.path;
         }
-        m_workspace->run()->attachDistributed(m_agent, scenario, startsNewRun);
+        m_workspace->run()->attachDistributed(m_agent, scenario, startOptions);
     }
 }
 

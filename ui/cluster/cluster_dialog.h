@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/cluster/node_table_model.h"
+#include "ui/common/background_job.h"
 #include "ui/session/workspace.h"
 
 #include <QDialog>
@@ -11,6 +12,7 @@
 #include <QTableView>
 
 #include <functional>
+#include <optional>
 
 namespace gossip::ui {
 
@@ -42,7 +44,12 @@ private:
     /// Displays the error of \p result, if any, and returns true on success.
     bool checkResult(const gossip::Result<void>& result);
     void revoke();
-    void attachToRun(bool startsNewRun);
+    /// Loads this PC's copy of a user dataset in the background, and goes on with confirmStart().
+    void prepareStart();
+    /// Asks about absent PCs and about the names in a table, and starts the run if the user agrees.
+    void confirmStart(const gossip::DatasetPtr& localData);
+    /// Starts a new run if \p startOptions is set, and otherwise watches the existing one.
+    void attachToRun(const gossip::Scenario& edited, const std::optional<gossip::StartOptions>& startOptions);
 
     Workspace* m_workspace;
     std::shared_ptr<gossip::NodeAgent> m_agent;
@@ -57,6 +64,7 @@ private:
     QLabel* m_next = new QLabel;
     QLabel* m_problems = new QLabel;
     QPushButton *m_create{}, *m_join{}, *m_invite{}, *m_revoke{}, *m_start{}, *m_watch{}, *m_leave{}, *m_close{};
+    BackgroundJob m_loading;
 };
 
 }  // namespace gossip::ui

@@ -82,10 +82,10 @@ void RunSession::resumeFromCheckpoint(const QString& folder, const gossip::Scena
 }
 
 void RunSession::attachDistributed(std::shared_ptr<gossip::NodeAgent> agent, const gossip::Scenario& scenario,
-                                   bool startsRun)
+                                   std::optional<gossip::StartOptions> startOptions)
 {
     m_agent = std::move(agent);
-    m_startsDistributedRun = startsRun;
+    m_startOptions = std::move(startOptions);
     start(scenario);
 }
 
@@ -139,14 +139,24 @@ BackgroundJob::Completion RunSession::prepare(const std::stop_token& stop, const
 }
 
 gossip::Result<std::unique_ptr<gossip::Run>>
-RunSession::launch(const gossip::DatasetPtr& dataset, const gossip::RunOptions& options, const std::stop_token& stop)
+RunSession::launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& options, const std::stop_token& stop)
 {
     if (!m_agent) {
         return gossip::Run::start(m_scenario, dataset, options);
     }
-    const auto begun = m_startsDistributedRun ? m_agent->start(m_scenario, [&stop] { return !stop.stop_requested(); })
-                                              : gossip::Result<void>();
-    return begun ? m_agent->observe(dataset, m_scenario.dataset.path, options) : begun.error();
+    if (m_startOptions) {
+        const auto isWanted = [&stop] { return !stop.stop_requested(); };
+        GOSSIP_TRY(m_agent->start(m_scenario, isWanted, *m_startOptions));
+        if (const gossip::SharedRun run = *m_agent->status().run; run.usesUserDataset) {
+            gossip::DatasetSpec agreed = run.scenario.dataset;
+            agreed.path = m_scenario.dataset.path;
+            agreed.import.exclude = m_scenario.dataset.import.exclude;
+            const auto loaded = m_datasetLoader.load(agreed, [&](double) { return isWanted(); });
+            GOSSIP_TRY(loaded);
+            dataset = *loaded;
+        }
+    }
+    return m_agent->observe(dataset, m_scenario.dataset.path, options);
 }
 
 /// Restores the scenario and folder of the previous run after loading has failed or was canceled.

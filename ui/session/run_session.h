@@ -5,6 +5,7 @@
 #include "ui/common/background_job.h"
 
 #include <gossip/data/dataset.h>
+#include <gossip/distributed/node_agent.h>
 #include <gossip/metrics/records.h>
 #include <gossip/run/failure.h>
 #include <gossip/run/run.h>
@@ -23,10 +24,6 @@
 #include <utility>
 #include <variant>
 #include <vector>
-
-namespace gossip {
-class NodeAgent;
-}
 
 namespace gossip::ui {
 
@@ -104,9 +101,10 @@ public:
     /// Resumes the run in \p folder from its latest checkpoint. Its earlier history is emitted first.
     void resumeFromCheckpoint(const QString& folder, const gossip::Scenario& scenario);
     /// Observes a distributed run.
-    /// \param startsRun  If true, the run is first started on the nodes. Otherwise \p scenario is that of the existing
-    /// run.
-    void attachDistributed(std::shared_ptr<gossip::NodeAgent> agent, const gossip::Scenario& scenario, bool startsRun);
+    /// \param startOptions  If set, the run is first started on the nodes. Otherwise \p scenario is that of the
+    /// existing run.
+    void attachDistributed(std::shared_ptr<gossip::NodeAgent> agent, const gossip::Scenario& scenario,
+                           std::optional<gossip::StartOptions> startOptions);
     /// Loads and displays the run in \p folder. Emits failed() if it cannot be read.
     void open(const QString& folder);
     /// Changes the phase from ended to idle. Called when the edited scenario no longer matches the run.
@@ -149,8 +147,9 @@ private:
     /// Enters the loading phase and runs \p work on the preparation thread.
     void load(BackgroundJob::CancelableWork work);
     [[nodiscard]] bool checkCanCommand();
-    gossip::Result<std::unique_ptr<gossip::Run>> launch(const gossip::DatasetPtr& dataset,
-                                                        const gossip::RunOptions& options, const std::stop_token& stop);
+    /// Replaces \p dataset if the nodes of a new distributed run agree on another preprocessing.
+    gossip::Result<std::unique_ptr<gossip::Run>> launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& options,
+                                                        const std::stop_token& stop);
     void restorePreviousRun();
     BackgroundJob::Completion prepare(const std::stop_token& stop, const gossip::RunOptions& options);
     void onPrepared(PreparedRun prepared);
@@ -178,8 +177,8 @@ private:
     gossip::TimeLeft m_timeLeft;
     bool m_historyPending = false;  ///< True if the history of a resumed run has not been emitted yet.
     QTimer m_timer;
-    std::shared_ptr<gossip::NodeAgent> m_agent;  ///< Set while a distributed run is active.
-    bool m_startsDistributedRun = false;
+    std::shared_ptr<gossip::NodeAgent> m_agent;          ///< Set while a distributed run is active.
+    std::optional<gossip::StartOptions> m_startOptions;  ///< Set if this window starts that run.
     std::shared_ptr<gossip::Run> m_run;
     BackgroundJob m_preparation;  // Declared last, so that its task ends before the other members are destroyed.
 };

@@ -5,9 +5,12 @@
 #include "cli/common/output.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
+#include "datasets/catalog/catalog.h"
+#include "datasets/images/image_source.h"
 
 #include <gossip/core/string_utils.h>
 #include <gossip/distributed/node_agent.h>
+#include <gossip/distributed/run_start.h>
 
 #include <CLI/CLI.hpp>
 
@@ -23,12 +26,34 @@ struct ControlArguments {
     NodeAgentOptions agent;
     std::string subject;  ///< The scenario to start or the fault to inject.
     std::vector<std::string> settings;
+    bool withoutAbsent = false;
     bool json = false;
 };
 
 Result<std::string> pcTableOrError(const Result<void>& done, const NodeAgent& agent)
 {
     return done ? Result<std::string>(pcTable(agent.status())) : done.error();
+}
+
+/// Returns this PC's copy of a table or an image list, or null if it has none that it can read.
+DatasetPtr loadLocalTable(const Scenario& scenario)
+{
+    DatasetSpec spec = scenario.dataset;
+    if (spec.path.empty() || scenario.workload != Workload::training) {
+        return nullptr;
+    }
+    const auto progress = [](double) { return notStopped(); };
+    if (const auto images = datasets::openImageSource(spec, progress);
+        images && images->kind == datasets::SourceKind::folders) {
+        return nullptr;  // Class folders need no lists, so there is no reason to decode the images.
+    }
+    Result<DatasetPtr> data = datasets::load(spec, progress);
+    if (!data) {  // The lists may be incomplete, and then the refusal is to say what they lack.
+        spec.classes.clear();
+        spec.import.categories.clear();
+        data = datasets::load(spec, progress);
+    }
+    return data ? *data : nullptr;
 }
 
 int controlStartCommand(const ControlArguments& arguments)
@@ -41,7 +66,10 @@ int controlStartCommand(const ControlArguments& arguments)
         if (const ClusterStatus status = agent.status(); status.roles.controller) {
             printDiagnostic("Asking " + formatNameList(status.connectedNodes()) + " to read their data", kExitDone);
         }
-        GOSSIP_TRY(agent.start(*scenario, notStopped));
+        GOSSIP_TRY(agent.start(*scenario, notStopped, {arguments.withoutAbsent, loadLocalTable(*scenario)}));
+        for (const LocalizedText& note : startNotes(*scenario, agent.status())) {
+            printDiagnostic(note.str(), kExitDone);
+        }
         return pcTable(agent.status()) + scenario->name + " has begun. Record it by: gossiplab-cli observe --join " +
                arguments.agent.memberFile +
                (scenario->dataset.path.empty() ? "" : " --data " + scenario->dataset.path) + "\n";
@@ -92,6 +120,7 @@ void addControlCommand(CLI::App& app, int& exitCode)
     start.add_option("--set", arguments->settings, "Change one key of the scenario; may be repeated")
         ->type_name("KEY=VALUE")
         ->allow_extra_args(false);
+    start.add_flag("--without-absent", arguments->withoutAbsent, "Start although invited PCs are not connected");
     CLI::App& resume = *control.add_subcommand("resume", "Let a run go on that a window has paused");
     resume.callback([arguments, &exitCode] { exitCode = controlResumeCommand(*arguments); });
     CLI::App& stop = *control.add_subcommand("stop", "End the run on all PCs");

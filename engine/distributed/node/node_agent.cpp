@@ -3,10 +3,12 @@
 
 #include "distributed/node/node_agent_impl.h"
 #include "distributed/session/agreement.h"
+#include "distributed/session/listed_values.h"
 #include "scenario/compound_values.h"
 
 #include <gossip/core/process.h>
 #include <gossip/core/string_utils.h>
+#include <gossip/distributed/run_start.h>
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>
@@ -116,22 +118,6 @@ Result<NodeAgent::Impl::ProposalReplies> collectReplies(const NodeAgent::Impl::C
                            : Result<NodeAgent::Impl::ProposalReplies>(answers);
 }
 
-Result<RunManifest> completeManifest(RunManifest manifest, const NodeAgent::Impl::ProposalReplies& answers)
-{
-    std::vector<DatasetProfile> all;
-    for (const auto& [name, answer] : answers) {
-        if (const auto* problem = std::get_if<LocalizedText>(&answer.second.profileOrProblem)) {
-            return Error{*problem};
-        }
-        all.push_back(std::get<DatasetProfile>(answer.second.profileOrProblem));
-        GOSSIP_TRY(checkCompatible(name, all.back(), answers.begin()->first, all.front(), manifest.usesUserDataset));
-        manifest.initialNodes[name] = answer.first;
-    }
-    all.resize(manifest.usesUserDataset ? all.size() : 1);  // A built-in dataset is the same on all PCs.
-    manifest.data = mergeProfiles(all);
-    return manifest;
-}
-
 Result<void> issueAndWait(NodeAgent::Impl& agent, RunCommand what, const ContinuePredicate& shouldContinue)
 {
     const ClusterStatus status = agent.status();
@@ -148,18 +134,21 @@ Result<DatasetProfile> profileDatasetForRun(const CommandLog& commandLog, const 
                                             DatasetPtr dataset)
 {
     const RunManifest& manifest = commandLog.manifest;
-    const Result<RunSetup> setup = prepareRun(commandLog.run.scenario, std::move(dataset), 1, {},
+    const Scenario& scenario = commandLog.run.scenario;
+    DatasetProfile profile = dataset && scenario.workload == Workload::training
+                                 ? profileDataset(*dataset, scenario.dataset.import)
+                                 : DatasetProfile();
+    const Result<RunSetup> setup = prepareRun(scenario, std::move(dataset), 1, {},
                                               NodeShare{commandLog.shareOf(host).workers, manifest.usesUserDataset});
     if (!setup) {
         return error(GOSSIP_TEXT("%1: %2"), {name, translatable(setup.error().str())});
     }
-    DatasetProfile profile = setup->data ? profileDataset(*setup->data->dataset) : DatasetProfile();
     profile.layout =
         host == Placement::kObserver ? manifest.data.layout : ModelCodec(setup->effective, setup->net).layout();
-    const Result<void> fits = manifest.initialNodes.empty()
-                                  ? Result<void>()
-                                  : checkCompatible(name, profile, manifest.initialNodes.begin()->first, manifest.data,
-                                                    manifest.usesUserDataset);
+    const Result<void> fits =
+        manifest.initialNodes.empty()
+            ? Result<void>()
+            : checkCompatible(name, profile, manifest.initialNodes.begin()->first, manifest.data, commandLog.run);
     return fits ? Result<DatasetProfile>(profile) : fits.error();
 }
 
@@ -200,21 +189,32 @@ Result<void> NodeAgent::waitForNodes(const ContinuePredicate& shouldContinue)
     return waited ? Result<void>() : waited.error();
 }
 
-Result<void> NodeAgent::start(const Scenario& scenario, const ContinuePredicate& shouldContinue)
+Result<void> NodeAgent::start(const Scenario& scenario, const ContinuePredicate& shouldContinue,
+                              const StartOptions& options)
 {
     const ClusterStatus now = status();
     if (!now.roles.controller || now.connectedNodes().empty()) {
         return now.roles.controller ? noNodesError(now) : missingRoleError(now.self, "controller");
     }
+    const Result<Scenario> described =
+        options.localData ? withColumnsOfLocalTable(scenario, *options.localData) : scenario;
+    GOSSIP_TRY(described);
     const Result<Scenario> sent =
-        makeDistributedScenario(scenario, scenario.nodes.minPeers > 0 ? invitedNodeNames(now) : now.connectedNodes());
+        makeDistributedScenario(*described, scenario.nodes.minPeers > 0 ? invitedNodeNames(now) : now.connectedNodes());
     GOSSIP_TRY(sent);
-    const std::uint64_t id = transport::randomId();
+    if (const std::vector<std::string> absent = absentPcs(scenario, now); !absent.empty() && !options.withoutAbsent) {
+        return error(GOSSIP_TEXT("Invited, but not connected: %1. The model would not learn from their data and would "
+                                 "not be tested on them. Start their nodes, or confirm by --without-absent."),
+                     {formatNameList(absent)});
+    }
+    std::uint64_t id = 0;  // The run keeps the id of the last proposal, so that the nodes keep their loaded data.
     const RunManifest proposed{m_impl->nextSerial(), toJson(*sent),
                                scenario.workload == Workload::training && !scenario.dataset.path.empty()};
-    const auto proposal = CommandLog::create(id, proposed);
-    const auto answers = proposal ? collectReplies(*proposal, *m_impl, shouldContinue) : proposal.error();
-    const auto manifest = answers ? completeManifest(proposed, *answers) : answers.error();
+    const Result<RunManifest> manifest = negotiateRun(proposed, [&](const RunManifest& next) {
+        id = transport::randomId();
+        const auto proposal = CommandLog::create(id, next);
+        return proposal ? collectReplies(*proposal, *m_impl, shouldContinue) : proposal.error();
+    });
     GOSSIP_TRY(manifest);
     m_impl->setNewestRun(*CommandLog::create(id, m_impl->withSignature(id, *manifest)), true);
     return waitForAgreement(*m_impl, [] { return true; });  // The run has started, so this wait cannot be canceled.

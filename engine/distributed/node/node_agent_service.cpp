@@ -5,6 +5,7 @@
 #include "core/files.h"
 #include "core/folder_lock.h"
 #include "distributed/node/node_agent_impl.h"
+#include "distributed/session/listed_values.h"
 
 #include <gossip/core/archive.h>
 #include <gossip/run_store/summary_writer.h>
@@ -137,7 +138,11 @@ Result<DatasetProfile> NodeService::prepare(const CommandLog& commandLog)
     if (m_datasetRunId != commandLog.run.id) {
         const Result<DatasetPtr> loaded = m_options.load(localScenario(commandLog));
         if (!loaded) {
-            return reportLocally(loaded.error());
+            const Error generic = reportLocally(loaded.error());
+            return describeMisfit(loaded.error(), commandLog.run.scenario.dataset, m_name).value_or(generic);
+        }
+        if (*loaded) {
+            GOSSIP_TRY(checkValuesAreListed(commandLog.run.scenario.dataset, m_name, **loaded, m_options.notify));
         }
         m_dataset = *loaded;
         m_datasetRunId = commandLog.run.id;

@@ -1,17 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/session/agreement.h"
 
-#include "core/checksum.h"
+#include "distributed/session/column_summary.h"
+#include "distributed/session/listed_values.h"
+#include "scenario/scenario_validation.h"
 
 #include <gossip/core/string_utils.h>
+#include <gossip/distributed/run_start.h>
+#include <gossip/nn/table_data.h>
 #include <gossip/protocols/catalog.h>
-#include <gossip/scenario/fields.h>
 #include <gossip/scenario/parser.h>
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <cmath>
+#include <filesystem>
+#include <utility>
 
 namespace gossip::distributed {
 
@@ -38,41 +43,73 @@ Groups assignWorkersToPcs(const Scenario& scenario, const std::vector<std::strin
     return hosts;
 }
 
-/// Returns a checksum of each table column's name and categories. The value that replaces missing cells is left out,
-/// because each PC chooses its own.
-std::vector<std::uint32_t> columnChecksums(const Dataset& dataset)
+/// Removes what only a simulation needs, and returns the keys that had an effect.
+std::vector<std::string> dropSimulatedSettings(Scenario& scenario)
 {
-    const auto json = nlohmann::json::parse(dataset.preprocessing, nullptr, false);
-    std::vector<std::uint32_t> sums;
-    for (const auto& column : json.contains("columns") ? json["columns"] : nlohmann::json()) {
-        std::uint32_t& sum = sums.emplace_back();
-        for (const char* key : {"name", "categories"}) {
-            sum = checksum(column.value(key, nlohmann::json()).dump(), sum);
+    std::vector<std::string> keys;
+    const auto drop = [&keys]<class Value>(const char* key, Value& value) {
+        if (std::exchange(value, Value()) != Value()) {
+            keys.emplace_back(key);
+        }
+    };
+    drop("network.latency_ms", scenario.network.latencyMs);
+    drop("network.jitter_ms", scenario.network.jitterMs);
+    drop("network.bandwidth_mbps", scenario.network.bandwidthMbps);
+    drop("network.loss", scenario.network.loss);
+    drop("network.server_ms", scenario.network.serverMs);
+    drop("network.matrix", scenario.traces.matrix);
+    drop("network.trace", scenario.traces.networkTrace);
+    drop("workers.trace", scenario.traces.workerTrace);
+    if (scenario.clock == Clock::simulated) {
+        drop("workers.step_jitter", scenario.workers.stepJitter);
+        // Steps go at full speed unless they were slowed down on purpose, or something is timed against them.
+        const bool hasTimeline =
+            !scenario.faults.empty() || !scenario.scenes.empty() || !scenario.topologyChanges.empty();
+        if (std::exchange(scenario.workers.measureStep, false) ||
+            (!hasTimeline && scenario.workers.stepMs == scenario::defaultStepMs(Clock::simulated))) {
+            scenario.workers.stepMs = 0.0;
+            keys.emplace_back("workers.step_ms");
         }
     }
-    return sums;
+    scenario.clock = Clock::distributed;
+    return keys;
 }
 
-/// Replaces the placeholder scaling of a constant or binary column by its true mean and deviation, because the same
-/// column may be neither constant nor binary on another PC. Also records binary columns.
-void measureDegenerateColumn(const std::vector<float>& values, std::uint32_t column, DatasetProfile& profile)
+/// Fails with the --set option that helps if the protocol cannot run on several PCs.
+Result<void> checkProtocolIsDistributable(const ProtocolSpec& protocol)
 {
-    bool isConstant = true;
-    bool isBinary = true;
-    double mean = 0.0;
-    for (std::size_t i = column; i < values.size(); i += profile.shape.size()) {
-        isConstant = isConstant && values[i] == values[column];
-        isBinary = isBinary && (values[i] == 0.0F || values[i] == 1.0F);
-        mean += double(values[i]);
+    const std::string& why = findProtocol(protocol.id)->singleNodeReason;
+    if (why.empty()) {
+        return {};
     }
-    mean /= double(profile.samples);
-    if (isConstant || isBinary) {
-        profile.scaling.mean[column] = float(mean);
-        profile.scaling.deviation[column] = isConstant ? 0.0F : float(std::sqrt(mean * (1.0 - mean)));
+    const char* similar = protocol.id == "choco" ? "d-psgd" : protocol.id == "divshare" ? "epidemic" : "gosgd";
+    return error(GOSSIP_TEXT("%1 To start it on several PCs, add: %2"),
+                 {translatable(why), std::string("--set protocol.id=") + similar});
+}
+
+std::vector<ColumnProfile> profileColumns(const Dataset& set)
+{
+    std::vector<ColumnProfile> columns;
+    std::size_t input = 0;
+    for (const auto& [name, categories, fill] : tableColumnsOf(set)) {
+        // Nothing is said about a text column, because the frequencies of its categories can amount to its cells.
+        std::vector<float> numbers;
+        for (std::size_t i = input; categories.empty() && i < set.train.values.size(); i += set.shape.size()) {
+            if (set.isImputed.empty() || !set.isImputed[i]) {
+                numbers.push_back(set.train.values[i]);
+            }
+        }
+        columns.push_back({name, std::uint32_t(categories.size()), summarizeColumn(std::move(numbers))});
+        input += std::max<std::size_t>(1, categories.size());
     }
-    if (isBinary) {
-        profile.binaryColumns.push_back(column);
-    }
+    return columns;
+}
+
+std::vector<ColumnSummary> summariesOfColumn(const std::vector<DatasetProfile>& all, std::size_t column)
+{
+    std::vector<ColumnSummary> summaries(all.size());
+    std::ranges::transform(all, summaries.begin(), [column](const auto& each) { return each.columns[column].numbers; });
+    return summaries;
 }
 
 std::string formatSampleShape(const ImageShape& shape)
@@ -80,14 +117,100 @@ std::string formatSampleShape(const ImageShape& shape)
     return std::to_string(shape.channels) + " × " + std::to_string(shape.height) + " × " + std::to_string(shape.width);
 }
 
+Result<void> checkSameClasses(const std::string& name, const DatasetProfile& own, const std::string& other,
+                              const DatasetProfile& theirs)
+{
+    if (own.classes != theirs.classes) {
+        return error(GOSSIP_TEXT("Other classes: %1 has %2; %3 has %4. Give them the same names, or list the classes "
+                                 "of all PCs in dataset.classes."),
+                     {name, formatNameList(own.classes), other, formatNameList(theirs.classes)});
+    }
+    return {};
+}
+
+Error otherPreprocessingError(const std::string& name, const std::string& other)
+{
+    return error(GOSSIP_TEXT("%1 and %2 cannot prepare their data in the same way. Give all PCs images, or all PCs "
+                             "tables with the same columns; gossiplab-cli data shows what a PC has."),
+                 {name, other});
+}
+
+/// The nodes' answers to one proposal.
+struct Answers {
+    std::map<std::string, ProcessId> nodes;
+    std::vector<DatasetProfile> profiles;  ///< In the order of `nodes`. All have the same classes and columns.
+};
+
+Result<Answers> askForProfiles(const RunManifest& proposal, const AskNodes& ask)
+{
+    const auto replies = ask(proposal);
+    GOSSIP_TRY(replies);
+    Answers answers;
+    for (const auto& [name, answer] : *replies) {
+        if (const auto* problem = std::get_if<LocalizedText>(&answer.second.profileOrProblem)) {
+            return Error{*problem};
+        }
+        answers.nodes[name] = answer.first;
+        answers.profiles.push_back(std::get<DatasetProfile>(answer.second.profileOrProblem));
+        const std::string& firstName = replies->begin()->first;
+        const DatasetProfile& own = answers.profiles.back();
+        const DatasetProfile& first = answers.profiles.front();
+        GOSSIP_TRY(checkSameClasses(name, own, firstName, first));
+        if (!std::ranges::equal(own.columns, first.columns, [](const ColumnProfile& a, const ColumnProfile& b) {
+                return a.name == b.name && a.categories == b.categories;
+            })) {
+            return otherPreprocessingError(name, firstName);
+        }
+    }
+    return answers;
+}
+
+/// Chooses what loses no PC's information: the largest size, color if any PC has it, and the union of the ranges.
+void agreeOnImages(ImportSpec& import, const std::vector<DatasetProfile>& all)
+{
+    const auto area = [](const DatasetProfile& each) { return std::int64_t(each.shape.height) * each.shape.width; };
+    const ImageShape& largest = std::ranges::max_element(all, {}, area)->shape;
+    import.height = largest.height;
+    import.width = largest.width;
+    const bool hasColor = std::ranges::any_of(all, [](const DatasetProfile& each) { return each.shape.channels > 1; });
+    import.color = hasColor ? ImportColor::rgb : ImportColor::gray;
+    std::vector<int> levels = import.levels;
+    for (const DatasetProfile& each : all) {
+        levels.insert(levels.end(), each.levels.begin(), each.levels.end());
+    }
+    import.levels =
+        levels.empty() ? std::vector{0, 0xFFFF} : std::vector{std::ranges::min(levels), std::ranges::max(levels)};
+}
+
+/// Fixes in \p import what each PC has so far derived from its own data.
+/// \return True if that changes the samples of any PC.
+bool agreeOnPreprocessing(ImportSpec& import, const std::vector<DatasetProfile>& all)
+{
+    const DatasetProfile& first = all.front();
+    for (std::size_t column = 0; column < first.columns.size(); ++column) {
+        if (first.columns[column].categories == 0) {
+            import.fill.try_emplace(first.columns[column].name, pooledFill(summariesOfColumn(all, column)));
+        }
+    }
+    if (first.columns.empty() && !first.preprocessing.empty()) {
+        agreeOnImages(import, all);
+    }
+    return std::ranges::any_of(all, [&first](const DatasetProfile& each) {
+        return each.preprocessing != first.preprocessing || (!each.columns.empty() && each.preprocessing.empty());
+    });
+}
+
 }  // namespace
 
 Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<std::string>& pcs)
 {
-    if (scenario.clock == Clock::simulated) {
-        GOSSIP_TRY(setFieldValue(scenario, "clock", "\"live\""));
+    GOSSIP_TRY(checkProtocolIsDistributable(scenario.protocol));
+    dropSimulatedSettings(scenario);
+    // The scenario that an import proposes is named after the file or folder.
+    if (const std::string file = std::filesystem::path(scenario.dataset.path).filename().string();
+        !file.empty() && (scenario.name == file || scenario.name == file.substr(0, file.find('.')))) {
+        scenario.name = "own-data";
     }
-    scenario.clock = Clock::distributed;
     scenario.dataset.path.clear();
     scenario.dataset.import.exclude.clear();
     Groups& hosts = scenario.nodes.hosts;
@@ -104,48 +227,53 @@ Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<st
     return checkScenario(scenario);
 }
 
-DatasetProfile profileDataset(const Dataset& set)
+DatasetProfile profileDataset(const Dataset& set, const ImportSpec& import)
 {
-    DatasetProfile profile{set.classNames,       set.shape,
-                           columnChecksums(set), 0,
-                           set.train.count(),    data::computeStandardization(set.train, set.shape)};
-    for (std::uint32_t column = 0; !set.train.values.empty() && column < set.shape.size(); ++column) {
-        measureDegenerateColumn(set.train.values, column, profile);
+    DatasetProfile profile{set.classNames, set.shape, set.preprocessing, 0, set.train.count(), {}};
+    if (isTable(set)) {
+        profile.scaling.mean.assign(set.shape.size(), 0.0F);
+        profile.scaling.deviation.assign(set.shape.size(), 1.0F);
+        profile.columns = profileColumns(set);
+        // Without a fill value from the scenario, the description holds a column's median, which is a cell.
+        if (std::ranges::any_of(tableColumnsOf(set), [&import](const TableColumn& column) {
+                const auto given = import.fill.find(column.name);
+                return column.categories.empty() && (given == import.fill.end() || given->second != column.fill);
+            })) {
+            profile.preprocessing.clear();
+        }
+    } else {
+        profile.scaling = data::computeStandardization(set.train, set.shape);
+        if (set.has16BitImages) {
+            nlohmann::json::parse(set.preprocessing).at("range").get_to(profile.levels);
+        }
     }
     return profile;
 }
 
 Result<void> checkCompatible(const std::string& name, const DatasetProfile& own, const std::string& other,
-                             const DatasetProfile& theirs, bool usesUserDataset)
+                             const DatasetProfile& theirs, const SharedRun& run)
 {
-    if (own.classes != theirs.classes) {
-        return error(GOSSIP_TEXT("Other classes: %1 has %2; %3 has %4. Give them the same names, or list the classes "
-                                 "of all PCs in dataset.classes."),
-                     {name, formatNameList(own.classes), other, formatNameList(theirs.classes)});
-    }
-    if (own.columns != theirs.columns) {
-        const auto first = std::ranges::mismatch(own.columns, theirs.columns).in1 - own.columns.begin();
-        return error(GOSSIP_TEXT("Other columns: %1 learns from %2, %3 from %4, and number %5 of them differs in its "
-                                 "name or categories. Compare them by gossiplab-cli data."),
-                     {name, std::to_string(own.columns.size()), other, std::to_string(theirs.columns.size()),
-                      std::to_string(first + 1)});
+    GOSSIP_TRY(checkSameClasses(name, own, other, theirs));
+    if (own.preprocessing != theirs.preprocessing || (!own.columns.empty() && own.preprocessing.empty())) {
+        return otherPreprocessingError(name, other);
     }
     if (own.shape != theirs.shape || own.scaling.mean.size() != theirs.scaling.mean.size() ||
         own.scaling.deviation.size() != theirs.scaling.deviation.size() ||
         own.scaling.mean.size() != own.scaling.deviation.size()) {
-        return error(GOSSIP_TEXT("Other sizes: the samples of %1 are %2, those of %3 are %4. For pictures set "
-                                 "dataset.import.size and dataset.import.colour."),
+        return error(GOSSIP_TEXT("Other sizes: the samples of %1 are %2, those of %3 are %4."),
                      {name, formatSampleShape(own.shape), other, formatSampleShape(theirs.shape)});
     }
-    if (!usesUserDataset && own.samples != theirs.samples) {
+    if (!run.usesUserDataset && own.samples != theirs.samples) {
         return error(GOSSIP_TEXT("Other data: the shipped set has %2 training samples on %1, and %4 on %3."),
                      {name, std::to_string(own.samples), other, std::to_string(theirs.samples)});
     }
     if (own.layout != theirs.layout) {
+        std::string options = findProtocol(run.scenario.protocol.id)->sendsFragments ? " --set protocol.id=gosgd" : "";
+        options += run.scenario.network.compression == Compression::int8 ? " --set network.compression=bf16" : "";
         return error(GOSSIP_TEXT("The processors of %1 and %2 lay the model out differently, and this protocol or int8 "
-                                 "sends it in parts. Take one that sends whole models, such as gosgd, or start all "
-                                 "nodes with ONEDNN_MAX_CPU_ISA=AVX2."),
-                     {name, other});
+                                 "sends it in parts. Start all nodes with ONEDNN_MAX_CPU_ISA=AVX2, or send whole "
+                                 "models by adding:%3"),
+                     {name, other, options});
     }
     return {};
 }
@@ -169,12 +297,77 @@ DatasetProfile mergeProfiles(const std::vector<DatasetProfile>& all)
         const double variance = meanOf([&](const data::Standardization& own) {
             return std::pow(own.deviation[i], 2) + std::pow(own.mean[i] - mean, 2);
         });
-        const bool isBinary = std::ranges::all_of(
-            all, [i](const DatasetProfile& each) { return std::ranges::binary_search(each.binaryColumns, i); });
-        whole.scaling.mean[i] = isBinary ? 0.0F : float(mean);
-        whole.scaling.deviation[i] = isBinary || variance == 0.0 ? 1.0F : float(std::sqrt(variance));
+        whole.scaling.mean[i] = float(mean);
+        whole.scaling.deviation[i] = variance == 0.0 ? 1.0F : float(std::sqrt(variance));
     }
+    for (std::size_t column = 0, input = 0; column < whole.columns.size() && input < whole.scaling.mean.size();
+         input += std::max(1U, whole.columns[column++].categories)) {
+        const ColumnSummary pooled = poolColumn(summariesOfColumn(all, column));
+        whole.scaling.mean[input] = float(pooled.mean);
+        whole.scaling.deviation[input] = std::isnormal(float(pooled.deviation)) ? float(pooled.deviation) : 1.0F;
+    }
+    whole.columns.clear();
+    whole.levels.clear();
     return whole;
 }
 
+Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask)
+{
+    Result<Scenario> scenario = parseScenario(proposal.scenario);
+    Result<Answers> answers = scenario ? askForProfiles(proposal, ask) : scenario.error();
+    GOSSIP_TRY(answers);
+    if (proposal.usesUserDataset) {
+        const bool changesSamples = agreeOnPreprocessing(scenario->dataset.import, answers->profiles);
+        proposal.scenario = toJson(*scenario);
+        GOSSIP_TRY(parseScenario(proposal.scenario));  // It now holds numbers from other PCs.
+        if (changesSamples) {
+            answers = askForProfiles(proposal, ask);
+            GOSSIP_TRY(answers);
+        }
+    }
+    std::vector<DatasetProfile>& all = answers->profiles;
+    const SharedRun run{0, *scenario, proposal.usesUserDataset};
+    std::size_t place = 0;
+    for (const auto& [name, process] : answers->nodes) {
+        GOSSIP_TRY(checkCompatible(name, all[place++], answers->nodes.begin()->first, all.front(), run));
+    }
+    all.resize(run.usesUserDataset ? all.size() : 1);  // A built-in dataset is the same on all PCs.
+    proposal.data = mergeProfiles(all);
+    proposal.initialNodes = answers->nodes;
+    return proposal;
+}
+
 }  // namespace gossip::distributed
+
+namespace gossip {
+
+std::vector<std::string> absentPcs(const Scenario& scenario, const ClusterStatus& status)
+{
+    std::vector<std::string> names;
+    for (const PcStatus& pc : status.pcs) {
+        if (pc.metrics.state >= PcState::absent && pc.metrics.state != PcState::revoked) {
+            names.push_back(pc.name);
+        }
+    }
+    return scenario.nodes.hosts.empty() && scenario.nodes.minPeers == 0 ? names : std::vector<std::string>();
+}
+
+std::vector<LocalizedText> startNotes(const Scenario& scenario, const ClusterStatus& status)
+{
+    std::vector<LocalizedText> notes;
+    Scenario real = scenario;
+    if (const std::vector<std::string> keys = distributed::dropSimulatedSettings(real); !keys.empty()) {
+        notes.push_back({GOSSIP_TEXT("On several PCs the real network and clock replace these settings: %1."),
+                         {formatNameList(keys)}});
+    }
+    const std::vector<std::string> pcs = status.connectedNodes();
+    if (scenario.nodes.hosts.empty() && int(pcs.size()) > scenario.workers.count) {
+        notes.push_back(
+            {GOSSIP_TEXT(
+                 "Only %1 of the %2 PCs take part, because each needs a worker. Raise workers.count to use all."),
+             {std::to_string(scenario.workers.count), std::to_string(pcs.size())}});
+    }
+    return notes;
+}
+
+}  // namespace gossip

@@ -45,8 +45,10 @@ namespace gossip::distributed {
 static void serialize(Archive& a, SessionPhase& v) { a.enumeration(v, SessionPhase::left); }
 static void serialize(Archive& a, WeightMass& v) { a(v.weight, v.value); }
 static void serialize(Archive& a, WeightBalance& v) { a(v.initial, v.held, v.gone, v.netSent); }
-static void serialize(Archive& a, DatasetProfile& v) { a(v.classes, v.shape, v.columns, v.layout, v.samples,
-    v.scaling.mean, v.scaling.deviation, v.binaryColumns); }
+static void serialize(Archive& a, ColumnSummary& v) { a(v.count, v.mean, v.deviation, v.isCoarse); }
+static void serialize(Archive& a, ColumnProfile& v) { a(v.name, v.categories, v.numbers); }
+static void serialize(Archive& a, DatasetProfile& v) { a(v.classes, v.shape, v.preprocessing, v.layout, v.samples,
+    v.scaling.mean, v.scaling.deviation, v.columns, v.levels); }
 static void serialize(Archive& a, RunManifest& v) { a(v.serial, v.scenario, v.usesUserDataset, v.data, v.initialNodes,
     v.signature); }
 static void serialize(Archive& a, ProposalReply& v) { a(v.profileOrProblem); }

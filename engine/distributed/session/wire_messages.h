@@ -38,15 +38,32 @@ struct Heartbeat {
     double timeS = 0.0;
 };
 
+/// The numbers in one column of one PC's training rows, rounded so that no cell can be recovered from them.
+struct ColumnSummary {
+    std::uint64_t count = 0;  ///< Cells that hold a number.
+    double mean = 0.0;
+    double deviation = 0.0;
+    bool isCoarse = false;  ///< True if `mean` and `deviation` give only the order of magnitude.
+};
+
+/// A feature column of a table that the scenario lists.
+struct ColumnProfile {
+    std::string name;
+    std::uint32_t categories = 0;  ///< The width of the one-hot encoding, or 0 for a column of numbers.
+    ColumnSummary numbers = {};
+};
+
 /// The properties of a dataset that must match between PCs, and the statistics that are pooled over all PCs.
 struct DatasetProfile {
-    std::vector<std::string> classes;
+    std::vector<std::string> classes;  ///< Names of class folders, or names that the scenario lists.
     ImageShape shape;
-    std::vector<std::uint32_t> columns;  ///< For tables: a checksum of each column's name and categories.
-    std::uint32_t layout = 0;            ///< Checksum of the in-memory parameter layout, or 0 if it does not matter.
-    std::uint64_t samples = 0;           ///< Number of training samples.
-    data::Standardization scaling;       ///< For one PC's table these are the measured values, so a deviation may be 0.
-    std::vector<std::uint32_t> binaryColumns = {};  ///< Indices of the columns that contain only 0 and 1.
+    /// Dataset::preprocessing. For a table it is empty until the scenario determines all of it.
+    std::string preprocessing;
+    std::uint32_t layout = 0;       ///< Checksum of the in-memory parameter layout, or 0 if it does not matter.
+    std::uint64_t samples = 0;      ///< Number of training samples.
+    data::Standardization scaling;  ///< For one PC's table this is the identity, and `columns` has the statistics.
+    std::vector<ColumnProfile> columns = {};  ///< Only for one PC's table.
+    std::vector<int> levels = {};             ///< The range of one PC's 16-bit images; empty if it has none.
 };
 
 /// Defines a distributed run. A manifest without initial nodes is a proposal, which nodes answer with a ProposalReply.

@@ -34,7 +34,7 @@ inline Dataset trainingSetFromTable(const datasets::CsvTable& table, datasets::T
             sample.part = datasets::Split::training;
         }
     }
-    datasets::encodeTableFeatures(data, table, found.columns, found.samples);
+    (void)datasets::encodeTableFeatures(data, table, found.columns, found.samples, {});  // Only listed categories fail.
     return data;
 }
 

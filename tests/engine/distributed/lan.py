@@ -151,12 +151,12 @@ class Cluster:
     def status(self):
         return json.loads(self.control("status", "--json"))
 
-    def start(self, scenario, *settings, code=0):
+    def start(self, scenario, *settings, code=0, options=("--without-absent",)):
         if isinstance(scenario, dict):
             (self.folder / "scenario.json").write_text(json.dumps({"schema_version": 1, **scenario}))
             scenario = "scenario.json"
         until(lambda: all(pc["heard_ago_s"] is not None for name, pc in self.status().items() if name in self.processes), "all nodes")
-        return self.control("start", scenario, *(f"--set={each}" for each in settings), code=code)
+        return self.control("start", scenario, *options, *(f"--set={each}" for each in settings), code=code)
 
     def launch(self, name, pc, *arguments, **environment):
         with open(self.folder / f"{name}.log", "w") as log:

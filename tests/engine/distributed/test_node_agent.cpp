@@ -188,7 +188,7 @@ private Q_SLOTS:
     void aRefusedScenarioNamesTheInvalidKey()
     {
         for (const std::string setting :
-             {"network.latency_ms=5", "workers.count=200", "nodes.silent_s=40",
+             {"workers.count=200", "nodes.silent_s=40",
               R"(nodes.hosts={"A": [0, 1], "B": [1, 2]})", R"(nodes.hosts={"A": [0, 1, 2, 4]})",
               R"(nodes.hosts={"A": [0, 1, "server"], "B": [2, 3, "server"]})"}) {
             QVERIFY2(
@@ -209,30 +209,16 @@ private Q_SLOTS:
         LabeledSamples all;
         std::vector<DatasetProfile> facts;
         for (const DatasetPtr& set : {images(30, 60), images(100, 256)}) {
-            facts.push_back(profileDataset(*set));
+            facts.push_back(profileDataset(*set, {}));
             all.pixels.insert(all.pixels.end(), set->train.pixels.begin(), set->train.pixels.end());
         }
         all.labels.resize(mergeProfiles(facts).samples);
         const data::Standardization expected = data::computeStandardization(all, facts[0].shape);
         QCOMPARE(mergeProfiles(facts).scaling.mean[0], expected.mean[0]);
         QCOMPARE(mergeProfiles(facts).scaling.deviation[0], expected.deviation[0]);
-        QVERIFY(checkCompatible("A", facts[0], "B", facts[1], true));
+        QVERIFY(checkCompatible("A", facts[0], "B", facts[1], {0, endless(), true}));
         facts[1].layout = 1;
-        QVERIFY(!checkCompatible("A", facts[0], "B", facts[1], true));
-    }
-
-    void aColumnMayBeConstantOrASwitchOnOnePcOnly()
-    {
-        const auto table = [](const std::vector<float>& values) {
-            return Dataset{"", {4, 1, 1}, {}, {{}, std::vector<std::uint16_t>(values.size() / 4), values}, {}};
-        };
-        const Dataset all = table({0.01F, 0, 1, 7, 0.01F, 1, 0, 7, 0.02F, 5, 0, 7});
-        const DatasetProfile facts = mergeProfiles(
-            {profileDataset(table({0.01F, 0, 1, 7, 0.01F, 1, 0, 7})), profileDataset(table({0.02F, 5, 0, 7}))});
-        for (std::size_t i = 0; i < 4; ++i) {
-            QCOMPARE(facts.scaling.mean[i], data::computeStandardization(all.train, all.shape).mean[i]);
-            QCOMPARE(facts.scaling.deviation[i], data::computeStandardization(all.train, all.shape).deviation[i]);
-        }
+        QVERIFY(!checkCompatible("A", facts[0], "B", facts[1], {0, endless(), true}));
     }
 
     void aLogEntryWaitsForItsPredecessor()
@@ -430,12 +416,6 @@ private Q_SLOTS:
 
     void whatDiffersIsNamed()
     {
-        DatasetProfile a;
-        DatasetProfile b;
-        a.columns = {7, 8, 9};
-        b.columns = {7, 9};
-        QCOMPARE(checkCompatible("A", a, "B", b, true).error().message.arguments,
-                 (std::vector<TextArgument>{"A", "3", "B", "2", "2"}));
         Socket socket(makeZmqContext(), 0);
         QCOMPARE(
             std::get<Connection::Rejection>(Connection(socket, {}).receiveFrame("gossiplab 1.9 \x1b[", 0, {})).version,
@@ -494,7 +474,7 @@ private Q_SLOTS:
     {
         const Site site;
         const NodeThread a(site.file("A"), {});
-        QVERIFY(site.owner({a.address})->start(endless({"nodes.evaluation=local"}), kAlways));
+        QVERIFY(site.owner({a.address})->start(endless({"nodes.evaluation=local"}), kAlways, {.withoutAbsent = true}));
         QTRY_VERIFY_WITH_TIMEOUT(a.pcMetrics().state == PcState::running, kWaitMs);
         QVERIFY(inviteMember(site.net, {"guest", {.worker = false, .controller = false}}, site.file("guest")));
         Insider guest(site.file("guest"), a);

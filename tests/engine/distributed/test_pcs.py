@@ -97,10 +97,9 @@ class Runs(unittest.TestCase):
             own = {**LEARNING, "dataset": {"path": "a"}}
             write_pictures(c.folder / "a", ["OK", "dent"])
             write_pictures(c.folder / "classes", ["OK", "scratch"])
-            write_pictures(c.folder / "sizes", ["OK", "dent"], side=24)
             (c.folder / "secret-empty").mkdir()
             c.node("A", "--data=a")
-            for data, words in ("classes", "scratch.*dent"), ("sizes", "48 × 48.*32 × 32"), ("secret-empty", "B cannot read"):
+            for data, words in ("classes", "scratch.*dent"), ("secret-empty", "B cannot read"):
                 c.node("B", f"--data={data}")
                 self.assertRegex(refusal := c.start(own, code=2), words)
                 self.assertNotIn("secret", refusal)

@@ -3,8 +3,13 @@
 #include "tests/support/node_thread.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/cluster/cluster_dialog.h"
+#include "ui/cluster/listed_values_dialog.h"
 #include "ui/plot/accuracy_chart.h"
 #include "ui/run/run_page.h"
+
+#include <QApplication>
+#include <QMessageBox>
+#include <QTimer>
 
 using namespace gossip::ui;
 using gossip::test::NodeThread;
@@ -80,6 +85,58 @@ private Q_SLOTS:
                                  kWaitMs);
         QVERIFY(QFile::exists(rig.workspace().run()->folder() + QStringLiteral("/model.onnx")));
         QVERIFY(gossip::readRunFolder(rig.workspace().run()->folder().toStdString())->readWarnings.empty());
+    }
+
+    void aTableStartsAfterTwoQuestions()
+    {
+        const QTemporaryDir folder;
+        QFile table(folder.filePath(QStringLiteral("parts.csv")));
+        QVERIFY(table.open(QIODevice::WriteOnly));
+        table.write("machine,ohm,result\n");
+        for (int i = 0; i < 200; ++i) {
+            table.write((i % 3 == 0 ? "m1," : "m2,") + QByteArray::number(50 + 20 * (i % 2) + 0.01 * i) +
+                        (i % 2 == 0 ? ",OK\n" : ",NG\n"));
+        }
+        table.close();
+        gossip::Scenario scenario = *gossip::parseScenario(
+            R"({"schema_version": 1, "model": {"id": "softmax"}, "workers": {"count": 2, "step_ms": 10},
+                "stop": {"seconds": 600}})");
+        scenario.dataset.path = table.fileName().toStdString();
+        WindowRig rig;
+        rig.open();
+        rig.workspace().document()->setScenario(scenario);
+        rig.window->actions().cluster->trigger();
+        auto* dialog = rig.window->findChild<ClusterDialog*>();
+        dialog->createCluster(folder.filePath(QStringLiteral("plant.net")));
+        for (const char* file : {"A.member", "B.member"}) {
+            dialog->invite(folder.filePath(QLatin1String(file)));
+        }
+        const NodeThread a(folder.filePath(QStringLiteral("A.member")).toStdString(), {}, {}, scenario.dataset.path);
+        dialog->findChild<QLineEdit*>()->setText(QString::fromStdString(a.address));
+        dialog->join(QString::fromStdString(gossip::ownerMemberFile(folder.filePath(QStringLiteral("plant.net")).toStdString())));
+        auto* start = dialog->findChild<QPushButton*>(QStringLiteral("startOnPcs"));
+        QTRY_VERIFY_WITH_TIMEOUT(start->isEnabled() && !rig.workspace().hasBlocker(Workspace::Blocker::data), kWaitMs);
+
+        QString question;
+        QTimer user;
+        connect(&user, &QTimer::timeout, this, [&] {
+            if (auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget())) {
+                question = box->text();
+                box->button(QMessageBox::Yes)->click();
+            } else if (auto* lists = qobject_cast<ListedValuesDialog*>(QApplication::activeModalWidget())) {
+                lists->findChildren<QPlainTextEdit*>().back()->appendPlainText(QStringLiteral("m3"));
+                lists->accept();
+            }
+        });
+        user.start(20);
+        start->click();
+        QTRY_VERIFY_WITH_TIMEOUT(rig.workspace().run()->latest().status.steps > 0, kWaitMs);
+        QVERIFY(question.startsWith(QStringLiteral("Invited, but not connected: B.")));
+        QCOMPARE(rig.workspace().run()->scenario().dataset.import.categories.at(0).second,
+                 (std::vector<std::string>{"m2", "m1", "m3"}));
+        QCOMPARE(rig.workspace().document()->scenario().dataset.classes, (std::vector<std::string>{"NG", "OK"}));
+        rig.window->actions().stop->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(!rig.workspace().run()->isActive(), kWaitMs);
     }
 };
 

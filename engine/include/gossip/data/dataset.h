@@ -47,6 +47,11 @@ struct Dataset {
     /// User datasets only: the size of the source files of the training and validation samples. A row of a table counts
     /// as an equal share of its file.
     std::uint64_t sourceBytes = 0;
+    /// Tables and image lists only: the column whose cells are the class names.
+    std::string labelColumn = {};
+    /// Tables only: for each of `train.values`, whether it replaces a missing number.
+    std::vector<bool> isImputed = {};
+    bool has16BitImages = false;  ///< User datasets only.
 };
 
 using DatasetPtr = std::shared_ptr<const Dataset>;

@@ -93,6 +93,13 @@ struct NodeAgentOptions {
 /// Polled by blocking calls. Returning false cancels the call.
 using ContinuePredicate = std::function<bool()>;
 
+/// Settings for NodeAgent::start().
+struct StartOptions {
+    bool withoutAbsent = false;  ///< Confirms that the run is to start without the PCs of absentPcs().
+    /// This PC's copy of a user dataset, if it has one. Of a table, it supplies the column names for the scenario.
+    DatasetPtr localData = {};
+};
+
 /// Settings for NodeAgent::serve().
 struct NodeOptions {
     std::string dataPath;  ///< Path of this PC's user dataset.
@@ -122,11 +129,13 @@ public:
     /// Waits until all nodes are connected, for a few seconds at most. Fails if no node is connected.
     Result<void> waitForNodes(const ContinuePredicate& shouldContinue);
 
-    /// Starts a run: the nodes load their data, agree on classes, shapes and scaling, and begin training. If their data
-    /// are incompatible, the error describes the difference.
+    /// Starts a run: the nodes load their data, agree on classes, preprocessing and scaling, and begin training. If
+    /// their data are incompatible, the error describes the difference. The agreed preprocessing is in the scenario of
+    /// ClusterStatus::run, with which the dataset for observe() must be loaded.
     /// \param scenario  May use any clock. If it has a `dataset.path`, each node trains on its own data; the path is
     /// not sent.
-    Result<void> start(const Scenario& scenario, const ContinuePredicate& shouldContinue);
+    Result<void> start(const Scenario& scenario, const ContinuePredicate& shouldContinue,
+                       const StartOptions& options = {});
     /// Stops the run. Like resume() and injectFault(), it blocks until the connected nodes have received the command.
     Result<void> stop(const ContinuePredicate& shouldContinue);
     Result<void> resume(const ContinuePredicate& shouldContinue);  ///< Continues a paused run.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <string>
@@ -47,6 +48,10 @@ struct TextFormat {
     std::string header = "auto";     ///< Whether the first row holds the column names: "yes" or "no".
 };
 
+inline constexpr std::size_t kMaxCategories = 32;  ///< Per column; less frequent values share one "other" category.
+/// In a list of ImportSpec::categories, this stands for all values that are not listed.
+inline constexpr const char* kOtherCategories = "*";
+
 /// How the images or tables of a user dataset are converted to samples. Column, class and file names are UTF-8.
 struct ImportSpec {
     ImportKind kind = ImportKind::automatic;
@@ -63,8 +68,14 @@ struct ImportSpec {
     std::string groupColumn;
     std::string splitColumn;
     std::vector<std::string> leaveOut;  ///< Table columns that are not used as features.
-    /// The categories of text columns, by column name. A column that is not listed gets those that occur in it.
+    /// The table columns that are used as features, in this order. If empty, they are detected. With them, the encoding
+    /// of a table does not depend on the layout and the text format of its file.
+    std::vector<std::string> columns;
+    /// The categories of text columns, by column name. A column that is not listed gets those that occur in it. The
+    /// first category replaces empty cells. Other values are refused unless the list includes kOtherCategories.
     std::vector<std::pair<std::string, std::vector<std::string>>> categories;
+    /// The numbers that replace missing cells, by column name. A column that is not listed gets its median.
+    std::map<std::string, double> fill;
     MissingValues missing = MissingValues::fill;
     TextFormat text;
     /// Merges source classes and drops those not listed. If empty, all classes are kept unchanged.

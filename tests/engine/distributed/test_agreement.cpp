@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/files.h"
+#include "datasets/catalog/catalog.h"
+#include "distributed/session/agreement.h"
+#include "distributed/session/column_summary.h"
+#include "distributed/session/command_log.h"
+#include "distributed/session/listed_values.h"
+
+#include <gossip/core/philox.h>
+#include <gossip/distributed/run_start.h>
+#include <gossip/scenario/parser.h>
+
+#include <QDir>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <algorithm>
+#include <cmath>
+
+using namespace gossip;
+using namespace gossip::distributed;
+
+namespace {
+
+std::vector<float> normalNumbers(std::uint64_t seed, std::size_t count, double mean, double deviation)
+{
+    RandomStream random(seed, RandomPurpose::noise, 0);
+    std::vector<float> numbers(count);
+    std::ranges::generate(numbers, [&] { return float(mean + deviation * random.normal()); });
+    return numbers;
+}
+
+std::pair<double, double> statisticsOf(const std::vector<float>& numbers)
+{
+    const ColumnSummary summary = summarizeColumn(numbers);
+    return {summary.mean, summary.deviation};
+}
+
+ClusterStatus statusWith(const std::vector<PcState>& states)
+{
+    ClusterStatus status;
+    for (const PcState state : states) {
+        PcStatus& pc = status.pcs.emplace_back();
+        pc.name = std::string(1, char('A' + status.pcs.size() - 1));
+        pc.metrics.state = state;
+    }
+    return status;
+}
+
+}  // namespace
+
+/// Tests the negotiation before a run on several PCs, without sockets. test_own_data.py tests it with whole processes.
+class TestAgreement : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void everyShippedScenarioStartsOrSaysWhatToSet()
+    {
+        const QDir folder(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/scenarios"));
+        QStringList refused;
+        QVERIFY(folder.entryList({"*.json"}).size() > 20);
+        for (const QString& file : folder.entryList({"*.json"})) {
+            const std::string json = *platform::readFile(folder.filePath(file).toStdString(), 1 << 20);
+            for (const std::size_t count : {2, 3, 5}) {
+                const std::vector<std::string> pcs = statusWith(std::vector(count, PcState::idle)).connectedNodes();
+                Result<Scenario> sent = makeDistributedScenario(*parseScenario(json), pcs);
+                if (!sent) {
+                    refused << file;
+                    std::vector<std::string> settings;
+                    for (const QString& each : QString::fromStdString(sent.error().str()).split(" --set ").mid(1)) {
+                        settings.push_back(each.toStdString());
+                    }
+                    sent = makeDistributedScenario(*parseScenario(json, settings), pcs);
+                }
+                QVERIFY2(sent, qPrintable(file + ": " + (sent ? "" : sent.error().str().c_str())));
+                QVERIFY2(CommandLog::create(1, {1, toJson(*sent)}), qPrintable(file));
+            }
+        }
+        QCOMPARE(refused, QStringList(3, "slow-lines-fragments.json"));
+    }
+
+    void notesSayWhatDiffersFromTheScenario()
+    {
+        const ClusterStatus three = statusWith(std::vector(3, PcState::idle));
+        const std::string empty = R"({"schema_version": 1})";
+        QVERIFY(startNotes(*parseScenario(empty), three).empty());
+        Scenario scenario =
+            *parseScenario(empty, {"clock=simulated", "workers.step_ms=measure", "network.loss=0.2", "workers.count=2"});
+        const std::vector<LocalizedText> notes = startNotes(scenario, three);
+        QCOMPARE(notes.size(), 2U);
+        QCOMPARE(notes[0].arguments[0].text, std::string(R"("network.loss", "workers.step_ms")"));
+        QVERIFY(notes[1].str().starts_with("Only 2 of the 3 PCs"));
+        QCOMPARE(makeDistributedScenario(scenario, {"A"})->workers.stepMs, 0.0);
+        scenario = *parseScenario(empty, {"clock=simulated", R"(faults=[{"at_s": 1, "kind": "crash", "workers": [1]}])"});
+        QCOMPARE(makeDistributedScenario(scenario, {"A"})->workers.stepMs, 10.0);  // The fault is timed against it.
+    }
+
+    void onlyPcsThatTheScenarioDoesNotAccountForAreAbsent()
+    {
+        const ClusterStatus status =
+            statusWith({PcState::ended, PcState::absent, PcState::revoked, PcState::silent, PcState::dead});
+        Scenario scenario;
+        QCOMPARE(absentPcs(scenario, status), (std::vector<std::string>{"B", "D", "E"}));
+        scenario.nodes.minPeers = 1;
+        QVERIFY(absentPcs(scenario, status).empty());
+        scenario.nodes = {.hosts = {{"A", {0}}}};
+        QVERIFY(absentPcs(scenario, status).empty());
+    }
+
+    void summariesDoNotTellSimilarCellsApart()
+    {
+        QCOMPARE(statisticsOf(std::vector(200, 731.4159F)), statisticsOf(std::vector(200, 980.0F)));
+        QCOMPARE(statisticsOf(std::vector(200, 0.0F)), statisticsOf(std::vector(200, 1e-4F)));
+        QCOMPARE(statisticsOf({731.4159F, 731.5F}), statisticsOf({600.0F}));
+        std::vector<float> nearlyConstant(200, 731.4159F);
+        nearlyConstant[3] = 731.42F;
+        QCOMPARE(statisticsOf(nearlyConstant), statisticsOf({600.0F}));
+
+        // One more row seldom changes the summary, so it cannot be computed from the difference.
+        std::vector<float> numbers = normalNumbers(1, 100, 50.0, 3.0);
+        int changes = 0;
+        for (const float next : normalNumbers(2, 100, 50.0, 3.0)) {
+            const auto before = statisticsOf(numbers);
+            numbers.push_back(next);
+            changes += statisticsOf(numbers) != before;
+        }
+        QVERIFY(changes < 15);
+    }
+
+    void pooledStatisticsAreNearThoseOfAllRows()
+    {
+        const ColumnSummary a = summarizeColumn(normalNumbers(1, 3000, 220.0, 1.0));
+        const ColumnSummary b = summarizeColumn(normalNumbers(2, 1000, 224.0, 1.0));
+        const ColumnSummary stuck = summarizeColumn(std::vector(1000, 220.0F));
+        for (const std::vector<ColumnSummary>& all : {std::vector{a, b}, {a, b, stuck}, {a, b, {}}}) {
+            QVERIFY(std::abs(poolColumn(all).mean - 221.0) < 0.2);
+            QVERIFY(std::abs(poolColumn(all).deviation - 2.0) < 0.2);  // The variance is 1 + 0.75 × 0.25 × 4².
+            QVERIFY(std::abs(pooledFill(all) - 221.0) < 0.2);
+        }
+        const ColumnSummary far = poolColumn(std::vector{a, summarizeColumn(std::vector(1000, 5000.0F))});
+        QVERIFY((5000.0 - far.mean) / far.deviation < 3.0);
+    }
+
+    void noMessageHoldsACellOrAFileName()
+    {
+        const QTemporaryDir folder;
+        const std::string path = folder.filePath("canary.csv").toStdString();
+        std::string csv = "constant,flag,ohm,rare,kind,canary header,result\n";
+        const std::vector<float> ohms = normalNumbers(1, 100, 50.0, 3.0);
+        for (std::size_t i = 0; i < ohms.size(); ++i) {
+            csv += "731.4159,1," + std::to_string(ohms[i]) + (i % 20 == 0 ? ",27.1828" : ",") +
+                   (i % 3 == 0 ? ",known" : ",canary") + ",canary," + (i % 2 == 0 ? "OK\n" : "NG\n");
+        }
+        QVERIFY(platform::writeFileAtomically(path, csv));
+        Scenario scenario = *parseScenario(R"({"schema_version": 1, "name": "canary", "dataset": {"classes": ["OK", "NG"],
+            "import": {"columns": ["constant", "flag", "ohm", "rare", "kind"], "categories": {"kind": ["known", "*"]}}}})");
+        scenario.dataset.path = path;
+        std::string bytes;
+        std::vector<double> numbers;
+        const auto ask = [&](const RunManifest& proposal) {
+            DatasetSpec spec = parseScenario(proposal.scenario)->dataset;
+            spec.path = path;
+            const DatasetPtr data = *datasets::load(spec, {});
+            const Result<void> listed = checkValuesAreListed(spec, "A", *data, [](const LocalizedText&) {});
+            const DatasetProfile profile = profileDataset(*data, spec.import);
+            for (const ColumnProfile& column : profile.columns) {
+                numbers.push_back(column.numbers.mean);
+            }
+            const ProposalReply reply = listed ? ProposalReply{profile} : ProposalReply{listed.error().message};
+            bytes += encodeEnvelope({1, proposal}) + encodeEnvelope({1, reply});
+            return std::map<std::string, std::pair<ProcessId, ProposalReply>>{{"A", {1, reply}}};
+        };
+        const Result<RunManifest> manifest =
+            negotiateRun({1, toJson(*makeDistributedScenario(scenario, {"A"})), true}, ask);
+        QVERIFY2(manifest, manifest ? "" : manifest.error().str().c_str());
+        bytes += encodeEnvelope({1, *manifest});
+        QVERIFY(bytes.find("known") != std::string::npos);
+        for (const char* secret : {"canary", "731.41", "27.18"}) {
+            QCOMPARE(bytes.find(secret), std::string::npos);
+        }
+        const ImportSpec agreed = parseScenario(manifest->scenario)->dataset.import;
+        QCOMPARE(agreed.fill.size(), 4U);
+        for (const auto& [column, fill] : agreed.fill) {
+            numbers.push_back(fill);
+        }
+        numbers.insert(numbers.end(), manifest->data.scaling.mean.begin(), manifest->data.scaling.mean.end());
+        for (const double number : numbers) {
+            for (const double cell : {731.4159, 1.0, 27.1828}) {
+                QVERIFY(std::abs(number - cell) > 0.01 * cell);
+            }
+        }
+
+        // A manifest without fill values would make the node write its medians into the model.
+        const DatasetProfile unfilled = profileDataset(**datasets::load(scenario.dataset, {}), agreed);
+        QVERIFY(unfilled.preprocessing.empty());
+        QVERIFY(!checkCompatible("A", unfilled, "B", unfilled, {1, scenario, true}));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestAgreement)
+#include "test_agreement.moc"
