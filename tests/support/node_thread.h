@@ -14,14 +14,19 @@ namespace gossip::test {
 struct NodeThread {
     /// \param data  the dataset that the node uses, whichever one the scenario names
     /// \param dataPath  if not empty, the node loads this user dataset instead
-    NodeThread(const std::string& memberFile, const std::vector<std::string>& peers, const DatasetPtr& data = {}, const std::string& dataPath = {})
+    NodeThread(const std::string& memberFile, const std::vector<std::string>& peers, const DatasetPtr& data = {},
+               const std::string& dataPath = {})
         : station(std::move(*NodeAgent::open({.memberFile = memberFile, .peers = peers, .beacon = false, .port = 0}))),
           address("127.0.0.1:" + std::to_string(station->status().port)),
           thread([this, memberFile, data, dataPath](const std::stop_token& stop) {
               (void)station->serve({.dataPath = dataPath.empty() ? "/secret-folder" : dataPath,
                                     .folder = memberFile + "-secret-runs",
                                     .threads = 1,
-                                    .load = [&](const Scenario& scenario) { return dataPath.empty() ? Result<DatasetPtr>(data) : datasets::load(scenario.dataset, {}); },
+                                    .load =
+                                        [&](const Scenario& scenario) {
+                                            return dataPath.empty() ? Result<DatasetPtr>(data)
+                                                                    : datasets::load(scenario.dataset, {});
+                                        },
                                     .notify = [](const LocalizedText&) {},
                                     .shouldContinue = [&stop] { return !stop.stop_requested(); }});
           })

@@ -20,6 +20,7 @@
 #include <QStyledItemDelegate>
 
 #include <algorithm>
+#include <utility>
 
 namespace gossip::ui {
 
@@ -227,13 +228,13 @@ void ClusterDialog::refresh()
     m_title->setText(
         m_agent ? tr("Cluster %1, as %2").arg(QString::fromStdString(status.name), QString::fromStdString(status.self))
                 : tr("No cluster yet"));
-    QStringList next{nextStepText(status)};
+    QStringList hints{nextStepText(status)};
     if (!status.isRunning && !status.connectedNodes().empty()) {
         for (const gossip::LocalizedText& note : gossip::startNotes(m_workspace->document()->scenario(), status)) {
-            next << engineText(note);
+            hints << engineText(note);
         }
     }
-    m_next->setText(next.join(QLatin1Char('\n')));
+    m_next->setText(hints.join(QLatin1Char('\n')));
     QStringList problems{m_error};
     for (const gossip::LocalizedText& problem : status.problems) {
         problems << engineText(problem);
@@ -368,19 +369,22 @@ void ClusterDialog::confirmStart(const gossip::DatasetPtr& localData)
         return;
     }
     if (localData && !localData->labelColumn.empty()) {
-        ListedValuesDialog lists(gossip::withValuesOf(scenario.dataset, *localData), this);
+        if (loadsSameData(std::exchange(m_listedFor, scenario.dataset), scenario.dataset)) {
+            scenario.dataset.classes = m_listed.classes;
+            scenario.dataset.import.categories = m_listed.import.categories;
+        }
+        m_listed = gossip::withValuesOf(scenario.dataset, *localData);
+        ListedValuesDialog lists(m_listed, this);
         if (lists.exec() != QDialog::Accepted) {
             return;
         }
-        scenario.dataset = lists.spec();
+        scenario.dataset = m_listed = lists.spec();
         if (const auto checked = gossip::checkScenario(scenario); !checked) {
             checkResult(checked.error());
             return;
         }
     }
     attachToRun(scenario, gossip::StartOptions{!absent.isEmpty(), localData});
-    // This comes last, because no run can start while the import page looks through the data again.
-    m_workspace->document()->edit(scenario, {ListedValuesDialog::tr("Classes and categories"), {}});
 }
 
 void ClusterDialog::attachToRun(const gossip::Scenario& edited, const std::optional<gossip::StartOptions>& startOptions)

@@ -55,6 +55,9 @@ private:
     std::shared_ptr<gossip::NodeAgent> m_agent;
     QString m_memberFile;
     QString m_error;
+    /// The classes and categories that the user last listed, and the dataset for which. They are kept out of the edited
+    /// scenario, where they would stand in the way of changes on the import page.
+    gossip::DatasetSpec m_listed, m_listedFor;
     NodeTableModel m_nodes;
     QLabel* m_title = new QLabel;
     QLabel* m_about = new QLabel;

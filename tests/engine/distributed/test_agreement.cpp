@@ -83,14 +83,15 @@ private Q_SLOTS:
         const ClusterStatus three = statusWith(std::vector(3, PcState::idle));
         const std::string empty = R"({"schema_version": 1})";
         QVERIFY(startNotes(*parseScenario(empty), three).empty());
-        Scenario scenario =
-            *parseScenario(empty, {"clock=simulated", "workers.step_ms=measure", "network.loss=0.2", "workers.count=2"});
+        Scenario scenario = *parseScenario(
+            empty, {"clock=simulated", "workers.step_ms=measure", "network.loss=0.2", "workers.count=2"});
         const std::vector<LocalizedText> notes = startNotes(scenario, three);
         QCOMPARE(notes.size(), 2U);
         QCOMPARE(notes[0].arguments[0].text, std::string(R"("network.loss", "workers.step_ms")"));
         QVERIFY(notes[1].str().starts_with("Only 2 of the 3 PCs"));
         QCOMPARE(makeDistributedScenario(scenario, {"A"})->workers.stepMs, 0.0);
-        scenario = *parseScenario(empty, {"clock=simulated", R"(faults=[{"at_s": 1, "kind": "crash", "workers": [1]}])"});
+        scenario =
+            *parseScenario(empty, {"clock=simulated", R"(faults=[{"at_s": 1, "kind": "crash", "workers": [1]}])"});
         QCOMPARE(makeDistributedScenario(scenario, {"A"})->workers.stepMs, 10.0);  // The fault is timed against it.
     }
 
@@ -151,7 +152,8 @@ private Q_SLOTS:
                    (i % 3 == 0 ? ",known" : ",canary") + ",canary," + (i % 2 == 0 ? "OK\n" : "NG\n");
         }
         QVERIFY(platform::writeFileAtomically(path, csv));
-        Scenario scenario = *parseScenario(R"({"schema_version": 1, "name": "canary", "dataset": {"classes": ["OK", "NG"],
+        Scenario scenario =
+            *parseScenario(R"({"schema_version": 1, "name": "canary", "dataset": {"classes": ["OK", "NG"],
             "import": {"columns": ["constant", "flag", "ohm", "rare", "kind"], "categories": {"kind": ["known", "*"]}}}})");
         scenario.dataset.path = path;
         std::string bytes;

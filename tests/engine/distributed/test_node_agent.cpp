@@ -188,9 +188,8 @@ private Q_SLOTS:
     void aRefusedScenarioNamesTheInvalidKey()
     {
         for (const std::string setting :
-             {"workers.count=200", "nodes.silent_s=40",
-              R"(nodes.hosts={"A": [0, 1], "B": [1, 2]})", R"(nodes.hosts={"A": [0, 1, 2, 4]})",
-              R"(nodes.hosts={"A": [0, 1, "server"], "B": [2, 3, "server"]})"}) {
+             {"workers.count=200", "nodes.silent_s=40", R"(nodes.hosts={"A": [0, 1], "B": [1, 2]})",
+              R"(nodes.hosts={"A": [0, 1, 2, 4]})", R"(nodes.hosts={"A": [0, 1, "server"], "B": [2, 3, "server"]})"}) {
             QVERIFY2(
                 makeDistributedScenario(endless({setting}), {"A", "B"}).error().str().starts_with(setting.substr(0, 7)),
                 setting.c_str());

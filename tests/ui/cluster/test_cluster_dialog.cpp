@@ -113,7 +113,8 @@ private Q_SLOTS:
         }
         const NodeThread a(folder.filePath(QStringLiteral("A.member")).toStdString(), {}, {}, scenario.dataset.path);
         dialog->findChild<QLineEdit*>()->setText(QString::fromStdString(a.address));
-        dialog->join(QString::fromStdString(gossip::ownerMemberFile(folder.filePath(QStringLiteral("plant.net")).toStdString())));
+        dialog->join(QString::fromStdString(
+            gossip::ownerMemberFile(folder.filePath(QStringLiteral("plant.net")).toStdString())));
         auto* start = dialog->findChild<QPushButton*>(QStringLiteral("startOnPcs"));
         QTRY_VERIFY_WITH_TIMEOUT(start->isEnabled() && !rig.workspace().hasBlocker(Workspace::Blocker::data), kWaitMs);
 
@@ -134,7 +135,7 @@ private Q_SLOTS:
         QVERIFY(question.startsWith(QStringLiteral("Invited, but not connected: B.")));
         QCOMPARE(rig.workspace().run()->scenario().dataset.import.categories.at(0).second,
                  (std::vector<std::string>{"m2", "m1", "m3"}));
-        QCOMPARE(rig.workspace().document()->scenario().dataset.classes, (std::vector<std::string>{"NG", "OK"}));
+        QCOMPARE(rig.workspace().run()->scenario().dataset.classes, (std::vector<std::string>{"NG", "OK"}));
         rig.window->actions().stop->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(!rig.workspace().run()->isActive(), kWaitMs);
     }
