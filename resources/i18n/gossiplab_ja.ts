@@ -5503,8 +5503,8 @@
         <translation>%1 と %2 では、データに同じ前処理をできません。すべてのPCで画像を使うか、すべてのPCで同じ列の表を使ってください。各PCのデータは gossiplab-cli data で確認できます。</translation>
     </message>
     <message>
-        <source>%1 To start it on several PCs, add: %2</source>
-        <translation>%1複数台のPCで始めるには、次の指定を加えてください：%2</translation>
+        <source>%1 To start with the default protocol instead, add: %2</source>
+        <translation>%1既定の学習方式で始めるには、次の指定を加えてください：%2</translation>
     </message>
     <message>
         <source>On several PCs the real network and clock replace these settings: %1.</source>

@@ -82,9 +82,8 @@ Result<void> checkProtocolIsDistributable(const ProtocolSpec& protocol)
     if (why.empty()) {
         return {};
     }
-    const char* similar = protocol.id == "choco" ? "d-psgd" : protocol.id == "divshare" ? "epidemic" : "gosgd";
-    return error(GOSSIP_TEXT("%1 To start it on several PCs, add: %2"),
-                 {translatable(why), std::string("--set protocol.id=") + similar});
+    return error(GOSSIP_TEXT("%1 To start with the default protocol instead, add: %2"),
+                 {translatable(why), "--set protocol.id=" + ProtocolSpec().id});
 }
 
 std::vector<ColumnProfile> profileColumns(const Dataset& set)
