@@ -57,7 +57,8 @@ struct RunManifest {
     DatasetProfile data = {};
     /// The processes, by PC name, whose workers start with a sum-weight. The workers of all others rejoin.
     std::map<std::string, ProcessId> initialNodes = {};
-    /// A controller's signature of the serialized message with this field empty. Nodes only forward it.
+    std::string issuer = {};  ///< Name of the member who started or proposed the run. Verified on receipt.
+    /// The issuer's signature of the serialized message with this field empty. Nodes only forward it.
     std::string signature = {};
 };
 /// A node's answer to a proposed run: the profile of its dataset, or the reason why it cannot take part.
@@ -74,6 +75,7 @@ struct LogEntry {
     RunCommand command;
     /// Id of the newest entry that the issuer knew. This entry is never applied before that one.
     std::uint64_t predecessor = 0;
+    std::string issuer = {};  ///< Name of the member who gave the command. Verified on receipt.
 };
 using LogEntries = std::vector<LogEntry>;
 
