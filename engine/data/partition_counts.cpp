@@ -10,11 +10,11 @@ namespace gossip {
 
 namespace {
 
-Result<ClassCounts> countClasses(const Result<data::WorkerParts>& parts, std::span<const std::uint16_t> labels,
+Result<ClassMatrix> countClasses(const Result<data::WorkerParts>& parts, std::span<const std::uint16_t> labels,
                                  int classes)
 {
     GOSSIP_TRY(parts);
-    ClassCounts counts(parts->size(), std::vector<std::uint32_t>(std::size_t(classes), 0));
+    ClassMatrix counts(parts->size(), std::vector<std::uint32_t>(std::size_t(classes), 0));
     for (std::size_t worker = 0; worker < parts->size(); ++worker) {
         for (const std::uint32_t image : (*parts)[worker]) {
             ++counts[worker][labels[image]];
@@ -25,18 +25,18 @@ Result<ClassCounts> countClasses(const Result<data::WorkerParts>& parts, std::sp
 
 }  // namespace
 
-Result<ClassCounts> classCounts(const Scenario& scenario, const Dataset& dataset)
+Result<ClassMatrix> classCounts(const Scenario& scenario, const Dataset& dataset)
 {
     return countClasses(data::partition(scenario, dataset, effectiveWorkerCount(scenario)), dataset.train.labels,
                         int(dataset.classNames.size()));
 }
 
-Result<ClassCounts> classCounts(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes)
+Result<ClassMatrix> classCounts(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes)
 {
     return countClasses(data::partition(scenario, labels, classes, effectiveWorkerCount(scenario)), labels, classes);
 }
 
-std::optional<LocalizedText> unusedClassesWarning(const ClassCounts& counts, std::span<const std::uint16_t> labels,
+std::optional<LocalizedText> unusedClassesWarning(const ClassMatrix& counts, std::span<const std::uint16_t> labels,
                                                   std::span<const std::string> classNames)
 {
     std::vector<std::uint64_t> left(classNames.size(), 0);

@@ -11,7 +11,7 @@ namespace gossip::ui {
 
 namespace {
 
-std::vector<int> classHolders(const gossip::Scenario& scenario, const gossip::ClassCounts& counts, int label)
+std::vector<int> classHolders(const gossip::Scenario& scenario, const gossip::ClassMatrix& counts, int label)
 {
     const auto& given = scenario.dataset.partition.holders;
     if (const auto byHand = given.find(label); byHand != given.end()) {
@@ -45,7 +45,7 @@ gossip::Scenario withClassAssigned(gossip::Scenario scenario, int label, std::ve
     return scenario;
 }
 
-gossip::Result<gossip::Scenario> withClassToggled(const gossip::Scenario& scenario, const gossip::ClassCounts& counts,
+gossip::Result<gossip::Scenario> withClassToggled(const gossip::Scenario& scenario, const gossip::ClassMatrix& counts,
                                                   int label, int worker)
 {
     std::vector<int> holders = classHolders(scenario, counts, label);

@@ -20,7 +20,7 @@ gossip::Scenario withClassAssigned(gossip::Scenario scenario, int label, std::ve
 /// Toggles whether \p worker holds the class \p label. Removing the last holder is an error, because the class's images
 /// would go unused.
 /// \param counts  The current number of images per worker and class.
-gossip::Result<gossip::Scenario> withClassToggled(const gossip::Scenario& scenario, const gossip::ClassCounts& counts,
+gossip::Result<gossip::Scenario> withClassToggled(const gossip::Scenario& scenario, const gossip::ClassMatrix& counts,
                                                   int label, int worker);
 
 }  // namespace gossip::ui

@@ -33,7 +33,7 @@ DataDistributionView::DataDistributionView(QWidget* parent) : QWidget(parent)
     setAccessibleName(tr("Picture of how the data are spread over the workers"));
 }
 
-void DataDistributionView::setCounts(const gossip::ClassCounts& counts, const QStringList& workers,
+void DataDistributionView::setCounts(const gossip::ClassMatrix& counts, const QStringList& workers,
                                      const QStringList& classes)
 {
     m_counts = counts;

@@ -22,7 +22,7 @@ public:
     explicit DataDistributionView(QWidget* parent = nullptr);
 
     /// Sets the data to display. With empty \p counts the view is not editable.
-    void setCounts(const gossip::ClassCounts& counts, const QStringList& workers, const QStringList& classes);
+    void setCounts(const gossip::ClassMatrix& counts, const QStringList& workers, const QStringList& classes);
     /// Returns the center of a cell in widget coordinates.
     [[nodiscard]] QPoint cellCenter(int label, int worker) const;
     [[nodiscard]] QSize sizeHint() const override;
@@ -60,7 +60,7 @@ private:
     [[nodiscard]] QString cellText(const QPoint& position) const;
     void paintCells(QPainter& painter) const;
 
-    gossip::ClassCounts m_counts;
+    gossip::ClassMatrix m_counts;
     QStringList m_workers;
     QStringList m_classes;
     std::uint32_t m_maxCount = 0;

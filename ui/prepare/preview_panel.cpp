@@ -207,7 +207,7 @@ void PreviewPanel::setScenario(const gossip::Scenario& scenario, const gossip::D
 }
 
 /// Returns the class counts per worker for the loaded dataset or, if there is none, for equally large classes.
-gossip::Result<gossip::ClassCounts> PreviewPanel::countsOf(const gossip::Scenario& scenario) const
+gossip::Result<gossip::ClassMatrix> PreviewPanel::countsOf(const gossip::Scenario& scenario) const
 {
     if (m_dataset) {
         return gossip::classCounts(scenario, *m_dataset);

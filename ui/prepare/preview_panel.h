@@ -34,7 +34,7 @@ Q_SIGNALS:
 private:
     void connectDistribution();
     void applyAssignment(const gossip::Scenario& changed);
-    [[nodiscard]] gossip::Result<gossip::ClassCounts> countsOf(const gossip::Scenario& scenario) const;
+    [[nodiscard]] gossip::Result<gossip::ClassMatrix> countsOf(const gossip::Scenario& scenario) const;
     void applySkew(int position);
     void showDistribution(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset);
     void showAssignmentControls(const gossip::Scenario& scenario);
@@ -55,7 +55,7 @@ private:
     QLabel* m_spectralGapNote;
     gossip::Scenario m_scenario;
     gossip::DatasetPtr m_dataset;
-    gossip::ClassCounts m_counts;  ///< The counts that the grid shows.
+    gossip::ClassMatrix m_counts;  ///< The counts that the grid shows.
 };
 
 }  // namespace gossip::ui

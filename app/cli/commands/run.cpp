@@ -126,7 +126,7 @@ int runCommand(const RunArguments& given)
         progress->printNote(*note);
     }
     if (progress && *data) {
-        const Result<ClassCounts> counts = classCounts((*run)->scenario(), **data);
+        const Result<ClassMatrix> counts = classCounts((*run)->scenario(), **data);
         const std::optional<LocalizedText> unused =
             counts ? unusedClassesWarning(*counts, (*data)->train.labels, (*data)->classNames) : std::nullopt;
         if (unused) {

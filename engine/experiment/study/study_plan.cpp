@@ -88,7 +88,7 @@ std::vector<std::uint64_t> countByClass(const LabeledSamples& split, std::size_t
 
 Result<StudyData> describeStudyData(const Scenario& scenario, const Dataset& data)
 {
-    const Result<ClassCounts> shares = classCounts(scenario, data);
+    const Result<ClassMatrix> shares = classCounts(scenario, data);
     GOSSIP_TRY(shares);
     StudyData described;
     described.isTable = isTable(data);

@@ -14,24 +14,24 @@
 namespace gossip {
 
 /// The number of training samples, indexed by [worker][class].
-using ClassCounts = std::vector<std::vector<std::uint32_t>>;
+using ClassMatrix = std::vector<std::vector<std::uint32_t>>;
 
 /// Counts the training samples of each class that each worker would get in a run, before label noise. The result
 /// depends only on the scenario's seed, the labels and the sites of the samples. Fails if the data cannot be
 /// partitioned this way, e.g. if a worker would get no sample.
 /// Threading: thread-safe. Takes milliseconds for 60,000 labels.
-Result<ClassCounts> classCounts(const Scenario& scenario, const Dataset& dataset);
+Result<ClassMatrix> classCounts(const Scenario& scenario, const Dataset& dataset);
 
 /// Like the overload above, but uses only the labels, for when the data is not loaded yet. The partition kind `sites`
 /// is rejected because it needs site information.
 /// \param labels   class of every training image, after `train_limit`
 /// \param classes  number of classes; every label is below it
-Result<ClassCounts> classCounts(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes);
+Result<ClassMatrix> classCounts(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes);
 
 /// Returns a warning that names the classes that no worker holds, whose training samples are therefore unused. Returns
 /// nullopt if every sample is assigned. Only the partition kinds `groups` and `labels` can leave classes unused.
 /// \param counts  the result of classCounts() for \p labels
-std::optional<LocalizedText> unusedClassesWarning(const ClassCounts& counts, std::span<const std::uint16_t> labels,
+std::optional<LocalizedText> unusedClassesWarning(const ClassMatrix& counts, std::span<const std::uint16_t> labels,
                                                   std::span<const std::string> classNames);
 
 }  // namespace gossip
