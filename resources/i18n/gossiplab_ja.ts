@@ -5347,8 +5347,8 @@
         <translation>時間内に確認の返事がないPCがあります。指示はPCどうしでも伝わります。各PCの状態を確かめてください。</translation>
     </message>
     <message>
-        <source>%1 was invited without the role %2. Use another member file.</source>
-        <translation>%1 の招待には %2 の権限がありません。ほかの招待ファイルを使ってください。</translation>
+        <source>%1 was invited without the role %2. Use the owner&apos;s member file, or ask the owner for a new invitation with --roles.</source>
+        <translation>%1 の招待には %2 の権限がありません。管理者の招待ファイルを使うか、--roles を付けて招待し直してもらってください。</translation>
     </message>
     <message>
         <source>No run is going on on these PCs.</source>
@@ -5363,12 +5363,12 @@
         <translation>%1 が見つかりません。そのPCで node を起動するか、nodes.hosts を変えるか、nodes.min_peers で途中参加を認めてください。</translation>
     </message>
     <message>
-        <source>%1 is not let in at %2: it was revoked, or its time is over. Ask the owner for a new invitation.</source>
-        <translation>%1 は %2 に接続を断られました。招待が取り消されたか、期限が切れています。管理者に招待し直してもらってください。</translation>
+        <source>%1 is not let in at %2: it was revoked, has expired, or was invited from an old backup. Ask the owner to run gossiplab-cli control status, and if that does not help, for a new invitation.</source>
+        <translation>%1 は %2 に接続を断られました。招待が取り消されたか、期限が切れたか、古いバックアップから招待されています。管理者に gossiplab-cli control status を実行してもらい、それでも直らなければ招待し直してもらってください。</translation>
     </message>
     <message>
-        <source>What answers at %1 is no member of %2: it was shut out, or is of another cluster. Check the address and the member file.</source>
-        <translation>%1 で応答しているPCは %2 のメンバーではありません。招待を取り消されたPCか、別のPCグループのPCです。アドレスと招待ファイルを確かめてください。</translation>
+        <source>What answers at %1 is no member of %2: it was shut out, is of another cluster, or was invited after this PC. Check the address and the member file. If it was invited later, copy its members.json into the folder of this member file.</source>
+        <translation>%1 で応答しているPCは %2 のメンバーではありません。招待を取り消されたPC、別のPCグループのPC、またはこのPCより後に招待されたPCです。アドレスと招待ファイルを確かめてください。後から招待されたPCの場合は、そのPCの members.json を、この招待ファイルのあるフォルダーにコピーしてください。</translation>
     </message>
     <message>
         <source>Two nodes use the member file of %1, and only the first counts. Each PC needs an invitation of its own.</source>
@@ -5401,6 +5401,14 @@
     <message>
         <source>%1 has no worker in this run, and waits for the next.</source>
         <translation>この実験には %1 の受け持ちがありません。次の実験を待ちます。</translation>
+    </message>
+    <message>
+        <source>For %1 this run is over, and it waits for the next.</source>
+        <translation>%1 ではこの実験は終了しています。次の実験を待ちます。</translation>
+    </message>
+    <message>
+        <source>%1 stays out of the current run, because %2, who started it, is no longer a member. End that run by gossiplab-cli control stop, and start a new one.</source>
+        <translation>現在の実験を開始した %2 がメンバーではなくなったため、%1 は参加しません。gossiplab-cli control stop でその実験を終了し、新しい実験を開始してください。</translation>
     </message>
     <message>
         <source>Connections or messages were refused: %1</source>
@@ -5441,6 +5449,38 @@
     <message>
         <source>Nobody was invited as %1; invited are: %2</source>
         <translation>%1 という名前の招待はありません。招待済み：%2</translation>
+    </message>
+    <message>
+        <source>These nodes have confirmed the new list of members: %1</source>
+        <translation>新しいメンバー一覧の受け取りを確認できたPC：%1</translation>
+    </message>
+    <message>
+        <source>Not reached: %1. They keep the old list until they meet a PC that has the new one.</source>
+        <translation>連絡できなかったPC：%1。新しい一覧を持つPCにつながるまでは、古い一覧を使います。</translation>
+    </message>
+    <message>
+        <source>The owner&apos;s list of members and that of the nodes had diverged, probably because a backup was restored. They have been merged: all invitations and all revocations of both hold.</source>
+        <translation>管理者と各PCのメンバー一覧が食い違っていました。バックアップから復元したためと考えられます。一覧を統合しました。両方の招待と取り消しは、すべて有効です。</translation>
+    </message>
+    <message>
+        <source>Two lists of members have diverged, probably because a backup was restored. To merge them, run gossiplab-cli control status with owner.member in the owner&apos;s folder.</source>
+        <translation>2つのメンバー一覧が食い違っています。バックアップから復元したためと考えられます。統合するには、管理者のフォルダーにある owner.member で gossiplab-cli control status を実行してください。</translation>
+    </message>
+    <message>
+        <source>%1 was invited twice, and both member files are valid. Revoke it, which cancels both, and invite it again.</source>
+        <translation>%1 は2回招待されており、どちらの招待ファイルも有効です。招待を取り消して両方を無効にしてから、招待し直してください。</translation>
+    </message>
+    <message>
+        <source>No node was reached, so %1 will bring them the new list of members. If the owner&apos;s folder is from a backup, the owner has to connect to a node first.</source>
+        <translation>どのPCにも連絡できなかったため、新しいメンバー一覧は %1 が接続するときに届けます。管理者のフォルダーをバックアップから復元した場合は、先に管理者がいずれかのPCに接続する必要があります。</translation>
+    </message>
+    <message>
+        <source>%1 is revoked.</source>
+        <translation>%1 の招待を取り消しました。</translation>
+    </message>
+    <message>
+        <source>No node has confirmed that %1 is revoked, so the nodes may still let it in. The revocation is saved in the owner&apos;s folder. Start a node or give the address of one, and revoke %1 again.</source>
+        <translation>%1 の招待の取り消しをどのPCも確認していないため、まだ接続できる可能性があります。取り消しは管理者のフォルダーに保存しました。いずれかのPCで node を起動するか、そのアドレスを指定して、もう一度 %1 の招待を取り消してください。</translation>
     </message>
     <message>
         <source>This system&apos;s ZeroMQ cannot encrypt (CURVE), so no other PC is spoken to.</source>
@@ -7277,6 +7317,18 @@
     <message>
         <source>Writes the file that lets one PC in. Carry it there by hand, and keep it as secret as a password.</source>
         <translation>PCを1台参加させるためのファイルを書き出します。手で持ち運び、パスワードと同じように大切に扱ってください。</translation>
+    </message>
+    <message>
+        <source>The next PC invited may also start and watch runs</source>
+        <translation>次に招待するPCに、実験の開始と閲覧も許可する</translation>
+    </message>
+    <message>
+        <source>Without this, an invited PC only trains. With it, that PC can also fetch models, which can reveal the data of other sites.</source>
+        <translation>オフの場合、招待したPCは学習だけを行います。オンにすると、そのPCはモデルも取得できます。モデルからは、ほかの拠点のデータが分かる場合があります。</translation>
+    </message>
+    <message>
+        <source>Asking the PCs…</source>
+        <translation>各PCに問い合わせています…</translation>
     </message>
     <message>
         <source>Shut out</source>

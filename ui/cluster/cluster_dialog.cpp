@@ -105,12 +105,14 @@ void ClusterDialog::layOut()
 {
     setRole(m_title, "title");
     setRole(m_about, "muted");
+    setRole(m_report, "muted");
     setRole(m_problems, "error");
-    for (QLabel* label : {m_title, m_about, m_next, m_problems}) {
+    for (QLabel* label : {m_title, m_about, m_report, m_next, m_problems}) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(label != m_title);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
+    m_report->setObjectName(QStringLiteral("memberReport"));
     m_next->setObjectName(QStringLiteral("nextStep"));
     m_problems->setObjectName(QStringLiteral("clusterProblems"));
     m_addressLabel->setBuddy(m_address);
@@ -138,6 +140,8 @@ void ClusterDialog::layOut()
     column->addWidget(m_about);
     column->addWidget(m_table, 1);
     addRow({m_invite, m_revoke, m_addressLabel, m_address});
+    column->addWidget(m_grantsControl);
+    column->addWidget(m_report);
     column->addWidget(m_next);
     column->addWidget(m_problems);
     addRow({m_start, m_watch, m_leave, nullptr, m_close});
@@ -158,6 +162,10 @@ void ClusterDialog::retranslate()
          tr("Joins a cluster that somebody has made. This window watches and controls; it does not learn itself."));
     name(m_invite, tr("Invite a PC…"),
          tr("Writes the file that lets one PC in. Carry it there by hand, and keep it as secret as a password."));
+    m_grantsControl->setText(tr("The next PC invited may also start and watch runs"));
+    explainControl(m_grantsControl, m_grantsControl->text(),
+                   tr("Without this, an invited PC only trains. With it, that PC can also fetch models, which can "
+                      "reveal the data of other sites."));
     name(m_revoke, tr("Shut out"),
          tr("Makes the file of the selected PC worthless. The others end their connections to it at once."));
     name(m_start, tr("Start on these PCs"),
@@ -177,12 +185,10 @@ void ClusterDialog::retranslate()
                       "messages. What it sends to be watched is counted apart."));
 }
 
-std::string ClusterDialog::ownerFolder() const
+bool ClusterDialog::isOwner() const
 {
     const std::string folder = QFileInfo(m_memberFile).absolutePath().toStdString();
-    return m_agent && QFileInfo(QString::fromStdString(gossip::ownerMemberFile(folder))) == QFileInfo(m_memberFile)
-               ? folder
-               : std::string();
+    return m_agent && QFileInfo(QString::fromStdString(gossip::ownerMemberFile(folder))) == QFileInfo(m_memberFile);
 }
 
 const gossip::PcStatus* ClusterDialog::selectedNode() const
@@ -241,9 +247,10 @@ void ClusterDialog::refresh()
     for (QWidget* widget : std::initializer_list<QWidget*>{m_create, m_join, m_address}) {
         widget->setEnabled(!run.isDistributed());
     }
-    m_invite->setEnabled(!ownerFolder().empty());
-    m_revoke->setEnabled(m_invite->isEnabled() && selectedNode() &&
-                         selectedNode()->metrics.state != gossip::PcState::revoked);
+    m_invite->setEnabled(isOwner() && !m_memberJob.isBusy());
+    m_grantsControl->setVisible(isOwner());
+    m_report->setVisible(!m_report->text().isEmpty());
+    m_revoke->setEnabled(m_invite->isEnabled() && selectedNode());  // A revocation is repeated to get it confirmed.
     m_start->setEnabled(mayWatch && status.roles.controller && !status.isRunning);
     m_watch->setEnabled(mayWatch && status.run);
     m_leave->setEnabled(run.isDistributed());
@@ -286,18 +293,47 @@ void ClusterDialog::join(const QString& memberFile)
     if (opened) {
         m_agent = std::move(*opened);
         m_memberFile = memberFile;
+        m_report->clear();
         QSettings().setValue(QLatin1String(kMemberKey), m_memberFile);
         QSettings().setValue(QLatin1String(kPeersKey), addresses);
     }
     checkResult(opened ? gossip::Result<void>() : opened.error());
 }
 
+void ClusterDialog::changeMembers(const MemberTask& task, bool needsConfirmation)
+{
+    const auto showOutcome = [this, needsConfirmation](const gossip::Result<gossip::MemberChange>& change) {
+        QStringList lines;
+        for (const gossip::LocalizedText& line : change ? change->report : std::vector{change.error().message}) {
+            lines << engineText(line);
+        }
+        const bool hasFailed = !change || (needsConfirmation && !change->isConfirmed);
+        m_error = hasFailed ? lines.join(u'\n') : QString();
+        m_report->setText(hasFailed ? QString() : lines.join(u'\n'));
+        refresh();
+    };
+    m_report->setText(tr("Asking the PCs…"));
+    m_error = m_memberJob.startCancelable([agent = m_agent, task, showOutcome](const std::stop_token& stop) {
+        const auto change = task(*agent, [&stop] { return !stop.stop_requested(); });
+        return [showOutcome, change] { showOutcome(change); };
+    });
+    refresh();
+}
+
 void ClusterDialog::invite(const QString& memberFile)
 {
-    if (!memberFile.isEmpty()) {
-        checkResult(gossip::inviteMember(ownerFolder(), {QFileInfo(memberFile).completeBaseName().toStdString()},
-                                         memberFile.toStdString()));
+    if (memberFile.isEmpty()) {
+        return;
     }
+    const bool controls = m_grantsControl->isChecked();
+    m_grantsControl->setChecked(false);  // Each further member gets these roles only on request.
+    const gossip::Invitation invitation{QFileInfo(memberFile).completeBaseName().toStdString(),
+                                        {.observer = controls, .controller = controls}};
+    changeMembers(
+        [invitation, file = memberFile.toStdString()](gossip::NodeAgent& agent, const auto& shouldContinue) {
+            return agent.invite(invitation, file, shouldContinue);
+        },
+        false);
 }
 
 void ClusterDialog::revoke()
@@ -307,7 +343,9 @@ void ClusterDialog::revoke()
         tr("Shut %1 out? To come back it needs a new invitation.").arg(QString::fromStdString(name));
     if (QMessageBox::question(this, windowTitle(), question, QMessageBox::Yes | QMessageBox::No, QMessageBox::No) ==
         QMessageBox::Yes) {
-        checkResult(gossip::revokeMember(ownerFolder(), name));
+        changeMembers(
+            [name](gossip::NodeAgent& agent, const auto& shouldContinue) { return agent.revoke(name, shouldContinue); },
+            true);
     }
 }
 

@@ -2,8 +2,10 @@
 #pragma once
 
 #include "ui/cluster/node_table_model.h"
+#include "ui/common/background_job.h"
 #include "ui/session/workspace.h"
 
+#include <QCheckBox>
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
@@ -36,12 +38,16 @@ private:
     void retranslate();
     void refresh();
     [[nodiscard]] QString nextStepText(const gossip::ClusterStatus& status) const;
-    /// Returns the cluster's folder, or an empty string if this member is not the owner.
-    [[nodiscard]] std::string ownerFolder() const;
+    [[nodiscard]] bool isOwner() const;
     [[nodiscard]] const gossip::PcStatus* selectedNode() const;
     /// Displays the error of \p result, if any, and returns true on success.
     bool checkResult(const gossip::Result<void>& result);
     void revoke();
+    using MemberTask =
+        std::function<gossip::Result<gossip::MemberChange>(gossip::NodeAgent&, const gossip::ContinuePredicate&)>;
+    /// Runs \p task in the background, because it waits for the nodes, and displays its report.
+    /// \param needsConfirmation  Whether it counts as an error if no node confirms the change.
+    void changeMembers(const MemberTask& task, bool needsConfirmation);
     void attachToRun(bool startsNewRun);
 
     Workspace* m_workspace;
@@ -54,9 +60,12 @@ private:
     QLabel* m_addressLabel = new QLabel;
     QLineEdit* m_address = new QLineEdit;
     QTableView* m_table = new QTableView;
+    QCheckBox* m_grantsControl = new QCheckBox;
+    QLabel* m_report = new QLabel;
     QLabel* m_next = new QLabel;
     QLabel* m_problems = new QLabel;
     QPushButton *m_create{}, *m_join{}, *m_invite{}, *m_revoke{}, *m_start{}, *m_watch{}, *m_leave{}, *m_close{};
+    BackgroundJob m_memberJob;
 };
 
 }  // namespace gossip::ui

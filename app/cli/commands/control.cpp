@@ -102,8 +102,9 @@ void addControlCommand(CLI::App& app, int& exitCode)
     CLI::App& status = *control.add_subcommand("status", "Who is there, with memory, traffic and refusals");
     status.callback([arguments, &exitCode] { exitCode = controlStatusCommand(*arguments); });
     status.add_flag("--json", arguments->json, "Print it as JSON");
-    control.footer("Examples:\n  gossiplab-cli control --join A.member start two-plants\n  gossiplab-cli control "
-                   "--join A.member fault '{\"kind\": \"crash\", \"workers\": [2], \"for_s\": 5}'");
+    control.footer(
+        "Examples:\n  gossiplab-cli control --join plant.net/owner.member start two-plants\n  gossiplab-cli control "
+        "--join plant.net/owner.member fault '{\"kind\": \"crash\", \"workers\": [2], \"for_s\": 5}'");
 }
 
 }  // namespace gossip::cli

@@ -4,15 +4,16 @@
 #include "cli/cluster_support.h"
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
+#include "cli/common/signals.h"
 #include "cli/shared_options.h"
 
-#include <gossip/core/string_utils.h>
 #include <gossip/distributed/members.h>
 #include <gossip/distributed/node_agent.h>
 
 #include <CLI/CLI.hpp>
 
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -25,7 +26,7 @@ struct NetArguments {
     NodeAgentOptions agent;
     std::string net;                 ///< The owner's folder. If empty, the only one in the current folder is used.
     std::vector<std::string> names;  ///< The members to invite.
-    std::vector<std::string> roles = {"worker", "observer", "controller"};
+    std::vector<std::string> roles = {"worker"};
     std::string address;
     int days = 0;
     std::string revoked;  ///< The member to revoke.
@@ -48,47 +49,77 @@ Result<std::string> netFolder(const NetArguments& arguments)
                                      {std::to_string(found.size())});
 }
 
-int netInviteCommand(const NetArguments& arguments)
+/// Opens the owner's agent, makes a change and prints the report. Returns the exit code.
+/// \param unconfirmedCode  The exit code if no node has confirmed the change.
+int changeMembers(const NetArguments& arguments, int unconfirmedCode,
+                  const std::function<Result<MemberChange>(NodeAgent&)>& makeChange)
 {
     const Result<std::string> folder = netFolder(arguments);
-    const Result<Roles> roles = folder ? parseRoles(arguments.roles) : folder.error();
-    for (const std::string& name : arguments.names) {
-        const std::string file = defaultMemberFileName(name);
-        const Result<void> done =
-            roles ? inviteMember(*folder, {name, *roles, arguments.address, arguments.days}, file) : roles.error();
-        if (!done) {
-            return printDiagnostic(done.error().str(), kExitBadInput);
-        }
-        const char* const command = roles->worker ? "node" : roles->observer ? "observe" : "control";
-        printOutput(
-            LocalizedText{"Carry %1 to its PC, and there: gossiplab-cli %2 --join %1\n", {file, command}}.str());
+    if (!folder) {
+        return printDiagnostic(folder.error().str(), kExitBadInput);
     }
-    return kExitDone;
+    installSignalHandlers();
+    NodeAgentOptions options = arguments.agent;
+    options.memberFile = ownerMemberFile(*folder);
+    const Result<std::unique_ptr<NodeAgent>> agent = NodeAgent::open(options);
+    const Result<MemberChange> change = agent ? makeChange(**agent) : agent.error();
+    if (!change) {
+        return printDiagnostic(change.error().str(), kExitBadInput);
+    }
+    const int exitCode = change->isConfirmed ? kExitDone : unconfirmedCode;
+    for (const LocalizedText& line : change->report) {
+        exitCode == kExitDone ? printOutput(line.str() + "\n") : printDiagnostic(line.str(), exitCode);
+    }
+    return exitCode;
 }
 
+void printHowToJoin(const std::string& name, const Roles& roles)
+{
+    const char* const command = roles.worker ? "node" : roles.observer ? "observe" : "control";
+    printOutput(LocalizedText{
+        "Carry %1 to its PC, and there: gossiplab-cli %2 --join %1\n",
+        {defaultMemberFileName(name),
+         command}}.str());
+}
+
+int netInviteCommand(const NetArguments& arguments)
+{
+    return changeMembers(arguments, kExitDone, [&](NodeAgent& agent) -> Result<MemberChange> {
+        const std::string& name = arguments.names.front();
+        const Result<Roles> roles = parseRoles(arguments.roles);
+        GOSSIP_TRY(roles);
+        Result<MemberChange> change =
+            agent.invite({name, *roles, arguments.address, arguments.days}, defaultMemberFileName(name), notStopped);
+        if (change) {
+            printHowToJoin(name, *roles);
+        }
+        return change;
+    });
+}
+
+/// A new cluster has no node that could be asked or told.
 int netInitCommand(const NetArguments& arguments)
 {
-    const Result<void> possible = checkInitialMembers(arguments.names);
+    const Result<Roles> roles = parseRoles(arguments.roles);
+    const Result<void> possible = roles ? checkInitialMembers(arguments.names) : roles.error();
     if (const Result<void> made = possible ? createCluster(arguments.net) : possible; !made) {
         return printDiagnostic(made.error().str(), kExitBadInput);
     }
     printOutput(arguments.net + " holds the owner's key: keep it to yourself. Observe and control with --join " +
                 ownerMemberFile(arguments.net) + "\n");
-    return netInviteCommand(arguments);
+    for (const std::string& name : arguments.names) {
+        if (const Result<void> done = inviteMember(arguments.net, {name, *roles}, defaultMemberFileName(name)); !done) {
+            return printDiagnostic(done.error().str(), kExitBadInput);
+        }
+        printHowToJoin(name, *roles);
+    }
+    return kExitDone;
 }
 
 int netRevokeCommand(const NetArguments& arguments)
 {
-    const Result<std::string> folder = netFolder(arguments);
-    if (const Result<void> done = folder ? revokeMember(*folder, arguments.revoked) : folder.error(); !done) {
-        return printDiagnostic(done.error().str(), kExitBadInput);
-    }
-    printOutput(arguments.revoked + " is struck from the list. Nodes let it in until one of them has heard of that.\n");
-    NodeAgentOptions options = arguments.agent;
-    options.memberFile = ownerMemberFile(*folder);
-    return withConnectedAgent(options, [](const NodeAgent& agent) {
-        return "Told: " + formatNameList(agent.status().connectedNodes()) + "\n";
-    });
+    return changeMembers(arguments, kExitFailed,
+                         [&](NodeAgent& agent) { return agent.revoke(arguments.revoked, notStopped); });
 }
 
 }  // namespace
@@ -105,23 +136,28 @@ void addNetCommand(CLI::App& app, int& exitCode)
     CLI::App& invite = *net.add_subcommand("invite", "Write NAME.member, to be carried to that PC by hand");
     invite.callback([arguments, &exitCode] { exitCode = netInviteCommand(*arguments); });
     invite.add_option("NAME", arguments->names, "What the PC is to be called")->required()->expected(1);
-    invite.add_option("--roles", arguments->roles, "Of worker, observer, controller (default: all)")
-        ->delimiter(',')
-        ->allow_extra_args(false);
+    for (CLI::App* command : {&init, &invite}) {
+        command
+            ->add_option("--roles", arguments->roles,
+                         "Any of worker (trains), observer (receives models), controller (starts and stops runs) "
+                         "(default: worker)")
+            ->delimiter(',')
+            ->allow_extra_args(false);
+    }
     invite.add_option("--address", arguments->address, "Where its node will be, so that nobody needs --peers")
         ->type_name("HOST[:PORT]");
     addNumberOption(invite, "--days", arguments->days, {1, 36500},
                     "A member for so long (default: until it is revoked)");
-    CLI::App& revoke = *net.add_subcommand("revoke", "Shut a member out, and tell the nodes");
+    CLI::App& revoke = *net.add_subcommand("revoke", "Shut a member out; fails unless a node confirms that");
     revoke.callback([arguments, &exitCode] { exitCode = netRevokeCommand(*arguments); });
     revoke.add_option("NAME", arguments->revoked, "As it was invited")->required();
-    addDiscoveryOptions(revoke, arguments->agent);
     for (CLI::App* command : {&invite, &revoke}) {
+        addDiscoveryOptions(*command, arguments->agent);
         command->add_option("--net", arguments->net, "The owner's folder (default: the only one here)")
             ->type_name("FOLDER");
     }
     net.footer("Examples:\n  gossiplab-cli net init plant.net A B\n  gossiplab-cli net invite office --roles "
-               "observer\n  gossiplab-cli net revoke B");
+               "observer,controller\n  gossiplab-cli net revoke B");
 }
 
 }  // namespace gossip::cli

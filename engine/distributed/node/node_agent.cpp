@@ -16,13 +16,7 @@ namespace gossip {
 
 using namespace distributed;
 
-namespace {
-
-constexpr double kDefaultWaitS = 5.0;
-
-/// Polls until \p isDone returns true. Returns false on timeout, and fails if \p shouldContinue cancels the wait.
-Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredicate& shouldContinue,
-                       double timeoutS = kDefaultWaitS)
+Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredicate& shouldContinue, double timeoutS)
 {
     const double untilS = transport::steadyS() + timeoutS;
     while (!isDone()) {
@@ -37,9 +31,11 @@ Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredic
     return true;
 }
 
-Result<void> waitForAgreement(const NodeAgent::Impl& agent, const ContinuePredicate& shouldContinue)
+namespace {
+
+Result<void> waitForConfirmation(const std::function<bool()>& isConfirmed, const ContinuePredicate& shouldContinue)
 {
-    const Result<bool> agreed = waitUntil([&] { return agent.isSynchronized(); }, shouldContinue);
+    const Result<bool> agreed = waitUntil(isConfirmed, shouldContinue);
     return !agreed ? agreed.error()
            : *agreed
                ? Result<void>()
@@ -47,9 +43,16 @@ Result<void> waitForAgreement(const NodeAgent::Impl& agent, const ContinuePredic
                      "Not all PCs have confirmed in time. They pass it on among themselves; look at how they stand."));
 }
 
+Result<void> waitForAgreement(const NodeAgent::Impl& agent, const ContinuePredicate& shouldContinue)
+{
+    return waitForConfirmation([&] { return agent.isSynchronized(); }, shouldContinue);
+}
+
 Error missingRoleError(const std::string& name, const std::string& role)
 {
-    return error(GOSSIP_TEXT("%1 was invited without the role %2. Use another member file."), {name, role});
+    return error(GOSSIP_TEXT("%1 was invited without the role %2. Use the owner's member file, or ask the owner for a "
+                             "new invitation with --roles."),
+                 {name, role});
 }
 
 Error noRunError()
@@ -210,23 +213,26 @@ Result<void> NodeAgent::start(const Scenario& scenario, const ContinuePredicate&
         makeDistributedScenario(scenario, scenario.nodes.minPeers > 0 ? invitedNodeNames(now) : now.connectedNodes());
     GOSSIP_TRY(sent);
     const std::uint64_t id = transport::randomId();
-    const RunManifest proposed{m_impl->nextSerial(), toJson(*sent),
+    const RunManifest proposed{std::uint64_t(1e3 * transport::unixTimeS()), toJson(*sent),
                                scenario.workload == Workload::training && !scenario.dataset.path.empty()};
-    const auto proposal = CommandLog::create(id, proposed);
+    const auto proposal = CommandLog::create(id, m_impl->withSignature(id, proposed));
     const auto answers = proposal ? collectReplies(*proposal, *m_impl, shouldContinue) : proposal.error();
-    const auto manifest = answers ? completeManifest(proposed, *answers) : answers.error();
+    auto manifest = answers ? completeManifest(proposed, *answers) : answers.error();
     GOSSIP_TRY(manifest);
+    manifest->earlierRuns = m_impl->knownRuns();
+    std::erase(manifest->earlierRuns, id);  // A node knows the id from the proposal, and may have reported it.
     m_impl->setNewestRun(*CommandLog::create(id, m_impl->withSignature(id, *manifest)), true);
     return waitForAgreement(*m_impl, [] { return true; });  // The run has started, so this wait cannot be canceled.
 }
 
 Result<void> NodeAgent::stop(const ContinuePredicate& shouldContinue)
 {
-    Result<void> heard = issueAndWait(*m_impl, FlowCommand::stop, shouldContinue);
-    if (heard) {
-        (void)waitUntil([this] { return !status().isRunning; }, shouldContinue);
+    if (const ClusterStatus now = status(); !now.roles.controller || !m_impl->stopActiveRuns()) {
+        return now.roles.controller ? noRunError() : missingRoleError(now.self, "controller");
     }
-    return heard;
+    GOSSIP_TRY(waitForConfirmation([this] { return m_impl->isStopConfirmed(); }, shouldContinue));
+    (void)waitUntil([this] { return !m_impl->isAnyNodeInRun(); }, shouldContinue);
+    return {};
 }
 
 Result<void> NodeAgent::resume(const ContinuePredicate& shouldContinue)

@@ -2,6 +2,7 @@
 #include "distributed/node/node_agent_impl.h"
 
 #include "core/system_info.h"
+#include "distributed/session/run_order.h"
 
 #include <gossip/core/string_utils.h>
 #include <gossip/core/utf8.h>
@@ -41,23 +42,13 @@ void sanitizeRemote(PcMetrics& metrics)
     }
 }
 
-bool isSignedByController(std::uint64_t run, RunManifest manifest, const transport::MemberList& list)
-{
-    const std::string signature = std::exchange(manifest.signature, {});
-    const std::string content = encodeEnvelope({run, manifest});
-    return std::ranges::any_of(list.members, [&](const transport::Member& each) {
-        return each.roles.controller && !each.isRevokedOrExpired() &&
-               transport::verifySignature(content, signature, each.verifier);
-    });
-}
-
 }  // namespace
 
 NodeAgent::Impl::Impl(std::shared_ptr<transport::EncryptedMesh> mesh)
     : m_mesh(std::move(mesh)),
       m_self(m_mesh->self()),
       m_cluster(m_mesh->memberList().cluster),
-      m_signer(m_mesh->signer()),
+      m_issuer{m_self.name, m_mesh->signer()},
       m_members(m_mesh->memberList().members)
 {
     m_thread = std::jthread([this](const std::stop_token& stop) {
@@ -87,7 +78,8 @@ void NodeAgent::Impl::poll()
             ++m_mesh->refused[why];
         }
     }
-    if (const LogEntries fresh = m_commandLog ? m_commandLog->entries(m_entriesSent) : LogEntries(); !fresh.empty()) {
+    if (const LogEntries fresh = m_commandLog ? m_commandLog->signedEntries(m_entriesSent) : LogEntries();
+        !fresh.empty()) {
         m_entriesSent += fresh.size();
         // The controller informs the nodes, and the nodes inform the observers.
         for (const auto& [process, contact] : m_peers) {
@@ -124,12 +116,16 @@ void NodeAgent::Impl::sendHeartbeats()
     m_lastHeartbeatS = steadyS();
     m_mesh->silentS = spec().silentS;
     m_members = m_mesh->memberList().members;
+    m_listFork = m_mesh->listKeeper().fork();
+    m_ownHeartbeat.listDigest = m_mesh->memberList().digest;
     m_incompatibleVersions = m_mesh->incompatibleVersions;
     m_rejectingAddresses = m_mesh->rejectingAddresses();
     m_ownHeartbeat.metrics.residentBytes = platform::processUsage().residentBytes;
     m_ownHeartbeat.metrics.refused = m_mesh->refused;
     std::erase_if(m_ownHeartbeat.metrics.refused, [](const auto& each) { return each.second == 0; });
     m_ownHeartbeat.logDigest = m_commandLog ? m_commandLog->digest() : 0;
+    m_ownHeartbeat.isStopped = m_commandLog && m_commandLog->isStopped();
+    sendStops();
     if (m_session) {
         m_session->fillHeartbeat(m_ownHeartbeat);
         (void)pcs();  // The session stores the result for the run folder.
@@ -204,13 +200,12 @@ void NodeAgent::Impl::bringUpToDate(const ReceivedHeartbeat& other)
     // A restarted node must not begin a run that is over, but a node that is still in an older run must leave it.
     const bool isOfUse = !other.peer.isNode || m_ownHeartbeat.metrics.state == PcState::running ||
                          other.heartbeat.metrics.state == PcState::running || steadyS() < m_announcesUntilS;
-    const bool lacksIt = isOfUse && std::pair(other.heartbeat.serial, other.run) <
-                                        std::pair(m_ownHeartbeat.serial, m_commandLog->run.id);
+    const bool lacksIt = isOfUse && !isNewest(other.run);  // The receiver decides which run is the newer.
     if (lacksIt) {
         send(other.peer.process, m_commandLog, m_commandLog->manifest);
     }
     if (lacksIt || (isNewest(other.run) && other.heartbeat.logDigest != m_commandLog->digest())) {
-        send(other.peer.process, m_commandLog, m_commandLog->entries());
+        send(other.peer.process, m_commandLog, m_commandLog->signedEntries());
     }
 }
 
@@ -218,9 +213,18 @@ RejectReason NodeAgent::Impl::handlePayload(const transport::PeerInfo& from, std
                                             const RunManifest& manifest)
 {
     const bool isProposal = manifest.initialNodes.empty();
-    if (isProposal ? !from.roles.controller || m_mesh->port() == 0
-                   : !isSignedByController(run, manifest, m_mesh->memberList())) {
+    const SignedBy signedBy = checkIssuer(run, manifest, m_mesh->memberList().members);
+    if (isProposal ? signedBy != SignedBy::controller || manifest.issuer != from.name || m_mesh->port() == 0
+                   : signedBy == SignedBy::nobodyEntitled) {
         return kNotAllowed;
+    }
+    if (!isProposal && (!isNewer(run, manifest) || (signedBy == SignedBy::formerController && isRunActive()))) {
+        return nullptr;
+    }
+    // No node joins the run of a former controller, but those who are in it can still be observed and stopped.
+    if (signedBy == SignedBy::formerController && m_mesh->port() != 0) {
+        m_declinedIssuer = {manifest.issuer, steadyS() + spec().silentS};
+        return nullptr;
     }
     if (isProposal && m_proposal && m_proposal->run.id == run) {
         m_proposer = from.process;
@@ -242,21 +246,19 @@ RejectReason NodeAgent::Impl::handlePayload(const transport::PeerInfo& from, std
 
 RejectReason NodeAgent::Impl::handlePayload(const LogEntries& entries)
 {
-    CommandLog& runLog = *m_commandLog;
-    return std::ranges::all_of(entries, [&](const LogEntry& entry) { return bool(runLog.add(entry)); }) ? nullptr
-                                                                                                        : kMalformed;
+    return m_commandLog->add(entries, m_mesh->memberList().members);
 }
 
 void NodeAgent::Impl::replaceRunIfNewer(const CommandLogPtr& runLog)
 {
-    if (m_commandLog &&
-        std::pair(runLog->manifest.serial, runLog->run.id) <= std::pair(m_ownHeartbeat.serial, m_commandLog->run.id)) {
+    if (!isNewer(runLog->run.id, runLog->manifest)) {
         return;
     }
     if (m_session) {
         std::exchange(m_session, nullptr)->abandon();
     }
     m_commandLog = runLog;
+    m_commandLog->setIssuer(m_issuer);
     m_entriesSent = 0;
     m_ownHeartbeat = {{}, runLog->manifest.serial};
     m_ownHeartbeat.metrics.state = PcState::preparing;
@@ -269,7 +271,7 @@ std::vector<PcStatus> NodeAgent::Impl::pcs() const
 {
     std::map<std::string, PcStatus> byName;  // A PC that was invited again is listed only once.
     for (const transport::Member& member : m_members) {
-        if (!member.roles.worker) {
+        if (!member.roles.worker || (member.isRevokedOrExpired() && byName.contains(member.name))) {
             continue;
         }
         PcStatus& pc = byName[member.name] = {};
@@ -322,13 +324,16 @@ ClusterStatus NodeAgent::Impl::status() const
     if (!m_rejectingAddresses.ofMembers.empty()) {
         status.problems.push_back(
             {GOSSIP_TEXT(
-                 "%1 is not let in at %2: it was revoked, or its time is over. Ask the owner for a new invitation."),
+                 "%1 is not let in at %2: it was revoked, has expired, or was invited from an old backup. Ask the "
+                 "owner to run gossiplab-cli control status, and if that does not help, for a new invitation."),
              {m_self.name, formatNameList(m_rejectingAddresses.ofMembers)}});
     }
     if (!m_rejectingAddresses.ofOthers.empty()) {
-        status.problems.push_back({GOSSIP_TEXT("What answers at %1 is no member of %2: it was shut out, or is of "
-                                               "another cluster. Check the address and the member file."),
-                                   {formatNameList(m_rejectingAddresses.ofOthers), m_cluster}});
+        status.problems.push_back(
+            {GOSSIP_TEXT("What answers at %1 is no member of %2: it was shut out, is of another cluster, or was "
+                         "invited after this PC. Check the address and the member file. If it was invited later, copy "
+                         "its members.json into the folder of this member file."),
+             {formatNameList(m_rejectingAddresses.ofOthers), m_cluster}});
     }
     if (steadyS() < m_duplicateWarningUntilS) {
         status.problems.push_back({GOSSIP_TEXT("Two nodes use the member file of %1, and only the first counts. Each "
@@ -340,6 +345,13 @@ ClusterStatus NodeAgent::Impl::status() const
             {GOSSIP_TEXT("%1 sends messages of version %2, %3 of version %4. Install the same Gossip Lab on all PCs."),
              {name, version, m_self.name, transport::wireVersion()}});
     }
+    if (steadyS() < m_declinedIssuer.second) {
+        status.problems.push_back(
+            {GOSSIP_TEXT("%1 stays out of the current run, because %2, who started it, is no longer a member. End that "
+                         "run by gossiplab-cli control stop, and start a new one."),
+             {m_self.name, m_declinedIssuer.first}});
+    }
+    std::ranges::copy(membershipNotes(), std::back_inserter(status.problems));
     return status;
 }
 
@@ -362,7 +374,9 @@ bool NodeAgent::Impl::isSynchronized() const
     bool allAgree = true;
     for (const auto& [name, node] : m_nodes) {
         // It will not be updated any more.
-        const bool isBehind = node.heartbeat.serial < m_ownHeartbeat.serial && steadyS() >= m_announcesUntilS;
+        const bool isBehind =
+            m_commandLog && steadyS() >= m_announcesUntilS &&
+            (node.heartbeat.serial < m_ownHeartbeat.serial || followsRun(m_commandLog->manifest, node.run));
         const bool agrees =
             m_commandLog ? isNewest(node.run) && node.heartbeat.logDigest == m_commandLog->digest() : node.run == 0;
         allAgree = allAgree && (!isConnected(node) || isBehind || agrees);
@@ -382,13 +396,6 @@ double NodeAgent::Impl::runTimeS() const
     return timeS;
 }
 
-/// The serial is based on calendar time, so that it also exceeds those of runs known only to disconnected PCs.
-std::uint64_t NodeAgent::Impl::nextSerial() const
-{
-    const Lock lock(m_mutex);
-    return std::max(m_ownHeartbeat.serial + 1, std::uint64_t(1e3 * transport::unixTimeS()));
-}
-
 std::shared_ptr<DistributedSession> NodeAgent::Impl::createSession(const CommandLogPtr& runLog, int host,
                                                                    bool isController)
 {
@@ -405,8 +412,7 @@ std::shared_ptr<DistributedSession> NodeAgent::Impl::createSession(const Command
 
 RunManifest NodeAgent::Impl::withSignature(std::uint64_t run, RunManifest manifest) const
 {
-    manifest.signature = m_signer.sign(encodeEnvelope({run, manifest}));
-    return manifest;
+    return m_issuer.sign(run, std::move(manifest));
 }
 
 void NodeAgent::Impl::propose(CommandLogPtr proposal)

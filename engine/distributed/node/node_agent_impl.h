@@ -32,7 +32,26 @@ public:
     /// Returns true if all connected nodes have the same run and log entries as this process.
     [[nodiscard]] bool isSynchronized() const;
     [[nodiscard]] double runTimeS() const;
-    [[nodiscard]] std::uint64_t nextSerial() const;
+    /// Returns the ids of the runs that a new run has to replace; see RunManifest::earlierRuns.
+    [[nodiscard]] std::vector<std::uint64_t> knownRuns() const;
+    /// For controllers: starts sending a stop to the runs that nodes are in, whether or not this process knows them.
+    /// \return False if no connected node is in a run.
+    bool stopActiveRuns();
+    /// Returns true if all connected nodes that are in one of those runs have received a stop.
+    [[nodiscard]] bool isStopConfirmed() const;
+    [[nodiscard]] bool isAnyNodeInRun() const;
+
+    /// The member list of this process, and the connected nodes by whether they report the same.
+    struct Membership {
+        std::vector<transport::Member> members;
+        std::vector<std::string> nodesWithSameList;
+        std::vector<std::string> nodesWithOtherList;
+        std::vector<LocalizedText> notes;  ///< What the user should know about forks of the list.
+    };
+    [[nodiscard]] Membership membership() const;
+    [[nodiscard]] const std::string& memberFolder() const { return m_mesh->listKeeper().folder(); }
+    [[nodiscard]] double openedS() const { return m_openedS; }
+
     /// Creates the session for a run. It receives that run's messages until another session replaces it.
     std::shared_ptr<distributed::DistributedSession> createSession(const CommandLogPtr& runLog, int host,
                                                                    bool isController);
@@ -62,6 +81,12 @@ private:
     distributed::RejectReason handlePayload(const transport::PeerInfo& from, std::uint64_t run,
                                             const distributed::RunManifest& manifest) GOSSIP_REQUIRES(m_mutex);
     distributed::RejectReason handlePayload(const distributed::LogEntries& entries) GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool isNewer(std::uint64_t run, const distributed::RunManifest& manifest) const
+        GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool isInRun(const ReceivedHeartbeat& node) const GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool isRunActive() const GOSSIP_REQUIRES(m_mutex);
+    void sendStops() GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] std::vector<LocalizedText> membershipNotes() const GOSSIP_REQUIRES(m_mutex);
     void replaceRunIfNewer(const CommandLogPtr& runLog) GOSSIP_REQUIRES(m_mutex);
     void sendHeartbeats() GOSSIP_REQUIRES(m_mutex);
     void bringUpToDate(const ReceivedHeartbeat& other) GOSSIP_REQUIRES(m_mutex);
@@ -85,10 +110,15 @@ private:
     const std::shared_ptr<transport::EncryptedMesh> m_mesh;
     const transport::Member m_self;
     const std::string m_cluster;
-    const transport::Signer m_signer;
+    const distributed::Issuer m_issuer;
+    const double m_openedS = transport::steadyS();
 
     mutable Mutex m_mutex;
     std::vector<transport::Member> m_members GOSSIP_GUARDED_BY(m_mutex);
+    transport::ListFork m_listFork GOSSIP_GUARDED_BY(m_mutex) = transport::ListFork::none;
+    /// The former controller whose run this node has declined to join, and until when to say so.
+    std::pair<std::string, double> m_declinedIssuer GOSSIP_GUARDED_BY(m_mutex);
+    std::map<std::uint64_t, distributed::LogEntry> m_stops GOSSIP_GUARDED_BY(m_mutex);  ///< By run.
     std::map<std::string, std::string> m_incompatibleVersions GOSSIP_GUARDED_BY(m_mutex);
     transport::EncryptedMesh::RejectingAddresses m_rejectingAddresses GOSSIP_GUARDED_BY(m_mutex);
     std::map<transport::ProcessId, transport::PeerInfo> m_peers GOSSIP_GUARDED_BY(m_mutex);
@@ -107,6 +137,12 @@ private:
     ProposalReplies m_replies GOSSIP_GUARDED_BY(m_mutex);
     std::jthread m_thread;
 };
+
+inline constexpr double kDefaultWaitS = 5.0;
+
+/// Polls until \p isDone returns true. Returns false on timeout, and fails if \p shouldContinue cancels the wait.
+Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredicate& shouldContinue,
+                       double timeoutS = kDefaultWaitS);
 
 /// Computes the profile of this PC's dataset as the run would use it. If the run has already started, fails unless the
 /// dataset is compatible with it.

@@ -5,6 +5,7 @@
 #include "core/files.h"
 #include "core/folder_lock.h"
 #include "distributed/node/node_agent_impl.h"
+#include "distributed/node/past_runs.h"
 
 #include <gossip/core/archive.h>
 #include <gossip/run_store/summary_writer.h>
@@ -58,6 +59,7 @@ private:
     NodeAgent::Impl& m_agent;
     const NodeOptions& m_options;
     const std::string m_name;
+    PastRuns m_pastRuns{m_options.folder + "/past-runs"};
     std::uint64_t m_datasetRunId = 0;
     DatasetPtr m_dataset;
     CommandLogPtr m_restoredLog;
@@ -91,9 +93,7 @@ Result<void> NodeService::restoreUnfinishedRun()
     GOSSIP_TRY(commandLog);
     m_restoredLog = *commandLog;
     m_runFolder = folder;
-    for (const LogEntry& entry : std::get<LogEntries>(orders.payload)) {
-        (void)m_restoredLog->add(entry);
-    }
+    m_restoredLog->add(std::get<LogEntries>(orders.payload), m_agent.membership().members);
     m_agent.setNewestRun(m_restoredLog);
     return {};
 }
@@ -103,7 +103,7 @@ void NodeService::saveUnfinishedRun()
     if (const std::uint64_t orders = m_commandLog->digest(); std::exchange(m_savedDigest, orders) != orders) {
         const std::uint64_t id = m_commandLog->run.id;
         const SavedRun kept{m_runFolder, encodeEnvelope({id, m_commandLog->manifest}),
-                            encodeEnvelope({id, m_commandLog->entries()})};
+                            encodeEnvelope({id, m_commandLog->signedEntries()})};
         if (const Result<void> written = platform::writeFileAtomically(unfinishedRunFile(), toBytes(kept)); !written) {
             m_options.notify(written.error().message);
         }
@@ -148,6 +148,9 @@ Result<DatasetProfile> NodeService::prepare(const CommandLog& commandLog)
 
 Result<void> NodeService::joinRun(int host)
 {
+    if (m_pastRuns.contains(m_commandLog->run.id)) {
+        return error(GOSSIP_TEXT("For %1 this run is over, and it waits for the next."), {m_name});
+    }
     GOSSIP_TRY(prepare(*m_commandLog));
     const Scenario scenario = localScenario(*m_commandLog);
     const fs::path folder(m_options.folder);
@@ -197,6 +200,7 @@ void NodeService::pollRun()
     m_options.notify(summary.reason);
     if (std::error_code ignored; m_session->phase() == SessionPhase::ended) {
         fs::remove(unfinishedRunFile(), ignored);
+        m_pastRuns.add({m_commandLog->run.id});
         m_agent.setState(PcState::ended);
     }
 }
@@ -216,6 +220,7 @@ void NodeService::poll()
     if (const CommandLogPtr newest = m_agent.commandLog(); newest != m_commandLog) {
         leave();
         m_commandLog = newest;
+        m_pastRuns.add(newest->manifest.earlierRuns);
         const std::optional<int> host = newest->findHost(m_name);
         const Result<void> begun =
             host ? joinRun(*host)

@@ -8,6 +8,16 @@
 
 namespace gossip::distributed {
 
+namespace {
+
+bool endsRun(const LogEntry& entry)
+{
+    const FlowCommand* flow = std::get_if<FlowCommand>(&entry.command);
+    return flow && *flow >= FlowCommand::stop;
+}
+
+}  // namespace
+
 Result<std::shared_ptr<CommandLog>> CommandLog::create(std::uint64_t id, RunManifest runManifest)
 {
     Result<Scenario> scenario = parseScenario(runManifest.scenario);
@@ -64,45 +74,85 @@ Result<void> CommandLog::validateFaults(std::span<Fault> faults) const
     return {};
 }
 
-Result<std::uint64_t> CommandLog::issue(double atS, RunCommand command)
-{
-    LogEntry entry{transport::randomId(), atS, std::move(command)};
-    if (const Lock lock(m_mutex); !m_entries.empty()) {
-        entry.predecessor = m_entries.back().id;
-    }
-    const Result<void> added = add(entry);
-    return added ? Result<std::uint64_t>(entry.id) : added.error();
-}
-
-Result<void> CommandLog::add(LogEntry entry)
+void CommandLog::setIssuer(const Issuer& issuer)
 {
     const Lock lock(m_mutex);
-    if (m_ids.contains(entry.id) || (entry.predecessor != 0 && !m_ids.contains(entry.predecessor))) {
-        return {};
+    m_issuer = issuer;
+}
+
+Result<std::uint64_t> CommandLog::issue(double atS, RunCommand command)
+{
+    const Lock lock(m_mutex);
+    LogEntry entry{transport::randomId(), atS, std::move(command)};
+    if (!m_signedEntries.empty() && !endsRun(entry)) {
+        entry.predecessor = m_signedEntries.back().id;
     }
-    const FlowCommand* flow = std::get_if<FlowCommand>(&entry.command);
-    if (m_entries.size() >= kMaxEntries + (flow && *flow >= FlowCommand::stop ? kMaxMembers : 0)) {
-        return error(GOSSIP_TEXT("This run has had %1 commands and takes no more."), {std::to_string(kMaxEntries)});
+    GOSSIP_TRY(append(m_issuer ? m_issuer->sign(run.id, entry) : entry, true));
+    return entry.id;
+}
+
+RejectReason CommandLog::add(const LogEntries& received, const std::vector<transport::Member>& members)
+{
+    const Lock lock(m_mutex);
+    RejectReason refusal = nullptr;
+    for (const LogEntry& entry : received) {
+        if (m_ids.contains(entry.id) || (entry.predecessor != 0 && !m_ids.contains(entry.predecessor))) {
+            continue;
+        }
+        const SignedBy signedBy = checkIssuer(run.id, entry, members);
+        if (signedBy == SignedBy::nobodyEntitled) {
+            return kNotAllowed;
+        }
+        // A full log must not keep a later entry from ending the run.
+        refusal = append(entry, signedBy == SignedBy::controller) ? refusal : kMalformed;
     }
+    return refusal;
+}
+
+Result<void> CommandLog::append(const LogEntry& signedEntry, bool hasEffect)
+{
+    const std::size_t bytes = encodeEnvelope({run.id, LogEntries{signedEntry}}).size();
+    const bool isFirstStop = hasEffect && endsRun(signedEntry) && !m_isStopped;
+    if (!isFirstStop && (m_signedEntries.size() >= kMaxEntries || m_bytes + bytes > kMaxBytes)) {
+        return error(GOSSIP_TEXT("This run has had %1 commands and takes no more."),
+                     {std::to_string(m_signedEntries.size())});
+    }
+    LogEntry entry = signedEntry;
     Result<void> checked;
     if (auto* timeline = std::get_if<std::vector<Fault>>(&entry.command)) {
         checked = validateFaults(*timeline);
     } else if (auto* fault = std::get_if<Fault>(std::get_if<Command>(&entry.command))) {
         checked = validateFaults({fault, 1});
     }
-    if (checked) {
+    GOSSIP_TRY(checked);
+    m_ids.insert(entry.id);
+    m_digest += entry.id;
+    m_bytes += bytes;
+    m_isStopped = m_isStopped || isFirstStop;
+    m_signedEntries.push_back(signedEntry);
+    if (hasEffect) {
         entry.atS = std::clamp(entry.atS, 0.0, kMaxMessageTimeS);
-        m_ids.insert(entry.id);
-        m_digest += entry.id;
         m_entries.push_back(std::move(entry));
     }
-    return checked;
+    return {};
 }
 
 LogEntries CommandLog::entries(std::size_t skipped) const
 {
     const Lock lock(m_mutex);
     return {m_entries.begin() + std::ptrdiff_t(skipped), m_entries.end()};
+}
+
+LogEntries CommandLog::signedEntries(std::size_t skipped) const
+{
+    const Lock lock(m_mutex);
+    return {m_signedEntries.begin() + std::ptrdiff_t(skipped), m_signedEntries.end()};
+}
+
+bool CommandLog::isStopped() const
+{
+    const Lock lock(m_mutex);
+    return m_isStopped;
 }
 
 bool CommandLog::isPaused() const

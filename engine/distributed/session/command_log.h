@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "distributed/session/issuer.h"
 #include "distributed/session/wire_messages.h"
 #include "run/run_setup.h"
 
@@ -15,7 +16,9 @@ namespace gossip::distributed {
 /// Threading: thread-safe.
 class CommandLog {
 public:
-    static constexpr std::size_t kMaxEntries = 10000;  ///< A full log accepts only commands that end the run.
+    /// A log with this many entries or bytes accepts only commands that end the run. It always fits into one message.
+    static constexpr std::size_t kMaxEntries = 10000;
+    static constexpr std::size_t kMaxBytes = std::size_t{2} << 20U;
 
     /// Creates an empty log for the run \p id. Fails if the manifest does not describe a valid distributed run.
     static Result<std::shared_ptr<CommandLog>> create(std::uint64_t id, RunManifest runManifest);
@@ -31,14 +34,22 @@ public:
     /// Returns the host index of each node (the workers, then the server if there is one); see Placement.
     [[nodiscard]] std::vector<int> hostByNode() const;
 
-    /// Creates a new entry that follows the newest known one, and adds it.
+    /// Sets the member who signs the entries of issue(). Without one, no other process accepts them.
+    void setIssuer(const Issuer& issuer);
+    /// Creates a new entry and adds it. It follows the newest known one, unless it ends the run: that must work even
+    /// on a node that lacks some entries.
     /// \return The id of the entry.
     Result<std::uint64_t> issue(double atS, RunCommand command);
-    /// Adds an entry. An entry that is already known, or whose predecessor is unknown, is ignored. Fails if the log is
-    /// full or the entry contains a fault that is invalid for the scenario.
-    Result<void> add(LogEntry entry);
-    /// Returns the entries in the order in which they were added, leaving out the first \p skipped.
+    /// Adds entries from another process or from a file, if a controller among \p members has signed them. An entry
+    /// that is already known, or whose predecessor is unknown, is ignored. That of a former controller is kept for the
+    /// sake of its successors, but has no effect.
+    /// \return Why an entry was rejected: a wrong signature, a full log, or a fault that is invalid for the scenario.
+    RejectReason add(const LogEntries& received, const std::vector<transport::Member>& members);
+    /// Returns the entries to apply, in the order in which they were added, leaving out the first \p skipped.
     [[nodiscard]] LogEntries entries(std::size_t skipped = 0) const;
+    /// Like entries(), but returns all entries exactly as they were signed, for passing them on.
+    [[nodiscard]] LogEntries signedEntries(std::size_t skipped = 0) const;
+    [[nodiscard]] bool isStopped() const;  ///< Returns true if an entry ends the run.
     [[nodiscard]] bool isPaused() const;
     /// Returns a value that is equal for all logs with the same set of entries.
     [[nodiscard]] std::uint64_t digest() const;
@@ -49,9 +60,14 @@ private:
           run(std::move(sharedRun))
     {}
     Result<void> validateFaults(std::span<Fault> faults) const;
+    Result<void> append(const LogEntry& signedEntry, bool hasEffect) GOSSIP_REQUIRES(m_mutex);
 
     mutable Mutex m_mutex;
+    std::optional<Issuer> m_issuer GOSSIP_GUARDED_BY(m_mutex);
     LogEntries m_entries GOSSIP_GUARDED_BY(m_mutex);
+    LogEntries m_signedEntries GOSSIP_GUARDED_BY(m_mutex);
+    std::size_t m_bytes GOSSIP_GUARDED_BY(m_mutex) = 0;
+    bool m_isStopped GOSSIP_GUARDED_BY(m_mutex) = false;
     std::set<std::uint64_t> m_ids GOSSIP_GUARDED_BY(m_mutex);
     std::uint64_t m_digest GOSSIP_GUARDED_BY(m_mutex) = 0;
 };

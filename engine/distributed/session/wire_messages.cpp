@@ -48,11 +48,12 @@ static void serialize(Archive& a, WeightBalance& v) { a(v.initial, v.held, v.gon
 static void serialize(Archive& a, DatasetProfile& v) { a(v.classes, v.shape, v.columns, v.layout, v.samples,
     v.scaling.mean, v.scaling.deviation, v.binaryColumns); }
 static void serialize(Archive& a, RunManifest& v) { a(v.serial, v.scenario, v.usesUserDataset, v.data, v.initialNodes,
-    v.issuer, v.signature); }
+    v.earlierRuns, v.issuer, v.signature); }
 static void serialize(Archive& a, ProposalReply& v) { a(v.profileOrProblem); }
 static void serialize(Archive&, DuplicateNode&) {}
-static void serialize(Archive& a, Heartbeat& v) { a(v.metrics, v.serial, v.logDigest, v.timeS); }
-static void serialize(Archive& a, LogEntry& v) { a(v.id, v.atS, v.command, v.predecessor, v.issuer); }
+static void serialize(Archive& a, Heartbeat& v) { a(v.metrics, v.serial, v.logDigest, v.timeS, v.isStopped,
+    v.listDigest); }
+static void serialize(Archive& a, LogEntry& v) { a(v.id, v.atS, v.command, v.predecessor, v.issuer, v.signature); }
 static void serialize(Archive& a, Push& v) { a(v.number, v.oldestUnacknowledged, v.message, v.cut); }
 static void serialize(Archive& a, Fence& v) { a(v.number); }
 static void serialize(Archive& a, Ack& v) { a(v.seen, v.accepted); }

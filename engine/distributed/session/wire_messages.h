@@ -36,6 +36,8 @@ struct Heartbeat {
     std::uint64_t serial = 0;     ///< RunManifest::serial of that run.
     std::uint64_t logDigest = 0;  ///< CommandLog::digest() of that run.
     double timeS = 0.0;
+    bool isStopped = false;        ///< CommandLog::isStopped() of that run.
+    std::uint64_t listDigest = 0;  ///< MemberList::digest of the process's member list.
 };
 
 /// The properties of a dataset that must match between PCs, and the statistics that are pooled over all PCs.
@@ -51,12 +53,13 @@ struct DatasetProfile {
 
 /// Defines a distributed run. A manifest without initial nodes is a proposal, which nodes answer with a ProposalReply.
 struct RunManifest {
-    std::uint64_t serial = 0;  ///< Increases from run to run.
+    std::uint64_t serial = 0;  ///< The issuer's calendar time [ms]; see replacesRun().
     std::string scenario;      ///< The scenario as JSON.
     bool usesUserDataset = false;
     DatasetProfile data = {};
     /// The processes, by PC name, whose workers start with a sum-weight. The workers of all others rejoin.
     std::map<std::string, ProcessId> initialNodes = {};
+    std::vector<std::uint64_t> earlierRuns = {};  ///< Ids of the runs that the issuer knew of, the most recent first.
     std::string issuer = {};  ///< Name of the member who started or proposed the run. Verified on receipt.
     /// The issuer's signature of the serialized message with this field empty. Nodes only forward it.
     std::string signature = {};
@@ -76,6 +79,8 @@ struct LogEntry {
     /// Id of the newest entry that the issuer knew. This entry is never applied before that one.
     std::uint64_t predecessor = 0;
     std::string issuer = {};  ///< Name of the member who gave the command. Verified on receipt.
+    /// The issuer's signature of the run's id and this entry with this field empty. Nodes only forward it.
+    std::string signature = {};
 };
 using LogEntries = std::vector<LogEntry>;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/transport/beacon.h"
 
-#include "distributed/transport/member_list.h"
+#include "distributed/transport/newcomers.h"
 
 #include <gossip/spec/scenario.h>
 
@@ -51,16 +51,17 @@ Beacon::Beacon(const std::string& interface)
 
 Beacon::~Beacon() = default;
 
-void Beacon::announce(const std::string& key, int port)
+void Beacon::announce(const MemberFile& file, int port)
 {
     constexpr int kEveryMs = 500;
     if (m_actor) {
-        const std::string bytes = makeAnnouncement(key, std::to_string(port));
+        const std::string bytes =
+            makeIntroduction(file) + makeAnnouncement(publicKeyOf(file.secret), std::to_string(port));
         zsock_send(m_actor->self, "sbi", "PUBLISH", bytes.data(), bytes.size(), kEveryMs);
     }
 }
 
-std::vector<std::pair<std::string, std::string>> Beacon::takeDiscovered(const std::vector<std::string>& keys)
+std::vector<std::pair<std::string, std::string>> Beacon::takeDiscovered(MemberFile& file)
 {
     std::vector<std::pair<std::string, std::string>> found;
     for (int left = kMaxMembers; m_actor && left > 0 && (zsock_events(m_actor->self) & ZMQ_POLLIN) != 0; --left) {
@@ -69,10 +70,12 @@ std::vector<std::pair<std::string, std::string>> Beacon::takeDiscovered(const st
             break;
         }
         const std::string host = popFrame(message) + ":";
-        const std::string bytes = popFrame(message);
+        std::string bytes = popFrame(message);
         zmsg_destroy(&message);
+        takeIntroduction(bytes.substr(0, kIntroductionBytes), file);
+        bytes.erase(0, kIntroductionBytes);
         const std::string port = bytes.substr(std::min(bytes.size(), kTagBytes));
-        for (const std::string& key : keys) {
+        for (const std::string& key : file.list.admittedKeys()) {
             if (bytes == makeAnnouncement(key, port)) {
                 found.emplace_back(host + port, key);
             }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "distributed/transport/member_list.h"
+
 #include <memory>
 #include <string>
 #include <utility>
@@ -17,10 +19,11 @@ public:
     /// nothing is sent or received.
     explicit Beacon(const std::string& interface);
     ~Beacon();
-    /// Starts broadcasting that the member with public key \p key listens on \p port.
-    void announce(const std::string& key, int port);
-    /// Returns the address and key of each member in \p keys whose broadcast has arrived since the last call.
-    std::vector<std::pair<std::string, std::string>> takeDiscovered(const std::vector<std::string>& keys);
+    /// Starts broadcasting that the holder of \p file listens on \p port.
+    void announce(const MemberFile& file, int port);
+    /// Returns the address and key of each member whose broadcast has arrived since the last call. Members that the
+    /// list in \p file lacks are added to its introduced keys.
+    std::vector<std::pair<std::string, std::string>> takeDiscovered(MemberFile& file);
 
 private:
     struct Actor;

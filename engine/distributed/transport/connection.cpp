@@ -9,7 +9,7 @@ static void serialize(Archive& archive, KeepAlive& frame)
 {
     archive(frame.process);
     archive.enumeration(frame.lane, Lane::bulk);
-    archive(frame.port, frame.listVersion, frame.failedKeyAttempts);
+    archive(frame.port, frame.listDigest, frame.failedKeyAttempts);
 }
 static void serialize(Archive& archive, MemberListUpdate& frame)
 {

@@ -23,12 +23,12 @@ struct KeepAlive {
     /// member can claim another member's id.
     ProcessId process = 0;
     Lane lane = Lane::control;
-    std::uint16_t port = 0;  ///< Port that the sender listens on, or 0 if it is not a node.
-    std::uint64_t listVersion = 0;
+    std::uint16_t port = 0;        ///< Port that the sender listens on, or 0 if it is not a node.
+    std::uint64_t listDigest = 0;  ///< MemberList::digest of the sender's list.
     /// Number of wrong server keys that the sender tried at this address before the right one.
     std::uint32_t failedKeyAttempts = 0;
 };
-/// Carries the signed member list to a peer that has an older version.
+/// Carries the signed member list to a peer that has a different one.
 struct MemberListUpdate {
     std::string text;
 };
@@ -72,7 +72,9 @@ public:
     KeepAlive peer;
     double openedS = steadyS();
     double lastReceivedS = openedS;
-    bool isBroken = false;  ///< If true, nothing more is sent on this connection.
+    bool isBroken = false;             ///< If true, nothing more is sent on this connection.
+    std::uint64_t sentListDigest = 0;  ///< Digest of the member list that was last sent.
+    int framesAsNonMember = 0;         ///< Frames received while the key was not that of an active member.
 
 private:
     Socket& m_socket;

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/transport/encrypted_mesh.h"
 
-#include "core/folder_lock.h"
-
 #include <zmq.h>
 
 #include <algorithm>
 #include <cstring>
 #include <set>
-#include <thread>
 
 namespace gossip::transport {
 
@@ -26,8 +23,8 @@ ProcessId deriveProcessId(const std::string& key, std::uint64_t nonce)
 }  // namespace
 
 EncryptedMesh::EncryptedMesh(MemberFile file, std::string path)
-    : m_path(std::move(path)),
-      m_file(std::move(file)),
+    : m_file(std::move(file)),
+      m_listKeeper(m_file, std::move(path)),
       m_self(*m_file.self()),
       m_process(deriveProcessId(m_self.key, m_nonce)),
       m_authenticator(m_context, ZMQ_REP),
@@ -47,6 +44,8 @@ Result<std::unique_ptr<EncryptedMesh>> EncryptedMesh::open(const MeshOptions& op
         return error(GOSSIP_TEXT("This system's ZeroMQ cannot encrypt (CURVE), so no other PC is spoken to."));
     }
     std::unique_ptr<EncryptedMesh> mesh(new EncryptedMesh(std::move(*file), options.memberFile));
+    mesh->m_listKeeper.createsListFile = options.port.has_value();
+    mesh->m_listKeeper.reload();
     for (const std::string& peer : options.peers) {
         const Result<std::string> address = normalizeAddress(peer);
         GOSSIP_TRY(address);
@@ -76,7 +75,7 @@ Result<void> EncryptedMesh::listen(int port, const std::string& interface)
     }
     m_port = m_listener.port();
     if (m_beacon) {
-        m_beacon->announce(m_self.key, m_port);
+        m_beacon->announce(m_file, m_port);
     }
     return {};
 }
@@ -173,10 +172,10 @@ void EncryptedMesh::answerHandshakes()
     for (auto asked = m_authenticator.receive(); !asked.empty(); asked = m_authenticator.receive()) {
         const std::string key(asked.back().bytes());
         const std::vector<std::string> admitted = memberList().admittedKeys();
-        const bool isAdmitted = std::find(admitted.begin(), admitted.end(), key) != admitted.end();
+        const bool wasMember = memberList().findMember(key) != nullptr;
+        const bool isAdmitted = std::ranges::count(admitted, key) > 0 ||
+                                (!wasMember && m_newcomers.admit(key, std::string(asked.at(3).bytes()), steadyS()));
         if (!isAdmitted) {
-            const bool wasMember = std::any_of(memberList().members.begin(), memberList().members.end(),
-                                               [&key](const Member& each) { return each.key == key; });
             ++refused[wasMember ? "revoked" : "not-a-member"];
         }
         m_authenticator.send({"1.0", std::string(asked.at(1).bytes()), isAdmitted ? "200" : "400", "", toHex(key), ""});
@@ -206,7 +205,13 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
                 other.lastReceivedS = steadyS();
             }
         }
-        auto taken = connection.receiveFrame(frames.back().bytes(), maxBodyBytes, m_buffers);
+        const bool isMember = memberList().findActiveMember(connection.key) != nullptr;
+        if (!isMember && (connection.isBroken || ++connection.framesAsNonMember > NewcomerGate::kMaxFrames ||
+                          frames.back().bytes().size() > NewcomerGate::kMaxFrameBytes)) {
+            connection.isBroken = true;
+            continue;
+        }
+        auto taken = connection.receiveFrame(frames.back().bytes(), isMember ? maxBodyBytes : 0, m_buffers);
         if (const auto* signal = std::get_if<ControlFrame>(&taken)) {
             handleControlFrame(connection, *signal);
         } else if (const auto* refusal = std::get_if<Connection::Rejection>(&taken)) {
@@ -247,17 +252,18 @@ Connection& EncryptedMesh::connectionFor(Socket& socket, const std::vector<Frame
 void EncryptedMesh::handleControlFrame(Connection& connection, const ControlFrame& signal)
 {
     if (const auto* keepAlive = std::get_if<KeepAlive>(&signal)) {
-        if (keepAlive->listVersion < memberList().version && memberList().findActiveMember(connection.key)) {
+        if (keepAlive->listDigest != memberList().digest && memberList().findActiveMember(connection.key) &&
+            std::exchange(connection.sentListDigest, memberList().digest) != memberList().digest) {
             connection.send(MemberListUpdate{memberList().text});
         }
         if (connection.peer.process == 0) {
             handleGreeting(connection, *keepAlive);
         }
     } else if (const auto* newer = std::get_if<MemberListUpdate>(&signal)) {
-        if (const Result<MemberList> told = MemberList::read(newer->text, m_file.ownerKey)) {
-            updateMemberList(*told);
-        } else {
+        if (const Result<MemberList> told = MemberList::read(newer->text, m_file.ownerKey); !told) {
             ++refused["malformed"];
+        } else if (m_listKeeper.adopt(*told)) {
+            m_advertisedAddresses.clear();  // A peer that has just become a member has not been sent them.
         }
     } else if (const auto from = peerInfoOf(connection); from && (from->isNode || from->roles.controller)) {
         for (const auto& [address, key] : std::get<AddressBook>(signal).keyByAddress) {
@@ -315,7 +321,7 @@ void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event
 void EncryptedMesh::sendKeepAlive(Connection& connection, std::uint32_t failedKeyAttempts)
 {
     connection.send(
-        KeepAlive{m_nonce, connection.peer.lane, std::uint16_t(m_port), memberList().version, failedKeyAttempts});
+        KeepAlive{m_nonce, connection.peer.lane, std::uint16_t(m_port), memberList().digest, failedKeyAttempts});
 }
 
 void EncryptedMesh::runMaintenance()
@@ -329,7 +335,8 @@ void EncryptedMesh::runMaintenance()
     if (nowS - m_lastKeepAliveS >= kHeartbeatS) {
         m_lastKeepAliveS = nowS;
         refused["unreadable"] += m_handshakeFailures.takeCount();
-        reloadMemberFile();
+        m_listKeeper.reload();
+        refused["not-a-member"] += m_newcomers.expire(memberList(), nowS);
         sendKeepAlives();
     }
     updateDialTargets();
@@ -349,7 +356,8 @@ void EncryptedMesh::sendKeepAlives()
         }
     }
     for (auto& [place, connection] : m_connections) {
-        const bool isNotAdmitted = std::find(admitted.begin(), admitted.end(), connection.key) == admitted.end();
+        const bool isNotAdmitted =
+            std::ranges::count(admitted, connection.key) == 0 && !m_newcomers.isWaiting(connection.key);
         // After a network partition TCP retries at growing intervals, so opening a new connection is faster.
         connection.isBroken = isNotAdmitted || !isOpen(connection) ||
                               (connection.peer.process != 0 && !heard.contains(connection.peer.process));
@@ -368,44 +376,6 @@ void EncryptedMesh::sendKeepAlives()
     }
     for (const Member& member : memberList().members) {
         addAddress(member.address, member.key);
-    }
-}
-
-void EncryptedMesh::reloadMemberFile()
-{
-    std::error_code ignored;
-    if (const auto written = std::filesystem::last_write_time(m_path, ignored); written != m_memberFileTime) {
-        m_memberFileTime = written;
-        if (const Result<MemberFile> file = MemberFile::read(m_path); file && file->secret == m_file.secret &&
-                                                                      file->list.version > memberList().version &&
-                                                                      file->ownerKey == m_file.ownerKey) {
-            m_file = *file;
-            m_self = *m_file.self();
-        }
-    }
-}
-
-void EncryptedMesh::updateMemberList(const MemberList& newer)
-{
-    const MemberFile file{m_file.secret, m_file.ownerKey, newer};
-    if (newer.version <= memberList().version || file.self() == nullptr) {
-        return;
-    }
-    m_file = file;
-    m_self = *file.self();
-    // A node and the GUI may share the file. A process that cannot write it receives the list again after its next
-    // start.
-    const std::string folder = std::filesystem::absolute(m_path).parent_path().string();
-    constexpr int kTries = 20;
-    for (int left = kTries; left > 0; --left) {
-        if (const Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder)) {
-            const Result<MemberFile> there = MemberFile::read(m_path);
-            if (there && there->secret == file.secret && there->list.version < newer.version) {
-                (void)file.write(m_path);
-            }
-            return;
-        }
-        std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
 }
 

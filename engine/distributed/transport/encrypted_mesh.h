@@ -5,12 +5,13 @@
 #include "distributed/transport/connection.h"
 #include "distributed/transport/handshake_failures.h"
 #include "distributed/transport/member_list.h"
+#include "distributed/transport/member_list_keeper.h"
+#include "distributed/transport/newcomers.h"
 
 #include <gossip/core/mutex.h>
 
 #include <array>
 #include <atomic>
-#include <filesystem>
 #include <future>
 #include <map>
 #include <optional>
@@ -56,6 +57,7 @@ public:
     [[nodiscard]] int port() const { return m_port; }
     [[nodiscard]] const Member& self() const { return m_self; }
     [[nodiscard]] const MemberList& memberList() const { return m_file.list; }
+    [[nodiscard]] const MemberListKeeper& listKeeper() const { return m_listKeeper; }
     [[nodiscard]] Signer signer() const { return Signer(m_file.secret); }
     /// Addresses at which a process answers but does not admit this member.
     struct RejectingAddresses {
@@ -100,8 +102,6 @@ private:
     void sendKeepAlive(Connection& connection, std::uint32_t failedKeyAttempts = 0);
     void runMaintenance();
     void sendKeepAlives();
-    void reloadMemberFile();
-    void updateMemberList(const MemberList& list);
     [[nodiscard]] std::optional<PeerInfo> peerInfoOf(const Connection& connection) const;
     [[nodiscard]] bool isOpen(const Connection& connection) const;
 
@@ -116,11 +116,11 @@ private:
     [[nodiscard]] AddressBook addresses() const;
 
     const std::uint64_t m_nonce = randomId();
-    const std::string m_path;
     MemberFile m_file;
-    Member m_self;
+    MemberListKeeper m_listKeeper;
+    const Member m_self;
     const ProcessId m_process;
-    std::filesystem::file_time_type m_memberFileTime;
+    NewcomerGate m_newcomers;
     int m_port = 0;
     HandshakeFailures m_handshakeFailures;
     BufferPool m_buffers;

@@ -62,7 +62,7 @@ void EncryptedMesh::updateDialTargets()
 {
     constexpr double kAddressExpiryS = 60.0;
     if (m_beacon) {
-        for (const auto& [address, key] : m_beacon->takeDiscovered(memberList().admittedKeys())) {
+        for (const auto& [address, key] : m_beacon->takeDiscovered(m_file)) {
             addAddress(address, key);
         }
     }

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cstring>
 
 namespace gossip::transport {
 
@@ -51,6 +52,24 @@ Member memberFromJson(const SortedJson& json)
             json.at("revoked")};
 }
 
+std::uint64_t digestOf(const std::vector<Member>& members)
+{
+    std::uint64_t sum = 0;
+    for (const Member& member : members) {
+        std::uint64_t hash = 0;
+        std::memcpy(&hash, keyedHash(member.revoked ? "" : memberToJson(member).dump(), member.key).data(),
+                    sizeof hash);
+        sum += hash;
+    }
+    return sum;
+}
+
+/// Returns true if \p entry need not change on account of \p other, which has the same key.
+bool covers(const Member& entry, const Member& other)
+{
+    return entry.revoked || memberToJson(entry) == memberToJson(other);
+}
+
 Error notSignedError()
 {
     return error(GOSSIP_TEXT("The list of members is damaged, or not signed by the cluster's owner."));
@@ -69,6 +88,14 @@ bool Member::isRevokedOrExpired() const
     return revoked || (expires > 0 && unixTimeS() > double(expires));
 }
 
+bool includesMembers(const std::vector<Member>& members, const std::vector<Member>& others)
+{
+    return std::ranges::all_of(others, [&members](const Member& other) {
+        const auto entry = std::ranges::find(members, other.key, &Member::key);
+        return entry != members.end() && covers(*entry, other);
+    });
+}
+
 Result<MemberList> MemberList::read(std::string_view text, const std::string& ownerKey)
 try {
     const SortedJson whole = parseShallow(text.substr(0, kMaxBytes));
@@ -78,13 +105,11 @@ try {
     if (whole.size() != 2 || !verifySignature(content, signature, ownerKey)) {
         return notSignedError();
     }
-    MemberList list{json.at("cluster"), json.at("version"), {}, {}, whole.dump()};
+    MemberList list{json.at("cluster"), json.at("version"), {}, whole.dump()};
     for (const SortedJson& member : json.at("members")) {
         list.members.push_back(memberFromJson(member));
     }
-    for (const SortedJson& key : json.at("spares")) {
-        list.spareKeys.push_back(fromHex(key.get<std::string>()));
-    }
+    list.digest = digestOf(list.members);
     return list;
 } catch (const SortedJson::exception&) {
     return notSignedError();
@@ -92,21 +117,41 @@ try {
 
 void MemberList::sign(const Signer& owner)
 {
-    SortedJson json{{"cluster", cluster}, {"version", version}};
+    SortedJson json{{"cluster", cluster}, {"version", ++version}};
     for (const Member& member : members) {
         json["members"].push_back(memberToJson(member));
     }
-    for (const std::string& key : spareKeys) {
-        json["spares"].push_back(toHex(key));
-    }
+    digest = digestOf(members);
     text = SortedJson{{"list", json}, {"signature", toHex(owner.sign(json.dump()))}}.dump();
+}
+
+bool MemberList::supersedes(const MemberList& other) const
+{
+    return digest != other.digest && includesMembers(members, other.members);
+}
+
+void MemberList::merge(const MemberList& other)
+{
+    version = std::max(version, other.version);
+    for (const Member& member : other.members) {
+        if (const auto entry = std::ranges::find(members, member.key, &Member::key); entry == members.end()) {
+            members.push_back(member);
+        } else if (!covers(*entry, member)) {
+            entry->revoked = true;  // It was revoked there, or version 0.2.0 has given this key to two members.
+        }
+    }
+}
+
+const Member* MemberList::findMember(const std::string& key) const
+{
+    const auto found = std::ranges::find(members, key, &Member::key);
+    return found == members.end() ? nullptr : &*found;
 }
 
 const Member* MemberList::findActiveMember(const std::string& key) const
 {
-    const auto found =
-        std::find_if(members.begin(), members.end(), [&key](const Member& each) { return each.key == key; });
-    return found == members.end() || found->isRevokedOrExpired() ? nullptr : &*found;
+    const Member* member = findMember(key);
+    return member == nullptr || member->isRevokedOrExpired() ? nullptr : member;
 }
 
 std::vector<std::string> MemberList::admittedKeys() const
@@ -117,7 +162,7 @@ std::vector<std::string> MemberList::admittedKeys() const
             keys.push_back(member.key);
         }
     }
-    keys.insert(keys.end(), spareKeys.begin(), spareKeys.end());
+    keys.insert(keys.end(), introducedKeys.begin(), introducedKeys.end());
     return keys;
 }
 
@@ -135,6 +180,7 @@ try {
         return invalidMemberFileError(path);
     }
     file.list = *list;
+    file.keySignature = fromHex(json.value("key_signature", ""), crypto_sign_BYTES);
     return file.self() ? Result<MemberFile>(file) : invalidMemberFileError(path);
 } catch (const SortedJson::exception&) {
     return invalidMemberFileError(path);
@@ -142,16 +188,16 @@ try {
 
 Result<void> MemberFile::write(const std::string& path) const
 {
-    const SortedJson json{
-        {"secret_key", toHex(secret)}, {"owner_key", toHex(ownerKey)}, {"members", SortedJson::parse(list.text)}};
+    const SortedJson json{{"secret_key", toHex(secret)},
+                          {"owner_key", toHex(ownerKey)},
+                          {"key_signature", toHex(keySignature)},
+                          {"members", SortedJson::parse(list.text)}};
     return platform::writeFileAtomically(path, json.dump(1) + "\n", platform::FileReaders::owner);
 }
 
 const Member* MemberFile::self() const
 {
-    const auto found = std::find_if(list.members.begin(), list.members.end(),
-                                    [key = publicKeyOf(secret)](const Member& each) { return each.key == key; });
-    return found == list.members.end() ? nullptr : &*found;
+    return list.findMember(publicKeyOf(secret));
 }
 
 Signer::Signer(const std::string& secret)

@@ -27,25 +27,35 @@ struct Member {
     [[nodiscard]] bool isRevokedOrExpired() const;
 };
 
-/// The contents of members.json: the members of a cluster, signed by its owner (Ed25519).
+/// Returns true if \p members has every invitation and every revocation of \p others.
+bool includesMembers(const std::vector<Member>& members, const std::vector<Member>& others);
+
+/// The contents of members.json: the members of a cluster, signed by its owner (Ed25519). The owner only ever adds and
+/// revokes entries. Two lists of which neither includes the other have forked from a backup of the owner's folder.
 struct MemberList {
     static constexpr std::size_t kMaxBytes = std::size_t{64} * 1024;  ///< Maximum size of `text`.
 
     std::string cluster;
     std::uint64_t version = 0;
     std::vector<Member> members;
-    /// The public keys that the owner will issue next. The holder of such a key may connect and present the newer list
-    /// that names it, so nodes never have to accept unknown keys.
-    std::vector<std::string> spareKeys;
-    std::string text;  ///< The serialized list, including the signature.
+    std::string text;          ///< The serialized list, including the signature.
+    std::uint64_t digest = 0;  ///< Equal for two lists that include each other.
+    /// Keys that the owner has issued but that this list lacks, as heard from beacons. They are not part of `text`.
+    std::vector<std::string> introducedKeys = {};
 
     /// Parses a list. Fails unless it is signed by the owner.
     static Result<MemberList> read(std::string_view text, const std::string& ownerKey);
-    /// Serializes and signs the list, and stores the result in `text`.
+    /// Increments the version, and renews `text` and `digest`.
     void sign(const Signer& owner);
+    /// Returns true if this list has all that \p other has, and more. Only such a list may replace \p other.
+    [[nodiscard]] bool supersedes(const MemberList& other) const;
+    /// Adds the invitations and revocations of \p other. The result still has to be signed.
+    void merge(const MemberList& other);
+    /// Returns the entry with this public key, even if it is revoked or expired, or null.
+    [[nodiscard]] const Member* findMember(const std::string& key) const;
     /// Returns the member with this public key, or null if there is none or it is revoked or expired.
     [[nodiscard]] const Member* findActiveMember(const std::string& key) const;
-    /// Returns all public keys that may connect: those of the active members, then the spare keys.
+    /// Returns all public keys that may connect: those of the active members, then the introduced keys.
     [[nodiscard]] std::vector<std::string> admittedKeys() const;
 };
 
@@ -54,6 +64,8 @@ struct MemberFile {
     std::string secret;    ///< Secret CURVE key.
     std::string ownerKey;  ///< The owner's public key, which verifies member lists.
     MemberList list;
+    /// The owner's signature of this member's public key; see makeIntroduction(). Empty in files of version 0.2.0.
+    std::string keySignature = {};
 
     static Result<MemberFile> read(const std::string& path);
     Result<void> write(const std::string& path) const;

@@ -5,6 +5,8 @@
 #include "core/files.h"
 #include "core/folder_lock.h"
 #include "distributed/transport/member_list.h"
+#include "distributed/transport/member_list_keeper.h"
+#include "distributed/transport/newcomers.h"
 #include "distributed/transport/wire.h"
 
 #include <gossip/core/string_utils.h>
@@ -16,6 +18,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <functional>
+#include <optional>
 
 namespace gossip {
 
@@ -23,76 +26,66 @@ namespace {
 
 using transport::Member;
 using transport::MemberList;
+using transport::Signer;
 using transport::sodiumBytes;
 
 constexpr const char* kOwnerName = "owner";
-constexpr const char* kKeyFile = "/owner.key";
-constexpr const char* kListFile = "/members.json";
-constexpr std::size_t kSpareKeyCount = 32;
 constexpr std::size_t kMaxMemberNameLength = 32;  // In characters.
 
-/// The owner of a cluster. All keys of the cluster are derived from the owner's seed.
-class ClusterOwner {
-public:
-    explicit ClusterOwner(std::string seed) : m_seed(std::move(seed)), m_signer(m_seed) {}
-    [[nodiscard]] const std::string& key() const { return m_signer.verifier(); }
-    /// Assigns the next keys to \p member, appends it to the list and signs the list.
-    void add(MemberList& list, Member member) const
-    {
-        const std::string secret = secretOf(list.members.size());
-        member.key = transport::publicKeyOf(secret);
-        member.verifier = transport::Signer(secret).verifier();
-        list.members.push_back(std::move(member));
-        sign(list);
-    }
-    /// Writes the member file for the member at \p index in the list.
-    Result<void> writeMemberFile(const MemberList& list, std::size_t index, const std::string& path) const
-    {
-        return transport::MemberFile{secretOf(index), key(), list}.write(path);
-    }
-    /// Increments the list's version, renews its spare keys and signs it.
-    void sign(MemberList& list) const
-    {
-        ++list.version;
-        list.spareKeys.clear();
-        while (list.spareKeys.size() < kSpareKeyCount) {
-            list.spareKeys.push_back(transport::publicKeyOf(secretOf(list.members.size() + list.spareKeys.size())));
-        }
-        list.sign(m_signer);
-    }
-    Result<void> saveList(const MemberList& list, const std::string& folder) const
-    {
-        const Result<void> written = platform::writeFileAtomically(folder + kListFile, list.text + "\n");
-        return written ? writeMemberFile(list, 0, ownerMemberFile(folder)) : written;
-    }
-
-private:
-    [[nodiscard]] std::string secretOf(std::size_t index) const
-    {
-        std::string secret(crypto_kdf_KEYBYTES, '\0');
-        crypto_kdf_derive_from_key(sodiumBytes(secret), secret.size(), index, "members_", sodiumBytes(m_seed));
-        return secret;
-    }
-
-    std::string m_seed;
-    transport::Signer m_signer;
-};
-
-Result<void> editMemberList(const std::string& folder,
-                            const std::function<Result<void>(const ClusterOwner&, MemberList&)>& change)
+/// Returns a new secret. Keys are random, so that not even an old backup of the owner's folder issues one twice.
+std::string makeSecret()
 {
-    constexpr std::size_t kDigits = std::size_t{2} * crypto_kdf_KEYBYTES;
-    const std::string seed =
-        transport::fromHex(platform::readFile(folder + kKeyFile, kDigits).value_or("").substr(0, kDigits));
-    if (seed.empty() || sodium_init() < 0) {
+    std::string secret(crypto_kdf_KEYBYTES, '\0');
+    crypto_kdf_keygen(sodiumBytes(secret));
+    return secret;
+}
+
+/// Gives \p member new keys, appends it to the list and signs the list. Returns the member's file.
+transport::MemberFile addMember(MemberList& list, Member member, const Signer& owner)
+{
+    const std::string secret = makeSecret();
+    member.key = transport::publicKeyOf(secret);
+    member.verifier = Signer(secret).verifier();
+    list.members.push_back(member);
+    list.sign(owner);
+    return {secret, owner.verifier(), list, owner.sign(transport::keyStatement(member.key))};
+}
+
+Result<void> saveMemberList(const MemberList& list, const Signer& owner, const std::string& folder)
+{
+    GOSSIP_TRY(platform::writeFileAtomically(folder + transport::kMemberListFile, list.text + "\n"));
+    return transport::updateMemberFile(ownerMemberFile(folder), owner.verifier(), list);
+}
+
+/// Calls \p change with all that the owner's folder knows. In version 0.2.0, only owner.member received newer lists.
+Result<void> editMemberList(const std::string& folder,
+                            const std::function<Result<void>(const Signer&, MemberList&)>& change)
+{
+    const std::optional<Signer> owner = transport::readOwnerKey(folder);
+    if (!owner) {
         return error(GOSSIP_TEXT("%1 is not the folder of a cluster's owner: it has no readable owner.key."), {folder});
     }
-    const Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder);
+    const Result<platform::FolderLock> lock = transport::lockMemberFolder(folder);
     GOSSIP_TRY(lock);
-    const ClusterOwner owner(seed);
-    Result<MemberList> list =
-        MemberList::read(platform::readFile(folder + kListFile, MemberList::kMaxBytes).value_or(""), owner.key());
-    return list ? change(owner, *list) : list.error();
+    Result<MemberList> list = transport::readMemberList(folder, owner->verifier());
+    if (const auto file = transport::MemberFile::read(ownerMemberFile(folder));
+        file && file->ownerKey == owner->verifier()) {
+        list = list ? transport::uniteMemberLists(*list, file->list, *owner) : file->list;
+    }
+    return list ? change(*owner, *list) : list.error();
+}
+
+/// Member files that have not been carried away yet get the newest list, so that their PCs know all the others' keys.
+void updateMemberFilesIn(const std::string& folder, const transport::MemberFile& newest)
+{
+    const Result<platform::FolderLock> lock = transport::lockMemberFolder(folder);
+    std::error_code failure;
+    for (std::filesystem::directory_iterator entry(folder, failure); lock && !failure && entry != end(entry);
+         entry.increment(failure)) {
+        if (std::error_code ignored; entry->path().extension() == ".member" && entry->is_regular_file(ignored)) {
+            (void)transport::updateMemberFile(entry->path().string(), newest.ownerKey, newest.list);
+        }
+    }
 }
 
 Result<void> requirePathUnused(const std::string& path)
@@ -184,16 +177,17 @@ Result<void> createCluster(const std::string& folder)
     if (failure || sodium_init() < 0) {
         return platform::fileError(folder, failure);
     }
-    std::string seed(crypto_kdf_KEYBYTES, '\0');
-    crypto_kdf_keygen(sodiumBytes(seed));
-    const ClusterOwner owner(seed);
+    const std::string seed = makeSecret();
+    const Signer owner(seed);
     const std::string name = std::filesystem::canonical(folder, failure).stem().string();
     MemberList list;
     list.cluster = truncateForDisplay(name.substr(0, validUtf8Length(name)), kMaxMemberNameLength);
-    owner.add(list, {kOwnerName, {}, {}, {.worker = false}, {}});
-    const Result<void> written =
-        platform::writeFileAtomically(folder + kKeyFile, transport::toHex(seed) + "\n", platform::FileReaders::owner);
-    return written ? owner.saveList(list, folder) : written;
+    const transport::MemberFile file =
+        addMember(list, {kOwnerName, {}, {}, {.worker = false, .observer = true, .controller = true}, {}}, owner);
+    GOSSIP_TRY(platform::writeFileAtomically(folder + transport::kOwnerKeyFile, transport::toHex(seed) + "\n",
+                                             platform::FileReaders::owner));
+    GOSSIP_TRY(file.write(ownerMemberFile(folder)));
+    return saveMemberList(list, owner, folder);
 }
 
 Result<void> inviteMember(const std::string& folder, const Invitation& invitation, const std::string& file)
@@ -202,34 +196,37 @@ Result<void> inviteMember(const std::string& folder, const Invitation& invitatio
     const Result<std::string> address =
         invitation.address.empty() ? std::string() : transport::normalizeAddress(invitation.address);
     GOSSIP_TRY(address);
-    return editMemberList(folder, [&](const ClusterOwner& owner, MemberList& list) -> Result<void> {
+    transport::MemberFile invited;
+    const Result<void> written = editMemberList(folder, [&](const Signer& owner, MemberList& list) -> Result<void> {
         // Create the file empty first and fill it last, so that no key is written to a file before the list assigns it.
         Result<void> done = checkNewName(invitation.name, list);
         done = done ? requirePathUnused(file) : done;
         done = done ? platform::writeFileAtomically(file, {}) : done;
         GOSSIP_TRY(done);
-        const std::size_t index = list.members.size();
         const auto expires =
             std::int64_t(invitation.days != 0 ? transport::unixTimeS() + invitation.days * kDayS : 0.0);
-        owner.add(list, {invitation.name, {}, {}, invitation.roles, *address, expires});
-        done = owner.saveList(list, folder);
-        return done ? owner.writeMemberFile(list, index, file) : done;
+        invited = addMember(list, {invitation.name, {}, {}, invitation.roles, *address, expires}, owner);
+        done = saveMemberList(list, owner, folder);
+        return done ? invited.write(file) : done;
     });
+    GOSSIP_TRY(written);
+    updateMemberFilesIn(transport::folderOf(file), invited);
+    return {};
 }
 
 Result<void> revokeMember(const std::string& folder, const std::string& name)
 {
-    return editMemberList(folder, [&](const ClusterOwner& owner, MemberList& list) -> Result<void> {
-        const auto found = std::find_if(list.members.rbegin(), list.members.rend(),
-                                        [&name](const Member& each) { return each.name == name; });
-        if (found == list.members.rend() || name == kOwnerName) {
+    return editMemberList(folder, [&](const Signer& owner, MemberList& list) -> Result<void> {
+        if (std::ranges::count(list.members, name, &Member::name) == 0 || name == kOwnerName) {
             const std::vector<std::string> names = activeMemberNames(list);
             return error(GOSSIP_TEXT("Nobody was invited as %1; invited are: %2"),
                          {name, formatNameList(std::span(names).subspan(1))});
         }
-        found->revoked = true;
-        owner.sign(list);
-        return owner.saveList(list, folder);
+        for (Member& member : list.members) {  // After a merge, two entries may have the name.
+            member.revoked = member.revoked || member.name == name;
+        }
+        list.sign(owner);
+        return saveMemberList(list, owner, folder);
     });
 }
 

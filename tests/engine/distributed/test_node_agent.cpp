@@ -58,7 +58,7 @@ struct Site {
     {
         (void)createCluster(net);
         for (const char* name : {"A", "B"}) {
-            (void)inviteMember(net, {name}, file(name));
+            (void)inviteMember(net, {name, {.observer = true, .controller = true}}, file(name));
         }
     }
     [[nodiscard]] std::string file(const std::string& name) const { return net + "/../" + name + ".member"; }
@@ -131,6 +131,20 @@ std::string mutated(std::string bytes, RandomStream& random)
     } while (random.below(3) == 0);
     const std::uint32_t sum = checksum(bytes);
     return bytes.append(reinterpret_cast<const char*>(&sum), 4);
+}
+
+/// Signs the log entries in a damaged message, so that the receiver looks at their contents.
+std::string signedAgain(const std::string& bytes, const Issuer& issuer)
+{
+    std::optional<Envelope> envelope = decodeEnvelope(bytes);
+    auto* entries = envelope ? std::get_if<LogEntries>(&envelope->payload) : nullptr;
+    if (entries == nullptr) {
+        return bytes;
+    }
+    for (LogEntry& entry : *entries) {
+        entry = issuer.sign(envelope->run, entry);
+    }
+    return encodeEnvelope(*envelope);
 }
 
 }  // namespace
@@ -240,10 +254,12 @@ private Q_SLOTS:
         const RunManifest runManifest{1, toJson(*makeDistributedScenario(endless(), {"A"}))};
         const auto issuingLog = *CommandLog::create(1, runManifest);
         const auto cutOff = *CommandLog::create(1, runManifest);
+        const MemberFile owner = *MemberFile::read(ownerMemberFile(Site().net));
+        issuingLog->setIssuer({"owner", Signer(owner.secret)});
         QVERIFY(issuingLog->issue(1.0, FlowCommand::pause));
         QVERIFY(issuingLog->issue(1.0, FlowCommand::resume));
         for (const std::size_t comes : {1, 0, 1}) {
-            QVERIFY(cutOff->add(issuingLog->entries()[comes]));
+            QVERIFY(!cutOff->add({issuingLog->signedEntries()[comes]}, owner.list.members));
         }
         QCOMPARE(cutOff->entries().back().id, issuingLog->entries().back().id);
     }
@@ -251,18 +267,18 @@ private Q_SLOTS:
     void onlyAControllersManifestStartsARun()
     {
         const Site site;
-        QVERIFY(inviteMember(site.net, {"C", {.controller = false}}, site.file("C")));
+        QVERIFY(inviteMember(site.net, {"C"}, site.file("C")));
         const NodeThread a(site.file("A"), {});
         Insider worker(site.file("C"), a, 0);
-        const auto passOn = [&](const Signer& signer) {
-            RunManifest runManifest{1, toJson(*makeDistributedScenario(endless(), {"A"})), false, {}, {{"C", 1}}};
-            runManifest.signature = signer.sign(encodeEnvelope({7, runManifest}));
-            worker.send({encodeEnvelope({7, runManifest})});
+        const auto passOn = [&](const Issuer& issuer) {
+            const RunManifest runManifest{1, toJson(*makeDistributedScenario(endless(), {"A"})), false, {}, {{"C", 1}}};
+            worker.send({encodeEnvelope({7, issuer.sign(7, runManifest)})});
         };
-        QVERIFY(
-            worker.until([&] { return passOn(worker.mesh->signer()), a.pcMetrics().refused.contains("not-allowed"); }));
+        QVERIFY(worker.until([&] {
+            return passOn({"C", worker.mesh->signer()}), a.pcMetrics().refused.contains("not-allowed");
+        }));
         QVERIFY(!a.station->status().run);
-        passOn(Signer(MemberFile::read(site.file("B"))->secret));
+        passOn({"B", Signer(MemberFile::read(site.file("B"))->secret)});
         QVERIFY(worker.until([&] { return a.station->status().run.has_value(); }));
     }
 
@@ -496,7 +512,7 @@ private Q_SLOTS:
         const NodeThread a(site.file("A"), {});
         QVERIFY(site.owner({a.address})->start(endless({"nodes.evaluation=local"}), kAlways));
         QTRY_VERIFY_WITH_TIMEOUT(a.pcMetrics().state == PcState::running, kWaitMs);
-        QVERIFY(inviteMember(site.net, {"guest", {.worker = false, .controller = false}}, site.file("guest")));
+        QVERIFY(inviteMember(site.net, {"guest", {.worker = false, .observer = true}}, site.file("guest")));
         Insider guest(site.file("guest"), a);
         QVERIFY(guest.until([&] { return guest.run != 0 && !guest.mesh->connectedPeers().empty(); }));
         guest.sendPayload(LogEntries{{1, 0.0, FlowCommand::stop}});
@@ -546,7 +562,8 @@ private Q_SLOTS:
                                                      {random(), 0.0, EndFaults{{1}}},
                                                      {random(), 0.0, std::vector{fault}}}}) {
                     for (int again = 0; again < 3; ++again) {
-                        rogue.send({mutated(encodeEnvelope({rogue.run, text}), random)});
+                        rogue.send({signedAgain(mutated(encodeEnvelope({rogue.run, text}), random),
+                                                {"B", rogue.mesh->signer()})});
                     }
                 }
                 return ++rounds > 100;

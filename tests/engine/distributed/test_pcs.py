@@ -227,7 +227,7 @@ class Attacks(unittest.TestCase):
     def test_strangers_doubles_and_the_revoked_stay_out(self):
         with Cluster("AB") as c:
             c.start(VECTORS)
-            c.call("net", "invite", "guest", "--roles=observer")  # The nodes do not know this member yet.
+            c.call("net", "invite", "guest", "--roles=observer", *c.finding())
             self.assertIn("role controller", c.control("stop", member="guest", code=2))
             c.node("double", member="B")
             c.says("double", "Two nodes use")

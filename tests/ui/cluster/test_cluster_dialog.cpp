@@ -40,8 +40,10 @@ private Q_SLOTS:
         QVERIFY(!button("invitePc")->isEnabled());
         QVERIFY(!button("startOnPcs")->isEnabled());
         dialog->createCluster(folder.filePath(QStringLiteral("plant.net")));
+        dialog->findChild<QCheckBox*>()->setChecked(true);  // This holds for the first invitation only.
         for (const char* file : {"A.member", "B.member", "B.member"}) {
             dialog->invite(folder.filePath(QLatin1String(file)));
+            QTRY_VERIFY_WITH_TIMEOUT(button("invitePc")->isEnabled(), kWaitMs);
         }
         QVERIFY(textOfLabel("clusterProblems").contains(QStringLiteral("member already")));
         QTRY_VERIFY(textOfLabel("nextStep").contains(QStringLiteral("gossiplab-cli node --join A.member")));
@@ -52,6 +54,8 @@ private Q_SLOTS:
                                     std::vector{a.address}, data);
         QTest::keyClicks(dialog->findChild<QLineEdit*>(), QString::fromStdString(a.address) + u'\r');
         QTRY_VERIFY_WITH_TIMEOUT(textOfLabel("nextStep").startsWith(QStringLiteral("Ready")), kWaitMs);
+        const gossip::Roles rolesOfB = b->station->status().roles;
+        QVERIFY(rolesOfB.worker && !rolesOfB.observer && !rolesOfB.controller);
         button("startOnPcs")->click();
         QTRY_VERIFY_WITH_TIMEOUT(stateOf(3) == gossip::WorkerState::running, kWaitMs);
         rig.window->actions().cut->trigger();

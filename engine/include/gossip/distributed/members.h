@@ -13,11 +13,11 @@ namespace gossip {
 /// The default port on which a node listens (TCP), and the port to which beacons are sent (UDP).
 inline constexpr int kClusterPort = 47800;
 
-/// The permissions of a member.
+/// The permissions of a member. By default it only hosts workers, because models can reveal the data of other sites.
 struct Roles {
-    bool worker = true;      ///< May host workers.
-    bool observer = true;    ///< May observe a run and receive its models.
-    bool controller = true;  ///< May start and stop runs and inject faults.
+    bool worker = true;       ///< May host workers.
+    bool observer = false;    ///< May observe a run and receive its models.
+    bool controller = false;  ///< May start and stop runs and inject faults.
 };
 /// Parses role names. Fails on any name other than "worker", "observer" and "controller".
 Result<Roles> parseRoles(const std::vector<std::string>& names);
@@ -39,10 +39,10 @@ std::string defaultMemberFileName(const std::string& name);
 /// Checks that a new cluster could invite all of \p names, with their member files in the current folder. Writes
 /// nothing.
 Result<void> checkInitialMembers(const std::vector<std::string>& names);
-/// Adds a member and writes its member file, readable only by the current user. Never overwrites a file.
+/// Adds a member and writes its member file, readable only by the current user. Never overwrites a file, but
+/// updates the list in this cluster's other member files beside it. It asks no node; see NodeAgent::invite().
 Result<void> inviteMember(const std::string& folder, const Invitation& invitation, const std::string& file);
-/// Revokes a membership. The nodes learn of it as soon as a NodeAgent that uses ownerMemberFile() connects to one of
-/// them.
+/// Revokes a membership in the owner's folder only; see NodeAgent::revoke().
 Result<void> revokeMember(const std::string& folder, const std::string& name);
 
 }  // namespace gossip

@@ -108,6 +108,13 @@ struct NodeOptions {
 /// that file), port, interface, threads and peers. An error names the file and the invalid key.
 Result<void> applyNodeConfigFile(NodeAgentOptions& agent, NodeOptions& node);
 
+/// The outcome of an invitation or a revocation that has been saved in the owner's folder.
+struct MemberChange {
+    bool isConfirmed = false;  ///< True if at least one node has reported that it holds the new member list.
+    /// For the user: which nodes have confirmed, which were not reached, and whether lists had to be merged.
+    std::vector<LocalizedText> report;
+};
+
 /// One process of a cluster member: either a node, or a client that observes and controls runs. It communicates with
 /// the other processes on a background thread.
 /// Threading: thread-safe.
@@ -122,12 +129,20 @@ public:
     /// Waits until all nodes are connected, for a few seconds at most. Fails if no node is connected.
     Result<void> waitForNodes(const ContinuePredicate& shouldContinue);
 
+    /// For an agent opened with ownerMemberFile(): takes in the member lists of the reachable nodes, calls
+    /// inviteMember(), and waits until those nodes hold the new list. Takes about two seconds if there is no node.
+    Result<MemberChange> invite(const Invitation& invitation, const std::string& file,
+                                const ContinuePredicate& shouldContinue);
+    /// Like invite(), for revokeMember(). Unless the result is confirmed, the member may still be let in.
+    Result<MemberChange> revoke(const std::string& name, const ContinuePredicate& shouldContinue);
+
     /// Starts a run: the nodes load their data, agree on classes, shapes and scaling, and begin training. If their data
     /// are incompatible, the error describes the difference.
     /// \param scenario  May use any clock. If it has a `dataset.path`, each node trains on its own data; the path is
     /// not sent.
     Result<void> start(const Scenario& scenario, const ContinuePredicate& shouldContinue);
-    /// Stops the run. Like resume() and injectFault(), it blocks until the connected nodes have received the command.
+    /// Stops every run that a connected node is in, whoever has started it. Like resume() and injectFault(), it blocks
+    /// until the connected nodes have received the command.
     Result<void> stop(const ContinuePredicate& shouldContinue);
     Result<void> resume(const ContinuePredicate& shouldContinue);  ///< Continues a paused run.
     /// \p fault is JSON, like an entry of a scenario's `faults`.
