@@ -291,10 +291,9 @@ private Q_SLOTS:
         }
         QVERIFY(encodeEnvelope({7, log->signedEntries()}).size() < Socket::kMaxFrameBytes * 3 / 4);
         const Issuer owner = plant.issuer("owner");
-        log->add(
-            {owner.sign(7, LogEntry{1, 0.0, EndFaults{std::vector<decltype(EndFaults::faultIds)::value_type>(100)}}),
-             owner.sign(7, LogEntry{2, 0.0, FlowCommand::stop})},
-            plant.list().members);
+        log->add({owner.sign(7, LogEntry{1, 0.0, EndFaults{std::vector<std::uint64_t>(100)}}),
+                  owner.sign(7, LogEntry{2, 0.0, FlowCommand::stop})},
+                 plant.list().members);
         QVERIFY(log->isStopped());
         QVERIFY(log->issue(0.0, FlowCommand::stop).error().str().starts_with("This run has had"));
     }
