@@ -76,10 +76,8 @@ int changeMembers(const NetArguments& arguments, int unconfirmedCode,
 void printHowToJoin(const std::string& name, const Roles& roles)
 {
     const char* const command = roles.worker ? "node" : roles.observer ? "observe" : "control";
-    printOutput(LocalizedText{
-        "Carry %1 to its PC, and there: gossiplab-cli %2 --join %1\n",
-        {defaultMemberFileName(name),
-         command}}.str());
+    const std::string file = defaultMemberFileName(name);
+    printOutput(LocalizedText{"Carry %1 to its PC, and there: gossiplab-cli %2 --join %1\n", {file, command}}.str());
 }
 
 int netInviteCommand(const NetArguments& arguments)

@@ -491,8 +491,8 @@ private Q_SLOTS:
         for (const std::optional<int> port : {std::optional(0), std::optional<int>()}) {
             Insider insider(site.file("B"), a, port);
             QVERIFY(insider.until([&] {
-                for (const Payload& text :
-                     {Payload(Heartbeat()), Payload(Insider::report()), Payload(SnapshotRequest{randomId(), !port})}) {
+                insider.send({encodeEnvelope({0, Heartbeat()})});  // It names no run, and so is sent the manifest.
+                for (const Payload& text : {Payload(Insider::report()), Payload(SnapshotRequest{randomId(), !port})}) {
                     insider.sendPayload(text);
                 }
                 return insider.has(RunManifest()) && insider.has(StatusReport()) && insider.has(SnapshotReply()) &&
