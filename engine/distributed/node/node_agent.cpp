@@ -18,16 +18,36 @@ namespace gossip {
 
 using namespace distributed;
 
+Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredicate& shouldContinue, double timeoutS)
+{
+    const double untilS = transport::steadyS() + timeoutS;
+    while (!isDone()) {
+        if (!shouldContinue()) {
+            return error(GOSSIP_TEXT("Waiting for the other PCs was given up."));
+        }
+        if (transport::steadyS() > untilS) {
+            return false;
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    }
+    return true;
+}
+
 namespace {
 
-Result<void> waitForAgreement(const NodeAgent::Impl& agent, const ContinuePredicate& shouldContinue)
+Result<void> waitForConfirmation(const std::function<bool()>& isConfirmed, const ContinuePredicate& shouldContinue)
 {
-    const Result<bool> agreed = waitUntil([&] { return agent.isSynchronized(); }, shouldContinue);
+    const Result<bool> agreed = waitUntil(isConfirmed, shouldContinue);
     return !agreed ? agreed.error()
            : *agreed
                ? Result<void>()
                : error(GOSSIP_TEXT(
                      "Not all PCs have confirmed in time. They pass it on among themselves; look at how they stand."));
+}
+
+Result<void> waitForAgreement(const NodeAgent::Impl& agent, const ContinuePredicate& shouldContinue)
+{
+    return waitForConfirmation([&] { return agent.isSynchronized(); }, shouldContinue);
 }
 
 Error noRunError()
@@ -106,24 +126,11 @@ Result<void> issueAndWait(NodeAgent::Impl& agent, RunCommand what, const Continu
 
 }  // namespace
 
-Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredicate& shouldContinue, double timeoutS)
-{
-    const double untilS = transport::steadyS() + timeoutS;
-    while (!isDone()) {
-        if (!shouldContinue()) {
-            return error(GOSSIP_TEXT("Waiting for the other PCs was given up."));
-        }
-        if (transport::steadyS() > untilS) {
-            return false;
-        }
-        std::this_thread::sleep_for(std::chrono::milliseconds(20));
-    }
-    return true;
-}
-
 Error missingRoleError(const std::string& name, const std::string& role)
 {
-    return error(GOSSIP_TEXT("%1 was invited without the role %2. Use another member file."), {name, role});
+    return error(GOSSIP_TEXT("%1 was invited without the role %2. Use the owner's member file, or ask the owner for a "
+                             "new invitation with --roles."),
+                 {name, role});
 }
 
 Result<DatasetProfile> profileDatasetForRun(const CommandLog& commandLog, const std::string& name, int host,
@@ -204,25 +211,28 @@ Result<void> NodeAgent::start(const Scenario& scenario, const ContinuePredicate&
                      {formatNameList(absent)});
     }
     std::uint64_t id = 0;  // The run keeps the id of the last proposal, so that the nodes keep their loaded data.
-    const RunManifest proposed{m_impl->nextSerial(), toJson(*sent),
+    const RunManifest proposed{std::uint64_t(1e3 * transport::unixTimeS()), toJson(*sent),
                                scenario.workload == Workload::training && !scenario.dataset.path.empty()};
-    const Result<RunManifest> manifest = negotiateRun(proposed, [&](const RunManifest& next) {
+    Result<RunManifest> manifest = negotiateRun(proposed, [&](const RunManifest& next) {
         id = transport::randomId();
-        const auto proposal = CommandLog::create(id, next);
+        const auto proposal = CommandLog::create(id, m_impl->withSignature(id, next));
         return proposal ? collectReplies(*proposal, *m_impl, shouldContinue) : proposal.error();
     });
     GOSSIP_TRY(manifest);
+    manifest->earlierRuns = m_impl->knownRuns();
+    std::erase(manifest->earlierRuns, id);  // A node knows the id from the proposal, and may have reported it.
     m_impl->setNewestRun(*CommandLog::create(id, m_impl->withSignature(id, *manifest)), true);
     return waitForAgreement(*m_impl, [] { return true; });  // The run has started, so this wait cannot be canceled.
 }
 
 Result<void> NodeAgent::stop(const ContinuePredicate& shouldContinue)
 {
-    Result<void> heard = issueAndWait(*m_impl, FlowCommand::stop, shouldContinue);
-    if (heard) {
-        (void)waitUntil([this] { return !status().isRunning; }, shouldContinue);
+    if (const ClusterStatus now = status(); !now.roles.controller || !m_impl->stopActiveRuns()) {
+        return now.roles.controller ? noRunError() : missingRoleError(now.self, "controller");
     }
-    return heard;
+    GOSSIP_TRY(waitForConfirmation([this] { return m_impl->isStopConfirmed(); }, shouldContinue));
+    (void)waitUntil([this] { return !m_impl->isAnyNodeInRun(); }, shouldContinue);
+    return {};
 }
 
 Result<void> NodeAgent::resume(const ContinuePredicate& shouldContinue)

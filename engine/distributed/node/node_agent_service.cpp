@@ -6,6 +6,7 @@
 #include "core/folder_lock.h"
 #include "distributed/node/node_agent_impl.h"
 #include "distributed/session/listed_values.h"
+#include "distributed/node/past_runs.h"
 
 #include <gossip/core/archive.h>
 #include <gossip/run_store/cluster_result_text.h>
@@ -61,6 +62,7 @@ private:
     NodeAgent::Impl& m_agent;
     const NodeOptions& m_options;
     const std::string m_name;
+    PastRuns m_pastRuns{m_options.folder + "/past-runs"};
     std::uint64_t m_datasetRunId = 0;
     DatasetPtr m_dataset;
     CommandLogPtr m_restoredLog;
@@ -94,9 +96,7 @@ Result<void> NodeService::restoreUnfinishedRun()
     GOSSIP_TRY(commandLog);
     m_restoredLog = *commandLog;
     m_runFolder = folder;
-    for (const LogEntry& entry : std::get<LogEntries>(orders.payload)) {
-        (void)m_restoredLog->add(entry);
-    }
+    m_restoredLog->add(std::get<LogEntries>(orders.payload), m_agent.membership().members);
     m_agent.setNewestRun(m_restoredLog);
     return {};
 }
@@ -106,7 +106,7 @@ void NodeService::saveUnfinishedRun()
     if (const std::uint64_t orders = m_commandLog->digest(); std::exchange(m_savedDigest, orders) != orders) {
         const std::uint64_t id = m_commandLog->run.id;
         const SavedRun kept{m_runFolder, encodeEnvelope({id, m_commandLog->manifest}),
-                            encodeEnvelope({id, m_commandLog->entries()})};
+                            encodeEnvelope({id, m_commandLog->signedEntries()})};
         if (const Result<void> written = platform::writeFileAtomically(unfinishedRunFile(), toBytes(kept)); !written) {
             m_options.notify(written.error().message);
         }
@@ -155,6 +155,9 @@ Result<DatasetProfile> NodeService::prepare(const CommandLog& commandLog)
 
 Result<void> NodeService::joinRun(int host)
 {
+    if (m_pastRuns.contains(m_commandLog->run.id)) {
+        return error(GOSSIP_TEXT("For %1 this run is over, and it waits for the next."), {m_name});
+    }
     GOSSIP_TRY(prepare(*m_commandLog));
     const Scenario scenario = localScenario(*m_commandLog);
     const fs::path folder(m_options.folder);
@@ -208,6 +211,7 @@ void NodeService::pollRun()
     if (std::error_code ignored; m_session->phase() == SessionPhase::ended) {
         storeResult();
         fs::remove(unfinishedRunFile(), ignored);
+        m_pastRuns.add({m_commandLog->run.id});
         m_agent.setState(PcState::ended);
     }
 }
@@ -239,6 +243,7 @@ void NodeService::poll()
     if (const CommandLogPtr newest = m_agent.commandLog(); newest != m_commandLog) {
         leave();
         m_commandLog = newest;
+        m_pastRuns.add(newest->manifest.earlierRuns);
         const std::optional<int> host = newest->findHost(m_name);
         const Result<void> begun =
             host ? joinRun(*host)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/transport/beacon.h"
 
-#include "distributed/transport/member_list.h"
+#include "distributed/transport/newcomers.h"
 #include "distributed/transport/wire.h"
 
 #include <gossip/spec/scenario.h>
@@ -76,7 +76,7 @@ struct Datagram {
 
 std::optional<Datagram> receiveDatagram(int descriptor)
 {
-    std::array<char, kTagBytes + sizeof "65535"> bytes{};
+    std::array<char, kIntroductionBytes + kTagBytes + sizeof "65535"> bytes{};
     alignas(cmsghdr) std::array<char, CMSG_SPACE(sizeof(in6_pktinfo))> control{};
     sockaddr_storage storage{};
     auto* sender = reinterpret_cast<sockaddr*>(&storage);
@@ -115,9 +115,9 @@ Beacon::~Beacon()
 }
 
 /// The sending socket is bound to a local address, which selects both the interface and the address that others see.
-void Beacon::announce(const std::string& key, int port) const
+void Beacon::announce(const MemberFile& file, int port) const
 {
-    const std::string bytes = makeAnnouncement(key, std::to_string(port));
+    const std::string bytes = makeIntroduction(file) + makeAnnouncement(publicKeyOf(file.secret), std::to_string(port));
     std::set<std::pair<unsigned, bool>> done;  // An interface may have many addresses; one of each family is enough.
     for (const bool overIpv6 : {false, true}) {
         for (const LocalAddress& local : addresses) {
@@ -134,22 +134,24 @@ void Beacon::announce(const std::string& key, int port) const
     }
 }
 
-std::vector<std::pair<std::string, std::string>> Beacon::takeDiscovered(const std::vector<std::string>& keys)
+std::vector<std::pair<std::string, std::string>> Beacon::takeDiscovered(MemberFile& file)
 {
     constexpr double kPreferIpv4S = 2.0;
     std::vector<std::pair<std::string, std::string>> found;
     // IPv6 is sent last and read first, so the IPv4 announcement of the same round is never missed.
     for (const int descriptor : m_receivers) {
         for (int left = kMaxMembers; left > 0; --left) {
-            const std::optional<Datagram> datagram = receiveDatagram(descriptor);
+            std::optional<Datagram> datagram = receiveDatagram(descriptor);
             if (!datagram) {
                 break;
             }
             if (std::ranges::count(addresses, datagram->interfaceIndex, &LocalAddress::interfaceIndex) == 0) {
                 continue;
             }
+            takeIntroduction(datagram->bytes.substr(0, kIntroductionBytes), file);
+            datagram->bytes.erase(0, kIntroductionBytes);
             const std::string port = datagram->bytes.substr(std::min(datagram->bytes.size(), kTagBytes));
-            for (const std::string& key : keys) {
+            for (const std::string& key : file.list.admittedKeys()) {
                 if (datagram->bytes == makeAnnouncement(key, port)) {
                     found.emplace_back(joinAddress(datagram->senderIp, port), key);
                     if (!isIpv6(datagram->senderIp)) {

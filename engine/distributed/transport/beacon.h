@@ -2,6 +2,7 @@
 #pragma once
 
 #include "distributed/transport/address.h"
+#include "distributed/transport/member_list.h"
 
 #include <array>
 #include <map>
@@ -22,11 +23,12 @@ public:
     Beacon(const Beacon&) = delete;
     Beacon& operator=(const Beacon&) = delete;
 
-    /// Announces once that the member with public key \p key listens on \p port.
-    void announce(const std::string& key, int port) const;
-    /// Returns the address and key of each member in \p keys whose announcement has arrived since the last call. A
-    /// member that is heard over IPv4 is not also reported with its IPv6 address.
-    std::vector<std::pair<std::string, std::string>> takeDiscovered(const std::vector<std::string>& keys);
+    /// Announces once that the holder of \p file listens on \p port.
+    void announce(const MemberFile& file, int port) const;
+    /// Returns the address and key of each member whose announcement has arrived since the last call. A member that is
+    /// heard over IPv4 is not also reported with its IPv6 address. Members that the list in \p file lacks are added to
+    /// its introduced keys.
+    std::vector<std::pair<std::string, std::string>> takeDiscovered(MemberFile& file);
 
     std::vector<LocalAddress> addresses;  ///< Announcements are sent and heard on the interfaces of these.
 
