@@ -133,6 +133,10 @@ foreach(suite Runs Failures Attacks Lines Long)
     set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT GOSSIP_CLI=$<TARGET_FILE:gossiplab-cli>)
     set_property(TEST ${name} PROPERTY RUN_SERIAL ON)
 endforeach()
+gossip_add_test(test_cluster_site_limits cluster
+    ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/engine/distributed/test_site_limits.py)
+set_property(TEST test_cluster_site_limits APPEND PROPERTY ENVIRONMENT GOSSIP_CLI=$<TARGET_FILE:gossiplab-cli>)
+set_property(TEST test_cluster_site_limits test_site_policy PROPERTY RUN_SERIAL ON)
 
 gossip_add_test(test_many_sweep_kills stress test_cli_sweep killedAgainAndAgainItEndsAsIfNeverKilled)
 set_property(TEST test_many_sweep_kills APPEND PROPERTY ENVIRONMENT GOSSIP_KILLS=20)
@@ -155,7 +159,7 @@ set(threaded_tests ${command_tests}
     test_allreduce_pooled test_classroom test_diagnostics_sampler test_failure test_image_store test_live_schedule
     test_file_formats test_model_file test_net test_node_agent test_platform test_run test_run_reader test_user_import
     test_live_protocols test_pairs test_race_runs test_resumed_runs test_robust_aggregation test_runs_under_faults
-    test_simulated_clock test_sweep_runs test_failed_training)
+    test_simulated_clock test_sweep_runs test_failed_training test_site_policy)
 
 if(GOSSIP_GUI)
     list(APPEND threaded_tests test_background_job test_workspace test_recorder test_import_page test_study_screen)

@@ -341,6 +341,13 @@ Result<LoadedData> loadByPath(const DatasetSpec& spec, const LoadProgress& progr
     return readUserDataset(spec, progress);
 }
 
+/// Returns true if loadByPath() reads \p path by readUserDataset().
+bool isUserDatasetPath(const std::string& path)
+{
+    return isDirectory(path) ? findCifarIn(path).empty() && findIdxFolders(path).empty()
+                             : !isIdxName(fs::path(path).filename().string()) && isUserDatasetFile(path);
+}
+
 /// Derives a dataset's name from its path: the folder name, or the file name without extensions.
 std::string datasetName(DatasetSpec spec)
 {
@@ -411,6 +418,21 @@ Result<LoadedData> loadWithReport(const DatasetSpec& spec, const LoadProgress& p
     } catch (const fs::filesystem_error& failure) {  // A folder disappeared while it was being listed.
         return error(GOSSIP_TEXT("Cannot read %1: %2"), {failure.path1().string(), failure.code().message()});
     }
+}
+
+Result<DataOutline> outline(const DatasetSpec& spec)
+try {
+    if (!spec.path.empty()) {
+        return isUserDatasetPath(spec.path) ? outlineUserDataset(spec) : DataOutline();
+    }
+    const BuiltInDataset* set = findBuiltInDataset(spec.id);
+    const DatasetInfo info = set != nullptr ? set->describe(spec) : DatasetInfo();
+    const double samples = info.trainCount * (1.0 + spec.split.validationShare) + info.testCount;
+    return DataOutline{.loadBytes = samples * double(info.shape.size())};
+} catch (const std::bad_alloc&) {
+    return error(GOSSIP_TEXT("Not enough memory for the data set; set dataset.train_limit"));
+} catch (const fs::filesystem_error& failure) {
+    return error(GOSSIP_TEXT("Cannot read %1: %2"), {failure.path1().string(), failure.code().message()});
 }
 
 Result<DatasetPtr> load(const DatasetSpec& spec, const LoadProgress& progress)

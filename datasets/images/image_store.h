@@ -30,6 +30,10 @@ struct DecodedImages {
     LocalizedText cacheWarning = {};      ///< Why the result could not be cached; empty if there is nothing to report.
 };
 
+/// Returns a generous estimate of the peak memory, in bytes, of decodeImages() and of a copy of the share \p copied of
+/// the samples. It decodes a few files.
+Result<double> estimateDecodingBytes(const ImageFiles& files, const ImportSpec& options, double copied);
+
 /// Decodes all images in parallel with bounded memory, or loads them from the cache if the same files were imported
 /// with the same settings before. Size, color mode and value range that \p options leaves on automatic are derived from
 /// the files.

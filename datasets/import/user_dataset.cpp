@@ -4,6 +4,7 @@
 #include "datasets/images/image_source.h"
 #include "datasets/images/image_store.h"
 #include "datasets/import/dataset_builder.h"
+#include "datasets/import/source_outline.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/tar_reader.h"
 #include "datasets/tables/table_reader.h"
@@ -13,6 +14,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <set>
 #include <unordered_set>
@@ -195,9 +197,11 @@ Result<CsvTable> readContainedTable(const DatasetSpec& spec, const Error& otherw
     return bytes ? readCsv(*bytes, tables.front(), spec.import.text) : bytes.error();
 }
 
-}  // namespace
-
-Result<LoadedData> readUserDataset(const DatasetSpec& spec, const LoadProgress& progress)
+/// Finds out whether `dataset.path` holds images or a table, and passes them to \p useImages or \p useTable.
+template <class T>
+Result<T> withUserSource(const DatasetSpec& spec, const LoadProgress& progress,
+                         const std::function<Result<T>(ImageSource)>& useImages,
+                         Result<T> (*useTable)(const CsvTable&, const DatasetSpec&))
 {
     std::error_code unreadable;
     const std::string name = std::filesystem::path(spec.path).filename().string();
@@ -212,15 +216,30 @@ Result<LoadedData> readUserDataset(const DatasetSpec& spec, const LoadProgress& 
         GOSSIP_TRY(isList);
         if (!*isList) {
             const Result<CsvTable> table = readTable(spec.path, spec.import.text, progress);
-            return table ? loadTableDataset(*table, spec) : table.error();
+            return table ? useTable(*table, spec) : table.error();
         }
     }
     Result<ImageSource> images = openImageSource(spec, progress);
     if (images) {
-        return loadImageDataset(std::move(*images), spec, progress);
+        return useImages(std::move(*images));
     }
     const Result<CsvTable> table = isText ? images.error() : readContainedTable(spec, images.error(), progress);
-    return table ? loadTableDataset(*table, spec) : table.error();
+    return table ? useTable(*table, spec) : table.error();
+}
+
+}  // namespace
+
+Result<LoadedData> readUserDataset(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    return withUserSource<LoadedData>(
+        spec, progress, [&](ImageSource images) { return loadImageDataset(std::move(images), spec, progress); },
+        loadTableDataset);
+}
+
+Result<DataOutline> outlineUserDataset(const DatasetSpec& spec)
+{
+    return withUserSource<DataOutline>(
+        spec, {}, [&](const ImageSource& images) { return outlineImages(images, spec); }, outlineTable);
 }
 
 bool isUserDatasetFile(const std::string& path)

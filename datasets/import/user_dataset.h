@@ -5,6 +5,7 @@
 #include "datasets/import/shortcut_detection.h"
 #include "datasets/io/image_files.h"
 
+#include <gossip/data/data_outline.h>
 #include <gossip/data/dataset.h>
 
 #include <memory>
@@ -24,6 +25,9 @@ struct LoadedData {
 
 /// Reads the images or the table at `dataset.path`.
 Result<LoadedData> readUserDataset(const DatasetSpec& spec, const LoadProgress& progress);
+
+/// Tells what readUserDataset() would use.
+Result<DataOutline> outlineUserDataset(const DatasetSpec& spec);
 
 /// Returns true if a file should be read as a user dataset rather than a standard one: a zip archive, a list, a table,
 /// a tar archive of images, or a single image (which is then rejected).

@@ -208,6 +208,11 @@ Section limitationsSection(const LimitationsInput& input)
                   GOSSIP_TEXT("The test pictures come from the same source as those learnt from. Another camera, "
                               "another lamp or another product needs a test of its own."),
                   {}});
+    if (scenario.workers.groups.size() > 1 || scenario.clock == Clock::distributed) {
+        add(GOSSIP_TEXT("Privacy."),
+            {GOSSIP_TEXT("Model parameters can reveal information about the data; there is no differential privacy."),
+             {}});
+    }
     if (input.run != nullptr ? input.run->faultImpacts.empty() : scenario.faults.empty()) {
         add(GOSSIP_TEXT("Faults."),
             {GOSSIP_TEXT("No machine and no line failed here. What happens then needs a run with disturbances."), {}});

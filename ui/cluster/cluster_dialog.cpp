@@ -151,7 +151,8 @@ void ClusterDialog::retranslate()
     };
     setWindowTitle(tr("Several PCs"));
     m_about->setText(tr("Each PC learns from the data that it has. Only models and figures travel, encrypted, and only "
-                        "between PCs that were invited."));
+                        "between PCs that were invited. Model parameters can reveal information about the data; there "
+                        "is no differential privacy."));
     name(m_create, tr("Make a cluster…"),
          tr("Makes a folder with the key of a new cluster. Whoever has that folder can invite PCs and shut them out."));
     name(m_join, tr("Open a member file…"),

@@ -24,8 +24,10 @@ const QHash<QString, const char*> kRunHelpTexts = {
     {QStringLiteral("stop"), QT_TRANSLATE_NOOP("explain", "Ends the run: a last evaluation is made and everything is "
                                                           "written. The results can be seen and exported afterwards.")},
     {QStringLiteral("severalPcs"),
-     QT_TRANSLATE_NOOP("explain", "Makes a cluster of real PCs, and runs the scenario on them. Models travel between "
-                                  "them, encrypted; pictures never do.")},
+     QT_TRANSLATE_NOOP(
+         "explain",
+         "Makes a cluster of real PCs, and runs the scenario on them. Models travel between them, encrypted; pictures "
+         "never do. Model parameters can reveal information about the data; there is no differential privacy.")},
     {QStringLiteral("cancel"),
      QT_TRANSLATE_NOOP("explain", "Stops reading the pictures. No run begins, and nothing is written.")},
     {QStringLiteral("goOn"),
@@ -230,8 +232,8 @@ const QHash<QString, const char*> kViewHelpTexts = {
     {QStringLiteral("reset"), QT_TRANSLATE_NOOP("explain", "Sets this value back to its default. Other values stay.")},
     {QStringLiteral("browse"),
      QT_TRANSLATE_NOOP(
-         "explain",
-         "Chooses where own data are: a folder or an archive. They are only read, and never leave this PC.")},
+         "explain", "Chooses where own data are: a folder or an archive. They are only read, and never leave this PC. "
+                    "A model that you share can reveal information about the data; there is no differential privacy.")},
 };
 
 /// Help texts of the page that imports a user dataset.
@@ -243,10 +245,13 @@ const QHash<QString, const char*> kImportHelpTexts = {
      QT_TRANSLATE_NOOP("explain", "Leads to the form of all settings. It is about the same data, and nothing that was "
                                   "decided here is lost.")},
     {QStringLiteral("importFolder"),
-     QT_TRANSLATE_NOOP("explain", "Chooses a folder with own pictures. They are only read, and never leave this PC.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "Chooses a folder with own pictures. They are only read, and never leave this PC. A model that "
+                       "you share can reveal information about the data; there is no differential privacy.")},
     {QStringLiteral("importFile"),
-     QT_TRANSLATE_NOOP("explain", "Chooses an archive, a list of pictures or a table. It is only read, and never "
-                                  "leaves this PC.")},
+     QT_TRANSLATE_NOOP(
+         "explain", "Chooses an archive, a list of pictures or a table. It is only read, and never leaves this PC. A "
+                    "model that you share can reveal information about the data; there is no differential privacy.")},
     {QStringLiteral("importFindAgain"),
      QT_TRANSLATE_NOOP("explain", "Says where the data are now. Classes, exceptions and the split stay as they were.")},
     {QStringLiteral("importLookAgain"),

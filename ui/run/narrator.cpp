@@ -229,8 +229,8 @@ QString Narrator::describeNormalRun(const gossip::Scenario& scenario, const RunO
             .arg(targetAccuracyText(facts.targetAccuracy, facts.metric), timeText(*facts.targetReachedS));
     }
     if (isRecentEvent(facts.singleSiteLimitPassedS, facts.timeS)) {
-        return tr("The mean model beats the limit of one plant (%1).\nNo picture left its plant; only models "
-                  "travelled.")
+        return tr("The mean model beats the limit of one plant (%1).\nOnly models were sent, though they can reveal "
+                  "some data.")
             .arg(compactPercentText(*facts.singleSiteLimit));
     }
     // The hint is not shown for a user dataset: that user wants a trained model, and the network is only simulated.

@@ -61,10 +61,11 @@ void showAbout(QWidget* parent)
     icon->setPixmap(QIcon(QStringLiteral(":/icons/gossiplab.svg")).pixmap(64, 64));
     auto* name = new QLabel(QStringLiteral("Gossip Lab"));
     name->setFont(uiFont(22, true));
-    auto* text = new QLabel(HelpDialogsTr::tr(
-        "See how many machines train one network by telling each other now and then what they "
-        "know, without a center and without waiting.\n\nNothing leaves this PC: no pictures, no "
-        "models, no usage data. Only in a cluster that you make yourself do models travel, between its PCs."));
+    auto* text = new QLabel(
+        HelpDialogsTr::tr("See how many machines train one network by telling each other now and then what they know, "
+                          "without a center and without waiting.\n\nNothing leaves this PC: no pictures, no models, no "
+                          "usage data. Only in a cluster that you make yourself do models travel, between its PCs. "
+                          "Model parameters can reveal information about the data; there is no differential privacy."));
     text->setWordWrap(true);
     text->setFixedWidth(kTextWidth.rounded());
     // Layouts use heightForWidth() only in windows that can grow.

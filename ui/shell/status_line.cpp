@@ -105,6 +105,8 @@ void StatusLine::refresh()
         label->setFont(uiFont(12));
     }
     m_privacy->setText(tr("Pictures never leave this PC"));
+    m_privacy->setToolTip(
+        tr("A model that you share can reveal information about the data; there is no differential privacy."));
     const bool running = m_history->run()->phase() == RunSession::Phase::running;
     const qint64 elapsed = m_frameRateTimer.elapsed();
     if (elapsed >= kStatusRefreshMs) {

@@ -27,8 +27,8 @@ constexpr std::array<TourStepInfo, 4> kTourSteps = {{
      QT_TRANSLATE_NOOP("gossip::ui::TourBar", "Two plants each have pictures of only half of ten kinds of clothing. "
                                               "Can their machines learn all ten? Press the blue button, or F5.")},
     {"accuracyChart", QT_TRANSLATE_NOOP("gossip::ui::TourBar", "A first look, 2/3: they learn from each other"),
-     QT_TRANSLATE_NOOP("gossip::ui::TourBar", "Each dot on the map is a model on its way; no picture travels. When the "
-                                              "lines are above the limit of one plant, press [Next].")},
+     QT_TRANSLATE_NOOP("gossip::ui::TourBar", "Each dot is a model, not an image, but can reveal data (no differential "
+                                              "privacy). When the lines pass the limit of one plant, press [Next].")},
     {"cut", QT_TRANSLATE_NOOP("gossip::ui::TourBar", "A first look, 3/3: cut the line"),
      QT_TRANSLATE_NOOP("gossip::ui::TourBar", "What if the network between the plants fails? Try it: press the button "
                                               "with the ring around it, below the map.")},

@@ -83,7 +83,8 @@ void StudyIntro::refresh()
     m_explanation->setText(tr("The study trains in three ways, tests them on the same data, and recommends one."));
     const gossip::StudyPage page = gossip::studyPage({});
     const std::array texts = {tr("Every site trains its own model on its own data. Nothing is sent."),
-                              tr("The sites exchange models and learn from each other. The data stay where they are."),
+                              tr("The sites learn together by exchanging models. The data stay, but models can reveal "
+                                 "information about them (no differential privacy)."),
                               tr("All data are uploaded to one computer, which trains one model.")};
     for (std::size_t arm = 0; arm < texts.size(); ++arm) {
         m_armNames[arm]->setFont(uiFont(15, true));

@@ -7,6 +7,7 @@
 #include "cli/common/signals.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
+#include "datasets/catalog/catalog.h"
 
 #include <gossip/distributed/node_agent.h>
 
@@ -37,7 +38,8 @@ int nodeCommand(const NodeArguments& arguments)
                      .resume = arguments.resume,
                      .load = [](const Scenario& scenario) { return loadData(scenario, false); },
                      .notify = [](const LocalizedText& news) { printDiagnostic(news.str(), kExitDone); },
-                     .shouldContinue = notStopped};
+                     .shouldContinue = notStopped,
+                     .outline = datasets::outline};
     if (const Result<void> read = applyNodeConfigFile(options, node); !read) {
         return printDiagnostic(read.error().str(), kExitBadInput);
     }
@@ -71,15 +73,20 @@ void addNodeCommand(CLI::App& app, int& exitCode)
         ->type_name("PATH");
     addNumberOption(node, "--port", arguments->agent.port, {0, 65535},
                     "The TCP port to listen on; 0: any (default: " + port + ")");
-    node.add_option("--out", arguments->folder, "Folder for its run folders (default: runs/node-<name>)")
+    node.add_option("--out", arguments->folder,
+                    "Folder for its run folders and audit.jsonl (default: runs/node-<name>)")
         ->type_name("DIR");
     node.add_flag("--resume", arguments->resume, "Go on with the unfinished run in that folder, from its checkpoint");
     addThreadsOption(node, arguments->threads, "Training threads");
-    node.footer("Needs no root, and one open port: " + port +
-                " (TCP; UDP for beacons).\nCtrl-C leaves the run, which goes on on the other PCs.\nA node.json beside "
-                "the member file may hold data, port, interface, threads and peers; options win.\n\nExamples:\n  "
-                "gossiplab-cli node --join A.member --data pictures\n  gossiplab-cli node --join B.member --peers "
-                "192.168.1.20");
+    node.footer(
+        "Needs no root, and one open port: " + port +
+        " (TCP; UDP for beacons).\nCtrl-C leaves the run, which goes on on the other PCs.\nA node.json beside "
+        "the member file may hold data, port, interface, threads, peers and policy; options win.\n"
+        "The policy limits what other members can make this PC do: controllers, min_batch, min_steps, columns,\n"
+        "label_columns and memory_mb.\nModel parameters are sent, and can reveal information about the data. There is "
+        "no differential privacy.\n\nExamples:\n  "
+        "gossiplab-cli node --join A.member --data pictures\n  gossiplab-cli node --join B.member --peers "
+        "192.168.1.20");
 }
 
 }  // namespace gossip::cli

@@ -2,6 +2,7 @@
 #include <gossip/distributed/node_agent.h>
 
 #include "distributed/node/node_agent_impl.h"
+#include "distributed/node/site_rules.h"
 #include "distributed/session/agreement.h"
 #include "scenario/compound_values.h"
 
@@ -97,6 +98,24 @@ Result<std::vector<std::string>> selectInitialNodes(const NodesSpec& nodes, cons
     return there;
 }
 
+/// How many steps an epoch has depends on the samples of all PCs, so only the controller can tell before the start
+/// whether a run is long enough for each of them.
+Result<void> checkRunLengthForAll(const Scenario& scenario, const NodeAgent::Impl::ProposalReplies& answers)
+{
+    std::uint64_t samples = 0;
+    for (const auto& [name, answer] : answers) {
+        const auto* profile = std::get_if<DatasetProfile>(&answer.second.profileOrProblem);
+        if (profile == nullptr) {
+            return {};  // That PC's refusal is reported instead.
+        }
+        samples += profile->samples;
+    }
+    for (const auto& [name, answer] : answers) {
+        GOSSIP_TRY(checkRunLength(name, answer.second.minSteps, scenario, samples));
+    }
+    return {};
+}
+
 Result<NodeAgent::Impl::ProposalReplies> collectReplies(const NodeAgent::Impl::CommandLogPtr& proposal,
                                                         NodeAgent::Impl& agent, const ContinuePredicate& shouldContinue)
 {
@@ -111,9 +130,10 @@ Result<NodeAgent::Impl::ProposalReplies> collectReplies(const NodeAgent::Impl::C
     agent.propose(proposal);
     const Result<bool> waited = waitUntil(isAnswered, shouldContinue, std::numeric_limits<double>::infinity());
     agent.propose(nullptr);
-    return !waited         ? waited.error()
-           : !initialNodes ? initialNodes.error()
-                           : Result<NodeAgent::Impl::ProposalReplies>(answers);
+    GOSSIP_TRY(waited);
+    GOSSIP_TRY(initialNodes);
+    GOSSIP_TRY(checkRunLengthForAll(proposal->run.scenario, answers));
+    return answers;
 }
 
 Result<RunManifest> completeManifest(RunManifest manifest, const NodeAgent::Impl::ProposalReplies& answers)

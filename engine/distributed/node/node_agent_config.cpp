@@ -11,11 +11,41 @@ namespace gossip {
 
 namespace {
 
+Result<void> readSitePolicy(const scenario::Json& json, SitePolicy& policy)
+{
+    constexpr std::size_t kMaxNames = 4096;
+    constexpr std::size_t kMaxNameLength = 200;
+    Result<void> result = scenario::requireObject(
+        json, "policy", {"controllers", "min_batch", "min_steps", "columns", "label_columns", "memory_mb"});
+    const auto take = [&]<class Value>(const std::string& key, Value& target, const auto& read, auto... bounds) {
+        if (!result || !json.contains(key)) {
+            return;
+        }
+        // An empty list would look like "none" and mean the default.
+        if (json[key] == scenario::Json::array()) {
+            result =
+                error(GOSSIP_TEXT("policy.%1: an empty list is not allowed; leave the key out for the default"), {key});
+        } else if (const auto value = read(json[key], "policy." + key, bounds...); !value) {
+            result = value.error();
+        } else {
+            target = Value(*value);
+        }
+    };
+    take("controllers", policy.controllers, scenario::readNames, kMaxNames, kMaxNameLength);
+    take("min_batch", policy.minBatch, scenario::readInteger, 1, 4096);
+    take("min_steps", policy.minSteps, scenario::readInteger, 0, 1e6);
+    take("columns", policy.columns, scenario::readNames, kMaxNames, kMaxNameLength);
+    take("label_columns", policy.labelColumns, scenario::readNames, kMaxNames, kMaxNameLength);
+    take("memory_mb", policy.memoryMb, scenario::readInteger, 100, 1e8);
+    return result;
+}
+
 Result<void> readNodeConfigKeys(const scenario::Json& json, const std::filesystem::path& folder,
                                 NodeAgentOptions& agent, NodeOptions& node)
 {
     constexpr std::size_t kMaxTextLength = 4096;
-    Result<void> result = scenario::requireObject(json, "", {"data", "port", "interface", "threads", "peers"});
+    Result<void> result =
+        scenario::requireObject(json, "", {"data", "port", "interface", "threads", "peers", "policy"});
     const auto take = [&]<class Value>(const char* key, Value& target, const auto& read, auto... bounds) {
         if (!result || !json.contains(key)) {
             return;
@@ -32,7 +62,7 @@ Result<void> readNodeConfigKeys(const scenario::Json& json, const std::filesyste
     take("threads", node.threads, scenario::readInteger, 0, 1024);
     take("peers", agent.peers, scenario::readNames, kMaxMembers, kMaxTextLength);
     node.dataPath = node.dataPath.empty() ? "" : (folder / node.dataPath).string();
-    return result;
+    return result && json.contains("policy") ? readSitePolicy(json["policy"], node.policy) : result;
 }
 
 }  // namespace

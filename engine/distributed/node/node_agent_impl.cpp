@@ -83,9 +83,19 @@ void NodeAgent::Impl::poll()
     const Lock lock(m_mutex);
     const std::size_t known = std::exchange(m_peers, m_mesh->connectedPeers()).size();
     for (const auto& [from, message] : arrivals) {
-        if (const RejectReason why = m_peers.contains(from.process) ? handleMessage(from, message) : nullptr) {
+        if (!m_peers.contains(from.process)) {
+            continue;
+        }
+        const RejectReason why = handleMessage(from, message);
+        if (why != nullptr) {
             ++m_mesh->refused[why];
         }
+        if (m_mesh->port() != 0) {
+            m_audit.recordMessage(from, message.header, why, m_commandLog.get());
+        }
+    }
+    if (m_mesh->port() != 0) {
+        m_audit.recordMeshState(m_mesh->memberList(), m_mesh->refused);
     }
     if (const LogEntries fresh = m_commandLog ? m_commandLog->entries(m_entriesSent) : LogEntries(); !fresh.empty()) {
         m_entriesSent += fresh.size();
@@ -128,6 +138,7 @@ void NodeAgent::Impl::sendHeartbeats()
     m_rejectingAddresses = m_mesh->rejectingAddresses();
     m_ownHeartbeat.metrics.residentBytes = platform::processUsage().residentBytes;
     m_ownHeartbeat.metrics.refused = m_mesh->refused;
+    m_ownHeartbeat.metrics.refused.insert(m_refusedRuns.begin(), m_refusedRuns.end());
     std::erase_if(m_ownHeartbeat.metrics.refused, [](const auto& each) { return each.second == 0; });
     m_ownHeartbeat.logDigest = m_commandLog ? m_commandLog->digest() : 0;
     if (m_session) {
@@ -390,10 +401,10 @@ std::uint64_t NodeAgent::Impl::nextSerial() const
 }
 
 std::shared_ptr<DistributedSession> NodeAgent::Impl::createSession(const CommandLogPtr& runLog, int host,
-                                                                   bool isController)
+                                                                   bool isController, std::uint64_t privateSteps)
 {
     auto session = std::make_shared<DistributedSession>(
-        m_mesh, runLog, DistributedSession::Role{m_mesh->process(), host, isController});
+        m_mesh, runLog, DistributedSession::Role{m_mesh->process(), host, isController, privateSteps});
     const Lock lock(m_mutex);
     if (const std::shared_ptr<DistributedSession> spare =
             runLog == m_commandLog ? std::exchange(m_session, session) : session) {
@@ -433,6 +444,13 @@ void NodeAgent::Impl::replyToProposal(distributed::ProposalReply reply)
 {
     const Lock lock(m_mutex);
     m_replies[m_self.name] = {m_mesh->process(), std::move(reply)};
+}
+
+void NodeAgent::Impl::countRefusedRun(RejectReason why)
+{
+    const Lock lock(m_mutex);
+    ++m_refusedRuns[why];
+    requestHeartbeat();
 }
 
 void NodeAgent::Impl::setState(PcState state, LocalizedText problem)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "distributed/node/request_audit.h"
 #include "distributed/session/distributed_session.h"
 #include "distributed/transport/encrypted_mesh.h"
 
@@ -35,7 +36,7 @@ public:
     [[nodiscard]] std::uint64_t nextSerial() const;
     /// Creates the session for a run. It receives that run's messages until another session replaces it.
     std::shared_ptr<distributed::DistributedSession> createSession(const CommandLogPtr& runLog, int host,
-                                                                   bool isController);
+                                                                   bool isController, std::uint64_t privateSteps = 0);
 
     [[nodiscard]] distributed::RunManifest withSignature(std::uint64_t run, distributed::RunManifest manifest) const;
     /// For controllers: starts sending \p proposal to its hosts. Null withdraws the proposal.
@@ -46,6 +47,9 @@ public:
     [[nodiscard]] CommandLogPtr pendingProposal() const;
     void replyToProposal(distributed::ProposalReply reply);
     void setState(PcState state, LocalizedText problem = {});
+    /// Counts a proposal or run that this node has refused in PcMetrics::refused.
+    void countRefusedRun(distributed::RejectReason why);
+    [[nodiscard]] distributed::AuditLog& auditLog() { return m_audit.log(); }
 
 private:
     struct ReceivedHeartbeat {
@@ -86,6 +90,7 @@ private:
     const transport::Member m_self;
     const std::string m_cluster;
     const transport::Signer m_signer;
+    distributed::RequestAudit m_audit;  ///< Only nodes use it.
 
     mutable Mutex m_mutex;
     std::vector<transport::Member> m_members GOSSIP_GUARDED_BY(m_mutex);
@@ -95,6 +100,7 @@ private:
     /// By member name: the one process that is accepted as that member's node.
     std::map<std::string, ReceivedHeartbeat> m_nodes GOSSIP_GUARDED_BY(m_mutex);
     distributed::Heartbeat m_ownHeartbeat GOSSIP_GUARDED_BY(m_mutex);
+    std::map<std::string, std::uint64_t> m_refusedRuns GOSSIP_GUARDED_BY(m_mutex);
     double m_lastHeartbeatS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     double m_duplicateWarningUntilS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     double m_announcesUntilS GOSSIP_GUARDED_BY(m_mutex) = 0.0;

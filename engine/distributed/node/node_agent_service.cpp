@@ -5,12 +5,14 @@
 #include "core/files.h"
 #include "core/folder_lock.h"
 #include "distributed/node/node_agent_impl.h"
+#include "distributed/node/site_guard.h"
 
 #include <gossip/core/archive.h>
 #include <gossip/run_store/summary_writer.h>
 
 #include <filesystem>
 #include <set>
+#include <tuple>
 
 namespace gossip {
 
@@ -29,15 +31,27 @@ struct SavedRun {
     void serialize(Archive& archive) { archive(folder, manifest, log); }
 };
 
+/// Identifies the request for which a dataset was checked and loaded. The id of the run is not enough: a hostile
+/// controller could reuse it to train on the site's data under rules that apply to a built-in dataset.
+using DatasetKey = std::tuple<std::uint64_t, std::string, std::string, bool>;
+
+DatasetKey datasetKeyOf(const CommandLog& commandLog)
+{
+    const RunManifest& manifest = commandLog.manifest;
+    return {commandLog.run.id, manifest.issuer, manifest.scenario, manifest.usesUserDataset};
+}
+
 /// The main loop of a node: replies to proposals and takes part in the newest run.
 class NodeService {
 public:
     NodeService(NodeAgent::Impl& agent, const NodeOptions& options)
         : m_agent(agent),
           m_options(options),
-          m_name(agent.status().self)
+          m_name(agent.status().self),
+          m_guard(agent, options, [this] { m_run.reset(); })
     {}
 
+    Result<void> begin() { return m_guard.begin(); }
     /// Loads the unfinished run that this node was last in and makes it the newest run.
     Result<void> restoreUnfinishedRun();
     void poll();
@@ -58,7 +72,8 @@ private:
     NodeAgent::Impl& m_agent;
     const NodeOptions& m_options;
     const std::string m_name;
-    std::uint64_t m_datasetRunId = 0;
+    SiteGuard m_guard;
+    DatasetKey m_datasetKey;
     DatasetPtr m_dataset;
     CommandLogPtr m_restoredLog;
     CommandLogPtr m_commandLog;
@@ -134,21 +149,25 @@ Result<DatasetProfile> NodeService::prepare(const CommandLog& commandLog)
             GOSSIP_TEXT("In this run each PC learns from its own data, and %1 has none. Start its node with --data."),
             {m_name});
     }
-    if (m_datasetRunId != commandLog.run.id) {
+    if (m_datasetKey != datasetKeyOf(commandLog)) {
+        m_datasetKey = {};
+        m_dataset.reset();
+        GOSSIP_TRY(m_guard.checkBeforeLoading(commandLog));
         const Result<DatasetPtr> loaded = m_options.load(localScenario(commandLog));
         if (!loaded) {
             return reportLocally(loaded.error());
         }
         m_dataset = *loaded;
-        m_datasetRunId = commandLog.run.id;
+        m_datasetKey = datasetKeyOf(commandLog);
     }
+    GOSSIP_TRY(m_guard.checkLoaded(commandLog, m_dataset));
     return profileDatasetForRun(commandLog, m_name, commandLog.findHost(m_name).value_or(Placement::kObserver),
                                 m_dataset);
 }
 
 Result<void> NodeService::joinRun(int host)
 {
-    GOSSIP_TRY(prepare(*m_commandLog));
+    GOSSIP_TRY(m_guard.audited(*m_commandLog, prepare(*m_commandLog)));
     const Scenario scenario = localScenario(*m_commandLog);
     const fs::path folder(m_options.folder);
     std::error_code ignored;
@@ -161,7 +180,7 @@ Result<void> NodeService::joinRun(int host)
         }
     }
     const std::string path = (folder / m_runFolder).string();
-    m_session = m_agent.createSession(m_commandLog, host, false);
+    m_session = m_agent.createSession(m_commandLog, host, false, m_guard.privateSteps(*m_commandLog));
     auto run = Run::start(scenario, m_dataset,
                           {.folder = path,
                            .threads = m_options.threads,
@@ -228,10 +247,14 @@ void NodeService::poll()
     if (m_isRunning) {
         pollRun();
     }
+    if (const Result<void> fits = m_isRunning ? m_guard.checkRunning(*m_commandLog) : Result<void>(); !fits) {
+        leave();
+        m_agent.setState(PcState::refused, fits.error().message);
+    }
     const bool isEnding = m_isRunning && m_update.status.state == RunState::stopping;
     if (const CommandLogPtr proposal = m_agent.pendingProposal(); proposal && !isEnding) {
-        const Result<DatasetProfile> facts = prepare(*proposal);
-        m_agent.replyToProposal(facts ? distributed::ProposalReply{*facts}
+        const Result<DatasetProfile> facts = m_guard.audited(*proposal, prepare(*proposal));
+        m_agent.replyToProposal(facts ? distributed::ProposalReply{*facts, m_guard.privateSteps(*proposal)}
                                       : distributed::ProposalReply{facts.error().message});
     }
     notifyChanges();
@@ -274,6 +297,7 @@ Result<void> NodeAgent::serve(const NodeOptions& options)
         failure ? platform::fileError(options.folder, failure) : platform::FolderLock::acquire(options.folder);
     GOSSIP_TRY(lock);
     NodeService node(*m_impl, options);
+    GOSSIP_TRY(node.begin());
     GOSSIP_TRY(options.resume ? node.restoreUnfinishedRun() : Result<void>());
     while (options.shouldContinue()) {
         node.poll();

@@ -49,7 +49,7 @@ static void serialize(Archive& a, DatasetProfile& v) { a(v.classes, v.shape, v.c
     v.scaling.mean, v.scaling.deviation, v.binaryColumns); }
 static void serialize(Archive& a, RunManifest& v) { a(v.serial, v.scenario, v.usesUserDataset, v.data, v.initialNodes,
     v.issuer, v.signature); }
-static void serialize(Archive& a, ProposalReply& v) { a(v.profileOrProblem); }
+static void serialize(Archive& a, ProposalReply& v) { a(v.profileOrProblem, v.minSteps); }
 static void serialize(Archive&, DuplicateNode&) {}
 static void serialize(Archive& a, Heartbeat& v) { a(v.metrics, v.serial, v.logDigest, v.timeS); }
 static void serialize(Archive& a, LogEntry& v) { a(v.id, v.atS, v.command, v.predecessor, v.issuer); }

@@ -64,6 +64,8 @@ struct RunManifest {
 /// A node's answer to a proposed run: the profile of its dataset, or the reason why it cannot take part.
 struct ProposalReply {
     std::variant<DatasetProfile, LocalizedText> profileOrProblem;
+    /// The node's SitePolicy::minSteps, if it applies. The node will check it again when it knows all PCs' samples.
+    std::uint64_t minSteps = 0;
 };
 /// Informs the receiver that another process with the same member file is already running as a node.
 struct DuplicateNode {};

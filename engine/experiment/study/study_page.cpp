@@ -182,8 +182,8 @@ private:
                    return cell;
                });
         addRow({isTable ? GOSSIP_TEXT("Records leave the site") : GOSSIP_TEXT("Images leave the site"), {}},
-               GOSSIP_TEXT("Whether the training data themselves are sent. Models that are sent can still reveal "
-                           "something about the data."),
+               GOSSIP_TEXT("Whether the training data themselves are sent. Model parameters can reveal information "
+                           "about the data; there is no differential privacy."),
                PageUnit::none, [&](const StudyArmResult& arm) {
                    return PageCell{{&arm == centralized ? GOSSIP_TEXT("yes") : GOSSIP_TEXT("no"), {}}};
                });

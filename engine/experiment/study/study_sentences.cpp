@@ -501,8 +501,8 @@ std::vector<LocalizedText> studyLimitations(const Study& study)
         {GOSSIP_TEXT("One model was trained for a fixed number of steps, and at most its learning rate was tuned. "
                      "Another model or longer training may do better with any method."),
          {}},
-        {GOSSIP_TEXT("Gossip sends models instead of data, but that is no guarantee of privacy: a model can reveal "
-                     "something about its training data."),
+        {GOSSIP_TEXT("Gossip sends models instead of data. Model parameters can reveal information about the data; "
+                     "there is no differential privacy."),
          {}}};
     if (study.hasMissRates) {
         sentences.push_back({GOSSIP_TEXT("The exported model's threshold is chosen on validation data, so its rates in "

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <gossip/data/data_outline.h>
 #include <gossip/distributed/members.h>
+#include <gossip/distributed/site_policy.h>
 #include <gossip/run/run.h>
 #include <gossip/run_store/cluster_result.h>
 
@@ -30,7 +32,7 @@ struct PcMetrics {
     std::uint64_t residentBytes = 0;
     std::uint64_t exchangeBytes = 0;  ///< Bytes sent in this run for the protocol's messages and their acknowledgments.
     std::uint64_t measuringBytes = 0;  ///< Bytes sent in this run for status reports and snapshots.
-    /// Connections and messages rejected since the process started, by reason.
+    /// Connections, messages and runs rejected since the process started, by reason.
     std::map<std::string, std::uint64_t> refused;
 };
 /// Formats the rejection counts, for example "not-a-member 3, replayed 1". Returns an empty string if there are none.
@@ -102,10 +104,14 @@ struct NodeOptions {
     std::function<Result<DatasetPtr>(const Scenario&)> load;
     std::function<void(const LocalizedText&)> notify;  ///< Receives status messages for the user of this PC.
     ContinuePredicate shouldContinue;
+    SitePolicy policy = {};
+    /// Tells what `load` would use, so that the policy can refuse before it does. It may fail only if `load` fails too.
+    /// If it is empty, the columns and the memory for loading are not checked.
+    std::function<Result<DataOutline>(const DatasetSpec&)> outline = {};
 };
 
 /// Fills in unset options from the node.json next to the member file, if there is one. Its keys are data (relative to
-/// that file), port, interface, threads and peers. An error names the file and the invalid key.
+/// that file), port, interface, threads, peers and policy. An error names the file and the invalid key.
 Result<void> applyNodeConfigFile(NodeAgentOptions& agent, NodeOptions& node);
 
 /// One process of a cluster member: either a node, or a client that observes and controls runs. It communicates with
@@ -142,7 +148,7 @@ public:
     /// clusterResultFiles(), and the model unless the run keeps models from observers. Needs no local data.
     Result<ClusterResult> fetchResult(const std::string& folder, const ContinuePredicate& shouldContinue);
     /// Runs the main loop of a node: takes part in one run after another until NodeOptions::shouldContinue returns
-    /// false.
+    /// false. Records the requests of other members in audit.jsonl in NodeOptions::folder.
     Result<void> serve(const NodeOptions& options);
 
     class Impl;

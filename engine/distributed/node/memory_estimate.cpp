@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "distributed/node/memory_estimate.h"
+
+#include "core/system_info.h"
+#include "distributed/session/reliable_channel.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/topology/topology.h>
+
+#include <algorithm>
+#include <vector>
+
+namespace gossip::distributed {
+
+namespace {
+
+/// Returns the workers of the PC \p site, and kServerNode if it has the server.
+std::vector<int> nodesOfSite(const Scenario& scenario, const std::string& site)
+{
+    const auto host = std::ranges::find(scenario.nodes.hosts, site, &Groups::value_type::first);
+    return host == scenario.nodes.hosts.end() ? std::vector<int>() : host->second;
+}
+
+double protocolParameter(const Scenario& scenario, const char* key, double otherwise)
+{
+    const auto found = scenario.protocol.parameters.find(key);
+    return found == scenario.protocol.parameters.end() ? otherwise : found->second;
+}
+
+/// Returns the number of peers with which \p node exchanges a model at the same time.
+double simultaneousPeers(const Scenario& scenario, int node)
+{
+    if (node == kServerNode) {
+        return scenario.workers.count;
+    }
+    if (!findProtocol(scenario.protocol.id)->needsFixedLinks) {
+        return std::min(protocolParameter(scenario, "receivers", 1.0), double(scenario.workers.count));
+    }
+    const Result<Topology> topology = Topology::make(scenario.topology, scenario.workers.count, scenario.seed);
+    return topology ? double(std::max(topology->in(node).size(), topology->out(node).size())) : scenario.workers.count;
+}
+
+/// Returns the number of arrays of the model's size that \p node needs.
+double modelCopiesOfNode(const Scenario& scenario, int node)
+{
+    constexpr double kModelAndProtocol = 3.0;  // The model, and up to two arrays of the protocol.
+    constexpr double kPerPeer = 1.5;           // Messages of one round, and some of the next.
+    constexpr double kWithCheckpoint = 3.0;    // A checkpoint is built in memory, in a buffer that grows by doubling.
+    constexpr double kNotSaved = 4.0;          // The gradient, and the snapshots for evaluation and observers.
+    const TrainingSpec& training = scenario.training;
+    const double moments = training.optimizer == Optimizer::adamw ? 2.0 : training.momentum > 0.0 ? 1.0 : 0.0;
+    const double compared =
+        protocolParameter(scenario, "merge", 0.0) == 0.0
+            ? 0.0
+            : std::min(protocolParameter(scenario, "merge_senders", 1.0), 1.0 * scenario.workers.count);
+    return kWithCheckpoint * (kModelAndProtocol + moments + compared + kPerPeer * simultaneousPeers(scenario, node)) +
+           kNotSaved;
+}
+
+}  // namespace
+
+double datasetBytes(const DatasetPtr& dataset)
+{
+    constexpr double kPerSample = 200.0;  // Its name, labels, place in a shard and predictions.
+    if (!dataset) {
+        return 0.0;
+    }
+    double bytes = 0.0;
+    for (const LabeledSamples* part : {&dataset->train, &dataset->validation, &dataset->test}) {
+        bytes += double(part->pixels.capacity() + sizeof(float) * part->values.capacity()) +
+                 kPerSample * double(part->count());
+    }
+    return bytes;
+}
+
+Result<RunSetup> layOutRun(Scenario scenario, const std::string& site, bool usesUserDataset, const DatasetPtr& dataset)
+{
+    NodeShare share{nodesOfSite(scenario, site), usesUserDataset};
+    std::erase(share.workers, kServerNode);
+    scenario.training.precision = Precision::f32;
+    return prepareRun(scenario, dataset, 1, {}, share);
+}
+
+double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const std::string& site, int threads)
+{
+    constexpr double kForResults = 16.0;  // The output and the best model, their evaluation and the ONNX file.
+    constexpr double kPerLink = 3.0;      // A message, its encoded form and its encrypted frames.
+    constexpr double kPerPrediction = 16.0;
+    const double otherPcs = double(scenario.nodes.hosts.size()) - 1.0;
+    const double modelBytes = sizeof(float) * double(layout.work->flatSize());
+    const std::vector<int> nodes = nodesOfSite(scenario, site);
+    double copies = kForResults + kPerLink * (otherPcs + std::min(otherPcs, 1.0 * scenario.nodes.inboxModels));
+    for (const int node : nodes) {
+        copies += modelCopiesOfNode(layout.effective, node);
+    }
+    double bytes = copies * modelBytes + kPerLink * otherPcs * double(ReliableChannel::kWindowBytes);
+    if (layout.net) {
+        // With bf16, a slot also holds converted operands. One more slot is used to time steps and to score models.
+        const double slots = (threads == 0 ? platform::coreCount() : threads) + 1;
+        const bool isF32 = scenario.training.precision == Precision::f32;
+        bytes += slots * (isF32 ? double(layout.net->slotBytes()) : 1.5 * double(layout.net->slotBytes()) + modelBytes);
+        const Dataset& dataset = *layout.data->dataset;
+        const double classes = double(dataset.classNames.size());
+        const double scored = double(dataset.test.count() + dataset.validation.count());
+        bytes += kPerPrediction * classes * (scored + classes) * double(nodes.size() + 1);
+    }
+    return bytes;
+}
+
+}  // namespace gossip::distributed

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "run/run_setup.h"
+
+#include <string>
+
+/// Estimates the memory that a node needs for its part of a distributed run. All sizes are in bytes.
+namespace gossip::distributed {
+
+/// Returns the memory that a loaded dataset and its indices occupy during a run; 0 for null.
+double datasetBytes(const DatasetPtr& dataset);
+
+/// Prepares the part of \p scenario that the PC \p site has, without allocating any model: the network is compiled in
+/// f32, which only lays it out, and no step is timed.
+Result<RunSetup> layOutRun(Scenario scenario, const std::string& site, bool usesUserDataset, const DatasetPtr& dataset);
+
+/// Returns the peak memory of that part, not counting the dataset. It is between 1.3 and 3 times the measured peak.
+/// Messages that a fault holds back are not included, because there is no bound on them.
+/// \param layout  The result of layOutRun() for \p scenario.
+/// \param threads  0 means one per core.
+double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const std::string& site, int threads);
+
+}  // namespace gossip::distributed

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace gossip {
+
+/// What loading a dataset with certain settings would use. It is found out without building the samples.
+struct DataOutline {
+    double loadBytes = 0.0;        ///< A generous estimate of the memory that loading needs at its peak.
+    std::string labelColumn = {};  ///< Empty unless the classes come from a table or an image list.
+    std::vector<std::string> groupingColumns =
+        {};                                      ///< The columns that give the site, the lot or the split of a sample.
+    std::vector<std::string> inputColumns = {};  ///< For tables: the columns that become the inputs of the model.
+};
+
+}  // namespace gossip
