@@ -147,7 +147,7 @@ void RequestAudit::recordMeshState(const transport::MemberList& list,
 {
     const double nowS = transport::steadyS();
     // The list has no sender of interest: any member passes it on, and only the owner's signature makes it count.
-    if (std::exchange(m_listVersion, list.version) != list.version) {
+    if (std::exchange(m_listDigest, list.digest) != list.digest) {
         AuditJson details{{"version", list.version}};
         for (const transport::Member& member : list.members) {
             const bool isActive = !member.isRevokedOrExpired();

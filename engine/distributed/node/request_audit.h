@@ -38,7 +38,7 @@ private:
     AuditLog m_log;
     std::uint64_t m_run = 0;
     std::size_t m_knownCommands = 0;  ///< Of the run m_run.
-    std::uint64_t m_listVersion = 0;
+    std::uint64_t m_listDigest = 0;
     std::map<std::string, std::uint64_t> m_recordedRejections;
 };
 
