@@ -5407,8 +5407,8 @@
         <translation>その役割を持つ全員</translation>
     </message>
     <message>
-        <source>all columns</source>
-        <translation>すべての列</translation>
+        <source>not restricted</source>
+        <translation>制限なし</translation>
     </message>
     <message>
         <source>only the detected one</source>

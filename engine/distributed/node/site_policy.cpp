@@ -22,7 +22,7 @@ LocalizedText describePolicy(const SitePolicy& policy)
     return {GOSSIP_TEXT(
                 "Site policy: controllers %1; min_batch %2; min_steps %3; columns %4; label_columns %5; memory_mb %6"),
             {namesOr(policy.controllers, GOSSIP_TEXT("all with that role")), std::to_string(policy.minBatch),
-             std::to_string(policy.minSteps), namesOr(policy.columns, GOSSIP_TEXT("all columns")),
+             std::to_string(policy.minSteps), namesOr(policy.columns, GOSSIP_TEXT("not restricted")),
              namesOr(policy.labelColumns, GOSSIP_TEXT("only the detected one")), std::to_string(policy.memoryMb)}};
 }
 

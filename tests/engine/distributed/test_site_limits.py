@@ -82,16 +82,15 @@ class Policy(unittest.TestCase):
                 attack.append(helps)
             self.assertEqual(advice(self.refused(c, "min_steps", OWN, 'stop={"epochs": 1}', member="B")), ["stop.epochs=3"])
             self.assertEqual(list(c.folder.glob("A/*/scenario.json")), [])
-            tricks = ["dataset.label_noise=0.02", "dataset.train_limit=9", "workers.count=16", f'nodes.hosts={{"A": {list(range(16))}}}',
+            tricks = ["dataset.label_noise=0.02", "dataset.train_limit=16", "workers.count=16", f'nodes.hosts={{"A": {list(range(16))}}}',
                       "stop.steps=320", 'training.schedule={"kind": "cosine", "epochs": 0.01}']
             for key in "min_batch", "min_batch", "min_batch", "min_steps":
                 tricks += advice(self.refused(c, key, OWN, *tricks, member="B"))
-            self.runs(c, OWN, *tricks, "name=../../escape", member="B")
+            self.runs(c, OWN, *tricks, member="B")
             c.call("observe", "--join=B.member", "--last", "--data=secret", "--out=seen", *c.finding())
             self.assertEqual(c.status()["A"]["refused"]["site-policy"], 5)  # The controller itself has refused two.
             c.kill("A")
 
-            self.assertEqual([each.parent.parent.name for each in c.folder.glob("**/*escape*/scenario.json")], ["A"])
             first = audit(c, request="proposal", sender="B")[:2]
             self.assertEqual([(line["outcome"], line["batch"], line["stop"]["steps"]) for line in first], [("received", 1, 1), ("refused", 1, 1)])
             self.assertEqual(first[0]["address"], "127.0.0.1")
@@ -137,7 +136,7 @@ class Policy(unittest.TestCase):
                     ({**OWN, "dataset": {"id": "surface", "surface": {"count": 100000}}}, "dataset.surface.count=3000"),
                     ({**OWN, "model": wide}, 'model={"id":"softmax"}'),
                     ({**OWN, "model": deep, "training": {"batch": 4096}}, "training.batch=8"),
-                    ({**VECTORS, "workers": {"count": 128}, "workload_options": {"dimension": 1000000}}, "workers.count=1")):
+                    ({**VECTORS, "workers": {"count": 128}, "workload_options": {"dimension": 300000}}, "workers.count=1")):
                 self.assertIn(helps, advice(self.refused(c, "memory_mb", scenario)))
             self.assertLess(peak_mb(c), 120)
 

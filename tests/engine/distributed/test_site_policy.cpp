@@ -137,7 +137,7 @@ private Q_SLOTS:
         for (const char* change :
              {R"({"network": {"matrix": "/etc/hostname"}})", R"({"network": {"trace": "/etc/hostname"}})",
               R"({"workers": {"trace": "/etc/hostname"}})", R"({"dataset": {"import": {"exclude": ["OK/1.png"]}}})",
-              R"({"name": "a\u001b[31mb"})", R"({"workers": {"count": 100000}})"}) {
+              R"({"name": "a\u001bc"})", R"({"name": "../../escape"})", R"({"workers": {"count": 100000}})"}) {
             nlohmann::json scenario = honest;
             scenario.merge_patch(nlohmann::json::parse(change));
             QVERIFY2(!CommandLog::create(1, {1, scenario.dump()}), change);
@@ -188,8 +188,8 @@ private Q_SLOTS:
                                                 "{\"policy\": " + policy + "}");
             return bool(applyNodeConfigFile(agent, node));
         };
-        QVERIFY(with(R"({"controllers": ["B"], "min_batch": 1, "min_steps": 0, "columns": ["x", "y"],
-                         "label_columns": ["z"], "memory_mb": 500})"));
+        QVERIFY(with(R"({"controllers": ["B"], "min_batch": 1, "min_steps": 0, "columns": ["x", "y"], )"
+                     R"("label_columns": ["z"], "memory_mb": 500})"));
         QCOMPARE(describePolicy(node.policy).str(), R"(Site policy: controllers "B"; min_batch 1; min_steps 0; )"
                                                     R"(columns "x", "y"; label_columns "z"; memory_mb 500)");
         for (const char* wrong : {"[]", R"({"min_bach": 8})", R"({"min_batch": 0})", R"({"controllers": []})"}) {
