@@ -15,7 +15,7 @@ double datasetBytes(const DatasetPtr& dataset);
 /// f32, which only lays it out, and no step is timed.
 Result<RunSetup> layOutRun(Scenario scenario, const std::string& site, bool usesUserDataset, const DatasetPtr& dataset);
 
-/// Returns the peak memory of that part, not counting the dataset. It is between 1.3 and 3 times the measured peak.
+/// Returns the peak memory of that part, not counting the dataset. Measured peaks were 30 to 70 % of it.
 /// Messages that a fault holds back are not included, because there is no bound on them.
 /// \param layout  The result of layOutRun() for \p scenario.
 /// \param threads  0 means one per core.

@@ -132,7 +132,9 @@ void NodeAgent::Impl::sendHeartbeats()
     m_rejectingAddresses = m_mesh->rejectingAddresses();
     m_ownHeartbeat.metrics.residentBytes = platform::processUsage().residentBytes;
     m_ownHeartbeat.metrics.refused = m_mesh->refused;
-    m_ownHeartbeat.metrics.refused.insert(m_refusedRuns.begin(), m_refusedRuns.end());
+    for (const auto& [why, count] : m_refusedRuns) {
+        m_ownHeartbeat.metrics.refused[why] += count;
+    }
     std::erase_if(m_ownHeartbeat.metrics.refused, [](const auto& each) { return each.second == 0; });
     m_ownHeartbeat.logDigest = m_commandLog ? m_commandLog->digest() : 0;
     m_ownHeartbeat.isStopped = m_commandLog && m_commandLog->isStopped();
