@@ -141,20 +141,15 @@ gossip_add_cluster_test(test_many_outages test_outages.py ManyOutages)
 gossip_add_cluster_test(test_cluster_results test_results.py)
 gossip_add_cluster_test(test_cluster_nat test_nat.py)
 gossip_add_cluster_test(test_cluster_networks test_networks.py)
-set_property(TEST test_transport_limits PROPERTY RUN_SERIAL ON)
+gossip_add_cluster_test(test_cluster_own_data test_own_data.py)
+gossip_add_cluster_test(test_cluster_site_limits test_site_limits.py)
+gossip_add_cluster_test(test_cluster_members test_members.py)
 target_link_libraries(test_transport_limits PRIVATE gossip::zeromq)
-gossip_add_test(test_cluster_own_data cluster ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/engine/distributed/test_own_data.py)
-set_property(TEST test_cluster_own_data APPEND PROPERTY ENVIRONMENT GOSSIP_CLI=$<TARGET_FILE:gossiplab-cli>)
-set_property(TEST test_cluster_own_data PROPERTY RUN_SERIAL ON)
-
-gossip_add_test(test_cluster_members cluster ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/engine/distributed/test_members.py)
-set_property(TEST test_cluster_members APPEND PROPERTY ENVIRONMENT GOSSIP_CLI=$<TARGET_FILE:gossiplab-cli>)
-set_property(TEST test_cluster_members test_membership PROPERTY RUN_SERIAL ON)
 
 gossip_add_test(test_many_sweep_kills stress test_cli_sweep killedAgainAndAgainItEndsAsIfNeverKilled)
 set_property(TEST test_many_sweep_kills APPEND PROPERTY ENVIRONMENT GOSSIP_KILLS=20)
-set_tests_properties(test_cluster_long test_many_outages test_many_sweep_kills test_fault_schedules test_live_commands test_many_images
-    PROPERTIES LABELS stress TIMEOUT 3600)
+set_tests_properties(test_cluster_long test_many_outages test_many_sweep_kills test_fault_schedules test_live_commands
+    test_many_images PROPERTIES LABELS stress TIMEOUT 3600)
 
 # --- Scheduling ---
 
@@ -162,7 +157,8 @@ set_tests_properties(test_cluster_long test_many_outages test_many_sweep_kills t
 set(command_tests
     test_bench test_cli test_cli_cost test_cli_data test_cli_export test_cli_predict test_cli_process test_cli_race
     test_cli_reports test_cli_resume test_cli_study test_cli_sweep test_exported_script test_onnx_runtime)
-set_property(TEST ${command_tests} test_many_sweep_kills test_node_agent PROPERTY RUN_SERIAL ON)
+set_property(TEST ${command_tests} test_many_sweep_kills test_node_agent test_site_policy test_transport_limits
+    PROPERTY RUN_SERIAL ON)
 # The longest start first.
 set_property(TEST test_lesson_answers test_live_protocols test_protocol_invariants test_race_runs test_simulated_clock
     PROPERTY COST 100)
@@ -172,7 +168,7 @@ set(threaded_tests ${command_tests}
     test_allreduce_pooled test_classroom test_diagnostics_sampler test_failure test_image_store test_live_schedule
     test_file_formats test_model_file test_net test_node_agent test_platform test_run test_run_reader test_user_import
     test_live_protocols test_membership test_pairs test_race_runs test_resumed_runs test_robust_aggregation test_runs_under_faults
-    test_simulated_clock test_sweep_runs test_failed_training test_relay test_transport_limits)
+    test_simulated_clock test_sweep_runs test_failed_training test_relay test_transport_limits test_site_policy)
 
 if(GOSSIP_GUI)
     list(APPEND threaded_tests test_background_job test_workspace test_recorder test_import_page test_study_screen)

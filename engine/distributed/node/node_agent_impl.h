@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "distributed/node/request_audit.h"
 #include "distributed/node/result_exchange.h"
 #include "distributed/session/distributed_session.h"
 #include "distributed/transport/encrypted_mesh.h"
@@ -57,7 +58,7 @@ public:
 
     /// Creates the session for a run. It receives that run's messages until another session replaces it.
     std::shared_ptr<distributed::DistributedSession> createSession(const CommandLogPtr& runLog, int host,
-                                                                   bool isController);
+                                                                   bool isController, std::uint64_t privateSteps = 0);
 
     [[nodiscard]] distributed::RunManifest withSignature(std::uint64_t run, distributed::RunManifest manifest) const;
     /// For controllers: starts sending \p proposal to its hosts. Null withdraws the proposal.
@@ -68,6 +69,9 @@ public:
     [[nodiscard]] CommandLogPtr pendingProposal() const;
     void replyToProposal(distributed::ProposalReply reply);
     void setState(PcState state, LocalizedText problem = {});
+    /// Counts a proposal or run that this node has refused in PcMetrics::refused.
+    void countRefusedRun(distributed::RejectReason why);
+    [[nodiscard]] distributed::AuditLog& auditLog() { return m_audit.log(); }
 
 private:
     struct ReceivedHeartbeat {
@@ -117,6 +121,7 @@ private:
     const distributed::Issuer m_issuer;
     const double m_openedS = transport::steadyS();
     distributed::ResultExchange m_results;
+    distributed::RequestAudit m_audit;  ///< Only nodes use it.
 
     mutable Mutex m_mutex;
     std::vector<transport::Member> m_members GOSSIP_GUARDED_BY(m_mutex);
@@ -133,6 +138,7 @@ private:
     /// By member name: the node processes that have sent messages to m_session.
     std::map<std::string, std::set<transport::ProcessId>> m_sessionProcesses GOSSIP_GUARDED_BY(m_mutex);
     distributed::Heartbeat m_ownHeartbeat GOSSIP_GUARDED_BY(m_mutex);
+    std::map<std::string, std::uint64_t> m_refusedRuns GOSSIP_GUARDED_BY(m_mutex);
     double m_lastHeartbeatS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     double m_duplicateWarningUntilS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     double m_announcesUntilS GOSSIP_GUARDED_BY(m_mutex) = 0.0;

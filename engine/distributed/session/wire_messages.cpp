@@ -52,7 +52,7 @@ static void serialize(Archive& a, DatasetProfile& v) { a(v.classes, v.shape, v.p
     v.scaling.mean, v.scaling.deviation, v.columns, v.levels); }
 static void serialize(Archive& a, RunManifest& v) { a(v.serial, v.scenario, v.usesUserDataset, v.data, v.initialNodes,
     v.earlierRuns, v.issuer, v.signature); }
-static void serialize(Archive& a, ProposalReply& v) { a(v.profileOrProblem); }
+static void serialize(Archive& a, ProposalReply& v) { a(v.profileOrProblem, v.minSteps); }
 static void serialize(Archive&, DuplicateNode&) {}
 static void serialize(Archive& a, Heartbeat& v) { a(v.metrics, v.serial, v.logDigest, v.timeS, v.isStopped,
     v.listDigest); }

@@ -271,7 +271,7 @@ Connection& EncryptedMesh::connectionFor(Socket& socket, const std::vector<Frame
     connection.key = key;
     connection.host = canonicalIp(frames.back().property("Peer-Address"));
     connection.isAccepted = true;
-    connection.sendBudget = m_sendBudgets[key];
+    connection.sendBudget = memberList().findMember(key) ? m_sendBudgets[key] : SendBudget();
     sendKeepAlive(connection);
     // The descriptor of a closed connection may have been reused.
     connection.descriptor = connection.isBroken ? -1 : frames.back().descriptor();

@@ -7,9 +7,9 @@
 #include "distributed/transport/handshake_failures.h"
 #include "distributed/transport/listening_port.h"
 #include "distributed/transport/member_list.h"
-#include "distributed/transport/relay.h"
 #include "distributed/transport/member_list_keeper.h"
 #include "distributed/transport/newcomers.h"
+#include "distributed/transport/relay.h"
 
 #include <gossip/core/mutex.h>
 

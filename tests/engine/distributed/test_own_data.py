@@ -134,5 +134,4 @@ class OwnData(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    lan.enter_own_network()
-    unittest.main(verbosity=2, warnings="ignore")
+    lan.main()
