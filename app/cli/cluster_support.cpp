@@ -6,9 +6,13 @@
 #include "cli/common/terminal_format.h"
 
 #include <gossip/core/format.h>
+#include <gossip/run_store/cluster_result_text.h>
 
+#include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <vector>
 
 namespace gossip::cli {
 
@@ -33,13 +37,17 @@ int withConnectedAgent(const NodeAgentOptions& options, const std::function<Resu
 
 std::string pcTable(const ClusterStatus& status)
 {
-    std::string text =
-        "PC               State             Address          Workers     Memory  Exchanges  Measuring  Refused\n";
+    int addressWidth = 16;  // Enough for IPv4.
+    for (const PcStatus& pc : status.pcs) {
+        addressWidth = std::max(addressWidth, int(pcAddressLabel(pc).str().size()) + 1);
+    }
+    std::string text = "PC               State             " + padded("Address", addressWidth) +
+                       " Workers     Memory  Exchanges  Measuring  Refused\n";
     std::string problems;
     for (const PcStatus& pc : status.pcs) {
         const PcMetrics& metrics = pc.metrics;
-        text += padded(pc.name, 16) + " " + padded(pcStateLabel(metrics.state).str(), 18) + padded(pc.host, 16) +
-                padded(formatCount(pc.workers.size()), 8, true);
+        text += padded(pc.name, 16) + " " + padded(pcStateLabel(metrics.state).str(), 18) +
+                padded(pcAddressLabel(pc).str(), addressWidth) + padded(formatCount(pc.workers.size()), 8, true);
         for (const std::uint64_t amount : {metrics.residentBytes, metrics.exchangeBytes, metrics.measuringBytes}) {
             text += padded(pc.heardAgoS ? formatBytes(double(amount)) : "-", 11, true);
         }
@@ -50,6 +58,32 @@ std::string pcTable(const ClusterStatus& status)
         problems += problem.str() + "\n";
     }
     return text + problems;
+}
+
+std::string siteTable(const ClusterResult& result)
+{
+    const ClusterResultText description = describeClusterResult(result);
+    std::vector<std::vector<LocalizedText>> rows{description.header};
+    rows.insert(rows.end(), description.rows.begin(), description.rows.end());
+    std::vector<std::string> lines(rows.size());
+    for (std::size_t column = 0; column < description.header.size(); ++column) {
+        int width = 0;
+        for (const std::vector<LocalizedText>& row : rows) {
+            width = std::max(width, displayWidth(row[column].str()));
+        }
+        for (std::size_t i = 0; i < rows.size(); ++i) {
+            lines[i] += (column > 0 ? "  " : "") + padded(rows[i][column].str(), width, column > 0);
+        }
+    }
+    std::string text = description.warning ? wrapWithPrefix("Warning: ", description.warning->str()) + "\n" : "";
+    text += description.title.str() + "\n";
+    for (const std::string& line : lines) {
+        text += line + "\n";
+    }
+    for (const LocalizedText& note : description.notes) {
+        text += wrapWithPrefix("", note.str());
+    }
+    return text;
 }
 
 }  // namespace gossip::cli

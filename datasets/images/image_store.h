@@ -28,7 +28,12 @@ struct DecodedImages {
     std::vector<std::uint8_t> pixels;     ///< files × C × H × W, planar; zeros for rejected files.
     std::string preprocessing;            ///< See Dataset::preprocessing.
     LocalizedText cacheWarning = {};      ///< Why the result could not be cached; empty if there is nothing to report.
+    bool has16BitImages = false;
 };
+
+/// Returns a generous estimate of the peak memory, in bytes, of decodeImages() and of a copy of the share \p copied of
+/// the samples. It decodes a few files.
+Result<double> estimateDecodingBytes(const ImageFiles& files, const ImportSpec& options, double copied);
 
 /// Decodes all images in parallel with bounded memory, or loads them from the cache if the same files were imported
 /// with the same settings before. Size, color mode and value range that \p options leaves on automatic are derived from

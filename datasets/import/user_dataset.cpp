@@ -4,6 +4,7 @@
 #include "datasets/images/image_source.h"
 #include "datasets/images/image_store.h"
 #include "datasets/import/dataset_builder.h"
+#include "datasets/import/source_outline.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/tar_reader.h"
 #include "datasets/tables/table_reader.h"
@@ -13,6 +14,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <set>
 #include <unordered_set>
@@ -20,6 +22,18 @@
 
 namespace gossip::datasets {
 namespace {
+
+/// Returns the name of the column that holds the classes, or an empty string if there is none.
+std::string labelColumnName(const std::vector<ColumnReport>& columns)
+{
+    // A list's column that was chosen for both the files and the classes is reported as that of the files.
+    for (const ColumnReport::Role role : {ColumnReport::Role::label, ColumnReport::Role::file}) {
+        if (const auto found = std::ranges::find(columns, role, &ColumnReport::role); found != columns.end()) {
+            return found->name;
+        }
+    }
+    return {};
+}
 
 std::vector<SizeReport> countImageSizes(const std::vector<ImageMetadata>& metadata)
 {
@@ -116,10 +130,13 @@ Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec,
     LoadedData loaded;
     std::vector<SizeReport> sizes = countImageSizes(decoded->metadata);
     SourceSamples input = collectImageSamples(source, *decoded, loaded.traits);
+    const bool has16BitImages = decoded->has16BitImages;
     *decoded = {};
     Result<BuiltDataset> built = buildDataset(std::move(input), spec);
     GOSSIP_TRY(built);
     loaded.data = std::move(built->data);
+    loaded.data.has16BitImages = has16BitImages;
+    loaded.data.labelColumn = labelColumnName(source.columns);
     loaded.report = std::move(built->report);
     loaded.files = std::move(source.files);
     loaded.report.kind = source.kind;
@@ -152,7 +169,8 @@ Result<LoadedData> loadTableDataset(const CsvTable& table, const DatasetSpec& sp
     input.foundClasses = std::move(found->foundClasses);
     Result<BuiltDataset> built = buildDataset(std::move(input), spec);
     GOSSIP_TRY(built);
-    encodeTableFeatures(built->data, table, found->columns, built->report.samples);
+    GOSSIP_TRY(encodeTableFeatures(built->data, table, found->columns, built->report.samples, spec.import));
+    built->data.labelColumn = labelColumnName(found->columns);
     LoadedData loaded{std::move(built->data), std::move(built->report), {}};
     loaded.report.kind = SourceKind::table;
     loaded.report.columns = std::move(found->columns);
@@ -195,9 +213,11 @@ Result<CsvTable> readContainedTable(const DatasetSpec& spec, const Error& otherw
     return bytes ? readCsv(*bytes, tables.front(), spec.import.text) : bytes.error();
 }
 
-}  // namespace
-
-Result<LoadedData> readUserDataset(const DatasetSpec& spec, const LoadProgress& progress)
+/// Finds out whether `dataset.path` holds images or a table, and passes them to \p useImages or \p useTable.
+template <class T>
+Result<T> withUserSource(const DatasetSpec& spec, const LoadProgress& progress,
+                         const std::function<Result<T>(ImageSource)>& useImages,
+                         Result<T> (*useTable)(const CsvTable&, const DatasetSpec&))
 {
     std::error_code unreadable;
     const std::string name = std::filesystem::path(spec.path).filename().string();
@@ -212,15 +232,30 @@ Result<LoadedData> readUserDataset(const DatasetSpec& spec, const LoadProgress& 
         GOSSIP_TRY(isList);
         if (!*isList) {
             const Result<CsvTable> table = readTable(spec.path, spec.import.text, progress);
-            return table ? loadTableDataset(*table, spec) : table.error();
+            return table ? useTable(*table, spec) : table.error();
         }
     }
     Result<ImageSource> images = openImageSource(spec, progress);
     if (images) {
-        return loadImageDataset(std::move(*images), spec, progress);
+        return useImages(std::move(*images));
     }
     const Result<CsvTable> table = isText ? images.error() : readContainedTable(spec, images.error(), progress);
-    return table ? loadTableDataset(*table, spec) : table.error();
+    return table ? useTable(*table, spec) : table.error();
+}
+
+}  // namespace
+
+Result<LoadedData> readUserDataset(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    return withUserSource<LoadedData>(
+        spec, progress, [&](ImageSource images) { return loadImageDataset(std::move(images), spec, progress); },
+        loadTableDataset);
+}
+
+Result<DataOutline> outlineUserDataset(const DatasetSpec& spec)
+{
+    return withUserSource<DataOutline>(
+        spec, {}, [&](const ImageSource& images) { return outlineImages(images, spec); }, outlineTable);
 }
 
 bool isUserDatasetFile(const std::string& path)

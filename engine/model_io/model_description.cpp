@@ -44,7 +44,9 @@ Description describeImagePreprocessing(const nlohmann::json& stored, const Image
 Description describeColumn(const nlohmann::json& stored)
 {
     Description column{{"name", stored.at("name").get<std::string>()},
-                       {"position", std::lround(stored.at("place").get<double>())}};
+                       {"position", stored.contains("place")
+                                        ? Description(std::lround(stored.at("place").get<double>()))
+                                        : Description()}};
     const auto fill = stored.at("usual").get<double>();
     if (stored.contains("categories")) {
         column["categories"] = stored.at("categories").get<std::vector<std::string>>();
@@ -108,7 +110,7 @@ Description describeInput(const TrainedModel& model)
 std::string describeModel(const TrainedModel& model, std::string_view onnx)
 {
     const std::optional<int> good = findGoodClass(model.classNames, model.inspection.goodClass);
-    const Description description{
+    Description description{
         {"format", kModelDescriptionFormat},
         {"schema_version", 1},
         {"model_checksum", std::string(onnx.substr(onnx.size() - kChecksumDigits))},
@@ -122,6 +124,9 @@ std::string describeModel(const TrainedModel& model, std::string_view onnx)
         {"outputs", Description::array({kProbabilitiesOutputName, kLogitsOutputName})},
         {"preprocessing", describePreprocessing(model)},
         {kProvenanceName, model.provenance}};
+    if (!model.missingSites.empty()) {
+        description["missing_sites"] = model.missingSites;
+    }
     // Class names come from file names, so invalid UTF-8 is replaced instead of rejected.
     return description.dump(2, ' ', false, Description::error_handler_t::replace) + '\n';
 }

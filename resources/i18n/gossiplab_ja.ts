@@ -3323,6 +3323,114 @@
         <translation>実験の報告書</translation>
     </message>
     <message>
+        <source>Site</source>
+        <translation>拠点</translation>
+    </message>
+    <message>
+        <source>Test samples</source>
+        <translation>テストデータ数</translation>
+    </message>
+    <message>
+        <source>All sites</source>
+        <translation>全拠点</translation>
+    </message>
+    <message>
+        <source>Sites that tested</source>
+        <translation>テストした拠点の合計</translation>
+    </message>
+    <message>
+        <source>%1 (not included)</source>
+        <translation>%1（平均化に不参加）</translation>
+    </message>
+    <message>
+        <source>No site tested these classes: %1.</source>
+        <translation>どの拠点でもテストされていないクラス：%1。</translation>
+    </message>
+    <message>
+        <source>Classes that were not tested at &quot;%1&quot;: %2.</source>
+        <translation>「%1」でテストされていないクラス：%2。</translation>
+    </message>
+    <message>
+        <source>There is no test result from %1, so the accuracy there is unknown.</source>
+        <translation>%1 のテスト結果がないため、その拠点での正解率は不明です。</translation>
+    </message>
+    <message>
+        <source>Partial model: its final averaging did not include %1.</source>
+        <translation>部分モデルです。最終平均化に %1 が含まれていません。</translation>
+    </message>
+    <message>
+        <source>Partial model: its final averaging did not include %1, and it is untested there. Before you use it there, train again with all PCs connected.</source>
+        <translation>部分モデルです。最終平均化に %1 が含まれておらず、その拠点ではテストされていません。その拠点で使う前に、すべてのPCを接続して学習し直してください。</translation>
+    </message>
+    <message>
+        <source>Each site&apos;s own model</source>
+        <translation>各拠点のモデル</translation>
+    </message>
+    <message>
+        <source>This protocol does not communicate, so there is no common model. Each site tested its own model.</source>
+        <translation>この学習方式は通信しないため、共同モデルはありません。各拠点がそれぞれのモデルをテストしました。</translation>
+    </message>
+    <message>
+        <source>The common model at each site</source>
+        <translation>共同モデルの拠点別の成績</translation>
+    </message>
+    <message>
+        <source>Each site used its own test data and sent only counts.</source>
+        <translation>各拠点が自拠点のテストデータで評価し、件数だけを送りました。</translation>
+    </message>
+    <message>
+        <source>All sites used the same built-in test set, so the rows are not added up.</source>
+        <translation>すべての拠点が同じ内蔵のテストデータを使ったため、合計は示しません。</translation>
+    </message>
+    <message>
+        <source>The common model has the default threshold, because a threshold tuned at one site would not suit the others.</source>
+        <translation>1つの拠点で調整した値はほかの拠点に合わないため、共同モデルの判定しきい値は既定値です。</translation>
+    </message>
+    <message>
+        <source>The test results below were measured only on this PC&apos;s test data. Other sites may get different results.</source>
+        <translation>以下の成績は、このPCのテストデータだけで測ったものです。ほかの拠点では異なる場合があります。</translation>
+    </message>
+    <message>
+        <source>This PC&apos;s own model is in %1. It is not a common model of all sites.</source>
+        <translation>このPCのモデルを %1 に保存しました。全拠点の共同モデルではありません。</translation>
+    </message>
+    <message>
+        <source>The partial model is in %1, and the results per site are in sites.csv beside it.</source>
+        <translation>部分モデルを %1 に保存しました。拠点別の成績は、同じフォルダーの sites.csv にあります。</translation>
+    </message>
+    <message>
+        <source>The common model is in %1, and the results per site are in sites.csv beside it.</source>
+        <translation>共同モデルを %1 に保存しました。拠点別の成績は、同じフォルダーの sites.csv にあります。</translation>
+    </message>
+    <message>
+        <source>%1 is damaged or from another version of Gossip Lab: &quot;%2&quot; is missing or invalid.</source>
+        <translation>%1 は壊れているか、別のバージョンの Gossip Lab のものです。「%2」がないか、値が正しくありません。</translation>
+    </message>
+    <message>
+        <source>%1 is damaged, so the results per site are unknown, and the model may be partial.</source>
+        <translation>%1 が壊れているため、拠点別の成績は不明です。モデルは部分モデルの可能性があります。</translation>
+    </message>
+    <message>
+        <source>Each site tested its own model (%1 sites): the %2 is %3 overall and lowest at &quot;%4&quot;, with %5.</source>
+        <translation>各拠点がそれぞれのモデルをテストしました（%1 拠点）。%2は全体で%3、最も低い「%4」で%5です。</translation>
+    </message>
+    <message>
+        <source>On the sites&apos; own test data (%1 sites), the %2 is %3 overall and lowest at &quot;%4&quot;, with %5.</source>
+        <translation>各拠点のテストデータ（%1 拠点）での%2は全体で%3、最も低い「%4」で%5です。</translation>
+    </message>
+    <message>
+        <source>on the test data of %1 sites</source>
+        <translation>%1 拠点のテストデータで測定</translation>
+    </message>
+    <message>
+        <source>Lowest site</source>
+        <translation>最も低い拠点</translation>
+    </message>
+    <message>
+        <source>on this PC&apos;s test data only</source>
+        <translation>このPCのテストデータのみで測定</translation>
+    </message>
+    <message>
         <source>%1 · %2 machines · %3 · seed %4</source>
         <translation>%1 · 計算機%2台 · %3 · 乱数の種 %4</translation>
     </message>
@@ -3921,6 +4029,14 @@
     <message>
         <source>Your data.</source>
         <translation>自社のデータでの成績。</translation>
+    </message>
+    <message>
+        <source>Privacy.</source>
+        <translation>機密保持。</translation>
+    </message>
+    <message>
+        <source>Model parameters can reveal information about the data; there is no differential privacy.</source>
+        <translation>モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
     <message>
         <source>The pictures were generated by the program. Real ones are harder.</source>
@@ -5239,16 +5355,16 @@
         <translation>届いた値を、これより遠いとは見なしません。距離を指定してください。この方式では、0 は制限なしです。</translation>
     </message>
     <message>
-        <source>Other sizes: the samples of %1 are %2, those of %3 are %4. For pictures set dataset.import.size and dataset.import.colour.</source>
-        <translation>大きさが違います。%1 のデータは %2、%3 は %4 です。画像なら dataset.import.size と dataset.import.colour を指定してください。</translation>
+        <source>Other sizes: the samples of %1 are %2, those of %3 are %4.</source>
+        <translation>大きさが違います。%1 のデータは %2、%3 は %4 です。</translation>
     </message>
     <message>
         <source>Other data: the shipped set has %2 training samples on %1, and %4 on %3.</source>
         <translation>データが違います。付属データの学習用の件数が、%1 では %2、%3 では %4 です。</translation>
     </message>
     <message>
-        <source>The processors of %1 and %2 lay the model out differently, and this protocol or int8 sends it in parts. Take one that sends whole models, such as gosgd, or start all nodes with ONEDNN_MAX_CPU_ISA=AVX2.</source>
-        <translation>%1 と %2 のCPUではモデルの並べ方が違い、この学習方式や int8 はモデルを分けて送ります。gosgd のようにモデル全体を送る方式にするか、すべての node を ONEDNN_MAX_CPU_ISA=AVX2 を付けて起動してください。</translation>
+        <source>The processors of %1 and %2 lay the model out differently, and this protocol or int8 sends it in parts. Start all nodes with ONEDNN_MAX_CPU_ISA=AVX2, or send whole models by adding:%3</source>
+        <translation>%1 と %2 のCPUではモデルの並べ方が違い、この学習方式や int8 はモデルを分けて送ります。すべての node を ONEDNN_MAX_CPU_ISA=AVX2 を付けて起動するか、次の指定を加えてモデル全体を送ってください：%3</translation>
     </message>
     <message>
         <source>This is no run for several PCs.</source>
@@ -5269,6 +5385,10 @@
     <message>
         <source>taking part</source>
         <translation>参加中</translation>
+    </message>
+    <message>
+        <source>via %1</source>
+        <translation>%1 経由</translation>
     </message>
     <message>
         <source>done, and ready</source>
@@ -5347,8 +5467,8 @@
         <translation>時間内に確認の返事がないPCがあります。指示はPCどうしでも伝わります。各PCの状態を確かめてください。</translation>
     </message>
     <message>
-        <source>%1 was invited without the role %2. Use another member file.</source>
-        <translation>%1 の招待には %2 の権限がありません。ほかの招待ファイルを使ってください。</translation>
+        <source>%1 was invited without the role %2. Use the owner&apos;s member file, or ask the owner for a new invitation with --roles.</source>
+        <translation>%1 の招待には %2 の権限がありません。管理者の招待ファイルを使うか、--roles を付けて招待し直してもらってください。</translation>
     </message>
     <message>
         <source>No run is going on on these PCs.</source>
@@ -5363,12 +5483,12 @@
         <translation>%1 が見つかりません。そのPCで node を起動するか、nodes.hosts を変えるか、nodes.min_peers で途中参加を認めてください。</translation>
     </message>
     <message>
-        <source>%1 is not let in at %2: it was revoked, or its time is over. Ask the owner for a new invitation.</source>
-        <translation>%1 は %2 に接続を断られました。招待が取り消されたか、期限が切れています。管理者に招待し直してもらってください。</translation>
+        <source>%1 is not let in at %2: it was revoked, has expired, or was invited from an old backup. Ask the owner to run gossiplab-cli control status, and if that does not help, for a new invitation.</source>
+        <translation>%1 は %2 に接続を断られました。招待が取り消されたか、期限が切れたか、古いバックアップから招待されています。管理者に gossiplab-cli control status を実行してもらい、それでも直らなければ招待し直してもらってください。</translation>
     </message>
     <message>
-        <source>What answers at %1 is no member of %2: it was shut out, or is of another cluster. Check the address and the member file.</source>
-        <translation>%1 で応答しているPCは %2 のメンバーではありません。招待を取り消されたPCか、別のPCグループのPCです。アドレスと招待ファイルを確かめてください。</translation>
+        <source>What answers at %1 is no member of %2: it was shut out, is of another cluster, or was invited after this PC. Check the address and the member file. If it was invited later, copy its members.json into the folder of this member file.</source>
+        <translation>%1 で応答しているPCは %2 のメンバーではありません。招待を取り消されたPC、別のPCグループのPC、またはこのPCより後に招待されたPCです。アドレスと招待ファイルを確かめてください。後から招待されたPCの場合は、そのPCの members.json を、この招待ファイルのあるフォルダーにコピーしてください。</translation>
     </message>
     <message>
         <source>Two nodes use the member file of %1, and only the first counts. Each PC needs an invitation of its own.</source>
@@ -5391,6 +5511,82 @@
         <translation>%1 はまだ別の実験の途中です。先にその実験を終えてください。</translation>
     </message>
     <message>
+        <source>Site policy: controllers %1; min_batch %2; min_steps %3; columns %4; label_columns %5; memory_mb %6</source>
+        <translation>拠点ポリシー：controllers %1、min_batch %2、min_steps %3、columns %4、label_columns %5、memory_mb %6</translation>
+    </message>
+    <message>
+        <source>all with that role</source>
+        <translation>その役割を持つ全員</translation>
+    </message>
+    <message>
+        <source>not restricted</source>
+        <translation>制限なし</translation>
+    </message>
+    <message>
+        <source>only the detected one</source>
+        <translation>自動検出した列のみ</translation>
+    </message>
+    <message>
+        <source>policy.%1: an empty list is not allowed; leave the key out for the default</source>
+        <translation>policy.%1：空のリストは指定できません。既定値を使う場合は、このキーを省いてください</translation>
+    </message>
+    <message>
+        <source>%1 takes part only in runs that are started by %2 (policy.controllers in its node.json).</source>
+        <translation>%1 は、%2 が開始した実験にだけ参加します（そのPCの node.json の policy.controllers）。</translation>
+    </message>
+    <message>
+        <source>%1 requires batches of at least %2 samples (policy.min_batch). Use %3.</source>
+        <translation>%1 では、バッチサイズを %2 以上にする必要があります（policy.min_batch）。%3 を指定してください。</translation>
+    </message>
+    <message>
+        <source>%1 allows no label noise on its data, because that can single out a sample (policy.min_batch is %2). Use %3.</source>
+        <translation>%1 は、個々のデータの特定につながるため、ラベルノイズを許可していません（policy.min_batch は %2）。%3 を指定してください。</translation>
+    </message>
+    <message>
+        <source>%1 requires at least %2 steps of each worker (policy.min_steps), and this run would end earlier. Use %3.</source>
+        <translation>%1 では各ワーカーに %2 ステップ以上の学習が必要ですが（policy.min_steps）、この実験はその前に終わります。%3 を指定してください。</translation>
+    </message>
+    <message>
+        <source>%1 requires at least %2 steps of each worker (policy.min_steps), and with this schedule and weight decay only a few of them would count. Use %3.</source>
+        <translation>%1 では各ワーカーに %2 ステップ以上の学習が必要ですが（policy.min_steps）、この学習率スケジュールと重み減衰では、ごく一部のステップしかモデルに残りません。%3 を指定してください。</translation>
+    </message>
+    <message>
+        <source>%1 has not allowed this label, group or split column. Ask that site to list it as policy.label_columns in its node.json.</source>
+        <translation>%1 は、この列をラベル、グループ、分割に使うことを許可していません。その拠点に、node.json の policy.label_columns への追加を依頼してください。</translation>
+    </message>
+    <message>
+        <source>%1 allows only %2 to be chosen as the label, group or split column (policy.label_columns). Use %3.</source>
+        <translation>%1 でラベル、グループ、分割の列に指定できるのは %2 だけです（policy.label_columns）。%3 を指定してください。</translation>
+    </message>
+    <message>
+        <source>%1 allows only the columns %2 as inputs (policy.columns). Use %3.</source>
+        <translation>%1 で入力に使える列は %2 だけです（policy.columns）。%3 を指定してください。</translation>
+    </message>
+    <message>
+        <source>%1 has fewer than %2 training samples for this run (policy.min_batch). Leave out fewer classes, or ask that site to add data.</source>
+        <translation>%1 には、この実験に使える学習データが %2 件ありません（policy.min_batch）。除外するクラスを減らすか、その拠点にデータの追加を依頼してください。</translation>
+    </message>
+    <message>
+        <source>%1 requires that each worker learns from at least %2 samples (policy.min_batch), and this run would single out fewer. Use %3.</source>
+        <translation>%1 では各ワーカーが %2 件以上のデータから学習する必要がありますが（policy.min_batch）、この実験はそれより少ないデータに偏ります。%3 を指定してください。</translation>
+    </message>
+    <message>
+        <source>%1 may need %2 MB of memory for this run, and allows %3 MB (policy.memory_mb). Use %4, or ask that site to raise the limit.</source>
+        <translation>%1 ではこの実験に最大 %2 MB のメモリが必要ですが、上限は %3 MB です（policy.memory_mb）。%4 を指定するか、その拠点に上限の引き上げを依頼してください。</translation>
+    </message>
+    <message>
+        <source>%1 may need %2 MB of memory for this run, and allows %3 MB (policy.memory_mb). Use smaller images or fewer samples, or ask that site to raise the limit.</source>
+        <translation>%1 ではこの実験に最大 %2 MB のメモリが必要ですが、上限は %3 MB です（policy.memory_mb）。画像を小さくするか、データを減らすか、その拠点に上限の引き上げを依頼してください。</translation>
+    </message>
+    <message>
+        <source>%1 has left the run, which was growing beyond its limit of %2 MB (policy.memory_mb). Delay fewer messages, or exchange less often.</source>
+        <translation>%1 は、メモリの上限 %2 MB（policy.memory_mb）を超えるおそれがあるため、実験から抜けました。通信の遅延を減らすか、情報交換の頻度を下げてください。</translation>
+    </message>
+    <message>
+        <source>%1 cannot write its audit log. Its node says why, on that PC.</source>
+        <translation>%1 は監査ログに書き込めません。理由はそのPCの node に表示されています。</translation>
+    </message>
+    <message>
         <source>In this run each PC learns from its own data, and %1 has none. Start its node with --data.</source>
         <translation>この実験では各PCが自分のデータで学習しますが、%1 にはデータがありません。--data を付けて node を起動してください。</translation>
     </message>
@@ -5401,6 +5597,14 @@
     <message>
         <source>%1 has no worker in this run, and waits for the next.</source>
         <translation>この実験には %1 の受け持ちがありません。次の実験を待ちます。</translation>
+    </message>
+    <message>
+        <source>For %1 this run is over, and it waits for the next.</source>
+        <translation>%1 ではこの実験は終了しています。次の実験を待ちます。</translation>
+    </message>
+    <message>
+        <source>%1 stays out of the current run, because %2, who started it, is no longer a member. End that run by gossiplab-cli control stop, and start a new one.</source>
+        <translation>現在の実験を開始した %2 がメンバーではなくなったため、%1 は参加しません。gossiplab-cli control stop でその実験を終了し、新しい実験を開始してください。</translation>
     </message>
     <message>
         <source>Connections or messages were refused: %1</source>
@@ -5419,8 +5623,8 @@
         <translation>招待ファイル %1 を読めません。ファイルがあるか、このユーザーのものかを確かめてください。</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is no address; allowed: HOST or HOST:PORT, such as 192.168.1.20:47800</source>
-        <translation>「%1」はアドレスではありません。192.168.1.20:47800 のように、HOST か HOST:PORT の形で指定してください</translation>
+        <source>&quot;%1&quot; is no address; allowed: HOST or HOST:PORT, such as 192.168.1.20:47800 or [fd00::20]:47800</source>
+        <translation>「%1」はアドレスではありません。192.168.1.20:47800 や [fd00::20]:47800 のように、HOST か HOST:PORT の形で指定してください</translation>
     </message>
     <message>
         <source>%1 is not the folder of a cluster&apos;s owner: it has no readable owner.key.</source>
@@ -5443,8 +5647,44 @@
         <translation>%1 という名前の招待はありません。招待済み：%2</translation>
     </message>
     <message>
+        <source>These nodes have confirmed the new list of members: %1</source>
+        <translation>新しいメンバー一覧の受け取りを確認できたPC：%1</translation>
+    </message>
+    <message>
+        <source>Not reached: %1. They keep the old list until they meet a PC that has the new one.</source>
+        <translation>連絡できなかったPC：%1。新しい一覧を持つPCにつながるまでは、古い一覧を使います。</translation>
+    </message>
+    <message>
+        <source>The owner&apos;s list of members and that of the nodes had diverged, probably because a backup was restored. They have been merged: all invitations and all revocations of both hold.</source>
+        <translation>管理者と各PCのメンバー一覧が食い違っていました。バックアップから復元したためと考えられます。一覧を統合しました。両方の招待と取り消しは、すべて有効です。</translation>
+    </message>
+    <message>
+        <source>Two lists of members have diverged, probably because a backup was restored. To merge them, run gossiplab-cli control status with owner.member in the owner&apos;s folder.</source>
+        <translation>2つのメンバー一覧が食い違っています。バックアップから復元したためと考えられます。統合するには、管理者のフォルダーにある owner.member で gossiplab-cli control status を実行してください。</translation>
+    </message>
+    <message>
+        <source>%1 was invited twice, and both member files are valid. Revoke it, which cancels both, and invite it again.</source>
+        <translation>%1 は2回招待されており、どちらの招待ファイルも有効です。招待を取り消して両方を無効にしてから、招待し直してください。</translation>
+    </message>
+    <message>
+        <source>No node was reached, so %1 will bring them the new list of members. If the owner&apos;s folder is from a backup, the owner has to connect to a node first.</source>
+        <translation>どのPCにも連絡できなかったため、新しいメンバー一覧は %1 が接続するときに届けます。管理者のフォルダーをバックアップから復元した場合は、先に管理者がいずれかのPCに接続する必要があります。</translation>
+    </message>
+    <message>
+        <source>%1 is revoked.</source>
+        <translation>%1 の招待を取り消しました。</translation>
+    </message>
+    <message>
+        <source>No node has confirmed that %1 is revoked, so the nodes may still let it in. The revocation is saved in the owner&apos;s folder. Start a node or give the address of one, and revoke %1 again.</source>
+        <translation>%1 の招待の取り消しをどのPCも確認していないため、まだ接続できる可能性があります。取り消しは管理者のフォルダーに保存しました。いずれかのPCで node を起動するか、そのアドレスを指定して、もう一度 %1 の招待を取り消してください。</translation>
+    </message>
+    <message>
         <source>This system&apos;s ZeroMQ cannot encrypt (CURVE), so no other PC is spoken to.</source>
         <translation>このシステムの ZeroMQ は暗号化（CURVE）に対応していないため、ほかのPCとは通信しません。</translation>
+    </message>
+    <message>
+        <source>The network interface %1 is not up or has no address. It is used as soon as it has one. If that does not happen, check its name with: ip address</source>
+        <translation>ネットワークインターフェース %1 は、停止しているか、アドレスがありません。アドレスが付き次第、使用します。いつまでも変わらない場合は、ip address コマンドで名前を確認してください。</translation>
     </message>
     <message>
         <source>Cannot listen on %1: %2. A second node on the same PC needs another --port.</source>
@@ -5483,12 +5723,68 @@
         <translation>dataset.classes：このデータには種類「%1」もあります。一覧にあるのは %2 です</translation>
     </message>
     <message>
+        <source>dataset.import.categories: the column &quot;%1&quot; also has %2. List these too, or add &quot;*&quot; for all other values</source>
+        <translation>dataset.import.categories：列「%1」には %2 もあります。これらを追加するか、その他の値を表す「*」を加えてください</translation>
+    </message>
+    <message>
+        <source>%1: %2 is not allowed; allowed: [black, white], two 16-bit values</source>
+        <translation>%1：%2 は使えません。使える値：[黒, 白] の2つの16ビット値</translation>
+    </message>
+    <message>
+        <source>%1: %2 categories are not allowed; allowed: 1 to %3, and &quot;*&quot; for all other values</source>
+        <translation>%1：カテゴリを %2 個にはできません。使えるのは 1～%3 個と、その他の値を表す「*」です</translation>
+    </message>
+    <message>
         <source>Other classes: %1 has %2; %3 has %4. Give them the same names, or list the classes of all PCs in dataset.classes.</source>
         <translation>種類が違います：%1 には %2、%3 には %4 があります。名前をそろえるか、すべてのPCの種類を dataset.classes に並べてください。</translation>
     </message>
     <message>
-        <source>Other columns: %1 learns from %2, %3 from %4, and number %5 of them differs in its name or categories. Compare them by gossiplab-cli data.</source>
-        <translation>列が違います：%1 は %2 列、%3 は %4 列から学習し、その %5 番目の名前か区分が違います。gossiplab-cli data で比べてください。</translation>
+        <source>%1 and %2 cannot prepare their data in the same way. Give all PCs images, or all PCs tables with the same columns; gossiplab-cli data shows what a PC has.</source>
+        <translation>%1 と %2 では、データに同じ前処理をできません。すべてのPCで画像を使うか、すべてのPCで同じ列の表を使ってください。各PCのデータは gossiplab-cli data で確認できます。</translation>
+    </message>
+    <message>
+        <source>%1 To start with the default protocol instead, add: %2</source>
+        <translation>%1既定の学習方式で始めるには、次の指定を加えてください：%2</translation>
+    </message>
+    <message>
+        <source>On several PCs the real network and clock replace these settings: %1.</source>
+        <translation>複数台のPCでは実際の回線と時計を使うため、次の設定は使われません：%1。</translation>
+    </message>
+    <message>
+        <source>Only %1 of the %2 PCs take part, because each needs a worker. Raise workers.count to use all.</source>
+        <translation>PCごとにワーカーが必要なため、%2 台のうち %1 台だけが参加します。すべてを使うには workers.count を増やしてください。</translation>
+    </message>
+    <message>
+        <source>Invited, but not connected: %1. The model would not learn from their data and would not be tested on them. Start their nodes, or confirm by --without-absent.</source>
+        <translation>招待済みで未接続のPCがあります：%1。そのPCのデータは、学習にもテストにも使われません。node を起動するか、このまま始める場合は --without-absent を付けてください。</translation>
+    </message>
+    <message>
+        <source>On several PCs the scenario must list the classes and categories of a table, because every PC and every user of the model sees them. To list the values of %1 as they are on this PC, add: %2</source>
+        <translation>表のクラスとカテゴリは、すべてのPCとモデルの利用者に見えるため、複数台のPCでは実験条件に書く必要があります。このPCにある %1 の値を使うには、次の指定を加えてください：%2</translation>
+    </message>
+    <message>
+        <source>The scenario does not list the names in this PC&apos;s table. If the other PCs may see them, the run can be started with: %1</source>
+        <translation>このPCの表にある名前が、実験条件に書かれていません。ほかのPCに見せてよければ、次の指定で実験を始められます：%1</translation>
+    </message>
+    <message>
+        <source>%1 has a table or an image list, whose names it does not send. List them in dataset.classes and, for a table, dataset.import.columns: its node shows the --set options on that PC. Or let dataset.path name a copy of the data on this PC.</source>
+        <translation>%1 のデータは表か画像の一覧で、その中の名前は送られません。dataset.classes と、表の場合は dataset.import.columns に名前を書いてください。必要な --set は、そのPCの node に表示されます。このPCにあるデータのコピーを dataset.path に指定することもできます。</translation>
+    </message>
+    <message>
+        <source>At %1 there is text in %2, and dataset.import.categories lists no categories for it. Its node shows the --set option with the values on that PC.</source>
+        <translation>%1 では %2 に文字列がありますが、dataset.import.categories にそのカテゴリがありません。値を含む --set は、そのPCの node に表示されます。</translation>
+    </message>
+    <message>
+        <source>%1 has a class that dataset.classes does not list. Its node shows the name on that PC; add it by %2</source>
+        <translation>%1 には、dataset.classes にないクラスがあります。名前はそのPCの node に表示されます。次の指定で追加してください：%2</translation>
+    </message>
+    <message>
+        <source>At %1 the column &quot;%2&quot; has values that dataset.import.categories does not list. Its node shows them on that PC. List them too, or treat all other values alike by %3</source>
+        <translation>%1 の列「%2」には、dataset.import.categories にない値があります。値はそのPCの node に表示されます。それらを追加するか、次の指定でその他の値を1つにまとめてください：%3</translation>
+    </message>
+    <message>
+        <source>%1 has no column &quot;%2&quot;. Give the column the same name on all PCs, or change %3.</source>
+        <translation>%1 には列「%2」がありません。すべてのPCで列の名前をそろえるか、%3 を変更してください。</translation>
     </message>
     <message>
         <source>dataset.scaling: it has %1 entries; allowed: %2, one for each channel or input of these data</source>
@@ -5579,8 +5875,8 @@
         <translation>画像を拠点の外に出す</translation>
     </message>
     <message>
-        <source>Whether the training data themselves are sent. Models that are sent can still reveal something about the data.</source>
-        <translation>学習データそのものを送るかどうかを示します。モデルだけを送る場合でも、データの一部が推測される可能性はあります。</translation>
+        <source>Whether the training data themselves are sent. Model parameters can reveal information about the data; there is no differential privacy.</source>
+        <translation>学習データそのものを送るかどうかを示します。モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
     <message>
         <source>Cost per year (today: %1 %2)</source>
@@ -5835,8 +6131,8 @@
         <translation>モデルは1種類、学習量は一定で、調整の対象は学習率だけです。別のモデルや長い学習では、どの方法でも結果が良くなる可能性があります。</translation>
     </message>
     <message>
-        <source>Gossip sends models instead of data, but that is no guarantee of privacy: a model can reveal something about its training data.</source>
-        <translation>ゴシップ方式はデータの代わりにモデルを送りますが、機密保持を保証するものではありません。モデルから学習データの一部が推測される可能性があります。</translation>
+        <source>Gossip sends models instead of data. Model parameters can reveal information about the data; there is no differential privacy.</source>
+        <translation>ゴシップ方式はデータの代わりにモデルを送ります。モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
     <message>
         <source>The exported model&apos;s threshold is chosen on validation data, so its rates in use can differ from those in the table.</source>
@@ -5941,6 +6237,14 @@
     <message>
         <source>The costs assume %1 parts per month, of which %2 % are defective, %3 %5 for a missed defect and %4 %5 for a false alarm.</source>
         <translation>費用の前提は、月間の検査数%1個、不良率%2 %、見逃し1件あたり%3%5、過検出1件あたり%4%5です。</translation>
+    </message>
+    <message>
+        <source>The PC with the model stopped answering while it was sending it. Try again.</source>
+        <translation>モデルを送信していたPCが応答しなくなりました。もう一度お試しください。</translation>
+    </message>
+    <message>
+        <source>No PC that answers has a trained model from the last run. Start the nodes that took part in it, with the same --out folder as then.</source>
+        <translation>応答しているPCには、前回の実験の学習済みモデルがありません。その実験に参加したノードを、当時と同じ --out フォルダーで起動してください。</translation>
     </message>
 </context>
 <context>
@@ -6122,8 +6426,8 @@
         <translation>この値を初期値に戻します。ほかの値は変わりません。</translation>
     </message>
     <message>
-        <source>Chooses where own data are: a folder or an archive. They are only read, and never leave this PC.</source>
-        <translation>手元のデータの場所（フォルダーまたは書庫ファイル）を選びます。読むだけで、このPCの外には出ません。</translation>
+        <source>Chooses where own data are: a folder or an archive. They are only read, and never leave this PC. A model that you share can reveal information about the data; there is no differential privacy.</source>
+        <translation>手元のデータの場所（フォルダーまたは書庫ファイル）を選びます。読むだけで、このPCの外には出ません。ただし、モデルを共有すると、データの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
     <message>
         <source>Begins a new scenario with usual values. Changes that were not saved are asked for first.</source>
@@ -6270,12 +6574,12 @@
         <translation>自分の画像や表の中身と、学習のしかたの案を表示します。フォルダーをウィンドウにドロップしても同じです。</translation>
     </message>
     <message>
-        <source>Chooses a folder with own pictures. They are only read, and never leave this PC.</source>
-        <translation>自分の画像が入ったフォルダーを選びます。読み取るだけで、このPCの外には出ません。</translation>
+        <source>Chooses a folder with own pictures. They are only read, and never leave this PC. A model that you share can reveal information about the data; there is no differential privacy.</source>
+        <translation>自分の画像が入ったフォルダーを選びます。読み取るだけで、このPCの外には出ません。ただし、モデルを共有すると、データの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
     <message>
-        <source>Chooses an archive, a list of pictures or a table. It is only read, and never leaves this PC.</source>
-        <translation>アーカイブ、画像の一覧、または表を選びます。読み取るだけで、このPCの外には出ません。</translation>
+        <source>Chooses an archive, a list of pictures or a table. It is only read, and never leaves this PC. A model that you share can reveal information about the data; there is no differential privacy.</source>
+        <translation>アーカイブ、画像の一覧、または表を選びます。読み取るだけで、このPCの外には出ません。ただし、モデルを共有すると、データの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
     <message>
         <source>Says where the data are now. Classes, exceptions and the split stay as they were.</source>
@@ -6482,8 +6786,8 @@
         <translation>最初の例を開き、3つの場面で案内します。1分ほどで、最後はご自分で回線を切ります。</translation>
     </message>
     <message>
-        <source>Makes a cluster of real PCs, and runs the scenario on them. Models travel between them, encrypted; pictures never do.</source>
-        <translation>実際のPCをつないで、その上で実験します。PCの間を行き来するのは暗号化したモデルで、画像は送りません。</translation>
+        <source>Makes a cluster of real PCs, and runs the scenario on them. Models travel between them, encrypted; pictures never do. Model parameters can reveal information about the data; there is no differential privacy.</source>
+        <translation>実際のPCをつないで、その上で実験します。PCの間を行き来するのは暗号化したモデルで、画像は送りません。ただし、モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
 </context>
 <context>
@@ -7251,8 +7555,8 @@
         <translation>複数台のPC</translation>
     </message>
     <message>
-        <source>Each PC learns from the data that it has. Only models and figures travel, encrypted, and only between PCs that were invited.</source>
-        <translation>各PCは手元のデータで学習します。送るのはモデルと数値だけで、招待したPCの間だけを暗号化して行き来します。</translation>
+        <source>Each PC learns from the data that it has. Only models and figures travel, encrypted, and only between PCs that were invited. Model parameters can reveal information about the data; there is no differential privacy.</source>
+        <translation>各PCは手元のデータで学習します。送るのはモデルと数値だけで、招待したPCの間だけを暗号化して行き来します。ただし、モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
     <message>
         <source>Make a cluster…</source>
@@ -7277,6 +7581,18 @@
     <message>
         <source>Writes the file that lets one PC in. Carry it there by hand, and keep it as secret as a password.</source>
         <translation>PCを1台参加させるためのファイルを書き出します。手で持ち運び、パスワードと同じように大切に扱ってください。</translation>
+    </message>
+    <message>
+        <source>The next PC invited may also start and watch runs</source>
+        <translation>次に招待するPCに、実験の開始と閲覧も許可する</translation>
+    </message>
+    <message>
+        <source>Without this, an invited PC only trains. With it, that PC can also fetch models, which can reveal the data of other sites.</source>
+        <translation>オフの場合、招待したPCは学習だけを行います。オンにすると、そのPCはモデルも取得できます。モデルからは、ほかの拠点のデータが分かる場合があります。</translation>
+    </message>
+    <message>
+        <source>Asking the PCs…</source>
+        <translation>各PCに問い合わせています…</translation>
     </message>
     <message>
         <source>Shut out</source>
@@ -7309,6 +7625,18 @@
     <message>
         <source>Ends the recording in this window. The PCs go on with the run.</source>
         <translation>このウィンドウでの記録を終えます。各PCは実験を続けます。</translation>
+    </message>
+    <message>
+        <source>Save their model…</source>
+        <translation>モデルを保存…</translation>
+    </message>
+    <message>
+        <source>Fetches the model of the last finished run and its results per site. It needs no data on this PC, and also works after the PCs were restarted.</source>
+        <translation>最後に終了した実験のモデルと拠点別の成績を受け取ります。このPCにデータは不要で、各PCを再起動した後でも使えます。</translation>
+    </message>
+    <message>
+        <source>Choose where to save their model</source>
+        <translation>モデルの保存先を選ぶ</translation>
     </message>
     <message>
         <source>Close</source>
@@ -7361,6 +7689,10 @@ gossiplab-cli node --join %1.member</translation>
         <translation>「%1」を始められます。</translation>
     </message>
     <message>
+        <source>Invited, but not connected: %1. The model would not learn from their data and would not be tested on them. Start without them?</source>
+        <translation>招待済みで未接続のPCがあります：%1。そのPCのデータは、学習にもテストにも使われません。このまま始めますか？</translation>
+    </message>
+    <message>
         <source>Cluster %1, as %2</source>
         <translation>PCグループ %1（%2 として参加）</translation>
     </message>
@@ -7375,6 +7707,37 @@ gossiplab-cli node --join %1.member</translation>
     <message>
         <source>That run is on each PC&apos;s own data. First drop on the window the pictures that its model is to be tested on here.</source>
         <translation>この実験は、各PCが自分のデータで学習しています。ここでモデルの確認に使う画像を、先にウィンドウにドロップしてください。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::FetchResultDialog</name>
+    <message>
+        <source>Open the folder</source>
+        <translation>フォルダーを開く</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>閉じる</translation>
+    </message>
+    <message>
+        <source>Result of the last run</source>
+        <translation>最後の実験の結果</translation>
+    </message>
+    <message>
+        <source>Fetching the result from the PCs…</source>
+        <translation>各PCから結果を受け取っています…</translation>
+    </message>
+    <message>
+        <source>The model of “%1” and its results per site are in %2.</source>
+        <translation>「%1」のモデルと拠点別の成績を %2 に保存しました。</translation>
+    </message>
+    <message>
+        <source>The results per site of “%1” are in %2. The model of this run stays on the PCs.</source>
+        <translation>「%1」の拠点別の成績を %2 に保存しました。この実験のモデルは各PCだけに保存されています。</translation>
     </message>
 </context>
 <context>
@@ -8809,10 +9172,10 @@ their mean</source>
     <message>
         <source>See how many machines train one network by telling each other now and then what they know, without a center and without waiting.
 
-Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster that you make yourself do models travel, between its PCs.</source>
+Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster that you make yourself do models travel, between its PCs. Model parameters can reveal information about the data; there is no differential privacy.</source>
         <translation>たくさんの計算機が、中央の管理なしに、だれも待たずに、ときどき教え合って1つのネットワークを育てる様子を見るためのソフトです。
 
-画像も、モデルも、使い方の記録も、このPCの外に出ません。自分で複数台のPCをつないだときだけ、その間でモデルを送ります。</translation>
+画像も、モデルも、使い方の記録も、このPCの外に出ません。自分で複数台のPCをつないだときだけ、その間でモデルを送ります。モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
 </context>
 <context>
@@ -9112,8 +9475,8 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
         <translation>自分の画像のフォルダーをここにドロップしてください。</translation>
     </message>
     <message>
-        <source>One folder for each class is enough: OK, scratch, dent. Folders of plants or days above them, lists, tables (CSV) and archives are understood, too. Everything is only read, and stays on this PC.</source>
-        <translation>「OK」「キズ」「へこみ」のように、種類ごとにフォルダーを分けるだけで使えます。その上に工場や日付のフォルダーがあっても、一覧、表（CSV）、アーカイブでもかまいません。読み取るだけで、このPCの外には出ません。</translation>
+        <source>One folder for each class is enough: OK, scratch, dent. Folders of plants or days above them, lists, tables (CSV) and archives are understood, too. Everything is only read, and stays on this PC. A model that you share can reveal information about the data; there is no differential privacy.</source>
+        <translation>「OK」「キズ」「へこみ」のように、種類ごとにフォルダーを分けるだけで使えます。その上に工場や日付のフォルダーがあっても、一覧、表（CSV）、アーカイブでもかまいません。読み取るだけで、このPCの外には出ません。ただし、モデルを共有すると、データの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
     <message>
         <source>About %1 left. Everything stays on this PC.</source>
@@ -9989,6 +10352,25 @@ Predicted for exchanges alone: %2</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::ListedValuesDialog</name>
+    <message>
+        <source>Classes and categories</source>
+        <translation>クラスとカテゴリ</translation>
+    </message>
+    <message>
+        <source>Every PC and every user of the model will see these names. Add those that occur only at other sites, one per line. Among categories, * stands for all other values, and the first one replaces empty cells.</source>
+        <translation>これらの名前は、すべてのPCとモデルの利用者に見えます。ほかの拠点にしかない名前は、1行に1つずつ追加してください。カテゴリでは、* がその他のすべての値を表し、空のセルは先頭の値で補います。</translation>
+    </message>
+    <message>
+        <source>Classes</source>
+        <translation>クラス</translation>
+    </message>
+    <message>
+        <source>Share and start</source>
+        <translation>共有して始める</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::LossChart</name>
     <message>
         <source>Training loss [nat]</source>
@@ -10379,9 +10761,9 @@ Learning goes on with those that arrive.</source>
     </message>
     <message>
         <source>The mean model beats the limit of one plant (%1).
-No picture left its plant; only models travelled.</source>
+Only models were sent, though they can reveal some data.</source>
         <translation>統合モデルが1工場の上限（%1）を超えました。
-画像は工場の外に出ていません。送ったのはモデルだけです。</translation>
+送ったのはモデルだけです（データ推測の余地はあります）。</translation>
     </message>
     <message>
         <source>Nobody can go on: every worker waits or is down.
@@ -11957,8 +12339,8 @@ What has happened stays.</source>
         <translation>各拠点が、自拠点のデータだけでモデルを学習します。何も送りません。</translation>
     </message>
     <message>
-        <source>The sites exchange models and learn from each other. The data stay where they are.</source>
-        <translation>拠点どうしがモデルを交換して、共同で学習します。データは拠点の外に出ません。</translation>
+        <source>The sites learn together by exchanging models. The data stay, but models can reveal information about them (no differential privacy).</source>
+        <translation>拠点どうしがモデルを交換して学習します。データは外に出ませんが、モデルから推測される可能性はあります（差分プライバシーは非対応）。</translation>
     </message>
     <message>
         <source>All data are uploaded to one computer, which trains one model.</source>
@@ -12689,6 +13071,10 @@ What has happened stays.</source>
         <translation>画像はこのPCの外に出ません</translation>
     </message>
     <message>
+        <source>A model that you share can reveal information about the data; there is no differential privacy.</source>
+        <translation>モデルを共有すると、データの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
+    </message>
+    <message>
         <source>%1 frames/s drawn</source>
         <translation>描画 %1 fps</translation>
     </message>
@@ -13019,8 +13405,8 @@ What has happened stays.</source>
         <translation>案内を終えます。実験は続きます。「ヘルプ ▸ はじめての案内」でもう一度始められます。</translation>
     </message>
     <message>
-        <source>Each dot on the map is a model on its way; no picture travels. When the lines are above the limit of one plant, press [Next].</source>
-        <translation>図の動く点は送信中のモデルです。画像は送りません。線が「1工場の上限」を超えたら、［次へ］を押してください。</translation>
+        <source>Each dot is a model, not an image, but can reveal data (no differential privacy). When the lines pass the limit of one plant, press [Next].</source>
+        <translation>動く点は送信中のモデルです。画像は送りませんが、推測される余地はあります（差分プライバシーは非対応）。線が「1工場の上限」を超えたら、［次へ］を押してください。</translation>
     </message>
 </context>
 <context>
@@ -13369,6 +13755,14 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
     <message>
         <source>Mean model, %1</source>
         <translation>統合モデルの%1</translation>
+    </message>
+    <message>
+        <source>This PC&apos;s data, %1</source>
+        <translation>このPCのデータでの%1</translation>
+    </message>
+    <message>
+        <source>This PC&apos;s data, mean %1</source>
+        <translation>このPCのデータでの%1（平均）</translation>
     </message>
     <message>
         <source>%1 (%2)</source>

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/cluster_dialog.h"
 
+#include "ui/cluster/fetch_result_dialog.h"
+#include "ui/cluster/listed_values_dialog.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/explain_control.h"
 #include "ui/common/format.h"
@@ -8,7 +10,10 @@
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/role.h"
 
+#include <gossip/distributed/run_start.h>
+
 #include <QBoxLayout>
+#include <QDateTime>
 #include <QFileDialog>
 #include <QHeaderView>
 #include <QMessageBox>
@@ -17,6 +22,7 @@
 #include <QStyledItemDelegate>
 
 #include <algorithm>
+#include <utility>
 
 namespace gossip::ui {
 
@@ -95,9 +101,10 @@ void ClusterDialog::makeButtons()
         invite(askWhereToSave(this, tr("Name the file as the PC is to be called"), proposal, members()));
     });
     m_revoke = makeButton("revokePc", [this] { revoke(); });
-    m_start = makeButton("startOnPcs", [this] { attachToRun(true); });
-    m_watch = makeButton("watchPcs", [this] { attachToRun(false); });
+    m_start = makeButton("startOnPcs", [this] { prepareStart(); });
+    m_watch = makeButton("watchPcs", [this] { attachToRun(m_workspace->document()->scenario(), {}); });
     m_leave = makeButton("leavePcs", [this] { m_workspace->run()->leave(); });
+    m_saveResult = makeButton("saveClusterResult", [this] { promptSaveResult(); });
     m_close = makeButton("closeCluster", [this] { hide(); });
 }
 
@@ -105,12 +112,14 @@ void ClusterDialog::layOut()
 {
     setRole(m_title, "title");
     setRole(m_about, "muted");
+    setRole(m_report, "muted");
     setRole(m_problems, "error");
-    for (QLabel* label : {m_title, m_about, m_next, m_problems}) {
+    for (QLabel* label : {m_title, m_about, m_report, m_next, m_problems}) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(label != m_title);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
+    m_report->setObjectName(QStringLiteral("memberReport"));
     m_next->setObjectName(QStringLiteral("nextStep"));
     m_problems->setObjectName(QStringLiteral("clusterProblems"));
     m_addressLabel->setBuddy(m_address);
@@ -138,9 +147,11 @@ void ClusterDialog::layOut()
     column->addWidget(m_about);
     column->addWidget(m_table, 1);
     addRow({m_invite, m_revoke, m_addressLabel, m_address});
+    column->addWidget(m_grantsControl);
+    column->addWidget(m_report);
     column->addWidget(m_next);
     column->addWidget(m_problems);
-    addRow({m_start, m_watch, m_leave, nullptr, m_close});
+    addRow({m_start, m_watch, m_leave, m_saveResult, nullptr, m_close});
 }
 
 void ClusterDialog::retranslate()
@@ -151,13 +162,18 @@ void ClusterDialog::retranslate()
     };
     setWindowTitle(tr("Several PCs"));
     m_about->setText(tr("Each PC learns from the data that it has. Only models and figures travel, encrypted, and only "
-                        "between PCs that were invited."));
+                        "between PCs that were invited. Model parameters can reveal information about the data; there "
+                        "is no differential privacy."));
     name(m_create, tr("Make a cluster…"),
          tr("Makes a folder with the key of a new cluster. Whoever has that folder can invite PCs and shut them out."));
     name(m_join, tr("Open a member file…"),
          tr("Joins a cluster that somebody has made. This window watches and controls; it does not learn itself."));
     name(m_invite, tr("Invite a PC…"),
          tr("Writes the file that lets one PC in. Carry it there by hand, and keep it as secret as a password."));
+    m_grantsControl->setText(tr("The next PC invited may also start and watch runs"));
+    explainControl(m_grantsControl, m_grantsControl->text(),
+                   tr("Without this, an invited PC only trains. With it, that PC can also fetch models, which can "
+                      "reveal the data of other sites."));
     name(m_revoke, tr("Shut out"),
          tr("Makes the file of the selected PC worthless. The others end their connections to it at once."));
     name(m_start, tr("Start on these PCs"),
@@ -165,6 +181,10 @@ void ClusterDialog::retranslate()
     name(m_watch, tr("Watch their run"),
          tr("Shows and records the run that is going on, from now on. Of one that has ended it fetches the result."));
     name(m_leave, tr("Stop watching"), tr("Ends the recording in this window. The PCs go on with the run."));
+    name(
+        m_saveResult, tr("Save their model…"),
+        tr("Fetches the model of the last finished run and its results per site. It needs no data on this PC, and also "
+           "works after the PCs were restarted."));
     name(m_close, tr("Close"), tr("Hides this list. A run goes on, and is still recorded."));
     m_addressLabel->setText(tr("Address of a PC"));
     m_addressLabel->setIndent(2 * fontMetrics().height());
@@ -177,12 +197,10 @@ void ClusterDialog::retranslate()
                       "messages. What it sends to be watched is counted apart."));
 }
 
-std::string ClusterDialog::ownerFolder() const
+bool ClusterDialog::isOwner() const
 {
     const std::string folder = QFileInfo(m_memberFile).absolutePath().toStdString();
-    return m_agent && QFileInfo(QString::fromStdString(gossip::ownerMemberFile(folder))) == QFileInfo(m_memberFile)
-               ? folder
-               : std::string();
+    return m_agent && QFileInfo(QString::fromStdString(gossip::ownerMemberFile(folder))) == QFileInfo(m_memberFile);
 }
 
 const gossip::PcStatus* ClusterDialog::selectedNode() const
@@ -224,7 +242,13 @@ void ClusterDialog::refresh()
     m_title->setText(
         m_agent ? tr("Cluster %1, as %2").arg(QString::fromStdString(status.name), QString::fromStdString(status.self))
                 : tr("No cluster yet"));
-    m_next->setText(nextStepText(status));
+    QStringList hints{nextStepText(status)};
+    if (!status.isRunning && !status.connectedNodes().empty()) {
+        for (const gossip::LocalizedText& note : gossip::startNotes(m_workspace->document()->scenario(), status)) {
+            hints << engineText(note);
+        }
+    }
+    m_next->setText(hints.join(QLatin1Char('\n')));
     QStringList problems{m_error};
     for (const gossip::LocalizedText& problem : status.problems) {
         problems << engineText(problem);
@@ -241,11 +265,13 @@ void ClusterDialog::refresh()
     for (QWidget* widget : std::initializer_list<QWidget*>{m_create, m_join, m_address}) {
         widget->setEnabled(!run.isDistributed());
     }
-    m_invite->setEnabled(!ownerFolder().empty());
-    m_revoke->setEnabled(m_invite->isEnabled() && selectedNode() &&
-                         selectedNode()->metrics.state != gossip::PcState::revoked);
-    m_start->setEnabled(mayWatch && status.roles.controller && !status.isRunning);
+    m_invite->setEnabled(isOwner() && !m_memberJob.isBusy());
+    m_grantsControl->setVisible(isOwner());
+    m_report->setVisible(!m_report->text().isEmpty());
+    m_revoke->setEnabled(m_invite->isEnabled() && selectedNode());  // A revocation is repeated to get it confirmed.
+    m_start->setEnabled(mayWatch && status.roles.controller && !status.isRunning && !m_loading.isBusy());
     m_watch->setEnabled(mayWatch && status.run);
+    m_saveResult->setEnabled(status.roles.observer && !status.connectedNodes().empty());
     m_leave->setEnabled(run.isDistributed());
     const QPushButton* next = !m_agent             ? m_create
                               : status.pcs.empty() ? m_invite
@@ -286,18 +312,47 @@ void ClusterDialog::join(const QString& memberFile)
     if (opened) {
         m_agent = std::move(*opened);
         m_memberFile = memberFile;
+        m_report->clear();
         QSettings().setValue(QLatin1String(kMemberKey), m_memberFile);
         QSettings().setValue(QLatin1String(kPeersKey), addresses);
     }
     checkResult(opened ? gossip::Result<void>() : opened.error());
 }
 
+void ClusterDialog::changeMembers(const MemberTask& task, bool needsConfirmation)
+{
+    const auto showOutcome = [this, needsConfirmation](const gossip::Result<gossip::MemberChange>& change) {
+        QStringList lines;
+        for (const gossip::LocalizedText& line : change ? change->report : std::vector{change.error().message}) {
+            lines << engineText(line);
+        }
+        const bool hasFailed = !change || (needsConfirmation && !change->isConfirmed);
+        m_error = hasFailed ? lines.join(u'\n') : QString();
+        m_report->setText(hasFailed ? QString() : lines.join(u'\n'));
+        refresh();
+    };
+    m_report->setText(tr("Asking the PCs…"));
+    m_error = m_memberJob.startCancelable([agent = m_agent, task, showOutcome](const std::stop_token& stop) {
+        const auto change = task(*agent, [&stop] { return !stop.stop_requested(); });
+        return [showOutcome, change] { showOutcome(change); };
+    });
+    refresh();
+}
+
 void ClusterDialog::invite(const QString& memberFile)
 {
-    if (!memberFile.isEmpty()) {
-        checkResult(gossip::inviteMember(ownerFolder(), {QFileInfo(memberFile).completeBaseName().toStdString()},
-                                         memberFile.toStdString()));
+    if (memberFile.isEmpty()) {
+        return;
     }
+    const bool controls = m_grantsControl->isChecked();
+    m_grantsControl->setChecked(false);  // Each further member gets these roles only on request.
+    const gossip::Invitation invitation{QFileInfo(memberFile).completeBaseName().toStdString(),
+                                        {.observer = controls, .controller = controls}};
+    changeMembers(
+        [invitation, file = memberFile.toStdString()](gossip::NodeAgent& agent, const auto& shouldContinue) {
+            return agent.invite(invitation, file, shouldContinue);
+        },
+        false);
 }
 
 void ClusterDialog::revoke()
@@ -307,15 +362,98 @@ void ClusterDialog::revoke()
         tr("Shut %1 out? To come back it needs a new invitation.").arg(QString::fromStdString(name));
     if (QMessageBox::question(this, windowTitle(), question, QMessageBox::Yes | QMessageBox::No, QMessageBox::No) ==
         QMessageBox::Yes) {
-        checkResult(gossip::revokeMember(ownerFolder(), name));
+        changeMembers(
+            [name](gossip::NodeAgent& agent, const auto& shouldContinue) { return agent.revoke(name, shouldContinue); },
+            true);
     }
 }
 
-void ClusterDialog::attachToRun(bool startsNewRun)
+void ClusterDialog::promptSaveResult()
 {
-    const std::optional<gossip::SharedRun> existingRun = startsNewRun ? std::nullopt : m_agent->status().run;
-    const gossip::Scenario& edited = m_workspace->document()->scenario();
+    saveResult(QFileDialog::getExistingDirectory(this, tr("Choose where to save their model"), QDir::homePath()));
+}
+
+void ClusterDialog::saveResult(const QString& parentFolder)
+{
+    if (!parentFolder.isEmpty()) {
+        const QString name = QStringLiteral("model-") + QDateTime::currentDateTime().toString(u"yyyyMMdd-HHmmss");
+        (new FetchResultDialog(m_agent, QDir(parentFolder).filePath(name), this))->open();
+    }
+}
+
+void ClusterDialog::prepareStart()
+{
+    if (!m_workspace->checkCanStart()) {
+        hide();  // The main window shows why.
+        return;
+    }
+    const gossip::Scenario& scenario = m_workspace->document()->scenario();
+    if (scenario.workload != gossip::Workload::training || scenario.dataset.path.empty()) {
+        return confirmStart(nullptr);
+    }
+    if (const gossip::DatasetPtr cached = m_workspace->datasetLoader().cached(scenario.dataset)) {
+        return confirmStart(cached);
+    }
+    const auto load = [this, spec = scenario.dataset](const std::stop_token& stop) mutable {
+        const auto isWanted = [&stop](double) { return !stop.stop_requested(); };
+        DatasetLoader loader;  // That of the workspace may be destroyed before this dialog.
+        gossip::Result<gossip::DatasetPtr> data = loader.load(spec, isWanted);
+        if (!data) {  // The lists may be incomplete, and then the user is to see what they lack.
+            spec.classes.clear();
+            spec.import.categories.clear();
+            data = loader.load(spec, isWanted);
+        }
+        return [this, data] {
+            if (checkResult(data ? gossip::Result<void>() : data.error()) && isVisible()) {
+                confirmStart(*data);
+            }
+        };
+    };
+    m_error = m_loading.startCancelable(load);
+    refresh();
+}
+
+void ClusterDialog::confirmStart(const gossip::DatasetPtr& localData)
+{
+    gossip::Scenario scenario = m_workspace->document()->scenario();
+    QStringList absent;
+    for (const std::string& name : gossip::absentPcs(scenario, m_agent->status())) {
+        absent << QString::fromStdString(name);
+    }
+    const QString question =
+        tr("Invited, but not connected: %1. The model would not learn from their data and would not "
+           "be tested on them. Start without them?")
+            .arg(absent.join(QStringLiteral(", ")));
+    if (!absent.isEmpty() && QMessageBox::question(this, windowTitle(), question, QMessageBox::Yes | QMessageBox::No,
+                                                   QMessageBox::No) != QMessageBox::Yes) {
+        return;
+    }
+    if (localData && !localData->labelColumn.empty()) {
+        if (loadsSameData(std::exchange(m_listedFor, scenario.dataset), scenario.dataset)) {
+            scenario.dataset.classes = m_listed.classes;
+            scenario.dataset.import.categories = m_listed.import.categories;
+        }
+        m_listed = gossip::withValuesOf(scenario.dataset, *localData);
+        ListedValuesDialog lists(m_listed, this);
+        if (lists.exec() != QDialog::Accepted) {
+            return;
+        }
+        scenario.dataset = m_listed = lists.spec();
+        if (const auto checked = gossip::checkScenario(scenario); !checked) {
+            checkResult(checked.error());
+            return;
+        }
+    }
+    attachToRun(scenario, gossip::StartOptions{!absent.isEmpty(), localData});
+}
+
+void ClusterDialog::attachToRun(const gossip::Scenario& edited, const std::optional<gossip::StartOptions>& startOptions)
+{
+    const std::optional<gossip::SharedRun> existingRun = startOptions ? std::nullopt : m_agent->status().run;
     if (existingRun && existingRun->usesUserDataset && edited.dataset.path.empty()) {
+        if (!m_agent->status().isRunning) {
+            return promptSaveResult();
+        }
         m_error = tr("That run is on each PC's own data. First drop on the window the pictures that its model is to be "
                      "tested on here.");
         return refresh();
@@ -327,7 +465,7 @@ void ClusterDialog::attachToRun(bool startsNewRun)
         if (existingRun && existingRun->usesUserDataset) {
             scenario.dataset.path = edited.dataset.path;
         }
-        m_workspace->run()->attachDistributed(m_agent, scenario, startsNewRun);
+        m_workspace->run()->attachDistributed(m_agent, scenario, startOptions);
     }
 }
 

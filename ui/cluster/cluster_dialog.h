@@ -2,8 +2,10 @@
 #pragma once
 
 #include "ui/cluster/node_table_model.h"
+#include "ui/common/background_job.h"
 #include "ui/session/workspace.h"
 
+#include <QCheckBox>
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
@@ -11,6 +13,7 @@
 #include <QTableView>
 
 #include <functional>
+#include <optional>
 
 namespace gossip::ui {
 
@@ -27,6 +30,8 @@ public:
     void createCluster(const QString& folder);
     void join(const QString& memberFile);
     void invite(const QString& memberFile);  ///< The node is named after the file.
+    /// Fetches the result of the last run into a new folder inside \p parentFolder.
+    void saveResult(const QString& parentFolder);
 
 private:
     ClusterDialog(Workspace* workspace, QWidget* window);
@@ -36,27 +41,45 @@ private:
     void retranslate();
     void refresh();
     [[nodiscard]] QString nextStepText(const gossip::ClusterStatus& status) const;
-    /// Returns the cluster's folder, or an empty string if this member is not the owner.
-    [[nodiscard]] std::string ownerFolder() const;
+    [[nodiscard]] bool isOwner() const;
     [[nodiscard]] const gossip::PcStatus* selectedNode() const;
     /// Displays the error of \p result, if any, and returns true on success.
     bool checkResult(const gossip::Result<void>& result);
     void revoke();
-    void attachToRun(bool startsNewRun);
+    using MemberTask =
+        std::function<gossip::Result<gossip::MemberChange>(gossip::NodeAgent&, const gossip::ContinuePredicate&)>;
+    /// Runs \p task in the background, because it waits for the nodes, and displays its report.
+    /// \param needsConfirmation  Whether it counts as an error if no node confirms the change.
+    void changeMembers(const MemberTask& task, bool needsConfirmation);
+    void promptSaveResult();
+    /// Loads this PC's copy of a user dataset in the background, and goes on with confirmStart().
+    void prepareStart();
+    /// Asks about absent PCs and about the names in a table, and starts the run if the user agrees.
+    void confirmStart(const gossip::DatasetPtr& localData);
+    /// Starts a new run if \p startOptions is set, and otherwise watches the existing one.
+    void attachToRun(const gossip::Scenario& edited, const std::optional<gossip::StartOptions>& startOptions);
 
     Workspace* m_workspace;
     std::shared_ptr<gossip::NodeAgent> m_agent;
     QString m_memberFile;
     QString m_error;
+    /// The classes and categories that the user last listed, and the dataset for which. They are kept out of the edited
+    /// scenario, where they would stand in the way of changes on the import page.
+    gossip::DatasetSpec m_listed, m_listedFor;
     NodeTableModel m_nodes;
     QLabel* m_title = new QLabel;
     QLabel* m_about = new QLabel;
     QLabel* m_addressLabel = new QLabel;
     QLineEdit* m_address = new QLineEdit;
     QTableView* m_table = new QTableView;
+    QCheckBox* m_grantsControl = new QCheckBox;
+    QLabel* m_report = new QLabel;
     QLabel* m_next = new QLabel;
     QLabel* m_problems = new QLabel;
     QPushButton *m_create{}, *m_join{}, *m_invite{}, *m_revoke{}, *m_start{}, *m_watch{}, *m_leave{}, *m_close{};
+    QPushButton* m_saveResult{};
+    BackgroundJob m_loading;
+    BackgroundJob m_memberJob;
 };
 
 }  // namespace gossip::ui

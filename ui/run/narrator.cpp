@@ -62,7 +62,7 @@ QString Narrator::textBeforeRun(const gossip::Scenario& scenario, bool loading)
 QString Narrator::statusText(const gossip::Scenario& scenario, const RunOverview& facts)
 {
     if (facts.state != gossip::RunState::running && facts.state != gossip::RunState::paused) {
-        return describeEnd(facts);
+        return describeEnd(scenario, facts);
     }
     if (facts.state == gossip::RunState::paused) {
         return tr("Paused. Everything stands still.\nSpace goes on, F10 makes one step of every worker.");
@@ -101,7 +101,7 @@ QString Narrator::sceneCaption(const gossip::Scenario& scenario, const RunOvervi
     return sceneText(*std::prev(next));
 }
 
-QString Narrator::describeEnd(const RunOverview& facts)
+QString Narrator::describeEnd(const gossip::Scenario& scenario, const RunOverview& facts)
 {
     switch (facts.state) {
     case gossip::RunState::stopping:
@@ -117,10 +117,11 @@ QString Narrator::describeEnd(const RunOverview& facts)
     if (facts.hasNotLearned) {
         return tr("The run is over, but the model has not learned.\n[Results] says why and what to try.");
     }
-    const QString first = facts.result ? tr("The run is over. %1: %2.")
-                                             .arg(scoreCaption(facts.result->metric, facts.result->isOfSeparateModels),
-                                                  percentText(facts.result->value))
-                                       : tr("The run is over.");
+    const QString first = facts.result
+                              ? tr("The run is over. %1: %2.")
+                                    .arg(scoreCaption(scenario, facts.result->metric, facts.result->isOfSeparateModels),
+                                         percentText(facts.result->value))
+                              : tr("The run is over.");
     return first + QLatin1Char('\n') + tr("[Results] has the details and everything to take away.");
 }
 
@@ -229,8 +230,8 @@ QString Narrator::describeNormalRun(const gossip::Scenario& scenario, const RunO
             .arg(targetAccuracyText(facts.targetAccuracy, facts.metric), timeText(*facts.targetReachedS));
     }
     if (isRecentEvent(facts.singleSiteLimitPassedS, facts.timeS)) {
-        return tr("The mean model beats the limit of one plant (%1).\nNo picture left its plant; only models "
-                  "travelled.")
+        return tr("The mean model beats the limit of one plant (%1).\nOnly models were sent, though they can reveal "
+                  "some data.")
             .arg(compactPercentText(*facts.singleSiteLimit));
     }
     // The hint is not shown for a user dataset: that user wants a trained model, and the network is only simulated.

@@ -2,11 +2,14 @@
 #include <gossip/distributed/node_agent.h>
 
 #include "distributed/node/node_agent_impl.h"
+#include "distributed/node/site_rules.h"
 #include "distributed/session/agreement.h"
+#include "distributed/session/listed_values.h"
 #include "scenario/compound_values.h"
 
 #include <gossip/core/process.h>
 #include <gossip/core/string_utils.h>
+#include <gossip/distributed/run_start.h>
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>
@@ -16,13 +19,7 @@ namespace gossip {
 
 using namespace distributed;
 
-namespace {
-
-constexpr double kDefaultWaitS = 5.0;
-
-/// Polls until \p isDone returns true. Returns false on timeout, and fails if \p shouldContinue cancels the wait.
-Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredicate& shouldContinue,
-                       double timeoutS = kDefaultWaitS)
+Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredicate& shouldContinue, double timeoutS)
 {
     const double untilS = transport::steadyS() + timeoutS;
     while (!isDone()) {
@@ -37,9 +34,11 @@ Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredic
     return true;
 }
 
-Result<void> waitForAgreement(const NodeAgent::Impl& agent, const ContinuePredicate& shouldContinue)
+namespace {
+
+Result<void> waitForConfirmation(const std::function<bool()>& isConfirmed, const ContinuePredicate& shouldContinue)
 {
-    const Result<bool> agreed = waitUntil([&] { return agent.isSynchronized(); }, shouldContinue);
+    const Result<bool> agreed = waitUntil(isConfirmed, shouldContinue);
     return !agreed ? agreed.error()
            : *agreed
                ? Result<void>()
@@ -47,9 +46,9 @@ Result<void> waitForAgreement(const NodeAgent::Impl& agent, const ContinuePredic
                      "Not all PCs have confirmed in time. They pass it on among themselves; look at how they stand."));
 }
 
-Error missingRoleError(const std::string& name, const std::string& role)
+Result<void> waitForAgreement(const NodeAgent::Impl& agent, const ContinuePredicate& shouldContinue)
 {
-    return error(GOSSIP_TEXT("%1 was invited without the role %2. Use another member file."), {name, role});
+    return waitForConfirmation([&] { return agent.isSynchronized(); }, shouldContinue);
 }
 
 Error noRunError()
@@ -97,6 +96,24 @@ Result<std::vector<std::string>> selectInitialNodes(const NodesSpec& nodes, cons
     return there;
 }
 
+/// How many steps an epoch has depends on the samples of all PCs, so only the controller can tell before the start
+/// whether a run is long enough for each of them.
+Result<void> checkRunLengthForAll(const Scenario& scenario, const NodeAgent::Impl::ProposalReplies& answers)
+{
+    std::uint64_t samples = 0;
+    for (const auto& [name, answer] : answers) {
+        const auto* profile = std::get_if<DatasetProfile>(&answer.second.profileOrProblem);
+        if (profile == nullptr) {
+            return {};  // That PC's refusal is reported instead.
+        }
+        samples += profile->samples;
+    }
+    for (const auto& [name, answer] : answers) {
+        GOSSIP_TRY(checkRunLength(name, answer.second.minSteps, scenario, samples));
+    }
+    return {};
+}
+
 Result<NodeAgent::Impl::ProposalReplies> collectReplies(const NodeAgent::Impl::CommandLogPtr& proposal,
                                                         NodeAgent::Impl& agent, const ContinuePredicate& shouldContinue)
 {
@@ -111,25 +128,10 @@ Result<NodeAgent::Impl::ProposalReplies> collectReplies(const NodeAgent::Impl::C
     agent.propose(proposal);
     const Result<bool> waited = waitUntil(isAnswered, shouldContinue, std::numeric_limits<double>::infinity());
     agent.propose(nullptr);
-    return !waited         ? waited.error()
-           : !initialNodes ? initialNodes.error()
-                           : Result<NodeAgent::Impl::ProposalReplies>(answers);
-}
-
-Result<RunManifest> completeManifest(RunManifest manifest, const NodeAgent::Impl::ProposalReplies& answers)
-{
-    std::vector<DatasetProfile> all;
-    for (const auto& [name, answer] : answers) {
-        if (const auto* problem = std::get_if<LocalizedText>(&answer.second.profileOrProblem)) {
-            return Error{*problem};
-        }
-        all.push_back(std::get<DatasetProfile>(answer.second.profileOrProblem));
-        GOSSIP_TRY(checkCompatible(name, all.back(), answers.begin()->first, all.front(), manifest.usesUserDataset));
-        manifest.initialNodes[name] = answer.first;
-    }
-    all.resize(manifest.usesUserDataset ? all.size() : 1);  // A built-in dataset is the same on all PCs.
-    manifest.data = mergeProfiles(all);
-    return manifest;
+    GOSSIP_TRY(waited);
+    GOSSIP_TRY(initialNodes);
+    GOSSIP_TRY(checkRunLengthForAll(proposal->run.scenario, answers));
+    return answers;
 }
 
 Result<void> issueAndWait(NodeAgent::Impl& agent, RunCommand what, const ContinuePredicate& shouldContinue)
@@ -144,22 +146,32 @@ Result<void> issueAndWait(NodeAgent::Impl& agent, RunCommand what, const Continu
 
 }  // namespace
 
+Error missingRoleError(const std::string& name, const std::string& role)
+{
+    return error(GOSSIP_TEXT("%1 was invited without the role %2. Use the owner's member file, or ask the owner for a "
+                             "new invitation with --roles."),
+                 {name, role});
+}
+
 Result<DatasetProfile> profileDatasetForRun(const CommandLog& commandLog, const std::string& name, int host,
                                             DatasetPtr dataset)
 {
     const RunManifest& manifest = commandLog.manifest;
-    const Result<RunSetup> setup = prepareRun(commandLog.run.scenario, std::move(dataset), 1, {},
+    const Scenario& scenario = commandLog.run.scenario;
+    DatasetProfile profile = dataset && scenario.workload == Workload::training
+                                 ? profileDataset(*dataset, scenario.dataset.import)
+                                 : DatasetProfile();
+    const Result<RunSetup> setup = prepareRun(scenario, std::move(dataset), 1, {},
                                               NodeShare{commandLog.shareOf(host).workers, manifest.usesUserDataset});
     if (!setup) {
         return error(GOSSIP_TEXT("%1: %2"), {name, translatable(setup.error().str())});
     }
-    DatasetProfile profile = setup->data ? profileDataset(*setup->data->dataset) : DatasetProfile();
     profile.layout =
         host == Placement::kObserver ? manifest.data.layout : ModelCodec(setup->effective, setup->net).layout();
-    const Result<void> fits = manifest.initialNodes.empty()
-                                  ? Result<void>()
-                                  : checkCompatible(name, profile, manifest.initialNodes.begin()->first, manifest.data,
-                                                    manifest.usesUserDataset);
+    const Result<void> fits =
+        manifest.initialNodes.empty()
+            ? Result<void>()
+            : checkCompatible(name, profile, manifest.initialNodes.begin()->first, manifest.data, commandLog.run);
     return fits ? Result<DatasetProfile>(profile) : fits.error();
 }
 
@@ -200,33 +212,47 @@ Result<void> NodeAgent::waitForNodes(const ContinuePredicate& shouldContinue)
     return waited ? Result<void>() : waited.error();
 }
 
-Result<void> NodeAgent::start(const Scenario& scenario, const ContinuePredicate& shouldContinue)
+Result<void> NodeAgent::start(const Scenario& scenario, const ContinuePredicate& shouldContinue,
+                              const StartOptions& options)
 {
     const ClusterStatus now = status();
     if (!now.roles.controller || now.connectedNodes().empty()) {
         return now.roles.controller ? noNodesError(now) : missingRoleError(now.self, "controller");
     }
+    const Result<Scenario> described =
+        options.localData ? withColumnsOfLocalTable(scenario, *options.localData) : scenario;
+    GOSSIP_TRY(described);
     const Result<Scenario> sent =
-        makeDistributedScenario(scenario, scenario.nodes.minPeers > 0 ? invitedNodeNames(now) : now.connectedNodes());
+        makeDistributedScenario(*described, scenario.nodes.minPeers > 0 ? invitedNodeNames(now) : now.connectedNodes());
     GOSSIP_TRY(sent);
-    const std::uint64_t id = transport::randomId();
-    const RunManifest proposed{m_impl->nextSerial(), toJson(*sent),
+    if (const std::vector<std::string> absent = absentPcs(scenario, now); !absent.empty() && !options.withoutAbsent) {
+        return error(GOSSIP_TEXT("Invited, but not connected: %1. The model would not learn from their data and would "
+                                 "not be tested on them. Start their nodes, or confirm by --without-absent."),
+                     {formatNameList(absent)});
+    }
+    std::uint64_t id = 0;  // The run keeps the id of the last proposal, so that the nodes keep their loaded data.
+    const RunManifest proposed{std::uint64_t(1e3 * transport::unixTimeS()), toJson(*sent),
                                scenario.workload == Workload::training && !scenario.dataset.path.empty()};
-    const auto proposal = CommandLog::create(id, proposed);
-    const auto answers = proposal ? collectReplies(*proposal, *m_impl, shouldContinue) : proposal.error();
-    const auto manifest = answers ? completeManifest(proposed, *answers) : answers.error();
+    Result<RunManifest> manifest = negotiateRun(proposed, [&](const RunManifest& next) {
+        id = transport::randomId();
+        const auto proposal = CommandLog::create(id, m_impl->withSignature(id, next));
+        return proposal ? collectReplies(*proposal, *m_impl, shouldContinue) : proposal.error();
+    });
     GOSSIP_TRY(manifest);
+    manifest->earlierRuns = m_impl->knownRuns();
+    std::erase(manifest->earlierRuns, id);  // A node knows the id from the proposal, and may have reported it.
     m_impl->setNewestRun(*CommandLog::create(id, m_impl->withSignature(id, *manifest)), true);
     return waitForAgreement(*m_impl, [] { return true; });  // The run has started, so this wait cannot be canceled.
 }
 
 Result<void> NodeAgent::stop(const ContinuePredicate& shouldContinue)
 {
-    Result<void> heard = issueAndWait(*m_impl, FlowCommand::stop, shouldContinue);
-    if (heard) {
-        (void)waitUntil([this] { return !status().isRunning; }, shouldContinue);
+    if (const ClusterStatus now = status(); !now.roles.controller || !m_impl->stopActiveRuns()) {
+        return now.roles.controller ? noRunError() : missingRoleError(now.self, "controller");
     }
-    return heard;
+    GOSSIP_TRY(waitForConfirmation([this] { return m_impl->isStopConfirmed(); }, shouldContinue));
+    (void)waitUntil([this] { return !m_impl->isAnyNodeInRun(); }, shouldContinue);
+    return {};
 }
 
 Result<void> NodeAgent::resume(const ContinuePredicate& shouldContinue)

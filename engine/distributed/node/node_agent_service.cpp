@@ -5,12 +5,17 @@
 #include "core/files.h"
 #include "core/folder_lock.h"
 #include "distributed/node/node_agent_impl.h"
+#include "distributed/node/past_runs.h"
+#include "distributed/node/site_guard.h"
+#include "distributed/session/listed_values.h"
 
 #include <gossip/core/archive.h>
+#include <gossip/run_store/cluster_result_text.h>
 #include <gossip/run_store/summary_writer.h>
 
 #include <filesystem>
 #include <set>
+#include <tuple>
 
 namespace gossip {
 
@@ -29,15 +34,27 @@ struct SavedRun {
     void serialize(Archive& archive) { archive(folder, manifest, log); }
 };
 
+/// Identifies the request for which a dataset was checked and loaded. The id of the run is not enough: a hostile
+/// controller could reuse it to train on the site's data under rules that apply to a built-in dataset.
+using DatasetKey = std::tuple<std::uint64_t, std::string, std::string, bool>;
+
+DatasetKey datasetKeyOf(const CommandLog& commandLog)
+{
+    const RunManifest& manifest = commandLog.manifest;
+    return {commandLog.run.id, manifest.issuer, manifest.scenario, manifest.usesUserDataset};
+}
+
 /// The main loop of a node: replies to proposals and takes part in the newest run.
 class NodeService {
 public:
     NodeService(NodeAgent::Impl& agent, const NodeOptions& options)
         : m_agent(agent),
           m_options(options),
-          m_name(agent.status().self)
+          m_name(agent.status().self),
+          m_guard(agent, options, [this] { m_run.reset(); })
     {}
 
+    Result<void> begin() { return m_guard.begin(); }
     /// Loads the unfinished run that this node was last in and makes it the newest run.
     Result<void> restoreUnfinishedRun();
     void poll();
@@ -50,6 +67,7 @@ private:
     Result<DatasetProfile> prepare(const CommandLog& commandLog);
     Result<void> joinRun(int host);
     void pollRun();
+    void storeResult();
     void saveUnfinishedRun();
     void notifyChanges();
     Error reportLocally(const Error& why) const;
@@ -58,7 +76,9 @@ private:
     NodeAgent::Impl& m_agent;
     const NodeOptions& m_options;
     const std::string m_name;
-    std::uint64_t m_datasetRunId = 0;
+    PastRuns m_pastRuns{m_options.folder + "/past-runs"};
+    SiteGuard m_guard;
+    DatasetKey m_datasetKey;
     DatasetPtr m_dataset;
     CommandLogPtr m_restoredLog;
     CommandLogPtr m_commandLog;
@@ -91,9 +111,7 @@ Result<void> NodeService::restoreUnfinishedRun()
     GOSSIP_TRY(commandLog);
     m_restoredLog = *commandLog;
     m_runFolder = folder;
-    for (const LogEntry& entry : std::get<LogEntries>(orders.payload)) {
-        (void)m_restoredLog->add(entry);
-    }
+    m_restoredLog->add(std::get<LogEntries>(orders.payload), m_agent.membership().members);
     m_agent.setNewestRun(m_restoredLog);
     return {};
 }
@@ -103,7 +121,7 @@ void NodeService::saveUnfinishedRun()
     if (const std::uint64_t orders = m_commandLog->digest(); std::exchange(m_savedDigest, orders) != orders) {
         const std::uint64_t id = m_commandLog->run.id;
         const SavedRun kept{m_runFolder, encodeEnvelope({id, m_commandLog->manifest}),
-                            encodeEnvelope({id, m_commandLog->entries()})};
+                            encodeEnvelope({id, m_commandLog->signedEntries()})};
         if (const Result<void> written = platform::writeFileAtomically(unfinishedRunFile(), toBytes(kept)); !written) {
             m_options.notify(written.error().message);
         }
@@ -134,21 +152,33 @@ Result<DatasetProfile> NodeService::prepare(const CommandLog& commandLog)
             GOSSIP_TEXT("In this run each PC learns from its own data, and %1 has none. Start its node with --data."),
             {m_name});
     }
-    if (m_datasetRunId != commandLog.run.id) {
+    if (m_datasetKey != datasetKeyOf(commandLog)) {
+        m_datasetKey = {};
+        m_dataset.reset();
+        GOSSIP_TRY(m_guard.checkBeforeLoading(commandLog));
         const Result<DatasetPtr> loaded = m_options.load(localScenario(commandLog));
         if (!loaded) {
-            return reportLocally(loaded.error());
+            const Error generic = reportLocally(loaded.error());
+            return describeMisfit(loaded.error(), commandLog.run.scenario.dataset, m_name).value_or(generic);
+        }
+        if (*loaded) {
+            GOSSIP_TRY(checkValuesAreListed(commandLog.run.scenario.dataset, m_name, **loaded, m_options.notify));
         }
         m_dataset = *loaded;
-        m_datasetRunId = commandLog.run.id;
+        m_datasetKey = datasetKeyOf(commandLog);
     }
+    GOSSIP_TRY(m_guard.checkLoaded(commandLog, m_dataset));
     return profileDatasetForRun(commandLog, m_name, commandLog.findHost(m_name).value_or(Placement::kObserver),
                                 m_dataset);
 }
 
 Result<void> NodeService::joinRun(int host)
 {
-    GOSSIP_TRY(prepare(*m_commandLog));
+    if (m_pastRuns.contains(m_commandLog->run.id)) {
+        return m_guard.audited<void>(
+            *m_commandLog, error(GOSSIP_TEXT("For %1 this run is over, and it waits for the next."), {m_name}));
+    }
+    GOSSIP_TRY(m_guard.audited(*m_commandLog, prepare(*m_commandLog)));
     const Scenario scenario = localScenario(*m_commandLog);
     const fs::path folder(m_options.folder);
     std::error_code ignored;
@@ -161,7 +191,7 @@ Result<void> NodeService::joinRun(int host)
         }
     }
     const std::string path = (folder / m_runFolder).string();
-    m_session = m_agent.createSession(m_commandLog, host, false);
+    m_session = m_agent.createSession(m_commandLog, host, false, m_guard.privateSteps(*m_commandLog));
     auto run = Run::start(scenario, m_dataset,
                           {.folder = path,
                            .threads = m_options.threads,
@@ -195,9 +225,26 @@ void NodeService::pollRun()
         return m_agent.setState(PcState::refused, reportLocally({summary.reason}).message);
     }
     m_options.notify(summary.reason);
+    for (const LocalizedText& sentence : describeNodeModel((fs::path(m_options.folder) / m_runFolder).string())) {
+        m_options.notify(sentence);
+    }
     if (std::error_code ignored; m_session->phase() == SessionPhase::ended) {
+        storeResult();
         fs::remove(unfinishedRunFile(), ignored);
+        m_pastRuns.add({m_commandLog->run.id});
         m_agent.setState(PcState::ended);
+    }
+}
+
+void NodeService::storeResult()
+{
+    if (m_commandLog->run.scenario.workload != Workload::training) {
+        return;
+    }
+    const Result<void> stored = m_agent.results().store(
+        {m_commandLog->run.id, m_commandLog->manifest.serial, m_runFolder, m_session->sharesFinalModel()});
+    if (!stored) {
+        m_options.notify(stored.error().message);
     }
 }
 
@@ -216,6 +263,7 @@ void NodeService::poll()
     if (const CommandLogPtr newest = m_agent.commandLog(); newest != m_commandLog) {
         leave();
         m_commandLog = newest;
+        m_pastRuns.add(newest->manifest.earlierRuns);
         const std::optional<int> host = newest->findHost(m_name);
         const Result<void> begun =
             host ? joinRun(*host)
@@ -228,10 +276,14 @@ void NodeService::poll()
     if (m_isRunning) {
         pollRun();
     }
+    if (const Result<void> fits = m_isRunning ? m_guard.checkRunning(*m_commandLog) : Result<void>(); !fits) {
+        leave();
+        m_agent.setState(PcState::refused, fits.error().message);
+    }
     const bool isEnding = m_isRunning && m_update.status.state == RunState::stopping;
     if (const CommandLogPtr proposal = m_agent.pendingProposal(); proposal && !isEnding) {
-        const Result<DatasetProfile> facts = prepare(*proposal);
-        m_agent.replyToProposal(facts ? distributed::ProposalReply{*facts}
+        const Result<DatasetProfile> facts = m_guard.audited(*proposal, prepare(*proposal));
+        m_agent.replyToProposal(facts ? distributed::ProposalReply{*facts, m_guard.privateSteps(*proposal)}
                                       : distributed::ProposalReply{facts.error().message});
     }
     notifyChanges();
@@ -273,7 +325,9 @@ Result<void> NodeAgent::serve(const NodeOptions& options)
     const auto lock =
         failure ? platform::fileError(options.folder, failure) : platform::FolderLock::acquire(options.folder);
     GOSSIP_TRY(lock);
+    m_impl->results().open(options.folder);
     NodeService node(*m_impl, options);
+    GOSSIP_TRY(node.begin());
     GOSSIP_TRY(options.resume ? node.restoreUnfinishedRun() : Result<void>());
     while (options.shouldContinue()) {
         node.poll();

@@ -18,6 +18,7 @@ static void serialize(Archive& a, PcState& v) { a.enumeration(v, PcState::refuse
 // The kind of an event is sent by name. The receiver rejects a report that contains an unknown one.
 static void serialize(Archive& a, EventKind& v) { std::string name = eventKindName(v); a(name);
     if (a.isLoading()) { v = parseEventKind(name); } }
+static void serialize(Archive& a, ClassCounts& v) { a(v.tested, v.correct, v.calledGood); }
 static void serialize(Archive& a, EndFaults& v) { a(v.faultIds); }
 static void serialize(Archive& a, Event& v) { a(v.kind, v.worker, v.from, v.counted); }
 static void serialize(Archive& a, ExchangeRow& v) { a(v.from, v.to, v.sent, v.delivered, v.lost, v.bytes); }
@@ -45,14 +46,17 @@ namespace gossip::distributed {
 static void serialize(Archive& a, SessionPhase& v) { a.enumeration(v, SessionPhase::left); }
 static void serialize(Archive& a, WeightMass& v) { a(v.weight, v.value); }
 static void serialize(Archive& a, WeightBalance& v) { a(v.initial, v.held, v.gone, v.netSent); }
-static void serialize(Archive& a, DatasetProfile& v) { a(v.classes, v.shape, v.columns, v.layout, v.samples,
-    v.scaling.mean, v.scaling.deviation, v.binaryColumns); }
+static void serialize(Archive& a, ColumnSummary& v) { a(v.count, v.mean, v.deviation, v.isCoarse); }
+static void serialize(Archive& a, ColumnProfile& v) { a(v.name, v.categories, v.numbers); }
+static void serialize(Archive& a, DatasetProfile& v) { a(v.classes, v.shape, v.preprocessing, v.layout, v.samples,
+    v.scaling.mean, v.scaling.deviation, v.columns, v.levels); }
 static void serialize(Archive& a, RunManifest& v) { a(v.serial, v.scenario, v.usesUserDataset, v.data, v.initialNodes,
-    v.signature); }
-static void serialize(Archive& a, ProposalReply& v) { a(v.profileOrProblem); }
+    v.earlierRuns, v.issuer, v.signature); }
+static void serialize(Archive& a, ProposalReply& v) { a(v.profileOrProblem, v.minSteps); }
 static void serialize(Archive&, DuplicateNode&) {}
-static void serialize(Archive& a, Heartbeat& v) { a(v.metrics, v.serial, v.logDigest, v.timeS); }
-static void serialize(Archive& a, LogEntry& v) { a(v.id, v.atS, v.command, v.predecessor); }
+static void serialize(Archive& a, Heartbeat& v) { a(v.metrics, v.serial, v.logDigest, v.timeS, v.isStopped,
+    v.listDigest); }
+static void serialize(Archive& a, LogEntry& v) { a(v.id, v.atS, v.command, v.predecessor, v.issuer, v.signature); }
 static void serialize(Archive& a, Push& v) { a(v.number, v.oldestUnacknowledged, v.message, v.cut); }
 static void serialize(Archive& a, Fence& v) { a(v.number); }
 static void serialize(Archive& a, Ack& v) { a(v.seen, v.accepted); }
@@ -60,8 +64,14 @@ static void serialize(Archive& a, Offer& v) { a(v.number); }
 static void serialize(Archive& a, Grant& v) { a(v.number); }
 static void serialize(Archive& a, ObserverDetails& v) { a(v.exchanges, v.bytesByNode, v.accuracies, v.rejected,
     v.events, v.losses, v.messages); }
+static void serialize(Archive& a, FinalStatus& v) { a(v.source, v.received, v.contributors, v.modelChecksum,
+    v.counts); }
+static void serialize(Archive& a, Contribution& v) { a(v.workers, v.isServerModel); }
+static void serialize(Archive& a, CommonModel& v) { a(v.contributors); }
+static void serialize(Archive& a, ResultRequest& v) { a(v.wantsModel); }
+static void serialize(Archive& a, ResultReply& v) { a(v.serial, v.sites, v.modelBytes); }
 static void serialize(Archive& a, StatusReport& v) { a(v.phase, v.timeS, v.logDigest, v.stampS, v.echoS,
-    v.unreachableHosts, v.nodes, v.cut, v.steps, v.balance, v.details); }
+    v.unreachableHosts, v.nodes, v.cut, v.steps, v.balance, v.details, v.final); }
 static void serialize(Archive& a, SnapshotRequest& v) { a(v.id, v.wantsModels, v.cut); }
 static void serialize(Archive& a, SnapshotReply& v) { a(v.requestId, v.node, v.balance); }
 static void serialize(Archive& a, Envelope& v) { a(v.run, v.payload); }

@@ -36,33 +36,56 @@ struct Heartbeat {
     std::uint64_t serial = 0;     ///< RunManifest::serial of that run.
     std::uint64_t logDigest = 0;  ///< CommandLog::digest() of that run.
     double timeS = 0.0;
+    bool isStopped = false;        ///< CommandLog::isStopped() of that run.
+    std::uint64_t listDigest = 0;  ///< MemberList::digest of the process's member list.
+};
+
+/// The numbers in one column of one PC's training rows, rounded so that no cell can be recovered from them.
+struct ColumnSummary {
+    std::uint64_t count = 0;  ///< Cells that hold a number.
+    double mean = 0.0;
+    double deviation = 0.0;
+    bool isCoarse = false;  ///< True if `mean` and `deviation` give only the order of magnitude.
+};
+
+/// A feature column of a table that the scenario lists.
+struct ColumnProfile {
+    std::string name;
+    std::uint32_t categories = 0;  ///< The width of the one-hot encoding, or 0 for a column of numbers.
+    ColumnSummary numbers = {};
 };
 
 /// The properties of a dataset that must match between PCs, and the statistics that are pooled over all PCs.
 struct DatasetProfile {
-    std::vector<std::string> classes;
+    std::vector<std::string> classes;  ///< Names of class folders, or names that the scenario lists.
     ImageShape shape;
-    std::vector<std::uint32_t> columns;  ///< For tables: a checksum of each column's name and categories.
-    std::uint32_t layout = 0;            ///< Checksum of the in-memory parameter layout, or 0 if it does not matter.
-    std::uint64_t samples = 0;           ///< Number of training samples.
-    data::Standardization scaling;       ///< For one PC's table these are the measured values, so a deviation may be 0.
-    std::vector<std::uint32_t> binaryColumns = {};  ///< Indices of the columns that contain only 0 and 1.
+    /// Dataset::preprocessing. For a table it is empty until the scenario determines all of it.
+    std::string preprocessing;
+    std::uint32_t layout = 0;       ///< Checksum of the in-memory parameter layout, or 0 if it does not matter.
+    std::uint64_t samples = 0;      ///< Number of training samples.
+    data::Standardization scaling;  ///< For one PC's table this is the identity, and `columns` has the statistics.
+    std::vector<ColumnProfile> columns = {};  ///< Only for one PC's table.
+    std::vector<int> levels = {};             ///< The range of one PC's 16-bit images; empty if it has none.
 };
 
 /// Defines a distributed run. A manifest without initial nodes is a proposal, which nodes answer with a ProposalReply.
 struct RunManifest {
-    std::uint64_t serial = 0;  ///< Increases from run to run.
+    std::uint64_t serial = 0;  ///< The issuer's calendar time [ms]; see replacesRun().
     std::string scenario;      ///< The scenario as JSON.
     bool usesUserDataset = false;
     DatasetProfile data = {};
     /// The processes, by PC name, whose workers start with a sum-weight. The workers of all others rejoin.
     std::map<std::string, ProcessId> initialNodes = {};
-    /// A controller's signature of the serialized message with this field empty. Nodes only forward it.
+    std::vector<std::uint64_t> earlierRuns = {};  ///< Ids of the runs that the issuer knew of, the most recent first.
+    std::string issuer = {};  ///< Name of the member who started or proposed the run. Verified on receipt.
+    /// The issuer's signature of the serialized message with this field empty. Nodes only forward it.
     std::string signature = {};
 };
 /// A node's answer to a proposed run: the profile of its dataset, or the reason why it cannot take part.
 struct ProposalReply {
     std::variant<DatasetProfile, LocalizedText> profileOrProblem;
+    /// The node's SitePolicy::minSteps, if it applies. The node will check it again when it knows all PCs' samples.
+    std::uint64_t minSteps = 0;
 };
 /// Informs the receiver that another process with the same member file is already running as a node.
 struct DuplicateNode {};
@@ -74,6 +97,9 @@ struct LogEntry {
     RunCommand command;
     /// Id of the newest entry that the issuer knew. This entry is never applied before that one.
     std::uint64_t predecessor = 0;
+    std::string issuer = {};  ///< Name of the member who gave the command. Verified on receipt.
+    /// The issuer's signature of the run's id and this entry with this field empty. Nodes only forward it.
+    std::string signature = {};
 };
 using LogEntries = std::vector<LogEntry>;
 
@@ -142,6 +168,28 @@ struct ObserverDetails {
 /// it has ended while the run continues on the other PCs.
 enum class SessionPhase : std::uint8_t { waiting, running, drained, ended, left };
 
+/// How far a process has got with the final averaging; see FinalAveraging.
+struct FinalStatus {
+    std::optional<int> source;   ///< The host from which the process expects the common model.
+    std::uint64_t received = 0;  ///< Bit mask of the hosts whose Contribution it has.
+    /// Once it has finished: the bit mask of the hosts whose models the common model contains. 0 if there is none.
+    std::optional<std::uint64_t> contributors;
+    std::uint32_t modelChecksum = 0;
+    /// Once it has tested the model on its own data: the counts by class. Empty if it could not test.
+    std::optional<std::vector<ClassCounts>> counts;
+
+    bool operator==(const FinalStatus&) const = default;
+};
+/// A host's part in the final averaging. The body holds the mean of its workers' models, or the server's model.
+struct Contribution {
+    std::uint32_t workers = 0;  ///< 0 if the host has nothing to contribute; there is no body then.
+    bool isServerModel = false;
+};
+/// The result of the final averaging. The body holds the model, unless no host contributed.
+struct CommonModel {
+    std::uint64_t contributors = 0;  ///< Bit mask of hosts.
+};
+
 /// The periodic report of one DistributedSession to the other processes of the run.
 struct StatusReport {
     SessionPhase phase = SessionPhase::waiting;
@@ -156,6 +204,7 @@ struct StatusReport {
     std::vector<std::uint64_t> steps;
     std::optional<WeightBalance> balance;  ///< Set once the sender has ended.
     std::optional<ObserverDetails> details;
+    FinalStatus final;
 };
 
 /// Requests the models of a process's nodes, or their sketches.
@@ -174,8 +223,23 @@ struct SnapshotReply {
     std::optional<WeightBalance> balance = {};  ///< In the final reply: the balance at the cut.
 };
 
-using Payload = std::variant<Heartbeat, RunManifest, ProposalReply, DuplicateNode, LogEntries, ChannelMessage,
-                             StatusReport, SnapshotRequest, SnapshotReply>;
+// --- Messages that fetch the result of a finished run ---
+
+/// Asks a node for the result of the last run that it finished.
+struct ResultRequest {
+    bool wantsModel = false;
+};
+/// Answers a ResultRequest. Its envelope names that run, or 0 if there is none. The body holds model.onnx if it was
+/// requested.
+struct ResultReply {
+    std::uint64_t serial = 0;      ///< RunManifest::serial of that run.
+    std::string sites;             ///< The contents of sites.json.
+    std::uint64_t modelBytes = 0;  ///< The size of model.onnx, or 0 if the node does not hand it out.
+};
+
+using Payload =
+    std::variant<Heartbeat, RunManifest, ProposalReply, DuplicateNode, LogEntries, ChannelMessage, StatusReport,
+                 SnapshotRequest, SnapshotReply, Contribution, CommonModel, ResultRequest, ResultReply>;
 /// The header of a wire message: a payload and the id of the run that it belongs to.
 struct Envelope {
     std::uint64_t run = 0;

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/transport/connection.h"
 
+#include "distributed/transport/member_list.h"
+
 #include <gossip/core/archive.h>
+
+#include <cstring>
 
 namespace gossip::transport {
 
@@ -9,7 +13,7 @@ static void serialize(Archive& archive, KeepAlive& frame)
 {
     archive(frame.process);
     archive.enumeration(frame.lane, Lane::bulk);
-    archive(frame.port, frame.listVersion, frame.failedKeyAttempts);
+    archive(frame.port, frame.listDigest, frame.failedKeyAttempts);
 }
 static void serialize(Archive& archive, MemberListUpdate& frame)
 {
@@ -44,22 +48,54 @@ std::string wireVersion()
     return std::to_string(kWireVersion) + "." + std::to_string(kStateVersion);
 }
 
+ProcessId deriveProcessId(const std::string& key, std::uint64_t nonce)
+{
+    ProcessId process = 0;
+    std::memcpy(&process, keyedHash(std::to_string(nonce), key).data(), sizeof process);
+    return process | 1U;
+}
+
+Connection::Connection(Socket& socket, std::string route)
+    : m_sink([&socket, route = std::move(route)](std::string_view frame, const auto& owner) {
+          return socket.send(route, frame, owner);
+      })
+{}
+
 void Connection::send(const ControlFrame& signal)
 {
-    isBroken = isBroken || !m_socket.send(m_route, versionPrefix() + toBytes(signal));
+    if (!isBroken && sendBudget.isExceeded()) {
+        hasExceededSendBudget = true;
+        isBroken = true;
+    }
+    if (!isBroken) {
+        const auto frame =
+            sendBudget.chargeFrame(std::make_shared<const std::string>(versionPrefix() + toBytes(signal)));
+        isBroken = !m_sink(*frame, frame);
+    }
+}
+
+void Connection::send(const ControlFrame& signal, std::function<void()> onReleased)
+{
+    const std::shared_ptr<const std::string> frame(new std::string(versionPrefix().append(toBytes(signal))),
+                                                   [onReleased = std::move(onReleased)](const std::string* bytes) {
+                                                       delete bytes;
+                                                       onReleased();
+                                                   });
+    isBroken = isBroken || !m_sink(*frame, frame);
 }
 
 void Connection::send(WireMessage message)
 {
     const std::string_view body = message.body ? *message.body : std::string_view();
     send(MessageStart{std::move(message.header), body.size()});
+    message.body = message.body ? sendBudget.chargeBody(message.body) : nullptr;
     for (std::size_t first = 0; first < body.size() && !isBroken; first += kFrameBytes) {
-        isBroken = !m_socket.send(m_route, body.substr(first, kFrameBytes), message.body);
+        isBroken = !m_sink(body.substr(first, kFrameBytes), message.body);
     }
 }
 
-std::variant<std::monostate, ControlFrame, WireMessage, Connection::Rejection>
-Connection::receiveFrame(std::string_view frame, std::size_t maxBodyBytes, const BufferPool& buffers)
+Connection::Received Connection::receiveFrame(std::string_view frame, std::size_t maxBodyBytes,
+                                              const BufferPool& buffers)
 {
     lastReceivedS = steadyS();
     if (m_incoming.bodyBytes > 0) {
@@ -97,12 +133,19 @@ Connection::receiveFrame(std::string_view frame, std::size_t maxBodyBytes, const
         return WireMessage{std::move(m_incoming.header)};
     }
     if (m_incoming.bodyBytes > maxBodyBytes) {
+        discardMessage();
         return Rejection{"oversized"};
     }
     m_body = buffers.acquire();
     m_body->clear();
     m_body->reserve(m_incoming.bodyBytes);
     return {};
+}
+
+void Connection::discardMessage()
+{
+    std::string().swap(m_incoming.header);
+    m_body.reset();
 }
 
 }  // namespace gossip::transport

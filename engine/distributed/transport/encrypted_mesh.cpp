@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/transport/encrypted_mesh.h"
 
-#include "core/folder_lock.h"
-
 #include <zmq.h>
 
 #include <algorithm>
-#include <cstring>
 #include <set>
-#include <thread>
 
 namespace gossip::transport {
 
@@ -16,18 +12,11 @@ namespace {
 
 constexpr const char* kWakeEndpoint = "inproc://bell";
 
-ProcessId deriveProcessId(const std::string& key, std::uint64_t nonce)
-{
-    ProcessId process = 0;
-    std::memcpy(&process, keyedHash(std::to_string(nonce), key).data(), sizeof process);
-    return process | 1U;
-}
-
 }  // namespace
 
 EncryptedMesh::EncryptedMesh(MemberFile file, std::string path)
-    : m_path(std::move(path)),
-      m_file(std::move(file)),
+    : m_file(std::move(file)),
+      m_listKeeper(m_file, std::move(path)),
       m_self(*m_file.self()),
       m_process(deriveProcessId(m_self.key, m_nonce)),
       m_authenticator(m_context, ZMQ_REP),
@@ -47,6 +36,8 @@ Result<std::unique_ptr<EncryptedMesh>> EncryptedMesh::open(const MeshOptions& op
         return error(GOSSIP_TEXT("This system's ZeroMQ cannot encrypt (CURVE), so no other PC is spoken to."));
     }
     std::unique_ptr<EncryptedMesh> mesh(new EncryptedMesh(std::move(*file), options.memberFile));
+    mesh->m_listKeeper.createsListFile = options.port.has_value();
+    mesh->m_listKeeper.reload();
     for (const std::string& peer : options.peers) {
         const Result<std::string> address = normalizeAddress(peer);
         GOSSIP_TRY(address);
@@ -56,29 +47,45 @@ Result<std::unique_ptr<EncryptedMesh>> EncryptedMesh::open(const MeshOptions& op
         mesh->m_dialTargets[*address].nextAttemptS = steadyS() + std::min(staggerS, 2.0);
     }
     if (options.beacon) {
-        mesh->m_beacon.emplace(options.interface);
+        mesh->m_beacon.emplace();
     }
-    GOSSIP_TRY(options.port ? mesh->listen(*options.port, options.interface) : Result<void>());
+    mesh->m_interface = options.interface;
+    GOSSIP_TRY(options.port ? mesh->listen(*options.port) : Result<void>());
+    mesh->followLocalAddresses();
     return mesh;
 }
 
-Result<void> EncryptedMesh::listen(int port, const std::string& interface)
+Result<void> EncryptedMesh::listen(int port)
 {
     m_listener.configureForNetwork();
     m_listener.setOption(ZMQ_CURVE_SERVER, 1);
     m_listener.setOption(ZMQ_CURVE_SECRETKEY, m_file.secret);
     m_listener.setOption(ZMQ_ZAP_DOMAIN, "gossiplab");
     m_listener.setOption(ZMQ_ROUTER_MANDATORY, 1);
-    const std::string place = (interface.empty() ? "*" : interface) + ":" + (port == 0 ? "*" : std::to_string(port));
-    if (!m_authenticator.bind("inproc://zeromq.zap.01") || !m_listener.bind("tcp://" + place)) {
-        return error(GOSSIP_TEXT("Cannot listen on %1: %2. A second node on the same PC needs another --port."),
-                     {place, zmq_strerror(zmq_errno())});
-    }
-    m_port = m_listener.port();
-    if (m_beacon) {
-        m_beacon->announce(m_self.key, m_port);
-    }
+    // Otherwise ZeroMQ would keep a second connection with the same routing id, and its frames, unread forever.
+    m_listener.setOption(ZMQ_ROUTER_HANDOVER, 1);
+    m_authenticator.bind("inproc://zeromq.zap.01");
+    const Result<int> opened = m_listeningPort.open(port, !m_interface.empty());
+    GOSSIP_TRY(opened);
+    m_port = *opened;
+    m_relay.isNode = true;
     return {};
+}
+
+/// The network may come up after this process has started, and its addresses may change.
+void EncryptedMesh::followLocalAddresses()
+{
+    const std::vector<LocalAddress> current = localAddresses(m_interface);
+    m_unavailableInterface = current.empty() ? m_interface : "";
+    if (m_port != 0) {
+        m_listeningPort.update(current);
+    }
+    if (m_beacon) {
+        m_beacon->addresses = current;
+        if (m_port != 0) {
+            m_beacon->announce(m_file, m_port);
+        }
+    }
 }
 
 void EncryptedMesh::wake()
@@ -105,6 +112,15 @@ bool EncryptedMesh::isOpen(const Connection& connection) const
 
 void EncryptedMesh::send(ProcessId to, Lane lane, WireMessage message)
 {
+    if (Connection* connection = directConnection(to, lane)) {
+        connection->send(std::move(message));
+    } else {
+        m_relay.send(to, lane, std::move(message));
+    }
+}
+
+Connection* EncryptedMesh::directConnection(ProcessId to, Lane lane)
+{
     Connection* oldest = nullptr;  // If both sides have connected to each other, all messages use the older connection.
     for (auto& [place, connection] : m_connections) {
         if (connection.peer.process == to && connection.peer.lane == lane && isOpen(connection) &&
@@ -112,9 +128,7 @@ void EncryptedMesh::send(ProcessId to, Lane lane, WireMessage message)
             oldest = &connection;
         }
     }
-    if (oldest != nullptr) {
-        oldest->send(std::move(message));
-    }
+    return oldest;
 }
 
 std::optional<PeerInfo> EncryptedMesh::peerInfoOf(const Connection& connection) const
@@ -127,7 +141,7 @@ std::optional<PeerInfo> EncryptedMesh::peerInfoOf(const Connection& connection) 
                     connection.peer.port != 0 && member->roles.worker, connection.host};
 }
 
-std::map<ProcessId, PeerInfo> EncryptedMesh::connectedPeers() const
+std::map<ProcessId, PeerInfo> EncryptedMesh::directPeers() const
 {
     std::map<ProcessId, PeerInfo> found;
     std::set<ProcessId> inBulk;
@@ -173,10 +187,10 @@ void EncryptedMesh::answerHandshakes()
     for (auto asked = m_authenticator.receive(); !asked.empty(); asked = m_authenticator.receive()) {
         const std::string key(asked.back().bytes());
         const std::vector<std::string> admitted = memberList().admittedKeys();
-        const bool isAdmitted = std::find(admitted.begin(), admitted.end(), key) != admitted.end();
+        const bool wasMember = memberList().findMember(key) != nullptr;
+        const bool isAdmitted = std::ranges::count(admitted, key) > 0 ||
+                                (!wasMember && m_newcomers.admit(key, std::string(asked.at(3).bytes()), steadyS()));
         if (!isAdmitted) {
-            const bool wasMember = std::any_of(memberList().members.begin(), memberList().members.end(),
-                                               [&key](const Member& each) { return each.key == key; });
             ++refused[wasMember ? "revoked" : "not-a-member"];
         }
         m_authenticator.send({"1.0", std::string(asked.at(1).bytes()), isAdmitted ? "200" : "400", "", toHex(key), ""});
@@ -191,14 +205,23 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
         handleSocketEvent(socket, *event);
     }
     if (&socket == &m_listener) {
-        m_handshakeFailures.finishEvents();
+        m_handshakeFailures.finishEvents(m_accepted.countAnonymous());
+        m_accepted.evictExcess(refused);
     }
-    for (int left = kMaxFramesPerCall; left > 0; --left) {
+    std::uint64_t bytes = 0;
+    for (int left = kMaxFramesPerCall; left > 0 && bytes < kMaxUndeliveredBytes; --left) {
         const std::vector<Frame> frames = socket.receive();
         if (frames.empty()) {
             return;
         }
         Connection& connection = connectionFor(socket, frames);
+        bytes += frames.back().wireBytes();
+        connection.deliveredBytes += frames.back().wireBytes();
+        if (frames.size() > (connection.isAccepted ? 2U : 1U)) {  // A ROUTER socket puts the routing id first.
+            connection.isBroken = true;
+            ++refused["malformed"];
+            continue;
+        }
         // On a saturated link keep-alives are delayed, so bulk data also count as a sign of life.
         for (auto& [place, other] : m_connections) {
             if (other.peer.process == connection.peer.process && other.peer.lane < connection.peer.lane &&
@@ -206,8 +229,16 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
                 other.lastReceivedS = steadyS();
             }
         }
-        auto taken = connection.receiveFrame(frames.back().bytes(), maxBodyBytes, m_buffers);
-        if (const auto* signal = std::get_if<ControlFrame>(&taken)) {
+        const bool isMember = memberList().findActiveMember(connection.key) != nullptr;
+        if (!isMember && (connection.isBroken || ++connection.framesAsNonMember > NewcomerGate::kMaxFrames ||
+                          frames.back().bytes().size() > NewcomerGate::kMaxFrameBytes)) {
+            connection.isBroken = true;
+            continue;
+        }
+        auto taken = connection.receiveFrame(frames.back().bytes(), isMember ? maxBodyBytes : 0, m_buffers);
+        if (auto* relayed = std::get_if<RelayFrame>(std::get_if<ControlFrame>(&taken))) {
+            handleRelayFrame(connection, std::move(*relayed), arrivals);
+        } else if (const auto* signal = std::get_if<ControlFrame>(&taken)) {
             handleControlFrame(connection, *signal);
         } else if (const auto* refusal = std::get_if<Connection::Rejection>(&taken)) {
             ++refused[refusal->reason];
@@ -233,36 +264,43 @@ Connection& EncryptedMesh::connectionFor(Socket& socket, const std::vector<Frame
         return known->second;
     }
     // A connecting peer may choose its routing id, including one that another peer used before.
-    m_connections.erase({&socket, route});
+    if (const auto replaced = m_connections.extract({&socket, route})) {
+        m_accepted.shutDown(replaced.mapped().descriptor);
+    }
     Connection& connection = m_connections.try_emplace({&socket, route}, socket, route).first->second;
     connection.key = key;
-    connection.host = frames.back().property("Peer-Address");
+    connection.host = canonicalIp(frames.back().property("Peer-Address"));
+    connection.isAccepted = true;
+    connection.sendBudget = memberList().findMember(key) ? m_sendBudgets[key] : SendBudget();
     sendKeepAlive(connection);
     // The descriptor of a closed connection may have been reused.
     connection.descriptor = connection.isBroken ? -1 : frames.back().descriptor();
-    m_handshakeFailures.markAuthenticated(connection.descriptor);
+    connection.tcp = m_accepted.identify(connection.descriptor);
     return connection;
 }
 
 void EncryptedMesh::handleControlFrame(Connection& connection, const ControlFrame& signal)
 {
     if (const auto* keepAlive = std::get_if<KeepAlive>(&signal)) {
-        if (keepAlive->listVersion < memberList().version && memberList().findActiveMember(connection.key)) {
+        if (keepAlive->listDigest != memberList().digest && memberList().findActiveMember(connection.key) &&
+            std::exchange(connection.sentListDigest, memberList().digest) != memberList().digest) {
             connection.send(MemberListUpdate{memberList().text});
         }
         if (connection.peer.process == 0) {
             handleGreeting(connection, *keepAlive);
         }
     } else if (const auto* newer = std::get_if<MemberListUpdate>(&signal)) {
-        if (const Result<MemberList> told = MemberList::read(newer->text, m_file.ownerKey)) {
-            updateMemberList(*told);
-        } else {
+        if (const Result<MemberList> told = MemberList::read(newer->text, m_file.ownerKey); !told) {
             ++refused["malformed"];
+        } else if (m_listKeeper.adopt(*told)) {
+            m_advertisedAddresses.clear();  // A peer that has just become a member has not been sent them.
         }
     } else if (const auto from = peerInfoOf(connection); from && (from->isNode || from->roles.controller)) {
+        int left = 4 * kMaxMembers;  // A huge address book must not keep this thread from its other work.
         for (const auto& [address, key] : std::get<AddressBook>(signal).keyByAddress) {
-            const bool isLoopback = address.starts_with("127.") && address.find(':') != std::string::npos;
-            addAddress(isLoopback ? connection.host + address.substr(address.find(':')) : address, key);
+            if (left-- > 0) {
+                addAddress(translatePassedAddress(address, connection.host), key);
+            }
         }
     }
 }
@@ -270,9 +308,10 @@ void EncryptedMesh::handleControlFrame(Connection& connection, const ControlFram
 void EncryptedMesh::handleGreeting(Connection& connection, const KeepAlive& keepAlive)
 {
     // The connecting side determines the lane.
-    const Lane lane = connection.descriptor < 0 ? connection.peer.lane : keepAlive.lane;
+    const Lane lane = connection.isAccepted ? keepAlive.lane : connection.peer.lane;
     connection.peer = keepAlive;
     connection.peer.lane = lane;
+    connection.nonce = keepAlive.process;
     connection.peer.process = deriveProcessId(connection.key, keepAlive.process);
     m_handshakeFailures.discount(keepAlive.failedKeyAttempts);
     if (lane == Lane::control && peerInfoOf(connection)) {
@@ -284,6 +323,13 @@ void EncryptedMesh::handleGreeting(Connection& connection, const KeepAlive& keep
 void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event)
 {
     const bool isListener = &socket == &m_listener;
+    if (isListener) {
+        m_accepted.recordEvent(event);
+    } else if (event.kind == ZMQ_EVENT_CONNECTED) {
+        Connection& connection = m_connections.at({&socket, {}});
+        connection.tcp = TcpConnection(event.value);
+        connection.wasEstablished = true;
+    }
     // After a frame that it cannot decrypt, libzmq may stop reading a connection while keeping it open and writing to
     // it. It does not report which connection is affected.
     if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
@@ -294,14 +340,16 @@ void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event
     } else if (isListener || event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
         m_handshakeFailures.recordEvent(event);
     }
-    if (event.kind == ZMQ_EVENT_DISCONNECTED || (event.kind == ZMQ_EVENT_CLOSED && !isListener)) {
+    // If a descriptor is accepted again, its previous connection has ended, even if ZeroMQ has not reported that.
+    if (event.kind == ZMQ_EVENT_DISCONNECTED || event.kind == ZMQ_EVENT_ACCEPTED ||
+        (event.kind == ZMQ_EVENT_CLOSED && !isListener)) {
         for (auto& [place, connection] : m_connections) {
             if (place.first == &socket && (!isListener || connection.descriptor == event.value)) {
                 connection.isBroken = true;
                 connection.descriptor = -1;
+                m_lastMaintenanceS = 0.0;
             }
         }
-        m_lastMaintenanceS = 0.0;
     }
     if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH || event.kind == ZMQ_EVENT_DISCONNECTED) {
         for (auto& [address, dial] : m_dialTargets) {
@@ -315,7 +363,7 @@ void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event
 void EncryptedMesh::sendKeepAlive(Connection& connection, std::uint32_t failedKeyAttempts)
 {
     connection.send(
-        KeepAlive{m_nonce, connection.peer.lane, std::uint16_t(m_port), memberList().version, failedKeyAttempts});
+        KeepAlive{m_nonce, connection.peer.lane, std::uint16_t(m_port), memberList().digest, failedKeyAttempts});
 }
 
 void EncryptedMesh::runMaintenance()
@@ -326,12 +374,16 @@ void EncryptedMesh::runMaintenance()
         return;
     }
     m_lastMaintenanceS = nowS;
+    maintainRelay(nowS, nowS - m_lastKeepAliveS >= kHeartbeatS);
     if (nowS - m_lastKeepAliveS >= kHeartbeatS) {
         m_lastKeepAliveS = nowS;
         refused["unreadable"] += m_handshakeFailures.takeCount();
-        reloadMemberFile();
+        m_listKeeper.reload();
+        refused["not-a-member"] += m_newcomers.expire(memberList(), nowS);
         sendKeepAlives();
+        followLocalAddresses();
     }
+    enforceLimits();
     updateDialTargets();
     std::erase_if(m_connections, [&](const auto& each) {
         return each.first.first == &m_listener && each.second.isBroken && nowS - each.second.lastReceivedS > silentS;
@@ -349,13 +401,11 @@ void EncryptedMesh::sendKeepAlives()
         }
     }
     for (auto& [place, connection] : m_connections) {
-        const bool isNotAdmitted = std::find(admitted.begin(), admitted.end(), connection.key) == admitted.end();
+        const bool isNotAdmitted =
+            std::ranges::count(admitted, connection.key) == 0 && !m_newcomers.isWaiting(connection.key);
         // After a network partition TCP retries at growing intervals, so opening a new connection is faster.
         connection.isBroken = isNotAdmitted || !isOpen(connection) ||
                               (connection.peer.process != 0 && !heard.contains(connection.peer.process));
-        if (connection.isBroken && connection.descriptor >= 0) {
-            shutDownConnection(std::exchange(connection.descriptor, -1));
-        }
         sendKeepAlive(connection);
         if (known.keyByAddress != m_advertisedAddresses && connection.peer.lane == Lane::control &&
             peerInfoOf(connection)) {
@@ -368,44 +418,6 @@ void EncryptedMesh::sendKeepAlives()
     }
     for (const Member& member : memberList().members) {
         addAddress(member.address, member.key);
-    }
-}
-
-void EncryptedMesh::reloadMemberFile()
-{
-    std::error_code ignored;
-    if (const auto written = std::filesystem::last_write_time(m_path, ignored); written != m_memberFileTime) {
-        m_memberFileTime = written;
-        if (const Result<MemberFile> file = MemberFile::read(m_path); file && file->secret == m_file.secret &&
-                                                                      file->list.version > memberList().version &&
-                                                                      file->ownerKey == m_file.ownerKey) {
-            m_file = *file;
-            m_self = *m_file.self();
-        }
-    }
-}
-
-void EncryptedMesh::updateMemberList(const MemberList& newer)
-{
-    const MemberFile file{m_file.secret, m_file.ownerKey, newer};
-    if (newer.version <= memberList().version || file.self() == nullptr) {
-        return;
-    }
-    m_file = file;
-    m_self = *file.self();
-    // A node and the GUI may share the file. A process that cannot write it receives the list again after its next
-    // start.
-    const std::string folder = std::filesystem::absolute(m_path).parent_path().string();
-    constexpr int kTries = 20;
-    for (int left = kTries; left > 0; --left) {
-        if (const Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder)) {
-            const Result<MemberFile> there = MemberFile::read(m_path);
-            if (there && there->secret == file.secret && there->list.version < newer.version) {
-                (void)file.write(m_path);
-            }
-            return;
-        }
-        std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
 }
 

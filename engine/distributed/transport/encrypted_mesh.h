@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "distributed/transport/accepted_connections.h"
 #include "distributed/transport/beacon.h"
 #include "distributed/transport/connection.h"
 #include "distributed/transport/handshake_failures.h"
+#include "distributed/transport/listening_port.h"
 #include "distributed/transport/member_list.h"
+#include "distributed/transport/member_list_keeper.h"
+#include "distributed/transport/newcomers.h"
+#include "distributed/transport/relay.h"
 
 #include <gossip/core/mutex.h>
 
 #include <array>
 #include <atomic>
-#include <filesystem>
 #include <future>
 #include <map>
 #include <optional>
@@ -25,12 +29,12 @@ struct MeshOptions {
     std::optional<int> port = {};
     std::vector<std::string> peers = {};
     bool beacon = false;
-    std::string interface = {};  ///< Network interface, or empty for all.
+    std::string interface = {};  ///< Network interface, or empty for all. It need not be up yet.
 };
 
 /// The Wire between PCs: ZeroMQ with CURVE encryption over TCP, with every process connected to every node. A node
 /// listens on one ROUTER socket. A process that knows the node's address connects with one DEALER socket per lane, and
-/// each connection carries traffic in both directions.
+/// each connection carries traffic in both directions. Where neither side can connect, a Relay passes the traffic on.
 ///
 /// Threading: one thread at a time, except for wake(). All background work, including keep-alives, happens inside
 /// receive().
@@ -49,13 +53,14 @@ public:
     std::vector<ReceivedMessage> receive(double timeoutS);
     /// Closes all outgoing connections and stops the beacon.
     void close();
-    /// Returns the processes that were heard from recently and are connected on both lanes.
+    /// Returns the processes that were heard from recently and are connected on both lanes, directly or by a relay.
     [[nodiscard]] std::map<ProcessId, PeerInfo> connectedPeers() const;
 
     [[nodiscard]] ProcessId process() const { return m_process; }
     [[nodiscard]] int port() const { return m_port; }
     [[nodiscard]] const Member& self() const { return m_self; }
     [[nodiscard]] const MemberList& memberList() const { return m_file.list; }
+    [[nodiscard]] const MemberListKeeper& listKeeper() const { return m_listKeeper; }
     [[nodiscard]] Signer signer() const { return Signer(m_file.secret); }
     /// Addresses at which a process answers but does not admit this member.
     struct RejectingAddresses {
@@ -63,10 +68,17 @@ public:
         std::vector<std::string> ofOthers;  ///< Processes without a key from the list: strangers and revoked members.
     };
     [[nodiscard]] RejectingAddresses rejectingAddresses() const;
+    /// Returns MeshOptions::interface while that interface has no address, and otherwise an empty string.
+    [[nodiscard]] const std::string& unavailableInterface() const { return m_unavailableInterface; }
 
+    /// A member's node, window and commands need two connections each, and more if they connect both ways at once.
+    static constexpr std::size_t kMaxConnectionsPerMember = 32;
+    /// What ZeroMQ may hold of one member's data. A full queue of body frames and one frame of the largest size fit.
+    static constexpr std::uint64_t kMaxUndeliveredBytes = 4 * Socket::kMaxFrameBytes;
     static constexpr double kHeartbeatS = 0.5;
-    double silentS = 2.0;          ///< A control connection counts as lost after this many seconds of silence.
-    std::size_t maxBodyBytes = 0;  ///< Messages with a larger body are rejected.
+    double silentS = 2.0;             ///< A control connection counts as lost after this many seconds of silence.
+    std::size_t maxBodyBytes = 0;     ///< Messages with a larger body are rejected.
+    std::size_t maxQueuedBodies = 8;  ///< SendBudget::maxBodies for each member.
     std::map<std::string, std::uint64_t> refused;  ///< Number of rejected connections and messages, by reason.
     /// The wireVersion() of each member that uses a different one, until it connects successfully.
     std::map<std::string, std::string> incompatibleVersions;
@@ -81,8 +93,9 @@ private:
         bool isRejecting = false;             ///< The address does not admit this member.
         bool isSelf = false;  ///< The address is this process's own; all PCs may be given the same address list.
         double nextAttemptS = 0.0;
-        std::string ipAddress;  ///< IPv4 address of the host, or empty if unknown.
-        std::future<std::string> pendingLookup;
+        std::vector<std::string> ipAddresses;  ///< Of the host; empty if unknown.
+        std::size_t failedConnects = 0;        ///< Selects one of ipAddresses, so that all are tried in turn.
+        std::future<std::vector<std::string>> pendingLookup;
         double nextLookupS = 0.0;
         double lastAdvertisedS = 0.0;  ///< When the address was last advertised.
         std::array<std::unique_ptr<Socket>, 2> lanes;
@@ -90,7 +103,8 @@ private:
     using ConnectionKey = std::pair<Socket*, std::string>;  ///< Socket and routing id.
 
     EncryptedMesh(MemberFile file, std::string path);
-    Result<void> listen(int port, const std::string& interface);
+    Result<void> listen(int port);
+    void followLocalAddresses();
     void answerHandshakes();
     void readSocket(Socket& socket, std::vector<ReceivedMessage>& arrivals);
     Connection& connectionFor(Socket& socket, const std::vector<Frame>& frames);
@@ -99,11 +113,15 @@ private:
     void handleSocketEvent(Socket& socket, const Socket::Event& event);
     void sendKeepAlive(Connection& connection, std::uint32_t failedKeyAttempts = 0);
     void runMaintenance();
+    void enforceLimits();
     void sendKeepAlives();
-    void reloadMemberFile();
-    void updateMemberList(const MemberList& list);
     [[nodiscard]] std::optional<PeerInfo> peerInfoOf(const Connection& connection) const;
     [[nodiscard]] bool isOpen(const Connection& connection) const;
+    [[nodiscard]] Connection* directConnection(ProcessId to, Lane lane);
+    [[nodiscard]] std::map<ProcessId, PeerInfo> directPeers() const;
+
+    void handleRelayFrame(Connection& connection, RelayFrame frame, std::vector<ReceivedMessage>& arrivals);
+    void maintainRelay(double nowS, bool isHeartbeatDue);
 
     void addAddress(const std::string& address, const std::string& key);
     void updateDialTargets();
@@ -116,13 +134,17 @@ private:
     [[nodiscard]] AddressBook addresses() const;
 
     const std::uint64_t m_nonce = randomId();
-    const std::string m_path;
     MemberFile m_file;
-    Member m_self;
+    MemberListKeeper m_listKeeper;
+    const Member m_self;
     const ProcessId m_process;
-    std::filesystem::file_time_type m_memberFileTime;
+    NewcomerGate m_newcomers;
     int m_port = 0;
+    std::string m_interface;
+    std::string m_unavailableInterface;
     HandshakeFailures m_handshakeFailures;
+    AcceptedConnections m_accepted;
+    std::map<std::string, SendBudget> m_sendBudgets;  ///< By member's key.
     BufferPool m_buffers;
     double m_lastKeepAliveS = 0.0;
     double m_lastMaintenanceS = 0.0;
@@ -134,6 +156,7 @@ private:
     /// Answers ZeroMQ's authentication requests (ZAP). Must outlive m_listener, which would otherwise admit every peer.
     Socket m_authenticator;
     Socket m_listener;
+    ListeningPort m_listeningPort{m_listener};
     Socket m_wakeReceiver;
     std::atomic<bool> m_isWakePending{false};
     Mutex m_wakeMutex;
@@ -141,6 +164,7 @@ private:
     std::optional<Beacon> m_beacon;
     std::map<std::string, DialTarget> m_dialTargets;  ///< By address.
     std::map<ConnectionKey, Connection> m_connections;
+    Relay m_relay{m_file, m_nonce, [this](ProcessId to, Lane lane) { return directConnection(to, lane); }};
 };
 
 }  // namespace gossip::transport

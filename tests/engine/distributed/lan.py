@@ -15,6 +15,7 @@ import sys
 import tempfile
 import threading
 import time
+import unittest
 
 PROGRAM = os.path.abspath(os.environ.get("GOSSIP_CLI", "build/release/bin/gossiplab-cli"))
 HAS_NAMESPACES = "GOSSIP_OWN_NETWORK" in os.environ
@@ -26,6 +27,15 @@ def enter_own_network():
     trial = "unshare -rn sh -c 'ip tuntap add mode tap && nsenter -t $$ -n true'"
     if not HAS_NAMESPACES and subprocess.run(trial, shell=True, capture_output=True).returncode == 0:
         os.execvpe("unshare", ["unshare", "-rn", sys.executable, "-B", *sys.argv], {**os.environ, "GOSSIP_OWN_NETWORK": "1"})
+
+
+def main():
+    """Runs the tests of the calling script."""
+    enter_own_network()
+    result = unittest.main(exit=False, verbosity=2, warnings="ignore").result
+    for test, why in result.skipped:
+        print(f"SKIP   : {test}: {why}")
+    raise SystemExit(not result.wasSuccessful())
 
 
 def until(condition, what, seconds=60):
@@ -52,6 +62,7 @@ class Switch(threading.Thread):
         super().__init__(daemon=True)
         self.delay, self.loss, self.mbps = 0.0, 0.0, float("inf")
         self.cuts = set()  # (from, to)
+        self.behind_nat = set()  # These PCs can open TCP connections but receive no requests for one.
         self.capture = None  # Set this to a list to record every packet.
         self.ports, self.holders, self.is_on = {}, {}, True
 
@@ -64,12 +75,16 @@ class Switch(threading.Thread):
                 holder.stdout.readline()
             self.holders[name] = holder
             tap = os.open("/dev/net/tun", os.O_RDWR | os.O_NONBLOCK)
-            fcntl.ioctl(tap, 0x400454CA, struct.pack("16sH22x", b"lan0", 0x1002))  # TUNSETIFF: a TAP without a header
-            subprocess.run(["ip", "link", "set", "lan0", "netns", str(holder.pid)], check=True)
+            device = f"lan{holder.pid}"  # Several switches may be at work.
+            fcntl.ioctl(tap, 0x400454CA, struct.pack("16sH22x", device.encode(), 0x1002))  # TUNSETIFF: a TAP without a header
+            subprocess.run(["ip", "link", "set", device, "netns", str(holder.pid), "name", "lan0"], check=True)
             subprocess.run([*self.plug(name), "ip", "-batch", "-"], check=True, text=True, input=(
                 f"link set lo up\naddress add 10.9.0.{number}/24 broadcast + dev lan0\nlink set lan0 address 02:00:00:00:00:{number:02x} up\n"))
             self.ports = {**self.ports, number: (name, tap)}
         return ["nsenter", "-t", str(self.holders[name].pid), "-n"]
+
+    def address(self, name):
+        return f"10.9.0.{list(self.holders).index(name) + 1}"
 
     def run(self):
         chance, due, free, count = random.Random(1), [], {}, 0
@@ -87,7 +102,10 @@ class Switch(threading.Thread):
                 if self.capture is not None:
                     self.capture.append(packet)
                 left = chance.random() >= self.loss and served((tap, "up"), time.monotonic(), packet)
+                is_syn = packet[12:15] == b"\x08\x00\x45" and packet[23] == 6 and packet[47] & 0x12 == 0x02  # TCP over IPv4
                 for name, to in [ports[packet[5]]] if packet[0] == 2 and packet[5] in ports else ports.values():
+                    if is_syn and name in self.behind_nat:
+                        continue
                     if left and to != tap and (names[tap], name) not in self.cuts and (at := served(to, left + self.delay, packet)):
                         heapq.heappush(due, (at, count := count + 1, to, packet))
             while due and due[0][0] <= time.monotonic():
@@ -151,12 +169,12 @@ class Cluster:
     def status(self):
         return json.loads(self.control("status", "--json"))
 
-    def start(self, scenario, *settings, code=0):
+    def start(self, scenario, *settings, code=0, options=("--without-absent",)):
         if isinstance(scenario, dict):
             (self.folder / "scenario.json").write_text(json.dumps({"schema_version": 1, **scenario}))
             scenario = "scenario.json"
         until(lambda: all(pc["heard_ago_s"] is not None for name, pc in self.status().items() if name in self.processes), "all nodes")
-        return self.control("start", scenario, *(f"--set={each}" for each in settings), code=code)
+        return self.control("start", scenario, *options, *(f"--set={each}" for each in settings), code=code)
 
     def launch(self, name, pc, *arguments, **environment):
         with open(self.folder / f"{name}.log", "w") as log:

@@ -58,7 +58,7 @@ struct Site {
     {
         (void)createCluster(net);
         for (const char* name : {"A", "B"}) {
-            (void)inviteMember(net, {name}, file(name));
+            (void)inviteMember(net, {name, {.observer = true, .controller = true}}, file(name));
         }
     }
     [[nodiscard]] std::string file(const std::string& name) const { return net + "/../" + name + ".member"; }
@@ -133,6 +133,20 @@ std::string mutated(std::string bytes, RandomStream& random)
     return bytes.append(reinterpret_cast<const char*>(&sum), 4);
 }
 
+/// Signs the log entries in a damaged message, so that the receiver looks at their contents.
+std::string signedAgain(const std::string& bytes, const Issuer& issuer)
+{
+    std::optional<Envelope> envelope = decodeEnvelope(bytes);
+    auto* entries = envelope ? std::get_if<LogEntries>(&envelope->payload) : nullptr;
+    if (entries == nullptr) {
+        return bytes;
+    }
+    for (LogEntry& entry : *entries) {
+        entry = issuer.sign(envelope->run, entry);
+    }
+    return encodeEnvelope(*envelope);
+}
+
 }  // namespace
 
 /// Tests membership, the state that nodes agree on, and NodeAgent on real sockets. test_pcs.py tests whole processes.
@@ -188,9 +202,8 @@ private Q_SLOTS:
     void aRefusedScenarioNamesTheInvalidKey()
     {
         for (const std::string setting :
-             {"network.latency_ms=5", "workers.count=200", "nodes.silent_s=40",
-              R"(nodes.hosts={"A": [0, 1], "B": [1, 2]})", R"(nodes.hosts={"A": [0, 1, 2, 4]})",
-              R"(nodes.hosts={"A": [0, 1, "server"], "B": [2, 3, "server"]})"}) {
+             {"workers.count=200", "nodes.silent_s=40", R"(nodes.hosts={"A": [0, 1], "B": [1, 2]})",
+              R"(nodes.hosts={"A": [0, 1, 2, 4]})", R"(nodes.hosts={"A": [0, 1, "server"], "B": [2, 3, "server"]})"}) {
             QVERIFY2(
                 makeDistributedScenario(endless({setting}), {"A", "B"}).error().str().starts_with(setting.substr(0, 7)),
                 setting.c_str());
@@ -209,30 +222,16 @@ private Q_SLOTS:
         LabeledSamples all;
         std::vector<DatasetProfile> facts;
         for (const DatasetPtr& set : {images(30, 60), images(100, 256)}) {
-            facts.push_back(profileDataset(*set));
+            facts.push_back(profileDataset(*set, {}));
             all.pixels.insert(all.pixels.end(), set->train.pixels.begin(), set->train.pixels.end());
         }
         all.labels.resize(mergeProfiles(facts).samples);
         const data::Standardization expected = data::computeStandardization(all, facts[0].shape);
         QCOMPARE(mergeProfiles(facts).scaling.mean[0], expected.mean[0]);
         QCOMPARE(mergeProfiles(facts).scaling.deviation[0], expected.deviation[0]);
-        QVERIFY(checkCompatible("A", facts[0], "B", facts[1], true));
+        QVERIFY(checkCompatible("A", facts[0], "B", facts[1], {0, endless(), true}));
         facts[1].layout = 1;
-        QVERIFY(!checkCompatible("A", facts[0], "B", facts[1], true));
-    }
-
-    void aColumnMayBeConstantOrASwitchOnOnePcOnly()
-    {
-        const auto table = [](const std::vector<float>& values) {
-            return Dataset{"", {4, 1, 1}, {}, {{}, std::vector<std::uint16_t>(values.size() / 4), values}, {}};
-        };
-        const Dataset all = table({0.01F, 0, 1, 7, 0.01F, 1, 0, 7, 0.02F, 5, 0, 7});
-        const DatasetProfile facts = mergeProfiles(
-            {profileDataset(table({0.01F, 0, 1, 7, 0.01F, 1, 0, 7})), profileDataset(table({0.02F, 5, 0, 7}))});
-        for (std::size_t i = 0; i < 4; ++i) {
-            QCOMPARE(facts.scaling.mean[i], data::computeStandardization(all.train, all.shape).mean[i]);
-            QCOMPARE(facts.scaling.deviation[i], data::computeStandardization(all.train, all.shape).deviation[i]);
-        }
+        QVERIFY(!checkCompatible("A", facts[0], "B", facts[1], {0, endless(), true}));
     }
 
     void aLogEntryWaitsForItsPredecessor()
@@ -240,10 +239,12 @@ private Q_SLOTS:
         const RunManifest runManifest{1, toJson(*makeDistributedScenario(endless(), {"A"}))};
         const auto issuingLog = *CommandLog::create(1, runManifest);
         const auto cutOff = *CommandLog::create(1, runManifest);
+        const MemberFile owner = *MemberFile::read(ownerMemberFile(Site().net));
+        issuingLog->setIssuer({"owner", Signer(owner.secret)});
         QVERIFY(issuingLog->issue(1.0, FlowCommand::pause));
         QVERIFY(issuingLog->issue(1.0, FlowCommand::resume));
         for (const std::size_t comes : {1, 0, 1}) {
-            QVERIFY(cutOff->add(issuingLog->entries()[comes]));
+            QVERIFY(!cutOff->add({issuingLog->signedEntries()[comes]}, owner.list.members));
         }
         QCOMPARE(cutOff->entries().back().id, issuingLog->entries().back().id);
     }
@@ -251,18 +252,18 @@ private Q_SLOTS:
     void onlyAControllersManifestStartsARun()
     {
         const Site site;
-        QVERIFY(inviteMember(site.net, {"C", {.controller = false}}, site.file("C")));
+        QVERIFY(inviteMember(site.net, {"C"}, site.file("C")));
         const NodeThread a(site.file("A"), {});
         Insider worker(site.file("C"), a, 0);
-        const auto passOn = [&](const Signer& signer) {
-            RunManifest runManifest{1, toJson(*makeDistributedScenario(endless(), {"A"})), false, {}, {{"C", 1}}};
-            runManifest.signature = signer.sign(encodeEnvelope({7, runManifest}));
-            worker.send({encodeEnvelope({7, runManifest})});
+        const auto passOn = [&](const Issuer& issuer) {
+            const RunManifest runManifest{1, toJson(*makeDistributedScenario(endless(), {"A"})), false, {}, {{"C", 1}}};
+            worker.send({encodeEnvelope({7, issuer.sign(7, runManifest)})});
         };
-        QVERIFY(
-            worker.until([&] { return passOn(worker.mesh->signer()), a.pcMetrics().refused.contains("not-allowed"); }));
+        QVERIFY(worker.until([&] {
+            return passOn({"C", worker.mesh->signer()}), a.pcMetrics().refused.contains("not-allowed");
+        }));
         QVERIFY(!a.station->status().run);
-        passOn(Signer(MemberFile::read(site.file("B"))->secret));
+        passOn({"B", Signer(MemberFile::read(site.file("B"))->secret)});
         QVERIFY(worker.until([&] { return a.station->status().run.has_value(); }));
     }
 
@@ -430,12 +431,6 @@ private Q_SLOTS:
 
     void whatDiffersIsNamed()
     {
-        DatasetProfile a;
-        DatasetProfile b;
-        a.columns = {7, 8, 9};
-        b.columns = {7, 9};
-        QCOMPARE(checkCompatible("A", a, "B", b, true).error().message.arguments,
-                 (std::vector<TextArgument>{"A", "3", "B", "2", "2"}));
         Socket socket(makeZmqContext(), 0);
         QCOMPARE(
             std::get<Connection::Rejection>(Connection(socket, {}).receiveFrame("gossiplab 1.9 \x1b[", 0, {})).version,
@@ -475,8 +470,8 @@ private Q_SLOTS:
         for (const std::optional<int> port : {std::optional(0), std::optional<int>()}) {
             Insider insider(site.file("B"), a, port);
             QVERIFY(insider.until([&] {
-                for (const Payload& text :
-                     {Payload(Heartbeat()), Payload(Insider::report()), Payload(SnapshotRequest{randomId(), !port})}) {
+                insider.send({encodeEnvelope({0, Heartbeat()})});  // It names no run, and so is sent the manifest.
+                for (const Payload& text : {Payload(Insider::report()), Payload(SnapshotRequest{randomId(), !port})}) {
                     insider.sendPayload(text);
                 }
                 return insider.has(RunManifest()) && insider.has(StatusReport()) && insider.has(SnapshotReply()) &&
@@ -494,9 +489,9 @@ private Q_SLOTS:
     {
         const Site site;
         const NodeThread a(site.file("A"), {});
-        QVERIFY(site.owner({a.address})->start(endless({"nodes.evaluation=local"}), kAlways));
+        QVERIFY(site.owner({a.address})->start(endless({"nodes.evaluation=local"}), kAlways, {.withoutAbsent = true}));
         QTRY_VERIFY_WITH_TIMEOUT(a.pcMetrics().state == PcState::running, kWaitMs);
-        QVERIFY(inviteMember(site.net, {"guest", {.worker = false, .controller = false}}, site.file("guest")));
+        QVERIFY(inviteMember(site.net, {"guest", {.worker = false, .observer = true}}, site.file("guest")));
         Insider guest(site.file("guest"), a);
         QVERIFY(guest.until([&] { return guest.run != 0 && !guest.mesh->connectedPeers().empty(); }));
         guest.sendPayload(LogEntries{{1, 0.0, FlowCommand::stop}});
@@ -546,7 +541,8 @@ private Q_SLOTS:
                                                      {random(), 0.0, EndFaults{{1}}},
                                                      {random(), 0.0, std::vector{fault}}}}) {
                     for (int again = 0; again < 3; ++again) {
-                        rogue.send({mutated(encodeEnvelope({rogue.run, text}), random)});
+                        rogue.send({signedAgain(mutated(encodeEnvelope({rogue.run, text}), random),
+                                                {"B", rogue.mesh->signer()})});
                     }
                 }
                 return ++rounds > 100;

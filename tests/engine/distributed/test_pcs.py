@@ -97,10 +97,9 @@ class Runs(unittest.TestCase):
             own = {**LEARNING, "dataset": {"path": "a"}}
             write_pictures(c.folder / "a", ["OK", "dent"])
             write_pictures(c.folder / "classes", ["OK", "scratch"])
-            write_pictures(c.folder / "sizes", ["OK", "dent"], side=24)
             (c.folder / "secret-empty").mkdir()
             c.node("A", "--data=a")
-            for data, words in ("classes", "scratch.*dent"), ("sizes", "48 × 48.*32 × 32"), ("secret-empty", "B cannot read"):
+            for data, words in ("classes", "scratch.*dent"), ("secret-empty", "B cannot read"):
                 c.node("B", f"--data={data}")
                 self.assertRegex(refusal := c.start(own, code=2), words)
                 self.assertNotIn("secret", refusal)
@@ -227,7 +226,7 @@ class Attacks(unittest.TestCase):
     def test_strangers_doubles_and_the_revoked_stay_out(self):
         with Cluster("AB") as c:
             c.start(VECTORS)
-            c.call("net", "invite", "guest", "--roles=observer")  # The nodes do not know this member yet.
+            c.call("net", "invite", "guest", "--roles=observer", *c.finding())
             self.assertIn("role controller", c.control("stop", member="guest", code=2))
             c.node("double", member="B")
             c.says("double", "Two nodes use")
@@ -357,8 +356,4 @@ class Long(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    lan.enter_own_network()
-    result = unittest.main(exit=False, verbosity=2, warnings="ignore").result
-    for test, why in result.skipped:
-        print(f"SKIP   : {test}: {why}")
-    raise SystemExit(not result.wasSuccessful())
+    lan.main()

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <gossip/data/data_outline.h>
 #include <gossip/distributed/members.h>
+#include <gossip/distributed/site_policy.h>
 #include <gossip/run/run.h>
 #include <gossip/run_store/cluster_result.h>
 
@@ -30,7 +32,7 @@ struct PcMetrics {
     std::uint64_t residentBytes = 0;
     std::uint64_t exchangeBytes = 0;  ///< Bytes sent in this run for the protocol's messages and their acknowledgments.
     std::uint64_t measuringBytes = 0;  ///< Bytes sent in this run for status reports and snapshots.
-    /// Connections and messages rejected since the process started, by reason.
+    /// Connections, messages and runs rejected since the process started, by reason.
     std::map<std::string, std::uint64_t> refused;
 };
 /// Formats the rejection counts, for example "not-a-member 3, replayed 1". Returns an empty string if there are none.
@@ -39,7 +41,8 @@ std::string formatRejections(const PcMetrics& metrics);
 /// The status of a member that may host workers.
 struct PcStatus {
     std::string name;
-    std::string host;  ///< The address from which the PC was last heard.
+    std::string host;   ///< The address from which the PC was last heard, or empty if that was through a relay.
+    std::string relay;  ///< The name of the node through which it was last heard, or empty.
     PcMetrics metrics;
     std::optional<double> heardAgoS;
     std::vector<int> workers;  ///< Its workers in the newest run; may include kServerNode.
@@ -48,6 +51,8 @@ struct PcStatus {
     std::optional<double> clockOffsetMs;         ///< How far the PC's run clock is ahead of the local one.
     std::optional<double> clockErrorMs;  ///< Error bound of the offset: half the shortest of the last 16 round trips.
 };
+/// Returns the PC's address, or "via NAME" if it is reached through a relay.
+LocalizedText pcAddressLabel(const PcStatus& pc);
 
 /// The description of a run that all participating PCs share.
 struct SharedRun {
@@ -93,6 +98,13 @@ struct NodeAgentOptions {
 /// Polled by blocking calls. Returning false cancels the call.
 using ContinuePredicate = std::function<bool()>;
 
+/// Settings for NodeAgent::start().
+struct StartOptions {
+    bool withoutAbsent = false;  ///< Confirms that the run is to start without the PCs of absentPcs().
+    /// This PC's copy of a user dataset, if it has one. Of a table, it supplies the column names for the scenario.
+    DatasetPtr localData = {};
+};
+
 /// Settings for NodeAgent::serve().
 struct NodeOptions {
     std::string dataPath;  ///< Path of this PC's user dataset.
@@ -102,11 +114,22 @@ struct NodeOptions {
     std::function<Result<DatasetPtr>(const Scenario&)> load;
     std::function<void(const LocalizedText&)> notify;  ///< Receives status messages for the user of this PC.
     ContinuePredicate shouldContinue;
+    SitePolicy policy = {};
+    /// Tells what `load` would use, so that the policy can refuse before it does. It may fail only if `load` fails too.
+    /// If it is empty, the columns and the memory for loading are not checked.
+    std::function<Result<DataOutline>(const DatasetSpec&)> outline = {};
 };
 
 /// Fills in unset options from the node.json next to the member file, if there is one. Its keys are data (relative to
-/// that file), port, interface, threads and peers. An error names the file and the invalid key.
+/// that file), port, interface, threads, peers and policy. An error names the file and the invalid key.
 Result<void> applyNodeConfigFile(NodeAgentOptions& agent, NodeOptions& node);
+
+/// The outcome of an invitation or a revocation that has been saved in the owner's folder.
+struct MemberChange {
+    bool isConfirmed = false;  ///< True if at least one node has reported that it holds the new member list.
+    /// For the user: which nodes have confirmed, which were not reached, and whether lists had to be merged.
+    std::vector<LocalizedText> report;
+};
 
 /// One process of a cluster member: either a node, or a client that observes and controls runs. It communicates with
 /// the other processes on a background thread.
@@ -122,12 +145,22 @@ public:
     /// Waits until all nodes are connected, for a few seconds at most. Fails if no node is connected.
     Result<void> waitForNodes(const ContinuePredicate& shouldContinue);
 
-    /// Starts a run: the nodes load their data, agree on classes, shapes and scaling, and begin training. If their data
-    /// are incompatible, the error describes the difference.
+    /// For an agent opened with ownerMemberFile(): takes in the member lists of the reachable nodes, calls
+    /// inviteMember(), and waits until those nodes hold the new list. Takes about two seconds if there is no node.
+    Result<MemberChange> invite(const Invitation& invitation, const std::string& file,
+                                const ContinuePredicate& shouldContinue);
+    /// Like invite(), for revokeMember(). Unless the result is confirmed, the member may still be let in.
+    Result<MemberChange> revoke(const std::string& name, const ContinuePredicate& shouldContinue);
+
+    /// Starts a run: the nodes load their data, agree on classes, preprocessing and scaling, and begin training. If
+    /// their data are incompatible, the error describes the difference. The agreed preprocessing is in the scenario of
+    /// ClusterStatus::run, with which the dataset for observe() must be loaded.
     /// \param scenario  May use any clock. If it has a `dataset.path`, each node trains on its own data; the path is
     /// not sent.
-    Result<void> start(const Scenario& scenario, const ContinuePredicate& shouldContinue);
-    /// Stops the run. Like resume() and injectFault(), it blocks until the connected nodes have received the command.
+    Result<void> start(const Scenario& scenario, const ContinuePredicate& shouldContinue,
+                       const StartOptions& options = {});
+    /// Stops every run that a connected node is in, whoever has started it. Like resume() and injectFault(), it blocks
+    /// until the connected nodes have received the command.
     Result<void> stop(const ContinuePredicate& shouldContinue);
     Result<void> resume(const ContinuePredicate& shouldContinue);  ///< Continues a paused run.
     /// \p fault is JSON, like an entry of a scenario's `faults`.
@@ -142,7 +175,7 @@ public:
     /// clusterResultFiles(), and the model unless the run keeps models from observers. Needs no local data.
     Result<ClusterResult> fetchResult(const std::string& folder, const ContinuePredicate& shouldContinue);
     /// Runs the main loop of a node: takes part in one run after another until NodeOptions::shouldContinue returns
-    /// false.
+    /// false. Records the requests of other members in audit.jsonl in NodeOptions::folder.
     Result<void> serve(const NodeOptions& options);
 
     class Impl;
