@@ -131,9 +131,12 @@ bool Cluster::receive(ModelMessage& message, double nowS, Outbox& outbox)
     bool arrives = false;
     {
         const Lock lock(worker.mutex);
-        const bool adoptable = worker.state == ReplicaState::rejoining && message.content == MessageContent::model;
+        const bool adoptable = worker.state == ReplicaState::rejoining && message.content == MessageContent::model &&
+                               m_nodes.mayAdoptFrom(worker, message.from);
+        const bool listens = worker.isAlive() && !worker.isPrivate() &&
+                             (message.content != MessageContent::stateRequest || maySendState(worker, message.from));
         // A message is counted in its sender's process.
-        arrives = ((worker.isAlive() && !worker.isPrivate()) || adoptable) &&
+        arrives = (listens || adoptable) &&
                   (m_nodes.placement.isLocal(message.from)
                        ? m_nodes.network.deliver(message.from, message.to, message.payloadBytes + kHeaderBytes)
                        : m_nodes.network.connected(message.from, message.to));
@@ -146,6 +149,19 @@ bool Cluster::receive(ModelMessage& message, double nowS, Outbox& outbox)
     return arrives;
 }
 
+/// Another PC may only pretend to rejoin. It must neither fill the memory with replies nor follow a model step by step.
+bool Cluster::maySendState(const Replica& worker, int rejoiner) const
+{
+    const Placement& placement = m_nodes.placement;
+    if (placement.isLocal(rejoiner)) {
+        return true;
+    }
+    const auto last = worker.stepsAtStateReply.find(rejoiner);
+    const bool isTooSoon = last != worker.stepsAtStateReply.end() && worker.steps > last->second &&
+                           worker.steps < last->second + placement.privateSteps;
+    return !isTooSoon && placement.transport->queuedCount(worker.id) <= workers();
+}
+
 void Cluster::handleMessage(Replica& worker, ModelMessage&& message, ReplicaContext& view)
 {
     const bool finite = allFinite(message.values());
@@ -153,6 +169,7 @@ void Cluster::handleMessage(Replica& worker, ModelMessage&& message, ReplicaCont
     if (!finite) {
         reject(worker, std::move(message), view);
     } else if (message.content == MessageContent::stateRequest) {
+        worker.stepsAtStateReply[message.from] = worker.steps;
         worker.protocol->sendState(view, message.from);
     } else if (worker.state == ReplicaState::running) {
         worker.protocol->receive(view, std::move(message));

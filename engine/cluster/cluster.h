@@ -73,6 +73,7 @@ public:
     void serialize(Archive& archive);
 
 private:
+    [[nodiscard]] bool maySendState(const Replica& worker, int rejoiner) const GOSSIP_REQUIRES(worker.mutex);
     void handleMessage(Replica& receiver, ModelMessage&& message, ReplicaContext& view) GOSSIP_REQUIRES(receiver.mutex);
     void reject(Replica& receiver, ModelMessage&& message, ReplicaContext& view) GOSSIP_REQUIRES(receiver.mutex);
 

@@ -130,9 +130,10 @@ void NodeLifecycle::setAway(bool isAway, double nowS, Outbox& outbox)
     m_skipStateRequests = false;
 }
 
-void NodeLifecycle::discardModels(double nowS)
+void NodeLifecycle::discardModels(std::uint64_t outdatedHosts, double nowS)
 {
     const Lock changing(m_nodes.faultChangeMutex);
+    m_nodes.outdatedHosts = outdatedHosts;
     for (const auto& node : m_nodes.replicas) {
         const Lock lock(node->mutex);
         if (!m_nodes.placement.isLocal(node->id) || !node->isAlive()) {
@@ -149,18 +150,10 @@ void NodeLifecycle::discardModels(double nowS)
     }
 }
 
-void NodeLifecycle::adoptModels(int host, double nowS, Outbox& outbox)
+void NodeLifecycle::adoptModels(double nowS, Outbox& outbox)
 {
     const Lock changing(m_nodes.faultChangeMutex);
-    std::vector<int> elsewhere(m_nodes.replicas.size());
-    std::iota(elsewhere.begin(), elsewhere.end(), 0);
-    std::erase_if(elsewhere, [&](int node) { return m_nodes.placement.host(node) == host; });
-    for (const auto& node : m_nodes.replicas) {
-        if (m_nodes.placement.isLocal(node->id) && node->state == ReplicaState::crashed &&
-            !m_nodes.activeFaults()->isDown(node->id)) {
-            rejoin(*node, nowS, outbox, elsewhere);
-        }
-    }
+    syncNodesWithFaults({}, nowS, outbox);
 }
 
 void NodeLifecycle::logChange(const ActiveFaults& now, const ActiveFaults::Change& change)
@@ -227,12 +220,12 @@ void NodeLifecycle::diverge(Replica& worker, double nowS)
     m_nodes.listener.onEvent(makeWorkerEvent(nowS, EventKind::diverged, m_nodes.scenarioId(worker.id)));
 }
 
-void NodeLifecycle::rejoin(Replica& worker, double nowS, Outbox& outbox, std::vector<int> peersNotToAsk)
+void NodeLifecycle::rejoin(Replica& worker, double nowS, Outbox& outbox)
 {
     {
         const Lock lock(worker.mutex);
         worker.state = ReplicaState::rejoining;
-        worker.askedPeers = std::move(peersNotToAsk);
+        worker.askedPeers.clear();
     }
     askNextPeer(worker, nowS, outbox);
 }
@@ -296,7 +289,8 @@ std::optional<int> NodeLifecycle::nextPeerToAsk(Replica& rejoiner)
     const auto isIneligible = [&](int peer) {
         rejoiner.mutex.assertHeld();
         return std::ranges::count(rejoiner.askedPeers, peer) > 0 || !m_nodes.at(peer).isAlive() ||
-               !m_nodes.network.connected(rejoiner.id, peer);
+               !m_nodes.network.connected(rejoiner.id, peer) || !m_nodes.mayAdoptFrom(rejoiner, peer) ||
+               (rejoiner.keptWeight && !m_nodes.receivesFrom(peer, rejoiner.id));
     };
     std::vector<int> candidates = peersToAsk(rejoiner.id);
     std::erase_if(candidates, isIneligible);
@@ -316,6 +310,9 @@ void NodeLifecycle::restoreState(Replica& worker, const ModelMessage& message, R
 {
     worker.state = ReplicaState::running;
     worker.protocol->restoreState(view, message);
+    if (!m_nodes.placement.isLocal(message.from)) {  // That PC knows this model, just as it knew the initial one.
+        worker.privateStepsLeft = m_nodes.placement.privateSteps;
+    }
     finishRejoin(worker, view, m_nodes.scenarioId(message.from));
 }
 

@@ -33,9 +33,10 @@ public:
 
     /// Stops the live local nodes, because the others have trained much further during an outage and would be pulled
     /// back by these models. Unlike in a crash, the nodes keep their sum-weight. Call adoptModels() next.
-    void discardModels(double nowS);
-    /// Makes the nodes that discardModels() has stopped rejoin with a model from \p host.
-    void adoptModels(int host, double nowS, Outbox& outbox);
+    /// \param outdatedHosts  Bit mask of the hosts that have fallen behind together, including this one.
+    void discardModels(std::uint64_t outdatedHosts, double nowS);
+    /// Makes the nodes that discardModels() has stopped rejoin with a model from a host that is not outdated.
+    void adoptModels(double nowS, Outbox& outbox);
 
     /// Marks a replica whose parameters are no longer finite as diverged.
     void diverge(Replica& replica, double nowS) GOSSIP_REQUIRES(replica.mutex);
@@ -52,7 +53,7 @@ private:
     void logChange(const ActiveFaults& now, const ActiveFaults::Change& change);
     void syncNodesWithFaults(const std::vector<int>& revived, double nowS, Outbox& outbox);
     void takeDown(Replica& replica, ReplicaState newState, double nowS) GOSSIP_REQUIRES(replica.mutex);
-    void rejoin(Replica& replica, double nowS, Outbox& outbox, std::vector<int> peersNotToAsk = {});
+    void rejoin(Replica& replica, double nowS, Outbox& outbox);
     void askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox);
     [[nodiscard]] std::optional<int> nextPeerToAsk(Replica& rejoiner) GOSSIP_REQUIRES(rejoiner.mutex);
     [[nodiscard]] std::vector<int> peersToAsk(int rejoiner) const;

@@ -63,6 +63,11 @@ struct Nodes {
         return (at(node).unreachableHosts >> placement.host(other) & 1U) == 0;
     }
     [[nodiscard]] double epochsDone() const;
+    /// Returns false if \p rejoiner has discarded its model, and that of \p peer is just as outdated.
+    [[nodiscard]] bool mayAdoptFrom(const Replica& rejoiner, int peer) const GOSSIP_REQUIRES(rejoiner.mutex)
+    {
+        return !rejoiner.keptWeight || (outdatedHosts >> placement.host(peer) & 1U) == 0;
+    }
     /// Adds \p weight to a live node's sum-weight, on its current model. Returns false if its protocol declines.
     bool returnWeight(Replica& node, const SumWeight& weight) GOSSIP_REQUIRES(node.mutex);
     /// Prefetches the data of a node that a step or a message will access. With many nodes, it is unlikely to be
@@ -93,6 +98,7 @@ struct Nodes {
     std::atomic<double> lastProgressS{0.0};  ///< Time of the latest step end or message arrival.
     std::atomic<std::uint64_t> rejected{0};  ///< Number of messages with non-finite values.
     std::atomic<std::uint64_t> lostExchangeReplies{0};
+    std::atomic<std::uint64_t> outdatedHosts{0};  ///< Bit mask; see NodeLifecycle::discardModels().
     /// Held while the faults change and nodes are updated. Acquired before any other lock.
     mutable Mutex faultChangeMutex;
 

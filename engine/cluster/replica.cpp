@@ -3,6 +3,7 @@
 
 #include <gossip/core/archive.h>
 
+#include <algorithm>
 #include <utility>
 
 namespace gossip {
@@ -70,6 +71,9 @@ void Replica::serialize(Archive& archive, int nodes)
     archive(exchangeRandom, rejoinRandom, corruptNoise);
     archive.paddedOptional(corruption, [&](CorruptMode& mode) { archive.enumeration(mode, CorruptMode::labelFlip); });
     archive(steps);
+    if (archive.isLoading()) {
+        privateStepsLeft -= std::min(privateStepsLeft.load(), steps.load());
+    }
     archive.anyNumber(newestLoss);
     archive(tally);
 }

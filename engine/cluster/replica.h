@@ -97,6 +97,7 @@ struct alignas(64) Replica {
     std::atomic<std::uint64_t> firstCurrentIncarnation{0};
     /// While the node replaces a discarded model: the sum-weight that it gets back afterward.
     std::optional<double> keptWeight GOSSIP_GUARDED_BY(mutex);
+    std::map<int, std::uint64_t> stepsAtStateReply GOSSIP_GUARDED_BY(mutex);  ///< By rejoiner, for the latest reply.
     std::vector<int> askedPeers GOSSIP_GUARDED_BY(mutex);  ///< Peers asked for their state during the current rejoin.
     RandomStream rejoinRandom GOSSIP_GUARDED_BY(mutex);    ///< Selects the peer to ask.
     RandomStream corruptNoise GOSSIP_GUARDED_BY(mutex);

@@ -141,6 +141,9 @@ void Run::Impl::exchangeTestCounts(const std::vector<ScoredModel>& scored)
                           good ? answers[std::size_t(*good)] : 0});
     }
     std::vector<SiteResult> sites = m_coordinator->exchangeTestCounts(std::move(counts));
+    for (SiteResult& site : sites) {
+        site.counts.resize(arePossible(site.counts, good) ? site.counts.size() : 0);
+    }
     if (!sites.empty()) {
         ClusterResult result{
             m_setup.scenario.name,       classNames(),    good, m_coordinator->share().usesLocalDataset,

@@ -128,24 +128,13 @@ Result<SiteResult> readSiteResult(const nlohmann::json& entry, const ClusterResu
             return invalidSitesKey(key);
         }
         for (std::size_t i = 0; i < values.size(); ++i) {
-            if (!values[i].is_number_unsigned() || values[i].get<std::uint64_t>() > kMaxTestedPerClass) {
+            if (!values[i].is_number_unsigned()) {
                 return invalidSitesKey(key);
             }
             site.counts[i].*member = values[i].get<std::uint64_t>();
         }
     }
-    for (std::size_t i = 0; i < site.counts.size(); ++i) {
-        const ClassCounts& counts = site.counts[i];
-        if (counts.correct > counts.tested) {
-            return invalidSitesKey("correct");
-        }
-        // A good sample that was called good is correct, and a defect that was called good is not.
-        const std::uint64_t possible = result.goodClass == int(i) ? counts.correct : counts.tested - counts.correct;
-        if (counts.calledGood > (result.goodClass ? possible : 0)) {
-            return invalidSitesKey("called_good");
-        }
-    }
-    return site;
+    return arePossible(site.counts, result.goodClass) ? Result<SiteResult>(site) : invalidSitesKey("correct");
 }
 
 SiteMetrics metricsOfSite(const SiteResult& site, const ClusterResult& result)
@@ -181,6 +170,20 @@ SiteMetrics metricsOfSite(const SiteResult& site, const ClusterResult& result)
 }
 
 }  // namespace
+
+bool arePossible(const std::vector<ClassCounts>& counts, std::optional<int> goodClass)
+{
+    for (std::size_t label = 0; label < counts.size(); ++label) {
+        const ClassCounts& own = counts[label];
+        // A good sample that was called good is correct, and a defect that was called good is not.
+        const std::uint64_t mayBeCalledGood = goodClass == int(label) ? own.correct : own.tested - own.correct;
+        if (own.tested > kMaxTestedPerClass || own.correct > own.tested ||
+            own.calledGood > (goodClass ? mayBeCalledGood : 0)) {
+            return false;
+        }
+    }
+    return true;
+}
 
 std::vector<std::string> ClusterResult::missingSites() const
 {

@@ -6239,8 +6239,8 @@
         <translation>費用の前提は、月間の検査数%1個、不良率%2 %、見逃し1件あたり%3%5、過検出1件あたり%4%5です。</translation>
     </message>
     <message>
-        <source>The PC with the model stopped answering while it was sending it. Try again.</source>
-        <translation>モデルを送信していたPCが応答しなくなりました。もう一度お試しください。</translation>
+        <source>No PC has sent the model. Its model.onnx may have been moved or changed there, or the connection was lost. Try again when all PCs are connected.</source>
+        <translation>どのPCからもモデルが届きませんでした。model.onnx が移動または変更されたか、接続が切れた可能性があります。すべてのPCが接続された状態で、もう一度お試しください。</translation>
     </message>
     <message>
         <source>No PC that answers has a trained model from the last run. Start the nodes that took part in it, with the same --out folder as then.</source>

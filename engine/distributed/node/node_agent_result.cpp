@@ -24,45 +24,58 @@ struct OfferedResult {
     ProcessId node = 0;
     ResultExchange::Offer offer;
     ClusterResult result;
-
-    /// The newest run comes first, then the most complete model, then the most complete test.
-    [[nodiscard]] auto rank() const
-    {
-        return std::tuple(offer.reply.serial, std::ranges::count(result.sites, true, &SiteResult::contributed),
-                          std::ranges::count_if(result.sites, [](const auto& site) { return !site.counts.empty(); }));
-    }
 };
 
-/// Returns the valid offers, the best first.
+/// Returns the valid offers of the best result. That is the one of the newest run on which most nodes agree, so that a
+/// single member cannot substitute its own; then the one with the most complete model and test.
 /// \param run  The newest run, if this process knows it. The result of an older run must not pass for its result.
-std::vector<OfferedResult> rankOffers(const std::map<ProcessId, ResultExchange::Offer>& offers,
+std::vector<OfferedResult> bestOffers(const std::map<ProcessId, ResultExchange::Offer>& offers,
                                       const std::optional<SharedRun>& run)
 {
-    std::vector<OfferedResult> ranked;
+    std::vector<OfferedResult> valid;
     for (const auto& [node, offer] : offers) {
         if (const Result<ClusterResult> result = parseClusterResult(offer.reply.sites);
             result && (!run || run->id == offer.run)) {
-            ranked.push_back({node, offer, *result});
+            valid.push_back({node, offer, *result});
         }
     }
-    std::ranges::sort(ranked, std::greater<>(), &OfferedResult::rank);
-    return ranked;
+    const auto modelOf = [](const OfferedResult& each) {
+        return std::pair(each.offer.run, each.offer.reply.modelHash);
+    };
+    const auto rankOf = [&](const OfferedResult& each) {
+        const std::vector<SiteResult>& sites = each.result.sites;
+        return std::tuple(run ? 0 : each.offer.reply.serial, std::ranges::count(valid, modelOf(each), modelOf),
+                          std::ranges::count(sites, true, &SiteResult::contributed),
+                          std::ranges::count(valid, each.result, &OfferedResult::result),
+                          std::ranges::count_if(sites, [](const SiteResult& site) { return !site.counts.empty(); }));
+    };
+    if (!valid.empty()) {
+        std::iter_swap(valid.begin(), std::ranges::max_element(valid, {}, rankOf));
+        std::erase_if(valid, [&, best = modelOf(valid.front())](const auto& each) { return modelOf(each) != best; });
+    }
+    return valid;
 }
 
 /// Returns the files of the offered model. They are made here from the checked model, because one of them is a script
 /// and must not come from another PC.
-Result<std::vector<io::ExportedFile>> downloadModel(ResultExchange& exchange, const OfferedResult& offered,
+Result<std::vector<io::ExportedFile>> downloadModel(ResultExchange& exchange, const std::vector<OfferedResult>& holders,
                                                     const ContinuePredicate& shouldContinue)
 {
-    exchange.request(offered.node, offered.offer.reply.modelBytes);
-    GOSSIP_TRY(
-        waitUntil([&] { return exchange.isAnswered(); }, shouldContinue, std::numeric_limits<double>::infinity()));
-    const ResultExchange::Offer answer = exchange.offers()[offered.node];
-    if (!answer.model || answer.run != offered.offer.run) {
-        return error(GOSSIP_TEXT("The PC with the model stopped answering while it was sending it. Try again."));
+    constexpr double kPatienceS = 30.0;
+    constexpr double kLeastBytesPerSecond = 5e4;
+    for (const OfferedResult& holder : holders) {
+        const ResultReply& offered = holder.offer.reply;
+        exchange.request(holder.node, offered.modelBytes);
+        GOSSIP_TRY(waitUntil([&] { return exchange.isAnswered(); }, shouldContinue,
+                             kPatienceS + double(offered.modelBytes) / kLeastBytesPerSecond));
+        if (const MessageBody onnx = exchange.offers()[holder.node].model;
+            onnx && hashOfModel(*onnx) == offered.modelHash) {
+            const Result<io::TrainedModel> model = io::fromOnnx(*onnx, "model.onnx");
+            return model ? io::onnxFiles(*model, "model.onnx") : model.error();
+        }
     }
-    const Result<io::TrainedModel> model = io::fromOnnx(*answer.model, "model.onnx");
-    return model ? io::onnxFiles(*model, "model.onnx") : model.error();
+    return error(GOSSIP_TEXT("No PC has sent the model. Its model.onnx may have been moved or changed there, or the "
+                             "connection was lost. Try again when all PCs are connected."));
 }
 
 Result<ClusterResult> fetchInto(const std::string& folder, NodeAgent::Impl& agent,
@@ -71,18 +84,17 @@ Result<ClusterResult> fetchInto(const std::string& folder, NodeAgent::Impl& agen
     ResultExchange& exchange = agent.results();
     exchange.request();
     GOSSIP_TRY(waitUntil([&] { return exchange.isAnswered(); }, shouldContinue));
-    const std::vector<OfferedResult> ranked = rankOffers(exchange.offers(), agent.status().run);
-    if (ranked.empty()) {
+    const std::vector<OfferedResult> best = bestOffers(exchange.offers(), agent.status().run);
+    if (best.empty()) {
         return error(GOSSIP_TEXT("No PC that answers has a trained model from the last run. Start the nodes that took "
                                  "part in it, with the same --out folder as then."));
     }
-    const OfferedResult& best = ranked.front();
     Result<std::vector<io::ExportedFile>> files = std::vector<io::ExportedFile>();
-    if (best.offer.reply.modelBytes > 0) {
+    if (!best.front().offer.reply.modelHash.empty()) {
         files = downloadModel(exchange, best, shouldContinue);
         GOSSIP_TRY(files);
     }
-    for (auto& [name, contents] : clusterResultFiles(best.result)) {
+    for (auto& [name, contents] : clusterResultFiles(best.front().result)) {
         files->push_back({std::move(name), std::move(contents)});
     }
     if (std::error_code failure; !std::filesystem::create_directories(folder, failure) && failure) {
@@ -91,7 +103,7 @@ Result<ClusterResult> fetchInto(const std::string& folder, NodeAgent::Impl& agen
     for (const io::ExportedFile& file : *files) {
         GOSSIP_TRY(platform::writeFileAtomically(folder + "/" + file.path, file.bytes));
     }
-    return best.result;
+    return best.front().result;
 }
 
 }  // namespace

@@ -241,8 +241,8 @@ void NodeService::storeResult()
     if (m_commandLog->run.scenario.workload != Workload::training) {
         return;
     }
-    const Result<void> stored = m_agent.results().store(
-        {m_commandLog->run.id, m_commandLog->manifest.serial, m_runFolder, m_session->sharesFinalModel()});
+    const Result<void> stored = m_agent.results().store(m_commandLog->run.id, m_commandLog->manifest.serial,
+                                                        m_runFolder, m_session->sharesFinalModel());
     if (!stored) {
         m_options.notify(stored.error().message);
     }
@@ -252,6 +252,7 @@ void NodeService::leave()
 {
     if (m_isRunning) {
         m_run->leave();
+        m_session->hurry();
         m_run->wait();
         pollRun();
     }

@@ -2,6 +2,7 @@
 #include "distributed/node/result_exchange.h"
 
 #include "core/files.h"
+#include "distributed/transport/member_list.h"
 #include "distributed/transport/socket.h"
 
 #include <filesystem>
@@ -17,6 +18,11 @@ constexpr std::uint64_t kMaxOnnxBytes = std::uint64_t{1} << 31U;  // The format 
 
 }  // namespace
 
+std::string hashOfModel(const std::string& onnx)
+{
+    return transport::keyedHash(onnx, "the model of a finished run");
+}
+
 void ResultExchange::open(const std::string& nodeFolder)
 {
     constexpr std::size_t kMaxRecordBytes = 4096;
@@ -26,11 +32,14 @@ void ResultExchange::open(const std::string& nodeFolder)
     m_stored = fromBytes<StoredResult>(bytes).value_or(StoredResult());
 }
 
-Result<void> ResultExchange::store(const StoredResult& result)
+Result<void> ResultExchange::store(std::uint64_t run, std::uint64_t serial, const std::string& runFolder,
+                                   bool sharesModel)
 {
     const Lock lock(m_mutex);
-    m_stored = result;
-    return platform::writeFileAtomically(m_folder + kStoredResultFile, toBytes(result));
+    const std::optional<std::string> onnx =
+        sharesModel ? platform::readFile(m_folder + "/" + runFolder + "/model.onnx", kMaxOnnxBytes) : std::nullopt;
+    m_stored = {run, serial, runFolder, onnx ? hashOfModel(*onnx) : ""};
+    return platform::writeFileAtomically(m_folder + kStoredResultFile, toBytes(m_stored));
 }
 
 void ResultExchange::answer(transport::Wire& wire, ProcessId to, const ResultRequest& request)
@@ -46,7 +55,8 @@ void ResultExchange::answer(transport::Wire& wire, ProcessId to, const ResultReq
     }
     std::error_code failure;
     const std::uintmax_t size = std::filesystem::file_size(folder + "model.onnx", failure);
-    const ResultReply reply{m_stored.serial, *sites, m_stored.sharesModel && !failure ? size : 0};
+    const ResultReply reply{m_stored.serial, *sites, m_stored.modelHash.empty() || failure ? 0 : size,
+                            m_stored.modelHash};
     MessageBody model;
     if (request.wantsModel && reply.modelBytes > 0) {
         model = std::make_shared<std::string>(platform::readFile(folder + "model.onnx", kMaxOnnxBytes).value_or(""));
@@ -64,8 +74,12 @@ RejectReason ResultExchange::handleMessage(transport::Wire& wire, const transpor
             return kNotAllowed;
         }
         answer(wire, from.process, *request);
-    } else if (m_request && from.isNode && (!m_request->modelFrom || (m_request->modelFrom == from.process && body))) {
-        m_request->offers[from.process] = {envelope.run, std::get<ResultReply>(envelope.payload), body};
+    } else if (m_request && from.isNode) {
+        const auto& reply = std::get<ResultReply>(envelope.payload);
+        // A reply that announces a model without carrying it answers an earlier request.
+        if (!m_request->modelFrom || (m_request->modelFrom == from.process && (body || reply.modelBytes == 0))) {
+            m_request->offers[from.process] = {envelope.run, reply, body};
+        }
     }
     return nullptr;
 }

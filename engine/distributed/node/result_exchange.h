@@ -13,14 +13,17 @@
 
 namespace gossip::distributed {
 
+/// Returns a hash by which nodes confirm that they hold the same model file.
+std::string hashOfModel(const std::string& onnx);
+
 /// Says where a node keeps the result of the last run that it finished.
 struct StoredResult {
     std::uint64_t run = 0;
     std::uint64_t serial = 0;
     std::string runFolder;  ///< Relative to the node's folder.
-    bool sharesModel = false;
+    std::string modelHash;  ///< hashOfModel() of model.onnx, or empty if the node does not hand it out.
 
-    void serialize(Archive& archive) { archive(run, serial, runFolder, sharesModel); }
+    void serialize(Archive& archive) { archive(run, serial, runFolder, modelHash); }
 };
 
 /// Both ends of fetching a result. A node answers from its disk, so the result outlives restarts. A client asks all
@@ -37,8 +40,8 @@ public:
 
     /// For nodes: serves the result that is recorded in \p nodeFolder, if there is one.
     void open(const std::string& nodeFolder);
-    /// For nodes: records \p result on disk and serves it from now on.
-    Result<void> store(const StoredResult& result);
+    /// For nodes: records on disk that \p runFolder holds the result of a run, and serves it from now on.
+    Result<void> store(std::uint64_t run, std::uint64_t serial, const std::string& runFolder, bool sharesModel);
 
     /// For clients: forgets all answers and asks the connected nodes, or only \p modelFrom including its model.
     void request(std::optional<ProcessId> modelFrom = {}, std::uint64_t modelBytes = 0);

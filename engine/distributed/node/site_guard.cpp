@@ -106,8 +106,12 @@ Result<void> SiteGuard::checkBeforeLoading(const CommandLog& runLog)
             const Result<DataOutline> smaller = outline(runLog, other.dataset);
             return smaller ? Result<double>(smaller->loadBytes) : smaller.error();
         };
-        const char* remedy = runLog.run.usesUserDataset ? "dataset.import.size=auto" : "dataset.surface.count=3000";
-        return counted(kMemoryLimit, memoryRefusal(runLog, wanted->loadBytes, estimate, {{remedy}}));
+        // The size is stated, because an automatic one may be raised to that of another site.
+        const std::vector<std::vector<std::string>> smallerImages{{"dataset.import.size=[64,64]"},
+                                                                  {"dataset.import.size=[32,32]"}};
+        const std::vector<std::vector<std::string>> fewerImages{{"dataset.surface.count=3000"}};
+        return counted(kMemoryLimit, memoryRefusal(runLog, wanted->loadBytes, estimate,
+                                                   runLog.run.usesUserDataset ? smallerImages : fewerImages));
     }
     makeRoomFor(wanted->loadBytes);
     return {};

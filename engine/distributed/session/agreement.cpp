@@ -169,10 +169,15 @@ void agreeOnImages(ImportSpec& import, const std::vector<DatasetProfile>& all)
 {
     const auto area = [](const DatasetProfile& each) { return std::int64_t(each.shape.height) * each.shape.width; };
     const ImageShape& largest = std::ranges::max_element(all, {}, area)->shape;
-    import.height = largest.height;
-    import.width = largest.width;
-    const bool hasColor = std::ranges::any_of(all, [](const DatasetProfile& each) { return each.shape.channels > 1; });
-    import.color = hasColor ? ImportColor::rgb : ImportColor::gray;
+    if (import.height == 0) {
+        import.height = largest.height;
+        import.width = largest.width;
+    }
+    if (import.color == ImportColor::automatic) {
+        const bool hasColor =
+            std::ranges::any_of(all, [](const DatasetProfile& each) { return each.shape.channels > 1; });
+        import.color = hasColor ? ImportColor::rgb : ImportColor::gray;
+    }
     std::vector<int> levels = import.levels;
     for (const DatasetProfile& each : all) {
         levels.insert(levels.end(), each.levels.begin(), each.levels.end());
@@ -182,8 +187,7 @@ void agreeOnImages(ImportSpec& import, const std::vector<DatasetProfile>& all)
 }
 
 /// Fixes in \p import what each PC has so far derived from its own data.
-/// \return True if that changes the samples of any PC.
-bool agreeOnPreprocessing(ImportSpec& import, const std::vector<DatasetProfile>& all)
+void agreeOnPreprocessing(ImportSpec& import, const std::vector<DatasetProfile>& all)
 {
     const DatasetProfile& first = all.front();
     for (std::size_t column = 0; column < first.columns.size(); ++column) {
@@ -194,9 +198,6 @@ bool agreeOnPreprocessing(ImportSpec& import, const std::vector<DatasetProfile>&
     if (first.columns.empty() && !first.preprocessing.empty()) {
         agreeOnImages(import, all);
     }
-    return std::ranges::any_of(all, [&first](const DatasetProfile& each) {
-        return each.preprocessing != first.preprocessing || (!each.columns.empty() && each.preprocessing.empty());
-    });
 }
 
 }  // namespace
@@ -316,10 +317,11 @@ Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask)
     Result<Answers> answers = scenario ? askForProfiles(proposal, ask) : scenario.error();
     GOSSIP_TRY(answers);
     if (proposal.usesUserDataset) {
-        const bool changesSamples = agreeOnPreprocessing(scenario->dataset.import, answers->profiles);
-        proposal.scenario = toJson(*scenario);
-        GOSSIP_TRY(parseScenario(proposal.scenario));  // It now holds numbers from other PCs.
-        if (changesSamples) {
+        agreeOnPreprocessing(scenario->dataset.import, answers->profiles);
+        // The nodes load their data with the agreed settings now, so that none of them misses the start.
+        if (const std::string agreed = toJson(*scenario); agreed != proposal.scenario) {
+            proposal.scenario = agreed;
+            GOSSIP_TRY(parseScenario(proposal.scenario));  // It now holds numbers from other PCs.
             answers = askForProfiles(proposal, ask);
             GOSSIP_TRY(answers);
         }

@@ -199,8 +199,9 @@ RejectReason DistributedSession::handleMessage(const transport::PeerInfo& from, 
         observer.report.final.source = report->final.source;
     } else if (request &&
                (request->wantsModels ? observes && spec().evaluation == Evaluator::observer : observes || isHost)) {
-        recordCut(request->cut);
-        m_snapshots->answerRequest(from.process, *request);
+        // Only observers take cuts. A sketch reveals a small model, so other nodes get none of one on private data.
+        recordCut(observes ? request->cut : 0);
+        m_snapshots->answerRequest(from.process, *request, observes || m_role.privateSteps == 0);
     } else if (request || !isHost) {
         refusal = kNotAllowed;
     } else if (report && isValid(*host, *report)) {
@@ -253,6 +254,7 @@ void DistributedSession::tick(const std::map<ProcessId, transport::PeerInfo>& pe
         detectPartition();
     }
     applyNewEntries();
+    adoptModelsIfDue();
     withChannelContext([this](const ReliableChannel::CallContext& context) { m_channel.processOutgoing(context); });
     const bool isHeartbeatDue = nowS - m_lastHeartbeatS >= 1e-3 * spec().heartbeatMs;
     if (isHeartbeatDue) {
@@ -377,6 +379,12 @@ WeightBalance DistributedSession::computeBalance()
     // predecessor.
     balance.initial = isInitialNode() ? m_initialWeight : 0.0;
     balance.gone -= m_initialWeight - balance.initial;
+    if (sharedScenario().workload == Workload::training) {  // The values are of no use then, and reveal a parameter.
+        balance.held.value = 0.0;
+        for (auto& [process, mass] : balance.netSent) {
+            mass.value = 0.0;
+        }
+    }
     return balance;
 }
 
@@ -388,7 +396,7 @@ bool DistributedSession::allHaveReached(SessionPhase phase) const
 
 void DistributedSession::waitUntil(const std::function<bool()>& isDone, double untilS)
 {
-    while (!isDone() && !m_isAbandoned && steadyS() < untilS) {
+    while (!isDone() && !m_isAbandoned && steadyS() < std::min(untilS, m_lastWaitEndsS.value_or(untilS))) {
         m_ticked.waitFor(m_mutex, kSessionPollInterval);
     }
 }
@@ -397,7 +405,7 @@ void DistributedSession::drain()
 {
     const Lock lock(m_mutex);
     const bool leaves = isLeaving();
-    const double untilS = steadyS() + (leaves ? spec().silentS : spec().deadAfterS);
+    double untilS = steadyS() + (leaves ? spec().silentS : spec().deadAfterS);
     const auto waitFor = [&](SessionPhase ofOthers) GOSSIP_REQUIRES(m_mutex) {
         waitUntil([&]() GOSSIP_REQUIRES(m_mutex) { return m_channel.isIdle() && allHaveReached(ofOthers); }, untilS);
     };
@@ -410,6 +418,7 @@ void DistributedSession::drain()
     m_balance = computeBalance();
     m_snapshots->invalidateSketches();
     setPhase(SessionPhase::ended);
+    untilS += spec().silentS;  // If the time ran out for all PCs, they still have to hear that from each other.
     waitFor(SessionPhase::ended);
     beginSnapshot();  // A snapshot that is already being collected predates the end.
 }
@@ -432,6 +441,13 @@ void DistributedSession::abandon()
     if (m_run) {
         m_run->scheduler.requestStop();
     }
+}
+
+void DistributedSession::hurry()
+{
+    constexpr double kGraceS = 10.0;
+    const Lock lock(m_mutex);
+    m_lastWaitEndsS = steadyS() + kGraceS;
 }
 
 // --- Status ---

@@ -62,6 +62,8 @@ public:
     void forwardToObservers(const RunDelta& delta);
     /// Stops the local Run because no more messages will be delivered.
     void abandon();
+    /// Gives the end of the run only a few more seconds to wait for the other PCs, because this node is shutting down.
+    void hurry();
     /// Fills in the run time and the byte counters of \p heartbeat.
     void fillHeartbeat(Heartbeat& heartbeat) const;
     /// Adds the clock offsets and modeled byte counts to \p pcs and stores a copy for pcs().
@@ -132,8 +134,10 @@ private:
     [[nodiscard]] bool isValid(int host, const StatusReport& report) const;
     [[nodiscard]] bool isValid(int host, const ObserverDetails& details) const;
     void handleReport(int host, ProcessId from, const StatusReport& report) GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] bool hasFallenBehind(const RemoteProcess& host, const StatusReport& report) const
-        GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool hasFallenBehind(const RemoteProcess& host, std::uint64_t ourSide,
+                                       const StatusReport& report) const GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] std::uint64_t sideDuringOutageOf(int absent) const GOSSIP_REQUIRES(m_mutex);
+    void adoptModelsIfDue() GOSSIP_REQUIRES(m_mutex);
     bool catchUpWith(const StatusReport& report) GOSSIP_REQUIRES(m_mutex);
     void synchronizeClock(RemoteProcess& host) GOSSIP_REQUIRES(m_mutex);
     void addTrafficCounts(RemoteProcess& host, const ObserverDetails& details) GOSSIP_REQUIRES(m_mutex);
@@ -155,6 +159,9 @@ private:
     double m_averagingDeadlineS GOSSIP_GUARDED_BY(m_mutex) = 0.0;  ///< 0 until the final averaging begins.
     double m_fellBehindS GOSSIP_GUARDED_BY(m_mutex) = 0.0;  ///< When the local models were last found to be outdated.
     bool m_endsBehind GOSSIP_GUARDED_BY(m_mutex) = false;   ///< That happened too late to replace them.
+    /// Between discarding the local models and asking for others: the bit mask of the hosts that have fallen behind.
+    std::uint64_t m_outdatedHosts GOSSIP_GUARDED_BY(m_mutex) = 0;
+    std::optional<double> m_lastWaitEndsS GOSSIP_GUARDED_BY(m_mutex);  ///< See hurry().
     std::vector<RemoteProcess> m_hosts GOSSIP_GUARDED_BY(m_mutex);
     std::map<ProcessId, RemoteProcess> m_observers GOSSIP_GUARDED_BY(m_mutex);
     SessionPhase m_phase GOSSIP_GUARDED_BY(m_mutex) = SessionPhase::waiting;

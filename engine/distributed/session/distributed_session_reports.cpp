@@ -7,6 +7,7 @@
 #include <gossip/protocols/catalog.h>
 
 #include <algorithm>
+#include <bit>
 
 namespace gossip::distributed {
 
@@ -137,6 +138,7 @@ bool DistributedSession::isValid(int host, const StatusReport& report) const
     return isValidMessageTime(report.timeS) && report.steps.size() == m_hostOf.size() &&
            all_of(report.steps, [](std::uint64_t steps) { return steps <= kMaxReportedSteps; }) &&
            all_of(report.nodes, [&](const NodeReport& node) { return holds(host, node.node); }) &&
+           std::size_t(std::bit_width(report.final.contributors.value_or(0))) <= m_hosts.size() &&
            (!report.details || (isObserver() && isValid(host, *report.details)));
 }
 
@@ -184,7 +186,8 @@ void DistributedSession::handleReport(int hostIndex, ProcessId from, const Statu
         return;
     }
     const bool wasOutage = host.process != from || report.stampS - host.report.stampS > spec().silentS;
-    const bool isBehind = wasOutage && hasFallenBehind(host, report);
+    const std::uint64_t ourSide = sideDuringOutageOf(hostIndex);
+    const bool isBehind = wasOutage && hasFallenBehind(host, ourSide, report);
     const bool adopts =
         isBehind && report.phase == SessionPhase::running && m_run->scheduler.endReason() == ClusterEnd::none;
     host.process = from;
@@ -196,7 +199,8 @@ void DistributedSession::handleReport(int hostIndex, ProcessId from, const Statu
         m_endsBehind = !adopts;
     }
     if (adopts) {  // This must precede the first message to that host.
-        withChannelContext([](const auto& turn) { turn.cluster.lifecycle().discardModels(turn.nowS); });
+        withChannelContext([&](const auto& turn) { turn.cluster.lifecycle().discardModels(ourSide, turn.nowS); });
+        m_outdatedHosts = ourSide;
     }
     synchronizeClock(host);
     if (!host.isUp()) {
@@ -209,9 +213,6 @@ void DistributedSession::handleReport(int hostIndex, ProcessId from, const Statu
         for (std::size_t node = 0; node < report.steps.size(); ++node) {
             turn.cluster.directory().updateSteps(int(node), report.steps[node], turn.nowS);
         }
-        if (adopts) {
-            turn.cluster.lifecycle().adoptModels(hostIndex, turn.nowS, turn.outbox);
-        }
     });
     host.stepsAtReport = cluster().directory().steps();
     if (report.details) {
@@ -220,10 +221,42 @@ void DistributedSession::handleReport(int hostIndex, ProcessId from, const Statu
     }
 }
 
+/// Returns the bit mask of this host and of those that it has heard all along since the last report of \p absent.
+std::uint64_t DistributedSession::sideDuringOutageOf(int absent) const
+{
+    const RemoteProcess& other = m_hosts[std::size_t(absent)];
+    std::uint64_t side = 0;
+    for (int index = 0; index < int(m_hosts.size()); ++index) {
+        const RemoteProcess& host = m_hosts[std::size_t(index)];
+        const bool wasHeard =
+            index != absent && host.isUp() && (other.process == 0 || host.heardSinceS <= other.lastReportS);
+        side |= std::uint64_t(index == m_role.host || wasHeard) << index;
+    }
+    return side;
+}
+
+/// Waits until a host that is ahead hears this one, because it could not answer a request for its model before.
+void DistributedSession::adoptModelsIfDue()
+{
+    bool isAnyUp = false;
+    bool isHeard = false;
+    for (std::size_t index = 0; m_outdatedHosts != 0 && index < m_hosts.size(); ++index) {
+        if (const RemoteProcess& host = m_hosts[index]; host.isUp() && (m_outdatedHosts >> index & 1U) == 0) {
+            isAnyUp = true;
+            isHeard = isHeard || (host.report.unreachableHosts >> m_role.host & 1U) == 0;
+        }
+    }
+    if (m_outdatedHosts != 0 && (isHeard || !isAnyUp) && m_run->scheduler.endReason() == ClusterEnd::none) {
+        m_outdatedHosts = 0;
+        withChannelContext([](const auto& turn) { turn.cluster.lifecycle().adoptModels(turn.nowS, turn.outbox); });
+    }
+}
+
 /// Returns true if, during the outage that \p report ends, the other side has trained clearly more than this one: this
 /// PC was frozen, or cut off with a minority. Mixing its models in would then undo part of the others' progress. Sides
 /// of similar size merge as their protocol has it.
-bool DistributedSession::hasFallenBehind(const RemoteProcess& host, const StatusReport& report) const
+bool DistributedSession::hasFallenBehind(const RemoteProcess& host, std::uint64_t ourSide,
+                                         const StatusReport& report) const
 {
     constexpr double kClearlyMore = 1.4;
     const Scenario& scenario = sharedScenario();
@@ -238,10 +271,9 @@ bool DistributedSession::hasFallenBehind(const RemoteProcess& host, const Status
     double ours = 0.0;
     double theirs = 0.0;
     for (std::size_t node = 0; node < known.size(); ++node) {
-        const RemoteProcess& holder = m_hosts[std::size_t(m_hostOf[node])];
-        const bool isOurSide = cluster().isLocal(int(node)) ||
-                               (&holder != &host && holder.isUp() && holder.heardSinceS <= host.lastReportS);
-        const double before = host.stepsAtReport.empty() ? 0.0 : double(host.stepsAtReport[node]);
+        const bool isOurSide = (ourSide >> m_hostOf[node] & 1U) != 0;
+        const auto before =
+            double(host.stepsAtReport.empty() ? std::min(known[node], report.steps[node]) : host.stepsAtReport[node]);
         (isOurSide ? ours : theirs) += std::max(0.0, double(isOurSide ? known[node] : report.steps[node]) - before);
     }
     return theirs > kClearlyMore * ours + scenario.workers.count;

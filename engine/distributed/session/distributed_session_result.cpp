@@ -37,7 +37,7 @@ std::vector<FinalAveraging::Peer> DistributedSession::finalPeers() const
     std::vector<FinalAveraging::Peer> peers;
     for (int index = 0; index < int(m_hosts.size()); ++index) {
         const RemoteProcess& host = m_hosts[std::size_t(index)];
-        if (host.isUp() && host.report.phase == SessionPhase::ended &&
+        if (host.isUp() && host.report.phase >= SessionPhase::drained &&
             (isObserver() || partitionSideOf(index) == partitionSideOf(m_role.host))) {
             peers.push_back({host.process, index, host.report.final});
         }

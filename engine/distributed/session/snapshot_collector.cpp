@@ -38,7 +38,7 @@ void SnapshotCollector::recordCut(std::uint64_t number, WeightBalance balance, b
     m_cut = {m_cut.number, number, std::move(balance), withModels ? models() : std::map<int, MessageBody>()};
 }
 
-void SnapshotCollector::answerRequest(ProcessId to, const SnapshotRequest& request)
+void SnapshotCollector::answerRequest(ProcessId to, const SnapshotRequest& request, bool mayHaveSketches)
 {
     if (m_answered.size() > std::size_t{4} * kMaxMembers) {  // Observers come and go without limit.
         std::erase_if(m_answered, [](const auto& each) { return each.second.lastBody.expired(); });
@@ -57,7 +57,7 @@ void SnapshotCollector::answerRequest(ProcessId to, const SnapshotRequest& reque
         for (const auto& [node, body] : isOfCut && !m_cut.models.empty() ? std::exchange(m_cut.models, {}) : models()) {
             send(node, body);
         }
-    } else if (isNew) {
+    } else if (isNew && mayHaveSketches) {
         for (const auto& [worker, sketch] : sketches()) {
             send(worker, m_codec.encodeValues(sketch));
         }

@@ -26,7 +26,8 @@ public:
     /// was skipped since the previous one.
     void recordCut(std::uint64_t number, WeightBalance balance, bool withModels);
     /// Sends the requested models or sketches, followed by a final reply that carries the balance.
-    void answerRequest(ProcessId to, const SnapshotRequest& request);
+    /// \param mayHaveSketches  If false, a request for sketches gets only the final reply.
+    void answerRequest(ProcessId to, const SnapshotRequest& request, bool mayHaveSketches);
     /// Discards the cached sketches. Called once the workers have stopped changing, so that the next sketches are
     /// final.
     void invalidateSketches() { m_sketchedS.reset(); }

@@ -69,7 +69,7 @@ static void serialize(Archive& a, FinalStatus& v) { a(v.source, v.received, v.co
 static void serialize(Archive& a, Contribution& v) { a(v.workers, v.isServerModel); }
 static void serialize(Archive& a, CommonModel& v) { a(v.contributors); }
 static void serialize(Archive& a, ResultRequest& v) { a(v.wantsModel); }
-static void serialize(Archive& a, ResultReply& v) { a(v.serial, v.sites, v.modelBytes); }
+static void serialize(Archive& a, ResultReply& v) { a(v.serial, v.sites, v.modelBytes, v.modelHash); }
 static void serialize(Archive& a, StatusReport& v) { a(v.phase, v.timeS, v.logDigest, v.stampS, v.echoS,
     v.unreachableHosts, v.nodes, v.cut, v.steps, v.balance, v.details, v.final); }
 static void serialize(Archive& a, SnapshotRequest& v) { a(v.id, v.wantsModels, v.cut); }

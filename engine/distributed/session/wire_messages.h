@@ -235,6 +235,7 @@ struct ResultReply {
     std::uint64_t serial = 0;      ///< RunManifest::serial of that run.
     std::string sites;             ///< The contents of sites.json.
     std::uint64_t modelBytes = 0;  ///< The size of model.onnx, or 0 if the node does not hand it out.
+    std::string modelHash;         ///< See hashOfModel().
 };
 
 using Payload =

@@ -251,6 +251,17 @@ std::optional<PeerInfo> Relay::peerInfoOf(ProcessId process, const Route& route)
                     {},      route.relayName};
 }
 
+std::vector<std::pair<std::string, Connection*>> Relay::lanes()
+{
+    std::vector<std::pair<std::string, Connection*>> all;
+    for (auto& [process, route] : m_routes) {
+        for (const Lane lane : {Lane::control, Lane::bulk}) {
+            all.emplace_back(route.key, &route.tunnel->connection(lane));
+        }
+    }
+    return all;
+}
+
 Relay::Peers Relay::peers() const
 {
     Peers found;

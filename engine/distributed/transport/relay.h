@@ -51,6 +51,8 @@ public:
     void advertise(Connection& connection) const;
     /// Returns the processes at the other ends of the open tunnels.
     [[nodiscard]] Peers peers() const;
+    /// Returns the lanes of all tunnels, with the key of the member at the other end.
+    [[nodiscard]] std::vector<std::pair<std::string, Connection*>> lanes();
     void close() { m_routes.clear(); }
 
     bool isNode = false;  ///< Only a node forwards and answers greetings.

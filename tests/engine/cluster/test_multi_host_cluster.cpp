@@ -217,8 +217,8 @@ private Q_SLOTS:
         QVERIFY(std::abs(rig.models()[0].front() - ofOthers) > 1e-3F);
         rig.rest();
         rig.parts[0]->withCallContext([](const auto& turn) {
-            turn.cluster.lifecycle().discardModels(turn.nowS);
-            turn.cluster.lifecycle().adoptModels(1, turn.nowS, turn.outbox);
+            turn.cluster.lifecycle().discardModels(0b1, turn.nowS);
+            turn.cluster.lifecycle().adoptModels(turn.nowS, turn.outbox);
         });
         rig.rounds(50);
         rig.rest();
@@ -226,6 +226,38 @@ private Q_SLOTS:
             QVERIFY(std::abs(x.front() - ofOthers) < 1e-4F);
         }
         QVERIFY(std::abs(rig.account().living - 1.0) < 1e-12);
+    }
+
+    void aDiscardedModelIsNotReplacedByAnotherOutdatedOne()
+    {
+        Scenario scenario = averaging("workers.count=3 protocol.id=gossip-average protocol.probability=1");
+        scenario.workload = Workload::training;
+        SplitRig rig(scenario, 3);
+        rig.stopped = 2;
+        rig.parts[0]->withCallContext([](const auto& turn) {
+            turn.cluster.lifecycle().discardModels(0b011, turn.nowS);
+            turn.cluster.lifecycle().adoptModels(turn.nowS, turn.outbox);
+        });
+        const FlatArray ahead = rig.models()[2];
+        for (int round = 0; round < 20; ++round) {
+            rig.parts[1]->serial.round(nullptr);
+        }
+        rig.rest();
+        QVERIFY(rig.models()[0] == ahead);
+    }
+
+    void aPeerThatKeepsRejoiningCannotFollowAModelStepByStep()
+    {
+        SplitRig rig(averaging("workers.count=2 protocol.id=gossip-average protocol.probability=0"), 2, 1, 10);
+        rig.rounds(10);
+        int replies = 0;
+        rig.beforeDelivery = [&](const SplitRig::InTransit& each) { replies += each.wireMessage.body ? 1 : 0; };
+        for (int round = 0; round < 30; ++round) {
+            rig.parts[0]->serial.applyCommand(faultOf(FaultKind::crash, {0}));
+            rig.parts[0]->serial.applyCommand(faultOf(FaultKind::rejoin, {0}));
+            rig.round();
+        }
+        QCOMPARE(replies, 3);
     }
 
     void noParametersLeaveAWorkerDuringItsPrivateSteps_data() { addRows(multiHostProtocols(), 1); }

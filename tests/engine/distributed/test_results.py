@@ -49,6 +49,12 @@ class Results(unittest.TestCase):
             table = rows(c.folder / "fetched/sites.csv")
             self.assertEqual([row["untested_classes"] for row in table], ["scratch;stain", "dent;stain", "dent;scratch", ""])
             self.assertEqual([(row["test_accuracy"], row["missed_defects"]) for row in table], [("1", "0")] * 4)
+            c.node("A")
+            c.node("B")
+            (folders[0] / "model.onnx").unlink()  # Sites move and change their own copies.
+            (folders[1] / "model.onnx").write_bytes(b"changed")
+            fetch(c, "again")
+            self.assertEqual((c.folder / "again/model.onnx").read_bytes(), (folders[2] / "model.onnx").read_bytes())
             self.assertIn("role observer", fetch(c, "stolen", member="B", code=1))
             self.assertIn("exists already", fetch(c, "fetched", code=1))
 

@@ -23,6 +23,9 @@ struct ClassCounts {
     bool operator==(const ClassCounts&) const = default;
 };
 
+/// Returns true if \p counts, one entry per class, can be the result of a test.
+bool arePossible(const std::vector<ClassCounts>& counts, std::optional<int> goodClass);
+
 /// One PC's part in the final model, and its test of that model.
 struct SiteResult {
     std::string name;
