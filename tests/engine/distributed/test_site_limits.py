@@ -132,7 +132,7 @@ class Policy(unittest.TestCase):
             wide = {"layers": [{"kind": "linear", "units": 6000}, {"kind": "linear", "units": 6000}, {"kind": "linear", "units": 2}]}
             deep = {"layers": [{"kind": "convolution", "filters": 64, "kernel": 3}, {"kind": "linear", "units": 2}]}
             for scenario, helps in (
-                    ({**OWN, "dataset": {"path": "elsewhere", "import": {"size": [1024, 1024], "colour": "rgb"}}}, "dataset.import.size=auto"),
+                    ({**OWN, "dataset": {"path": "elsewhere", "import": {"size": [1024, 1024], "colour": "rgb"}}}, "dataset.import.size=[64,64]"),
                     ({**OWN, "dataset": {"id": "surface", "surface": {"count": 100000}}}, "dataset.surface.count=3000"),
                     ({**OWN, "model": wide}, 'model={"id":"softmax"}'),
                     ({**OWN, "model": deep, "training": {"batch": 4096}}, "training.batch=8"),
