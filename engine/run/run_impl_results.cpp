@@ -284,7 +284,7 @@ std::vector<ScoredModel> Run::Impl::evaluateFinalModels()
 {
     const bool hasSurvivor = m_summary.final.metrics.workersAlive > 0 || m_cluster.server();
     // A node has evaluated only its own workers so far, and may have got the common model without any of them.
-    const bool hasModel = m_coordinator ? bool(parametersOf({})) : m_summary.evaluation && hasSurvivor;
+    const bool hasModel = m_coordinator ? m_setup.net && parametersOf({}) : m_summary.evaluation && hasSurvivor;
     if (m_summary.outcome == RunState::failed || !hasModel) {
         return {};
     }

@@ -397,15 +397,15 @@ void ClusterDialog::prepareStart()
     const auto load = [this, spec = scenario.dataset](const std::stop_token& stop) mutable {
         const auto isWanted = [&stop](double) { return !stop.stop_requested(); };
         DatasetLoader loader;  // That of the workspace may be destroyed before this dialog.
-        gossip::Result<gossip::DatasetPtr> data = loader.load(spec, isWanted);
-        if (!data) {  // The lists may be incomplete, and then the user is to see what they lack.
+        gossip::Result<gossip::DatasetPtr> loaded = loader.load(spec, isWanted);
+        if (!loaded) {  // The lists may be incomplete, and then the user is to see what they lack.
             spec.classes.clear();
             spec.import.categories.clear();
-            data = loader.load(spec, isWanted);
+            loaded = loader.load(spec, isWanted);
         }
-        return [this, data] {
-            if (checkResult(data ? gossip::Result<void>() : data.error()) && isVisible()) {
-                confirmStart(*data);
+        return [this, loaded] {
+            if (checkResult(loaded ? gossip::Result<void>() : loaded.error()) && isVisible()) {
+                confirmStart(*loaded);
             }
         };
     };

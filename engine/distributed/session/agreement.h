@@ -38,8 +38,8 @@ using AskNodes =
     std::function<Result<std::map<std::string, std::pair<ProcessId, ProposalReply>>>(const RunManifest& proposal)>;
 
 /// Returns the unsigned manifest of a run, whose scenario leaves nothing about the preprocessing to a PC's own data.
-/// Image size, color, 16-bit levels and fill values are derived from the replies to \p proposal. If a node has to load
-/// its data again for that, the completed scenario is proposed once more.
+/// Image size, color, 16-bit levels and fill values are derived from the replies to \p proposal. The completed
+/// scenario is proposed once more.
 Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask);
 
 }  // namespace gossip::distributed

@@ -85,6 +85,8 @@ class OwnData(unittest.TestCase):
             truth = write_table(c.folder / "a.csv", ["machine", "ohm", "volt", "result"], ["m1", "m2"], lambda r: r.gauss(700, 20))
             write_table(c.folder / "canary.csv", ["result", "volt", "customer", "ohm", "machine"], ["canary-機械"], lambda r: 731.4159, ";", ",", "cp932")
             c.node("A", "--data=a.csv")
+            # The cells must stay even at a site whose policy lets the controller choose the label.
+            (c.folder / "node.json").write_text('{"policy": {"label_columns": ["result", "customer"]}}')
             c.node("B", "--data=canary.csv")
             own = {**SCENARIO, "dataset": {"path": "a.csv"}}
             told = [c.start(own, code=2)]

@@ -121,7 +121,7 @@ class Policy(unittest.TestCase):
                 settings = [f"dataset.import.{trick}"]
                 settings += advice(self.refused(c, "label_columns", table, *settings))
                 settings += advice(self.refused(c, "columns", table, *settings))
-            self.runs(c, table, *settings)
+            self.runs(c, table, *settings, 'dataset.import.columns=["width", "temp"]')
 
     @unittest.skipIf(is_sanitized(), "the memory of a sanitized program says nothing")
     def test_no_scenario_takes_a_node_beyond_its_memory_limit(self):
