@@ -22,7 +22,8 @@ def write_images(folder, side=8, glare=0, white=65535):
         (folder / name).mkdir(parents=True)
         for number in range(40):
             values = [glare if glare and number == i == 0 else level + chance.randrange(-100, 100) for i in range(side * side)]
-            pixels = struct.pack(f">{side * side}H", *values) if white > 255 else bytes(value // 16 for value in values)
+            # An 8-bit image is as bright as a 16-bit one in the agreed range, or the sites would contradict each other.
+            pixels = struct.pack(f">{side * side}H", *values) if white > 255 else bytes((value - 900) * 255 // 3195 for value in values)
             (folder / name / f"canary-{number}.pgm").write_bytes(b"P5 %d %d %d\n" % (side, side, white) + pixels)
 
 
