@@ -60,7 +60,7 @@ private Q_SLOTS:
 
     void aSharedTestSetIsNotAddedUp()
     {
-        const ClusterResult result{.classNames = {"0"}, .sites = {{"A", true, {{4, 3}}}, {"B", true, {{4, 3}}}}};
+        const ClusterResult result{"", {"0"}, {}, false, false, {{"A", true, {{4, 3}}}, {"B", true, {{4, 3}}}}};
         QCOMPARE(csvOf(result),
                  QStringList({"site,contributed,test_samples,test_accuracy,balanced_accuracy,untested_classes",
                               "A,1,4,0.75,0.75,", "B,1,4,0.75,0.75,"}));
@@ -69,7 +69,7 @@ private Q_SLOTS:
 
     void resultsSurviveARoundTripUpToTheLargest()
     {
-        ClusterResult largest{.classNames = std::vector(1000, std::string(200, '[')), .goodClass = 0};
+        ClusterResult largest{"", std::vector(1000, std::string(200, '[')), 0, false, false, {}};
         for (int i = 0; i < kMaxMembers; ++i) {
             largest.sites.push_back(
                 {std::to_string(i), true, std::vector(1000, ClassCounts{1'000'000'000, 500'000'000, 500'000'000})});
@@ -82,7 +82,7 @@ private Q_SLOTS:
 
     void namesCannotBecomeFormulasOrControlCodes()
     {
-        const ClusterResult result{.classNames = {"=1+1", "@x\x1b[2J", "\xff"}, .sites = {{"+cmd", true, {}}}};
+        const ClusterResult result{"", {"=1+1", "@x\x1b[2J", "\xff"}, {}, false, false, {{"+cmd", true, {}}}};
         QCOMPARE(csvOf(result).at(1), "'+cmd,1,0,,,'=1+1;'@x\uFFFD[2J;?");
         QVERIFY(bool(parseClusterResult(jsonOf(result))));
     }
