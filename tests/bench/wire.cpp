@@ -45,7 +45,7 @@ void middleware(benchmark::State& state)
     from.setOption(ZMQ_CURVE_SERVERKEY, publicKeyOf(secret));
     from.setOption(ZMQ_CURVE_PUBLICKEY, publicKeyOf(secret));
     from.setOption(ZMQ_CURVE_SECRETKEY, secret);
-    from.connect("tcp://127.0.0.1:" + std::to_string(to.port()));
+    from.connect(to.lastEndpoint());
     const std::jthread receiver([&](const std::stop_token& stop) {
         for (std::string whole; !stop.stop_requested(); Socket::waitFor({&to}, 0.05)) {
             for (auto frames = to.receive(); !frames.empty(); frames = to.receive()) {
