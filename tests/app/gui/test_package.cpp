@@ -122,7 +122,7 @@ void TestPackage::manualsNameEveryOptionAndNoOther_data()
     const QString window = runProgram(installed("bin/gossiplab"), words("--help")).out;
     QString commands = cli(words("--help")).out;
     for (const char* command : {"study", "run", "race", "sweep", "list", "cost", "report", "data", "predict", "export",
-                                "show", "lesson", "net invite", "node", "observe", "control"}) {
+                                "show", "lesson", "net invite", "node", "observe", "control", "control start"}) {
         commands += cli(words(command) + words("--help")).out;
     }
     for (const char* language : {"", "ja/"}) {

@@ -385,9 +385,13 @@ private Q_SLOTS:
     /// B and C call from 127.0.0.1 but listen on other addresses, so that, as behind NAT, nobody can call them back.
     void aLargeModelPassesARealNodeThatIsInNoRun()
     {
+        if (std::ranges::count(localAddresses(""), "::1", &LocalAddress::ip) == 0) {
+            QSKIP("this system has no IPv6 loopback address");
+        }
         const Members members;
         const auto a = std::move(*EncryptedMesh::open({members.file("A"), 0}));
-        const std::string address = "127.0.0.1:" + std::to_string(a->port());
+        // B and C call over IPv6 but listen only on IPv4, so nobody can call them back.
+        const std::string address = "[::1]:" + std::to_string(a->port());
         const auto b = std::move(*EncryptedMesh::open({members.file("B"), 0, {address}, false, "127.0.0.2"}));
         auto c = std::move(*EncryptedMesh::open({members.file("C"), 0, {address}, false, "127.0.0.3"}));
         a->silentS = b->silentS = c->silentS = 20.0;
