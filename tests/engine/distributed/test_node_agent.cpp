@@ -376,9 +376,10 @@ private Q_SLOTS:
         message.from = 2;
         message.count = std::size_t(endless().dimension);
         message.weight = SumWeight(0.125);
-        b.send({encodeEnvelope({b.run, Push{1, 1, ModelCodec::encodeHeader(message), 5}}),
-                codec.encodeModel(FlatArray(message.count, 1.0F))});
+        std::uint64_t number = 0;
         for (const auto& cutAndHeld : {std::pair(5U, 0.5), {6U, 0.625}}) {
+            b.send({encodeEnvelope({b.run, Push{++number, 1, ModelCodec::encodeHeader(message), cutAndHeld.first}}),
+                    codec.encodeModel(FlatArray(message.count, 1.0F))});
             SnapshotReply last;
             QVERIFY(b.until([&] {
                 b.sendPayload(SnapshotRequest{cutAndHeld.first, false, cutAndHeld.first});

@@ -35,6 +35,7 @@ struct Rig {
     Socket& connect(const std::string& routingId = {})
     {
         Socket& socket = sockets.emplace_back(context, ZMQ_DEALER);
+        socket.configureForNetwork();
         socket.setOption(ZMQ_RCVHWM, 2);
         socket.setOption(ZMQ_SNDHWM, 0);
         socket.setOption(ZMQ_RECONNECT_IVL, -1);
@@ -66,6 +67,11 @@ struct Rig {
     bool untilRefused(const char* reason)
     {
         return until([&] { return node->refused[reason] > 0; });
+    }
+    /// ZeroMQ may abort if a socket is closed in the middle of sending a multipart message, so the attacker waits.
+    bool untilDisconnected(Socket& attacker)
+    {
+        return until([&] { return attacker.nextEvent().value_or(Socket::Event()).kind == ZMQ_EVENT_DISCONNECTED; });
     }
     bool servesTheHonestPeer()
     {
@@ -176,6 +182,7 @@ private Q_SLOTS:
             }
             (greets ? rig.sockets.back() : rig.connect()).send(std::vector(200, std::string(kMiB, 'x')));
             QVERIFY(rig.untilRefused("oversized"));
+            QVERIFY(rig.untilDisconnected(rig.sockets.back()));
             QVERIFY(rig.servesTheHonestPeer());
             QCOMPARE(rig.node->refused["malformed"], 0U);
         }
@@ -187,11 +194,14 @@ private Q_SLOTS:
         Socket server(rig.context, ZMQ_DEALER);
         server.setOption(ZMQ_CURVE_SERVER, 1);
         server.setOption(ZMQ_CURVE_SECRETKEY, rig.secret);
+        server.configureForNetwork();
         QVERIFY(server.bind("tcp://127.0.0.1:*"));
         rig.node = std::move(*EncryptedMesh::open({rig.path("A"), {}, {"127.0.0.1:" + portOf(server.lastEndpoint())}}));
         QVERIFY(rig.until([&] { return !server.receive().empty(); }));
+        while (server.nextEvent()) {}  // The node has tried other keys first.
         server.send(std::vector(200, std::string(kMiB, 'x')));
         QVERIFY(rig.untilRefused("oversized"));
+        QVERIFY(rig.untilDisconnected(server));
         QCOMPARE(rig.node->refused["malformed"], 0U);
     }
 

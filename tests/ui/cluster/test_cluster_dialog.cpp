@@ -8,11 +8,10 @@
 #include "ui/plot/accuracy_chart.h"
 #include "ui/run/run_page.h"
 
-#include <QPointer>
-#include <QProgressBar>
-
 #include <QApplication>
 #include <QMessageBox>
+#include <QPointer>
+#include <QProgressBar>
 #include <QTimer>
 
 using namespace gossip::ui;
@@ -105,8 +104,10 @@ private Q_SLOTS:
         const auto* save = dialog->findChild<QPushButton*>(QStringLiteral("saveClusterResult"));
         QVERIFY(!save->isEnabled());
         dialog->createCluster(path("plant.net"));
-        dialog->invite(path("A.member"));
-        dialog->invite(path("B.member"));
+        for (const char* file : {"A.member", "B.member"}) {
+            dialog->invite(path(file));
+            QTRY_VERIFY_WITH_TIMEOUT(dialog->findChild<QPushButton*>(QStringLiteral("invitePc"))->isEnabled(), kWaitMs);
+        }
         gossip::Scenario scenario = endlessScenario();
         const gossip::DatasetPtr data = *gossip::datasets::load(scenario.dataset, {});
         scenario.stop.seconds = 2.0;
@@ -175,6 +176,7 @@ private Q_SLOTS:
         dialog->createCluster(folder.filePath(QStringLiteral("plant.net")));
         for (const char* file : {"A.member", "B.member"}) {
             dialog->invite(folder.filePath(QLatin1String(file)));
+            QTRY_VERIFY_WITH_TIMEOUT(dialog->findChild<QPushButton*>(QStringLiteral("invitePc"))->isEnabled(), kWaitMs);
         }
         const NodeThread a(folder.filePath(QStringLiteral("A.member")).toStdString(), {}, {}, scenario.dataset.path);
         dialog->findChild<QLineEdit*>()->setText(QString::fromStdString(a.address));
