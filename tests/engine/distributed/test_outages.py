@@ -61,6 +61,8 @@ def run(names, protocol, faults, stay_dead, seed=1):
             if not stay_dead:
                 set_fault(c, fault, is_on)
             elif fault.pc in c.processes:
+                if fault.kind != "kill":  # The others notice a power cut as late as a pulled cable.
+                    set_fault(c, fault._replace(kind="plug"), True)
                 c.kill(fault.pc)
         return {name: outcome_at(c, name) for name in c.processes}
 
@@ -140,7 +142,7 @@ class ManyOutages(Schedules):
         with Cluster("") as c:
             ids = [entry["id"] for entry in json.loads(c.call("list", "protocols", "--json"))]
         # With a timeout, the workers go on without the absent PC. Otherwise nothing is learned that could be lost.
-        self.check_all([case for id in ids if id not in ("isolated", "pooled", "choco", "divshare") for case in outages_of({"id": id, "timeout_s": 0.5})])
+        self.check_all([case for id in ids if id not in ("isolated", "pooled", "choco", "divshare") for case in outages_of({"id": id, "timeout_s": 0.2})])
 
     def test_random_schedules(self):
         self.check_all([random_case(seed) for seed in range(1, 101)])

@@ -71,7 +71,10 @@ struct Rig {
     /// ZeroMQ may abort if a socket is closed in the middle of sending a multipart message, so the attacker waits.
     bool untilDisconnected(Socket& attacker)
     {
-        return until([&] { return attacker.nextEvent().value_or(Socket::Event()).kind == ZMQ_EVENT_DISCONNECTED; });
+        return until([&] {
+            (void)attacker.receive();
+            return attacker.nextEvent().value_or(Socket::Event()).kind == ZMQ_EVENT_DISCONNECTED;
+        });
     }
     bool servesTheHonestPeer()
     {
