@@ -134,12 +134,8 @@ void Run::Impl::exchangeTestCounts(const std::vector<ScoredModel>& scored)
         return;
     }
     const std::optional<int> good = goodClass();
-    std::vector<ClassCounts> counts;
-    for (std::size_t label = 0; !scored.empty() && label < scored.back().test.confusion.size(); ++label) {
-        const std::vector<std::uint64_t>& answers = scored.back().test.confusion[label];
-        counts.push_back({std::accumulate(answers.begin(), answers.end(), std::uint64_t{0}), answers[label],
-                          good ? answers[std::size_t(*good)] : 0});
-    }
+    std::vector<ClassCounts> counts =
+        scored.empty() ? std::vector<ClassCounts>() : testCountsOf(scored.back(), *m_setup.data->dataset, good);
     std::vector<SiteResult> sites = m_coordinator->exchangeTestCounts(std::move(counts));
     for (SiteResult& site : sites) {
         site.counts.resize(arePossible(site.counts, good) ? site.counts.size() : 0);

@@ -55,6 +55,20 @@ bool hasLearned(const ScoredModel& model, const Dataset& data, std::optional<int
     return inspected && separatesDefects(*inspected);
 }
 
+std::vector<ClassCounts> testCountsOf(const ScoredModel& model, const Dataset& data, std::optional<int> goodClass)
+{
+    const SplitPredictions answers = splitPredictionsOf(model.test, data.test, goodClass);
+    std::vector<ClassCounts> counts(data.classNames.size());
+    for (std::size_t sample = 0; sample < data.test.count(); ++sample) {
+        ClassCounts& own = counts[data.test.labels[sample]];
+        ++own.tested;
+        own.correct += answers.predicted[sample] == data.test.labels[sample] ? 1 : 0;
+        // The model in use judges by its threshold, and may reject a piece whose most probable class is the good one.
+        own.calledGood += goodClass && answers.defectScores[sample] < InspectionRule().threshold ? 1 : 0;
+    }
+    return counts;
+}
+
 std::vector<ModelPredictions> predictionsOf(const std::vector<ScoredModel>& models, const Dataset& data,
                                             std::optional<int> goodClass)
 {

@@ -3,6 +3,7 @@
 
 #include <gossip/data/dataset.h>
 #include <gossip/metrics/records.h>
+#include <gossip/run_store/cluster_result.h>
 #include <gossip/run_store/predictions.h>
 #include <gossip/spec/scenario.h>
 
@@ -24,6 +25,9 @@ std::optional<double> meanScore(const std::vector<ScoredModel>& models, Evaluati
 
 /// Applies the rule of learning_check.h. The evaluations must include probabilities.
 bool hasLearned(const ScoredModel& model, const Dataset& data, std::optional<int> goodClass);
+
+/// Returns how the model did on the test samples of each class. The evaluation must include probabilities.
+std::vector<ClassCounts> testCountsOf(const ScoredModel& model, const Dataset& data, std::optional<int> goodClass);
 
 /// Returns the answers of each worker's model, ordered by worker. The evaluations must include probabilities.
 std::vector<ModelPredictions> predictionsOf(const std::vector<ScoredModel>& models, const Dataset& data,

@@ -6246,6 +6246,10 @@
         <source>No PC that answers has a trained model from the last run. Start the nodes that took part in it, with the same --out folder as then.</source>
         <translation>応答しているPCには、前回の実験の学習済みモデルがありません。その実験に参加したノードを、当時と同じ --out フォルダーで起動してください。</translation>
     </message>
+    <message>
+        <source>%1 To learn the classes of all PCs as they are, add: --set %2</source>
+        <translation>%1 すべてのPCの種類をそのまま学習するには、次を追加してください：--set %2</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>

@@ -6,7 +6,6 @@
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
 #include "datasets/catalog/catalog.h"
-#include "datasets/images/image_source.h"
 
 #include <gossip/core/string_utils.h>
 #include <gossip/distributed/node_agent.h>
@@ -43,8 +42,8 @@ DatasetPtr loadLocalTable(const Scenario& scenario)
         return nullptr;
     }
     const auto progress = [](double) { return notStopped(); };
-    if (const auto images = datasets::openImageSource(spec, progress);
-        images && images->kind == datasets::SourceKind::folders) {
+    if (const auto outline = datasets::outline(spec);
+        outline && outline->labelColumn.empty() && outline->inputColumns.empty()) {
         return nullptr;  // Class folders need no lists, so there is no reason to decode the images.
     }
     Result<DatasetPtr> data = datasets::load(spec, progress);

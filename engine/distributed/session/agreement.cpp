@@ -9,6 +9,7 @@
 #include <gossip/distributed/run_start.h>
 #include <gossip/nn/table_data.h>
 #include <gossip/protocols/catalog.h>
+#include <gossip/scenario/command_line.h>
 #include <gossip/scenario/parser.h>
 
 #include <nlohmann/json.hpp>
@@ -16,6 +17,7 @@
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
+#include <iterator>
 #include <utility>
 
 namespace gossip::distributed {
@@ -140,6 +142,30 @@ struct Answers {
     std::vector<DatasetProfile> profiles;  ///< In the order of `nodes`. All have the same classes and columns.
 };
 
+/// Sites see different defects, so this is the usual first answer for images in class folders.
+Result<void> checkCommonClasses(const Answers& answers)
+{
+    constexpr std::size_t kMaxNamedClasses = 1000;
+    std::vector<std::string> all;
+    for (const DatasetProfile& each : answers.profiles) {
+        std::ranges::copy_if(each.classes, std::back_inserter(all), [&all](const std::string& name) {
+            return all.size() < kMaxNamedClasses && std::ranges::count(all, name) == 0;
+        });
+    }
+    const std::string setting =
+        "dataset.classes=" + nlohmann::json(all).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    auto node = answers.nodes.begin();
+    for (const DatasetProfile& each : answers.profiles) {
+        if (const Result<void> same =
+                checkSameClasses((node++)->first, each, answers.nodes.begin()->first, answers.profiles.front());
+            !same) {
+            return error(GOSSIP_TEXT("%1 To learn the classes of all PCs as they are, add: --set %2"),
+                         {translatable(same.error().str()), shellQuoted(setting)});
+        }
+    }
+    return {};
+}
+
 Result<Answers> askForProfiles(const RunManifest& proposal, const AskNodes& ask)
 {
     const auto replies = ask(proposal);
@@ -154,13 +180,13 @@ Result<Answers> askForProfiles(const RunManifest& proposal, const AskNodes& ask)
         const std::string& firstName = replies->begin()->first;
         const DatasetProfile& own = answers.profiles.back();
         const DatasetProfile& first = answers.profiles.front();
-        GOSSIP_TRY(checkSameClasses(name, own, firstName, first));
         if (!std::ranges::equal(own.columns, first.columns, [](const ColumnProfile& a, const ColumnProfile& b) {
                 return a.name == b.name && a.categories == b.categories;
             })) {
             return otherPreprocessingError(name, firstName);
         }
     }
+    GOSSIP_TRY(checkCommonClasses(answers));
     return answers;
 }
 

@@ -116,6 +116,7 @@ private:
     void beginSnapshot() GOSSIP_REQUIRES(m_mutex);
 
     // The final averaging and the test of its model.
+    [[nodiscard]] bool hearsAllThatOthersHear() const GOSSIP_REQUIRES(m_mutex);
     void contribute() GOSSIP_REQUIRES(m_mutex);
     void advanceFinalAveraging() GOSSIP_REQUIRES(m_mutex);
     RejectReason handleFinalModel(int host, const Payload& payload, const MessageBody& body) GOSSIP_REQUIRES(m_mutex);
@@ -129,6 +130,7 @@ private:
     // Sending and receiving status reports.
     void sendReports(const std::map<ProcessId, transport::PeerInfo>& peers, bool isHeartbeatDue)
         GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] std::uint64_t unreachableHosts() const GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] StatusReport makeReport() const GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] ObserverDetails takeDetails() GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] bool isValid(int host, const StatusReport& report) const;

@@ -80,6 +80,15 @@ ObserverDetails DistributedSession::takeDetails()
     return details;
 }
 
+std::uint64_t DistributedSession::unreachableHosts() const
+{
+    std::uint64_t mask = 0;
+    for (std::size_t host = 0; host < m_hosts.size(); ++host) {
+        mask |= std::uint64_t(!m_hosts[host].isUp() && int(host) != m_role.host) << host;
+    }
+    return mask;
+}
+
 StatusReport DistributedSession::makeReport() const
 {
     StatusReport report;
@@ -92,9 +101,7 @@ StatusReport DistributedSession::makeReport() const
     report.cut = m_channel.cutNumber;
     report.balance = m_balance;
     report.final = m_reportedFinal;
-    for (std::size_t host = 0; host < m_hosts.size(); ++host) {
-        report.unreachableHosts |= std::uint64_t(!m_hosts[host].isUp() && int(host) != m_role.host) << host;
-    }
+    report.unreachableHosts = unreachableHosts();
     return report;
 }
 

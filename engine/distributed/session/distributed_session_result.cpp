@@ -45,6 +45,14 @@ std::vector<FinalAveraging::Peer> DistributedSession::finalPeers() const
     return peers;
 }
 
+bool DistributedSession::hearsAllThatOthersHear() const
+{
+    const std::uint64_t unheard = unreachableHosts();
+    return std::ranges::none_of(m_hosts, [unheard](const RemoteProcess& host) {
+        return host.isUp() && (unheard & ~host.report.unreachableHosts) != 0;
+    });
+}
+
 void DistributedSession::contribute()
 {
     const auto counts = [this](int node) GOSSIP_REQUIRES(m_mutex) {
@@ -79,6 +87,10 @@ std::optional<FlatArray> DistributedSession::averageFinalModels()
         contribute();
     }
     if (m_phase == SessionPhase::ended) {
+        // A PC that has just returned may reach only some of the others yet, and must not average without the rest.
+        constexpr double kReconnectFactor = 3.0;
+        waitUntil([this]() GOSSIP_REQUIRES(m_mutex) { return hearsAllThatOthersHear(); },
+                  transport::steadyS() + kReconnectFactor * spec().silentS);
         m_averagingDeadlineS = transport::steadyS() + finalTimeoutS();
         m_wire->wake();
         // The collector gives up first, so that the others still get its result.

@@ -87,7 +87,8 @@ def check(names, protocol, faults, seed=1):
         else:
             assert outcome.model == own.model or contributors != set(names), f"{name} does not call its model partial"
     if weights := own.summary.get("sum_weights"):
-        assert abs(sum(weights.values()) - 1) < 1e-9 and min(weights.values()) > -1e-9 and abs(weights["in_flight"]) < 1e-9, weights
+        assert abs(sum(weights.values()) - 1) < 1e-9 and min(weights.values()) > -1e-9, weights
+        assert back_in_time != set(names) or abs(weights["in_flight"]) < 1e-9, weights
         if back_in_time == set(names) and all(fault.kind != "kill" for fault in faults):
             assert abs(weights["living"] - 1) < 1e-9, weights
     returned, dead = accuracy_at(own, witness), accuracy_at(twins[witness], witness)

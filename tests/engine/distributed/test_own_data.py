@@ -85,6 +85,7 @@ class OwnData(unittest.TestCase):
         with Cluster("AB", nodes=False) as c:
             truth = write_table(c.folder / "a.csv", ["machine", "ohm", "volt", "result"], ["m1", "m2"], lambda r: r.gauss(700, 20))
             write_table(c.folder / "canary.csv", ["result", "volt", "customer", "ohm", "machine"], ["canary-機械"], lambda r: 731.4159, ";", ",", "cp932")
+            write_images(c.folder / "beside")  # They must not be mistaken for the data of a.csv.
             c.node("A", "--data=a.csv")
             # The cells must stay even at a site whose policy lets the controller choose the label.
             (c.folder / "node.json").write_text('{"policy": {"label_columns": ["result", "customer"]}}')

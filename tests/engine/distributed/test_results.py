@@ -58,6 +58,19 @@ class Results(unittest.TestCase):
             self.assertIn("role observer", fetch(c, "stolen", member="B", code=1))
             self.assertIn("exists already", fetch(c, "fetched", code=1))
 
+    def test_the_table_counts_what_the_model_does_in_use(self):
+        with Cluster("ABC", nodes=False) as c:
+            start_sites(c)
+            self.assertIn("""--set 'dataset.classes=["OK","dent","scratch","stain"]'""", c.start(OWN, "dataset.classes=[]", code=2))
+            # A model that has hardly learned rejects good parts even if good is their most probable class.
+            c.start(OWN, "training.learning_rate=0.00002", "training.momentum=0")
+            folder = result_of(c, "A")
+            own = rows(folder / "sites.csv")[0]
+            verdicts = c.call("predict", str(folder / "model.onnx"), "a/OK").splitlines()
+            self.assertEqual(sum(line.startswith("NG") for line in verdicts), 40)
+            self.assertEqual((own["false_alarms"], own["missed_defects"]), (own["good_samples"], "0"))
+            self.assertGreater(float(own["test_accuracy"]), 0.9)
+
     def test_a_site_that_is_absent_at_the_end_is_named(self):
         with Cluster("ABC", nodes=False) as c:
             start_sites(c)
