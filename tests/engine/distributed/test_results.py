@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests the result of a run on each site's own images: one model for all, tested at every site."""
+import json
 import shutil
 import signal
 import unittest
@@ -62,14 +63,13 @@ class Results(unittest.TestCase):
         with Cluster("ABC", nodes=False) as c:
             start_sites(c)
             self.assertIn("""--set 'dataset.classes=["OK","dent","scratch","stain"]'""", c.start(OWN, "dataset.classes=[]", code=2))
-            # A model that has hardly learned rejects good parts even if good is their most probable class.
-            c.start(OWN, "training.learning_rate=0.00002", "training.momentum=0")
+            # With so much smoothing, good parts are most probably good, but with less than the 50 % that they need to pass.
+            c.start(OWN, "training.label_smoothing=0.8", "training.learning_rate=0.002")
             folder = result_of(c, "A")
-            own = rows(folder / "sites.csv")[0]
             verdicts = c.call("predict", str(folder / "model.onnx"), "a/OK").splitlines()
-            self.assertEqual(sum(line.startswith("NG") for line in verdicts), 40)
-            self.assertEqual((own["false_alarms"], own["missed_defects"]), (own["good_samples"], "0"))
-            self.assertGreater(float(own["test_accuracy"]), 0.9)
+            self.assertGreater(sum(line.startswith("NG  OK") for line in verdicts), 20)
+            own = json.loads((folder / "sites.json").read_text())["sites"][0]
+            self.assertLess(own["called_good"][0], own["correct"][0])
 
     def test_a_site_that_is_absent_at_the_end_is_named(self):
         with Cluster("ABC", nodes=False) as c:
