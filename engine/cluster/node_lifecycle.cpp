@@ -243,6 +243,28 @@ void NodeLifecycle::retryRejoin(const RejoinTicket& ticket, double nowS, Outbox&
     askNextPeer(rejoiner, nowS, outbox);
 }
 
+void NodeLifecycle::repeatStateRequests(std::uint64_t changedHosts, double nowS, Outbox& outbox)
+{
+    for (const auto& node : m_nodes.replicas) {
+        {
+            const Lock lock(node->mutex);
+            if (node->state != ReplicaState::rejoining || node->askedPeers.empty()) {
+                continue;
+            }
+            const int asked = node->askedPeers.back();
+            if (m_nodes.at(asked).isAlive() && (changedHosts >> m_nodes.placement.host(asked) & 1U) == 0) {
+                continue;
+            }
+            std::vector<int> earlier = std::exchange(node->askedPeers, {});
+            if (!nextPeerToAsk(*node)) {  // A peer may come back before the timeout.
+                node->askedPeers = std::move(earlier);
+                continue;
+            }
+        }
+        askNextPeer(*node, nowS, outbox);
+    }
+}
+
 void NodeLifecycle::askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox)
 {
     std::optional<int> peer;

@@ -27,6 +27,10 @@ public:
     /// Handles a timed-out state request: if the node is still rejoining, asks the next peer.
     void retryRejoin(const RejoinTicket& rejoiner, double nowS, Outbox& outbox);
 
+    /// Repeats the state requests that may have been lost, without waiting for their timeouts.
+    /// \param changedHosts  Bit mask of the hosts whose connection has just been lost or established.
+    void repeatStateRequests(std::uint64_t changedHosts, double nowS, Outbox& outbox);
+
     /// While a late-joining process is away, its nodes count as crashed. Afterward they rejoin as after a crash or, if
     /// no node is alive, each continues from its own state.
     void setAway(bool isAway, double nowS, Outbox& outbox);

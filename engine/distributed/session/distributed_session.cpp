@@ -254,7 +254,7 @@ void DistributedSession::tick(const std::map<ProcessId, transport::PeerInfo>& pe
         detectPartition();
     }
     applyNewEntries();
-    adoptModelsIfDue();
+    requestModelsIfDue();
     withChannelContext([this](const ReliableChannel::CallContext& context) { m_channel.processOutgoing(context); });
     const bool isHeartbeatDue = nowS - m_lastHeartbeatS >= 1e-3 * spec().heartbeatMs;
     if (isHeartbeatDue) {

@@ -139,7 +139,7 @@ private:
     [[nodiscard]] bool hasFallenBehind(const RemoteProcess& host, std::uint64_t ourSide,
                                        const StatusReport& report) const GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] std::uint64_t sideDuringOutageOf(int absent) const GOSSIP_REQUIRES(m_mutex);
-    void adoptModelsIfDue() GOSSIP_REQUIRES(m_mutex);
+    void requestModelsIfDue() GOSSIP_REQUIRES(m_mutex);
     bool catchUpWith(const StatusReport& report) GOSSIP_REQUIRES(m_mutex);
     void synchronizeClock(RemoteProcess& host) GOSSIP_REQUIRES(m_mutex);
     void addTrafficCounts(RemoteProcess& host, const ObserverDetails& details) GOSSIP_REQUIRES(m_mutex);
@@ -163,6 +163,7 @@ private:
     bool m_endsBehind GOSSIP_GUARDED_BY(m_mutex) = false;   ///< That happened too late to replace them.
     /// Between discarding the local models and asking for others: the bit mask of the hosts that have fallen behind.
     std::uint64_t m_outdatedHosts GOSSIP_GUARDED_BY(m_mutex) = 0;
+    std::uint64_t m_listeningHosts GOSSIP_GUARDED_BY(m_mutex) = 0;     ///< Bit mask of the hosts that hear this one.
     std::optional<double> m_lastWaitEndsS GOSSIP_GUARDED_BY(m_mutex);  ///< See hurry().
     std::vector<RemoteProcess> m_hosts GOSSIP_GUARDED_BY(m_mutex);
     std::map<ProcessId, RemoteProcess> m_observers GOSSIP_GUARDED_BY(m_mutex);

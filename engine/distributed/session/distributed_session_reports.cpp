@@ -242,18 +242,25 @@ std::uint64_t DistributedSession::sideDuringOutageOf(int absent) const
     return side;
 }
 
-/// Waits until a host that is ahead hears this one, because it could not answer a request for its model before.
-void DistributedSession::adoptModelsIfDue()
+/// A request for a model is answered only by a host that hears this one, so requests follow the changes of that set.
+void DistributedSession::requestModelsIfDue()
 {
-    bool isAnyUp = false;
-    bool isHeard = false;
-    for (std::size_t index = 0; m_outdatedHosts != 0 && index < m_hosts.size(); ++index) {
-        if (const RemoteProcess& host = m_hosts[index]; host.isUp() && (m_outdatedHosts >> index & 1U) == 0) {
-            isAnyUp = true;
-            isHeard = isHeard || (host.report.unreachableHosts >> m_role.host & 1U) == 0;
-        }
+    if (isObserver() || m_run->scheduler.endReason() != ClusterEnd::none) {
+        return;
     }
-    if (m_outdatedHosts != 0 && (isHeard || !isAnyUp) && m_run->scheduler.endReason() == ClusterEnd::none) {
+    std::uint64_t up = 0;
+    std::uint64_t listening = 0;
+    for (std::size_t index = 0; index < m_hosts.size(); ++index) {
+        const RemoteProcess& host = m_hosts[index];
+        up |= std::uint64_t(host.isUp()) << index;
+        listening |= std::uint64_t(host.isUp() && (host.report.unreachableHosts >> m_role.host & 1U) == 0) << index;
+    }
+    if (const std::uint64_t changed = std::exchange(m_listeningHosts, listening) ^ listening; changed != 0) {
+        withChannelContext([changed](const auto& turn) {
+            turn.cluster.lifecycle().repeatStateRequests(changed, turn.nowS, turn.outbox);
+        });
+    }
+    if (m_outdatedHosts != 0 && ((listening & ~m_outdatedHosts) != 0 || (up & ~m_outdatedHosts) == 0)) {
         m_outdatedHosts = 0;
         withChannelContext([](const auto& turn) { turn.cluster.lifecycle().adoptModels(turn.nowS, turn.outbox); });
     }
