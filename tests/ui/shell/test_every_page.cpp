@@ -243,6 +243,13 @@ void TestEveryPage::noTextIsCutOffOnAnyScreen()
     m_rig.window->actions().stop->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     checkAllPages(QStringLiteral("ended"));
+    // Which closing sentence appears is a matter of chance, and the longest ones wrap onto a third line.
+    auto* status = m_rig.window->findChild<QLabel*>(QStringLiteral("now"));
+    m_rig.window->resize(kSizes[0]);
+    processPendingEvents();
+    status->setText(QStringLiteral("The run is over. ").repeated(6) + QStringLiteral("\nSee the results."));
+    checkPage(QStringLiteral("a long result: "));
+    QVERIFY(status->isVisible() && status->height() >= 3 * status->fontMetrics().height());
     m_clipped.removeDuplicates();
     QVERIFY2(m_clipped.isEmpty(), qPrintable(m_clipped.join(QLatin1Char('\n'))));
 }
