@@ -85,7 +85,6 @@ private:
         ProcessId process = 0;            ///< 0 until the first report arrives.
         PcState state = PcState::absent;  ///< PcState::running while the process is reachable.
         double lastReportS = 0.0;
-        double heardSinceS = 0.0;  ///< Since when its reports have arrived without an outage.
         StatusReport report;
         std::vector<std::uint64_t> stepsAtReport;  ///< By node: the steps that this process knew of after that report.
         std::optional<ObserverDetails> lastDetails;
@@ -138,7 +137,6 @@ private:
     void handleReport(int host, ProcessId from, const StatusReport& report) GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] bool hasFallenBehind(const RemoteProcess& host, std::uint64_t ourSide,
                                        const StatusReport& report) const GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] std::uint64_t sideDuringOutageOf(int absent) const GOSSIP_REQUIRES(m_mutex);
     void requestModelsIfDue() GOSSIP_REQUIRES(m_mutex);
     bool catchUpWith(const StatusReport& report) GOSSIP_REQUIRES(m_mutex);
     void synchronizeClock(RemoteProcess& host) GOSSIP_REQUIRES(m_mutex);

@@ -193,13 +193,12 @@ void DistributedSession::handleReport(int hostIndex, ProcessId from, const Statu
         return;
     }
     const bool wasOutage = host.process != from || report.stampS - host.report.stampS > spec().silentS;
-    const std::uint64_t ourSide = sideDuringOutageOf(hostIndex);
+    const std::uint64_t ourSide = ~unreachableHosts() & ~(std::uint64_t{1} << hostIndex);
     const bool isBehind = wasOutage && hasFallenBehind(host, ourSide, report);
     const bool adopts =
         isBehind && report.phase == SessionPhase::running && m_run->scheduler.endReason() == ClusterEnd::none;
     host.process = from;
     host.lastReportS = transport::steadyS();
-    host.heardSinceS = wasOutage ? host.lastReportS : host.heardSinceS;
     host.report = report;
     if (isBehind) {
         m_fellBehindS = host.lastReportS;
@@ -226,20 +225,6 @@ void DistributedSession::handleReport(int hostIndex, ProcessId from, const Statu
         addTrafficCounts(host, *report.details);
         forwardToListener(*report.details);
     }
-}
-
-/// Returns the bit mask of this host and of those that it has heard all along since the last report of \p absent.
-std::uint64_t DistributedSession::sideDuringOutageOf(int absent) const
-{
-    const RemoteProcess& other = m_hosts[std::size_t(absent)];
-    std::uint64_t side = 0;
-    for (int index = 0; index < int(m_hosts.size()); ++index) {
-        const RemoteProcess& host = m_hosts[std::size_t(index)];
-        const bool wasHeard =
-            index != absent && host.isUp() && (other.process == 0 || host.heardSinceS <= other.lastReportS);
-        side |= std::uint64_t(index == m_role.host || wasHeard) << index;
-    }
-    return side;
 }
 
 /// A request for a model is answered only by a host that hears this one, so requests follow the changes of that set.
@@ -269,6 +254,7 @@ void DistributedSession::requestModelsIfDue()
 /// Returns true if, during the outage that \p report ends, the other side has trained clearly more than this one: this
 /// PC was frozen, or cut off with a minority. Mixing its models in would then undo part of the others' progress. Sides
 /// of similar size merge as their protocol has it.
+/// \param ourSide  Bit mask of this host and the others that it is already connected to.
 bool DistributedSession::hasFallenBehind(const RemoteProcess& host, std::uint64_t ourSide,
                                          const StatusReport& report) const
 {

@@ -135,7 +135,9 @@ class Schedules(unittest.TestCase):
 class Outages(Schedules):
     def test_a_returning_pc_does_no_more_harm_than_a_dead_one(self):
         self.check_all([*outages_of(GOSGD), outages_of({"id": "push-sum", "overlap": 1})[0], outages_of({"id": "gossip-average", "probability": 0.3})[1],
-                        ("ABC", GOSGD, [Fault("A", "plug", 1, 5)]), ("ABC", GOSGD, [Fault("A", "plug", 2, SECONDS + 3)])])
+                        ("ABC", GOSGD, [Fault("A", "plug", 1, 5)]),
+                        ("ABCD", GOSGD, [Fault("A", "plug", 2, 3.8), Fault("D", "plug", 3.8, SECONDS - 1)]),
+                        ("ABC", GOSGD, [Fault("A", "plug", 2, SECONDS + 3)])])
 
 
 @needs_lines
