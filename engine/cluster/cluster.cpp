@@ -169,7 +169,9 @@ void Cluster::handleMessage(Replica& worker, ModelMessage&& message, ReplicaCont
     if (!finite) {
         reject(worker, std::move(message), view);
     } else if (message.content == MessageContent::stateRequest) {
-        worker.stepsAtStateReply[message.from] = worker.steps;
+        if (!m_nodes.placement.isLocal(message.from)) {
+            worker.stepsAtStateReply[message.from] = worker.steps;
+        }
         worker.protocol->sendState(view, message.from);
     } else if (worker.state == ReplicaState::running) {
         worker.protocol->receive(view, std::move(message));

@@ -81,6 +81,9 @@ void MessageRouter::onDelivered(const ModelMessage& message, double nowS)
 void MessageRouter::onUndeliverable(ModelMessage&& message, double nowS)
 {
     trace(message, MessageStatus::lost, nowS);
+    if (message.content == MessageContent::stateRequest) {
+        m_nodes.at(message.from).mayGetNoState = true;
+    }
     if ((!m_reliable || isWeightPerishable(message, nowS)) && reclaim(message)) {
         m_nodes.network.countLost(message.from, message.to);
     } else {

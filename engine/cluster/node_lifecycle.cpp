@@ -252,7 +252,10 @@ void NodeLifecycle::repeatStateRequests(std::uint64_t changedHosts, double nowS,
                 continue;
             }
             const int asked = node->askedPeers.back();
-            if (m_nodes.at(asked).isAlive() && (changedHosts >> m_nodes.placement.host(asked) & 1U) == 0) {
+            if (!m_nodes.at(asked).isAlive() || (changedHosts >> m_nodes.placement.host(asked) & 1U) != 0) {
+                node->mayGetNoState = true;
+            }
+            if (!node->mayGetNoState) {
                 continue;
             }
             std::vector<int> earlier = std::exchange(node->askedPeers, {});
@@ -281,6 +284,7 @@ void NodeLifecycle::askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox)
         peer = m_nodes.exchanges && !m_skipStateRequests ? nextPeerToAsk(rejoiner) : std::nullopt;
         if (peer) {
             rejoiner.askedPeers.push_back(*peer);
+            rejoiner.mayGetNoState = false;
             view.send({.to = *peer, .content = MessageContent::stateRequest, .deliveryTimeoutS = timeoutS});
         } else {  // With no peer to ask, the node continues from its own last state.
             rejoiner.state = ReplicaState::running;

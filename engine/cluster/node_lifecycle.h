@@ -27,7 +27,7 @@ public:
     /// Handles a timed-out state request: if the node is still rejoining, asks the next peer.
     void retryRejoin(const RejoinTicket& rejoiner, double nowS, Outbox& outbox);
 
-    /// Repeats the state requests that may have been lost, without waiting for their timeouts.
+    /// Repeats the state requests that were refused or may have been lost, without waiting for their timeouts.
     /// \param changedHosts  Bit mask of the hosts whose connection has just been lost or established.
     void repeatStateRequests(std::uint64_t changedHosts, double nowS, Outbox& outbox);
 

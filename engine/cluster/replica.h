@@ -99,7 +99,9 @@ struct alignas(64) Replica {
     std::optional<double> keptWeight GOSSIP_GUARDED_BY(mutex);
     std::map<int, std::uint64_t> stepsAtStateReply GOSSIP_GUARDED_BY(mutex);  ///< By rejoiner, for the latest reply.
     std::vector<int> askedPeers GOSSIP_GUARDED_BY(mutex);  ///< Peers asked for their state during the current rejoin.
-    RandomStream rejoinRandom GOSSIP_GUARDED_BY(mutex);    ///< Selects the peer to ask.
+    /// The latest state request was refused, or its peer has been down since. It is repeated when a peer is available.
+    std::atomic<bool> mayGetNoState{false};
+    RandomStream rejoinRandom GOSSIP_GUARDED_BY(mutex);  ///< Selects the peer to ask.
     RandomStream corruptNoise GOSSIP_GUARDED_BY(mutex);
     /// Mergeable messages awaiting retransmission, keyed by unsentKey(). For each, the scheduler holds a placeholder
     /// without parameters that triggers the retransmission.

@@ -77,12 +77,13 @@ void NodeAgent::Impl::poll()
         if (!m_peers.contains(from.process)) {
             continue;
         }
-        const RejectReason why = handleMessage(from, message);
+        const std::optional<Envelope> envelope = decodeEnvelope(message.header);
+        const RejectReason why = envelope ? handleMessage(from, *envelope, message.body) : kMalformed;
         if (why != nullptr) {
             ++m_mesh->refused[why];
         }
         if (m_mesh->port() != 0) {
-            m_audit.recordMessage(from, message.header, why, m_commandLog.get());
+            m_audit.recordMessage(from, envelope, why, m_commandLog.get());
         }
     }
     if (m_mesh->port() != 0) {
@@ -159,13 +160,10 @@ void NodeAgent::Impl::sendHeartbeats()
     }
 }
 
-RejectReason NodeAgent::Impl::handleMessage(const transport::PeerInfo& from, const transport::WireMessage& wireMessage)
+RejectReason NodeAgent::Impl::handleMessage(const transport::PeerInfo& from, const Envelope& envelope,
+                                            const MessageBody& body)
 {
-    const std::optional<Envelope> envelope = decodeEnvelope(wireMessage.header);
-    if (!envelope) {
-        return kMalformed;
-    }
-    const auto* heartbeat = std::get_if<Heartbeat>(&envelope->payload);
+    const auto* heartbeat = std::get_if<Heartbeat>(&envelope.payload);
     if (const auto knownNode = m_nodes.find(from.name); from.isNode && knownNode != m_nodes.end() &&
                                                         isConnected(knownNode->second) &&
                                                         knownNode->second.peer.process != from.process) {
@@ -176,26 +174,26 @@ RejectReason NodeAgent::Impl::handleMessage(const transport::PeerInfo& from, con
     }
     const bool mayCommand = from.isNode || from.roles.controller;  // Nodes forward the commands of controllers.
     if (heartbeat) {
-        handleHeartbeat({from, envelope->run, *heartbeat, steadyS()});
-    } else if (const auto* manifest = std::get_if<RunManifest>(&envelope->payload)) {
-        return mayCommand ? handlePayload(from, envelope->run, *manifest) : kNotAllowed;
-    } else if (const auto* entries = std::get_if<LogEntries>(&envelope->payload)) {
-        return !mayCommand ? kNotAllowed : isNewest(envelope->run) ? handlePayload(*entries) : nullptr;
-    } else if (const auto* reply = std::get_if<distributed::ProposalReply>(&envelope->payload)) {
-        if (from.isNode && m_mesh->port() == 0 && m_proposal && m_proposal->run.id == envelope->run) {
+        handleHeartbeat({from, envelope.run, *heartbeat, steadyS()});
+    } else if (const auto* manifest = std::get_if<RunManifest>(&envelope.payload)) {
+        return mayCommand ? handlePayload(from, envelope.run, *manifest) : kNotAllowed;
+    } else if (const auto* entries = std::get_if<LogEntries>(&envelope.payload)) {
+        return !mayCommand ? kNotAllowed : isNewest(envelope.run) ? handlePayload(*entries) : nullptr;
+    } else if (const auto* reply = std::get_if<distributed::ProposalReply>(&envelope.payload)) {
+        if (from.isNode && m_mesh->port() == 0 && m_proposal && m_proposal->run.id == envelope.run) {
             m_replies[from.name] = {from.process, *reply};
             if (auto* problem = std::get_if<LocalizedText>(&m_replies[from.name].second.profileOrProblem)) {
                 sanitizeRemote(*problem);
             }
         }
-    } else if (std::holds_alternative<DuplicateNode>(envelope->payload)) {
+    } else if (std::holds_alternative<DuplicateNode>(envelope.payload)) {
         m_duplicateWarningUntilS = steadyS() + spec().silentS;
-    } else if (std::holds_alternative<ResultRequest>(envelope->payload) ||
-               std::holds_alternative<ResultReply>(envelope->payload)) {
-        return m_results.handleMessage(*m_mesh, from, *envelope, wireMessage.body);
-    } else if (m_session && isNewest(envelope->run)) {
-        return admitToSession(from) ? m_session->handleMessage(from, envelope->payload, wireMessage.body) : "too-many";
-    } else if (!isNewest(envelope->run) && std::holds_alternative<ChannelMessage>(envelope->payload)) {
+    } else if (std::holds_alternative<ResultRequest>(envelope.payload) ||
+               std::holds_alternative<ResultReply>(envelope.payload)) {
+        return m_results.handleMessage(*m_mesh, from, envelope, body);
+    } else if (m_session && isNewest(envelope.run)) {
+        return admitToSession(from) ? m_session->handleMessage(from, envelope.payload, body) : "too-many";
+    } else if (!isNewest(envelope.run) && std::holds_alternative<ChannelMessage>(envelope.payload)) {
         return "other-scenario";
     }
     return nullptr;

@@ -82,8 +82,8 @@ private:
     };
 
     void poll();
-    distributed::RejectReason handleMessage(const transport::PeerInfo& from, const transport::WireMessage& wireMessage)
-        GOSSIP_REQUIRES(m_mutex);
+    distributed::RejectReason handleMessage(const transport::PeerInfo& from, const distributed::Envelope& envelope,
+                                            const distributed::MessageBody& body) GOSSIP_REQUIRES(m_mutex);
     void handleHeartbeat(const ReceivedHeartbeat& other) GOSSIP_REQUIRES(m_mutex);
     distributed::RejectReason handlePayload(const transport::PeerInfo& from, std::uint64_t run,
                                             const distributed::RunManifest& manifest) GOSSIP_REQUIRES(m_mutex);

@@ -59,6 +59,7 @@ AuditJson auditDetailsOf(const CommandLog& runLog)
                              {"workers", scenario.workers.count},
                              {"batch", scenario.training.batch},
                              {"label_column", scenario.dataset.import.labelColumn},
+                             {"columns", scenario.dataset.import.columns},
                              {"stop",
                               {{"epochs", stop.epochs},
                                {"steps", stop.steps},
@@ -76,13 +77,12 @@ void RequestAudit::record(const transport::PeerInfo& from, const char* request, 
                  transport::steadyS());
 }
 
-void RequestAudit::recordMessage(const transport::PeerInfo& from, std::string_view header, RejectReason why,
-                                 const CommandLog* newestRun)
+void RequestAudit::recordMessage(const transport::PeerInfo& from, const std::optional<Envelope>& envelope,
+                                 RejectReason why, const CommandLog* newestRun)
 {
     if (why != nullptr) {
         ++m_recordedRejections[why];
     }
-    const std::optional<Envelope> envelope = decodeEnvelope(header);
     const Payload* payload = envelope ? &envelope->payload : nullptr;
     const auto* snapshots = std::get_if<SnapshotRequest>(payload);
     const auto* entries = std::get_if<LogEntries>(payload);

@@ -3,12 +3,13 @@
 
 #include "distributed/node/audit_log.h"
 #include "distributed/session/command_log.h"
+#include "distributed/session/wire_messages.h"
 #include "distributed/transport/member_list.h"
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
-#include <string_view>
 
 namespace gossip::distributed {
 
@@ -20,9 +21,10 @@ public:
     [[nodiscard]] AuditLog& log() { return m_log; }
 
     /// Records a message after it has been handled.
+    /// \param envelope  Absent if the message is malformed.
     /// \param why  The reason for which it was rejected, or null.
     /// \param newestRun  Null if no run is known.
-    void recordMessage(const transport::PeerInfo& from, std::string_view header, RejectReason why,
+    void recordMessage(const transport::PeerInfo& from, const std::optional<Envelope>& envelope, RejectReason why,
                        const CommandLog* newestRun);
     /// Records changes of the member list and the connections that were refused, and ends expired windows.
     /// \param refused  The rejections since the process started, including those passed to recordMessage().

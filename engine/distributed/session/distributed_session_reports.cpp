@@ -219,6 +219,7 @@ void DistributedSession::handleReport(int hostIndex, ProcessId from, const Statu
         for (std::size_t node = 0; node < report.steps.size(); ++node) {
             turn.cluster.directory().updateSteps(int(node), report.steps[node], turn.nowS);
         }
+        turn.cluster.lifecycle().repeatStateRequests(0, turn.nowS, turn.outbox);
     });
     host.stepsAtReport = cluster().directory().steps();
     if (report.details) {

@@ -18,7 +18,7 @@ namespace gossip {
 struct ClassCounts {
     std::uint64_t tested = 0;
     std::uint64_t correct = 0;
-    std::uint64_t calledGood = 0;  ///< Predicted as the good class; 0 if there is none.
+    std::uint64_t calledGood = 0;  ///< With a defect score below the threshold; 0 if there is no good class.
 
     bool operator==(const ClassCounts&) const = default;
 };
