@@ -137,7 +137,9 @@ class Outages(Schedules):
         self.check_all([*outages_of(GOSGD), outages_of({"id": "push-sum", "overlap": 1})[0], outages_of({"id": "gossip-average", "probability": 0.3})[1],
                         ("ABC", GOSGD, [Fault("A", "plug", 1, 5)]),
                         ("ABCD", GOSGD, [Fault("A", "plug", 2, 3.8), Fault("D", "plug", 3.8, SECONDS - 1)]),
-                        ("ABC", GOSGD, [Fault("A", "plug", 2, SECONDS + 3)])])
+                        ("ABC", GOSGD, [Fault("A", "plug", 2, SECONDS + 3)]),
+                        # B asks D for a model just when D finds that it has fallen behind and has none to give.
+                        ("ABCD", GOSGD, [Fault("B", "kill", 0.3, 3.1), Fault("B", "plug", 3.8, 6), Fault("D", "freeze", 2.3, 6.1)])])
 
 
 @needs_lines
