@@ -73,6 +73,13 @@ struct ColumnReport {
     std::vector<std::string> examples;  ///< Values of the first rows as read; every column has the same number.
 };
 
+/// One level of the folder hierarchy, and its role.
+struct FolderLevelReport {
+    FolderRole role = FolderRole::ignore;
+    std::size_t distinct = 0;           ///< Number of distinct folder names.
+    std::vector<std::string> examples;  ///< The first few names.
+};
+
 /// A problem or an assumption that the user should know about before training.
 struct DataWarning {
     enum class Kind {
@@ -88,6 +95,10 @@ struct DataWarning {
         shortcut,       ///< Brightness, size or date alone predicts the class.
         tellingColumn,  ///< Target leakage: a single column predicts the label.
         rowNumber,      ///< A column that only numbers or identifies the rows.
+        ambiguous,      ///< The source can be read in two plausible ways, and the user should choose.
+        labels,         ///< Labels are blank, were merged, or name no known good class.
+        oddCells,       ///< Cells of a numeric column that are not plain measurements.
+        ignoredData,    ///< Content that is not used, such as masks or further pages of an image.
         assumed         ///< An automatic choice, such as the encoding, the decimal separator or the class column.
     };
     Kind kind = Kind::assumed;
@@ -106,6 +117,7 @@ struct ImportReport {
     std::vector<ClassReport> classes;
     std::vector<SizeReport> sizes;          ///< Original image sizes, most frequent first.
     std::optional<ShrinkReport> shrinking;  ///< Present if there is a warning of the kind `shrunkImages`.
+    std::vector<FolderLevelReport> levels;  ///< For images in folders, from the outermost level.
     std::vector<ColumnReport> columns;
     std::optional<TextFormat> text;  ///< The format in which a table or list was read, with every "auto" resolved.
     std::vector<SampleReport> samples;

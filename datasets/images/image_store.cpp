@@ -135,11 +135,11 @@ private:
 
 SampleCollector::SampleCollector(std::size_t files, ImageSize size, const ImportSpec& options)
     : m_color(options.color),
-      m_measuresRange(options.range == ImportRange::automatic && options.levels.empty())
+      m_measuresRange(options.range == ImportRange::automatic && options.pixelRange.empty())
 {
-    if (!options.levels.empty()) {
-        m_preprocessing.black = options.levels.front();
-        m_preprocessing.white = options.levels.back();
+    if (!options.pixelRange.empty()) {
+        m_preprocessing.black = int(options.pixelRange.front());
+        m_preprocessing.white = int(options.pixelRange.back());
     }
     m_preprocessing.fit = options.fit;
     m_preprocessing.shape = {options.color == ImportColor::rgb ? 3 : 1, size.height, size.width};
@@ -252,7 +252,7 @@ std::uint64_t imageCacheKey(const ImageFiles& files, const ImportSpec& options, 
     for (const int choice : {options.height, options.width, int(options.color), int(options.fit), int(options.range)}) {
         hash.add(std::uint64_t(choice));
     }
-    for (const int level : options.levels) {
+    for (const double level : options.pixelRange) {
         hash.add(std::uint64_t(level));
     }
     for (const ImageFile& file : files.files()) {

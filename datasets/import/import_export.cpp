@@ -90,6 +90,14 @@ std::string nameOf(DataWarning::Kind kind)
         return "shortcut";
     case Kind::tellingColumn:
         return "telling_column";
+    case Kind::ambiguous:
+        return "ambiguous";
+    case Kind::labels:
+        return "labels";
+    case Kind::oddCells:
+        return "odd_cells";
+    case Kind::ignoredData:
+        return "ignored_data";
     case Kind::rowNumber:
         return "row_number";
     case Kind::assumed:

@@ -131,23 +131,23 @@ Result<void> readScaling(const Json& json, Scenario& s)
     return {};
 }
 
-Result<void> readLevels(const Json& json, Scenario& s)
+Result<void> readPixelRange(const Json& json, Scenario& s)
 {
     constexpr double kMaxLevel = 65535;
-    const std::string path = "dataset.import.levels";
+    const std::string path = "dataset.import.pixel_range";
     if (!json.is_array() || (!json.empty() && json.size() != 2)) {
         return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: [black, white], two 16-bit values"),
                      {path, formatForError(json)});
     }
-    std::vector<int> levels;
+    std::vector<double> levels;
     for (const Json& each : json) {
         const Result<std::int64_t> level = levels.empty()
                                                ? readInteger(each, pathTo(path, 0), 0, kMaxLevel - 1)
                                                : readInteger(each, pathTo(path, 1), levels.front() + 1, kMaxLevel);
         GOSSIP_TRY(level);
-        levels.push_back(int(*level));
+        levels.push_back(double(*level));
     }
-    s.dataset.import.levels = std::move(levels);
+    s.dataset.import.pixelRange = std::move(levels);
     return {};
 }
 
@@ -223,7 +223,8 @@ void addImageKeys(Keys& keys)
                      "12 bits; full takes all 16.")},
         [](auto& s) -> auto& { return s.dataset.import.range; }));
     keys.push_back(compoundKey(
-        "dataset.import.levels", [](const Scenario& s) { return omitIfEmpty(s.dataset.import.levels); }, readLevels));
+        "dataset.import.pixel_range", [](const Scenario& s) { return omitIfEmpty(s.dataset.import.pixelRange); },
+        readPixelRange));
 }
 
 Key columnKey(const std::string& path, std::string ImportSpec::*member, KeyTexts texts)

@@ -82,8 +82,18 @@ struct EnumNames<MissingValues> {
 
 template <>
 struct EnumNames<SplitKind> {
-    static constexpr std::array<std::pair<SplitKind, const char*>, 3> kAll{
-        {{SplitKind::given, "given"}, {SplitKind::random, "random"}, {SplitKind::group, "group"}}};
+    static constexpr std::array<std::pair<SplitKind, const char*>, 4> kAll{{{SplitKind::given, "given"},
+                                                                            {SplitKind::random, "random"},
+                                                                            {SplitKind::group, "group"},
+                                                                            {SplitKind::time, "time"}}};
+};
+template <>
+struct EnumNames<FolderRole> {
+    static constexpr std::array<std::pair<FolderRole, const char*>, 5> kAll{{{FolderRole::site, "site"},
+                                                                             {FolderRole::split, "split"},
+                                                                             {FolderRole::label, "class"},
+                                                                             {FolderRole::part, "part"},
+                                                                             {FolderRole::ignore, "ignore"}}};
 };
 
 template <>

@@ -204,12 +204,12 @@ void agreeOnImages(ImportSpec& import, const std::vector<DatasetProfile>& all)
             std::ranges::any_of(all, [](const DatasetProfile& each) { return each.shape.channels > 1; });
         import.color = hasColor ? ImportColor::rgb : ImportColor::gray;
     }
-    std::vector<int> levels = import.levels;
+    std::vector<double> levels = import.pixelRange;
     for (const DatasetProfile& each : all) {
         levels.insert(levels.end(), each.levels.begin(), each.levels.end());
     }
-    import.levels =
-        levels.empty() ? std::vector{0, 0xFFFF} : std::vector{std::ranges::min(levels), std::ranges::max(levels)};
+    import.pixelRange =
+        levels.empty() ? std::vector{0.0, 65535.0} : std::vector{std::ranges::min(levels), std::ranges::max(levels)};
 }
 
 /// Fixes in \p import what each PC has so far derived from its own data.

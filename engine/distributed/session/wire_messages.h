@@ -65,7 +65,7 @@ struct DatasetProfile {
     std::uint64_t samples = 0;      ///< Number of training samples.
     data::Standardization scaling;  ///< For one PC's table this is the identity, and `columns` has the statistics.
     std::vector<ColumnProfile> columns = {};  ///< Only for one PC's table.
-    std::vector<int> levels = {};             ///< The range of one PC's 16-bit images; empty if it has none.
+    std::vector<double> levels = {};          ///< The range of one PC's 16-bit images; empty if it has none.
 };
 
 /// Defines a distributed run. A manifest without initial nodes is a proposal, which nodes answer with a ProposalReply.

@@ -18,8 +18,10 @@ enum class ImportColor { automatic, gray, rgb };
 enum class ImportFit { pad, stretch, cut };
 enum class ImportRange { automatic, full };
 enum class MissingValues { fill, drop };
-enum class SplitKind { given, random, group };
+enum class SplitKind { given, random, group, time };
 enum class GroupSource { column, folder, pattern };
+/// What the folders at one depth stand for. `label` is the class; the images of a `part` stay in one split.
+enum class FolderRole { site, split, label, part, ignore };
 
 /// Named lists of worker indices, in the order in which they were written.
 using Groups = std::vector<std::pair<std::string, std::vector<int>>>;
@@ -46,6 +48,7 @@ struct TextFormat {
     std::string separator = "auto";  ///< The cell separator: ",", ";", "|" or "tab".
     std::string decimal = "auto";    ///< The decimal separator: "." or ",".
     std::string header = "auto";     ///< Whether the first row holds the column names: "yes" or "no".
+    std::string sheet = {};          ///< The sheet of a workbook; if empty, it is detected.
 };
 
 inline constexpr std::size_t kMaxCategories = 32;  ///< Per column; less frequent values share one "other" category.
@@ -61,8 +64,15 @@ struct ImportSpec {
     ImportFit fit = ImportFit::pad;  ///< How images with a different aspect ratio are fitted.
     /// With `automatic`, 10- and 12-bit data in 16-bit files are scaled by the range that the whole dataset uses.
     ImportRange range = ImportRange::automatic;
-    /// If not empty, the two 16-bit values that become black and white. It takes precedence over `range`.
-    std::vector<int> levels;
+    /// If not empty, the two pixel values that become black and white in images of more than 8 bits. It takes
+    /// precedence over `range`.
+    std::vector<double> pixelRange;
+    /// The role of each folder level, from the outermost. If empty, the roles are proposed from the names.
+    std::vector<FolderRole> levels;
+    /// A regular expression for file names whose single capture group yields the class. If empty, classes are taken
+    /// from file names only if the folders give none.
+    std::string classPattern;
+    std::string list;        ///< The label list, relative to the source. If empty, it is searched for.
     std::string fileColumn;  ///< For lists and tables. An empty column name is detected automatically.
     std::string labelColumn;
     std::string groupColumn;
@@ -95,6 +105,9 @@ struct SplitSpec {
     /// For `group`: identifies the samples that must stay in the same split.
     GroupSource groupFrom = GroupSource::folder;
     std::string pattern;  ///< A regular expression for file names whose single capture group yields the group name.
+    /// Keeps near duplicates, including flipped and rotated copies, in one split.
+    bool keepSimilarTogether = true;
+    std::string timeColumn;  ///< For `time`: the column that orders the rows. If empty, it is detected.
 };
 
 /// Parameters of the synthetic dataset "surface".
