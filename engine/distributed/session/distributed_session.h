@@ -132,7 +132,7 @@ private:
     [[nodiscard]] std::uint64_t unreachableHosts() const GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] StatusReport makeReport() const GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] ObserverDetails takeDetails() GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] bool isValid(int host, const StatusReport& report) const;
+    [[nodiscard]] bool isValid(int host, const StatusReport& report) const GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] bool isValid(int host, const ObserverDetails& details) const;
     void handleReport(int host, ProcessId from, const StatusReport& report) GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] bool hasFallenBehind(const RemoteProcess& host, std::uint64_t ourSide,
