@@ -16,7 +16,7 @@ gossip_datasets_module(builtin
     MODULES gossip_core gossip_spec gossip_data gossip_datasets_common gossip_datasets_io)
 gossip_datasets_module(tables
     MODULES gossip_core gossip_spec gossip_data gossip_datasets_common gossip_datasets_io
-    LIBRARIES nlohmann_json::nlohmann_json)
+    LIBRARIES nlohmann_json::nlohmann_json gossip::utf8proc)
 gossip_datasets_module(images
     MODULES gossip_core gossip_data gossip_metrics gossip_datasets_common gossip_datasets_io gossip_datasets_tables
     LIBRARIES ZLIB::ZLIB nlohmann_json::nlohmann_json)

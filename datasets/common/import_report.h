@@ -71,6 +71,7 @@ struct ColumnReport {
     std::size_t missing = 0;            ///< Number of empty cells.
     std::size_t distinct = 0;           ///< Number of distinct values.
     std::vector<std::string> examples;  ///< Values of the first rows as read; every column has the same number.
+    bool isPartOfLabel = false;         ///< True for one of several flags that together give the class away.
 };
 
 /// One level of the folder hierarchy, and its role.

@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <cmath>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -191,9 +192,11 @@ Result<Predictor::Samples> Predictor::preprocess(const Bytes& content, const std
     const std::string& known = m_model->preprocessing();
     Samples samples;
     if (m_model->isTabular()) {
-        Result<PreparedRows> rows = applyTablePreprocessing(known, content, name);
+        Result<PreparedRows> rows =
+            applyTablePreprocessing(known, content, name, {m_model->mean(), m_model->deviation()});
         GOSSIP_TRY(rows);
-        samples = {std::move(rows->samples), std::move(rows->rowNumbers)};
+        samples = {std::move(rows->samples), std::move(rows->rowNumbers), std::move(rows->rejections),
+                   std::move(rows->warnings)};
     } else {
         Result<Bytes> pixels =
             applyPreprocessing(known.empty() ? defaultPreprocessing(m_model->shape()) : known, content);
@@ -218,7 +221,18 @@ std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<
         SamplePrediction& prediction = predictions[number];
         prediction.file = file;
         prediction.row = samples->rows[number];
-        prediction.answer = m_model->predict(samples->images, number);
+        if (!samples->rejections.empty() && !samples->rejections[number].text.empty()) {
+            prediction.rejection = samples->rejections[number];
+            continue;
+        }
+        Prediction answer = m_model->predict(samples->images, number);
+        if (!std::ranges::all_of(answer.probabilities, [](float each) { return std::isfinite(each); })) {
+            prediction.rejection = {GOSSIP_TEXT("the model's output is not a number; its training may have diverged"),
+                                    {}};
+            continue;
+        }
+        prediction.answer = std::move(answer);
+        prediction.warning = samples->warnings.empty() ? LocalizedText() : samples->warnings[number];
         if (m_goodClass >= 0) {
             prediction.defectScore = defectScore(prediction.answer.probabilities, m_goodClass);
             prediction.verdict = prediction.defectScore >= m_rule.threshold ? Verdict::defect : Verdict::good;
@@ -301,7 +315,7 @@ std::string predictionCsvHeader(const Predictor& predictor)
     for (const std::string& name : predictor.model().classNames()) {
         line += ',' + csvCell("p(" + name + ")");
     }
-    return line + '\n';
+    return line + ",warning\n";
 }
 
 std::string predictionCsvLines(const Predictor& predictor, const std::vector<SamplePrediction>& predictions)
@@ -313,7 +327,7 @@ std::string predictionCsvLines(const Predictor& predictor, const std::vector<Sam
         text += csvCell(predictor.fileName(prediction.file)) + ',' +
                 (prediction.row == 0 ? "" : std::to_string(prediction.row)) + ',';
         if (!prediction.rejection.text.empty()) {
-            text += ",,," + csvCell(prediction.rejection.str()) + std::string(names.size(), ',') + '\n';
+            text += ",,," + csvCell(prediction.rejection.str()) + std::string(names.size() + 1, ',') + '\n';
             continue;
         }
         text += csvCell(names[label]) + ',' + formatShortestFloat(prediction.answer.probabilities[label]) + ',';
@@ -321,7 +335,7 @@ std::string predictionCsvLines(const Predictor& predictor, const std::vector<Sam
         for (const float probability : prediction.answer.probabilities) {
             text += ',' + formatShortestFloat(probability);
         }
-        text += '\n';
+        text += ',' + csvCell(prediction.warning.str()) + '\n';
     }
     return text;
 }

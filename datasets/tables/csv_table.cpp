@@ -3,6 +3,7 @@
 
 #include "datasets/io/text_encoding.h"
 #include "datasets/tables/csv_record_reader.h"
+#include "datasets/tables/number_format_detection.h"
 
 #include <gossip/core/inflate.h>
 
@@ -178,32 +179,6 @@ std::vector<std::string> columnNames(const CsvRecord* header, std::size_t column
     return names;
 }
 
-/// Detects the decimal separator from the unambiguous numbers, such as 12,5 but not 1,234.
-char detectDecimalSeparator(const CsvTable& table)
-{
-    constexpr std::size_t kInspectedCells = 200'000;
-    std::size_t points = 0;
-    std::size_t commas = 0;
-    std::size_t undecided = 0;  // Ambiguous numbers that contain a comma.
-    const std::size_t rows =
-        std::min(table.rowCount(), 1 + kInspectedCells / std::max<std::size_t>(1, table.columns.size()));
-    for (std::size_t row = 0; row < rows; ++row) {
-        for (std::size_t column = 0; column < table.columns.size(); ++column) {
-            const std::string_view cell = table.cell(row, column);
-            if (cell.find_first_of(".,") == std::string_view::npos) {
-                continue;
-            }
-            const bool withPoint = parseCellNumber(cell, '.').has_value();
-            const bool withComma = parseCellNumber(cell, ',').has_value();
-            points += withPoint && !withComma ? 1 : 0;
-            commas += withComma && !withPoint ? 1 : 0;
-            undecided += withComma && withPoint && cell.find(',') != std::string_view::npos ? 1 : 0;
-        }
-    }
-    // If commas separate the cells, commas inside numbers are thousands separators.
-    return commas > points || (commas + points == 0 && undecided > 0 && table.separator != ',') ? ',' : '.';
-}
-
 std::string_view magicBytesOf(std::span<const std::uint8_t> bytes)
 {
     return {reinterpret_cast<const char*>(bytes.data()), std::min<std::size_t>(bytes.size(), 4)};
@@ -291,6 +266,7 @@ void CsvBuilder::add(const CsvRecord& record, std::size_t number)
     }
     m_table.m_rowNumbers.push_back(std::uint32_t(number));
     m_table.m_cellsInFile.push_back(std::uint32_t(record.filledCount()));
+    m_table.m_isShort.push_back(record.size() < m_table.columns.size());
 }
 
 Result<void> CsvBuilder::addRows()
@@ -369,9 +345,10 @@ Result<CsvTable> readUncompressedCsv(std::span<const std::uint8_t> bytes, const 
     if (table) {
         table->encoding = decoded->encoding;
         table->encodingAssumed = decoded->assumed;
-        table->decimal = options.decimal == "auto" ? detectDecimalSeparator(*table)
-                         : options.decimal == ","  ? ','
-                                                   : '.';
+        table->decimal = options.decimal == "," ? ',' : '.';
+        if (options.decimal == "auto") {
+            detectDecimalSeparators(*table);
+        }
     }
     return table;
 }

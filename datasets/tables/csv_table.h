@@ -15,6 +15,13 @@
 /// Reads tables as spreadsheets and measuring equipment save them: CSV (RFC 4180 and Excel's dialects) and TSV.
 namespace gossip::datasets {
 
+/// The decimal separator of one column, and how certain it is.
+struct ColumnDecimal {
+    enum class Basis { proven, assumed, ambiguous };  ///< It is proven by cells such as 12,5, but not by 1,234.
+    char separator = '.';
+    Basis basis = Basis::assumed;
+};
+
 /// All cells of a table as text. Every row has one cell per column; missing cells are empty.
 class CsvTable {
 public:
@@ -27,6 +34,13 @@ public:
     std::vector<std::string> columns;  ///< Unique column names; an unnamed column is called e.g. "column 3".
     std::uint64_t fileBytes = 0;       ///< The size of the file, before any decompression.
 
+    /// One entry per column if the decimal separators were detected; otherwise all columns have `decimal`.
+    std::vector<ColumnDecimal> columnDecimals;
+    [[nodiscard]] ColumnDecimal decimalOf(std::size_t column) const
+    {
+        return columnDecimals.empty() ? ColumnDecimal{decimal} : columnDecimals[column];
+    }
+
     [[nodiscard]] std::size_t rowCount() const { return m_rowNumbers.size(); }
     /// Returns a cell without surrounding whitespace. The view is valid for the lifetime of the table.
     [[nodiscard]] std::string_view cell(std::size_t row, std::size_t column) const;
@@ -35,6 +49,8 @@ public:
     /// Returns the number of cells that the row has in the file. If it exceeds the number of columns, the row's
     /// separators or quotes are wrong and its cells cannot be assigned.
     [[nodiscard]] std::size_t cellsInFile(std::size_t row) const { return m_cellsInFile[row]; }
+    /// Returns true if the row ends in the file before its last column, as when a cell was lost or the row was cut off.
+    [[nodiscard]] bool isShort(std::size_t row) const { return m_isShort[row]; }
     /// Returns the index of the column with this name, or nullopt if there is none.
     [[nodiscard]] std::optional<std::size_t> columnNamed(std::string_view name) const;
 
@@ -44,6 +60,7 @@ private:
     std::vector<std::uint32_t> m_ends;         ///< End offset of each cell in m_text.
     std::vector<std::uint32_t> m_rowNumbers;   ///< One entry per row.
     std::vector<std::uint32_t> m_cellsInFile;  ///< One entry per row.
+    std::vector<bool> m_isShort;               ///< One entry per row.
 };
 
 /// Limits on the size of a table. Larger tables are rejected.
@@ -63,8 +80,8 @@ Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string&
 /// Returns the format in which the table was read, with every "auto" resolved.
 TextFormat formatOf(const CsvTable& table);
 
-/// Parses a whole cell as a number. Thousands separators, a percent sign (ignored) and full-width digits are accepted.
-/// Returns nullopt for other text and for non-finite values.
+/// Parses a whole cell as a number, like parseMeasurement(). A percent sign is ignored. Returns nullopt for other
+/// units, for limits and for text.
 std::optional<double> parseCellNumber(std::string_view cell, char decimal);
 
 /// Sorts numbers first, in numeric order, followed by text in alphabetical order.

@@ -3,27 +3,22 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
+#include <map>
 #include <numeric>
 #include <span>
 #include <unordered_map>
+#include <unordered_set>
 #include <utility>
 
 namespace gossip::datasets {
 
 namespace {
 
-/// Returns true for digits with a leading zero, such as 007, which are a code rather than a number.
+/// Returns true for digits with a leading zero, such as 007, which may be a code rather than a number.
 bool isZeroPaddedCode(std::string_view cell)
 {
-    return cell.size() > 1 && cell[0] == '0' && cell[1] >= '0' && cell[1] <= '9';
-}
-
-/// Returns true for an empty cell or a common marker for a missing value.
-bool isMissingNumber(std::string_view cell)
-{
-    static constexpr auto kWords = std::to_array<std::string_view>(
-        {"NA", "N/A", "n/a", "NaN", "nan", "NULL", "null", "None", "-", "--", "?", "#N/A", "#DIV/0!", "#VALUE!"});
-    return cell.empty() || std::find(kWords.begin(), kWords.end(), cell) != kWords.end();
+    return cell.size() > 1 && cell[0] == '0' && cell.find_first_not_of("0123456789") == std::string_view::npos;
 }
 
 using ValueCounts = std::unordered_map<std::string_view, std::size_t>;
@@ -64,29 +59,98 @@ double medianOf(std::vector<double>& numbers)
     return *middle / 2.0 + *std::max_element(numbers.begin(), middle) / 2.0;
 }
 
-void addNumericStats(ColumnStats& facts, const CsvTable& table, std::size_t column)
+/// Counts the cells of a column by their form, to tell measurements from text and codes.
+struct CellCensus {
+    std::size_t numbers = 0;  ///< With any unit, and including limits.
+    std::size_t texts = 0;    ///< Without the markers of missing values.
+    std::size_t formulaErrors = 0;
+    std::size_t zeroPadded = 0;
+    bool hasFractions = false;
+    std::unordered_set<std::string_view> distinctTexts;  ///< Up to kMaxDistinctValues.
+    std::map<std::string, std::size_t> units;
+};
+
+CellCensus takeCellCensus(const CsvTable& table, std::size_t column)
 {
-    const FeatureColumn asNumber;
-    std::vector<double> numbers;
-    std::size_t malformedCount = 0;
-    std::size_t codes = 0;
+    CellCensus census;
     for (std::size_t row = 0; row < table.rowCount(); ++row) {
         const std::string_view cell = table.cell(row, column);
-        codes += isZeroPaddedCode(cell) ? 1 : 0;
-        if (const std::optional<double> number = asNumber.read(cell, table.decimal)) {
-            numbers.push_back(*number);
-        } else if (!isMissingNumber(cell)) {
-            facts.firstMalformedRow = malformedCount++ == 0 ? row : facts.firstMalformedRow;
+        const Measurement read = parseMeasurement(cell, table.decimalOf(column).separator);
+        if (read.hasValue()) {
+            ++census.numbers;
+            ++census.units[read.unit];
+            census.zeroPadded += isZeroPaddedCode(cell) ? 1 : 0;
+            census.hasFractions = census.hasFractions || read.value != std::floor(read.value);
+        } else if (read.kind == Measurement::Kind::text) {
+            ++census.texts;
+            census.formulaErrors += cell.starts_with('#') ? 1 : 0;
+            if (census.distinctTexts.size() < kMaxDistinctValues) {
+                census.distinctTexts.insert(cell);
+            }
         }
     }
-    facts.isBlank = numbers.empty() && malformedCount == 0;
-    // One malformed cell per twenty numbers is tolerated as a typo.
-    facts.isNumber = !numbers.empty() && (codes + malformedCount) * 20 <= numbers.size();
-    if (facts.isNumber) {
-        facts.missing = table.rowCount() - numbers.size();
-        facts.malformed = malformedCount;
-        facts.isCounter = isRowCounter(numbers);
+    return census;
+}
+
+bool holdsMeasurements(const CellCensus& census, const ColumnStats& facts, std::string_view name)
+{
+    constexpr std::size_t kMaxGrades = 10;
+    const std::size_t texts = census.distinctTexts.size();
+    // An instrument that fails more often than not still writes only a few different words.
+    const bool hasManyValues = facts.distinct > kMaxGrades + 2 * texts;
+    if (census.numbers <= census.texts && !hasManyValues) {
+        return false;
     }
+    if (census.hasFractions) {
+        return true;
+    }
+    // Whole numbers may be codes: 1, 2 and A; 1A and 1B; 007.
+    const auto isFrequent = [&census](std::size_t count) { return count * 20 > census.numbers; };
+    const bool hasFewValues = facts.distinct <= kMaxCategories;
+    const auto& [unit, count] =
+        *std::ranges::max_element(census.units, {}, [](const auto& each) { return each.second; });
+    const std::map<std::string, double> related = unitsConvertibleTo(unit);
+    std::size_t withOtherLetters = 0;
+    for (const auto& [other, cells] : census.units) {
+        withOtherLetters += other.empty() || related.contains(other) ? 0 : cells;
+    }
+    const bool isEachDifferent = facts.distinct == facts.filled;
+    const bool mayBeCodes = hasFewValues || isEachDifferent || keywordScore(name, ColumnKeyword::identifier) > 0;
+    return !(isFrequent(census.texts) && facts.distinct <= kMaxGrades) &&
+           !(mayBeCodes && (isFrequent(census.zeroPadded) || isFrequent(withOtherLetters))) &&
+           count * 4 > census.numbers;
+}
+
+void addNumericStats(ColumnStats& facts, const CsvTable& table, std::size_t column)
+{
+    const CellCensus census = takeCellCensus(table, column);
+    facts.isBlank = census.numbers == 0 && census.texts == census.formulaErrors;
+    facts.isNumber = census.numbers > 0 && holdsMeasurements(census, facts, table.columns[column]);
+    facts.numbers.format.decimal = table.decimalOf(column).separator;
+    if (!facts.isNumber) {
+        return;
+    }
+    facts.numbers = detectNumberFormat(table, column);
+    std::vector<double> numbers;
+    for (std::size_t row = 0; row < table.rowCount(); ++row) {
+        if (const Measurement cell = facts.numbers.format.read(table.cell(row, column)); cell.hasValue()) {
+            numbers.push_back(cell.value);
+        }
+    }
+    facts.missing = table.rowCount() - numbers.size();
+    facts.isInteger = !census.hasFractions && facts.numbers.unit.empty();
+    facts.isCounter = isRowCounter(numbers);
+}
+
+/// Returns true if \p numbers differ so little, relative to their size, that a float could hardly tell them apart.
+bool losesDigitsAsFloat(const std::vector<double>& numbers, double median)
+{
+    constexpr double kMinRelativeSpread = 1e-5;  // About a hundred steps of a float.
+    double distances = 0.0;
+    for (const double number : numbers) {
+        distances += std::abs(number - median);
+    }
+    return distances > 0.0 && distances < kMinRelativeSpread * std::abs(median) * double(numbers.size());
 }
 
 /// Converts a name to lower case, with single spaces between and around its words.
@@ -173,18 +237,24 @@ FeatureColumn fitFeatureColumn(const CsvTable& table, std::size_t column, bool i
     FeatureColumn feature;
     feature.name = table.columns[column];
     feature.place = column;
+    if (isNumber) {
+        DetectedFormat detected = detectNumberFormat(table, column);
+        feature.format = std::move(detected.format);
+        feature.unit = std::move(detected.unit);
+    }
     std::vector<double> numbers;
     ValueCounts counts;
     for (const std::size_t row : rows) {
         const std::string_view cell = table.cell(row, column);
         if (!isNumber && !cell.empty()) {
             ++counts[cell];
-        } else if (const std::optional<double> number = isNumber ? feature.read(cell, table.decimal) : std::nullopt) {
+        } else if (const std::optional<double> number = isNumber ? feature.read(cell) : std::nullopt) {
             numbers.push_back(*number);
         }
     }
     if (isNumber) {
         feature.usual = medianOf(numbers);
+        feature.offset = losesDigitsAsFloat(numbers, feature.usual) ? feature.usual : 0.0;
         return feature;
     }
     const auto frequent = mostFrequent(counts);

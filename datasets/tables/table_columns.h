@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/tables/csv_table.h"
+#include "datasets/tables/number_format_detection.h"
 #include "datasets/tables/table_preprocessing.h"
 
 #include <cstddef>
@@ -17,15 +18,15 @@ inline constexpr std::size_t kMaxDistinctValues = 100'000;  ///< Distinct values
 
 /// Statistics of one column, used to choose its role.
 struct ColumnStats {
-    std::size_t filled = 0;     ///< Number of non-empty cells.
-    std::size_t missing = 0;    ///< Empty cells and, in a numeric column, non-numeric cells.
-    std::size_t distinct = 0;   ///< Number of distinct values, up to kMaxDistinctValues.
-    bool isNumber = false;      ///< True if nearly all cells are numbers rather than text or codes such as 007.
-    bool isBlank = false;       ///< True if every cell is empty or a marker such as "NA".
-    std::size_t malformed = 0;  ///< Non-numeric cells of a numeric column, other than markers such as "NA".
-    std::size_t firstMalformedRow = 0;
+    std::size_t filled = 0;        ///< Number of non-empty cells.
+    std::size_t missing = 0;       ///< Empty cells and, in a numeric column, other cells without a value.
+    std::size_t distinct = 0;      ///< Number of distinct values, up to kMaxDistinctValues.
+    bool isNumber = false;         ///< True if the cells are mostly measurements rather than text or codes such as 007.
+    bool isBlank = false;          ///< True if every cell is empty or a marker such as "NA".
+    bool isInteger = false;        ///< True for a numeric column of whole numbers without a unit.
     bool isCounter = false;        ///< True if the column only numbers the rows.
     std::size_t inCategories = 0;  ///< Cells that hold one of the kMaxCategories most frequent values.
+    DetectedFormat numbers;        ///< Only for a numeric column.
 
     /// Returns true if nearly every row has its own value, as with serial numbers, times or remarks. Such a column is
     /// useless as a feature.
@@ -37,7 +38,7 @@ ColumnStats computeColumnStats(const CsvTable& table, std::size_t column);
 std::vector<std::size_t> allRows(const CsvTable& table);
 
 /// Fits a column's encoding to the given rows: its categories and its fill value (the median or the most frequent
-/// category).
+/// category). How its numbers are written is found from all rows.
 FeatureColumn fitFeatureColumn(const CsvTable& table, std::size_t column, bool isNumber,
                                std::span<const std::size_t> rows);
 

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <map>
 #include <numeric>
 
 namespace gossip::datasets {
@@ -21,7 +22,7 @@ using Json = nlohmann::ordered_json;
 constexpr std::size_t kMaxShownNameLength = 60;
 constexpr std::size_t kMaxPreprocessingJsonBytes = std::size_t{1} << 26U;
 
-Json featureColumnToJson(const FeatureColumn& column, bool hasPlace)
+Json featureColumnToJson(const FeatureColumn& column, bool hasPlace, const std::string& decimal)
 {
     Json document{{"name", column.name}};
     if (hasPlace) {
@@ -30,13 +31,30 @@ Json featureColumnToJson(const FeatureColumn& column, bool hasPlace)
     if (!column.categories.empty()) {
         document["categories"] = column.categories;
         document["others"] = column.hasOthers;
+    } else {
+        document["units"] = column.format.units;
+        if (!column.unit.empty()) {
+            document["unit"] = column.unit;
+        }
+        if (const std::string own(1, column.format.decimal); decimal != "auto" && own != decimal) {
+            document["decimal"] = own;
+        }
+        if (column.offset != 0.0) {
+            document["offset"] = column.offset;
+        }
+        if (!column.format.overloads.empty()) {
+            document["overloads"] = column.format.overloads;
+        }
+    }
+    if (column.isPartOfLabel) {
+        document["part_of_label"] = true;
     }
     document["usual"] = column.usual;
     return document;
 }
 
 /// Throws if a field is missing or has the wrong type.
-FeatureColumn featureColumnFromJson(const Json& document)
+FeatureColumn featureColumnFromJson(const Json& document, const std::string& decimal)
 {
     FeatureColumn column;
     document.at("name").get_to(column.name);
@@ -46,6 +64,13 @@ FeatureColumn featureColumnFromJson(const Json& document)
         document["categories"].get_to(column.categories);
         document.at("others").get_to(column.hasOthers);
     }
+    // Older models ignored a percent sign and knew no other unit.
+    column.format.units = document.value("units", std::map<std::string, double>{{"%", 1.0}});
+    column.format.decimal = document.value("decimal", decimal) == "," ? ',' : '.';
+    column.format.overloads = document.value("overloads", std::vector<double>());
+    column.unit = document.value("unit", "");
+    column.offset = document.value("offset", 0.0);
+    column.isPartOfLabel = document.value("part_of_label", false);
     return column;
 }
 
@@ -67,20 +92,20 @@ bool isValidFeatureColumn(const FeatureColumn& column)
     const bool isNumber = column.categories.empty();
     return column.place < kMaxCsvColumns && column.categories.size() <= kMaxCategories &&
            std::is_sorted(column.categories.begin(), column.categories.end()) &&
-           std::abs(column.usual) <= double(std::numeric_limits<float>::max()) &&
+           std::abs(column.usual) + std::abs(column.offset) <= double(std::numeric_limits<float>::max()) &&
            (isNumber || (column.usual >= 0.0 && column.usual < double(column.width())));
 }
 
 }  // namespace
 
-std::optional<double> FeatureColumn::read(std::string_view cell, char decimal) const
+std::optional<double> FeatureColumn::read(std::string_view cell) const
 {
     if (cell.empty()) {
         return std::nullopt;
     }
     if (categories.empty()) {
-        const std::optional<double> number = parseCellNumber(cell, decimal);
-        return number && std::abs(*number) <= double(std::numeric_limits<float>::max()) ? number : std::nullopt;
+        const Measurement number = format.read(cell);
+        return number.hasValue() ? std::optional(number.value) : std::nullopt;
     }
     const auto found = std::lower_bound(categories.begin(), categories.end(), cell);
     return double(found != categories.end() && *found == cell ? std::size_t(found - categories.begin())
@@ -109,23 +134,19 @@ Result<std::vector<std::size_t>> TablePreprocessing::columnIndicesIn(const CsvTa
     return places;
 }
 
-std::size_t TablePreprocessing::countUnknownCells(const CsvTable& table) const
+void TablePreprocessing::adaptDecimalsTo(const CsvTable& table, std::span<const std::size_t> places)
 {
-    const Result<std::vector<std::size_t>> places = columnIndicesIn(table);
-    if (!places) {
-        return std::numeric_limits<std::size_t>::max();
+    const auto isProven = [&](std::size_t i) {
+        return columns[i].categories.empty() && table.decimalOf(places[i]).basis == ColumnDecimal::Basis::proven;
+    };
+    bool isWrittenDifferently = text.decimal == "auto";
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+        isWrittenDifferently =
+            isWrittenDifferently || (isProven(i) && table.decimalOf(places[i]).separator != columns[i].format.decimal);
     }
-    std::size_t unknown = 0;
-    for (std::size_t row = 0; row < table.rowCount(); ++row) {
-        for (std::size_t i = 0; i < columns.size(); ++i) {
-            const std::string_view cell = table.cell(row, (*places)[i]);
-            const std::optional<double> value = columns[i].read(cell, table.decimal);
-            const bool isKnown =
-                value && (columns[i].categories.empty() || *value < double(columns[i].categories.size()));
-            unknown += cell.empty() || isKnown ? 0 : 1;
-        }
+    for (std::size_t i = 0; i < columns.size() && isWrittenDifferently; ++i) {
+        columns[i].format.decimal = table.decimalOf(places[i]).separator;
     }
-    return unknown;
 }
 
 std::vector<float> TablePreprocessing::encodeRows(const CsvTable& table, std::span<const std::size_t> places,
@@ -136,9 +157,9 @@ std::vector<float> TablePreprocessing::encodeRows(const CsvTable& table, std::sp
     for (const std::size_t row : rows) {
         for (std::size_t i = 0; i < columns.size(); ++i) {
             const FeatureColumn& column = columns[i];
-            const double value = column.read(table.cell(row, places[i]), table.decimal).value_or(column.usual);
+            const double value = column.read(table.cell(row, places[i])).value_or(column.usual);
             if (column.categories.empty()) {
-                *sample = float(value);
+                *sample = float(value - column.offset);
             } else if (value < double(column.width())) {  // An unseen category is encoded as all zeros.
                 sample[std::size_t(value)] = 1.0F;
             }
@@ -152,7 +173,7 @@ std::string toJson(const TablePreprocessing& preprocessing)
 {
     Json columns = Json::array();
     for (const FeatureColumn& column : preprocessing.columns) {
-        columns.push_back(featureColumnToJson(column, preprocessing.hasPlaces));
+        columns.push_back(featureColumnToJson(column, preprocessing.hasPlaces, preprocessing.text.decimal));
     }
     const Json text{{"encoding", preprocessing.text.encoding},
                     {"separator", preprocessing.text.separator},
@@ -170,7 +191,7 @@ Result<TablePreprocessing> parseTablePreprocessing(std::string_view json)
             if (document.at("kind") == "table") {
                 preprocessing.text = textFormatFromJson(document);
                 for (const Json& column : document.at("columns")) {
-                    preprocessing.columns.push_back(featureColumnFromJson(column));
+                    preprocessing.columns.push_back(featureColumnFromJson(column, preprocessing.text.decimal));
                     preprocessing.hasPlaces = preprocessing.hasPlaces && column.contains("place");
                 }
             }

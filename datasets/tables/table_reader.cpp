@@ -4,15 +4,15 @@
 #include "datasets/io/byte_source.h"
 #include "datasets/io/fast_hash.h"
 #include "datasets/io/file_names.h"
+#include "datasets/tables/odd_cells.h"
 #include "datasets/tables/table_columns.h"
 #include "datasets/tables/table_roles.h"
 #include "datasets/tables/target_leakage.h"
 
-#include <gossip/core/utf8.h>
-
 #include <algorithm>
 #include <bit>
 #include <cstddef>
+#include <iterator>
 #include <limits>
 #include <map>
 #include <optional>
@@ -80,7 +80,7 @@ private:
     void describeColumns();
     void warnAboutAssumptions();
     void warnAboutMalformedData();
-    void warnAboutTargetLeakage();
+    void warnAboutFeatures();
     void addWarning(DataWarning::Kind kind, bool serious, LocalizedText text)
     {
         m_result.warnings.push_back({kind, serious, std::move(text)});
@@ -144,7 +144,7 @@ LocalizedText TableSampleBuilder::rejectionOf(std::size_t row) const
     }
     if (m_options.missing == MissingValues::drop) {
         for (const FeatureColumn& column : m_columns) {
-            if (!column.read(m_table.cell(row, column.place), m_table.decimal)) {
+            if (!column.read(m_table.cell(row, column.place))) {
                 return {GOSSIP_TEXT("\"%1\" is missing"), {column.name}};
             }
         }
@@ -185,7 +185,7 @@ std::uint64_t TableSampleBuilder::hashRow(std::size_t row) const
         const std::string_view cell = m_table.cell(row, column.place);
         if (column.categories.empty()) {
             const double missing = std::numeric_limits<double>::quiet_NaN();
-            hash.add(std::bit_cast<std::uint64_t>(column.read(cell, m_table.decimal).value_or(missing)));
+            hash.add(std::bit_cast<std::uint64_t>(column.read(cell).value_or(missing)));
         } else {
             hash.add(std::as_bytes(std::span(cell)));
         }
@@ -234,18 +234,6 @@ void TableSampleBuilder::warnAboutAssumptions()
 
 void TableSampleBuilder::warnAboutMalformedData()
 {
-    for (const std::size_t column : m_roles.featureColumns()) {
-        const ColumnStats& facts = m_roles.stats[column];
-        if (facts.malformed > 0) {
-            addWarning(
-                DataWarning::Kind::assumed, false,
-                {GOSSIP_TEXT(
-                     "Cells of the column \"%1\" that are no numbers count as empty: %2, the first is \"%3\" in %4"),
-                 {m_table.columns[column], std::to_string(facts.malformed),
-                  truncateForDisplay(m_table.cell(facts.firstMalformedRow, column), 40),
-                  rowName(m_table, facts.firstMalformedRow)}});
-        }
-    }
     const std::unordered_set<std::string> excluded = excludedNames(m_options);
     std::vector<std::size_t> overlongRows;
     for (std::size_t row = 0; row < m_table.rowCount(); ++row) {
@@ -264,15 +252,25 @@ void TableSampleBuilder::warnAboutMalformedData()
     }
 }
 
-void TableSampleBuilder::warnAboutTargetLeakage()
+void TableSampleBuilder::warnAboutFeatures()
 {
     std::vector<std::uint16_t> labels;
     for (const std::size_t row : m_used) {
         labels.push_back(std::uint16_t(m_classes.indexOf(m_table.cell(row, m_roles.label))));
     }
     const LabeledRows samples{m_table, m_used, labels, m_classes.names, m_columns.size()};
+    const std::optional<LabelFlags> flags = findLabelFlags(samples, m_columns);
+    if (flags) {
+        m_result.warnings.push_back(flags->warning);
+    }
     for (const FeatureColumn& column : m_columns) {
-        if (std::optional<DataWarning> warning = findTargetLeakage(samples, column)) {
+        if (column.categories.empty()) {
+            std::ranges::move(findOddCells(samples, column.place, m_roles.stats[column.place].numbers),
+                              std::back_inserter(m_result.warnings));
+        }
+        if (flags && std::ranges::count(flags->places, column.place) > 0) {
+            m_result.columns[column.place].isPartOfLabel = true;
+        } else if (std::optional<DataWarning> warning = findTargetLeakage(samples, column)) {
             m_result.warnings.push_back(std::move(*warning));
         }
     }
@@ -296,7 +294,7 @@ Result<TableSamples> TableSampleBuilder::build()
     warnAboutAssumptions();
     m_result.warnings.insert(m_result.warnings.end(), m_roles.warnings.begin(), m_roles.warnings.end());
     warnAboutMalformedData();
-    warnAboutTargetLeakage();
+    warnAboutFeatures();
     m_result.foundClasses = std::move(m_classes.names);
     m_result.groupNames = std::move(m_groups.names);
     return std::move(m_result);

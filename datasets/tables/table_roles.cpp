@@ -242,7 +242,7 @@ void RoleChooser::excludeUninformativeColumns()
         }
         const std::string& name = m_table.columns[column];
         const ColumnStats& columnStats = m_chosen.stats[column];
-        const bool isSerial = columnStats.isNumber && columnStats.distinct == columnStats.filled &&
+        const bool isSerial = columnStats.isInteger && columnStats.distinct == columnStats.filled &&
                               columnStats.filled > kMaxGuessedClasses &&
                               keywordScore(name, ColumnKeyword::identifier) > 0;
         if (!m_spec.import.columns.empty()) {

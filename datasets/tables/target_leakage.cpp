@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/target_leakage.h"
 
+#include <gossip/core/string_utils.h>
+
 #include <algorithm>
 #include <cmath>
 #include <functional>
+#include <map>
 #include <numeric>
 #include <utility>
 
@@ -27,8 +30,7 @@ std::vector<double> imputedColumnValues(const LabeledRows& samples, const Featur
     std::vector<double> values;
     values.reserve(samples.rows.size());
     for (const std::size_t row : samples.rows) {
-        values.push_back(
-            column.read(samples.table.cell(row, column.place), samples.table.decimal).value_or(column.usual));
+        values.push_back(column.read(samples.table.cell(row, column.place)).value_or(column.usual));
     }
     return values;
 }
@@ -69,14 +71,6 @@ std::size_t leaveOneOutCorrect(const ValueBin& bin)
     std::vector<std::size_t> counts = bin.classCounts;
     std::partial_sort(counts.begin(), counts.begin() + 2, counts.end(), std::greater<>());
     return counts[0] > counts[1] + 1 ? counts[0] : 0;
-}
-
-/// Returns the KL divergence in nats between the observed accuracy and chance. For n rows, exp(−n × divergence) bounds
-/// the probability of doing as well by chance (Chernoff bound).
-double bernoulliDivergence(double right, double chance)
-{
-    return right >= 1.0 ? -std::log(chance)
-                        : right * std::log(right / chance) + (1.0 - right) * std::log((1.0 - right) / (1.0 - chance));
 }
 
 struct LeakageEvidence {
@@ -142,7 +136,108 @@ std::optional<LocalizedText> findSingleClassLeakage(const LeakageEvidence& evide
     return message;
 }
 
+/// A column with two values, of which the rarer one counts as set.
+struct FlagColumn {
+    std::string_view setValue;
+    std::vector<std::size_t> setRows;  ///< Indices into LabeledRows::rows.
+    std::optional<std::size_t> impliedClass;
+};
+
+std::optional<FlagColumn> readAsFlag(const LabeledRows& samples, std::size_t column)
+{
+    constexpr double kMinPurity = 0.95;
+    std::map<std::string_view, std::vector<std::size_t>> rowsByValue;
+    for (std::size_t i = 0; i < samples.rows.size() && rowsByValue.size() <= 2; ++i) {
+        rowsByValue[samples.table.cell(samples.rows[i], column)].push_back(i);
+    }
+    if (rowsByValue.size() != 2) {
+        return std::nullopt;
+    }
+    auto& [value, rows] =
+        *std::ranges::min_element(rowsByValue, {}, [](const auto& each) { return each.second.size(); });
+    std::vector<std::size_t> counts(samples.classNames.size());
+    for (const std::size_t i : rows) {
+        ++counts[samples.labels[i]];
+    }
+    const auto label = std::size_t(std::ranges::max_element(counts) - counts.begin());
+    const double purity = double(counts[label]) / double(rows.size());
+    const double chance = double(std::ranges::count(samples.labels, label)) / double(samples.labels.size());
+    const bool implies = purity >= kMinPurity && purity > chance &&
+                         double(rows.size()) * bernoulliDivergence(purity, chance) >
+                             kLeakageSignificanceNats + std::log(double(samples.columns));
+    return FlagColumn{value, std::move(rows), implies ? std::optional(label) : std::nullopt};
+}
+
+using FlagColumns = std::map<std::size_t, FlagColumn>;  ///< By the index of the table's column.
+
+/// Returns \p places, which are among \p flags, and the flags with the same set value that adjoin them.
+std::vector<std::size_t> withAdjoiningFlags(std::vector<std::size_t> places, const FlagColumns& flags)
+{
+    for (std::size_t i = 0; i < places.size(); ++i) {
+        for (const std::size_t beside : {places[i] - 1, places[i] + 1}) {
+            const auto flag = flags.find(beside);
+            if (flag != flags.end() && flag->second.setValue == flags.at(places[i]).setValue &&
+                flag->second.setRows.size() <= 2 * flags.at(places[i]).setRows.size() &&
+                std::ranges::count(places, beside) == 0) {
+                places.push_back(beside);
+            }
+        }
+    }
+    std::ranges::sort(places);
+    return places;
+}
+
 }  // namespace
+
+double bernoulliDivergence(double right, double chance)
+{
+    return right >= 1.0 ? -std::log(chance)
+                        : right * std::log(right / chance) + (1.0 - right) * std::log((1.0 - right) / (1.0 - chance));
+}
+
+std::optional<LabelFlags> findLabelFlags(const LabeledRows& samples, std::span<const FeatureColumn> columns)
+{
+    FlagColumns flags;
+    for (const FeatureColumn& column : columns) {
+        if (std::optional<FlagColumn> flag = readAsFlag(samples, column.place)) {
+            flags.emplace(column.place, std::move(*flag));
+        }
+    }
+    std::vector<std::size_t> places;
+    std::vector<bool> isImplied(samples.classNames.size());
+    std::vector<bool> isMarked(samples.rows.size());
+    for (const auto& [place, flag] : flags) {
+        if (flag.impliedClass) {
+            places.push_back(place);
+            isImplied[*flag.impliedClass] = true;
+            for (const std::size_t i : flag.setRows) {
+                isMarked[i] = isMarked[i] || samples.labels[i] == *flag.impliedClass;
+            }
+        }
+    }
+    const auto marked = std::ranges::count(isMarked, true);
+    const auto all = std::ranges::count_if(samples.labels, [&](std::uint16_t label) { return bool(isImplied[label]); });
+    if (places.size() < 2 || marked * 2 <= all) {
+        return std::nullopt;
+    }
+    places = withAdjoiningFlags(std::move(places), flags);
+    std::vector<std::string> names;
+    for (const std::size_t place : places) {
+        names.push_back(samples.table.columns[place]);
+    }
+    std::vector<std::string> classes;
+    for (std::size_t label = 0; label < isImplied.size(); ++label) {
+        if (isImplied[label]) {
+            classes.push_back(samples.classNames[label]);
+        }
+    }
+    LocalizedText text{GOSSIP_TEXT("Together, the columns %1 give away the class %2 in %3 of its %4 rows. If they are "
+                                   "filled in after the class is known, leave them all out (dataset.import.leave_out)"),
+                       {formatNameList(names), formatNameList(classes), std::to_string(marked), std::to_string(all)}};
+    // The import page marks the columns that are among a warning's arguments.
+    text.arguments.insert(text.arguments.end(), names.begin(), names.end());
+    return LabelFlags{std::move(places), {DataWarning::Kind::tellingColumn, true, std::move(text)}};
+}
 
 std::optional<DataWarning> findTargetLeakage(const LabeledRows& samples, const FeatureColumn& column)
 {

@@ -28,4 +28,19 @@ struct LabeledRows {
 /// production. The test uses leave-one-out prediction and ignores what chance could produce in a small table.
 std::optional<DataWarning> findTargetLeakage(const LabeledRows& samples, const FeatureColumn& column);
 
+/// Columns that are parts of the label, such as one flag for each cause of failure.
+struct LabelFlags {
+    std::vector<std::size_t> places;  ///< Indices of the table's columns.
+    DataWarning warning;
+};
+
+/// Finds two or more flags, columns with one usual and one rare value, that each imply a class and together mark
+/// most rows of those classes. Flags of the same form right beside them are included, because they were recorded in the
+/// same way.
+std::optional<LabelFlags> findLabelFlags(const LabeledRows& samples, std::span<const FeatureColumn> columns);
+
+/// Returns the KL divergence in nats between an observed share and chance. For n rows, exp(−n × divergence) bounds the
+/// probability of doing as well by chance (Chernoff bound).
+double bernoulliDivergence(double right, double chance);
+
 }  // namespace gossip::datasets

@@ -6,9 +6,11 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <array>
 #include <cmath>
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -41,7 +43,8 @@ Description describeImagePreprocessing(const nlohmann::json& stored, const Image
               "Pass values from 0 to 255. Do not normalize them: the model does that."}}};
 }
 
-Description describeColumn(const nlohmann::json& stored)
+/// \param input  The index of the column's first model input.
+Description describeColumn(const nlohmann::json& stored, const TrainedModel& model, std::size_t input)
 {
     Description column{{"name", stored.at("name").get<std::string>()},
                        {"position", stored.contains("place")
@@ -54,11 +57,21 @@ Description describeColumn(const nlohmann::json& stored)
         column["fill"] = std::lround(fill);
     } else {
         column["fill"] = fill;
+        column["units"] = stored.value("units", std::map<std::string, double>{{"%", 1.0}});  // As older models read.
+        column["overloads"] = stored.value("overloads", std::vector<double>());
+        column["offset"] = stored.value("offset", 0.0);
+        if (stored.contains("decimal")) {
+            column["decimal"] = stored.at("decimal").get<std::string>();
+        }
+        if (input < std::min(model.mean.size(), model.deviation.size())) {
+            column["mean"] = stored.value("offset", 0.0) + double(model.mean[input]);
+            column["deviation"] = model.deviation[input];
+        }
     }
     return column;
 }
 
-Description describeTablePreprocessing(const nlohmann::json& stored)
+Description describeTablePreprocessing(const nlohmann::json& stored, const TrainedModel& model)
 {
     // Older models did not store the format of their table.
     const auto format = [&stored](const char* key, const char* usual) {
@@ -66,8 +79,11 @@ Description describeTablePreprocessing(const nlohmann::json& stored)
     };
     const std::string separator = format("separator", ",");
     Description columns = Description::array();
+    std::size_t input = 0;
     for (const nlohmann::json& column : stored.at("columns")) {
-        columns.push_back(describeColumn(column));
+        columns.push_back(describeColumn(column, model, input));
+        input +=
+            column.contains("categories") ? column["categories"].size() + (column.value("others", false) ? 1 : 0) : 1;
     }
     return {{"kind", "table"},
             {"encoding", format("encoding", "UTF-8")},
@@ -77,7 +93,11 @@ Description describeTablePreprocessing(const nlohmann::json& stored)
             {"columns", std::move(columns)},
             {"steps",
              {"Find each column by its name or, without a header, by its position, counted from 0. Trim its cells.",
-              "A column without categories gives one value: its number, or fill if the cell holds no number.",
+              "A column without categories gives one value: its number, or fill if the cell is empty.",
+              "If the number has a unit, multiply it by that unit's factor in units.",
+              "Subtract offset from the number or from fill in double precision, before converting to float32.",
+              "Give no verdict if a cell is not a number, has another unit, is among overloads or reaches 1e30.",
+              "Distrust a number that differs from mean by more than 6 times deviation.",
               "A column with categories gives one value per category, and one more if other is true.",
               "The cell's category gets 1 and the rest get 0. For an empty cell, fill is the index of the 1.",
               "An unlisted category sets the additional value if there is one, and otherwise none.",
@@ -89,7 +109,7 @@ Description describePreprocessing(const TrainedModel& model)
 {
     try {
         const nlohmann::json stored = nlohmann::json::parse(model.preprocessing.empty() ? "{}" : model.preprocessing);
-        return model.isTable ? describeTablePreprocessing(stored)
+        return model.isTable ? describeTablePreprocessing(stored, model)
                              : describeImagePreprocessing(stored, model.sampleShape);
     } catch (const nlohmann::json::exception&) {
         return nullptr;

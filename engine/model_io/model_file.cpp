@@ -196,6 +196,14 @@ const std::string& ModelFile::preprocessing() const
 {
     return m_impl->model.preprocessing;
 }
+const std::vector<float>& ModelFile::mean() const
+{
+    return m_impl->model.mean;
+}
+const std::vector<float>& ModelFile::deviation() const
+{
+    return m_impl->model.deviation;
+}
 const InspectionRule& ModelFile::inspection() const
 {
     return m_impl->model.inspection;

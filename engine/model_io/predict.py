@@ -104,30 +104,69 @@ def image_samples(path, settings):
     if white == 65535:
         low, high = settings["range_16_bit"]
         sample = (255 * (np.clip(sample, low, high) - low) + (high - low) // 2) // (high - low)
-    yield "", sample
+    yield "", sample, ""
 
 
-def number_in(cell, decimal):
-    text = unicodedata.normalize("NFKC", cell).replace("\u2212", "-").rstrip("% ")
-    if decimal == ",":
-        text = text.translate(str.maketrans(",.", ".,"))
-    is_number = re.fullmatch(r"[-+]?(([1-9]\d{0,2}(,\d{3})+|\d+)(\.\d*)?|\.\d+)([eE][-+]?\d+)?", text)
-    return float(text.replace(",", "")) if is_number else None
+class RowError(ValueError):
+    """A row that must get no verdict."""
+
+
+MISSING = {"", "NA", "N/A", "n/a", "NaN", "nan", "NULL", "null", "None", "-", "--", "?", "#N/A", "—", "―", "ー"}
+MEASUREMENT = (r"(?P<limit>[<>]=?|[≤≥≦≧])?\s*(?P<open>\()?\s*(?P<before>[¥\\$€£φΦØ])?\s*(?P<sign>[-+−–‐▲△])?\s*"
+               r"(?P<after>[¥\\$€£φΦØ])?\s*(?P<number>([1-9]\d{0,2}(?P<mark>[, '’])\d{3}((?P=mark)\d{3})*|\d+)(\.\d*)?|\.\d+)"
+               r"(?P<exponent>[eE][-+]?\d+)?\s*(?P<unit>-|([A-Za-z%/$]|[^\0-\x7f]){0,8}?((?<=[ms])[23])?)"
+               r"\s*(?(open)\))\s*(?P<bound>以上|以下|未満|超)?")
+REGISTER_ENDS = "32767 32768 65535 8388607 16777215 2147483647 2147483648 4294967295".split()
+
+
+def unwrapped(cell):
+    """Removes padding, full-width forms, and Excel's ="12" and '12."""
+    text = unicodedata.normalize("NFKC", cell).strip()
+    return re.sub("^'", "", re.sub('^="(.*)"$', r"\1", text).strip()).strip()
+
+
+def measurement_in(cell, decimal):
+    """Returns a cell's number, its unit and whether it is a limit such as >64; or None if it holds no number."""
+    text = unwrapped(cell)
+    parts = re.fullmatch(MEASUREMENT, text.translate(str.maketrans(",.", ".,")) if decimal == "," else text) if len(text) <= 100 else None
+    if not parts:
+        return None
+    minus_signs = bool(parts["open"]) + (parts["sign"] not in (None, "+")) + (parts["unit"] == "-")
+    number = float(re.sub("[, '’]", "", parts["number"]) + (parts["exponent"] or ""))
+    unit = ((parts["before"] or "") + (parts["after"] or "")).replace("\\", "¥") + parts["unit"].strip("-")
+    return None if minus_signs > 1 else (-number if minus_signs else number, unit, bool(parts["limit"] or parts["bound"]))
+
+
+def looks_like_overload(number, usual):
+    """True for the ends of displays and registers, such as -9999 and 65535, if they are of another size than usual."""
+    digits = f"{abs(number):.14e}".split("e")[0].replace(".", "").rstrip("0")
+    is_end = digits in REGISTER_ENDS or re.fullmatch("9{2,}" if number < 0 else "9{3,}", digits)
+    return is_end and abs(number) > 9 and abs(number - usual) > abs(number) / 4
 
 
 def encode(cell, column, decimal):
-    """Returns the model's inputs for one cell: a number, or a one-hot vector for a category."""
+    """Returns the model's inputs for one cell, a number or a one-hot vector, and a warning, which is usually empty."""
+    about, missing = f'"{column["name"]}" is "{cell}"', f'"{column["name"]}" is missing, so its usual value was used'
     if "categories" in column:
         known = column["categories"]
         index = column["fill"] if not cell else known.index(cell) if cell in known else len(known)
-        return [i == index for i in range(len(known) + column["other"])]
-    if (number := number_in(cell, decimal)) is not None:
-        return [number]
-    if number_in(cell, "." if decimal == "," else ",") is not None:
-        raise ValueError(f"{column['name']}: {cell!r} does not use the decimal mark {decimal!r} of the training table")
-    if cell:
-        print(f"{column['name']}: {cell!r} is not a number and counts as empty", file=sys.stderr)
-    return [column["fill"]]
+        inputs = [i == index for i in range(len(known) + column["other"])]
+        return inputs, missing if not cell else "" if any(inputs) else f"{about}, which did not occur in training"
+    if unwrapped(cell) in MISSING:
+        return [column["fill"] - column["offset"]], missing
+    if (found := measurement_in(cell, decimal)) is None:
+        raise RowError(f"{about}, which is not a number")
+    number, unit, is_limit = found
+    if unit and unit not in column["units"]:
+        raise RowError(f"{about}, but the model was not trained with that unit")
+    number *= column["units"].get(unit, 1)
+    deviations = abs(number - column["mean"]) / column["deviation"]
+    is_code = number in column["overloads"] or (deviations > 6 and looks_like_overload(number, column["mean"]))
+    if abs(number) >= 1e30 or (is_code and not is_limit):
+        raise RowError(f"{about}, which is an overload or error code")
+    far = f"{about}, which is far outside the training range ({deviations:.3g} standard deviations from the mean)"
+    limit = f"{about}, so the limit was used instead of the true value"
+    return [number - column["offset"]], limit if is_limit else far if deviations > 6 else ""
 
 
 def read_text(path, settings):
@@ -144,31 +183,63 @@ def read_text(path, settings):
 
 
 def read_cells(text, separator, settings):
-    """Returns the row number and the cells of the model's columns for each row. Raises KeyError if a column is missing."""
+    """Returns the row number and the cells of the model's columns for each row, or None for the cells if the row has
+    too few or too many. Raises KeyError if a column is missing."""
     lines = csv.reader(io.StringIO(text.lstrip("\ufeff"), newline=""), delimiter=separator)
     rows = [(number, [cell.strip() for cell in cells]) for number, cells in enumerate(lines, 1)]
     rows = [(number, cells) for number, cells in rows if any(cells)]
     columns = settings["columns"]
     positions = [column["position"] for column in columns]
-    width = max((len(cells) for _, cells in rows), default=0)
+    widths = [len(cells) for _, cells in rows[:200]]
+    width = max(widths, key=lambda each: (widths.count(each), each), default=0)
     if settings["header"] and rows:
         names = [re.sub("[ \t\r\n]+", " ", name) or f"column {i}" for i, name in enumerate(rows.pop(0)[1], 1)]
+        while len(names) > 1 and names[-1] == f"column {len(names)}" and all(names[-1] != each["name"] for each in columns):
+            names.pop()  # Spreadsheets leave trailing separators.
+        width = len(names)
         positions = [names.index(column["name"]) if column["name"] in names else None for column in columns]
     for column, position in zip(columns, positions):
         if position is None or position >= width:
             raise KeyError(column["name"])
-    return [(number, [cells[position] if position < len(cells) else "" for position in positions]) for number, cells in rows]
+    return [(number, None if len(cells) < width or any(cells[width:]) else [cells[position] for position in positions])
+            for number, cells in rows]
 
 
-def detect_decimal(rows, separator):
-    """Decides by the unambiguous numbers, such as 12,5 but not 1,234."""
-    kinds = [(number_in(cell, ".") is not None, number_in(cell, ",") is not None, "," in cell) for _, cells in rows for cell in cells]
-    points, commas = (sum(kind[:2] == only for kind in kinds) for only in ((True, False), (False, True)))
-    return "," if commas > points or (commas + points == 0 and any(map(all, kinds)) and separator != ",") else "."
+def proven_decimal(cells):
+    """Returns the decimal mark that most unambiguous numbers have, such as 12,5 but not 1,234; or None."""
+    balance = sum(bool(measurement_in(cell, ",")) - bool(measurement_in(cell, ".")) for cell in cells)
+    return "," if balance > 0 else "." if balance < 0 else None
+
+
+def choose_decimal(cells, column, settings, others, separator):
+    """Returns the decimal mark for the cells of a column. `others` is the mark that the whole table proves, or None."""
+    if "categories" in column:
+        return "."
+    trained, proven = column.get("decimal", settings["decimal"]), proven_decimal(cells)
+    if trained != "auto":
+        if proven not in (None, trained):
+            raise ValueError(f"{column['name']} does not use the decimal mark {trained!r} of the training table")
+        return trained
+    marks = {mark for mark in ",." for cell in cells if mark in cell and measurement_in(cell, ".")}
+    has_hundreds = any(re.fullmatch(r"[-+]?[1-9]\d\d", cell) for cell in cells)  # As in a column of 985 and 1.152.
+    if not proven and separator != "," and ((others or ".") in marks and has_hundreds or "," in marks and not others):
+        raise ValueError(f"the decimal mark of {column['name']} is ambiguous; save it without thousands separators, with decimal points")
+    return proven or others or "."
+
+
+def encode_row(cells, columns, decimals):
+    """Returns the model's input and the first warning, or None and the reason why the row gets no verdict."""
+    if cells is None:
+        return None, "it does not have one cell for each column"
+    try:
+        inputs, warnings = zip(*map(encode, cells, columns, decimals))
+    except RowError as error:
+        return None, str(error)
+    return np.concatenate(inputs), next(filter(None, warnings), "")
 
 
 def table_samples(path, settings):
-    """Returns the row number and the model's input for each row of a CSV file in the format of the training table."""
+    """Returns the row number and the result of encode_row() for each row of a CSV file in the training table's format."""
     text, columns = read_text(path, settings), settings["columns"]
     separators = "\t;|," if settings["separator"] == "auto" else settings["separator"]
     separator = max(separators, key=lambda each: sum(each in line for line in text.splitlines()))
@@ -177,11 +248,10 @@ def table_samples(path, settings):
     except KeyError as missing:
         raise ValueError(f"the column {missing} is missing; the file must have the encoding "
                          f"{settings['encoding']} and the separator {settings['separator']!r} of the training table") from None
-    decimal = detect_decimal(rows, separator) if settings["decimal"] == "auto" else settings["decimal"]
-    samples = []  # All rows are encoded first, so that a file in the wrong format gets no answers at all.
-    for number, cells in rows:
-        samples.append((number, np.concatenate([encode(*each, decimal) for each in zip(cells, columns)])))
-    return samples
+    by_column = [[cells[i] for _, cells in rows if cells] for i in range(len(columns))]
+    others = proven_decimal(cell for cells in by_column for cell in cells)
+    decimals = [choose_decimal(cells, column, settings, others, separator) for cells, column in zip(by_column, columns)]
+    return [(number, *encode_row(cells, columns, decimals)) for number, cells in rows]
 
 
 class Classifier:
@@ -198,12 +268,19 @@ class Classifier:
         self.threshold = self.description["threshold"]
 
     def classify(self, path):
-        """Yields the row number, the probability of each class and the verdict for each sample in a file."""
+        """Yields the row number, the probability of each class, the verdict and a warning for each sample in a file.
+        If a sample gets no answer, its probabilities are None and the warning is the reason."""
         samples = table_samples if self.is_table else image_samples
-        for row, sample in samples(path, self.description["preprocessing"]):
+        for row, sample, note in samples(path, self.description["preprocessing"]):
+            if sample is None:
+                yield row, None, "", note
+                continue
             batch = {self.description["input"]["name"]: sample[None].astype(np.float32)}
             probabilities = self.session.run(["probabilities"], batch)[0][0]
-            yield row, probabilities, self.verdict(probabilities)
+            if np.isfinite(probabilities).all():
+                yield row, probabilities, self.verdict(probabilities), note
+            else:
+                yield row, None, "", "the model's output is not a number; its training may have diverged"
 
     def verdict(self, probabilities):
         """A sample is NG if the defect classes together reach the threshold, even if the good class is likeliest."""
@@ -243,16 +320,21 @@ def main():
 
     sys.stdout.reconfigure(encoding="utf-8", errors="surrogateescape")
     output = csv.writer(sys.stdout, lineterminator="\n")
-    output.writerow(["file", "row", "class", "probability", "verdict", "error", *(f"p({c})" for c in model.classes)])
+    output.writerow(["file", "row", "class", "probability", "verdict", "error", *(f"p({c})" for c in model.classes), "warning"])
     exit_code = 0
     for file in files:
         try:
-            for row, probabilities, verdict in model.classify(file):
+            for row, probabilities, verdict, note in model.classify(file):
+                if probabilities is None:
+                    print(f"{file}{row and f', row {row}'}: {note}", file=sys.stderr)
+                    output.writerow([file, row, "", "", "", note, *[""] * len(model.classes), ""])
+                    exit_code = 1
+                    continue
                 best = probabilities.argmax()
-                output.writerow([file, row, model.classes[best], probabilities[best], verdict, "", *probabilities])
+                output.writerow([file, row, model.classes[best], probabilities[best], verdict, "", *probabilities, note])
         except Exception as error:  # Decoders raise many types of error, and one bad file must not stop the others.
             print(f"{file}: {error}", file=sys.stderr)
-            output.writerow([file, "", "", "", "", error, *[""] * len(model.classes)])
+            output.writerow([file, "", "", "", "", error, *[""] * len(model.classes), ""])
             exit_code = 1
     return exit_code
 

@@ -2043,8 +2043,96 @@
         <translation>表は%1行目から始まります。その上は読みません</translation>
     </message>
     <message>
-        <source>Cells of the column &quot;%1&quot; that are no numbers count as empty: %2, the first is &quot;%3&quot; in %4</source>
-        <translation>「%1」の列で、数値でないセルは空として扱います：%2個、最初は %4 の「%3」</translation>
+        <source>In the column &quot;%1&quot;, cells that are not numbers count as empty: %2, such as %3 (row %4)</source>
+        <translation>列「%1」の数値でないセルは空欄として扱います：%2 件、例は %3（%4 行目）</translation>
+    </message>
+    <message>
+        <source>In the column &quot;%1&quot;, overload or error codes count as empty: %2, such as %3 (row %4)</source>
+        <translation>列「%1」のオーバーレンジ値やエラーコードは空欄として扱います：%2 件、例は %3（%4 行目）</translation>
+    </message>
+    <message>
+        <source>In the column &quot;%1&quot;, cells in a unit that cannot be converted count as empty: %2, such as %3 (row %4). Write the whole column in one unit</source>
+        <translation>列「%1」の換算できない単位のセルは空欄として扱います：%2 件、例は %3（%4 行目）。列の単位を1つにそろえてください</translation>
+    </message>
+    <message>
+        <source>In the column &quot;%1&quot;, limits count as the number that they name: %2, such as %3 (row %4)</source>
+        <translation>列「%1」の不等号などが付いたセルは、書かれた限界値として扱います：%2 件、例は %3（%4 行目）</translation>
+    </message>
+    <message>
+        <source>In the column &quot;%1&quot;, cells in other units are converted to %5: %2, such as %3 (row %4)</source>
+        <translation>列「%1」の単位が異なるセルは %5 に換算します：%2 件、例は %3（%4 行目）</translation>
+    </message>
+    <message>
+        <source>In the column &quot;%1&quot;, numbers without a unit are taken to be in %5: %2, such as %3 (row %4). If that is wrong, write the whole column in one unit</source>
+        <translation>列「%1」の単位のない数値は %5 とみなします：%2 件、例は %3（%4 行目）。違う場合は、列の単位を1つにそろえてください</translation>
+    </message>
+    <message>
+        <source>In the column &quot;%1&quot;, extreme outliers are kept, and they hide the differences between the other values: %2, such as %3 (row %4). If they are not real measurements, correct or empty these cells</source>
+        <translation>列「%1」の極端な外れ値はそのまま使うため、ほかの値の違いが埋もれます：%2 件、例は %3（%4 行目）。実際の測定値でなければ、修正するか空欄にしてください</translation>
+    </message>
+    <message>
+        <source>In the column &quot;%1&quot;, %2 of the %3 cells that count as empty belong to the class &quot;%4&quot;. They carry information that the model does not get: write them as a limit, such as &gt;100, or add a column that marks them</source>
+        <translation>列「%1」で空欄として扱う %3 件のうち %2 件がクラス「%4」です。この情報はモデルに伝わりません。&gt;100 のような限界値で書くか、該当する行を示す列を追加してください</translation>
+    </message>
+    <message>
+        <source>The numbers in the column &quot;%1&quot; can be read in two ways, and &quot;%2&quot; is taken for the decimal sign. Confirm or change it with dataset.import.decimal</source>
+        <translation>列「%1」の数値は2通りに読めるため、「%2」を小数点とみなしました。dataset.import.decimal で確定または変更してください</translation>
+    </message>
+    <message>
+        <source>The column &quot;%1&quot; is read as numbers in %2</source>
+        <translation>列「%1」は単位 %2 の数値として読みます</translation>
+    </message>
+    <message>
+        <source>Together, the columns %1 give away the class %2 in %3 of its %4 rows. If they are filled in after the class is known, leave them all out (dataset.import.leave_out)</source>
+        <translation>列 %1 を合わせると、クラス %2 の %4 行のうち %3 行でクラスが分かってしまいます。クラスが決まった後に記入する列であれば、すべて除外してください（dataset.import.leave_out）</translation>
+    </message>
+    <message>
+        <source>dataset.import.columns: the numbers in the column &quot;%1&quot; have a unit that is not a standard one. Remove it from the cells</source>
+        <translation>dataset.import.columns：列「%1」の数値に標準的でない単位が付いています。セルから単位を取り除いてください</translation>
+    </message>
+    <message>
+        <source>%1 and %2 write the column &quot;%3&quot; in different units. Use the same unit in the cells on all PCs.</source>
+        <translation>%1 と %2 で列「%3」の単位が異なります。すべてのPCでセルの単位をそろえてください。</translation>
+    </message>
+    <message>
+        <source>At only one of %1 and %2, the column &quot;%3&quot; has large numbers with tiny differences. Subtract the nominal value from it on all PCs.</source>
+        <translation>%1 と %2 の一方だけで、列「%3」の値が大きく、その差がごくわずかです。すべてのPCで、この列から基準値を引いてください。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is missing, so its usual value was used</source>
+        <translation>「%1」が欠損しているため、代表値で補いました</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is &quot;%2&quot;, which is an overload or error code</source>
+        <translation>「%1」の「%2」はオーバーレンジ値またはエラーコードです</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is &quot;%2&quot;, which did not occur in training</source>
+        <translation>「%1」の「%2」は学習データになかった値です</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is &quot;%2&quot;, which is not a number</source>
+        <translation>「%1」の「%2」は数値ではありません</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is &quot;%2&quot;, but the model was not trained with that unit</source>
+        <translation>「%1」の「%2」は学習時と単位が異なります</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is &quot;%2&quot;, so the limit was used instead of the true value</source>
+        <translation>「%1」が「%2」のため、実際の値の代わりに限界値を使いました</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is &quot;%2&quot;, which is far outside the training range (%3 standard deviations from the mean)</source>
+        <translation>「%1」の「%2」は学習時の範囲から大きく外れています（平均から標準偏差の %3 倍）</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is &quot;%2&quot;, in which &quot;%3&quot; was taken for the decimal sign</source>
+        <translation>「%1」の「%2」は、「%3」を小数点とみなして読みました</translation>
+    </message>
+    <message>
+        <source>the model&apos;s output is not a number; its training may have diverged</source>
+        <translation>モデルの出力が数値ではありません。学習が発散した可能性があります</translation>
     </message>
     <message>
         <source>Rows with more cells than the table has columns are left out: %1. Text that holds a separator needs quotes</source>
@@ -7069,6 +7157,10 @@
     <message>
         <source>File</source>
         <translation>ファイル</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>備考</translation>
     </message>
 </context>
 <context>
@@ -13469,6 +13561,10 @@ What has happened stays.</source>
     <message>
         <source>%1; %2 could not be read</source>
         <translation>%1（%2件は読めませんでした）</translation>
+    </message>
+    <message>
+        <source>%1; %2 with a warning</source>
+        <translation>%1、警告あり %2 件</translation>
     </message>
     <message>
         <source>%1, %2 sure.</source>

@@ -18,7 +18,8 @@ std::vector<QByteArray> fuzz::seeds()
     }
     const QString text = QString::fromUtf8(csv);
     const QByteArray wide(reinterpret_cast<const char*>(text.utf16()), 2 * text.size());
-    return {csv, text.toLatin1(), wide, "a\tb\tc\n1\t1e3\tx\n2\t-,5\ty\n\n3\t\tx\n4\t5 %\ty\n"};
+    return {csv, text.toLatin1(), wide, "a\tb\tc\n1\t1e3\tx\n2\t-,5\ty\n\n3\t\tx\n4\t5 %\ty\n",
+            "a;b;c\n1,5 kΩ;>64;x\n470 Ω;(1 200);y\n=\"12\";▲３;x\n9,9E+37;¥1.200;y\nOVER;-9999;x\n2 Ω;5以下;y\n"};
 }
 
 /// Returns true if the rows are valid for training.

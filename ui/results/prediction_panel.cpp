@@ -173,6 +173,7 @@ QFrame* PredictionPanel::makeTablePane()
 
 QFrame* PredictionPanel::makeDetailPane()
 {
+    m_predictionLabel->setTextFormat(Qt::PlainText);  // It quotes cells.
     m_predictionLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_saliencyClassLabel->setBuddy(m_saliencyClass);
     auto* classRow = new QHBoxLayout;
@@ -283,6 +284,7 @@ void PredictionPanel::reset(const std::shared_ptr<const Predictor>& predictor)
     m_predictor = predictor;
     m_predictions->begin(predictor);
     m_table->setColumnHidden(PredictionTableModel::Verdict, !predictor || predictor->rule().goodClass.empty());
+    m_table->setColumnHidden(PredictionTableModel::Note, true);
     m_saliencyView->clear();
     m_predictionLabel->clear();
     m_status->clear();
@@ -307,6 +309,11 @@ void PredictionPanel::appendPredictions(const std::vector<SamplePrediction>& new
         fitColumns();
         m_table->selectRow(0);
     }
+    if (m_table->isColumnHidden(PredictionTableModel::Note) &&
+        m_predictions->warningCount() + m_predictions->unreadableCount() > 0) {
+        m_table->showColumn(PredictionTableModel::Note);
+        m_table->resizeColumnToContents(PredictionTableModel::File);
+    }
     m_done = done;
     m_progress->setRange(0, int(m_predictor->fileCount()));
     m_progress->setValue(int(done));
@@ -326,7 +333,9 @@ void PredictionPanel::showProgressStatus()
     const auto number = [](std::size_t value) { return QLocale().toString(qulonglong(value)); };
     const std::size_t unread = m_predictions->unreadableCount();
     const QString all = tr("%1 of %2 files").arg(number(m_done), number(m_predictor->fileCount()));
-    showStatus(unread == 0 ? all : tr("%1; %2 could not be read").arg(all, number(unread)), true);
+    const QString read = unread == 0 ? all : tr("%1; %2 could not be read").arg(all, number(unread));
+    const std::size_t doubtful = m_predictions->warningCount();
+    showStatus(doubtful == 0 ? read : tr("%1; %2 with a warning").arg(read, number(doubtful)), true);
 }
 
 void PredictionPanel::showStatus(const QString& message, bool success)
@@ -375,14 +384,17 @@ QString PredictionPanel::predictionText(const SamplePrediction& prediction) cons
         tr("%1, %2 sure.")
             .arg(classText(m_predictor->model().classNames()[label], m_predictor->model().classNames()),
                  percentText(double(prediction.answer.probabilities[label])));
+    const QString warning =
+        prediction.warning.text.empty() ? QString() : QLatin1Char('\n') + engineText(prediction.warning);
     if (prediction.verdict == datasets::Verdict::none) {
-        return sure;
+        return sure + warning;
     }
     //: %1 is OK or NG; %2 how sure the model is that the piece is defective
     return sure + QLatin1Char('\n') +
            tr("%1: %2 for a defect, the threshold is %3.")
-               .arg(verdictText(prediction.verdict), percentText(prediction.defectScore),
-                    thresholdPercentText(m_predictor->rule().threshold));
+               .arg(verdictText(prediction), percentText(prediction.defectScore),
+                    thresholdPercentText(m_predictor->rule().threshold)) +
+           warning;
 }
 
 /// Reloads the selected image and computes the saliency map for the requested class in the background.

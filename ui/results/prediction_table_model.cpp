@@ -12,11 +12,14 @@ namespace gossip::ui {
 
 using datasets::SamplePrediction;
 
-QString verdictText(datasets::Verdict verdict)
+QString verdictText(const SamplePrediction& sample)
 {
-    return verdict == datasets::Verdict::none   ? QString()
-           : verdict == datasets::Verdict::good ? PredictionTableModel::tr("OK")
-                                                : PredictionTableModel::tr("NG");
+    if (sample.verdict == datasets::Verdict::none) {
+        return {};
+    }
+    const QString verdict =
+        sample.verdict == datasets::Verdict::good ? PredictionTableModel::tr("OK") : PredictionTableModel::tr("NG");
+    return sample.warning.text.empty() ? verdict : verdict + QLatin1Char('?');
 }
 
 void PredictionTableModel::begin(std::shared_ptr<const datasets::Predictor> predictor)
@@ -25,6 +28,7 @@ void PredictionTableModel::begin(std::shared_ptr<const datasets::Predictor> pred
     m_predictor = std::move(predictor);
     m_predictions.clear();
     m_unreadable = 0;
+    m_warnings = 0;
     endResetModel();
 }
 
@@ -38,6 +42,8 @@ void PredictionTableModel::append(const std::vector<SamplePrediction>& results)
     endInsertRows();
     m_unreadable += std::size_t(std::count_if(
         results.begin(), results.end(), [](const SamplePrediction& sample) { return !sample.rejection.text.empty(); }));
+    m_warnings += std::size_t(
+        std::ranges::count_if(results, [](const SamplePrediction& sample) { return !sample.warning.text.empty(); }));
 }
 
 void PredictionTableModel::retranslate()
@@ -65,13 +71,17 @@ QString PredictionTableModel::text(const SamplePrediction& sample, int column) c
             QString::fromStdString(m_predictor->fileName(sample.file)).section(QLatin1Char('/'), -2, -1);
         return sample.row == 0 ? name : tr("%1, row %2").arg(name).arg(sample.row);
     }
+    if (column == Note) {
+        const gossip::LocalizedText& note = sample.rejection.text.empty() ? sample.warning : sample.rejection;
+        return note.text.empty() ? QString() : engineText(note);
+    }
     if (!sample.rejection.text.empty()) {
         return column == Class ? tr("not readable") : QString();
     }
     const auto label = std::size_t(sample.answer.label);
     switch (column) {
     case Verdict:
-        return verdictText(sample.verdict);
+        return verdictText(sample);
     case Class:
         return classText(m_predictor->model().classNames()[label], m_predictor->model().classNames());
     case Confidence:
@@ -92,7 +102,8 @@ QVariant PredictionTableModel::data(const QModelIndex& index, int role) const
     case Qt::DisplayRole:
         return text(sample, index.column());
     case Qt::ToolTipRole:
-        return isUnreadable ? engineText(sample.rejection) : QString::fromStdString(m_predictor->fileName(sample.file));
+        return isUnreadable || index.column() == Note ? text(sample, Note)
+                                                      : QString::fromStdString(m_predictor->fileName(sample.file));
     case kSortRole:
         return index.column() == Confidence && !isUnreadable
                    ? QVariant(sample.answer.probabilities[std::size_t(sample.answer.label)])
@@ -102,6 +113,7 @@ QVariant PredictionTableModel::data(const QModelIndex& index, int role) const
     case Qt::ForegroundRole:
         return isUnreadable                                                               ? theme().muted
                : sample.verdict == datasets::Verdict::defect && index.column() == Verdict ? theme().failedText
+               : !sample.warning.text.empty()                                             ? theme().slowText
                                                                                           : theme().ink;
     default:
         return {};
@@ -117,7 +129,7 @@ QVariant PredictionTableModel::headerData(int section, Qt::Orientation orientati
         return int((section == Confidence ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     }
     if (role == Qt::DisplayRole) {
-        const QString titles[ColumnCount] = {tr("Verdict"), tr("Answer"), tr("Sure"), tr("File")};
+        const QString titles[ColumnCount] = {tr("Verdict"), tr("Answer"), tr("Sure"), tr("File"), tr("Note")};
         return titles[section];
     }
     return {};

@@ -17,7 +17,7 @@ namespace gossip::ui {
 class PredictionTableModel : public QAbstractTableModel {
     Q_OBJECT
 public:
-    enum Column { Verdict, Class, Confidence, File, ColumnCount };
+    enum Column { Verdict, Class, Confidence, File, Note, ColumnCount };
     static constexpr int kSortRole = Qt::UserRole;  ///< Sorts the confidence numerically rather than as text.
 
     using QAbstractTableModel::QAbstractTableModel;
@@ -29,6 +29,7 @@ public:
 
     [[nodiscard]] const std::vector<datasets::SamplePrediction>& predictions() const { return m_predictions; }
     [[nodiscard]] std::size_t unreadableCount() const { return m_unreadable; }
+    [[nodiscard]] std::size_t warningCount() const { return m_warnings; }
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
@@ -42,9 +43,10 @@ private:
     std::shared_ptr<const datasets::Predictor> m_predictor;
     std::vector<datasets::SamplePrediction> m_predictions;
     std::size_t m_unreadable = 0;
+    std::size_t m_warnings = 0;
 };
 
-/// Returns "OK" or "NG", or an empty string if no good class is known.
-QString verdictText(datasets::Verdict verdict);
+/// Returns "OK" or "NG", or an empty string if no good class is known. A warning adds a question mark.
+QString verdictText(const datasets::SamplePrediction& sample);
 
 }  // namespace gossip::ui

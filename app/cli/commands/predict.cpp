@@ -66,7 +66,8 @@ std::string sampleLocation(const Predictor& predictor, const SamplePrediction& s
     return sample.row == 0 ? file : file + ", row " + std::to_string(sample.row);
 }
 
-/// Formats lines such as "NG  scratch    97.3 %  parts/0012.png". Unreadable files are reported on stderr only.
+/// Formats lines such as "NG  scratch    97.3 %  parts/0012.png". A doubtful verdict gets a question mark and its
+/// reason. Unreadable files and rows are reported on stderr only.
 class TextPredictionFormatter : public PredictionFormatter {
 public:
     using PredictionFormatter::PredictionFormatter;
@@ -85,12 +86,36 @@ private:
     [[nodiscard]] std::string line(const SamplePrediction& sample) const
     {
         constexpr int kClassNameWidth = 16;
-        const std::string verdict = sample.verdict == Verdict::none   ? ""
-                                    : sample.verdict == Verdict::good ? "OK  "
-                                                                      : "NG  ";
-        const float confidence = sample.answer.probabilities[std::size_t(sample.answer.label)];
-        return verdict + padded(classNameOf(sample.answer), kClassNameWidth) + "  " +
-               padded(formatPercent(double(confidence)), 7, true) + "  " + sampleLocation(predictor(), sample) + "\n";
+        const bool isDoubtful = !sample.warning.text.empty();
+        const std::string verdict =
+            sample.verdict == Verdict::none
+                ? ""
+                : std::string(sample.verdict == Verdict::good ? "OK" : "NG") + (isDoubtful ? "? " : "  ");
+        const std::size_t label = classOfVerdict(sample);
+        std::string text = verdict + padded(predictor().model().classNames()[label], kClassNameWidth) + "  " +
+                           padded(formatPercent(double(sample.answer.probabilities[label])), 7, true) + "  " +
+                           sampleLocation(predictor(), sample);
+        if (label != std::size_t(sample.answer.label)) {
+            text += "  (defect probability " + formatPercent(sample.defectScore) +
+                    (sample.verdict == Verdict::good ? " is below" : " reaches") + " the threshold of " +
+                    formatPercent(predictor().rule().threshold) + ")";
+        }
+        return text + (isDoubtful ? "  warning: " + sample.warning.str() : "") + "\n";
+    }
+
+    /// Returns the most probable of the classes that agree with the verdict, which the threshold decides.
+    [[nodiscard]] std::size_t classOfVerdict(const SamplePrediction& sample) const
+    {
+        const std::vector<std::string>& names = predictor().model().classNames();
+        const std::vector<float>& probabilities = sample.answer.probabilities;
+        std::optional<std::size_t> best;
+        for (std::size_t label = 0; label < names.size() && sample.verdict != Verdict::none; ++label) {
+            const bool agrees = (names[label] == predictor().rule().goodClass) == (sample.verdict == Verdict::good);
+            if (agrees && (!best || probabilities[label] > probabilities[*best])) {
+                best = label;
+            }
+        }
+        return best.value_or(std::size_t(sample.answer.label));
     }
 };
 
@@ -152,6 +177,9 @@ private:
             object["defect_score"] = sample.defectScore;
         }
         object["probabilities"] = sample.answer.probabilities;
+        if (!sample.warning.text.empty()) {
+            object["warning"] = sample.warning.str();
+        }
         return object;
     }
 
@@ -183,8 +211,10 @@ public:
     void update(const std::vector<SamplePrediction>& newest, std::size_t done)
     {
         for (const SamplePrediction& sample : newest) {
+            m_rowCount += sample.row == 0 ? 0 : 1;
+            m_warningCount += sample.warning.text.empty() ? 0 : 1;
             if (!sample.rejection.text.empty()) {
-                ++m_unreadableCount;
+                ++(sample.row == 0 ? m_failedFiles : m_failedRows);
                 m_status.clear();
                 printDiagnostic(sampleLocation(m_predictor, sample) + ": " + sample.rejection.str(), kExitFailed);
             }
@@ -196,18 +226,39 @@ public:
         }
     }
     void clear() { m_status.clear(); }
-    [[nodiscard]] std::size_t unreadableCount() const { return m_unreadableCount; }
+
+    /// Prints how many answers are doubtful or missing. Returns true if none is missing.
+    [[nodiscard]] bool printTotals() const
+    {
+        if (m_warningCount > 0) {
+            printDiagnostic("Answers with a warning, which may be unreliable: " + formatCount(m_warningCount),
+                            kExitDone);
+        }
+        if (m_failedRows > 0) {
+            printDiagnostic(formatCount(m_failedRows) + " of " + formatCount(m_rowCount) + " rows got no answer",
+                            kExitFailed);
+        }
+        if (m_failedFiles > 0) {
+            printDiagnostic(formatCount(m_failedFiles) + " of " + formatCount(m_predictor.fileCount()) +
+                                " files could not be read",
+                            kExitFailed);
+        }
+        return m_failedRows + m_failedFiles == 0;
+    }
 
 private:
     const Predictor& m_predictor;
     StatusLine m_status;
     bool m_quiet;
-    std::size_t m_unreadableCount = 0;
+    std::size_t m_rowCount = 0;
+    std::size_t m_warningCount = 0;
+    std::size_t m_failedRows = 0;
+    std::size_t m_failedFiles = 0;
     std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
 };
 
 /// Prints a trained model's prediction for every file, one line each.
-/// \return The exit code: kExitFailed if a file could not be read or the user pressed Ctrl-C.
+/// \return The exit code: kExitFailed if a file or row could not be read or the user pressed Ctrl-C.
 int predictCommand(const PredictArguments& arguments)
 {
     const Result<ModelFilePtr> model = ModelFile::read(arguments.model);
@@ -244,12 +295,7 @@ int predictCommand(const PredictArguments& arguments)
     });
     progress.clear();
     printed = std::max(printed, printOutput(formatter->footer()));
-    if (progress.unreadableCount() > 0) {
-        return printDiagnostic(formatCount(progress.unreadableCount()) + " of " + formatCount(predictor.fileCount()) +
-                                   " files could not be read",
-                               kExitFailed);
-    }
-    return stopRequested() ? kExitFailed : printed;
+    return !progress.printTotals() || stopRequested() ? kExitFailed : printed;
 }
 
 /// Parses "35%" or "0.35". Throws CLI::ValidationError for anything else.
@@ -291,8 +337,8 @@ void addPredictCommand(CLI::App& app, int& exitCode)
     predict->add_flag("--quiet", arguments->quiet, "No progress on standard error");
     predict->footer(
         "Files are prepared exactly as the model's training data were. What cannot be read is told on standard "
-        "error, and the rest goes on.\n"
-        "Exit codes: 0 done, 1 some files could not be read, 2 bad usage or bad input.\n\n"
+        "error, and the rest goes on. A doubtful verdict is printed as OK? or NG?, with the reason.\n"
+        "Exit codes: 0 done, 1 some files or rows could not be read, 2 bad usage or bad input.\n\n"
         "Examples:\n"
         "  gossiplab-cli predict results/p002/model.onnx photographs\n"
         "  gossiplab-cli predict model.onnx part-17.jpg part-18.jpg --threshold 30% --csv > answers.csv");

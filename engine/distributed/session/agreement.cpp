@@ -92,12 +92,12 @@ std::vector<ColumnProfile> profileColumns(const Dataset& set)
 {
     std::vector<ColumnProfile> columns;
     std::size_t input = 0;
-    for (const auto& [name, categories, fill] : tableColumnsOf(set)) {
+    for (const auto& [name, categories, fill, offset, isPartOfLabel] : tableColumnsOf(set)) {
         // Nothing is said about a text column, because the frequencies of its categories can amount to its cells.
-        std::vector<float> numbers;
+        std::vector<double> numbers;
         for (std::size_t i = input; categories.empty() && i < set.train.values.size(); i += set.shape.size()) {
             if (set.isImputed.empty() || !set.isImputed[i]) {
-                numbers.push_back(set.train.values[i]);
+                numbers.push_back(offset + double(set.train.values[i]));
             }
         }
         columns.push_back({name, std::uint32_t(categories.size()), summarizeColumn(std::move(numbers))});
@@ -134,6 +134,33 @@ Error otherPreprocessingError(const std::string& name, const std::string& other)
     return error(GOSSIP_TEXT("%1 and %2 cannot prepare their data in the same way. Give all PCs images, or all PCs "
                              "tables with the same columns; gossiplab-cli data shows what a PC has."),
                  {name, other});
+}
+
+/// Returns a field of one column in a table's description, which comes from another PC; null if there is none.
+nlohmann::json columnField(const nlohmann::json& description, std::size_t column, const char* field)
+{
+    const nlohmann::json::json_pointer path("/columns/" + std::to_string(column) + "/" + field);
+    return description.contains(path) && description[path].is_primitive() ? description[path] : nlohmann::json();
+}
+
+Result<void> checkSameUnits(const std::string& name, const DatasetProfile& own, const std::string& other,
+                            const DatasetProfile& theirs)
+{
+    const auto first = nlohmann::json::parse(own.preprocessing, nullptr, false);
+    const auto second = nlohmann::json::parse(theirs.preprocessing, nullptr, false);
+    for (std::size_t column = 0; column < own.columns.size() && first.is_object() && second.is_object(); ++column) {
+        if (columnField(first, column, "unit") != columnField(second, column, "unit")) {
+            return error(GOSSIP_TEXT("%1 and %2 write the column \"%3\" in different units. Use the same unit in the "
+                                     "cells on all PCs."),
+                         {name, other, own.columns[column].name});
+        }
+        if (columnField(first, column, "offset") != columnField(second, column, "offset")) {
+            return error(GOSSIP_TEXT("At only one of %1 and %2, the column \"%3\" has large numbers with tiny "
+                                     "differences. Subtract the nominal value from it on all PCs."),
+                         {name, other, own.columns[column].name});
+        }
+    }
+    return {};
 }
 
 /// The nodes' answers to one proposal.
@@ -280,6 +307,7 @@ Result<void> checkCompatible(const std::string& name, const DatasetProfile& own,
                              const DatasetProfile& theirs, const SharedRun& run)
 {
     GOSSIP_TRY(checkSameClasses(name, own, other, theirs));
+    GOSSIP_TRY(checkSameUnits(name, own, other, theirs));
     if (own.preprocessing != theirs.preprocessing || (!own.columns.empty() && own.preprocessing.empty())) {
         return otherPreprocessingError(name, other);
     }
@@ -326,10 +354,12 @@ DatasetProfile mergeProfiles(const std::vector<DatasetProfile>& all)
         whole.scaling.mean[i] = float(mean);
         whole.scaling.deviation[i] = variance == 0.0 ? 1.0F : float(std::sqrt(variance));
     }
+    const auto description = nlohmann::json::parse(whole.preprocessing, nullptr, false);
     for (std::size_t column = 0, input = 0; column < whole.columns.size() && input < whole.scaling.mean.size();
          input += std::max(1U, whole.columns[column++].categories)) {
         const ColumnSummary pooled = poolColumn(summariesOfColumn(all, column));
-        whole.scaling.mean[input] = float(pooled.mean);
+        const nlohmann::json offset = columnField(description, column, "offset");
+        whole.scaling.mean[input] = float(pooled.mean - (offset.is_number() ? offset.get<double>() : 0.0));
         whole.scaling.deviation[input] = std::isnormal(float(pooled.deviation)) ? float(pooled.deviation) : 1.0F;
     }
     whole.columns.clear();

@@ -47,7 +47,7 @@ ColumnSummary combinePreciseSummaries(std::span<const ColumnSummary> all)
 
 }  // namespace
 
-ColumnSummary summarizeColumn(std::vector<float> numbers)
+ColumnSummary summarizeColumn(std::vector<double> numbers)
 {
     constexpr std::size_t kMinVaryingNumbers = 10;
     constexpr double kSmallestMagnitude = 1.0 / 1024.0;  // Zero has no order of magnitude of its own.
@@ -60,7 +60,7 @@ ColumnSummary summarizeColumn(std::vector<float> numbers)
     double squares = 0.0;
     std::size_t mostRepeats = 0;
     for (std::size_t i = 0, repeats = 0; i < numbers.size(); ++i) {
-        squares += std::pow(double(numbers[i]) - mean, 2);
+        squares += std::pow(numbers[i] - mean, 2);
         repeats = i > 0 && numbers[i] == numbers[i - 1] ? repeats + 1 : 1;
         mostRepeats = std::max(mostRepeats, repeats);
     }

@@ -13,7 +13,7 @@ namespace gossip::distributed {
 /// and so is the difference between two runs whose training rows differ by one. Therefore the mean and the deviation
 /// are rounded to between an eighth and a quarter of the deviation. If fewer than ten numbers differ from the most
 /// frequent one, only their order of magnitude is given.
-ColumnSummary summarizeColumn(std::vector<float> numbers);
+ColumnSummary summarizeColumn(std::vector<double> numbers);
 
 /// Returns the summary of all PCs' numbers together. If there are none, the mean is 0 and the deviation 1.
 ColumnSummary poolColumn(std::span<const ColumnSummary> all);

@@ -60,7 +60,11 @@ std::vector<std::string> columnsWithNewCategories(const DatasetSpec& from, const
 DatasetSpec withColumnsOf(DatasetSpec spec, const Dataset& data)
 {
     if (spec.import.columns.empty()) {
-        std::ranges::transform(tableColumnsOf(data), std::back_inserter(spec.import.columns), &TableColumn::name);
+        std::vector<TableColumn> columns = tableColumnsOf(data);
+        if (!std::ranges::all_of(columns, &TableColumn::isPartOfLabel)) {
+            std::erase_if(columns, [](const TableColumn& column) { return column.isPartOfLabel; });
+        }
+        std::ranges::transform(columns, std::back_inserter(spec.import.columns), &TableColumn::name);
     }
     return spec;
 }
@@ -88,6 +92,8 @@ std::vector<TableColumn> tableColumnsOf(const Dataset& data)
         TableColumn& column = columns.emplace_back();
         column.name = each.value("name", "");
         column.fill = each.value("usual", 0.0);
+        column.offset = each.value("offset", 0.0);
+        column.isPartOfLabel = each.value("part_of_label", false);
         if (each.contains("categories")) {
             each["categories"].get_to(column.categories);
             const auto usual = column.categories.begin() + std::ptrdiff_t(column.fill);
@@ -182,7 +188,7 @@ DatasetSpec withValuesOf(DatasetSpec spec, const Dataset& data)
         std::ranges::copy_if(data.classNames, std::back_inserter(spec.classes),
                              [&spec](const std::string& name) { return !isAmong(spec.classes, name); });
     }
-    for (const auto& [column, categories, fill] : tableColumnsOf(data)) {
+    for (const auto& [column, categories, fill, offset, isPartOfLabel] : tableColumnsOf(data)) {
         if (!categories.empty() && !listedCategories(spec.import, column)) {
             spec.import.categories.emplace_back(column, std::vector<std::string>());
         }

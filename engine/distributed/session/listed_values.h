@@ -18,7 +18,9 @@ namespace gossip::distributed {
 struct TableColumn {
     std::string name;
     std::vector<std::string> categories;  ///< In the form of ImportSpec::categories; empty for a column of numbers.
-    double fill = 0.0;                    ///< For a column of numbers.
+    double fill = 0.0;                    ///< For a column of numbers, like `offset`.
+    double offset = 0.0;                  ///< Has been subtracted from the dataset's values.
+    bool isPartOfLabel = false;           ///< True for one of several flags that together give the class away.
 };
 /// Returns the feature columns in the order of the model's inputs, or none if \p data is not a table.
 std::vector<TableColumn> tableColumnsOf(const Dataset& data);

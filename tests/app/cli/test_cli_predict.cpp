@@ -229,6 +229,22 @@ void TestCliPredict::tableRowsArePredicted()
     QVERIFY2(lines[1].contains(QStringLiteral(",OK,")), qPrintable(lines[1]));
     QVERIFY2(lines[2].startsWith(QStringLiteral("new.csv,4,bad,")), qPrintable(lines[2]));
     QVERIFY2(lines[2].contains(QStringLiteral(",NG,")), qPrintable(lines[2]));
+    write(QStringLiteral("odd.csv"), "width,colour\nOVER,red\n,red\n2,red\n");
+    const Ended odd = cli({"predict", model, "odd.csv", "--quiet"});
+    QCOMPARE(odd.code, 1);
+    QVERIFY2(odd.err.contains(QStringLiteral("1 of 3 rows got no answer")), qPrintable(odd.err));
+    QCOMPARE(linesOf(odd).size(), 2);
+    QVERIFY2(linesOf(odd)[0].contains(QStringLiteral("? ")) && linesOf(odd)[0].contains(QStringLiteral("is missing")),
+             qPrintable(odd.out));
+    QVERIFY2(linesOf(odd)[1].startsWith(QStringLiteral("OK  good")), qPrintable(odd.out));
+    const QJsonArray answers =
+        QJsonDocument::fromJson(cli({"predict", model, "odd.csv", "--json"}).out.toUtf8())["answers"].toArray();
+    QVERIFY(answers[0].toObject().contains("error") && !answers[0].toObject().contains("verdict"));
+    QVERIFY(answers[1].toObject().contains("warning") && !answers[2].toObject().contains("warning"));
+    const Ended strict = cli({"predict", model, "new.csv", "--threshold", "0", "--quiet"});
+    QVERIFY2(strict.out.startsWith(QStringLiteral("NG  bad ")) &&
+                 strict.out.contains(QStringLiteral("reaches the threshold")),
+             qPrintable(strict.out));
     const Ended image = cli({"predict", model, "pictures/0/000.pgm", "--quiet"});
     QCOMPARE(image.code, 1);
     // Output that is redirected to a file starts with a byte order mark, so that spreadsheets read it as UTF-8.

@@ -213,6 +213,16 @@ void TestExportedScript::tableRowsGetTheAnswersOfPredict()
     QCOMPARE(answersOf(python({"table/model.onnx.py", "rows.csv", "--threshold", "0%"}))["rows.csv2"].verdict,
              QString("NG"));
 
+    // Both refuse the same rows.
+    write("odd.csv",
+          "tool;型　式;load\nt1;H;OVER\nt1;H;9,9E+37\nt1;H;65 Ω\nt1;H;-99999\nt1;H\nt1;H;>64\nt1;H;▲1 200,5\n");
+    for (const Ended& odd :
+         {python({"table/model.onnx.py", "odd.csv"}), cli({"predict", "table/model.onnx", "odd.csv", "--csv"})}) {
+        QCOMPARE(odd.code, 1);
+        QCOMPARE(answersOf(odd).keys(), (QStringList{"odd.csv7", "odd.csv8"}));
+        QVERIFY2(odd.out.contains("so the limit was used"), qPrintable(odd.out));
+    }
+
     write("narrow.csv", "tool;型　式\nt1;H\n");
     const Ended narrow = python({"table/model.onnx.py", "narrow.csv"});
     QCOMPARE(narrow.code, 1);

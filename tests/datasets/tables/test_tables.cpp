@@ -458,10 +458,9 @@ void TestTables::fillsOrDropsMissingValues()
     const std::vector<float> last(values.end() - 9, values.end());
     const float median = (14.0F * 14.0F + 15.0F * 15.0F) / 2.0F;
     QCOMPARE(last, (std::vector<float>{median, 0, 1, median, 1, 0, median, 0, 1}));
-    const auto warningTexts = warningTextsOf(filled, DataWarning::Kind::assumed);
+    const auto warningTexts = warningTextsOf(filled, DataWarning::Kind::oddCells);
     QVERIFY(std::any_of(warningTexts.begin(), warningTexts.end(), [](const std::string& text) {
-        return text ==
-               "Cells of the column \"x\" that are no numbers count as empty: 1, the first is \"broken\" in row 34";
+        return text == "In the column \"x\", cells that are not numbers count as empty: 1, such as \"broken\" (row 34)";
     }));
 
     DatasetSpec drop;

@@ -22,15 +22,15 @@ using namespace gossip::distributed;
 
 namespace {
 
-std::vector<float> normalNumbers(std::uint64_t seed, std::size_t count, double mean, double deviation)
+std::vector<double> normalNumbers(std::uint64_t seed, std::size_t count, double mean, double deviation)
 {
     RandomStream random(seed, RandomPurpose::noise, 0);
-    std::vector<float> numbers(count);
-    std::ranges::generate(numbers, [&] { return float(mean + deviation * random.normal()); });
+    std::vector<double> numbers(count);
+    std::ranges::generate(numbers, [&] { return mean + deviation * random.normal(); });
     return numbers;
 }
 
-std::pair<double, double> statisticsOf(const std::vector<float>& numbers)
+std::pair<double, double> statisticsOf(const std::vector<double>& numbers)
 {
     const ColumnSummary summary = summarizeColumn(numbers);
     return {summary.mean, summary.deviation};
@@ -109,17 +109,17 @@ private Q_SLOTS:
 
     void summariesDoNotTellSimilarCellsApart()
     {
-        QCOMPARE(statisticsOf(std::vector(200, 731.4159F)), statisticsOf(std::vector(200, 980.0F)));
-        QCOMPARE(statisticsOf(std::vector(200, 0.0F)), statisticsOf(std::vector(200, 1e-4F)));
-        QCOMPARE(statisticsOf({731.4159F, 731.5F}), statisticsOf({600.0F}));
-        std::vector<float> nearlyConstant(200, 731.4159F);
-        nearlyConstant[3] = 731.42F;
-        QCOMPARE(statisticsOf(nearlyConstant), statisticsOf({600.0F}));
+        QCOMPARE(statisticsOf(std::vector(200, 731.4159)), statisticsOf(std::vector(200, 980.0)));
+        QCOMPARE(statisticsOf(std::vector(200, 0.0)), statisticsOf(std::vector(200, 1e-4)));
+        QCOMPARE(statisticsOf({731.4159, 731.5}), statisticsOf({600.0}));
+        std::vector<double> nearlyConstant(200, 731.4159);
+        nearlyConstant[3] = 731.42;
+        QCOMPARE(statisticsOf(nearlyConstant), statisticsOf({600.0}));
 
         // One more row seldom changes the summary, so it cannot be computed from the difference.
-        std::vector<float> numbers = normalNumbers(1, 100, 50.0, 3.0);
+        std::vector<double> numbers = normalNumbers(1, 100, 50.0, 3.0);
         int changes = 0;
-        for (const float next : normalNumbers(2, 100, 50.0, 3.0)) {
+        for (const double next : normalNumbers(2, 100, 50.0, 3.0)) {
             const auto before = statisticsOf(numbers);
             numbers.push_back(next);
             changes += statisticsOf(numbers) != before;
@@ -131,13 +131,13 @@ private Q_SLOTS:
     {
         const ColumnSummary a = summarizeColumn(normalNumbers(1, 3000, 220.0, 1.0));
         const ColumnSummary b = summarizeColumn(normalNumbers(2, 1000, 224.0, 1.0));
-        const ColumnSummary stuck = summarizeColumn(std::vector(1000, 220.0F));
+        const ColumnSummary stuck = summarizeColumn(std::vector(1000, 220.0));
         for (const std::vector<ColumnSummary>& all : {std::vector{a, b}, {a, b, stuck}, {a, b, {}}}) {
             QVERIFY(std::abs(poolColumn(all).mean - 221.0) < 0.2);
             QVERIFY(std::abs(poolColumn(all).deviation - 2.0) < 0.2);  // The variance is 1 + 0.75 × 0.25 × 4².
             QVERIFY(std::abs(pooledFill(all) - 221.0) < 0.2);
         }
-        const ColumnSummary far = poolColumn(std::vector{a, summarizeColumn(std::vector(1000, 5000.0F))});
+        const ColumnSummary far = poolColumn(std::vector{a, summarizeColumn(std::vector(1000, 5000.0))});
         QVERIFY((5000.0 - far.mean) / far.deviation < 3.0);
     }
 

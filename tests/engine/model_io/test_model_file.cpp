@@ -298,7 +298,8 @@ void TestModelFile::aTablesDescriptionListsItsColumns()
     json["preprocessing"].erase("steps");
     const auto expected = nlohmann::json::parse(R"({"kind": "table",
         "encoding": "CP932", "separator": "\t", "decimal": ",", "header": false,
-        "columns": [{"name": "Torque", "position": 6, "fill": 40.1},
+        "columns": [{"name": "Torque", "position": 6, "fill": 40.1, "units": {"%": 1.0}, "overloads": [],
+                     "offset": 0.0, "mean": 1.0, "deviation": 1.0},
                     {"name": "Type", "position": 2, "categories": ["H", "L"], "other": true, "fill": 1}]})");
     QCOMPARE(json["preprocessing"].dump(), expected.dump());
 }

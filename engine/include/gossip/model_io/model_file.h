@@ -56,6 +56,9 @@ public:
     /// Returns the Dataset::preprocessing of the training data. It is empty unless the model was trained on a user
     /// dataset.
     [[nodiscard]] const std::string& preprocessing() const;
+    /// The standardization that the model applies, with one value per channel or table input.
+    [[nodiscard]] const std::vector<float>& mean() const;
+    [[nodiscard]] const std::vector<float>& deviation() const;
     [[nodiscard]] const InspectionRule& inspection() const;  ///< Its good class is empty if the model has no rule.
     /// For a partial model of a run on several PCs, returns the PCs that its final averaging did not include.
     [[nodiscard]] const std::vector<std::string>& missingSites() const;

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/tables/number_format_detection.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <span>
+#include <utility>
+
+namespace gossip::datasets {
+
+namespace {
+
+/// Counts the cells of a column by what they say about its decimal separator.
+struct DecimalEvidence {
+    std::size_t points = 0;          ///< Such as 12.5
+    std::size_t commas = 0;          ///< Such as 12,5
+    std::size_t doubtfulPoints = 0;  ///< Such as 1.234
+    std::size_t doubtfulCommas = 0;  ///< Such as 1,234
+    std::size_t hundreds = 0;        ///< Such as 985
+    std::size_t thousands = 0;       ///< Such as 1234
+
+    [[nodiscard]] char doubtfulMark() const { return doubtfulCommas > doubtfulPoints ? ',' : '.'; }
+    /// In a column of 985 and 1,152, the mark appears exactly where a thousands separator would.
+    [[nodiscard]] bool suggestsGrouping() const
+    {
+        return doubtfulPoints + doubtfulCommas > 0 && hundreds > 0 && thousands == 0;
+    }
+};
+
+DecimalEvidence collectDecimalEvidence(const CsvTable& table, std::size_t column)
+{
+    constexpr std::size_t kMaxInspectedRows = 10'000;
+    DecimalEvidence evidence;
+    for (std::size_t row = 0; row < table.rowCount(); row += 1 + table.rowCount() / kMaxInspectedRows) {
+        const Measurement point = parseMeasurement(table.cell(row, column), '.');
+        const Measurement comma = parseMeasurement(table.cell(row, column), ',');
+        const double size = std::abs(point.value);
+        if (point.hasValue() != comma.hasValue()) {
+            ++(point.hasValue() ? evidence.points : evidence.commas);
+        } else if (point.value != comma.value) {
+            ++(size < std::abs(comma.value) ? evidence.doubtfulPoints : evidence.doubtfulCommas);
+        } else if (size >= 100.0 && !looksLikeOverload(point.value, 0.0)) {
+            ++(size < 1000.0 ? evidence.hundreds : evidence.thousands);
+        }
+    }
+    return evidence;
+}
+
+/// \param proven  The separator that the other columns prove, or 0.
+ColumnDecimal chooseDecimal(const DecimalEvidence& evidence, char proven, char cellSeparator)
+{
+    using Basis = ColumnDecimal::Basis;
+    if (evidence.points != evidence.commas) {
+        return {evidence.commas > evidence.points ? ',' : '.', Basis::proven};
+    }
+    const char mark = evidence.doubtfulMark();
+    if (evidence.suggestsGrouping() && (mark == ',' || cellSeparator != ',')) {
+        const bool isDoubtful = proven == mark || (mark == '.' && proven == 0);
+        return {mark == ',' ? '.' : ',', isDoubtful ? Basis::ambiguous : Basis::assumed};
+    }
+    if (proven != 0) {
+        return {proven, Basis::assumed};
+    }
+    // If commas separate the cells, commas inside numbers are thousands separators.
+    return mark == ',' && cellSeparator != ',' ? ColumnDecimal{',', Basis::ambiguous}
+                                               : ColumnDecimal{'.', Basis::assumed};
+}
+
+struct RepeatedValue {
+    double value = 0.0;
+    std::size_t count = 0;
+};
+
+/// The usual values of a column.
+struct ValueRange {
+    double low = 0.0;
+    double high = 0.0;
+
+    /// Returns how far \p value is outside, in widths of the range.
+    [[nodiscard]] double distanceTo(double value) const
+    {
+        const double width = high > low ? high - low : std::max(std::abs(high), 1.0);
+        return std::max({low - value, value - high, 0.0}) / width;
+    }
+};
+
+constexpr double kIsolatingGap = 20.0;  ///< In widths of the usual range. Long tails have no such gap.
+
+/// Grows the middle half of the ascending, distinct \p values until a wide gap is met on both sides. Each value counts
+/// once, so an overload cannot become usual by being frequent.
+ValueRange findUsualRange(std::span<const RepeatedValue> values)
+{
+    std::size_t first = values.size() / 4;
+    std::size_t last = values.size() - 1 - first;
+    for (;;) {
+        const ValueRange range{values[first].value, values[last].value};
+        if (first > 0 && range.distanceTo(values[first - 1].value) <= kIsolatingGap) {
+            --first;
+        } else if (last + 1 < values.size() && range.distanceTo(values[last + 1].value) <= kIsolatingGap) {
+            ++last;
+        } else {
+            return range;
+        }
+    }
+}
+
+void findOverloads(std::vector<double> numbers, DetectedFormat& found)
+{
+    constexpr std::size_t kMinDistinct = 10;  // Fewer values are settings or counts, which may be far apart.
+    constexpr std::size_t kMaxCodes = 3;      // More distant values than this vary as measurements do.
+    constexpr std::size_t kMinRepeats = 3;
+    constexpr double kAbsurdGap = 1e4;
+    std::ranges::sort(numbers);
+    std::vector<RepeatedValue> values;
+    for (const double number : numbers) {
+        if (values.empty() || values.back().value != number) {
+            values.push_back({number, 0});
+        }
+        ++values.back().count;
+    }
+    std::vector<RepeatedValue> ordinary;
+    std::vector<RepeatedValue> suspects;
+    for (const RepeatedValue& each : values) {
+        (looksLikeOverload(each.value, 0.0) ? suspects : ordinary).push_back(each);
+    }
+    if (ordinary.empty()) {
+        return;
+    }
+    const ValueRange usual = findUsualRange(ordinary);
+    for (const auto& [value, count] : suspects) {
+        if (usual.distanceTo(value) > (count >= kMinRepeats ? 0.5 : 3.0) &&
+            looksLikeOverload(value, std::clamp(value, usual.low, usual.high))) {
+            found.format.overloads.push_back(value);
+        }
+    }
+    if (ordinary.size() < kMinDistinct) {
+        return;
+    }
+    std::erase_if(ordinary, [&usual](const RepeatedValue& each) { return usual.distanceTo(each.value) == 0.0; });
+    for (const auto& [value, count] : ordinary) {
+        // A repeated zero is often real: the machine was off, or the part is dead.
+        const bool isCode = (count >= kMinRepeats && value != 0.0) || usual.distanceTo(value) > kAbsurdGap;
+        (isCode && ordinary.size() <= kMaxCodes ? found.format.overloads : found.outliers).push_back(value);
+    }
+}
+
+}  // namespace
+
+void detectDecimalSeparators(CsvTable& table)
+{
+    std::vector<DecimalEvidence> columns;
+    std::size_t points = 0;
+    std::size_t commas = 0;
+    for (std::size_t column = 0; column < table.columns.size(); ++column) {
+        columns.push_back(collectDecimalEvidence(table, column));
+        points += columns.back().points;
+        commas += columns.back().commas;
+    }
+    const char proven = commas > points ? ',' : points > 0 ? '.' : '\0';
+    table.decimal = proven != 0 ? proven : '.';
+    for (const DecimalEvidence& evidence : columns) {
+        table.columnDecimals.push_back(chooseDecimal(evidence, proven, table.separator));
+        if (proven == 0 && table.columnDecimals.back().separator == ',') {
+            table.decimal = ',';
+        }
+    }
+}
+
+DetectedFormat detectNumberFormat(const CsvTable& table, std::size_t column)
+{
+    DetectedFormat found;
+    found.format.decimal = table.decimalOf(column).separator;
+    std::map<std::string, std::size_t> unitCounts;
+    for (std::size_t row = 0; row < table.rowCount(); ++row) {
+        if (const Measurement cell = parseMeasurement(table.cell(row, column), found.format.decimal); cell.hasValue()) {
+            ++unitCounts[cell.unit];
+        }
+    }
+    if (unitCounts.empty()) {
+        return found;
+    }
+    found.unit = std::ranges::max_element(unitCounts, {}, [](const auto& each) { return each.second; })->first;
+    if (!found.unit.empty()) {
+        found.format.units = unitsConvertibleTo(found.unit);
+        std::erase_if(found.format.units, [&](const auto& each) { return !unitCounts.contains(each.first); });
+        found.format.units[found.unit] = 1.0;
+    }
+    std::vector<double> numbers;
+    for (std::size_t row = 0; row < table.rowCount(); ++row) {
+        if (const Measurement cell = found.format.read(table.cell(row, column));
+            cell.kind == Measurement::Kind::number) {
+            numbers.push_back(cell.value);
+        }
+    }
+    findOverloads(std::move(numbers), found);
+    return found;
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,325 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/tables/measurement.h"
+#include "tests/datasets/support/tables.h"
+
+#include <QtTest>
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <random>
+#include <tuple>
+#include <vector>
+
+using namespace gossip;
+using namespace gossip::datasets;
+
+namespace {
+
+using CellWriter = std::function<QByteArray(int row, double ohm, bool isBad)>;
+
+QByteArray fixed(double value, int decimals = 2)
+{
+    return QByteArray::number(value, 'f', decimals);
+}
+
+/// Returns 600 rows in which the first column is near 50 for good parts and near 62 for the others.
+QByteArray partsTable(const CellWriter& cell, const QByteArray& separator = ",", int tempDecimals = 2)
+{
+    std::mt19937 random(2);
+    std::normal_distribution<double> normal;
+    QByteArray csv = "ohm" + separator + "temp" + separator + "result\n";
+    for (int row = 0; row < 600; ++row) {
+        const bool isBad = random() % 2 == 0;
+        const double ohm = (isBad ? 62.0 : 50.0) + 3.0 * normal(random);
+        csv += cell(row, ohm, isBad) + separator + fixed(20.0 + normal(random), tempDecimals) + separator +
+               (isBad ? "NG\n" : "OK\n");
+    }
+    return csv;
+}
+
+QByteArray plainCell(int, double ohm, bool)
+{
+    return fixed(ohm);
+}
+
+/// Writes \p odd into every hundredth row.
+CellWriter sometimes(const QByteArray& odd)
+{
+    return [odd](int row, double ohm, bool) { return row % 100 == 7 ? odd : fixed(ohm); };
+}
+
+/// Returns the warnings about cells, one per line; serious ones start with "!".
+QString cellWarnings(const QByteArray& csv)
+{
+    QString lines;
+    const TableSamples samples = *analyzeTable(*test::readCsv(csv), "a.csv", {});
+    for (const DataWarning& warning : samples.warnings) {
+        if (warning.kind == DataWarning::Kind::oddCells || warning.kind == DataWarning::Kind::ambiguous) {
+            lines += (warning.serious ? "!" : "") + QString::fromStdString(warning.text.str()) + '\n';
+        }
+    }
+    return lines;
+}
+
+struct Moments {
+    std::vector<float> mean{0.0F, 0.0F};
+    std::vector<float> deviation{0.0F, 0.0F};
+};
+
+Moments momentsOf(const Dataset& data)
+{
+    Moments moments;
+    for (std::size_t input = 0; input < 2; ++input) {
+        double sum = 0.0;
+        double squares = 0.0;
+        for (std::size_t row = 0; row < data.train.count(); ++row) {
+            sum += double(data.train.values[2 * row + input]);
+            squares += std::pow(double(data.train.values[2 * row + input]), 2);
+        }
+        const auto count = double(data.train.count());
+        moments.mean[input] = float(sum / count);
+        moments.deviation[input] = float(std::sqrt(squares / count - std::pow(sum / count, 2)));
+    }
+    return moments;
+}
+
+/// Trains a logistic regression on the standardized first input, and returns its accuracy.
+double accuracyAfterTraining(const Dataset& data)
+{
+    const Moments moments = momentsOf(data);
+    double weight = 0.0;
+    double bias = 0.0;
+    double correct = 0.0;
+    for (int epoch = 0; epoch < 5; ++epoch) {
+        correct = 0.0;
+        for (std::size_t row = 0; row < data.train.count(); ++row) {
+            const auto x = double((data.train.values[2 * row] - moments.mean[0]) / moments.deviation[0]);
+            const double miss = data.train.labels[row] - 1.0 / (1.0 + std::exp(-weight * x - bias));
+            correct += std::abs(miss) < 0.5 ? 1.0 : 0.0;
+            weight += 0.05 * miss * x;
+            bias += 0.05 * miss;
+        }
+    }
+    return correct / double(data.train.count());
+}
+
+/// Returns a letter for each row: E for an error, W for a warning, and a point for neither.
+std::string outcomesOf(const Dataset& data, const QByteArray& csv)
+{
+    const Moments moments = momentsOf(data);
+    const auto rows =
+        applyTablePreprocessing(data.preprocessing, test::bytesOf(csv), "new.csv", {moments.mean, moments.deviation});
+    std::string outcomes = rows ? "" : rows.error().str();
+    for (std::size_t row = 0; rows && row < rows->samples.count(); ++row) {
+        outcomes += !rows->rejections[row].text.empty() ? 'E' : !rows->warnings[row].text.empty() ? 'W' : '.';
+    }
+    return outcomes;
+}
+
+}  // namespace
+
+/// Tests how the cells of measurement tables are read, for training and for prediction.
+class TestMeasurements : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void cellsAreParsed()
+    {
+        const std::vector<std::tuple<const char*, double, const char*>> numbers{
+            {"+0012.5", 12.5, ""},     {"\u00A012\u3000", 12, ""},
+            {"１２．５", 12.5, ""},    {"=\"12\"", 12, ""},
+            {"'12", 12, ""},           {"−3", -3, ""},
+            {"(1,200)", -1200, ""},    {"▲12", -12, ""},
+            {"12-", -12, ""},          {"- 12.5", -12.5, ""},
+            {"1 200.5", 1200.5, ""},   {"1\u202F200", 1200, ""},
+            {"1'200'000", 1.2e6, ""},  {"49.73 mm", 49.73, "mm"},
+            {"12\u2126", 12, "Ω"},     {"3\u00B5m", 3, "μm"},
+            {"5㎜", 5, "mm"},          {"20℃", 20, "°C"},
+            {"￥1,200", 1200, "¥"},    {"\\1,200", 1200, "¥"},
+            {"-$5", -5, "$"},          {"5 %", 5, "%"},
+            {"9.8 m/s²", 9.8, "m/s2"}, {"2e3Hz", 2000, "Hz"},
+            {">64", 64, ""},           {"≦ 0.01 mm", 0.01, "mm"},
+            {"5mm以下", 5, "mm"}};
+        for (const auto& [cell, value, unit] : numbers) {
+            const Measurement read = parseMeasurement(cell, '.');
+            QVERIFY2(read.hasValue() && read.value == value && read.unit == unit, cell);
+        }
+        for (const char* cell : {"OVER", "----", "#DIV/0!", "inf", "12:30", "2026/01/05", "2026年1月5日", "M14860",
+                                 "3fa9c2", "1 2", "10-20", "(-5)", "5±1", "1,23", "(", "=\""}) {
+            QVERIFY2(parseMeasurement(cell, '.').kind == Measurement::Kind::text, cell);
+        }
+    }
+
+    void columnsAreLearned_data()
+    {
+        QTest::addColumn<QByteArray>("csv");
+        QTest::addColumn<double>("median");
+        QTest::addColumn<QString>("warning");  // A regular expression; empty if there must be no warning.
+        const auto row = [](const char* name, const QByteArray& csv, const char* warning, double median = 56.0) {
+            QTest::newRow(name) << csv << median << QString::fromUtf8(warning);
+        };
+        const auto grouped = [](const char* mark) {
+            return [mark](int, double ohm, bool) {
+                QByteArray digits = fixed(20.0 * ohm, 0);
+                return digits.size() > 3 ? digits.insert(1, mark) : digits;
+            };
+        };
+        row("table_plain", partsTable(plainCell), "");
+        row("table_overload", partsTable(sometimes("9.9E+37")), "^In.*overload.*: 6, .*9.9E.37.*row 9, 109, 209");
+        for (const char* code : {"-9999", "99999", "65535", "999.9", "-32768", "8888", "1e12"}) {
+            row(code, partsTable(sometimes(code)), "^In.*overload.*: 6,");
+        }
+        for (const char* word : {"OVER", "----", "#DIV/0!"}) {
+            row(word, partsTable(sometimes(word)), "^In.*not numbers.*: 6,");
+        }
+        row("table_large_offset", partsTable([](int, double ohm, bool) { return fixed(1e7 + ohm / 100, 4); }), "", 0.0);
+        row("table_thousands_tab", partsTable(grouped(","), "\t", 0), "", 1120.0);
+        row("thousands beside decimal points", partsTable(grouped(","), "\t"), "", 1120.0);
+        row("thousands with blanks", partsTable(grouped(" ")), "", 1120.0);
+        row("thousands with points", partsTable(grouped("."), ";", 0), "^!.*two ways", 1120.0);
+        row("truly ambiguous",
+            partsTable([](int, double ohm, bool) { return fixed(ohm, 3).replace('.', ','); }, "\t", 0), "^!.*two ways");
+        row("a decimal comma in one column",
+            partsTable([](int, double ohm, bool) { return fixed(ohm).replace('.', ','); }, ";"), "");
+        row("table_beyond_limit",
+            partsTable([](int, double ohm, bool) { return ohm > 64 ? QByteArray(">64") : fixed(ohm); }),
+            "^In.*limits.*>64");
+        row("table_units", partsTable([](int, double ohm, bool) { return fixed(ohm) + " mm"; }), "");
+        row("mixed prefixes", partsTable([](int i, double ohm, bool) {
+                return i % 3 == 0 ? fixed(ohm / 1000, 5) + "kΩ" : fixed(ohm) + "Ω";
+            }),
+            "^In.*converted to Ω: 200");
+        row("mixed units",
+            partsTable([](int i, double ohm, bool) { return i % 100 == 0 ? QByteArray("2 in") : fixed(ohm) + " mm"; }),
+            "^!.*cannot be converted");
+        row("padded integers",
+            partsTable([](int, double ohm, bool) { return fixed(10 * ohm, 0).rightJustified(6, '0'); }), "", 560.0);
+    }
+
+    void columnsAreLearned()
+    {
+        QFETCH(QByteArray, csv);
+        QFETCH(double, median);
+        QFETCH(QString, warning);
+        const Dataset data = test::trainingSetFromTable(csv);
+        QCOMPARE(data.shape.size(), std::size_t(2));
+        QVERIFY(std::abs(double(momentsOf(data).mean[0]) - median) < 0.05 * (median + 1.0));
+        QVERIFY2(accuracyAfterTraining(data) > 0.95, qPrintable(QString::number(accuracyAfterTraining(data))));
+        const QString warnings = cellWarnings(csv);
+        QVERIFY2(warning.isEmpty() ? warnings.isEmpty() : warnings.contains(QRegularExpression(warning)),
+                 qPrintable(warnings));
+        QVERIFY(applyTablePreprocessing(data.preprocessing, test::bytesOf(csv), "a.csv")->samples.values ==
+                data.train.values);
+    }
+
+    void genuineOutliersAreKept()
+    {
+        const QByteArray open =
+            partsTable([](int i, double ohm, bool isBad) { return fixed(isBad && i % 9 == 0 ? 1e5 * ohm : ohm); });
+        QVERIFY(std::ranges::max(test::trainingSetFromTable(open).train.values) > 5e6F);
+        QVERIFY(cellWarnings(open).contains("outliers are kept"));
+        QCOMPARE(cellWarnings(partsTable([](int, double ohm, bool) { return fixed(std::exp(ohm / 3.0 - 12.0)); })),
+                 QString());
+        QCOMPARE(cellWarnings(partsTable([](int, double ohm, bool) { return fixed(std::min(99.9, ohm + 40), 1); })),
+                 QString());
+        QCOMPARE(cellWarnings(partsTable(sometimes("0"))), QString());
+    }
+
+    void oddCellsOfOneClassAreRaised()
+    {
+        const QByteArray csv = partsTable(
+            [](int i, double ohm, bool isBad) { return isBad || i % 20 == 0 ? QByteArray("OVER") : fixed(ohm); });
+        QVERIFY2(cellWarnings(csv).contains(QRegularExpression("!.*belong to the class \"NG\"")),
+                 qPrintable(cellWarnings(csv)));
+    }
+
+    void codesAreNotMeasurements()
+    {
+        const auto roleOf = [](const std::function<QByteArray(int)>& cell) {
+            const QByteArray csv = partsTable([&](int i, double, bool) { return cell(i); });
+            return analyzeTable(*test::readCsv(csv), "a.csv", {})->columns[0].role;
+        };
+        using Role = ColumnReport::Role;
+        QCOMPARE(roleOf([](int i) { return QByteArray::number(i % 3 + 1) + "号機"; }), Role::category);
+        QCOMPARE(roleOf([](int i) { return QByteArray::number(i % 3 + 1) + "AB"[i % 2]; }), Role::category);
+        QCOMPARE(roleOf([](int i) { return QByteArray(1, "123X"[i % 4]); }), Role::category);
+        QCOMPARE(roleOf([](int i) { return QByteArray::number(7 * i).rightJustified(6, '0'); }), Role::excluded);
+        QCOMPARE(roleOf([](int i) { return QByteArray::number(7 * i) + "ABC"[i % 3]; }), Role::excluded);
+    }
+
+    void predict_not_a_number()
+    {
+        Dataset data = test::trainingSetFromTable(partsTable(plainCell));
+        const QByteArray csv =
+            "ohm,temp\nOVER,20\n65 Ω,20\n#DIV/0!,20\n65,20\n9.9E+37,20\n-9999,20\n65\n6,5,20\n,20\n>64,20\n650,20\n";
+        QCOMPARE(outcomesOf(data, csv), std::string("EEE.EEEEWWW"));
+        QCOMPARE(outcomesOf(data, "ohm,temp\n65 %,20\n"), std::string("E"));
+        // Version 0.2.0 stored no units, and ignored a percent sign.
+        data.preprocessing =
+            R"({"kind":"table","columns":[{"name":"ohm","place":0,"usual":56},{"name":"temp","place":1,"usual":20}]})";
+        QCOMPARE(outcomesOf(data, csv + "65 %,20\n"), std::string("EEE.EEEEWWW."));
+    }
+
+    void predictionUsesTheTrainedConventions()
+    {
+        const Dataset units =
+            test::trainingSetFromTable(partsTable([](int, double ohm, bool) { return fixed(ohm) + " mm"; }));
+        QCOMPARE(outcomesOf(units, "ohm,temp\n50mm,20\n50,20\n50 µm,20\n2 in,20\n"), std::string("..EE"));
+        const Dataset coded = test::trainingSetFromTable(partsTable(sometimes("8888")));
+        QCOMPARE(outcomesOf(coded, "ohm,temp\n8888,20\n"), std::string("E"));
+        const QByteArray plain = partsTable(plainCell);
+        const Dataset nameless = test::trainingSetFromTable(plain.mid(plain.indexOf('\n') + 1));
+        QCOMPARE(outcomesOf(nameless, "OVER,OVER\n50,20\n51,20\n"), std::string("E.."));
+    }
+
+    void aSharedDescriptionHoldsNoCell()
+    {
+        const auto described = [](const CellWriter& cell, const QByteArray& separator) {
+            DatasetSpec spec;
+            spec.import.columns = {"ohm"};
+            spec.import.fill["ohm"] = 1e7;
+            const CsvTable table = *test::readCsv(partsTable(cell, separator));
+            TableSamples found = *analyzeTable(table, "a.csv", spec);
+            for (SampleReport& sample : found.samples) {
+                sample.part = Split::training;
+            }
+            Dataset data;
+            const Result<void> done = encodeTableFeatures(data, table, found.columns, found.samples, spec.import);
+            return done ? data.preprocessing : done.error().str();
+        };
+        const std::string first =
+            described([](int, double ohm, bool) { return fixed(1e7 + ohm / 100, 4) + " Hz"; }, ",");
+        QVERIFY2(first.find("\"offset\":10000000.0") != std::string::npos, first.c_str());
+        QCOMPARE(described(
+                     [](int i, double ohm, bool) {
+                         return i % 50 == 0  ? QByteArray("-9999")
+                                : i % 7 == 0 ? QByteArray("10 MHz")
+                                             : fixed(1e7 + ohm / 90, 4).replace('.', ',') + "Hz";
+                     },
+                     ";"),
+                 first);
+        QVERIFY(described([](int, double ohm, bool) { return fixed(ohm) + " secret"; }, ",").find("secret") ==
+                std::string::npos);
+    }
+
+    void flagsThatGiveTheClassAwayAreRaisedTogether()
+    {
+        QByteArray csv = "x,shift,failure,wear,heat,random\n";
+        for (int i = 0; i < 1000; ++i) {
+            const auto flag = [](bool isSet) { return isSet ? ",1" : ",0"; };
+            csv += QByteArray::number(i * 37 % 101) + flag(i % 3 == 0) + flag(i % 20 == 0) + flag(i % 40 == 0) +
+                   flag(i % 40 == 20) + flag(i % 100 == 1) + '\n';
+        }
+        const TableSamples samples = *analyzeTable(*test::readCsv(csv), "a.csv", {});
+        std::string marked;
+        for (const ColumnReport& column : samples.columns) {
+            marked += column.isPartOfLabel ? column.name + ' ' : "";
+        }
+        QCOMPARE(marked, std::string("wear heat random "));
+        QCOMPARE(std::ranges::count(samples.warnings, DataWarning::Kind::tellingColumn, &DataWarning::kind), 1);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestMeasurements)
+#include "test_measurements.moc"
