@@ -134,10 +134,8 @@ void findOverloads(std::vector<double> numbers, DetectedFormat& found)
             found.format.overloads.push_back(value);
         }
     }
-    if (ordinary.size() < kMinDistinct) {
-        return;
-    }
-    std::erase_if(ordinary, [&usual](const RepeatedValue& each) { return usual.distanceTo(each.value) == 0.0; });
+    const double minDistance = ordinary.size() < kMinDistinct ? kAbsurdGap : 0.0;
+    std::erase_if(ordinary, [&](const RepeatedValue& each) { return usual.distanceTo(each.value) <= minDistance; });
     for (const auto& [value, count] : ordinary) {
         // A repeated zero is often real: the machine was off, or the part is dead.
         const bool isCode = (count >= kMinRepeats && value != 0.0) || usual.distanceTo(value) > kAbsurdGap;

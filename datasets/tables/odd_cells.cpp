@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/odd_cells.h"
 
+#include <gossip/core/string_utils.h>
 #include <gossip/core/utf8.h>
 
 #include <algorithm>
@@ -59,19 +60,25 @@ DataWarning describeOddCells(const LabeledRows& samples, std::size_t column, con
 {
     constexpr std::size_t kExamples = 3;
     constexpr std::size_t kMaxExampleLength = 30;
-    std::string examples;
+    std::vector<std::string> examples;
     std::string numbers;
-    for (std::size_t i = 0; i < std::min(kExamples, rows.size()); ++i) {
-        const std::string comma = i == 0 ? "" : ", ";
-        examples += comma + '"' + truncateForDisplay(samples.table.cell(rows[i], column), kMaxExampleLength) + '"';
-        numbers += comma + std::to_string(samples.table.rowNumber(rows[i]));
+    for (std::size_t i = 0; i < rows.size() && examples.size() < kExamples; ++i) {
+        std::string cell = truncateForDisplay(samples.table.cell(rows[i], column), kMaxExampleLength);
+        const bool isNew = std::ranges::count(examples, cell) == 0;
+        if (isNew || i < kExamples) {
+            numbers += (i == 0 ? "" : ", ") + std::to_string(samples.table.rowNumber(rows[i]));
+        }
+        if (isNew) {
+            examples.push_back(std::move(cell));
+        }
     }
     // Losing one value in twenty is tolerable. A doubtful unit or scale is not.
     const bool isSerious = oddity == Oddity::text || oddity == Oddity::overload
                                ? rows.size() * 20 > samples.rows.size()
                                : oddity != Oddity::limit && oddity != Oddity::converted;
-    LocalizedText text{kOddityTexts[std::size_t(oddity)],
-                       {samples.table.columns[column], std::to_string(rows.size()), examples, numbers, unit}};
+    LocalizedText text{
+        kOddityTexts[std::size_t(oddity)],
+        {samples.table.columns[column], std::to_string(rows.size()), formatNameList(examples), numbers, unit}};
     return {DataWarning::Kind::oddCells, isSerious, std::move(text), std::move(rows)};
 }
 

@@ -66,6 +66,7 @@ struct CellCensus {
     std::size_t formulaErrors = 0;
     std::size_t zeroPadded = 0;
     bool hasFractions = false;
+    bool hasZeroOrOne = false;
     std::unordered_set<std::string_view> distinctTexts;  ///< Up to kMaxDistinctValues.
     std::map<std::string, std::size_t> units;
 };
@@ -81,6 +82,7 @@ CellCensus takeCellCensus(const CsvTable& table, std::size_t column)
             ++census.units[read.unit];
             census.zeroPadded += isZeroPaddedCode(cell) ? 1 : 0;
             census.hasFractions = census.hasFractions || read.value != std::floor(read.value);
+            census.hasZeroOrOne = census.hasZeroOrOne || read.value == 0.0 || read.value == 1.0;
         } else if (read.kind == Measurement::Kind::text) {
             ++census.texts;
             census.formulaErrors += cell.starts_with('#') ? 1 : 0;
@@ -95,6 +97,7 @@ CellCensus takeCellCensus(const CsvTable& table, std::size_t column)
 bool holdsMeasurements(const CellCensus& census, const ColumnStats& facts, std::string_view name)
 {
     constexpr std::size_t kMaxGrades = 10;
+    constexpr std::size_t kMinSerialRows = 100;  // Fewer measurements may all differ by chance.
     const std::size_t texts = census.distinctTexts.size();
     // An instrument that fails more often than not still writes only a few different words.
     const bool hasManyValues = facts.distinct > kMaxGrades + 2 * texts;
@@ -106,7 +109,6 @@ bool holdsMeasurements(const CellCensus& census, const ColumnStats& facts, std::
     }
     // Whole numbers may be codes: 1, 2 and A; 1A and 1B; 007.
     const auto isFrequent = [&census](std::size_t count) { return count * 20 > census.numbers; };
-    const bool hasFewValues = facts.distinct <= kMaxCategories;
     const auto& [unit, count] =
         *std::ranges::max_element(census.units, {}, [](const auto& each) { return each.second; });
     const std::map<std::string, double> related = unitsConvertibleTo(unit);
@@ -114,11 +116,16 @@ bool holdsMeasurements(const CellCensus& census, const ColumnStats& facts, std::
     for (const auto& [other, cells] : census.units) {
         withOtherLetters += other.empty() || related.contains(other) ? 0 : cells;
     }
-    const bool isEachDifferent = facts.distinct == facts.filled;
-    const bool mayBeCodes = hasFewValues || isEachDifferent || keywordScore(name, ColumnKeyword::identifier) > 0;
-    return !(isFrequent(census.texts) && facts.distinct <= kMaxGrades) &&
-           !(mayBeCodes && (isFrequent(census.zeroPadded) || isFrequent(withOtherLetters))) &&
-           count * 4 > census.numbers;
+    const bool hasGrades = facts.distinct <= kMaxGrades;
+    const bool hasFewValues = facts.distinct <= kMaxCategories;
+    const bool isSerial = (facts.distinct == facts.filled && facts.filled >= kMinSerialRows) ||
+                          keywordScore(name, ColumnKeyword::identifier) > 0;
+    const bool areWordsCodes = isFrequent(census.texts) && hasGrades;
+    const bool areLettersCodes =
+        (isFrequent(withOtherLetters) && (hasFewValues || isSerial)) || count * 4 <= census.numbers;
+    const bool arePaddedCodes =
+        isFrequent(census.zeroPadded) && (hasGrades || isSerial || (hasFewValues && census.hasZeroOrOne));
+    return !areWordsCodes && !areLettersCodes && !arePaddedCodes;
 }
 
 void addNumericStats(ColumnStats& facts, const CsvTable& table, std::size_t column)
@@ -241,6 +248,12 @@ FeatureColumn fitFeatureColumn(const CsvTable& table, std::size_t column, bool i
         DetectedFormat detected = detectNumberFormat(table, column);
         feature.format = std::move(detected.format);
         feature.unit = std::move(detected.unit);
+        // A value that occurs only in other rows, such as the test rows, must not shape the model.
+        std::erase_if(feature.format.overloads, [&](double code) {
+            return !looksLikeOverload(code, 0.0) && std::ranges::none_of(rows, [&](std::size_t row) {
+                return feature.format.read(table.cell(row, column)).value == code;
+            });
+        });
     }
     std::vector<double> numbers;
     ValueCounts counts;

@@ -193,6 +193,7 @@ private Q_SLOTS:
         row("mixed units",
             partsTable([](int i, double ohm, bool) { return i % 100 == 0 ? QByteArray("2 in") : fixed(ohm) + " mm"; }),
             "^!.*cannot be converted");
+        row("few padded integers", partsTable([](int, double ohm, bool) { return "00" + fixed(ohm, 0); }), "");
         row("padded integers",
             partsTable([](int, double ohm, bool) { return fixed(10 * ohm, 0).rightJustified(6, '0'); }), "", 560.0);
     }

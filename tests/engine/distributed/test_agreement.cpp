@@ -141,12 +141,58 @@ private Q_SLOTS:
         QVERIFY((5000.0 - far.mean) / far.deviation < 3.0);
     }
 
+    void pcsAgreeOnAnOffsetAndOnUnits()
+    {
+        const QTemporaryDir folder;
+        const auto negotiate = [&](const std::string& otherUnit) {
+            const auto ask = [&](const RunManifest& proposal) {
+                std::map<std::string, std::pair<ProcessId, ProposalReply>> replies;
+                for (const std::string pc : {"A", "B"}) {
+                    std::string csv = "hertz,result\n";
+                    for (const double hertz : normalNumbers(replies.size(), 100, 1e7 + 0.5, 0.1)) {
+                        csv += std::to_string(hertz) + (pc == "A" ? "Hz" : otherUnit) +
+                               (hertz > 1e7 + 0.5 ? ",NG\n" : ",OK\n");
+                    }
+                    DatasetSpec spec = parseScenario(proposal.scenario)->dataset;
+                    spec.path = folder.filePath("a.csv").toStdString();
+                    (void)platform::writeFileAtomically(spec.path, csv);
+                    replies[pc] = {1, ProposalReply{profileDataset(**datasets::load(spec, {}), spec.import)}};
+                }
+                return replies;
+            };
+            const Scenario scenario = *parseScenario(
+                R"({"schema_version": 1, "dataset": {"classes": ["OK", "NG"], "import": {"columns": ["hertz"]}}})");
+            return negotiateRun({1, toJson(*makeDistributedScenario(scenario, {"A", "B"})), true}, ask);
+        };
+        const Result<RunManifest> agreed = negotiate("Hz");
+        QVERIFY2(agreed, agreed ? "" : agreed.error().str().c_str());
+        QVERIFY(std::abs(agreed->data.scaling.mean[0]) < 0.03F);
+        QVERIFY(std::abs(agreed->data.scaling.deviation[0] - 0.1F) < 0.03F);
+        const Result<RunManifest> refused = negotiate("kHz");
+        QVERIFY(!refused && refused.error().str().find("different units") != std::string::npos);
+    }
+
+    void flagsThatGiveTheClassAwayAreNotSuggested()
+    {
+        const QTemporaryDir folder;
+        std::string csv = "x,wear,heat,result\n";
+        for (int i = 0; i < 400; ++i) {
+            csv += std::to_string(i * 37 % 101) + (i % 20 == 0 ? ",1,0,NG\n" : i % 20 == 1 ? ",0,1,NG\n" : ",0,0,OK\n");
+        }
+        Scenario scenario;
+        scenario.dataset.path = folder.filePath("a.csv").toStdString();
+        scenario.dataset.classes = {"OK", "NG"};
+        QVERIFY(platform::writeFileAtomically(scenario.dataset.path, csv));
+        const Result<Scenario> described = withColumnsOfLocalTable(scenario, **datasets::load(scenario.dataset, {}));
+        QCOMPARE(described->dataset.import.columns, std::vector<std::string>{"x"});
+    }
+
     void noMessageHoldsACellOrAFileName()
     {
         const QTemporaryDir folder;
         const std::string path = folder.filePath("canary.csv").toStdString();
         std::string csv = "constant,flag,ohm,rare,kind,canary header,result\n";
-        const std::vector<float> ohms = normalNumbers(1, 100, 50.0, 3.0);
+        const std::vector<double> ohms = normalNumbers(1, 100, 50.0, 3.0);
         for (std::size_t i = 0; i < ohms.size(); ++i) {
             csv += "731.4159,1," + std::to_string(ohms[i]) + (i % 20 == 0 ? ",27.1828" : ",") +
                    (i % 3 == 0 ? ",known" : ",canary") + ",canary," + (i % 2 == 0 ? "OK\n" : "NG\n");
