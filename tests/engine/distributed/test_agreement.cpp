@@ -22,15 +22,15 @@ using namespace gossip::distributed;
 
 namespace {
 
-std::vector<float> normalNumbers(std::uint64_t seed, std::size_t count, double mean, double deviation)
+std::vector<double> normalNumbers(std::uint64_t seed, std::size_t count, double mean, double deviation)
 {
     RandomStream random(seed, RandomPurpose::noise, 0);
-    std::vector<float> numbers(count);
-    std::ranges::generate(numbers, [&] { return float(mean + deviation * random.normal()); });
+    std::vector<double> numbers(count);
+    std::ranges::generate(numbers, [&] { return mean + deviation * random.normal(); });
     return numbers;
 }
 
-std::pair<double, double> statisticsOf(const std::vector<float>& numbers)
+std::pair<double, double> statisticsOf(const std::vector<double>& numbers)
 {
     const ColumnSummary summary = summarizeColumn(numbers);
     return {summary.mean, summary.deviation};
@@ -109,17 +109,17 @@ private Q_SLOTS:
 
     void summariesDoNotTellSimilarCellsApart()
     {
-        QCOMPARE(statisticsOf(std::vector(200, 731.4159F)), statisticsOf(std::vector(200, 980.0F)));
-        QCOMPARE(statisticsOf(std::vector(200, 0.0F)), statisticsOf(std::vector(200, 1e-4F)));
-        QCOMPARE(statisticsOf({731.4159F, 731.5F}), statisticsOf({600.0F}));
-        std::vector<float> nearlyConstant(200, 731.4159F);
-        nearlyConstant[3] = 731.42F;
-        QCOMPARE(statisticsOf(nearlyConstant), statisticsOf({600.0F}));
+        QCOMPARE(statisticsOf(std::vector(200, 731.4159)), statisticsOf(std::vector(200, 980.0)));
+        QCOMPARE(statisticsOf(std::vector(200, 0.0)), statisticsOf(std::vector(200, 1e-4)));
+        QCOMPARE(statisticsOf({731.4159, 731.5}), statisticsOf({600.0}));
+        std::vector<double> nearlyConstant(200, 731.4159);
+        nearlyConstant[3] = 731.42;
+        QCOMPARE(statisticsOf(nearlyConstant), statisticsOf({600.0}));
 
         // One more row seldom changes the summary, so it cannot be computed from the difference.
-        std::vector<float> numbers = normalNumbers(1, 100, 50.0, 3.0);
+        std::vector<double> numbers = normalNumbers(1, 100, 50.0, 3.0);
         int changes = 0;
-        for (const float next : normalNumbers(2, 100, 50.0, 3.0)) {
+        for (const double next : normalNumbers(2, 100, 50.0, 3.0)) {
             const auto before = statisticsOf(numbers);
             numbers.push_back(next);
             changes += statisticsOf(numbers) != before;
@@ -131,14 +131,60 @@ private Q_SLOTS:
     {
         const ColumnSummary a = summarizeColumn(normalNumbers(1, 3000, 220.0, 1.0));
         const ColumnSummary b = summarizeColumn(normalNumbers(2, 1000, 224.0, 1.0));
-        const ColumnSummary stuck = summarizeColumn(std::vector(1000, 220.0F));
+        const ColumnSummary stuck = summarizeColumn(std::vector(1000, 220.0));
         for (const std::vector<ColumnSummary>& all : {std::vector{a, b}, {a, b, stuck}, {a, b, {}}}) {
             QVERIFY(std::abs(poolColumn(all).mean - 221.0) < 0.2);
             QVERIFY(std::abs(poolColumn(all).deviation - 2.0) < 0.2);  // The variance is 1 + 0.75 × 0.25 × 4².
             QVERIFY(std::abs(pooledFill(all) - 221.0) < 0.2);
         }
-        const ColumnSummary far = poolColumn(std::vector{a, summarizeColumn(std::vector(1000, 5000.0F))});
+        const ColumnSummary far = poolColumn(std::vector{a, summarizeColumn(std::vector(1000, 5000.0))});
         QVERIFY((5000.0 - far.mean) / far.deviation < 3.0);
+    }
+
+    void pcsAgreeOnAnOffsetAndOnUnits()
+    {
+        const QTemporaryDir folder;
+        const auto negotiate = [&](const std::string& otherUnit) {
+            const auto ask = [&](const RunManifest& proposal) {
+                std::map<std::string, std::pair<ProcessId, ProposalReply>> replies;
+                for (const std::string pc : {"A", "B"}) {
+                    std::string csv = "hertz,result\n";
+                    for (const double hertz : normalNumbers(replies.size(), 100, 1e7 + 0.5, 0.1)) {
+                        csv += std::to_string(hertz) + (pc == "A" ? "Hz" : otherUnit) +
+                               (hertz > 1e7 + 0.5 ? ",NG\n" : ",OK\n");
+                    }
+                    DatasetSpec spec = parseScenario(proposal.scenario)->dataset;
+                    spec.path = folder.filePath("a.csv").toStdString();
+                    (void)platform::writeFileAtomically(spec.path, csv);
+                    replies[pc] = {1, ProposalReply{profileDataset(**datasets::load(spec, {}), spec.import)}};
+                }
+                return replies;
+            };
+            const Scenario scenario = *parseScenario(
+                R"({"schema_version": 1, "dataset": {"classes": ["OK", "NG"], "import": {"columns": ["hertz"]}}})");
+            return negotiateRun({1, toJson(*makeDistributedScenario(scenario, {"A", "B"})), true}, ask);
+        };
+        const Result<RunManifest> agreed = negotiate("Hz");
+        QVERIFY2(agreed, agreed ? "" : agreed.error().str().c_str());
+        QVERIFY(std::abs(agreed->data.scaling.mean[0]) < 0.03F);
+        QVERIFY(std::abs(agreed->data.scaling.deviation[0] - 0.1F) < 0.03F);
+        const Result<RunManifest> refused = negotiate("kHz");
+        QVERIFY(!refused && refused.error().str().find("different units") != std::string::npos);
+    }
+
+    void flagsThatGiveTheClassAwayAreNotSuggested()
+    {
+        const QTemporaryDir folder;
+        std::string csv = "x,wear,heat,result\n";
+        for (int i = 0; i < 400; ++i) {
+            csv += std::to_string(i * 37 % 101) + (i % 20 == 0 ? ",1,0,NG\n" : i % 20 == 1 ? ",0,1,NG\n" : ",0,0,OK\n");
+        }
+        Scenario scenario;
+        scenario.dataset.path = folder.filePath("a.csv").toStdString();
+        scenario.dataset.classes = {"OK", "NG"};
+        QVERIFY(platform::writeFileAtomically(scenario.dataset.path, csv));
+        const Result<Scenario> described = withColumnsOfLocalTable(scenario, **datasets::load(scenario.dataset, {}));
+        QCOMPARE(described->dataset.import.columns, std::vector<std::string>{"x"});
     }
 
     void noMessageHoldsACellOrAFileName()
@@ -146,7 +192,7 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         const std::string path = folder.filePath("canary.csv").toStdString();
         std::string csv = "constant,flag,ohm,rare,kind,canary header,result\n";
-        const std::vector<float> ohms = normalNumbers(1, 100, 50.0, 3.0);
+        const std::vector<double> ohms = normalNumbers(1, 100, 50.0, 3.0);
         for (std::size_t i = 0; i < ohms.size(); ++i) {
             csv += "731.4159,1," + std::to_string(ohms[i]) + (i % 20 == 0 ? ",27.1828" : ",") +
                    (i % 3 == 0 ? ",known" : ",canary") + ",canary," + (i % 2 == 0 ? "OK\n" : "NG\n");
