@@ -15,9 +15,9 @@ gossip_datasets_module(io
 gossip_datasets_module(builtin
     MODULES gossip_core gossip_spec gossip_data gossip_datasets_common gossip_datasets_io)
 gossip_datasets_module(tables
-    MODULES gossip_core gossip_spec gossip_data gossip_datasets_common gossip_datasets_io
+    MODULES gossip_core gossip_spec gossip_data gossip_scenario gossip_datasets_common gossip_datasets_io
     LIBRARIES nlohmann_json::nlohmann_json)
-gossip_datasets_module(images
+gossip_datasets_module(images images/lists
     MODULES gossip_core gossip_data gossip_metrics gossip_datasets_common gossip_datasets_io gossip_datasets_tables
     LIBRARIES ZLIB::ZLIB nlohmann_json::nlohmann_json)
 gossip_datasets_module(import

@@ -14,7 +14,7 @@ function(gossip_engine_module name)
 endfunction()
 
 gossip_engine_module(core
-    LIBRARIES fmt::fmt ZLIB::ZLIB gossip::zip Threads::Threads)
+    LIBRARIES fmt::fmt ZLIB::ZLIB gossip::zip gossip::utf8proc Threads::Threads)
 gossip_engine_module(spec
     MODULES gossip_core)
 gossip_engine_module(topology

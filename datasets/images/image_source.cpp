@@ -71,6 +71,7 @@ Result<ImageSource> openImageSource(const DatasetSpec& spec, const LoadProgress&
 {
     const Result<SourceTree> source = openSourceTree(spec.path, progress);
     GOSSIP_TRY(source);
+    std::vector<DataWarning> passedOver;  // Why an earlier layout was not used.
     for (const SourceLayout* layout : kSourceLayouts) {
         if (spec.import.kind != ImportKind::automatic && spec.import.kind != layout->kind) {
             continue;
@@ -83,8 +84,15 @@ Result<ImageSource> openImageSource(const DatasetSpec& spec, const LoadProgress&
             for (const LocalizedText& closed : listing.folderErrors) {
                 (*found)->warnings.push_back({DataWarning::Kind::unreadable, true, closed});
             }
+            (*found)->warnings.insert((*found)->warnings.end(), passedOver.begin(), passedOver.end());
             return std::move(**found);
         }
+        if (*found) {
+            passedOver = std::move((*found)->warnings);
+        }
+    }
+    if (!passedOver.empty()) {
+        return Error{passedOver.front().text};
     }
     return error(
         GOSSIP_TEXT("dataset.path: %1 holds no data set that is known. Put the pictures of each class into a folder "

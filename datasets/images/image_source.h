@@ -45,7 +45,7 @@ struct SourceTree {
 /// A convention for assigning classes to images: class folders or a list.
 struct SourceLayout {
     ImportKind kind;
-    /// Returns nullopt if the source does not follow this layout.
+    /// Returns nullopt if the source does not follow this layout, or no files and warnings that say why it does not.
     Result<std::optional<ImageSource>> (*open)(const SourceTree& source, const DatasetSpec& spec);
 };
 extern const SourceLayout kImageListLayout;

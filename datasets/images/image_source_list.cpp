@@ -1,297 +1,192 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
 
+#include "datasets/images/lists/list_search.h"
 #include "datasets/io/file_names.h"
-#include "datasets/io/unicode_normalization.h"
-#include "datasets/tables/csv_table.h"
-#include "datasets/tables/table_columns.h"
 #include "datasets/tables/table_reader.h"
 
+#include <gossip/core/class_names.h>
 #include <gossip/core/string_utils.h>
 
 #include <algorithm>
-#include <limits>
-#include <unordered_map>
+#include <array>
+#include <map>
+#include <set>
+#include <string_view>
 #include <unordered_set>
 
 namespace gossip::datasets {
 namespace {
 
-using OptionalColumn = std::optional<std::size_t>;
+/// What the lists say about one file.
+struct ListedFile {
+    const ListRow* row = nullptr;  ///< Null if no list names the file.
+    std::optional<Split> split;
+    bool hasTwoLabels = false;
+    bool hasTwoSplits = false;
+};
 
-constexpr std::size_t kFileColumnProbeRows = 200;  ///< Rows inspected to find the column of file names.
-constexpr std::size_t kMaxListsTried = 20;
-constexpr std::size_t kListExampleCount = 3;  ///< Example values reported per column.
-constexpr std::size_t kNoIndex = std::numeric_limits<std::size_t>::max();
+/// Counts the cases of one problem and remembers the first.
+struct ListFindings {
+    std::size_t count = 0;
+    std::string example;
 
-/// Resolves the file references found in lists: a path relative to the list or the source, with / or \, in any letter
-/// case, a bare name with or without extension, or a path from another computer.
-class FileFinder {
-public:
-    explicit FileFinder(const std::vector<TreeFile>& files)
+    void add(const std::string& name) { example = count++ == 0 ? name : example; }
+    void report(DataWarning::Kind kind, bool serious, const char* text, std::vector<DataWarning>& warnings) const
     {
-        for (std::size_t i = 0; i < files.size(); ++i) {
-            if (looksLikeTable(files[i].name)) {
+        if (count > 0) {
+            warnings.push_back({kind, serious, {text, {std::to_string(count), example}}});
+        }
+    }
+};
+
+std::vector<std::string_view> foldersOfListedFile(std::string_view name)
+{
+    return pathComponents(name.substr(0, name.rfind('/') + 1));
+}
+
+/// Returns the split of a row without a split cell: that of its list, or else that of its file's folder.
+std::optional<Split> impliedSplit(const LabelList& list, const ListRow& row, const std::string& file, bool isOnlyList)
+{
+    std::optional<Split> split = isOnlyList ? std::nullopt : list.split;
+    const std::vector<std::string_view> folders = foldersOfListedFile(file);
+    for (auto folder = folders.rbegin(); folder != folders.rend() && !split; ++folder) {
+        split = classKey(*folder) == classKey(row.label.name) ? std::nullopt : splitFromName(*folder);
+    }
+    return split;
+}
+
+/// Returns one entry per file of the listing.
+std::vector<ListedFile> matchRowsToFiles(const std::vector<LabelList>& lists, const std::vector<TreeFile>& files,
+                                         std::vector<DataWarning>& warnings)
+{
+    // A row whose own file is missing must not claim a file of the same name that another row names more fully.
+    std::vector<std::size_t> closest(files.size(), 0);
+    for (const LabelList& list : lists) {
+        for (const ListRow& row : list.rows) {
+            if (row.match.file) {
+                closest[*row.match.file] = std::max(closest[*row.match.file], row.match.closeness);
+            }
+        }
+    }
+    std::vector<ListedFile> listed(files.size());
+    ListFindings missing;
+    ListFindings ambiguous;
+    std::set<std::optional<Split>> splits;
+    for (const LabelList& list : lists) {
+        for (const ListRow& row : list.rows) {
+            if (!row.match.file || row.match.closeness < closest[*row.match.file]) {
+                (!row.match.file && row.match.closeness > 0 ? ambiguous : missing).add(row.reference);
                 continue;
             }
-            const std::string path = toLowerAscii(files[i].name);
-            const std::string name = path.substr(path.rfind('/') + 1);
-            m_paths.emplace(files[i].name, i);
-            for (const std::string& key : {path, name, name.substr(0, name.rfind('.'))}) {
-                const auto [place, isNew] = m_looseKeys.emplace(key, i);
-                if (!isNew && place->second != i) {
-                    place->second = kNoIndex;  // The key is ambiguous.
-                }
+            ListedFile& file = listed[*row.match.file];
+            const std::optional<Split> split =
+                row.split ? row.split : impliedSplit(list, row, files[*row.match.file].name, lists.size() == 1);
+            splits.insert(split);
+            if (file.row != nullptr) {
+                file.hasTwoLabels = file.hasTwoLabels || classKey(file.row->label.name) != classKey(row.label.name);
+                file.hasTwoSplits = file.hasTwoSplits || (file.split && split && file.split != split);
             }
+            file.row = file.row != nullptr ? file.row : &row;
+            file.split = std::max(file.split, split);  // The held-out splits come later in the enumeration.
         }
     }
-
-    /// Returns the file's index, or kNoIndex if no file or several files match.
-    [[nodiscard]] std::size_t find(std::string_view cell, const std::string& folder) const
-    {
-        std::string path = normalizeNfc(cell);
-        std::replace(path.begin(), path.end(), '\\', '/');
-        path.erase(0, path.starts_with("./") ? 2 : 0);
-        for (const std::string& exact : {folder + path, path}) {
-            if (const auto found = m_paths.find(exact); found != m_paths.end()) {
-                return found->second;
-            }
+    for (ListedFile& file : listed) {
+        if (splits.size() == 1 && file.row != nullptr) {
+            file.split = file.row->split;  // A folder that holds everything is no split.
         }
-        const std::string small = toLowerAscii(path);
-        for (const std::string& key : {toLowerAscii(folder) + small, small, small.substr(small.rfind('/') + 1)}) {
-            if (const auto found = m_looseKeys.find(key); found != m_looseKeys.end()) {
-                return found->second;
-            }
-        }
-        return kNoIndex;
     }
-
-private:
-    std::unordered_map<std::string, std::size_t> m_paths;
-    std::unordered_map<std::string, std::size_t> m_looseKeys;  ///< Lower-case paths, names and stems.
-};
-
-/// The columns of an image list by role.
-struct ListColumns {
-    OptionalColumn file;
-    OptionalColumn label;
-    OptionalColumn group;
-    OptionalColumn split;
-    OptionalColumn lot;  ///< The grouping column that SplitSpec requests.
-};
-
-std::string joinColumnNames(const CsvTable& table)
-{
-    std::string names;
-    for (const std::string& name : table.columns) {
-        names += (names.empty() ? "" : ", ") + name;
-    }
-    return names;
+    missing.report(DataWarning::Kind::unreadable, true,
+                   GOSSIP_TEXT("Files that the list names and that are not there: %1, such as %2"), warnings);
+    ambiguous.report(DataWarning::Kind::ambiguous, true,
+                     GOSSIP_TEXT("Rows of the list that fit several files and are left out: %1, such as %2. Give the "
+                                 "folder and the extension in the list"),
+                     warnings);
+    return listed;
 }
 
-/// Looks up a column that the scenario names. Returns nullopt for an empty name and fails for an unknown one.
-Result<OptionalColumn> findConfiguredColumn(const CsvTable& table, const std::string& name, const char* key)
+/// Warns about files that are listed twice, and about images that no list names.
+void warnAboutCoverage(const std::vector<ListedFile>& listed, const std::vector<TreeFile>& files,
+                       const ImportSpec& options, std::vector<DataWarning>& warnings)
 {
-    if (name.empty()) {
-        return OptionalColumn();
-    }
-    if (const OptionalColumn column = table.columnNamed(name)) {
-        return column;
-    }
-    return error(GOSSIP_TEXT("%1: there is no column \"%2\"; there are: %3"), {key, name, joinColumnNames(table)});
-}
-
-/// Returns the column whose name best matches the keyword, or nullopt if none matches.
-OptionalColumn findColumnByKeyword(const CsvTable& table, ColumnKeyword word)
-{
-    OptionalColumn best;
-    int most = 0;
-    for (std::size_t column = 0; column < table.columns.size(); ++column) {
-        if (const int fits = keywordScore(table.columns[column], word); fits > most) {
-            most = fits;
-            best = column;
+    const std::unordered_set<std::string> excluded = excludedNames(options);
+    const auto folderOf = [&files](std::size_t i) { return files[i].name.substr(0, files[i].name.rfind('/') + 1); };
+    ListFindings twoLabels;
+    ListFindings twoSplits;
+    std::set<std::string> folders;
+    std::size_t used = 0;
+    for (std::size_t i = 0; i < files.size(); ++i) {
+        if (listed[i].row == nullptr || excluded.contains(files[i].name)) {
+            continue;
+        }
+        ++used;
+        folders.insert(folderOf(i));
+        if (listed[i].hasTwoLabels || listed[i].hasTwoSplits) {
+            (listed[i].hasTwoLabels ? twoLabels : twoSplits).add(files[i].name);
         }
     }
-    return best;
-}
-
-/// Returns the column whose first rows name the most files.
-template <class IsFile>
-OptionalColumn detectFileColumn(const CsvTable& table, const IsFile& isFile)
-{
-    const std::size_t rows = std::min(kFileColumnProbeRows, table.rowCount());
-    std::size_t most = rows / 2;  // More than half of the rows must match.
-    OptionalColumn best;
-    for (std::size_t column = 0; column < table.columns.size(); ++column) {
-        std::size_t hits = 0;
-        for (std::size_t row = 0; row < rows; ++row) {
-            hits += isFile(table.cell(row, column)) ? 1 : 0;
-        }
-        if (hits > most) {
-            most = hits;
-            best = column;
+    ListFindings unlisted;
+    std::size_t amongListed = 0;  // Other folders often hold masks or unlabeled test images.
+    for (std::size_t i = 0; i < files.size(); ++i) {
+        if (listed[i].row == nullptr && !looksLikeTable(files[i].name) && !excluded.contains(files[i].name)) {
+            unlisted.add(files[i].name);
+            amongListed += folders.contains(folderOf(i)) ? 1 : 0;
         }
     }
-    return best;
+    twoLabels.report(DataWarning::Kind::conflict, true,
+                     GOSSIP_TEXT("Images that are listed twice with different classes are left out: %1, such as %2"),
+                     warnings);
+    twoSplits.report(DataWarning::Kind::leak, true,
+                     GOSSIP_TEXT("Images that are listed for two splits are kept out of training: %1, such as %2"),
+                     warnings);
+    unlisted.report(DataWarning::Kind::ignoredData, amongListed * 10 > used || unlisted.count > used,
+                    GOSSIP_TEXT("Images that are not in the list are left out: %1, such as %2. If they are the good "
+                                "ones, add them to the list"),
+                    warnings);
 }
 
-std::size_t countDistinctValues(const CsvTable& table, std::size_t column)
+/// Warns about images that lie in the folder of another class. Where folders and labels use different words, such as
+/// OK and 0, the images of one label must at least agree in whether their folder is that of the good class.
+void warnAboutContradictedFolders(const std::vector<ImageFile>& files, std::vector<DataWarning>& warnings)
 {
-    std::unordered_set<std::string_view> values;
-    for (std::size_t row = 0; row < table.rowCount(); ++row) {
-        values.insert(table.cell(row, column));
-    }
-    values.erase(std::string_view());
-    return values.size();
-}
-
-/// Finds the class column by name. Otherwise, if the table is known to be a list or has two columns, picks the column
-/// with the fewest distinct values.
-OptionalColumn detectLabelColumn(const CsvTable& table, const ListColumns& others, bool surelyList)
-{
-    if (const OptionalColumn named = findColumnByKeyword(table, ColumnKeyword::label); named && named != others.file) {
-        return named;
-    }
-    OptionalColumn best;
-    std::size_t fewest = table.rowCount() / 2 + 1;
-    for (std::size_t column = 0; column < table.columns.size(); ++column) {
-        const bool taken = column == others.file || column == others.group || column == others.split;
-        const std::size_t values = taken ? 0 : countDistinctValues(table, column);
-        if (values > 1 && values < fewest) {
-            fewest = values;
-            best = column;
-        }
-    }
-    return surelyList || table.columns.size() == 2 ? best : std::nullopt;
-}
-
-/// Assigns roles to the columns. Returns nullopt if the table is not an image list.
-Result<std::optional<ListColumns>> detectListColumns(const CsvTable& table, const FileFinder& finder,
-                                                     const std::string& folder, const DatasetSpec& spec,
-                                                     bool surelyList)
-{
-    const ImportSpec& options = spec.import;
-    const bool byGroups = spec.split.kind == SplitKind::group;
-    const bool byColumn = spec.split.groupFrom == GroupSource::column;
-    const std::string& named = spec.split.pattern;
-    const std::string together = byColumn && (byGroups || table.columnNamed(named)) ? named : "";
-    ListColumns columns;
-    struct Wanted {
-        OptionalColumn& column;
-        const std::string& name;
-        const char* key;
+    std::map<std::string_view, bool> isGoodFolder;
+    const auto liesInGoodFolder = [&isGoodFolder](const ImageFile& file) {
+        return std::ranges::any_of(foldersOfListedFile(file.name), [&isGoodFolder](std::string_view folder) {
+            const auto [place, isNew] = isGoodFolder.try_emplace(folder);
+            place->second = isNew ? meaningOfClassName(folder) == ClassMeaning::good : place->second;
+            return place->second;
+        });
     };
-    for (const Wanted& wanted : {Wanted{columns.file, options.fileColumn, "dataset.import.file_column"},
-                                 Wanted{columns.label, options.labelColumn, "dataset.import.label_column"},
-                                 Wanted{columns.group, options.groupColumn, "dataset.import.group_column"},
-                                 Wanted{columns.split, options.splitColumn, "dataset.import.split_column"},
-                                 Wanted{columns.lot, together, "dataset.split.pattern"}}) {
-        const Result<OptionalColumn> column = findConfiguredColumn(table, wanted.name, wanted.key);
-        if (!column) {
-            return surelyList ? Result<std::optional<ListColumns>>(column.error()) : std::optional<ListColumns>();
-        }
-        wanted.column = *column;
+    std::map<std::string, std::array<std::size_t, 2>> counts;  // By class key: outside and inside good folders.
+    for (const ImageFile& file : files) {
+        ++counts[classKey(file.foundClass)][liesInGoodFolder(file) ? 1 : 0];
     }
-    if (!columns.file) {
-        columns.file =
-            detectFileColumn(table, [&](std::string_view cell) { return finder.find(cell, folder) != kNoIndex; });
-    }
-    if (!columns.group) {
-        columns.group = findColumnByKeyword(table, ColumnKeyword::group);
-    }
-    if (!columns.split) {
-        columns.split = findColumnByKeyword(table, ColumnKeyword::split);
-    }
-    if (columns.split && options.splitColumn.empty() &&
-        (table.rowCount() == 0 || !splitFromName(table.cell(0, *columns.split)))) {
-        columns.split.reset();  // The name matches, but the values are not split names.
-    }
-    if (!columns.label) {
-        columns.label = detectLabelColumn(table, columns, surelyList);
-    }
-    if (byGroups && byColumn && !columns.lot) {
-        columns.lot = columns.group;
-    }
-    return columns.file && columns.label ? std::optional(columns) : std::nullopt;
-}
-
-ColumnReport::Role listColumnRole(std::size_t column, const ListColumns& columns)
-{
-    using Role = ColumnReport::Role;
-    return column == columns.file                             ? Role::file
-           : column == columns.label                          ? Role::label
-           : column == columns.group || column == columns.lot ? Role::group
-           : column == columns.split                          ? Role::split
-                                                              : Role::excluded;
-}
-
-std::vector<ColumnReport> describeListColumns(const CsvTable& table, const ListColumns& columns)
-{
-    std::vector<ColumnReport> reports;
-    for (std::size_t column = 0; column < table.columns.size(); ++column) {
-        ColumnReport report;
-        report.name = table.columns[column];
-        report.role = listColumnRole(column, columns);
-        report.distinct = countDistinctValues(table, column);
-        for (std::size_t row = 0; row < table.rowCount(); ++row) {
-            const std::string_view cell = table.cell(row, column);
-            report.missing += cell.empty() ? 1 : 0;
-            if (row < kListExampleCount) {
-                report.examples.emplace_back(cell);
+    ListFindings contradicted;
+    std::size_t confirmed = 0;
+    std::size_t byNumber = 0;
+    for (const ImageFile& file : files) {
+        const std::string key = classKey(file.foundClass);
+        std::set<std::string> folderClasses;
+        for (const std::string_view folder : foldersOfListedFile(file.name)) {
+            if (counts.contains(classKey(folder)) && !splitFromName(folder)) {
+                folderClasses.insert(classKey(folder));
             }
         }
-        reports.push_back(std::move(report));
-    }
-    return reports;
-}
-
-/// The result of matching the rows of a list to files.
-struct RowMatches {
-    std::vector<std::size_t> rowOfFile;  ///< kNoIndex for a file that is not listed.
-    std::size_t withoutFile = 0;
-    std::string firstWithoutFile;
-    std::size_t contradictions = 0;  ///< Rows that list a file again with a different class.
-};
-
-RowMatches matchRowsToFiles(const CsvTable& table, const ListColumns& columns, const FileFinder& finder,
-                            const std::string& folder, std::size_t files)
-{
-    RowMatches rows;
-    rows.rowOfFile.assign(files, kNoIndex);
-    for (std::size_t row = 0; row < table.rowCount(); ++row) {
-        const std::string_view cell = table.cell(row, *columns.file);
-        const std::size_t file = finder.find(cell, folder);
-        if (file == kNoIndex) {
-            rows.firstWithoutFile = rows.withoutFile++ == 0 ? std::string(cell) : rows.firstWithoutFile;
-        } else if (rows.rowOfFile[file] == kNoIndex) {
-            rows.rowOfFile[file] = row;
-        } else if (table.cell(rows.rowOfFile[file], *columns.label) != table.cell(row, *columns.label)) {
-            ++rows.contradictions;
+        const auto [outside, inside] = counts.at(key);
+        const bool isOdd = liesInGoodFolder(file) ? inside <= outside : outside < inside;
+        if (folderClasses.contains(key)) {
+            ++confirmed;
+        } else if (!folderClasses.empty() || isOdd) {
+            contradicted.add(file.name);
+            byNumber += !isOdd && parseCsvNumber(*folderClasses.begin()) ? 1 : 0;
         }
     }
-    return rows;
-}
-
-void addListWarnings(const std::string& list, const CsvTable& table, const ListColumns& columns, const RowMatches& rows,
-                     std::vector<DataWarning>& warnings)
-{
-    warnings.push_back({DataWarning::Kind::assumed,
-                        false,
-                        {GOSSIP_TEXT("Classes are taken from the list %1, column \"%2\"; its text is read as %3"),
-                         {list, table.columns[*columns.label], table.encoding}}});
-    if (rows.withoutFile > 0) {
-        warnings.push_back(
-            {DataWarning::Kind::unreadable,
-             true,
-             {GOSSIP_TEXT("Files that the list names and that are not there, or several times: %1, such as %2"),
-              {std::to_string(rows.withoutFile), rows.firstWithoutFile}}});
-    }
-    if (rows.contradictions > 0) {
-        warnings.push_back(
-            {DataWarning::Kind::conflict,
-             true,
-             {GOSSIP_TEXT("Pictures that the list names twice with different classes: %1; the first one counts"),
-              {std::to_string(rows.contradictions)}}});
+    // Numbered folders that often differ from numbered classes are lots or cameras.
+    if (byNumber < contradicted.count || byNumber * 4 < confirmed) {
+        contradicted.report(DataWarning::Kind::conflict, true,
+                            GOSSIP_TEXT("Images whose folder contradicts the list: %1, such as %2. The list counts; to "
+                                        "take the classes from the folders, use --set dataset.import.kind=folders"),
+                            warnings);
     }
 }
 
@@ -299,86 +194,76 @@ void addListWarnings(const std::string& list, const CsvTable& table, const ListC
 /// classes.
 std::string lotFromPath(const std::string& name, const std::string& foundClass)
 {
-    std::vector<std::string_view> folders = pathComponents(name);
-    folders.pop_back();
+    std::vector<std::string_view> folders = foldersOfListedFile(name);
     std::erase_if(folders, [&foundClass](std::string_view folder) {
-        return splitFromName(folder) || toLowerAscii(folder) == toLowerAscii(foundClass);
+        return splitFromName(folder) || classKey(folder) == classKey(foundClass);
     });
     return joinPathComponents(folders);
 }
 
-ImageSource buildListSource(const SourceTree& named, const std::string& list, const CsvTable& table,
-                            const ListColumns& columns, const RowMatches& rows, const SplitSpec& split)
+void describeLists(const std::vector<LabelList>& lists, ImageSource& source)
 {
-    ImageSource source;
-    source.kind = SourceKind::list;
-    source.columns = describeListColumns(table, columns);
-    source.text = formatOf(table);
-    ImageFilesBuilder builder;
-    const std::vector<TreeFile>& files = named.tree->listing().files;
-    for (std::size_t i = 0; i < files.size(); ++i) {
-        const TreeFile& file = files[i];
-        if (looksLikeTable(file.name)) {
-            source.skippedCount += file.name == list ? 0 : 1;
-            continue;
-        }
-        const std::size_t row = rows.rowOfFile[i];
-        const auto cell = [&](const OptionalColumn& column) {
-            return column && row != kNoIndex ? normalizeNfc(table.cell(row, *column)) : std::string();
-        };
-        const std::string foundClass = cell(columns.label);
-        if (foundClass.empty()) {
-            source.unlabeled.emplace_back(file.name,
-                                          LocalizedText{row == kNoIndex ? GOSSIP_TEXT("it is not in the list")
-                                                                        : GOSSIP_TEXT("the list gives it no class"),
-                                                        {}});
-            continue;
-        }
-        const bool byFolder = split.kind == SplitKind::group && split.groupFrom == GroupSource::folder;
-        source.lots.push_back(byFolder ? lotFromPath(file.name, foundClass) : cell(columns.lot));
-        builder.add(i, {file.name, foundClass, cell(columns.group), splitFromName(cell(columns.split)), file.bytes,
-                        file.modifiedNs});
+    constexpr std::size_t kShown = 5;
+    const LabelList& first = lists.front();
+    source.columns = first.columns;
+    source.text = first.text;
+    std::string names = first.name;
+    for (std::size_t i = 1; i < std::min(lists.size(), kShown + 1); ++i) {
+        names += ", " + (i < kShown ? lists[i].name : "…");
     }
-    source.files = builder.finish(named.tree);
-    addListWarnings(list, table, columns, rows, source.warnings);
-    return source;
+    source.warnings.push_back(
+        {DataWarning::Kind::assumed,
+         false,
+         {GOSSIP_TEXT("Classes are taken from the list %1, column \"%2\"; its text is read as %3"),
+          {names, labelColumnsName(first.columns), first.text.encoding}}});
+    std::set<std::string> told;  // Lists of the same form raise the same warnings.
+    for (const LabelList& list : lists) {
+        for (const DataWarning& warning : list.warnings) {
+            if (told.insert(warning.text.text).second) {
+                source.warnings.push_back(warning);
+            }
+        }
+    }
 }
 
 Result<std::optional<ImageSource>> openImageList(const SourceTree& named, const DatasetSpec& spec)
 {
+    const Result<ChosenLists> chosen = findLabelLists(named, spec);
+    GOSSIP_TRY(chosen);
+    ImageSource source;
+    source.kind = SourceKind::list;
+    source.warnings = chosen->warnings;
+    ImageFilesBuilder builder;
+    if (chosen->lists.empty()) {
+        source.files = builder.finish(named.tree);
+        return std::optional(std::move(source));
+    }
+    describeLists(chosen->lists, source);
     const std::vector<TreeFile>& files = named.tree->listing().files;
-    const bool surelyList = !named.list.empty() || spec.import.kind == ImportKind::list;
-    std::optional<FileFinder> finder;
-    std::size_t tried = 0;
-    for (std::size_t i = 0; i < files.size() && tried < kMaxListsTried; ++i) {
-        const std::string& name = files[i].name;
-        if (!looksLikeTable(name) || (!named.list.empty() && name != named.list)) {
-            continue;
-        }
-        ++tried;
-        const Result<std::vector<std::uint8_t>> bytes = readTreeFile(*named.tree, i);
-        if (!bytes) {
-            return error(GOSSIP_TEXT("%1: %2"), {name, translatable(bytes.error().str())});
-        }
-        const Result<CsvTable> table = readCsv(*bytes, name, spec.import.text);
-        if (!table) {
-            if (surelyList) {
-                return table.error();
-            }
-            continue;
-        }
-        if (!finder) {
-            finder.emplace(files);
-        }
-        const std::string folder = name.substr(0, name.rfind('/') + 1);
-        const auto columns = detectListColumns(*table, *finder, folder, spec, surelyList);
-        GOSSIP_TRY(columns);
-        if (*columns) {
-            const RowMatches rows = matchRowsToFiles(*table, **columns, *finder, folder, files.size());
-            return std::optional(buildListSource(named, name, *table, **columns, rows, spec.split));
+    const std::vector<ListedFile> listed = matchRowsToFiles(chosen->lists, files, source.warnings);
+    const bool byFolder = spec.split.kind == SplitKind::group && spec.split.groupFrom == GroupSource::folder;
+    for (std::size_t i = 0; i < files.size(); ++i) {
+        const TreeFile& file = files[i];
+        const ListRow* row = listed[i].row;
+        if (looksLikeTable(file.name)) {
+            source.skippedCount += std::ranges::count(chosen->lists, file.name, &LabelList::name) > 0 ? 0 : 1;
+        } else if (const char* problem = row == nullptr           ? GOSSIP_TEXT("it is not in the list")
+                                         : listed[i].hasTwoLabels ? GOSSIP_TEXT("it is listed with different classes")
+                                                                  : row->label.problem) {
+            source.unlabeled.emplace_back(file.name, LocalizedText{problem, {}});
+        } else {
+            source.lots.push_back(byFolder ? lotFromPath(file.name, row->label.name) : row->lot);
+            builder.add(i, {file.name, row->label.name, row->group, listed[i].split, file.bytes, file.modifiedNs});
         }
     }
-    return std::optional<ImageSource>();
+    source.files = builder.finish(named.tree);
+    warnAboutCoverage(listed, files, spec.import, source.warnings);
+    warnAboutContradictedFolders(source.files->files(), source.warnings);
+    if (source.files->files().empty()) {
+        return error(GOSSIP_TEXT("The list %1 gives no image a class; the first image: %2"),
+                     {chosen->lists.front().name, translatable(source.unlabeled.front().second.text)});
+    }
+    return std::optional(std::move(source));
 }
 
 }  // namespace
@@ -395,10 +280,7 @@ Result<bool> isImageList(const std::string& path, const ImportSpec& options)
     }
     const Result<CsvTable> table = readTable(path, options.text, {});
     GOSSIP_TRY(table);
-    return detectFileColumn(
-               *table,
-               [](std::string_view cell) { return cell.find('.') != std::string_view::npos && looksLikeImage(cell); })
-        .has_value();
+    return looksLikeImageList(*table);
 }
 
 }  // namespace gossip::datasets

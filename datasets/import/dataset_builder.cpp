@@ -5,9 +5,10 @@
 #include "datasets/import/lots.h"
 #include "datasets/import/split.h"
 #include "datasets/io/file_names.h"
-#include "datasets/io/unicode_normalization.h"
 #include "datasets/tables/csv_table.h"
+#include "datasets/tables/labels.h"
 
+#include <gossip/core/class_names.h>
 #include <gossip/core/string_utils.h>
 #include <gossip/metrics/inspection.h>
 
@@ -201,7 +202,6 @@ Result<void> DatasetBuilder::assignSplits()
 Result<void> DatasetBuilder::assignLabels()
 {
     m_report.foundClasses = m_input.foundClasses;
-    const std::set<std::string> found(m_input.foundClasses.begin(), m_input.foundClasses.end());
     std::set<std::string> filled;
     for (const SampleReport& sample : samples()) {
         filled.insert(sample.foundClass);
@@ -209,12 +209,16 @@ Result<void> DatasetBuilder::assignLabels()
     std::map<std::string, int> labels;
     for (const auto& [name, members] : m_spec.import.classes) {
         for (const std::string& member : members) {
-            if (!found.contains(normalizeNfc(member)) && m_spec.classes.empty()) {
+            const std::optional<std::size_t> found = findClassName(m_input.foundClasses, member);
+            if (!found && m_spec.classes.empty()) {
                 return error(
                     GOSSIP_TEXT("dataset.import.classes: there is no class \"%1\" in these data; there are: %2"),
                     {member, formatNameList(m_input.foundClasses)});
             }
-            labels[normalizeNfc(member)] = int(m_report.classNames.size());
+            // A member that is spelled exactly like the class takes precedence over one that only resembles it.
+            if (found && (m_input.foundClasses[*found] == member || !labels.contains(m_input.foundClasses[*found]))) {
+                labels[m_input.foundClasses[*found]] = int(m_report.classNames.size());
+            }
         }
         m_report.classNames.push_back(name);
     }
@@ -292,13 +296,12 @@ Result<void> DatasetBuilder::renumberToScenarioClasses()
     const std::vector<std::string>& listed = m_spec.classes;
     std::vector<int> numbers;
     for (const std::string& name : m_report.classNames) {
-        const auto found =
-            std::ranges::find(listed, normalizeNfc(name), [](const std::string& each) { return normalizeNfc(each); });
-        if (found == listed.end()) {
+        const std::optional<std::size_t> found = findClassName(listed, name);
+        if (!found) {
             return error(GOSSIP_TEXT("dataset.classes: these data also have the class \"%1\"; listed are: %2"),
                          {name, formatNameList(listed)});
         }
-        numbers.push_back(int(found - listed.begin()));
+        numbers.push_back(int(*found));
     }
     for (SampleReport& sample : samples()) {
         sample.label = sample.label < 0 ? -1 : numbers[std::size_t(sample.label)];
@@ -428,6 +431,9 @@ Result<BuiltDataset> DatasetBuilder::finish()
         return sum;
     };
     if (m_report.classNames.size() < 2) {
+        if (const std::optional<DataWarning> blank = findBlankLabels(m_report); blank && blank->serious) {
+            return Error{blank->text};
+        }
         return error(GOSSIP_TEXT("%1 has examples of one class only (%2). A network learns to tell classes apart: add "
                                  "some of another"),
                      {m_spec.path, m_report.classNames.empty() ? "–" : m_report.classNames.front()});
@@ -439,12 +445,15 @@ Result<BuiltDataset> DatasetBuilder::finish()
     }
     const std::vector<std::string>& names = m_report.classNames;
     const std::string& wanted = m_spec.import.goodClass;
-    if (!wanted.empty() && std::find(names.begin(), names.end(), wanted) == names.end()) {
+    const std::optional<int> good = findGoodClass(names, wanted);
+    if (!wanted.empty() && !good) {
         return error(GOSSIP_TEXT("dataset.import.good_class: there is no class \"%1\" in these data; there are: %2"),
                      {wanted, formatNameList(names)});
     }
-    const std::optional<int> good = findGoodClass(names, wanted);
     m_report.goodClass = good ? names[std::size_t(*good)] : "";
+    for (DataWarning& warning : findLabelProblems(m_report, m_spec.import)) {
+        m_report.concerns.push_back(std::move(warning));
+    }
     Dataset data;
     data.shape = m_input.shape;
     data.classNames = m_report.classNames;

@@ -2,6 +2,7 @@
 #include "datasets/import/source_outline.h"
 
 #include "datasets/images/image_store.h"
+#include "datasets/tables/label_columns.h"
 #include "datasets/tables/table_preprocessing.h"
 #include "datasets/tables/table_roles.h"
 
@@ -16,9 +17,7 @@ constexpr double kImportBytesPerSample = 1000.0;
 
 void addToOutline(DataOutline& outline, const std::string& column, ColumnReport::Role role)
 {
-    if (role == ColumnReport::Role::label) {
-        outline.labelColumn = column;
-    } else if (role == ColumnReport::Role::group || role == ColumnReport::Role::split) {
+    if (role == ColumnReport::Role::group || role == ColumnReport::Role::split) {
         outline.groupingColumns.push_back(column);
     } else if (role == ColumnReport::Role::number || role == ColumnReport::Role::category) {
         outline.inputColumns.push_back(column);
@@ -40,6 +39,7 @@ Result<DataOutline> outlineImages(const ImageSource& source, const DatasetSpec& 
     for (const ColumnReport& column : source.columns) {
         addToOutline(outline, column.name, column.role);
     }
+    outline.labelColumn = labelColumnsName(source.columns);
     // A column that was chosen for both the files and the classes is reported as that of the files.
     const auto file = std::ranges::find(source.columns, ColumnReport::Role::file, &ColumnReport::role);
     if (outline.labelColumn.empty() && file != source.columns.end()) {
@@ -53,7 +53,7 @@ Result<DataOutline> outlineTable(const CsvTable& table, const DatasetSpec& spec)
     constexpr double kCopiesOfText = 4.0;  // The file, its decoded text and the cells, in buffers that grow.
     const Result<ColumnRoles> chosen = chooseColumnRoles(table, spec.path, spec);
     GOSSIP_TRY(chosen);
-    DataOutline outline;
+    DataOutline outline{.labelColumn = labelColumnsName(table, chosen->label)};
     for (std::size_t column = 0; column < table.columns.size(); ++column) {
         addToOutline(outline, table.columns[column], chosen->roles[column]);
     }

@@ -7,6 +7,8 @@
 #include "datasets/import/source_outline.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/tar_reader.h"
+#include "datasets/tables/label_columns.h"
+#include "datasets/tables/labels.h"
 #include "datasets/tables/table_reader.h"
 #include "datasets/tables/table_values.h"
 
@@ -27,12 +29,9 @@ namespace {
 std::string labelColumnName(const std::vector<ColumnReport>& columns)
 {
     // A list's column that was chosen for both the files and the classes is reported as that of the files.
-    for (const ColumnReport::Role role : {ColumnReport::Role::label, ColumnReport::Role::file}) {
-        if (const auto found = std::ranges::find(columns, role, &ColumnReport::role); found != columns.end()) {
-            return found->name;
-        }
-    }
-    return {};
+    const std::string name = labelColumnsName(columns);
+    const auto file = std::ranges::find(columns, ColumnReport::Role::file, &ColumnReport::role);
+    return name.empty() && file != columns.end() ? file->name : name;
 }
 
 std::vector<SizeReport> countImageSizes(const std::vector<ImageMetadata>& metadata)
@@ -130,6 +129,7 @@ Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec,
     LoadedData loaded;
     std::vector<SizeReport> sizes = countImageSizes(decoded->metadata);
     SourceSamples input = collectImageSamples(source, *decoded, loaded.traits);
+    unifyClassSpellings(input.samples, input.foundClasses, spec, warnings);
     const bool has16BitImages = decoded->has16BitImages;
     *decoded = {};
     Result<BuiltDataset> built = buildDataset(std::move(input), spec);

@@ -101,6 +101,12 @@ bool looksLikeTable(std::string_view name)
     return isOneOf(ending == "gz" ? lowercaseExtension(name.substr(0, name.size() - 3)) : ending, kEndings);
 }
 
+bool looksLikeJson(std::string_view name)
+{
+    const std::string ending = lowercaseExtension(name);
+    return ending == "json" || ending == "jsonl";
+}
+
 std::optional<Split> splitFromName(std::string_view name)
 {
     static constexpr auto kTraining =

@@ -26,6 +26,9 @@ bool looksLikeImage(std::string_view name);
 /// Returns true if the name has a table extension (.csv, .tsv, .tab), optionally followed by .gz.
 bool looksLikeTable(std::string_view name);
 
+/// Returns true if the name ends in .json or .jsonl.
+bool looksLikeJson(std::string_view name);
+
 /// Returns the split that a folder name or cell denotes ("train", "Test", 学習, 検証, …), or nullopt if it denotes
 /// none.
 std::optional<Split> splitFromName(std::string_view name);

@@ -109,9 +109,10 @@ std::string normalizeColumnName(std::string_view name)
 std::span<const std::string_view> keywordsFor(ColumnKeyword word)
 {
     static constexpr auto kLabel = std::to_array<std::string_view>(
-        {"label", "class",   "target", "category", "result", "verdict", "judgement", "judgment", "outcome",
-         "y",     "failure", "defect", "fault",    "ok/ng",  "quality", "species",   "判定",     "良否",
-         "合否",  "結果",    "クラス", "ラベル",   "分類",   "不良",    "故障",      "異常",     "正解"});
+        {"label", "class",   "target",    "category", "result",    "verdict", "judgement", "judgment", "outcome",
+         "y",     "failure", "defect",    "fault",    "ok/ng",     "quality", "species",   "判定",     "良否",
+         "合否",  "結果",    "クラス",    "ラベル",   "分類",      "不良",    "故障",      "異常",     "正解",
+         "grade", "anomaly", "defective", "defects",  "diagnosis", "欠陥",    "等級"});
     static constexpr auto kGroup = std::to_array<std::string_view>({"plant", "site", "factory", "工場", "拠点"});
     static constexpr auto kSplit = std::to_array<std::string_view>({"split", "subset", "usage", "区分", "用途"});
     static constexpr auto kIdentifier =

@@ -4,6 +4,7 @@
 #include "datasets/io/byte_source.h"
 #include "datasets/io/fast_hash.h"
 #include "datasets/io/file_names.h"
+#include "datasets/tables/labels.h"
 #include "datasets/tables/table_columns.h"
 #include "datasets/tables/table_roles.h"
 #include "datasets/tables/target_leakage.h"
@@ -67,12 +68,13 @@ private:
 /// Implements analyzeTable() once the column roles are known.
 class TableSampleBuilder {
 public:
-    TableSampleBuilder(const CsvTable& table, const std::string& source, const ImportSpec& options, ColumnRoles roles);
+    TableSampleBuilder(const CsvTable& table, const std::string& source, const DatasetSpec& spec, ColumnRoles roles);
     Result<TableSamples> build();
 
 private:
-    Result<void> findClasses();
-    [[nodiscard]] LocalizedText rejectionOf(std::size_t row) const;
+    [[nodiscard]] Result<void> checkLabelsAreClasses() const;
+    void findClasses();
+    [[nodiscard]] LocalizedText rejectionOf(std::size_t row, const RowLabel& label) const;
     void validateRows();
     void describeRows();
     [[nodiscard]] bool canRepeatByChance() const;
@@ -92,6 +94,7 @@ private:
 
     const CsvTable& m_table;
     const std::string& m_source;
+    const DatasetSpec& m_spec;
     const ImportSpec& m_options;
     ColumnRoles m_roles;
     std::vector<FeatureColumn> m_columns;  ///< Fitted to all rows, which is sufficient for validation.
@@ -101,11 +104,12 @@ private:
     TableSamples m_result;
 };
 
-TableSampleBuilder::TableSampleBuilder(const CsvTable& table, const std::string& source, const ImportSpec& options,
+TableSampleBuilder::TableSampleBuilder(const CsvTable& table, const std::string& source, const DatasetSpec& spec,
                                        ColumnRoles roles)
     : m_table(table),
       m_source(source),
-      m_options(options),
+      m_spec(spec),
+      m_options(spec.import),
       m_roles(std::move(roles))
 {
     for (const std::size_t column : m_roles.featureColumns()) {
@@ -114,30 +118,43 @@ TableSampleBuilder::TableSampleBuilder(const CsvTable& table, const std::string&
     }
 }
 
-Result<void> TableSampleBuilder::findClasses()
+Result<void> TableSampleBuilder::checkLabelsAreClasses() const
 {
     constexpr std::size_t kMaxNumericClasses = 20;  // More distinct numbers suggest a continuous quantity.
-    const ColumnStats& facts = m_roles.stats[m_roles.label];
+    const ColumnStats& facts = m_roles.stats[m_roles.label.first];
     const bool isAmount = facts.isNumber && facts.distinct > kMaxNumericClasses && facts.distinct * 2 > facts.filled;
     if (facts.distinct > kMaxTableClasses || facts.isIdentifier() || isAmount) {
         return error(
             GOSSIP_TEXT("%1: the column \"%2\" has %3 different values in %4 rows. What is learnt are classes, no "
                         "amounts: add a column that says to which of a few classes a row belongs"),
-            {m_source, m_table.columns[m_roles.label], std::to_string(facts.distinct), std::to_string(facts.filled)});
+            {m_source, m_table.columns[m_roles.label.first], std::to_string(facts.distinct),
+             std::to_string(facts.filled)});
     }
-    m_classes = ValueIndex(sortedDistinctValues(m_table, m_roles.label));
     return {};
 }
 
+void TableSampleBuilder::findClasses()
+{
+    std::set<std::string> found;
+    for (const SampleReport& sample : m_result.samples) {
+        found.insert(sample.foundClass);
+    }
+    found.erase("");
+    std::vector<std::string> names(found.begin(), found.end());
+    sortClasses(names, m_table.decimal);
+    unifyClassSpellings(m_result.samples, names, m_spec, m_result.warnings);
+    m_classes = ValueIndex(std::move(names));
+}
+
 /// Returns the reason for excluding a row, or an empty text if the row is usable.
-LocalizedText TableSampleBuilder::rejectionOf(std::size_t row) const
+LocalizedText TableSampleBuilder::rejectionOf(std::size_t row, const RowLabel& label) const
 {
     if (m_table.cellsInFile(row) > m_table.columns.size()) {
         return {GOSSIP_TEXT("it has %1 cells, the table %2 columns"),
                 {std::to_string(m_table.cellsInFile(row)), std::to_string(m_table.columns.size())}};
     }
-    if (m_table.cell(row, m_roles.label).empty()) {
-        return {GOSSIP_TEXT("it has no class"), {}};
+    if (label.problem != nullptr) {
+        return {label.problem, {}};
     }
     if (m_roles.group && m_table.cell(row, *m_roles.group).empty()) {
         return {GOSSIP_TEXT("it has no plant"), {}};
@@ -154,11 +171,13 @@ LocalizedText TableSampleBuilder::rejectionOf(std::size_t row) const
 
 void TableSampleBuilder::validateRows()
 {
+    const std::string blankClass = blankClassName(m_spec);
     for (std::size_t row = 0; row < m_table.rowCount(); ++row) {
         SampleReport report;
         report.name = rowName(m_table, row);
-        report.foundClass = m_table.cell(row, m_roles.label);
-        report.reason = rejectionOf(row);
+        const RowLabel label = readRowLabel(m_table, row, m_roles.label, blankClass);
+        report.foundClass = label.name;
+        report.reason = rejectionOf(row, label);
         report.group = m_groups.indexOf(cell(row, m_roles.group));
         if (report.reason.text.empty()) {
             m_used.push_back(row);
@@ -268,7 +287,7 @@ void TableSampleBuilder::warnAboutTargetLeakage()
 {
     std::vector<std::uint16_t> labels;
     for (const std::size_t row : m_used) {
-        labels.push_back(std::uint16_t(m_classes.indexOf(m_table.cell(row, m_roles.label))));
+        labels.push_back(std::uint16_t(m_classes.indexOf(m_result.samples[row].foundClass)));
     }
     const LabeledRows samples{m_table, m_used, labels, m_classes.names, m_columns.size()};
     for (const FeatureColumn& column : m_columns) {
@@ -280,11 +299,12 @@ void TableSampleBuilder::warnAboutTargetLeakage()
 
 Result<TableSamples> TableSampleBuilder::build()
 {
-    GOSSIP_TRY(findClasses());
+    GOSSIP_TRY(checkLabelsAreClasses());
     if (m_roles.group) {
         m_groups = ValueIndex(sortedDistinctValues(m_table, *m_roles.group));
     }
     validateRows();
+    findClasses();
     if (m_used.empty()) {
         return error(
             GOSSIP_TEXT("%1: no row can be used. Each lacks its class, its plant or, as dataset.import.missing is "
@@ -332,7 +352,7 @@ Result<TableSamples> analyzeTable(const CsvTable& table, const std::string& sour
         return error(GOSSIP_TEXT("%1 has no rows below the names of its columns"), {source});
     }
     Result<ColumnRoles> roles = chooseColumnRoles(table, source, spec);
-    return roles ? TableSampleBuilder(table, source, spec.import, std::move(*roles)).build() : roles.error();
+    return roles ? TableSampleBuilder(table, source, spec, std::move(*roles)).build() : roles.error();
 }
 
 Result<CsvTable> readTable(const std::string& path, const TextFormat& options, const LoadProgress& progress)

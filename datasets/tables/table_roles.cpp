@@ -12,7 +12,7 @@ namespace {
 using Role = ColumnReport::Role;
 using OptionalColumnIndex = std::optional<std::size_t>;
 
-/// Limit on the distinct values of a class column that is numeric or not recognized by its name.
+/// A numeric column with no more distinct values than this is never taken for serial numbers.
 constexpr std::size_t kMaxGuessedClasses = 20;
 
 std::string quotedNameList(const std::vector<std::string>& names)
@@ -76,11 +76,13 @@ private:
         m_chosen.roles[column] = role;
         m_assigned[column] = true;
     }
-    void assignLabel(std::size_t column)
+    void assignLabel(LabelColumns columns)
     {
-        m_chosen.label = column;
+        m_chosen.label = columns;
         m_hasLabel = true;
-        assignRole(column, Role::label);
+        for (std::size_t column = columns.first; column <= columns.last; ++column) {
+            assignRole(column, Role::label);
+        }
     }
     void addWarning(DataWarning::Kind kind, LocalizedText text)
     {
@@ -124,10 +126,10 @@ Result<void> RoleChooser::applyConfiguredRoles()
             assignRole(**column, role);
         }
     }
-    const Result<OptionalColumnIndex> label = findConfiguredColumn(options.labelColumn, "dataset.import.label_column");
-    GOSSIP_TRY(label);
-    if (*label) {
-        assignLabel(**label);
+    if (const std::optional<LabelColumns> label = findLabelColumns(m_table, options.labelColumn)) {
+        assignLabel(*label);
+    } else {
+        GOSSIP_TRY(findConfiguredColumn(options.labelColumn, "dataset.import.label_column"));
     }
     return {};
 }
@@ -204,31 +206,20 @@ Result<void> RoleChooser::assignLotColumn()
     return {};
 }
 
-/// Picks the last column with a label-like name, or else the last column with few distinct values.
 Result<void> RoleChooser::detectLabelColumn()
 {
-    OptionalColumnIndex best;
-    int bestFit = -1;
-    for (std::size_t column = 0; column < m_assigned.size(); ++column) {
-        const ColumnStats& columnStats = m_chosen.stats[column];
-        const int fits = keywordScore(m_table.columns[column], ColumnKeyword::label);
-        const std::size_t most = fits > 0 && !columnStats.isNumber ? kMaxTableClasses : kMaxGuessedClasses;
-        const bool isPossible = !m_assigned[column] && columnStats.distinct >= 2 && columnStats.distinct <= most &&
-                                !columnStats.isIdentifier();
-        if (isPossible && fits >= bestFit) {
-            best = column;
-            bestFit = fits;
-        }
-    }
+    const std::optional<LabelChoice> best = detectLabelColumns(m_table, m_assigned, SourceKind::table);
     if (!best) {
         return error(
             GOSSIP_TEXT("%1: no column looks like a class. Name it in dataset.import.label_column; there are %2"),
             {m_source, quotedNameList(m_table.columns)});
     }
-    assignLabel(*best);
-    addWarning(DataWarning::Kind::assumed,
-               {GOSSIP_TEXT("The column \"%1\" is taken for the class; dataset.import.label_column can name another"),
-                {m_table.columns[*best]}});
+    assignLabel(best->columns);
+    m_chosen.warnings.push_back(best->ambiguity.value_or(DataWarning{
+        DataWarning::Kind::assumed,
+        false,
+        {GOSSIP_TEXT("The column \"%1\" is taken for the class; dataset.import.label_column can name another"),
+         {labelColumnsName(m_table, best->columns)}}}));
     return {};
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/tables/csv_table.h"
+#include "datasets/tables/label_columns.h"
 #include "datasets/tables/table_columns.h"
 
 #include <gossip/core/result.h>
@@ -13,13 +14,11 @@
 
 namespace gossip::datasets {
 
-inline constexpr std::size_t kMaxTableClasses = 1000;
-
 /// The role of each column of a table.
 struct ColumnRoles {
     std::vector<ColumnReport::Role> roles;  ///< One entry per column, like `stats`.
     std::vector<ColumnStats> stats;
-    std::size_t label = 0;
+    LabelColumns label;
     std::optional<std::size_t> group;
     std::optional<std::size_t> split;
     std::optional<std::size_t> lot;     ///< Rows with the same value in this column stay in the same split.

@@ -96,6 +96,7 @@ std::string supportReportText(const SupportReportContext& context)
         redactPath(text, redacted.dataset.path);
         redacted.dataset.path = std::filesystem::path(redacted.dataset.path).filename().string();
         redacted.dataset.import.exclude.clear();  // These are image file names.
+        redacted.dataset.import.list = std::filesystem::path(redacted.dataset.import.list).filename().string();
         redacted.description.clear();
         redacted.scenes.clear();
         addField("Scenario", nlohmann::ordered_json::parse(toJson(redacted)).dump());

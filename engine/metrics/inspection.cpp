@@ -3,8 +3,9 @@
 
 #include "metrics/defect_scores.h"
 
+#include <gossip/core/class_names.h>
+
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <string_view>
 #include <utility>
@@ -16,18 +17,6 @@ namespace {
 constexpr std::size_t kCurvePoints = 100;  // In addition to the points that are optimal for some prices.
 constexpr double kDefaultThreshold = 0.5;
 constexpr double kMonthsPerYear = 12.0;
-
-/// Converts \p name to lower case and removes spaces, underscores, hyphens and dots.
-std::string normalizeClassName(std::string_view name)
-{
-    std::string plain;
-    for (const char c : name) {
-        if (std::string_view(" _-.").find(c) == std::string_view::npos) {
-            plain += c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c;
-        }
-    }
-    return plain;
-}
 
 DefectScores defectScoresOf(const LabeledSamples& split, int goodClass, const Evaluation& evaluation)
 {
@@ -89,28 +78,23 @@ std::vector<ThresholdPoint> buildThresholdCurve(const DefectScores& selection, c
 
 bool isGoodClassName(std::string_view name)
 {
-    static constexpr auto kNames = std::to_array<std::string_view>(
-        {"good",    "ok",           "okay",       "normal",     "pass",     "passed",     "fine",
-         "perfect", "healthy",      "intact",     "acceptable", "conform",  "conforming", "undamaged",
-         "clean",   "nondefective", "defectfree", "良",         "良品",     "良好",       "正常",
-         "正常品",  "合格",         "合格品",     "問題なし",   "異常なし", "欠陥なし",   "ok品"});
-    static constexpr auto kBad = std::to_array<std::string_view>(
-        {"anomaly", "anomalies", "defect", "defects", "damage", "fault", "error", "failure"});
-    const std::string word = normalizeClassName(name);
-    const auto isOneOf = [](std::string_view text, const auto& words) {
-        return std::find(words.begin(), words.end(), text) != words.end();
-    };
-    return isOneOf(word, kNames) || (word.starts_with("no") && isOneOf(std::string_view(word).substr(2), kBad));
+    const ClassMeaning meaning = meaningOfClassName(name);
+    return meaning == ClassMeaning::good || meaning == ClassMeaning::likelyGood;
 }
 
 std::optional<int> findGoodClass(const std::vector<std::string>& classNames, const std::string& named)
 {
-    const auto fits = [&named](const std::string& name) {
-        return named.empty() ? isGoodClassName(name) : name == named;
-    };
-    const auto found = std::find_if(classNames.begin(), classNames.end(), fits);
-    const bool isOne = found != classNames.end() && std::none_of(found + 1, classNames.end(), fits);
-    return isOne ? std::optional(int(found - classNames.begin())) : std::nullopt;
+    if (!named.empty()) {
+        const std::optional<std::size_t> found = findClassName(classNames, named);
+        return found ? std::optional(int(*found)) : std::nullopt;
+    }
+    std::vector<ClassMeaning> meanings(classNames.size());
+    std::ranges::transform(classNames, meanings.begin(), meaningOfClassName);
+    // "OK" is the good class even beside "OK after rework".
+    const ClassMeaning wanted =
+        std::ranges::count(meanings, ClassMeaning::good) > 0 ? ClassMeaning::good : ClassMeaning::likelyGood;
+    const auto index = int(std::ranges::find(meanings, wanted) - meanings.begin());
+    return std::ranges::count(meanings, wanted) == 1 ? std::optional(index) : std::nullopt;
 }
 
 double defectScore(std::span<const float> probabilities, int goodClass)

@@ -234,8 +234,18 @@ Key columnKey(const std::string& path, std::string ImportSpec::*member, KeyTexts
         std::move(texts), [member](auto& s) -> auto& { return s.dataset.import.*member; });
 }
 
+Result<void> readListName(const Json& json, Scenario& s)
+{
+    const Result<std::string> name = readText(json, "dataset.import.list", 0, kMaxImportNameLength);
+    GOSSIP_TRY(name);
+    s.dataset.import.list = *name;
+    return {};
+}
+
 void addColumnKeys(Keys& keys)
 {
+    keys.push_back(compoundKey(
+        "dataset.import.list", [](const Scenario& s) { return omitIfEmpty(s.dataset.import.list); }, readListName));
     keys.push_back(columnKey("dataset.import.file_column", &ImportSpec::fileColumn,
                              {GOSSIP_TEXT("Column of files"),
                               GOSSIP_TEXT("Of a list: the column that names the pictures; empty: recognised.")}));

@@ -2619,24 +2619,124 @@
         <translation>%1：「%2」という列はありません。あるのは %3 です</translation>
     </message>
     <message>
+        <source>it is marked with several classes</source>
+        <translation>複数のクラスに印が付いています</translation>
+    </message>
+    <message>
+        <source>it is listed with different classes</source>
+        <translation>リストに異なるクラスで重複しています</translation>
+    </message>
+    <message>
+        <source>These labels name several classes at once: %1. A sample has one class, so each combination counts as a class of its own; dataset.import.classes can merge them</source>
+        <translation>複数のクラスを同時に表すラベルがあります：%1。1つのサンプルのクラスは1つなので、組み合わせごとに別のクラスとして扱います。dataset.import.classes でまとめられます</translation>
+    </message>
+    <message>
+        <source>No class is recognized as the good one, so misses and false alarms are not measured. If one class is free of defects, name it, for example with %1</source>
+        <translation>良品のクラスが分からないため、見逃しと過検出は測定されません。良品のクラスがある場合は、%1 のように指定してください</translation>
+    </message>
+    <message>
+        <source>Several classes look like the good one: %1. Only one can be, and the others count as defects. To merge them, use %2</source>
+        <translation>良品と思われるクラスが複数あります：%1。良品のクラスは1つだけで、ほかは不良品として扱われます。まとめるには %2 を指定してください</translation>
+    </message>
+    <message>
+        <source>Labels that differ only by case, width, spaces or number format are one class: %1. To keep them apart, list them in dataset.classes</source>
+        <translation>大文字と小文字、全角と半角、空白、数値の書式だけが異なるラベルを1つのクラスにしました：%1。区別するには、dataset.classes に両方を書いてください</translation>
+    </message>
+    <message>
+        <source>Samples that have no class are left out: %1 of %2. Their label is blank, or a marker such as NA or -. If that means no defect, use %3</source>
+        <translation>クラスのないサンプルを除外します：%2件中%1件。ラベルが空欄か、NA や - などの記号です。「不良なし」の意味であれば、%3 を指定してください</translation>
+    </message>
+    <message>
+        <source>Samples that are marked with several classes are left out: %1 of %2. A sample has one class; multi-label data cannot be learned</source>
+        <translation>複数のクラスに印が付いたサンプルを除外します：%2件中%1件。1つのサンプルのクラスは1つで、マルチラベルのデータは学習できません</translation>
+    </message>
+    <message>
+        <source>The classes are taken from the column &quot;%1&quot;, but they could also be in %2. Confirm the column with %3, or choose another, as with %4</source>
+        <translation>クラスは「%1」の列から取りますが、%2 の可能性もあります。この列でよければ %3 を、別の列にするには %4 のように指定してください</translation>
+    </message>
+    <message>
+        <source>%1 is too large for a list in JSON; export it as CSV</source>
+        <translation>%1 は JSON のリストとしては大きすぎます。CSV でエクスポートしてください</translation>
+    </message>
+    <message>
+        <source>%1 is not valid JSON in UTF-8; export it again</source>
+        <translation>%1 は UTF-8 の JSON として読めません。もう一度エクスポートしてください</translation>
+    </message>
+    <message>
+        <source>%1 marks boxes or regions in the images: it is data for object detection. Gossip Lab classifies whole images. Crop the regions into one folder per class, or list one class per image</source>
+        <translation>%1 は画像内の枠や領域を示す、物体検出用のデータです。Gossip Lab は画像全体を判定します。領域を切り出してクラスごとのフォルダーに入れるか、1枚に1つのクラスを書いたリストにしてください</translation>
+    </message>
+    <message>
+        <source>%1 has bounding boxes, as for object detection. They are not used: each whole image gets the class of its box</source>
+        <translation>%1 には物体検出用のバウンディングボックスがあります。位置は使わず、そのクラスを画像全体のクラスとします</translation>
+    </message>
+    <message>
+        <source>%1 names images, but none of its columns looks like a class: %2. If one is, name it in dataset.import.label_column</source>
+        <translation>%1 には画像の名前がありますが、クラスと思われる列がありません：%2。クラスの列がある場合は、dataset.import.label_column で指定してください</translation>
+    </message>
+    <message>
+        <source>%1 names images that are not there, or whose names occur in several folders, such as %2. Choose a folder that holds both the list and the images, and give their paths in the list</source>
+        <translation>%1 に書かれた画像が見つからないか、同じ名前が複数のフォルダーにあります（%2 など）。リストと画像の両方を含むフォルダーを選び、リストには画像のパスを書いてください</translation>
+    </message>
+    <message>
+        <source>dataset.import.list: there is no list &quot;%1&quot; in these data; there are: %2</source>
+        <translation>dataset.import.list：このデータに「%1」というリストはありません。あるのは %2 です</translation>
+    </message>
+    <message>
+        <source>The list %1 is used, and not %2, which labels the images differently. Confirm this with %3, or choose the other with %4</source>
+        <translation>リスト %1 を使い、ラベルの異なる %2 は使いません。これでよければ %3 を、もう一方を使うには %4 を指定してください</translation>
+    </message>
+    <message>
+        <source>The list %1 is used, and not %2, which gives the same labels. Confirm this with %3, or choose the other with %4</source>
+        <translation>リスト %1 を使い、ラベルが同じ %2 は使いません。これでよければ %3 を、もう一方を使うには %4 を指定してください</translation>
+    </message>
+    <message>
+        <source>No column of %1 names images that are in its folder or below. If one does, name it in dataset.import.file_column</source>
+        <translation>%1 には、同じフォルダー以下の画像を指す列がありません。ある場合は、dataset.import.file_column で指定してください</translation>
+    </message>
+    <message>
+        <source>The list %1 is not used, because none of its columns is named like a label. To take the classes from it, use %2; to confirm the folders, use %3</source>
+        <translation>リスト %1 は、ラベルらしい名前の列がないため使いません。このリストからクラスを取るには %2 を、フォルダーのままでよければ %3 を指定してください</translation>
+    </message>
+    <message>
+        <source>Files that the list names and that are not there: %1, such as %2</source>
+        <translation>リストに名前があるのに見つからないファイル：%1個（%2 など）</translation>
+    </message>
+    <message>
+        <source>Rows of the list that fit several files and are left out: %1, such as %2. Give the folder and the extension in the list</source>
+        <translation>複数のファイルに当てはまるため除外するリストの行：%1行（%2 など）。リストにフォルダーと拡張子も書いてください</translation>
+    </message>
+    <message>
+        <source>Images that are listed twice with different classes are left out: %1, such as %2</source>
+        <translation>リストに異なるクラスで重複している画像を除外します：%1枚（%2 など）</translation>
+    </message>
+    <message>
+        <source>Images that are listed for two splits are kept out of training: %1, such as %2</source>
+        <translation>学習用、検証用、テスト用のうち複数に指定された画像は、学習に使いません：%1枚（%2 など）</translation>
+    </message>
+    <message>
+        <source>Images that are not in the list are left out: %1, such as %2. If they are the good ones, add them to the list</source>
+        <translation>リストにない画像を除外します：%1枚（%2 など）。これらが良品であれば、リストに追加してください</translation>
+    </message>
+    <message>
+        <source>Images whose folder contradicts the list: %1, such as %2. The list counts; to take the classes from the folders, use --set dataset.import.kind=folders</source>
+        <translation>フォルダーとリストでクラスが食い違う画像：%1枚（%2 など）。リストを優先します。フォルダーからクラスを取るには、--set dataset.import.kind=folders を指定してください</translation>
+    </message>
+    <message>
+        <source>The list %1 gives no image a class; the first image: %2</source>
+        <translation>リスト %1 では、どの画像にもクラスが付きません。最初の画像：%2</translation>
+    </message>
+    <message>
+        <source>dataset.import.list names a file, and file names are not sent to other PCs. Remove it, and give each node its list with --data.</source>
+        <translation>dataset.import.list はファイル名ですが、ファイル名はほかのPCに送りません。この設定を削除し、各ノードの --data でリストを指定してください。</translation>
+    </message>
+    <message>
         <source>Classes are taken from the list %1, column &quot;%2&quot;; its text is read as %3</source>
         <translation>種類はリスト %1 の「%2」の列から取ります（文字コード %3）</translation>
     </message>
     <message>
-        <source>Files that the list names and that are not there, or several times: %1, such as %2</source>
-        <translation>リストに名前があるのに見つからない、または何度も書かれているファイル：%1個（%2 など）</translation>
-    </message>
-    <message>
-        <source>Pictures that the list names twice with different classes: %1; the first one counts</source>
-        <translation>リストに別々の種類で2回書かれている画像：%1枚。最初の種類を使います</translation>
-    </message>
-    <message>
         <source>it is not in the list</source>
         <translation>リストにありません</translation>
-    </message>
-    <message>
-        <source>the list gives it no class</source>
-        <translation>リストに種類が書かれていません</translation>
     </message>
     <message>
         <source>dataset.split.pattern: &quot;%1&quot; has %2 groups in parentheses; needed is one, around what names the part or lot, such as ^([^_]+)_</source>

@@ -5,6 +5,7 @@
 #include "distributed/session/listed_values.h"
 #include "scenario/scenario_validation.h"
 
+#include <gossip/core/class_names.h>
 #include <gossip/core/string_utils.h>
 #include <gossip/distributed/run_start.h>
 #include <gossip/nn/table_data.h>
@@ -149,7 +150,7 @@ Result<void> checkCommonClasses(const Answers& answers)
     std::vector<std::string> all;
     for (const DatasetProfile& each : answers.profiles) {
         std::ranges::copy_if(each.classes, std::back_inserter(all), [&all](const std::string& name) {
-            return all.size() < kMaxNamedClasses && std::ranges::count(all, name) == 0;
+            return all.size() < kMaxNamedClasses && !findClassName(all, name);
         });
     }
     const std::string setting =
@@ -231,6 +232,11 @@ void agreeOnPreprocessing(ImportSpec& import, const std::vector<DatasetProfile>&
 Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<std::string>& pcs)
 {
     GOSSIP_TRY(checkProtocolIsDistributable(scenario.protocol));
+    if (!scenario.dataset.import.list.empty()) {
+        return error(
+            GOSSIP_TEXT("dataset.import.list names a file, and file names are not sent to other PCs. Remove it, "
+                        "and give each node its list with --data."));
+    }
     dropSimulatedSettings(scenario);
     // The scenario that an import proposes is named after the file or folder.
     if (const std::string file = std::filesystem::path(scenario.dataset.path).filename().string();

@@ -22,10 +22,11 @@ Result<std::shared_ptr<CommandLog>> CommandLog::create(std::uint64_t id, RunMani
 {
     Result<Scenario> scenario = parseScenario(runManifest.scenario);
     GOSSIP_TRY(scenario);
-    // A dataset path is refused: it would let another PC make this one read any folder. So are excluded files, with
-    // which it could probe for their names or single out samples.
+    // A dataset path is refused: it would let another PC make this one read any folder. So are excluded files and
+    // a list, with which it could probe for their names or single out samples.
     if (id == 0 || scenario->clock != Clock::distributed || scenario->nodes.hosts.empty() ||
-        !scenario->dataset.path.empty() || !scenario->dataset.import.exclude.empty()) {
+        !scenario->dataset.path.empty() || !scenario->dataset.import.exclude.empty() ||
+        !scenario->dataset.import.list.empty()) {
         return error(GOSSIP_TEXT("This is no run for several PCs."));
     }
     SharedRun run{id, std::move(*scenario), runManifest.usesUserDataset};

@@ -249,7 +249,7 @@ void TestImageSources::listsOfAnyKindNameTheirImages_data()
                       "3,img/部品3.png,10,A,good,val\n")
         << QStringLiteral("img/1.png: dent, B, training\nimg/2.png: good, A, test\nimg/部品3.png: good, A, validation");
     QTest::newRow("not all are in it") << QByteArray("file,label\nimg/1.png,dent\nimg/2.png,\n")
-                                       << QStringLiteral("img/1.png: dent\nimg/2.png: - the list gives it no class\n"
+                                       << QStringLiteral("img/1.png: dent\nimg/2.png: - it has no class\n"
                                                          "img/部品3.png: - it is not in the list");
 }
 
@@ -342,7 +342,10 @@ void TestImageSources::invalidSourcesGiveOneError_data()
     QTest::newRow("an empty zip") << user_files::zip({}) << none;
     QTest::newRow("pictures without folders") << user_files::zip(named({"1.png", "2.png"})) << none;
     QTest::newRow("a list without a class")
-        << user_files::zip(named({"1.png"}) + Files{File{"list.csv", "file,label\n1.png,\n"}}) << none;
+        << user_files::zip(named({"1.png"}) + Files{File{"list.csv", "file,label\n1.png,\n"}})
+        << "list.csv names images, but none of its columns looks like a class: \"file\", \"label\". If one is, name it "
+           "in "
+           "dataset.import.label_column";
     QTest::newRow("out of the archive") << user_files::zip(named({"../../a/1.png", "/../b/2.png"})) << none;
     QTest::newRow("links") << user_files::zip(named({"a/1.png", "b/1.png"}), {.attributes = 0xA1FF}) << none;
     QTest::newRow("cut off") << good.chopped(30) << damaged;
@@ -367,7 +370,7 @@ void TestImageSources::invalidSourcesGiveOneError()
     }
     const auto source = open(path);
     QVERIFY(!source);
-    QCOMPARE(QString::fromStdString(source.error().str()), sentence.arg(path));
+    QCOMPARE(QString::fromStdString(source.error().str()), sentence.replace(QStringLiteral("%1"), path));
 }
 
 void TestImageSources::damagedArchiveEntriesAreReportedIndividually_data()

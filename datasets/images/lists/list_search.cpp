@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/images/lists/list_search.h"
+
+#include "datasets/io/file_names.h"
+#include "datasets/io/unicode_normalization.h"
+#include "datasets/tables/labels.h"
+
+#include <gossip/core/class_names.h>
+#include <gossip/core/string_utils.h>
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <iterator>
+#include <map>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <tuple>
+#include <unordered_map>
+#include <unordered_set>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+std::string_view stemOfPath(std::string_view path)
+{
+    const std::string_view name = path.substr(path.rfind('/') + 1);
+    return name.substr(0, name.rfind('.'));
+}
+
+/// Returns the files that may be lists, as ascending indices for FileListing::at().
+std::vector<std::size_t> findListCandidates(const FileListing& listing)
+{
+    constexpr std::size_t kMaxPerFolder = 50;
+    constexpr std::size_t kMaxLists = 2000;
+    constexpr std::size_t kMinSidecars = 3;
+    std::unordered_set<std::string_view> imageStems;
+    std::map<std::string_view, std::vector<std::size_t>> folders;
+    for (std::size_t i = 0; i < listing.files.size() + listing.jsonFiles.size(); ++i) {
+        const std::string_view name = listing.at(i).name;
+        const std::string stem = toLowerAscii(stemOfPath(name));
+        if (!looksLikeTable(name) && !looksLikeJson(name)) {
+            imageStems.insert(stemOfPath(name));
+        } else if (!stem.starts_with("readme") && stem.find("submission") == std::string::npos) {
+            // The sample submission of a competition has the form of a list, with made-up labels.
+            folders[name.substr(0, name.rfind('/') + 1)].push_back(i);
+        }
+    }
+    std::vector<std::size_t> candidates;
+    for (auto& [folder, files] : folders) {
+        // Files that are named after an image, such as YOLO's labels, describe that image only.
+        const auto isSidecar = [&](std::size_t i) {
+            const std::string_view stem = stemOfPath(listing.at(i).name);
+            return imageStems.contains(stem) || imageStems.contains(stemOfPath(stem));
+        };
+        if (std::size_t(std::ranges::count_if(files, isSidecar)) >= kMinSidecars) {
+            std::erase_if(files, isSidecar);
+        }
+        // Among very many files, such as logs, a list is most likely one of the largest.
+        std::ranges::stable_sort(files, std::greater(), [&](std::size_t i) { return listing.at(i).bytes; });
+        files.resize(std::min({files.size(), kMaxPerFolder, kMaxLists - candidates.size()}));
+        candidates.insert(candidates.end(), files.begin(), files.end());
+    }
+    std::ranges::sort(candidates);
+    return candidates;
+}
+
+Result<std::vector<std::size_t>> findNamedList(const FileListing& listing, std::string wanted)
+{
+    std::ranges::replace(wanted, '\\', '/');
+    wanted = normalizeNfc(wanted.substr(wanted.starts_with("./") ? 2 : 0));
+    for (std::size_t i = 0; i < listing.files.size() + listing.jsonFiles.size(); ++i) {
+        if (listing.at(i).name == wanted) {
+            return std::vector{i};
+        }
+    }
+    std::vector<std::string> names;
+    std::ranges::transform(findListCandidates(listing), std::back_inserter(names),
+                           [&listing](std::size_t i) { return listing.at(i).name; });
+    return error(GOSSIP_TEXT("dataset.import.list: there is no list \"%1\" in these data; there are: %2"),
+                 {wanted, names.empty() ? "–" : formatNameList(names)});
+}
+
+/// Returns the folders that hold images, without the parts that name splits: train/images and test/images are one.
+std::set<std::string> findImageFolders(const FileListing& listing)
+{
+    std::set<std::string_view> paths;
+    for (const TreeFile& file : listing.files) {
+        if (!looksLikeTable(file.name)) {
+            paths.insert(std::string_view(file.name).substr(0, file.name.rfind('/') + 1));
+        }
+    }
+    std::set<std::string> folders;
+    for (const std::string_view path : paths) {
+        std::vector<std::string_view> parts = pathComponents(path);
+        std::erase_if(parts, [](std::string_view part) { return splitInWordsOf(part).has_value(); });
+        folders.insert(joinPathComponents(parts));
+    }
+    folders.erase("");
+    return folders;
+}
+
+bool mentionsImageFiles(const std::vector<std::uint8_t>& bytes)
+{
+    constexpr std::size_t kProbedBytes = 65536;
+    static constexpr auto kEndings = std::to_array({".png", ".jpg", ".jpeg", ".bmp", ".tif", ".pgm", ".webp"});
+    const std::string head =
+        toLowerAscii({reinterpret_cast<const char*>(bytes.data()), std::min(bytes.size(), kProbedBytes)});
+    return std::ranges::any_of(kEndings,
+                               [&head](const char* ending) { return head.find(ending) != std::string::npos; });
+}
+
+/// Reads the lists in one pass, which matters for archives. Likely lists that cannot be read go to \p failures.
+Result<std::vector<LabelList>> readLabelLists(const FileTree& tree, const std::vector<std::size_t>& candidates,
+                                              const DatasetSpec& spec, bool needsList,
+                                              std::vector<LocalizedText>& failures)
+{
+    const FileFinder finder(tree.listing().files);
+    std::vector<LabelList> lists;
+    const Result<void> visited =
+        tree.visit(candidates, [&](std::size_t number, Result<std::vector<std::uint8_t>> bytes) {
+            const std::string& name = tree.listing().at(number).name;
+            Result<std::optional<LabelList>> list =
+                bytes ? readLabelList(*bytes, name, finder, spec)
+                      : error(GOSSIP_TEXT("%1: %2"), {name, translatable(bytes.error().str())});
+            if (list && *list) {
+                lists.push_back(std::move(**list));
+            } else if (!list && (!bytes || (needsList && candidates.size() == 1) || mentionsImageFiles(*bytes))) {
+                failures.push_back(list.error().message);
+            }
+            return true;
+        });
+    GOSSIP_TRY(visited);
+    return lists;
+}
+
+/// Takes lists for as long as they mostly name images that the earlier ones do not, and reports the others.
+void chooseAmongLists(std::vector<LabelList> lists, ChosenLists& chosen)
+{
+    std::set<Split> splits;
+    for (const LabelList& list : lists) {
+        if (list.split) {
+            splits.insert(*list.split);
+        }
+    }
+    const auto isOfSplit = [&splits](const LabelList& list) { return list.split && splits.size() > 1; };
+    const auto rankOf = [&](const LabelList& list) {
+        return std::tuple(!list.isEvident, !isOfSplit(list), isOfSplit(list) ? *list.split : Split::training,
+                          -std::ssize(list.rows), std::string_view(list.name));
+    };
+    std::ranges::sort(lists, {}, rankOf);
+    std::unordered_map<std::size_t, std::string> labels;  // The class key of each file in the chosen lists.
+    for (LabelList& list : lists) {
+        std::size_t known = 0;
+        std::size_t added = 0;
+        bool differs = false;
+        for (const ListRow& row : list.rows) {
+            if (row.match.file) {
+                const auto label = labels.find(*row.match.file);
+                ++(label == labels.end() ? added : known);
+                differs = differs || label == labels.end() || label->second != classKey(row.label.name);
+            }
+        }
+        const LabelList* first = chosen.lists.empty() ? nullptr : &chosen.lists.front();
+        const bool isAlike = first != nullptr && list.isEvident == first->isEvident &&
+                             (isOfSplit(list) || labelColumnsName(list.columns) == labelColumnsName(first->columns) ||
+                              stemOfPath(list.name) == stemOfPath(first->name));
+        if (first == nullptr || (isAlike && added > known)) {
+            for (const ListRow& row : list.rows) {
+                if (row.match.file) {
+                    labels.emplace(*row.match.file, classKey(row.label.name));
+                }
+            }
+            chosen.lists.push_back(std::move(list));
+        } else {
+            chosen.warnings.push_back(
+                {DataWarning::Kind::ambiguous,
+                 differs && list.isEvident == first->isEvident,
+                 {differs ? GOSSIP_TEXT("The list %1 is used, and not %2, which labels the images differently. Confirm "
+                                        "this with %3, or choose the other with %4")
+                          : GOSSIP_TEXT("The list %1 is used, and not %2, which gives the same labels. Confirm this "
+                                        "with %3, or choose the other with %4"),
+                  {first->name, list.name, importSetOption("dataset.import.list", first->name),
+                   importSetOption("dataset.import.list", list.name)}}});
+        }
+    }
+}
+
+}  // namespace
+
+Result<ChosenLists> findLabelLists(const SourceTree& source, const DatasetSpec& spec)
+{
+    constexpr std::size_t kMaxWarnings = 5;
+    const FileListing& listing = source.tree->listing();
+    const std::string& named = source.list.empty() ? spec.import.list : source.list;
+    const Result<std::vector<std::size_t>> candidates =
+        named.empty() ? findListCandidates(listing) : findNamedList(listing, named);
+    GOSSIP_TRY(candidates);
+    ChosenLists chosen;
+    if (candidates->empty()) {
+        return chosen;
+    }
+    const std::set<std::string> folders = findImageFolders(listing);
+    const bool needsList = !named.empty() || spec.import.kind == ImportKind::list || !spec.import.labelColumn.empty() ||
+                           folders.size() < 2;
+    const bool hasGoodFolder = std::ranges::any_of(folders, [](const std::string& path) {
+        return meaningOfClassName(path.substr(path.rfind('/') + 1)) == ClassMeaning::good;
+    });
+    std::vector<LocalizedText> failures;
+    Result<std::vector<LabelList>> lists = readLabelLists(*source.tree, *candidates, spec, needsList, failures);
+    GOSSIP_TRY(lists);
+    if (!named.empty() && lists->empty()) {
+        return failures.empty() ? error(GOSSIP_TEXT("No column of %1 names images that are in its folder or below. If "
+                                                    "one does, name it in dataset.import.file_column"),
+                                        {named})
+                                : Error{failures.front()};
+    }
+    std::vector<LabelList> usable;
+    std::vector<DataWarning> unused;
+    for (LabelList& list : *lists) {
+        if (!list.problem.text.empty()) {
+            unused.push_back({DataWarning::Kind::ignoredData, list.isProblemSerious, std::move(list.problem)});
+        } else if (list.isEvident || needsList) {
+            usable.push_back(std::move(list));
+        } else {
+            unused.push_back(
+                {DataWarning::Kind::ambiguous,
+                 !hasGoodFolder,
+                 {GOSSIP_TEXT("The list %1 is not used, because none of its columns is named like a label. "
+                              "To take the classes from it, use %2; to confirm the folders, use %3"),
+                  {list.name, importSetOption("dataset.import.label_column", labelColumnsName(list.columns)),
+                   importSetOption("dataset.import.kind", "folders")}}});
+        }
+    }
+    if (usable.empty() && needsList && !unused.empty()) {
+        return Error{std::ranges::max(unused, {}, &DataWarning::serious).text};
+    }
+    for (LocalizedText& failure : failures) {
+        unused.push_back({DataWarning::Kind::unreadable, true, std::move(failure)});
+    }
+    chooseAmongLists(std::move(usable), chosen);
+    chosen.warnings.insert(chosen.warnings.end(), unused.begin(), unused.end());
+    std::ranges::stable_partition(chosen.warnings, &DataWarning::serious);
+    chosen.warnings.resize(std::min(chosen.warnings.size(), kMaxWarnings));
+    return chosen;
+}
+
+}  // namespace gossip::datasets
