@@ -106,7 +106,7 @@ bool isBookkeepingColumn(const std::string& name)
 {
     static constexpr auto kNames =
         std::to_array<std::string_view>({"annotator", "annotationid", "leadtime", "createdat", "updatedat", "width",
-                                         "height", "channels", "fold", "kfold"});
+                                         "height", "channels", "fold", "kfold", "bbox"});
     return std::ranges::count(kNames, plainColumnName(name)) > 0;
 }
 

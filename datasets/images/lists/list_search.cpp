@@ -242,7 +242,7 @@ Result<ChosenLists> findLabelLists(const SourceTree& source, const DatasetSpec& 
     }
     chooseAmongLists(std::move(usable), chosen);
     chosen.warnings.insert(chosen.warnings.end(), unused.begin(), unused.end());
-    std::ranges::stable_partition(chosen.warnings, &DataWarning::serious);
+    std::ranges::stable_sort(chosen.warnings, std::greater(), &DataWarning::serious);
     chosen.warnings.resize(std::min(chosen.warnings.size(), kMaxWarnings));
     return chosen;
 }

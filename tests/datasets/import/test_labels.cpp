@@ -58,7 +58,7 @@ Files list(const char* name, const QByteArray& header, const char* row, int to, 
 /// Returns a table of 60 rows with two measurements, followed by \p cells.
 Files table(const QByteArray& header, const QByteArray& cells)
 {
-    return list("t.csv", "ohm,temp," + header + '\n', "#.5,2#.25," + cells + '\n', 60);
+    return list("t.csv", "ohm,temp," + header + '\n', "#3.5,2#7.25," + cells + '\n', 60);
 }
 
 /// Returns the classes with their sizes, with "*" after the good one.
@@ -269,7 +269,7 @@ void TestLabels::labelsAreRead_data()
         flat + list("l.csv", "file,label\ngone/p0.pgm,NG\n", "images/p#.pgm,{OK|NG}\n", 12), two,
         "! Files that the list names and that are not there: 1");
     row("listed twice", flat + list("l.csv", "file,label\np0.pgm,NG\np2.pgm,ok\n", "p#.pgm,{OK|NG}\n", 12),
-        "NG 6, ok* 5", "! Images that are listed twice with different classes are left out: 1");
+        "NG 6, OK* 5", "! Images that are listed twice with different classes are left out: 1");
     row("images that are not listed", flat + list("l.csv", "file,label\n", "p#.pgm,{OK|NG}\n", 8), "NG 4, OK* 4",
         "! Images that are not in the list are left out: 4");
     row("a list that agrees with the folders", sorted + plain, two);
