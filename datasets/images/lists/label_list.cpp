@@ -301,6 +301,7 @@ LabelList interpretList(const CsvTable& table, std::size_t fileColumn, const std
     if (!list.problem.text.empty()) {
         return list;
     }
+    list.columns = describeListColumns(table, *columns);
     if (!columns->label) {
         list.problem = {
             GOSSIP_TEXT("%1 names images, but none of its columns looks like a class: %2. If one is, name it "
@@ -308,7 +309,6 @@ LabelList interpretList(const CsvTable& table, std::size_t fileColumn, const std
             {name, formatNameList(table.columns)}};
         return list;
     }
-    list.columns = describeListColumns(table, *columns);
     readListRows(table, *columns, finder, spec, list);
     if (std::ranges::none_of(list.rows, [](const ListRow& row) { return row.match.file.has_value(); })) {
         list.problem = {

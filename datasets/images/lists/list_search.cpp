@@ -234,7 +234,10 @@ Result<ChosenLists> findLabelLists(const SourceTree& source, const DatasetSpec& 
                    importSetOption("dataset.import.kind", "folders")}}});
         }
     }
-    if (usable.empty() && needsList && !unused.empty()) {
+    // A file of names alone, such as an ImageSets file, leaves open that the file names give the classes.
+    const bool hasNamesOnly =
+        std::ranges::all_of(*lists, [](const LabelList& list) { return list.columns.size() == 1; });
+    if (usable.empty() && needsList && !hasNamesOnly) {
         return Error{std::ranges::max(unused, {}, &DataWarning::serious).text};
     }
     for (LocalizedText& failure : failures) {
