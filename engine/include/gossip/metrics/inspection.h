@@ -25,11 +25,11 @@ struct InspectionRule {
     double threshold = 0.5;  ///< A piece is rejected if its defectScore() is at least this value.
 };
 
-/// Returns true if \p name is a common name for the defect-free class, such as good, OK, normal, 良品 or no-anomaly.
+/// Returns true if \p name says that its pieces have no defect, as OK, ok_front, 良品 or no-anomaly do.
 bool isGoodClassName(std::string_view name);
 
-/// Returns the index of the defect-free class: the class called \p named or, if \p named is empty, the class that
-/// satisfies isGoodClassName(). Returns nullopt unless exactly one class matches.
+/// Returns the index of the defect-free class: the class called \p named, in any spelling (see findClassName()), or, if
+/// \p named is empty, the class that satisfies isGoodClassName() best. Returns nullopt unless exactly one class does.
 std::optional<int> findGoodClass(const std::vector<std::string>& classNames, const std::string& named);
 
 /// Returns the model's confidence that a piece is defective: the sum of the probabilities of all other classes than the
