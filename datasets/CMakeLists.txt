@@ -17,12 +17,15 @@ gossip_datasets_module(builtin
 gossip_datasets_module(tables
     MODULES gossip_core gossip_spec gossip_data gossip_datasets_common gossip_datasets_io
     LIBRARIES nlohmann_json::nlohmann_json)
+gossip_datasets_module(folders
+    MODULES gossip_core gossip_metrics gossip_datasets_common gossip_datasets_io)
 gossip_datasets_module(images
     MODULES gossip_core gossip_data gossip_metrics gossip_datasets_common gossip_datasets_io gossip_datasets_tables
+            gossip_datasets_folders
     LIBRARIES ZLIB::ZLIB nlohmann_json::nlohmann_json)
 gossip_datasets_module(import
     MODULES gossip_core gossip_spec gossip_data gossip_metrics gossip_scenario gossip_datasets_common gossip_datasets_io
-            gossip_datasets_tables gossip_datasets_images
+            gossip_datasets_tables gossip_datasets_folders gossip_datasets_images
     LIBRARIES PNG::PNG ZLIB::ZLIB nlohmann_json::nlohmann_json)
 gossip_datasets_module(catalog
     MODULES gossip_core gossip_spec gossip_data gossip_scenario gossip_lesson gossip_datasets_common gossip_datasets_io

@@ -105,6 +105,8 @@ struct DataWarning {
     bool serious = false;  ///< True if the results would be misleading.
     LocalizedText text;
     std::vector<std::size_t> samples = {};  ///< Indices into ImportReport::samples; the members of a pair are adjacent.
+    /// For a question about the folders: the values of ImportSpec::levels that answer it. The first one is in use.
+    std::vector<std::vector<FolderRole>> readings = {};
 };
 
 /// Everything that an import found in a source and decided about it.
@@ -118,6 +120,7 @@ struct ImportReport {
     std::vector<SizeReport> sizes;          ///< Original image sizes, most frequent first.
     std::optional<ShrinkReport> shrinking;  ///< Present if there is a warning of the kind `shrunkImages`.
     std::vector<FolderLevelReport> levels;  ///< For images in folders, from the outermost level.
+    std::string classPattern;               ///< The pattern in use, if file names give the classes.
     std::vector<ColumnReport> columns;
     std::optional<TextFormat> text;  ///< The format in which a table or list was read, with every "auto" resolved.
     std::vector<SampleReport> samples;

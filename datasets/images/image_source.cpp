@@ -71,8 +71,12 @@ Result<ImageSource> openImageSource(const DatasetSpec& spec, const LoadProgress&
 {
     const Result<SourceTree> source = openSourceTree(spec.path, progress);
     GOSSIP_TRY(source);
+    // Roles or a class pattern say that the names give the classes, even if a list lies among the images.
+    const bool readsNames = (!spec.import.levels.empty() || !spec.import.classPattern.empty()) && source->list.empty();
+    const ImportKind kind =
+        spec.import.kind == ImportKind::automatic && readsNames ? ImportKind::folders : spec.import.kind;
     for (const SourceLayout* layout : kSourceLayouts) {
-        if (spec.import.kind != ImportKind::automatic && spec.import.kind != layout->kind) {
+        if (kind != ImportKind::automatic && kind != layout->kind) {
             continue;
         }
         Result<std::optional<ImageSource>> found = layout->open(*source, spec);

@@ -27,11 +27,19 @@ struct ImageSource {
     std::optional<TextFormat> text;     ///< The format in which the list was read.
     std::vector<DataWarning> warnings;  ///< Assumptions made and folders that could not be read.
     std::size_t skippedCount = 0;
+    std::vector<FolderLevelReport> levels;  ///< For images in folders.
+    std::string classPattern;               ///< The pattern in use, if file names give the classes.
+    /// True if the scenario takes the classes from a folder level that would not have been proposed.
+    bool hasUnusualClassLevel = false;
 };
 
 /// Scans a folder, a zip or tar archive, or a CSV list and the files next to it. Reads the list but no images. Fails
 /// with advice if there are no labeled images.
 Result<ImageSource> openImageSource(const DatasetSpec& spec, const LoadProgress& progress);
+
+/// Returns the folder levels of a folder or archive with their proposed roles, even if no dataset can be made of it.
+/// The result is empty if the source cannot be read.
+std::vector<FolderLevelReport> surveyFolderLevels(const DatasetSpec& spec, const LoadProgress& progress);
 
 /// Returns true if a CSV file lists image files, as opposed to being tabular data.
 Result<bool> isImageList(const std::string& path, const ImportSpec& options);

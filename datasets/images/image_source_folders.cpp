@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
 
+#include "datasets/folders/annotations.h"
+#include "datasets/folders/class_pattern.h"
+#include "datasets/folders/folder_levels.h"
+#include "datasets/folders/level_proposal.h"
+#include "datasets/folders/name_hints.h"
+#include "datasets/images/derived_images.h"
 #include "datasets/io/file_names.h"
-
-#include <gossip/metrics/inspection.h>
 
 #include <algorithm>
 #include <map>
@@ -13,222 +17,390 @@
 namespace gossip::datasets {
 namespace {
 
-using FolderPath = std::vector<std::string_view>;
+/// Why an image in a folder is not used.
+enum class Omission { none, mask, thumbnail, unlabeledFolder, besideSplits, noClassFolder, noClassInName };
 
-/// The folder levels that hold the class, the site and the split.
-struct FolderLevels {
-    std::size_t wrapping = 0;  ///< Number of leading folders that all files share.
-    std::optional<std::size_t> split;
-    std::size_t classes = 0;           ///< Level after removing the wrapping folders and the split folder.
-    std::optional<std::size_t> group;  ///< Counted like `classes`.
+struct OmissionTexts {
+    const char* reason;   ///< For one image.
+    const char* warning;  ///< For all of them, with their number and an example.
 };
 
-FolderPath foldersOf(std::string_view name)
+OmissionTexts textsFor(Omission omission)
 {
-    FolderPath folders = pathComponents(name);
-    folders.pop_back();
-    return folders;
+    switch (omission) {
+    case Omission::mask:
+        return {GOSSIP_TEXT("it is the mask of another image"),
+                GOSSIP_TEXT("Segmentation masks are left out: %1, such as %2")};
+    case Omission::thumbnail:
+        return {GOSSIP_TEXT("it is the thumbnail of another image"),
+                GOSSIP_TEXT("Thumbnails are left out: %1, such as %2")};
+    case Omission::unlabeledFolder:
+        return {GOSSIP_TEXT("the name of its folder is not that of a class"),
+                GOSSIP_TEXT("Images in folders whose names are not those of classes are left out: %1, such as %2. If "
+                            "such a folder is a class, rename it or list it in dataset.import.classes")};
+    case Omission::besideSplits:
+        return {GOSSIP_TEXT("it lies beside the folders of the training and the test part"),
+                GOSSIP_TEXT("Images beside the folders of the splits are left out: %1, such as %2. To use them, move "
+                            "them into a split, or give that folder level another role")};
+    case Omission::noClassInName:
+        return {GOSSIP_TEXT("its name does not match the class pattern"),
+                GOSSIP_TEXT("Images whose names do not match the class pattern are left out: %1, such as %2")};
+    case Omission::none:
+    case Omission::noClassFolder:
+        break;
+    }
+    return {GOSSIP_TEXT("it lies in no class's folder"),
+            GOSSIP_TEXT("Images outside the folders of the classes are left out: %1, such as %2. To use them, move "
+                        "them into the folder of their class")};
 }
 
-/// Removes the wrapping folders and the split folder.
-FolderPath innerFolders(FolderPath folders, const FolderLevels& levels)
-{
-    if (levels.split && *levels.split < folders.size()) {
-        folders.erase(folders.begin() + std::ptrdiff_t(*levels.split));
-    }
-    folders.erase(folders.begin(), folders.begin() + std::ptrdiff_t(std::min(levels.wrapping, folders.size())));
-    return folders;
-}
+/// Reads images that are sorted into folders, with one member function per step, declared in the order of execution.
+class FolderImport {
+public:
+    FolderImport(std::shared_ptr<const FileTree> tree, const DatasetSpec& spec) : m_tree(std::move(tree)), m_spec(spec)
+    {}
 
-/// Counts the leading folders that contain everything, as is common in archives. A folder named after a split or the
-/// good class does not count.
-std::size_t countWrappingFolders(const std::vector<FolderPath>& all)
-{
-    for (std::size_t level = 0;; ++level) {
-        const auto isIn = [&](const FolderPath& folders) {
-            return folders.size() > level && folders[level] == all.front()[level];
-        };
-        const bool deeper =
-            std::any_of(all.begin(), all.end(), [level](const FolderPath& each) { return each.size() > level + 1; });
-        if (!deeper || !std::all_of(all.begin(), all.end(), isIn) || splitFromName(all.front()[level]) ||
-            isGoodClassName(all.front()[level])) {
-            return level;
-        }
+    /// Finds the images that can be samples, and proposes how to read their folders.
+    Result<void> survey();
+    [[nodiscard]] std::vector<FolderLevelReport> proposedLevels() const
+    {
+        return FolderLevels(m_folders, m_proposal.roles).describe();
     }
-}
+    /// Settles the roles and the class pattern, from the scenario or else from the proposal.
+    Result<void> chooseReading();
+    /// Returns nullopt if there is nothing but images without folders and classes.
+    Result<std::optional<ImageSource>> read();
 
-/// Finds the level of the split folders by looking for "train", because "test" alone could be a class name.
-std::optional<std::size_t> findSplitLevel(const std::vector<FolderPath>& all, std::size_t first)
-{
-    for (std::size_t level = first; level < first + 2; ++level) {
-        if (std::any_of(all.begin(), all.end(), [level](const FolderPath& folders) {
-                return folders.size() > level && splitFromName(folders[level]) == Split::training;
-            })) {
-            return level;
-        }
+private:
+    [[nodiscard]] bool isExplicit() const
+    {
+        return !m_spec.import.levels.empty() || !m_spec.import.classPattern.empty();
     }
-    return std::nullopt;
-}
+    [[nodiscard]] bool isListedClass(std::string_view name) const;
+    [[nodiscard]] bool isUnlabeledFolder(std::string_view name) const;
+    [[nodiscard]] Omission omissionOf(const FolderPath& path, const FolderLabels& labels) const;
+    [[nodiscard]] bool isPlausibleReading() const;
+    [[nodiscard]] Error noClassesError() const;
+    [[nodiscard]] std::vector<std::string> findEmptyClasses(const FolderLevels& levels,
+                                                            const std::set<std::string>& found) const;
+    void askAboutLevels(ImageSource& source) const;
+    void reportOmissions(const std::vector<Omission>& omissions, std::size_t unexpected, ImageSource& source) const;
 
-/// Decides which of two folder levels holds the classes. Sites share their classes, so the names below them repeat; but
-/// so do days and lots below classes, and sites below "OK" and "NG".
-void findClassLevel(const std::vector<FolderPath>& all, FolderLevels& levels)
-{
-    std::map<std::string_view, std::set<std::string_view>> above;  // Maps each second-level name to its parents.
-    std::set<std::string_view> first;
-    bool deep = true;  // True if no file is directly in a first-level folder.
-    for (const FolderPath& folders : all) {
-        if (folders.empty()) {
-            continue;
-        }
-        first.insert(folders[0]);
-        deep = deep && folders.size() > 1;
-        if (folders.size() > 1) {
-            above[folders[1]].insert(folders[0]);
-        }
-    }
-    const bool repeated =
-        std::any_of(above.begin(), above.end(), [](const auto& name) { return name.second.size() > 1; });
-    const auto numbers =
-        std::count_if(above.begin(), above.end(), [](const auto& name) { return looksLikeNumber(name.first); });
-    const bool named = std::size_t(numbers) * 2 < above.size();
-    const bool goodAbove = std::any_of(first.begin(), first.end(), isGoodClassName);
-    const bool goodBelow =
-        std::any_of(above.begin(), above.end(), [](const auto& name) { return isGoodClassName(name.first); });
-    if (repeated && deep && named) {
-        const bool classesAbove = goodAbove && !goodBelow;
-        levels.classes = classesAbove ? 0 : 1;
-        levels.group = classesAbove ? 1 : 0;
-    }
-}
-
-FolderLevels detectFolderLevels(const std::vector<FolderPath>& all)
-{
-    FolderLevels levels;
-    levels.wrapping = countWrappingFolders(all);
-    levels.split = findSplitLevel(all, levels.wrapping);
-    std::vector<FolderPath> left;
-    left.reserve(all.size());
-    for (const FolderPath& folders : all) {
-        if (!levels.split || (*levels.split < folders.size() && splitFromName(folders[*levels.split]))) {
-            left.push_back(innerFolders(folders, levels));
-        }
-    }
-    findClassLevel(left, levels);
-    return levels;
-}
-
-/// The labels that a folder path gives to the images in it.
-struct FolderLabels {
-    std::string foundClass;
-    std::string group;
-    std::optional<Split> split;
-    std::string lot;  ///< The path without the class, because a lot or day spans several classes.
-    /// True for a folder below class and site whose name has a digit; "dent" could be a subtype of NG.
-    bool isLot = false;
-    LocalizedText unlabeledReason;  ///< Why the images have no class; empty if they have one.
+    std::shared_ptr<const FileTree> m_tree;
+    const DatasetSpec& m_spec;
+    std::vector<std::size_t> m_images;      ///< Indices into the listing.
+    std::vector<std::string_view> m_names;  ///< One entry per image.
+    std::vector<Derivation> m_derivations;  ///< One entry per image.
+    ImageFolders m_folders;                 ///< Without masks and thumbnails.
+    bool m_unknownIsClass = false;          ///< True if fewer than two other folders remain.
+    bool m_unlabeledIsClass = false;        ///< True if no other folder remains.
+    std::string m_annotation;               ///< An annotation file or a mask; empty if there is none.
+    LevelProposal m_proposal;
+    std::string m_proposedPattern;  ///< Empty unless file names give better classes than folders do.
+    FolderRoles m_roles;
+    std::string m_pattern;
 };
 
-FolderLabels labelsFromFolders(const FolderPath& folders, const FolderLevels& levels)
+bool isSample(Derivation derivation)
 {
-    FolderLabels labels;
-    if (levels.split) {
-        labels.split = *levels.split < folders.size() ? splitFromName(folders[*levels.split]) : std::nullopt;
-        if (!labels.split) {
-            labels.unlabeledReason.text = GOSSIP_TEXT("it lies beside the folders of the training and the test part");
-            return labels;
-        }
-    }
-    FolderPath left = innerFolders(folders, levels);
-    if (left.size() <= levels.classes) {
-        labels.unlabeledReason.text = GOSSIP_TEXT("it lies in no class's folder");
-        return labels;
-    }
-    labels.foundClass = left[levels.classes];
-    labels.group = levels.group && *levels.group < left.size() ? left[*levels.group] : "";
-    labels.isLot =
-        left.size() > (levels.group ? 2U : 1U) && left.back().find_first_of("0123456789") != std::string_view::npos;
-    left.erase(left.begin() + std::ptrdiff_t(levels.classes));
-    labels.lot = joinPathComponents(left);
-    return labels;
+    return derivation == Derivation::none || derivation == Derivation::possibleMask;
 }
 
-std::vector<std::string> findEmptyClasses(const FileListing& listing, const FolderLevels& levels,
-                                          const std::set<std::string>& found)
+bool FolderImport::isListedClass(std::string_view name) const
 {
+    return std::ranges::count(m_spec.classes, name) > 0 ||
+           std::ranges::any_of(m_spec.import.classes,
+                               [name](const auto& merged) { return std::ranges::count(merged.second, name) > 0; });
+}
+
+bool FolderImport::isUnlabeledFolder(std::string_view name) const
+{
+    return (!m_unlabeledIsClass && suggests(name, NameHint::unlabeled)) ||
+           (!m_unknownIsClass && suggests(name, NameHint::unknown));
+}
+
+Result<void> FolderImport::survey()
+{
+    const FileListing& listing = m_tree->listing();
+    for (std::size_t i = 0; i < listing.files.size(); ++i) {
+        if (const std::string_view name = listing.files[i].name; looksLikeImage(name.substr(name.rfind('/') + 1))) {
+            m_images.push_back(i);
+            m_names.push_back(name);
+        }
+    }
+    Result<std::vector<Derivation>> derivations = findDerivedImages(*m_tree, m_images);
+    GOSSIP_TRY(derivations);
+    m_derivations = std::move(*derivations);
+    std::vector<std::string_view> samples;
+    for (std::size_t k = 0; k < m_names.size(); ++k) {
+        if (isSample(m_derivations[k])) {
+            ++m_folders[foldersOf(m_names[k])];
+            samples.push_back(m_names[k]);
+        } else if (m_derivations[k] == Derivation::mask && m_annotation.empty()) {
+            m_annotation = m_names[k];
+        }
+    }
+    if (std::string file = findAnnotationFile(listing.sidecars, samples); !file.empty()) {
+        m_annotation = std::move(file);
+    }
+    const auto labeledFolders = [this] {
+        ImageFolders labeled = m_folders;
+        std::erase_if(labeled, [this](const auto& folder) {
+            return std::ranges::any_of(folder.first, [this](std::string_view name) { return isUnlabeledFolder(name); });
+        });
+        return labeled;
+    };
+    m_unknownIsClass = labeledFolders().size() < 2;
+    m_unlabeledIsClass = labeledFolders().empty();
+    m_proposal = proposeLevels(labeledFolders());
+    if (m_proposal.evidence <= ClassEvidence::contrary) {
+        m_proposedPattern = proposeClassPattern(samples);
+    }
+    return {};
+}
+
+Error FolderImport::noClassesError() const
+{
+    if (!m_annotation.empty() && !isExplicit()) {
+        return error(GOSSIP_TEXT("%1 is a dataset for object detection or segmentation: it has annotations such as %2, "
+                                 "but no folders of classes. Gossip Lab learns one class for each whole image. Sort "
+                                 "the images, or crops of the objects, into one folder for each class, or set "
+                                 "dataset.import.class_pattern if the file names hold the classes"),
+                     {m_spec.path, m_annotation});
+    }
+    if (!m_pattern.empty()) {
+        return error(GOSSIP_TEXT("dataset.import.class_pattern: \"%1\" matches no file name; one of them is %2"),
+                     {m_pattern, std::string(m_names.front().substr(m_names.front().rfind('/') + 1))});
+    }
+    return error(GOSSIP_TEXT("%1: neither the folders nor the file names give classes (one image is %2). Put the "
+                             "images of each class into a folder of its own, give a folder level the role class "
+                             "(dataset.import.levels), set dataset.import.class_pattern, or add a list (CSV)"),
+                 {m_spec.path, std::string(m_names.front())});
+}
+
+Result<void> FolderImport::chooseReading()
+{
+    const ImportSpec& options = m_spec.import;
+    m_pattern = options.classPattern;
+    if (!options.levels.empty()) {
+        m_roles = options.levels;
+        GOSSIP_TRY(FolderLevels(m_folders, m_roles).check(m_proposal.roles));
+        if (levelOf(m_roles, FolderRole::label) && !m_pattern.empty()) {
+            return error(GOSSIP_TEXT("dataset.import.levels has a class level and dataset.import.class_pattern is set; "
+                                     "allowed: one of them"));
+        }
+        if (!levelOf(m_roles, FolderRole::label) && m_pattern.empty()) {
+            m_pattern = proposeClassPattern(m_names);
+        }
+        return {};
+    }
+    if (m_pattern.empty()) {
+        // One folder of defects with their masks is a class if other PCs have the other classes.
+        if (!m_annotation.empty() && m_proposal.evidence <= ClassEvidence::contrary && m_spec.classes.empty()) {
+            return noClassesError();
+        }
+        m_pattern = m_proposedPattern;
+    }
+    m_roles = m_pattern.empty() ? m_proposal.roles : m_proposal.rolesWithoutClass;
+    return {};
+}
+
+bool FolderImport::isPlausibleReading() const
+{
+    return levelOf(m_roles, FolderRole::label) == levelOf(m_proposal.roles, FolderRole::label) ||
+           std::ranges::count(m_proposal.alternatives, m_roles) > 0;
+}
+
+Omission FolderImport::omissionOf(const FolderPath& path, const FolderLabels& labels) const
+{
+    // Inside a class, a folder such as NG/unknown holds images of that class.
+    const auto classFolder = std::ranges::find(path, labels.foundClass);
+    const bool isUnlabeled = std::any_of(path.begin(), classFolder == path.end() ? path.end() : classFolder + 1,
+                                         [this](std::string_view name) { return isUnlabeledFolder(name); });
+    if ((isUnlabeled || suggests(labels.foundClass, NameHint::container)) && !isListedClass(labels.foundClass)) {
+        return Omission::unlabeledFolder;
+    }
+    if (labels.isBesideSplits) {
+        return Omission::besideSplits;
+    }
+    return labels.foundClass.empty() && m_pattern.empty() ? Omission::noClassFolder : Omission::none;
+}
+
+std::vector<std::string> FolderImport::findEmptyClasses(const FolderLevels& levels,
+                                                        const std::set<std::string>& found) const
+{
+    const FileListing& listing = m_tree->listing();
+    const std::optional<std::size_t> classLevel = levelOf(m_roles, FolderRole::label);
+    const auto hasFileIn = [](const auto& sortedNames, const std::string& prefix) {
+        const auto next = std::lower_bound(sortedNames.begin(), sortedNames.end(), prefix);
+        return next != sortedNames.end() && next->starts_with(prefix);
+    };
     std::set<std::string> empty;
     for (const std::string& folder : listing.folders) {
-        const FolderPath folders = pathComponents(folder);
-        const FolderPath left = innerFolders(folders, levels);
-        const bool inPart = !levels.split || (*levels.split < folders.size() && splitFromName(folders[*levels.split]));
-        if (inPart && left.size() == levels.classes + 1 && folders.size() > levels.wrapping) {
-            empty.emplace(left.back());
+        const FolderPath path = pathComponents(folder);
+        if (!classLevel || levels.aligned(path).size() != *classLevel + 1 || hasFileIn(m_names, folder + '/') ||
+            hasFileIn(listing.sidecars, folder + '/')) {
+            continue;
+        }
+        const FolderLabels labels = levels.labelsOf(path);
+        if (omissionOf(path, labels) == Omission::none && !found.contains(labels.foundClass)) {
+            empty.insert(labels.foundClass);
         }
     }
-    std::vector<std::string> names;
-    std::set_difference(empty.begin(), empty.end(), found.begin(), found.end(), std::back_inserter(names));
-    return names;
+    return {empty.begin(), empty.end()};
 }
 
-void reportFolderLevels(const FolderLevels& levels, const std::set<std::string>& groups, ImageSource& source)
+void FolderImport::askAboutLevels(ImageSource& source) const
 {
-    if (levels.group) {
-        source.warnings.push_back(
-            {DataWarning::Kind::assumed,
-             false,
-             {levels.classes == 1
-                  ? GOSSIP_TEXT("The outer folders (%1, …) are taken for plants, those in them for classes")
-                  : GOSSIP_TEXT("The outer folders are taken for classes, those in them (%1, …) for plants"),
-              {*groups.begin()}}});
+    if (isExplicit()) {
+        return;
     }
+    if (!m_pattern.empty()) {
+        source.warnings.push_back({DataWarning::Kind::assumed,
+                                   false,
+                                   {GOSSIP_TEXT("The folders give no classes, so they are taken from the file names "
+                                                "with the pattern %1 (dataset.import.class_pattern)"),
+                                    {m_pattern}}});
+        return;
+    }
+    const std::size_t classLevel = *levelOf(m_roles, FolderRole::label);
+    DataWarning question{DataWarning::Kind::ambiguous, true, {}};
+    question.readings = m_proposal.alternatives;
+    question.readings.insert(question.readings.begin(), m_roles);
+    const std::string classes = formatExamples(source.levels[classLevel]);
+    if (question.readings.size() > 1) {
+        std::string others;
+        for (const FolderRoles& roles : m_proposal.alternatives) {
+            others += (others.empty() ? "" : "; ") + levelsOption(roles) + " (" +
+                      formatExamples(source.levels[*levelOf(roles, FolderRole::label)]) + ")";
+        }
+        question.text = {GOSSIP_TEXT("The folders can be read in several ways. For now the classes are %1; confirm "
+                                     "that with %2, or choose another reading (with its classes): %3"),
+                         {classes, levelsOption(m_roles), others}};
+    } else if (m_proposal.evidence == ClassEvidence::contrary ||
+               (m_proposal.evidence == ClassEvidence::neutral && !m_annotation.empty() &&
+                !looksLikeImage(m_annotation))) {
+        question.text = {GOSSIP_TEXT("The folders %1 are taken for classes, but may be dates, lots, sites or parts of "
+                                     "a dataset for object detection. If they are classes, confirm that with %2; "
+                                     "otherwise sort the images into one folder for each class"),
+                         {classes, levelsOption(m_roles)}};
+    } else {
+        return;
+    }
+    source.warnings.push_back(std::move(question));
+}
+
+/// \param omissions  One entry for each of ImageSource::unlabeled.
+/// \param unexpected  The number of omitted images that were probably meant to be used.
+void FolderImport::reportOmissions(const std::vector<Omission>& omissions, std::size_t unexpected,
+                                   ImageSource& source) const
+{
+    const std::size_t used = source.files->files().size();
+    std::map<Omission, std::vector<std::size_t>> samples;
+    for (std::size_t k = 0; k < omissions.size(); ++k) {
+        samples[omissions[k]].push_back(used + k);  // In the report, these images follow the others.
+    }
+    for (auto& [omission, which] : samples) {
+        const bool isSerious = omission >= Omission::besideSplits && 10 * unexpected > used;
+        LocalizedText text{textsFor(omission).warning,
+                           {std::to_string(which.size()), source.unlabeled[which.front() - used].first}};
+        source.warnings.push_back({DataWarning::Kind::ignoredData, isSerious, std::move(text), std::move(which)});
+    }
+}
+
+Result<std::optional<ImageSource>> FolderImport::read()
+{
+    std::vector<std::string> classesInNames(m_names.size());
+    if (!m_pattern.empty()) {
+        Result<std::vector<std::string>> matched = classesByPattern(m_names, m_pattern);
+        GOSSIP_TRY(matched);
+        classesInNames = std::move(*matched);
+    }
+    const FolderLevels levels(m_folders, m_roles);
+    std::map<FolderPath, std::pair<FolderLabels, Omission>> byFolder;
+    for (const auto& [path, images] : m_folders) {
+        const FolderLabels labels = levels.labelsOf(path);
+        byFolder[path] = {labels, omissionOf(path, labels)};
+    }
+    const std::vector<TreeFile>& files = m_tree->listing().files;
+    const bool lotsAreFolders = m_spec.split.groupFrom == GroupSource::folder;
+    const bool needsLots = m_spec.split.kind == SplitKind::group && !levelOf(m_roles, FolderRole::part);
+    ImageSource source;
+    ImageFilesBuilder builder;
+    std::set<std::string> classes;
+    std::vector<Omission> omissions;
+    std::vector<std::size_t> possibleMasks;
+    std::size_t unexpected = 0;
+    const auto omit = [&](const TreeFile& file, Omission why) {
+        source.unlabeled.emplace_back(file.name, LocalizedText{textsFor(why).reason, {}});
+        omissions.push_back(why);
+    };
+    for (std::size_t k = 0; k < m_images.size(); ++k) {
+        const TreeFile& file = files[m_images[k]];
+        if (!isSample(m_derivations[k])) {
+            omit(file, m_derivations[k] == Derivation::mask ? Omission::mask : Omission::thumbnail);
+            continue;
+        }
+        const auto& [labels, ofFolder] = byFolder.at(foldersOf(file.name));
+        const std::string& foundClass = m_pattern.empty() ? labels.foundClass : classesInNames[k];
+        if (ofFolder != Omission::none || foundClass.empty()) {
+            omit(file, ofFolder == Omission::none ? Omission::noClassInName : ofFolder);
+            // Public datasets often come with test images that have no classes.
+            unexpected += omissions.back() >= Omission::besideSplits && labels.split != Split::test ? 1 : 0;
+            continue;
+        }
+        if (m_derivations[k] == Derivation::possibleMask) {
+            possibleMasks.push_back(source.lots.size());
+        }
+        classes.insert(foundClass);
+        source.lots.push_back(!lotsAreFolders ? "" : needsLots ? labels.otherFolders : labels.part);
+        builder.add(m_images[k], {file.name, foundClass, labels.site, labels.split, file.bytes, file.modifiedNs});
+    }
+    if (classes.empty()) {
+        if (m_images.empty() || (m_roles.empty() && m_pattern.empty())) {
+            return std::optional<ImageSource>();
+        }
+        return noClassesError();
+    }
+    source.files = builder.finish(m_tree);
+    source.skippedCount = files.size() - m_images.size();
+    source.emptyClasses = findEmptyClasses(levels, classes);
+    source.levels = levels.describe();
+    source.classPattern = m_pattern;
+    source.hasUnusualClassLevel = m_pattern.empty() && !isPlausibleReading();
+    askAboutLevels(source);
+    reportOmissions(omissions, unexpected, source);
+    if (!possibleMasks.empty()) {
+        LocalizedText text{GOSSIP_TEXT("Black-and-white images with the same names as other images are used as "
+                                       "samples: %1, such as %2. If they are segmentation masks, rename their folder "
+                                       "to \"masks\" or move it away"),
+                           {std::to_string(possibleMasks.size()), source.files->files()[possibleMasks.front()].name}};
+        source.warnings.push_back(
+            {DataWarning::Kind::ambiguous, m_spec.import.levels.empty(), std::move(text), std::move(possibleMasks)});
+    }
+    return std::optional(std::move(source));
 }
 
 Result<std::optional<ImageSource>> openClassFolders(const SourceTree& named, const DatasetSpec& spec)
 {
-    const std::vector<TreeFile>& files = named.tree->listing().files;
-    std::vector<std::size_t> images;
-    std::vector<FolderPath> folders;
-    for (std::size_t i = 0; i < files.size(); ++i) {
-        if (!looksLikeTable(files[i].name)) {
-            images.push_back(i);
-            folders.push_back(foldersOf(files[i].name));
-        }
-    }
-    if (images.empty()) {
-        return std::optional<ImageSource>();
-    }
-    const FolderLevels levels = detectFolderLevels(folders);
-    ImageSource source;
-    source.skippedCount = files.size() - images.size();
-    ImageFilesBuilder builder;
-    std::set<std::string> classes;
-    std::set<std::string> groups;
-    const bool byFolder = spec.split.groupFrom == GroupSource::folder;
-    const bool byGroups = spec.split.kind == SplitKind::group;
-    for (std::size_t k = 0; k < images.size(); ++k) {
-        const TreeFile& file = files[images[k]];
-        FolderLabels labels = labelsFromFolders(folders[k], levels);
-        if (!labels.unlabeledReason.text.empty()) {
-            source.unlabeled.emplace_back(file.name, std::move(labels.unlabeledReason));
-            continue;
-        }
-        classes.insert(labels.foundClass);
-        groups.insert(labels.group);
-        source.lots.push_back(byFolder && (byGroups || labels.isLot) ? std::move(labels.lot) : "");
-        builder.add(images[k], {file.name, std::move(labels.foundClass), std::move(labels.group), labels.split,
-                                file.bytes, file.modifiedNs});
-    }
-    if (classes.empty()) {
-        return std::optional<ImageSource>();
-    }
-    source.files = builder.finish(named.tree);
-    source.emptyClasses = findEmptyClasses(named.tree->listing(), levels, classes);
-    reportFolderLevels(levels, groups, source);
-    return std::optional(std::move(source));
+    FolderImport import(named.tree, spec);
+    GOSSIP_TRY(import.survey());
+    GOSSIP_TRY(import.chooseReading());
+    return import.read();
 }
 
 }  // namespace
 
 const SourceLayout kClassFoldersLayout{ImportKind::folders, openClassFolders};
+
+std::vector<FolderLevelReport> surveyFolderLevels(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    Result<std::unique_ptr<FileTree>> tree = openFileTree(spec.path, progress);
+    if (!tree) {
+        return {};
+    }
+    FolderImport import(std::move(*tree), spec);
+    return import.survey() ? import.proposedLevels() : std::vector<FolderLevelReport>();
+}
 
 }  // namespace gossip::datasets

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
 
+#include "datasets/folders/folder_levels.h"
 #include "datasets/tables/csv_cell.h"
 
 #include <gossip/scenario/parser.h>
@@ -180,6 +181,14 @@ std::string toJson(const ImportReport& report)
                                           {"factor", offer->factor},
                                           {"time_ratio", offer->timeRatio}};
         }
+    }
+    json["levels"] = Json::array();
+    for (const FolderLevelReport& each : report.levels) {
+        json["levels"].push_back(
+            {{"role", folderRoleName(each.role)}, {"distinct", each.distinct}, {"examples", each.examples}});
+    }
+    if (!report.classPattern.empty()) {
+        json["class_pattern"] = report.classPattern;
     }
     for (const ColumnReport& each : report.columns) {
         json["columns"].push_back({{"name", each.name},

@@ -45,6 +45,10 @@ Result<DataOutline> outlineImages(const ImageSource& source, const DatasetSpec& 
     if (outline.labelColumn.empty() && file != source.columns.end()) {
         outline.labelColumn = file->name;
     }
+    // A site's policy treats these choices like that of a label column, because they too decide which names are sent.
+    if (!source.classPattern.empty() || source.hasUnusualClassLevel) {
+        outline.labelColumn = source.hasUnusualClassLevel ? "dataset.import.levels" : source.classPattern;
+    }
     return outline;
 }
 

@@ -136,11 +136,13 @@ Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec,
     GOSSIP_TRY(built);
     loaded.data = std::move(built->data);
     loaded.data.has16BitImages = has16BitImages;
-    loaded.data.labelColumn = labelColumnName(source.columns);
+    loaded.data.labelColumn = source.classPattern.empty() ? labelColumnName(source.columns) : source.classPattern;
     loaded.report = std::move(built->report);
     loaded.files = std::move(source.files);
     loaded.report.kind = source.kind;
     loaded.report.sizes = std::move(sizes);
+    loaded.report.levels = std::move(source.levels);
+    loaded.report.classPattern = std::move(source.classPattern);
     loaded.report.columns = std::move(source.columns);
     loaded.report.text = std::move(source.text);
     loaded.report.passedOver = source.skippedCount;

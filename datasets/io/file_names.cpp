@@ -78,8 +78,19 @@ void normalizeNames(std::vector<std::string>& names, const std::string& source)
 
 bool isJunkFileName(std::string_view name)
 {
-    static constexpr auto kNames = std::to_array<std::string_view>(
-        {"thumbs.db", "ehthumbs.db", "desktop.ini", "__macosx", "$recycle.bin", "system volume information"});
+    static constexpr auto kNames =
+        std::to_array<std::string_view>({"thumbs.db",       "ehthumbs.db",
+                                         "desktop.ini",     "$recycle.bin",
+                                         "recycler",        "system volume information",  // Windows
+                                         "__macosx",        "network trash folder",
+                                         "temporary items",  // macOS
+                                         "@eadir",          "@tmp",
+                                         "@sharebin",       "#recycle",
+                                         "#snapshot",  // Synology
+                                         "@recycle",        "@recently-snapshot",
+                                         "@__thumb",        "@transcode",  // QNAP
+                                         "trashbox",        "~snapshot",
+                                         "lost+found",      "__pycache__"});
     return name.empty() || name.front() == '.' || isOneOf(toLowerAscii(name), kNames);
 }
 
@@ -124,13 +135,9 @@ std::optional<Split> splitFromName(std::string_view name)
     return isOneOf(word, kValidation) ? std::optional(Split::validation) : std::nullopt;
 }
 
-bool looksLikeNumber(std::string_view name)
+bool looksLikeSidecar(std::string_view name)
 {
-    const auto digits = std::count_if(name.begin(), name.end(), [](char c) { return c >= '0' && c <= '9'; });
-    const bool plain = std::all_of(name.begin(), name.end(), [](char c) {
-        return isAscii(c) && !(c >= 'a' && c <= 'z') && !(c >= 'A' && c <= 'Z');
-    });
-    return plain && digits >= 4;
+    return isOneOf(lowercaseExtension(name), std::to_array<std::string_view>({"txt", "xml", "json"}));
 }
 
 std::vector<std::string_view> pathComponents(std::string_view path)

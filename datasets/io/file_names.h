@@ -16,7 +16,7 @@ namespace gossip::datasets {
 /// characters. The names come from one system, so the encoding is detected from all of them together.
 void normalizeNames(std::vector<std::string>& names, const std::string& source);
 
-/// Returns true for hidden files and operating system clutter such as Thumbs.db and __MACOSX.
+/// Returns true for hidden files and the clutter of operating systems and file servers, such as Thumbs.db and @eaDir.
 /// \param name  A single file or folder name without its parent folders.
 bool isJunkFileName(std::string_view name);
 
@@ -30,9 +30,8 @@ bool looksLikeTable(std::string_view name);
 /// none.
 std::optional<Split> splitFromName(std::string_view name);
 
-/// Returns true if a folder name looks like a date or lot number rather than a class: it has only digits and
-/// punctuation, with at least four digits.
-bool looksLikeNumber(std::string_view name);
+/// Returns true if the name has the extension of an annotation file (.txt, .xml, .json).
+bool looksLikeSidecar(std::string_view name);
 
 /// Splits a path at each slash. The last component is the file name.
 std::vector<std::string_view> pathComponents(std::string_view path);

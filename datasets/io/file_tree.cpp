@@ -78,6 +78,9 @@ FileListing ListingBuilder::finish(const std::string& source, bool allowBackslas
     for (std::size_t i = 0; i < names.size(); ++i) {
         std::optional<std::string> name = sanitizeEntryPath(std::move(names[i]), allowBackslashes);
         const std::string file = name ? name->substr(name->rfind('/') + 1) : "";
+        if (name && !m_entries[i].folder && looksLikeSidecar(file)) {
+            listing.sidecars.push_back(*name);
+        }
         if (name && m_entries[i].folder) {
             folders.insert(std::move(*name));
         } else if (name && (looksLikeImage(file) || looksLikeTable(file))) {
@@ -89,6 +92,7 @@ FileListing ListingBuilder::finish(const std::string& source, bool allowBackslas
     }
     listing.skippedCount = m_skippedCount;
     listing.folders.assign(folders.begin(), folders.end());
+    std::ranges::sort(listing.sidecars);
     // Names that differ only in Unicode normalization are equal here; the container's order breaks the tie.
     std::stable_sort(listing.files.begin(), listing.files.end(),
                      [](const TreeFile& a, const TreeFile& b) { return a.name < b.name; });

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <optional>
 #include <set>
 
 namespace gossip::scenario {
@@ -227,6 +228,48 @@ void addImageKeys(Keys& keys)
         readPixelRange));
 }
 
+Json writeFolderLevels(const Scenario& s)
+{
+    Json json = Json::array();
+    for (const FolderRole role : s.dataset.import.levels) {
+        json.push_back(nameOf(role));
+    }
+    return omitIfEmpty(json);
+}
+
+Result<void> readFolderLevels(const Json& json, Scenario& s)
+{
+    constexpr std::size_t kMaxFolderLevels = 65;
+    const std::string path = "dataset.import.levels";
+    GOSSIP_TRY(requireList(json, path, kMaxFolderLevels));
+    std::vector<FolderRole> roles;
+    for (const Json& each : json) {
+        const std::optional<FolderRole> role =
+            each.is_string() ? enumFromName<FolderRole>(each.get<std::string>()) : std::nullopt;
+        const bool isSingle = role == FolderRole::label || role == FolderRole::split;
+        if (!role || (isSingle && std::ranges::count(roles, *role) > 0)) {
+            return error(
+                GOSSIP_TEXT("%1: %2 is not allowed; allowed: site, part, ignore, and once each split and class"),
+                {pathTo(path, roles.size()), formatForError(each)});
+        }
+        roles.push_back(*role);
+    }
+    s.dataset.import.levels = std::move(roles);
+    return {};
+}
+
+void addFolderKeys(Keys& keys)
+{
+    keys.push_back(asNameList(compoundKey("dataset.import.levels", writeFolderLevels, readFolderLevels)));
+    keys.push_back(textKey(
+        "dataset.import.class_pattern", {0, kMaxColumnNameLength},
+        {GOSSIP_TEXT("Class in the file name"),
+         GOSSIP_TEXT("A regular expression for file names whose one group is the class, such as ^([^_]+)_. If it is "
+                     "empty, a pattern is proposed when the folders give no classes.")},
+        [](auto& s) -> auto& { return s.dataset.import.classPattern; }));
+    keys.back().write = [](const Scenario& s) { return omitIfEmpty(s.dataset.import.classPattern); };
+}
+
 Key columnKey(const std::string& path, std::string ImportSpec::*member, KeyTexts texts)
 {
     return textKey(
@@ -339,6 +382,7 @@ void addSplitKeys(Keys& keys)
 void addImportKeys(Keys& keys)
 {
     addImageKeys(keys);
+    addFolderKeys(keys);
     addColumnKeys(keys);
     addTextFormatKeys(keys);
     keys.push_back(compoundKey("dataset.import.classes", writeMergedClasses, readMergedClasses));

@@ -54,6 +54,7 @@ inline void readArchive(const std::string& path)
         for (const datasets::ImageFile& file : (*found)->files->files()) {
             must(!file.foundClass.empty());
         }
+        must((*found)->lots.size() == (*found)->files->files().size());
     }
 }
 

@@ -12,6 +12,7 @@
 #include "ui/import/import_classes.h"
 #include "ui/import/import_columns.h"
 #include "ui/import/import_images.h"
+#include "ui/import/import_levels.h"
 #include "ui/import/import_notice.h"
 #include "ui/import/import_proposal.h"
 #include "ui/import/import_split.h"
@@ -99,7 +100,12 @@ QWidget* ImportPage::makeNotice()
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(makeBackButton(page), 0, Qt::AlignLeft);
-    column->addWidget(scrollable(notice, page), 1);
+    auto* content = new QWidget(page);
+    auto* both = new QVBoxLayout(content);
+    both->setContentsMargins(0, 0, 0, 0);
+    both->addWidget(notice, 1);
+    both->addWidget(new ImportLevels(m_session, content));  // Other roles may make the data usable.
+    column->addWidget(scrollable(content, page), 1);
     return page;
 }
 
@@ -146,6 +152,7 @@ QWidget* ImportPage::makeOverview()
 {
     auto* overview = new QWidget(this);
     m_warnings = new ImportWarnings(overview);
+    m_levels = new ImportLevels(m_session, overview);
     m_columns = new ImportColumns(m_session, overview);
     m_classes = new ImportClasses(overview);
     m_split = new ImportSplit(m_session, overview);
@@ -153,6 +160,7 @@ QWidget* ImportPage::makeOverview()
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(8);
     column->addWidget(m_warnings);
+    column->addWidget(m_levels);
     column->addWidget(m_columns, 3);
     column->addWidget(m_classes, 2);
     column->addWidget(m_split);
@@ -300,6 +308,7 @@ void ImportPage::commitEditors()
         m_proposal->commit();
         m_split->commit();
         m_columns->commit();
+        m_levels->commit();
     }
     updateStartBlocker();
 }

@@ -21,6 +21,7 @@ class ImportClasses;
 class ImportColumns;
 class ImportWarnings;
 class ImportImages;
+class ImportLevels;
 class ImportAssignments;
 class ImportProposal;
 class ImportSplit;
@@ -102,6 +103,7 @@ private:
     QPushButton* m_rescanCancel = nullptr;
     QStackedWidget* m_views = nullptr;  ///< Switches between the overview, the images and the assignments.
     ImportWarnings* m_warnings = nullptr;
+    ImportLevels* m_levels = nullptr;
     ImportColumns* m_columns = nullptr;
     ImportClasses* m_classes = nullptr;
     ImportSplit* m_split = nullptr;

@@ -145,6 +145,8 @@ void ImportWarnings::rebuild()
     const auto& concerns = m_result->report.concerns;
     std::vector<std::size_t> order(concerns.size());
     std::iota(order.begin(), order.end(), std::size_t(0));
+    // ImportLevels asks the questions about folders, beside the roles that answer them.
+    std::erase_if(order, [&concerns](std::size_t i) { return !concerns[i].readings.empty(); });
     std::stable_partition(order.begin(), order.end(), [&concerns](std::size_t i) { return concerns[i].serious; });
     for (const std::size_t warningIndex : order) {
         addWarningRow(warningIndex);
@@ -152,10 +154,10 @@ void ImportWarnings::rebuild()
             addShrinkRow(*m_result->report.shrinking);
         }
     }
-    m_title->setText(concerns.empty() ? tr("Nothing stands out: no unreadable files, copies or classes too small.")
-                                      : tr("Before you learn from these"));
+    m_title->setText(order.empty() ? tr("Nothing stands out: no unreadable files, copies or classes too small.")
+                                   : tr("Before you learn from these"));
     m_nearDuplicates->setVisible(hasImages(*m_result));
-    m_scroll->setVisible(!concerns.empty());
+    m_scroll->setVisible(!order.empty());
     fitHeight();
 }
 

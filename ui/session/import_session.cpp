@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/import_session.h"
 
+#include "datasets/images/image_source.h"
 #include "ui/common/engine_text.h"
 #include "ui/session/dataset_loader.h"
 
@@ -63,6 +64,7 @@ void ImportSession::open(const gossip::Scenario& asked, gossip::datasets::Valida
 {
     m_history.clear();
     m_found.reset();
+    m_surveyedLevels.clear();
     m_settings = {asked, {}, holding, ++m_lastRevision};
     startInspection();
     Q_EMIT changed();
@@ -125,6 +127,7 @@ void ImportSession::cancel()
     if (!isReady()) {  // There is no earlier state to revert to.
         m_history.clear();
         m_found.reset();
+        m_surveyedLevels.clear();
         m_settings = {};
     }
     m_job.requestStop();
@@ -162,7 +165,8 @@ void ImportSession::startInspection()
     }
     m_runningRevision = m_settings.revision;
     m_inspectionTimer.start();
-    const auto inspect = [this, settings = m_settings](const std::stop_token& stop) -> BackgroundJob::Completion {
+    const auto inspect = [this, settings = m_settings,
+                          needsLevels = !m_found](const std::stop_token& stop) -> BackgroundJob::Completion {
         double reported = 0.0;
         const auto reportProgress = [this, stop, &reported](double share) {
             if (share >= reported + kImportProgressStep) {
@@ -172,7 +176,14 @@ void ImportSession::startInspection()
             return !stop.stop_requested();
         };
         auto outcome = m_inspect(settings.requested, reportProgress, settings.holding);
-        return [this, stop, revision = settings.revision, outcome = std::move(outcome)]() mutable {
+        std::vector<gossip::datasets::FolderLevelReport> levels;
+        if (!outcome && needsLevels && !stop.stop_requested()) {  // Other roles may make the data usable.
+            levels = gossip::datasets::surveyFolderLevels(settings.requested.dataset, reportProgress);
+        }
+        return [this, stop, revision = settings.revision, outcome = std::move(outcome), levels]() mutable {
+            if (revision == m_settings.revision && !stop.stop_requested()) {
+                m_surveyedLevels = std::move(levels);
+            }
             finish(revision, stop.stop_requested(), std::move(outcome));
         };
     };

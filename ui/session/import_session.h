@@ -18,6 +18,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace gossip::ui {
 
@@ -53,6 +54,11 @@ public:
     [[nodiscard]] const Overrides& overrides() const { return m_settings.overrides; }
     /// Returns the result of the latest successful inspection, or null if there is none yet.
     [[nodiscard]] const ImportPtr& found() const { return m_found; }
+    /// Returns the folder levels of found() or, if no inspection has succeeded, those of the source as proposed.
+    [[nodiscard]] const std::vector<gossip::datasets::FolderLevelReport>& folderLevels() const
+    {
+        return m_found ? m_found->report.levels : m_surveyedLevels;
+    }
     [[nodiscard]] bool isInspecting() const;
     /// Returns why the data cannot be used with the current settings, or an empty string if no problem is known.
     [[nodiscard]] QString failure() const;
@@ -94,6 +100,7 @@ private:
     Settings m_settings;
     std::uint64_t m_lastRevision = 0;  ///< The highest revision number assigned so far.
     ImportPtr m_found;
+    std::vector<gossip::datasets::FolderLevelReport> m_surveyedLevels;
     std::uint64_t m_foundRevision = 0;
     std::uint64_t m_failedRevision = 0;
     QString m_failure;                    ///< The error message for m_failedRevision.

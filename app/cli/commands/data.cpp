@@ -6,6 +6,7 @@
 #include "cli/common/terminal_format.h"
 #include "cli/data_warning_remedy.h"
 #include "cli/user_data.h"
+#include "datasets/folders/folder_levels.h"
 #include "datasets/import/import.h"
 
 #include <gossip/core/atomic_file.h>
@@ -91,6 +92,21 @@ std::string classesText(const ImportReport& report)
     return text + "\n";
 }
 
+std::string levelsText(const ImportReport& report)
+{
+    std::string text;
+    for (std::size_t i = 0; i < report.levels.size(); ++i) {
+        const datasets::FolderLevelReport& level = report.levels[i];
+        text += wrapWithPrefix(
+            padded("Level " + std::to_string(i + 1), 10) + padded(datasets::folderRoleName(level.role), 8),
+            datasets::formatExamples(level) +
+                (level.distinct > level.examples.size() ? " (" + formatCount(level.distinct) + ")" : ""));
+    }
+    return report.classPattern.empty()
+               ? text
+               : text + wrapWithPrefix("Classes   ", "from the file names, by " + report.classPattern);
+}
+
 std::string sitesText(const ImportReport& report)
 {
     std::vector<std::size_t> counts(report.groupNames.size(), 0);
@@ -168,8 +184,8 @@ std::string importReportText(const datasets::ImportResult& import, const DataArg
     if (report.samples.size() > used) {
         text += "; left out: " + formatCount(report.samples.size() - used);
     }
-    text += "\n\n" + dataWarningsText(import, arguments) + classesText(report) + sitesText(report) + sizesText(report) +
-            columnsText(report) +
+    text += "\n\n" + dataWarningsText(import, arguments) + classesText(report) + levelsText(report) +
+            sitesText(report) + sizesText(report) + columnsText(report) +
             (report.text ? wrapWithPrefix("Text      ", datasets::describeTextFormat(*report.text).str()) : "");
     return text + proposalText(report, *import.data, arguments);
 }
@@ -228,6 +244,7 @@ void addDataCommand(CLI::App& app, int& exitCode)
                  "Examples:\n"
                  "  gossiplab-cli data our-pictures --scenario ours.json\n"
                  "  gossiplab-cli run ours.json\n"
+                 "  gossiplab-cli data our-pictures --set \"dataset.import.levels=[site,class,part]\"\n"
                  "  gossiplab-cli data our-pictures.zip --set dataset.split.kind=random --csv where.csv\n"
                  "  gossiplab-cli data machines.csv --set dataset.import.good_class=0 "
                  "--set \"dataset.import.leave_out=[TWF, HDF]\"");

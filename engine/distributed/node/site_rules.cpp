@@ -215,6 +215,12 @@ Result<void> checkColumns(const std::string& site, const SitePolicy& policy, con
     const bool isGroupingAllowed = std::ranges::all_of(wanted.groupingColumns, [&](const std::string& column) {
         return isAmong(column, policy.labelColumns) || isAmong(column, detected.groupingColumns);
     });
+    if (!isLabelAllowed && (!spec.import.levels.empty() || !spec.import.classPattern.empty())) {
+        return error(GOSSIP_TEXT("The data of %1 suggest other classes than dataset.import.levels or class_pattern "
+                                 "would give. Let each PC read its own folders with %2, or ask that site to list the "
+                                 "pattern or \"dataset.import.levels\" as policy.label_columns in its node.json."),
+                     {site, formatSetOptions({"dataset.import.levels=[]", "dataset.import.class_pattern=\"\""})});
+    }
     if (!isLabelAllowed || !isGroupingAllowed) {
         const Settings settings =
             settingsForLabelColumn(spec, isLabelAllowed ? wanted.labelColumn : labels.front(), isGroupingAllowed);

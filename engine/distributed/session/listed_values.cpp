@@ -133,10 +133,12 @@ Result<void> checkValuesAreListed(const DatasetSpec& spec, const std::string& pc
                         "run can be started with: %1"),
             {options}});
     if (complete.classes != spec.classes || complete.import.columns != spec.import.columns) {
-        return error(GOSSIP_TEXT("%1 has a table or an image list, whose names it does not send. List them in "
-                                 "dataset.classes and, for a table, dataset.import.columns: its node shows the --set "
-                                 "options on that PC. Or let dataset.path name a copy of the data on this PC."),
-                     {pc});
+        return error(
+            GOSSIP_TEXT(
+                "%1 has a table, an image list or classes in file names, whose names it does not "
+                "send. List them in dataset.classes and, for a table, dataset.import.columns: its node shows the --set "
+                "options on that PC. Or let dataset.path name a copy of the data on this PC."),
+            {pc});
     }
     return error(GOSSIP_TEXT("At %1 there is text in %2, and dataset.import.categories lists no categories for it. "
                              "Its node shows the --set option with the values on that PC."),

@@ -50,6 +50,7 @@ void TestCliData::theReportListsWarningsFirst()
     QVERIFY2(lines[2].startsWith(QStringLiteral("  ! Brightness alone tells the classes apart")),
              qPrintable(ended.out));
     QVERIFY(ended.out.contains(QStringLiteral("\nok (good)")));
+    QVERIFY(ended.out.contains(QStringLiteral("\nLevel 1   site    A, B\nLevel 2   class   ng, ok\n")));
     QVERIFY(ended.out.contains(QStringLiteral("\nPlants    A 100, B 100\n")));
     QCOMPARE(test::contentOf(csv).count('\n'), 201);
     const test::Ended json = run({QStringLiteral("data"), m_data, QStringLiteral("--json"), QStringLiteral("--quiet")});

@@ -239,6 +239,10 @@ row("one level", R"({"dataset": {"import": {"pixel_range": 4095}}})",
     "dataset.import.pixel_range: 4095 is not allowed; allowed: [black, white], two 16-bit values");
 row("only other categories", R"({"dataset": {"import": {"categories": {"machine": ["*"]}}}})",
     "dataset.import.categories.machine: 0 categories are not allowed; allowed: 1 to 32, and \"*\" for all other values");
+row("an unknown folder role", R"({"dataset": {"import": {"levels": ["site", "label"]}}})",
+    "dataset.import.levels[1]: \"label\" is not allowed; allowed: site, part, ignore, and once each split and class");
+row("two class levels", R"({"dataset": {"import": {"levels": ["class", "class"]}}})",
+    "dataset.import.levels[1]: \"class\" is not allowed; allowed: site, part, ignore, and once each split and class");
 row("a class merged into two", R"({"dataset": {"import": {"classes": {"a": ["x"], "b": ["x"]}}}})",
     "dataset.import.classes.b: \"x\" belongs to another class already; allowed: one");
 row("parts that leave nothing", R"({"dataset": {"split": {"test_share": 0.6, "validation_share": 0.5}}})",

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/folders/name_hints.h"
+
+#include "datasets/io/file_names.h"
+
+#include <gossip/core/string_utils.h>
+#include <gossip/metrics/inspection.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+namespace gossip::datasets {
+namespace {
+
+bool isDigitChar(char c)
+{
+    return c >= '0' && c <= '9';
+}
+
+bool isUpperChar(char c)
+{
+    return c >= 'A' && c <= 'Z';
+}
+
+bool isLowerChar(char c)
+{
+    return c >= 'a' && c <= 'z';
+}
+
+bool isAsciiText(std::string_view text)
+{
+    return std::ranges::all_of(text, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
+}
+
+/// Replaces the full-width forms U+FF01 to U+FF5E by their ASCII characters.
+std::string withNarrowLetters(std::string_view name)
+{
+    std::string narrow;
+    for (std::size_t i = 0; i < name.size(); ++i) {
+        const auto byte = [&](std::size_t k) { return i + k < name.size() ? int(std::uint8_t(name[i + k])) : 0; };
+        const int offset = (byte(1) - 0xBC) * 0x40 + byte(2) - 0x80;
+        const bool isWide = byte(0) == 0xEF && offset >= 0x01 && offset <= 0x5E;
+        narrow += isWide ? char(' ' + offset) : name[i];
+        i += isWide ? 2 : 0;
+    }
+    return narrow;
+}
+
+/// A name, prepared for looking up keywords.
+class NameWords {
+public:
+    explicit NameWords(std::string_view name) : m_text(withNarrowLetters(name))
+    {
+        const auto at = [this](std::size_t i) { return i < m_text.size() ? m_text[i] : ' '; };
+        for (std::size_t i = 0; i < m_text.size(); ++i) {
+            const char c = m_text[i];
+            const char before = i == 0 ? ' ' : m_text[i - 1];
+            if (!isUpperChar(c) && !isLowerChar(c)) {
+                continue;
+            }
+            // A capital begins a word in "plantA" and in "JPEGImages".
+            const bool continues = isLowerChar(c) ? isLowerChar(before) || isUpperChar(before)
+                                                  : isUpperChar(before) && !isLowerChar(at(i + 1));
+            if (!continues) {
+                m_words.emplace_back();
+            }
+            m_words.back() += toLowerAscii(std::string_view(&c, 1));
+        }
+        m_text = toLowerAscii(m_text);
+    }
+
+    /// Returns true if the name has one of the \p keywords, which are separated by slashes. An ASCII keyword must be a
+    /// whole word, in the singular or plural. Others may be anywhere, because Japanese has no spaces.
+    [[nodiscard]] bool has(std::string_view keywords) const
+    {
+        return std::ranges::any_of(pathComponents(keywords), [this](std::string_view keyword) {
+            return isAsciiText(keyword)
+                       ? std::ranges::any_of(m_words, [keyword](const auto& word) { return matches(word, keyword); })
+                       : m_text.find(keyword) != std::string::npos;
+        });
+    }
+
+    /// Returns true if the name consists of \p keywords and separators only.
+    [[nodiscard]] bool hasOnly(std::string_view keywords) const
+    {
+        const std::vector<std::string_view> all = pathComponents(keywords);
+        if (!isAsciiText(m_text)) {
+            return std::ranges::count(all, m_text) > 0;
+        }
+        return !m_words.empty() && longestNumber() == 0 && std::ranges::all_of(m_words, [&all](const auto& word) {
+            return std::ranges::any_of(all, [&word](std::string_view keyword) { return matches(word, keyword); });
+        });
+    }
+
+    /// Returns the length of the longest run of digits.
+    [[nodiscard]] std::size_t longestNumber() const
+    {
+        std::size_t longest = 0;
+        std::size_t run = 0;
+        for (const char c : m_text) {
+            run = isDigitChar(c) ? run + 1 : 0;
+            longest = std::max(longest, run);
+        }
+        return longest;
+    }
+
+    /// Recognizes 20240105, 2024-01, 05.01.2024 and 2024, also within a longer name.
+    [[nodiscard]] bool hasYear() const
+    {
+        for (std::size_t i = 0; i < m_text.size();) {
+            const std::size_t end = std::min(m_text.find_first_not_of("0123456789", i), m_text.size());
+            const std::string_view number = std::string_view(m_text).substr(i, end - i);
+            if (number.size() >= 4 && number.size() % 2 == 0 && number.substr(0, 3) >= "199" &&
+                number.substr(0, 3) <= "206") {
+                return true;
+            }
+            i = end + 1;
+        }
+        return false;
+    }
+
+private:
+    static bool matches(std::string_view word, std::string_view keyword)
+    {
+        return word.starts_with(keyword) && (word.size() == keyword.size() || word.substr(keyword.size()) == "s");
+    }
+
+    std::string m_text;
+    std::vector<std::string> m_words;  ///< The runs of ASCII letters, in lower case.
+};
+
+}  // namespace
+
+bool suggests(std::string_view name, NameHint hint)
+{
+    const NameWords words(name);
+    switch (hint) {
+    case NameHint::verdict:
+        return isGoodClassName(name) ||
+               words.has("ok/ng/nok/good/bad/fail/reject/defective/abnormal/良品/不良品/正常/合格");
+    case NameHint::className:
+        return words.has("class/type/kind/grade/defect/anomaly/scratch/scratches/dent/crack/stain/rust/burr/chip/hole/"
+                         "blowhole/pit/broken/bent/dirt/contamination/クラス/不良/異常/欠陥/キズ/きず/傷/汚れ/打痕/"
+                         "へこみ/凹み/欠け/割れ/ひび/異物/バリ/錆");
+    case NameHint::site:
+        return words.has("site/plant/factory/line/fab/werk/machine/station/client/hospital/工場/拠点/ライン/号機/"
+                         "事業所/製作所/工厂");
+    case NameHint::view:
+        return words.has("cam/camera/view/angle/light/front/back/top/bottom/side/left/right/カメラ/照明/表面/裏面/"
+                         "上面/下面/側面/正面");
+    case NameHint::lot:
+        return words.hasYear() ||
+               (words.longestNumber() > 0 &&
+                words.has("lot/batch/part/piece/sample/sn/serial/wafer/day/week/shift/run/session/patient/ロット/"
+                          "部品/ワーク/個体/年/月/日"));
+    case NameHint::serial:
+        return words.longestNumber() >= 3;
+    case NameHint::container:
+        return words.hasOnly("image/img/picture/pic/jpeg/jpg/png/bmp/data/dataset/dsc/dscn/dscf/dcim/pxl/画像/写真/"
+                             "データ/画像データ");
+    case NameHint::mask:
+        return words.has("mask/gt/truth/groundtruth/label/annotation/seg/segmentation/trimap/マスク/正解/ラベル/"
+                         "アノテーション");
+    case NameHint::thumbnail:
+        return words.has("thumb/thumbnail/preview/サムネイル/サムネ");
+    case NameHint::unlabeled:
+        return words.has("unlabeled/unlabelled/unsorted/unclassified/pred/predict/prediction/inference/未分類/未判定/"
+                         "未ラベル/ラベルなし/ラベル無/未仕分/推論");
+    case NameHint::unknown:
+        return words.hasOnly("unknown/不明/保留");
+    }
+    return false;
+}
+
+std::optional<Split> splitFromFolderName(std::string_view name)
+{
+    if (const std::optional<Split> exact = splitFromName(name)) {
+        return exact;
+    }
+    const NameWords words(name);
+    const bool training = words.has("train/training/trainval/trainset/trainingset/traindata/trainingdata/"
+                                    "trainingsdaten/learn/learning/entrainement/entraînement/apprentissage/"
+                                    "entrenamiento/treino/学習/訓練/教師/トレーニング/训练/학습/훈련");
+    const bool test = words.has("test/testing/testset/testdata/testdaten/eval/evaluation/holdout/prueba/teste/評価/"
+                                "テスト/試験/测试/測試/테스트/평가");
+    const bool validation = words.has("val/valid/validate/validation/valset/valdata/validierung/validacion/validación/"
+                                      "検証/バリデーション/验证/驗證/검증");
+    if (int(training) + int(test) + int(validation) != 1) {
+        return std::nullopt;
+    }
+    return training ? Split::training : test ? Split::test : Split::validation;
+}
+
+}  // namespace gossip::datasets
