@@ -168,7 +168,7 @@ bool suggests(std::string_view name, NameHint hint)
         return words.has("unlabeled/unlabelled/unsorted/unclassified/pred/predict/prediction/inference/未分類/未判定/"
                          "未ラベル/ラベルなし/ラベル無/未仕分/推論");
     case NameHint::unknown:
-        return words.hasOnly("unknown/不明/保留");
+        return words.hasOnly("unknown/thumb/thumbnail/preview/不明/保留/サムネイル");
     }
     return false;
 }

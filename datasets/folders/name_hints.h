@@ -21,7 +21,7 @@ enum class NameHint {
     mask,       ///< "ground_truth", "_mask"
     thumbnail,
     unlabeled,  ///< "unlabeled", "seg_pred"
-    unknown     ///< "unknown", which can also be a class.
+    unknown     ///< "unknown" or "thumbs", which are rarely classes.
 };
 
 bool suggests(std::string_view name, NameHint hint);

@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <tuple>
 #include <unordered_map>
@@ -21,20 +22,23 @@ namespace {
 constexpr std::size_t kMaxMaskFamilies = 60;  ///< With kProbesPerFamily, this limits the number of decoded files.
 constexpr std::size_t kProbesPerFamily = 3;
 
-enum class ImageLook { unreadable, photograph, flat, blackAndWhite };
+/// Ordered by how much an image looks like a mask. A photograph of a small object on a saturated background is `flat`.
+enum class ImageLook { unreadable, photograph, flat, fewValues, blackAndWhite };
 
 ImageLook lookOf(const std::vector<std::uint8_t>& file)
 {
     constexpr int kMaxProbedRows = 128;
-    constexpr int kWhite = 0xFFFF;
-    constexpr int kTolerance = kWhite / 8;  // JPEG compression blurs the edges of a mask.
+    constexpr std::size_t kMaxMaskValues = 8;
     const Result<std::unique_ptr<ImageDecoder>> opened = ImageDecoder::open(file);
     if (!opened || !(*opened)->decode()) {
         return ImageLook::unreadable;
     }
+    const int white = (*opened)->is16Bit() ? 0xFFFF : 0xFF;
+    const int tolerance = white / 8;  // JPEG compression blurs the edges of a mask.
     const ImageSize size = (*opened)->decodedSize();
     const auto width = std::size_t(size.width);
     std::vector<std::uint16_t> row(3 * width);
+    std::set<std::uint16_t> values;
     double all = 0.0;
     double repeated = 0.0;
     double pure = 0.0;
@@ -43,17 +47,23 @@ ImageLook lookOf(const std::vector<std::uint8_t>& file)
     for (int y = 0; y < size.height; y += size.height / kMaxProbedRows + 1) {
         (*opened)->readRow(y, row);
         for (std::size_t i = 0; i < row.size(); ++i) {
+            if (values.size() <= kMaxMaskValues) {
+                values.insert(row[i]);
+            }
             all += 1.0;
             repeated += i % width > 0 && row[i] == row[i - 1] ? 1.0 : 0.0;
-            pure += row[i] == 0 || row[i] == kWhite ? 1.0 : 0.0;
-            dark += row[i] < kTolerance ? 1.0 : 0.0;
-            bright += row[i] > kWhite - kTolerance ? 1.0 : 0.0;
+            pure += row[i] == 0 || row[i] == white ? 1.0 : 0.0;
+            dark += row[i] < tolerance ? 1.0 : 0.0;
+            bright += row[i] > white - tolerance ? 1.0 : 0.0;
         }
     }
     if (dark > 0.0 && bright > 0.0 && dark + bright >= 0.97 * all && pure >= 0.4 * all) {
         return ImageLook::blackAndWhite;
     }
-    return repeated >= 0.85 * all ? ImageLook::flat : ImageLook::photograph;
+    if (repeated < 0.8 * all) {
+        return ImageLook::photograph;
+    }
+    return values.size() <= kMaxMaskValues ? ImageLook::fewValues : ImageLook::flat;
 }
 
 /// How strongly its name alone says that a file is the mask of its partner.
@@ -261,7 +271,7 @@ bool looksLikeMaskOf(ImageLook own, ImageLook partner, MaskNaming naming)
     case MaskNaming::certain:
         return own >= ImageLook::flat;
     case MaskNaming::likely:
-        return own >= ImageLook::flat && partner == ImageLook::photograph;
+        return own > partner && (partner == ImageLook::photograph || partner == ImageLook::flat);
     case MaskNaming::sameNumber:
         break;
     }

@@ -84,6 +84,7 @@ private:
     [[nodiscard]] std::vector<std::string> findEmptyClasses(const FolderLevels& levels,
                                                             const std::set<std::string>& found) const;
     void askAboutLevels(ImageSource& source) const;
+    void askAboutTestClass(const std::set<std::string>& classes, ImageSource& source) const;
     void reportOmissions(const std::vector<Omission>& omissions, std::size_t unexpected, ImageSource& source) const;
 
     std::shared_ptr<const FileTree> m_tree;
@@ -290,6 +291,21 @@ void FolderImport::askAboutLevels(ImageSource& source) const
     source.warnings.push_back(std::move(question));
 }
 
+/// Without a training folder beside it, a folder "test" is not a split. It may still hold unlabeled images.
+void FolderImport::askAboutTestClass(const std::set<std::string>& classes, ImageSource& source) const
+{
+    const auto test =
+        std::ranges::find_if(classes, [](const std::string& name) { return splitFromFolderName(name) == Split::test; });
+    if (test != classes.end() && !isExplicit() && m_pattern.empty() && m_spec.import.classes.empty()) {
+        source.warnings.push_back(
+            {DataWarning::Kind::ambiguous,
+             true,
+             {GOSSIP_TEXT("The folder %1 is taken for a class, but is named like test data. If it "
+                          "is a class, confirm that with %2; otherwise leave it out"),
+              {*test, levelsOption(m_roles)}}});
+    }
+}
+
 /// \param omissions  One entry for each of ImageSource::unlabeled.
 /// \param unexpected  The number of omitted images that were probably meant to be used.
 void FolderImport::reportOmissions(const std::vector<Omission>& omissions, std::size_t unexpected,
@@ -369,6 +385,7 @@ Result<std::optional<ImageSource>> FolderImport::read()
     source.classPattern = m_pattern;
     source.hasUnusualClassLevel = m_pattern.empty() && !isPlausibleReading();
     askAboutLevels(source);
+    askAboutTestClass(classes, source);
     reportOmissions(omissions, unexpected, source);
     if (!possibleMasks.empty()) {
         LocalizedText text{GOSSIP_TEXT("Black-and-white images with the same names as other images are used as "

@@ -2607,12 +2607,108 @@
         <translation>どの種類のフォルダーにも入っていません</translation>
     </message>
     <message>
-        <source>The outer folders (%1, …) are taken for plants, those in them for classes</source>
-        <translation>外側のフォルダー（%1 など）を工場、その中のフォルダーを種類とみなします</translation>
+        <source>it is the mask of another image</source>
+        <translation>ほかの画像のマスクです</translation>
     </message>
     <message>
-        <source>The outer folders are taken for classes, those in them (%1, …) for plants</source>
-        <translation>外側のフォルダーを種類、その中のフォルダー（%1 など）を工場とみなします</translation>
+        <source>Segmentation masks are left out: %1, such as %2</source>
+        <translation>セグメンテーション用のマスク%1枚（%2 など）を除外します</translation>
+    </message>
+    <message>
+        <source>it is the thumbnail of another image</source>
+        <translation>ほかの画像のサムネイルです</translation>
+    </message>
+    <message>
+        <source>Thumbnails are left out: %1, such as %2</source>
+        <translation>サムネイル%1枚（%2 など）を除外します</translation>
+    </message>
+    <message>
+        <source>the name of its folder is not that of a class</source>
+        <translation>フォルダー名がクラス名ではありません</translation>
+    </message>
+    <message>
+        <source>Images in folders whose names are not those of classes are left out: %1, such as %2. If such a folder is a class, rename it or list it in dataset.import.classes</source>
+        <translation>クラス名ではないフォルダーの画像%1枚（%2 など）を除外します。クラスとして使う場合は、フォルダー名を変えるか、dataset.import.classes に指定してください</translation>
+    </message>
+    <message>
+        <source>Images beside the folders of the splits are left out: %1, such as %2. To use them, move them into a split, or give that folder level another role</source>
+        <translation>学習用・テスト用のフォルダーの外にある画像%1枚（%2 など）を除外します。使う場合は、どちらかのフォルダーに移すか、その階層の役割を変えてください</translation>
+    </message>
+    <message>
+        <source>its name does not match the class pattern</source>
+        <translation>ファイル名がクラスのパターンに一致しません</translation>
+    </message>
+    <message>
+        <source>Images whose names do not match the class pattern are left out: %1, such as %2</source>
+        <translation>ファイル名がクラスのパターンに一致しない画像%1枚（%2 など）を除外します</translation>
+    </message>
+    <message>
+        <source>Images outside the folders of the classes are left out: %1, such as %2. To use them, move them into the folder of their class</source>
+        <translation>クラスのフォルダーの外にある画像%1枚（%2 など）を除外します。使う場合は、該当するクラスのフォルダーに移してください</translation>
+    </message>
+    <message>
+        <source>%1 is a dataset for object detection or segmentation: it has annotations such as %2, but no folders of classes. Gossip Lab learns one class for each whole image. Sort the images, or crops of the objects, into one folder for each class, or set dataset.import.class_pattern if the file names hold the classes</source>
+        <translation>%1 は物体検出またはセグメンテーション用のデータセットです。%2 などのアノテーションがあり、クラスのフォルダーがありません。Gossip Lab は画像1枚につき1つのクラスを学習します。画像、または対象を切り出した画像をクラスごとのフォルダーに分けてください。ファイル名にクラスが含まれる場合は、dataset.import.class_pattern を指定してください</translation>
+    </message>
+    <message>
+        <source>dataset.import.class_pattern: &quot;%1&quot; matches no file name; one of them is %2</source>
+        <translation>dataset.import.class_pattern：「%1」に一致するファイル名がありません。ファイル名の例は %2 です</translation>
+    </message>
+    <message>
+        <source>%1: neither the folders nor the file names give classes (one image is %2). Put the images of each class into a folder of its own, give a folder level the role class (dataset.import.levels), set dataset.import.class_pattern, or add a list (CSV)</source>
+        <translation>%1：フォルダーからもファイル名からもクラスが分かりません（画像の例は %2）。画像をクラスごとのフォルダーに分けるか、いずれかの階層の役割をクラスにするか（dataset.import.levels）、dataset.import.class_pattern を指定するか、一覧（CSV）を加えてください</translation>
+    </message>
+    <message>
+        <source>dataset.import.levels has a class level and dataset.import.class_pattern is set; allowed: one of them</source>
+        <translation>dataset.import.levels のクラスの階層と dataset.import.class_pattern は、どちらか一方だけを指定してください</translation>
+    </message>
+    <message>
+        <source>The folders give no classes, so they are taken from the file names with the pattern %1 (dataset.import.class_pattern)</source>
+        <translation>フォルダーからはクラスが分からないため、パターン %1 でファイル名から取り出します（dataset.import.class_pattern）</translation>
+    </message>
+    <message>
+        <source>The folders can be read in several ways. For now the classes are %1; confirm that with %2, or choose another reading (with its classes): %3</source>
+        <translation>フォルダー構成には複数の解釈があります。現在は %1 をクラスとしています。%2 で確定するか、次の解釈から選んでください（かっこ内はクラス）：%3</translation>
+    </message>
+    <message>
+        <source>The folders %1 are taken for classes, but may be dates, lots, sites or parts of a dataset for object detection. If they are classes, confirm that with %2; otherwise sort the images into one folder for each class</source>
+        <translation>フォルダー %1 をクラスとしていますが、日付、ロット、拠点、または物体検出用データセットの一部の可能性があります。クラスであれば %2 で確定してください。そうでなければ、画像をクラスごとのフォルダーに分けてください</translation>
+    </message>
+    <message>
+        <source>The folder %1 is taken for a class, but is named like test data. If it is a class, confirm that with %2; otherwise leave it out</source>
+        <translation>フォルダー %1 をクラスとしていますが、テストデータのような名前です。クラスであれば %2 で確定してください。そうでなければ除外してください</translation>
+    </message>
+    <message>
+        <source>Black-and-white images with the same names as other images are used as samples: %1, such as %2. If they are segmentation masks, rename their folder to &quot;masks&quot; or move it away</source>
+        <translation>ほかの画像と同じ名前の2値画像%1枚（%2 など）をデータとして使います。セグメンテーション用のマスクであれば、フォルダー名を「masks」に変えるか、別の場所に移してください</translation>
+    </message>
+    <message>
+        <source>dataset.import.levels: no folder at level %1 is named after a split, such as train, val or test. Give that level another role, or rename its folders</source>
+        <translation>dataset.import.levels：階層%1には、train、val、test のような分割を表す名前のフォルダーがありません。役割を変えるか、フォルダー名を変えてください</translation>
+    </message>
+    <message>
+        <source>dataset.import.levels: the number of roles is %1, but the number of folder levels is %2 (%3). Give each level one role, for example with %4</source>
+        <translation>dataset.import.levels：役割は%1個ですが、フォルダーは%2階層です（%3）。%4 のように、階層ごとに役割を1つ指定してください</translation>
+    </message>
+    <message>
+        <source>dataset.import.class_pattern: &quot;%1&quot; is not a regular expression with one group in parentheses; an example is ^([^_]+)_, which finds dent in dent_0012.png</source>
+        <translation>dataset.import.class_pattern：「%1」は、かっこのグループを1つ含む正規表現ではありません。たとえば ^([^_]+)_ は、dent_0012.png から dent を取り出します</translation>
+    </message>
+    <message>
+        <source>%1: %2 is not allowed; allowed: site, part, ignore, and once each split and class</source>
+        <translation>%1：%2 は使えません。使えるのは site、part、ignore と、1回ずつの split、class です</translation>
+    </message>
+    <message>
+        <source>Class in the file name</source>
+        <translation>ファイル名の中のクラス</translation>
+    </message>
+    <message>
+        <source>A regular expression for file names whose one group is the class, such as ^([^_]+)_. If it is empty, a pattern is proposed when the folders give no classes.</source>
+        <translation>ファイル名からクラスを取り出す、グループを1つ含む正規表現です（例 ^([^_]+)_）。空の場合、フォルダーからクラスが分からなければパターンを提案します。</translation>
+    </message>
+    <message>
+        <source>The data of %1 suggest other classes than dataset.import.levels or class_pattern would give. Use %2, or ask that site to list the pattern or &quot;dataset.import.levels&quot; as policy.label_columns in its node.json.</source>
+        <translation>dataset.import.levels または class_pattern の指定では、%1 のデータから想定されるものとは別のクラスになります。%2 を指定するか、その拠点に、node.json の policy.label_columns へのパターンまたは「dataset.import.levels」の追加を依頼してください。</translation>
     </message>
     <message>
         <source>%1: there is no column &quot;%2&quot;; there are: %3</source>
@@ -5767,8 +5863,8 @@
         <translation>このPCの表にある名前が、実験条件に書かれていません。ほかのPCに見せてよければ、次の指定で実験を始められます：%1</translation>
     </message>
     <message>
-        <source>%1 has a table or an image list, whose names it does not send. List them in dataset.classes and, for a table, dataset.import.columns: its node shows the --set options on that PC. Or let dataset.path name a copy of the data on this PC.</source>
-        <translation>%1 のデータは表か画像の一覧で、その中の名前は送られません。dataset.classes と、表の場合は dataset.import.columns に名前を書いてください。必要な --set は、そのPCの node に表示されます。このPCにあるデータのコピーを dataset.path に指定することもできます。</translation>
+        <source>%1 has a table, an image list or classes in file names, whose names it does not send. List them in dataset.classes and, for a table, dataset.import.columns: its node shows the --set options on that PC. Or let dataset.path name a copy of the data on this PC.</source>
+        <translation>%1 のデータは、表、画像の一覧、ファイル名にクラスを含む画像のいずれかで、その中の名前は送られません。dataset.classes と、表の場合は dataset.import.columns に名前を書いてください。必要な --set は、そのPCの node に表示されます。このPCにあるデータのコピーを dataset.path に指定することもできます。</translation>
     </message>
     <message>
         <source>At %1 there is text in %2, and dataset.import.categories lists no categories for it. Its node shows the --set option with the values on that PC.</source>
@@ -9450,6 +9546,93 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
     <message>
         <source>One picture as training would vary it, anew each time. Tests use pictures as they are.</source>
         <translation>1枚の画像に、学習のたびに付く変化の例です。確認では元の画像を使います。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ImportLevels</name>
+    <message>
+        <source>Site</source>
+        <translation>拠点</translation>
+    </message>
+    <message>
+        <source>Split</source>
+        <translation>分割</translation>
+    </message>
+    <message>
+        <source>Class</source>
+        <translation>クラス</translation>
+    </message>
+    <message>
+        <source>Part</source>
+        <translation>部品</translation>
+    </message>
+    <message>
+        <source>Ignore</source>
+        <translation>無視</translation>
+    </message>
+    <message>
+        <source>Each of these folders is a site, such as a factory. Each site becomes one worker.</source>
+        <translation>この階層のフォルダーは、工場などの拠点です。拠点ごとにワーカーが1台できます。</translation>
+    </message>
+    <message>
+        <source>These folders divide the images into training, validation and test data. Their names say which.</source>
+        <translation>この階層のフォルダーは、画像を学習データ、検証データ、テストデータに分けます。どれに当たるかはフォルダー名で決まります。</translation>
+    </message>
+    <message>
+        <source>Each of these folders is a class. The model learns to tell them apart.</source>
+        <translation>この階層のフォルダーはクラスです。モデルはその見分け方を学習します。</translation>
+    </message>
+    <message>
+        <source>Each of these folders is one part, lot or day. Its images stay together in one split.</source>
+        <translation>この階層のフォルダーは、1つの部品、ロット、または日付です。その中の画像は、学習用とテスト用に分かれないようにします。</translation>
+    </message>
+    <message>
+        <source>The names of these folders mean nothing. The images in them are still used.</source>
+        <translation>この階層のフォルダー名は使いません。中の画像は使います。</translation>
+    </message>
+    <message>
+        <source>Level %1: %2</source>
+        <translation>階層%1：%2</translation>
+    </message>
+    <message>
+        <source>Are these folders really classes? They may be dates, lots, sites or parts of a dataset for object detection.</source>
+        <translation>これらのフォルダーはクラスですか。日付、ロット、拠点、または物体検出用データセットの一部の可能性があります。</translation>
+    </message>
+    <message>
+        <source>These folders can be read in several ways. Which is right?</source>
+        <translation>このフォルダー構成には複数の解釈があります。正しいものを選んでください。</translation>
+    </message>
+    <message>
+        <source>%1: the classes are %2</source>
+        <translation>%1：クラスは %2</translation>
+    </message>
+    <message>
+        <source>Gives the folder levels these roles. You can still change each of them.</source>
+        <translation>各階層にこの役割を設定します。あとから個別に変更できます。</translation>
+    </message>
+    <message>
+        <source>What the folders stand for</source>
+        <translation>フォルダーの役割</translation>
+    </message>
+    <message>
+        <source>Use the proposed roles</source>
+        <translation>提案された役割に戻す</translation>
+    </message>
+    <message>
+        <source>Discards your roles and your pattern. The program proposes them again from the names.</source>
+        <translation>指定した役割とパターンを取り消します。名前をもとに、あらためて提案します。</translation>
+    </message>
+    <message>
+        <source>Class in the file name</source>
+        <translation>ファイル名の中のクラス</translation>
+    </message>
+    <message>
+        <source>A regular expression whose one group is the class. For example, ^([^_]+)_ finds dent in dent_0012.png.</source>
+        <translation>クラスを取り出すグループを1つ含む正規表現です。たとえば ^([^_]+)_ は、dent_0012.png から dent を取り出します。</translation>
+    </message>
+    <message>
+        <source>Folder roles</source>
+        <translation>フォルダーの役割</translation>
     </message>
 </context>
 <context>

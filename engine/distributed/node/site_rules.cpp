@@ -217,8 +217,8 @@ Result<void> checkColumns(const std::string& site, const SitePolicy& policy, con
     });
     if (!isLabelAllowed && (!spec.import.levels.empty() || !spec.import.classPattern.empty())) {
         return error(GOSSIP_TEXT("The data of %1 suggest other classes than dataset.import.levels or class_pattern "
-                                 "would give. Let each PC read its own folders with %2, or ask that site to list the "
-                                 "pattern or \"dataset.import.levels\" as policy.label_columns in its node.json."),
+                                 "would give. Use %2, or ask that site to list the pattern or "
+                                 "\"dataset.import.levels\" as policy.label_columns in its node.json."),
                      {site, formatSetOptions({"dataset.import.levels=[]", "dataset.import.class_pattern=\"\""})});
     }
     if (!isLabelAllowed || !isGroupingAllowed) {

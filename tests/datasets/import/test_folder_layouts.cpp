@@ -165,6 +165,8 @@ void TestFolderLayouts::layoutsAreRead_data()
         "split,ignore,class | ice=6 sea=12 | 6");
     row("class_called_train", "bus car train truck", "class | bus=6 car=6 train=6 truck=6 | 0");
     row("a test folder without classes", "train/a train/b test", "split,class | a=6 b=6 | 6");
+    row("a test folder beside classes", "OK NG test", "class | NG=6 OK=6 test=6 | 0?");
+    row("thumbnails beside classes", "OK NG thumbnails", "class | NG=6 OK=6 | 6");
     row("test/images", "train/a/images train/b/images test/images", "split,class,ignore | a=6 b=6 | 6");
     row("many images beside the splits", "train/a train/b test/a new/a", "split,class | a=12 b=6 | 6!");
     row("many images at the root", "a b #.pgm", "class | a=6 b=6 | 6!");
@@ -294,7 +296,9 @@ void TestFolderLayouts::theReportHasTheLevelsAndTheProposalDoesNot()
     QCOMPARE(QJsonDocument(json["levels"].toArray()).toJson(QJsonDocument::Compact),
              QByteArray(R"([{"distinct":2,"examples":["A","B"],"role":"site"},)"
                         R"({"distinct":2,"examples":["ng","ok"],"role":"class"}])"));
-    QCOMPARE(json["concerns"][0]["samples"][0].toString(), QStringLiteral("B/ng/0_mask.pgm"));
+    const auto masks = std::ranges::find(import->report.concerns, DataWarning::Kind::ignoredData, &DataWarning::kind);
+    QVERIFY(masks != import->report.concerns.end());
+    QCOMPARE(import->report.samples[masks->samples.at(0)].name, std::string("B/ng/0_mask.pgm"));
     const std::string proposal = toJson(import->report.proposal);
     QVERIFY(proposal.find("\"levels\"") == std::string::npos && proposal.find("class_pattern") == std::string::npos);
     const Scenario chosen = scenario(QStringLiteral("levels=[ignore,class]"));

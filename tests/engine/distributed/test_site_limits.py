@@ -123,6 +123,16 @@ class Policy(unittest.TestCase):
                 settings += advice(self.refused(c, "columns", table, *settings))
             self.runs(c, table, *settings, 'dataset.import.columns=["width", "temp"]')
 
+    def test_folder_roles_and_patterns_cannot_choose_other_classes(self):
+        with Cluster("A", nodes=False) as c:
+            for lot in 1, 2:
+                write_pictures(c.folder / f"data/secret-lot{lot}", ["OK", "dent"])
+            c.node("A", "--data=data")
+            for trick in "levels=[class,ignore]", "class_pattern=(.*)":
+                settings = [f"dataset.import.{trick}"]
+                settings += advice(self.refused(c, "label_columns", OWN, *settings))
+            self.runs(c, OWN, *settings, "dataset.import.levels=[ignore,class]")
+
     @unittest.skipIf(is_sanitized(), "the memory of a sanitized program says nothing")
     def test_no_scenario_takes_a_node_beyond_its_memory_limit(self):
         with Cluster("A", nodes=False) as c:
