@@ -74,8 +74,6 @@ void TestImportLevels::theQuestionIsAnsweredWithOneClickAndCanBeUndone()
     QCOMPARE(classCount(), 2);
     QVERIFY(shown<QLabel>("importLevelsQuestion"));
     QVERIFY(documentImport().levels.empty());
-    QTest::qWait(100);
-    m_rig.page->grab().save("/tmp/w/layouts.png");  // SHOT
     shown("importLevel2_class")->click();
     QCOMPARE(classCount(), 4);
     QVERIFY(!shown<QLabel>("importLevelsQuestion"));

@@ -48,6 +48,7 @@ struct Dataset {
     /// as an equal share of its file.
     std::uint64_t sourceBytes = 0;
     /// Tables and image lists only: the column whose cells are the class names.
+    /// For classes from file names, it is the pattern.
     std::string labelColumn = {};
     /// Tables only: for each of `train.values`, whether it replaces a missing number.
     std::vector<bool> isImputed = {};
