@@ -19,7 +19,7 @@ gossip_datasets_module(tables
     LIBRARIES nlohmann_json::nlohmann_json)
 gossip_datasets_module(images
     MODULES gossip_core gossip_data gossip_metrics gossip_datasets_common gossip_datasets_io gossip_datasets_tables
-    LIBRARIES ZLIB::ZLIB nlohmann_json::nlohmann_json)
+    LIBRARIES PNG::PNG TIFF::TIFF ZLIB::ZLIB nlohmann_json::nlohmann_json)
 gossip_datasets_module(import
     MODULES gossip_core gossip_spec gossip_data gossip_metrics gossip_scenario gossip_datasets_common gossip_datasets_io
             gossip_datasets_tables gossip_datasets_images
@@ -35,7 +35,7 @@ gossip_datasets_module(inference
 add_library(gossip_datasets INTERFACE)
 target_link_libraries(gossip_datasets INTERFACE gossip_datasets_catalog gossip_datasets_inference)
 
-# Qt decodes JPEG, PNG and other image formats. A build without Qt reads Netpbm files only.
+# Qt decodes JPEG, BMP, WebP and 8-bit Netpbm files. A build without Qt imports no images.
 if(TARGET Qt6::Gui)
     target_link_libraries(gossip_datasets_images PRIVATE Qt6::Gui)
     set_source_files_properties(images/image_decoder_no_qt.cpp PROPERTIES HEADER_FILE_ONLY ON)

@@ -110,7 +110,7 @@ set_property(TEST
     test_simulated_clock test_simulated_schedule test_sweep_runs test_topology_runs
     PROPERTY LABELS property)
 # Comparisons with naive implementations and with PyTorch's results.
-set_property(TEST test_golden test_layers test_no_reference_impl PROPERTY LABELS differential)
+set_property(TEST test_golden test_image_variants test_layers test_no_reference_impl PROPERTY LABELS differential)
 set_property(TEST
     test_fuzz_cifar10 test_fuzz_exports test_fuzz_idx test_fuzz_lesson test_fuzz_model_file test_fuzz_run_folder
     test_fuzz_scenario test_fuzz_state test_fuzz_sweep
@@ -168,7 +168,8 @@ set(threaded_tests ${command_tests}
     test_allreduce_pooled test_classroom test_diagnostics_sampler test_failure test_image_store test_live_schedule
     test_file_formats test_model_file test_net test_node_agent test_platform test_run test_run_reader test_user_import
     test_live_protocols test_membership test_pairs test_race_runs test_resumed_runs test_robust_aggregation test_runs_under_faults
-    test_simulated_clock test_sweep_runs test_failed_training test_relay test_transport_limits test_site_policy)
+    test_simulated_clock test_sweep_runs test_failed_training test_relay test_transport_limits test_site_policy
+    test_industrial_images)
 
 if(GOSSIP_GUI)
     list(APPEND threaded_tests test_background_job test_workspace test_recorder test_import_page test_study_screen)

@@ -7,6 +7,11 @@ namespace gossip::cli {
 
 std::optional<std::string> dataWarningRemedy(const datasets::DataWarning& warning, const datasets::ImportReport& report)
 {
+    if (warning.kind == datasets::DataWarning::Kind::unreadable && !warning.samples.empty() &&
+        report.kind != datasets::SourceKind::table) {
+        const datasets::SampleReport& first = report.samples[warning.samples.front()];
+        return first.name + ": " + first.reason.str();
+    }
     if (warning.kind != datasets::DataWarning::Kind::shrunkImages || !report.shrinking || !report.shrinking->offer) {
         return std::nullopt;
     }

@@ -9,6 +9,7 @@
 namespace gossip::cli {
 
 /// Returns a sentence that begins with the option that remedies a warning of \p report, or nullopt if no option does.
+/// For unreadable images it names the first file and its reason, which includes the remedy.
 std::optional<std::string> dataWarningRemedy(const datasets::DataWarning& warning,
                                              const datasets::ImportReport& report);
 

@@ -33,7 +33,7 @@ constexpr const char* kPartialCacheExtension = ".part";
 /// Header of a cache file. It is followed by `textBytes` of JSON, one CachedImageRecord per image, the pixels, and a
 /// CRC-32 of all preceding bytes.
 struct CacheHeader {
-    std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '5'};
+    std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '6'};
     std::uint64_t key = 0;
     std::uint64_t files = 0;
     std::uint64_t textBytes = 0;
@@ -43,7 +43,7 @@ struct CacheHeader {
     std::int32_t has16BitImages = 0;  ///< It takes four bytes, so that the header has no indeterminate padding.
 };
 
-/// ImageMetadata without the rejection reason, which is rare and stored in the JSON part.
+/// ImageMetadata without the rejection reason and the PixelFacts, which are rare and stored in the JSON part.
 struct CachedImageRecord {
     std::uint64_t contentHash = 0;
     std::uint64_t perceptualHash = 0;
@@ -104,7 +104,19 @@ std::string serializeCacheJson(const DecodedImages& images)
             refusals.push_back({i, refusal.text, arguments});
         }
     }
-    return nlohmann::json{{"preprocessing", images.preprocessing}, {"refusals", refusals}}.dump();
+    nlohmann::json pixelFacts = nlohmann::json::array();
+    for (std::size_t i = 0; i < images.metadata.size(); ++i) {
+        if (const PixelFacts& facts = images.metadata[i].pixels; facts != PixelFacts()) {
+            pixelFacts.push_back(
+                {i, facts.type, facts.hasUnusedContent, facts.hasMissingPixels, facts.isClipped, facts.isFlattened});
+        }
+    }
+    const std::array levels{images.levels.black, images.levels.white, images.fullLevels.black, images.fullLevels.white};
+    return nlohmann::json{{"preprocessing", images.preprocessing},
+                          {"refusals", refusals},
+                          {"pixel_facts", pixelFacts},
+                          {"levels", levels}}
+        .dump();
 }
 
 /// Parses the output of serializeCacheJson(). Throws if the text is malformed.
@@ -117,6 +129,14 @@ void parseCacheJson(const std::string& text, DecodedImages& images)
         const auto arguments = refusal.at(2).get<std::vector<std::string>>();
         facts.rejection = {refusal.at(1).get<std::string>(), {arguments.begin(), arguments.end()}};
     }
+    for (const nlohmann::json& facts : json.at("pixel_facts")) {
+        const auto type = PixelType(jsonUnsigned(facts.at(1)) % kPixelTypeNames.size());
+        images.metadata.at(jsonUnsigned(facts.at(0))).pixels = {type, facts.at(2), facts.at(3), facts.at(4),
+                                                                facts.at(5)};
+    }
+    const auto levels = json.at("levels").get<std::array<double, 4>>();
+    images.levels = {levels[0], levels[1]};
+    images.fullLevels = {levels[2], levels[3]};
 }
 
 /// Returns the image shape, or nullopt if the header is invalid or does not match the file size. This is checked before

@@ -31,6 +31,23 @@ Error damagedImageError()
     return error(GOSSIP_TEXT("The picture is damaged; save or copy it again"));
 }
 
+Error unsupportedFormatError(const std::string& name)
+{
+    if (name == "HEIC") {
+        return error(
+            GOSSIP_TEXT("The format HEIC is not supported; convert the file to JPEG, or set the phone's camera "
+                        "to save JPEG (\"Most Compatible\")"));
+    }
+    return error(GOSSIP_TEXT("The format %1 is not supported; convert the file to JPEG, PNG or TIFF"), {name});
+}
+
+Error unsupportedVariantError(const std::string& description)
+{
+    return error(GOSSIP_TEXT("This variant of the format is not supported (%1); save the image as PNG or as "
+                             "uncompressed gray or RGB TIFF"),
+                 {description});
+}
+
 Result<void> checkDecodeMemory(ImageSize size, std::uint64_t memory)
 {
     if (memory <= ImageDecoder::kMaxMemory) {
@@ -65,11 +82,23 @@ Result<std::unique_ptr<ImageDecoder>> ImageDecoder::open(Bytes file)
         }
         return image;
     }
+    if (const char* name = unsupportedFormatName(file)) {
+        return unsupportedFormatError(name);
+    }
+    if (const std::string variant = unsupportedVariant(kind, file); !variant.empty()) {
+        return unsupportedVariantError(variant);
+    }
     if (kind == ImageFileFormat::unknown) {
         return unknownImageFormatError();
     }
     if (isTruncated(kind, file)) {
         return truncatedImageError();
+    }
+    if (kind == ImageFileFormat::png) {
+        return openPng(file);
+    }
+    if (kind == ImageFileFormat::tiff) {
+        return openTiff(file);
     }
     return kind == ImageFileFormat::netpbm && isNetpbm16(file) ? openNetpbm16(file) : openWithQt(kind, file);
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/images/pixel_facts.h"
+
 #include <gossip/core/result.h>
 
 #include <cstdint>
@@ -40,12 +42,11 @@ public:
     /// Returns the size of the decoded pixels, which is smaller than size() for large photographs that are downscaled
     /// while decoding. This and the following functions are valid only after decode().
     [[nodiscard]] virtual ImageSize decodedSize() const = 0;
-    /// Returns true if the image has 16 bits per channel instead of 8.
-    [[nodiscard]] virtual bool is16Bit() const = 0;
+    [[nodiscard]] virtual PixelFacts facts() const = 0;
     /// Writes one row of the upright image in planar order: red, green, then blue. Transparent pixels are composited
     /// over white.
-    /// \param planes  Receives 3 × width values.
-    virtual void readRow(int row, std::span<std::uint16_t> planes) const = 0;
+    /// \param planes  Receives 3 × width finite values: 0 to 255 for PixelType::uint8, else those of the file.
+    virtual void readRow(int row, std::span<double> planes) const = 0;
 
     static constexpr std::uint64_t kMaxMemory = std::uint64_t{1} << 30U;  ///< In bytes.
 

@@ -7,8 +7,13 @@
 /// The backends behind ImageDecoder::open() and the errors that they share.
 namespace gossip::datasets {
 
-/// Opens a file with Qt's image plugins. Fails if the plugin is missing or the header is rejected.
+/// Opens a JPEG, BMP, WebP or 8-bit Netpbm file with Qt's image plugins. Fails if the plugin is missing or the header
+/// is rejected.
 Result<std::unique_ptr<ImageDecoder>> openWithQt(ImageFileFormat kind, std::span<const std::uint8_t> file);
+
+Result<std::unique_ptr<ImageDecoder>> openPng(std::span<const std::uint8_t> file);
+Result<std::unique_ptr<ImageDecoder>> openTiff(std::span<const std::uint8_t> file);
+std::string tiffLibraryVersion();
 
 /// Returns true for PGM and PPM files with 16-bit values, which Qt would reduce to 8 bits. Industrial cameras store 10
 /// or 12 bits in them.
@@ -17,6 +22,9 @@ Result<std::unique_ptr<ImageDecoder>> openNetpbm16(std::span<const std::uint8_t>
 
 Error truncatedImageError();
 Error damagedImageError();
+Error unsupportedFormatError(const std::string& name);
+/// For a valid file of a supported format that uses a feature which the decoder lacks.
+Error unsupportedVariantError(const std::string& description);
 /// Fails if \p memory, in bytes, exceeds ImageDecoder::kMaxMemory.
 Result<void> checkDecodeMemory(ImageSize size, std::uint64_t memory);
 

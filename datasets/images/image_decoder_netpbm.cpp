@@ -2,11 +2,13 @@
 #include "datasets/images/image_decoder.h"
 
 #include "datasets/images/image_decoder_backends.h"
+#include "datasets/images/raster_decoder.h"
 
 #include <algorithm>
 #include <array>
 #include <cstddef>
 #include <optional>
+#include <utility>
 
 // https://netpbm.sourceforge.net/doc/pgm.html
 namespace gossip::datasets {
@@ -15,7 +17,8 @@ namespace {
 using Bytes = std::span<const std::uint8_t>;
 
 struct NetpbmHeader {
-    int channels = 1;
+    std::size_t channels = 1;
+    bool isText = false;  ///< True if the values are decimal numbers instead of pairs of bytes.
     ImageSize size;
     std::uint32_t maxValue = 0;   ///< The value that represents white.
     std::size_t pixelOffset = 0;  ///< Byte offset of the pixel data.
@@ -26,7 +29,7 @@ bool isSpace(std::uint8_t character)
     return character == ' ' || (character >= '\t' && character <= '\r');
 }
 
-/// Parses the next header number, skipping whitespace and comments, and advances \p at past it.
+/// Parses the next decimal number, skipping whitespace and comments, and advances \p at past it.
 std::optional<std::uint32_t> nextNetpbmNumber(Bytes file, std::size_t& at)
 {
     constexpr std::uint32_t kMax = 1000000;
@@ -45,14 +48,15 @@ std::optional<std::uint32_t> nextNetpbmNumber(Bytes file, std::size_t& at)
     return at == first || value > kMax ? std::nullopt : std::optional(value);
 }
 
-/// Returns nullopt if the file is damaged or is not a binary PGM or PPM file.
+/// Returns nullopt if the file is damaged or is not a PGM or PPM file.
 std::optional<NetpbmHeader> readNetpbmHeader(Bytes file)
 {
-    if (file.size() < 3 || (file[1] != '5' && file[1] != '6')) {
+    if (file.size() < 3 || file[1] == '1' || file[1] == '4') {
         return std::nullopt;
     }
     NetpbmHeader header;
-    header.channels = file[1] == '5' ? 1 : 3;
+    header.channels = file[1] == '2' || file[1] == '5' ? 1 : 3;
+    header.isText = file[1] < '4';
     std::size_t at = 2;
     std::array<std::uint32_t, 3> numbers{};
     for (std::uint32_t& number : numbers) {
@@ -68,43 +72,44 @@ std::optional<NetpbmHeader> readNetpbmHeader(Bytes file)
     return header;
 }
 
-/// Decoder for 16-bit PGM and PPM files. It reads rows directly from the file's content.
-class Netpbm16Decoder final : public ImageDecoder {
+/// Decoder for 16-bit PGM and PPM files. It scales the values so that the file's white becomes 65535.
+class Netpbm16Decoder final : public RasterDecoder {
 public:
-    Netpbm16Decoder(const NetpbmHeader& header, Bytes file)
-        : m_header(header),
-          m_pixels(file.subspan(header.pixelOffset))
-    {}
+    explicit Netpbm16Decoder(Bytes file) : m_header(*readNetpbmHeader(file)), m_file(file) {}
 
-    [[nodiscard]] ImageSize size() const override { return m_header.size; }
-    [[nodiscard]] std::uint64_t requiredMemory() const override { return 0; }
-    Result<void> decode() override { return {}; }
-    [[nodiscard]] ImageSize decodedSize() const override { return m_header.size; }
-    [[nodiscard]] bool is16Bit() const override { return true; }
-    void readRow(int row, std::span<std::uint16_t> planes) const override
+    Result<void> open()
     {
-        const auto width = std::size_t(m_header.size.width);
-        const auto channels = std::size_t(m_header.channels);
-        const std::uint8_t* value = m_pixels.data() + 2 * channels * width * std::size_t(row);
-        for (std::size_t x = 0; x < width; ++x) {
-            for (std::size_t channel = 0; channel < channels; ++channel, value += 2) {
-                planes[channel * width + x] = scaleToFullRange(std::uint32_t(value[0]) << 8U | value[1]);
-            }
+        RasterLayout layout;
+        layout.size = m_header.size;
+        layout.bits = 16;
+        layout.channels = layout.colors = m_header.channels;
+        const std::size_t count = layout.channels * std::size_t(layout.size.height) * std::size_t(layout.size.width);
+        // As text, a value takes at least two bytes too, except for the last.
+        if (m_header.pixelOffset + 2 * count > m_file.size() + (m_header.isText ? 1 : 0)) {
+            return truncatedImageError();
         }
-        for (std::size_t channel = channels; channel < 3; ++channel) {
-            std::copy_n(planes.begin(), width, planes.begin() + std::ptrdiff_t(channel * width));
-        }
+        return setLayout(std::move(layout));
     }
 
 private:
-    [[nodiscard]] std::uint16_t scaleToFullRange(std::uint32_t value) const
+    Result<void> readValues(Values& values) override
     {
         constexpr std::uint32_t kWhite = 0xFFFF;
-        return std::uint16_t(std::min(value, m_header.maxValue) * kWhite / m_header.maxValue);
+        std::size_t at = m_header.pixelOffset;
+        for (std::uint16_t& value : std::get<std::vector<std::uint16_t>>(values)) {
+            const std::optional<std::uint32_t> stored =
+                m_header.isText ? nextNetpbmNumber(m_file, at) : std::uint32_t(m_file[at]) << 8U | m_file[at + 1];
+            if (!stored) {
+                return at < m_file.size() ? damagedImageError() : truncatedImageError();
+            }
+            at += m_header.isText ? 0 : 2;
+            value = std::uint16_t(std::min(*stored, m_header.maxValue) * kWhite / m_header.maxValue);
+        }
+        return {};
     }
 
     NetpbmHeader m_header;
-    Bytes m_pixels;
+    Bytes m_file;
 };
 
 }  // namespace
@@ -117,13 +122,9 @@ bool isNetpbm16(Bytes file)
 
 Result<std::unique_ptr<ImageDecoder>> openNetpbm16(Bytes file)
 {
-    const NetpbmHeader header = *readNetpbmHeader(file);
-    const std::uint64_t bytes =
-        std::uint64_t(2 * header.channels) * std::uint64_t(header.size.height) * std::uint64_t(header.size.width);
-    if (header.pixelOffset > file.size() || file.size() - header.pixelOffset < bytes) {
-        return truncatedImageError();
-    }
-    return std::unique_ptr<ImageDecoder>(std::make_unique<Netpbm16Decoder>(header, file));
+    auto image = std::make_unique<Netpbm16Decoder>(file);
+    GOSSIP_TRY(image->open());
+    return std::unique_ptr<ImageDecoder>(std::move(image));
 }
 
 }  // namespace gossip::datasets

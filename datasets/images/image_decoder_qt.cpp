@@ -7,12 +7,15 @@
 #include <QByteArray>
 #include <QImage>
 #include <QImageReader>
-#include <QLoggingCategory>
 #include <QPixelFormat>
 #include <QThread>
+#include <QTransform>
 
 #include <algorithm>
+#include <atomic>
 #include <cstddef>
+#include <cstdlib>
+#include <limits>
 #include <utility>
 
 namespace gossip::datasets {
@@ -30,14 +33,10 @@ const char* qtFormatName(ImageFileFormat kind)
     switch (kind) {
     case ImageFileFormat::jpeg:
         return "jpeg";
-    case ImageFileFormat::png:
-        return "png";
     case ImageFileFormat::bmp:
         return "bmp";
     case ImageFileFormat::netpbm:
         return "ppm";
-    case ImageFileFormat::tiff:
-        return "tiff";
     case ImageFileFormat::webp:
         return "webp";
     default:
@@ -49,6 +48,31 @@ const char* qtFormatName(ImageFileFormat kind)
 /// that this is the program's main thread and not a decoding thread.
 [[maybe_unused]] const QThread* const kQtMainThread = QThread::currentThread();
 
+/// Drops Qt's messages on this thread while it exists: a damaged file is reported once with its name, which the plugins
+/// do not know. Logging rules would not do, because some of the messages have no category.
+class QtSilence {
+public:
+    QtSilence()
+    {
+        [[maybe_unused]] static const QtMessageHandler installed = s_next = qInstallMessageHandler(handle);
+        s_isSilent = true;
+    }
+    ~QtSilence() { s_isSilent = false; }
+    QtSilence(const QtSilence&) = delete;
+    QtSilence& operator=(const QtSilence&) = delete;
+
+private:
+    static void handle(QtMsgType type, const QMessageLogContext& context, const QString& text)
+    {
+        if (const QtMessageHandler next = s_next; next != nullptr && (!s_isSilent || type == QtFatalMsg)) {
+            next(type, context, text);
+        }
+    }
+
+    static inline std::atomic<QtMessageHandler> s_next = nullptr;
+    static inline thread_local bool s_isSilent = false;
+};
+
 /// Returns the formats that the installed Qt plugins can read. The first call configures Qt's image reader.
 const QList<QByteArray>& supportedQtFormats()
 {
@@ -56,8 +80,6 @@ const QList<QByteArray>& supportedQtFormats()
         // Sizes are checked here before decoding. Qt's own limit is four times ours, because it counts 4 bytes for a
         // 1-byte gray pixel.
         QImageReader::setAllocationLimit(int(4 * (ImageDecoder::kMaxMemory >> 20U)));
-        // Silence the plugins: a damaged file is reported once with its name, which they do not know.
-        QLoggingCategory::setFilterRules(QStringLiteral("qt.gui.imageio*=false\nqt.imageformats*=false"));
         return QImageReader::supportedImageFormats();
     }();
     return kinds;
@@ -74,39 +96,21 @@ QSize decodedSizeOf(QSize size)
     return {std::max(1, size.width() / by), std::max(1, size.height() / by)};
 }
 
-template <class Color>
-void compositeIntoPlanes(const Color* pixels, std::size_t width, std::uint32_t white, std::span<std::uint16_t> planes)
+/// Applies an EXIF orientation.
+QImage turnedUpright(QImage image, int orientation)
 {
-    for (std::size_t x = 0; x < width; ++x) {
-        const Color color = pixels[x];
-        const auto onWhite = [&](std::uint32_t value) {
-            return std::uint16_t((value * color.alpha() + white * (white - color.alpha()) + white / 2) / white);
-        };
-        planes[x] = onWhite(color.red());
-        planes[width + x] = onWhite(color.green());
-        planes[2 * width + x] = onWhite(color.blue());
-    }
-}
-
-/// Gives QRgb the same accessors as QRgba64.
-struct RgbPixel {
-    QRgb value;
-    [[nodiscard]] std::uint32_t red() const { return std::uint32_t(qRed(value)); }
-    [[nodiscard]] std::uint32_t green() const { return std::uint32_t(qGreen(value)); }
-    [[nodiscard]] std::uint32_t blue() const { return std::uint32_t(qBlue(value)); }
-    [[nodiscard]] std::uint32_t alpha() const { return std::uint32_t(qAlpha(value)); }
-};
-
-bool is16BitFormat(QImage::Format format)
-{
-    return format == QImage::Format_Grayscale16 || QImage::toPixelFormat(format).bitsPerPixel() >= 64;
+    const bool flipsColumns = orientation == 2 || orientation == 3 || orientation == 7 || orientation == 8;
+    const bool flipsRows = orientation == 3 || orientation == 4 || orientation == 5 || orientation == 8;
+    image = std::move(image).mirrored(flipsColumns, flipsRows);
+    return swapsAxes(orientation) ? image.transformed(QTransform().rotate(90)) : image;
 }
 
 class QtImageDecoder final : public ImageDecoder {
 public:
     QtImageDecoder(ImageFileFormat kind, Bytes file)
         : m_kind(kind),
-          m_file(QByteArray::fromRawData(reinterpret_cast<const char*>(file.data()), qsizetype(file.size())))
+          m_file(QByteArray::fromRawData(reinterpret_cast<const char*>(file.data()), qsizetype(file.size()))),
+          m_container(containerFacts(kind, file))
     {
         if (kind == ImageFileFormat::jpeg) {
             m_layout = jpegLayout(file);
@@ -123,8 +127,8 @@ public:
     [[nodiscard]] std::uint64_t requiredMemory() const override { return m_memory; }
     Result<void> decode() override;
     [[nodiscard]] ImageSize decodedSize() const override { return {m_image.height(), m_image.width()}; }
-    [[nodiscard]] bool is16Bit() const override { return is16BitFormat(m_image.format()); }
-    void readRow(int row, std::span<std::uint16_t> planes) const override;
+    [[nodiscard]] PixelFacts facts() const override { return {.hasUnusedContent = m_container.isAnimated}; }
+    void readRow(int row, std::span<double> planes) const override;
 
 private:
     [[nodiscard]] QImage read(const QByteArray& file) const;
@@ -132,6 +136,7 @@ private:
 
     ImageFileFormat m_kind;
     QByteArray m_file;
+    ContainerFacts m_container;
     JpegLayout m_layout;
     QSize m_scaled;  ///< Size to decode at; empty for the original size.
     ImageSize m_size;
@@ -141,14 +146,19 @@ private:
 
 Result<void> QtImageDecoder::open()
 {
+    const QtSilence silence;
     QBuffer buffer(&m_file);
     buffer.open(QIODevice::ReadOnly);
     QImageReader reader(&buffer, qtFormatName(m_kind));
-    const QSize size = reader.size();
+    QSize size = reader.size();
+    if (m_kind == ImageFileFormat::bmp && size.width() > 0 && size.height() > std::numeric_limits<int>::min()) {
+        size.setHeight(std::abs(size.height()));  // Qt passes on the negative height that marks top-down rows.
+    }
     if (size.isEmpty()) {
         return damagedImageError();
     }
-    const bool isTurned = reader.transformation().testFlag(QImageIOHandler::TransformationRotate90);
+    const bool isTurned =
+        swapsAxes(m_container.orientation) || reader.transformation().testFlag(QImageIOHandler::TransformationRotate90);
     m_size = isTurned ? ImageSize{size.width(), size.height()} : ImageSize{size.height(), size.width()};
 
     const std::uint64_t pixels = std::uint64_t(size.width()) * std::uint64_t(size.height());
@@ -164,7 +174,8 @@ Result<void> QtImageDecoder::open()
         m_memory += m_layout.isMultiScan ? 2 * pixels * std::uint64_t(m_layout.channels) : 0;
     }
     // Applying the orientation needs an extra copy, and so does the truncation check in decode().
-    const bool isTransformed = reader.transformation() != QImageIOHandler::TransformationNone;
+    const bool isTransformed =
+        m_container.orientation != 1 || reader.transformation() != QImageIOHandler::TransformationNone;
     const bool isCut = m_kind == ImageFileFormat::jpeg && !m_layout.hasEndMarker;
     m_memory *= 1U + (isTransformed ? 1U : 0U) + (isCut ? 1U : 0U);
     return checkDecodeMemory(m_size, m_memory);
@@ -172,6 +183,7 @@ Result<void> QtImageDecoder::open()
 
 QImage QtImageDecoder::read(const QByteArray& file) const
 {
+    const QtSilence silence;
     QBuffer buffer;
     buffer.setData(file);
     buffer.open(QIODevice::ReadOnly);
@@ -180,7 +192,7 @@ QImage QtImageDecoder::read(const QByteArray& file) const
     if (!m_scaled.isEmpty()) {
         reader.setScaledSize(m_scaled);
     }
-    return reader.read();
+    return turnedUpright(reader.read(), m_container.orientation);
 }
 
 /// Decodes the file with filler bytes and an end marker appended.
@@ -205,34 +217,27 @@ Result<void> QtImageDecoder::decode()
     return m_image.isNull() ? Result<void>(damagedImageError()) : Result<void>();
 }
 
-void QtImageDecoder::readRow(int row, std::span<std::uint16_t> planes) const
+void QtImageDecoder::readRow(int row, std::span<double> planes) const
 {
     const auto width = std::size_t(m_image.width());
     const uchar* pixels = m_image.constScanLine(row);
-    const auto allFrom = [&](const auto* gray) {
+    if (m_image.format() == QImage::Format_Grayscale8) {
         for (std::size_t plane = 0; plane < 3; ++plane) {
-            std::copy_n(gray, width, planes.begin() + std::ptrdiff_t(plane * width));
+            std::copy_n(pixels, width, planes.begin() + std::ptrdiff_t(plane * width));
         }
-    };
-    switch (m_image.format()) {
-    case QImage::Format_Grayscale8:
-        allFrom(pixels);
         return;
-    case QImage::Format_Grayscale16:
-        allFrom(reinterpret_cast<const quint16*>(pixels));
-        return;
-    default:
-        break;
     }
     // Convert one row at a time, because a converted copy of the whole image could be four times its size.
     QImage line(pixels, m_image.width(), 1, m_image.bytesPerLine(), m_image.format());
     line.setColorTable(m_image.colorTable());
-    if (is16Bit()) {
-        line.convertTo(QImage::Format_RGBA64);
-        compositeIntoPlanes(reinterpret_cast<const QRgba64*>(line.constScanLine(0)), width, 0xFFFF, planes);
-    } else {
-        line.convertTo(QImage::Format_ARGB32);
-        compositeIntoPlanes(reinterpret_cast<const RgbPixel*>(line.constScanLine(0)), width, 0xFF, planes);
+    line.convertTo(QImage::Format_ARGB32);
+    const auto* colors = reinterpret_cast<const QRgb*>(line.constScanLine(0));
+    for (std::size_t x = 0; x < width; ++x) {
+        const int alpha = qAlpha(colors[x]);
+        const auto onWhite = [alpha](int value) { return (value * alpha + 255 * (255 - alpha) + 127) / 255; };
+        planes[x] = onWhite(qRed(colors[x]));
+        planes[width + x] = onWhite(qGreen(colors[x]));
+        planes[2 * width + x] = onWhite(qBlue(colors[x]));
     }
 }
 
@@ -240,7 +245,8 @@ void QtImageDecoder::readRow(int row, std::span<std::uint16_t> planes) const
 
 Result<std::string> imageDecoderVersion()
 {
-    return "Qt " + std::string(qVersion()) + ": " + supportedQtFormats().join(' ').toStdString();
+    return "Qt " + std::string(qVersion()) + ": " + supportedQtFormats().join(' ').toStdString() + "; " +
+           tiffLibraryVersion();
 }
 
 Result<std::unique_ptr<ImageDecoder>> openWithQt(ImageFileFormat kind, Bytes file)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_format.h"
 
+#include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdlib>
 #include <cstring>
@@ -60,6 +62,28 @@ bool isTruncatedTiff(Bytes file)
     return readUnsigned(file, isLarge ? 8 : 4, isLarge ? 8 : 4, bigEndian) >= file.size();
 }
 
+/// Reads the orientation from EXIF data, which have the structure of a TIFF file (CIPA DC-008, section 4.6).
+int exifOrientation(Bytes exif)
+{
+    constexpr std::uint64_t kOrientationTag = 0x0112;
+    constexpr std::uint64_t kLongType = 4;
+    constexpr std::uint64_t kEntryBytes = 12;
+    if (hasBytesAt(exif, 0, "Exif") && exif.size() >= 6) {  // Some programs keep the prefix that JPEG has.
+        exif = exif.subspan(6);
+    }
+    const auto read = [&](std::uint64_t at, int bytes) {
+        return readUnsigned(exif, at, bytes, hasBytesAt(exif, 0, "MM"));
+    };
+    const std::uint64_t directory = read(4, 4);
+    for (std::uint64_t i = 0; i < read(directory, 2); ++i) {
+        if (const std::uint64_t entry = directory + 2 + i * kEntryBytes; read(entry, 2) == kOrientationTag) {
+            const std::uint64_t value = read(entry + 8, read(entry + 2, 2) == kLongType ? 4 : 2);
+            return value >= 1 && value <= 8 ? int(value) : 1;
+        }
+    }
+    return 1;
+}
+
 constexpr std::uint8_t kJpegMarker = 0xFF;
 
 bool isJpegRestartMarker(std::uint8_t code)
@@ -116,6 +140,100 @@ ImageFileFormat detectImageFormat(Bytes file)
     return ImageFileFormat::unknown;
 }
 
+const char* unsupportedFormatName(Bytes file)
+{
+    using namespace std::string_view_literals;
+    struct Signature {
+        std::size_t at;
+        std::string_view bytes;
+        const char* name;
+    };
+    // The first match counts.
+    static constexpr auto kSignatures = std::to_array<Signature>({
+        {128, "DICM", "DICOM"},
+        {4, "ftypavi", "AVIF"},
+        {4, "ftypcrx ", "RAW"},
+        {4, "ftyphe", "HEIC"},
+        {4, "ftypmif", "HEIC"},
+        {4, "ftypmsf", "HEIC"},
+        {4, "ftyp", "MP4/MOV"},
+        {4, "jP  \r\n", "JPEG 2000"},
+        {0, "\xFF\x4F\xFF\x51", "JPEG 2000"},
+        {4, "JXL \r\n", "JPEG XL"},
+        {0, "\xFF\x0A", "JPEG XL"},
+        {0, "II\xBC", "JPEG XR"},
+        {0, "\xFF\xD8\xFF\xF7", "JPEG-LS"},
+        {0, "GIF8", "GIF"},
+        {0, "8BPS", "PSD"},
+        {0, "%PDF-", "PDF"},
+        {0, "%!PS", "PostScript"},
+        {0, "<svg", "SVG"},
+        {0, "v/1\x01", "OpenEXR"},
+        {0, "#?RADIANCE", "Radiance HDR"},
+        {0, "SIMPLE  =", "FITS"},
+        {0, "\x93NUMPY", "NumPy"},
+        {0, "\x89HDF", "HDF5"},
+        {0, "qoif", "QOI"},
+        {0, "P7\n", "PAM"},
+        {0, "Pf\n", "PFM"},
+        {0, "PF\n", "PFM"},
+        {0, "II*\0\x10\0\0\0CR\x02"sv, "RAW"},
+        {0, "IIRO", "RAW"},
+        {0, "IIU\0"sv, "RAW"},
+        {0, "FUJIFILMCCD-RAW", "RAW"},
+    });
+    // Pixels of a supported file may happen to match a signature that does not start the file.
+    const bool isKnown = detectImageFormat(file) != ImageFileFormat::unknown;
+    const auto found = std::ranges::find_if(kSignatures, [&](const Signature& each) {
+        return (each.at == 0 || !isKnown) && hasBytesAt(file, each.at, each.bytes);
+    });
+    if (found != kSignatures.end()) {
+        return found->name;
+    }
+    constexpr std::string_view kTgaFooter = "TRUEVISION-XFILE.\0"sv;
+    return !isKnown && file.size() > kTgaFooter.size() && hasBytesAt(file, file.size() - kTgaFooter.size(), kTgaFooter)
+               ? "TGA"
+               : nullptr;
+}
+
+std::string unsupportedVariant(ImageFileFormat kind, Bytes file)
+{
+    if (kind == ImageFileFormat::jpeg) {
+        const JpegLayout layout = jpegLayout(file);
+        return layout.isLossless ? "Lossless JPEG" : layout.bits == 12 ? "JPEG, 12 bit" : "";
+    }
+    if (constexpr std::uint64_t kInfoHeader = 40;
+        kind == ImageFileFormat::bmp && readUnsigned(file, 14, 4, false) >= kInfoHeader) {
+        const std::uint64_t bits = readUnsigned(file, 28, 2, false);
+        const std::uint64_t compression = readUnsigned(file, 30, 4, false);
+        if (bits == 2 || bits == 48 || bits == 64 || compression > 3) {
+            return "BMP, BitCount " + std::to_string(bits) + ", Compression " + std::to_string(compression);
+        }
+    }
+    return {};
+}
+
+ContainerFacts containerFacts(ImageFileFormat kind, Bytes file)
+{
+    ContainerFacts facts;
+    const bool isPng = kind == ImageFileFormat::png;
+    if (!isPng && kind != ImageFileFormat::webp) {
+        return facts;
+    }
+    int frames = 0;
+    for (std::size_t at = isPng ? 8 : 12; at + 8 <= file.size();) {
+        const std::size_t name = isPng ? at + 4 : at;
+        const std::size_t size = std::min(readUnsigned(file, isPng ? at : at + 4, 4, isPng), file.size() - at - 8);
+        if (hasBytesAt(file, name, isPng ? "eXIf" : "EXIF")) {
+            facts.orientation = exifOrientation(file.subspan(at + 8, size));
+        }
+        frames += hasBytesAt(file, name, isPng ? "fcTL" : "ANMF") ? 1 : 0;
+        at += 8 + size + (isPng ? 4 : size % 2);  // PNG has a checksum, and WebP pads to an even size.
+    }
+    facts.isAnimated = frames > 1;
+    return facts;
+}
+
 // ITU-T T.81, annex B.
 JpegLayout jpegLayout(Bytes file)
 {
@@ -136,6 +254,8 @@ JpegLayout jpegLayout(Bytes file)
         if (isFrame) {
             layout.channels = int(readUnsigned(file, at + 9, 1, true));
             layout.isMultiScan = (code & 3U) == 2;
+            layout.bits = int(readUnsigned(file, at + 4, 1, true));
+            layout.isLossless = (code & 3U) == 3;
         }
         if (code == kScan && int(readUnsigned(file, at + 4, 1, true)) < layout.channels) {
             layout.isMultiScan = true;

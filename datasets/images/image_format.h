@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <span>
+#include <string>
 
 /// Inspects the structure of an image file without decoding it.
 namespace gossip::datasets {
@@ -12,12 +13,34 @@ enum class ImageFileFormat { unknown, jpeg, png, bmp, netpbm, tiff, webp, gzip }
 /// Detects the format from the first bytes, regardless of the file name.
 ImageFileFormat detectImageFormat(std::span<const std::uint8_t> file);
 
+/// Returns the name of a well-known format that cannot be decoded, such as "HEIC", or null for any other file.
+const char* unsupportedFormatName(std::span<const std::uint8_t> file);
+
+/// Describes the feature of a valid JPEG or BMP file that cannot be decoded. Returns an empty string if there is none.
+std::string unsupportedVariant(ImageFileFormat kind, std::span<const std::uint8_t> file);
+
+/// Returns true if an EXIF orientation turns rows into columns.
+inline bool swapsAxes(int orientation)
+{
+    return orientation >= 5;
+}
+
+/// Properties that the chunks of a PNG or WebP file state, and that the decoding libraries do not apply.
+struct ContainerFacts {
+    int orientation = 1;  ///< As in EXIF, from 1 to 8.
+    bool isAnimated = false;
+};
+/// Returns the defaults for all other formats.
+ContainerFacts containerFacts(ImageFileFormat kind, std::span<const std::uint8_t> file);
+
 /// Properties of a JPEG file, read from its marker segments.
 struct JpegLayout {
     bool hasEndMarker = false;
     /// True if progressive or non-interleaved, so that the decoder must buffer the whole image.
     bool isMultiScan = false;
     int channels = 0;
+    int bits = 8;  ///< Per value.
+    bool isLossless = false;
 };
 JpegLayout jpegLayout(std::span<const std::uint8_t> file);
 

@@ -16,12 +16,35 @@
 namespace gossip::datasets {
 namespace {
 
-using Planes = std::span<const std::uint16_t>;
+using Planes = std::span<const double>;
 
-/// Computes luma (ITU-R BT.601) in integer arithmetic, so that gray values are preserved exactly.
-std::uint32_t lumaOf(std::uint32_t red, std::uint32_t green, std::uint32_t blue)
+/// Returns true for the types whose values stay whole numbers in every step. The samples that existing models were
+/// trained on depend on this rounding.
+bool isRoundedType(PixelType type)
 {
-    return (299 * red + 587 * green + 114 * blue + 500) / 1000;
+    return type == PixelType::uint8 || type == PixelType::uint16;
+}
+
+/// Computes luma (ITU-R BT.601) so that gray values are preserved exactly.
+double lumaOf(double red, double green, double blue, PixelType type)
+{
+    if (isRoundedType(type)) {
+        const std::uint32_t luma = std::uint32_t(299.0 * red + 587.0 * green + 114.0 * blue + 500.0) / 1000;
+        return luma;
+    }
+    return green + 0.299 * (red - green) + 0.114 * (blue - green);
+}
+
+/// Hashes values, as 16-bit numbers if they are such, because remembered test sets refer to those hashes.
+void hashPixelValues(FastHash& hash, Planes values, PixelType type, std::vector<std::uint16_t>& buffer)
+{
+    if (!isRoundedType(type)) {
+        hash.add(std::as_bytes(values));
+        return;
+    }
+    buffer.resize(values.size());
+    std::ranges::transform(values, buffer.begin(), [](double value) { return std::uint16_t(value); });
+    hash.add(std::as_bytes(std::span(buffer)));
 }
 
 /// Accumulates the mean brightness and the variance of the Laplacian row by row.
@@ -88,18 +111,17 @@ struct ImagePlacement {
 };
 
 /// Places the image in the sample and pads it with the mean color of its border, which avoids an artificial edge.
-std::vector<std::uint16_t> padImage(const std::vector<std::uint16_t>& inner, const ImagePlacement& frame,
-                                    ImageSize whole)
+std::vector<double> padImage(Planes inner, const ImagePlacement& frame, ImageSize whole)
 {
     const auto height = std::size_t(frame.size.height);
     const auto width = std::size_t(frame.size.width);
     const std::size_t planes = inner.size() / (height * width);
     const std::size_t sample = std::size_t(whole.height) * std::size_t(whole.width);
-    std::vector<std::uint16_t> outer(planes * sample);
+    std::vector<double> outer(planes * sample);
     for (std::size_t plane = 0; plane < planes; ++plane) {
-        const std::uint16_t* from = inner.data() + plane * height * width;
-        std::uint64_t sum = 0;
-        std::uint64_t count = 0;
+        const double* from = inner.data() + plane * height * width;
+        double sum = 0.0;
+        double count = 0.0;
         for (std::size_t y = 0; y < height; ++y) {
             for (std::size_t x = 0; x < width; ++x) {
                 if (y == 0 || x == 0 || y + 1 == height || x + 1 == width) {
@@ -108,8 +130,8 @@ std::vector<std::uint16_t> padImage(const std::vector<std::uint16_t>& inner, con
                 }
             }
         }
-        std::uint16_t* to = outer.data() + plane * sample;
-        std::fill_n(to, sample, std::uint16_t((sum + count / 2) / count));
+        double* to = outer.data() + plane * sample;
+        std::fill_n(to, sample, sum / count);
         for (std::size_t y = 0; y < height; ++y) {
             std::copy_n(from + y * width, width,
                         to + (std::size_t(frame.top) + y) * std::size_t(whole.width) + std::size_t(frame.left));
@@ -118,12 +140,25 @@ std::vector<std::uint16_t> padImage(const std::vector<std::uint16_t>& inner, con
     return outer;
 }
 
-std::vector<std::uint16_t> roundPixelValues(std::span<const double> values)
+/// \param planes  The scaled image without its padding, in one or three channels.
+ScaledImage toScaledImage(Planes planes, PixelType type, const ImagePlacement& frame, ImageSize whole)
 {
-    std::vector<std::uint16_t> whole(values.size());
-    std::transform(values.begin(), values.end(), whole.begin(),
-                   [](double value) { return std::uint16_t(std::lround(value)); });
-    return whole;
+    ScaledImage scaled;
+    scaled.type = type;
+    scaled.channels = int(planes.size()) / (frame.size.height * frame.size.width);
+    std::vector<double> inner(planes.begin(), planes.end());
+    const auto rounded = [type](double value) { return isRoundedType(type) ? double(std::lround(value)) : value; };
+    std::ranges::transform(inner, inner.begin(), rounded);
+    const std::vector<double> padded = padImage(inner, frame, whole);
+    if (!isRoundedType(type)) {
+        const auto median = inner.begin() + std::ssize(inner) / 2;
+        std::ranges::nth_element(inner, median);
+        scaled.origin = *median;
+    }
+    scaled.values.resize(padded.size());
+    std::ranges::transform(padded, scaled.values.begin(),
+                           [&](double value) { return float(rounded(value) - scaled.origin); });
+    return scaled;
 }
 
 ImagePlacement placementFor(ImageSize image, ImageSize sample, ImportFit fit)
@@ -172,29 +207,30 @@ ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit
     SharpnessAccumulator sharpness(decoded.width);
     FastHash content;
     content.add(std::uint64_t(decoded.height) << 32U | std::uint64_t(decoded.width));
-    content.add(image.is16Bit() ? 1 : 0);
+    const PixelType type = image.facts().type;
+    content.add(type == PixelType::uint8 ? 0 : 1);
+    std::vector<std::uint16_t> hashed;
+    ExtremesAccumulator extremes;
 
     ProcessedImage result;
     bool isAllGray = true;
-    std::vector<std::uint16_t> planes(3 * width);
-    std::vector<std::uint16_t> brightness(width);
-    const float full = image.is16Bit() ? 65535.0F : 255.0F;
+    std::vector<double> planes(3 * width);
+    std::vector<double> brightness(width);
+    const float full = type == PixelType::uint8 ? 255.0F : 1.0F;
     for (int y = 0; y < decoded.height; ++y) {
         image.readRow(y, planes);
         const auto plane = [&](std::size_t which) { return Planes(planes).subspan(which * width, width); };
         const bool isGray = std::equal(planes.begin(), planes.end() - std::ptrdiff_t(width),
                                        planes.begin() + std::ptrdiff_t(width));  // Compares each plane with the next.
         isAllGray = isAllGray && isGray;
-        if (image.is16Bit()) {
-            const auto [least, most] = std::minmax_element(planes.begin(), planes.end());
-            result.minValue = std::min(result.minValue, *least);
-            result.maxValue = std::max(result.maxValue, *most);
+        if (type != PixelType::uint8) {
+            extremes.addRow(planes);
         }
         // A gray image hashes the same with 1 or 3 channels.
-        content.add(std::as_bytes(isGray ? plane(0) : Planes(planes)));
+        hashPixelValues(content, isGray ? plane(0) : Planes(planes), type, hashed);
         const std::span<float> shares = sharpness.nextRow();
         for (std::size_t x = 0; x < width; ++x) {
-            brightness[x] = std::uint16_t(lumaOf(plane(0)[x], plane(1)[x], plane(2)[x]));
+            brightness[x] = isGray ? planes[x] : lumaOf(plane(0)[x], plane(1)[x], plane(2)[x], type);
             shares[x] = float(brightness[x]) / full;
         }
         sharpness.add();
@@ -207,11 +243,10 @@ ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit
     result.metadata.perceptualHash = perceptualHashOf(tiny.values());
     result.metadata.brightness = float(sharpness.brightness());
     result.metadata.sharpness = float(sharpness.variance());
-    result.scaled.is16Bit = image.is16Bit();
-    result.scaled.channels = isAllGray ? 1 : 3;
-    const std::span<const double> values = scaled.values();
-    result.scaled.values =
-        padImage(roundPixelValues(isAllGray ? values.first(values.size() / 3) : values), frame, size);
+    result.metadata.pixels = image.facts();
+    result.extremes = extremes.extremes();
+    const Planes values = scaled.values();
+    result.scaled = toScaledImage(isAllGray ? values.first(values.size() / 3) : values, type, frame, size);
     return result;
 }
 
@@ -240,23 +275,21 @@ Result<ProcessedImage> processImage(std::span<const std::uint8_t> file, ImageSiz
 void writeSample(const ScaledImage& scaled, const ImagePreprocessing& preprocessing, std::span<std::uint8_t> sample)
 {
     const std::size_t plane = scaled.values.size() / std::size_t(scaled.channels);
-    const auto inBytes = [&](std::uint32_t value) {
-        if (!scaled.is16Bit) {
+    const PixelLevels& levels = preprocessing.levels;
+    const auto inBytes = [&](double value) {
+        if (scaled.type == PixelType::uint8) {
             return std::uint8_t(value);
         }
-        const auto range = std::uint32_t(preprocessing.white - preprocessing.black);
-        const std::uint32_t above =
-            std::clamp(value, std::uint32_t(preprocessing.black), std::uint32_t(preprocessing.white)) -
-            preprocessing.black;
-        return std::uint8_t((255 * above + range / 2) / range);
+        const double above = std::clamp(value, levels.black, levels.white) - levels.black;
+        return std::uint8_t(std::lround(255.0 * above / levels.width()));
     };
     const auto value = [&](std::size_t channel, std::size_t at) {
-        return std::uint32_t(scaled.values[(scaled.channels == 1 ? 0 : channel * plane) + at]);
+        return scaled.origin + double(scaled.values[(scaled.channels == 1 ? 0 : channel * plane) + at]);
     };
     for (std::size_t at = 0; at < plane; ++at) {
         if (preprocessing.shape.channels == 1) {
-            sample[at] =
-                inBytes(scaled.channels == 1 ? value(0, at) : lumaOf(value(0, at), value(1, at), value(2, at)));
+            sample[at] = inBytes(scaled.channels == 1 ? value(0, at)
+                                                      : lumaOf(value(0, at), value(1, at), value(2, at), scaled.type));
             continue;
         }
         for (std::size_t channel = 0; channel < 3; ++channel) {

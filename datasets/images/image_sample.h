@@ -4,10 +4,12 @@
 #include "datasets/common/import_report.h"
 #include "datasets/images/image_decoder.h"
 #include "datasets/images/image_store.h"
+#include "datasets/images/pixel_levels.h"
 
 #include <gossip/data/dataset.h>
 
 #include <cstdint>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -22,8 +24,9 @@ inline constexpr int kMaxSampleSide = 1024;  ///< In pixels.
 struct ImagePreprocessing {
     ImageShape shape;
     ImportFit fit = ImportFit::pad;
-    int black = 0;       ///< The 16-bit value that is mapped to 0.
-    int white = 0xFFFF;  ///< The 16-bit value that is mapped to 255.
+    PixelLevels levels;             ///< The values that are mapped to 0 and 255 in images of more than 8 bits.
+    std::set<PixelType> types;      ///< Those of the training images; empty if they are not known.
+    bool hasMissingPixels = false;  ///< True if a training image is known to have such pixels.
 };
 
 std::string toJson(const ImagePreprocessing& preprocessing);
@@ -32,17 +35,18 @@ Result<ImagePreprocessing> parseImagePreprocessing(std::string_view json);
 
 /// An image scaled to the sample size that still has the bit depth of its file.
 struct ScaledImage {
-    bool is16Bit = false;               ///< True if values range up to 65535 instead of 255.
-    int channels = 1;                   ///< 1 if all pixels of the file are gray, otherwise 3.
-    std::vector<std::uint16_t> values;  ///< channels × height × width, planar
+    PixelType type = PixelType::uint8;
+    int channels = 1;           ///< 1 if all pixels of the file are gray, otherwise 3.
+    double origin = 0.0;        ///< To be added to all values. It preserves small differences between large numbers.
+    std::vector<float> values;  ///< channels × height × width, planar
 };
 
 /// The result of one pass over an image's pixels.
 struct ProcessedImage {
     ImageMetadata metadata;
     ScaledImage scaled;
-    std::uint16_t minValue = 0xFFFF;  ///< Minimum over all channels; set for 16-bit images only, like maxValue.
-    std::uint16_t maxValue = 0;
+    /// Only for images of more than 8 bits, whose brightness and sharpness are still in the units of the file.
+    PixelExtremes extremes;
 };
 
 /// Scales an image and computes its metadata in one pass.

@@ -38,7 +38,7 @@ ImageScaler::ImageScaler(const AxisScaling& rows, const AxisScaling& columns, in
       m_values(m_line.size() * m_rows.size())
 {}
 
-void ImageScaler::addRow(int row, std::span<const std::uint16_t> planes)
+void ImageScaler::addRow(int row, std::span<const double> planes)
 {
     const auto behind = [](const Taps& source) { return source.first + int(source.weights.size()); };
     while (m_firstRow < m_rows.size() && behind(m_rows[m_firstRow]) <= row) {
@@ -51,10 +51,10 @@ void ImageScaler::addRow(int row, std::span<const std::uint16_t> planes)
     for (std::size_t plane = 0; plane < m_planes; ++plane) {
         for (std::size_t x = 0; x < width; ++x) {
             const Taps& source = m_columns[x];
-            const std::uint16_t* pixels = planes.data() + plane * m_width + source.first;
+            const double* pixels = planes.data() + plane * m_width + source.first;
             double sum = 0.0;
             for (std::size_t k = 0; k < source.weights.size(); ++k) {
-                sum += source.weights[k] * double(pixels[k]);
+                sum += source.weights[k] * pixels[k];
             }
             m_line[plane * width + x] = sum;
         }

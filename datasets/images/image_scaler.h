@@ -29,7 +29,7 @@ public:
 
     /// Adds a source row. All rows must be added, in ascending order.
     /// \param planes  The row's pixels for each plane, concatenated.
-    void addRow(int row, std::span<const std::uint16_t> planes);
+    void addRow(int row, std::span<const double> planes);
 
     /// Returns the result, planes × target rows × target columns. Valid after the last row has been added.
     [[nodiscard]] std::span<const double> values() const { return m_values; }

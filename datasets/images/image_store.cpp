@@ -9,6 +9,7 @@
 #include <gossip/core/mutex.h>
 
 #include <algorithm>
+#include <bit>
 #include <chrono>
 #include <cmath>
 #include <map>
@@ -121,25 +122,26 @@ public:
 private:
     void switchToColor() GOSSIP_REQUIRES(m_mutex);
     void write(std::size_t number, const ScaledImage& small) GOSSIP_REQUIRES(m_mutex);
+    void writeWithLevels(std::size_t number, const ProcessedImage& image) GOSSIP_REQUIRES(m_mutex);
 
     const ImportColor m_color;
     const bool m_measuresRange;
+    /// Several PCs, which may have different types, share a given range and must describe their preprocessing alike.
+    const bool m_recordsTypes;
     Mutex m_mutex;
     ImagePreprocessing m_preprocessing GOSSIP_GUARDED_BY(m_mutex);
     DecodedImages m_images GOSSIP_GUARDED_BY(m_mutex);
-    /// The 16-bit images, which wait until the value range is known.
-    std::map<std::size_t, ScaledImage> m_waiting GOSSIP_GUARDED_BY(m_mutex);
-    std::uint16_t m_minValue GOSSIP_GUARDED_BY(m_mutex) = 0xFFFF;  ///< Over the 16-bit images.
-    std::uint16_t m_maxValue GOSSIP_GUARDED_BY(m_mutex) = 0;
+    /// The images of more than 8 bits, which wait until the value range is known.
+    std::map<std::size_t, ProcessedImage> m_waiting GOSSIP_GUARDED_BY(m_mutex);
 };
 
 SampleCollector::SampleCollector(std::size_t files, ImageSize size, const ImportSpec& options)
     : m_color(options.color),
-      m_measuresRange(options.range == ImportRange::automatic && options.pixelRange.empty())
+      m_measuresRange(options.range == ImportRange::automatic && options.pixelRange.empty()),
+      m_recordsTypes(options.pixelRange.empty())
 {
     if (!options.pixelRange.empty()) {
-        m_preprocessing.black = int(options.pixelRange.front());
-        m_preprocessing.white = int(options.pixelRange.back());
+        m_preprocessing.levels = {options.pixelRange.front(), options.pixelRange.back()};
     }
     m_preprocessing.fit = options.fit;
     m_preprocessing.shape = {options.color == ImportColor::rgb ? 3 : 1, size.height, size.width};
@@ -155,10 +157,12 @@ void SampleCollector::add(std::size_t number, ProcessedImage processed)
     if (m_color == ImportColor::automatic && processed.scaled.channels > m_preprocessing.shape.channels) {
         switchToColor();
     }
-    if (processed.scaled.is16Bit) {
-        m_minValue = std::min(m_minValue, processed.minValue);
-        m_maxValue = std::max(m_maxValue, processed.maxValue);
-        m_waiting.emplace(number, std::move(processed.scaled));
+    if (m_recordsTypes) {
+        m_preprocessing.types.insert(processed.scaled.type);
+        m_preprocessing.hasMissingPixels |= m_images.metadata[number].pixels.hasMissingPixels;
+    }
+    if (processed.scaled.type != PixelType::uint8) {
+        m_waiting.emplace(number, std::move(processed));
     } else {
         write(number, processed.scaled);
     }
@@ -192,16 +196,41 @@ void SampleCollector::write(std::size_t number, const ScaledImage& small)
     writeSample(small, m_preprocessing, std::span(m_images.pixels).subspan(number * size, size));
 }
 
+/// Writes an image of more than 8 bits, and completes the metadata that depend on the levels.
+void SampleCollector::writeWithLevels(std::size_t number, const ProcessedImage& image)
+{
+    constexpr double kMinContrast = 3.0 / 255.0;
+    write(number, image.scaled);
+    const PixelLevels levels = m_preprocessing.levels;
+    ImageMetadata& metadata = m_images.metadata[number];
+    const auto share = [&](double value) { return std::clamp((value - levels.black) / levels.width(), 0.0, 1.0); };
+    metadata.brightness = float(share(double(metadata.brightness)));
+    constexpr double kMaxSharpness = 16.0;  // That of a checkerboard. Clipped pixels could exceed it.
+    metadata.sharpness = float(std::min(double(metadata.sharpness) / levels.width() / levels.width(), kMaxSharpness));
+    const auto [least, most] = std::ranges::minmax(image.scaled.values);
+    const double lowest = image.scaled.origin + double(least);
+    const double highest = image.scaled.origin + double(most);
+    const double rounding = levels.width() / 255.0;
+    metadata.pixels.isClipped = lowest < levels.black - rounding || highest > levels.white + rounding;
+    metadata.pixels.isFlattened =
+        image.extremes.bright.highest > -image.extremes.dark.highest && share(highest) - share(lowest) < kMinContrast;
+}
+
 DecodedImages SampleCollector::finish()
 {
     const Lock lock(m_mutex);
-    if (m_measuresRange && m_minValue < m_maxValue) {
-        m_preprocessing.black = m_minValue;
-        m_preprocessing.white = m_maxValue;
+    std::vector<PixelExtremes> extremes;
+    for (const auto& [number, image] : m_waiting) {
+        extremes.push_back(image.extremes);
     }
-    for (const auto& [number, small] : m_waiting) {
-        write(number, small);
+    if (m_measuresRange) {
+        m_preprocessing.levels = robustLevels(extremes).value_or(PixelLevels());
     }
+    for (const auto& [number, image] : m_waiting) {
+        writeWithLevels(number, image);
+    }
+    m_images.levels = m_preprocessing.levels;
+    m_images.fullLevels = extremes.empty() ? PixelLevels() : fullLevels(extremes);
     m_images.shape = m_preprocessing.shape;
     m_images.has16BitImages = !m_waiting.empty();
     m_images.preprocessing = toJson(m_preprocessing);
@@ -253,7 +282,7 @@ std::uint64_t imageCacheKey(const ImageFiles& files, const ImportSpec& options, 
         hash.add(std::uint64_t(choice));
     }
     for (const double level : options.pixelRange) {
-        hash.add(std::uint64_t(level));
+        hash.add(std::bit_cast<std::uint64_t>(level));
     }
     for (const ImageFile& file : files.files()) {
         addText(file.name);
@@ -268,7 +297,8 @@ std::uint64_t imageCacheKey(const ImageFiles& files, const ImportSpec& options, 
 Result<double> estimateDecodingBytes(const ImageFiles& files, const ImportSpec& options, double copied)
 {
     constexpr std::size_t kProbes = 4;
-    constexpr double kScalingBytesPerPixel = 48.0;  // Three channels as doubles, rounded and padded.
+    constexpr double kScalingBytesPerPixel =
+        84.0;  // Three channels as doubles: scaled, rounded and padded; then as floats.
     constexpr double kQueuedBytesPerCore = 64 << 20;
     const Result<ImageSize> size = chooseSampleSize(files, options);
     GOSSIP_TRY(size);
@@ -277,12 +307,13 @@ Result<double> estimateDecodingBytes(const ImageFiles& files, const ImportSpec& 
     for (std::size_t i = 0; i < some.size(); ++i) {
         some[i] = i * count / some.size();
     }
-    double waitingBytesPerPixel = 0.0;  // 16-bit images wait until their value range is known.
+    double waitingBytesPerPixel = 0.0;  // Images of more than 8 bits wait until their value range is known.
     double decoderBytes = 0.0;
     GOSSIP_TRY(files.visit(some, [&](std::size_t /*number*/, const ImageContent& content) {
         if (const auto image = content ? ImageDecoder::open(*content) : content.error(); image && (*image)->decode()) {
             const ScaledImage scaled = processImage(**image, {16, 16}, options.fit).scaled;
-            waitingBytesPerPixel = std::max(waitingBytesPerPixel, scaled.is16Bit ? 2.0 * scaled.channels : 0.0);
+            waitingBytesPerPixel =
+                std::max(waitingBytesPerPixel, scaled.type == PixelType::uint8 ? 0.0 : 4.0 * scaled.channels);
             decoderBytes = std::max(decoderBytes, double((*image)->requiredMemory()));
         }
         return true;

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "datasets/common/load_progress.h"
+#include "datasets/images/pixel_facts.h"
+#include "datasets/images/pixel_levels.h"
 #include "datasets/io/image_files.h"
 
 #include <gossip/data/dataset.h>
@@ -19,6 +21,7 @@ struct ImageMetadata {
     std::uint64_t perceptualHash = 0;  ///< Near duplicates differ in only a few bits.
     float brightness = 0.0F;           ///< Mean brightness, 0–1.
     float sharpness = 0.0F;            ///< Variance of the Laplacian of the brightness (0–1).
+    PixelFacts pixels = {};
 };
 
 /// All images of a source, decoded to one size.
@@ -28,7 +31,9 @@ struct DecodedImages {
     std::vector<std::uint8_t> pixels;     ///< files × C × H × W, planar; zeros for rejected files.
     std::string preprocessing;            ///< See Dataset::preprocessing.
     LocalizedText cacheWarning = {};      ///< Why the result could not be cached; empty if there is nothing to report.
-    bool has16BitImages = false;
+    bool has16BitImages = false;          ///< True if any image has more than 8 bits. Only then are the levels valid.
+    PixelLevels levels = {};              ///< The values that have become black and white in those images.
+    PixelLevels fullLevels = {};          ///< Their lowest and highest value.
 };
 
 /// Returns a generous estimate of the peak memory, in bytes, of decodeImages() and of a copy of the share \p copied of

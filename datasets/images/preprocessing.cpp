@@ -6,6 +6,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
+#include <cmath>
+
 namespace gossip::datasets {
 namespace {
 
@@ -21,21 +24,33 @@ const char* fitName(ImportFit fit)
     }
 }
 
+nlohmann::json levelToJson(double level)
+{
+    return level == std::round(level) ? nlohmann::json(std::llround(level)) : nlohmann::json(level);
+}
+
 nlohmann::json imagePreprocessingToJson(const ImagePreprocessing& settings)
 {
-    return {{"kind", "pictures"},
-            {"height", settings.shape.height},
-            {"width", settings.shape.width},
-            {"colour", settings.shape.channels == 1 ? "grey" : "rgb"},
-            {"fit", fitName(settings.fit)},
-            {"range", {settings.black, settings.white}}};
+    nlohmann::json document{{"kind", "pictures"},
+                            {"height", settings.shape.height},
+                            {"width", settings.shape.width},
+                            {"colour", settings.shape.channels == 1 ? "grey" : "rgb"},
+                            {"fit", fitName(settings.fit)},
+                            {"range", {levelToJson(settings.levels.black), levelToJson(settings.levels.white)}}};
+    for (const PixelType type : settings.types) {
+        document["pixel_types"].push_back(pixelTypeName(type));
+    }
+    if (settings.hasMissingPixels) {
+        document["missing_pixels"] = true;
+    }
+    return document;
 }
 
 bool isValidImagePreprocessing(const ImagePreprocessing& settings)
 {
     const auto isSide = [](int pixels) { return pixels > 0 && pixels <= kMaxSampleSide; };
-    return isSide(settings.shape.height) && isSide(settings.shape.width) && settings.black >= 0 &&
-           settings.black < settings.white && settings.white <= 0xFFFF;
+    return isSide(settings.shape.height) && isSide(settings.shape.width) && settings.levels.black >= -kMaxPixelValue &&
+           settings.levels.black < settings.levels.white && settings.levels.white <= kMaxPixelValue;
 }
 
 /// Throws if a field is missing or has the wrong type.
@@ -48,9 +63,67 @@ ImagePreprocessing imagePreprocessingFromJson(const nlohmann::json& document)
     for (const ImportFit fit : {ImportFit::stretch, ImportFit::cut}) {
         settings.fit = document.at("fit") == fitName(fit) ? fit : settings.fit;
     }
-    settings.black = int(jsonUnsigned(document.at("range").at(0)));
-    settings.white = int(jsonUnsigned(document.at("range").at(1)));
+    settings.levels = {document.at("range").at(0).get<double>(), document.at("range").at(1).get<double>()};
+    for (const nlohmann::json& name : document.value("pixel_types", nlohmann::json::array())) {
+        for (std::size_t type = 0; type < kPixelTypeNames.size(); ++type) {
+            if (name == kPixelTypeNames[type]) {
+                settings.types.insert(PixelType(type));
+            }
+        }
+    }
+    settings.hasMissingPixels = document.value("missing_pixels", false);
     return settings;
+}
+
+/// Returns true if the image's bit depth is not one that the model was trained on.
+bool hasUnfamiliarType(const ProcessedImage& image, const ImagePreprocessing& settings)
+{
+    const PixelType type = image.scaled.type;
+    if (!settings.types.empty()) {
+        return !settings.types.contains(type);
+    }
+    // Without the types, the levels tell: the default ones belong to 8-bit images or to ones that fill 16 bits.
+    if (settings.levels != PixelLevels()) {
+        return type == PixelType::uint8;
+    }
+    constexpr double kMax12Bit = 4095.0;
+    return type != PixelType::uint8 && (type != PixelType::uint16 || image.extremes.bright.solid <= kMax12Bit);
+}
+
+/// Returns why a prediction for the image may be unreliable, or an empty text.
+LocalizedText describeUnfamiliarImage(const ProcessedImage& image, const ImagePreprocessing& settings)
+{
+    const PixelFacts& facts = image.metadata.pixels;
+    if (hasUnfamiliarType(image, settings)) {
+        return {
+            GOSSIP_TEXT("The image has another bit depth (%1) than the training images; save it as they were saved"),
+            {pixelTypeName(facts.type)}};
+    }
+    if (facts.type != PixelType::uint8) {
+        // Hot pixels and a constant for saturation or "no data" are clipped, as they were in training.
+        const auto end = [](const PixelPeaks& peaks) {
+            return peaks.nextSolid == PixelPeaks::kNone ? peaks.solid : peaks.nextSolid;
+        };
+        const double dark = -end(image.extremes.dark);
+        const double bright = end(image.extremes.bright);
+        const PixelLevels& levels = settings.levels;
+        const double margin = levels.width() / 2.0;
+        const bool isAllOutside = std::max(image.extremes.bright.solid, -image.extremes.dark.solid) < levels.black ||
+                                  std::min(image.extremes.bright.solid, -image.extremes.dark.solid) > levels.white;
+        if (isAllOutside || dark < levels.black - margin || bright > levels.white + margin) {
+            return {GOSSIP_TEXT("The pixel values, %1 to %2, lie far outside the range of the training images, %3 to "
+                                "%4; check the exposure and the unit"),
+                    {formatPixelValue(-image.extremes.dark.highest), formatPixelValue(image.extremes.bright.highest),
+                     formatPixelValue(levels.black), formatPixelValue(levels.white)}};
+        }
+    }
+    if (facts.hasUnusedContent) {
+        return {GOSSIP_TEXT("The file has further pages, frames or channels; only its first image was judged"), {}};
+    }
+    if (facts.hasMissingPixels && !settings.hasMissingPixels) {
+        return {GOSSIP_TEXT("Some pixels have no value (NaN or infinite)"), {}};
+    }
+    return {};
 }
 
 }  // namespace
@@ -74,13 +147,17 @@ Result<ImagePreprocessing> parseImagePreprocessing(std::string_view text)
     return error(GOSSIP_TEXT("How the pictures were prepared is written in a way that this version does not know"));
 }
 
-Result<std::vector<std::uint8_t>> applyPreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> file)
+Result<std::vector<std::uint8_t>> applyPreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> file,
+                                                     LocalizedText* warning)
 {
     const Result<ImagePreprocessing> settings = parseImagePreprocessing(preprocessing);
     GOSSIP_TRY(settings);
     const Result<ProcessedImage> processed =
         processImage(file, {settings->shape.height, settings->shape.width}, settings->fit);
     GOSSIP_TRY(processed);
+    if (warning != nullptr) {
+        *warning = describeUnfamiliarImage(*processed, *settings);
+    }
     std::vector<std::uint8_t> sample(settings->shape.size());
     writeSample(processed->scaled, *settings, sample);
     return sample;
@@ -90,6 +167,7 @@ std::string defaultPreprocessing(const ImageShape& shape)
 {
     ImagePreprocessing settings;
     settings.shape = shape;
+    settings.types = {PixelType::uint8};
     return toJson(settings);
 }
 

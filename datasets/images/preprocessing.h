@@ -17,16 +17,18 @@
 ///
 /// The EXIF orientation is applied and transparent pixels are composited over white. Images are scaled down by area
 /// averaging and up by linear interpolation. `pad` fills with the mean color of the image border, and `range` gives the
-/// 16-bit values that map to 0 and 255. The import uses the same code.
+/// values that map to 0 and 255 in images of more than 8 bits. The import uses the same code. The optional keys
+/// `pixel_types` and `missing_pixels` describe the training images, so that a prediction can warn of other ones.
 namespace gossip::datasets {
 
 /// Converts an image file to exactly the sample that the import would have produced.
 /// Threading: safe on any thread; needs no Qt application object.
 /// \param preprocessing  See Dataset::preprocessing; untrusted.
 /// \param file  Untrusted content of a JPEG, PNG, BMP, PGM/PPM, TIFF or WebP file.
+/// \param warning  If not null, receives why the file is unlike the training images; empty if it is like them.
 /// \return C × H × W values from 0 to 255, planar, or an error whose message does not include the file name.
-Result<std::vector<std::uint8_t>> applyPreprocessing(std::string_view preprocessing,
-                                                     std::span<const std::uint8_t> file);
+Result<std::vector<std::uint8_t>> applyPreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> file,
+                                                     LocalizedText* warning = nullptr);
 
 /// Returns settings that scale and pad to \p shape, for models whose training data did not come from image files
 /// (Fashion-MNIST, CIFAR-10, generated datasets).

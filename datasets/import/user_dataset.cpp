@@ -4,6 +4,7 @@
 #include "datasets/images/image_source.h"
 #include "datasets/images/image_store.h"
 #include "datasets/import/dataset_builder.h"
+#include "datasets/import/pixel_warnings.h"
 #include "datasets/import/source_outline.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/tar_reader.h"
@@ -130,14 +131,13 @@ Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec,
     LoadedData loaded;
     std::vector<SizeReport> sizes = countImageSizes(decoded->metadata);
     SourceSamples input = collectImageSamples(source, *decoded, loaded.traits);
-    const bool has16BitImages = decoded->has16BitImages;
-    *decoded = {};
     Result<BuiltDataset> built = buildDataset(std::move(input), spec);
     GOSSIP_TRY(built);
     loaded.data = std::move(built->data);
-    loaded.data.has16BitImages = has16BitImages;
+    loaded.data.has16BitImages = decoded->has16BitImages;
     loaded.data.labelColumn = labelColumnName(source.columns);
     loaded.report = std::move(built->report);
+    addPixelWarnings(loaded.report, *decoded, spec.import);
     loaded.files = std::move(source.files);
     loaded.report.kind = source.kind;
     loaded.report.sizes = std::move(sizes);

@@ -195,8 +195,9 @@ Result<Predictor::Samples> Predictor::preprocess(const Bytes& content, const std
         GOSSIP_TRY(rows);
         samples = {std::move(rows->samples), std::move(rows->rowNumbers)};
     } else {
-        Result<Bytes> pixels =
-            applyPreprocessing(known.empty() ? defaultPreprocessing(m_model->shape()) : known, content);
+        samples.warnings.resize(1);
+        Result<Bytes> pixels = applyPreprocessing(known.empty() ? defaultPreprocessing(m_model->shape()) : known,
+                                                  content, samples.warnings.data());
         GOSSIP_TRY(pixels);
         samples.images.pixels = std::move(*pixels);
         samples.images.labels = {0};
@@ -219,6 +220,7 @@ std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<
         prediction.file = file;
         prediction.row = samples->rows[number];
         prediction.answer = m_model->predict(samples->images, number);
+        prediction.warning = samples->warnings.empty() ? LocalizedText() : samples->warnings[number];
         if (m_goodClass >= 0) {
             prediction.defectScore = defectScore(prediction.answer.probabilities, m_goodClass);
             prediction.verdict = prediction.defectScore >= m_rule.threshold ? Verdict::defect : Verdict::good;

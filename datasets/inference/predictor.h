@@ -25,6 +25,7 @@ struct SamplePrediction {
     std::size_t file = 0;          ///< Index of the file in the Predictor.
     std::size_t row = 0;           ///< Spreadsheet row number for a table; 0 for an image.
     LocalizedText rejection = {};  ///< Why there is no prediction; empty if there is one.
+    LocalizedText warning = {};    ///< Why the prediction may be unreliable; empty if there is no reason.
     Prediction answer = {};
     Verdict verdict = Verdict::none;  ///< `none` if no good class is known.
     double defectScore = 0.0;         ///< The model's confidence in a defect, 0–1; valid only with a verdict.
@@ -72,6 +73,7 @@ private:
     struct Samples {
         LabeledSamples images;
         std::vector<std::size_t> rows;  ///< SamplePrediction::row of each sample.
+        std::vector<LocalizedText> warnings = {};
     };
     [[nodiscard]] Result<Samples> preprocess(const Bytes& content, const std::string& name) const;
     [[nodiscard]] std::vector<SamplePrediction> predict(std::size_t file, const Result<Samples>& samples) const;

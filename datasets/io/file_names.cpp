@@ -87,8 +87,10 @@ bool looksLikeImage(std::string_view name)
 {
     // Includes unsupported phone and camera formats, because skipping those files silently would mislead the user.
     static constexpr auto kEndings = std::to_array<std::string_view>(
-        {"jpg", "jpeg", "jpe",  "jfif", "pjp", "pjpeg", "png", "bmp", "dib", "pgm", "ppm", "pbm", "pnm", "tif", "tiff",
-         "gif", "webp", "heic", "heif", "hif", "avif",  "jp2", "j2k", "jxl", "dng", "cr2", "cr3", "nef", "arw", "tga"});
+        {"jpg", "jpeg",  "jpe", "jfif", "pjp",  "pjpeg", "png", "bmp",  "dib", "pgm", "ppm", "pbm", "pnm",
+         "tif", "tiff",  "gif", "webp", "heic", "heif",  "hif", "avif", "jp2", "j2k", "jxl", "dng", "cr2",
+         "cr3", "nef",   "arw", "tga",  "orf",  "rw2",   "raf", "raw",  "jpf", "jpx", "j2c", "jxr", "jls",
+         "dcm", "dicom", "psd", "exr",  "fits", "pfm",   "pam", "qoi",  "btf", "apng"});
     // Some programs write images without an extension: "0012" counts as an image, "README" does not.
     const bool number = std::all_of(name.begin(), name.end(), [](char c) { return c >= '0' && c <= '9'; });
     return number || isOneOf(lowercaseExtension(name), kEndings);

@@ -25,20 +25,24 @@ constexpr std::size_t kChecksumDigits = 8;  // A model file ends with them; see 
 Description describeImagePreprocessing(const nlohmann::json& stored, const ImageShape& shape)
 {
     const auto range = stored.value("range", std::array{0.0, 65535.0});
-    return {{"kind", "image"},
-            {"height", shape.height},
-            {"width", shape.width},
-            {"color", shape.channels == 1 ? "gray" : "rgb"},
-            {"fit", stored.value("fit", "pad")},
-            {"range_16_bit", Description::array({std::lround(range[0]), std::lround(range[1])})},
-            {"steps",
-             {"Apply the EXIF orientation of JPEG and TIFF files, and composite transparent pixels over white.",
-              "Scale to height x width, down by area averaging and up by linear interpolation, and round.",
-              "Fit pad keeps the aspect ratio, centers the image and fills the rest with the mean color of its border.",
-              "Fit cut keeps the aspect ratio and crops the center. Fit stretch scales each axis on its own.",
-              "For gray, take 0.299 R + 0.587 G + 0.114 B. For rgb, the channels are red, green and blue.",
-              "For 16-bit files, map range_16_bit linearly to 0 to 255, and clip.",
-              "Pass values from 0 to 255. Do not normalize them: the model does that."}}};
+    const auto level = [](double value) {
+        return value == std::round(value) ? Description(std::llround(value)) : Description(value);
+    };
+    return {
+        {"kind", "image"},
+        {"height", shape.height},
+        {"width", shape.width},
+        {"color", shape.channels == 1 ? "gray" : "rgb"},
+        {"fit", stored.value("fit", "pad")},
+        {"range_16_bit", Description::array({level(range[0]), level(range[1])})},
+        {"steps",
+         {"Apply the EXIF orientation, and composite transparent pixels over white.",
+          "Scale to height x width, down by area averaging and up by linear interpolation, and round.",
+          "Fit pad keeps the aspect ratio, centers the image and fills the rest with the mean color of its border.",
+          "Fit cut keeps the aspect ratio and crops the center. Fit stretch scales each axis on its own.",
+          "For gray, take 0.299 R + 0.587 G + 0.114 B. For rgb, the channels are red, green and blue.",
+          "For files of more than 8 bits, signed or floating-point, map range_16_bit linearly to 0 to 255, and clip.",
+          "Pass values from 0 to 255. Do not normalize them: the model does that."}}};
 }
 
 Description describeColumn(const nlohmann::json& stored)

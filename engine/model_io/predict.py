@@ -23,6 +23,7 @@ from PIL import Image, ImageOps
 
 IMAGE_FORMATS = ["JPEG", "PNG", "BMP", "PPM", "TIFF", "WEBP"]
 IMAGE_ENDINGS = ".jpg .jpeg .jpe .jfif .png .bmp .dib .pgm .ppm .pbm .pnm .tif .tiff .webp".split()
+SUBFILE_TYPE, BITS, COMPRESSION, PHOTOMETRIC, PLANAR, SAMPLE_FORMAT = 254, 258, 259, 262, 284, 339  # TIFF tags
 TABLE_ENDINGS = ".csv .tsv .tab".split()
 
 
@@ -32,10 +33,6 @@ def open_image(path):
         return Image.open(io.BytesIO(pathlib.Path(path).read_bytes()), formats=IMAGE_FORMATS)
     except Image.UnidentifiedImageError:
         raise ValueError(f"not an image in one of the formats {', '.join(IMAGE_FORMATS)}") from None
-
-
-def upright(image):
-    return ImageOps.exif_transpose(image) if image.format in ("JPEG", "MPO", "TIFF") else image
 
 
 def raw_mode(tile):
@@ -48,21 +45,49 @@ def low_bytes(path):
         for i, tile in enumerate(image.tile):
             mode = raw_mode(tile)[:-1] + ("L" if raw_mode(tile).endswith("B") else "B")
             image.tile[i] = tile._replace(args=mode if isinstance(tile.args, str) else (mode, *tile.args[1:]))
-        return np.asarray(upright(image).convert("RGBA"))
+        return np.asarray(ImageOps.exif_transpose(image).convert("RGBA"))
+
+
+def measured_values(image):
+    """Returns gray values of more than 8 bits. Pixels without a value get the image's lowest or highest one."""
+    tags = getattr(image, "tag_v2", {})
+    values = np.asarray(ImageOps.exif_transpose(image))
+    if image.mode == "I" and tags.get(BITS) == (32,) and tags.get(SAMPLE_FORMAT, (1,)) == (1,):
+        values = values.view(np.uint32)
+    is_valid = abs(values.astype(float)) <= 1e15
+    if not is_valid.any():
+        raise ValueError("no pixel has a value")
+    return np.where(is_valid, values, np.where(values > 0, values[is_valid].max(), values[is_valid].min()))
+
+
+def check_tiff(image):
+    """Refuses the TIFF files that Pillow would read differently."""
+    tags = image.tag_v2
+    is_deep, is_gray = max(tags.get(BITS, (1,))) > 8, image.mode[0] in "IF"
+    if (tags.get(SUBFILE_TYPE, 0) & 1 or (not is_gray and tags.get(SAMPLE_FORMAT, (1,))[0] != 1)
+            or (is_deep and (tags.get(PHOTOMETRIC) == 0 or (not is_gray and tags.get(PLANAR) == 2)))
+            or (is_gray and tags.prefix == b"MM" and tags.get(COMPRESSION, 1) != 1 and image.mode in "IF")):
+        raise ValueError("this kind of TIFF is not supported; use gossiplab-cli predict")
 
 
 def decode(path):
-    """Returns the upright image over a white background as H x W x RGB, and the value of white: 255 or 65535."""
+    """Returns the upright image over a white background as H x W x RGB, and the value of white: 255 or 65535.
+
+    It is None for signed, 32-bit and floating-point values.
+    """
     with open_image(path) as image:
-        if image.mode.startswith("I"):  # 16-bit gray.
-            return np.dstack([np.asarray(upright(image))] * 3), 65535
-        if image.mode == "F" or any(tile[0] == "ppm" and tile[3][1] > 255 for tile in image.tile):
+        if image.format == "TIFF":
+            check_tiff(image)
+        if image.mode[0] in "IF":
+            is_16_bit = image.format != "TIFF" or image.mode.startswith("I;16")
+            return np.dstack([measured_values(image)] * 3), 65535 if is_16_bit else None
+        if any(tile[0] == "ppm" and tile[3][1] > 255 for tile in image.tile):
             raise ValueError("this pixel format is not supported; save the image as PNG")
         white = 65535 if any(re.search(";16[BLN]$", raw_mode(tile)) for tile in image.tile) else 255
         # Large JPEG images are reduced to about four megapixels while they are decoded.
         by = next((by for by in (1, 2, 4) if image.width * image.height // by**2 <= 4 << 20), 8)
         image.draft(None, (max(1, image.width // by), max(1, image.height // by)))
-        pixels = np.asarray(upright(image).convert("RGBA")).astype(np.uint32)
+        pixels = np.asarray(ImageOps.exif_transpose(image).convert("RGBA")).astype(np.uint32)
     if white == 65535:
         pixels = 256 * pixels + low_bytes(path)
     color, alpha = pixels[..., :3], pixels[..., 3:]
@@ -90,20 +115,21 @@ def image_samples(path, settings):
     elif settings["fit"] == "pad":
         inner = np.clip((min(target / size) * size + 0.5).astype(int), 1, target)
     rows, columns = map(resampling, size, used, inner)
-    scaled = np.array([rows @ pixels[..., channel] @ columns.T + 0.5 for channel in range(3)]).astype(np.int64)
+    rounded = (lambda values: np.floor(values + 0.5)) if white else (lambda values: values)
+    scaled = rounded(np.array([rows @ pixels[..., channel] @ columns.T for channel in range(3)]))
 
     border = np.ones(inner, bool)
     border[1:-1, 1:-1] = False
-    sample = np.empty((3, *target), np.int64)
-    sample[:] = (scaled[:, border].mean(axis=1) + 0.5).astype(np.int64)[:, None, None]
+    sample = np.empty((3, *target))
+    sample[:] = rounded(scaled[:, border].mean(axis=1))[:, None, None]
     top, left = (target - inner) // 2
     sample[:, top:top + inner[0], left:left + inner[1]] = scaled
 
     if settings["color"] == "gray":
-        sample = (299 * sample[:1] + 587 * sample[1:2] + 114 * sample[2:] + 500) // 1000
-    if white == 65535:
+        sample = rounded((299 * sample[:1] + 587 * sample[1:2] + 114 * sample[2:]) / 1000)
+    if white != 255:
         low, high = settings["range_16_bit"]
-        sample = (255 * (np.clip(sample, low, high) - low) + (high - low) // 2) // (high - low)
+        sample = np.floor(255 * (np.clip(sample, low, high) - low) / (high - low) + 0.5)
     yield "", sample
 
 

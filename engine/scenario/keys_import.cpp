@@ -133,19 +133,23 @@ Result<void> readScaling(const Json& json, Scenario& s)
 
 Result<void> readPixelRange(const Json& json, Scenario& s)
 {
-    constexpr double kMaxLevel = 65535;
+    constexpr double kMaxLevel = 1e15;
     const std::string path = "dataset.import.pixel_range";
-    if (!json.is_array() || (!json.empty() && json.size() != 2)) {
-        return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: [black, white], two 16-bit values"),
+    const auto refusal = [&] {
+        return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: [black, white], two pixel values in ascending order"),
                      {path, formatForError(json)});
+    };
+    if (!json.is_array() || (!json.empty() && json.size() != 2)) {
+        return refusal();
     }
     std::vector<double> levels;
     for (const Json& each : json) {
-        const Result<std::int64_t> level = levels.empty()
-                                               ? readInteger(each, pathTo(path, 0), 0, kMaxLevel - 1)
-                                               : readInteger(each, pathTo(path, 1), levels.front() + 1, kMaxLevel);
+        const Result<double> level = readNumber(each, pathTo(path, levels.size()), -kMaxLevel, kMaxLevel);
         GOSSIP_TRY(level);
-        levels.push_back(double(*level));
+        if (!levels.empty() && *level <= levels.front()) {
+            return refusal();
+        }
+        levels.push_back(*level);
     }
     s.dataset.import.pixelRange = std::move(levels);
     return {};
@@ -219,8 +223,8 @@ void addImageKeys(Keys& keys)
     keys.push_back(enumKey(
         "dataset.import.range",
         {GOSSIP_TEXT("Range of brightness"),
-         GOSSIP_TEXT("Of pictures with 16 bits: auto takes the range that the whole set uses, as of cameras with 10 or "
-                     "12 bits; full takes all 16.")},
+         GOSSIP_TEXT("For images of more than 8 bits: auto takes the range that the whole set uses, without outliers "
+                     "such as hot pixels; full takes 0 to 65535.")},
         [](auto& s) -> auto& { return s.dataset.import.range; }));
     keys.push_back(compoundKey(
         "dataset.import.pixel_range", [](const Scenario& s) { return omitIfEmpty(s.dataset.import.pixelRange); },

@@ -2175,6 +2175,62 @@
         <translation>%1 × %2 画素を開くにはメモリが %3 MB 必要ですが、上限は %4 MB です。画像を縮小するか、分割してください</translation>
     </message>
     <message>
+        <source>The format HEIC is not supported; convert the file to JPEG, or set the phone&apos;s camera to save JPEG (&quot;Most Compatible&quot;)</source>
+        <translation>HEIC 形式には対応していません。JPEG に変換するか、スマートフォンのカメラを JPEG で保存する設定（「互換性優先」）にしてください</translation>
+    </message>
+    <message>
+        <source>The format %1 is not supported; convert the file to JPEG, PNG or TIFF</source>
+        <translation>%1 形式には対応していません。JPEG、PNG、TIFF のいずれかに変換してください</translation>
+    </message>
+    <message>
+        <source>This variant of the format is not supported (%1); save the image as PNG or as uncompressed gray or RGB TIFF</source>
+        <translation>この保存方式には対応していません（%1）。PNG か、非圧縮のグレーまたは RGB の TIFF で保存してください</translation>
+    </message>
+    <message>
+        <source>No pixel of the image has a value: all are NaN or infinite. Check the measurement</source>
+        <translation>値のある画素がありません。すべて NaN か無限大です。測定を確認してください</translation>
+    </message>
+    <message>
+        <source>The image has another bit depth (%1) than the training images; save it as they were saved</source>
+        <translation>ビット深度（%1）が学習に使った画像と異なります。学習時と同じ形式で保存してください</translation>
+    </message>
+    <message>
+        <source>The pixel values, %1 to %2, lie far outside the range of the training images, %3 to %4; check the exposure and the unit</source>
+        <translation>画素値（%1～%2）が、学習に使った画像の範囲（%3～%4）から大きく外れています。露光と単位を確認してください</translation>
+    </message>
+    <message>
+        <source>The file has further pages, frames or channels; only its first image was judged</source>
+        <translation>ファイルにほかのページ、フレーム、またはチャンネルがあります。最初の画像だけを判定しました</translation>
+    </message>
+    <message>
+        <source>Some pixels have no value (NaN or infinite)</source>
+        <translation>値のない画素（NaN または無限大）があります</translation>
+    </message>
+    <message>
+        <source>The images differ in bit depth: %1. Their brightness is scaled differently, so the network may learn the file format instead of the defect. Save all images with the same bit depth</source>
+        <translation>ビット深度の異なる画像が混在しています：%1。明るさの換算が異なるため、欠陥ではなくファイル形式を学習するおそれがあります。すべて同じビット深度で保存してください</translation>
+    </message>
+    <message>
+        <source>Files with further pages, frames or channels that are not used: %1. Only the first image of each file is read. If a defect shows in the others, save those as files of their own</source>
+        <translation>使われないページ、フレーム、チャンネルのあるファイル：%1件。各ファイルの最初の画像だけを読み込みます。ほかの部分に欠陥が写っている場合は、別のファイルとして保存してください</translation>
+    </message>
+    <message>
+        <source>Images with pixels that have no value (NaN or infinite): %1. These pixels get the lowest value of their image, or the highest for positive infinity</source>
+        <translation>値のない画素（NaN または無限大）を含む画像：%1枚。これらの画素は、その画像の最小値で補います。正の無限大は最大値で補います</translation>
+    </message>
+    <message>
+        <source>In images of more than 8 bits, the value %1 becomes black and %2 becomes white</source>
+        <translation>8ビットを超える画像では、画素値 %1 を黒、%2 を白とします</translation>
+    </message>
+    <message>
+        <source>Images with values outside %2 to %3, such as hot pixels or tiny defects: %1. These values are clipped to black or white. If the differences among them matter, set dataset.import.pixel_range to [%4, %5]</source>
+        <translation>ホットピクセルや微小な欠陥など、%2～%3 の範囲外の値を含む画像：%1枚。範囲外の値は黒または白になります。その値の違いが重要な場合は、dataset.import.pixel_range を [%4, %5] にしてください</translation>
+    </message>
+    <message>
+        <source>Images with almost no contrast in the range %2 to %3: %1. Faint defects in them are lost. Check that all images use the same unit and offset, or set dataset.import.pixel_range</source>
+        <translation>%2～%3 の範囲ではコントラストがほとんど残らない画像：%1枚。薄い欠陥は見えなくなります。すべての画像で単位とオフセットが同じか確認するか、dataset.import.pixel_range を指定してください</translation>
+    </message>
+    <message>
         <source>The file is empty</source>
         <translation>ファイルが空です</translation>
     </message>
@@ -2759,8 +2815,8 @@
         <translation>明るさの範囲</translation>
     </message>
     <message>
-        <source>Of pictures with 16 bits: auto takes the range that the whole set uses, as of cameras with 10 or 12 bits; full takes all 16.</source>
-        <translation>16ビットの画像で使います。auto：データ全体で実際に使われている範囲（10や12ビットのカメラなど）。full：16ビットすべて。</translation>
+        <source>For images of more than 8 bits: auto takes the range that the whole set uses, without outliers such as hot pixels; full takes 0 to 65535.</source>
+        <translation>8ビットを超える画像で使います。auto：ホットピクセルなどの外れ値を除いて、データ全体で実際に使われている範囲。full：0～65535。</translation>
     </message>
     <message>
         <source>Column of files</source>
@@ -5727,8 +5783,8 @@
         <translation>dataset.import.categories：列「%1」には %2 もあります。これらを追加するか、その他の値を表す「*」を加えてください</translation>
     </message>
     <message>
-        <source>%1: %2 is not allowed; allowed: [black, white], two 16-bit values</source>
-        <translation>%1：%2 は使えません。使える値：[黒, 白] の2つの16ビット値</translation>
+        <source>%1: %2 is not allowed; allowed: [black, white], two pixel values in ascending order</source>
+        <translation>%1：%2 は使えません。使える値：[黒, 白] の2つの画素値（小さい順）</translation>
     </message>
     <message>
         <source>%1: %2 categories are not allowed; allowed: 1 to %3, and &quot;*&quot; for all other values</source>

@@ -27,6 +27,7 @@ std::vector<QByteArray> fuzz::seeds()
     images.shape = {1, 2, 2};
     images.metadata.resize(3);
     images.metadata[1].rejection = error("%1 is no picture", {"b.png"}).message;
+    images.metadata[2].pixels.isClipped = true;
     images.pixels.resize(12, 7);
     images.preprocessing = "{}";
     must(bool(datasets::writeImageCache(kSource, 7, images)));

@@ -52,6 +52,10 @@ def deep_gray(image, path):
     Image.fromarray(deep(image.convert("L"))).save(path)
 
 
+def measured(kind):
+    return lambda image, path: Image.fromarray(deep(image.convert("L")).astype(kind)).save(path)
+
+
 def deep_color(image, path):
     """Pillow cannot write 16-bit color."""
     header = struct.pack(">IIBBBBB", *image.size, 16, 2, 0, 0, 0)
@@ -72,6 +76,7 @@ WRITERS = [
     ("rgb16.png", deep_color), ("palette.png", plain("P")), ("keyed.png", keyed), ("alpha.png", translucent),
     ("turned.jpg", turned), ("turned.tif", turned), ("cmyk.jpg", plain("CMYK")),
     ("turned-gray.tif", lambda image, path: turned(image.convert("L"), path)),
+    ("turned.png", turned), ("turned.webp", turned), ("float.tif", measured(np.float32)), ("int32.tif", measured(np.int32)),
 ]
 
 for i in range(count):

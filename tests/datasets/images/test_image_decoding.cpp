@@ -289,7 +289,7 @@ void TestImageDecoding::unreadableImagesGiveOneError_data()
     QTest::newRow("png, giant")
         << written(image, "png").left(8) + chunk("IHDR", header) + chunk("IDAT", qCompress("x").mid(4)) +
                chunk("IEND", {})
-        << "Its 60000 × 60000 pixels would take 13732 MB of memory, and 1024 MB are allowed; make "
+        << "Its 60000 × 60000 pixels would take 10303 MB of memory, and 1024 MB are allowed; make "
            "it smaller or cut it into pieces";
     // A progressive JPEG is held in memory at full size, even if it is scaled down.
     QByteArray progressive = written(image, "jpeg");
@@ -384,9 +384,9 @@ void TestImageDecoding::scalingIsTheMeanOverArea()
 {
     QFETCH(int, from);
     QFETCH(int, to);
-    std::vector<std::uint16_t> pixels(std::size_t(from) * std::size_t(from));
-    std::iota(pixels.begin(), pixels.end(), std::uint16_t(7));
-    std::transform(pixels.begin(), pixels.end(), pixels.begin(), [](int i) { return std::uint16_t(i * i % 251); });
+    std::vector<double> pixels(std::size_t(from) * std::size_t(from));
+    std::iota(pixels.begin(), pixels.end(), 7.0);
+    std::transform(pixels.begin(), pixels.end(), pixels.begin(), [](double i) { return int(i * i) % 251; });
     const datasets::AxisScaling scaling{{0.0, double(from)}, from, to};
     datasets::ImageScaler scaler(scaling, scaling, 1);
     for (int y = 0; y < from; ++y) {

@@ -23,7 +23,7 @@ def write_images(folder, side=8, glare=0, white=65535):
         for number in range(40):
             values = [glare if glare and number == i == 0 else level + chance.randrange(-100, 100) for i in range(side * side)]
             # An 8-bit image is as bright as a 16-bit one in the agreed range, or the sites would contradict each other.
-            pixels = struct.pack(f">{side * side}H", *values) if white > 255 else bytes((value - 900) * 255 // 3195 for value in values)
+            pixels = struct.pack(f">{side * side}H", *values) if white > 255 else bytes((value - 900) * 255 // 900 for value in values)
             (folder / name / f"canary-{number}.pgm").write_bytes(b"P5 %d %d %d\n" % (side, side, white) + pixels)
 
 
@@ -64,7 +64,7 @@ class OwnData(unittest.TestCase):
     def test_images_get_one_size_and_range_also_on_late_nodes_and_observers(self):
         with Cluster("ABCD", nodes=False) as c:
             write_images(c.folder / "a")
-            write_images(c.folder / "b", side=12, glare=4095)
+            write_images(c.folder / "b", side=12, glare=1800)
             write_images(c.folder / "c", white=255)
             write_images(c.folder / "d", side=16, glare=9000)
             for name in "ABC":
@@ -77,7 +77,7 @@ class OwnData(unittest.TestCase):
             c.records("seen", lambda row: row["workers_alive"] == "4" and float(row["test_accuracy"] or 0) > 0.95, "learning")
             c.finish()
             model, preprocessing = self.common_model(c, ["A", "B", "C", "D", "seen"])
-            self.assertEqual((preprocessing["range_16_bit"], preprocessing["height"]), ([900, 4095], 24))
+            self.assertEqual((preprocessing["range_16_bit"], preprocessing["height"]), ([900, 1800], 24))
             for site in "ab":
                 self.assertEqual(self.predictions(c, model, f"{site}/burnt"), ["burnt"] * 40)
 

@@ -234,9 +234,9 @@ row("pictures too small", R"({"dataset": {"import": {"size": [2, 64]}}})", "data
 row("size without width", R"({"dataset": {"import": {"size": 64}}})",
     "dataset.import.size: 64 is not allowed; allowed: \"auto\", or [height, width] in pixels");
 row("levels in the wrong order", R"({"dataset": {"import": {"pixel_range": [900, 900]}}})",
-    "dataset.import.pixel_range[1]: 900 is not allowed; allowed: 901 to 65535");
+    "dataset.import.pixel_range: [900,900] is not allowed; allowed: [black, white], two pixel values in ascending order");
 row("one level", R"({"dataset": {"import": {"pixel_range": 4095}}})",
-    "dataset.import.pixel_range: 4095 is not allowed; allowed: [black, white], two 16-bit values");
+    "dataset.import.pixel_range: 4095 is not allowed; allowed: [black, white], two pixel values in ascending order");
 row("only other categories", R"({"dataset": {"import": {"categories": {"machine": ["*"]}}}})",
     "dataset.import.categories.machine: 0 categories are not allowed; allowed: 1 to 32, and \"*\" for all other values");
 row("a class merged into two", R"({"dataset": {"import": {"classes": {"a": ["x"], "b": ["x"]}}}})",

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <array>
+#include <cstddef>
+
+namespace gossip::datasets {
+
+/// The kind of number that the pixels of a file are. Each also stands for the narrower numbers of its kind, so packed
+/// 12-bit values are `uint16`. All but `uint8` need PixelLevels to become a sample.
+enum class PixelType { uint8, uint16, uint32, int16, int32, floatingPoint };
+
+/// The names of the types in their order, for messages and for model files.
+inline constexpr std::array kPixelTypeNames{"uint8", "uint16", "uint32", "int16", "int32", "float"};
+
+inline const char* pixelTypeName(PixelType type)
+{
+    return kPixelTypeNames.at(std::size_t(type));
+}
+
+/// Larger magnitudes are no measurements; programs write them for pixels without a value.
+inline constexpr double kMaxPixelValue = 1e15;
+
+/// What a sample does not show of its file.
+struct PixelFacts {
+    PixelType type = PixelType::uint8;
+    bool hasUnusedContent = false;  ///< Further pages, frames or channels.
+    bool hasMissingPixels = false;  ///< NaN or infinite values, which were replaced.
+    bool isClipped = false;         ///< Known only after the import: the sample has values beyond the levels.
+    bool isFlattened = false;       ///< Known only after the import: the levels leave the sample almost no contrast.
+    bool operator==(const PixelFacts&) const = default;
+};
+
+}  // namespace gossip::datasets

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/images/pixel_levels.h"
+
+#include <gossip/core/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <cstddef>
+#include <functional>
+
+namespace gossip::datasets {
+namespace {
+
+void addSolidValue(PixelPeaks& peaks, double value)
+{
+    if (value > peaks.nextSolid && value != peaks.solid) {
+        peaks.nextSolid = std::min(value, peaks.solid);
+        peaks.solid = std::max(value, peaks.solid);
+    }
+}
+
+/// Returns the highest solid value at one end, without the most extreme images.
+/// \param skipsConstant  Also leaves out the most extreme solid value of the set, however many images have it.
+double coreEnd(std::span<const PixelExtremes> images, PixelPeaks PixelExtremes::*end, bool skipsConstant)
+{
+    constexpr std::size_t kMinImagesToTrim = 10;
+    double top = PixelPeaks::kNone;
+    for (const PixelExtremes& image : images) {
+        top = std::max(top, (image.*end).solid);
+    }
+    std::vector<double> values;
+    for (const PixelExtremes& image : images) {
+        const PixelPeaks& peaks = image.*end;
+        if (const double value = skipsConstant && peaks.solid == top ? peaks.nextSolid : peaks.solid;
+            value != PixelPeaks::kNone) {
+            values.push_back(value);
+        }
+    }
+    std::ranges::sort(values, std::greater());
+    const std::size_t trimmed = values.size() < kMinImagesToTrim ? 0 : std::max<std::size_t>(1, values.size() / 100);
+    return values.empty() ? top : values[trimmed];
+}
+
+PixelLevels coreLevels(std::span<const PixelExtremes> images, bool skipsConstant)
+{
+    const double dark = -coreEnd(images, &PixelExtremes::dark, skipsConstant);
+    const double bright = coreEnd(images, &PixelExtremes::bright, skipsConstant);
+    // The two are swapped if every block holds dark and bright pixels, as in a Bayer mosaic.
+    return {std::min(dark, bright), std::max(dark, bright)};
+}
+
+}  // namespace
+
+std::string formatPixelValue(double value)
+{
+    return value == std::round(value) ? formatFixed(value + 0.0, 0) : formatSignificant(value, 7);  // -0 + 0 is 0.
+}
+
+void ExtremesAccumulator::addRow(std::span<const double> planes)
+{
+    const auto [lowest, highest] = std::ranges::minmax(planes);
+    m_extremes.bright.highest = std::max(m_extremes.bright.highest, highest);
+    m_extremes.dark.highest = std::max(m_extremes.dark.highest, -lowest);
+    const std::size_t width = m_above.size() / 3;
+    for (std::size_t start = 0; start < m_above.size(); start += width) {
+        for (std::size_t x = start + 1; x < start + width; ++x) {
+            const auto [low, high] = std::minmax({m_above[x - 1], m_above[x], planes[x - 1], planes[x]});
+            addSolidValue(m_extremes.bright, low);
+            addSolidValue(m_extremes.dark, -high);
+        }
+    }
+    m_above.assign(planes.begin(), planes.end());
+}
+
+PixelExtremes ExtremesAccumulator::extremes() const
+{
+    PixelExtremes result = m_extremes;
+    if (result.bright.solid == PixelPeaks::kNone) {  // A single row or column has no blocks.
+        result.bright.solid = result.bright.highest;
+        result.dark.solid = result.dark.highest;
+    }
+    return result;
+}
+
+PixelLevels fullLevels(std::span<const PixelExtremes> images)
+{
+    PixelLevels full{-PixelPeaks::kNone, PixelPeaks::kNone};
+    for (const PixelExtremes& image : images) {
+        full = {std::min(full.black, -image.dark.highest), std::max(full.white, image.bright.highest)};
+    }
+    return full;
+}
+
+std::optional<PixelLevels> robustLevels(std::span<const PixelExtremes> images)
+{
+    // Both are in core widths. Gaussian noise stays within the first, whatever the size of the images.
+    constexpr double kOutlierDistance = 2.0;
+    constexpr double kConstantDistance = 8.0;
+    PixelLevels levels = fullLevels(images);
+    if (levels.black >= levels.white) {
+        return std::nullopt;
+    }
+    PixelLevels core = coreLevels(images, false);
+    if (const PixelLevels inner = coreLevels(images, true); inner.width() > 0.0) {
+        core.black = inner.black - core.black > kConstantDistance * inner.width() ? inner.black : core.black;
+        core.white = core.white - inner.white > kConstantDistance * inner.width() ? inner.white : core.white;
+    }
+    if (core.width() > 0.0 && core.black - levels.black > kOutlierDistance * core.width()) {
+        levels.black = core.black - core.width();
+    }
+    if (core.width() > 0.0 && levels.white - core.white > kOutlierDistance * core.width()) {
+        levels.white = core.white + core.width();
+    }
+    return levels;
+}
+
+}  // namespace gossip::datasets

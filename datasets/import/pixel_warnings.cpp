@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/pixel_warnings.h"
+
+#include <gossip/core/format.h>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+/// A property of at least this share of one class is more than an exception.
+constexpr double kNotableShare = 0.1;
+
+/// The used images that have some property.
+struct AffectedImages {
+    std::vector<std::size_t> samples;
+    double lowestShare = 1.0;  ///< Among the shares that they have in each class.
+    double highestShare = 0.0;
+    double highestDefectShare = 0.0;  ///< Without the good class.
+
+    [[nodiscard]] std::string count() const { return formatCount(samples.size()); }
+    /// Returns true if the property says much about the class.
+    [[nodiscard]] bool marksAClass() const { return highestShare - lowestShare >= 0.5; }
+};
+
+template <class Predicate>
+AffectedImages findAffectedImages(const ImportReport& report, const DecodedImages& images, const Predicate& has)
+{
+    AffectedImages found;
+    std::map<int, std::pair<double, double>> counts;  // For each label, the affected images and all images.
+    for (std::size_t i = 0; i < images.metadata.size(); ++i) {
+        if (const int label = report.samples[i].label; label >= 0) {
+            ++counts[label].second;
+            if (has(images.metadata[i].pixels)) {
+                ++counts[label].first;
+                found.samples.push_back(i);
+            }
+        }
+    }
+    for (const auto& [label, count] : counts) {
+        const double share = count.first / count.second;
+        found.lowestShare = std::min(found.lowestShare, share);
+        found.highestShare = std::max(found.highestShare, share);
+        if (report.classNames[std::size_t(label)] != report.goodClass) {
+            found.highestDefectShare = std::max(found.highestDefectShare, share);
+        }
+    }
+    return found;
+}
+
+void addMixedTypeWarning(ImportReport& report, const DecodedImages& images, const ImportSpec& options)
+{
+    std::map<PixelType, std::size_t> counts;
+    for (std::size_t i = 0; i < images.metadata.size(); ++i) {
+        if (report.samples[i].label >= 0) {
+            ++counts[images.metadata[i].pixels.type];
+        }
+    }
+    if (counts.size() < 2) {
+        return;
+    }
+    std::string list;
+    for (const auto& [type, count] : counts) {
+        list += (list.empty() ? "" : ", ") + formatCount(count) + " × " + pixelTypeName(type);
+    }
+    const PixelType usual = std::ranges::max_element(counts, {}, [](const auto& each) { return each.second; })->first;
+    AffectedImages others =
+        findAffectedImages(report, images, [usual](const PixelFacts& facts) { return facts.type != usual; });
+    // A range that the user has chosen may make the types match, whereas a measured one hardly ever does.
+    const bool isChosen = options.range == ImportRange::full || !options.pixelRange.empty();
+    report.concerns.push_back(
+        {DataWarning::Kind::shortcut,
+         isChosen ? others.marksAClass() : others.highestShare >= kNotableShare,
+         {GOSSIP_TEXT("The images differ in bit depth: %1. Their brightness is scaled differently, so the network may "
+                      "learn the file format instead of the defect. Save all images with the same bit depth"),
+          {list}},
+         std::move(others.samples)});
+}
+
+}  // namespace
+
+void addPixelWarnings(ImportReport& report, const DecodedImages& images, const ImportSpec& options)
+{
+    using Kind = DataWarning::Kind;
+    const auto having = [&](bool PixelFacts::*property) {
+        return findAffectedImages(report, images, [property](const PixelFacts& facts) { return facts.*property; });
+    };
+    const auto warn = [&](Kind kind, bool serious, LocalizedText text, const AffectedImages& affected) {
+        if (!affected.samples.empty()) {
+            report.concerns.push_back({kind, serious, std::move(text), affected.samples});
+        }
+    };
+    addMixedTypeWarning(report, images, options);
+    const AffectedImages unused = having(&PixelFacts::hasUnusedContent);
+    warn(
+        Kind::ignoredData, unused.highestShare >= kNotableShare,
+        {GOSSIP_TEXT("Files with further pages, frames or channels that are not used: %1. Only the first image of each "
+                     "file is read. If a defect shows in the others, save those as files of their own"),
+         {unused.count()}},
+        unused);
+    const AffectedImages missing = having(&PixelFacts::hasMissingPixels);
+    warn(Kind::assumed, false,
+         {GOSSIP_TEXT("Images with pixels that have no value (NaN or infinite): %1. These pixels get the lowest value "
+                      "of their image, or the highest for positive infinity"),
+          {missing.count()}},
+         missing);
+    if (!images.has16BitImages) {
+        return;
+    }
+    const std::string black = formatPixelValue(images.levels.black);
+    const std::string white = formatPixelValue(images.levels.white);
+    report.concerns.push_back(
+        {Kind::assumed,
+         false,
+         {GOSSIP_TEXT("In images of more than 8 bits, the value %1 becomes black and %2 becomes white"),
+          {black, white}}});
+    const AffectedImages clipped = having(&PixelFacts::isClipped);
+    warn(Kind::ignoredData, clipped.marksAClass(),
+         {GOSSIP_TEXT("Images with values outside %2 to %3, such as hot pixels or tiny defects: %1. These values are "
+                      "clipped to black or white. If the differences among them matter, set dataset.import.pixel_range "
+                      "to [%4, %5]"),
+          {clipped.count(), black, white, formatPixelValue(images.fullLevels.black),
+           formatPixelValue(images.fullLevels.white)}},
+         clipped);
+    // Good parts may well look blank, as in dark-field images.
+    const AffectedImages flattened = having(&PixelFacts::isFlattened);
+    warn(Kind::ignoredData, flattened.highestDefectShare >= 0.5,
+         {GOSSIP_TEXT("Images with almost no contrast in the range %2 to %3: %1. Faint defects in them are lost. Check "
+                      "that all images use the same unit and offset, or set dataset.import.pixel_range"),
+          {flattened.count(), black, white}},
+         flattened);
+}
+
+}  // namespace gossip::datasets
