@@ -55,22 +55,28 @@ public:
     QtSilence()
     {
         [[maybe_unused]] static const QtMessageHandler installed = s_next = qInstallMessageHandler(handle);
-        s_isSilent = true;
+        s_current = this;
     }
-    ~QtSilence() { s_isSilent = false; }
+    ~QtSilence() { s_current = nullptr; }
     QtSilence(const QtSilence&) = delete;
     QtSilence& operator=(const QtSilence&) = delete;
+
+    /// Returns true if libjpeg has run out of valid data. It then only warns, and makes up the remaining pixels.
+    [[nodiscard]] bool hasLostPixels() const { return m_hasLostPixels; }
 
 private:
     static void handle(QtMsgType type, const QMessageLogContext& context, const QString& text)
     {
-        if (const QtMessageHandler next = s_next; next != nullptr && (!s_isSilent || type == QtFatalMsg)) {
+        if (s_current != nullptr && type != QtFatalMsg) {
+            s_current->m_hasLostPixels |= text.contains(u"premature end of data") || text.contains(u"bad Huffman");
+        } else if (const QtMessageHandler next = s_next) {
             next(type, context, text);
         }
     }
 
     static inline std::atomic<QtMessageHandler> s_next = nullptr;
-    static inline thread_local bool s_isSilent = false;
+    static inline thread_local QtSilence* s_current = nullptr;
+    bool m_hasLostPixels = false;
 };
 
 /// Returns the formats that the installed Qt plugins can read. The first call configures Qt's image reader.
@@ -146,7 +152,7 @@ private:
 
 Result<void> QtImageDecoder::open()
 {
-    const QtSilence silence;
+    QtSilence silence;
     QBuffer buffer(&m_file);
     buffer.open(QIODevice::ReadOnly);
     QImageReader reader(&buffer, qtFormatName(m_kind));
@@ -183,7 +189,7 @@ Result<void> QtImageDecoder::open()
 
 QImage QtImageDecoder::read(const QByteArray& file) const
 {
-    const QtSilence silence;
+    QtSilence silence;
     QBuffer buffer;
     buffer.setData(file);
     buffer.open(QIODevice::ReadOnly);
@@ -192,7 +198,10 @@ QImage QtImageDecoder::read(const QByteArray& file) const
     if (!m_scaled.isEmpty()) {
         reader.setScaledSize(m_scaled);
     }
-    return turnedUpright(reader.read(), m_container.orientation);
+    QImage image = reader.read();
+    // A file without an end marker is judged by decode().
+    return silence.hasLostPixels() && m_layout.hasEndMarker ? QImage()
+                                                            : turnedUpright(std::move(image), m_container.orientation);
 }
 
 /// Decodes the file with filler bytes and an end marker appended.

@@ -295,8 +295,9 @@ Result<void> TiffDecoder::open()
     const bool hasKnownBits =
         layout.bits == 64 ||
         (format == SAMPLEFORMAT_IEEEFP ? layout.bits == 16 || layout.bits == 32 : layout.bits <= 32);
-    if (!hasKnownBits || format > SAMPLEFORMAT_VOID ||
-        TIFFIsCODECConfigured(tag<std::uint16_t>(TIFFTAG_COMPRESSION)) == 0) {
+    const auto compression = tag<std::uint16_t>(TIFFTAG_COMPRESSION);
+    if (!hasKnownBits || format > SAMPLEFORMAT_VOID || TIFFIsCODECConfigured(compression) == 0 ||
+        (compression == COMPRESSION_JPEG && layout.bits != 8)) {
         return unsupportedVariant();
     }
     GOSSIP_TRY(describeColors(layout));

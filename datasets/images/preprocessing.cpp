@@ -100,13 +100,15 @@ LocalizedText describeUnfamiliarImage(const ProcessedImage& image, const ImagePr
             {pixelTypeName(facts.type)}};
     }
     if (facts.type != PixelType::uint8) {
-        // Hot pixels and a constant for saturation or "no data" are clipped, as they were in training.
-        const auto end = [](const PixelPeaks& peaks) {
-            return peaks.nextSolid == PixelPeaks::kNone ? peaks.solid : peaks.nextSolid;
+        // Hot pixels and a remote constant for saturation or "no data" are clipped, as they were in training.
+        const PixelLevels& levels = settings.levels;
+        const auto end = [&levels](const PixelPeaks& peaks) {
+            const bool isRemote =
+                peaks.nextSolid != PixelPeaks::kNone && peaks.solid - peaks.nextSolid > 2.0 * levels.width();
+            return isRemote ? peaks.nextSolid : peaks.solid;
         };
         const double dark = -end(image.extremes.dark);
         const double bright = end(image.extremes.bright);
-        const PixelLevels& levels = settings.levels;
         const double margin = levels.width() / 2.0;
         const bool isAllOutside = std::max(image.extremes.bright.solid, -image.extremes.dark.solid) < levels.black ||
                                   std::min(image.extremes.bright.solid, -image.extremes.dark.solid) > levels.white;

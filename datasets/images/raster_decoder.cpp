@@ -49,7 +49,7 @@ ImageSize RasterDecoder::size() const
 
 Result<void> RasterDecoder::setLayout(RasterLayout layout, double scratchBytes)
 {
-    constexpr double kRowBytesPerPixel = 64.0;  // The buffers of processImage(), which matter for extreme widths.
+    constexpr double kRowBytesPerPixel = 64.0;  // The buffers of processImage(), which matter for extreme shapes.
     constexpr double kMaxCountedBytes = 1e18;
     m_layout = std::move(layout);
     if (m_layout.number == RasterLayout::Number::unsignedInteger && m_layout.bits <= 16) {
@@ -60,7 +60,8 @@ Result<void> RasterDecoder::setLayout(RasterLayout layout, double scratchBytes)
     }
     const auto valueBytes = double(std::visit([](const auto& values) { return sizeof(values[0]); }, m_values));
     const double bytes = double(size().height) * size().width * double(m_layout.channels) * valueBytes;
-    m_memory = std::uint64_t(std::min(bytes + kRowBytesPerPixel * size().width + scratchBytes, kMaxCountedBytes));
+    m_memory = std::uint64_t(
+        std::min(bytes + kRowBytesPerPixel * std::max(size().height, size().width) + scratchBytes, kMaxCountedBytes));
     return checkDecodeMemory(size(), m_memory);
 }
 

@@ -532,6 +532,7 @@ void TestIndustrialImages::refusalsNameTheReason_data()
     QTest::newRow("12-bit JPEG") << QByteArray(jpeg).replace(frame + 4, 1, "\x0C") << "not supported (JPEG, 12 bit)";
     QTest::newRow("lossless JPEG") << QByteArray(jpeg).replace(frame + 1, 1, "\xC3") << "(Lossless JPEG)";
     QTest::newRow("JPEG with stray bytes") << QByteArray(jpeg).insert(jpeg.size() - 2, QByteArray(40, 'x')) << "";
+    QTest::newRow("JPEG with a gap") << QByteArray(jpeg).remove(jpeg.size() / 2, jpeg.size() / 4) << "damaged";
     QTest::newRow("JPEG with a bad profile")
         << QByteArray(jpeg).insert(2, QByteArray("\xFF\xE2\0\x14ICC_PROFILE\0\x01\x01xxxx", 22)) << "";
     QTest::newRow("PNG in BMP") << written(image, "bmp").replace(30, 1, "\x05") << "Compression 5";
