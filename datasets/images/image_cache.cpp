@@ -107,8 +107,8 @@ std::string serializeCacheJson(const DecodedImages& images)
     nlohmann::json pixelFacts = nlohmann::json::array();
     for (std::size_t i = 0; i < images.metadata.size(); ++i) {
         if (const PixelFacts& facts = images.metadata[i].pixels; facts != PixelFacts()) {
-            pixelFacts.push_back(
-                {i, facts.type, facts.hasUnusedContent, facts.hasMissingPixels, facts.isClipped, facts.isFlattened});
+            pixelFacts.push_back({i, facts.type, facts.hasUnusedContent, facts.hasMissingPixels, facts.isClipped,
+                                  facts.isFlattened, facts.isDominated});
         }
     }
     const std::array levels{images.levels.black, images.levels.white, images.fullLevels.black, images.fullLevels.white};
@@ -131,8 +131,8 @@ void parseCacheJson(const std::string& text, DecodedImages& images)
     }
     for (const nlohmann::json& facts : json.at("pixel_facts")) {
         const auto type = PixelType(jsonUnsigned(facts.at(1)) % kPixelTypeNames.size());
-        images.metadata.at(jsonUnsigned(facts.at(0))).pixels = {type, facts.at(2), facts.at(3), facts.at(4),
-                                                                facts.at(5)};
+        images.metadata.at(jsonUnsigned(facts.at(0))).pixels = {type,        facts.at(2), facts.at(3),
+                                                                facts.at(4), facts.at(5), facts.at(6)};
     }
     const auto levels = json.at("levels").get<std::array<double, 4>>();
     images.levels = {levels[0], levels[1]};

@@ -214,6 +214,14 @@ void SampleCollector::writeWithLevels(std::size_t number, const ProcessedImage& 
     metadata.pixels.isClipped = lowest < levels.black - rounding || highest > levels.white + rounding;
     metadata.pixels.isFlattened =
         image.extremes.bright.highest > -image.extremes.dark.highest && share(highest) - share(lowest) < kMinContrast;
+    std::vector<float> values = image.scaled.values;
+    const auto percentile = [&](std::ptrdiff_t percent) {
+        const auto at = values.begin() + std::ssize(values) * percent / 100;
+        std::ranges::nth_element(values, at);
+        return share(image.scaled.origin + double(*at));
+    };
+    const double bulk = percentile(98) - percentile(2);
+    metadata.pixels.isDominated = bulk > 0.0 && bulk < 2.0 * kMinContrast && share(highest) - share(lowest) > 0.25;
 }
 
 DecodedImages SampleCollector::finish()

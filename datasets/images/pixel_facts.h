@@ -28,6 +28,7 @@ struct PixelFacts {
     bool hasMissingPixels = false;  ///< NaN or infinite values, which were replaced.
     bool isClipped = false;         ///< Known only after the import: the sample has values beyond the levels.
     bool isFlattened = false;       ///< Known only after the import: the levels leave the sample almost no contrast.
+    bool isDominated = false;       ///< Known only after the import: a few extreme pixels take nearly all gray levels.
     bool operator==(const PixelFacts&) const = default;
 };
 

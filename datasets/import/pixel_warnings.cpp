@@ -124,8 +124,10 @@ void addPixelWarnings(ImportReport& report, const DecodedImages& images, const I
           {clipped.count(), black, white, formatPixelValue(images.fullLevels.black),
            formatPixelValue(images.fullLevels.white)}},
          clipped);
-    // Good parts may well look blank, as in dark-field images.
-    const AffectedImages flattened = having(&PixelFacts::isFlattened);
+    // In dark-field images, good parts look blank and defects are a few extreme pixels. If every class has such pixels,
+    // they are rather a reflection or a flaw of the sensor.
+    const AffectedImages dominated = having(&PixelFacts::isDominated);
+    const AffectedImages flattened = dominated.lowestShare >= 0.5 ? dominated : having(&PixelFacts::isFlattened);
     warn(Kind::ignoredData, flattened.highestDefectShare >= 0.5,
          {GOSSIP_TEXT("Images with almost no contrast in the range %2 to %3: %1. Faint defects in them are lost. Check "
                       "that all images use the same unit and offset, or set dataset.import.pixel_range"),

@@ -393,6 +393,7 @@ void TestIndustrialImages::smallBrightDefectsAreKept()
         return tiff16(values);
     });
     QCOMPARE(levelsOf(result), (PixelLevels{150, 30000}));
+    QVERIFY(!warningOf(result, "no contrast").startsWith("serious"));
     QCOMPARE(warningOf(result, "clipped"), "none");
 }
 
@@ -469,6 +470,14 @@ void TestIndustrialImages::aRangeThatLeavesNoContrastIsReported()
     const ImportResult given = import(encode, R"(, "pixel_range": [-1.75, -1])");
     QCOMPARE(levelsOf(given), (PixelLevels{-1.75, -1}));
     QCOMPARE(warningOf(given, "no contrast"), "none");
+    const ImportResult glaring = import([](const Values& shares, int number) {
+        Values values = times(1023, shares);
+        for (const std::size_t at : {40U, 41U, 72U, 73U}) {
+            values[at] = 60000 + number;
+        }
+        return tiff16(values);
+    });
+    QCOMPARE(warningOf(glaring, "no contrast"), "serious 60");
 }
 
 void TestIndustrialImages::predictionsFlagUnfamiliarImages()
