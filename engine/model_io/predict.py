@@ -23,7 +23,8 @@ from PIL import Image, ImageOps
 
 IMAGE_FORMATS = ["JPEG", "PNG", "BMP", "PPM", "TIFF", "WEBP"]
 IMAGE_ENDINGS = ".jpg .jpeg .jpe .jfif .png .bmp .dib .pgm .ppm .pbm .pnm .tif .tiff .webp".split()
-SUBFILE_TYPE, BITS, COMPRESSION, PHOTOMETRIC, PLANAR, SAMPLE_FORMAT = 254, 258, 259, 262, 284, 339  # TIFF tags
+# TIFF tags.
+SUBFILE_TYPE, BITS, COMPRESSION, PHOTOMETRIC, PLANAR, EXTRA_SAMPLES, SAMPLE_FORMAT = 254, 258, 259, 262, 284, 338, 339
 TABLE_ENDINGS = ".csv .tsv .tab".split()
 
 
@@ -65,7 +66,7 @@ def check_tiff(image):
     tags = image.tag_v2
     is_deep, is_gray = max(tags.get(BITS, (1,))) > 8, image.mode[0] in "IF"
     if (tags.get(SUBFILE_TYPE, 0) & 1 or (not is_gray and tags.get(SAMPLE_FORMAT, (1,))[0] != 1)
-            or (is_deep and (tags.get(PHOTOMETRIC) == 0 or (not is_gray and tags.get(PLANAR) == 2)))
+            or (is_deep and (tags.get(PHOTOMETRIC) == 0 or tags.get(EXTRA_SAMPLES) == (1,) or (not is_gray and tags.get(PLANAR) == 2)))
             or (is_gray and tags.prefix == b"MM" and tags.get(COMPRESSION, 1) != 1 and image.mode in "IF")):
         raise ValueError("this kind of TIFF is not supported; use gossiplab-cli predict")
 
