@@ -33,12 +33,12 @@ ImageLook lookOf(const std::vector<std::uint8_t>& file)
     if (!opened || !(*opened)->decode()) {
         return ImageLook::unreadable;
     }
-    const int white = (*opened)->is16Bit() ? 0xFFFF : 0xFF;
-    const int tolerance = white / 8;  // JPEG compression blurs the edges of a mask.
+    const double white = (*opened)->facts().type == PixelType::uint8 ? 0xFF : 0xFFFF;
+    const double tolerance = white / 8;  // JPEG compression blurs the edges of a mask.
     const ImageSize size = (*opened)->decodedSize();
     const auto width = std::size_t(size.width);
-    std::vector<std::uint16_t> row(3 * width);
-    std::set<std::uint16_t> values;
+    std::vector<double> row(3 * width);
+    std::set<double> values;
     double all = 0.0;
     double repeated = 0.0;
     double pure = 0.0;

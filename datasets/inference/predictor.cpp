@@ -198,8 +198,9 @@ Result<Predictor::Samples> Predictor::preprocess(const Bytes& content, const std
         samples = {std::move(rows->samples), std::move(rows->rowNumbers), std::move(rows->rejections),
                    std::move(rows->warnings)};
     } else {
-        Result<Bytes> pixels =
-            applyPreprocessing(known.empty() ? defaultPreprocessing(m_model->shape()) : known, content);
+        samples.warnings.resize(1);
+        Result<Bytes> pixels = applyPreprocessing(known.empty() ? defaultPreprocessing(m_model->shape()) : known,
+                                                  content, samples.warnings.data());
         GOSSIP_TRY(pixels);
         samples.images.pixels = std::move(*pixels);
         samples.images.labels = {0};
