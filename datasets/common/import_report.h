@@ -25,10 +25,18 @@ struct SampleReport {
     int label = -1;          ///< Index into ImportReport::classNames, or -1 if excluded.
     int group = -1;          ///< Index into ImportReport::groupNames, or -1 for none.
     Split part = Split::excluded;
-    std::size_t indexInSplit = 0;      ///< Index within its split of ImportResult::data.
-    LocalizedText reason = {};         ///< Why the sample was excluded; empty if it is used.
-    std::uint64_t perceptualHash = 0;  ///< Computed after orientation; near duplicates differ in only a few bits.
+    std::size_t indexInSplit = 0;  ///< Index within its split of ImportResult::data.
+    LocalizedText reason = {};     ///< Why the sample was excluded; empty if it is used.
     std::int64_t copyOf = -1;  ///< Index of the first sample with the same decoded content, or -1 if this is the first.
+};
+
+inline constexpr double kMaxSimilarPairDifference = 0.4;  ///< Beyond this, unrelated images match too.
+
+/// Two images that look alike, as indices into ImportReport::samples.
+struct SimilarPair {
+    std::size_t one = 0;
+    std::size_t other = 0;
+    double difference = 0.0;  ///< 1 minus the correlation of their fine detail, up to kMaxSimilarPairDifference.
 };
 
 /// The number of samples of one class in each split.
@@ -121,6 +129,9 @@ struct ImportReport {
     std::vector<ColumnReport> columns;
     std::optional<TextFormat> text;  ///< The format in which a table or list was read, with every "auto" resolved.
     std::vector<SampleReport> samples;
+    /// The images that are most like another one, closest first, whether or not they count as near duplicates.
+    std::vector<SimilarPair> similarPairs;
+    bool isSplitByTime = false;
     std::vector<DataWarning> concerns;
     std::size_t passedOver = 0;  ///< Number of irrelevant files skipped, such as Thumbs.db and readme files.
     std::string goodClass;       ///< The non-defective class; empty if none is known.

@@ -33,7 +33,7 @@ constexpr const char* kPartialCacheExtension = ".part";
 /// Header of a cache file. It is followed by `textBytes` of JSON, one CachedImageRecord per image, the pixels, and a
 /// CRC-32 of all preceding bytes.
 struct CacheHeader {
-    std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '5'};
+    std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '6'};
     std::uint64_t key = 0;
     std::uint64_t files = 0;
     std::uint64_t textBytes = 0;
@@ -46,7 +46,6 @@ struct CacheHeader {
 /// ImageMetadata without the rejection reason, which is rare and stored in the JSON part.
 struct CachedImageRecord {
     std::uint64_t contentHash = 0;
-    std::uint64_t perceptualHash = 0;
     std::int32_t height = 0;
     std::int32_t width = 0;
     float brightness = 0.0F;
@@ -163,13 +162,7 @@ std::optional<DecodedImages> readCacheFile(std::fstream& file, std::uint64_t fil
         return std::nullopt;
     }
     std::transform(records.begin(), records.end(), images.metadata.begin(), [](const CachedImageRecord& record) {
-        return ImageMetadata{{},
-                             record.height,
-                             record.width,
-                             record.contentHash,
-                             record.perceptualHash,
-                             record.brightness,
-                             record.sharpness};
+        return ImageMetadata{{}, record.height, record.width, record.contentHash, record.brightness, record.sharpness};
     });
     parseCacheJson(text, images);
     return images;
@@ -188,8 +181,7 @@ void writeCacheFile(std::fstream& file, std::uint64_t key, const DecodedImages& 
     head.has16BitImages = images.has16BitImages ? 1 : 0;
     std::vector<CachedImageRecord> records(images.metadata.size());
     std::transform(images.metadata.begin(), images.metadata.end(), records.begin(), [](const ImageMetadata& facts) {
-        return CachedImageRecord{facts.contentHash, facts.perceptualHash, facts.height,
-                                 facts.width,       facts.brightness,     facts.sharpness};
+        return CachedImageRecord{facts.contentHash, facts.height, facts.width, facts.brightness, facts.sharpness};
     });
     ChecksummedFile pieces(file);
     pieces.write(std::span<const CacheHeader>(&head, 1));

@@ -66,27 +66,6 @@ private:
     double m_squares = 0.0;
 };
 
-/// Computes the difference hash (dHash): one bit for each of 8 × 8 cells, set if the cell is darker than its right
-/// neighbor.
-std::uint64_t perceptualHashOf(std::span<const double> grid9x8)
-{
-    std::uint64_t bits = 0;
-    for (std::size_t row = 0; row < 8; ++row) {
-        for (std::size_t x = 0; x < 8; ++x) {
-            const double* here = grid9x8.data() + 9 * row + x;
-            bits = bits << 1U | std::uint64_t(here[0] < here[1] ? 1 : 0);
-        }
-    }
-    return bits;
-}
-
-/// Position and size of the image within the sample.
-struct ImagePlacement {
-    int top = 0;
-    int left = 0;
-    ImageSize size;
-};
-
 /// Places the image in the sample and pads it with the mean color of its border, which avoids an artificial edge.
 std::vector<std::uint16_t> padImage(const std::vector<std::uint16_t>& inner, const ImagePlacement& frame,
                                     ImageSize whole)
@@ -126,20 +105,6 @@ std::vector<std::uint16_t> roundPixelValues(std::span<const double> values)
     return whole;
 }
 
-ImagePlacement placementFor(ImageSize image, ImageSize sample, ImportFit fit)
-{
-    if (fit != ImportFit::pad) {
-        return {0, 0, sample};
-    }
-    const double scale =
-        std::min(double(sample.height) / double(image.height), double(sample.width) / double(image.width));
-    const auto side = [scale](int length, int most) {
-        return std::clamp(int(std::lround(scale * double(length))), 1, most);
-    };
-    const ImageSize size{side(image.height, sample.height), side(image.width, sample.width)};
-    return {(sample.height - size.height) / 2, (sample.width - size.width) / 2, size};
-}
-
 /// Returns the source rows and columns to use: all of them or, for ImportFit::cut, a center crop with the sample's
 /// aspect ratio.
 std::pair<PixelRange, PixelRange> sourceRanges(ImageSize image, ImageSize sample, ImportFit fit)
@@ -160,6 +125,20 @@ std::pair<PixelRange, PixelRange> sourceRanges(ImageSize image, ImageSize sample
 
 }  // namespace
 
+ImagePlacement placementFor(ImageSize image, ImageSize sample, ImportFit fit)
+{
+    if (fit != ImportFit::pad) {
+        return {0, 0, sample};
+    }
+    const double scale =
+        std::min(double(sample.height) / double(image.height), double(sample.width) / double(image.width));
+    const auto side = [scale](int length, int most) {
+        return std::clamp(int(std::lround(scale * double(length))), 1, most);
+    };
+    const ImageSize size{side(image.height, sample.height), side(image.width, sample.width)};
+    return {(sample.height - size.height) / 2, (sample.width - size.width) / 2, size};
+}
+
 ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit fit)
 {
     const ImageSize decoded = image.decodedSize();
@@ -167,8 +146,6 @@ ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit
     const ImagePlacement frame = placementFor(decoded, size, fit);
     const auto [rows, columns] = sourceRanges(decoded, size, fit);
     ImageScaler scaled({rows, decoded.height, frame.size.height}, {columns, decoded.width, frame.size.width}, 3);
-    ImageScaler tiny({{0.0, double(decoded.height)}, decoded.height, 8},
-                     {{0.0, double(decoded.width)}, decoded.width, 9}, 1);
     SharpnessAccumulator sharpness(decoded.width);
     FastHash content;
     content.add(std::uint64_t(decoded.height) << 32U | std::uint64_t(decoded.width));
@@ -177,7 +154,6 @@ ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit
     ProcessedImage result;
     bool isAllGray = true;
     std::vector<std::uint16_t> planes(3 * width);
-    std::vector<std::uint16_t> brightness(width);
     const float full = image.is16Bit() ? 65535.0F : 255.0F;
     for (int y = 0; y < decoded.height; ++y) {
         image.readRow(y, planes);
@@ -194,17 +170,14 @@ ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit
         content.add(std::as_bytes(isGray ? plane(0) : Planes(planes)));
         const std::span<float> shares = sharpness.nextRow();
         for (std::size_t x = 0; x < width; ++x) {
-            brightness[x] = std::uint16_t(lumaOf(plane(0)[x], plane(1)[x], plane(2)[x]));
-            shares[x] = float(brightness[x]) / full;
+            shares[x] = float(lumaOf(plane(0)[x], plane(1)[x], plane(2)[x])) / full;
         }
         sharpness.add();
-        tiny.addRow(y, brightness);
         scaled.addRow(y, planes);
     }
     result.metadata.height = image.size().height;
     result.metadata.width = image.size().width;
     result.metadata.contentHash = content.value();
-    result.metadata.perceptualHash = perceptualHashOf(tiny.values());
     result.metadata.brightness = float(sharpness.brightness());
     result.metadata.sharpness = float(sharpness.variance());
     result.scaled.is16Bit = image.is16Bit();

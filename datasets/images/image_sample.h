@@ -30,6 +30,15 @@ std::string toJson(const ImagePreprocessing& preprocessing);
 /// Parses and validates untrusted JSON written by toJson().
 Result<ImagePreprocessing> parseImagePreprocessing(std::string_view json);
 
+/// Position and size of the image within the sample; the rest is padding.
+struct ImagePlacement {
+    int top = 0;
+    int left = 0;
+    ImageSize size;
+};
+
+ImagePlacement placementFor(ImageSize image, ImageSize sample, ImportFit fit);
+
 /// An image scaled to the sample size that still has the bit depth of its file.
 struct ScaledImage {
     bool is16Bit = false;               ///< True if values range up to 65535 instead of 255.

@@ -16,9 +16,8 @@ struct ImageMetadata {
     /// Hash of the upright decoded pixels and their size. It has 64 bits because with 32, every third dataset of 60,000
     /// images would contain a false duplicate.
     std::uint64_t contentHash = 0;
-    std::uint64_t perceptualHash = 0;  ///< Near duplicates differ in only a few bits.
-    float brightness = 0.0F;           ///< Mean brightness, 0–1.
-    float sharpness = 0.0F;            ///< Variance of the Laplacian of the brightness (0–1).
+    float brightness = 0.0F;  ///< Mean brightness, 0–1.
+    float sharpness = 0.0F;   ///< Variance of the Laplacian of the brightness (0–1).
 };
 
 /// All images of a source, decoded to one size.

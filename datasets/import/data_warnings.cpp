@@ -10,7 +10,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <set>
 #include <span>
 #include <unordered_map>
 #include <utility>
@@ -21,7 +20,6 @@ namespace {
 
 /// With fewer test samples, the metrics of a class are unreliable.
 constexpr std::size_t kMinReliableTestSamples = 30;
-constexpr int kNearDuplicateBits = 2;            ///< Maximum Hamming distance between 64-bit perceptual hashes.
 constexpr std::size_t kMaxReportedPairs = 1000;  ///< Per warning.
 
 /// The numbers of samples below which a class cannot be learned or cannot be measured.
@@ -83,31 +81,6 @@ void addDuplicateWarnings(ImportReport& report)
             report, DataWarning::Kind::copies, false,
             {GOSSIP_TEXT("Copies of others: %1. They stay on one side of the split"), {std::to_string(copies)}},
             std::move(equal));
-    }
-}
-
-/// Warns about near duplicates across the split, unless many images look alike (same camera and product), in which case
-/// the hash is not informative.
-void addNearDuplicateWarning(ImportReport& report)
-{
-    std::vector<std::size_t> samples;
-    std::set<std::size_t> alike;
-    for (const auto& [a, b] : findNearDuplicates(report, kNearDuplicateBits, kMaxReportedPairs)) {
-        alike.insert({a, b});
-        const bool across = (report.samples[a].part == Split::test) != (report.samples[b].part == Split::test);
-        if (across && report.samples[a].copyOf != std::int64_t(b) && report.samples[b].copyOf != std::int64_t(a)) {
-            samples.insert(samples.end(), {a, b});
-        }
-    }
-    if (!samples.empty() && alike.size() * 5 < report.samples.size()) {
-        const std::string pairs = std::to_string(samples.size() / 2);
-        appendWarning(
-            report, DataWarning::Kind::nearCopies, false,
-            {GOSSIP_TEXT(
-                 "Pairs that look nearly the same, one for training and one for testing: %1. If they show the same "
-                 "part, the test will look better than the line: split by groups"),
-             {pairs}},
-            std::move(samples));
     }
 }
 
@@ -217,7 +190,6 @@ void addDataWarnings(LoadedData& loaded, ImportFit fit)
     addDuplicateWarnings(report);
     addClassWarnings(report);
     if (!traits.empty()) {
-        addNearDuplicateWarning(report);
         if (const std::optional<ShortcutFinding> shortcut = findShortcut(report, traits)) {
             const auto percent = [](double share) { return std::to_string(std::lround(100.0 * share)); };
             appendWarning(report, DataWarning::Kind::shortcut, true,

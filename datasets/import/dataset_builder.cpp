@@ -3,7 +3,9 @@
 
 #include "datasets/import/frozen_test_set.h"
 #include "datasets/import/lots.h"
+#include "datasets/import/sample_groups.h"
 #include "datasets/import/split.h"
+#include "datasets/import/time_split.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/unicode_normalization.h"
 #include "datasets/tables/csv_table.h"
@@ -12,6 +14,7 @@
 #include <gossip/metrics/inspection.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 #include <tuple>
@@ -61,7 +64,7 @@ public:
     void excludeSingletonClasses();
     Result<void> renumberToScenarioClasses();
     void applyLimit(Split part, int limit);
-    void warnAboutSharedLots();
+    void warnAboutGroups();
     Result<BuiltDataset> finish();
 
 private:
@@ -70,6 +73,7 @@ private:
     {
         m_report.concerns.push_back({DataWarning::Kind::assumed, serious, {text, std::move(arguments)}});
     }
+    SplitResult drawSplits(std::vector<SplitCandidate>& all);
     void countClasses();
     LabeledSamples collectSplit(Split part);
 
@@ -78,6 +82,7 @@ private:
     std::unordered_set<std::string> m_excluded;
     std::unordered_set<std::string> m_frozenTestNames;  ///< Samples on which earlier runs were evaluated.
     ImportReport m_report;
+    std::optional<SampleGroups> m_groups;  ///< Set by assignSplits().
 };
 
 void DatasetBuilder::findGroups()
@@ -124,11 +129,40 @@ void DatasetBuilder::findDuplicates()
     }
 }
 
+/// Splits a time series by time, unless the scenario or the source says otherwise, and anything else at random.
+SplitResult DatasetBuilder::drawSplits(std::vector<SplitCandidate>& all)
+{
+    SplitSpec spec = m_spec.split;
+    const bool isSeries = m_input.rowOrder && m_input.rowOrder->isSeries;
+    m_report.isSplitByTime =
+        spec.kind == SplitKind::time || (spec.kind == SplitKind::given && isSeries && !hasGivenSplits(all));
+    if (m_report.isSplitByTime) {
+        std::ranges::move(assignSplitsByTime(all, spec, m_input.rowOrder->column),
+                          std::back_inserter(m_report.concerns));
+        spec.kind = SplitKind::given;
+        spec.validationShare = 0.0;
+    } else {
+        unfreezeDividedGroups(all, spec.testShare);
+    }
+    SplitResult split = splitSamples(all, spec);
+    if (isSeries && !m_report.isSplitByTime && spec.kind != SplitKind::group) {
+        if (std::optional<DataWarning> interleaved = findInterleavedRows(all, split.assignments)) {
+            m_report.concerns.push_back(std::move(*interleaved));
+        }
+    }
+    return split;
+}
+
 /// Splits by the classes as found, before merging and exclusion, so that the test set does not depend on those
 /// settings.
 Result<void> DatasetBuilder::assignSplits()
 {
+    if (m_spec.split.kind == SplitKind::time && !m_input.rowOrder) {
+        return error(GOSSIP_TEXT("dataset.split.kind: only a table can be split by time. For images, put each day "
+                                 "into a folder of its own below its class and choose group"));
+    }
     GOSSIP_TRY(findLots(m_spec.split, samples(), m_input.origins));
+    m_groups.emplace(samples(), m_input, m_spec.split);
     std::unordered_set<std::string_view> names;
     for (const SampleReport& sample : samples()) {
         names.insert(sample.name);
@@ -143,9 +177,10 @@ Result<void> DatasetBuilder::assignSplits()
         if (isUsed(sample)) {
             const SampleOrigin& origin = m_input.origins[i];
             which.push_back(i);
-            all.push_back({sample.name, sample.foundClass, byGroups ? std::string_view(origin.lot) : "",
-                           origin.contentHash, origin.givenSplit, m_frozenTestNames.contains(sample.name)});
-            grouped = grouped || all.back().lot != all.front().lot;
+            all.push_back({sample.name, sample.foundClass, m_groups->nameOf(i), origin.contentHash, origin.givenSplit,
+                           m_frozenTestNames.contains(sample.name), origin.group,
+                           m_input.rowOrder ? m_input.rowOrder->ranks[i] : 0});
+            grouped = grouped || origin.lot != m_input.origins[which.front()].lot;
         }
     }
     if (byGroups && !grouped) {
@@ -154,7 +189,7 @@ Result<void> DatasetBuilder::assignSplits()
                         "folder of its own below its class, name a column of the list, or set group_from to "
                         "pattern and give a pattern that fits the files' names"));
     }
-    const SplitResult split = splitSamples(all, m_spec.split);
+    const SplitResult split = drawSplits(all);
     // Maps a content hash to the first sample that is not excluded.
     std::unordered_map<std::uint64_t, std::size_t> kept;
     for (std::size_t k = 0; k < which.size(); ++k) {
@@ -192,7 +227,14 @@ Result<void> DatasetBuilder::assignSplits()
                                      "apart: training and test part were mixed anew"),
                          {}, true);
     }
-    if (!m_frozenTestNames.empty()) {
+    const auto thawed = std::ranges::count_if(samples(), [&](const SampleReport& sample) {
+        return isUsed(sample) && sample.part != Split::test && m_frozenTestNames.contains(sample.name);
+    });
+    if (thawed > 0) {
+        reportAssumption(GOSSIP_TEXT("Samples that earlier runs were tested on and that are no longer in the test set: "
+                                     "%1. The results cannot be compared with those runs"),
+                         {std::to_string(thawed)});
+    } else if (!m_frozenTestNames.empty()) {
         reportAssumption(GOSSIP_TEXT("The test part keeps what earlier runs were judged by"));
     }
     return {};
@@ -346,11 +388,9 @@ void DatasetBuilder::applyLimit(Split part, int limit)
     }
 }
 
-void DatasetBuilder::warnAboutSharedLots()
+void DatasetBuilder::warnAboutGroups()
 {
-    if (std::optional<DataWarning> shared = findSharedLots(m_spec.split, samples(), m_input.origins)) {
-        m_report.concerns.push_back(std::move(*shared));
-    }
+    std::ranges::move(m_groups->warnings(), std::back_inserter(m_report.concerns));
 }
 
 void DatasetBuilder::countClasses()
@@ -474,7 +514,7 @@ Result<BuiltDataset> buildDataset(SourceSamples input, const DatasetSpec& spec)
     GOSSIP_TRY(spec.classes.empty() ? Result<void>() : builder.renumberToScenarioClasses());
     builder.applyLimit(Split::training, spec.trainLimit);
     builder.applyLimit(Split::test, spec.testLimit);
-    builder.warnAboutSharedLots();
+    builder.warnAboutGroups();
     return builder.finish();
 }
 

@@ -2,12 +2,14 @@
 #pragma once
 
 #include "datasets/common/import_report.h"
+#include "datasets/tables/row_dependence.h"
 
 #include <gossip/data/dataset.h>
 
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 /// Turns the samples of a source (images or table rows) into a dataset and a report of where each sample went.
@@ -15,16 +17,18 @@ namespace gossip::datasets {
 
 /// Source information about a sample that complements its SampleReport.
 struct SampleOrigin {
-    std::string group;  ///< The sample's site; empty if it has none.
-    std::string lot;    ///< The workpiece or lot, which a split by groups keeps together; empty if unknown.
+    std::string group;                ///< The sample's site; empty if it has none.
+    std::string lot;                  ///< The workpiece or lot, which stays on one side of the split; empty if unknown.
     std::optional<Split> givenSplit;  ///< The split that the source specifies, if any.
     std::uint64_t contentHash = 0;    ///< Equal for duplicates.
     std::uint64_t sourceBytes = 0;    ///< The size of the sample's file, or a row's share of its table.
 };
 
+using SamplePair = std::pair<std::size_t, std::size_t>;  ///< Two indices into SourceSamples::samples.
+
 /// The samples of a user dataset before splitting; the input of buildDataset().
 struct SourceSamples {
-    /// The caller sets name, foundClass, perceptualHash and, for unusable samples, reason. buildDataset() fills in the
+    /// The caller sets name, foundClass and, for unusable samples, reason. buildDataset() fills in the
     /// rest.
     std::vector<SampleReport> samples;
     std::vector<SampleOrigin> origins;      ///< One entry per sample.
@@ -32,6 +36,8 @@ struct SourceSamples {
     ImageShape shape;
     std::vector<std::uint8_t> pixels;  ///< samples × shape for images; empty for a table, whose values are added later.
     std::string preprocessing;         ///< See Dataset::preprocessing.
+    std::vector<SamplePair> nearDuplicates;  ///< Images that derive from one original, by their content or names.
+    std::optional<RowOrder> rowOrder;        ///< For tables only.
 };
 
 /// The result of buildDataset().

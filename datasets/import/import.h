@@ -61,11 +61,4 @@ std::string toJson(const ImportReport& report);
 /// on the right.
 std::string toPng(const ShrinkExample& example);
 
-inline constexpr int kMaxNearDuplicateBits = 15;  ///< Beyond this Hamming distance, unrelated images match too.
-
-/// Returns up to \p maxPairs pairs of used samples whose perceptual hashes differ in at most \p bits of 64 bits (capped
-/// at kMaxNearDuplicateBits), nearest first.
-std::vector<std::pair<std::size_t, std::size_t>> findNearDuplicates(const ImportReport& report, int bits,
-                                                                    std::size_t maxPairs);
-
 }  // namespace gossip::datasets

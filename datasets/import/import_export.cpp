@@ -188,6 +188,7 @@ std::string toJson(const ImportReport& report)
                                    {"distinct", each.distinct},
                                    {"examples", each.examples}});
     }
+    json["split_by_time"] = report.isSplitByTime;
     if (report.text) {
         json["text"] = {{"encoding", report.text->encoding},
                         {"separator", report.text->separator},

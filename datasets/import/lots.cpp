@@ -30,8 +30,7 @@ Result<void> findLots(const SplitSpec& splitSpec, std::span<const SampleReport> 
     return {};
 }
 
-std::optional<DataWarning> findSharedLots(const SplitSpec& splitSpec, std::span<const SampleReport> samples,
-                                          std::span<const SampleOrigin> origins)
+std::optional<DataWarning> findSharedLots(std::span<const SampleReport> samples, std::span<const SampleOrigin> origins)
 {
     constexpr std::size_t kMaxShown = 1000;
     struct Sides {
@@ -58,7 +57,7 @@ std::optional<DataWarning> findSharedLots(const SplitSpec& splitSpec, std::span<
     }
     return DataWarning{
         DataWarning::Kind::leak,
-        splitSpec.groupFrom != GroupSource::folder,  // Treating folders as lots is only an assumption.
+        true,
         {GOSSIP_TEXT("Parts, lots or days for training and for testing at once: %1, such as %2. What belongs "
                      "together looks alike, so the test will look better than the line: split by groups"),
          {std::to_string(lots.size()), std::string(lots.begin()->first)}},

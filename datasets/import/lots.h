@@ -15,9 +15,8 @@ namespace gossip::datasets {
 Result<void> findLots(const SplitSpec& splitSpec, std::span<const SampleReport> samples,
                       std::span<SampleOrigin> origins);
 
-/// Returns a warning about the lots that are both in the test split and in another split, with one example pair per
-/// lot, or nullopt if there are none.
-std::optional<DataWarning> findSharedLots(const SplitSpec& splitSpec, std::span<const SampleReport> samples,
-                                          std::span<const SampleOrigin> origins);
+/// Returns a serious warning about the lots that are both in the test split and in another split, with one example pair
+/// per lot, or nullopt if there are none.
+std::optional<DataWarning> findSharedLots(std::span<const SampleReport> samples, std::span<const SampleOrigin> origins);
 
 }  // namespace gossip::datasets

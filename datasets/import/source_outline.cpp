@@ -57,6 +57,9 @@ Result<DataOutline> outlineTable(const CsvTable& table, const DatasetSpec& spec)
     for (std::size_t column = 0; column < table.columns.size(); ++column) {
         addToOutline(outline, table.columns[column], chosen->roles[column]);
     }
+    if (!spec.split.timeColumn.empty()) {
+        outline.groupingColumns.push_back(spec.split.timeColumn);  // It selects the training rows.
+    }
     double inputs = 0.0;
     for (const std::size_t column : chosen->featureColumns()) {
         const ColumnStats& stats = chosen->stats[column];

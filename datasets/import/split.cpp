@@ -196,6 +196,11 @@ std::unordered_map<std::uint64_t, Split> highestSplitByContent(std::span<const S
     return highest;
 }
 
+bool isGivenForAny(std::span<const SplitCandidate> samples, Split part)
+{
+    return std::ranges::any_of(samples, [part](const SplitCandidate& sample) { return sample.givenSplit == part; });
+}
+
 /// Returns the splits that the source specifies, or none if they would leave nothing to train or test on.
 std::vector<std::optional<Split>> usableGivenSplits(std::span<const SplitCandidate> samples, const SplitSpec& splitSpec,
                                                     SplitResult& split)
@@ -206,18 +211,14 @@ std::vector<std::optional<Split>> usableGivenSplits(std::span<const SplitCandida
     }
     std::set<std::string_view> all;
     std::set<std::string_view> trainingClasses;
-    const auto has = [&](Split part) {
-        return std::any_of(samples.begin(), samples.end(),
-                           [part](const SplitCandidate& sample) { return sample.givenSplit == part; });
-    };
     for (const SplitCandidate& sample : samples) {
         all.insert(sample.foundClass);
         if (!sample.givenSplit || sample.givenSplit == Split::training) {
             trainingClasses.insert(sample.foundClass);
         }
     }
-    const bool tests = has(Split::test);
-    if (!has(Split::training) || !(tests || has(Split::validation))) {
+    const bool tests = isGivenForAny(samples, Split::test);
+    if (!hasGivenSplits(samples)) {
         return given;
     }
     if (trainingClasses.size() < 2 && all.size() > 1) {
@@ -237,8 +238,8 @@ std::vector<std::optional<Split>> usableGivenSplits(std::span<const SplitCandida
     return given;
 }
 
-/// Returns the validation samples to training if they are all of one class, because a constant answer would be perfect
-/// on them.
+}  // namespace
+
 void dropOneClassValidation(std::span<const SplitCandidate> samples, std::vector<Split>& assignments)
 {
     std::set<std::string_view> classes;
@@ -252,7 +253,11 @@ void dropOneClassValidation(std::span<const SplitCandidate> samples, std::vector
     }
 }
 
-}  // namespace
+bool hasGivenSplits(std::span<const SplitCandidate> samples)
+{
+    return isGivenForAny(samples, Split::training) &&
+           (isGivenForAny(samples, Split::test) || isGivenForAny(samples, Split::validation));
+}
 
 std::uint64_t samplingRank(std::string_view name, std::uint64_t seed)
 {

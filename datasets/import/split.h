@@ -24,6 +24,8 @@ struct SplitCandidate {
     std::uint64_t contentHash = 0;    ///< Equal for duplicates.
     std::optional<Split> givenSplit;  ///< The split that the source specifies, if any.
     bool inFrozenTest = false;        ///< True if an earlier run was evaluated on this sample.
+    std::string_view site = {};       ///< For a split by time, like `timeRank`.
+    std::size_t timeRank = 0;
 };
 
 /// The result of splitSamples().
@@ -40,6 +42,13 @@ struct SplitResult {
 /// Computes a stratified split. It depends on names, classes, contents and the seed, but never on the order of the
 /// samples. Adding samples later moves few others, and none of a frozen test set.
 SplitResult splitSamples(std::span<const SplitCandidate> samples, const SplitSpec& splitSpec);
+
+/// Returns true if the source specifies a training split and a test or validation split.
+bool hasGivenSplits(std::span<const SplitCandidate> samples);
+
+/// Returns the validation samples to training if they are all of one class, because a constant answer would be perfect
+/// on them.
+void dropOneClassValidation(std::span<const SplitCandidate> samples, std::vector<Split>& assignments);
 
 /// Returns the text that the pattern's single capture group matches in each file name, or an empty string if there is
 /// no match. Folders are ignored, so "LOT12" is one lot across all classes. Fails if the pattern is invalid.

@@ -3,7 +3,9 @@
 
 #include "datasets/images/image_source.h"
 #include "datasets/images/image_store.h"
+#include "datasets/import/copy_names.h"
 #include "datasets/import/dataset_builder.h"
+#include "datasets/import/near_duplicates.h"
 #include "datasets/import/source_outline.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/tar_reader.h"
@@ -15,6 +17,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <functional>
+#include <iterator>
 #include <map>
 #include <set>
 #include <unordered_set>
@@ -66,7 +69,6 @@ SourceSamples collectImageSamples(ImageSource& source, DecodedImages& decoded, s
         sample.name = file.name;
         sample.foundClass = file.foundClass;
         sample.reason = metadata.rejection;
-        sample.perceptualHash = metadata.perceptualHash;
         input.samples.push_back(std::move(sample));
         input.origins.push_back({file.group, std::move(source.lots[i]), file.split, metadata.contentHash, file.bytes});
         traits.push_back({metadata.brightness, metadata.sharpness, metadata.height, metadata.width, file.modifiedNs});
@@ -132,6 +134,10 @@ Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec,
     SourceSamples input = collectImageSamples(source, *decoded, loaded.traits);
     const bool has16BitImages = decoded->has16BitImages;
     *decoded = {};
+    Result<SimilarImages> similar = findSimilarImages(input, loaded.traits, spec.import.fit, progress);
+    GOSSIP_TRY(similar);
+    input.nearDuplicates = std::move(similar->nearDuplicates);
+    std::ranges::copy(findCopiesByName(input.samples), std::back_inserter(input.nearDuplicates));
     Result<BuiltDataset> built = buildDataset(std::move(input), spec);
     GOSSIP_TRY(built);
     loaded.data = std::move(built->data);
@@ -141,6 +147,7 @@ Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec,
     loaded.files = std::move(source.files);
     loaded.report.kind = source.kind;
     loaded.report.sizes = std::move(sizes);
+    loaded.report.similarPairs = std::move(similar->closest);
     loaded.report.columns = std::move(source.columns);
     loaded.report.text = std::move(source.text);
     loaded.report.passedOver = source.skippedCount;
@@ -167,6 +174,7 @@ Result<LoadedData> loadTableDataset(const CsvTable& table, const DatasetSpec& sp
         input.origins[row].sourceBytes = table.fileBytes * (row + 1) / rows - table.fileBytes * row / rows;
     }
     input.foundClasses = std::move(found->foundClasses);
+    input.rowOrder = std::move(found->order);
     Result<BuiltDataset> built = buildDataset(std::move(input), spec);
     GOSSIP_TRY(built);
     GOSSIP_TRY(encodeTableFeatures(built->data, table, found->columns, built->report.samples, spec.import));

@@ -116,7 +116,21 @@ std::span<const std::string_view> keywordsFor(ColumnKeyword word)
     static constexpr auto kSplit = std::to_array<std::string_view>({"split", "subset", "usage", "区分", "用途"});
     static constexpr auto kIdentifier =
         std::to_array<std::string_view>({"id", "no", "nr", "index", "serial", "番号", "連番", "通番", "シリアル", "№"});
+    static constexpr auto kPart = std::to_array<std::string_view>(
+        {"part",  "piece",    "workpiece", "sample",  "specimen", "unit",   "sn",     "s/n",
+         "lot",   "batch",    "wafer",     "subject", "patient",  "partid", "partno", "lotid",
+         "lotno", "serialno", "ロット",    "ワーク",  "個体",     "部品",   "試料",   "サンプル"});
+    static constexpr auto kTime =
+        std::to_array<std::string_view>({"time", "t", "ts", "elapsed", "sec", "seconds", "epoch", "unixtime", "時間"});
+    static constexpr auto kDate = std::to_array<std::string_view>(
+        {"date", "datetime", "timestamp", "日時", "日付", "時刻", "年月日", "タイムスタンプ"});
     switch (word) {
+    case ColumnKeyword::part:
+        return kPart;
+    case ColumnKeyword::time:
+        return kTime;
+    case ColumnKeyword::date:
+        return kDate;
     case ColumnKeyword::label:
         return kLabel;
     case ColumnKeyword::group:

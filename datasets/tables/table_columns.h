@@ -42,7 +42,7 @@ FeatureColumn fitFeatureColumn(const CsvTable& table, std::size_t column, bool i
                                std::span<const std::size_t> rows);
 
 /// Column roles that can be recognized from keywords in the column name.
-enum class ColumnKeyword { label, group, split, identifier };
+enum class ColumnKeyword { label, group, split, part, time, date, identifier };
 /// Returns 2 if the name is a keyword for the role, 1 if it contains one, and 0 otherwise.
 int keywordScore(std::string_view name, ColumnKeyword word);
 

@@ -332,7 +332,13 @@ Result<TableSamples> analyzeTable(const CsvTable& table, const std::string& sour
         return error(GOSSIP_TEXT("%1 has no rows below the names of its columns"), {source});
     }
     Result<ColumnRoles> roles = chooseColumnRoles(table, source, spec);
-    return roles ? TableSampleBuilder(table, source, spec.import, std::move(*roles)).build() : roles.error();
+    GOSSIP_TRY(roles);
+    RowOrder order = findRowOrder(table, *roles, !spec.split.timeColumn.empty());
+    Result<TableSamples> samples = TableSampleBuilder(table, source, spec.import, std::move(*roles)).build();
+    if (samples) {
+        samples->order = std::move(order);
+    }
+    return samples;
 }
 
 Result<CsvTable> readTable(const std::string& path, const TextFormat& options, const LoadProgress& progress)

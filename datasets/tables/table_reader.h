@@ -4,6 +4,7 @@
 #include "datasets/common/import_report.h"
 #include "datasets/common/load_progress.h"
 #include "datasets/tables/csv_table.h"
+#include "datasets/tables/row_dependence.h"
 
 #include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
@@ -28,6 +29,8 @@ struct TableSamples {
     std::vector<std::string> lots;        ///< Rows of one lot stay in the same split; empty if there is none.
     /// Equal for duplicates, except in tables where rows can be equal by chance.
     std::vector<std::uint64_t> contentHashes;
+
+    RowOrder order;  ///< Of all rows, like `samples`.
 
     // For the report:
     std::vector<ColumnReport> columns;

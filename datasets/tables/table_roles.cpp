@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/table_roles.h"
 
+#include "datasets/tables/row_dependence.h"
+
 #include <algorithm>
 #include <tuple>
 #include <utility>
@@ -51,9 +53,13 @@ public:
             done = assignLotColumn();
         }
         if (done) {
+            done = assignTimeColumns();
+        }
+        if (done) {
             done = m_hasLabel ? Result<void>() : detectLabelColumn();
         }
         GOSSIP_TRY(done);
+        detectPartColumn();
         excludeUninformativeColumns();
         if (m_chosen.featureColumns().empty()) {
             return error(GOSSIP_TEXT("%1: no column is left to learn from; left out or of no use are %2"),
@@ -67,6 +73,8 @@ private:
     Result<void> applyConfiguredRoles();
     Result<void> applyListedFeatures();
     Result<void> assignLotColumn();
+    Result<void> assignTimeColumns();
+    void detectPartColumn();
     void detectGroupAndSplitColumns();
     Result<void> detectLabelColumn();
     void excludeUninformativeColumns();
@@ -202,6 +210,49 @@ Result<void> RoleChooser::assignLotColumn()
         assignRole(**column, Role::group);
     }
     return {};
+}
+
+/// Finds the time columns. They are no features unless the scenario lists them, because their values never recur.
+Result<void> RoleChooser::assignTimeColumns()
+{
+    const Result<OptionalColumnIndex> named =
+        findConfiguredColumn(m_spec.split.timeColumn, "dataset.split.time_column");
+    GOSSIP_TRY(named);
+    for (std::size_t column = 0; column < m_assigned.size(); ++column) {
+        const bool isChosen = column == *named;
+        const bool isPossible = m_chosen.stats[column].distinct > 1 && m_chosen.roles[column] != Role::label;
+        std::optional<TimeColumn> time = isPossible ? readTimeColumn(m_table, column, isChosen) : std::nullopt;
+        if (!time && isChosen) {
+            return error(GOSSIP_TEXT("dataset.split.time_column: the column \"%1\" cannot order the rows; it needs "
+                                     "numbers, or times such as 2026-03-01 14:30:00"),
+                         {m_table.columns[column]});
+        }
+        if (time) {
+            m_chosen.times.insert(isChosen ? m_chosen.times.begin() : m_chosen.times.end(), std::move(*time));
+        }
+        if (time && !m_assigned[column]) {
+            assignRole(column, Role::excluded);
+            addWarning(DataWarning::Kind::rowNumber,
+                       {GOSSIP_TEXT("The column \"%1\" tells the time of a row; it is not used as a feature"),
+                        {m_table.columns[column]}});
+        }
+    }
+    return {};
+}
+
+void RoleChooser::detectPartColumn()
+{
+    if (m_chosen.lot) {
+        return;
+    }
+    m_chosen.lot = findPartColumn(m_table, m_chosen);
+    if (m_chosen.lot && !m_assigned[*m_chosen.lot]) {
+        assignRole(*m_chosen.lot, Role::excluded);
+        addWarning(DataWarning::Kind::rowNumber,
+                   {GOSSIP_TEXT("The column \"%1\" names parts or lots with several similar rows; it is not used as a "
+                                "feature"),
+                    {m_table.columns[*m_chosen.lot]}});
+    }
 }
 
 /// Picks the last column with a label-like name, or else the last column with few distinct values.

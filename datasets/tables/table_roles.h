@@ -3,6 +3,7 @@
 
 #include "datasets/tables/csv_table.h"
 #include "datasets/tables/table_columns.h"
+#include "datasets/tables/time_columns.h"
 
 #include <gossip/core/result.h>
 
@@ -23,6 +24,7 @@ struct ColumnRoles {
     std::optional<std::size_t> group;
     std::optional<std::size_t> split;
     std::optional<std::size_t> lot;     ///< Rows with the same value in this column stay in the same split.
+    std::vector<TimeColumn> times;      ///< The column that the scenario names comes first.
     std::vector<DataWarning> warnings;  ///< Assumptions made and columns excluded.
 
     [[nodiscard]] std::vector<std::size_t> featureColumns() const;  ///< Indices of the numeric and categorical columns.

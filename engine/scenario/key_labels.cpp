@@ -85,6 +85,7 @@ constexpr auto kChoiceLabels = std::to_array<LabelEntry>({
     {"given", GOSSIP_TEXT("as the data say")},
     {"random", GOSSIP_TEXT("at random")},
     {"group", GOSSIP_TEXT("parts together")},
+    {"time", GOSSIP_TEXT("by time")},
     {"column", GOSSIP_TEXT("a column")},
     {"folder", GOSSIP_TEXT("the folder")},
     {"pattern", GOSSIP_TEXT("the file name")},

@@ -26,7 +26,8 @@ struct Range {
 /// One entry of the key table: the description of a scenario key and the functions that read and write it.
 struct Key {
     FieldInfo info;
-    bool isScalar = true;  ///< False for a list or object, which has its own reader.
+    bool isScalar = true;             ///< False for a list or object, which has its own reader.
+    bool isOmittedAtDefault = false;  ///< True for a newer key, so that the scenarios of older runs stay equal.
     /// Returns the valid range given the scenario's other keys. Set only if that range can be narrower than the one in
     /// `info`.
     std::function<Range(const Scenario&)> effectiveRange = {};

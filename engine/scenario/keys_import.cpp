@@ -301,8 +301,9 @@ void addSplitKeys(Keys& keys)
     keys.push_back(enumKey(
         "dataset.split.kind",
         {GOSSIP_TEXT("Training and test part"),
-         GOSSIP_TEXT("Of own data: as their folders or list say it (given; random where they say nothing), drawn from "
-                     "each class (random), or drawn by parts or lots, none of which is on both sides (group).")},
+         GOSSIP_TEXT("Of your data: as the folders or the list say (given; where they say nothing, by time for a time "
+                     "series and otherwise random), drawn from each class (random), by parts or lots (group), or with "
+                     "the latest rows of a table for testing (time).")},
         [](auto& s) -> auto& { return s.dataset.split.kind; }));
     keys.push_back(valueKey(
         "dataset.split.test_share", {0.01, 0.9},
@@ -332,6 +333,19 @@ void addSplitKeys(Keys& keys)
              "For group: a regular expression for files' names without their folders, whose one group is the part's "
              "name, such as ^([^_]+)_; or the name of the column, empty: that of the plants.")},
         [](auto& s) -> auto& { return s.dataset.split.pattern; }));
+    keys.push_back(valueKey(
+        "dataset.split.keep_similar_together", {0, 1},
+        {GOSSIP_TEXT("Keep similar samples together"),
+         GOSSIP_TEXT("Near duplicates and the samples of one part or lot stay on one side of the split. Otherwise the "
+                     "test rewards memorizing them.")},
+        [](auto& s) -> auto& { return s.dataset.split.keepSimilarTogether; }));
+    keys.back().isOmittedAtDefault = true;
+    keys.push_back(textKey(
+        "dataset.split.time_column", {0, kMaxColumnNameLength},
+        {GOSSIP_TEXT("Time column"), GOSSIP_TEXT("Of a table: the column that orders the rows for a split by time; "
+                                                 "empty: detected, or the order of the file.")},
+        [](auto& s) -> auto& { return s.dataset.split.timeColumn; }));
+    keys.back().isOmittedAtDefault = true;
 }
 
 }  // namespace

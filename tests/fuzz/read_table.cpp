@@ -18,7 +18,13 @@ std::vector<QByteArray> fuzz::seeds()
     }
     const QString text = QString::fromUtf8(csv);
     const QByteArray wide(reinterpret_cast<const char*>(text.utf16()), 2 * text.size());
-    return {csv, text.toLatin1(), wide, "a\tb\tc\n1\t1e3\tx\n2\t-,5\ty\n\n3\t\tx\n4\t5 %\ty\n"};
+    QByteArray series = "date,time,part id,x,class\n";
+    for (int row = 0; row < 100; ++row) {
+        series += (row < 50 ? "01-Mar-26," : "2026/3/2,") + QByteArray::number(row % 12) + ":30:00.5 PM,P" +
+                  QByteArray::number(row / 2) + ',' + QByteArray::number(row * (100 - row)) +
+                  (row / 8 % 2 == 0 ? ",ok\n" : ",ng\n");
+    }
+    return {csv, series, text.toLatin1(), wide, "a\tb\tc\n1\t1e3\tx\n2\t-,5\ty\n\n3\t\tx\n4\t5 %\ty\n"};
 }
 
 /// Returns true if the rows are valid for training.

@@ -21,6 +21,9 @@ bool isImportFieldRelevant(const gossip::Scenario& scenario, const std::string& 
     if (path == kGroupFromKey || path == kSplitPatternKey) {
         return byGroup && (path == kGroupFromKey || split.groupFrom != gossip::GroupSource::folder);
     }
+    if (path == "dataset.split.time_column") {
+        return split.kind == gossip::SplitKind::time || !split.timeColumn.empty();
+    }
     if (path == "stop.epochs") {
         return scenario.stop.epochs > 0.0;  // Proposals count steps, but a saved scenario may count epochs.
     }

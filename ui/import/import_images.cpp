@@ -24,31 +24,18 @@ namespace {
 
 using gossip::datasets::DataWarning;
 
-constexpr int kDefaultHashDistance = 6;  // Hamming distance between 64-bit perceptual hashes.
-constexpr std::size_t kMaxShownPairs = 500;
-constexpr std::size_t kMaxCandidatePairs = 20000;
-constexpr int kSimilaritySearchDelayMs = 200;
+constexpr int kDefaultDifferencePercent = 25;
 constexpr Px kToleranceSliderWidth(160);
 
-/// Returns similar pairs, most similar first. They are ranked by pixel difference, because hashes discriminate poorly
-/// when all images show the same material.
-std::vector<std::size_t> nearestPairs(const gossip::datasets::ImportResult& import, int bits)
+/// Returns the pairs of used images that differ by at most \p percent, most similar first.
+std::vector<std::size_t> nearestPairs(const gossip::datasets::ImportReport& report, int percent)
 {
-    struct Pair {
-        double difference;
-        std::size_t one;
-        std::size_t other;
-    };
-    std::vector<Pair> pairs;
-    for (const auto& [one, other] : gossip::datasets::findNearDuplicates(import.report, bits, kMaxCandidatePairs)) {
-        pairs.push_back({pixelDifference(import, one, other), one, other});
-    }
-    std::stable_sort(pairs.begin(), pairs.end(),
-                     [](const Pair& a, const Pair& b) { return a.difference < b.difference; });
-    pairs.resize(std::min(pairs.size(), kMaxShownPairs));
     std::vector<std::size_t> samples;
-    for (const Pair& pair : pairs) {
-        samples.insert(samples.end(), {pair.one, pair.other});
+    for (const gossip::datasets::SimilarPair& pair : report.similarPairs) {
+        if (100.0 * pair.difference <= percent && report.samples[pair.one].label >= 0 &&
+            report.samples[pair.other].label >= 0) {
+            samples.insert(samples.end(), {pair.one, pair.other});
+        }
     }
     return samples;
 }
@@ -72,11 +59,9 @@ ImportImages::ImportImages(QWidget* parent)
     m_toleranceSlider->setObjectName(QStringLiteral("importAlike"));
     m_gallery->setObjectName(QStringLiteral("importGallery"));
     m_exclude->setObjectName(QStringLiteral("importLeaveOut"));
-    m_toleranceSlider->setRange(0, gossip::datasets::kMaxNearDuplicateBits);
-    m_toleranceSlider->setValue(kDefaultHashDistance);
-    m_toleranceSlider->setPageStep(2);
-    m_searchTimer.setSingleShot(true);
-    m_searchTimer.setInterval(kSimilaritySearchDelayMs);
+    m_toleranceSlider->setRange(0, qRound(100.0 * gossip::datasets::kMaxSimilarPairDifference));
+    m_toleranceSlider->setValue(kDefaultDifferencePercent);
+    m_toleranceSlider->setPageStep(5);
 
     auto* slider = new QHBoxLayout(m_toleranceRow);
     slider->setContentsMargins(0, 0, 0, 0);
@@ -99,8 +84,7 @@ ImportImages::ImportImages(QWidget* parent)
     connect(m_back, &QPushButton::clicked, this, &ImportImages::closeRequested);
     connect(m_exclude, &QPushButton::clicked, this, [this] { Q_EMIT excludeRequested(m_gallery->selectedSamples()); });
     connect(m_gallery, &ImportGallery::selectionChanged, this, &ImportImages::refreshSelection);
-    connect(m_toleranceSlider, &QSlider::valueChanged, this, [this] { m_searchTimer.start(); });
-    connect(&m_searchTimer, &QTimer::timeout, this, &ImportImages::startSimilaritySearch);
+    connect(m_toleranceSlider, &QSlider::valueChanged, this, &ImportImages::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportImages::retranslate);
     onLanguageChange(this, [this] { retranslate(); });
     retranslate();
@@ -121,7 +105,7 @@ void ImportImages::showWarning(const ImportSession::ImportPtr& found, std::size_
     m_result = found;
     m_warningKind = found->report.concerns[concern].kind;
     m_warningIndex = concern;
-    m_subject = m_warningKind == DataWarning::Kind::nearCopies ? Subject::nearDuplicates : Subject::warning;
+    m_subject = Subject::warning;
     refresh();
 }
 
@@ -158,14 +142,16 @@ void ImportImages::clear()
 
 void ImportImages::refresh()
 {
+    if (!m_result) {
+        return;
+    }
     m_toleranceRow->setVisible(m_subject == Subject::nearDuplicates);
     if (m_subject == Subject::nearDuplicates) {
-        m_gallery->setSamples(m_result, {}, true);
-        startSimilaritySearch();
+        m_gallery->setSamples(m_result, nearestPairs(m_result->report, m_toleranceSlider->value()), true);
     } else if (m_subject == Subject::warning) {
         const DataWarning& concern = m_result->report.concerns[m_warningIndex];
         const bool pairs = concern.kind == DataWarning::Kind::copies || concern.kind == DataWarning::Kind::conflict ||
-                           concern.kind == DataWarning::Kind::leak;
+                           concern.kind == DataWarning::Kind::leak || concern.kind == DataWarning::Kind::nearCopies;
         m_gallery->setSamples(m_result, concern.samples, pairs);
     } else {
         std::vector<std::size_t> samples;
@@ -179,26 +165,6 @@ void ImportImages::refresh()
         m_gallery->setSamples(m_result, std::move(samples), false);
     }
     retranslate();
-}
-
-/// Runs in the background, because the search can take a second for tens of thousands of images.
-void ImportImages::startSimilaritySearch()
-{
-    const bool begun =
-        m_job.start([this, found = m_result, bits = m_toleranceSlider->value()]() -> BackgroundJob::Completion {
-            return [this, found, bits, samples = nearestPairs(*found, bits)] {
-                if (found != m_result || bits != m_toleranceSlider->value()) {
-                    return m_searchTimer.start();
-                }
-                if (m_subject == Subject::nearDuplicates) {
-                    m_gallery->setSamples(m_result, samples, true);
-                    retranslate();
-                }
-            };
-        });
-    if (!begun) {
-        m_searchTimer.start();
-    }
 }
 
 void ImportImages::refreshSelection()
@@ -238,8 +204,7 @@ void ImportImages::retranslate()
     if (m_result && m_subject == Subject::warning) {
         m_title->setText(engineText(m_result->report.concerns[m_warningIndex].text));
     } else if (m_subject == Subject::nearDuplicates) {
-        m_title->setText(m_job.isBusy() ? tr("Comparing every picture with every other")
-                                        : tr("%n pair(s) that look alike", nullptr, shown / 2));
+        m_title->setText(tr("%n pair(s) that look alike", nullptr, shown / 2));
         m_note->setText(
             tr("The most alike come first. Pictures of one part look alike, too: choose what is one and the "
                "same picture and leave one of them out."));

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/common/background_job.h"
 #include "ui/import/import_gallery.h"
 
 #include <QFrame>
-#include <QTimer>
 
 class QLabel;
 class QPushButton;
@@ -39,7 +37,6 @@ protected:
 private:
     enum class Subject { classes, warning, nearDuplicates };
     void refresh();
-    void startSimilaritySearch();
     void refreshSelection();
     void retranslate();
 
@@ -58,8 +55,6 @@ private:
     ImportGallery* m_gallery;
     QLabel* m_selectionLabel;
     QPushButton* m_exclude;
-    QTimer m_searchTimer;
-    BackgroundJob m_job;  ///< Runs the similarity search.
 };
 
 }  // namespace gossip::ui

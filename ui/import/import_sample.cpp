@@ -47,24 +47,6 @@ QImage sampleImage(const gossip::datasets::ImportResult& import, std::size_t sam
                : sampleImage(images, import.data->shape, one.indexInSplit);
 }
 
-double pixelDifference(const gossip::datasets::ImportResult& import, std::size_t one, std::size_t other)
-{
-    const auto pixelsOf = [&import](std::size_t sample) {
-        const gossip::datasets::SampleReport& about = import.report.samples[sample];
-        const std::size_t size = import.data->shape.size();
-        return std::span(imagesOf(*import.data, about.part).pixels).subspan(about.indexInSplit * size, size);
-    };
-    const auto a = pixelsOf(one);
-    const auto b = pixelsOf(other);
-    const double count = double(a.size());
-    const double brighter = double(std::accumulate(a.begin(), a.end(), 0L) - std::accumulate(b.begin(), b.end(), 0L));
-    double sum = 0.0;
-    for (std::size_t i = 0; i < a.size(); ++i) {
-        sum += std::abs(double(a[i]) - double(b[i]) - brighter / count);
-    }
-    return sum / count;
-}
-
 QString splitDisplayName(Split part)
 {
     switch (part) {

@@ -18,9 +18,6 @@ bool hasImages(const gossip::datasets::ImportResult& import);
 /// \param sample  Index into ImportReport::samples.
 QImage sampleImage(const gossip::datasets::ImportResult& import, std::size_t sample);
 
-/// Returns the mean absolute pixel difference (0–255) of two used images after equalizing their mean brightness.
-double pixelDifference(const gossip::datasets::ImportResult& import, std::size_t one, std::size_t other);
-
 /// Returns the translated name of a split.
 QString splitDisplayName(gossip::datasets::Split part);
 

@@ -128,7 +128,8 @@ ImportSplit::ImportSplit(ImportSession* session, QWidget* parent)
       m_title(makeRoleLabel(QStringLiteral("title"), this)),
       m_change(new QPushButton(this)),
       m_details(new QWidget(this)),
-      m_kind(new ImportFields({"dataset.split.kind", "dataset.split.group_from", "dataset.split.pattern"},
+      m_kind(new ImportFields({"dataset.split.kind", "dataset.split.group_from", "dataset.split.pattern",
+                               "dataset.split.time_column", "dataset.split.keep_similar_together"},
                               QBoxLayout::TopToBottom, this)),
       m_shares(new ImportFields({"dataset.split.test_share", "dataset.split.validation_share", "dataset.split.seed"},
                                 QBoxLayout::TopToBottom, this)),
@@ -217,14 +218,18 @@ void ImportSplit::refresh()
     defaults.dataset.split.validationShare = gossip::datasets::proposedValidationShare(m_session->found()->report);
     m_kind->setScenario(asked, defaults);
     m_shares->setScenario(asked, defaults);
-    const bool together = asked.dataset.split.kind == gossip::SplitKind::group;
+    const bool isByTime = m_session->found()->report.isSplitByTime;
+    const bool together =
+        asked.dataset.split.kind == gossip::SplitKind::group || asked.dataset.split.keepSimilarTogether;
+    m_drawing->setVisible(!isByTime);
     m_drawing->setGrouped(together);
     m_explanation->setFont(uiFont(12));
-    m_explanation->setText(together
-                               ? tr("Pictures of one part or lot stay on one side. So the test shows what the network "
-                                    "makes of parts that it has never seen.")
-                               : tr("Several pictures of the same part? If some are learnt and others tested, the test "
-                                    "only shows that the network remembers the part. Then keep groups together."));
+    m_explanation->setText(
+        isByTime   ? tr("The rows are split by time: the earliest are for training and the latest for testing.")
+        : together ? tr("Pictures of one part or lot stay on one side. So the test shows what the network "
+                        "makes of parts that it has never seen.")
+                   : tr("Several pictures of the same part? If some are learnt and others tested, the test "
+                        "only shows that the network remembers the part. Then keep groups together."));
     m_title->setText(countsText());
     m_threshold->setFont(uiFont(12));
     m_threshold->setText(thresholdText());

@@ -122,6 +122,7 @@ Settings settingsForLabelColumn(const DatasetSpec& spec, const std::string& labe
         resetIf(!import.groupColumn.empty(), "dataset.import.group_column=\"\"");
         resetIf(!import.splitColumn.empty(), "dataset.import.split_column=\"\"");
         resetIf(!spec.split.pattern.empty(), "dataset.split.pattern=\"\"");
+        resetIf(!spec.split.timeColumn.empty(), "dataset.split.time_column=\"\"");
         resetIf(spec.split.kind == SplitKind::group, "dataset.split.kind=given");
         resetIf(settings.empty(), "dataset.import.leave_out=[]");
     }

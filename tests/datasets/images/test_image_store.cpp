@@ -41,7 +41,6 @@ private Q_SLOTS:
     void concurrentDecodingUsesBoundedMemory();
     void cameraDataAreScaledByTheirOwnRange();
     void duplicatesAreDetectedByPixelHash();
-    void nearDuplicatesDifferInFewHashBits();
     void brightnessAndSharpnessMatchKnownValues();
     void unreadableFilesDoNotStopDecoding();
     void cancellingEndsIt();
@@ -87,8 +86,7 @@ bool areEqual(const DecodedImages& a, const DecodedImages& b)
 {
     const auto sameFacts = [](const datasets::ImageMetadata& x, const datasets::ImageMetadata& y) {
         return x.rejection.str() == y.rejection.str() && x.height == y.height && x.width == y.width &&
-               x.contentHash == y.contentHash && x.perceptualHash == y.perceptualHash && x.brightness == y.brightness &&
-               x.sharpness == y.sharpness;
+               x.contentHash == y.contentHash && x.brightness == y.brightness && x.sharpness == y.sharpness;
     };
     return a.shape == b.shape && a.pixels == b.pixels && a.preprocessing == b.preprocessing &&
            std::equal(a.metadata.begin(), a.metadata.end(), b.metadata.begin(), b.metadata.end(), sameFacts);
@@ -258,22 +256,6 @@ void TestImageStore::duplicatesAreDetectedByPixelHash()
     QCOMPARE(facts[2].contentHash, facts[0].contentHash);
     QVERIFY(facts[3].contentHash != facts[0].contentHash);
     QVERIFY(facts[4].contentHash != facts[0].contentHash);
-}
-
-void TestImageStore::nearDuplicatesDifferInFewHashBits()
-{
-    // Smooth shapes, as in photographs.
-    const auto photograph = [](int seed) {
-        return colourful(5, 4, seed).scaled(200, 160, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
-    };
-    MemoryFiles files;
-    files.add("a", written(photograph(1), "png"));
-    files.add("smaller",
-              written(photograph(1).scaled(90, 70, Qt::IgnoreAspectRatio, Qt::SmoothTransformation), "jpeg", 60));
-    files.add("another", written(photograph(1).mirrored(true, false), "png"));
-    const std::vector<datasets::ImageMetadata> facts = decoded(files).metadata;
-    QVERIFY(std::popcount(facts[0].perceptualHash ^ facts[1].perceptualHash) <= 4);
-    QVERIFY(std::popcount(facts[0].perceptualHash ^ facts[2].perceptualHash) > 12);
 }
 
 void TestImageStore::brightnessAndSharpnessMatchKnownValues()

@@ -17,7 +17,6 @@
 #include <sys/stat.h>
 
 #include <algorithm>
-#include <bit>
 #include <chrono>
 #include <cmath>
 #include <filesystem>
@@ -104,7 +103,6 @@ private Q_SLOTS:
     void filesMayChangeWhileTheyAreRead();
     void shortcutFeaturesAreDetected_data();
     void shortcutFeaturesAreDetected();
-    void nearDuplicatesMatchANaiveSearch();
     void proposalsAreScenariosThatStart();
     void theReportIsCsvAndJson();
 
@@ -688,43 +686,6 @@ void TestUserImport::shortcutFeaturesAreDetected()
                  qPrintable(QString::number(found->balancedAccuracy)));
         QCOMPARE(found->chance, 0.5);
     }
-}
-
-void TestUserImport::nearDuplicatesMatchANaiveSearch()
-{
-    ImportReport report;
-    std::mt19937_64 random(7);
-    for (std::size_t i = 0; i < 400; ++i) {
-        SampleReport sample;
-        sample.label = i % 10 == 0 ? -1 : 0;  // Label -1 marks an excluded sample, which the search skips.
-        sample.perceptualHash = random();
-        if (i > 0 && i % 3 == 0) {
-            sample.perceptualHash = report.samples[random() % i].perceptualHash;
-            for (std::uint64_t flips = random() % 14; flips > 0; --flips) {
-                sample.perceptualHash ^= std::uint64_t{1} << (random() % 64);
-            }
-        }
-        report.samples.push_back(sample);
-    }
-    for (const int bits : {0, 1, 3, 5, 8, 15}) {
-        std::vector<std::tuple<int, std::size_t, std::size_t>> expected;
-        for (std::size_t a = 0; a < report.samples.size(); ++a) {
-            for (std::size_t b = a + 1; b < report.samples.size(); ++b) {
-                const int differing =
-                    std::popcount(report.samples[a].perceptualHash ^ report.samples[b].perceptualHash);
-                if (report.samples[a].label >= 0 && report.samples[b].label >= 0 && differing <= bits) {
-                    expected.emplace_back(differing, a, b);
-                }
-            }
-        }
-        std::sort(expected.begin(), expected.end());
-        const auto found = findNearDuplicates(report, bits, 10000);
-        QCOMPARE(found.size(), expected.size());
-        for (std::size_t i = 0; i < found.size(); ++i) {
-            QCOMPARE(found[i], std::pair(std::get<1>(expected[i]), std::get<2>(expected[i])));
-        }
-    }
-    QCOMPARE(findNearDuplicates(report, 15, 5).size(), std::size_t(5));
 }
 
 void TestUserImport::proposalsAreScenariosThatStart()

@@ -80,7 +80,7 @@ bool TestImportDetails::showsText(const QString& text) const
 void TestImportDetails::nearCopiesAreFoundWithoutAWarning()
 {
     fake::UserDatasetSpec own;
-    own.perceptualHashes = {0, 0b1, (1 << 15) - 1};  // The Hamming distances are 1, 14 and 15.
+    own.similarPairs = {{0, 1, 0.01}, {1, 2, 0.3}, {0, 2, 0.395}};
     m_rig.open(own);
     QVERIFY(m_rig.waitForInspection());
     QVERIFY(m_rig.session->found()->report.concerns.empty());
@@ -90,11 +90,11 @@ void TestImportDetails::nearCopiesAreFoundWithoutAWarning()
     using Samples = std::vector<std::size_t>;
     QTRY_COMPARE_WITH_TIMEOUT(gallery.samples(), (Samples{0, 1}), kPatienceMs);
     auto* slider = m_rig.find<QSlider>("importAlike");
-    slider->setValue(14);
+    slider->setValue(35);
     QTRY_COMPARE_WITH_TIMEOUT(gallery.samples(), (Samples{0, 1, 1, 2}), kPatienceMs);
     slider->setValue(slider->maximum());  // The slider's maximum also has an effect.
     QTRY_COMPARE_WITH_TIMEOUT(gallery.samples(), (Samples{0, 1, 1, 2, 0, 2}), kPatienceMs);
-    QCOMPARE(slider->maximum(), 15);
+    QCOMPARE(slider->maximum(), 40);
     slider->setValue(0);
     QTRY_VERIFY_WITH_TIMEOUT(gallery.samples().empty(), kPatienceMs);
 }

@@ -20,8 +20,7 @@ struct UserDatasetSpec {
     int side = 8;
     std::vector<datasets::DataWarning> concerns = {};
     double proposedShare = 0.0;  ///< The proposed validation fraction.
-    std::vector<std::uint64_t> perceptualHashes =
-        {};  ///< Perceptual hashes of the first images; the others are unique.
+    std::vector<datasets::SimilarPair> similarPairs = {};
 };
 
 /// Returns the class that a found class is merged into by the scenario's list, or -1 if there is none.
@@ -68,6 +67,7 @@ inspectFakeDataset(const UserDatasetSpec& userData, const Scenario& requested,
     report.sizes = {{480, 640, 30}, {600, 800, 10}};
     report.goodClass = "good";
     report.concerns = userData.concerns;
+    report.similarPairs = userData.similarPairs;
     const auto& exclude = requested.dataset.import.exclude;
     for (const auto& [name, count] : userData.classes) {
         for (int i = 0; i < count; ++i) {
@@ -77,9 +77,6 @@ inspectFakeDataset(const UserDatasetSpec& userData, const Scenario& requested,
             sample.label = classAfterMerging(classes, name);
             sample.group = userData.sites.empty() ? -1 : i % int(userData.sites.size());
             const bool isExcluded = std::find(exclude.begin(), exclude.end(), sample.name) != exclude.end();
-            const std::size_t number = report.samples.size();
-            sample.perceptualHash = number < userData.perceptualHashes.size() ? userData.perceptualHashes[number]
-                                                                              : std::mt19937_64(number)();
             if (sample.label >= 0 && !isExcluded) {
                 const bool isTest = i % 5 == 4;
                 const bool isValidation = share > 0.0 && i % 5 == 3;

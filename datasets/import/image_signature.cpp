@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/image_signature.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdlib>
+#include <numeric>
+#include <vector>
+
+namespace gossip::datasets {
+namespace {
+
+constexpr int kDetailCells = kDetailSide * kDetailSide;
+constexpr int kDetailMargin = 2;    ///< The largest shift, in cells.
+constexpr int kDetailLimit = 100;   ///< The largest magnitude in an ImageDetail.
+constexpr int kStepsPerLevel = 64;  ///< The fixed-point resolution of a Thumbnail.
+
+using Thumbnail = std::array<std::int32_t, kDetailCells>;
+
+Thumbnail thumbnailOf(std::span<const std::uint8_t> sample, const ImageShape& shape, PixelRange rows,
+                      PixelRange columns)
+{
+    ImageScaler scaler({rows, shape.height, kDetailSide}, {columns, shape.width, kDetailSide}, 1);
+    const auto width = std::size_t(shape.width);
+    std::vector<std::uint16_t> line(width);
+    for (int y = 0; y < shape.height; ++y) {
+        std::ranges::fill(line, 0);
+        for (int channel = 0; channel < shape.channels; ++channel) {
+            const std::uint8_t* from = sample.data() + std::size_t(channel * shape.height + y) * width;
+            for (std::size_t x = 0; x < width; ++x) {
+                line[x] = std::uint16_t(line[x] + from[x]);
+            }
+        }
+        scaler.addRow(y, line);
+    }
+    Thumbnail thumbnail{};
+    std::ranges::transform(scaler.values(), thumbnail.begin(),
+                           [&](double sum) { return std::int32_t(sum * kStepsPerLevel) / shape.channels; });
+    return thumbnail;
+}
+
+/// Filters both axes with \p kernel, repeating the border.
+template <std::size_t N>
+Thumbnail smoothed(Thumbnail image, const std::array<int, N>& kernel)
+{
+    constexpr int kRadius = int(N) / 2;
+    const int total = std::accumulate(kernel.begin(), kernel.end(), 0);
+    for (int pass = 0; pass < 2; ++pass) {
+        Thumbnail next{};
+        for (int y = 0; y < kDetailSide; ++y) {
+            std::array<std::int32_t, kDetailSide> sums{};
+            std::int32_t* sum = sums.data();
+            for (int k = 0; k < int(N); ++k) {
+                const int from = std::clamp(y + k - kRadius, 0, kDetailSide - 1) * kDetailSide;
+                const std::int32_t* row = image.data() + from;
+                const int weight = kernel[std::size_t(k)];
+                for (int x = 0; x < kDetailSide; ++x) {
+                    sum[x] += weight * row[x];
+                }
+            }
+            std::int32_t* column = next.data() + y;  // Transposing makes the second pass filter the other axis.
+            for (std::ptrdiff_t x = 0; x < kDetailSide; ++x) {
+                column[x * kDetailSide] = pass == 0 ? sum[x] : sum[x] / (total * total);
+            }
+        }
+        image = next;
+    }
+    return image;
+}
+
+/// Subtracts the mean of the N × N neighborhood, and clips and scales the result to ±kDetailLimit.
+template <std::size_t N>
+Thumbnail clippedHighPass(const Thumbnail& image)
+{
+    constexpr int kUnclippedCells = kDetailCells * 2 / 5;
+    constexpr int kMinLimit = kStepsPerLevel / 4;  // Anything weaker is the rounding of the pixels.
+    std::array<int, N> box{};
+    box.fill(1);
+    Thumbnail result = smoothed(image, box);
+    Thumbnail magnitudes{};
+    for (std::size_t i = 0; i < result.size(); ++i) {
+        result[i] = image[i] - result[i];
+        magnitudes[i] = std::abs(result[i]);
+    }
+    std::nth_element(magnitudes.begin(), magnitudes.begin() + kUnclippedCells, magnitudes.end());
+    const int limit = std::max(magnitudes[kUnclippedCells], kMinLimit);
+    for (std::int32_t& value : result) {
+        value = std::clamp(value, -limit, limit) * kDetailLimit / limit;
+    }
+    return result;
+}
+
+ImageSketch sketchOf(const Thumbnail& image)
+{
+    constexpr std::size_t kBlock = kDetailSide / kSketchSide;
+    const Thumbnail soft = smoothed(clippedHighPass<13>(image), std::array{1, 2, 3, 2, 1});
+    ImageSketch sketch{};
+    for (std::size_t i = 0; i < soft.size(); ++i) {
+        std::int16_t& cell = sketch[i / kDetailSide / kBlock * kSketchSide + i % kDetailSide / kBlock];
+        cell = std::int16_t(cell + soft[i]);
+    }
+    const double length = std::max(1.0, std::sqrt(double(dotProduct(sketch, sketch))));
+    for (std::int16_t& cell : sketch) {
+        cell = std::int16_t(cell * kSketchNorm / length);
+    }
+    return sketch;
+}
+
+template <int Side, class Value>
+void transformSquare(const Value* from, int symmetry, std::int16_t* to)
+{
+    const bool flipsX = symmetry % 2 == 1;
+    const bool flipsY = symmetry / 2 % 2 == 1;
+    const int alongX = symmetry < 4 ? 1 : Side;
+    const int alongY = symmetry < 4 ? Side : 1;
+    for (int y = 0; y < Side; ++y) {
+        for (int x = 0; x < Side; ++x) {
+            *to++ = std::int16_t{from[(flipsY ? Side - 1 - y : y) * alongY + (flipsX ? Side - 1 - x : x) * alongX]};
+        }
+    }
+}
+
+/// Returns the window whose cells are \p valueAt their index.
+template <class ValueAt>
+DetailWindow makeWindow(const ValueAt& valueAt)
+{
+    DetailWindow window{};
+    std::int16_t* cells = window.data();
+    for (int y = kDetailMargin; y < kDetailSide - kDetailMargin; ++y) {
+        for (int i = y * kDetailSide + kDetailMargin; i < (y + 1) * kDetailSide - kDetailMargin; ++i) {
+            cells[i] = std::int16_t(valueAt(i));
+        }
+    }
+    return window;
+}
+
+}  // namespace
+
+ImageSignature signatureOf(std::span<const std::uint8_t> sample, const ImageShape& shape, PixelRange rows,
+                           PixelRange columns)
+{
+    const Thumbnail image = smoothed(thumbnailOf(sample, shape, rows, columns), std::array{1, 2, 1});
+    ImageSignature signature{sketchOf(image), {}};
+    std::ranges::transform(clippedHighPass<5>(image), signature.detail.begin(),
+                           [](std::int32_t value) { return std::int8_t(value); });
+    return signature;
+}
+
+ImageSketch transformed(const ImageSketch& sketch, int symmetry)
+{
+    ImageSketch result{};
+    transformSquare<kSketchSide>(sketch.data(), symmetry, result.data());
+    return result;
+}
+
+DetailWindow windowOf(const ImageDetail& detail)
+{
+    return makeWindow([cells = detail.data()](int i) { return cells[i]; });
+}
+
+DetailWindow alignedWindow(const ImageDetail& detail, int symmetry, const DetailWindow& target)
+{
+    constexpr int kShifts = 2 * kDetailMargin + 1;
+    constexpr int kFirst = kDetailMargin * kDetailSide + kDetailMargin;
+    constexpr int kFractions = 8;
+    DetailWindow turned{};
+    transformSquare<kDetailSide>(detail.data(), symmetry, turned.data());
+    const auto offsetOf = [](int shift) { return shift / kShifts * kDetailSide + shift % kShifts; };
+    std::array<std::int32_t, std::size_t{kShifts} * kShifts> scores{};
+    for (std::size_t shift = 0; shift < scores.size(); ++shift) {
+        const std::int16_t* fixed = target.data() + kFirst;
+        const std::int16_t* moved = turned.data() + offsetOf(int(shift));
+        std::int32_t sum = 0;
+        for (int i = 0; i < kDetailCells - 2 * kFirst; ++i) {
+            sum += fixed[i] * moved[i];
+        }
+        scores[shift] = sum;
+    }
+    const std::int32_t* peak = &*std::ranges::max_element(scores);
+    const int best = int(peak - scores.data());
+    // The vertex of a parabola through three scores gives the fraction of a cell.
+    const auto fraction = [peak](int position, int step) {
+        const int curvature = position == 0 || position == kShifts - 1 ? 0 : 2 * *peak - peak[-step] - peak[step];
+        return curvature == 0 ? 0 : kFractions * (peak[step] - peak[-step]) / (2 * curvature);
+    };
+    const int right = fraction(best % kShifts, 1);
+    const int down = fraction(best / kShifts, kShifts);
+    const int stepX = right == 0 ? 0 : right / std::abs(right);
+    const int stepY = down == 0 ? 0 : down / std::abs(down) * kDetailSide;
+    const int x = std::abs(right);
+    const int y = std::abs(down);
+    return makeWindow([&, cells = turned.data(), offset = offsetOf(best) - kFirst](int i) {
+        const std::int16_t* here = cells + (i + offset);
+        return ((kFractions - y) * ((kFractions - x) * here[0] + x * here[stepX]) +
+                y * ((kFractions - x) * here[stepY] + x * here[stepY + stepX])) /
+               (kFractions * kFractions);
+    });
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,281 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/tables/row_dependence.h"
+
+#include "datasets/tables/table_columns.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <map>
+#include <numeric>
+#include <span>
+#include <string_view>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+constexpr std::size_t kMaxExaminedRows = 20000;
+constexpr std::size_t kMaxExaminedColumns = 64;
+constexpr std::size_t kMaxTriedColumns = 4;
+
+using RowPairs = std::vector<std::pair<std::size_t, std::size_t>>;
+
+/// Some rows of a table in a given order, with the ranks of their measurements. Pairs refer to positions in `rows`.
+class ExaminedRows {
+public:
+    ExaminedRows(const CsvTable& table, const ColumnRoles& roles, std::span<const std::size_t> order,
+                 std::optional<std::size_t> ignored)
+        : rows(order.first(std::min(order.size(), kMaxExaminedRows))),
+          m_table(table),
+          m_roles(roles)
+    {
+        constexpr std::size_t kMinDistinct = 10;  // Settings and the factors of an experiment have fewer values.
+        for (const std::size_t column : roles.featureColumns()) {
+            if (roles.stats[column].isNumber && roles.stats[column].distinct >= kMinDistinct && column != ignored &&
+                m_ranks.size() < kMaxExaminedColumns) {
+                m_ranks.push_back(ranksOf(column));
+            }
+        }
+    }
+
+    [[nodiscard]] std::string_view cell(std::size_t position, std::optional<std::size_t> column) const
+    {
+        return column ? m_table.cell(rows[position], *column) : std::string_view();
+    }
+
+    /// Returns the positions, divided by class, site and the value in \p column.
+    [[nodiscard]] std::vector<std::vector<std::size_t>> strata(std::optional<std::size_t> column) const
+    {
+        std::map<std::array<std::string_view, 3>, std::vector<std::size_t>> found;
+        for (std::size_t k = 0; k < rows.size(); ++k) {
+            found[{cell(k, m_roles.label), cell(k, m_roles.group), cell(k, column)}].push_back(k);
+        }
+        std::vector<std::vector<std::size_t>> all;
+        for (auto& [key, positions] : found) {
+            all.push_back(std::move(positions));
+        }
+        return all;
+    }
+
+    /// Returns the share of the columns that differ clearly less within \p near pairs than within \p far pairs.
+    /// \param skipsSorted  True to ignore the columns by which the near pairs are sorted.
+    [[nodiscard]] double shareAlike(const RowPairs& near, const RowPairs& far, bool skipsSorted) const
+    {
+        constexpr double kMaxRatio = 0.6;    // About an autocorrelation of 0.65.
+        constexpr double kDeviations = 4.5;  // By chance, the ratio varies by less than 1 / √pairs.
+        if (near.empty() || far.empty()) {
+            return 0.0;
+        }
+        const double limit = std::min(kMaxRatio, 1.0 - kDeviations / std::sqrt(double(near.size())));
+        double columns = 0.0;
+        double alike = 0.0;
+        for (const std::vector<double>& ranks : m_ranks) {
+            const auto [rise, fall] = meanSteps(ranks, near);
+            const auto [farRise, farFall] = meanSteps(ranks, far);
+            if (!skipsSorted || (rise > 0.0 && fall > 0.0)) {
+                columns += 1.0;
+                alike += rise + fall < limit * (farRise + farFall) ? 1.0 : 0.0;
+            }
+        }
+        return alike / std::max(1.0, columns);
+    }
+
+    /// Returns Cohen's kappa of the classes within \p pairs: 1 if they always agree, and about 0 by chance.
+    [[nodiscard]] double classAgreement(const RowPairs& pairs) const
+    {
+        std::map<std::string_view, double> counts;
+        for (std::size_t k = 0; k < rows.size(); ++k) {
+            counts[cell(k, m_roles.label)] += 1.0;
+        }
+        double chance = 0.0;
+        for (const auto& [name, count] : counts) {
+            chance += count * count / (double(rows.size()) * double(rows.size()));
+        }
+        const auto equal = std::ranges::count_if(pairs, [&](const auto& pair) {
+            return cell(pair.first, m_roles.label) == cell(pair.second, m_roles.label);
+        });
+        return pairs.empty() || counts.size() < 2 ? 0.0
+                                                  : (double(equal) / double(pairs.size()) - chance) / (1.0 - chance);
+    }
+
+    std::span<const std::size_t> rows;
+
+private:
+    /// Ranks make outliers harmless. Equal numbers have equal ranks, and a cell without a number has −1.
+    [[nodiscard]] std::vector<double> ranksOf(std::size_t column) const
+    {
+        const FeatureColumn asNumber;
+        std::vector<std::pair<double, std::size_t>> sorted;
+        for (std::size_t k = 0; k < rows.size(); ++k) {
+            if (const std::optional<double> number = asNumber.read(cell(k, column), m_table.decimal)) {
+                sorted.emplace_back(*number, k);
+            }
+        }
+        std::ranges::sort(sorted);
+        std::vector<double> ranks(rows.size(), -1.0);
+        for (std::size_t k = 0; k < sorted.size(); ++k) {
+            const bool isTie = k > 0 && sorted[k].first == sorted[k - 1].first;
+            ranks[sorted[k].second] = isTie ? ranks[sorted[k - 1].second] : double(k);
+        }
+        return ranks;
+    }
+
+    /// Returns the mean rise and the mean fall within the pairs, or zeros if most of them lack a number.
+    static std::pair<double, double> meanSteps(const std::vector<double>& ranks, const RowPairs& pairs)
+    {
+        double rise = 0.0;
+        double fall = 0.0;
+        std::size_t count = 0;
+        for (const auto& [a, b] : pairs) {
+            if (ranks[a] >= 0.0 && ranks[b] >= 0.0) {
+                (ranks[b] > ranks[a] ? rise : fall) += std::abs(ranks[b] - ranks[a]);
+                ++count;
+            }
+        }
+        return count * 2 <= pairs.size() ? std::pair(0.0, 0.0) : std::pair(rise / double(count), fall / double(count));
+    }
+
+    const CsvTable& m_table;
+    const ColumnRoles& m_roles;
+    std::vector<std::vector<double>> m_ranks;
+};
+
+/// Appends the pairs of \p positions that are \p lag apart and whose cells in \p column are equal or differ, as \p
+/// equal says. Empty cells differ from everything.
+void addLaggedPairs(RowPairs& pairs, const ExaminedRows& examined, std::span<const std::size_t> positions,
+                    std::size_t lag, std::optional<std::size_t> column, bool equal)
+{
+    for (std::size_t k = lag; k < positions.size(); ++k) {
+        const std::string_view cell = examined.cell(positions[k], column);
+        if ((!cell.empty() && cell == examined.cell(positions[k - lag], column)) == equal) {
+            pairs.emplace_back(positions[k - lag], positions[k]);
+        }
+    }
+}
+
+/// Returns the pairs of successive rows whose cells in \p column are equal or differ, as \p equal says.
+RowPairs successiveRows(const ExaminedRows& examined, std::optional<std::size_t> column, bool equal)
+{
+    std::vector<std::size_t> positions(examined.rows.size());
+    std::iota(positions.begin(), positions.end(), std::size_t{0});
+    RowPairs pairs;
+    addLaggedPairs(pairs, examined, positions, 1, column, equal);
+    return pairs;
+}
+
+bool namesParts(const CsvTable& table, const ColumnRoles& roles, std::size_t column)
+{
+    constexpr std::size_t kManyParts = 20;  // Fewer values with mixed classes are rather machines or cavities.
+    constexpr double kSameClass = 0.8;
+    std::vector<std::size_t> order = allRows(table);
+    std::ranges::stable_sort(order, {}, [&](std::size_t row) { return table.cell(row, column); });
+    const ExaminedRows examined(table, roles, order, column);
+    RowPairs near;
+    RowPairs far;
+    for (const std::vector<std::size_t>& positions : examined.strata(std::nullopt)) {
+        addLaggedPairs(near, examined, positions, 1, column, true);
+        addLaggedPairs(far, examined, positions, (positions.size() + 1) / 2, column, false);
+    }
+    const double alike = examined.shareAlike(near, far, false);
+    return (alike >= 0.5 && roles.stats[column].distinct >= kManyParts) ||
+           (alike > 0.0 && examined.classAgreement(successiveRows(examined, column, true)) >= kSameClass);
+}
+
+/// \param hasTimes  True if a time column vouches for the order. Otherwise, one drifting column is not enough.
+bool areNeighborsAlike(const CsvTable& table, const ColumnRoles& roles, std::span<const std::size_t> order,
+                       bool hasTimes)
+{
+    constexpr std::size_t kMinFarLag = 5;
+    constexpr std::size_t kMaxSeries = 64;
+    constexpr double kLastingClass = 0.3;
+    // The series of several machines may be interleaved, with a column that tells them apart.
+    std::vector<std::optional<std::size_t>> seriesColumns{std::nullopt};
+    for (std::size_t column = 0; column < roles.stats.size() && seriesColumns.size() <= kMaxTriedColumns; ++column) {
+        const ColumnStats& stats = roles.stats[column];
+        if (column != roles.label && stats.distinct > 1 && stats.distinct <= kMaxSeries &&
+            (!stats.isNumber || keywordScore(table.columns[column], ColumnKeyword::identifier) > 0)) {
+            seriesColumns.emplace_back(column);
+        }
+    }
+    const ExaminedRows examined(table, roles, order, roles.lot);
+    const bool isOneEnough =
+        hasTimes || examined.classAgreement(successiveRows(examined, roles.lot, false)) >= kLastingClass;
+    return std::ranges::any_of(seriesColumns, [&](std::optional<std::size_t> column) {
+        RowPairs near;
+        RowPairs far;
+        for (const std::vector<std::size_t>& positions : examined.strata(column)) {
+            addLaggedPairs(near, examined, positions, 1, roles.lot, false);
+            for (const std::size_t parts : {7U, 11U}) {  // One lag alone could match a period of the data.
+                addLaggedPairs(far, examined, positions, kMinFarLag + positions.size() / parts, roles.lot, false);
+            }
+        }
+        const double alike = examined.shareAlike(near, far, !hasTimes);
+        return isOneEnough ? alike > 0.0 : alike >= 0.5;
+    });
+}
+
+}  // namespace
+
+std::optional<std::size_t> findPartColumn(const CsvTable& table, const ColumnRoles& roles)
+{
+    constexpr std::size_t kMinParts = 8;
+    std::vector<std::size_t> columns;
+    for (std::size_t column = 0; column < roles.stats.size(); ++column) {
+        const ColumnStats& stats = roles.stats[column];
+        const std::string& name = table.columns[column];
+        const bool isNamed = keywordScore(name, ColumnKeyword::identifier) > 0 ||
+                             keywordScore(name, ColumnKeyword::part) > (stats.isNumber ? 1 : 0);
+        if (column != roles.label && column != roles.group && column != roles.split &&
+            std::ranges::count(roles.times, column, &TimeColumn::column) == 0 && stats.distinct >= kMinParts &&
+            stats.distinct < stats.filled && (isNamed || (!stats.isNumber && stats.distinct > kMaxCategories))) {
+            columns.push_back(column);
+        }
+    }
+    // A lot contains its parts, so the column with the fewest values keeps both together.
+    std::ranges::stable_sort(columns, {}, [&](std::size_t column) { return roles.stats[column].distinct; });
+    columns.resize(std::min(columns.size(), 2 * kMaxTriedColumns));
+    const auto found = std::ranges::find_if(columns, [&](std::size_t each) { return namesParts(table, roles, each); });
+    return found == columns.end() ? std::nullopt : std::optional(*found);
+}
+
+RowOrder findRowOrder(const CsvTable& table, const ColumnRoles& roles, bool isChosen)
+{
+    std::vector<std::size_t> order = allRows(table);
+    RowOrder found;
+    if (!roles.times.empty()) {
+        // A date is completed by the time of day in another column.
+        auto main = isChosen ? roles.times.begin() : std::ranges::find(roles.times, true, &TimeColumn::hasDate);
+        main = main == roles.times.end() ? roles.times.begin() : main;
+        const auto clock = std::ranges::find_if(roles.times, [&](const TimeColumn& each) {
+            return !main->hasClock && &each != &*main && each.hasClock != each.hasDate;
+        });
+        const auto timeOf = [&](std::size_t row) {
+            return std::pair(main->times[row], clock == roles.times.end() ? 0.0 : clock->times[row]);
+        };
+        std::ptrdiff_t trend = 0;
+        for (std::size_t row = 1; row < order.size(); ++row) {
+            trend += timeOf(row) > timeOf(row - 1) ? 1 : timeOf(row) < timeOf(row - 1) ? -1 : 0;
+        }
+        if (trend < 0) {
+            std::ranges::reverse(order);  // The newest row comes first, also among rows with equal times.
+        }
+        // A time of day without a date starts anew at midnight, so the file's order is better if the times follow it.
+        if (main->hasDate || std::size_t(std::abs(trend)) * 2 < order.size()) {
+            std::ranges::stable_sort(order, {}, timeOf);
+        }
+        found.column = table.columns[main->column];
+        found.isSeries = isChosen || areNeighborsAlike(table, roles, order, true);
+    }
+    if (!found.isSeries && areNeighborsAlike(table, roles, allRows(table), false)) {
+        order = allRows(table);
+        found = {{}, {}, true};
+    }
+    found.ranks.resize(order.size());
+    for (std::size_t rank = 0; rank < order.size(); ++rank) {
+        found.ranks[order[rank]] = rank;
+    }
+    return found;
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,352 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/inspect.h"
+#include "datasets/import/copy_names.h"
+#include "datasets/import/frozen_test_set.h"
+#include "datasets/import/near_duplicates.h"
+#include "tests/datasets/support/images.h"
+#include "tests/datasets/support/user_files.h"
+
+#include <gossip/scenario/parser.h>
+
+#include <QImage>
+#include <QTemporaryDir>
+#include <QTransform>
+#include <QtTest>
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <map>
+#include <memory>
+#include <random>
+#include <set>
+
+using namespace gossip;
+using namespace gossip::datasets;
+
+namespace {
+
+using Kind = DataWarning::Kind;
+
+/// Returns a number from −1 to 1.
+double jitter()
+{
+    static std::mt19937 random(1);
+    return double(random() % 2001) / 1000.0 - 1.0;
+}
+
+QImage painted(QSize size, const std::function<double(int, int)>& valueAt)
+{
+    QImage image(size, QImage::Format_RGB32);
+    for (int y = 0; y < size.height(); ++y) {
+        for (int x = 0; x < size.width(); ++x) {
+            const int gray = std::clamp(int(valueAt(x, y)), 0, 255);
+            image.setPixel(x, y, qRgb(gray, gray, gray));
+        }
+    }
+    return image;
+}
+
+/// Returns a new random surface with \p cells × \p cells independent values.
+QImage surface(int cells, QSize size)
+{
+    return painted({cells, cells}, [](int, int) { return 120.0 + 60.0 * jitter(); })
+        .scaled(size, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
+}
+
+QImage exposed(const QImage& image, double gain, double noise = 0.0, int shift = 0)
+{
+    return painted(image.size(), [&](int x, int y) {
+        return gain * qGray(image.pixel(std::max(0, x - shift), y)) + noise * jitter();
+    });
+}
+
+/// Returns the texts of all warnings of one kind, each after "! " if it is serious and "- " if it is not.
+QString textsOf(const ImportReport& report, Kind kind)
+{
+    QString texts;
+    for (const DataWarning& warning : report.concerns) {
+        texts +=
+            warning.kind == kind ? QString::fromStdString((warning.serious ? "! " : "- ") + warning.text.str()) : "";
+    }
+    return texts;
+}
+
+}  // namespace
+
+/// Tests that images of one part stay on one side of the split, and that unrelated images are left alone.
+class TestImageLeakage : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init();
+    void exposuresOfOnePartStayTogether_data();
+    void exposuresOfOnePartStayTogether();
+    void augmentedCopies();
+    void alteredCopiesAreFound();
+    void unrelatedImagesAreLeftAlone_data();
+    void unrelatedImagesAreLeftAlone();
+    void aGivenSplitThatDividesPartsIsSerious();
+    void aClassOfOnePartIsDividedWithAWarning();
+    void lotsStayTogetherByDefault();
+    void aTestSetFrozenWithoutGroupsIsGivenUp();
+    void namesTellCopies_data();
+    void namesTellCopies();
+    void aLargeSetIsSearchedInAnyOrderAndCanBeCanceled();
+
+private:
+    void add(const QString& name, const QImage& image, int part)
+    {
+        user_files::write(m_folder->filePath("data"),
+                          {{name.toUtf8(), images::written(image, name.endsWith("jpg") ? "jpeg" : "png", 80)}});
+        m_parts[name.toStdString()] = part;
+    }
+    /// Adds parts with random classes, under names that tell nothing.
+    void addExposures(int parts, int repeated, int exposures)
+    {
+        for (int part = 0; part < parts; ++part) {
+            const QImage image = surface(8, {16, 16});
+            for (int k = 0; k < (part < repeated ? exposures : 1); ++k) {
+                add(QString(part % 2 == 0 ? "good/%1.png" : "crack/%1.png").arg(m_parts.size()),
+                    exposed(image, 0.8 + 0.48 * k / exposures), part);
+            }
+        }
+    }
+    [[nodiscard]] Scenario scenario(const std::vector<std::string>& settings = {}) const
+    {
+        Scenario made = *parseScenario("{}", settings);
+        made.dataset.path = m_folder->filePath("data").toStdString();
+        return made;
+    }
+    [[nodiscard]] ImportResult inspected(const std::vector<std::string>& settings = {}) const
+    {
+        Result<ImportResult> import = inspectDataset(scenario(settings));
+        if (!import) {
+            qFatal("%s", import.error().str().c_str());
+        }
+        return *import;
+    }
+    [[nodiscard]] int dividedParts(const ImportReport& report) const
+    {
+        std::map<int, std::set<Split>> sides;
+        for (const SampleReport& sample : report.samples) {
+            sides[m_parts.at(sample.name)].insert(sample.part);
+        }
+        return int(std::ranges::count_if(sides, [](const auto& each) { return each.second.size() > 1; }));
+    }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::map<std::string, int> m_parts;
+};
+
+void TestImageLeakage::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    m_parts.clear();
+    qputenv("XDG_DATA_HOME", m_folder->filePath("share").toUtf8());
+    qputenv("XDG_CACHE_HOME", m_folder->filePath("cache").toUtf8());
+}
+
+void TestImageLeakage::exposuresOfOnePartStayTogether_data()
+{
+    QTest::addColumn<int>("parts");
+    QTest::addColumn<int>("repeated");
+    QTest::addColumn<int>("exposures");
+    QTest::newRow("same part unwarned") << 60 << 60 << 6;
+    QTest::newRow("few") << 300 << 5 << 6;
+    QTest::newRow("long bursts") << 8 << 8 << 40;
+}
+
+void TestImageLeakage::exposuresOfOnePartStayTogether()
+{
+    QFETCH(int, parts);
+    QFETCH(int, repeated);
+    QFETCH(int, exposures);
+    addExposures(parts, repeated, exposures);
+    const ImportResult import = inspected({"dataset.split.validation_share=0.15"});
+    QCOMPARE(dividedParts(import.report), 0);
+    QVERIFY(import.data->validation.count() > 0);
+    QCOMPARE(textsOf(import.report, Kind::nearCopies),
+             QString("- Near duplicates, such as repeated exposures or flipped copies: %1 images in %2 groups. Each "
+                     "group stays on one side of the split")
+                 .arg(repeated * exposures)
+                 .arg(repeated));
+    const ImportReport mixed = inspected({"dataset.split.keep_similar_together=false"}).report;
+    QVERIFY(dividedParts(mixed) > 0);
+    QVERIFY(textsOf(mixed, Kind::nearCopies).startsWith("! "));
+}
+
+void TestImageLeakage::augmentedCopies()
+{
+    for (int part = 0; part < 40; ++part) {
+        const QImage image = surface(32, {32, 32});
+        // The last copy is beyond recognition, so only its name tells.
+        for (const QImage& copy : {image, image.mirrored(true, false), surface(32, {32, 32})}) {
+            add(QString(part < 20 ? "good/p%1_png.rf.%2.png" : "dent/p%1_png.rf.%2.png").arg(part).arg(m_parts.size()),
+                copy, part);
+        }
+    }
+    QCOMPARE(dividedParts(inspected().report), 0);
+}
+
+void TestImageLeakage::alteredCopiesAreFound()
+{
+    for (int part = 0; part < 56; ++part) {
+        const QImage image = surface(20, {96, 64});
+        const int kind = part / 2 % 14;
+        const QImage copy = kind < 8    ? image.mirrored(kind >= 4, false).transformed(QTransform().rotate(90 * kind))
+                            : kind < 10 ? exposed(image, 1.0, 4.0, 2 * kind - 15)
+                            : kind < 12 ? exposed(image, 0.6, 4.0)
+                                        : image.scaled(60, 40, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
+        add(QString("%1/a%2.png").arg(part % 2).arg(part), image, part);
+        add(QString("%1/b%2.jpg").arg(part % 4 / 2).arg(part), copy, part);  // Half of them are in the other class.
+    }
+    const ImportReport report = inspected().report;
+    QVERIFY2(textsOf(report, Kind::nearCopies).contains("112 images in 56 groups"),
+             qPrintable(textsOf(report, Kind::nearCopies)));
+    QCOMPARE(dividedParts(report), 0);
+    QCOMPARE(report.similarPairs.size(), std::size_t(56));
+}
+
+void TestImageLeakage::unrelatedImagesAreLeftAlone_data()
+{
+    QTest::addColumn<int>("kind");
+    QTest::newRow("near copies false alarm") << 0;
+    QTest::newRow("one fixture") << 1;
+    QTest::newRow("one outline in varying places") << 2;
+}
+
+void TestImageLeakage::unrelatedImagesAreLeftAlone()
+{
+    QFETCH(int, kind);
+    const QImage fixture = surface(16, {64, 64});
+    for (int i = 0; i < 200; ++i) {
+        const double left = 32.0 + 3.0 * jitter();
+        const double top = 32.0 + 3.0 * jitter();
+        const QImage image = painted({64, 64}, [&](int x, int y) {
+            return kind == 0 ? 128.0 + 35.0 * jitter() + (i < 20 ? 50.0 - 1.6 * x : 0.0)
+                   : kind == 1
+                       ? qGray(fixture.pixel(x, y)) + 8.0 * jitter()
+                       : 40.0 + 140.0 * std::clamp(22.0 - std::hypot(x - left, y - top), 0.0, 1.0) + 8.0 * jitter();
+        });
+        add(QString("%1/%2.png").arg(i % 2).arg(i), image, i);
+    }
+    const ImportResult import = inspected();
+    QCOMPARE(textsOf(import.report, Kind::nearCopies) + textsOf(import.report, Kind::leak), QString());
+    QCOMPARE(import.data->test.names, inspected({"dataset.split.keep_similar_together=false"}).data->test.names);
+}
+
+void TestImageLeakage::aGivenSplitThatDividesPartsIsSerious()
+{
+    for (int part = 0; part < 30; ++part) {
+        const QImage image = surface(16, {32, 32});
+        add(QString("train/%1/a%2.png").arg(part % 2).arg(part), image, part);
+        add(QString("test/%1/b%2.png").arg(part % 2).arg(part), image.mirrored(), part);
+    }
+    const QString text = textsOf(inspected().report, Kind::nearCopies);
+    QVERIFY2(text.startsWith("! ") && text.contains("divides 30 of") && text.contains("to random"), qPrintable(text));
+    QCOMPARE(dividedParts(inspected({"dataset.split.kind=random"}).report), 0);
+}
+
+void TestImageLeakage::aClassOfOnePartIsDividedWithAWarning()
+{
+    addExposures(30, 30, 2);
+    const QImage image = surface(8, {16, 16});
+    for (int k = 0; k < 8; ++k) {
+        add(QString("rust/%1.png").arg(k), exposed(image, 0.8 + 0.05 * k), -1);
+    }
+    const ImportReport report = inspected().report;
+    QCOMPARE(dividedParts(report), 1);
+    QVERIFY(textsOf(report, Kind::leak).startsWith("! Nearly all samples of \"rust\" belong to one part"));
+}
+
+void TestImageLeakage::lotsStayTogetherByDefault()
+{
+    for (int i = 0; i < 60; ++i) {
+        add(QString("%1/lot%2/%3.png").arg(i % 2 == 0 ? "OK" : "NG").arg(i / 6).arg(i), surface(16, {16, 16}), i / 6);
+    }
+    const ImportResult import = inspected();
+    QCOMPARE(dividedParts(import.report), 0);
+    QCOMPARE(import.data->test.count(), std::size_t(12));
+    QVERIFY(textsOf(import.report, Kind::assumed).contains("Parts or lots: 10"));
+}
+
+void TestImageLeakage::aTestSetFrozenWithoutGroupsIsGivenUp()
+{
+    addExposures(30, 30, 6);
+    QVERIFY(freezeTestSet(scenario().dataset, *inspected({"dataset.split.keep_similar_together=false"}).data));
+    const ImportResult import = inspected();
+    QCOMPARE(dividedParts(import.report), 0);
+    QCOMPARE(import.data->test.count(), std::size_t(36));
+    QVERIFY(textsOf(import.report, Kind::assumed).contains("cannot be compared"));
+    QVERIFY(freezeTestSet(scenario().dataset, *import.data));
+    addExposures(10, 10, 6);
+    const std::vector<std::string> later = inspected().data->test.names;
+    for (const std::string& name : import.data->test.names) {
+        QVERIFY2(std::ranges::count(later, name) == 1, name.c_str());
+    }
+}
+
+void TestImageLeakage::namesTellCopies_data()
+{
+    QTest::addColumn<QString>("names");
+    QTest::addColumn<int>("pairs");
+    const auto row = [](const char* names, int pairs) { QTest::newRow(names) << QString::fromUtf8(names) << pairs; };
+    row("train/a_jpg.rf.1f|valid/a_jpg.rf.2e|train/b_jpg.rf.3d", 1);
+    row("p1|p1_aug3|p1_flip|P1-Rot90_flip|p2_rot90", 3);
+    row("p1_aug1|p1_aug2|p11_aug1", 1);
+    row("p|p (2)|p - Copy|p - コピー (2)|pのコピー|Copy of p|aug_p", 6);
+    row("good (1)|good (2)|good (3)", 0);
+    row("image|image (1)|image (2)|image (3)|image (4)|image (5)", 0);
+    row("apple_rot_1|apple_rot_2|noise_1|noise_2|rotor1|rotor1_a|august1", 0);
+    row("train/1|test/1|train/1_flip", 1);
+}
+
+void TestImageLeakage::namesTellCopies()
+{
+    QFETCH(QString, names);
+    QFETCH(int, pairs);
+    std::vector<SampleReport> samples(20);
+    for (const QString& name : names.split('|')) {
+        samples.emplace_back().name = name.toStdString() + ".png";
+    }
+    QCOMPARE(int(findCopiesByName(samples).size()), pairs);
+}
+
+void TestImageLeakage::aLargeSetIsSearchedInAnyOrderAndCanBeCanceled()
+{
+    constexpr std::size_t kImages = 2600;  // Too many for the exhaustive search.
+    constexpr std::size_t kCopies = 80;
+    std::vector<QImage> all;
+    for (std::size_t i = 0; i < kImages; ++i) {
+        all.push_back(
+            i < kImages - kCopies
+                ? surface(16, {16, 16})
+                : exposed(all[kImages - 1 - i], 0.9, 3.0).transformed(QTransform().rotate(90.0 * double(i % 4))));
+    }
+    const auto search = [&](bool isReversed, const LoadProgress& progress) {
+        SourceSamples input;
+        input.shape = {1, 16, 16};
+        input.samples.resize(kImages);
+        for (std::size_t k = 0; k < kImages; ++k) {
+            const std::size_t i = isReversed ? kImages - 1 - k : k;
+            input.origins.emplace_back().contentHash = i * 0x9E3779B97F4A7C15U;
+            for (int place = 0; place < 256; ++place) {
+                input.pixels.push_back(std::uint8_t(qGray(all[i].pixel(place % 16, place / 16))));
+            }
+        }
+        return findSimilarImages(input, std::vector<ImageTraits>(kImages), ImportFit::stretch, progress);
+    };
+    std::set<SamplePair> expected;  // Reversing the order maps these pairs to themselves.
+    for (std::size_t i = 0; i < kCopies; ++i) {
+        expected.emplace(i, kImages - 1 - i);
+    }
+    for (const bool isReversed : {false, true}) {
+        const std::vector<SamplePair> found = search(isReversed, {})->nearDuplicates;
+        QVERIFY(std::set(found.begin(), found.end()) == expected);
+    }
+    QVERIFY(!search(false, [](double) { return false; }));
+}
+
+QTEST_GUILESS_MAIN(TestImageLeakage)
+#include "test_image_leakage.moc"
