@@ -64,10 +64,13 @@ public:
     {
         constexpr double kMaxRatio = 0.6;    // About an autocorrelation of 0.65.
         constexpr double kDeviations = 4.5;  // By chance, the ratio varies by less than 1 / √pairs.
-        if (near.empty() || far.empty()) {
+        constexpr double kUnmistakableRatio = 0.15;
+        constexpr std::size_t kMinPairs = 10;
+        if (near.size() < kMinPairs || far.empty()) {
             return 0.0;
         }
-        const double limit = std::min(kMaxRatio, 1.0 - kDeviations / std::sqrt(double(near.size())));
+        const double limit =
+            std::clamp(1.0 - kDeviations / std::sqrt(double(near.size())), kUnmistakableRatio, kMaxRatio);
         double columns = 0.0;
         double alike = 0.0;
         for (const std::vector<double>& ranks : m_ranks) {
@@ -245,13 +248,12 @@ RowOrder findRowOrder(const CsvTable& table, const ColumnRoles& roles, bool isCh
     RowOrder found;
     if (!roles.times.empty()) {
         // A date is completed by the time of day in another column.
-        auto main = isChosen ? roles.times.begin() : std::ranges::find(roles.times, true, &TimeColumn::hasDate);
-        main = main == roles.times.end() ? roles.times.begin() : main;
-        const auto clock = std::ranges::find_if(roles.times, [&](const TimeColumn& each) {
-            return !main->hasClock && &each != &*main && each.hasClock != each.hasDate;
-        });
+        auto primary = isChosen ? roles.times.begin() : std::ranges::find(roles.times, true, &TimeColumn::hasDate);
+        primary = primary == roles.times.end() ? roles.times.begin() : primary;
+        const auto clock = std::ranges::find_if(
+            roles.times, [&](const TimeColumn& each) { return !primary->hasClock && each.hasClock && !each.hasDate; });
         const auto timeOf = [&](std::size_t row) {
-            return std::pair(main->times[row], clock == roles.times.end() ? 0.0 : clock->times[row]);
+            return std::pair(primary->times[row], clock == roles.times.end() ? 0.0 : clock->times[row]);
         };
         std::ptrdiff_t trend = 0;
         for (std::size_t row = 1; row < order.size(); ++row) {
@@ -261,10 +263,10 @@ RowOrder findRowOrder(const CsvTable& table, const ColumnRoles& roles, bool isCh
             std::ranges::reverse(order);  // The newest row comes first, also among rows with equal times.
         }
         // A time of day without a date starts anew at midnight, so the file's order is better if the times follow it.
-        if (main->hasDate || std::size_t(std::abs(trend)) * 2 < order.size()) {
+        if (primary->hasDate || std::size_t(std::abs(trend)) * 2 < order.size()) {
             std::ranges::stable_sort(order, {}, timeOf);
         }
-        found.column = table.columns[main->column];
+        found.column = table.columns[primary->column];
         found.isSeries = isChosen || areNeighborsAlike(table, roles, order, true);
     }
     if (!found.isSeries && areNeighborsAlike(table, roles, allRows(table), false)) {

@@ -68,11 +68,20 @@ std::vector<DigitRun> digitRunsOf(std::string_view text)
     return runs;
 }
 
+/// Reads a time of day such as 143000.
+std::optional<double> parseCompactClock(const DigitRun& run)
+{
+    if (run.digits.size() != 6 || run.value(0, 2) > 23 || run.value(2, 2) > 59 || run.value(4, 2) > 59) {
+        return std::nullopt;
+    }
+    return 3600.0 * run.value(0, 2) + 60.0 * run.value(2, 2) + run.value(4, 2);
+}
+
 /// Reads hours, minutes and optional seconds with a fraction. A time zone after them is ignored.
 std::optional<double> parseClock(std::span<const DigitRun> runs, std::string_view text)
 {
-    if (runs.size() == 1 && runs[0].digits.size() == 6) {
-        return 3600.0 * runs[0].value(0, 2) + 60.0 * runs[0].value(2, 2) + runs[0].value(4, 2);
+    if (runs.size() == 1) {
+        return parseCompactClock(runs[0]);
     }
     if (runs.size() < 2 || !runs[0].continuesClock() || runs[1].value() > 59 ||
         (runs[0].after == ":" && runs[1].digits.size() != 2)) {
@@ -108,7 +117,8 @@ std::optional<TimeFields> parseTimeFields(std::string_view cell)
     if (runs[0].digits.size() == 8) {
         fields.date = {runs[0].value(0, 4), runs[0].value(4, 2), runs[0].value(6, 2)};
         runs = runs.subspan(1);
-    } else if (runs.size() >= 3 && !runs[0].continuesClock() && !runs[1].continuesClock()) {
+    } else if (runs.size() >= 3 && runs[1].digits.size() <= 2 && !runs[0].continuesClock() &&
+               !runs[1].continuesClock()) {
         fields.date = {runs[0].value(), runs[1].value(), runs[2].value()};
         runs = runs.subspan(3);
     }
@@ -181,6 +191,13 @@ std::optional<TimeColumn> readNumericTimes(const CsvTable& table, std::size_t co
     const bool isDate = keywordScore(name, ColumnKeyword::date) > 0;
     if (!isChosen && !isDate && keywordScore(name, ColumnKeyword::time) == 0) {
         return std::nullopt;
+    }
+    std::vector<double> clocks = readTimes(table, column, [](std::string_view cell) {
+        const std::vector<DigitRun> runs = digitRunsOf(cell);
+        return runs.size() == 1 && runs[0].digits == cell ? parseCompactClock(runs[0]) : std::nullopt;
+    });
+    if (!clocks.empty()) {
+        return TimeColumn{column, false, true, std::move(clocks)};
     }
     std::vector<double> times =
         readTimes(table, column, [&](std::string_view cell) { return parseCellNumber(cell, table.decimal); });

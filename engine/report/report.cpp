@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/report/report.h>
 
+#include "data/fingerprint.h"
 #include "report/findings.h"
 #include "report/report_format.h"
 #include "report/sections.h"
@@ -14,6 +15,7 @@
 #include <gossip/metrics/learning_check.h>
 #include <gossip/model_io/model_file.h>
 #include <gossip/run_store/cluster_result_text.h>
+#include <gossip/run_store/run_files.h>
 #include <gossip/scenario/command_line.h>
 #include <gossip/scenario/key_labels.h>
 
@@ -434,6 +436,14 @@ Result<ImageGrid> misclassifiedImages(const std::string& folder, const Dataset& 
         return error(GOSSIP_TEXT("The model in %1 learnt from other pictures than these."), {*shown});
     }
     const bool isBuiltIn = data.preprocessing.empty();  // Only a user's dataset describes its preprocessing.
+    // A user's files, or the way they are split, may have changed since the run.
+    if (const Result<RunFiles> run = readRunFolder(*shown);
+        !isBuiltIn && run && run->summary && !run->summary->data.empty() && run->scenario.clock != Clock::distributed &&
+        run->summary->data != data::DatasetFingerprint(data).str()) {
+        return error(
+            GOSSIP_TEXT("The run in %1 was tested on other images: the data or their split have changed since."),
+            {*shown});
+    }
     ImageGrid wrong{{GOSSIP_TEXT("Wrong, and surest of it"), {}}, data.shape, {}};
     for (const ConfidentMistake& sure : mistakesByConfidence(predictSubsample(**model, data.test), data.test)) {
         if (wrong.images.size() == kMaxReportImages) {

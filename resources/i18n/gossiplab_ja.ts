@@ -2511,8 +2511,68 @@
         <translation>ほかと同じ内容のもの：%1件。分けるときは同じ側に置きます</translation>
     </message>
     <message>
-        <source>Pairs that look nearly the same, one for training and one for testing: %1. If they show the same part, the test will look better than the line: split by groups</source>
-        <translation>学習用とテスト用に、ほとんど同じに見える組があります：%1組。同じ部品なら、現場より良い成績が出てしまいます。まとまりごとに分けてください</translation>
+        <source>Near duplicates, such as repeated exposures or flipped copies: %1 images in %2 groups. Each group stays on one side of the split</source>
+        <translation>撮り直しや反転コピーなど、ほぼ同じ画像があります：%1枚、%2グループ。各グループは、分割の片側にそろえました</translation>
+    </message>
+    <message>
+        <source>Near duplicates: %1 images in %2 groups. The split given with the data divides %3 of these groups, such as %4 and %5, so the test result will be too good. Set dataset.split.kind to random, which keeps each group on one side</source>
+        <translation>ほぼ同じ画像があります：%1枚、%2グループ。データで指定された分割では、%4 と %5 など%3グループが両側に分かれるため、テストの成績が実際より良くなります。dataset.split.kind を random にすると、各グループを片側にそろえます</translation>
+    </message>
+    <message>
+        <source>Near duplicates: %1 images in %2 groups. The split divides %3 of these groups, such as %4 and %5, so the test result will be too good. Set dataset.split.keep_similar_together to true</source>
+        <translation>ほぼ同じ画像があります：%1枚、%2グループ。%4 と %5 など%3グループが分割の両側に分かれるため、テストの成績が実際より良くなります。dataset.split.keep_similar_together を true にしてください</translation>
+    </message>
+    <message>
+        <source>Nearly all samples of %1 belong to one part, lot or chain of near duplicates. It was divided between training and testing, so the test result will be too good. Add samples of other parts or lots</source>
+        <translation>%1 のサンプルは、ほとんどが1つの部品、ロット、またはほぼ同じ画像のグループです。これを学習用とテスト用に分けたため、テストの成績が実際より良くなります。別の部品やロットのサンプルを追加してください</translation>
+    </message>
+    <message>
+        <source>Parts or lots: %1, such as %2. Each stays on one side of the split</source>
+        <translation>部品またはロット：%1個（%2 など）。それぞれ、分割の片側にそろえました</translation>
+    </message>
+    <message>
+        <source>There are too few independent parts or lots for a validation set, so there is none. Add samples of other parts or lots</source>
+        <translation>独立した部品やロットが少なすぎるため、検証データを作れません。別の部品やロットのサンプルを追加してください</translation>
+    </message>
+    <message>
+        <source>Samples that earlier runs were tested on and that are no longer in the test set: %1. The results cannot be compared with those runs</source>
+        <translation>以前の実験でテストに使い、今回はテストデータに入らないサンプル：%1件。以前の実験とは成績を比較できません</translation>
+    </message>
+    <message>
+        <source>The test rows cover only %1 periods of one class each, and neighboring rows are alike, so the test result can be far off by chance. Record a longer time</source>
+        <translation>テスト用の行には、同じクラスが続く期間が%1個しかありません。隣り合う行は似ているため、テストの成績は偶然で大きく変わります。もっと長い期間を記録してください</translation>
+    </message>
+    <message>
+        <source>The rows are taken for a time series in the order of the file, and are split by time: the first are for training, the last for testing</source>
+        <translation>行をファイルの順の時系列とみなし、時間で分割しました。前の行は学習用、後ろの行はテスト用です</translation>
+    </message>
+    <message>
+        <source>The rows are a time series, and are split by the time in &quot;%1&quot;: the earliest are for training, the latest for testing</source>
+        <translation>行は時系列のため、「%1」の時間で分割しました。古い行は学習用、新しい行はテスト用です</translation>
+    </message>
+    <message>
+        <source>Some classes occur only early or only late, so the last block of each class is tested instead. Slow drift can then pass for a class and make the test result too good. Record every class at several times</source>
+        <translation>最初か最後にしか現れないクラスがあるため、クラスごとに最後の区間をテスト用にしました。ゆるやかなドリフトがクラスの違いに見え、テストの成績が実際より良くなることがあります。どのクラスも複数の時期に記録してください</translation>
+    </message>
+    <message>
+        <source>The rows are a time series, and test rows lie between neighboring training rows that are alike, so the test result will be too good. Set dataset.split.kind to time</source>
+        <translation>行は時系列で、テスト用の行がよく似た学習用の行にはさまれているため、テストの成績が実際より良くなります。dataset.split.kind を time にしてください</translation>
+    </message>
+    <message>
+        <source>dataset.split.kind: only a table can be split by time. For images, put each day into a folder of its own below its class and choose group</source>
+        <translation>dataset.split.kind：時間で分割できるのは表だけです。画像は、クラスの下に日ごとのフォルダーを作り、group を選んでください</translation>
+    </message>
+    <message>
+        <source>dataset.split.time_column: the column &quot;%1&quot; cannot order the rows; it needs numbers, or times such as 2026-03-01 14:30:00</source>
+        <translation>dataset.split.time_column：列「%1」では行を並べられません。数値か、2026-03-01 14:30:00 のような日時が必要です</translation>
+    </message>
+    <message>
+        <source>The column &quot;%1&quot; tells the time of a row; it is not used as a feature</source>
+        <translation>列「%1」は行の日時を表すため、特徴量には使いません</translation>
+    </message>
+    <message>
+        <source>The column &quot;%1&quot; names parts or lots with several similar rows; it is not used as a feature</source>
+        <translation>列「%1」は、似た行が複数ある部品やロットを表すため、特徴量には使いません</translation>
     </message>
     <message>
         <source>Classes with nothing to learn from: %1. Everything of them will be taken for something else</source>
@@ -2823,8 +2883,8 @@
         <translation>データの分け方</translation>
     </message>
     <message>
-        <source>Of own data: as their folders or list say it (given; random where they say nothing), drawn from each class (random), or drawn by parts or lots, none of which is on both sides (group).</source>
-        <translation>自分のデータの分け方です。given：フォルダーやリストのとおり（書かれていなければランダム）。random：種類ごとにランダム。group：部品やロットが両方に分かれないように、まとめて分けます。</translation>
+        <source>Of your data: as the folders or the list say (given; where they say nothing, by time for a time series and otherwise random), drawn from each class (random), by parts or lots (group), or with the latest rows of a table for testing (time).</source>
+        <translation>自分のデータの分け方です。given：フォルダーやリストのとおり（書かれていなければ、時系列は時間順、それ以外はランダム）。random：クラスごとにランダム。group：部品やロットごと。time：表の新しい行をテスト用にします。</translation>
     </message>
     <message>
         <source>Share for testing</source>
@@ -2861,6 +2921,22 @@
     <message>
         <source>Pattern or column</source>
         <translation>パターンか列</translation>
+    </message>
+    <message>
+        <source>Keep similar samples together</source>
+        <translation>似たサンプルをまとめる</translation>
+    </message>
+    <message>
+        <source>Near duplicates and the samples of one part or lot stay on one side of the split. Otherwise the test rewards memorizing them.</source>
+        <translation>ほぼ同じ画像や、同じ部品やロットのサンプルを、分割の片側にそろえます。そうしないと、覚えているだけでテストに正解できます。</translation>
+    </message>
+    <message>
+        <source>Time column</source>
+        <translation>日時の列</translation>
+    </message>
+    <message>
+        <source>Of a table: the column that orders the rows for a split by time; empty: detected, or the order of the file.</source>
+        <translation>表を時間で分割するときに、行の順序を決める列です。空欄なら自動で見つけ、なければファイルの順にします。</translation>
     </message>
     <message>
         <source>Good class</source>
@@ -3477,6 +3553,10 @@
     <message>
         <source>The model in %1 learnt from other pictures than these.</source>
         <translation>%1 のモデルは、別の画像で学習したものです。</translation>
+    </message>
+    <message>
+        <source>The run in %1 was tested on other images: the data or their split have changed since.</source>
+        <translation>%1 の実験は、別の画像でテストされました。その後、データか分割が変わっています。</translation>
     </message>
     <message>
         <source>Wrong, and surest of it</source>
@@ -4785,6 +4865,10 @@
     <message>
         <source>parts together</source>
         <translation>部品ごとにまとめる</translation>
+    </message>
+    <message>
+        <source>by time</source>
+        <translation>時間順</translation>
     </message>
     <message>
         <source>a column</source>
@@ -9702,10 +9786,6 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
             <numerusform>%1：%n枚</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Comparing every picture with every other</source>
-        <translation>すべての画像を互いに比べています</translation>
-    </message>
 </context>
 <context>
     <name>gossip::ui::ImportAssignments</name>
@@ -9873,6 +9953,10 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
         <translation>
             <numerusform>%n個のまとまり：%1</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The rows are split by time: the earliest are for training and the latest for testing.</source>
+        <translation>行を時間で分割します。古い行は学習用、新しい行はテスト用です。</translation>
     </message>
     <message>
         <source>, </source>
