@@ -8,10 +8,6 @@
 #include <QCoreApplication>
 #include <QStringList>
 
-#include <cmath>
-#include <numeric>
-#include <span>
-
 namespace gossip::ui {
 
 namespace {

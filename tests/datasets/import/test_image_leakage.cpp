@@ -263,9 +263,9 @@ void TestImageLeakage::aClassOfOnePartIsDividedWithAWarning()
 void TestImageLeakage::lotsStayTogetherByDefault()
 {
     for (int i = 0; i < 60; ++i) {
-        add(QString("%1/lot%2/%3.png").arg(i % 2 == 0 ? "OK" : "NG").arg(i / 6).arg(i), surface(16, {16, 16}), i / 6);
+        add(QString("%1/lot%2_%3.png").arg(i % 2 == 0 ? "OK" : "NG").arg(i / 6).arg(i), surface(16, {16, 16}), i / 6);
     }
-    const ImportResult import = inspected();
+    const ImportResult import = inspected({"dataset.split.group_from=pattern", "dataset.split.pattern=^([^_]+)_"});
     QCOMPARE(dividedParts(import.report), 0);
     QCOMPARE(import.data->test.count(), std::size_t(12));
     QVERIFY(textsOf(import.report, Kind::assumed).contains("Parts or lots: 10"));

@@ -197,14 +197,19 @@ void TestTableLeakage::independentRowsAreSplitAtRandom()
     QFETCH(int, kind);
     const QStringList noise = sensorRows(600, 0.0);
     std::mt19937 random(1);
-    const auto import = inspect(kind == 4 ? "lot,a,b,c,result" : "cycle time,a,b,c,result", 600, [&](int i) {
-        const int label = kind == 1 ? i / 200 : int(random() % 2);
-        const QString first = kind == 2   ? QString::number(i * i)
-                              : kind == 3 ? QTime(i / 60, i % 60).toString("2026-03-01 HH:mm")
-                              : kind == 4 ? QString("L%1").arg(i / 20)
-                                          : QString::number(1000 * label + int(random() % 900));
-        return first + ',' + noise[i] + ',' + QString::number(label);
-    });
+    const auto import = inspect(QString(kind == 4   ? "lot"
+                                        : kind == 2 ? "force"
+                                                    : "cycle time") +
+                                    ",a,b,c,result",
+                                600, [&](int i) {
+                                    const int label = kind == 1 ? i / 200 : int(random() % 2);
+                                    const QString first =
+                                        kind == 2   ? QString::number(i * i)
+                                        : kind == 3 ? QTime(i / 60, i % 60).toString("2026-03-01 HH:mm")
+                                        : kind == 4 ? QString("L%1").arg(i / 20)
+                                                    : QString::number(1000 * label + int(random() % 900));
+                                    return first + ',' + noise[i] + ',' + QString::number(label);
+                                });
     QVERIFY(!import->report.isSplitByTime);
     QCOMPARE(import->report.columns[0].role == ColumnReport::Role::excluded, kind == 3);
     QVERIFY(std::ranges::count(import->report.concerns, DataWarning::Kind::leak, &DataWarning::kind) == 0);
