@@ -97,7 +97,8 @@ struct ImportSpec {
 /// How a user dataset is split into training, validation and test samples. The split depends only on the sample names
 /// and on `seed`, never on the run's seed. A standard dataset uses only `validationShare` and `seed`.
 struct SplitSpec {
-    /// `given` follows the source's folders or split column, and is random where they specify nothing.
+    /// `given` follows the source's folders or split column, and is random where they specify nothing, except that a
+    /// time series is then split by time.
     SplitKind kind = SplitKind::given;
     double testShare = 0.2;
     double validationShare = 0.0;
@@ -105,7 +106,7 @@ struct SplitSpec {
     /// For `group`: identifies the samples that must stay in the same split.
     GroupSource groupFrom = GroupSource::folder;
     std::string pattern;  ///< A regular expression for file names whose single capture group yields the group name.
-    /// Keeps near duplicates, including flipped and rotated copies, in one split.
+    /// Keeps near duplicates, including flipped and rotated copies, and known parts or lots in one split.
     bool keepSimilarTogether = true;
     std::string timeColumn;  ///< For `time`: the column that orders the rows. If empty, it is detected.
 };
