@@ -25,6 +25,7 @@ packages=(
     libdnnl-dev libtbb-dev nlohmann-json3-dev libcli11-dev libeigen3-dev
     libonnx-dev libprotobuf-dev protobuf-compiler zlib1g-dev libarchive-dev libxlsxwriter-dev
     libzip-dev libpng-dev libutf8proc-dev libfmt-dev libspdlog-dev libgsl-dev
+    libexpat1-dev                                       # Excel workbooks
     libzmq3-dev libsodium-dev                           # several PCs
     dataset-fashion-mnist fonts-noto-cjk
 )

@@ -144,6 +144,7 @@ gossip_add_cluster_test(test_cluster_networks test_networks.py)
 gossip_add_cluster_test(test_cluster_own_data test_own_data.py)
 gossip_add_cluster_test(test_cluster_site_limits test_site_limits.py)
 gossip_add_cluster_test(test_cluster_members test_members.py)
+target_link_libraries(test_table_files PRIVATE gossip::xlsxwriter)
 target_link_libraries(test_transport_limits PRIVATE gossip::zeromq)
 
 gossip_add_test(test_many_sweep_kills stress test_cli_sweep killedAgainAndAgainItEndsAsIfNeverKilled)

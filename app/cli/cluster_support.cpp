@@ -41,12 +41,16 @@ std::string pcTable(const ClusterStatus& status)
     for (const PcStatus& pc : status.pcs) {
         addressWidth = std::max(addressWidth, int(pcAddressLabel(pc).str().size()) + 1);
     }
-    std::string text = "PC               State             " + padded("Address", addressWidth) +
+    int nameWidth = 16;
+    for (const PcStatus& pc : status.pcs) {
+        nameWidth = std::max(nameWidth, displayWidth(elided(pc.name)));
+    }
+    std::string text = padded("PC", nameWidth) + " State             " + padded("Address", addressWidth) +
                        " Workers     Memory  Exchanges  Measuring  Refused\n";
     std::string problems;
     for (const PcStatus& pc : status.pcs) {
         const PcMetrics& metrics = pc.metrics;
-        text += padded(pc.name, 16) + " " + padded(pcStateLabel(metrics.state).str(), 18) +
+        text += padded(elided(pc.name), nameWidth) + " " + padded(pcStateLabel(metrics.state).str(), 18) +
                 padded(pcAddressLabel(pc).str(), addressWidth) + padded(formatCount(pc.workers.size()), 8, true);
         for (const std::uint64_t amount : {metrics.residentBytes, metrics.exchangeBytes, metrics.measuringBytes}) {
             text += padded(pc.heardAgoS ? formatBytes(double(amount)) : "-", 11, true);
@@ -69,10 +73,10 @@ std::string siteTable(const ClusterResult& result)
     for (std::size_t column = 0; column < description.header.size(); ++column) {
         int width = 0;
         for (const std::vector<LocalizedText>& row : rows) {
-            width = std::max(width, displayWidth(row[column].str()));
+            width = std::max(width, displayWidth(elided(row[column].str())));
         }
         for (std::size_t i = 0; i < rows.size(); ++i) {
-            lines[i] += (column > 0 ? "  " : "") + padded(rows[i][column].str(), width, column > 0);
+            lines[i] += (column > 0 ? "  " : "") + padded(elided(rows[i][column].str()), width, column > 0);
         }
     }
     std::string text = description.warning ? wrapWithPrefix("Warning: ", description.warning->str()) + "\n" : "";

@@ -188,18 +188,19 @@ std::string incompleteExchangeRows(const Summary& summary)
 
 std::string classTable(const std::vector<ClassScore>& classes)
 {
-    std::size_t width = 5;
+    int width = 5;
     for (const ClassScore& score : classes) {
-        width = std::max(width, score.name.size());
+        width = std::max(width, displayWidth(elided(score.name)));
     }
     const auto share = [](const std::optional<double>& value) {
         return padded(value ? formatPercent(*value) : "-", 12, true);
     };
     std::string text("\n");
-    text += padded("Class", int(width)) + "  examples   precision      recall false alarm      missed\n";
+    text += padded("Class", width) + "  examples   precision      recall false alarm      missed\n";
     for (const ClassScore& score : classes) {
-        text += padded(score.name, int(width)) + padded(formatCount(score.samples), 10, true) + share(score.precision) +
-                share(score.recall) + share(score.falseAlarmRate) + share(score.missRate) + "\n";
+        text += padded(elided(score.name), width) + padded(formatCount(score.samples), 10, true) +
+                share(score.precision) + share(score.recall) + share(score.falseAlarmRate) + share(score.missRate) +
+                "\n";
     }
     return text;
 }

@@ -20,7 +20,7 @@ std::string studyTableText(const StudyPage& page)
     std::vector<Line> lines(1);
     std::ranges::transform(page.columns, lines.front().begin() + 1, &LocalizedText::str);
     for (const StudyPage::Row& row : page.rows) {
-        Line& line = lines.emplace_back(Line{(row.isDetail ? "  " : "") + row.label.str()});
+        Line& line = lines.emplace_back(Line{row.isDetail ? "  " + elided(row.label.str()) : row.label.str()});
         std::ranges::transform(row.cells, line.begin() + 1, [](const StudyPage::Cell& cell) {
             return cell.text.str() + (cell.interval.text.empty() ? "" : " " + cell.interval.str());
         });

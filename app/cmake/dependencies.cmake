@@ -3,6 +3,7 @@
 # This file is also installed: GossipLabConfig.cmake runs it in the projects that use the engine.
 
 find_package(Eigen3 REQUIRED NO_MODULE)
+find_package(EXPAT REQUIRED)
 find_package(fmt REQUIRED)
 find_package(LibArchive REQUIRED)
 find_package(nlohmann_json REQUIRED)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
 
+#include "datasets/io/file_kind.h"
 #include "datasets/io/file_names.h"
 
 #include <algorithm>
@@ -45,8 +46,7 @@ private:
 Result<SourceTree> openSourceTree(const std::string& path, const LoadProgress& progress)
 {
     const std::filesystem::path file(path);
-    std::error_code unreadable;
-    const bool list = looksLikeTable(file.filename().string()) && !std::filesystem::is_directory(file, unreadable);
+    const bool list = isTableFile(path);
     Result<std::unique_ptr<FileTree>> tree = openFileTree(list ? file.parent_path().string() : path, progress);
     GOSSIP_TRY(tree);
     std::vector<std::string> name{list ? file.filename().string() : ""};
@@ -88,7 +88,7 @@ Result<ImageSource> openImageSource(const DatasetSpec& spec, const LoadProgress&
     }
     return error(
         GOSSIP_TEXT("dataset.path: %1 holds no data set that is known. Put the pictures of each class into a folder "
-                    "of its own, or add a list (CSV) with a column of file names and one of classes"),
+                    "of its own, or add a list (CSV or .xlsx) with a column of file names and one of classes"),
         {spec.path});
 }
 

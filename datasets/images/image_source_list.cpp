@@ -279,6 +279,7 @@ void addListWarnings(const std::string& list, const CsvTable& table, const ListC
                         false,
                         {GOSSIP_TEXT("Classes are taken from the list %1, column \"%2\"; its text is read as %3"),
                          {list, table.columns[*columns.label], table.encoding}}});
+    warnings.insert(warnings.end(), table.warnings.begin(), table.warnings.end());
     if (rows.withoutFile > 0) {
         warnings.push_back(
             {DataWarning::Kind::unreadable,

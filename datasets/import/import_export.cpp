@@ -135,7 +135,14 @@ Json samplesJson(const ImportReport& report)
 
 LocalizedText describeTextFormat(const TextFormat& text)
 {
-    const TextArgument separator = text.separator == "tab" ? translatable(GOSSIP_TEXT("tab")) : text.separator;
+    if (!text.sheet.empty()) {
+        return {text.header == "yes" ? GOSSIP_TEXT("Read from the sheet \"%1\"; the first row names the columns")
+                                     : GOSSIP_TEXT("Read from the sheet \"%1\"; the first row is data already"),
+                {text.sheet}};
+    }
+    const TextArgument separator = text.separator == "tab"     ? translatable(GOSSIP_TEXT("tab"))
+                                   : text.separator == "space" ? translatable(GOSSIP_TEXT("spaces"))
+                                                               : text.separator;
     return {
         text.header == "yes"
             ? GOSSIP_TEXT("Read as %1, cells separated by \"%2\", decimal sign \"%3\"; the first row names the columns")
@@ -192,7 +199,8 @@ std::string toJson(const ImportReport& report)
         json["text"] = {{"encoding", report.text->encoding},
                         {"separator", report.text->separator},
                         {"decimal", report.text->decimal},
-                        {"header", report.text->header}};
+                        {"header", report.text->header},
+                        {"sheet", report.text->sheet}};
     }
     for (const DataWarning& each : report.concerns) {
         Json names = Json::array();

@@ -5,6 +5,7 @@
 #include "datasets/images/image_store.h"
 #include "datasets/import/dataset_builder.h"
 #include "datasets/import/source_outline.h"
+#include "datasets/io/file_kind.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/tar_reader.h"
 #include "datasets/tables/table_reader.h"
@@ -195,13 +196,25 @@ Result<CsvTable> readContainedTable(const DatasetSpec& spec, const Error& otherw
     std::vector<std::string> tables;
     std::size_t last = 0;
     const std::vector<TreeFile>& files = (*tree)->listing().files;
+    // A workbook beside a CSV file is usually its source or its documentation, and plain text is usually a readme.
+    const auto rankOf = [](const TreeFile& file) {
+        const std::string name = toLowerAscii(file.name);
+        return !looksLikeTable(name)                                ? 0
+               : looksLikePlainText(name)                           ? 1
+               : name.ends_with(".xlsx") || name.ends_with(".xlsm") ? 2
+                                                                    : 3;
+    };
+    int wanted = kind == ImportKind::table ? 1 : 2;
+    for (const TreeFile& file : files) {
+        wanted = std::max(wanted, rankOf(file));
+    }
     for (std::size_t i = 0; i < files.size(); ++i) {
-        if (looksLikeTable(files[i].name)) {
+        if (rankOf(files[i]) == wanted) {
             tables.push_back(files[i].name);
             last = i;
         }
     }
-    if (tables.empty() || (kind != ImportKind::table && tables.size() < files.size())) {
+    if (tables.empty() || (kind != ImportKind::table && std::ranges::count(files, 0, rankOf) > 0)) {
         return otherwise;
     }
     if (tables.size() > 1) {
@@ -210,7 +223,8 @@ Result<CsvTable> readContainedTable(const DatasetSpec& spec, const Error& otherw
             {spec.path, formatNameList(tables)});
     }
     const Result<std::vector<std::uint8_t>> bytes = readTreeFile(**tree, last);
-    return bytes ? readCsv(*bytes, tables.front(), spec.import.text) : bytes.error();
+    return bytes ? readCsv(*bytes, tables.front(), spec.import.text)
+                 : error(GOSSIP_TEXT("%1: %2"), {tables.front(), translatable(bytes.error().str())});
 }
 
 /// Finds out whether `dataset.path` holds images or a table, and passes them to \p useImages or \p useTable.
@@ -226,7 +240,7 @@ Result<T> withUserSource(const DatasetSpec& spec, const LoadProgress& progress,
         return error(GOSSIP_TEXT("%1 is a single picture; choose the folder above the folders of the classes"),
                      {spec.path});
     }
-    const bool isText = !folder && looksLikeTable(name);
+    const bool isText = isTableFile(spec.path);
     if (isText) {
         const Result<bool> isList = isImageList(spec.path, spec.import);
         GOSSIP_TRY(isList);
@@ -261,7 +275,7 @@ Result<DataOutline> outlineUserDataset(const DatasetSpec& spec)
 bool isUserDatasetFile(const std::string& path)
 {
     const std::string file = std::filesystem::path(path).filename().string();
-    if (looksLikeTable(file) || looksLikeImage(file) || toLowerAscii(file).ends_with(".zip")) {
+    if (isTableFile(path) || looksLikeImage(file) || !mayBeTarFile(path) || toLowerAscii(file).ends_with(".zip")) {
         return true;
     }
     constexpr int kMaxProbedEntries = 1000;
@@ -271,7 +285,8 @@ bool isUserDatasetFile(const std::string& path)
         if (!name || !*name || (*name)->ends_with(".bin")) {
             return false;  // The archive is damaged, has ended, or is CIFAR-10.
         }
-        if (!isJunkFileName(**name) && (looksLikeImage(**name) || looksLikeTable(**name))) {
+        if (!isJunkFileName(**name) && !looksLikePlainText(**name) &&
+            (looksLikeImage(**name) || looksLikeTable(**name))) {
             return true;
         }
     }

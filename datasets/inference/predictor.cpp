@@ -3,6 +3,7 @@
 
 #include "datasets/images/decode_pool.h"
 #include "datasets/images/preprocessing.h"
+#include "datasets/io/file_kind.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/file_tree.h"
 #include "datasets/tables/csv_cell.h"
@@ -63,13 +64,14 @@ bool isContainer(const std::string& path)
         return true;
     }
     const std::string name = fs::path(path).filename().string();
-    if (looksLikeImage(name) || looksLikeTable(name) || !fs::is_regular_file(path, unreadable)) {
+    if (looksLikeImage(name) || isTableFile(path) || !fs::is_regular_file(path, unreadable)) {
         return false;
     }
     std::array<char, 512> head{};
     std::ifstream(path, std::ios::binary).read(head.data(), head.size());
     const std::span bytes(reinterpret_cast<const std::uint8_t*>(head.data()), head.size());
-    return kZipFormat.recognize(path, bytes) || kTarFormat.recognize(path, bytes);
+    // openFileTree() names the reason for a format that is not read.
+    return refusalOfFile(path) || kZipFormat.recognize(path, bytes) || kTarFormat.recognize(path, bytes);
 }
 
 /// Returns true if the samples have the model's input size. A model file's preprocessing may contradict its shape.
@@ -161,7 +163,7 @@ void Predictor::add(const std::string& path, const LoadProgress& progress)
         source->wanted.clear();
         for (std::size_t number = 0; number < files.size(); ++number) {
             const std::string& name = files[number].name;
-            if (m_model->isTabular() ? looksLikeTable(name) : looksLikeImage(name)) {
+            if (m_model->isTabular() ? looksLikeTable(name) && !looksLikePlainText(name) : looksLikeImage(name)) {
                 source->wanted.push_back(number);
                 m_files.push_back({m_sources.size(), number, (fs::path(path) / name).string()});
             }

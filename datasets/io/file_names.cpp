@@ -94,9 +94,22 @@ bool looksLikeImage(std::string_view name)
     return number || isOneOf(lowercaseExtension(name), kEndings);
 }
 
+bool looksLikePlainText(std::string_view name)
+{
+    static constexpr auto kEndings = std::to_array<std::string_view>({"txt", "dat", "log"});
+    return isOneOf(lowercaseExtension(name.substr(0, name.size() - (lowercaseExtension(name) == "gz" ? 3 : 0))),
+                   kEndings);
+}
+
 bool looksLikeTable(std::string_view name)
 {
-    static constexpr auto kEndings = std::to_array<std::string_view>({"csv", "tsv", "tab"});
+    static constexpr auto kEndings = std::to_array<std::string_view>({"csv", "tsv", "tab", "xlsx", "xlsm"});
+    if (name.substr(name.rfind('/') + 1).starts_with("~$")) {
+        return false;  // Excel's lock file for a workbook that is open.
+    }
+    if (looksLikePlainText(name)) {
+        return true;
+    }
     const std::string ending = lowercaseExtension(name);
     return isOneOf(ending == "gz" ? lowercaseExtension(name.substr(0, name.size() - 3)) : ending, kEndings);
 }

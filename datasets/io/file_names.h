@@ -23,7 +23,11 @@ bool isJunkFileName(std::string_view name);
 /// Returns true if the name has an image extension, including those of unsupported formats, or consists of digits only.
 bool looksLikeImage(std::string_view name);
 
-/// Returns true if the name has a table extension (.csv, .tsv, .tab), optionally followed by .gz.
+/// Returns true for .txt, .dat and .log, optionally followed by .gz. Such a file may be a table, but also a readme.
+bool looksLikePlainText(std::string_view name);
+
+/// Returns true if the name has the extension of a table (.csv, .tsv, .tab, .xlsx, .xlsm) or of plain text, optionally
+/// followed by .gz.
 bool looksLikeTable(std::string_view name);
 
 /// Returns the split that a folder name or cell denotes ("train", "Test", 学習, 検証, …), or nullopt if it denotes

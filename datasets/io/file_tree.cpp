@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/file_tree.h"
 
+#include "datasets/io/file_kind.h"
 #include "datasets/io/file_names.h"
 
 #include <algorithm>
@@ -106,6 +107,9 @@ Result<std::unique_ptr<FileTree>> openFileTree(const std::string& path, const Lo
         if (!file) {
             return error(GOSSIP_TEXT("Cannot read %1: %2"), {path, std::generic_category().message(errno)});
         }
+        if (const std::optional<Error> refusal = refusalOfFile(path)) {
+            return *refusal;
+        }
         file.read(head.data(), head.size());
         known = std::size_t(file.gcount());
     }
@@ -116,8 +120,8 @@ Result<std::unique_ptr<FileTree>> openFileTree(const std::string& path, const Lo
         }
     }
     return error(
-        GOSSIP_TEXT("%1 is neither a folder nor an archive that is read (zip, tar, tar.gz); unpack it and choose "
-                    "the folder"),
+        GOSSIP_TEXT("%1 is in a format that is not read; choose a folder, an archive (zip, tar, tar.gz) or a table "
+                    "(CSV, text, .xlsx)"),
         {path});
 }
 

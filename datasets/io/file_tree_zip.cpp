@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/file_tree.h"
 
+#include "datasets/io/file_kind.h"
+
 #include <gossip/core/zip_archive.h>
 
 #include <algorithm>
 #include <array>
 #include <fstream>
+#include <optional>
 #include <utility>
 
 namespace gossip::datasets {
@@ -52,6 +55,9 @@ Result<std::unique_ptr<FileTree>> openZip(const std::string& path, const LoadPro
 {
     Result<std::unique_ptr<ZipArchive>> archive = ZipArchive::open(path, kMaxEntries);
     GOSSIP_TRY(archive);
+    if (const std::optional<Error> refusal = refusalOfZipContent(**archive, path)) {
+        return *refusal;
+    }
     const std::vector<ZipEntry>& entries = (*archive)->entries();
     ListingBuilder builder;
     for (std::size_t i = 0; i < entries.size(); ++i) {

@@ -2,8 +2,8 @@
 #include "datasets/tables/csv_record_reader.h"
 
 #include "datasets/tables/csv_table.h"
+#include "datasets/tables/row_words.h"
 
-#include <gossip/core/csv_splitter.h>
 #include <gossip/core/utf8.h>
 
 #include <algorithm>
@@ -97,6 +97,33 @@ bool CsvRecordReader::isAtRecordEnd() const
     return m_position == m_text.size() || isLineEnd(m_text[m_position]);
 }
 
+void CsvRecordReader::skipBlanks()
+{
+    m_position = std::min(m_text.find_first_not_of(m_separator == ' ' ? " \t" : " ", m_position), m_text.size());
+}
+
+CsvCell CsvRecordReader::readCell(bool isFirst)
+{
+    const std::string_view rest = m_text.substr(m_position);
+    const auto cellUpTo = [&](std::string_view ends, std::size_t from) {
+        const std::string_view text = rest.substr(0, rest.find_first_of(ends, from));
+        return CsvCell{text, m_position + text.size()};
+    };
+    if (isFirst && startsWithCommentSign(rest) && rest.front() != m_separator) {
+        // A stray quote in a comment must not swallow the lines after it.
+        if (const CsvCell line = cellUpTo("\r\n", 0); std::ranges::count(line.text, '"') % 2 == 1) {
+            return line;
+        }
+        if (m_separator == ' ') {  // The sign is not a cell of its own, so "# x y" names two columns.
+            return cellUpTo(" \t\r\n", rest.find_first_not_of("#;/ \t"));
+        }
+    }
+    if (m_separator == ' ' && !rest.starts_with('"')) {
+        return cellUpTo(" \t\r\n", 0);
+    }
+    return readCsvCell(m_text, m_position, m_separator, m_unquoted, 2 * kMaxCsvCellBytes);
+}
+
 Result<bool> CsvRecordReader::next(CsvRecord& record)
 {
     record.clear();
@@ -106,10 +133,8 @@ Result<bool> CsvRecordReader::next(CsvRecord& record)
     ++m_recordNumber;
     for (;;) {
         const std::size_t start = m_position;
-        while (m_position < m_text.size() && m_text[m_position] == ' ') {
-            ++m_position;
-        }
-        const CsvCell cell = readCsvCell(m_text, m_position, m_separator, m_unquoted, 2 * kMaxCsvCellBytes);
+        skipBlanks();
+        const CsvCell cell = readCell(record.size() == 0);
         if (cell.quotes == CsvCell::Quotes::unclosed) {
             return error(GOSSIP_TEXT("%1, line %2: a quote opens a cell, and none closes it"),
                          {m_source, lineNumberAt(start)});
@@ -121,10 +146,13 @@ Result<bool> CsvRecordReader::next(CsvRecord& record)
         }
         record.add(cell.text);
         m_position = cell.end;
+        if (m_separator == ' ') {
+            skipBlanks();
+        }
         if (isAtRecordEnd()) {
             break;
         }
-        ++m_position;
+        m_position += m_separator == ' ' ? 0 : 1;
     }
     // A line end may be \n, \r\n or, from old programs, \r.
     if (m_text.substr(m_position).starts_with("\r\n")) {

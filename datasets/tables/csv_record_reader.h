@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <gossip/core/csv_splitter.h>
 #include <gossip/core/result.h>
 
 #include <cstddef>
@@ -34,6 +35,7 @@ class CsvRecordReader {
 public:
     /// \param text  UTF-8 text; must outlive the reader.
     /// \param start  Offset of the first record.
+    /// \param separator  A space stands for any run of spaces and tabs.
     /// \param source  Name of the table in error messages; must outlive the reader.
     CsvRecordReader(std::string_view text, std::size_t start, char separator, const std::string& source);
 
@@ -45,6 +47,8 @@ public:
 
 private:
     [[nodiscard]] bool isAtRecordEnd() const;
+    void skipBlanks();
+    CsvCell readCell(bool isFirst);
     [[nodiscard]] std::string lineNumberAt(std::size_t place) const;
 
     std::string_view m_text;

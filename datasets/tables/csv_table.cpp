@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/csv_table.h"
 
+#include "datasets/io/file_kind.h"
 #include "datasets/io/text_encoding.h"
-#include "datasets/tables/csv_record_reader.h"
+#include "datasets/tables/table_choice.h"
+#include "datasets/tables/text_grid.h"
 
 #include <gossip/core/inflate.h>
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 #include <utility>
@@ -16,136 +17,22 @@ namespace gossip::datasets {
 
 namespace {
 
-constexpr std::size_t kSniffedRowCount = 200;  ///< Leading rows used to detect separator, header and width.
-
-struct CsvSeparator {
-    char character;
-    std::string_view name;  ///< As written in TextFormat.
-};
-/// Ordered so that the characters that are rarest in text and numbers come first.
-constexpr std::array<CsvSeparator, 4> kSeparators{{{'\t', "tab"}, {';', ";"}, {'|', "|"}, {',', ","}}};
-
-struct SampledRow {
-    CsvRecord cells;
-    std::size_t number = 0;
-};
-
-/// Returns the first non-empty rows. It stops at an unclosed quote, which the full pass reports later.
-std::vector<SampledRow> sampleLeadingRows(std::string_view text, std::size_t start, char separator)
+/// Returns the most frequent value of \p count among the leading rows; ties go to the larger one.
+std::size_t commonWidth(const CellGrid& grid, std::span<const std::uint32_t> rows,
+                        std::size_t (CellGrid::*count)(std::size_t) const)
 {
-    const std::string noSourceName;
-    CsvRecordReader records(text, start, separator, noSourceName);
-    std::vector<SampledRow> rows;
-    SampledRow row;
-    for (Result<bool> more = records.next(row.cells); rows.size() < kSniffedRowCount && more && *more;
-         more = records.next(row.cells)) {
-        row.number = records.recordNumber();
-        if (row.cells.filledCount() > 0) {
-            rows.push_back(row);
-        }
-    }
-    return rows;
-}
-
-struct RowWidth {
-    std::size_t cells = 0;
-    std::size_t rows = 0;  ///< Number of rows with this many cells.
-};
-
-/// Returns the most frequent row width; ties go to the larger width.
-template <class Count>
-RowWidth commonWidth(std::span<const SampledRow> rows, Count count)
-{
+    constexpr std::size_t kCountedRows = 200;
     std::map<std::size_t, std::size_t> widths;
-    for (const SampledRow& row : rows) {
-        ++widths[count(row.cells)];
+    for (const std::uint32_t row : rows.first(std::min(rows.size(), kCountedRows))) {
+        ++widths[(grid.*count)(row)];
     }
-    RowWidth common;
+    std::size_t common = 0;
+    std::size_t most = 0;
     for (const auto& [cells, number] : widths) {
-        common = number >= common.rows ? RowWidth{cells, number} : common;
+        common = number >= most ? cells : common;
+        most = std::max(most, number);
     }
     return common;
-}
-
-std::size_t allCells(const CsvRecord& row)
-{
-    return row.size();
-}
-
-std::size_t filledCells(const CsvRecord& row)
-{
-    return row.filledCount();
-}
-
-/// Returns the separator that splits the most rows into the same number of cells. Ties go to the character that is
-/// rarest in text and numbers, so 1,5;2,5 has two columns.
-char detectSeparator(std::string_view text, std::size_t start)
-{
-    char likeliest = ',';
-    double best = 0.0;
-    for (const CsvSeparator& separator : kSeparators) {
-        const std::vector<SampledRow> rows = sampleLeadingRows(text, start, separator.character);
-        const RowWidth common = commonWidth(rows, allCells);
-        const double share = common.cells > 1 ? double(common.rows) / double(rows.size()) : 0.0;
-        if (share > best) {
-            best = share;
-            likeliest = separator.character;
-        }
-    }
-    return likeliest;
-}
-
-struct SeparatorLine {
-    char separator = 0;      ///< 0 if there is no such line.
-    std::size_t length = 0;  ///< In bytes, including the line end.
-};
-
-/// Parses Excel's optional first line "sep=x", which names the separator.
-SeparatorLine parseSeparatorLine(std::string_view text)
-{
-    const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());
-    std::string_view line = text.substr(0, end);
-    if (line.size() > 2 && line.front() == '"' && line.back() == '"') {
-        line = line.substr(1, line.size() - 2);
-    }
-    if (line.size() != 5 || !(line.starts_with("sep=") || line.starts_with("SEP="))) {
-        return {};
-    }
-    const std::size_t lineEnd = text.substr(end).starts_with("\r\n") ? 2 : 1;
-    return {line.back(), std::min(end + lineEnd, text.size())};
-}
-
-bool isNumericCell(std::string_view cell)
-{
-    return parseCellNumber(cell, '.') || parseCellNumber(cell, ',');
-}
-
-/// Returns true if the first row looks like a header: it has text above numeric columns, or there is no evidence
-/// against it.
-bool detectHeaderRow(std::span<const SampledRow> rows)
-{
-    const CsvRecord& first = rows.front().cells;
-    int votesFor = 0;
-    int votesAgainst = 0;
-    for (std::size_t column = 0; column < first.size(); ++column) {
-        std::size_t filled = 0;
-        std::size_t numbers = 0;
-        std::size_t equal = 0;
-        for (const SampledRow& row : rows.subspan(1)) {
-            const std::string_view cell = row.cells[column];
-            filled += cell.empty() ? 0 : 1;
-            numbers += isNumericCell(cell) ? 1 : 0;
-            equal += cell == first[column] ? 1 : 0;
-        }
-        if (first[column].empty()) {
-            continue;
-        }
-        const bool saysNumber = isNumericCell(first[column]);
-        const bool isAboveNumbers = numbers * 2 > filled;
-        votesFor += !saysNumber && isAboveNumbers ? 1 : 0;
-        votesAgainst += saysNumber || (!isAboveNumbers && equal > 0) ? 1 : 0;
-    }
-    return votesFor > votesAgainst || votesAgainst == 0;
 }
 
 /// Returns a column's name with whitespace collapsed, or "column N" if the cell is empty.
@@ -163,12 +50,12 @@ std::string columnName(std::string_view cell, std::size_t column)
     return name.empty() ? "column " + std::to_string(column + 1) : name;
 }
 
-std::vector<std::string> columnNames(const CsvRecord* header, std::size_t columns)
+std::vector<std::string> columnNames(std::span<const std::string> header, std::size_t columns)
 {
     std::vector<std::string> names;
     std::set<std::string> taken;
     for (std::size_t column = 0; column < columns; ++column) {
-        const std::string plain = columnName(header == nullptr ? "" : (*header)[column], column);
+        const std::string plain = columnName(column < header.size() ? header[column] : "", column);
         std::string name = plain;
         for (int again = 2; !taken.insert(name).second; ++again) {
             name = plain + " (" + std::to_string(again) + ")";
@@ -209,14 +96,11 @@ std::string_view magicBytesOf(std::span<const std::uint8_t> bytes)
     return {reinterpret_cast<const char*>(bytes.data()), std::min<std::size_t>(bytes.size(), 4)};
 }
 
-/// Rejects workbooks and archives, which their first bytes identify, and oversized input.
+/// Rejects formats that are not read, which their first bytes identify, and oversized input.
 Result<void> checkCsvInput(std::span<const std::uint8_t> bytes, const std::string& source)
 {
-    const std::string_view start = magicBytesOf(bytes);
-    if (start == "PK\x03\x04" || start == "\xD0\xCF\x11\xE0") {
-        return error(GOSSIP_TEXT("%1 is a workbook or an archive, no text; open it in the spreadsheet program and save "
-                                 "the table as CSV"),
-                     {source});
+    if (const std::optional<Error> refusal = refusalOfContent(bytes, source)) {
+        return *refusal;
     }
     if (bytes.size() > kMaxCsvBytes) {
         return error(GOSSIP_TEXT("%1 is larger than %2 MB; save a part of the table"),
@@ -227,104 +111,128 @@ Result<void> checkCsvInput(std::span<const std::uint8_t> bytes, const std::strin
 
 }  // namespace
 
-/// Builds a CsvTable from decoded text. Each object can be used once.
+/// Builds a CsvTable from the cells of a table that was found in a file. Each object can be used once.
 class CsvBuilder {
 public:
-    CsvBuilder(std::string_view text, const std::string& source, const TextFormat& options)
-        : m_text(text),
-          m_source(source),
-          m_options(options)
-    {}
+    CsvBuilder(ChosenTable chosen, char separator, const std::string& source)
+        : m_grid(chosen.sheet->cells),
+          m_found(std::move(chosen.table)),
+          m_source(source)
+    {
+        m_table.separator = separator;
+        m_table.sheet = chosen.sheet->name;
+        m_table.warnings = std::move(chosen.warnings);
+    }
 
-    Result<CsvTable> build();
+    /// \param header  As in TextFormat.
+    Result<CsvTable> build(const std::string& header);
 
 private:
-    Result<void> findHeader();
-    Result<void> addRows();
-    void add(const CsvRecord& record, std::size_t number);
+    void overrideHeader(const std::string& header);
+    Result<void> nameColumns();
+    void add(std::size_t row);
+    void warnAboutShiftedCells();
 
-    std::string_view m_text;
+    const CellGrid& m_grid;
+    FoundTable m_found;
     const std::string& m_source;
-    const TextFormat& m_options;
-    std::size_t m_start = 0;  ///< Offset after the "sep=" line, if any.
     CsvTable m_table;
-    std::size_t m_firstRow = 1;  ///< Record number of the first data row.
+    std::size_t m_margin = 0;  ///< The number of empty columns to the left of the table.
 };
 
-/// Finds the first row and the width of the table. Leading rows that fill less than half the width, such as a title or
-/// equipment settings, are skipped.
-Result<void> CsvBuilder::findHeader()
+void CsvBuilder::overrideHeader(const std::string& header)
 {
-    const std::vector<SampledRow> rows = sampleLeadingRows(m_text, m_start, m_table.separator);
-    if (rows.empty()) {
-        // An unclosed quote in the first row, or nothing at all.
-        CsvRecord record;
-        const Result<bool> first = CsvRecordReader(m_text, m_start, m_table.separator, m_source).next(record);
-        return first ? error(GOSSIP_TEXT("%1 is empty"), {m_source}) : first.error();
+    if (header == "no" && m_found.header) {
+        m_found.rows.insert(m_found.rows.begin(), std::uint32_t(*m_found.header));
+        m_found.header = m_found.groupHeader = std::nullopt;
+    } else if (header == "yes" && !m_found.header) {
+        m_found.header = m_found.rows.front();
+        m_found.rows.erase(m_found.rows.begin());
     }
-    const std::size_t filled = commonWidth(rows, filledCells).cells;
-    const auto begin = std::find_if(rows.begin(), rows.end(),
-                                    [&](const SampledRow& row) { return row.cells.filledCount() * 2 >= filled; });
-    const std::span<const SampledRow> table(begin, rows.end());
-    m_table.rowsAbove = table.front().number - 1;
-    m_table.hasHeader = m_options.header == "auto" ? detectHeaderRow(table) : m_options.header == "yes";
-    m_firstRow = table.front().number + (m_table.hasHeader ? 1 : 0);
-    if (!m_table.hasHeader) {
-        m_table.columns = columnNames(nullptr, commonWidth(table, allCells).cells);
+}
+
+Result<void> CsvBuilder::nameColumns()
+{
+    if (!m_found.header) {
+        m_table.columns = columnNames({}, commonWidth(m_grid, m_found.rows, &CellGrid::writtenCount));
         return {};
     }
-    const CsvRecord& header = table.front().cells;
-    if (header.size() < filled) {
-        return error(
-            GOSSIP_TEXT("%1, row %2 names %3 columns, but most rows below it have %4; name every column"),
-            {m_source, std::to_string(table.front().number), std::to_string(header.size()), std::to_string(filled)});
+    const std::vector<std::string> names = headerNames(m_grid, m_found);
+    const std::size_t filled = commonWidth(m_grid, m_found.rows, &CellGrid::filledCount);
+    const std::size_t named = std::max(names.size(), m_grid.writtenCount(*m_found.header));
+    const std::vector<TextArgument> facts{m_source, std::to_string(m_grid.number(*m_found.header)),
+                                          std::to_string(named), std::to_string(filled)};
+    // Workbooks do not store the empty cells at the end of a row.
+    if (named < filled && m_table.sheet.empty()) {
+        return error(GOSSIP_TEXT("%1, row %2 names %3 columns, but most rows below it have %4; name every column"),
+                     facts);
     }
-    m_table.columns = columnNames(&header, std::max(header.filledCount(), filled));
+    const auto isShorter = [&](std::uint32_t row) { return m_grid.filledCount(row) < named; };
+    if (m_table.separator == ' ' && filled > 0 && std::ranges::all_of(m_found.rows, isShorter)) {
+        return error(GOSSIP_TEXT("%1, row %2 has %3 words, but the rows below it have %4; put quotes around column "
+                                 "names that contain spaces, or save the table as CSV"),
+                     facts);
+    }
+    m_margin = std::min(m_grid.firstFilled(*m_found.header),
+                        m_grid.firstFilled(m_found.groupHeader.value_or(*m_found.header)));
+    for (const std::uint32_t row : m_found.rows) {
+        m_margin = std::min(m_margin, m_grid.firstFilled(row));
+    }
+    m_table.columns = columnNames(names, std::max(names.size(), filled));
+    m_table.columns.erase(m_table.columns.begin(), m_table.columns.begin() + std::ptrdiff_t(m_margin));
     return {};
 }
 
-void CsvBuilder::add(const CsvRecord& record, std::size_t number)
+void CsvBuilder::add(std::size_t row)
 {
     for (std::size_t column = 0; column < m_table.columns.size(); ++column) {
-        m_table.m_text += record[column];
+        m_table.m_text += m_grid.cell(row, m_margin + column);
         m_table.m_ends.push_back(std::uint32_t(m_table.m_text.size()));
     }
-    m_table.m_rowNumbers.push_back(std::uint32_t(number));
-    m_table.m_cellsInFile.push_back(std::uint32_t(record.filledCount()));
+    m_table.m_rowNumbers.push_back(std::uint32_t(m_grid.number(row)));
+    m_table.m_cellsInFile.push_back(std::uint32_t(m_grid.filledCount(row) - m_margin));
 }
 
-Result<void> CsvBuilder::addRows()
+/// Where blanks separate the cells, an empty cell moves all later ones to the left. A lone first cell is harmless.
+void CsvBuilder::warnAboutShiftedCells()
 {
-    CsvRecordReader records(m_text, m_start, m_table.separator, m_source);
-    CsvRecord record;
-    for (;;) {
-        const Result<bool> more = records.next(record);
-        GOSSIP_TRY(more);
-        if (!*more) {
-            return {};
-        }
-        if (records.recordNumber() < m_firstRow || record.filledCount() == 0) {
-            continue;
-        }
-        if (m_table.rowCount() == kMaxCsvRows || m_table.m_ends.size() + m_table.columns.size() > kMaxCsvCells) {
-            return error(GOSSIP_TEXT("%1 has more than %2 rows or %3 cells; save a part of the table"),
-                         {m_source, std::to_string(kMaxCsvRows), std::to_string(kMaxCsvCells)});
-        }
-        add(record, records.recordNumber());
+    const auto isShifted = [this](std::uint32_t row) {
+        return m_grid.filledCount(row) > 1 && m_grid.filledCount(row) < m_found.width;
+    };
+    if (const auto first = std::ranges::find_if(m_found.rows, isShifted); first != m_found.rows.end()) {
+        m_table.warnings.push_back(
+            {DataWarning::Kind::ambiguous,
+             true,
+             {GOSSIP_TEXT(
+                  "Rows with too few cells: %1, the first is row %2. With spaces as the separator, their values "
+                  "may be in the wrong columns; write NA into empty cells, or save the table as CSV"),
+              {std::to_string(std::ranges::count_if(m_found.rows, isShifted)),
+               std::to_string(m_grid.number(*first))}}});
     }
 }
 
-Result<CsvTable> CsvBuilder::build()
+Result<CsvTable> CsvBuilder::build(const std::string& header)
 {
-    const SeparatorLine named = parseSeparatorLine(m_text);
-    m_start = named.length;
-    const auto wanted = std::find_if(kSeparators.begin(), kSeparators.end(),
-                                     [this](const CsvSeparator& each) { return each.name == m_options.separator; });
-    m_table.separator = wanted != kSeparators.end() ? wanted->character
-                        : named.separator != 0      ? named.separator
-                                                    : detectSeparator(m_text, m_start);
-    GOSSIP_TRY(findHeader());
-    GOSSIP_TRY(addRows());
+    overrideHeader(header);
+    m_table.hasHeader = m_found.header.has_value();
+    const std::size_t top = m_found.header ? m_found.groupHeader.value_or(*m_found.header) : m_found.rows.front();
+    m_table.rowsAbove = m_grid.number(top) - 1;
+    if (m_table.rowsAbove > 0) {
+        m_table.warnings.push_back({DataWarning::Kind::assumed,
+                                    false,
+                                    {GOSSIP_TEXT("The table begins in row %1; what stands above it is passed over"),
+                                     {std::to_string(m_table.rowsAbove + 1)}}});
+    }
+    GOSSIP_TRY(nameColumns());
+    if (m_found.rows.size() > kMaxCsvRows || m_found.rows.size() * m_table.columns.size() > kMaxCsvCells) {
+        return tableTooLargeError(m_source);
+    }
+    for (const std::uint32_t row : m_found.rows) {
+        add(row);
+    }
+    if (m_table.separator == ' ') {
+        warnAboutShiftedCells();
+    }
     return std::move(m_table);
 }
 
@@ -343,20 +251,41 @@ std::optional<std::size_t> CsvTable::columnNamed(std::string_view name) const
 
 TextFormat formatOf(const CsvTable& table)
 {
-    const auto separator = std::find_if(kSeparators.begin(), kSeparators.end(),
-                                        [&](const CsvSeparator& each) { return each.character == table.separator; });
-    // A "sep=" line may name any other character.
-    return {table.encoding,
-            separator == kSeparators.end() ? std::string(1, table.separator) : std::string(separator->name),
-            std::string(1, table.decimal), table.hasHeader ? "yes" : "no"};
+    return {table.encoding, separatorName(table.separator), std::string(1, table.decimal),
+            table.hasHeader ? "yes" : "no", table.sheet};
 }
 
 namespace {
 
+void setDecimalSeparator(CsvTable& table, const std::string& wanted)
+{
+    table.decimal = wanted == "auto" ? detectDecimalSeparator(table) : wanted == "," ? ',' : '.';
+}
+
+Result<CsvTable> readWorkbookTable(std::span<const std::uint8_t> bytes, const std::string& source,
+                                   const TextFormat& options, std::span<const std::string> inputs)
+{
+    const Result<std::vector<Worksheet>> sheets = readWorkbook(bytes, source, options.sheet);
+    GOSSIP_TRY(sheets);
+    Result<ChosenTable> chosen = chooseTable(*sheets, source, inputs);
+    GOSSIP_TRY(chosen);
+    // Only numbers that are stored as text can have a decimal comma.
+    const std::string decimal = chosen->sheet->hasFractions ? "." : options.decimal;
+    Result<CsvTable> table = CsvBuilder(std::move(*chosen), ',', source).build(options.header);
+    if (table) {
+        table->encoding = "UTF-8";
+        setDecimalSeparator(*table, decimal);
+    }
+    return table;
+}
+
 Result<CsvTable> readUncompressedCsv(std::span<const std::uint8_t> bytes, const std::string& source,
-                                     const TextFormat& options)
+                                     const TextFormat& options, std::span<const std::string> inputs)
 {
     GOSSIP_TRY(checkCsvInput(bytes, source));
+    if (magicBytesOf(bytes) == "PK\x03\x04") {
+        return readWorkbookTable(bytes, source, options, inputs);
+    }
     const Result<DecodedText> decoded = decodeText(bytes, options.encoding, source);
     GOSSIP_TRY(decoded);
     const std::string_view text = decoded->text;
@@ -365,23 +294,27 @@ Result<CsvTable> readUncompressedCsv(std::span<const std::uint8_t> bytes, const 
         return error(GOSSIP_TEXT("%1, line %2 holds a zero byte: it is no text, or was cut off while it was written"),
                      {source, std::to_string(line)});
     }
-    Result<CsvTable> table = CsvBuilder(text, source, options).build();
+    Result<TextGrid> grid = splitIntoCells(text, options.separator, source);
+    GOSSIP_TRY(grid);
+    const Worksheet sheet{{}, false, std::move(grid->cells), {}};
+    Result<ChosenTable> chosen = chooseTable({&sheet, 1}, source, inputs);
+    GOSSIP_TRY(chosen);
+    Result<CsvTable> table = CsvBuilder(std::move(*chosen), grid->separator, source).build(options.header);
     if (table) {
         table->encoding = decoded->encoding;
         table->encodingAssumed = decoded->assumed;
-        table->decimal = options.decimal == "auto" ? detectDecimalSeparator(*table)
-                         : options.decimal == ","  ? ','
-                                                   : '.';
+        setDecimalSeparator(*table, options.decimal);
     }
     return table;
 }
 
 }  // namespace
 
-Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string& source, const TextFormat& options)
+Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string& source, const TextFormat& options,
+                         std::span<const std::string> inputs)
 {
     const auto read = [&](std::span<const std::uint8_t> text) {
-        Result<CsvTable> table = readUncompressedCsv(text, source, options);
+        Result<CsvTable> table = readUncompressedCsv(text, source, options, inputs);
         if (table) {
             table->fileBytes = bytes.size();
         }

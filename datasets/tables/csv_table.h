@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/common/import_report.h"
+
 #include <gossip/core/result.h>
 #include <gossip/spec/dataset_spec.h>
 
@@ -12,20 +14,23 @@
 #include <string_view>
 #include <vector>
 
-/// Reads tables as spreadsheets and measuring equipment save them: CSV (RFC 4180 and Excel's dialects) and TSV.
+/// Reads tables as spreadsheets and measuring equipment save them: CSV (RFC 4180 and Excel's dialects), text
+/// with tabs or blanks, and Excel workbooks.
 namespace gossip::datasets {
 
 /// All cells of a table as text. Every row has one cell per column; missing cells are empty.
 class CsvTable {
 public:
-    std::string encoding;              ///< Original encoding (DecodedText::encoding).
-    bool encodingAssumed = false;      ///< True if other encodings would also fit.
-    char separator = ',';              ///< Comma, semicolon, vertical bar or tab.
-    char decimal = '.';                ///< Decimal separator: point or comma.
-    bool hasHeader = true;             ///< True if the first row names the columns.
-    std::size_t rowsAbove = 0;         ///< Rows skipped above the table, such as a title or equipment settings.
-    std::vector<std::string> columns;  ///< Unique column names; an unnamed column is called e.g. "column 3".
-    std::uint64_t fileBytes = 0;       ///< The size of the file, before any decompression.
+    std::string encoding;               ///< Original encoding (DecodedText::encoding).
+    bool encodingAssumed = false;       ///< True if other encodings would also fit.
+    char separator = ',';               ///< Comma, semicolon, vertical bar, tab, or a space for runs of blanks.
+    char decimal = '.';                 ///< Decimal separator: point or comma.
+    std::string sheet;                  ///< The sheet of a workbook; empty for a text file.
+    std::vector<DataWarning> warnings;  ///< What was skipped in the file, and doubts about that.
+    bool hasHeader = true;              ///< True if the first row names the columns.
+    std::size_t rowsAbove = 0;          ///< Rows skipped above the table, such as a title or equipment settings.
+    std::vector<std::string> columns;   ///< Unique column names; an unnamed column is called e.g. "column 3".
+    std::uint64_t fileBytes = 0;        ///< The size of the file, before any decompression.
 
     [[nodiscard]] std::size_t rowCount() const { return m_rowNumbers.size(); }
     /// Returns a cell without surrounding whitespace. The view is valid for the lifetime of the table.
@@ -53,12 +58,13 @@ inline constexpr std::size_t kMaxCsvColumns = 4096;
 inline constexpr std::size_t kMaxCsvCells = 100'000'000;
 inline constexpr std::size_t kMaxCsvCellBytes = 65536;
 
-/// Reads a table, which may be gzipped. Quotes, line ends and all settings that \p options leaves on "auto" are
-/// detected.
-/// Fails on an unclosed quote (with the line number), if a limit is exceeded, or if the data is not text.
+/// Reads the table in a text file or workbook, which may be gzipped. Quotes, line ends, the rows that belong to the
+/// table and all settings that \p options leaves on "auto" are detected.
+/// Fails on an unclosed quote (with the line number), if a limit is exceeded, or if the format is not read.
 /// \param source  Name of the table in error messages, e.g. the file name.
-Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string& source,
-                         const TextFormat& options = {});
+/// \param inputs  For prediction, the names of the model's columns; see chooseTable() and findTables().
+Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string& source, const TextFormat& options = {},
+                         std::span<const std::string> inputs = {});
 
 /// Returns the format in which the table was read, with every "auto" resolved.
 TextFormat formatOf(const CsvTable& table);

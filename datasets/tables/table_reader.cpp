@@ -225,11 +225,7 @@ void TableSampleBuilder::warnAboutAssumptions()
             {GOSSIP_TEXT("If letters look wrong, the file has another encoding; dataset.import.encoding can name it"),
              {}});
     }
-    if (m_table.rowsAbove > 0) {
-        addWarning(DataWarning::Kind::assumed, false,
-                   {GOSSIP_TEXT("The table begins in row %1; what stands above it is passed over"),
-                    {std::to_string(m_table.rowsAbove + 1)}});
-    }
+    m_result.warnings.insert(m_result.warnings.end(), m_table.warnings.begin(), m_table.warnings.end());
 }
 
 void TableSampleBuilder::warnAboutMalformedData()

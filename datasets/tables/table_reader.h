@@ -37,7 +37,7 @@ struct TableSamples {
     std::vector<DataWarning> warnings;
 };
 
-/// Reads a CSV file, which may be gzipped.
+/// Reads a text file or workbook, which may be gzipped.
 Result<CsvTable> readTable(const std::string& path, const TextFormat& options, const LoadProgress& progress = {});
 
 /// Assigns a role to each column and determines which rows are usable. Classes are returned as found, without merging.

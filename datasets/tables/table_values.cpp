@@ -115,9 +115,11 @@ Result<PreparedRows> applyTablePreprocessing(std::string_view preprocessing, std
 {
     const Result<TablePreprocessing> encoding = parseTablePreprocessing(preprocessing);
     GOSSIP_TRY(encoding);
-    Result<CsvTable> table = readCsv(bytes, source, encoding->text);
+    std::vector<std::string> inputs(encoding->columns.size());
+    std::ranges::transform(encoding->columns, inputs.begin(), &FeatureColumn::name);
+    Result<CsvTable> table = readCsv(bytes, source, encoding->text, inputs);
     if (const std::size_t unknown = table ? encoding->countUnknownCells(*table) : 0; !table || unknown > 0) {
-        Result<CsvTable> autodetected = readCsv(bytes, source);
+        Result<CsvTable> autodetected = readCsv(bytes, source, {}, inputs);
         if (!table || (autodetected && encoding->countUnknownCells(*autodetected) < unknown)) {
             table = std::move(autodetected);
         }

@@ -2,6 +2,7 @@
 #include <gossip/core/string_utils.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <cmath>
 #include <cstddef>
@@ -18,10 +19,11 @@ std::string formatNameList(std::span<const std::string> names)
     return list + (names.size() > kShown ? ", …" : "");
 }
 
-std::string csvField(std::string_view text)
+std::string csvField(std::string_view cell)
 {
+    std::string text = withoutFormula(std::string(cell));
     if (text.find_first_of(",\"\r\n") == std::string_view::npos) {
-        return std::string(text);
+        return text;
     }
     std::string quoted = "\"";
     for (const char c : text) {
@@ -35,11 +37,20 @@ std::string csvField(std::string_view text)
 
 std::string withoutFormula(const std::string& text)
 {
+    // Spreadsheets may trim blanks first. Leading apostrophes are passed over so that the guard can be undone.
+    static constexpr std::array<std::string_view, 5> kPassedOver{"'", " ", "\n", "\u00A0", "\u3000"};
+    static constexpr std::array<std::string_view, 10> kSigns{"=", "+", "-", "@", "\t", "\r", "＝", "＋", "－", "＠"};
+    std::string_view rest = text;
+    const auto isNext = [&rest](std::string_view sign) { return rest.starts_with(sign); };
+    for (auto next = std::ranges::find_if(kPassedOver, isNext); next != kPassedOver.end();
+         next = std::ranges::find_if(kPassedOver, isNext)) {
+        rest.remove_prefix(next->size());
+    }
+    if (std::ranges::none_of(kSigns, isNext)) {
+        return text;
+    }
     const std::optional<double> number = parseCsvNumber(text);
-    const bool isNumber = number && std::isfinite(*number);
-    const bool formula =
-        !isNumber && !text.empty() && std::string_view("=+-@").find(text.front()) != std::string_view::npos;
-    return formula ? '\'' + text : text;
+    return number && std::isfinite(*number) ? text : '\'' + text;
 }
 
 std::string toLowerAscii(std::string_view text)

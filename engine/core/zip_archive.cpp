@@ -14,6 +14,7 @@
 #include <ctime>
 #include <fstream>
 #include <optional>
+#include <sstream>
 #include <system_error>
 
 namespace gossip {
@@ -133,7 +134,24 @@ Result<std::unique_ptr<ZipArchive>> ZipArchive::open(const std::string& path, st
     const auto fileSize = std::uint64_t(std::max<std::streamoff>(file.tellg(), 0));
     const Result<std::uint64_t> start = checkZipEndRecords(file, fileSize, path, maxEntries);
     GOSSIP_TRY(start);
-    zip_source_t* source = zip_source_file_create(path.c_str(), *start, zip_int64_t(fileSize - *start), nullptr);
+    return openSource(zip_source_file_create(path.c_str(), *start, zip_int64_t(fileSize - *start), nullptr), path,
+                      fileSize, maxEntries);
+}
+
+Result<std::unique_ptr<ZipArchive>> ZipArchive::open(std::span<const std::uint8_t> bytes, const std::string& name,
+                                                     std::size_t maxEntries)
+{
+    std::istringstream stream(std::string(reinterpret_cast<const char*>(bytes.data()), bytes.size()));
+    const Result<std::uint64_t> start = checkZipEndRecords(stream, bytes.size(), name, maxEntries);
+    GOSSIP_TRY(start);
+    const std::span<const std::uint8_t> archive = bytes.subspan(std::size_t(*start));
+    return openSource(zip_source_buffer_create(archive.data(), archive.size(), 0, nullptr), name, bytes.size(),
+                      maxEntries);
+}
+
+Result<std::unique_ptr<ZipArchive>> ZipArchive::openSource(zip_source* source, const std::string& path,
+                                                           std::uint64_t fileSize, std::size_t maxEntries)
+{
     zip_t* handle = source != nullptr ? zip_open_from_source(source, ZIP_RDONLY, nullptr) : nullptr;
     if (handle == nullptr) {
         zip_source_free(source);  // Only an open archive owns its source.

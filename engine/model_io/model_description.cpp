@@ -71,7 +71,9 @@ Description describeTablePreprocessing(const nlohmann::json& stored)
     }
     return {{"kind", "table"},
             {"encoding", format("encoding", "UTF-8")},
-            {"separator", separator == "tab" ? std::string("\t") : separator},
+            {"separator", separator == "tab"     ? "\t"
+                          : separator == "space" ? " "
+                                                 : separator},
             {"decimal", format("decimal", ".")},
             {"header", format("header", "yes") != "no"},
             {"columns", std::move(columns)},

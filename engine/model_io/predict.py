@@ -145,6 +145,8 @@ def read_text(path, settings):
 
 def read_cells(text, separator, settings):
     """Returns the row number and the cells of the model's columns for each row. Raises KeyError if a column is missing."""
+    if separator == " ":  # It stands for any run of blanks.
+        text = "\n".join(" ".join(line.split()) for line in text.splitlines())
     lines = csv.reader(io.StringIO(text.lstrip("\ufeff"), newline=""), delimiter=separator)
     rows = [(number, [cell.strip() for cell in cells]) for number, cells in enumerate(lines, 1)]
     rows = [(number, cells) for number, cells in rows if any(cells)]
@@ -213,6 +215,22 @@ class Classifier:
         return "OK" if defect_score < self.threshold else "NG"
 
 
+class SpreadsheetWriter:
+    """Writes CSV in which no name can run as a formula, by putting an apostrophe before it."""
+
+    def __init__(self, file):
+        self.writer = csv.writer(file, lineterminator="\n")
+
+    def writerow(self, cells):
+        self.writer.writerow(self.guarded(str(cell)) for cell in cells)
+
+    @staticmethod
+    def guarded(text):
+        is_number = re.fullmatch(r"-([0-9]+\.?[0-9]*|\.[0-9]+)([eE][-+]?[0-9]+)?", text)
+        is_formula = re.match("[' \n\xa0\u3000]*[-=+@\t\r\uff1d\uff0b\uff0d\uff20]", text)
+        return "'" + text if is_formula and not is_number else text
+
+
 def files_in(paths, endings):
     for path in paths:
         if path.is_dir():
@@ -242,7 +260,7 @@ def main():
         parser.error("there are no files for this model")
 
     sys.stdout.reconfigure(encoding="utf-8", errors="surrogateescape")
-    output = csv.writer(sys.stdout, lineterminator="\n")
+    output = SpreadsheetWriter(sys.stdout)
     output.writerow(["file", "row", "class", "probability", "verdict", "error", *(f"p({c})" for c in model.classes)])
     exit_code = 0
     for file in files:

@@ -73,7 +73,7 @@ std::string sitesCsv(const ClusterResult& result)
     }
     csv.field("untested_classes").endLine();
     for (const SiteMetrics& row : siteMetrics(result)) {
-        csv.field(withoutFormula(row.site.empty() ? "all sites" : printableName(row.site)));
+        csv.field(row.site.empty() ? "all sites" : printableName(row.site));
         csv.field(int(row.contributed)).field(row.testSamples).field(row.accuracy).field(row.balancedAccuracy);
         if (result.goodClass) {
             for (const std::optional<Proportion>& errors : {row.missedDefects, row.falseAlarms}) {
@@ -83,7 +83,8 @@ std::string sitesCsv(const ClusterResult& result)
         // Spreadsheets in many countries split at semicolons, so each name is guarded by itself.
         std::string untested;
         for (const std::string& name : row.untestedClasses) {
-            untested += (untested.empty() ? "" : ";") + withoutFormula(printableName(name));
+            // In many countries, spreadsheets split the field at its semicolons.
+            untested += untested.empty() ? printableName(name) : ';' + withoutFormula(printableName(name));
         }
         csv.field(untested).endLine();
     }

@@ -48,6 +48,11 @@ bool CsvReader::next()
     }
     CsvLine line = splitCsvLine(text, CsvSpaces::keep);
     m_fields = std::move(line.cells);
+    for (std::string& field : m_fields) {  // Undoes the guard against formulas.
+        if (field.starts_with('\'') && withoutFormula(field.substr(1)) == field) {
+            field.erase(0, 1);
+        }
+    }
     m_malformed = !line.wellFormed;
     return !m_malformed;
 }

@@ -73,6 +73,7 @@ constexpr auto kChoiceLabels = std::to_array<LabelEntry>({
     {";", GOSSIP_TEXT("; (semicolon)")},
     {".", GOSSIP_TEXT(". (point)")},
     {"tab", GOSSIP_TEXT("tab")},
+    {"space", GOSSIP_TEXT("spaces")},
     {"yes", GOSSIP_TEXT("yes")},
     {"no", GOSSIP_TEXT("no")},
     {"grey", GOSSIP_TEXT("grey")},

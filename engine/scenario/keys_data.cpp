@@ -186,7 +186,8 @@ void addDatasetKeys(Keys& keys)
         {GOSSIP_TEXT("Own data"),
          GOSSIP_TEXT(
              "Folder or archive (zip, tar) with the pictures of each class in a folder of its own, a list or table "
-             "(CSV), or a data set's files (IDX, CIFAR-10), relative to the scenario's file; empty: the one named "
+             "(CSV, .xlsx), or a data set's files (IDX, CIFAR-10), relative to the scenario's file; empty: the one "
+             "named "
              "above.")},
         [](auto& s) -> auto& { return s.dataset.path; }));
     keys.push_back(valueKey(

@@ -284,8 +284,16 @@ void addTextFormatKeys(Keys& keys)
          GOSSIP_TEXT("Of the text in a list or table: auto, or a name such as UTF-8, Shift_JIS or Windows-1252.")},
         [](auto& s) -> auto& { return s.dataset.import.text.encoding; }));
     keys.push_back(textFormatKey(
-        "dataset.import.separator", {"auto", ",", ";", "tab", "|"}, &TextFormat::separator,
+        "dataset.import.separator", {"auto", ",", ";", "tab", "|", "space"}, &TextFormat::separator,
         {GOSSIP_TEXT("Separator"), GOSSIP_TEXT("The sign between the cells of a list or table; auto recognises it.")}));
+    keys.back().read = [read = keys.back().read](const Json& json, Scenario& s) {
+        return read(json == " " ? Json("space") : json, s);
+    };
+    keys.push_back(textKey(
+        "dataset.import.sheet", {0, kMaxColumnNameLength},
+        {GOSSIP_TEXT("Sheet"), GOSSIP_TEXT("The sheet of an Excel workbook; empty: the one with the largest table.")},
+        [](auto& s) -> auto& { return s.dataset.import.text.sheet; }));
+    keys.back().write = [](const Scenario& s) { return omitIfEmpty(s.dataset.import.text.sheet); };
     keys.push_back(
         textFormatKey("dataset.import.decimal", {"auto", ".", ","}, &TextFormat::decimal,
                       {GOSSIP_TEXT("Decimal sign"), GOSSIP_TEXT("In the numbers of a table; auto recognises it.")}));

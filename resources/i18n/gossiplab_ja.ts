@@ -1971,8 +1971,76 @@
         <translation>%1、%2行目：使えるのは%3列まで、1つのセルは%4バイトまでです。表のファイルか確かめてください</translation>
     </message>
     <message>
-        <source>%1 is a workbook or an archive, no text; open it in the spreadsheet program and save the table as CSV</source>
-        <translation>%1 はテキストではなく、ブック（Excelなど）か圧縮ファイルです。表計算ソフトで開き、CSVで保存してください</translation>
+        <source>%1 is a zip archive, not a table; unpack it and choose the file inside</source>
+        <translation>%1 は表ではなく zip アーカイブです。展開して、中のファイルを選んでください</translation>
+    </message>
+    <message>
+        <source>%1 is an incomplete or damaged workbook; copy it again, or open it in Excel and save the table as CSV or .xlsx</source>
+        <translation>%1 は不完全か、壊れているブックです。コピーし直すか、Excel で開いて表を CSV または .xlsx で保存してください</translation>
+    </message>
+    <message>
+        <source>%1: the sheet &quot;%2&quot; is too large, or has cells beyond column %3; save only the table, as CSV or .xlsx</source>
+        <translation>%1：シート「%2」が大きすぎるか、%3列目より右にセルがあります。表だけを CSV または .xlsx で保存してください</translation>
+    </message>
+    <message>
+        <source>dataset.import.sheet: there is no sheet &quot;%1&quot; in %2; there are %3</source>
+        <translation>dataset.import.sheet：%2 にシート「%1」はありません。あるのは %3 です</translation>
+    </message>
+    <message>
+        <source>Several sheets hold tables. Only &quot;%1&quot; is read, not %2; choose one with dataset.import.sheet, or copy all rows into one sheet</source>
+        <translation>複数のシートに表があります。「%1」だけを読み、%2 は読みません。dataset.import.sheet でシートを選ぶか、すべての行を1つのシートにまとめてください</translation>
+    </message>
+    <message>
+        <source>Only the sheet &quot;%1&quot; is read; dataset.import.sheet can name another</source>
+        <translation>シート「%1」だけを読みます。dataset.import.sheet で別のシートを指定できます</translation>
+    </message>
+    <message>
+        <source>There are several tables. Only the largest is read, rows %1 to %2; another begins in row %3. Give them the same columns, or save the one that you mean in a file of its own</source>
+        <translation>表が複数あります。最大の表（%1～%2行目）だけを読みます。別の表が%3行目から始まっています。列をそろえるか、使う表だけを別のファイルに保存してください</translation>
+    </message>
+    <message>
+        <source>%1 holds several tables or sheets with data; save each in a file of its own, so that every row gets an answer</source>
+        <translation>%1 には、データのある表またはシートが複数あります。すべての行を判定できるよう、それぞれを別のファイルに保存してください</translation>
+    </message>
+    <message>
+        <source>Rows that are not data, such as comments, units, limits, totals and repeated headers, are skipped: %1 (row %2). The first is &quot;%3&quot;</source>
+        <translation>コメント、単位、規格値、合計、繰り返しの見出しなど、データでない%1行を読み飛ばします（行番号 %2）。最初の行は「%3」です</translation>
+    </message>
+    <message>
+        <source>%1: column %2 has formulas whose results were not saved; open the workbook in Excel or LibreOffice, recalculate it and save it again</source>
+        <translation>%1：%2列目の数式に計算結果が保存されていません。Excel か LibreOffice で開き、再計算して保存し直してください</translation>
+    </message>
+    <message>
+        <source>Formulas whose results were not saved: %1. Open the workbook in Excel or LibreOffice, recalculate it and save it again</source>
+        <translation>計算結果が保存されていない数式が%1個あります。Excel か LibreOffice で開き、再計算して保存し直してください</translation>
+    </message>
+    <message>
+        <source>%1, row %2 has %3 words, but the rows below it have %4; put quotes around column names that contain spaces, or save the table as CSV</source>
+        <translation>%1 の%2行目は%3語ですが、その下の行は%4語です。スペースを含む列名を引用符で囲むか、表を CSV で保存してください</translation>
+    </message>
+    <message>
+        <source>Rows with too few cells: %1, the first is row %2. With spaces as the separator, their values may be in the wrong columns; write NA into empty cells, or save the table as CSV</source>
+        <translation>セルの足りない行が%1行あります（最初は%2行目）。スペース区切りでは、値が別の列にずれるおそれがあります。空のセルに NA と書くか、表を CSV で保存してください</translation>
+    </message>
+    <message>
+        <source>Read from the sheet &quot;%1&quot;; the first row names the columns</source>
+        <translation>シート「%1」から読みました。1行目は列名です</translation>
+    </message>
+    <message>
+        <source>Read from the sheet &quot;%1&quot;; the first row is data already</source>
+        <translation>シート「%1」から読みました。1行目からデータです</translation>
+    </message>
+    <message>
+        <source>spaces</source>
+        <translation>スペース</translation>
+    </message>
+    <message>
+        <source>Sheet</source>
+        <translation>シート</translation>
+    </message>
+    <message>
+        <source>The sheet of an Excel workbook; empty: the one with the largest table.</source>
+        <translation>Excel ブックのシート名です。空欄：最大の表があるシートを読みます。</translation>
     </message>
     <message>
         <source>%1 is larger than %2 MB; save a part of the table</source>
@@ -2559,8 +2627,52 @@
         <translation>ファイルが%1個を超えています。画像だけのフォルダーを選んでください</translation>
     </message>
     <message>
-        <source>%1 is neither a folder nor an archive that is read (zip, tar, tar.gz); unpack it and choose the folder</source>
-        <translation>%1 はフォルダーでも、読める圧縮ファイル（zip、tar、tar.gz）でもありません。展開してフォルダーを選んでください</translation>
+        <source>%1 is in a format that is not read; choose a folder, an archive (zip, tar, tar.gz) or a table (CSV, text, .xlsx)</source>
+        <translation>%1 は読み込めない形式です。フォルダー、アーカイブ（zip、tar、tar.gz）、表（CSV、テキスト、.xlsx）のいずれかを選んでください</translation>
+    </message>
+    <message>
+        <source>%1 is an archive in the format %2, which is not read; unpack it and choose the folder or file inside</source>
+        <translation>%1 は %2 形式のアーカイブで、読み込めません。展開して、中のフォルダーかファイルを選んでください</translation>
+    </message>
+    <message>
+        <source>%1 is a spreadsheet in the format %2, which is not read; open it and save the table as CSV or .xlsx</source>
+        <translation>%1 は %2 形式の表計算ファイルで、読み込めません。開いて、表を CSV または .xlsx で保存してください</translation>
+    </message>
+    <message>
+        <source>%1 holds data in the format %2, which is not read; export them as a CSV table or as image files</source>
+        <translation>%1 は %2 形式のデータで、読み込めません。CSV の表か画像ファイルとして書き出してください</translation>
+    </message>
+    <message>
+        <source>%1 is a document in the format %2; save its table as CSV or .xlsx, or its images as files</source>
+        <translation>%1 は %2 形式の文書です。表は CSV または .xlsx で、画像は画像ファイルとして保存してください</translation>
+    </message>
+    <message>
+        <source>%1 is a video; save its frames as images, in one folder for each class</source>
+        <translation>%1 は動画です。フレームを画像として保存し、クラスごとのフォルダーに分けてください</translation>
+    </message>
+    <message>
+        <source>%1 is only a shortcut; choose the folder or file that it points to</source>
+        <translation>%1 はショートカットです。リンク先のフォルダーかファイルを選んでください</translation>
+    </message>
+    <message>
+        <source>%1 is only a Git LFS pointer; fetch the file itself with &quot;git lfs pull&quot;</source>
+        <translation>%1 は Git LFS のポインターです。「git lfs pull」でファイル本体を取得してください</translation>
+    </message>
+    <message>
+        <source>%1 is a web page (HTML). If it is a download, get the file again in a browser; if it shows a table, save the table as CSV or .xlsx</source>
+        <translation>%1 はウェブページ（HTML）です。ダウンロードしたものなら、ブラウザーで取得し直してください。表が載っている場合は、CSV または .xlsx で保存してください</translation>
+    </message>
+    <message>
+        <source>%1 is locked with a password or a sensitivity label; open it and save a copy without that protection</source>
+        <translation>%1 はパスワードか秘密度ラベルで保護されています。開いて、保護のないコピーを保存してください</translation>
+    </message>
+    <message>
+        <source>%1 is empty; copy, download or save it again</source>
+        <translation>%1 は空です。コピー、ダウンロード、または保存をやり直してください</translation>
+    </message>
+    <message>
+        <source>%1 is one part of a split archive; unpack all parts together and choose the folder</source>
+        <translation>%1 は分割されたアーカイブの一部です。すべての部分をまとめて展開し、フォルダーを選んでください</translation>
     </message>
     <message>
         <source>The folder %1 cannot be read: %2</source>
@@ -2595,8 +2707,8 @@
         <translation>%1 は1枚の画像です。種類ごとのフォルダーの、1つ上のフォルダーを選んでください</translation>
     </message>
     <message>
-        <source>dataset.path: %1 holds no data set that is known. Put the pictures of each class into a folder of its own, or add a list (CSV) with a column of file names and one of classes</source>
-        <translation>dataset.path：%1 には、使えるデータがありません。画像を種類ごとのフォルダーに分けるか、ファイル名の列と種類の列があるリスト（CSV）を加えてください</translation>
+        <source>dataset.path: %1 holds no data set that is known. Put the pictures of each class into a folder of its own, or add a list (CSV or .xlsx) with a column of file names and one of classes</source>
+        <translation>dataset.path：%1 には、使えるデータがありません。画像を種類ごとのフォルダーに分けるか、ファイル名の列と種類の列があるリスト（CSV または .xlsx）を加えてください</translation>
     </message>
     <message>
         <source>it lies beside the folders of the training and the test part</source>
@@ -2719,8 +2831,8 @@
         <translation>dataset.split.pattern：ありません。かっこの組が1つある正規表現を書いてください。例：^([^_]+)_</translation>
     </message>
     <message>
-        <source>Folder or archive (zip, tar) with the pictures of each class in a folder of its own, a list or table (CSV), or a data set&apos;s files (IDX, CIFAR-10), relative to the scenario&apos;s file; empty: the one named above.</source>
-        <translation>種類ごとのフォルダーに画像を入れたフォルダーか圧縮ファイル（zip、tar）、リストや表（CSV）、またはデータのファイル（IDX、CIFAR-10）の場所です。設定ファイルからの相対パスで書けます。空欄：上で選んだデータを使います。</translation>
+        <source>Folder or archive (zip, tar) with the pictures of each class in a folder of its own, a list or table (CSV, .xlsx), or a data set&apos;s files (IDX, CIFAR-10), relative to the scenario&apos;s file; empty: the one named above.</source>
+        <translation>種類ごとのフォルダーに画像を入れたフォルダーか圧縮ファイル（zip、tar）、リストや表（CSV、.xlsx）、またはデータのファイル（IDX、CIFAR-10）の場所です。設定ファイルからの相対パスで書けます。空欄：上で選んだデータを使います。</translation>
     </message>
     <message>
         <source>%1: %2 is not allowed; allowed: &quot;auto&quot;, or [height, width] in pixels</source>
@@ -9479,8 +9591,8 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
         <translation>自分の画像のフォルダーをここにドロップしてください。</translation>
     </message>
     <message>
-        <source>One folder for each class is enough: OK, scratch, dent. Folders of plants or days above them, lists, tables (CSV) and archives are understood, too. Everything is only read, and stays on this PC. A model that you share can reveal information about the data; there is no differential privacy.</source>
-        <translation>「OK」「キズ」「へこみ」のように、種類ごとにフォルダーを分けるだけで使えます。その上に工場や日付のフォルダーがあっても、一覧、表（CSV）、アーカイブでもかまいません。読み取るだけで、このPCの外には出ません。ただし、モデルを共有すると、データの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
+        <source>One folder for each class is enough: OK, scratch, dent. Folders of plants or days above them, lists, tables (CSV, Excel) and archives are understood, too. Everything is only read, and stays on this PC. A model that you share can reveal information about the data; there is no differential privacy.</source>
+        <translation>「OK」「キズ」「へこみ」のように、種類ごとにフォルダーを分けるだけで使えます。その上に工場や日付のフォルダーがあっても、一覧、表（CSV、Excel）、アーカイブでもかまいません。読み取るだけで、このPCの外には出ません。ただし、モデルを共有すると、データの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
     <message>
         <source>About %1 left. Everything stays on this PC.</source>
@@ -9542,8 +9654,8 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
         <translation>アーカイブ、一覧、表を選ぶ</translation>
     </message>
     <message>
-        <source>Archives, lists and tables (*.zip *.tar *.tar.gz *.tgz *.csv *.tsv);;All files (*)</source>
-        <translation>アーカイブ、一覧、表 (*.zip *.tar *.tar.gz *.tgz *.csv *.tsv);;すべてのファイル (*)</translation>
+        <source>Archives, lists and tables (*.zip *.tar *.tar.gz *.tgz *.csv *.tsv *.txt *.dat *.log *.xlsx *.xlsm);;All files (*)</source>
+        <translation>アーカイブ、一覧、表 (*.zip *.tar *.tar.gz *.tgz *.csv *.tsv *.txt *.dat *.log *.xlsx *.xlsm);;すべてのファイル (*)</translation>
     </message>
     <message>
         <source>Where are these data now?</source>

@@ -18,7 +18,14 @@ std::vector<QByteArray> fuzz::seeds()
     }
     const QString text = QString::fromUtf8(csv);
     const QByteArray wide(reinterpret_cast<const char*>(text.utf16()), 2 * text.size());
-    return {csv, text.toLatin1(), wide, "a\tb\tc\n1\t1e3\tx\n2\t-,5\ty\n\n3\t\tx\n4\t5 %\ty\n"};
+    const QByteArray log =
+        "Model,LX\n# note\n\nA,,c\nx,y,\nmm,[s],\nUSL,9,\n1,2,p\n3,4,q\n5,6,p\n7,8,q\nTotal,1\n\nu,v\n1,2\n";
+    return {csv,
+            text.toLatin1(),
+            wide,
+            log,
+            "# t x y\n2026-01-05 10:00 1 a\n2026-01-05 10:01 2 b\na b.png 1 c d\n",
+            "a\tb\tc\n1\t1e3\tx\n2\t-,5\ty\n\n3\t\tx\n4\t5 %\ty\n"};
 }
 
 /// Returns true if the rows are valid for training.
@@ -33,6 +40,11 @@ static bool isSound(const LabeledSamples& rows, std::size_t width, std::size_t c
 static void readAgain(std::span<const std::uint8_t> bytes, const std::string& preprocessing)
 {
     const auto rows = datasets::applyTablePreprocessing(preprocessing, bytes, "a.csv");
+    // Prediction is stricter about the rows and tables that training skips, and may then refuse the file.
+    if (const auto table = datasets::readCsv(bytes, "a.csv"); !rows && !(table && table->warnings.empty())) {
+        fuzz::mustBeOneSentence(rows.error().message);
+        return;
+    }
     fuzz::must(rows && rows->samples.count() > 0 && rows->samples.count() == rows->rowNumbers.size());
 }
 

@@ -78,8 +78,12 @@ QString experimentFolderOf(const QString& path)
 /// Returns true if \p path can only be a user dataset. Whether it is usable is determined later by inspecting it.
 bool isUserDatasetPath(const QString& path)
 {
-    static const QStringList extensions = {QStringLiteral("zip"), QStringLiteral("tar"), QStringLiteral("gz"),
-                                           QStringLiteral("tgz"), QStringLiteral("csv"), QStringLiteral("tsv")};
+    // Formats that are not read are included, because the import page says what to do with them.
+    static const QStringList extensions =
+        QStringLiteral(
+            "zip tar gz tgz csv tsv tab txt dat log xlsx xlsm xls xlsb ods 7z rar xz bz2 zst lzh parquet npy "
+            "npz h5 hdf5 sqlite lnk")
+            .split(u' ');
     const QFileInfo info(path);
     return info.isDir() ? !isRunFolder(path) : info.isFile() && extensions.contains(info.suffix().toLower());
 }

@@ -166,7 +166,7 @@ ImportColumns::ImportColumns(ImportSession* session, QWidget* parent)
       m_exclude(namedButton("importColumnOut", this)),
       m_include(namedButton("importColumnIn", this)),
       m_formatFields(new ImportFields({"dataset.import.encoding", "dataset.import.separator", "dataset.import.decimal",
-                                       "dataset.import.header", "dataset.import.missing"},
+                                       "dataset.import.sheet", "dataset.import.header", "dataset.import.missing"},
                                       QBoxLayout::TopToBottom, this))
 {
     setProperty("role", QStringLiteral("panel"));

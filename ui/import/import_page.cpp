@@ -380,9 +380,9 @@ void ImportPage::chooseFolder()
 
 void ImportPage::chooseFile()
 {
-    const QString path = QFileDialog::getOpenFileName(
-        this, tr("Choose an archive, list or table"), QString(),
-        tr("Archives, lists and tables (*.zip *.tar *.tar.gz *.tgz *.csv *.tsv);;All files (*)"));
+    const QString path = QFileDialog::getOpenFileName(this, tr("Choose an archive, list or table"), QString(),
+                                                      tr("Archives, lists and tables (*.zip *.tar *.tar.gz *.tgz *.csv "
+                                                         "*.tsv *.txt *.dat *.log *.xlsx *.xlsm);;All files (*)"));
     if (!path.isEmpty()) {
         open(path);
     }

@@ -29,8 +29,10 @@ constexpr double kSlideTextGap = 10.0;
 /// Draws word-wrapped text and returns the height it used, including the gap that follows.
 double drawSlideText(QPainter& painter, const QRectF& area, int flags, const QString& text)
 {
+    // A long name without spaces is broken anywhere rather than cut off at the edge.
+    const bool wordsFit = painter.boundingRect(area, flags | int(Qt::TextWordWrap), text).width() <= area.width();
     QRectF taken;
-    painter.drawText(area, flags | int(Qt::TextWordWrap), text, &taken);
+    painter.drawText(area, flags | int(wordsFit ? Qt::TextWordWrap : Qt::TextWrapAnywhere), text, &taken);
     return taken.height() + kSlideTextGap;
 }
 

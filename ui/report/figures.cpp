@@ -85,11 +85,19 @@ QString elideToWidth(const QString& text, double size, double width)
     if (reportTextWidth(text, size) <= width) {
         return text;
     }
-    QString shorter = text;
-    while (!shorter.isEmpty() && reportTextWidth(shorter + QChar(0x2026), size) > width) {
-        shorter.chop(1);
+    // The middle goes, because long names often differ only at the end.
+    const auto keeping = [&text](qsizetype count) {
+        QString start = text.left(count - count / 2);
+        QString end = text.right(count / 2);
+        start.chop(!start.isEmpty() && start.back().isHighSurrogate() ? 1 : 0);
+        end.remove(0, !end.isEmpty() && end.front().isLowSurrogate() ? 1 : 0);
+        return QString(start + QChar(0x2026) + end);
+    };
+    qsizetype count = 0;
+    while (count < text.size() && reportTextWidth(keeping(count + 1), size) <= width) {
+        ++count;
     }
-    return shorter + QChar(0x2026);
+    return keeping(count);
 }
 
 FigureHeight figureHeight(const rep::Figure& figure, double width, const ReportLanguage& language)
@@ -123,7 +131,7 @@ void drawFigure(const rep::Figure& figure, const QRectF& rect, const ReportLangu
     std::visit(
         [&](const auto& each) {
             using Kind = std::decay_t<decltype(each)>;
-            canvas.drawText({rect.left(), rect.top() + 9.0}, language.text(each.title),
+            canvas.drawText({rect.left(), rect.top() + 9.0}, elideToWidth(language.text(each.title), 9.0, rect.width()),
                             {9.0, QStringLiteral("ink"), true});
             const QRectF rest = rect.adjusted(0.0, kFigureTitleHeight, 0.0, 0.0);
             if constexpr (std::is_same_v<Kind, rep::LineFigure>) {

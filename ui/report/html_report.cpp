@@ -23,7 +23,7 @@ constexpr double kHtmlFigureGap = 22.0;
 
 constexpr auto kStyle = R"(
 body{margin:0;background:var(--background);color:var(--ink);font:15px/1.65 "Noto Sans CJK JP","Noto Sans JP","Hiragino Sans","Yu Gothic UI",Meiryo,"Noto Sans",sans-serif}
-main{max-width:820px;margin:0 auto;padding:40px 48px 64px;background:var(--panel)}
+main{max-width:820px;margin:0 auto;padding:40px 48px 64px;background:var(--panel);overflow-wrap:break-word}
 h1{font-size:34px;line-height:1.25;margin:4px 0 8px}
 h2{font-size:21px;line-height:1.3;margin:44px 0 10px;break-after:avoid}
 h3{font-size:15px;margin:26px 0 4px;break-after:avoid}
@@ -36,7 +36,7 @@ p{margin:10px 0}
 .warning{border-color:var(--slow)}
 pre{white-space:pre-wrap;overflow-wrap:anywhere;font:13px/1.5 "Noto Sans Mono","DejaVu Sans Mono",monospace}
 .facts{display:flex;gap:24px;border-top:1px solid var(--ink);border-bottom:1px solid var(--grid);padding:12px 0;margin:26px 0;break-inside:avoid}
-.facts div{flex:1}.facts span{display:block}.facts b{display:block;font-size:32px;line-height:1.3}
+.facts div{flex:1;min-width:0}.facts span{display:block}.facts b{display:block;font-size:32px;line-height:1.3}
 .headline{color:var(--primary);margin-top:28px}.advice{border-color:var(--primary);font-size:17px;margin-top:24px}
 .study{table-layout:fixed;min-width:480px;font-size:16px;border-bottom:1px solid var(--ink)}
 .study th,.study td,.study th:last-child,.study td:last-child{padding:8px;text-align:center;vertical-align:middle;font-size:inherit;color:inherit;border:0;overflow-wrap:anywhere}
@@ -48,6 +48,7 @@ pre{white-space:pre-wrap;overflow-wrap:anywhere;font:13px/1.5 "Noto Sans Mono","
 .wide{overflow-x:auto}
 table{border-collapse:collapse;width:100%;font-size:14px;line-height:1.45;margin:14px 0 8px}
 th{text-align:left;vertical-align:bottom;color:var(--muted);font-weight:400;font-size:12.5px;border-bottom:1px solid var(--ink)}
+td:not(.number){max-width:22em}
 td{vertical-align:top;border-bottom:1px solid var(--grid)}
 th,td{padding:6px 18px 6px 0}th:last-child,td:last-child{padding-right:0}
 .number{text-align:right;font-variant-numeric:tabular-nums}
@@ -57,7 +58,7 @@ figure{margin:22px 0 8px;break-inside:avoid}
 svg{display:block}td svg{display:inline}
 ul{padding-left:20px}li{margin:8px 0}li::marker{color:var(--primary)}
 .pictures{display:grid;grid-template-columns:repeat(auto-fill,minmax(105px,1fr));gap:16px}
-.pictures img{width:100%;image-rendering:pixelated}.pictures b,.pictures span{display:block;font-size:12px;line-height:1.4}
+.pictures img{width:100%;image-rendering:pixelated}.pictures b,.pictures span{overflow-wrap:anywhere;display:block;font-size:12px;line-height:1.4}
 @media(max-width:600px){main{padding:24px 18px}.facts{flex-direction:column}}
 @page{size:A4;margin:18mm}
 @media print{body,main{background:none}main{max-width:none;padding:0}body{font-size:10.5pt}}

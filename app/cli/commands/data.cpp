@@ -74,7 +74,7 @@ std::string classesText(const ImportReport& report)
 {
     int width = 10;
     for (const ClassReport& each : report.classes) {
-        width = std::max(width, int(std::min<std::size_t>(each.name.size() + 8, 50)));
+        width = std::max(width, displayWidth(elided(each.name)) + 8);
     }
     const bool validates = std::any_of(report.classes.begin(), report.classes.end(),
                                        [](const ClassReport& each) { return each.validation > 0; });
@@ -85,7 +85,7 @@ std::string classesText(const ImportReport& report)
     };
     std::string text = line("Class", "training", "validation", "test");
     for (const ClassReport& each : report.classes) {
-        text += line(each.name + (each.name == report.goodClass ? " (good)" : ""), formatCount(each.training),
+        text += line(elided(each.name) + (each.name == report.goodClass ? " (good)" : ""), formatCount(each.training),
                      formatCount(each.validation), formatCount(each.test));
     }
     return text + "\n";
@@ -101,7 +101,7 @@ std::string sitesText(const ImportReport& report)
     }
     std::string names;
     for (std::size_t g = 0; g < counts.size(); ++g) {
-        names += (g == 0 ? "" : ", ") + report.groupNames[g] + " " + formatCount(counts[g]);
+        names += (g == 0 ? "" : ", ") + elided(report.groupNames[g]) + " " + formatCount(counts[g]);
     }
     return names.empty() ? "" : wrapWithPrefix("Plants    ", names);
 }
@@ -213,7 +213,7 @@ void addDataCommand(CLI::App& app, int& exitCode)
     CLI::App* data = app.add_subcommand("data", "Look through your own pictures or table before learning from them");
     data->add_option("PATH", arguments->path,
                      "A folder with a folder for each class (also below train and test, or below plants), a zip or tar "
-                     "archive of one, or a list or table (CSV)")
+                     "archive of one, or a list or table (CSV, text or .xlsx)")
         ->required();
     data->add_option("--set", arguments->settings,
                      "Change one key of the import, e.g. dataset.split.kind=random; may be repeated")

@@ -84,12 +84,15 @@ public:
 private:
     [[nodiscard]] std::string line(const SamplePrediction& sample) const
     {
-        constexpr int kClassNameWidth = 16;
+        int nameWidth = 16;
+        for (const std::string& name : predictor().model().classNames()) {
+            nameWidth = std::max(nameWidth, std::min(displayWidth(name), kMaxNameWidth));
+        }
         const std::string verdict = sample.verdict == Verdict::none   ? ""
                                     : sample.verdict == Verdict::good ? "OK  "
                                                                       : "NG  ";
         const float confidence = sample.answer.probabilities[std::size_t(sample.answer.label)];
-        return verdict + padded(classNameOf(sample.answer), kClassNameWidth) + "  " +
+        return verdict + padded(elided(classNameOf(sample.answer)), nameWidth) + "  " +
                padded(formatPercent(double(confidence)), 7, true) + "  " + sampleLocation(predictor(), sample) + "\n";
     }
 };
@@ -274,7 +277,8 @@ void addPredictCommand(CLI::App& app, int& exitCode)
         app.add_subcommand("predict", "What a trained model says of pictures or tables, a line for each");
     predict->add_option("MODEL", arguments->model, "model.onnx of a run folder, or one that the window exported")
         ->required();
-    predict->add_option("FILES", arguments->files, "Pictures, folders of them, or tables (CSV)")->required();
+    predict->add_option("FILES", arguments->files, "Pictures, folders of them, or tables (CSV, text or .xlsx)")
+        ->required();
     predict
         ->add_option_function<std::string>(
             "--threshold", [arguments](const std::string& text) { arguments->threshold = parseThresholdOption(text); },

@@ -6,12 +6,31 @@
 #include <utf8proc.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace gossip::cli {
 
 namespace {
 
 constexpr int kWrapWidth = 100;
+
+/// Returns as many whole characters from the start or the end of \p text as fit into \p width columns.
+std::string fittingPart(const std::string& text, int width, bool fromEnd)
+{
+    std::string part;
+    for (std::size_t size = 1; size <= text.size(); ++size) {
+        const std::size_t cut = fromEnd ? text.size() - size : size;
+        if (cut < text.size() && (static_cast<unsigned char>(text[cut]) & 0xC0U) == 0x80U) {
+            continue;
+        }
+        std::string longer = fromEnd ? text.substr(cut) : text.substr(0, cut);
+        if (displayWidth(longer) > width) {
+            break;
+        }
+        part = std::move(longer);
+    }
+    return part;
+}
 
 }  // namespace
 
@@ -32,6 +51,15 @@ std::string padded(const std::string& text, int width, bool alignRight)
 {
     const std::string space(std::size_t(std::max(0, width - displayWidth(text))), ' ');
     return alignRight ? space + text : text + space;
+}
+
+std::string elided(const std::string& name, int width)
+{
+    if (displayWidth(name) <= width) {
+        return name;
+    }
+    const std::string start = fittingPart(name, width / 2, false) + "…";
+    return start + fittingPart(name, width - displayWidth(start), true);
 }
 
 std::string wrapWithPrefix(const std::string& prefix, const std::string& sentence)

@@ -116,6 +116,7 @@ Settings settingsForLabelColumn(const DatasetSpec& spec, const std::string& labe
     resetIf(import.kind != ImportKind::automatic, "dataset.import.kind=auto");
     resetIf(import.text.header != "auto", "dataset.import.header=auto");
     resetIf(import.text.separator != "auto", "dataset.import.separator=auto");
+    resetIf(!import.text.sheet.empty(), "dataset.import.sheet=\"\"");
     resetIf(import.text.encoding != "auto", "dataset.import.encoding=auto");
     resetIf(!import.fileColumn.empty(), "dataset.import.file_column=\"\"");
     if (!keepsGrouping) {

@@ -126,7 +126,7 @@ void TestCli::badInputIsOneSentenceAndExitTwo_data()
                                                    << "training.augment.crop: 13 is not possible with pictures of 12 × "
                                                       "12 pixels; allowed: 0 (whole pictures) to 12";
     QTest::newRow("file that is no archive")
-        << withSetting("dataset.path=small.json") << "small.json is no tar archive";
+        << withSetting("dataset.path=small.json") << "small.json holds data in the format JSON";
     QTest::newRow("folder without data") << withSetting("dataset.path=.") << "holds no data set that is known";
     QTest::newRow("unknown topology") << withSetting("topology.id=web") << "web";
     QTest::newRow("parameter of another topology") << withSetting("topology.degree=4") << "topology.degree";

@@ -219,7 +219,7 @@ void TestCifar10::hostileArchivesAreOneSentence_data()
         QStringLiteral("%1 is no tar archive, or it is damaged or cut off; copy or download it again");
     const QString large =
         QStringLiteral("%1 holds far more than a data set of this kind; it is damaged or another file");
-    QTest::newRow("empty file") << QByteArray("") << damaged;
+    QTest::newRow("empty file") << QByteArray("") << "%1 is empty; copy, download or save it again";
     QTest::newRow("text") << QByteArray("hello, world\n").repeated(100) << damaged;
     QTest::newRow("nothing in it") << cifarfiles::tarEnd()
                                    << "There is no file data_batch_1.bin in %1; CIFAR-10 has data_batch_1.bin to "

@@ -337,7 +337,7 @@ void TestImageSources::invalidSourcesGiveOneError_data()
         QStringLiteral("%1 is no zip archive, or it is damaged or cut off; copy or download it again");
     const QString none = QStringLiteral(
         "dataset.path: %1 holds no data set that is known. Put the pictures of each class into a folder of its "
-        "own, or add a list (CSV) with a column of file names and one of classes");
+        "own, or add a list (CSV or .xlsx) with a column of file names and one of classes");
     QTest::newRow("B1.24 an empty folder") << QByteArray() << none;
     QTest::newRow("an empty zip") << user_files::zip({}) << none;
     QTest::newRow("pictures without folders") << user_files::zip(named({"1.png", "2.png"})) << none;
@@ -351,8 +351,7 @@ void TestImageSources::invalidSourcesGiveOneError_data()
                             << "%1 claims to hold more than can be in it; it is damaged or a trap";
     QTest::newRow("something else")
         << QByteArray("Rar!\x1A\7\1") + QByteArray(1000, 'x')
-        << "%1 is neither a folder nor an archive that is read (zip, tar, tar.gz); unpack it and "
-           "choose the folder";
+        << "%1 is an archive in the format RAR, which is not read; unpack it and choose the folder or file inside";
 }
 
 void TestImageSources::invalidSourcesGiveOneError()

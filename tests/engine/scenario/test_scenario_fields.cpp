@@ -61,7 +61,8 @@ void TestScenarioFields::theFieldTableCoversEverySimpleKey()
         written.erase("protocol." + parameter.key);
     }
     written.erase("protocol_overrides");
-    written.erase("workers.speed");  // may be a list
+    written.insert("dataset.import.sheet");  // It is omitted while it is empty.
+    written.erase("workers.speed");          // may be a list
     std::set<std::string> fields;
     for (const FieldInfo& field : scenarioFields()) {
         QVERIFY2(fields.insert(field.path).second, field.path.c_str());

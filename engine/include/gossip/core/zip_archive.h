@@ -7,11 +7,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 struct zip;
+struct zip_source;
 
 namespace gossip {
 
@@ -36,6 +38,11 @@ public:
     /// directory too large for that number, or if its entries together claim more content than a file of its size can
     /// hold (a zip bomb).
     static Result<std::unique_ptr<ZipArchive>> open(const std::string& path, std::size_t maxEntries);
+    /// Likewise opens an archive in memory.
+    /// \param bytes  Must outlive the archive.
+    /// \param name  Name of the archive in error messages.
+    static Result<std::unique_ptr<ZipArchive>> open(std::span<const std::uint8_t> bytes, const std::string& name,
+                                                    std::size_t maxEntries);
     ~ZipArchive();
 
     [[nodiscard]] const std::vector<ZipEntry>& entries() const { return m_entries; }
@@ -46,6 +53,9 @@ public:
 
 private:
     explicit ZipArchive(zip* handle) : m_handle(handle) {}
+    /// Takes ownership of \p source, which may be null.
+    static Result<std::unique_ptr<ZipArchive>> openSource(zip_source* source, const std::string& path,
+                                                          std::uint64_t fileSize, std::size_t maxEntries);
     Result<void> listEntries(const std::string& path, std::uint64_t fileSize, std::size_t maxEntries);
 
     mutable Mutex m_mutex;

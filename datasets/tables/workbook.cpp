@@ -1,0 +1,451 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/tables/workbook.h"
+
+#include "datasets/io/file_kind.h"
+#include "datasets/io/xml_reader.h"
+#include "datasets/tables/csv_record_reader.h"
+#include "datasets/tables/csv_table.h"
+#include "datasets/tables/workbook_numbers.h"
+
+#include <gossip/core/string_utils.h>
+#include <gossip/core/utf8.h>
+#include <gossip/core/zip_archive.h>
+
+#include <algorithm>
+#include <charconv>
+#include <cmath>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <system_error>
+#include <utility>
+
+namespace gossip::datasets {
+
+namespace {
+
+constexpr std::size_t kMaxWorkbookParts = 10000;
+constexpr std::size_t kMaxIndexPartBytes = std::size_t{1} << 26U;  ///< For the list of sheets, and the styles.
+constexpr std::size_t kMaxSheetNameCharacters = 100;
+/// Shared strings, merged cells and far-off columns let a few bytes of XML stand for many of a table.
+constexpr std::size_t kCellBytesPerXmlByte = 16;
+constexpr std::size_t kFreeCellBytes = std::size_t{1} << 24U;
+
+std::optional<std::uint32_t> parseXmlIndex(std::string_view text, int base = 10)
+{
+    std::uint32_t value = 0;
+    const auto [end, status] = std::from_chars(text.data(), text.data() + text.size(), value, base);
+    return status == std::errc() && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
+}
+
+bool isXmlTrue(std::string_view text)
+{
+    return text == "1" || text == "true";
+}
+
+/// Parses a reference such as "AB12".
+std::optional<Worksheet::Place> parseCellReference(std::string_view text)
+{
+    constexpr std::size_t kMaxLetters = 3;
+    std::uint32_t column = 0;
+    std::size_t letters = 0;
+    for (; letters < std::min(text.size(), kMaxLetters) && text[letters] >= 'A' && text[letters] <= 'Z'; ++letters) {
+        column = 26 * column + std::uint32_t(text[letters] - 'A') + 1;
+    }
+    const std::optional<std::uint32_t> row = parseXmlIndex(text.substr(letters));
+    return row && column > 0 ? std::optional(Worksheet::Place{*row, column - 1}) : std::nullopt;
+}
+
+/// Collects the text of a shared or inline string from its runs, without the readings (furigana) of Japanese text.
+class RichText {
+public:
+    void open(std::string_view element) { m_isInReading = m_isInReading || element == "rPh"; }
+
+    void close(std::string_view element, std::string_view text)
+    {
+        constexpr std::size_t kEscapeBytes = 7;  // As in _x000D_.
+        m_isInReading = m_isInReading && element != "rPh";
+        while (element == "t" && !m_isInReading && !text.empty()) {
+            const bool isEscape = text.size() >= kEscapeBytes && text.starts_with("_x00") && text[6] == '_';
+            const std::uint32_t code = isEscape ? parseXmlIndex(text.substr(4, 2), 16).value_or(0) : 0;
+            const bool isAscii = code > 0 && code < 0x80;
+            m_text += isAscii ? char(code) : text.front();
+            text.remove_prefix(isAscii ? kEscapeBytes : 1);
+        }
+    }
+
+    std::string take() { return std::exchange(m_text, {}); }
+
+private:
+    std::string m_text;
+    bool m_isInReading = false;
+};
+
+/// What the sheets of a workbook share.
+struct WorkbookContext {
+    std::string strings;                       ///< The shared strings, concatenated.
+    std::vector<std::uint32_t> stringEnds{0};  ///< String i lies between the entries i and i + 1.
+    std::vector<NumberStyle> styles;
+    bool countsFrom1904 = false;
+    bool awaitsCalculation = false;  ///< True if the program that wrote the file left the formulas to Excel.
+    std::size_t cellBytesLeft = kFreeCellBytes;
+};
+
+/// Reads the XML of one sheet. Each object can be used once.
+class SheetReader {
+public:
+    SheetReader(WorkbookContext& context, Worksheet& sheet) : m_context(context), m_sheet(sheet) {}
+
+    /// Returns false if the sheet is malformed or too large.
+    bool read(std::span<const std::uint8_t> xml)
+    {
+        if (!findMergedCells(xml) ||
+            !readXml(xml, {[this](std::string_view name, const XmlAttributes& attributes) { open(name, attributes); },
+                           [this](std::string_view name, std::string_view text) { return close(name, text); }})) {
+            return false;
+        }
+        // Libraries that cannot calculate write 0 as the result of every formula.
+        if (m_context.awaitsCalculation && !m_hasResults && m_sheet.uncomputed.empty()) {
+            m_sheet.uncomputed = std::move(m_zeroResults);
+        }
+        return true;
+    }
+
+    [[nodiscard]] bool isTooLarge() const { return m_isTooLarge; }
+
+private:
+    struct MergedCell {
+        std::uint32_t column = 0;
+        std::uint32_t lastRow = 0;
+        std::string text = {};
+    };
+
+    /// Merged ranges are listed after the cells, so they take a pass of their own.
+    bool findMergedCells(std::span<const std::uint8_t> xml)
+    {
+        const std::string_view text(reinterpret_cast<const char*>(xml.data()), xml.size());
+        const auto open = [this](std::string_view name, const XmlAttributes& attributes) {
+            const std::string_view range = name == "mergeCell" ? attributes["ref"] : std::string_view();
+            const auto first = parseCellReference(range.substr(0, range.find(':')));
+            const auto last = parseCellReference(range.substr(range.find(':') + 1));
+            if (first && last && last->rowNumber > first->rowNumber && m_merges.size() < kMaxCsvRows) {
+                m_merges.emplace(first->rowNumber, MergedCell{first->column, last->rowNumber});
+            }
+        };
+        return text.find("mergeCell") == std::string_view::npos || readXml(xml, {open});
+    }
+
+    void open(std::string_view name, const XmlAttributes& attributes)
+    {
+        m_inline.open(name);
+        if (name == "row") {
+            const std::uint32_t number = parseXmlIndex(attributes["r"]).value_or(m_place.rowNumber + 1);
+            m_isMalformed = m_isMalformed || number <= m_place.rowNumber;
+            m_place = {number, 0};
+            m_cells.clear();
+        } else if (name == "c") {
+            m_place.column = parseCellReference(attributes["r"]).value_or(m_place).column;
+            m_type = attributes["t"];
+            const std::uint32_t style = parseXmlIndex(attributes["s"]).value_or(0);
+            m_style = style < m_context.styles.size() ? m_context.styles[style] : NumberStyle::plain;
+            m_value.clear();
+            m_isFormula = false;
+        }
+    }
+
+    bool close(std::string_view name, std::string_view text)
+    {
+        m_inline.close(name, text);
+        if (name == "v") {
+            m_value = trimmed(text);
+        } else if (name == "f") {
+            m_isFormula = true;
+        } else if (name == "c") {
+            addCell();
+        } else if (name == "row" && !m_cells.empty()) {
+            addRow();
+        }
+        return !m_isMalformed && !m_isTooLarge;
+    }
+
+    std::string cellText()
+    {
+        std::string inlined = m_inline.take();
+        if (m_isFormula && m_value.empty() && m_type != "str" && inlined.empty()) {
+            m_sheet.uncomputed.push_back(m_place);
+            return "#N/A";
+        }
+        if (m_isFormula && m_value == "0") {
+            m_zeroResults.push_back(m_place);
+        } else if (m_isFormula) {
+            m_hasResults = true;
+        }
+        if (m_value.empty()) {
+            return inlined;
+        }
+        if (m_type == "s") {
+            const std::size_t index = parseXmlIndex(m_value).value_or(UINT32_MAX);
+            const std::vector<std::uint32_t>& ends = m_context.stringEnds;
+            m_isMalformed = m_isMalformed || index >= ends.size() - 1;
+            return m_isMalformed ? "" : m_context.strings.substr(ends[index], ends[index + 1] - ends[index]);
+        }
+        if (m_type == "b") {
+            return isXmlTrue(m_value) ? "TRUE" : "FALSE";
+        }
+        const std::optional<double> number = m_type.empty() || m_type == "n" ? parseCsvNumber(m_value) : std::nullopt;
+        if (!number || !std::isfinite(*number)) {
+            return m_value;  // The text of a formula, an error such as #DIV/0!, or a date that is text already.
+        }
+        std::string text = formatWorkbookNumber(*number, m_style, m_context.countsFrom1904);
+        m_sheet.hasFractions = m_sheet.hasFractions || text.find('.') != std::string::npos;
+        return text;
+    }
+
+    void spend(std::size_t bytes)
+    {
+        m_isTooLarge = m_isTooLarge || bytes > m_context.cellBytesLeft;
+        m_context.cellBytesLeft -= m_isTooLarge ? 0 : bytes;
+    }
+
+    void addCell()
+    {
+        if (std::string text = cellText(); !text.empty()) {
+            spend(text.size());
+            m_isTooLarge = m_isTooLarge || m_place.column >= kMaxCsvColumns;
+            m_cells[m_place.column] = std::move(text);
+        }
+        ++m_place.column;
+    }
+
+    void addRow()
+    {
+        std::erase_if(m_openMerges, [this](const auto& each) { return each.second.lastRow < m_place.rowNumber; });
+        for (const auto& [column, merged] : m_openMerges) {
+            spend(merged.text.size());
+            m_cells.emplace(column, merged.text);
+        }
+        for (auto [each, end] = m_merges.equal_range(m_place.rowNumber); each != end; ++each) {
+            if (const auto cell = m_cells.find(each->second.column); cell != m_cells.end()) {
+                spend(cell->second.size());
+                if (!m_isTooLarge) {
+                    m_openMerges[cell->first] = {cell->first, each->second.lastRow, cell->second};
+                }
+            }
+        }
+        m_record.clear();
+        for (const auto& [column, text] : m_cells) {
+            while (m_record.size() < column) {
+                m_record.add({});
+            }
+            m_record.add(text);
+        }
+        m_cells.clear();
+        spend(sizeof(std::uint32_t) * m_record.size());
+        m_isTooLarge = m_isTooLarge || !m_sheet.cells.add(m_record, m_place.rowNumber);
+    }
+
+    WorkbookContext& m_context;
+    Worksheet& m_sheet;
+    std::multimap<std::uint32_t, MergedCell> m_merges;  ///< By first row.
+    std::map<std::uint32_t, MergedCell> m_openMerges;   ///< By column.
+    std::map<std::uint32_t, std::string> m_cells;       ///< The current row, by column.
+    CsvRecord m_record;
+    Worksheet::Place m_place;
+    std::string m_type;
+    std::string m_value;
+    RichText m_inline;
+    NumberStyle m_style = NumberStyle::plain;
+    bool m_isFormula = false;
+    std::vector<Worksheet::Place> m_zeroResults;
+    bool m_hasResults = false;  ///< True if any formula has a result other than 0.
+    bool m_isMalformed = false;
+    bool m_isTooLarge = false;
+};
+
+/// Finds and reads the parts of a workbook. Each object can be used once.
+class WorkbookReader {
+public:
+    WorkbookReader(const ZipArchive& archive, const std::string& source) : m_archive(archive), m_source(source)
+    {
+        for (std::size_t i = 0; i < archive.entries().size(); ++i) {
+            m_unread.emplace(toLowerAscii(archive.entries()[i].name), i);
+        }
+    }
+
+    Result<std::vector<Worksheet>> read(const std::string& wanted);
+
+private:
+    struct Relation {
+        std::string type;  ///< The last component of its URI.
+        std::string part;
+    };
+    struct ListedSheet {
+        std::string name;
+        std::string relation;
+        bool isHidden = false;
+    };
+
+    [[nodiscard]] Error malformed() const
+    {
+        return error(GOSSIP_TEXT("%1 is an incomplete or damaged workbook; copy it again, or open it in Excel and save "
+                                 "the table as CSV or .xlsx"),
+                     {m_source});
+    }
+    Result<std::vector<std::uint8_t>> takePart(const std::string& name, std::size_t maxBytes);
+    Result<void> parsePart(const std::string& name, std::size_t maxBytes, const XmlHandlers& handlers);
+    Result<void> readIndex();
+    Result<void> readStrings(const std::string& part);
+    Result<void> readStyles(const std::string& part);
+
+    const ZipArchive& m_archive;
+    const std::string& m_source;
+    std::map<std::string, std::size_t> m_unread;  ///< A part is read only once, however often it is referred to.
+    std::size_t m_xmlBytesLeft = kMaxCsvBytes;
+    std::size_t m_ungrantedCellBytes = kMaxCsvBytes;
+    std::map<std::string, Relation> m_relations;
+    std::vector<ListedSheet> m_sheets;
+    WorkbookContext m_context;
+};
+
+Result<std::vector<std::uint8_t>> WorkbookReader::takePart(const std::string& name, std::size_t maxBytes)
+{
+    const auto entry = m_unread.extract(toLowerAscii(name));
+    if (entry.empty()) {
+        return malformed();
+    }
+    const std::uint64_t size = m_archive.entries()[entry.mapped()].size;
+    if (size > std::min(maxBytes, m_xmlBytesLeft)) {
+        return error(GOSSIP_TEXT("%1 is larger than %2 MB; save a part of the table"),
+                     {m_source, std::to_string(maxBytes >> 20U)});
+    }
+    m_xmlBytesLeft -= std::size_t(size);
+    const std::size_t granted = std::min(m_ungrantedCellBytes, kCellBytesPerXmlByte * std::size_t(size));
+    m_ungrantedCellBytes -= granted;
+    m_context.cellBytesLeft += granted;
+    Result<std::vector<std::uint8_t>> content = m_archive.read(entry.mapped());
+    return content ? std::move(content) : error(GOSSIP_TEXT("%1: %2"), {m_source, translatable(content.error().str())});
+}
+
+Result<void> WorkbookReader::parsePart(const std::string& name, std::size_t maxBytes, const XmlHandlers& handlers)
+{
+    const Result<std::vector<std::uint8_t>> xml = takePart(name, maxBytes);
+    GOSSIP_TRY(xml);
+    return readXml(*xml, handlers) ? Result<void>() : malformed();
+}
+
+Result<void> WorkbookReader::readIndex()
+{
+    const auto addSheet = [this](std::string_view name, const XmlAttributes& attributes) {
+        if (name == "sheet" && m_sheets.size() < kMaxWorkbookParts) {
+            m_sheets.push_back({truncateForDisplay(attributes["name"], kMaxSheetNameCharacters),
+                                std::string(attributes["id"]),
+                                !attributes["state"].empty() && attributes["state"] != "visible"});
+        }
+        m_context.countsFrom1904 |= name == "workbookPr" && isXmlTrue(attributes["date1904"]);
+        m_context.awaitsCalculation |= name == "calcPr" && isXmlTrue(attributes["fullCalcOnLoad"]);
+    };
+    GOSSIP_TRY(parsePart("xl/workbook.xml", kMaxIndexPartBytes, {addSheet}));
+    const auto addRelation = [this](std::string_view name, const XmlAttributes& attributes) {
+        if (name == "Relationship") {
+            const std::string_view type = attributes["Type"];
+            const std::string target(attributes["Target"]);
+            m_relations[std::string(attributes["Id"])] = {std::string(type.substr(type.rfind('/') + 1)),
+                                                          target.starts_with('/') ? target.substr(1) : "xl/" + target};
+        }
+    };
+    return parsePart("xl/_rels/workbook.xml.rels", kMaxIndexPartBytes, {addRelation});
+}
+
+Result<void> WorkbookReader::readStrings(const std::string& part)
+{
+    RichText string;
+    return parsePart(part, kMaxCsvBytes,
+                     {[&](std::string_view name, const XmlAttributes&) { string.open(name); },
+                      [&](std::string_view name, std::string_view text) {
+                          string.close(name, text);
+                          if (name == "si") {
+                              m_context.strings += string.take();
+                              m_context.stringEnds.push_back(std::uint32_t(m_context.strings.size()));
+                          }
+                          return true;
+                      }});
+}
+
+Result<void> WorkbookReader::readStyles(const std::string& part)
+{
+    std::map<std::uint32_t, NumberStyle> custom;
+    bool isInCellFormats = false;
+    const auto open = [&](std::string_view name, const XmlAttributes& attributes) {
+        const std::uint32_t id = parseXmlIndex(attributes["numFmtId"]).value_or(0);
+        if (name == "numFmt") {
+            custom.emplace(id, numberStyleOf(attributes["formatCode"]));
+        } else if (name == "xf" && isInCellFormats) {
+            m_context.styles.push_back(custom.contains(id) ? custom[id] : numberStyleOf(id));
+        }
+        isInCellFormats = isInCellFormats || name == "cellXfs";
+    };
+    const auto close = [&](std::string_view name, std::string_view) {
+        isInCellFormats = isInCellFormats && name != "cellXfs";
+        return true;
+    };
+    return parsePart(part, kMaxIndexPartBytes, {open, close});
+}
+
+Result<std::vector<Worksheet>> WorkbookReader::read(const std::string& wanted)
+{
+    GOSSIP_TRY(readIndex());
+    for (const auto& [id, relation] : m_relations) {
+        // Some programs refer to a part that they had no reason to write.
+        if (m_unread.contains(toLowerAscii(relation.part))) {
+            GOSSIP_TRY(relation.type == "sharedStrings" ? readStrings(relation.part)
+                       : relation.type == "styles"      ? readStyles(relation.part)
+                                                        : Result<void>());
+        }
+    }
+    if (!wanted.empty() && std::ranges::count(m_sheets, wanted, &ListedSheet::name) == 0) {
+        std::vector<std::string> names(m_sheets.size());
+        std::ranges::transform(m_sheets, names.begin(), &ListedSheet::name);
+        return error(GOSSIP_TEXT("dataset.import.sheet: there is no sheet \"%1\" in %2; there are %3"),
+                     {wanted, m_source, formatNameList(names)});
+    }
+    std::vector<Worksheet> sheets;
+    for (const ListedSheet& listed : m_sheets) {
+        const auto relation = m_relations.find(listed.relation);
+        if (relation == m_relations.end() || relation->second.type != "worksheet" ||
+            (!wanted.empty() && listed.name != wanted)) {
+            continue;  // Charts and macros have sheets too.
+        }
+        const Result<std::vector<std::uint8_t>> xml = takePart(relation->second.part, kMaxCsvBytes);
+        GOSSIP_TRY(xml);
+        Worksheet sheet{listed.name, listed.isHidden, {}, {}};
+        if (SheetReader reader(m_context, sheet); !reader.read(*xml)) {
+            return reader.isTooLarge()
+                       ? error(
+                             GOSSIP_TEXT("%1: the sheet \"%2\" is too large, or has cells beyond column %3; save only "
+                                         "the table, as CSV or .xlsx"),
+                             {m_source, listed.name, std::to_string(kMaxCsvColumns)})
+                       : malformed();
+        }
+        if (sheet.cells.rowCount() > 0) {
+            sheets.push_back(std::move(sheet));
+        }
+    }
+    return sheets;
+}
+
+}  // namespace
+
+Result<std::vector<Worksheet>> readWorkbook(std::span<const std::uint8_t> bytes, const std::string& source,
+                                            const std::string& sheet)
+{
+    const auto archive = ZipArchive::open(bytes, source, kMaxWorkbookParts);
+    GOSSIP_TRY(archive);
+    if (!isWorkbookArchive(**archive)) {
+        return refusalOfZipContent(**archive, source)
+            .value_or(
+                error(GOSSIP_TEXT("%1 is a zip archive, not a table; unpack it and choose the file inside"), {source}));
+    }
+    return WorkbookReader(**archive, source).read(sheet);
+}
+
+}  // namespace gossip::datasets
