@@ -74,6 +74,17 @@ RowProfile::RowProfile(const CellGrid& grid, RowRange range) : m_grid(grid)
     m_width = heaviestKey(cellsByWidth);
     m_lineStep = heaviestKey(steps);
     std::erase_if(rows, [&](std::size_t row) { return grid.filledCount(row) < m_width; });
+    // Where most rows have values, a word that recurs in rows of names does not become a category.
+    const auto isMereWords = [&grid](std::size_t row) {
+        std::size_t column = 0;
+        while (column < grid.filledCount(row) && !isCodeCell(grid.cell(row, column))) {
+            ++column;
+        }
+        return column == grid.filledCount(row);
+    };
+    if (std::size_t(std::ranges::count_if(rows, isMereWords)) * 2 < rows.size()) {
+        std::erase_if(rows, isMereWords);
+    }
     const std::size_t widest = cellsByWidth.empty() ? 0 : cellsByWidth.rbegin()->first;
     for (std::size_t column = 0; column < widest; ++column) {
         m_columns.push_back(describeColumn(rows, column));

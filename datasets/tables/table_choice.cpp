@@ -82,7 +82,7 @@ void warnAboutSkippedRows(ChosenTable& chosen)
     // Skipping much of a file is more likely a mistake than skipping a few rows.
     chosen.warnings.push_back(
         {DataWarning::Kind::assumed,
-         skipped.size() > table.rows.size(),
+         skipped.size() > std::max(table.rows.size(), kMinRivalRows),
          {GOSSIP_TEXT("Rows that are not data, such as comments, units, limits, totals and repeated headers, are "
                       "skipped: %1 (row %2). The first is \"%3\""),
           {std::to_string(skipped.size()), numbers + (skipped.size() > kShownRows ? ", …" : ""),

@@ -315,7 +315,7 @@ bool TableFinder::startsOtherTable(std::size_t row, bool followsNote) const
         return false;
     }
     const RowMatch match = m_profile.match(row);
-    if (!match.isText() || match.filled < 2) {
+    if (!match.breaksPattern || match.isData() || match.filled < 2) {
         return false;
     }
     const std::set<std::string_view> cells = distinctCells(m_grid, row);

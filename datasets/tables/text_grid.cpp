@@ -52,6 +52,7 @@ double scoreSeparator(std::string_view text, std::size_t start, char separator)
     std::size_t cells = 0;
     std::size_t split = 0;
     std::size_t sinceFirstSplit = 0;
+    std::size_t otherwiseSplit = 0;  // Consecutive rows that have another separator.
     for (Result<bool> more = records.next(record); rows < kSniffedRows && cells < kSniffedCells && more && *more;
          more = records.next(record)) {
         const bool isComment = startsWithCommentSign(record[0]) && (record[0].find(' ') <= 2 || record[0].size() <= 1);
@@ -60,13 +61,15 @@ double scoreSeparator(std::string_view text, std::size_t start, char separator)
         }
         ++rows;
         cells += record.size();
-        if (record.size() > 1 && (separator != ' ' || !holdsOtherSeparator(record))) {
+        otherwiseSplit = separator == ' ' && holdsOtherSeparator(record) ? otherwiseSplit + 1 : 0;
+        if (record.size() > 1 && otherwiseSplit == 0) {
             ++widths[record.size()];
             ++split;
         }
         sinceFirstSplit += split > 0 ? 1 : 0;
     }
-    if (split * 2 <= sinceFirstSplit || (split == 1 && rows > 2)) {
+    // The sentences of a long preamble must not outvote the table below them.
+    if (otherwiseSplit > 2 || split * 2 <= sinceFirstSplit || (split == 1 && rows > 2)) {
         return 0.0;
     }
     const auto common = std::ranges::max_element(widths, {}, [](const auto& each) { return each.second; });

@@ -183,7 +183,8 @@ void TestTableFiles::blanksSeparateCells_data()
     const auto row = [](const char* name, const QByteArray& text, const char* expected, const char* lastRow) {
         QTest::newRow(name) << text << QString::fromUtf8(expected) << QString::fromUtf8(lastRow);
     };
-    row("aligned", "  ohm [Ω]  temp result\n" + dataRows(2, " \t ", " \n"), "ohm [Ω]|temp|result: 2", "57.5|21|NG");
+    row("aligned", "  ohm [Ω]  temp result\n50.5\t\t20 OK\n  57.5     21   NG \n", "ohm [Ω]|temp|result: 2",
+        "57.5|21|NG");
     row("gnuplot", "# a log\n# ohm temp result\n" + dataRows(8, " "), "# ohm|temp|result: 8", "99.5|20|NG");
     row("a list", "images/a.png  0.333   mono\nimages/b.png  1.0     poly\n", "column 1|column 2|column 3: 2",
         "images/b.png|1.0|poly");
