@@ -26,6 +26,7 @@ packages=(
     libonnx-dev libprotobuf-dev protobuf-compiler zlib1g-dev libarchive-dev libxlsxwriter-dev
     libzip-dev libpng-dev libutf8proc-dev libfmt-dev libspdlog-dev libgsl-dev
     libtiff-dev                                         # own pictures that are TIFF
+    libexpat1-dev                                       # Excel workbooks
     libzmq3-dev libsodium-dev                           # several PCs
     dataset-fashion-mnist fonts-noto-cjk
 )

@@ -131,12 +131,14 @@ Result<CsvTable> readForPrediction(const TablePreprocessing& encoding, std::span
 {
     TextFormat text = encoding.text;
     text.decimal = "auto";  // See TablePreprocessing::adaptDecimalsTo().
-    Result<CsvTable> table = readCsv(bytes, source, text);
+    std::vector<std::string> inputs(encoding.columns.size());
+    std::ranges::transform(encoding.columns, inputs.begin(), &FeatureColumn::name);
+    Result<CsvTable> table = readCsv(bytes, source, text, inputs);
     const std::size_t unknown = countUnknownCells(encoding, table);
     if (unknown == 0) {
         return table;
     }
-    Result<CsvTable> detected = readCsv(bytes, source);
+    Result<CsvTable> detected = readCsv(bytes, source, {}, inputs);
     // An unreadable first row must not disappear by being taken for a header.
     const bool losesRow = table && detected && encoding.columnIndicesIn(*table) &&
                           detected->rowCount() < table->rowCount() &&

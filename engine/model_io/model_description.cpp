@@ -91,7 +91,9 @@ Description describeTablePreprocessing(const nlohmann::json& stored, const Train
     }
     return {{"kind", "table"},
             {"encoding", format("encoding", "UTF-8")},
-            {"separator", separator == "tab" ? std::string("\t") : separator},
+            {"separator", separator == "tab"     ? "\t"
+                          : separator == "space" ? " "
+                                                 : separator},
             {"decimal", format("decimal", ".")},
             {"header", format("header", "yes") != "no"},
             {"columns", std::move(columns)},

@@ -85,14 +85,17 @@ public:
 private:
     [[nodiscard]] std::string line(const SamplePrediction& sample) const
     {
-        constexpr int kClassNameWidth = 16;
+        int nameWidth = 16;
+        for (const std::string& name : predictor().model().classNames()) {
+            nameWidth = std::max(nameWidth, std::min(displayWidth(name), kMaxNameWidth));
+        }
         const bool isDoubtful = !sample.warning.text.empty();
         const std::string verdict =
             sample.verdict == Verdict::none
                 ? ""
                 : std::string(sample.verdict == Verdict::good ? "OK" : "NG") + (isDoubtful ? "? " : "  ");
         const std::size_t label = classOfVerdict(sample);
-        std::string text = verdict + padded(predictor().model().classNames()[label], kClassNameWidth) + "  " +
+        std::string text = verdict + padded(elided(predictor().model().classNames()[label]), nameWidth) + "  " +
                            padded(formatPercent(double(sample.answer.probabilities[label])), 7, true) + "  " +
                            sampleLocation(predictor(), sample);
         if (label != std::size_t(sample.answer.label)) {
@@ -320,7 +323,8 @@ void addPredictCommand(CLI::App& app, int& exitCode)
         app.add_subcommand("predict", "What a trained model says of pictures or tables, a line for each");
     predict->add_option("MODEL", arguments->model, "model.onnx of a run folder, or one that the window exported")
         ->required();
-    predict->add_option("FILES", arguments->files, "Pictures, folders of them, or tables (CSV)")->required();
+    predict->add_option("FILES", arguments->files, "Pictures, folders of them, or tables (CSV, text or .xlsx)")
+        ->required();
     predict
         ->add_option_function<std::string>(
             "--threshold", [arguments](const std::string& text) { arguments->threshold = parseThresholdOption(text); },

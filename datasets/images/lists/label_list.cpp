@@ -344,7 +344,9 @@ Result<std::optional<LabelList>> readLabelList(std::span<const std::uint8_t> byt
             table = std::move(again);
         }
     }
-    return std::optional(interpretList(*table, *files, name, finder, spec));
+    LabelList list = interpretList(*table, *files, name, finder, spec);
+    list.warnings.insert(list.warnings.end(), table->warnings.begin(), table->warnings.end());
+    return std::optional(std::move(list));
 }
 
 bool looksLikeImageList(const CsvTable& table)
