@@ -14,7 +14,7 @@ gossip_datasets_module(io
     LIBRARIES LibArchive::LibArchive EXPAT::EXPAT gossip::utf8proc)
 gossip_datasets_module(builtin
     MODULES gossip_core gossip_spec gossip_data gossip_datasets_common gossip_datasets_io)
-gossip_datasets_module(tables
+gossip_datasets_module(tables tables/formats
     MODULES gossip_core gossip_spec gossip_data gossip_scenario gossip_datasets_common gossip_datasets_io
     LIBRARIES nlohmann_json::nlohmann_json gossip::utf8proc)
 gossip_datasets_module(folders

@@ -2,7 +2,7 @@
 #include "datasets/import/import.h"
 
 #include "datasets/folders/folder_levels.h"
-#include "datasets/tables/csv_cell.h"
+#include "datasets/tables/formats/csv_cell.h"
 
 #include <gossip/scenario/parser.h>
 

@@ -6,7 +6,7 @@
 #include "datasets/io/file_kind.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/file_tree.h"
-#include "datasets/tables/csv_cell.h"
+#include "datasets/tables/formats/csv_cell.h"
 #include "datasets/tables/table_values.h"
 
 #include <gossip/core/mutex.h>

@@ -3,9 +3,9 @@
 
 #include "datasets/io/file_kind.h"
 #include "datasets/io/text_encoding.h"
+#include "datasets/tables/formats/table_choice.h"
+#include "datasets/tables/formats/text_grid.h"
 #include "datasets/tables/number_format_detection.h"
-#include "datasets/tables/table_choice.h"
-#include "datasets/tables/text_grid.h"
 
 #include <gossip/core/inflate.h>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/measurement.h"
 
-#include "datasets/tables/csv_record_reader.h"
 #include "datasets/tables/csv_table.h"
+#include "datasets/tables/formats/csv_record_reader.h"
 
 #include <utf8proc.h>
 

@@ -26,7 +26,13 @@ std::vector<QByteArray> fuzz::seeds()
                   QByteArray::number(row / 2) + ',' + QByteArray::number(row * (100 - row)) +
                   (row / 8 % 2 == 0 ? ",ok\n" : ",ng\n");
     }
-    return {csv, series, text.toLatin1(), wide, log, "# t x y\n2026-01-05 10:00 1 a\n2026-01-05 10:01 2 b\na b.png 1 c d\n", "a\tb\tc\n1\t1e3\tx\n2\t-,5\ty\n\n3\t\tx\n4\t5 %\ty\n",
+    return {csv,
+            series,
+            text.toLatin1(),
+            wide,
+            log,
+            "# t x y\n2026-01-05 10:00 1 a\n2026-01-05 10:01 2 b\na b.png 1 c d\n",
+            "a\tb\tc\n1\t1e3\tx\n2\t-,5\ty\n\n3\t\tx\n4\t5 %\ty\n",
             "a;b;c\n1,5 kΩ;>64;x\n470 Ω;(1 200);y\n=\"12\";▲３;x\n9,9E+37;¥1.200;y\nOVER;-9999;x\n2 Ω;5以下;y\n"};
 }
 

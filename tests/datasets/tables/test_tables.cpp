@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/tables/csv_cell.h"
-#include "datasets/tables/csv_record_reader.h"
+#include "datasets/tables/formats/csv_cell.h"
+#include "datasets/tables/formats/csv_record_reader.h"
 #include "tests/datasets/support/tables.h"
 
 #include <QTemporaryDir>

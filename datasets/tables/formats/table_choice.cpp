@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/tables/table_choice.h"
+#include "datasets/tables/formats/table_choice.h"
 
 #include <gossip/core/string_utils.h>
 #include <gossip/core/utf8.h>

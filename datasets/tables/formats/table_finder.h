@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/tables/cell_grid.h"
+#include "datasets/tables/formats/cell_grid.h"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/tables/csv_record_reader.h"
+#include "datasets/tables/formats/csv_record_reader.h"
 
 #include <cstddef>
 #include <cstdint>

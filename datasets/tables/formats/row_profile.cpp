@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/tables/row_profile.h"
+#include "datasets/tables/formats/row_profile.h"
 
 #include "datasets/tables/csv_table.h"
-#include "datasets/tables/row_words.h"
+#include "datasets/tables/formats/row_words.h"
 
 #include <algorithm>
 #include <map>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/tables/csv_cell.h"
+#include "datasets/tables/formats/csv_cell.h"
 
 #include <gossip/core/string_utils.h>
 

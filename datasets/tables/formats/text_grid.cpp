@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/tables/text_grid.h"
+#include "datasets/tables/formats/text_grid.h"
 
 #include "datasets/io/file_names.h"
-#include "datasets/tables/csv_record_reader.h"
-#include "datasets/tables/row_profile.h"
-#include "datasets/tables/row_words.h"
+#include "datasets/tables/formats/csv_record_reader.h"
+#include "datasets/tables/formats/row_profile.h"
+#include "datasets/tables/formats/row_words.h"
 
 #include <algorithm>
 #include <array>

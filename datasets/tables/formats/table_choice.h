@@ -2,8 +2,8 @@
 #pragma once
 
 #include "datasets/common/import_report.h"
-#include "datasets/tables/table_finder.h"
-#include "datasets/tables/workbook.h"
+#include "datasets/tables/formats/table_finder.h"
+#include "datasets/tables/formats/workbook.h"
 
 #include <gossip/core/result.h>
 

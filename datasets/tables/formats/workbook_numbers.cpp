@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/tables/workbook_numbers.h"
+#include "datasets/tables/formats/workbook_numbers.h"
 
 #include <gossip/core/string_utils.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/tables/row_words.h"
+#include "datasets/tables/formats/row_words.h"
 
 #include <gossip/core/string_utils.h>
 

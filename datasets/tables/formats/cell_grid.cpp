@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/tables/cell_grid.h"
+#include "datasets/tables/formats/cell_grid.h"
 
 #include "datasets/tables/csv_table.h"
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/tables/workbook.h"
+#include "datasets/tables/formats/workbook.h"
 
 #include "datasets/io/file_kind.h"
 #include "datasets/io/xml_reader.h"
-#include "datasets/tables/csv_record_reader.h"
 #include "datasets/tables/csv_table.h"
-#include "datasets/tables/workbook_numbers.h"
+#include "datasets/tables/formats/csv_record_reader.h"
+#include "datasets/tables/formats/workbook_numbers.h"
 
 #include <gossip/core/string_utils.h>
 #include <gossip/core/utf8.h>
