@@ -143,14 +143,14 @@ public:
     {
         const std::optional<std::size_t> image = findImage(row);
         std::vector<std::string> cells;
+        const bool isRowOfUnits = m_words.cell(row, 0).find_first_of("[(-") == 0;
         bool isInPath = false;
         for (std::size_t i = 0; i < m_words.filledCount(row); ++i) {
             const std::string_view word = m_words.cell(row, i);
             const bool continuesName = image && i <= *image && (i > m_nameStart || isInPath);
             const bool continuesLabel = image && i > *image && i - *image > m_cellsAfterName && !isNumericCell(word);
-            const bool isUnit = (word.starts_with('[') || word.starts_with('(')) && i > 0 &&
-                                !isColumnAnnotation(m_words.cell(row, 0)) && m_words.cell(row, 0) != "-";
-            if (continuesName || continuesLabel || isUnit || (m_joinsTime && isTimeAfterDate(row, i))) {
+            const bool isUnit = !isRowOfUnits && word.find_first_of("[(") == 0;
+            if (i > 0 && (continuesName || continuesLabel || isUnit || (m_joinsTime && isTimeAfterDate(row, i)))) {
                 cells.back().append(" ").append(word);
             } else {
                 cells.emplace_back(word);

@@ -11,11 +11,11 @@ namespace gossip {
 /// Formats names as a quoted, comma-separated list for messages. Only the first twenty are shown.
 std::string formatNameList(std::span<const std::string> names);
 
-/// Returns \p text as a CSV field, quoted if necessary (RFC 4180).
+/// Returns \p text as a CSV field, guarded by withoutFormula() and quoted if necessary (RFC 4180).
 std::string csvField(std::string_view text);
 
-/// Puts an apostrophe before a leading =, +, - or @, so that a spreadsheet does not run untrusted text in a CSV file as
-/// a formula. A number is left as it is.
+/// Puts an apostrophe before text that begins with =, +, -, @, a tab or a carriage return, also in full width or after
+/// blanks, so that a spreadsheet does not run untrusted text as a formula. A negative number is left as it is.
 std::string withoutFormula(const std::string& text);
 
 /// Converts ASCII letters to lower case and leaves all other bytes unchanged.

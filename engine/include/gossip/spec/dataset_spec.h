@@ -45,7 +45,7 @@ using MergedClasses = std::vector<std::pair<std::string, std::vector<std::string
 /// How to parse a CSV table or image list. The value "auto" means that the setting is detected.
 struct TextFormat {
     std::string encoding = "auto";   ///< An encoding name known to iconv, such as UTF-8 or CP932.
-    std::string separator = "auto";  ///< The cell separator: ",", ";", "|" or "tab".
+    std::string separator = "auto";  ///< The cell separator: ",", ";", "|", "tab" or "space".
     std::string decimal = "auto";    ///< The decimal separator: "." or ",".
     std::string header = "auto";     ///< Whether the first row holds the column names: "yes" or "no".
     std::string sheet = {};          ///< The sheet of a workbook; if empty, it is detected.
