@@ -4,6 +4,7 @@
 #include "datasets/builtin/idx_reader.h"
 #include "datasets/io/byte_source.h"
 #include "datasets/io/tar_reader.h"
+#include "datasets/io/text_encoding.h"
 
 #include <gossip/core/utf8.h>
 
@@ -56,7 +57,6 @@ bool isPrintable(const std::string& text)
 
 Result<std::vector<std::string>> parseCifarClassNames(const std::string& text, const std::string& where)
 {
-    constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";  // Written by some editors.
     std::istringstream lines(text.substr(text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0));
     std::vector<std::string> names;
     for (std::string line; std::getline(lines, line);) {

@@ -22,13 +22,13 @@ Thumbnail thumbnailOf(std::span<const std::uint8_t> sample, const ImageShape& sh
 {
     ImageScaler scaler({rows, shape.height, kDetailSide}, {columns, shape.width, kDetailSide}, 1);
     const auto width = std::size_t(shape.width);
-    std::vector<std::uint16_t> line(width);
+    std::vector<double> line(width);
     for (int y = 0; y < shape.height; ++y) {
-        std::ranges::fill(line, 0);
+        std::ranges::fill(line, 0.0);
         for (int channel = 0; channel < shape.channels; ++channel) {
             const std::uint8_t* from = sample.data() + std::size_t(channel * shape.height + y) * width;
             for (std::size_t x = 0; x < width; ++x) {
-                line[x] = std::uint16_t(line[x] + from[x]);
+                line[x] += from[x];
             }
         }
         scaler.addRow(y, line);

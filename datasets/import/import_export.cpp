@@ -2,8 +2,9 @@
 #include "datasets/import/import.h"
 
 #include "datasets/folders/folder_levels.h"
-#include "datasets/tables/formats/csv_cell.h"
+#include "datasets/io/text_encoding.h"
 
+#include <gossip/core/string_utils.h>
 #include <gossip/scenario/parser.h>
 
 #include <nlohmann/json.hpp>
@@ -153,12 +154,12 @@ LocalizedText describeTextFormat(const TextFormat& text)
 
 std::string splitAssignmentCsv(const ImportReport& report)
 {
-    std::string csv(kCsvByteOrderMark);
+    std::string csv(kByteOrderMark);
     csv += "name,class,group,part,reason\n";
     for (const SampleReport& sample : report.samples) {
         const std::string& name = sample.label < 0 ? sample.foundClass : report.classNames[std::size_t(sample.label)];
-        csv += csvCell(sample.name) + ',' + csvCell(name) + ',' + csvCell(nameAt(report.groupNames, sample.group)) +
-               ',' + nameOf(sample.part) + ',' + csvCell(sample.reason.str()) + '\n';
+        csv += csvField(sample.name) + ',' + csvField(name) + ',' + csvField(nameAt(report.groupNames, sample.group)) +
+               ',' + nameOf(sample.part) + ',' + csvField(sample.reason.str()) + '\n';
     }
     return csv;
 }

@@ -6,10 +6,11 @@
 #include "datasets/io/file_kind.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/file_tree.h"
-#include "datasets/tables/formats/csv_cell.h"
+#include "datasets/io/text_encoding.h"
 #include "datasets/tables/table_values.h"
 
 #include <gossip/core/mutex.h>
+#include <gossip/core/string_utils.h>
 
 #include <algorithm>
 #include <array>
@@ -313,10 +314,10 @@ Result<LabeledSamples> Predictor::samplesOf(std::size_t file) const
 
 std::string predictionCsvHeader(const Predictor& predictor)
 {
-    std::string line(kCsvByteOrderMark);
+    std::string line(kByteOrderMark);
     line += "file,row,class,probability,verdict,error";
     for (const std::string& name : predictor.model().classNames()) {
-        line += ',' + csvCell("p(" + name + ")");
+        line += ',' + csvField("p(" + name + ")");
     }
     return line + ",warning\n";
 }
@@ -327,18 +328,18 @@ std::string predictionCsvLines(const Predictor& predictor, const std::vector<Sam
     std::string text;
     for (const SamplePrediction& prediction : predictions) {
         const auto label = std::size_t(prediction.answer.label);
-        text += csvCell(predictor.fileName(prediction.file)) + ',' +
+        text += csvField(predictor.fileName(prediction.file)) + ',' +
                 (prediction.row == 0 ? "" : std::to_string(prediction.row)) + ',';
         if (!prediction.rejection.text.empty()) {
-            text += ",,," + csvCell(prediction.rejection.str()) + std::string(names.size() + 1, ',') + '\n';
+            text += ",,," + csvField(prediction.rejection.str()) + std::string(names.size() + 1, ',') + '\n';
             continue;
         }
-        text += csvCell(names[label]) + ',' + formatShortestFloat(prediction.answer.probabilities[label]) + ',';
+        text += csvField(names[label]) + ',' + formatShortestFloat(prediction.answer.probabilities[label]) + ',';
         text += prediction.verdict == Verdict::none ? "," : prediction.verdict == Verdict::good ? "OK," : "NG,";
         for (const float probability : prediction.answer.probabilities) {
             text += ',' + formatShortestFloat(probability);
         }
-        text += ',' + csvCell(prediction.warning.str()) + '\n';
+        text += ',' + csvField(prediction.warning.str()) + '\n';
     }
     return text;
 }

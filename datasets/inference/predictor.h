@@ -87,7 +87,7 @@ private:
 };
 
 /// Format predictions as CSV, one line each: file, table row, class, probability, verdict (OK or NG), rejection reason,
-/// the probability of every class, and the warning. The header starts with kCsvByteOrderMark.
+/// the probability of every class, and the warning. The header starts with kByteOrderMark.
 std::string predictionCsvHeader(const Predictor& predictor);
 std::string predictionCsvLines(const Predictor& predictor, const std::vector<SamplePrediction>& predictions);
 

@@ -20,8 +20,6 @@ namespace {
 
 using Bytes = std::span<const std::uint8_t>;
 
-constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";  // as UTF-8
-
 std::string_view charactersOf(Bytes bytes)
 {
     return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};

@@ -11,6 +11,9 @@
 /// Converts text of unknown encoding, such as spreadsheet exports and names in archives, to UTF-8.
 namespace gossip::datasets {
 
+/// In UTF-8. CSV files for spreadsheets begin with it, because Excel otherwise misreads Japanese text.
+inline constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+
 /// Text converted to UTF-8, together with its original encoding.
 struct DecodedText {
     std::string text;      ///< UTF-8 without a byte order mark.

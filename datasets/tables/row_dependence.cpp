@@ -10,6 +10,7 @@
 #include <numeric>
 #include <span>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 namespace gossip::datasets {
@@ -44,12 +45,17 @@ public:
         return column ? m_table.cell(rows[position], *column) : std::string_view();
     }
 
+    [[nodiscard]] std::string classAt(std::size_t position) const
+    {
+        return readRowLabel(m_table, rows[position], m_roles.label, {}).name;
+    }
+
     /// Returns the positions, divided by class, site and the value in \p column.
     [[nodiscard]] std::vector<std::vector<std::size_t>> strata(std::optional<std::size_t> column) const
     {
-        std::map<std::array<std::string_view, 3>, std::vector<std::size_t>> found;
+        std::map<std::tuple<std::string, std::string_view, std::string_view>, std::vector<std::size_t>> found;
         for (std::size_t k = 0; k < rows.size(); ++k) {
-            found[{cell(k, m_roles.label), cell(k, m_roles.group), cell(k, column)}].push_back(k);
+            found[{classAt(k), cell(k, m_roles.group), cell(k, column)}].push_back(k);
         }
         std::vector<std::vector<std::size_t>> all;
         for (auto& [key, positions] : found) {
@@ -87,17 +93,16 @@ public:
     /// Returns Cohen's kappa of the classes within \p pairs: 1 if they always agree, and about 0 by chance.
     [[nodiscard]] double classAgreement(const RowPairs& pairs) const
     {
-        std::map<std::string_view, double> counts;
+        std::map<std::string, double> counts;
         for (std::size_t k = 0; k < rows.size(); ++k) {
-            counts[cell(k, m_roles.label)] += 1.0;
+            counts[classAt(k)] += 1.0;
         }
         double chance = 0.0;
         for (const auto& [name, count] : counts) {
             chance += count * count / (double(rows.size()) * double(rows.size()));
         }
-        const auto equal = std::ranges::count_if(pairs, [&](const auto& pair) {
-            return cell(pair.first, m_roles.label) == cell(pair.second, m_roles.label);
-        });
+        const auto equal =
+            std::ranges::count_if(pairs, [&](const auto& pair) { return classAt(pair.first) == classAt(pair.second); });
         return pairs.empty() || counts.size() < 2 ? 0.0
                                                   : (double(equal) / double(pairs.size()) - chance) / (1.0 - chance);
     }
@@ -108,10 +113,11 @@ private:
     /// Ranks make outliers harmless. Equal numbers have equal ranks, and a cell without a number has −1.
     [[nodiscard]] std::vector<double> ranksOf(std::size_t column) const
     {
-        const FeatureColumn asNumber;
+        FeatureColumn asNumber;
+        asNumber.format = m_roles.stats[column].numbers.format;
         std::vector<std::pair<double, std::size_t>> sorted;
         for (std::size_t k = 0; k < rows.size(); ++k) {
-            if (const std::optional<double> number = asNumber.read(cell(k, column), m_table.decimal)) {
+            if (const std::optional<double> number = asNumber.read(cell(k, column))) {
                 sorted.emplace_back(*number, k);
             }
         }
@@ -196,7 +202,7 @@ bool areNeighborsAlike(const CsvTable& table, const ColumnRoles& roles, std::spa
     std::vector<std::optional<std::size_t>> seriesColumns{std::nullopt};
     for (std::size_t column = 0; column < roles.stats.size() && seriesColumns.size() <= kMaxTriedColumns; ++column) {
         const ColumnStats& stats = roles.stats[column];
-        if (column != roles.label && stats.distinct > 1 && stats.distinct <= kMaxSeries &&
+        if (!roles.label.contains(column) && stats.distinct > 1 && stats.distinct <= kMaxSeries &&
             (!stats.isNumber || keywordScore(table.columns[column], ColumnKeyword::identifier) > 0)) {
             seriesColumns.emplace_back(column);
         }
@@ -229,7 +235,7 @@ std::optional<std::size_t> findPartColumn(const CsvTable& table, const ColumnRol
         const std::string& name = table.columns[column];
         const bool isNamed = keywordScore(name, ColumnKeyword::identifier) > 0 ||
                              keywordScore(name, ColumnKeyword::part) > (stats.isNumber ? 1 : 0);
-        if (column != roles.label && column != roles.group && column != roles.split &&
+        if (!roles.label.contains(column) && column != roles.group && column != roles.split &&
             std::ranges::count(roles.times, column, &TimeColumn::column) == 0 && stats.distinct >= kMinParts &&
             stats.distinct < stats.filled && (isNamed || (!stats.isNumber && stats.distinct > kMaxCategories))) {
             columns.push_back(column);

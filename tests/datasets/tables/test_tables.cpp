@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/tables/formats/csv_cell.h"
 #include "datasets/tables/formats/csv_record_reader.h"
 #include "tests/datasets/support/tables.h"
 
@@ -578,12 +577,12 @@ void TestTables::cellsAreTrimmedOfWideSpaces()
 void TestTables::writtenCellsStartNoFormula()
 {
     for (const std::string formula : {"=1+1", "+1", "@SUM(A1)", "-A1", "-2+3+cmd|' /C calc'!A0", "-1.png", "-inf"}) {
-        QCOMPARE(csvCell(formula), '\'' + formula);
+        QCOMPARE(csvField(formula), '\'' + formula);
     }
     for (const std::string plain : {"", "a-b", "-1", "-0.25", "-1.5e-3"}) {
-        QCOMPARE(csvCell(plain), plain);
+        QCOMPARE(csvField(plain), plain);
     }
-    QCOMPARE(csvCell("-1,2"), std::string("\"'-1,2\""));
+    QCOMPARE(csvField("-1,2"), std::string("\"'-1,2\""));
 }
 
 QTEST_GUILESS_MAIN(TestTables)
