@@ -2,6 +2,8 @@
 #include "datasets/tables/formats/csv_record_reader.h"
 #include "tests/datasets/support/tables.h"
 
+#include <gossip/core/string_utils.h>
+
 #include <QTemporaryDir>
 #include <QtTest>
 #include <nlohmann/json.hpp>
