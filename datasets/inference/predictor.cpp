@@ -20,6 +20,7 @@
 #include <fstream>
 #include <iterator>
 #include <map>
+#include <numeric>
 #include <span>
 #include <system_error>
 #include <utility>
@@ -83,6 +84,20 @@ bool matchesModelInput(const LabeledSamples& samples, const ModelFile& model)
     return (model.isTabular() ? samples.values.size() : samples.pixels.size()) == values;
 }
 
+/// Returns a warning for an image that is far darker or brighter than the training images, as when the lamp is off.
+LocalizedText checkBrightness(const Bytes& pixels, const ModelFile& model)
+{
+    const auto average = [](const auto& values) {
+        return std::accumulate(values.begin(), values.end(), 0.0) / double(values.size());
+    };
+    // In dark-field inspection, a black image is usual. Elsewhere, it takes little further evidence.
+    const bool isBlank = std::ranges::max(pixels) < 16 || std::ranges::min(pixels) >= 240;
+    if (std::abs(average(pixels) - average(model.mean())) > (isBlank ? 1.0 : 6.0) * average(model.deviation())) {
+        return {GOSSIP_TEXT("The image is far darker or brighter than the training images; check the lighting"), {}};
+    }
+    return {};
+}
+
 /// Buffers predictions from several threads and releases them in file order.
 class PredictionReorderBuffer {
 public:
@@ -121,6 +136,15 @@ std::string formatShortestFloat(float value)
 }
 
 }  // namespace
+
+std::string verdictText(const SamplePrediction& prediction)
+{
+    if (prediction.verdict == Verdict::none) {
+        return {};
+    }
+    return std::string(prediction.verdict == Verdict::good ? "OK" : "NG") +
+           (prediction.warning.text.empty() ? "" : "?");
+}
 
 /// A folder, an archive, a single file or a test image.
 struct Predictor::Source {
@@ -165,7 +189,7 @@ void Predictor::add(const std::string& path, const LoadProgress& progress)
         source->wanted.clear();
         for (std::size_t number = 0; number < files.size(); ++number) {
             const std::string& name = files[number].name;
-            if (m_model->isTabular() ? looksLikeTable(name) && !looksLikePlainText(name) : looksLikeImage(name)) {
+            if (m_model->isTabular() ? looksLikeTable(name) : looksLikeImage(name)) {
                 source->wanted.push_back(number);
                 m_files.push_back({m_sources.size(), number, (fs::path(path) / name).string()});
             }
@@ -199,12 +223,15 @@ Result<Predictor::Samples> Predictor::preprocess(const Bytes& content, const std
             applyTablePreprocessing(known, content, name, {m_model->mean(), m_model->deviation()});
         GOSSIP_TRY(rows);
         samples = {std::move(rows->samples), std::move(rows->rowNumbers), std::move(rows->rejections),
-                   std::move(rows->warnings)};
+                   std::move(rows->warnings), std::move(rows->notes)};
     } else {
         samples.warnings.resize(1);
         Result<Bytes> pixels = applyPreprocessing(known.empty() ? defaultPreprocessing(m_model->shape()) : known,
                                                   content, samples.warnings.data());
         GOSSIP_TRY(pixels);
+        if (samples.warnings[0].text.empty()) {
+            samples.warnings[0] = checkBrightness(*pixels, *m_model);
+        }
         samples.images.pixels = std::move(*pixels);
         samples.images.labels = {0};
         samples.rows = {0};
@@ -225,6 +252,9 @@ std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<
         SamplePrediction& prediction = predictions[number];
         prediction.file = file;
         prediction.row = samples->rows[number];
+        if (number == 0) {
+            prediction.fileNotes = samples->notes;
+        }
         if (!samples->rejections.empty() && !samples->rejections[number].text.empty()) {
             prediction.rejection = samples->rejections[number];
             continue;
@@ -335,7 +365,7 @@ std::string predictionCsvLines(const Predictor& predictor, const std::vector<Sam
             continue;
         }
         text += csvField(names[label]) + ',' + formatShortestFloat(prediction.answer.probabilities[label]) + ',';
-        text += prediction.verdict == Verdict::none ? "," : prediction.verdict == Verdict::good ? "OK," : "NG,";
+        text += verdictText(prediction) + ',';
         for (const float probability : prediction.answer.probabilities) {
             text += ',' + formatShortestFloat(probability);
         }

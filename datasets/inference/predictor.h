@@ -29,7 +29,12 @@ struct SamplePrediction {
     Prediction answer = {};
     Verdict verdict = Verdict::none;  ///< `none` if no good class is known.
     double defectScore = 0.0;         ///< The model's confidence in a defect, 0–1; valid only with a verdict.
+    /// Which rows and sheets of the file are skipped. Only the first prediction of a file has them.
+    std::vector<LocalizedText> fileNotes = {};
 };
+
+/// Returns "OK" or "NG", or an empty string if there is no verdict. A warning adds a question mark.
+std::string verdictText(const SamplePrediction& prediction);
 
 /// Runs a model on a list of files and applies an inspection rule to its predictions.
 /// Threading: add all files from one thread first; after that, any thread may use the object.
@@ -75,6 +80,7 @@ private:
         std::vector<std::size_t> rows;               ///< SamplePrediction::row of each sample.
         std::vector<LocalizedText> rejections = {};  ///< One per sample, or none at all, like `warnings`.
         std::vector<LocalizedText> warnings = {};
+        std::vector<LocalizedText> notes = {};
     };
     [[nodiscard]] Result<Samples> preprocess(const Bytes& content, const std::string& name) const;
     [[nodiscard]] std::vector<SamplePrediction> predict(std::size_t file, const Result<Samples>& samples) const;
@@ -86,7 +92,7 @@ private:
     std::vector<File> m_files;
 };
 
-/// Format predictions as CSV, one line each: file, table row, class, probability, verdict (OK or NG), rejection reason,
+/// Format predictions as CSV, one line each: file, table row, class, probability, verdictText(), rejection reason,
 /// the probability of every class, and the warning. The header starts with kByteOrderMark.
 std::string predictionCsvHeader(const Predictor& predictor);
 std::string predictionCsvLines(const Predictor& predictor, const std::vector<SamplePrediction>& predictions);

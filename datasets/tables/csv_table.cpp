@@ -8,10 +8,11 @@
 #include "datasets/tables/number_format_detection.h"
 
 #include <gossip/core/inflate.h>
+#include <gossip/core/string_utils.h>
+#include <gossip/core/utf8.h>
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 
 namespace gossip::datasets {
@@ -51,19 +52,55 @@ std::string columnName(std::string_view cell, std::size_t column)
     return name.empty() ? "column " + std::to_string(column + 1) : name;
 }
 
-std::vector<std::string> columnNames(std::span<const std::string> header, std::size_t columns)
+/// \param repeated  Receives the names that several columns have.
+std::vector<std::string> columnNames(std::span<const std::string> header, std::size_t columns,
+                                     std::vector<std::string>& repeated)
 {
     std::vector<std::string> names;
-    std::set<std::string> taken;
+    std::map<std::string, int> uses;
     for (std::size_t column = 0; column < columns; ++column) {
         const std::string plain = columnName(column < header.size() ? header[column] : "", column);
+        int& count = uses[plain];
+        if (count == 1) {
+            repeated.push_back(plain);
+        }
         std::string name = plain;
-        for (int again = 2; !taken.insert(name).second; ++again) {
-            name = plain + " (" + std::to_string(again) + ")";
+        while (++count > 1) {
+            name = plain + " (" + std::to_string(count) + ")";
+            if (uses.emplace(name, 1).second) {
+                break;
+            }
         }
         names.push_back(std::move(name));
     }
     return names;
+}
+
+std::string quotedRow(const CellGrid& grid, std::size_t row)
+{
+    constexpr std::size_t kShownCharacters = 40;
+    std::string text;
+    for (std::size_t column = grid.firstFilled(row); column < grid.filledCount(row); ++column) {
+        text.append(text.empty() ? "" : ", ").append(grid.cell(row, column));
+    }
+    return truncateForDisplay(text, kShownCharacters);
+}
+
+/// Formats the numbers of ascending rows as in "2-4, 17".
+std::string formatRowNumbers(const CellGrid& grid, std::span<const std::size_t> rows)
+{
+    constexpr std::size_t kShownRanges = 20;
+    std::string text;
+    for (std::size_t shown = 0; shown < kShownRanges && !rows.empty(); ++shown) {
+        std::size_t count = 1;
+        while (count < rows.size() && rows[count] == rows[0] + count) {
+            ++count;
+        }
+        text += (shown == 0 ? "" : ", ") + std::to_string(grid.number(rows[0])) +
+                (count == 1 ? "" : '-' + std::to_string(grid.number(rows[count - 1])));
+        rows = rows.subspan(count);
+    }
+    return rows.empty() ? text : text + ", …";
 }
 
 std::string_view magicBytesOf(std::span<const std::uint8_t> bytes)
@@ -106,6 +143,7 @@ private:
     void overrideHeader(const std::string& header);
     Result<void> nameColumns();
     void add(std::size_t row);
+    void warnAboutSkippedRows();
     void warnAboutShiftedCells();
 
     const CellGrid& m_grid;
@@ -118,7 +156,12 @@ private:
 void CsvBuilder::overrideHeader(const std::string& header)
 {
     if (header == "no" && m_found.header) {
-        m_found.rows.insert(m_found.rows.begin(), std::uint32_t(*m_found.header));
+        for (std::size_t row = 0; row < m_grid.rowCount(); ++row) {
+            if (m_grid.areEqual(row, *m_found.header)) {
+                m_found.rows.push_back(std::uint32_t(row));
+            }
+        }
+        std::ranges::sort(m_found.rows);
         m_found.header = m_found.groupHeader = std::nullopt;
     } else if (header == "yes" && !m_found.header) {
         m_found.header = m_found.rows.front();
@@ -129,7 +172,8 @@ void CsvBuilder::overrideHeader(const std::string& header)
 Result<void> CsvBuilder::nameColumns()
 {
     if (!m_found.header) {
-        m_table.columns = columnNames({}, commonWidth(m_grid, m_found.rows, &CellGrid::writtenCount));
+        m_table.columns =
+            columnNames({}, commonWidth(m_grid, m_found.rows, &CellGrid::writtenCount), m_table.repeatedNames);
         return {};
     }
     const std::vector<std::string> names = headerNames(m_grid, m_found);
@@ -153,7 +197,13 @@ Result<void> CsvBuilder::nameColumns()
     for (const std::uint32_t row : m_found.rows) {
         m_margin = std::min(m_margin, m_grid.firstFilled(row));
     }
-    m_table.columns = columnNames(names, std::max(names.size(), filled));
+    m_table.columns = columnNames(names, std::max(names.size(), filled), m_table.repeatedNames);
+    if (!m_table.repeatedNames.empty()) {
+        m_table.warnings.push_back({DataWarning::Kind::assumed,
+                                    false,
+                                    {GOSSIP_TEXT("Columns with the same name are told apart by their order: %1"),
+                                     {formatNameList(m_table.repeatedNames)}}});
+    }
     m_table.columns.erase(m_table.columns.begin(), m_table.columns.begin() + std::ptrdiff_t(m_margin));
     return {};
 }
@@ -167,6 +217,31 @@ void CsvBuilder::add(std::size_t row)
     m_table.m_rowNumbers.push_back(std::uint32_t(m_grid.number(row)));
     m_table.m_cellsInFile.push_back(std::uint32_t(m_grid.filledCount(row) - m_margin));
     m_table.m_isShort.push_back(m_table.sheet.empty() && m_grid.writtenCount(row) < m_margin + m_table.columns.size());
+}
+
+/// Reports the rows between and below the data that are left out.
+void CsvBuilder::warnAboutSkippedRows()
+{
+    constexpr std::size_t kFewRows = 10;
+    std::vector<std::size_t> skipped;
+    auto used = m_found.rows.begin();
+    for (std::size_t row = m_found.header ? *m_found.header + 1 : *used; row < m_grid.rowCount(); ++row) {
+        if (used != m_found.rows.end() && *used == row) {
+            ++used;
+        } else {
+            skipped.push_back(row);
+        }
+    }
+    if (skipped.empty()) {
+        return;
+    }
+    // Skipping much of a file is more likely a mistake than skipping a few rows.
+    m_table.warnings.push_back(
+        {DataWarning::Kind::assumed,
+         skipped.size() > std::max(m_found.rows.size(), kFewRows),
+         {GOSSIP_TEXT("Rows that are not data, such as comments, units, limits, totals and repeated headers, are "
+                      "skipped: %1 (row %2). The first is \"%3\""),
+          {std::to_string(skipped.size()), formatRowNumbers(m_grid, skipped), quotedRow(m_grid, skipped.front())}}});
 }
 
 /// Where blanks separate the cells, an empty cell moves all later ones to the left. A lone first cell is harmless.
@@ -190,6 +265,7 @@ void CsvBuilder::warnAboutShiftedCells()
 Result<CsvTable> CsvBuilder::build(const std::string& header)
 {
     overrideHeader(header);
+    warnAboutSkippedRows();
     m_table.hasHeader = m_found.header.has_value();
     const std::size_t top = m_found.header ? m_found.groupHeader.value_or(*m_found.header) : m_found.rows.front();
     m_table.rowsAbove = m_grid.number(top) - 1;

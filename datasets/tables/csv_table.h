@@ -39,6 +39,9 @@ public:
     std::vector<std::string> columns;   ///< Unique column names; an unnamed column is called e.g. "column 3".
     std::uint64_t fileBytes = 0;        ///< The size of the file, before any decompression.
 
+    /// The names that the header has more than once. The later columns are called e.g. "width (2)".
+    std::vector<std::string> repeatedNames;
+
     /// One entry per column if the decimal separators were detected; otherwise all columns have `decimal`.
     std::vector<ColumnDecimal> columnDecimals;
     [[nodiscard]] ColumnDecimal decimalOf(std::size_t column) const

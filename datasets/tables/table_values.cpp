@@ -190,9 +190,24 @@ Result<PreparedRows> applyTablePreprocessing(std::string_view preprocessing, std
     GOSSIP_TRY(table);
     const Result<std::vector<std::size_t>> places = encoding->columnIndicesIn(*table);
     GOSSIP_TRY(places);
+    if (table->rowCount() == 0) {
+        return error(GOSSIP_TEXT("%1 has no rows below the names of its columns"), {source});
+    }
+    for (const std::string& name : table->repeatedNames) {
+        const auto isInput = [&](const std::string& each) {
+            return std::ranges::count(encoding->columns, each, &FeatureColumn::name) > 0;
+        };
+        if (isInput(name) && !isInput(name + " (2)")) {
+            return error(GOSSIP_TEXT("Several columns are called \"%1\"; rename those that the model is not to use"),
+                         {name});
+        }
+    }
     encoding->adaptDecimalsTo(*table, *places);
     const std::vector<std::size_t> all = allRows(*table);
     PreparedRows rows;
+    for (const DataWarning& warning : table->warnings) {
+        rows.notes.push_back(warning.text);
+    }
     rows.samples.values = encoding->encodeRows(*table, *places, all);
     rows.samples.labels.assign(all.size(), 0);
     for (const std::size_t row : all) {

@@ -26,12 +26,13 @@ namespace gossip::datasets {
 Result<void> encodeTableFeatures(Dataset& data, const CsvTable& table, const std::vector<ColumnReport>& columns,
                                  const std::vector<SampleReport>& samples, const ImportSpec& options);
 
-/// Table rows encoded for prediction. Each list has one entry per row.
+/// Table rows encoded for prediction. Each list but the notes has one entry per row.
 struct PreparedRows {
     LabeledSamples samples;                 ///< All labels are 0.
     std::vector<std::size_t> rowNumbers;    ///< As in a spreadsheet.
     std::vector<LocalizedText> rejections;  ///< Why the row must get no prediction; empty if it may get one.
     std::vector<LocalizedText> warnings;    ///< Why its prediction may be unreliable; empty if there is no reason.
+    std::vector<LocalizedText> notes;  ///< About the whole file, above all which of its rows and sheets are skipped.
 };
 
 /// Encodes the rows of another table exactly like the training data, one sample per row and in order, and checks them

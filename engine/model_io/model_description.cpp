@@ -11,6 +11,7 @@
 #include <cmath>
 #include <cstddef>
 #include <map>
+#include <numeric>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -24,8 +25,12 @@ using Description = nlohmann::ordered_json;
 constexpr std::size_t kChecksumDigits = 8;  // A model file ends with them; see checksumTrailer().
 
 /// \param stored  Dataset::preprocessing. It is empty for built-in datasets, whose models take padded images.
-Description describeImagePreprocessing(const nlohmann::json& stored, const ImageShape& shape)
+Description describeImagePreprocessing(const nlohmann::json& stored, const TrainedModel& model)
 {
+    const ImageShape& shape = model.sampleShape;
+    const auto average = [](const std::vector<float>& values) {
+        return std::accumulate(values.begin(), values.end(), 0.0) / double(values.size());
+    };
     const auto range = stored.value("range", std::array{0.0, 65535.0});
     const auto level = [](double value) {
         return value == std::round(value) ? Description(std::llround(value)) : Description(value);
@@ -37,6 +42,7 @@ Description describeImagePreprocessing(const nlohmann::json& stored, const Image
         {"color", shape.channels == 1 ? "gray" : "rgb"},
         {"fit", stored.value("fit", "pad")},
         {"range_16_bit", Description::array({level(range[0]), level(range[1])})},
+        {"brightness", {{"mean", average(model.mean)}, {"deviation", average(model.deviation)}}},
         {"steps",
          {"Apply the EXIF orientation, and composite transparent pixels over white.",
           "Scale to height x width, down by area averaging and up by linear interpolation, and round.",
@@ -115,8 +121,7 @@ Description describePreprocessing(const TrainedModel& model)
 {
     try {
         const nlohmann::json stored = nlohmann::json::parse(model.preprocessing.empty() ? "{}" : model.preprocessing);
-        return model.isTable ? describeTablePreprocessing(stored, model)
-                             : describeImagePreprocessing(stored, model.sampleShape);
+        return model.isTable ? describeTablePreprocessing(stored, model) : describeImagePreprocessing(stored, model);
     } catch (const nlohmann::json::exception&) {
         return nullptr;
     }

@@ -25,7 +25,7 @@ IMAGE_FORMATS = ["JPEG", "PNG", "BMP", "PPM", "TIFF", "WEBP"]
 IMAGE_ENDINGS = ".jpg .jpeg .jpe .jfif .png .bmp .dib .pgm .ppm .pbm .pnm .tif .tiff .webp".split()
 # TIFF tags.
 SUBFILE_TYPE, BITS, COMPRESSION, PHOTOMETRIC, PLANAR, EXTRA_SAMPLES, SAMPLE_FORMAT = 254, 258, 259, 262, 284, 338, 339
-TABLE_ENDINGS = ".csv .tsv .tab".split()
+TABLE_ENDINGS = ".csv .tsv .tab .txt .dat .log .xlsx .xlsm".split()
 
 
 def open_image(path):
@@ -131,7 +131,9 @@ def image_samples(path, settings):
     if white != 255:
         low, high = settings["range_16_bit"]
         sample = np.floor(255 * (np.clip(sample, low, high) - low) / (high - low) + 0.5)
-    yield "", sample, ""
+    usual, is_blank = settings["brightness"], sample.max() < 16 or sample.min() >= 240
+    is_far = abs(sample.mean() - usual["mean"]) > (1 if is_blank else 6) * usual["deviation"]
+    yield "", sample, "The image is far darker or brighter than the training images; check the lighting" if is_far else ""
 
 
 class RowError(ValueError):
@@ -199,6 +201,8 @@ def encode(cell, column, decimal):
 def read_text(path, settings):
     """If the encoding is "auto", picks the one in which the most names of columns and categories appear."""
     data = pathlib.Path(path).read_bytes()
+    if data.startswith(b"PK\3\4"):
+        raise ValueError("workbooks are not supported; save the table as CSV, or use gossiplab-cli predict")
     if settings["encoding"] != "auto":
         return data.decode(settings["encoding"])
     texts = []
@@ -214,7 +218,7 @@ def read_cells(text, separator, settings):
     too few or too many. Raises KeyError if a column is missing."""
     if separator == " ":  # It stands for any run of blanks.
         text = "\n".join(" ".join(line.split()) for line in text.splitlines())
-    lines = csv.reader(io.StringIO(text.lstrip("\ufeff"), newline=""), delimiter=separator)
+    lines = csv.reader(io.StringIO(text.lstrip("\ufeff"), newline=""), delimiter=separator, strict=True)
     rows = [(number, [cell.strip() for cell in cells]) for number, cells in enumerate(lines, 1)]
     rows = [(number, cells) for number, cells in rows if any(cells)]
     columns = settings["columns"]
@@ -226,6 +230,8 @@ def read_cells(text, separator, settings):
         while len(names) > 1 and names[-1] == f"column {len(names)}" and all(names[-1] != each["name"] for each in columns):
             names.pop()  # Spreadsheets leave trailing separators.
         width = len(names)
+        if twice := [column["name"] for column in columns if names.count(column["name"]) > 1]:
+            raise ValueError(f'several columns are called "{twice[0]}"; rename those that the model is not to use')
         positions = [names.index(column["name"]) if column["name"] in names else None for column in columns]
     for column, position in zip(columns, positions):
         if position is None or position >= width:
@@ -277,6 +283,8 @@ def table_samples(path, settings):
     except KeyError as missing:
         raise ValueError(f"the column {missing} is missing; the file must have the encoding "
                          f"{settings['encoding']} and the separator {settings['separator']!r} of the training table") from None
+    if not rows:
+        raise ValueError("there are no rows below the names of the columns")
     by_column = [[cells[i] for _, cells in rows if cells] for i in range(len(columns))]
     others = proven_decimal(cell for cells in by_column for cell in cells)
     decimals = [choose_decimal(cells, column, settings, others, separator) for cells, column in zip(by_column, columns)]
@@ -307,16 +315,17 @@ class Classifier:
             batch = {self.description["input"]["name"]: sample[None].astype(np.float32)}
             probabilities = self.session.run(["probabilities"], batch)[0][0]
             if np.isfinite(probabilities).all():
-                yield row, probabilities, self.verdict(probabilities), note
+                yield row, probabilities, self.verdict(probabilities, note), note
             else:
                 yield row, None, "", "the model's output is not a number; its training may have diverged"
 
-    def verdict(self, probabilities):
-        """A sample is NG if the defect classes together reach the threshold, even if the good class is likeliest."""
+    def verdict(self, probabilities, warning):
+        """A sample is NG if the defect classes together reach the threshold, even if the good class is likeliest.
+        A warning adds a question mark."""
         if self.good_class is None:
             return ""
         defect_score = sum(float(p) for name, p in zip(self.classes, probabilities) if name != self.good_class)
-        return "OK" if defect_score < self.threshold else "NG"
+        return ("OK" if defect_score < self.threshold else "NG") + ("?" if warning else "")
 
 
 class SpreadsheetWriter:

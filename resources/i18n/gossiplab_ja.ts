@@ -2003,6 +2003,14 @@
         <translation>%1 には、データのある表またはシートが複数あります。すべての行を判定できるよう、それぞれを別のファイルに保存してください</translation>
     </message>
     <message>
+        <source>Only the sheet &quot;%1&quot; is read</source>
+        <translation>シート「%1」だけを読みます</translation>
+    </message>
+    <message>
+        <source>Columns with the same name are told apart by their order: %1</source>
+        <translation>同じ名前の列は、並び順で区別します：%1</translation>
+    </message>
+    <message>
         <source>Rows that are not data, such as comments, units, limits, totals and repeated headers, are skipped: %1 (row %2). The first is &quot;%3&quot;</source>
         <translation>コメント、単位、規格値、合計、繰り返しの見出しなど、データでない%1行を読み飛ばします（行番号 %2）。最初の行は「%3」です</translation>
     </message>
@@ -2173,6 +2181,14 @@
     <message>
         <source>&quot;%1&quot; is &quot;%2&quot;, which is an overload or error code</source>
         <translation>「%1」の「%2」はオーバーレンジ値またはエラーコードです</translation>
+    </message>
+    <message>
+        <source>Several columns are called &quot;%1&quot;; rename those that the model is not to use</source>
+        <translation>「%1」という名前の列が複数あります。モデルに使わせない列の名前を変えてください</translation>
+    </message>
+    <message>
+        <source>The image is far darker or brighter than the training images; check the lighting</source>
+        <translation>学習に使った画像より極端に暗いか、明るい画像です。照明を確認してください</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is &quot;%2&quot;, which did not occur in training</source>
@@ -7574,14 +7590,6 @@
 </context>
 <context>
     <name>gossip::ui::PredictionTableModel</name>
-    <message>
-        <source>OK</source>
-        <translation>OK</translation>
-    </message>
-    <message>
-        <source>NG</source>
-        <translation>NG</translation>
-    </message>
     <message>
         <source>%1, row %2</source>
         <translation>%1、%2行目</translation>
@@ -14096,6 +14104,10 @@ What has happened stays.</source>
     <message>
         <source>%1; %2 could not be read</source>
         <translation>%1（%2件は読めませんでした）</translation>
+    </message>
+    <message>
+        <source>%1; files with a note in their first row: %2</source>
+        <translation>%1、先頭の行に注記のあるファイル %2 件</translation>
     </message>
     <message>
         <source>%1; %2 with a warning</source>

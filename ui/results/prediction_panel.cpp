@@ -310,7 +310,7 @@ void PredictionPanel::appendPredictions(const std::vector<SamplePrediction>& new
         m_table->selectRow(0);
     }
     if (m_table->isColumnHidden(PredictionTableModel::Note) &&
-        m_predictions->warningCount() + m_predictions->unreadableCount() > 0) {
+        m_predictions->warningCount() + m_predictions->unreadableCount() + m_predictions->notedFileCount() > 0) {
         m_table->showColumn(PredictionTableModel::Note);
         m_table->resizeColumnToContents(PredictionTableModel::File);
     }
@@ -335,7 +335,10 @@ void PredictionPanel::showProgressStatus()
     const QString all = tr("%1 of %2 files").arg(number(m_done), number(m_predictor->fileCount()));
     const QString read = unread == 0 ? all : tr("%1; %2 could not be read").arg(all, number(unread));
     const std::size_t doubtful = m_predictions->warningCount();
-    showStatus(doubtful == 0 ? read : tr("%1; %2 with a warning").arg(read, number(doubtful)), true);
+    const QString warned = doubtful == 0 ? read : tr("%1; %2 with a warning").arg(read, number(doubtful));
+    const std::size_t noted = m_predictions->notedFileCount();
+    showStatus(noted == 0 ? warned : tr("%1; files with a note in their first row: %2").arg(warned, number(noted)),
+               true);
 }
 
 void PredictionPanel::showStatus(const QString& message, bool success)
@@ -392,7 +395,7 @@ QString PredictionPanel::predictionText(const SamplePrediction& prediction) cons
     //: %1 is OK or NG; %2 how sure the model is that the piece is defective
     return sure + QLatin1Char('\n') +
            tr("%1: %2 for a defect, the threshold is %3.")
-               .arg(verdictText(prediction), percentText(prediction.defectScore),
+               .arg(QString::fromStdString(verdictText(prediction)), percentText(prediction.defectScore),
                     thresholdPercentText(m_predictor->rule().threshold)) +
            warning;
 }

@@ -5,22 +5,14 @@
 #include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 
+#include <QStringList>
+
 #include <algorithm>
 #include <utility>
 
 namespace gossip::ui {
 
 using datasets::SamplePrediction;
-
-QString verdictText(const SamplePrediction& sample)
-{
-    if (sample.verdict == datasets::Verdict::none) {
-        return {};
-    }
-    const QString verdict =
-        sample.verdict == datasets::Verdict::good ? PredictionTableModel::tr("OK") : PredictionTableModel::tr("NG");
-    return sample.warning.text.empty() ? verdict : verdict + QLatin1Char('?');
-}
 
 void PredictionTableModel::begin(std::shared_ptr<const datasets::Predictor> predictor)
 {
@@ -29,6 +21,7 @@ void PredictionTableModel::begin(std::shared_ptr<const datasets::Predictor> pred
     m_predictions.clear();
     m_unreadable = 0;
     m_warnings = 0;
+    m_notedFiles = 0;
     endResetModel();
 }
 
@@ -44,6 +37,8 @@ void PredictionTableModel::append(const std::vector<SamplePrediction>& results)
         results.begin(), results.end(), [](const SamplePrediction& sample) { return !sample.rejection.text.empty(); }));
     m_warnings += std::size_t(
         std::ranges::count_if(results, [](const SamplePrediction& sample) { return !sample.warning.text.empty(); }));
+    m_notedFiles += std::size_t(
+        std::ranges::count_if(results, [](const SamplePrediction& sample) { return !sample.fileNotes.empty(); }));
 }
 
 void PredictionTableModel::retranslate()
@@ -73,7 +68,11 @@ QString PredictionTableModel::text(const SamplePrediction& sample, int column) c
     }
     if (column == Note) {
         const gossip::LocalizedText& note = sample.rejection.text.empty() ? sample.warning : sample.rejection;
-        return note.text.empty() ? QString() : engineText(note);
+        QStringList notes = note.text.empty() ? QStringList() : QStringList(engineText(note));
+        for (const gossip::LocalizedText& aboutFile : sample.fileNotes) {
+            notes << engineText(aboutFile);
+        }
+        return notes.join(QStringLiteral(" / "));
     }
     if (!sample.rejection.text.empty()) {
         return column == Class ? tr("not readable") : QString();
@@ -81,7 +80,7 @@ QString PredictionTableModel::text(const SamplePrediction& sample, int column) c
     const auto label = std::size_t(sample.answer.label);
     switch (column) {
     case Verdict:
-        return verdictText(sample);
+        return QString::fromStdString(verdictText(sample));
     case Class:
         return classText(m_predictor->model().classNames()[label], m_predictor->model().classNames());
     case Confidence:

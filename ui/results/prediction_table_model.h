@@ -30,6 +30,7 @@ public:
     [[nodiscard]] const std::vector<datasets::SamplePrediction>& predictions() const { return m_predictions; }
     [[nodiscard]] std::size_t unreadableCount() const { return m_unreadable; }
     [[nodiscard]] std::size_t warningCount() const { return m_warnings; }
+    [[nodiscard]] std::size_t notedFileCount() const { return m_notedFiles; }
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
@@ -44,9 +45,7 @@ private:
     std::vector<datasets::SamplePrediction> m_predictions;
     std::size_t m_unreadable = 0;
     std::size_t m_warnings = 0;
+    std::size_t m_notedFiles = 0;
 };
-
-/// Returns "OK" or "NG", or an empty string if no good class is known. A warning adds a question mark.
-QString verdictText(const datasets::SamplePrediction& sample);
 
 }  // namespace gossip::ui

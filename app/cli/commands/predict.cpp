@@ -90,10 +90,7 @@ private:
             nameWidth = std::max(nameWidth, std::min(displayWidth(name), kMaxNameWidth));
         }
         const bool isDoubtful = !sample.warning.text.empty();
-        const std::string verdict =
-            sample.verdict == Verdict::none
-                ? ""
-                : std::string(sample.verdict == Verdict::good ? "OK" : "NG") + (isDoubtful ? "? " : "  ");
+        const std::string verdict = sample.verdict == Verdict::none ? "" : padded(verdictText(sample), 4);
         const std::size_t label = classOfVerdict(sample);
         std::string text = verdict + padded(elided(predictor().model().classNames()[label]), nameWidth) + "  " +
                            padded(formatPercent(double(sample.answer.probabilities[label])), 7, true) + "  " +
@@ -169,6 +166,9 @@ private:
         if (sample.row != 0) {
             object["row"] = sample.row;
         }
+        for (const LocalizedText& note : sample.fileNotes) {
+            object["file_notes"].push_back(note.str());
+        }
         if (!sample.rejection.text.empty()) {
             object["error"] = sample.rejection.str();
             return object;
@@ -176,7 +176,7 @@ private:
         object["class"] = classNameOf(sample.answer);
         object["probability"] = sample.answer.probabilities[std::size_t(sample.answer.label)];
         if (sample.verdict != Verdict::none) {
-            object["verdict"] = sample.verdict == Verdict::good ? "OK" : "NG";
+            object["verdict"] = verdictText(sample);
             object["defect_score"] = sample.defectScore;
         }
         object["probabilities"] = sample.answer.probabilities;
@@ -202,7 +202,7 @@ std::unique_ptr<PredictionFormatter> makePredictionFormatter(PredictionFormat fo
     return std::make_unique<TextPredictionFormatter>(predictor);
 }
 
-/// Shows the progress of a prediction and the unreadable files on stderr.
+/// Shows the progress of a prediction on stderr, with what is unreadable or skipped.
 class PredictionProgressPrinter {
 public:
     PredictionProgressPrinter(const Predictor& predictor, bool quiet)
@@ -214,6 +214,10 @@ public:
     void update(const std::vector<SamplePrediction>& newest, std::size_t done)
     {
         for (const SamplePrediction& sample : newest) {
+            for (const LocalizedText& note : sample.fileNotes) {
+                m_status.clear();
+                printDiagnostic(m_predictor.fileName(sample.file) + ": " + note.str(), kExitDone);
+            }
             m_rowCount += sample.row == 0 ? 0 : 1;
             m_warningCount += sample.warning.text.empty() ? 0 : 1;
             if (!sample.rejection.text.empty()) {
@@ -339,13 +343,13 @@ void addPredictCommand(CLI::App& app, int& exitCode)
             "Print CSV, with every class's probability")
         ->excludes(json);
     predict->add_flag("--quiet", arguments->quiet, "No progress on standard error");
-    predict->footer(
-        "Files are prepared exactly as the model's training data were. What cannot be read is told on standard "
-        "error, and the rest goes on. A doubtful verdict is printed as OK? or NG?, with the reason.\n"
-        "Exit codes: 0 done, 1 some files or rows could not be read, 2 bad usage or bad input.\n\n"
-        "Examples:\n"
-        "  gossiplab-cli predict results/p002/model.onnx photographs\n"
-        "  gossiplab-cli predict model.onnx part-17.jpg part-18.jpg --threshold 30% --csv > answers.csv");
+    predict->footer("Files are prepared exactly as the model's training data were. What cannot be read or is skipped "
+                    "is told on standard "
+                    "error, and the rest goes on. A doubtful verdict is printed as OK? or NG?, with the reason.\n"
+                    "Exit codes: 0 done, 1 some files or rows could not be read, 2 bad usage or bad input.\n\n"
+                    "Examples:\n"
+                    "  gossiplab-cli predict results/p002/model.onnx photographs\n"
+                    "  gossiplab-cli predict model.onnx part-17.jpg part-18.jpg --threshold 30% --csv > answers.csv");
     predict->callback([arguments, &exitCode] { exitCode = predictCommand(*arguments); });
 }
 

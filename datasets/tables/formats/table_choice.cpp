@@ -2,7 +2,6 @@
 #include "datasets/tables/formats/table_choice.h"
 
 #include <gossip/core/string_utils.h>
-#include <gossip/core/utf8.h>
 
 #include <algorithm>
 #include <map>
@@ -47,49 +46,7 @@ bool isRivalTable(const TableCandidate& other, const TableCandidate& chosen)
            (shared > 1 && shared * 2 > names.size() && other.table.width >= chosen.table.width - 1);
 }
 
-std::string quotedRow(const CellGrid& grid, std::size_t row)
-{
-    constexpr std::size_t kShownCharacters = 40;
-    std::string text;
-    for (std::size_t column = grid.firstFilled(row); column < grid.filledCount(row); ++column) {
-        text.append(text.empty() ? "" : ", ").append(grid.cell(row, column));
-    }
-    return truncateForDisplay(text, kShownCharacters);
-}
-
-/// Reports the rows between and below the data that are left out.
-void warnAboutSkippedRows(ChosenTable& chosen)
-{
-    constexpr std::size_t kShownRows = 8;
-    const CellGrid& grid = chosen.sheet->cells;
-    const FoundTable& table = chosen.table;
-    std::vector<std::size_t> skipped;
-    auto used = table.rows.begin();
-    for (std::size_t row = table.header ? *table.header + 1 : *used; row < grid.rowCount(); ++row) {
-        if (used != table.rows.end() && *used == row) {
-            ++used;
-        } else {
-            skipped.push_back(row);
-        }
-    }
-    if (skipped.empty()) {
-        return;
-    }
-    std::string numbers;
-    for (std::size_t i = 0; i < std::min(skipped.size(), kShownRows); ++i) {
-        numbers += (i == 0 ? "" : ", ") + std::to_string(grid.number(skipped[i]));
-    }
-    // Skipping much of a file is more likely a mistake than skipping a few rows.
-    chosen.warnings.push_back(
-        {DataWarning::Kind::assumed,
-         skipped.size() > std::max(table.rows.size(), kMinRivalRows),
-         {GOSSIP_TEXT("Rows that are not data, such as comments, units, limits, totals and repeated headers, are "
-                      "skipped: %1 (row %2). The first is \"%3\""),
-          {std::to_string(skipped.size()), numbers + (skipped.size() > kShownRows ? ", …" : ""),
-           quotedRow(grid, skipped.front())}}});
-}
-
-void warnAboutOtherTables(ChosenTable& chosen, const std::vector<const TableCandidate*>& rivals, bool hasOtherSheets)
+void warnAboutOtherTables(ChosenTable& chosen, const std::vector<const TableCandidate*>& rivals)
 {
     const CellGrid& grid = chosen.sheet->cells;
     const auto inSameSheet = std::ranges::find(rivals, chosen.sheet, &TableCandidate::sheet);
@@ -117,11 +74,6 @@ void warnAboutOtherTables(ChosenTable& chosen, const std::vector<const TableCand
                                    {GOSSIP_TEXT("Several sheets hold tables. Only \"%1\" is read, not %2; choose one "
                                                 "with dataset.import.sheet, or copy all rows into one sheet"),
                                     {chosen.sheet->name, formatNameList(sheets)}}});
-    } else if (hasOtherSheets) {
-        chosen.warnings.push_back({DataWarning::Kind::assumed,
-                                   false,
-                                   {GOSSIP_TEXT("Only the sheet \"%1\" is read; dataset.import.sheet can name another"),
-                                    {chosen.sheet->name}}});
     }
 }
 
@@ -182,15 +134,22 @@ Result<ChosenTable> chooseTable(std::span<const Worksheet> sheets, const std::st
             rivals.push_back(&other);
         }
     }
-    if (!inputs.empty() && !rivals.empty()) {
+    if (!inputs.empty() && (!rivals.empty() || best.table.isInterrupted)) {
         return error(GOSSIP_TEXT("%1 holds several tables or sheets with data; save each in a file of its own, so that "
                                  "every row gets an answer"),
                      {source});
     }
     ChosenTable chosen{best.sheet, best.table, {}};
     GOSSIP_TRY(checkFormulaResults(chosen, best.names, source, inputs));
-    warnAboutOtherTables(chosen, rivals, sheets.size() > 1);
-    warnAboutSkippedRows(chosen);
+    warnAboutOtherTables(chosen, rivals);
+    if (sheets.size() > 1 && std::ranges::count(rivals, best.sheet, &TableCandidate::sheet) == std::ssize(rivals)) {
+        chosen.warnings.push_back(
+            {DataWarning::Kind::assumed,
+             false,
+             {inputs.empty() ? GOSSIP_TEXT("Only the sheet \"%1\" is read; dataset.import.sheet can name another")
+                             : GOSSIP_TEXT("Only the sheet \"%1\" is read"),
+              {best.sheet->name}}});
+    }
     return chosen;
 }
 

@@ -16,7 +16,7 @@ namespace gossip::datasets {
 struct ChosenTable {
     const Worksheet* sheet = nullptr;
     FoundTable table;
-    std::vector<DataWarning> warnings;  ///< About the sheets, tables and rows that are not read.
+    std::vector<DataWarning> warnings;  ///< About the sheets and tables that are not read.
 };
 
 /// Chooses the largest table among the sheets of a workbook, or in a text file, which is one sheet without a name.

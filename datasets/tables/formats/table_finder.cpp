@@ -94,6 +94,7 @@ private:
     RowProfile m_profile;
     FoundTable m_table;
     std::vector<std::string> m_names;
+    std::set<std::string_view> m_nameSet;
     std::set<std::string_view> m_preambleKeys;  ///< The first cell of each row of the preamble.
 };
 
@@ -257,9 +258,13 @@ std::size_t TableFinder::locate()
 
 bool TableFinder::isComment(std::size_t row) const
 {
-    // In prediction, a row with values is not dropped for the sake of an unreadable first cell such as "#ERR".
-    return m_profile.isComment(row) && (m_inputs.empty() || m_grid.cell(row, 0).find(' ') != std::string_view::npos ||
-                                        m_grid.filledCount(row) == 1 || m_profile.match(row).typical == 0);
+    if (!m_profile.isComment(row) || m_inputs.empty()) {
+        return m_profile.isComment(row);
+    }
+    // In prediction, a whole row is not dropped for the sake of a first cell such as "#ERR" or "#2 left".
+    return m_grid.cell(row, 0).find(' ') == std::string_view::npos
+               ? m_grid.writtenCount(row) < m_profile.width()
+               : m_grid.filledCount(row) < m_profile.width() || m_profile.match(row).typical == 0;
 }
 
 bool TableFinder::isUnits(std::size_t row) const
@@ -319,8 +324,7 @@ bool TableFinder::startsOtherTable(std::size_t row, bool followsNote) const
         return false;
     }
     const std::set<std::string_view> cells = distinctCells(m_grid, row);
-    const auto known =
-        std::ranges::count_if(m_names, [&cells](const std::string& name) { return cells.contains(name); });
+    const auto known = std::ranges::count_if(cells, [this](std::string_view cell) { return m_nameSet.contains(cell); });
     if (known > 1 && std::size_t(known) * 2 >= cells.size()) {
         return true;  // The columns have changed their order or number.
     }
@@ -362,6 +366,7 @@ std::size_t TableFinder::addRows(RowRange part)
             continue;
         }
         if (startsOtherTable(row, followsNote)) {
+            m_table.isInterrupted |= row + 1 < footer && m_profile.match(row + 1).isData();
             return row;
         }
         followsNote = isCaptioned(row, false) || isNote(row, false);
@@ -377,6 +382,7 @@ FoundTable TableFinder::find(std::vector<RowRange>& rest)
     std::size_t begin = locate();
     m_table.width = m_profile.width();
     m_names = headerNames(m_grid, m_table);
+    m_nameSet.insert(m_names.begin(), m_names.end());
     const std::size_t top = m_table.header.value_or(begin);
     rest.push_back({m_range.begin, m_table.groupHeader.value_or(top)});
     for (std::size_t row = m_range.begin; row < top; ++row) {

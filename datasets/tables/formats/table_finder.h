@@ -19,6 +19,7 @@ struct FoundTable {
     std::optional<std::size_t> groupHeader;  ///< In a header of two rows, the upper one.
     std::vector<std::uint32_t> rows;         ///< The data rows, ascending.
     std::size_t width = 0;                   ///< The number of cells of the typical row.
+    bool isInterrupted = false;  ///< True if it ends at another header, below which the rows look like its own.
 };
 
 /// Returns the tables of a grid. They may have no data rows. Parts that repeat the same header, as in concatenated

@@ -73,6 +73,7 @@ private Q_SLOTS:
     void archivesGiveTheSameOutputAsFolders();
     void unreadableFilesAreReportedAndSkipped();
     void verdictsFollowTheThreshold();
+    void aFailedExposureGetsAWarning();
     void aPartialModelIsUsedWithAWarning();
     void tableRowsArePredicted();
     void invalidModelOrEmptyInputIsRejected();
@@ -165,6 +166,16 @@ void TestCliPredict::unreadableFilesAreReportedAndSkipped()
     QCOMPARE(linesOf(csv).size(), 4);
 }
 
+void TestCliPredict::aFailedExposureGetsAWarning()
+{
+    write(QStringLiteral("exposures/black.pgm"), "P5\n12 12\n255\n" + QByteArray(144, '\x02'));
+    write(QStringLiteral("exposures/usual.pgm"), pgm(0));
+    write(QStringLiteral("exposures/white.pgm"), "P5\n12 12\n255\n" + QByteArray(144, '\xFF'));
+    const QStringList warned = linesOf(cli({"predict", m_model, "exposures"})).filter(QStringLiteral("the lighting"));
+    QCOMPARE(warned.size(), 2);
+    QVERIFY(warned.filter(QStringLiteral("usual")).isEmpty());
+}
+
 void TestCliPredict::verdictsFollowTheThreshold()
 {
     const QString modelCopy = m_folder.filePath(QStringLiteral("own.onnx"));
@@ -241,6 +252,12 @@ void TestCliPredict::tableRowsArePredicted()
         QJsonDocument::fromJson(cli({"predict", model, "odd.csv", "--json"}).out.toUtf8())["answers"].toArray();
     QVERIFY(answers[0].toObject().contains("error") && !answers[0].toObject().contains("verdict"));
     QVERIFY(answers[1].toObject().contains("warning") && !answers[2].toObject().contains("warning"));
+    QVERIFY(answers[1].toObject()["verdict"].toString().endsWith(QLatin1Char('?')));
+    QVERIFY(linesOf(cli({"predict", model, "odd.csv", "--csv"}))[2].contains(QStringLiteral("?,")));
+    write(QStringLiteral("logs/a.txt"), "width,colour\n# first lot\n2,red\n39,red\n3,blue\nAverage,\n");
+    const Ended logged = cli({"predict", model, "logs", "--quiet"});
+    QCOMPARE(linesOf(logged).size(), 3);
+    QVERIFY2(logged.err.contains(QStringLiteral("skipped: 2 (row 2, 6)")), qPrintable(logged.err));
     const Ended strict = cli({"predict", model, "new.csv", "--threshold", "0", "--quiet"});
     QVERIFY2(strict.out.startsWith(QStringLiteral("NG  bad ")) &&
                  strict.out.contains(QStringLiteral("reaches the threshold")),

@@ -96,7 +96,8 @@ void compareWithPredict(const QString& model, const QString& files, qsizetype co
     for (const QString& name : expected.keys()) {
         const Answer ours = expected[name];
         const Answer theirs = actual[name];
-        equal += ours.className == theirs.className && ours.verdict == theirs.verdict ? 1 : 0;
+        // The script knows fewer reasons to doubt an image, so it may lack the question mark.
+        equal += ours.className == theirs.className && ours.verdict.left(2) == theirs.verdict.left(2) ? 1 : 0;
         QCOMPARE(theirs.probabilities.size(), ours.probabilities.size());
         for (std::size_t k = 0; k < ours.probabilities.size(); ++k) {
             // Decoders and rounding may change single pixels by one level.
@@ -207,6 +208,7 @@ void TestExportedScript::tableRowsGetTheAnswersOfPredict()
     compareWithPredict("table/model.onnx", "rows.csv", 9, answers);
     QCOMPARE(answers["rows.csv2"].verdict, QString("OK"));
     QCOMPARE(answers["rows.csv3"].verdict, QString("NG"));
+    QVERIFY(answers["rows.csv8"].verdict.endsWith('?'));
     QCOMPARE(answersOf(python({"table/model.onnx.py", "rows.csv", "--threshold", "0"}))["rows.csv2"].verdict,
              QString("NG"));
 

@@ -274,6 +274,28 @@ private Q_SLOTS:
         QCOMPARE(outcomesOf(nameless, "OVER,OVER\n50,20\n51,20\n"), std::string("E.."));
     }
 
+    void noRowVanishesFromAPrediction()
+    {
+        const QByteArray plain = partsTable(plainCell);
+        const Dataset named = test::trainingSetFromTable(plain);
+        const Dataset nameless = test::trainingSetFromTable(plain.mid(plain.indexOf('\n') + 1));
+        for (const QByteArray odd : {"OVER,20", "#DIV/0!,20", "#ERR,20", "#ERR,#ERR", "#####,#####", "#2 left,20",
+                                     "OVER,OVER", "open,short", "---,---", "測定不能,20"}) {
+            const QByteArray rows = odd + "\n50,20\n51,20\n52,20\n53,20\n" + odd + '\n';
+            QCOMPARE(odd + outcomesOf(named, "ohm,temp\n" + rows).c_str(), odd + "E....E");
+            QCOMPARE(odd + outcomesOf(nameless, rows).c_str(), odd + "E....E");
+        }
+        const auto rows = applyTablePreprocessing(
+            named.preprocessing, test::bytesOf("Line 3\nohm,temp\nΩ,℃\n50,20\n# lunch\n51,20\nMin,20\nEND\n"), "a");
+        QCOMPARE(rows->rowNumbers, (std::vector<std::size_t>{4, 6, 7}));
+        QCOMPARE(rows->notes.size(), std::size_t(2));
+        QVERIFY2(rows->notes[0].str().find("(row 3, 5, 8)") != std::string::npos, rows->notes[0].str().c_str());
+        QVERIFY(outcomesOf(named, "ohm,temp\n").starts_with("new.csv has no rows"));
+        QVERIFY(outcomesOf(named, "ohm,temp,ohm\n50,20,62\n").starts_with("Several columns are called \"ohm\""));
+        QVERIFY(outcomesOf(named, "ohm,temp\n50,20\n51,20\n\nopen,short\n52,20\n").find("several tables") !=
+                std::string::npos);
+    }
+
     void aSharedDescriptionHoldsNoCell()
     {
         const auto described = [](const CellWriter& cell, const QByteArray& separator) {
