@@ -146,7 +146,7 @@ bool hasFormOfUnit(std::string_view text)
 bool isMissingMarker(std::string_view text)
 {
     static constexpr auto kMarkers = std::to_array<std::string_view>(
-        {"", "NA", "N/A", "n/a", "NaN", "nan", "NULL", "null", "None", "-", "--", "?", "#N/A", "—", "―", "ー"});
+        {"", "NA", "N/A", "n/a", "NaN", "nan", "NULL", "null", "None", "-", "--", "?", "—", "―", "ー"});
     return std::ranges::find(kMarkers, text) != kMarkers.end();
 }
 

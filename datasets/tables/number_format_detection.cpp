@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 #include <span>
+#include <string>
 #include <utility>
 
 namespace gossip::datasets {
@@ -17,14 +19,18 @@ struct DecimalEvidence {
     std::size_t commas = 0;          ///< Such as 12,5
     std::size_t doubtfulPoints = 0;  ///< Such as 1.234
     std::size_t doubtfulCommas = 0;  ///< Such as 1,234
-    std::size_t hundreds = 0;        ///< Such as 985
     std::size_t thousands = 0;       ///< Such as 1234
+    std::set<std::string> unitsOfDoubtful;
+    std::set<std::string> unitsOfHundreds;  ///< Of numbers such as 985
 
     [[nodiscard]] char doubtfulMark() const { return doubtfulCommas > doubtfulPoints ? ',' : '.'; }
-    /// In a column of 985 and 1,152, the mark appears exactly where a thousands separator would.
+    /// In a column of 985 and 1,152, the mark appears exactly where a thousands separator would. That does not
+    /// hold for 985 mΩ and 1,152 Ω.
     [[nodiscard]] bool suggestsGrouping() const
     {
-        return doubtfulPoints + doubtfulCommas > 0 && hundreds > 0 && thousands == 0;
+        return thousands == 0 && std::ranges::any_of(unitsOfDoubtful, [this](const std::string& unit) {
+                   return unitsOfHundreds.contains(unit);
+               });
     }
 };
 
@@ -40,8 +46,10 @@ DecimalEvidence collectDecimalEvidence(const CsvTable& table, std::size_t column
             ++(point.hasValue() ? evidence.points : evidence.commas);
         } else if (point.value != comma.value) {
             ++(size < std::abs(comma.value) ? evidence.doubtfulPoints : evidence.doubtfulCommas);
+            evidence.unitsOfDoubtful.insert(point.unit);
         } else if (size >= 100.0 && !looksLikeOverload(point.value, 0.0)) {
-            ++(size < 1000.0 ? evidence.hundreds : evidence.thousands);
+            evidence.thousands += size < 1000.0 ? 0 : 1;
+            evidence.unitsOfHundreds.insert(point.unit);
         }
     }
     return evidence;

@@ -77,7 +77,7 @@ private:
     [[nodiscard]] LocalizedText rejectionOf(std::size_t row, const RowLabel& label) const;
     void validateRows();
     void describeRows();
-    [[nodiscard]] bool canRepeatByChance() const;
+    [[nodiscard]] bool canRepeatByChance(std::size_t row) const;
     [[nodiscard]] std::uint64_t hashRow(std::size_t row) const;
     void describeColumns();
     void warnAboutAssumptions();
@@ -186,13 +186,15 @@ void TableSampleBuilder::validateRows()
     }
 }
 
-/// Returns true if so few value combinations exist that equal rows are expected and do not indicate duplicates.
-bool TableSampleBuilder::canRepeatByChance() const
+/// Returns true if the values that a row has allow so few combinations that an equal row is no sign of a duplicate.
+bool TableSampleBuilder::canRepeatByChance(std::size_t row) const
 {
     constexpr double kMuchMore = 100.0;
     double possible = 1.0;
-    for (const std::size_t column : m_roles.featureColumns()) {
-        possible *= double(m_roles.stats[column].distinct);
+    for (std::size_t i = 0; i < m_columns.size() && possible < kMuchMore * double(m_used.size()); ++i) {
+        if (const FeatureColumn& column = m_columns[i]; column.read(m_table.cell(row, column.place))) {
+            possible *= double(m_roles.stats[column.place].distinct);
+        }
     }
     return possible < kMuchMore * double(m_used.size());
 }
@@ -214,12 +216,11 @@ std::uint64_t TableSampleBuilder::hashRow(std::size_t row) const
 
 void TableSampleBuilder::describeRows()
 {
-    const bool repeats = canRepeatByChance();
     for (const std::size_t row : m_used) {
         m_result.sample.push_back(row);
         m_result.splitNames.emplace_back(cell(row, m_roles.split));
         m_result.lots.emplace_back(cell(row, m_roles.lot));
-        m_result.contentHashes.push_back(repeats ? row : hashRow(row));
+        m_result.contentHashes.push_back(canRepeatByChance(row) ? row : hashRow(row));
     }
 }
 

@@ -254,7 +254,10 @@ std::optional<DataWarning> findTargetLeakage(const LabeledRows& samples, const F
     if (!message) {
         message = findSingleClassLeakage(evidence, column.name, samples.classNames);
     }
-    return message ? std::optional(DataWarning{DataWarning::Kind::tellingColumn, true, std::move(*message)})
+    // A measurement with a tolerance decides the class by right. What is filled in afterward has a usual value.
+    const bool isSerious = std::ranges::any_of(
+        evidence.bins, [&](const ValueBin& bin) { return !bin.value.empty() || bin.rows * 4 > evidence.rows; });
+    return message ? std::optional(DataWarning{DataWarning::Kind::tellingColumn, isSerious, std::move(*message)})
                    : std::nullopt;
 }
 

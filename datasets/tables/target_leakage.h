@@ -26,6 +26,7 @@ struct LabeledRows {
 /// rows of one class.
 /// Such a column is often filled in after the class is known (target leakage), which makes the model useless in
 /// production. The test uses leave-one-out prediction and ignores what chance could produce in a small table.
+/// For a measurement whose values are spread out, it is only a note.
 std::optional<DataWarning> findTargetLeakage(const LabeledRows& samples, const FeatureColumn& column);
 
 /// Columns that are parts of the label, such as one flag for each cause of failure.

@@ -140,7 +140,7 @@ class RowError(ValueError):
     """A row that must get no verdict."""
 
 
-MISSING = {"", "NA", "N/A", "n/a", "NaN", "nan", "NULL", "null", "None", "-", "--", "?", "#N/A", "—", "―", "ー"}
+MISSING = {"", "NA", "N/A", "n/a", "NaN", "nan", "NULL", "null", "None", "-", "--", "?", "—", "―", "ー"}
 MEASUREMENT = (r"(?P<limit>[<>]=?|[≤≥≦≧])?\s*(?P<open>\()?\s*(?P<before>[¥\\$€£φΦØ])?\s*(?P<sign>[-+−–‐▲△])?\s*"
                r"(?P<after>[¥\\$€£φΦØ])?\s*(?P<number>([1-9]\d{0,2}(?P<mark>[, '’])\d{3}((?P=mark)\d{3})*|\d+)(\.\d*)?|\.\d+)"
                r"(?P<exponent>[eE][-+]?\d+)?\s*(?P<unit>-|([A-Za-z%/$]|[^\0-\x7f]){0,8}?((?<=[ms])[23])?)"

@@ -2016,7 +2016,7 @@
     </message>
     <message>
         <source>%1: column %2 has formulas whose results were not saved; open the workbook in Excel or LibreOffice, recalculate it and save it again</source>
-        <translation>%1：%2列目の数式に計算結果が保存されていません。Excel か LibreOffice で開き、再計算して保存し直してください</translation>
+        <translation>%1：列 %2 の数式に計算結果が保存されていません。Excel か LibreOffice で開き、再計算して保存し直してください</translation>
     </message>
     <message>
         <source>Formulas whose results were not saved: %1. Open the workbook in Excel or LibreOffice, recalculate it and save it again</source>

@@ -2,6 +2,7 @@
 #include "datasets/tables/formats/table_choice.h"
 
 #include <gossip/core/string_utils.h>
+#include <gossip/core/utf8.h>
 
 #include <algorithm>
 #include <map>
@@ -80,6 +81,7 @@ void warnAboutOtherTables(ChosenTable& chosen, const std::vector<const TableCand
 Result<void> checkFormulaResults(ChosenTable& chosen, const std::vector<std::string>& names, const std::string& source,
                                  std::span<const std::string> inputs)
 {
+    constexpr std::size_t kShownCharacters = 60;
     const std::vector<std::uint32_t>& rows = chosen.table.rows;
     const auto numberOf = [&chosen](std::uint32_t row) { return std::uint32_t(chosen.sheet->cells.number(row)); };
     std::map<std::size_t, std::size_t> perColumn;
@@ -94,7 +96,10 @@ Result<void> checkFormulaResults(ChosenTable& chosen, const std::vector<std::str
         if (++perColumn[place.column] * 2 > rows.size() || !inputs.empty()) {
             return error(GOSSIP_TEXT("%1: column %2 has formulas whose results were not saved; open the workbook in "
                                      "Excel or LibreOffice, recalculate it and save it again"),
-                         {source, std::to_string(place.column + 1)});
+                         {source, std::to_string(place.column + 1) +
+                                      (place.column < names.size()
+                                           ? " (" + truncateForDisplay(names[place.column], kShownCharacters) + ")"
+                                           : "")});
         }
     }
     if (count > 0) {

@@ -274,6 +274,37 @@ private Q_SLOTS:
         QCOMPARE(outcomesOf(nameless, "OVER,OVER\n50,20\n51,20\n"), std::string("E.."));
     }
 
+    void aPrefixIsNoSignOfAThousandsSeparator()
+    {
+        const auto cell = [](int, double ohm, bool) {
+            return ohm < 56.0 ? fixed(ohm * 17.0, 0) + " mΩ" : fixed(ohm / 55.0, 3) + " Ω";
+        };
+        const QByteArray csv = partsTable(cell, "\t");
+        QVERIFY2(!cellWarnings(csv).contains('!'), qPrintable(cellWarnings(csv)));
+        QCOMPARE(test::readCsv(csv)->decimalOf(0).separator, '.');
+    }
+
+    void aFailedLookupIsReported() { QVERIFY(cellWarnings(partsTable(sometimes("#N/A"))).contains("#N/A")); }
+
+    void aMeasurementMayDecideTheClass()
+    {
+        const auto isSerious = [](const CellWriter& cell) {
+            const TableSamples samples = *analyzeTable(*test::readCsv(partsTable(cell)), "a.csv", {});
+            return std::ranges::any_of(samples.warnings, &DataWarning::serious);
+        };
+        QVERIFY(!isSerious(plainCell));
+        QVERIFY(isSerious([](int, double ohm, bool isBad) { return fixed(isBad ? ohm : 0.0); }));  // A cost of repair.
+    }
+
+    void rowsThatLackTheirMeasurementAreNoCopies()
+    {
+        const QByteArray csv =
+            partsTable([](int row, double ohm, bool) { return row % 4 == 0 ? QByteArray() : fixed(ohm, 5); });
+        std::vector<std::uint64_t> hashes = analyzeTable(*test::readCsv(csv), "a.csv", {})->contentHashes;
+        std::ranges::sort(hashes);
+        QVERIFY(std::ranges::adjacent_find(hashes) == hashes.end());
+    }
+
     void noRowVanishesFromAPrediction()
     {
         const QByteArray plain = partsTable(plainCell);

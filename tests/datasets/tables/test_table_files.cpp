@@ -298,7 +298,7 @@ void TestTableFiles::formulasWithoutResultsAreRaised()
     };
     QCOMPARE(withFormulas(20, 3.0), "ohm|result: 20");
     QCOMPARE(withFormulas(2, 0.0), "ohm|result: 20!");
-    QVERIFY(withFormulas(20, 0.0).contains("column 1 has formulas whose results were not saved"));
+    QVERIFY(withFormulas(20, 0.0).contains("column 1 (ohm) has formulas whose results were not saved"));
     QVERIFY(outline(test::readCsv(user_files::workbook("<row><c><v>1</v></c></row><row><c><f>1</f><v/></c></row>"
                                                        "<row><c><f>1</f></c></row>")))
                 .contains("results were not saved"));
