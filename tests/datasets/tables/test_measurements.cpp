@@ -274,6 +274,59 @@ private Q_SLOTS:
         QCOMPARE(outcomesOf(nameless, "OVER,OVER\n50,20\n51,20\n"), std::string("E.."));
     }
 
+    void aPrefixIsNoSignOfAThousandsSeparator()
+    {
+        const auto cell = [](int, double ohm, bool) {
+            return ohm < 56.0 ? fixed(ohm * 17.0, 0) + " mΩ" : fixed(ohm / 55.0, 3) + " Ω";
+        };
+        const QByteArray csv = partsTable(cell, "\t");
+        QVERIFY2(!cellWarnings(csv).contains('!'), qPrintable(cellWarnings(csv)));
+        QCOMPARE(test::readCsv(csv)->decimalOf(0).separator, '.');
+    }
+
+    void aFailedLookupIsReported() { QVERIFY(cellWarnings(partsTable(sometimes("#N/A"))).contains("#N/A")); }
+
+    void aMeasurementMayDecideTheClass()
+    {
+        const auto isSerious = [](const CellWriter& cell) {
+            const TableSamples samples = *analyzeTable(*test::readCsv(partsTable(cell)), "a.csv", {});
+            return std::ranges::any_of(samples.warnings, &DataWarning::serious);
+        };
+        QVERIFY(!isSerious(plainCell));
+        QVERIFY(isSerious([](int, double ohm, bool isBad) { return fixed(isBad ? ohm : 0.0); }));  // A cost of repair.
+    }
+
+    void rowsThatLackTheirMeasurementAreNoCopies()
+    {
+        const QByteArray csv =
+            partsTable([](int row, double ohm, bool) { return row % 4 == 0 ? QByteArray() : fixed(ohm, 5); });
+        std::vector<std::uint64_t> hashes = analyzeTable(*test::readCsv(csv), "a.csv", {})->contentHashes;
+        std::ranges::sort(hashes);
+        QVERIFY(std::ranges::adjacent_find(hashes) == hashes.end());
+    }
+
+    void noRowVanishesFromAPrediction()
+    {
+        const QByteArray plain = partsTable(plainCell);
+        const Dataset named = test::trainingSetFromTable(plain);
+        const Dataset nameless = test::trainingSetFromTable(plain.mid(plain.indexOf('\n') + 1));
+        for (const QByteArray odd : {"OVER,20", "#DIV/0!,20", "#ERR,20", "#ERR,#ERR", "#####,#####", "#2 left,20",
+                                     "OVER,OVER", "open,short", "---,---", "測定不能,20"}) {
+            const QByteArray rows = odd + "\n50,20\n51,20\n52,20\n53,20\n" + odd + '\n';
+            QCOMPARE(odd + outcomesOf(named, "ohm,temp\n" + rows).c_str(), odd + "E....E");
+            QCOMPARE(odd + outcomesOf(nameless, rows).c_str(), odd + "E....E");
+        }
+        const auto rows = applyTablePreprocessing(
+            named.preprocessing, test::bytesOf("Line 3\nohm,temp\nΩ,℃\n50,20\n# lunch\n51,20\nMin,20\nEND\n"), "a");
+        QCOMPARE(rows->rowNumbers, (std::vector<std::size_t>{4, 6, 7}));
+        QCOMPARE(rows->notes.size(), std::size_t(2));
+        QVERIFY2(rows->notes[0].str().find("(row 3, 5, 8)") != std::string::npos, rows->notes[0].str().c_str());
+        QVERIFY(outcomesOf(named, "ohm,temp\n").starts_with("new.csv has no rows"));
+        QVERIFY(outcomesOf(named, "ohm,temp,ohm\n50,20,62\n").starts_with("Several columns are called \"ohm\""));
+        QVERIFY(outcomesOf(named, "ohm,temp\n50,20\n51,20\n\nopen,short\n52,20\n").find("several tables") !=
+                std::string::npos);
+    }
+
     void aSharedDescriptionHoldsNoCell()
     {
         const auto described = [](const CellWriter& cell, const QByteArray& separator) {
