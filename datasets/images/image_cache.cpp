@@ -96,9 +96,9 @@ std::string serializeCacheJson(const DecodedImages& images)
     nlohmann::json refusals = nlohmann::json::array();
     for (std::size_t i = 0; i < images.metadata.size(); ++i) {
         if (const LocalizedText& refusal = images.metadata[i].rejection; !refusal.text.empty()) {
-            std::vector<std::string> arguments;  // All are literal: numbers, format names and system messages.
+            nlohmann::json arguments = nlohmann::json::array();
             for (const TextArgument& argument : refusal.arguments) {
-                arguments.push_back(argument.text);
+                arguments.push_back(nlohmann::json::array({argument.text, argument.isTranslatable}));
             }
             refusals.push_back({i, refusal.text, arguments});
         }
@@ -125,8 +125,10 @@ void parseCacheJson(const std::string& text, DecodedImages& images)
     json.at("preprocessing").get_to(images.preprocessing);
     for (const nlohmann::json& refusal : json.at("refusals")) {
         ImageMetadata& facts = images.metadata.at(jsonUnsigned(refusal.at(0)));
-        const auto arguments = refusal.at(2).get<std::vector<std::string>>();
-        facts.rejection = {refusal.at(1).get<std::string>(), {arguments.begin(), arguments.end()}};
+        facts.rejection = {refusal.at(1).get<std::string>(), {}};
+        for (const nlohmann::json& argument : refusal.at(2)) {
+            facts.rejection.arguments.emplace_back(argument.at(0).get<std::string>()).isTranslatable = argument.at(1);
+        }
     }
     for (const nlohmann::json& facts : json.at("pixel_facts")) {
         const auto type = PixelType(jsonUnsigned(facts.at(1)) % kPixelTypeNames.size());

@@ -2,6 +2,7 @@
 #include "datasets/images/image_decoder.h"
 
 #include "datasets/images/image_decoder_backends.h"
+#include "datasets/io/file_kind.h"
 
 #include <gossip/core/inflate.h>
 
@@ -14,8 +15,12 @@ namespace {
 
 using Bytes = std::span<const std::uint8_t>;
 
-Error unknownImageFormatError()
+Error unknownImageFormatError(Bytes file)
 {
+    if (std::optional<Error> refusal = refusalOfContent(file, {})) {
+        refusal->message.arguments.front() = translatable(GOSSIP_TEXT("The file"));
+        return *refusal;
+    }
     return error(GOSSIP_TEXT("It is no JPEG, PNG, BMP, PGM, PPM, TIFF or WebP picture, whatever its name says"));
 }
 
@@ -74,7 +79,7 @@ Result<std::unique_ptr<ImageDecoder>> ImageDecoder::open(Bytes file)
             return damagedImageError();
         }
         if (detectImageFormat(*content) == ImageFileFormat::gzip) {
-            return unknownImageFormatError();
+            return unknownImageFormatError(file);
         }
         Result<std::unique_ptr<ImageDecoder>> image = open(*content);
         if (image) {
@@ -89,7 +94,7 @@ Result<std::unique_ptr<ImageDecoder>> ImageDecoder::open(Bytes file)
         return unsupportedVariantError(variant);
     }
     if (kind == ImageFileFormat::unknown) {
-        return unknownImageFormatError();
+        return unknownImageFormatError(file);
     }
     if (isTruncated(kind, file)) {
         return truncatedImageError();

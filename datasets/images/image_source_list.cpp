@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
 
+#include "datasets/images/lists/json_list.h"
 #include "datasets/images/lists/list_search.h"
 #include "datasets/io/file_names.h"
 #include "datasets/tables/table_reader.h"
@@ -277,6 +278,11 @@ Result<bool> isImageList(const std::string& path, const ImportSpec& options)
     }
     if (!options.fileColumn.empty()) {
         return true;
+    }
+    if (looksLikeJson(path)) {  // If it is no list, the table reader says why it is refused.
+        const Result<std::vector<std::uint8_t>> bytes = readSourceFile(path);
+        const Result<CsvTable> records = bytes ? readJsonList(*bytes, path) : bytes.error();
+        return records && looksLikeImageList(*records);
     }
     const Result<CsvTable> table = readTable(path, options.text, {});
     GOSSIP_TRY(table);

@@ -254,7 +254,7 @@ bool isTableFile(const std::string& path)
         return false;
     }
     const std::optional<std::string> head = readFileHead(path);
-    if (!head) {
+    if (!head || looksLikeJson(name)) {
         return looksLikeTable(name);  // The table reader says what is wrong with it.
     }
     if (isTarHead(*head) || refusalOfFile(path)) {

@@ -102,6 +102,7 @@ bool looksLikeImage(std::string_view name)
          "tif", "tiff",  "gif", "webp", "heic", "heif",  "hif", "avif", "jp2", "j2k", "jxl", "dng", "cr2",
          "cr3", "nef",   "arw", "tga",  "orf",  "rw2",   "raf", "raw",  "jpf", "jpx", "j2c", "jxr", "jls",
          "dcm", "dicom", "psd", "exr",  "fits", "pfm",   "pam", "qoi",  "btf", "apng"});
+    name.remove_prefix(name.rfind('/') + 1);
     // Some programs write images without an extension: "0012" counts as an image, "README" does not.
     const bool number = std::all_of(name.begin(), name.end(), [](char c) { return c >= '0' && c <= '9'; });
     return number || isOneOf(lowercaseExtension(name), kEndings);
@@ -109,7 +110,7 @@ bool looksLikeImage(std::string_view name)
 
 bool looksLikePlainText(std::string_view name)
 {
-    static constexpr auto kEndings = std::to_array<std::string_view>({"txt", "dat", "log"});
+    static constexpr auto kEndings = std::to_array<std::string_view>({"txt", "dat", "log", "json", "jsonl"});
     return isOneOf(lowercaseExtension(name.substr(0, name.size() - (lowercaseExtension(name) == "gz" ? 3 : 0))),
                    kEndings);
 }

@@ -20,10 +20,12 @@ void normalizeNames(std::vector<std::string>& names, const std::string& source);
 /// \param name  A single file or folder name without its parent folders.
 bool isJunkFileName(std::string_view name);
 
-/// Returns true if the name has an image extension, including those of unsupported formats, or consists of digits only.
+/// Returns true if the last name of a path has an image extension, including those of unsupported formats, or consists
+/// of digits only.
 bool looksLikeImage(std::string_view name);
 
-/// Returns true for .txt, .dat and .log, optionally followed by .gz. Such a file may be a table, but also a readme.
+/// Returns true for .txt, .dat, .log, .json and .jsonl, optionally followed by .gz. Such a file may be a table or a
+/// list, but also a readme or an annotation.
 bool looksLikePlainText(std::string_view name);
 
 /// Returns true if the name has the extension of a table (.csv, .tsv, .tab, .xlsx, .xlsm) or of plain text, optionally

@@ -89,10 +89,6 @@ FileListing ListingBuilder::finish(const std::string& source, bool allowBackslas
             listing.files.back().name = std::move(*name);
         } else if (!m_entries[i].folder) {
             ++m_skippedCount;
-            if (name && looksLikeJson(file)) {
-                listing.jsonFiles.push_back(std::move(m_entries[i].file));
-                listing.jsonFiles.back().name = std::move(*name);
-            }
         }
     }
     listing.skippedCount = m_skippedCount;

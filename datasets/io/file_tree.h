@@ -29,14 +29,6 @@ struct FileListing {
     std::vector<std::string> sidecars;        ///< The .txt, .xml and .json files, which may be annotations; sorted.
     std::size_t skippedCount = 0;             ///< Number of files of other types and of junk files.
     std::vector<LocalizedText> folderErrors;  ///< One message for each folder that could not be read.
-    /// JSON files, which may be label lists, in the container's order. They are included in `skippedCount`.
-    std::vector<TreeFile> jsonFiles;
-
-    /// Returns one of `files` or, for higher numbers, of `jsonFiles`.
-    [[nodiscard]] const TreeFile& at(std::size_t number) const
-    {
-        return number < files.size() ? files[number] : jsonFiles[number - files.size()];
-    }
 };
 
 /// Uniform read access to the files of a folder or an archive.
@@ -44,7 +36,7 @@ class FileTree {
 public:
     virtual ~FileTree() = default;
     [[nodiscard]] const FileListing& listing() const { return m_listing; }
-    /// Reads files like ImageFiles::visit(). \p wanted holds numbers for FileListing::at().
+    /// Reads files like ImageFiles::visit(). \p wanted holds indices into FileListing::files.
     virtual Result<void> visit(std::span<const std::size_t> wanted, const ImageFiles::Visitor& visitor) const = 0;
 
 protected:

@@ -106,7 +106,7 @@ public:
     Result<void> visit(std::span<const std::size_t> wanted, const ImageFiles::Visitor& visitor) const override
     {
         for (const std::size_t number : wanted) {
-            const TreeFile& file = m_listing.at(number);
+            const TreeFile& file = m_listing.files[number];
             const fs::path path = m_root / m_filePaths[file.entry];
             Result<std::vector<std::uint8_t>> content = readSourceFile(path.string());
             // A file that changed since it was listed may be half written, and would be cached as the listed version.

@@ -30,7 +30,7 @@ public:
     {
         std::map<std::size_t, std::size_t> numbers;  // Maps the position in the archive to the index in the listing.
         for (const std::size_t number : wanted) {
-            numbers.emplace(m_listing.at(number).entry, number);
+            numbers.emplace(m_listing.files[number].entry, number);
         }
         const auto archive = TarReader::open(m_path, kUserTarLimits);
         GOSSIP_TRY(archive);
@@ -42,7 +42,7 @@ public:
                     return next ? error(GOSSIP_TEXT("%1 was changed while it was read"), {m_path}) : next.error();
                 }
             }
-            if (!visitor(number, content(**archive, m_listing.at(number).bytes))) {
+            if (!visitor(number, content(**archive, m_listing.files[number].bytes))) {
                 break;
             }
         }

@@ -28,7 +28,7 @@ public:
             return error(GOSSIP_TEXT("%1 is no longer there, or may not be read"), {m_path});
         }
         for (const std::size_t number : wanted) {
-            const TreeFile& file = m_listing.at(number);
+            const TreeFile& file = m_listing.files[number];
             Result<std::vector<std::uint8_t>> content = fileTooLargeError();
             if (file.bytes <= kMaxSourceFileBytes) {
                 content = m_archive->read(file.entry);

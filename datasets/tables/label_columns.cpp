@@ -44,7 +44,7 @@ bool isPlainLabelName(const std::string& name)
 std::optional<bool> readOneHotCell(std::string_view cell)
 {
     const std::string key = classKey(cell);
-    if (key == "1" || key == "true" || key == "○" || key == "〇") {
+    if (key == "1" || key == "true" || key == "○") {
         return true;
     }
     return key == "0" || key == "false" || key == "×" || isBlankLabel(cell) ? std::optional(false) : std::nullopt;

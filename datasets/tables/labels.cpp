@@ -53,14 +53,14 @@ std::string optionsForOneGoodClass(const ImportReport& report, const std::vector
 DataWarning warningAboutExcluded(const ImportReport& report, const char* reason)
 {
     DataWarning warning{DataWarning::Kind::labels, false, {}};
-    std::size_t used = 0;
+    std::size_t all = 0;
     for (std::size_t i = 0; i < report.samples.size(); ++i) {
-        used += report.samples[i].label >= 0 ? 1 : 0;
-        if (report.samples[i].reason.text == reason) {
+        const std::string& why = report.samples[i].reason.text;
+        all += report.samples[i].label >= 0 || why == kBlankLabelReason || why == kSeveralLabelsReason ? 1 : 0;
+        if (why == reason) {
             warning.samples.push_back(i);
         }
     }
-    const std::size_t all = used + warning.samples.size();
     warning.serious = warning.samples.size() * 20 > all;
     warning.text.arguments = {std::to_string(warning.samples.size()), std::to_string(all)};
     return warning;

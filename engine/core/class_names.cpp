@@ -6,8 +6,10 @@
 #include <utf8proc.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <memory>
+#include <utility>
 #include <vector>
 
 namespace gossip {
@@ -19,7 +21,7 @@ constexpr std::string_view kGoodWords =
     " good ok okay normal pass passed healthy intact acceptable accept accepted "
     "conform conforming flawless gut 良 良品 良好 正常 正常品 合格 合格品 適合 適合品 ";
 /// These mean "good" only as a whole name, unlike in "fine crack".
-constexpr std::string_view kGoodNames = " fine perfect clean 良 ok品 ○ 〇 ◯ ";
+constexpr std::string_view kGoodNames = " fine perfect clean 良 ok品 ○ io ";
 /// These are what a column of defect types says about a good piece.
 constexpr std::string_view kAbsenceNames = " none なし 無し 無 ";
 constexpr std::string_view kRejectWords =
@@ -104,6 +106,21 @@ std::vector<std::string> wordsOfClassName(std::string_view name)
     return words;
 }
 
+/// Replaces the look-alikes of the marks for good and bad, which Japanese input methods offer side by side.
+std::string withUsualMarks(std::string_view text)
+{
+    static constexpr auto kMarks = std::to_array<std::pair<std::string_view, std::string_view>>(
+        {{"〇", "○"}, {"◯", "○"}, {"⭕", "○"}, {"✕", "×"}, {"✖", "×"}, {"✗", "×"}, {"☓", "×"}, {"╳", "×"}, {"❌", "×"}});
+    std::string usual;
+    for (std::string_view rest = text; !rest.empty();) {
+        const auto mark =
+            std::ranges::find_if(kMarks, [rest](const auto& each) { return rest.starts_with(each.first); });
+        usual += mark == kMarks.end() ? rest.substr(0, 1) : mark->second;
+        rest.remove_prefix(mark == kMarks.end() ? 1 : mark->first.size());
+    }
+    return usual;
+}
+
 /// Drops the plus sign and the needless zeros of a plain decimal number. Other text is returned unchanged.
 std::string withPlainNumberFormat(const std::string& text)
 {
@@ -135,7 +152,7 @@ std::string foldCaseAndWidth(std::string_view text)
         reinterpret_cast<const utf8proc_uint8_t*>(text.data()), std::ssize(text), &folded,
         utf8proc_option_t(UTF8PROC_STABLE | UTF8PROC_COMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD | UTF8PROC_IGNORE));
     const std::unique_ptr<void, void (*)(void*)> owner(folded, std::free);
-    return bytes < 0 ? toLowerAscii(text) : std::string(reinterpret_cast<const char*>(folded), std::size_t(bytes));
+    return bytes < 0 ? toLowerAscii(text) : withUsualMarks({reinterpret_cast<const char*>(folded), std::size_t(bytes)});
 }
 
 std::string classKey(std::string_view name)
@@ -188,7 +205,7 @@ ClassMeaning meaningOfClassName(std::string_view name)
             hasOtherWords = true;
         }
     }
-    if (saysReject || joined == "ng" || joined == "nok") {
+    if (saysReject || joined == "ng" || joined == "nok" || joined == "nio") {
         return ClassMeaning::defect;
     }
     if (namesFlaw) {

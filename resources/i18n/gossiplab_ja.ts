@@ -2859,6 +2859,10 @@
         <translation>%1 はショートカットです。リンク先のフォルダーかファイルを選んでください</translation>
     </message>
     <message>
+        <source>The file</source>
+        <translation>このファイル</translation>
+    </message>
+    <message>
         <source>%1 is only a Git LFS pointer; fetch the file itself with &quot;git lfs pull&quot;</source>
         <translation>%1 は Git LFS のポインターです。「git lfs pull」でファイル本体を取得してください</translation>
     </message>
@@ -3105,6 +3109,10 @@
     <message>
         <source>No column of %1 names images that are in its folder or below. If one does, name it in dataset.import.file_column</source>
         <translation>%1 には、同じフォルダー以下の画像を指す列がありません。ある場合は、dataset.import.file_column で指定してください</translation>
+    </message>
+    <message>
+        <source>The list %1 is not used, because it names few of the images. To take the classes from it, use %2; to confirm the folders, use %3</source>
+        <translation>リスト %1 は、ごく一部の画像しか挙げていないため使いません。このリストからクラスを取るには %2 を、フォルダーのままでよければ %3 を指定してください</translation>
     </message>
     <message>
         <source>The list %1 is not used, because none of its columns is named like a label. To take the classes from it, use %2; to confirm the folders, use %3</source>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/lists/json_list.h"
 
-#include <gossip/core/string_utils.h>
-
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <iomanip>
 #include <map>
 #include <optional>
+#include <sstream>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -138,16 +138,17 @@ Result<CsvTable> readJsonList(std::span<const std::uint8_t> bytes, const std::st
     if (names.size() > kMaxCsvColumns || names.size() * rows->size() > kMaxCsvCells) {
         return tooLarge();
     }
-    std::string csv;
+    std::ostringstream lines;
     const auto addLine = [&](const JsonRow& row) {
         for (const auto& [name, unused] : names) {
             const auto cell = row.find(name);
-            csv += (cell == row.end() ? "" : csvField(cell->second)) + ',';
+            lines << std::quoted(cell == row.end() ? "" : cell->second, '"', '"') << ',';
         }
-        csv += '\n';
+        lines << '\n';
     };
     addLine(names);
     std::ranges::for_each(*rows, addLine);
+    const std::string_view csv = lines.view();
     return readCsv({reinterpret_cast<const std::uint8_t*>(csv.data()), csv.size()}, source,
                    {.encoding = "UTF-8", .separator = ",", .decimal = ".", .header = "yes"});
 }

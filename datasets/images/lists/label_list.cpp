@@ -37,6 +37,8 @@ struct ListColumns {
 OptionalColumn detectFileColumn(const CsvTable& table, const FileFinder* finder, std::string_view folder)
 {
     constexpr std::size_t kProbedRows = 200;
+    constexpr std::size_t kMinNumbers =
+        10;  // A few numbers, as in YOLO's boxes or a log, match 0.png and 1.png by chance.
     const std::size_t rows = std::min(kProbedRows, table.rowCount());
     OptionalColumn best;
     std::tuple<bool, std::size_t> bestFit;
@@ -49,6 +51,10 @@ OptionalColumn detectFileColumn(const CsvTable& table, const FileFinder* finder,
             if (finder != nullptr && !cell.empty() && finder->find(cell, {folder}).closeness > 0) {
                 found.insert(cell);
             }
+        }
+        if (found.size() < kMinNumbers &&
+            std::ranges::all_of(found, [](auto cell) { return parseCsvNumber(cell).has_value(); })) {
+            found.clear();
         }
         const bool hasExtensions = withExtension * 2 > rows;
         const std::tuple fit(hasExtensions && !found.empty(), found.size());
@@ -229,11 +235,6 @@ std::optional<Split> splitOfList(std::string_view name)
     return split;
 }
 
-std::string_view folderOfList(std::string_view name)
-{
-    return name.substr(0, name.rfind('/') + 1);
-}
-
 void readListRows(const CsvTable& table, const ListColumns& columns, const FileFinder& finder, const DatasetSpec& spec,
                   LabelList& list)
 {
@@ -323,6 +324,11 @@ LabelList interpretList(const CsvTable& table, std::size_t fileColumn, const std
 
 }  // namespace
 
+std::string_view folderOfList(std::string_view name)
+{
+    return name.substr(0, name.rfind('/') + 1);
+}
+
 Result<std::optional<LabelList>> readLabelList(std::span<const std::uint8_t> bytes, const std::string& name,
                                                const FileFinder& finder, const DatasetSpec& spec)
 {
@@ -355,7 +361,7 @@ bool looksLikeImageList(const CsvTable& table)
     const auto isOfImages = [](const std::string& column) {
         const std::string name = plainColumnName(column);
         return name.starts_with("image") || name.starts_with("file") || name.starts_with("画像") ||
-               name.starts_with("ファイル");
+               name.starts_with("ファイル") || name == "id";
     };
     return detectFileColumn(table, nullptr, {}) || (table.columns.size() == 2 && isOfImages(table.columns.front()));
 }

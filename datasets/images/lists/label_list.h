@@ -10,6 +10,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 /// Reads one file that assigns classes to images.
@@ -38,6 +39,9 @@ struct LabelList {
     LocalizedText problem;
     bool isProblemSerious = false;  ///< True if the list may well hold the labels that the user means.
 };
+
+/// Returns the folder in the path of a list, with a final slash unless it is empty.
+std::string_view folderOfList(std::string_view name);
 
 /// Returns nullopt if the file does not name images. Fails if it cannot be read as a table.
 Result<std::optional<LabelList>> readLabelList(std::span<const std::uint8_t> bytes, const std::string& name,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/lists/list_search.h"
 
+#include "datasets/folders/annotations.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/unicode_normalization.h"
 #include "datasets/tables/labels.h"
@@ -9,7 +10,6 @@
 #include <gossip/core/string_utils.h>
 
 #include <algorithm>
-#include <array>
 #include <functional>
 #include <iterator>
 #include <map>
@@ -24,13 +24,7 @@
 namespace gossip::datasets {
 namespace {
 
-std::string_view stemOfPath(std::string_view path)
-{
-    const std::string_view name = path.substr(path.rfind('/') + 1);
-    return name.substr(0, name.rfind('.'));
-}
-
-/// Returns the files that may be lists, as ascending indices for FileListing::at().
+/// Returns the files that may be lists, as ascending indices into the listing.
 std::vector<std::size_t> findListCandidates(const FileListing& listing)
 {
     constexpr std::size_t kMaxPerFolder = 50;
@@ -38,28 +32,28 @@ std::vector<std::size_t> findListCandidates(const FileListing& listing)
     constexpr std::size_t kMinSidecars = 3;
     std::unordered_set<std::string_view> imageStems;
     std::map<std::string_view, std::vector<std::size_t>> folders;
-    for (std::size_t i = 0; i < listing.files.size() + listing.jsonFiles.size(); ++i) {
-        const std::string_view name = listing.at(i).name;
-        const std::string stem = toLowerAscii(stemOfPath(name));
-        if (!looksLikeTable(name) && !looksLikeJson(name)) {
-            imageStems.insert(stemOfPath(name));
+    for (std::size_t i = 0; i < listing.files.size(); ++i) {
+        const std::string_view name = listing.files[i].name;
+        const std::string stem = toLowerAscii(stemOf(name));
+        if (!looksLikeTable(name)) {
+            imageStems.insert(stemOf(name));
         } else if (!stem.starts_with("readme") && stem.find("submission") == std::string::npos) {
             // The sample submission of a competition has the form of a list, with made-up labels.
-            folders[name.substr(0, name.rfind('/') + 1)].push_back(i);
+            folders[folderOfList(name)].push_back(i);
         }
     }
     std::vector<std::size_t> candidates;
     for (auto& [folder, files] : folders) {
         // Files that are named after an image, such as YOLO's labels, describe that image only.
         const auto isSidecar = [&](std::size_t i) {
-            const std::string_view stem = stemOfPath(listing.at(i).name);
-            return imageStems.contains(stem) || imageStems.contains(stemOfPath(stem));
+            const std::string_view stem = stemOf(listing.files[i].name);
+            return imageStems.contains(stem) || imageStems.contains(stemOf(stem));
         };
         if (std::size_t(std::ranges::count_if(files, isSidecar)) >= kMinSidecars) {
             std::erase_if(files, isSidecar);
         }
         // Among very many files, such as logs, a list is most likely one of the largest.
-        std::ranges::stable_sort(files, std::greater(), [&](std::size_t i) { return listing.at(i).bytes; });
+        std::ranges::stable_sort(files, std::greater(), [&](std::size_t i) { return listing.files[i].bytes; });
         files.resize(std::min({files.size(), kMaxPerFolder, kMaxLists - candidates.size()}));
         candidates.insert(candidates.end(), files.begin(), files.end());
     }
@@ -71,19 +65,27 @@ Result<std::vector<std::size_t>> findNamedList(const FileListing& listing, std::
 {
     std::ranges::replace(wanted, '\\', '/');
     wanted = normalizeNfc(wanted.substr(wanted.starts_with("./") ? 2 : 0));
-    for (std::size_t i = 0; i < listing.files.size() + listing.jsonFiles.size(); ++i) {
-        if (listing.at(i).name == wanted) {
+    for (std::size_t i = 0; i < listing.files.size(); ++i) {
+        if (listing.files[i].name == wanted) {
             return std::vector{i};
         }
     }
     std::vector<std::string> names;
     std::ranges::transform(findListCandidates(listing), std::back_inserter(names),
-                           [&listing](std::size_t i) { return listing.at(i).name; });
+                           [&listing](std::size_t i) { return listing.files[i].name; });
     return error(GOSSIP_TEXT("dataset.import.list: there is no list \"%1\" in these data; there are: %2"),
                  {wanted, names.empty() ? "–" : formatNameList(names)});
 }
 
-/// Returns the folders that hold images, without the parts that name splits: train/images and test/images are one.
+/// Removes the parts that name splits from the path of a folder, so that train/images and test/images are one.
+std::string withoutSplitFolders(std::string_view folder)
+{
+    std::vector<std::string_view> parts = pathComponents(folder);
+    std::erase_if(parts, [](std::string_view part) { return splitInWordsOf(part).has_value(); });
+    return joinPathComponents(parts);
+}
+
+/// Returns the folders that hold images, without the parts that name splits.
 std::set<std::string> findImageFolders(const FileListing& listing)
 {
     std::set<std::string_view> paths;
@@ -93,41 +95,45 @@ std::set<std::string> findImageFolders(const FileListing& listing)
         }
     }
     std::set<std::string> folders;
-    for (const std::string_view path : paths) {
-        std::vector<std::string_view> parts = pathComponents(path);
-        std::erase_if(parts, [](std::string_view part) { return splitInWordsOf(part).has_value(); });
-        folders.insert(joinPathComponents(parts));
-    }
+    std::ranges::transform(paths, std::inserter(folders, folders.end()), withoutSplitFolders);
     folders.erase("");
     return folders;
 }
 
-bool mentionsImageFiles(const std::vector<std::uint8_t>& bytes)
+/// Returns true if a file that cannot be read as a table names images. A plain text must name more than a note would.
+bool mentionsImageFiles(const std::vector<std::uint8_t>& bytes, std::string_view name)
 {
     constexpr std::size_t kProbedBytes = 65536;
-    static constexpr auto kEndings = std::to_array({".png", ".jpg", ".jpeg", ".bmp", ".tif", ".pgm", ".webp"});
+    constexpr std::size_t kMinInPlainText = 10;
     const std::string head =
         toLowerAscii({reinterpret_cast<const char*>(bytes.data()), std::min(bytes.size(), kProbedBytes)});
-    return std::ranges::any_of(kEndings,
-                               [&head](const char* ending) { return head.find(ending) != std::string::npos; });
+    std::size_t count = 0;
+    for (const char* ending : {".png", ".jpg", ".jpeg", ".bmp", ".tif", ".pgm", ".webp"}) {
+        for (std::size_t at = head.find(ending); at != std::string::npos; at = head.find(ending, at + 1)) {
+            ++count;
+        }
+    }
+    return count >= (looksLikePlainText(name) && !looksLikeJson(name) ? kMinInPlainText : 1);
 }
 
 /// Reads the lists in one pass, which matters for archives. Likely lists that cannot be read go to \p failures.
 Result<std::vector<LabelList>> readLabelLists(const FileTree& tree, const std::vector<std::size_t>& candidates,
-                                              const DatasetSpec& spec, bool needsList,
+                                              const DatasetSpec& spec, bool isNamed, bool needsList,
                                               std::vector<LocalizedText>& failures)
 {
     const FileFinder finder(tree.listing().files);
     std::vector<LabelList> lists;
     const Result<void> visited =
         tree.visit(candidates, [&](std::size_t number, Result<std::vector<std::uint8_t>> bytes) {
-            const std::string& name = tree.listing().at(number).name;
+            const std::string& name = tree.listing().files[number].name;
             Result<std::optional<LabelList>> list =
                 bytes ? readLabelList(*bytes, name, finder, spec)
                       : error(GOSSIP_TEXT("%1: %2"), {name, translatable(bytes.error().str())});
+            // A plain text beside the images is seldom meant as their list.
+            const bool isMeant = isNamed || (needsList && candidates.size() == 1 && !looksLikePlainText(name));
             if (list && *list) {
                 lists.push_back(std::move(**list));
-            } else if (!list && (!bytes || (needsList && candidates.size() == 1) || mentionsImageFiles(*bytes))) {
+            } else if (!list && (!bytes || isMeant || mentionsImageFiles(*bytes, name))) {
                 failures.push_back(list.error().message);
             }
             return true;
@@ -166,7 +172,8 @@ void chooseAmongLists(std::vector<LabelList> lists, ChosenLists& chosen)
         const LabelList* first = chosen.lists.empty() ? nullptr : &chosen.lists.front();
         const bool isAlike = first != nullptr && list.isEvident == first->isEvident &&
                              (isOfSplit(list) || labelColumnsName(list.columns) == labelColumnsName(first->columns) ||
-                              stemOfPath(list.name) == stemOfPath(first->name));
+                              stemOf(list.name) == stemOf(first->name) ||
+                              (list.isEvident && folderOfList(list.name) != folderOfList(first->name)));
         if (first == nullptr || (isAlike && added > known)) {
             for (const ListRow& row : list.rows) {
                 if (row.match.file) {
@@ -184,6 +191,28 @@ void chooseAmongLists(std::vector<LabelList> lists, ChosenLists& chosen)
                                         "with %3, or choose the other with %4"),
                   {first->name, list.name, importSetOption("dataset.import.list", first->name),
                    importSetOption("dataset.import.list", list.name)}}});
+        }
+    }
+}
+
+/// If the lists lie in folders of their own that are no splits, these are sites, as folders above class folders are.
+void takeSitesFromFolders(ChosenLists& chosen)
+{
+    std::set<std::string> sites;
+    bool mixesClasses = false;  // Otherwise the folders are those of the classes.
+    for (const LabelList& list : chosen.lists) {
+        sites.insert(withoutSplitFolders(folderOfList(list.name)));
+        mixesClasses = mixesClasses || std::ranges::any_of(list.rows, [&list](const ListRow& row) {
+                           return row.label.name != list.rows.front().label.name;
+                       });
+    }
+    if (sites.size() < 2 || sites.contains("") || !mixesClasses) {
+        return;
+    }
+    for (LabelList& list : chosen.lists) {
+        const std::string site = withoutSplitFolders(folderOfList(list.name));
+        for (ListRow& row : list.rows) {
+            row.group = row.group.empty() ? site : row.group;
         }
     }
 }
@@ -209,7 +238,8 @@ Result<ChosenLists> findLabelLists(const SourceTree& source, const DatasetSpec& 
         return meaningOfClassName(path.substr(path.rfind('/') + 1)) == ClassMeaning::good;
     });
     std::vector<LocalizedText> failures;
-    Result<std::vector<LabelList>> lists = readLabelLists(*source.tree, *candidates, spec, needsList, failures);
+    Result<std::vector<LabelList>> lists =
+        readLabelLists(*source.tree, *candidates, spec, !named.empty(), needsList, failures);
     GOSSIP_TRY(lists);
     if (!named.empty() && lists->empty()) {
         return failures.empty() ? error(GOSSIP_TEXT("No column of %1 names images that are in its folder or below. If "
@@ -217,11 +247,25 @@ Result<ChosenLists> findLabelLists(const SourceTree& source, const DatasetSpec& 
                                         {named})
                                 : Error{failures.front()};
     }
+    // A note on a few images must not take the place of the class folders.
+    std::size_t rows = 0;
+    for (const LabelList& list : *lists) {
+        rows += list.rows.size();
+    }
+    const bool namesFew =
+        rows * 10 < std::size_t(std::ranges::count_if(listing.files, looksLikeImage, &TreeFile::name));
     std::vector<LabelList> usable;
     std::vector<DataWarning> unused;
     for (LabelList& list : *lists) {
         if (!list.problem.text.empty()) {
             unused.push_back({DataWarning::Kind::ignoredData, list.isProblemSerious, std::move(list.problem)});
+        } else if (namesFew && !needsList) {
+            unused.push_back({DataWarning::Kind::ambiguous,
+                              !hasGoodFolder,
+                              {GOSSIP_TEXT("The list %1 is not used, because it names few of the images. To take the "
+                                           "classes from it, use %2; to confirm the folders, use %3"),
+                               {list.name, importSetOption("dataset.import.list", list.name),
+                                importSetOption("dataset.import.kind", "folders")}}});
         } else if (list.isEvident || needsList) {
             usable.push_back(std::move(list));
         } else {
@@ -244,6 +288,7 @@ Result<ChosenLists> findLabelLists(const SourceTree& source, const DatasetSpec& 
         unused.push_back({DataWarning::Kind::unreadable, true, std::move(failure)});
     }
     chooseAmongLists(std::move(usable), chosen);
+    takeSitesFromFolders(chosen);
     chosen.warnings.insert(chosen.warnings.end(), unused.begin(), unused.end());
     std::ranges::stable_sort(chosen.warnings, std::greater(), &DataWarning::serious);
     chosen.warnings.resize(std::min(chosen.warnings.size(), kMaxWarnings));

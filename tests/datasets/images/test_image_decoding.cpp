@@ -272,7 +272,12 @@ void TestImageDecoding::unreadableImagesGiveOneError_data()
     const QString damaged = QStringLiteral("The picture is damaged; save or copy it again");
     const QImage image = images::colourful(300, 200);
     QTest::newRow("empty") << QByteArray("") << "The file is empty";
-    QTest::newRow("a text") << QByteArray("<html>not found</html>") << noImage;
+    QTest::newRow("a text") << QByteArray("not found") << noImage;
+    QTest::newRow("a web page") << QByteArray("<html>not found</html>")
+                                << "The file is a web page (HTML). If it is a download, get the file again in a "
+                                   "browser; if it shows a table, save the table as CSV or .xlsx";
+    QTest::newRow("a pointer") << QByteArray("version https://git-lfs.github.com/spec/v1\n")
+                               << "The file is only a Git LFS pointer; fetch the file itself with \"git lfs pull\"";
     QTest::newRow("packed twice") << idxfiles::gzip(idxfiles::gzip("x")) << noImage;
     for (const char* kind : {"png", "bmp", "ppm", "tiff", "webp", "jpeg"}) {
         const QByteArray whole = written(image, kind);

@@ -111,6 +111,8 @@ private Q_SLOTS:
     void labelsAreRead();
     void listsGiveTheSplit_data();
     void listsGiveTheSplit();
+    void foldersOfListsAreSites();
+    void aJsonListCanBeChosen();
     void unusableListsAreRefused_data();
     void unusableListsAreRefused();
     void theRemedyWorks_data();
@@ -152,6 +154,8 @@ void TestLabels::spellingsHaveOneKey()
                                                        {"0", "-0.0", "00"},
                                                        {"キズ", "ｷｽﾞ"},
                                                        {"Öl", "öl"},
+                                                       {"○", "〇", "◯"},
+                                                       {"×", "✕"},
                                                        {"10"},
                                                        {"1 0"},
                                                        {"-1"},
@@ -168,16 +172,18 @@ void TestLabels::spellingsHaveOneKey()
 
 void TestLabels::theGoodClassIsRecognized()
 {
-    for (const char* name : {"ＯＫ",          "0_OK",         "ok_front", "MT_Free",  "No-Anomaly", "defect_free",
-                             "non_defective", "NonDefective", "nodefect", "良品",     "正常",       "合格",
-                             "PASS",          "OK品",         "01_良",    "キズなし", "異常無し",   "良品画像",
-                             "GoodParts",     "undamaged",    "No1_OK",   "none",     "○"}) {
+    for (const char* name :
+         {"ＯＫ",         "0_OK",     "ok_front", "MT_Free",  "No-Anomaly", "defect_free", "non_defective",
+          "NonDefective", "nodefect", "良品",     "正常",     "合格",       "PASS",        "OK品",
+          "01_良",        "キズなし", "異常無し", "良品画像", "GoodParts",  "undamaged",   "No1_OK",
+          "none",         "○",        "◯",        "i.O."}) {
         QVERIFY2(isGoodClassName(name), name);
     }
-    for (const char* name : {"not_ok",          "NotOK",    "NOK",    "不良品",        "不良",        "不合格",
-                             "abnormal",        "no_good",  "NoGood", "nonconforming", "ＮＧ",        "def_front",
-                             "broken",          "token",    "bypass", "fine_crack",    "normal_wear", "No1_NG",
-                             "not_defect_free", "良品以外", "改良",   "stainless",     "0",           ""}) {
+    for (const char* name : {"not_ok",     "NotOK",       "NOK",     "不良品",          "不良",
+                             "不合格",     "abnormal",    "no_good", "NoGood",          "nonconforming",
+                             "ＮＧ",       "def_front",   "broken",  "token",           "bypass",
+                             "fine_crack", "normal_wear", "No1_NG",  "not_defect_free", "良品以外",
+                             "改良",       "stainless",   "0",       "n.i.O.",          ""}) {
         QVERIFY2(!isGoodClassName(name), name);
     }
     QCOMPARE(findGoodClass({"ok_reworked", "OK", "NG"}, ""), std::optional(1));
@@ -235,6 +241,8 @@ void TestLabels::labelsAreRead_data()
         flat + list("images/metadata.jsonl", "", "{\"file_name\":\"p#.pgm\",\"label\":\"{OK|NG}\"}\n", 12), two);
     row("a JSON object of labels",
         flat + Files{{"l.json", "{" + repeat(R"("p#.pgm":"{OK|NG}",)", 12).chopped(1) + "}"}}, two);
+    row("JSON labels that resemble formulas",
+        flat + list("l.jsonl", "", "{\"file\":\"p#.pgm\",\"label\":\"{+A|=B}\"}\n", 12), "+A 6, =B 6");
     row("broken JSON beside folders", sorted + Files{{"l.json", "[{\"image\":\"p1.pgm\""}}, two,
         "! l.json is not valid JSON");
 
@@ -252,6 +260,18 @@ void TestLabels::labelsAreRead_data()
                   {"classes.txt", "OK\nNG\n"},
                   {"info.json", "{\"a\":1}"}},
         two);
+
+    row("an empty note beside names that give the classes", images("p#_{OK|NG}.pgm", 24) + Files{{"notes.txt", ""}},
+        "NG 12, OK* 12");
+    row("boxes whose class numbers resemble the names of images",
+        images("{OK|NG}/#.pgm", 12) + Files{{"other.txt", "0 0.5 0.5 0.1 0.2\n1 0.5 0.5 0.1 0.2\n"}}, two);
+
+    row("a log whose values resemble the names of images",
+        images("{OK|NG}/#.pgm", 12) + list("log.txt", "", "gain #\n", 4), two);
+    row("prose that mentions an image",
+        sorted + Files{{"メモ.txt", "撮影条件\np1.pgm はピンぼけ\n照明は 2 灯, 角度 45 度\n"}}, two);
+    row("remarks on two images", images("{OK|NG}/p#.pgm", 24) + list("notes.txt", "", "p#.pgm {dark|blurred}\n", 2),
+        "NG 12, OK* 12", "- The list notes.txt is not used, because it names few");
 
     row("URLs",
         images("a b/é #.pgm", 12) + list("l.csv", "url,label\n", "https://x/a%20b/%C3%89%20#.PGM?s=1.2,{OK|NG}\n", 12),
@@ -353,6 +373,34 @@ void TestLabels::listsGiveTheSplit()
         QCOMPARE(sample.foundClass, std::string(sample.name[sample.name.size() - 5] % 2 == 0 ? "OK" : "NG"));
     }
     QVERIFY2(!labelWarningsOf(loaded->report).startsWith('!'), qPrintable(labelWarningsOf(loaded->report)));
+}
+
+void TestLabels::foldersOfListsAreSites()
+{
+    const Result<ImportResult> loaded =
+        load(images("A/images/#.pgm", 12) + list("A/labels.csv", "file,label\n", "#.pgm,{OK|NG}\n", 12) +
+             images("B/images/#.pgm", 12) + list("B/検査.csv", "画像,判定\n", "#.pgm,{OK|OK|NG}\n", 12));
+    VERIFY_LOADED(loaded);
+    QCOMPARE(classesOf(loaded->report), QStringLiteral("NG 10, OK* 14"));
+    QCOMPARE(labelWarningsOf(loaded->report), QString());
+    for (const SampleReport& sample : loaded->report.samples) {
+        QCOMPARE(sample.group, sample.name.front() - 'A');
+    }
+}
+
+void TestLabels::aJsonListCanBeChosen()
+{
+    user_files::write(m_folder->path(), images("images/p#.pgm", 12) +
+                                            list("l.jsonl", "", "{\"file\":\"p#.pgm\",\"label\":\"{OK|NG}\"}\n", 12) +
+                                            Files{{"other.json", "[{\"ohm\":1.5}]"}});
+    DatasetSpec spec;
+    spec.path = m_folder->filePath(QStringLiteral("l.jsonl")).toStdString();
+    const Result<ImportResult> loaded = loadWithWarnings(spec, {});
+    VERIFY_LOADED(loaded);
+    QCOMPARE(classesOf(loaded->report), QStringLiteral("NG 6, OK* 6"));
+    spec.path = m_folder->filePath(QStringLiteral("other.json")).toStdString();
+    const Result<ImportResult> other = loadWithWarnings(spec, {});
+    QVERIFY(!other && other.error().str().find("format JSON") != std::string::npos);
 }
 
 void TestLabels::unusableListsAreRefused_data()

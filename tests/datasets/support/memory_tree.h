@@ -21,7 +21,7 @@ public:
     Result<void> visit(std::span<const std::size_t> wanted, const datasets::ImageFiles::Visitor& visitor) const override
     {
         for (const std::size_t number : wanted) {
-            const auto content = contents.find(m_listing.at(number).name);
+            const auto content = contents.find(m_listing.files[number].name);
             if (!visitor(number, content == contents.end() ? std::vector<std::uint8_t>() : content->second)) {
                 break;
             }

@@ -187,6 +187,15 @@ private Q_SLOTS:
         QCOMPARE(described->dataset.import.columns, std::vector<std::string>{"x"});
     }
 
+    void theNameOfAListIsNotSent()
+    {
+        Scenario scenario;
+        QVERIFY(makeDistributedScenario(scenario, {"A"}));
+        scenario.dataset.import.list = "canary.csv";
+        const Result<Scenario> sent = makeDistributedScenario(scenario, {"A"});
+        QVERIFY(!sent && sent.error().str().starts_with("dataset.import.list names a file"));
+    }
+
     void noMessageHoldsACellOrAFileName()
     {
         const QTemporaryDir folder;
