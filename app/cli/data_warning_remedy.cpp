@@ -3,14 +3,23 @@
 
 #include <gossip/core/format.h>
 
+#include <set>
+
 namespace gossip::cli {
 
 std::optional<std::string> dataWarningRemedy(const datasets::DataWarning& warning, const datasets::ImportReport& report)
 {
     if (warning.kind == datasets::DataWarning::Kind::unreadable && !warning.samples.empty() &&
         report.kind != datasets::SourceKind::table) {
-        const datasets::SampleReport& first = report.samples[warning.samples.front()];
-        return first.name + ": " + first.reason.str();
+        std::set<std::string> reasons;
+        std::string examples;
+        for (const std::size_t number : warning.samples) {
+            if (const datasets::SampleReport& sample = report.samples[number];
+                reasons.insert(sample.reason.text).second) {
+                examples += (examples.empty() ? "" : ". ") + sample.name + ": " + sample.reason.str();
+            }
+        }
+        return examples;
     }
     if (warning.kind != datasets::DataWarning::Kind::shrunkImages || !report.shrinking || !report.shrinking->offer) {
         return std::nullopt;

@@ -24,6 +24,7 @@
 #include <iterator>
 #include <map>
 #include <set>
+#include <string_view>
 #include <unordered_set>
 #include <utility>
 
@@ -90,19 +91,22 @@ SourceSamples collectImageSamples(ImageSource& source, DecodedImages& decoded, s
     return input;
 }
 
-/// Warns about unreadable images, ignoring manually excluded ones. Fails if none of the others could be read.
+/// Warns about unreadable images, ignoring manually excluded ones. Fails if they leave fewer than two classes.
 Result<void> warnAboutUnreadableImages(const std::vector<ImageFile>& files, const DecodedImages& decoded,
                                        const DatasetSpec& spec, std::vector<DataWarning>& warnings)
 {
     const std::unordered_set<std::string> excluded = excludedNames(spec.import);
     std::size_t all = 0;
     std::vector<std::size_t> which;
+    std::map<std::string_view, std::pair<std::size_t, std::size_t>> counts;  // By class: unreadable and all images.
     for (std::size_t i = 0; i < files.size(); ++i) {
         if (excluded.contains(files[i].name)) {
             continue;
         }
         ++all;
+        ++counts[files[i].foundClass].second;
         if (!decoded.metadata[i].rejection.text.empty()) {
+            ++counts[files[i].foundClass].first;
             which.push_back(i);
         }
     }
@@ -110,12 +114,23 @@ Result<void> warnAboutUnreadableImages(const std::vector<ImageFile>& files, cons
         return error(GOSSIP_TEXT("None of the %1 pictures in %2 could be read; the first one: %3"),
                      {std::to_string(all), spec.path, translatable(decoded.metadata[which.front()].rejection.str())});
     }
+    const auto isLost = [](const auto& each) { return each.second.first == each.second.second; };
+    if (const auto lost = std::ranges::find_if(counts, isLost);
+        lost != counts.end() && std::ranges::count_if(counts, isLost) + 1 == std::ssize(counts)) {
+        const auto first =
+            std::ranges::find(which, lost->first, [&files](std::size_t i) { return files[i].foundClass; });
+        return error(GOSSIP_TEXT("None of the %1 pictures in %2 could be read; the first one: %3"),
+                     {std::to_string(lost->second.second), '"' + std::string(lost->first) + '"',
+                      translatable(decoded.metadata[*first].rejection.str())});
+    }
     if (!which.empty()) {
-        const std::vector<TextArgument> counts{std::to_string(which.size()), std::to_string(all),
-                                               std::to_string(all - which.size())};
+        const bool thinsAClass =
+            std::ranges::any_of(counts, [](const auto& each) { return each.second.first * 10 > each.second.second; });
+        const std::vector<TextArgument> numbers{std::to_string(which.size()), std::to_string(all),
+                                                std::to_string(all - which.size())};
         warnings.push_back({DataWarning::Kind::unreadable,
-                            which.size() * 10 > all,
-                            {GOSSIP_TEXT("Pictures that could not be read: %1 of %2. The other %3 are used"), counts},
+                            thinsAClass,
+                            {GOSSIP_TEXT("Pictures that could not be read: %1 of %2. The other %3 are used"), numbers},
                             std::move(which)});
     }
     return {};

@@ -213,6 +213,10 @@ void TestLabels::labelsAreRead_data()
     row("defects only", images("{crazing|patches|scratches}/#.pgm", 12), "crazing 4, patches 4, scratches 4",
         "- No class is");
 
+    row("a rare class is half unreadable",
+        images("OK/#.pgm", 30) + images("NG/#.pgm", 3) + Files{{"NG/a.png", "x"}, {"NG/b.png", "y"}}, "NG 3, OK* 30",
+        "! Pictures that could not be read: 2 of 35");
+
     row("list_one_hot", flat + list("labels.csv", "image,dent,good,scratch\n", "p#.pgm,{1,0,0|0,1,0|0,0,1}\n", 12),
         three);
     row("one-hot with numbers as names", flat + list("l.csv", "image,0,1,2\n", "p#.pgm,{1,0,0|0,1,0|0,0,1}\n", 12),
@@ -420,6 +424,9 @@ void TestLabels::unusableListsAreRefused_data()
     QTest::newRow("COCO") << flat + Files{{"a.json",
                                            R"({"images":[{"file_name":"p1.pgm"}],"annotations":[{"bbox":[1,2,3,4]}]})"}}
                           << detection;
+    QTest::newRow("one class is unreadable")
+        << images("OK/#.pgm", 12) + Files{{"NG/a.png", "version https://git-lfs"}}
+        << "in \"NG\" could be read; the first one: The file is only a Git LFS pointer";
     QTest::newRow("other images") << flat + list("l.csv", "file,label\n", "q#.pgm,{OK|NG}\n", 12)
                                   << "l.csv names images that are not there";
     QTest::newRow("no labels") << flat + list("l.csv", "file,gain\n", "p#.pgm,1.#5\n", 12)
