@@ -96,6 +96,11 @@ FolderPath FolderLevels::aligned(FolderPath path) const
             path.insert(place, std::string_view());
         }
     }
+    const std::size_t partLevel = levelOf(m_roles, FolderRole::part).value_or(0);
+    if (path.size() > m_commonLevels + 1 && path.size() <= partLevel && roleAt(path.size() - 1) != FolderRole::site &&
+        m_splitLevel.value_or(0) + 1 < path.size() && suggests(path.back(), NameHint::lot)) {
+        path.insert(path.end() - 1, partLevel + 1 - path.size(), std::string_view());
+    }
     return path;
 }
 
@@ -106,6 +111,9 @@ FolderLabels FolderLevels::labelsOf(const FolderPath& path) const
     if (classLevel && *classLevel >= names.size() && !names.empty() && roleAt(names.size() - 1) == FolderRole::ignore &&
         !hasSubfolders(path)) {
         classLevel = names.size() - 1;
+    } else if (classLevel > 0U && *classLevel < names.size() && names[*classLevel].empty() &&
+               roleAt(*classLevel - 1) == FolderRole::ignore) {
+        --*classLevel;
     }
     FolderLabels labels;
     FolderPath site;

@@ -44,16 +44,17 @@ struct FolderLabels {
     std::string otherFolders;     ///< The path without the class, the split and the folders that hold everything.
 };
 
-/// A folder hierarchy with a role for each level. Two rules cover branches of different depth:
+/// A folder hierarchy with a role for each level. Three rules cover branches of different depth:
 /// - Where no folder of a split level names a split, that branch has no such level.
-/// - A folder without subfolders at an ignored level above the classes is a class itself, like OK beside NG/dent.
+/// - A date or lot in which a branch ends early belongs to the part level, as in OK/lot1 beside NG/dent/lot1.
+/// - In a branch without a class level, the ignored folder above is the class, like OK beside NG/dent.
 class FolderLevels {
 public:
     /// \param folders  Must outlive this object.
     /// \param roles  Further levels are ignored.
     FolderLevels(const ImageFolders& folders, FolderRoles roles);
 
-    /// Returns \p path with an empty name in place of a split level that its branch lacks.
+    /// Returns \p path with empty names in place of the levels that its branch lacks.
     [[nodiscard]] FolderPath aligned(FolderPath path) const;
     [[nodiscard]] FolderLabels labelsOf(const FolderPath& path) const;
     [[nodiscard]] std::vector<FolderLevelReport> describe() const;

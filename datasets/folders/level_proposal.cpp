@@ -286,9 +286,9 @@ LevelProposal proposeLevels(const ImageFolders& folders)
     const LevelTraits* classes = proposer.bestClassLevel();
     LevelProposal proposal{proposer.rolesAround(classes), ClassEvidence::none, {}, proposer.rolesAround(nullptr)};
     if (classes != nullptr) {
-        proposal.evidence = classes->namesClasses()             ? ClassEvidence::named
-                            : classes->isLot || classes->isSite ? ClassEvidence::contrary
-                                                                : ClassEvidence::neutral;
+        proposal.evidence = classes->namesClasses()                                ? ClassEvidence::named
+                            : classes->isLot || classes->isSite || classes->isView ? ClassEvidence::contrary
+                                                                                   : ClassEvidence::neutral;
         proposal.alternatives = proposer.alternativesTo(*classes);
         return proposal;
     }

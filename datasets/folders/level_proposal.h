@@ -11,7 +11,7 @@ namespace gossip::datasets {
 /// How much the names of a level look like classes.
 enum class ClassEvidence {
     none,      ///< No level tells images apart.
-    contrary,  ///< They look like dates, lots or sites.
+    contrary,  ///< They look like dates, lots, sites or cameras.
     neutral,
     named  ///< They include a verdict or the names of defects.
 };

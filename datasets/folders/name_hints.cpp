@@ -3,8 +3,7 @@
 
 #include "datasets/io/file_names.h"
 
-#include <gossip/core/string_utils.h>
-#include <gossip/metrics/inspection.h>
+#include <gossip/core/class_names.h>
 
 #include <algorithm>
 #include <string>
@@ -33,41 +32,20 @@ bool isAsciiText(std::string_view text)
     return std::ranges::all_of(text, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
 }
 
-/// Replaces the full-width forms U+FF01 to U+FF5E by their ASCII characters.
-std::string withNarrowLetters(std::string_view name)
-{
-    std::string narrow;
-    for (std::size_t i = 0; i < name.size(); ++i) {
-        const auto byte = [&](std::size_t k) { return i + k < name.size() ? int(std::uint8_t(name[i + k])) : 0; };
-        const int offset = (byte(1) - 0xBC) * 0x40 + byte(2) - 0x80;
-        const bool isWide = byte(0) == 0xEF && offset >= 0x01 && offset <= 0x5E;
-        narrow += isWide ? char(' ' + offset) : name[i];
-        i += isWide ? 2 : 0;
-    }
-    return narrow;
-}
-
 /// A name, prepared for looking up keywords.
 class NameWords {
 public:
-    explicit NameWords(std::string_view name) : m_text(withNarrowLetters(name))
+    explicit NameWords(std::string_view name)
     {
-        const auto at = [this](std::size_t i) { return i < m_text.size() ? m_text[i] : ' '; };
-        for (std::size_t i = 0; i < m_text.size(); ++i) {
-            const char c = m_text[i];
-            const char before = i == 0 ? ' ' : m_text[i - 1];
-            if (!isUpperChar(c) && !isLowerChar(c)) {
-                continue;
-            }
+        for (std::size_t i = 0; i < name.size(); ++i) {
             // A capital begins a word in "plantA" and in "JPEGImages".
-            const bool continues = isLowerChar(c) ? isLowerChar(before) || isUpperChar(before)
-                                                  : isUpperChar(before) && !isLowerChar(at(i + 1));
-            if (!continues) {
-                m_words.emplace_back();
-            }
-            m_words.back() += toLowerAscii(std::string_view(&c, 1));
+            const bool precedesLower = i + 1 < name.size() && isLowerChar(name[i + 1]);
+            const bool beginsWord = i > 0 && isUpperChar(name[i]) && (isLowerChar(name[i - 1]) || precedesLower);
+            m_text.append(beginsWord ? " " : "").push_back(name[i]);
         }
-        m_text = toLowerAscii(m_text);
+        m_text = foldCaseAndWidth(m_text);
+        m_words = runsOf(isLowerChar);
+        m_numbers = runsOf(isDigitChar);
     }
 
     /// Returns true if the name has one of the \p keywords, which are separated by slashes. An ASCII keyword must be a
@@ -88,39 +66,42 @@ public:
         if (!isAsciiText(m_text)) {
             return std::ranges::count(all, m_text) > 0;
         }
-        return !m_words.empty() && longestNumber() == 0 && std::ranges::all_of(m_words, [&all](const auto& word) {
+        return !m_words.empty() && m_numbers.empty() && std::ranges::all_of(m_words, [&all](const auto& word) {
             return std::ranges::any_of(all, [&word](std::string_view keyword) { return matches(word, keyword); });
         });
     }
 
-    /// Returns the length of the longest run of digits.
-    [[nodiscard]] std::size_t longestNumber() const
+    [[nodiscard]] bool hasNumber(std::size_t minDigits) const
     {
-        std::size_t longest = 0;
-        std::size_t run = 0;
-        for (const char c : m_text) {
-            run = isDigitChar(c) ? run + 1 : 0;
-            longest = std::max(longest, run);
-        }
-        return longest;
+        return std::ranges::any_of(m_numbers, [minDigits](const auto& number) { return number.size() >= minDigits; });
     }
 
-    /// Recognizes 20240105, 2024-01, 05.01.2024 and 2024, also within a longer name.
-    [[nodiscard]] bool hasYear() const
+    /// Recognizes 20240105, 240105, 2024-01, 05.01.2024 and 2024, also within a longer name.
+    [[nodiscard]] bool hasDate() const
     {
-        for (std::size_t i = 0; i < m_text.size();) {
-            const std::size_t end = std::min(m_text.find_first_not_of("0123456789", i), m_text.size());
-            const std::string_view number = std::string_view(m_text).substr(i, end - i);
-            if (number.size() >= 4 && number.size() % 2 == 0 && number.substr(0, 3) >= "199" &&
-                number.substr(0, 3) <= "206") {
-                return true;
-            }
-            i = end + 1;
-        }
-        return false;
+        return std::ranges::any_of(m_numbers, [](std::string_view number) {
+            const auto isIn = [number](std::size_t at, std::string_view low, std::string_view high) {
+                return number.substr(at, low.size()) >= low && number.substr(at, low.size()) <= high;
+            };
+            return (number.size() >= 4 && number.size() % 2 == 0 && isIn(0, "199", "206")) ||
+                   (number.size() == 6 && isIn(0, "10", "39") && isIn(2, "01", "12") && isIn(4, "01", "31"));
+        });
     }
 
 private:
+    [[nodiscard]] std::vector<std::string> runsOf(bool (*belongs)(char)) const
+    {
+        std::vector<std::string> runs;
+        for (auto end = m_text.begin(); end != m_text.end();) {
+            const auto begin = std::find_if(end, m_text.end(), belongs);
+            end = std::find_if_not(begin, m_text.end(), belongs);
+            if (begin != end) {
+                runs.emplace_back(begin, end);
+            }
+        }
+        return runs;
+    }
+
     static bool matches(std::string_view word, std::string_view keyword)
     {
         return word.starts_with(keyword) && (word.size() == keyword.size() || word.substr(keyword.size()) == "s");
@@ -128,6 +109,7 @@ private:
 
     std::string m_text;
     std::vector<std::string> m_words;  ///< The runs of ASCII letters, in lower case.
+    std::vector<std::string> m_numbers;
 };
 
 }  // namespace
@@ -137,12 +119,11 @@ bool suggests(std::string_view name, NameHint hint)
     const NameWords words(name);
     switch (hint) {
     case NameHint::verdict:
-        return isGoodClassName(name) ||
-               words.has("ok/ng/nok/good/bad/fail/reject/defective/abnormal/良品/不良品/正常/合格");
+        return meaningOfClassName(name) != ClassMeaning::unknown;
     case NameHint::className:
-        return words.has("class/type/kind/grade/defect/anomaly/scratch/scratches/dent/crack/stain/rust/burr/chip/hole/"
-                         "blowhole/pit/broken/bent/dirt/contamination/クラス/不良/異常/欠陥/キズ/きず/傷/汚れ/打痕/"
-                         "へこみ/凹み/欠け/割れ/ひび/異物/バリ/錆");
+        return words.has("class/type/kind/grade/scratch/scratches/dent/crack/stain/rust/burr/chip/hole/blowhole/pit/"
+                         "broken/bent/dirt/contamination/クラス/キズ/きず/傷/汚れ/打痕/へこみ/凹み/欠け/割れ/ひび/"
+                         "異物/バリ/錆");
     case NameHint::site:
         return words.has("site/plant/factory/line/fab/werk/machine/station/client/hospital/工場/拠点/ライン/号機/"
                          "事業所/製作所/工厂");
@@ -150,12 +131,12 @@ bool suggests(std::string_view name, NameHint hint)
         return words.has("cam/camera/view/angle/light/front/back/top/bottom/side/left/right/カメラ/照明/表面/裏面/"
                          "上面/下面/側面/正面");
     case NameHint::lot:
-        return words.hasYear() ||
-               (words.longestNumber() > 0 &&
+        return words.hasDate() ||
+               (words.hasNumber(1) &&
                 words.has("lot/batch/part/piece/sample/sn/serial/wafer/day/week/shift/run/session/patient/ロット/"
                           "部品/ワーク/個体/年/月/日"));
     case NameHint::serial:
-        return words.longestNumber() >= 3;
+        return words.hasNumber(3);
     case NameHint::container:
         return words.hasOnly("image/img/picture/pic/jpeg/jpg/png/bmp/data/dataset/dsc/dscn/dscf/dcim/pxl/画像/写真/"
                              "データ/画像データ");
@@ -164,6 +145,9 @@ bool suggests(std::string_view name, NameHint hint)
                          "アノテーション");
     case NameHint::thumbnail:
         return words.has("thumb/thumbnail/preview/サムネイル/サムネ");
+    case NameHint::overlay:
+        return words.has("result/overlay/annotated/marked/heatmap/bbox/vis/visualization/結果/オーバーレイ/"
+                         "ヒートマップ/マーキング");
     case NameHint::unlabeled:
         return words.has("unlabeled/unlabelled/unsorted/unclassified/pred/predict/prediction/inference/未分類/未判定/"
                          "未ラベル/ラベルなし/ラベル無/未仕分/推論");

@@ -20,6 +20,7 @@ enum class NameHint {
     container,  ///< Says only that there are images: "Imgs", "JPEGImages", "DSC"
     mask,       ///< "ground_truth", "_mask"
     thumbnail,
+    overlay,    ///< "_result", "heatmap"
     unlabeled,  ///< "unlabeled", "seg_pred"
     unknown     ///< "unknown" or "thumbs", which are rarely classes.
 };

@@ -33,8 +33,8 @@ ImageLook lookOf(const std::vector<std::uint8_t>& file)
     if (!opened || !(*opened)->decode()) {
         return ImageLook::unreadable;
     }
-    const double white = (*opened)->facts().type == PixelType::uint8 ? 0xFF : 0xFFFF;
-    const double tolerance = white / 8;  // JPEG compression blurs the edges of a mask.
+    constexpr double kWhite = 255.0;
+    constexpr double kTolerance = kWhite / 8;  // JPEG compression blurs the edges of a mask.
     const ImageSize size = (*opened)->decodedSize();
     const auto width = std::size_t(size.width);
     std::vector<double> row(3 * width);
@@ -52,16 +52,20 @@ ImageLook lookOf(const std::vector<std::uint8_t>& file)
             }
             all += 1.0;
             repeated += i % width > 0 && row[i] == row[i - 1] ? 1.0 : 0.0;
-            pure += row[i] == 0 || row[i] == white ? 1.0 : 0.0;
-            dark += row[i] < tolerance ? 1.0 : 0.0;
-            bright += row[i] > white - tolerance ? 1.0 : 0.0;
+            pure += row[i] == 0 || row[i] == kWhite ? 1.0 : 0.0;
+            dark += row[i] < kTolerance ? 1.0 : 0.0;
+            bright += row[i] > kWhite - kTolerance ? 1.0 : 0.0;
         }
     }
-    if (dark > 0.0 && bright > 0.0 && dark + bright >= 0.97 * all && pure >= 0.4 * all) {
+    const bool hasEightBits = (*opened)->facts().type == PixelType::uint8;  // Other types have no fixed white.
+    if (hasEightBits && dark > 0.0 && bright > 0.0 && dark + bright >= 0.97 * all && pure >= 0.4 * all) {
         return ImageLook::blackAndWhite;
     }
     if (repeated < 0.8 * all) {
         return ImageLook::photograph;
+    }
+    if (values.size() == 2 && values.contains(0.0)) {
+        return ImageLook::blackAndWhite;
     }
     return values.size() <= kMaxMaskValues ? ImageLook::fewValues : ImageLook::flat;
 }
@@ -103,22 +107,23 @@ public:
                 const std::string_view each = folder.path[level];
                 folder.isMask = folder.isMask || (suggests(each, NameHint::mask) && !splitFromFolderName(each));
                 folder.isThumbnail = folder.isThumbnail || suggests(each, NameHint::thumbnail);
+                folder.isOverlay = folder.isOverlay || suggests(each, NameHint::overlay);
             }
         }
         for (std::size_t i = 0; i < m_names.size(); ++i) {
-            if (const FolderHints& folder = folderOf(i); !folder.isMask && !folder.isThumbnail) {
+            if (!folderOf(i).isNamed()) {
                 m_originals[stemOf(m_names[i])].push_back(i);
                 m_anyOriginal = m_anyOriginal.value_or(i);
             }
         }
     }
 
-    /// Marks image \p i in \p derivations if it is a thumbnail, or adds it to \p families if it may be a mask.
+    /// Marks image \p i in \p derivations as far as names tell, and adds it to \p families if it may be a mask.
     void classify(std::size_t i, std::vector<Derivation>& derivations, std::map<MaskFamily, MaskPairs>& families) const
     {
         const std::string_view stem = stemOf(m_names[i]);
         const std::string_view folderName = folderPartOf(m_names[i]);
-        const std::string extension = toLowerAscii(m_names[i].substr(folderName.size() + stem.size()));
+        const std::string extension = extensionOf(i);
         const FolderHints& folder = folderOf(i);
         const auto add = [&](MaskNaming naming, std::string_view word, std::size_t partner) {
             families[{naming, std::string(word) + extension, folderName}].emplace_back(i, partner);
@@ -138,7 +143,12 @@ public:
             if (suggests(word, NameHint::mask) || (folder.isMask && isInStep(i, *partner))) {
                 return add(MaskNaming::certain, word, *partner);
             }
+            if (suggests(word, NameHint::overlay) || (folder.isOverlay && isInStep(i, *partner))) {
+                derivations[i] = Derivation::overlay;
+                return;
+            }
             if (beside) {
+                derivations[i] = extension == extensionOf(*beside) ? Derivation::none : Derivation::companion;
                 return add(MaskNaming::likely, word, *partner);
             }
             elsewhere = word.empty() ? partner : elsewhere;
@@ -156,7 +166,15 @@ private:
         std::unordered_multimap<std::string_view, std::size_t> stems;
         bool isMask = false;
         bool isThumbnail = false;
+        bool isOverlay = false;
+
+        [[nodiscard]] bool isNamed() const { return isMask || isThumbnail || isOverlay; }
     };
+
+    [[nodiscard]] std::string extensionOf(std::size_t i) const
+    {
+        return toLowerAscii(m_names[i].substr(folderPartOf(m_names[i]).size() + stemOf(m_names[i]).size()));
+    }
 
     [[nodiscard]] const FolderHints& folderOf(std::size_t i) const { return m_folders.at(folderPartOf(m_names[i])); }
 
@@ -204,11 +222,10 @@ private:
         if (found == m_originals.end()) {
             return std::nullopt;
         }
-        const bool isNamed = folderOf(i).isMask || folderOf(i).isThumbnail;
         std::optional<std::size_t> partner;
         for (std::size_t k = 0; k < std::min(found->second.size(), kMaxTried); ++k) {
             const std::size_t other = found->second[k];
-            if (other != i && (!isNamed || isInStep(i, other))) {
+            if (other != i && (!folderOf(i).isNamed() || isInStep(i, other))) {
                 return other;
             }
             partner = partner || other == i ? partner : other;
@@ -228,7 +245,7 @@ private:
 
     std::vector<std::string_view> m_names;
     std::map<std::string_view, FolderHints> m_folders;
-    /// The images outside the folders of masks and thumbnails, by stem.
+    /// The images outside the folders of masks, thumbnails and overlays, by stem.
     std::unordered_map<std::string_view, std::vector<std::size_t>> m_originals;
     std::optional<std::size_t> m_anyOriginal;
 };
@@ -316,6 +333,9 @@ Result<std::vector<Derivation>> findDerivedImages(const FileTree& tree, std::spa
         if (2 * std::size_t(masks) > probes.size()) {
             for (const auto& [own, partner] : family.second) {
                 derivations[own] = family.first == MaskNaming::sameNumber ? Derivation::possibleMask : Derivation::mask;
+                if (derivations[partner] == Derivation::companion) {  // Its companion is now explained.
+                    derivations[partner] = Derivation::none;
+                }
             }
         }
     }

@@ -13,6 +13,8 @@ namespace gossip::datasets {
 enum class Derivation {
     none,
     thumbnail,
+    overlay,      ///< A copy into which a result was drawn.
+    companion,    ///< Named after an image of another format in its folder, and otherwise unexplained.
     mask,         ///< A segmentation mask.
     possibleMask  ///< Looks like a mask, but may also be a black-and-white image of another class or site.
 };

@@ -9,6 +9,8 @@
 #include "datasets/images/derived_images.h"
 #include "datasets/io/file_names.h"
 
+#include <gossip/core/string_utils.h>
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -18,7 +20,7 @@ namespace gossip::datasets {
 namespace {
 
 /// Why an image in a folder is not used.
-enum class Omission { none, mask, thumbnail, unlabeledFolder, besideSplits, noClassFolder, noClassInName };
+enum class Omission { none, mask, thumbnail, overlay, unlabeledFolder, besideSplits, noClassFolder, noClassInName };
 
 struct OmissionTexts {
     const char* reason;   ///< For one image.
@@ -34,6 +36,10 @@ OmissionTexts textsFor(Omission omission)
     case Omission::thumbnail:
         return {GOSSIP_TEXT("it is the thumbnail of another image"),
                 GOSSIP_TEXT("Thumbnails are left out: %1, such as %2")};
+    case Omission::overlay:
+        return {GOSSIP_TEXT("it shows the inspection result of another image"),
+                GOSSIP_TEXT("Images that are named as the results of other images are left out, because marks drawn "
+                            "into them would give the class away: %1, such as %2")};
     case Omission::unlabeledFolder:
         return {GOSSIP_TEXT("the name of its folder is not that of a class"),
                 GOSSIP_TEXT("Images in folders whose names are not those of classes are left out: %1, such as %2. If "
@@ -83,7 +89,8 @@ private:
     [[nodiscard]] Error noClassesError() const;
     [[nodiscard]] std::vector<std::string> findEmptyClasses(const FolderLevels& levels,
                                                             const std::set<std::string>& found) const;
-    void askAboutLevels(ImageSource& source) const;
+    void askAboutLevels(const std::string& classes, ImageSource& source) const;
+    void askAboutFileNames(const std::string& classes, ImageSource& source) const;
     void askAboutTestClass(const std::set<std::string>& classes, ImageSource& source) const;
     void reportOmissions(const std::vector<Omission>& omissions, std::size_t unexpected, ImageSource& source) const;
 
@@ -92,19 +99,40 @@ private:
     std::vector<std::size_t> m_images;      ///< Indices into the listing.
     std::vector<std::string_view> m_names;  ///< One entry per image.
     std::vector<Derivation> m_derivations;  ///< One entry per image.
-    ImageFolders m_folders;                 ///< Without masks and thumbnails.
+    ImageFolders m_folders;                 ///< Of the samples only.
     bool m_unknownIsClass = false;          ///< True if fewer than two other folders remain.
     bool m_unlabeledIsClass = false;        ///< True if no other folder remains.
     std::string m_annotation;               ///< An annotation file or a mask; empty if there is none.
     LevelProposal m_proposal;
-    std::string m_proposedPattern;  ///< Empty unless file names give better classes than folders do.
+    PatternProposal m_inNames;  ///< Empty if the folders are named like classes.
     FolderRoles m_roles;
     std::string m_pattern;
 };
 
 bool isSample(Derivation derivation)
 {
-    return derivation == Derivation::none || derivation == Derivation::possibleMask;
+    return derivation == Derivation::none || derivation == Derivation::possibleMask ||
+           derivation == Derivation::companion;
+}
+
+/// Warns if some classes have many \p companions and others have none, as when a machine saves marked copies of
+/// rejects.
+void warnAboutCompanions(std::vector<std::size_t> companions, bool isSerious, ImageSource& source)
+{
+    const std::vector<ImageFile>& files = source.files->files();
+    std::set<std::string_view> classes;
+    for (const std::size_t i : companions) {
+        classes.insert(files[i].foundClass);
+    }
+    const auto inThoseClasses = std::size_t(
+        std::ranges::count_if(files, [&classes](const ImageFile& file) { return classes.contains(file.foundClass); }));
+    if (inThoseClasses < files.size() && 10 * companions.size() > inThoseClasses) {
+        LocalizedText text{GOSSIP_TEXT("Only some classes have images that were saved again in another format: %1, "
+                                       "such as %2. If marks are drawn into these copies, the model will learn the "
+                                       "marks, so move the copies away"),
+                           {std::to_string(companions.size()), files[companions.front()].name}};
+        source.warnings.push_back({DataWarning::Kind::shortcut, isSerious, std::move(text), std::move(companions)});
+    }
 }
 
 bool FolderImport::isListedClass(std::string_view name) const
@@ -154,8 +182,8 @@ Result<void> FolderImport::survey()
     m_unknownIsClass = labeledFolders().size() < 2;
     m_unlabeledIsClass = labeledFolders().empty();
     m_proposal = proposeLevels(labeledFolders());
-    if (m_proposal.evidence <= ClassEvidence::contrary) {
-        m_proposedPattern = proposeClassPattern(samples);
+    if (m_proposal.evidence != ClassEvidence::named) {
+        m_inNames = proposeClassPattern(samples);
     }
     return {};
 }
@@ -191,7 +219,7 @@ Result<void> FolderImport::chooseReading()
                                      "allowed: one of them"));
         }
         if (!levelOf(m_roles, FolderRole::label) && m_pattern.empty()) {
-            m_pattern = proposeClassPattern(m_names);
+            m_pattern = proposeClassPattern(m_names).pattern;
         }
         return {};
     }
@@ -200,7 +228,7 @@ Result<void> FolderImport::chooseReading()
         if (!m_annotation.empty() && m_proposal.evidence <= ClassEvidence::contrary && m_spec.classes.empty()) {
             return noClassesError();
         }
-        m_pattern = m_proposedPattern;
+        m_pattern = m_proposal.evidence <= ClassEvidence::contrary ? m_inNames.pattern : "";
     }
     m_roles = m_pattern.empty() ? m_proposal.roles : m_proposal.rolesWithoutClass;
     return {};
@@ -251,7 +279,7 @@ std::vector<std::string> FolderImport::findEmptyClasses(const FolderLevels& leve
     return {empty.begin(), empty.end()};
 }
 
-void FolderImport::askAboutLevels(ImageSource& source) const
+void FolderImport::askAboutLevels(const std::string& classes, ImageSource& source) const
 {
     if (isExplicit()) {
         return;
@@ -264,11 +292,10 @@ void FolderImport::askAboutLevels(ImageSource& source) const
                                     {m_pattern}}});
         return;
     }
-    const std::size_t classLevel = *levelOf(m_roles, FolderRole::label);
+    source.levels.resize(std::max(source.levels.size(), m_roles.size()));
     DataWarning question{DataWarning::Kind::ambiguous, true, {}};
     question.readings = m_proposal.alternatives;
     question.readings.insert(question.readings.begin(), m_roles);
-    const std::string classes = formatExamples(source.levels[classLevel]);
     if (question.readings.size() > 1) {
         std::string others;
         for (const FolderRoles& roles : m_proposal.alternatives) {
@@ -281,14 +308,30 @@ void FolderImport::askAboutLevels(ImageSource& source) const
     } else if (m_proposal.evidence == ClassEvidence::contrary ||
                (m_proposal.evidence == ClassEvidence::neutral && !m_annotation.empty() &&
                 !looksLikeImage(m_annotation))) {
-        question.text = {GOSSIP_TEXT("The folders %1 are taken for classes, but may be dates, lots, sites or parts of "
-                                     "a dataset for object detection. If they are classes, confirm that with %2; "
-                                     "otherwise sort the images into one folder for each class"),
-                         {classes, levelsOption(m_roles)}};
+        question.text = {
+            GOSSIP_TEXT("The folders %1 are taken for classes, but may be dates, lots, sites, cameras or "
+                        "parts of a dataset for object detection. If they are classes, confirm that with %2; "
+                        "otherwise sort the images into one folder for each class"),
+            {classes, levelsOption(m_roles)}};
     } else {
         return;
     }
     source.warnings.push_back(std::move(question));
+}
+
+void FolderImport::askAboutFileNames(const std::string& classes, ImageSource& source) const
+{
+    const bool isDoubtful =
+        m_pattern.empty() ? m_inNames.evidence == ClassEvidence::named && m_inNames.dividesFolders
+                          : m_inNames.evidence != ClassEvidence::named && m_proposal.evidence != ClassEvidence::none;
+    if (isDoubtful && !isExplicit()) {
+        source.warnings.push_back(
+            {DataWarning::Kind::ambiguous,
+             true,
+             {GOSSIP_TEXT("Both the folders and the file names may give the classes. For now the classes are %1; "
+                          "choose the folders with %2, or the file names with %3"),
+              {classes, levelsOption(m_proposal.roles), levelsOption(m_proposal.rolesWithoutClass)}}});
+    }
 }
 
 /// Without a training folder beside it, a folder "test" is not a split. It may still hold unlabeled images.
@@ -328,7 +371,7 @@ Result<std::optional<ImageSource>> FolderImport::read()
 {
     std::vector<std::string> classesInNames(m_names.size());
     if (!m_pattern.empty()) {
-        Result<std::vector<std::string>> matched = classesByPattern(m_names, m_pattern);
+        Result<std::vector<std::string>> matched = captureInFileNames(m_names, m_pattern);
         GOSSIP_TRY(matched);
         classesInNames = std::move(*matched);
     }
@@ -346,6 +389,7 @@ Result<std::optional<ImageSource>> FolderImport::read()
     std::set<std::string> classes;
     std::vector<Omission> omissions;
     std::vector<std::size_t> possibleMasks;
+    std::vector<std::size_t> companions;
     std::size_t unexpected = 0;
     const auto omit = [&](const TreeFile& file, Omission why) {
         source.unlabeled.emplace_back(file.name, LocalizedText{textsFor(why).reason, {}});
@@ -354,7 +398,9 @@ Result<std::optional<ImageSource>> FolderImport::read()
     for (std::size_t k = 0; k < m_images.size(); ++k) {
         const TreeFile& file = files[m_images[k]];
         if (!isSample(m_derivations[k])) {
-            omit(file, m_derivations[k] == Derivation::mask ? Omission::mask : Omission::thumbnail);
+            omit(file, m_derivations[k] == Derivation::mask      ? Omission::mask
+                       : m_derivations[k] == Derivation::overlay ? Omission::overlay
+                                                                 : Omission::thumbnail);
             continue;
         }
         const auto& [labels, ofFolder] = byFolder.at(foldersOf(file.name));
@@ -365,8 +411,8 @@ Result<std::optional<ImageSource>> FolderImport::read()
             unexpected += omissions.back() >= Omission::besideSplits && labels.split != Split::test ? 1 : 0;
             continue;
         }
-        if (m_derivations[k] == Derivation::possibleMask) {
-            possibleMasks.push_back(source.lots.size());
+        if (m_derivations[k] != Derivation::none) {
+            (m_derivations[k] == Derivation::companion ? companions : possibleMasks).push_back(source.lots.size());
         }
         classes.insert(foundClass);
         source.lots.push_back(!lotsAreFolders ? "" : needsLots ? labels.otherFolders : labels.part);
@@ -384,9 +430,12 @@ Result<std::optional<ImageSource>> FolderImport::read()
     source.levels = levels.describe();
     source.classPattern = m_pattern;
     source.hasUnusualClassLevel = m_pattern.empty() && !isPlausibleReading();
-    askAboutLevels(source);
+    const std::string classList = formatNameList(std::vector(classes.begin(), classes.end()));
+    askAboutLevels(classList, source);
+    askAboutFileNames(classList, source);
     askAboutTestClass(classes, source);
     reportOmissions(omissions, unexpected, source);
+    warnAboutCompanions(std::move(companions), m_spec.import.levels.empty(), source);
     if (!possibleMasks.empty()) {
         LocalizedText text{GOSSIP_TEXT("Black-and-white images with the same names as other images are used as "
                                        "samples: %1, such as %2. If they are segmentation masks, rename their folder "

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/split.h"
 
+#include "datasets/folders/class_pattern.h"
+
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <regex>
 #include <set>
 #include <tuple>
 #include <unordered_map>
@@ -301,32 +302,8 @@ SplitResult splitSamples(std::span<const SplitCandidate> samples, const SplitSpe
 
 Result<std::vector<std::string>> groupsByPattern(std::span<const std::string> names, const std::string& pattern)
 {
-    auto flags = std::regex::ECMAScript | std::regex::optimize;
-#ifdef __GLIBCXX__
-    flags |= std::regex_constants::__polynomial;  // Avoids exponential backtracking and deep recursion.
-#endif
-    try {
-        const std::regex expression(pattern, flags);
-        if (expression.mark_count() != 1) {
-            return error(
-                GOSSIP_TEXT("dataset.split.pattern: \"%1\" has %2 groups in parentheses; needed is one, around what "
-                            "names the part or lot, such as ^([^_]+)_"),
-                {pattern, std::to_string(expression.mark_count())});
-        }
-        std::vector<std::string> groups;
-        groups.reserve(names.size());
-        for (const std::string& name : names) {
-            const std::string file = name.substr(name.rfind('/') + 1);
-            std::smatch match;
-            groups.push_back(std::regex_search(file, match, expression) ? match[1].str() : "");
-        }
-        return groups;
-    } catch (const std::regex_error&) {
-        return error(
-            GOSSIP_TEXT("dataset.split.pattern: \"%1\" is no regular expression; an example is ^([^_]+)_, which "
-                        "finds lot7 in lot7_0012.png"),
-            {pattern});
-    }
+    return captureInFileNames(std::vector<std::string_view>(names.begin(), names.end()), pattern,
+                              "dataset.split.pattern");
 }
 
 }  // namespace gossip::datasets

@@ -2939,6 +2939,22 @@
         <translation>サムネイル%1枚（%2 など）を除外します</translation>
     </message>
     <message>
+        <source>it shows the inspection result of another image</source>
+        <translation>ほかの画像の検査結果を示す画像です</translation>
+    </message>
+    <message>
+        <source>Images that are named as the results of other images are left out, because marks drawn into them would give the class away: %1, such as %2</source>
+        <translation>ほかの画像の検査結果を示す名前の画像は、描き込まれた印でクラスが分かってしまうため除外しました：%1枚（%2 など）</translation>
+    </message>
+    <message>
+        <source>Only some classes have images that were saved again in another format: %1, such as %2. If marks are drawn into these copies, the model will learn the marks, so move the copies away</source>
+        <translation>一部のクラスにだけ、別の形式でも保存された画像があります：%1枚（%2 など）。コピーに印が描き込まれていると、モデルはその印を学習してしまいます。その場合はコピーを別の場所に移してください</translation>
+    </message>
+    <message>
+        <source>Both the folders and the file names may give the classes. For now the classes are %1; choose the folders with %2, or the file names with %3</source>
+        <translation>フォルダーとファイル名のどちらもクラスを表している可能性があります。現在のクラスは %1 です。フォルダーを使う場合は %2、ファイル名を使う場合は %3 を指定してください</translation>
+    </message>
+    <message>
         <source>the name of its folder is not that of a class</source>
         <translation>フォルダー名がクラス名ではありません</translation>
     </message>
@@ -2987,8 +3003,8 @@
         <translation>フォルダー構成には複数の解釈があります。現在は %1 をクラスとしています。%2 で確定するか、次の解釈から選んでください（かっこ内はクラス）：%3</translation>
     </message>
     <message>
-        <source>The folders %1 are taken for classes, but may be dates, lots, sites or parts of a dataset for object detection. If they are classes, confirm that with %2; otherwise sort the images into one folder for each class</source>
-        <translation>フォルダー %1 をクラスとしていますが、日付、ロット、拠点、または物体検出用データセットの一部の可能性があります。クラスであれば %2 で確定してください。そうでなければ、画像をクラスごとのフォルダーに分けてください</translation>
+        <source>The folders %1 are taken for classes, but may be dates, lots, sites, cameras or parts of a dataset for object detection. If they are classes, confirm that with %2; otherwise sort the images into one folder for each class</source>
+        <translation>フォルダー %1 をクラスとしていますが、日付、ロット、拠点、カメラ、または物体検出用データセットの一部の可能性があります。クラスであれば %2 で確定してください。そうでなければ、画像をクラスごとのフォルダーに分けてください</translation>
     </message>
     <message>
         <source>The folder %1 is taken for a class, but is named like test data. If it is a class, confirm that with %2; otherwise leave it out</source>
@@ -3007,8 +3023,8 @@
         <translation>dataset.import.levels：役割は%1個ですが、フォルダーは%2階層です（%3）。%4 のように、階層ごとに役割を1つ指定してください</translation>
     </message>
     <message>
-        <source>dataset.import.class_pattern: &quot;%1&quot; is not a regular expression with one group in parentheses; an example is ^([^_]+)_, which finds dent in dent_0012.png</source>
-        <translation>dataset.import.class_pattern：「%1」は、かっこのグループを1つ含む正規表現ではありません。たとえば ^([^_]+)_ は、dent_0012.png から dent を取り出します</translation>
+        <source>%1: &quot;%2&quot; is not a regular expression with one group in parentheses; an example is ^([^_]+)_, which finds abc in abc_0012.png</source>
+        <translation>%1：「%2」は、かっこのグループを1つ含む正規表現ではありません。例の ^([^_]+)_ は、abc_0012.png から abc を見つけます</translation>
     </message>
     <message>
         <source>%1: %2 is not allowed; allowed: site, part, ignore, and once each split and class</source>
@@ -3149,14 +3165,6 @@
     <message>
         <source>it is not in the list</source>
         <translation>リストにありません</translation>
-    </message>
-    <message>
-        <source>dataset.split.pattern: &quot;%1&quot; has %2 groups in parentheses; needed is one, around what names the part or lot, such as ^([^_]+)_</source>
-        <translation>dataset.split.pattern：「%1」にはかっこの組が%2個あります。必要なのは、部品やロットの名前を囲む1個だけです。例：^([^_]+)_</translation>
-    </message>
-    <message>
-        <source>dataset.split.pattern: &quot;%1&quot; is no regular expression; an example is ^([^_]+)_, which finds lot7 in lot7_0012.png</source>
-        <translation>dataset.split.pattern：「%1」は正規表現ではありません。例の ^([^_]+)_ は、lot7_0012.png から lot7 を見つけます</translation>
     </message>
     <message>
         <source>Brightness alone tells the classes apart: %1 % right, where guessing gives %2 %. The network may learn the lamp instead of the defect</source>
@@ -10039,8 +10047,8 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
         <translation>階層%1：%2</translation>
     </message>
     <message>
-        <source>Are these folders really classes? They may be dates, lots, sites or parts of a dataset for object detection.</source>
-        <translation>これらのフォルダーはクラスですか。日付、ロット、拠点、または物体検出用データセットの一部の可能性があります。</translation>
+        <source>Are these folders really classes? They may be dates, lots, sites, cameras or parts of a dataset for object detection.</source>
+        <translation>これらのフォルダーはクラスですか。日付、ロット、拠点、カメラ、または物体検出用データセットの一部の可能性があります。</translation>
     </message>
     <message>
         <source>These folders can be read in several ways. Which is right?</source>

@@ -198,8 +198,8 @@ void ImportLevels::refreshQuestion()
     const std::vector<FolderRoles> readings = openReadings();
     m_question->setVisible(!readings.empty());
     m_question->setText(readings.size() == 1
-                            ? tr("Are these folders really classes? They may be dates, lots, sites or parts of a "
-                                 "dataset for object detection.")
+                            ? tr("Are these folders really classes? They may be dates, lots, sites, cameras or parts "
+                                 "of a dataset for object detection.")
                             : tr("These folders can be read in several ways. Which is right?"));
     while (m_answers.size() < readings.size()) {
         QPushButton* answer = namedButton("importLevelsAnswer", this);

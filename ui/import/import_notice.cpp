@@ -102,9 +102,8 @@ void ImportNotice::refresh()
         showMessage(
             tr("Drop a folder with your own pictures here."),
             tr("One folder for each class is enough: OK, scratch, dent. Folders of plants or days above them, lists, "
-               "tables (CSV, Excel) and archives are understood, too. Everything is only read, and stays on this PC. A "
-               "model "
-               "that you share can reveal information about the data; there is no differential privacy."));
+               "tables (CSV, Excel) and archives are understood, too. Everything is only read, and stays on this PC. "
+               "A model that you share can reveal information about the data; there is no differential privacy."));
     }
     m_progress->setVisible(scanning);
     m_cancel->setVisible(scanning);

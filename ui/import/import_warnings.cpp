@@ -154,8 +154,8 @@ void ImportWarnings::rebuild()
             addShrinkRow(*m_result->report.shrinking);
         }
     }
-    m_title->setText(order.empty() ? tr("Nothing stands out: no unreadable files, copies or classes too small.")
-                                   : tr("Before you learn from these"));
+    m_title->setText(concerns.empty() ? tr("Nothing stands out: no unreadable files, copies or classes too small.")
+                                      : tr("Before you learn from these"));
     m_nearDuplicates->setVisible(hasImages(*m_result));
     m_scroll->setVisible(!order.empty());
     fitHeight();

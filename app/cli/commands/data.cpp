@@ -119,7 +119,7 @@ std::string sitesText(const ImportReport& report)
     for (std::size_t g = 0; g < counts.size(); ++g) {
         names += (g == 0 ? "" : ", ") + elided(report.groupNames[g]) + " " + formatCount(counts[g]);
     }
-    return names.empty() ? "" : wrapWithPrefix("Plants    ", names);
+    return names.empty() ? "" : wrapWithPrefix("Sites     ", names);
 }
 
 std::string sizesText(const ImportReport& report)
@@ -143,7 +143,7 @@ std::string columnsText(const ImportReport& report)
         using Role = datasets::ColumnReport::Role;
         const std::string role = column.role == Role::label   ? "class"
                                  : column.role == Role::file  ? "file"
-                                 : column.role == Role::group ? "plant, part or lot"
+                                 : column.role == Role::group ? "site, part or lot"
                                  : column.role == Role::split ? "training or test"
                                                               : "";
         if (!role.empty()) {
@@ -228,7 +228,7 @@ void addDataCommand(CLI::App& app, int& exitCode)
     const auto arguments = std::make_shared<DataArguments>();
     CLI::App* data = app.add_subcommand("data", "Look through your own pictures or table before learning from them");
     data->add_option("PATH", arguments->path,
-                     "A folder with a folder for each class (also below train and test, or below plants), a zip or tar "
+                     "A folder with a folder for each class (also below train and test, or below sites), a zip or tar "
                      "archive of one, or a list or table (CSV, text or .xlsx)")
         ->required();
     data->add_option("--set", arguments->settings,

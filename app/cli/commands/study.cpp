@@ -78,7 +78,7 @@ int printStudy(const std::string& folder, const StudyArguments& arguments)
 
 int studyCommand(StudyArguments arguments)
 {
-    const DataLoader load = experimentLoader(arguments.common.quiet);
+    const DataLoader load = experimentLoader(arguments.common.quiet, DataWarnings::print);
     const auto print = [&arguments](const ExperimentOutcome&, const std::string& folder) {
         return printStudy(folder, arguments);
     };

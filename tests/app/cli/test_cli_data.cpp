@@ -51,7 +51,7 @@ void TestCliData::theReportListsWarningsFirst()
              qPrintable(ended.out));
     QVERIFY(ended.out.contains(QStringLiteral("\nok (good)")));
     QVERIFY(ended.out.contains(QStringLiteral("\nLevel 1   site    A, B\nLevel 2   class   ng, ok\n")));
-    QVERIFY(ended.out.contains(QStringLiteral("\nPlants    A 100, B 100\n")));
+    QVERIFY(ended.out.contains(QStringLiteral("\nSites     A 100, B 100\n")));
     QCOMPARE(test::contentOf(csv).count('\n'), 201);
     const test::Ended json = run({QStringLiteral("data"), m_data, QStringLiteral("--json"), QStringLiteral("--quiet")});
     QVERIFY(json.err.isEmpty());

@@ -93,6 +93,7 @@ private Q_SLOTS:
     void refusalsNameTheReason();
     void everyOfferedOptionEndsTheQuestion();
     void foldersGiveSitesSplitsAndLots();
+    void partsStayInOneSplitByDefault();
     void theReportHasTheLevelsAndTheProposalDoesNot();
     void theOutlineShowsUnusualClasses();
 
@@ -196,6 +197,26 @@ void TestFolderLayouts::layoutsAreRead_data()
     row("names in splits", "train/cat.#.jpg train/dog.#.jpg test", "split | cat=6 dog=6 | 6");
     row("names in days", "20240105/A#_OK.png 20240106/B#_NG.png", "part | NG=6 OK=6 | 0");
     row("a verdict in the middle", "x/cam1_良品_#.png x/cam1_不良_#.png", "ignore | 不良=6 良品=6 | 0");
+    row("verdicts in the folders of cameras", "CAM1/A#_OK.png CAM1/B#_NG.png CAM2/C#_OK.png",
+        "ignore | NG=6 OK=12 | 0");
+    row("a verdict before a camera", "1#_OK_c1.png 2#_NG_c1.png", " | NG=6 OK=6 | 0");
+    row("only cameras", "CAM1 CAM2", "class | CAM1=6 CAM2=6 | 0?");
+    row("only short dates", "250929 250930", "class | 250929=6 250930=6 | 0?");
+    const char* products = "nut/A#_OK.png nut/B#_NG.png bolt/C#_OK.png bolt/D#_NG.png";
+    row("verdicts across other folders", products, "class | bolt=12 nut=12 | 0?");
+    row("verdicts across other folders, chosen", products, "ignore | NG=12 OK=12 | 0", "levels=[ignore]");
+    row("verdicts that follow the folders", "nut/A#_OK.png bolt/B#_NG.png", "class | bolt=6 nut=6 | 0");
+    row("any words in days", "20240105/ann_#.png 20240106/bob_#.png", "part | ann=6 bob=6 | 0?");
+    const char* uneven = "OK/lot1 OK/lot2 NG/dent/lot1 NG/dent/lot2 NG/pit/lot1";
+    row("lots at two depths", uneven, "class,ignore,part | NG=18 OK=12 | 0?");
+    row("lots at two depths, chosen", uneven, "ignore,class,part | OK=12 dent=12 pit=6 | 0",
+        "levels=[ignore,class,part]");
+    row("drawn-in results", "OK/a#.png NG/b#.png NG/b#_result.png", "class | NG=6 OK=6 | 6");
+    row("drawn-in results in a folder", "OK NG NG/overlay", "class | NG=6 OK=6 | 6");
+    row("second files in one class", "OK/a#.bmp NG/b#.bmp NG/b#_r.jpg", "class | NG=12 OK=6 | 0!");
+    row("second files in all classes", "OK/#.bmp OK/#.jpg NG/#.bmp NG/#.jpg", "class | NG=12 OK=12 | 0");
+    row("masks in one class", "OK/a#.jpg NG/b#.jpg NG/b#.png:m", "class | NG=6 OK=6 | 6");
+    row("label maps in a folder of any name", "a b xyz:l", "class | a=6 b=6 xyz=6 | 0?");
     row("a pattern", "OK/p1_#.png NG/p2_#.png", "ignore | 1=6 2=6 | 0", "class_pattern=^p(.)");
 }
 
@@ -284,6 +305,19 @@ void TestFolderLayouts::foldersGiveSitesSplitsAndLots()
     QVERIFY(source->files->files().front().split == datasets::Split::training);
     QVERIFY(source->files->files().back().split == datasets::Split::validation);
     QVERIFY(source->lots == std::vector<std::string>(12, "A/p"));
+}
+
+void TestFolderLayouts::partsStayInOneSplitByDefault()
+{
+    write(QStringLiteral("ok/SN1 ok/SN2 ok/SN3 ok/SN4 ng/SN5 ng/SN6 ng/SN7 ng/SN8"));
+    const Result<datasets::ImportResult> import = datasets::inspectDataset(scenario());
+    QVERIFY(import);
+    std::set<std::pair<std::string, datasets::Split>> places;
+    for (const datasets::SampleReport& sample : import->report.samples) {
+        places.emplace(sample.name.substr(0, sample.name.rfind('/')), sample.part);
+    }
+    QCOMPARE(places.size(), std::size_t(8));
+    QVERIFY(import->data->test.count() > 0);
 }
 
 /// Roles in a proposed scenario would also be applied to the folders of other PCs.

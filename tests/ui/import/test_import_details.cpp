@@ -168,7 +168,7 @@ void TestImportDetails::aPatternShowsThePartsThatItFinds()
     QTRY_COMPARE_WITH_TIMEOUT(
         lots->text(), QStringLiteral("3 part(s) found: 0 (3), 1 (3), 2 (3) (31 name(s) without one)"), kPatienceMs);
     pattern->setText(QStringLiteral("^([a-z"));
-    QTRY_VERIFY_WITH_TIMEOUT(lots->text().contains(QStringLiteral("no regular expression")), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(lots->text().contains(QStringLiteral("not a regular expression")), kPatienceMs);
     QVERIFY(m_rig.session->requested().dataset.split.pattern != pattern->text().toStdString());
     QVERIFY(showsText(QStringLiteral("Pictures of one part or lot stay on one side")));
 }
