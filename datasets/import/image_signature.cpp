@@ -134,37 +134,12 @@ DetailWindow makeWindow(const ValueAt& valueAt)
     return window;
 }
 
-}  // namespace
-
-ImageSignature signatureOf(std::span<const std::uint8_t> sample, const ImageShape& shape, PixelRange rows,
-                           PixelRange columns)
-{
-    const Thumbnail image = smoothed(thumbnailOf(sample, shape, rows, columns), std::array{1, 2, 1});
-    ImageSignature signature{sketchOf(image), {}};
-    std::ranges::transform(clippedHighPass<5>(image), signature.detail.begin(),
-                           [](std::int32_t value) { return std::int8_t(value); });
-    return signature;
-}
-
-ImageSketch transformed(const ImageSketch& sketch, int symmetry)
-{
-    ImageSketch result{};
-    transformSquare<kSketchSide>(sketch.data(), symmetry, result.data());
-    return result;
-}
-
-DetailWindow windowOf(const ImageDetail& detail)
-{
-    return makeWindow([cells = detail.data()](int i) { return cells[i]; });
-}
-
-DetailWindow alignedWindow(const ImageDetail& detail, int symmetry, const DetailWindow& target)
+/// Returns the window of \p turned that fits \p target best.
+DetailWindow shiftedWindow(const DetailWindow& turned, const DetailWindow& target)
 {
     constexpr int kShifts = 2 * kDetailMargin + 1;
     constexpr int kFirst = kDetailMargin * kDetailSide + kDetailMargin;
     constexpr int kFractions = 8;
-    DetailWindow turned{};
-    transformSquare<kDetailSide>(detail.data(), symmetry, turned.data());
     const auto offsetOf = [](int shift) { return shift / kShifts * kDetailSide + shift % kShifts; };
     std::array<std::int32_t, std::size_t{kShifts} * kShifts> scores{};
     for (std::size_t shift = 0; shift < scores.size(); ++shift) {
@@ -195,6 +170,88 @@ DetailWindow alignedWindow(const ImageDetail& detail, int symmetry, const Detail
                 y * ((kFractions - x) * here[stepY] + x * here[stepY + stepX])) /
                (kFractions * kFractions);
     });
+}
+
+/// Rotates about the center by about 4° per step. What comes in from outside is zero.
+DetailWindow rotatedBy(const DetailWindow& image, int steps)
+{
+    constexpr int kOne = 256;  // The fixed-point unit.
+    constexpr int kCenter = (kDetailSide - 1) * kOne / 2;
+    const int sine = 18 * steps;
+    const int cosine = kOne - sine * sine / (2 * kOne);
+    DetailWindow result{};
+    std::int16_t* to = result.data();
+    for (int row = 0; row < kDetailSide; ++row) {
+        int x = kCenter + (-cosine * kCenter - sine * (row * kOne - kCenter)) / kOne;
+        int y = kCenter + (-sine * kCenter + cosine * (row * kOne - kCenter)) / kOne;
+        for (int column = 0; column < kDetailSide; ++column, ++to, x += cosine, y += sine) {
+            if (x >= 0 && y >= 0 && x < 2 * kCenter && y < 2 * kCenter) {
+                const std::int16_t* from = image.data() + (y / kOne * kDetailSide + x / kOne);
+                const int right = x % kOne;
+                const int down = y % kOne;
+                *to = std::int16_t(((kOne - down) * ((kOne - right) * from[0] + right * from[1]) +
+                                    down * ((kOne - right) * from[kDetailSide] + right * from[kDetailSide + 1])) /
+                                   (kOne * kOne));
+            }
+        }
+    }
+    return result;
+}
+
+}  // namespace
+
+ImageSignature signatureOf(std::span<const std::uint8_t> sample, const ImageShape& shape, PixelRange rows,
+                           PixelRange columns)
+{
+    const Thumbnail image = smoothed(thumbnailOf(sample, shape, rows, columns), std::array{1, 2, 1});
+    ImageSignature signature{sketchOf(image), {}};
+    std::ranges::transform(clippedHighPass<5>(image), signature.detail.begin(),
+                           [](std::int32_t value) { return std::int8_t(value); });
+    return signature;
+}
+
+ImageSketch transformed(const ImageSketch& sketch, int symmetry)
+{
+    ImageSketch result{};
+    transformSquare<kSketchSide>(sketch.data(), symmetry, result.data());
+    return result;
+}
+
+DetailWindow windowOf(const ImageDetail& detail)
+{
+    return makeWindow([cells = detail.data()](int i) { return cells[i]; });
+}
+
+double correlationOf(const DetailWindow& a, const DetailWindow& b)
+{
+    return dotProduct(a, b) / std::max(1.0, std::sqrt(double(dotProduct(a, a)) * dotProduct(b, b)));
+}
+
+DetailWindow alignedWindow(const ImageDetail& detail, int symmetry, const DetailWindow& target)
+{
+    constexpr double kMinPromise = 0.25;  // Rotating unrelated images would only cost time.
+    constexpr int kMaxSteps = 4;
+    DetailWindow turned{};
+    transformSquare<kDetailSide>(detail.data(), symmetry, turned.data());
+    DetailWindow best = shiftedWindow(turned, target);
+    double most = correlationOf(best, target);
+    bool isRotated = false;
+    for (const int direction : {1, -1}) {
+        for (int steps = 1; steps <= kMaxSteps && most >= kMinPromise; ++steps) {
+            const DetailWindow next = shiftedWindow(rotatedBy(turned, direction * steps), target);
+            const double correlation = correlationOf(next, target);
+            if (correlation <= most) {
+                break;
+            }
+            best = next;
+            most = correlation;
+            isRotated = true;
+        }
+        if (isRotated) {
+            break;
+        }
+    }
+    return best;
 }
 
 }  // namespace gossip::datasets

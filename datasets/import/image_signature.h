@@ -41,7 +41,10 @@ ImageSketch transformed(const ImageSketch& sketch, int symmetry);
 
 DetailWindow windowOf(const ImageDetail& detail);
 
-/// Returns \p detail flipped, turned and then shifted, by up to a sixteenth of its side, to fit \p target best.
+double correlationOf(const DetailWindow& a, const DetailWindow& b);
+
+/// Returns \p detail flipped and turned by \p symmetry, and then rotated by up to 16° and shifted by up to a sixteenth
+/// of its side to fit \p target best.
 DetailWindow alignedWindow(const ImageDetail& detail, int symmetry, const DetailWindow& target);
 
 template <std::size_t N>

@@ -5,10 +5,83 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 
 namespace gossip::datasets {
+namespace {
+
+/// Returns the word at \p place in a file's name if it has a digit, and otherwise an empty string.
+std::string_view numberedWordAt(std::string_view path, int place)
+{
+    constexpr std::string_view kSeparators = " _-.";
+    std::string_view rest = path.substr(path.rfind('/') + 1);
+    rest = rest.substr(0, rest.rfind('.'));
+    for (; place > 0; --place) {
+        rest.remove_prefix(std::min(rest.size(), rest.find_first_not_of(kSeparators, rest.find_first_of(kSeparators))));
+    }
+    const std::string_view word = rest.substr(0, rest.find_first_of(kSeparators));
+    return word.find_first_of("0123456789") == std::string_view::npos ? std::string_view() : word;
+}
+
+/// Returns the number of different words at \p place if they are serial numbers, and otherwise 0.
+std::size_t countSerialNumbers(std::span<const SampleReport> samples, int place)
+{
+    constexpr std::size_t kMaxImagesPerPart = 32;
+    constexpr std::size_t kMinClassSize = 20;  // Smaller classes show no pattern.
+    constexpr double kMinShareOfClass = 0.8;
+    struct Word {
+        const SampleReport* first = nullptr;
+        std::size_t images = 0;
+        std::set<std::string_view> folders = {};
+        bool isInOneClass = true;
+        bool repeatsInFolder = false;  ///< Otherwise, it may be that each folder numbers its files.
+    };
+    const auto folderOf = [](std::string_view path) { return path.substr(0, path.rfind('/') + 1); };
+    std::unordered_map<std::string_view, Word> words;
+    std::unordered_map<std::string_view, std::size_t> classSizes;
+    for (const SampleReport& sample : samples) {
+        if (sample.reason.text.empty()) {
+            ++classSizes[sample.foundClass];
+            Word& word = words.try_emplace(numberedWordAt(sample.name, place), Word{&sample}).first->second;
+            ++word.images;
+            word.isInOneClass &= sample.foundClass == word.first->foundClass;
+            word.repeatsInFolder |= !word.folders.insert(folderOf(sample.name)).second;
+        }
+    }
+    words.erase("");
+    std::unordered_map<std::string_view, std::size_t> inParts;
+    for (const auto& [text, word] : words) {
+        const std::size_t most = std::min(kMaxImagesPerPart, classSizes[word.first->foundClass] / 4);
+        inParts[word.first->foundClass] +=
+            word.isInOneClass && word.repeatsInFolder && word.images <= most ? word.images : 0;
+    }
+    std::erase_if(classSizes, [](const auto& each) { return each.second < kMinClassSize; });
+    const bool areSerial = classSizes.size() > 1 && std::ranges::all_of(classSizes, [&](const auto& each) {
+                               return double(inParts[each.first]) >= kMinShareOfClass * double(each.second);
+                           });
+    return areSerial ? words.size() : 0;
+}
+
+}  // namespace
+
+void findSerialNumbers(std::span<const SampleReport> samples, std::span<SampleOrigin> origins)
+{
+    constexpr int kMaxWords = 8;
+    if (std::ranges::any_of(origins, [](const SampleOrigin& origin) { return !origin.lot.empty(); })) {
+        return;
+    }
+    std::map<std::size_t, int> places;  // A lot contains its parts, so the fewest words keep both together.
+    for (int place = 0; place < kMaxWords; ++place) {
+        places.emplace(countSerialNumbers(samples, place), place);
+    }
+    places.erase(0);
+    for (std::size_t i = 0; i < samples.size() && !places.empty(); ++i) {
+        origins[i].lot = numberedWordAt(samples[i].name, places.begin()->second);
+    }
+}
 
 Result<void> findLots(const SplitSpec& splitSpec, std::span<const SampleReport> samples,
                       std::span<SampleOrigin> origins)

@@ -15,6 +15,11 @@ namespace gossip::datasets {
 Result<void> findLots(const SplitSpec& splitSpec, std::span<const SampleReport> samples,
                       std::span<SampleOrigin> origins);
 
+/// Sets SampleOrigin::lot if no image has one and the file names have a serial number: a word, always in the same
+/// place, that a few images of one folder share and that no other class uses. A counter or a camera occurs in every
+/// class.
+void findSerialNumbers(std::span<const SampleReport> samples, std::span<SampleOrigin> origins);
+
 /// Returns a serious warning about the lots that are both in the test split and in another split, with one example pair
 /// per lot, or nullopt if there are none.
 std::optional<DataWarning> findSharedLots(std::span<const SampleReport> samples, std::span<const SampleOrigin> origins);

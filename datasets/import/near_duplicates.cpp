@@ -3,13 +3,15 @@
 
 #include "datasets/images/image_sample.h"
 #include "datasets/import/image_signature.h"
+#include "datasets/io/fast_hash.h"
 
 #include <algorithm>
 #include <array>
-#include <cmath>
 #include <map>
+#include <mutex>
 #include <optional>
 #include <random>
+#include <string>
 #include <string_view>
 #include <tuple>
 #include <utility>
@@ -42,11 +44,6 @@ struct ImageView {
                                     : std::tie(image, symmetry) < std::tie(other.image, other.symmetry);
     }
 };
-
-double correlationOf(const DetailWindow& a, const DetailWindow& b)
-{
-    return dotProduct(a, b) / std::max(1.0, std::sqrt(double(dotProduct(a, a)) * dotProduct(b, b)));
-}
 
 /// Returns the share of the last window's energy that a least-squares fit by the others leaves (1 − R²), by Gaussian
 /// elimination on their Gram matrix.
@@ -312,16 +309,43 @@ bool SimilarImageSearch::verifyCandidates(SimilarImages& found)
     return true;
 }
 
+/// Returns a hash of everything that the result of a search depends on.
+std::uint64_t hashOfSearch(const SourceSamples& input, std::span<const ImageTraits> traits, ImportFit fit)
+{
+    FastHash hash;
+    hash.add(std::as_bytes(std::span(input.pixels)));
+    for (const int value : {input.shape.channels, input.shape.height, input.shape.width, int(fit)}) {
+        hash.add(std::uint64_t(value));
+    }
+    for (std::size_t i = 0; i < input.samples.size(); ++i) {
+        const SampleReport& sample = input.samples[i];
+        const std::string texts = sample.name + '\0' + sample.foundClass + '\0' + sample.reason.text;
+        hash.add(std::as_bytes(std::span(texts)));
+        hash.add(input.origins[i].contentHash);
+        hash.add(std::uint64_t(traits[i].height) << 32U | std::uint64_t(traits[i].width));
+    }
+    return hash.value();
+}
+
 }  // namespace
 
 Result<SimilarImages> findSimilarImages(const SourceSamples& input, std::span<const ImageTraits> traits, ImportFit fit,
                                         const LoadProgress& progress)
 {
+    // The same images are loaded again after each change of the split or the classes, so the last result is kept.
+    static std::mutex mutex;
+    static std::optional<std::pair<std::uint64_t, SimilarImages>> last;
+    const std::uint64_t hash = hashOfSearch(input, traits, fit);
+    if (const std::scoped_lock lock(mutex); last && last->first == hash) {
+        return last->second;
+    }
     SimilarImageSearch search(input, progress);
     SimilarImages found;
     if (!search.describeImages(traits, fit) || !search.findCandidates() || !search.verifyCandidates(found)) {
         return loadCancelled();
     }
+    const std::scoped_lock lock(mutex);
+    last.emplace(hash, found);
     return found;
 }
 

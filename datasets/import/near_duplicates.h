@@ -16,11 +16,13 @@ struct SimilarImages {
     std::vector<SimilarPair> closest;        ///< See ImportReport::similarPairs.
 };
 
-/// Finds the usable images that show the same thing, despite exposure, noise, compression, size, small shifts, flips
-/// and quarter turns. Two images are near duplicates if their fine detail correlates, and if they explain each other
-/// far better than other images of the set explain either. So a fixture or an outline that many share does not count.
+/// Finds the usable images that show the same thing, despite exposure, noise, compression, size, small shifts and
+/// rotations, flips and quarter turns. Two images are near duplicates if their fine detail correlates, and if they
+/// explain each other far better than other images of the set explain either. So a fixture or an outline that many
+/// share does not count.
 ///
-/// The search is exhaustive for a few thousand images. For more it is approximate and takes O(n log n). The result
+/// The search is exhaustive for a few thousand images. For more it is approximate and takes O(n log n): about
+/// half a millisecond per image. Repeating the last search costs next to nothing. The result
 /// does not depend on the order of the samples. Of exact duplicates, only one takes part.
 /// \param traits  One entry per sample. With \p fit, it tells which part of a sample is padding.
 /// \param progress  Is asked only whether to cancel.

@@ -169,8 +169,10 @@ std::vector<DataWarning> assignSplitsByTime(std::span<SplitCandidate> samples, c
     std::vector<DataWarning> warnings{
         {DataWarning::Kind::assumed, false,
          column.empty()
-             ? LocalizedText{GOSSIP_TEXT("The rows are taken for a time series in the order of the file, and are split "
-                                         "by time: the first are for training, the last for testing"),
+             ? LocalizedText{GOSSIP_TEXT(
+                                 "The rows are taken for a time series in the order of the file, and are split by "
+                                 "time: the first are for training, the last for testing. A random split would put "
+                                 "similar neighboring rows on both sides and make the test result too good"),
                              {}}
              : LocalizedText{GOSSIP_TEXT("The rows are a time series, and are split by the time in \"%1\": the "
                                          "earliest are for training, the latest for testing"),

@@ -5,6 +5,7 @@
 #include "datasets/images/image_store.h"
 #include "datasets/import/copy_names.h"
 #include "datasets/import/dataset_builder.h"
+#include "datasets/import/lots.h"
 #include "datasets/import/near_duplicates.h"
 #include "datasets/import/pixel_warnings.h"
 #include "datasets/import/source_outline.h"
@@ -138,6 +139,7 @@ Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec,
     GOSSIP_TRY(similar);
     input.nearDuplicates = std::move(similar->nearDuplicates);
     std::ranges::copy(findCopiesByName(input.samples), std::back_inserter(input.nearDuplicates));
+    findSerialNumbers(input.samples, input.origins);
     Result<BuiltDataset> built = buildDataset(std::move(input), spec);
     GOSSIP_TRY(built);
     loaded.data = std::move(built->data);

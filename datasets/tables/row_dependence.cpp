@@ -3,8 +3,9 @@
 
 #include "datasets/tables/table_columns.h"
 
+#include <gossip/core/class_names.h>
+
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <map>
 #include <numeric>
@@ -31,6 +32,9 @@ public:
           m_table(table),
           m_roles(roles)
     {
+        for (const std::size_t row : rows) {
+            m_classes.push_back(classKey(readRowLabel(table, row, roles.label, {}).name));
+        }
         constexpr std::size_t kMinDistinct = 10;  // Settings and the factors of an experiment have fewer values.
         for (const std::size_t column : roles.featureColumns()) {
             if (roles.stats[column].isNumber && roles.stats[column].distinct >= kMinDistinct && column != ignored &&
@@ -45,15 +49,12 @@ public:
         return column ? m_table.cell(rows[position], *column) : std::string_view();
     }
 
-    [[nodiscard]] std::string classAt(std::size_t position) const
-    {
-        return readRowLabel(m_table, rows[position], m_roles.label, {}).name;
-    }
+    [[nodiscard]] std::string_view classAt(std::size_t position) const { return m_classes[position]; }
 
     /// Returns the positions, divided by class, site and the value in \p column.
     [[nodiscard]] std::vector<std::vector<std::size_t>> strata(std::optional<std::size_t> column) const
     {
-        std::map<std::tuple<std::string, std::string_view, std::string_view>, std::vector<std::size_t>> found;
+        std::map<std::tuple<std::string_view, std::string_view, std::string_view>, std::vector<std::size_t>> found;
         for (std::size_t k = 0; k < rows.size(); ++k) {
             found[{classAt(k), cell(k, m_roles.group), cell(k, column)}].push_back(k);
         }
@@ -93,7 +94,7 @@ public:
     /// Returns Cohen's kappa of the classes within \p pairs: 1 if they always agree, and about 0 by chance.
     [[nodiscard]] double classAgreement(const RowPairs& pairs) const
     {
-        std::map<std::string, double> counts;
+        std::map<std::string_view, double> counts;
         for (std::size_t k = 0; k < rows.size(); ++k) {
             counts[classAt(k)] += 1.0;
         }
@@ -107,18 +108,43 @@ public:
                                                   : (double(equal) / double(pairs.size()) - chance) / (1.0 - chance);
     }
 
+    /// Returns the nearest of at most \p most rows of the same class that are almost, but not exactly, equal to the row
+    /// at \p position: all other rows are many times as far from it.
+    [[nodiscard]] std::optional<std::size_t> nearDuplicateOf(std::size_t position, std::size_t most) const
+    {
+        constexpr std::size_t kMinColumns = 4;  // With fewer, such gaps occur by chance.
+        constexpr double kGap = 5.0;
+        if (m_ranks.size() < kMinColumns) {
+            return std::nullopt;
+        }
+        std::vector<std::pair<double, std::size_t>> others(rows.size());
+        for (const std::vector<double>& ranks : m_ranks) {
+            for (std::size_t k = 0; k < rows.size(); ++k) {
+                others[k] = {others[k].first + std::abs(ranks[k] - ranks[position]), k};
+            }
+        }
+        std::erase_if(others, [](const auto& other) { return other.first == 0.0; });
+        const std::size_t count = std::min(most + 1, others.size());
+        std::partial_sort(others.begin(), others.begin() + std::ptrdiff_t(count), others.end());
+        for (std::size_t k = 1; k < count && classAt(others[k - 1].second) == classAt(position); ++k) {
+            if (others[k].first > kGap * others[k - 1].first) {
+                return others.front().second;
+            }
+        }
+        return std::nullopt;
+    }
+
     std::span<const std::size_t> rows;
 
 private:
     /// Ranks make outliers harmless. Equal numbers have equal ranks, and a cell without a number has −1.
     [[nodiscard]] std::vector<double> ranksOf(std::size_t column) const
     {
-        FeatureColumn asNumber;
-        asNumber.format = m_roles.stats[column].numbers.format;
+        const NumberFormat& format = m_roles.stats[column].numbers.format;
         std::vector<std::pair<double, std::size_t>> sorted;
         for (std::size_t k = 0; k < rows.size(); ++k) {
-            if (const std::optional<double> number = asNumber.read(cell(k, column))) {
-                sorted.emplace_back(*number, k);
+            if (const Measurement number = format.read(cell(k, column)); number.hasValue()) {
+                sorted.emplace_back(number.value, k);
             }
         }
         std::ranges::sort(sorted);
@@ -147,6 +173,7 @@ private:
 
     const CsvTable& m_table;
     const ColumnRoles& m_roles;
+    std::vector<std::string> m_classes;
     std::vector<std::vector<double>> m_ranks;
 };
 
@@ -246,6 +273,49 @@ std::optional<std::size_t> findPartColumn(const CsvTable& table, const ColumnRol
     columns.resize(std::min(columns.size(), 2 * kMaxTriedColumns));
     const auto found = std::ranges::find_if(columns, [&](std::size_t each) { return namesParts(table, roles, each); });
     return found == columns.end() ? std::nullopt : std::optional(*found);
+}
+
+std::optional<DataWarning> findNearDuplicateRows(const CsvTable& table, const ColumnRoles& roles)
+{
+    constexpr std::size_t kProbes = 200;
+    constexpr std::size_t kMinHits = 10;
+    constexpr std::size_t kMaxCopies = 100;
+    std::vector<std::size_t> order;  // Copies are often appended, so the examined rows span the whole table.
+    for (std::size_t row = 0; row < table.rowCount(); row += 1 + table.rowCount() / kMaxExaminedRows) {
+        order.push_back(row);
+    }
+    const ExaminedRows examined(table, roles, order, std::nullopt);
+    std::map<std::string_view, std::vector<std::size_t>> classes;
+    for (std::size_t k = 0; k < order.size(); ++k) {
+        classes[examined.classAt(k)].push_back(k);
+    }
+    for (const auto& [name, positions] : classes) {
+        // In a class that has most of the rows, a tight cluster such as one product is of that class by chance.
+        // Skipping tiny classes bounds the time.
+        if (positions.size() * 4 > order.size() * 3 || positions.size() * 100 < order.size()) {
+            continue;
+        }
+        const std::size_t probes = std::min(positions.size(), std::max(2 * kMinHits, kProbes / classes.size()));
+        std::vector<std::size_t> pairs;
+        for (std::size_t probe = 0; probe < probes; ++probe) {
+            const std::size_t own = positions[probe * positions.size() / probes];
+            if (const auto other = examined.nearDuplicateOf(own, std::min(kMaxCopies, positions.size() / 8))) {
+                pairs.insert(pairs.end(), {order[own], order[*other]});
+            }
+        }
+        if (pairs.size() / 2 >= std::max(kMinHits, probes / 3)) {
+            return DataWarning{
+                DataWarning::Kind::leak,
+                true,
+                {GOSSIP_TEXT("Many rows are near duplicates of others, such as rows %1 and %2, so the test result will "
+                             "be too good. If the table was oversampled, use the original. If parts were measured "
+                             "repeatedly, set dataset.split.kind to group and dataset.split.pattern to a column that "
+                             "names them"),
+                 {std::to_string(table.rowNumber(pairs[0])), std::to_string(table.rowNumber(pairs[1]))}},
+                std::move(pairs)};
+        }
+    }
+    return std::nullopt;
 }
 
 RowOrder findRowOrder(const CsvTable& table, const ColumnRoles& roles, bool isChosen)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/common/import_report.h"
 #include "datasets/tables/csv_table.h"
 #include "datasets/tables/table_roles.h"
 
@@ -16,6 +17,9 @@ namespace gossip::datasets {
 
 /// Returns the column that names parts with several rows that are alike, if there is one.
 std::optional<std::size_t> findPartColumn(const CsvTable& table, const ColumnRoles& roles);
+
+/// Returns a serious warning if many rows of a class are almost equal to a few others, as after oversampling.
+std::optional<DataWarning> findNearDuplicateRows(const CsvTable& table, const ColumnRoles& roles);
 
 /// The order of a table's rows in time.
 struct RowOrder {

@@ -348,6 +348,10 @@ Result<TableSamples> analyzeTable(const CsvTable& table, const std::string& sour
     Result<ColumnRoles> roles = chooseColumnRoles(table, source, spec);
     GOSSIP_TRY(roles);
     RowOrder order = findRowOrder(table, *roles, !spec.split.timeColumn.empty());
+    if (std::optional<DataWarning> copies =
+            order.isSeries || roles->lot ? std::nullopt : findNearDuplicateRows(table, *roles)) {
+        roles->warnings.push_back(std::move(*copies));
+    }
     Result<TableSamples> samples = TableSampleBuilder(table, source, spec, std::move(*roles)).build();
     if (samples) {
         samples->order = std::move(order);

@@ -170,17 +170,20 @@ std::vector<double> readTimes(const CsvTable& table, std::size_t column, const R
     return times;
 }
 
-/// Returns true if the numbers rise or fall nearly throughout; a few restarts are allowed.
+/// Returns true if the numbers rise or fall nearly throughout; a few restarts are allowed. A time that restarts often,
+/// such as that since a tool was changed, is a measurement.
 bool runsInOneDirection(const std::vector<double>& numbers)
 {
     constexpr std::size_t kStepsPerRestart = 20;
+    constexpr std::size_t kMaxRestarts = 4;
     std::size_t rises = 0;
     std::size_t falls = 0;
     for (std::size_t i = 1; i < numbers.size(); ++i) {
         rises += numbers[i] > numbers[i - 1] ? 1 : 0;
         falls += numbers[i] < numbers[i - 1] ? 1 : 0;
     }
-    return std::max(rises, falls) >= kStepsPerRestart * std::max<std::size_t>(1, std::min(rises, falls));
+    return std::min(rises, falls) <= kMaxRestarts &&
+           std::max(rises, falls) >= kStepsPerRestart * std::max<std::size_t>(1, std::min(rises, falls));
 }
 
 std::optional<TimeColumn> readNumericTimes(const CsvTable& table, std::size_t column, bool isChosen)

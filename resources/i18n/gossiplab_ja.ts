@@ -2755,12 +2755,16 @@
         <translation>テスト用の行には、同じクラスが続く期間が%1個しかありません。隣り合う行は似ているため、テストの成績は偶然で大きく変わります。もっと長い期間を記録してください</translation>
     </message>
     <message>
-        <source>The rows are taken for a time series in the order of the file, and are split by time: the first are for training, the last for testing</source>
-        <translation>行をファイルの順の時系列とみなし、時間で分割しました。前の行は学習用、後ろの行はテスト用です</translation>
+        <source>The rows are taken for a time series in the order of the file, and are split by time: the first are for training, the last for testing. A random split would put similar neighboring rows on both sides and make the test result too good</source>
+        <translation>行をファイルの順の時系列とみなし、時間で分割しました。前の行は学習用、後ろの行はテスト用です。ランダムに分割すると、よく似た隣の行が両側に入り、テストの成績が実際より良くなります</translation>
     </message>
     <message>
         <source>The rows are a time series, and are split by the time in &quot;%1&quot;: the earliest are for training, the latest for testing</source>
         <translation>行は時系列のため、「%1」の時間で分割しました。古い行は学習用、新しい行はテスト用です</translation>
+    </message>
+    <message>
+        <source>Many rows are near duplicates of others, such as rows %1 and %2, so the test result will be too good. If the table was oversampled, use the original. If parts were measured repeatedly, set dataset.split.kind to group and dataset.split.pattern to a column that names them</source>
+        <translation>ほかの行とほぼ同じ行が多いため（例: %1 行目と %2 行目）、テストの成績が実際より良くなります。オーバーサンプリングした表なら、元の表を使ってください。同じ部品を繰り返し測定した場合は、dataset.split.kind を group にし、dataset.split.pattern に部品を表す列を指定してください</translation>
     </message>
     <message>
         <source>Some classes occur only early or only late, so the last block of each class is tested instead. Slow drift can then pass for a class and make the test result too good. Record every class at several times</source>

@@ -2,8 +2,10 @@
 #include "datasets/catalog/inspect.h"
 #include "datasets/import/copy_names.h"
 #include "datasets/import/frozen_test_set.h"
+#include "datasets/import/lots.h"
 #include "datasets/import/near_duplicates.h"
 #include "tests/datasets/support/images.h"
+#include "tests/datasets/support/nearest_neighbor.h"
 #include "tests/datasets/support/user_files.h"
 
 #include <gossip/scenario/parser.h>
@@ -82,7 +84,11 @@ private Q_SLOTS:
     void init();
     void exposuresOfOnePartStayTogether_data();
     void exposuresOfOnePartStayTogether();
+    void memorizingPartsGivesChanceAccuracy();
     void augmentedCopies();
+    void slightlyRotatedCopiesAreFound();
+    void serialNumbersInNamesAreParts_data();
+    void serialNumbersInNamesAreParts();
     void alteredCopiesAreFound();
     void unrelatedImagesAreLeftAlone_data();
     void unrelatedImagesAreLeftAlone();
@@ -174,6 +180,60 @@ void TestImageLeakage::exposuresOfOnePartStayTogether()
     const ImportReport mixed = inspected({"dataset.split.keep_similar_together=false"}).report;
     QVERIFY(dividedParts(mixed) > 0);
     QVERIFY(textsOf(mixed, Kind::nearCopies).startsWith("! "));
+}
+
+void TestImageLeakage::memorizingPartsGivesChanceAccuracy()
+{
+    addExposures(120, 120, 4);
+    QVERIFY(test::nearestNeighborAccuracy(*inspected({"dataset.split.keep_similar_together=false"}).data) > 0.9);
+    QVERIFY(test::nearestNeighborAccuracy(*inspected().data) < 0.7);
+}
+
+void TestImageLeakage::slightlyRotatedCopiesAreFound()
+{
+    for (int part = 0; part < 40; ++part) {
+        const QImage image = surface(16, {72, 72});
+        for (const int degrees : {0, part % 2 == 0 ? 7 : -10}) {
+            const QImage turned = image.transformed(QTransform().rotate(degrees), Qt::SmoothTransformation);
+            add(QString("%1/%2.png").arg(part / 20).arg(m_parts.size()),
+                turned.copy(turned.width() / 2 - 24, turned.height() / 2 - 24, 48, 48), part);
+        }
+    }
+    const QString text = textsOf(inspected().report, Kind::nearCopies);
+    QVERIFY2(text.contains("80 images in 40 groups"), qPrintable(text));
+}
+
+void TestImageLeakage::serialNumbersInNamesAreParts_data()
+{
+    // In a name, P is a part, V one of its five views, I a running number and N a number that each class starts anew.
+    QTest::addColumn<QString>("name");
+    QTest::addColumn<QString>("firstLot");
+    QTest::newRow("views by serial") << "20260301_I_snP_camV.png"
+                                     << "sn0";
+    QTest::newRow("a counter in every class") << "camV_N.png"
+                                              << "";
+    QTest::newRow("a counter in every folder") << "V/P.png"
+                                               << "";
+    QTest::newRow("unrelated") << "20260301_I.png"
+                               << "";
+}
+
+void TestImageLeakage::serialNumbersInNamesAreParts()
+{
+    QFETCH(QString, name);
+    QFETCH(QString, firstLot);
+    std::vector<SampleReport> samples(200);
+    for (int i = 0; i < 200; ++i) {
+        QString filled = name;
+        for (const auto& [letter, number] : {std::pair('P', i / 5), {'V', i % 5}, {'I', i}, {'N', i / 5 % 30}}) {
+            filled.replace(letter, QString::number(number));
+        }
+        samples[std::size_t(i)].foundClass = i < 150 ? "OK" : "NG";
+        samples[std::size_t(i)].name = samples[std::size_t(i)].foundClass + '/' + filled.toStdString();
+    }
+    std::vector<SampleOrigin> origins(samples.size());
+    findSerialNumbers(samples, origins);
+    QCOMPARE(QString::fromStdString(origins.front().lot), firstLot);
 }
 
 void TestImageLeakage::augmentedCopies()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/inspect.h"
 #include "datasets/import/frozen_test_set.h"
+#include "tests/datasets/support/nearest_neighbor.h"
 #include "tests/datasets/support/user_files.h"
 
 #include <gossip/scenario/parser.h>
@@ -64,6 +65,10 @@ class TestTableLeakage : public QObject {
 private Q_SLOTS:
     void init();
     void tableInTime();
+    void memorizingASeriesGivesChanceAccuracy();
+    void oversampledRowsAreSerious();
+    void aTimeThatOftenRestartsIsAFeature();
+    void oneHotLabelsServeAsClasses();
     void shuffledRowsAreOrderedByTheirTimes_data();
     void shuffledRowsAreOrderedByTheirTimes();
     void theOrderOfTheFileServesWithoutTimes();
@@ -124,6 +129,46 @@ void TestTableLeakage::tableInTime()
         inspect("time,a,b,c,result,split", 1200, [&](int i) { return row(i) + (i % 5 == 0 ? ",test" : ",train"); });
     QVERIFY(holds(given, Split::test, [](int i) { return i % 5 == 0; }));
     QVERIFY(seriousTexts(given->report).contains("Set dataset.split.kind to time"));
+}
+
+void TestTableLeakage::memorizingASeriesGivesChanceAccuracy()
+{
+    const QStringList more = sensorRows(1200, 1.0, 4);
+    const RowText row = [&](int i) { return m_walk[i] + ',' + more[i] + shortPeriods(i / 5); };
+    const QString head = "a,b,c,d,e,f,result";
+    QVERIFY(test::nearestNeighborAccuracy(*inspect(head, 1200, row, {"dataset.split.kind=random"})->data) > 0.9);
+    QVERIFY(test::nearestNeighborAccuracy(*inspect(head, 1200, row)->data) < 0.65);
+}
+
+void TestTableLeakage::oversampledRowsAreSerious()
+{
+    const QStringList left = sensorRows(600, 0.0, 1);
+    const QStringList right = sensorRows(600, 0.0, 2);
+    for (const int originals : {30, 300}) {
+        const auto import = inspect("a,b,c,d,e,f,result", 600, [&](int i) {
+            const int own = i < 300 ? i : 300 + i % originals;  // Further digits are the noise.
+            return left[own] + QString::number(i) + ',' + right[own] + (i < 300 ? ",OK" : ",NG");
+        });
+        QCOMPARE(seriousTexts(import->report).contains("near duplicates"), originals == 30);
+    }
+}
+
+void TestTableLeakage::aTimeThatOftenRestartsIsAFeature()
+{
+    const RowText row = [&](int i) { return QString::number(i % 50 * 3) + ',' + m_walk[i] + shortPeriods(i); };
+    QCOMPARE(inspect("tool time,a,b,c,result", 600, row)->data->shape.channels, 4);
+}
+
+void TestTableLeakage::oneHotLabelsServeAsClasses()
+{
+    // The measurement follows the class, which must not pass for a time series in a table that is sorted by class.
+    const QStringList noise = sensorRows(300, 0.0);
+    const RowText row = [&](int i) {
+        return QString::number(i / 100 * 10) + noise[i].mid(noise[i].indexOf('.')) +
+               QStringList{",1,0,0", ",0,1,0", ",0,0,1"}[i / 100];
+    };
+    const auto import = inspect("a,b,c,good,dent,rust", 300, row, {"dataset.import.label_column=good..rust"});
+    QVERIFY(import && !import->report.isSplitByTime);
 }
 
 void TestTableLeakage::shuffledRowsAreOrderedByTheirTimes_data()

@@ -139,6 +139,7 @@ private Q_SLOTS:
     void anUnreachedTargetIsReported();
     void aMetricsOnlySweepHasAReportButNoImages();
     void misclassifiedImagesAreIncludedOnlyOnRequest();
+    void misclassifiedImagesNeedTheSplitOfTheRun();
     void otherFoldersAreRefused();
     void withoutATargetNoneIsMentioned();
 };
@@ -431,6 +432,23 @@ void TestReport::misclassifiedImagesAreIncludedOnlyOnRequest()
     QCOMPARE(wrong->images[0].pixels.size(), wrong->shape.size());
     const report::Document with = read(folder, options);
     QVERIFY(first<report::ImageGrid>(find(with, "What the model gets wrong")) != nullptr);
+}
+
+void TestReport::misclassifiedImagesNeedTheSplitOfTheRun()
+{
+    const QTemporaryDir dir;
+    Scenario scenario = crashing();
+    scenario.faults.clear();
+    scenario.stop = {.steps = 8};
+    const std::string folder = runIn(dir, scenario);
+    Dataset own = *stripes();
+    own.preprocessing = "{}";  // Marks it as a user's dataset.
+    QVERIFY(report::misclassifiedImages(folder, own));
+    std::swap_ranges(own.test.pixels.begin(), own.test.pixels.begin() + std::ptrdiff_t(own.shape.size()),
+                     own.train.pixels.begin());
+    const Result<report::ImageGrid> wrong = report::misclassifiedImages(folder, own);
+    QVERIFY(!wrong);
+    QVERIFY(wrong.error().str().find("their split have changed") != std::string::npos);
 }
 
 void TestReport::otherFoldersAreRefused()
