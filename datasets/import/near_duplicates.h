@@ -21,9 +21,9 @@ struct SimilarImages {
 /// explain each other far better than other images of the set explain either. So a fixture or an outline that many
 /// share does not count.
 ///
-/// The search is exhaustive for a few thousand images. For more it is approximate and takes O(n log n): about
-/// half a millisecond per image. Repeating the last search costs next to nothing. The result
-/// does not depend on the order of the samples. Of exact duplicates, only one takes part.
+/// The search is exhaustive for a few thousand images. For more it is approximate and takes O(n log n). Repeating the
+/// last search costs next to nothing. The result does not depend on the order of the samples. Of exact duplicates, only
+/// one takes part.
 /// \param traits  One entry per sample. With \p fit, it tells which part of a sample is padding.
 /// \param progress  Is asked only whether to cancel.
 Result<SimilarImages> findSimilarImages(const SourceSamples& input, std::span<const ImageTraits> traits, ImportFit fit,
