@@ -192,7 +192,11 @@ void addDataWarnings(LoadedData& loaded, ImportFit fit)
     if (!traits.empty()) {
         if (const std::optional<ShortcutFinding> shortcut = findShortcut(report, traits)) {
             const auto percent = [](double share) { return std::to_string(std::lround(100.0 * share)); };
-            appendWarning(report, DataWarning::Kind::shortcut, true,
+            // Real defects change brightness and sharpness too, so a partial success is only worth a note.
+            constexpr double kSeriousShareOfGap = 0.75;
+            const bool isSerious =
+                shortcut->balancedAccuracy - shortcut->chance >= kSeriousShareOfGap * (1.0 - shortcut->chance);
+            appendWarning(report, DataWarning::Kind::shortcut, isSerious,
                           {shortcut->text, {percent(shortcut->balancedAccuracy), percent(shortcut->chance)}});
         }
         report.shrinking = findShrinking(report, traits, loaded.data.shape, fit);

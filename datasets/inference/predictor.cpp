@@ -189,7 +189,7 @@ void Predictor::add(const std::string& path, const LoadProgress& progress)
         source->wanted.clear();
         for (std::size_t number = 0; number < files.size(); ++number) {
             const std::string& name = files[number].name;
-            if (m_model->isTabular() ? looksLikeTable(name) : looksLikeImage(name)) {
+            if (m_model->isTabular() ? looksLikeTable(name) && !looksLikeJson(name) : looksLikeImage(name)) {
                 source->wanted.push_back(number);
                 m_files.push_back({m_sources.size(), number, (fs::path(path) / name).string()});
             }
