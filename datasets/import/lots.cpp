@@ -30,7 +30,7 @@ std::string_view numberedWordAt(std::string_view path, int place)
 std::size_t countSerialNumbers(std::span<const SampleReport> samples, int place)
 {
     constexpr std::size_t kMaxImagesPerPart = 32;
-    constexpr std::size_t kMinClassSize = 20;  // Smaller classes show no pattern.
+    static constexpr std::size_t kMinClassSize = 20;  // Smaller classes show no pattern.
     constexpr double kMinShareOfClass = 0.8;
     struct Word {
         const SampleReport* first = nullptr;
