@@ -13,6 +13,8 @@
 namespace gossip::datasets {
 namespace {
 
+constexpr std::size_t kMinPatternSamples = 20;  // Smaller classes show no pattern in their file names.
+
 /// Returns the word at \p place in a file's name if it has a digit, and otherwise an empty string.
 std::string_view numberedWordAt(std::string_view path, int place)
 {
@@ -30,7 +32,6 @@ std::string_view numberedWordAt(std::string_view path, int place)
 std::size_t countSerialNumbers(std::span<const SampleReport> samples, int place)
 {
     constexpr std::size_t kMaxImagesPerPart = 32;
-    static constexpr std::size_t kMinClassSize = 20;  // Smaller classes show no pattern.
     constexpr double kMinShareOfClass = 0.8;
     struct Word {
         const SampleReport* first = nullptr;
@@ -58,7 +59,7 @@ std::size_t countSerialNumbers(std::span<const SampleReport> samples, int place)
         inParts[word.first->foundClass] +=
             word.isInOneClass && word.repeatsInFolder && word.images <= most ? word.images : 0;
     }
-    std::erase_if(classSizes, [](const auto& each) { return each.second < kMinClassSize; });
+    std::erase_if(classSizes, [](const auto& each) { return each.second < kMinPatternSamples; });
     const bool areSerial = classSizes.size() > 1 && std::ranges::all_of(classSizes, [&](const auto& each) {
                                return double(inParts[each.first]) >= kMinShareOfClass * double(each.second);
                            });
