@@ -77,10 +77,11 @@ void addDuplicateWarnings(ImportReport& report)
                       std::move(different));
     }
     if (copies > 0) {
-        appendWarning(
-            report, DataWarning::Kind::copies, false,
-            {GOSSIP_TEXT("Copies of others: %1. They stay on one side of the split"), {std::to_string(copies)}},
-            std::move(equal));
+        appendWarning(report, DataWarning::Kind::copies, false,
+                      {GOSSIP_TEXT("Samples that are exact copies of another: %1. Each stays with its original, so "
+                                   "that none is in both training and test"),
+                       {std::to_string(copies)}},
+                      std::move(equal));
     }
 }
 

@@ -99,11 +99,12 @@ std::optional<DataWarning> findFewTestPeriods(std::span<const SplitCandidate> sa
         })) {
         return std::nullopt;
     }
-    return DataWarning{DataWarning::Kind::tooFewSamples,
-                       true,
-                       {GOSSIP_TEXT("The test rows cover only %1 periods of one class each, and neighboring rows are "
-                                    "alike, so the test result can be far off by chance. Record a longer time"),
-                        {std::to_string(periods)}}};
+    return DataWarning{
+        DataWarning::Kind::tooFewSamples,
+        true,
+        {GOSSIP_TEXT("The class rarely changes in the test rows (stretches of the same class: %1). Neighboring rows "
+                     "are alike, so the test result can be far off by chance. Record a longer time"),
+         {std::to_string(periods)}}};
 }
 
 /// Returns for each sample whether it is in a block of frozen test rows. Rows that were drawn at random form none.

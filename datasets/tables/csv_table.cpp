@@ -317,6 +317,25 @@ void setDecimalSeparator(CsvTable& table, const std::string& wanted)
     }
 }
 
+/// Names the rows of empty cells, since whoever asks for predictions expects an answer for each row.
+void noteEmptyRows(CsvTable& table, const CellGrid& grid)
+{
+    constexpr std::ptrdiff_t kShownRows = 20;
+    const std::vector<std::uint32_t>& numbers = grid.emptyRowNumbers();
+    const auto first = std::ranges::upper_bound(numbers, std::uint32_t(table.rowsAbove));
+    const std::ptrdiff_t count = numbers.end() - first;
+    std::string list;
+    for (std::ptrdiff_t i = 0; i < std::min(count, kShownRows); ++i) {
+        list.append(i == 0 ? "" : ", ").append(std::to_string(first[i]));
+    }
+    if (count > 0) {
+        table.warnings.push_back({DataWarning::Kind::assumed,
+                                  false,
+                                  {GOSSIP_TEXT("Rows in which every cell is empty get no answer: %1 (row %2)"),
+                                   {std::to_string(count), count > kShownRows ? list + ", …" : list}}});
+    }
+}
+
 Result<CsvTable> readWorkbookTable(std::span<const std::uint8_t> bytes, const std::string& source,
                                    const TextFormat& options, std::span<const std::string> inputs)
 {
@@ -359,6 +378,9 @@ Result<CsvTable> readUncompressedCsv(std::span<const std::uint8_t> bytes, const 
         table->encoding = decoded->encoding;
         table->encodingAssumed = decoded->assumed;
         setDecimalSeparator(*table, options.decimal);
+        if (!inputs.empty()) {
+            noteEmptyRows(*table, sheet.cells);
+        }
     }
     return table;
 }

@@ -258,6 +258,10 @@ std::optional<LabelChoice> detectLabelColumns(const CsvTable& table, const std::
 
 RowLabel readRowLabel(const CsvTable& table, std::size_t row, LabelColumns columns, const std::string& blankClass)
 {
+    // Unlike a blank, a question mark never means that there is no defect.
+    if (!columns.isOneHot() && classKey(table.cell(row, columns.first)) == "?" && classKey(blankClass) != "?") {
+        return {{}, kOpenLabelReason};
+    }
     std::string_view label;
     if (!columns.isOneHot() && !isBlankLabel(table.cell(row, columns.first))) {
         label = table.cell(row, columns.first);

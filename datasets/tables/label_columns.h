@@ -45,7 +45,7 @@ std::optional<LabelChoice> detectLabelColumns(const CsvTable& table, const std::
 /// The class of a row, or the reason why it has none.
 struct RowLabel {
     std::string name;
-    const char* problem = nullptr;  ///< kBlankLabelReason or kSeveralLabelsReason if `name` is empty.
+    const char* problem = nullptr;  ///< One of the reasons in labels.h if `name` is empty.
 };
 
 /// \param blankClass  See blankClassName().

@@ -56,7 +56,10 @@ DataWarning warningAboutExcluded(const ImportReport& report, const char* reason)
     std::size_t all = 0;
     for (std::size_t i = 0; i < report.samples.size(); ++i) {
         const std::string& why = report.samples[i].reason.text;
-        all += report.samples[i].label >= 0 || why == kBlankLabelReason || why == kSeveralLabelsReason ? 1 : 0;
+        all += report.samples[i].label >= 0 || why == kBlankLabelReason || why == kOpenLabelReason ||
+                       why == kSeveralLabelsReason
+                   ? 1
+                   : 0;
         if (why == reason) {
             warning.samples.push_back(i);
         }
@@ -87,6 +90,28 @@ std::optional<DataWarning> findCombinedClasses(const std::vector<std::string>& c
                         {formatNameList(combined)}}};
 }
 
+/// Finds classes such as "TBD", which say that nobody has judged the samples yet.
+std::optional<DataWarning> findUndecidedClasses(const std::vector<std::string>& classes)
+{
+    static constexpr auto kWords = std::to_array<std::string_view>(
+        {"tbd", "tbc", "todo", "pending", "unknown", "undecided", "unlabeled", "unlabelled", "??", "???", "未判定",
+         "保留", "判定保留", "未定", "不明", "未確認", "未検査"});
+    std::vector<std::string> undecided;
+    std::vector<std::string> others;
+    for (const std::string& name : classes) {
+        (std::ranges::count(kWords, classKey(name)) > 0 ? undecided : others).push_back(name);
+    }
+    if (undecided.empty()) {
+        return std::nullopt;
+    }
+    const std::string json = nlohmann::json(others).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    return DataWarning{DataWarning::Kind::labels,
+                       true,
+                       {GOSSIP_TEXT("These classes probably hold samples that have no label yet: %1. They are learned "
+                                    "like any other class. Label them, or leave them out with %2"),
+                        {formatNameList(undecided), importSetOption("dataset.classes", json)}}};
+}
+
 /// Returns true for names such as 0, B or true, which do not say what they stand for.
 bool isClassCode(const std::string& name)
 {
@@ -109,11 +134,12 @@ DataWarning unknownGoodClassWarning(const ImportReport& report)
     }
     // Many data sets have no good class, so this is serious only if the names suggest a pass or fail decision.
     const bool isInspection = candidates == 1 || (names.size() == 2 && std::ranges::all_of(names, isClassCode));
-    return {DataWarning::Kind::labels,
-            isInspection,
-            {GOSSIP_TEXT("No class is recognized as the good one, so misses and false alarms are not measured. If one "
-                         "class is free of defects, name it, for example with %1"),
-             {importSetOption("dataset.import.good_class", largest != nullptr ? largest->name : names.front())}}};
+    return {
+        DataWarning::Kind::labels,
+        isInspection,
+        {GOSSIP_TEXT("No class is recognized as the good one, so misses and false alarms are not measured. If one "
+                     "class is free of defects, name it, for example with %1"),
+         {importSetOption("dataset.import.good_class", isInspection && largest != nullptr ? largest->name : "NAME")}}};
 }
 
 std::optional<DataWarning> findGoodClassProblem(const ImportReport& report, const ImportSpec& options)
@@ -227,6 +253,12 @@ std::vector<DataWarning> findLabelProblems(const ImportReport& report, const Imp
                                         "has one class; multi-label data cannot be learned");
         add(std::move(several));
     }
+    if (DataWarning open = warningAboutExcluded(report, kOpenLabelReason); !open.samples.empty()) {
+        open.text.text =
+            GOSSIP_TEXT("Samples whose label is a question mark are left out: %1 of %2. Label them to use them");
+        add(std::move(open));
+    }
+    add(findUndecidedClasses(report.classNames));
     if (options.classes.empty()) {
         add(findCombinedClasses(report.classNames));
     }

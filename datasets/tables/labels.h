@@ -13,6 +13,7 @@ namespace gossip::datasets {
 
 /// Reasons for excluding a sample, by which the warnings below find such samples.
 inline constexpr const char* kBlankLabelReason = GOSSIP_TEXT("it has no class");
+inline constexpr const char* kOpenLabelReason = GOSSIP_TEXT("its class is a question mark");
 inline constexpr const char* kSeveralLabelsReason = GOSSIP_TEXT("it is marked with several classes");
 
 /// Returns true for an empty cell, a marker such as NA, - or ?, and the name "(blank)" that stands for these.

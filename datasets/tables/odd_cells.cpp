@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/odd_cells.h"
 
+#include "datasets/tables/formats/row_words.h"
+
 #include <gossip/core/string_utils.h>
 #include <gossip/core/utf8.h>
 
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -110,7 +113,80 @@ std::optional<DataWarning> findClassOfLostCells(const LabeledRows& samples, std:
          {samples.table.columns[column], std::to_string(lost[label]), std::to_string(all), samples.classNames[label]}}};
 }
 
+/// A column called "unit" may also name machines, such as A and B or U1 and U2, and single letters may be grades.
+bool holdsUnits(const std::string& name, const std::vector<std::string>& values)
+{
+    const bool areKnown = std::ranges::all_of(values, [](const std::string& value) {
+        return isColumnAnnotation(value) || !unitsConvertibleTo(value).empty();
+    });
+    const bool areWords = std::ranges::any_of(values, [](const std::string& value) {
+        return value.size() > 1 && value.find_first_of("0123456789 ") == std::string::npos;
+    });
+    const std::string lower = toLowerAscii(name);
+    const bool isNamed =
+        lower.ends_with("unit") || lower.ends_with("units") || lower.ends_with("単位") || lower == "uom";
+    return isNamed ? areKnown || areWords : areKnown && areWords;
+}
+
+using RowsByUnit = std::map<std::string_view, std::vector<std::size_t>>;
+
+/// Returns true if most numbers of one unit are clearly larger than most numbers of another.
+bool changesWithUnit(const CsvTable& table, const FeatureColumn& feature, const RowsByUnit& rowsByUnit)
+{
+    constexpr double kMinRatio = 1.3;
+    std::vector<double> lows;
+    std::vector<double> highs;
+    for (const auto& [unit, rows] : rowsByUnit) {
+        std::vector<double> sizes;
+        for (const std::size_t row : rows) {
+            if (const double value = feature.read(table.cell(row, feature.place)).value_or(0.0); value != 0.0) {
+                sizes.push_back(std::abs(value));
+            }
+        }
+        if (!sizes.empty()) {
+            std::ranges::sort(sizes);
+            lows.push_back(sizes[sizes.size() / 4]);
+            highs.push_back(sizes[sizes.size() * 3 / 4]);
+        }
+    }
+    return !lows.empty() && std::ranges::max(lows) > kMinRatio * std::ranges::min(highs);
+}
+
 }  // namespace
+
+std::optional<DataWarning> findMixedUnits(const LabeledRows& samples, std::size_t column,
+                                          std::span<const FeatureColumn> features)
+{
+    RowsByUnit rowsByUnit;
+    std::vector<std::string> units;
+    for (const std::size_t row : samples.rows) {
+        if (const std::string_view unit = samples.table.cell(row, column); !unit.empty()) {
+            if (!rowsByUnit.contains(unit)) {
+                units.emplace_back(unit);
+            }
+            rowsByUnit[unit].push_back(row);
+        }
+    }
+    const std::string& name = samples.table.columns[column];
+    if (units.size() < 2 || !holdsUnits(name, units)) {
+        return std::nullopt;
+    }
+    std::vector<std::string> changing;
+    for (const FeatureColumn& feature : features) {
+        if (feature.categories.empty() && changesWithUnit(samples.table, feature, rowsByUnit)) {
+            changing.push_back(feature.name);
+        }
+    }
+    if (changing.empty()) {
+        return std::nullopt;
+    }
+    return DataWarning{
+        DataWarning::Kind::oddCells,
+        true,
+        {GOSSIP_TEXT("The column \"%1\" names several units (%2), and the numbers in %3 change with them. They are not "
+                     "converted, so they cannot be compared. Convert all rows to one unit"),
+         {name, formatNameList(units), formatNameList(changing)}}};
+}
 
 std::vector<DataWarning> findOddCells(const LabeledRows& samples, std::size_t column, const DetectedFormat& detected)
 {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/row_check.h"
 
-#include <gossip/core/format.h>
 #include <gossip/core/utf8.h>
 
 #include <cmath>
@@ -56,10 +55,7 @@ RowCheck checkCell(const FeatureColumn& column, std::string_view cell, const Inp
     if (looksLikeOverload(number.value, mean)) {
         return {.rejection = about(overload)};
     }
-    LocalizedText far = about(GOSSIP_TEXT(
-        "\"%1\" is \"%2\", which is far outside the training range (%3 standard deviations from the mean)"));
-    far.arguments.emplace_back(formatSignificant(deviations, 3));
-    return {.warning = std::move(far)};
+    return {.warning = about(GOSSIP_TEXT("\"%1\" is \"%2\", which is far outside the training range"))};
 }
 
 }  // namespace

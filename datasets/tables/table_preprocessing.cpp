@@ -139,7 +139,25 @@ void TablePreprocessing::adaptDecimalsTo(const CsvTable& table, std::span<const 
     const auto isProven = [&](std::size_t i) {
         return columns[i].categories.empty() && table.decimalOf(places[i]).basis == ColumnDecimal::Basis::proven;
     };
-    bool isWrittenDifferently = text.decimal == "auto";
+    // Cells such as 50,125 prove nothing, but only one of their readings is of the size that training has seen.
+    std::ptrdiff_t votes = 0;
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+        const FeatureColumn& column = columns[i];
+        NumberFormat suggested = column.format;
+        suggested.decimal = table.decimalOf(places[i]).separator;
+        if (!column.categories.empty() || column.usual == 0.0 || suggested.decimal == column.format.decimal) {
+            continue;
+        }
+        const auto distance = [&column](double value) { return std::abs(std::log(std::abs(value / column.usual))); };
+        for (std::size_t row = 0; row < table.rowCount(); ++row) {
+            const Measurement trained = column.format.read(table.cell(row, places[i]));
+            const Measurement other = suggested.read(table.cell(row, places[i]));
+            if (trained.hasValue() && other.hasValue() && trained.value != other.value) {
+                votes += distance(other.value) < distance(trained.value) ? 1 : -1;
+            }
+        }
+    }
+    bool isWrittenDifferently = text.decimal == "auto" || votes > 0;
     for (std::size_t i = 0; i < columns.size(); ++i) {
         isWrittenDifferently =
             isWrittenDifferently || (isProven(i) && table.decimalOf(places[i]).separator != columns[i].format.decimal);

@@ -55,7 +55,8 @@ struct TablePreprocessing {
     /// Returns the indices of the feature columns in another table. Fails if one is missing.
     [[nodiscard]] Result<std::vector<std::size_t>> columnIndicesIn(const CsvTable& table) const;
     /// Adopts the decimal separators that the cells of \p table prove, since another program may have saved it. Where
-    /// they prove nothing, those of the training table stay. \p places is the result of columnIndicesIn().
+    /// they prove nothing, those of the training table stay, unless the ones that the file suggests give numbers nearer
+    /// to the usual values. \p places is the result of columnIndicesIn().
     void adaptDecimalsTo(const CsvTable& table, std::span<const std::size_t> places);
     /// Encodes the given rows as rows × width() values. \p places is the result of columnIndicesIn().
     [[nodiscard]] std::vector<float> encodeRows(const CsvTable& table, std::span<const std::size_t> places,

@@ -279,6 +279,15 @@ void TableSampleBuilder::warnAboutFeatures()
     if (flags) {
         m_result.warnings.push_back(flags->warning);
     }
+    for (std::size_t column = 0; column < m_table.columns.size(); ++column) {
+        const ColumnStats& facts = m_roles.stats[column];
+        if (facts.isNumber || facts.distinct > kMaxCategories || m_roles.roles[column] == ColumnReport::Role::label) {
+            continue;
+        }
+        if (std::optional<DataWarning> warning = findMixedUnits(samples, column, m_columns)) {
+            m_result.warnings.push_back(std::move(*warning));
+        }
+    }
     for (const FeatureColumn& column : m_columns) {
         if (column.categories.empty()) {
             std::ranges::move(findOddCells(samples, column.place, m_roles.stats[column.place].numbers),

@@ -229,6 +229,19 @@ Result<void> RoleChooser::assignTimeColumns()
                                      "numbers, or times such as 2026-03-01 14:30:00"),
                          {m_table.columns[column]});
         }
+        if (time && !isChosen && !m_chosen.stats[column].isNumber && looksLikeDuration(m_table, *time)) {
+            if (!m_assigned[column]) {
+                assignRole(column, Role::excluded);
+                m_chosen.warnings.push_back(
+                    {DataWarning::Kind::oddCells,
+                     true,
+                     {GOSSIP_TEXT("The column \"%1\" seems to hold durations, which are not read as numbers, so it is "
+                                  "not used. To learn from it, write it in seconds, such as 62.5 for 01:02.5; "
+                                  "otherwise leave it out (dataset.import.leave_out)"),
+                      {m_table.columns[column]}}});
+            }
+            continue;
+        }
         if (time) {
             m_chosen.times.insert(isChosen ? m_chosen.times.begin() : m_chosen.times.end(), std::move(*time));
         }
@@ -266,11 +279,16 @@ Result<void> RoleChooser::detectLabelColumn()
             {m_source, quotedNameList(m_table.columns)});
     }
     assignLabel(best->columns);
-    m_chosen.warnings.push_back(best->ambiguity.value_or(DataWarning{
-        DataWarning::Kind::assumed,
-        false,
-        {GOSSIP_TEXT("The column \"%1\" is taken for the class; dataset.import.label_column can name another"),
-         {labelColumnsName(m_table, best->columns)}}}));
+    LocalizedText taken{
+        GOSSIP_TEXT("The column \"%1\" is taken for the class; dataset.import.label_column can name another"),
+        {m_table.columns[best->columns.first]}};
+    if (best->columns.isOneHot()) {
+        taken.text = GOSSIP_TEXT("The columns \"%1\" to \"%2\" are taken for the classes, one for each; "
+                                 "dataset.import.label_column can name others");
+        taken.arguments.emplace_back(m_table.columns[best->columns.last]);
+    }
+    m_chosen.warnings.push_back(
+        best->ambiguity.value_or(DataWarning{DataWarning::Kind::assumed, false, std::move(taken)}));
     return {};
 }
 

@@ -238,4 +238,23 @@ std::optional<TimeColumn> readTimeColumn(const CsvTable& table, std::size_t colu
     return best ? best : readNumericTimes(table, column, isChosen);
 }
 
+bool looksLikeDuration(const CsvTable& table, const TimeColumn& time)
+{
+    constexpr std::size_t kMinTurns = 5;
+    const std::string& name = table.columns[time.column];
+    const auto namesDate = [](const std::string& each) { return keywordScore(each, ColumnKeyword::date) > 0; };
+    if (time.hasDate || namesDate(name) ||
+        (keywordScore(name, ColumnKeyword::time) == 2 && std::ranges::any_of(table.columns, namesDate))) {
+        return false;
+    }
+    std::size_t rises = 0;
+    std::size_t falls = 0;
+    for (std::size_t i = 1; i < time.times.size(); ++i) {
+        rises += time.times[i] > time.times[i - 1] ? 1 : 0;
+        falls += time.times[i] < time.times[i - 1] ? 1 : 0;
+    }
+    // A clock also falls, but only once a day.
+    return std::min(rises, falls) >= kMinTurns && std::min(rises, falls) * 3 > std::max(rises, falls) * 2;
+}
+
 }  // namespace gossip::datasets

@@ -25,4 +25,8 @@ struct TimeColumn {
 /// \param isChosen  True if the user has named the column, in which case any numbers count.
 std::optional<TimeColumn> readTimeColumn(const CsvTable& table, std::size_t column, bool isChosen);
 
+/// Returns true for cells such as 01:02.5 that have no date and jump up and down from row to row, unless the column's
+/// name says that they are times of day.
+bool looksLikeDuration(const CsvTable& table, const TimeColumn& time);
+
 }  // namespace gossip::datasets

@@ -193,7 +193,7 @@ def encode(cell, column, decimal):
     is_code = number in column["overloads"] or (deviations > 6 and looks_like_overload(number, column["mean"]))
     if abs(number) >= 1e30 or (is_code and not is_limit):
         raise RowError(f"{about}, which is an overload or error code")
-    far = f"{about}, which is far outside the training range ({deviations:.3g} standard deviations from the mean)"
+    far = f"{about}, which is far outside the training range"
     limit = f"{about}, so the limit was used instead of the true value"
     return [number - column["offset"]], limit if is_limit else far if deviations > 6 else ""
 
@@ -220,6 +220,8 @@ def read_cells(text, separator, settings):
         text = "\n".join(" ".join(line.split()) for line in text.splitlines())
     lines = csv.reader(io.StringIO(text.lstrip("\ufeff"), newline=""), delimiter=separator, strict=True)
     rows = [(number, [cell.strip() for cell in cells]) for number, cells in enumerate(lines, 1)]
+    if empty := [str(number) for number, cells in rows if len(cells) > 1 and not any(cells)]:
+        print(f"Rows in which every cell is empty get no answer: {len(empty)} (row {', '.join(empty[:20])})", file=sys.stderr)
     rows = [(number, cells) for number, cells in rows if any(cells)]
     columns = settings["columns"]
     positions = [column["position"] for column in columns]
@@ -252,6 +254,11 @@ def choose_decimal(cells, column, settings, others, separator):
         return "."
     trained, proven = column.get("decimal", settings["decimal"]), proven_decimal(cells)
     if trained != "auto":
+        other = "," if trained == "." else "."
+        if not proven and other != separator and column["fill"]:
+            # A cell such as 50,125 has two readings, a factor of 1000 apart. Is the smaller one nearer to the usual value?
+            sizes = [abs(found[0] / column["fill"]) for cell in cells if other in cell and (found := measurement_in(cell, trained))]
+            proven = other if 2 * sum(size > 1000**0.5 for size in sizes) > len(sizes) else None
         if proven not in (None, trained):
             raise ValueError(f"{column['name']} does not use the decimal mark {trained!r} of the training table")
         return trained

@@ -2015,6 +2015,10 @@
         <translation>コメント、単位、規格値、合計、繰り返しの見出しなど、データでない%1行を読み飛ばします（行番号 %2）。最初の行は「%3」です</translation>
     </message>
     <message>
+        <source>Rows in which every cell is empty get no answer: %1 (row %2)</source>
+        <translation>すべてのセルが空欄の行は判定しません：%1件（%2行目）</translation>
+    </message>
+    <message>
         <source>%1: column %2 has formulas whose results were not saved; open the workbook in Excel or LibreOffice, recalculate it and save it again</source>
         <translation>%1：列 %2 の数式に計算結果が保存されていません。Excel か LibreOffice で開き、再計算して保存し直してください</translation>
     </message>
@@ -2099,6 +2103,10 @@
         <translation>種類が書かれていません</translation>
     </message>
     <message>
+        <source>its class is a question mark</source>
+        <translation>クラスが疑問符です</translation>
+    </message>
+    <message>
         <source>it has no plant</source>
         <translation>拠点が書かれていません</translation>
     </message>
@@ -2129,6 +2137,10 @@
     <message>
         <source>In the column &quot;%1&quot;, cells in a unit that cannot be converted count as empty: %2, such as %3 (row %4). Write the whole column in one unit</source>
         <translation>列「%1」の換算できない単位のセルは空欄として扱います：%2 件、例は %3（%4 行目）。列の単位を1つにそろえてください</translation>
+    </message>
+    <message>
+        <source>The column &quot;%1&quot; names several units (%2), and the numbers in %3 change with them. They are not converted, so they cannot be compared. Convert all rows to one unit</source>
+        <translation>列「%1」に複数の単位（%2）があり、%3 の数値が単位によって変わっています。換算は行わないため、値を比較できません。すべての行を1つの単位に換算してください</translation>
     </message>
     <message>
         <source>In the column &quot;%1&quot;, limits count as the number that they name: %2, such as %3 (row %4)</source>
@@ -2207,8 +2219,8 @@
         <translation>「%1」が「%2」のため、実際の値の代わりに限界値を使いました</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is &quot;%2&quot;, which is far outside the training range (%3 standard deviations from the mean)</source>
-        <translation>「%1」の「%2」は学習時の範囲から大きく外れています（平均から標準偏差の %3 倍）</translation>
+        <source>&quot;%1&quot; is &quot;%2&quot;, which is far outside the training range</source>
+        <translation>「%1」の「%2」は学習時の範囲から大きく外れています</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is &quot;%2&quot;, in which &quot;%3&quot; was taken for the decimal sign</source>
@@ -2253,6 +2265,10 @@
     <message>
         <source>The column &quot;%1&quot; is taken for the class; dataset.import.label_column can name another</source>
         <translation>「%1」の列を種類とみなします。別の列は dataset.import.label_column で指定できます</translation>
+    </message>
+    <message>
+        <source>The columns &quot;%1&quot; to &quot;%2&quot; are taken for the classes, one for each; dataset.import.label_column can name others</source>
+        <translation>「%1」から「%2」までの列を、1列ずつクラスとみなします。別の列は dataset.import.label_column で指定できます</translation>
     </message>
     <message>
         <source>The column &quot;%1&quot; only counts the rows; it is left out</source>
@@ -2735,8 +2751,8 @@
         <translation>同じ内容が2つの種類に入っています：%1件。どちらかの種類が誤りです</translation>
     </message>
     <message>
-        <source>Copies of others: %1. They stay on one side of the split</source>
-        <translation>ほかと同じ内容のもの：%1件。分けるときは同じ側に置きます</translation>
+        <source>Samples that are exact copies of another: %1. Each stays with its original, so that none is in both training and test</source>
+        <translation>ほかとまったく同じ内容のサンプル：%1件。学習用とテスト用にまたがらないよう、元のサンプルと同じ側に置きます</translation>
     </message>
     <message>
         <source>Near duplicates, such as repeated exposures or flipped copies: %1 images in %2 groups. Each group stays on one side of the split</source>
@@ -2767,7 +2783,7 @@
         <translation>以前の実験でテストに使い、今回はテストデータに入らないサンプル：%1件。以前の実験とは成績を比較できません</translation>
     </message>
     <message>
-        <source>The test rows cover only %1 periods of one class each, and neighboring rows are alike, so the test result can be far off by chance. Record a longer time</source>
+        <source>The class rarely changes in the test rows (stretches of the same class: %1). Neighboring rows are alike, so the test result can be far off by chance. Record a longer time</source>
         <translation>テスト用の行には、同じクラスが続く期間が%1個しかありません。隣り合う行は似ているため、テストの成績は偶然で大きく変わります。もっと長い期間を記録してください</translation>
     </message>
     <message>
@@ -2801,6 +2817,10 @@
     <message>
         <source>The column &quot;%1&quot; tells the time of a row; it is not used as a feature</source>
         <translation>列「%1」は行の日時を表すため、特徴量には使いません</translation>
+    </message>
+    <message>
+        <source>The column &quot;%1&quot; seems to hold durations, which are not read as numbers, so it is not used. To learn from it, write it in seconds, such as 62.5 for 01:02.5; otherwise leave it out (dataset.import.leave_out)</source>
+        <translation>列「%1」は所要時間のようですが、この形式は数値として読めないため使いません。学習に使うには、01:02.5 を 62.5 とするように秒数で書いてください。不要であれば除外してください（dataset.import.leave_out）</translation>
     </message>
     <message>
         <source>The column &quot;%1&quot; names parts or lots with several similar rows; it is not used as a feature</source>
@@ -3097,6 +3117,14 @@
     <message>
         <source>Samples that have no class are left out: %1 of %2. Their label is blank, or a marker such as NA or -. If that means no defect, use %3</source>
         <translation>クラスのないサンプルを除外します：%2件中%1件。ラベルが空欄か、NA や - などの記号です。「不良なし」の意味であれば、%3 を指定してください</translation>
+    </message>
+    <message>
+        <source>These classes probably hold samples that have no label yet: %1. They are learned like any other class. Label them, or leave them out with %2</source>
+        <translation>次のクラスは、まだラベルのないサンプルと思われます：%1。このままでは通常のクラスとして学習します。ラベルを付けるか、%2 で除外してください</translation>
+    </message>
+    <message>
+        <source>Samples whose label is a question mark are left out: %1 of %2. Label them to use them</source>
+        <translation>ラベルが疑問符のサンプルを除外します：%2件中%1件。使うにはラベルを付けてください</translation>
     </message>
     <message>
         <source>Samples that are marked with several classes are left out: %1 of %2. A sample has one class; multi-label data cannot be learned</source>

@@ -9,6 +9,9 @@ bool CellGrid::add(const CsvRecord& record, std::size_t number)
 {
     const std::size_t filled = record.filledCount();
     if (filled == 0) {
+        if (record.size() > 1 && m_emptyRowNumbers.size() < kMaxCsvRows) {
+            m_emptyRowNumbers.push_back(std::uint32_t(number));
+        }
         return true;
     }
     if (m_rows.size() > kMaxCsvRows || record.size() > kMaxCsvColumns || m_ends.size() + filled > kMaxCsvCells) {

@@ -29,6 +29,8 @@ public:
     /// Returns the column of a row's first non-empty cell.
     [[nodiscard]] std::size_t firstFilled(std::size_t row) const;
     [[nodiscard]] bool areEqual(std::size_t row, std::size_t other) const;
+    /// Returns the numbers of the rows that were not added because they have only separators.
+    [[nodiscard]] const std::vector<std::uint32_t>& emptyRowNumbers() const { return m_emptyRowNumbers; }
 
 private:
     struct Row {
@@ -40,6 +42,7 @@ private:
     std::string m_text;                 ///< All cells, concatenated.
     std::vector<std::uint32_t> m_ends;  ///< End offset of each cell in m_text.
     std::vector<Row> m_rows;
+    std::vector<std::uint32_t> m_emptyRowNumbers;
 };
 
 /// Consecutive rows of a CellGrid; `end` is exclusive.

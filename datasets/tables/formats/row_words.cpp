@@ -65,6 +65,16 @@ bool isRowCaption(std::string_view cell)
                               "終了 測定終了 ");
 }
 
+bool isSubtotalCaption(std::string_view cell)
+{
+    if (cell.size() > kMaxRowWordBytes) {
+        return false;
+    }
+    const std::string text = toLowerAscii(cell);
+    return isListedWord(firstRowWord(cell), " subtotal subtotals 小計 中計 合計 総計 ") || text == "sub-total" ||
+           text.ends_with(" total") || text.ends_with("小計") || text.ends_with(" 集計");
+}
+
 bool isUnitsCaption(std::string_view cell)
 {
     return isListedWord(firstRowWord(cell), " unit units 単位 ");

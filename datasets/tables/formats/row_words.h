@@ -15,6 +15,9 @@ bool standsForValue(std::string_view cell);
 /// Returns true for the caption of a row of limits or statistics, or of an end mark: "USL", "Total:", 平均値, "[END]".
 bool isRowCaption(std::string_view cell);
 
+/// Returns true for a caption such as "Subtotal" or Excel's "Line A Total", which is no value however often it recurs.
+bool isSubtotalCaption(std::string_view cell);
+
 /// Returns true for the caption of a row of units.
 bool isUnitsCaption(std::string_view cell);
 

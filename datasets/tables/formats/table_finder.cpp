@@ -284,19 +284,23 @@ bool TableFinder::isUnits(std::size_t row) const
 }
 
 /// Returns true for a row of limits or statistics, or an end mark. A word such as "Max" can also be a value, so in the
-/// middle of a table it counts only at the start of an incomplete row.
+/// middle of a table it counts only at the start of a row that is incomplete, or that is unlike the data in another
+/// cell too.
 bool TableFinder::isCaptioned(std::size_t row, bool isAtEdge) const
 {
     const std::size_t first = m_grid.firstFilled(row);
     const std::size_t cells = m_grid.filledCount(row);
     for (std::size_t column = first; column < (isAtEdge ? cells : first + 1); ++column) {
-        if (m_profile.isTypical(row, column) || !isRowCaption(m_grid.cell(row, column))) {
+        const bool isSubtotal = column == first && isSubtotalCaption(m_grid.cell(row, column));
+        if (!isSubtotal && (m_profile.isTypical(row, column) || !isRowCaption(m_grid.cell(row, column)))) {
             continue;
         }
         const bool isInput = column < m_names.size() && std::ranges::count(m_inputs, m_names[column]) > 0;
         const bool isFreeText =
             m_profile.contentOf(column) == RowProfile::Content::anything && m_profile.isUsuallyFilled(column);
-        if ((!isInput || cells == 1) && ((isAtEdge && !isFreeText) || m_profile.match(row).hasHoles)) {
+        const RowMatch match = m_profile.match(row);
+        const bool isUnlikeData = match.hasHoles || (m_inputs.empty() && match.foreign > 1);
+        if ((!isInput || cells == 1) && (isSubtotal || (isAtEdge && !isFreeText) || isUnlikeData)) {
             return true;
         }
     }

@@ -209,6 +209,7 @@ void TestLabels::labelsAreRead_data()
     row("good_names casting", images("{ok_front|def_front}/#.pgm", 12), "def_front 6, ok_front* 6");
     row("folders in two spellings", images("{OK|OK|ok|NG}/#.pgm", 12), "NG 3, OK* 9", "\"ok\" → \"OK\"");
     row("codes", images("{0|1}/#.pgm", 12), "0 6, 1 6", "! No class is recognized as the good one");
+    row("question marks", table("result", "{OK|NG|?}"), "NG 20, OK* 20", "! Samples whose label is a question mark");
     row("an unknown name beside NG", images("{Buono|NG}/#.pgm", 12), "Buono 6, NG 6", "! No class is recognized");
     row("defects only", images("{crazing|patches|scratches}/#.pgm", 12), "crazing 4, patches 4, scratches 4",
         "- No class is");
@@ -449,6 +450,7 @@ void TestLabels::theRemedyWorks_data()
     QTest::addColumn<QString>("classes");
     const Files flat = images("images/p#.pgm", 12);
     QTest::newRow("table_label_blank") << table("defect", "{||dent|crack|-}") << 0 << "(blank)* 36, crack 12, dent 12";
+    QTest::newRow("labels_none_is_good") << table("defect", "{None|dent|TBD}") << 0 << "None* 20, dent 20";
     QTest::newRow("blank or NG") << table("判定", "{||NG}") << 0 << "(blank)* 40, NG 20";
     QTest::newRow("blank or OK") << table("result", "{OK|NA|NG}") << 0 << "NG 20, OK* 40";
     QTest::newRow("one-hot without a mark") << flat + list("l.csv", "file,dent,crack\n", "p#.pgm,{1,0|0,1|0,0}\n", 12)

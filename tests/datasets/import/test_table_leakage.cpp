@@ -122,7 +122,7 @@ void TestTableLeakage::tableInTime()
     const auto import = inspect("time,a,b,c,result", 1200, row, {"dataset.split.validation_share=0.15"});
     QVERIFY(holds(import, Split::test, [](int i) { return i >= 960; }));
     QVERIFY(holds(import, Split::validation, [](int i) { return i >= 780 && i < 960; }));
-    QVERIFY(seriousTexts(import->report).contains("cover only 3 periods"));
+    QVERIFY(seriousTexts(import->report).contains("stretches of the same class: 3)"));
     const auto random = inspect("time,a,b,c,result", 1200, row, {"dataset.split.kind=random"});
     QVERIFY(seriousTexts(random->report).contains("Set dataset.split.kind to time"));
     const auto given =

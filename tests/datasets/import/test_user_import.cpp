@@ -401,7 +401,7 @@ void TestUserImport::duplicatesAndLabelConflictsAreReported()
     files.append(File{"d/", {}});
     write(files);
     const ImportReport report = inspected().report;
-    QVERIFY(warningTextOf(report, Kind::copies).startsWith("Copies of others: 1."));
+    QVERIFY(warningTextOf(report, Kind::copies).startsWith("Samples that are exact copies of another: 1."));
     QVERIFY(warningTextOf(report, Kind::conflict).startsWith("The same content in two classes: 1 times."));
     QVERIFY(warningTextOf(report, Kind::smallClass).startsWith("The class c has only one example"));
     QCOMPARE(warningTextOf(report, Kind::emptyClass), QStringLiteral("Classes without a picture: \"d\""));

@@ -274,6 +274,51 @@ private Q_SLOTS:
         QCOMPARE(outcomesOf(nameless, "OVER,OVER\n50,20\n51,20\n"), std::string("E.."));
     }
 
+    void table_unit_switch()
+    {
+        const auto warningsWith = [](const char* name, const char* first, const char* second, double factor) {
+            return cellWarnings(name + partsTable([&](int i, double ohm, bool) {
+                                           return i < 400 ? first + (',' + fixed(ohm))
+                                                          : second + (',' + fixed(ohm * factor));
+                                       }).prepend(','));
+        };
+        QVERIFY(
+            warningsWith("unit", "mm", "inch", 1 / 25.4).contains(QRegularExpression("^!.*unit.*several units.*ohm")));
+        QVERIFY(warningsWith("scale", "°C", "°F", 2.4).contains("several units"));
+        QCOMPARE(warningsWith("unit", "mm", "MM", 1.0), QString());
+        QCOMPARE(warningsWith("unit", "U1", "U2", 2.0), QString());
+    }
+
+    void table_durations()
+    {
+        const auto clock = [](int seconds) { return QTime(0, 0).addSecs(seconds).toString("mm:ss.5").toUtf8(); };
+        QVERIFY(cellWarnings(partsTable([&](int, double ohm, bool) {
+                    return clock(int(ohm));
+                })).contains(QRegularExpression("^!.*durations")));
+        QCOMPARE(cellWarnings(partsTable([&](int i, double, bool) { return clock(60 * i); })), QString());
+    }
+
+    void predictionNamesEmptyRows()
+    {
+        const Dataset data = test::trainingSetFromTable(partsTable(plainCell));
+        const auto rows =
+            applyTablePreprocessing(data.preprocessing, test::bytesOf("ohm,temp\n50,20\n,\n51,20\n\n,\n"), "a");
+        QCOMPARE(rows->notes.size(), std::size_t(1));
+        QVERIFY2(rows->notes[0].str().ends_with("2 (row 3, 6)"), rows->notes[0].str().c_str());
+    }
+
+    void predict_locale()
+    {
+        const auto firstValue = [](const QByteArray& training, const QByteArray& csv) {
+            return applyTablePreprocessing(test::trainingSetFromTable(training).preprocessing, test::bytesOf(csv), "a")
+                ->samples.values[0];
+        };
+        QCOMPARE(firstValue(partsTable(plainCell), "ohm;temp\n50,125;20,100\n62,250;19,900\n"), 50.125F);
+        QCOMPARE(firstValue(partsTable(plainCell, ";").replace('.', ','), "ohm,temp\n50.125,20.100\n"), 50.125F);
+        QCOMPARE(firstValue(partsTable([](int, double ohm, bool) { return fixed(20 * ohm); }), "ohm;temp\n1,125;20\n"),
+                 1125.0F);
+    }
+
     void aPrefixIsNoSignOfAThousandsSeparator()
     {
         const auto cell = [](int, double ohm, bool) {

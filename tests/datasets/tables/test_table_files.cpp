@@ -108,6 +108,8 @@ void TestTableFiles::findsTheTable_data()
     const QByteArray rows = dataRows(40);
     const QByteArray half = dataRows(20);
     const QByteArray preamble = "Model,LX-100\nInterval,1 s\n\n";
+    row("subtotals", head + half + "Subtotal,460,10\n" + half + "Subtotal,460,10\n");
+    row("complete rows of statistics", head + half + "Average,23,0.5\n" + half);
     row("table_preamble", preamble + head + dataRows(600), "ohm|temp|result: 600");
     row("padded by Excel", "Model,LX-100,\nInterval,1,\n,,\n" + head + rows);
     row("as wide as the table", "Model,LX,A\nRange,1,10\nOperator,Sato,Day\n" + head + rows);
