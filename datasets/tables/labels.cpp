@@ -91,25 +91,35 @@ std::optional<DataWarning> findCombinedClasses(const std::vector<std::string>& c
 }
 
 /// Finds classes such as "TBD", which say that nobody has judged the samples yet.
-std::optional<DataWarning> findUndecidedClasses(const std::vector<std::string>& classes)
+std::optional<DataWarning> findUndecidedClasses(const ImportReport& report)
 {
     static constexpr auto kWords = std::to_array<std::string_view>(
         {"tbd", "tbc", "todo", "pending", "unknown", "undecided", "unlabeled", "unlabelled", "??", "???", "未判定",
          "保留", "判定保留", "未定", "不明", "未確認", "未検査"});
     std::vector<std::string> undecided;
-    std::vector<std::string> others;
-    for (const std::string& name : classes) {
-        (std::ranges::count(kWords, classKey(name)) > 0 ? undecided : others).push_back(name);
+    for (const std::string& name : report.classNames) {
+        if (std::ranges::count(kWords, classKey(name)) > 0) {
+            undecided.push_back(name);
+        }
     }
     if (undecided.empty()) {
         return std::nullopt;
+    }
+    std::map<std::string, std::set<std::string>> others;
+    for (const SampleReport& sample : report.samples) {
+        if (sample.label >= 0) {
+            others[report.classNames[std::size_t(sample.label)]].insert(sample.foundClass);
+        }
+    }
+    for (const std::string& name : undecided) {
+        others.erase(name);
     }
     const std::string json = nlohmann::json(others).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
     return DataWarning{DataWarning::Kind::labels,
                        true,
                        {GOSSIP_TEXT("These classes probably hold samples that have no label yet: %1. They are learned "
                                     "like any other class. Label them, or leave them out with %2"),
-                        {formatNameList(undecided), importSetOption("dataset.classes", json)}}};
+                        {formatNameList(undecided), importSetOption("dataset.import.classes", json)}}};
 }
 
 /// Returns true for names such as 0, B or true, which do not say what they stand for.
@@ -258,7 +268,7 @@ std::vector<DataWarning> findLabelProblems(const ImportReport& report, const Imp
             GOSSIP_TEXT("Samples whose label is a question mark are left out: %1 of %2. Label them to use them");
         add(std::move(open));
     }
-    add(findUndecidedClasses(report.classNames));
+    add(findUndecidedClasses(report));
     if (options.classes.empty()) {
         add(findCombinedClasses(report.classNames));
     }
