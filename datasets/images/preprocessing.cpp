@@ -7,7 +7,9 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <numeric>
 
 namespace gossip::datasets {
 namespace {
@@ -90,14 +92,84 @@ bool hasUnfamiliarType(const ProcessedImage& image, const ImagePreprocessing& se
     return type != PixelType::uint8 && (type != PixelType::uint16 || image.extremes.bright.solid <= kMax12Bit);
 }
 
+const char* describePixelType(PixelType type)
+{
+    static constexpr std::array<const char*, kPixelTypeNames.size()> kTexts{GOSSIP_TEXT("8 bits"),
+                                                                            GOSSIP_TEXT("10 to 16 bits"),
+                                                                            GOSSIP_TEXT("32 bits"),
+                                                                            GOSSIP_TEXT("16 bits with a sign"),
+                                                                            GOSSIP_TEXT("32 bits with a sign"),
+                                                                            GOSSIP_TEXT("floating-point numbers")};
+    return kTexts.at(std::size_t(type));
+}
+
+/// Returns true if many adjacent rows or columns of one channel have a single value that is rare in training. A region
+/// that is usual, such as a black background, is part of the training variance, so it cannot exceed that variance.
+/// \param frame  The part of \p plane that is not padding.
+bool hasBlankBand(std::span<const std::uint8_t> plane, int width, const ImagePlacement& frame, double mean,
+                  double deviation)
+{
+    const double average = std::accumulate(plane.begin(), plane.end(), 0.0) / double(plane.size());
+    for (const bool inRows : {true, false}) {
+        const int lines = inRows ? frame.size.height : frame.size.width;
+        const int length = inRows ? frame.size.width : frame.size.height;
+        const auto at = [&](int line, int along) {
+            const int index = (frame.top + (inRows ? line : along)) * width + frame.left + (inRows ? along : line);
+            return plane[std::size_t(index)];
+        };
+        int run = 0;
+        for (int line = 0; line < lines; ++line) {
+            int same = 1;
+            while (same < length && at(line, same) == at(line, 0)) {
+                ++same;
+            }
+            run = same < length ? 0 : run > 0 && at(line - 1, 0) == at(line, 0) ? run + 1 : 1;
+            const double value = at(line, 0);
+            const double variance = double(run * length) / double(plane.size()) * (value - mean) * (value - mean);
+            // An image that is blank as a whole is a matter of lighting.
+            if (8 * run >= lines && variance > 2.0 * deviation * deviation &&
+                std::abs(value - average) > deviation / 2.0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/// Returns a warning for a thumbnail or an incomplete frame, or an empty text.
+LocalizedText describeIncompleteImage(ImageSize size, std::span<const std::uint8_t> sample,
+                                      const ImagePreprocessing& settings, const TrainingBrightness& usual)
+{
+    constexpr int kMaxEnlargement = 4;  // The import proposes to enlarge small images up to twofold.
+    const ImageShape& shape = settings.shape;
+    if (kMaxEnlargement * size.height < shape.height && kMaxEnlargement * size.width < shape.width) {
+        return {GOSSIP_TEXT("The image has only %1 × %2 pixels, far fewer than the model's input of %3 × %4; check "
+                            "that it is not a thumbnail"),
+                {std::to_string(size.width), std::to_string(size.height), std::to_string(shape.width),
+                 std::to_string(shape.height)}};
+    }
+    const ImagePlacement frame = placementFor(size, {shape.height, shape.width}, settings.fit);
+    const auto channels = std::size_t(shape.channels);
+    const std::size_t area = sample.size() / channels;
+    for (std::size_t c = 0; c < std::min({channels, usual.mean.size(), usual.deviation.size()}); ++c) {
+        if (hasBlankBand(sample.subspan(c * area, area), shape.width, frame, double(usual.mean[c]),
+                         double(usual.deviation[c]))) {
+            return {GOSSIP_TEXT("A large part of the image has one constant value, unlike the training images; check "
+                                "for an incomplete frame or a covered lens"),
+                    {}};
+        }
+    }
+    return {};
+}
+
 /// Returns why a prediction for the image may be unreliable, or an empty text.
 LocalizedText describeUnfamiliarImage(const ProcessedImage& image, const ImagePreprocessing& settings)
 {
     const PixelFacts& facts = image.metadata.pixels;
     if (hasUnfamiliarType(image, settings)) {
-        return {
-            GOSSIP_TEXT("The image has another bit depth (%1) than the training images; save it as they were saved"),
-            {pixelTypeName(facts.type)}};
+        return {GOSSIP_TEXT("The image is saved with another bit depth (%1) than the training images; set the camera "
+                            "or its software to the pixel format that was used for training"),
+                {translatable(describePixelType(facts.type))}};
     }
     if (facts.type != PixelType::uint8) {
         // Hot pixels and a remote constant for saturation or "no data" are clipped, as they were in training.
@@ -150,18 +222,22 @@ Result<ImagePreprocessing> parseImagePreprocessing(std::string_view text)
 }
 
 Result<std::vector<std::uint8_t>> applyPreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> file,
-                                                     LocalizedText* warning)
+                                                     LocalizedText* warning, const TrainingBrightness& usual)
 {
     const Result<ImagePreprocessing> settings = parseImagePreprocessing(preprocessing);
     GOSSIP_TRY(settings);
     const Result<ProcessedImage> processed =
         processImage(file, {settings->shape.height, settings->shape.width}, settings->fit);
     GOSSIP_TRY(processed);
-    if (warning != nullptr) {
-        *warning = describeUnfamiliarImage(*processed, *settings);
-    }
     std::vector<std::uint8_t> sample(settings->shape.size());
     writeSample(processed->scaled, *settings, sample);
+    if (warning != nullptr) {
+        *warning = describeUnfamiliarImage(*processed, *settings);
+        if (warning->text.empty()) {
+            *warning = describeIncompleteImage({processed->metadata.height, processed->metadata.width}, sample,
+                                               *settings, usual);
+        }
+    }
     return sample;
 }
 

@@ -21,14 +21,22 @@
 /// `pixel_types` and `missing_pixels` describe the training images, so that a prediction can warn of other ones.
 namespace gossip::datasets {
 
+/// The mean and the standard deviation of the training samples, from 0 to 255, with one value per channel.
+struct TrainingBrightness {
+    std::span<const float> mean;
+    std::span<const float> deviation;
+};
+
 /// Converts an image file to exactly the sample that the import would have produced.
 /// Threading: safe on any thread; needs no Qt application object.
 /// \param preprocessing  See Dataset::preprocessing; untrusted.
 /// \param file  Untrusted content of a JPEG, PNG, BMP, PGM/PPM, TIFF or WebP file.
 /// \param warning  If not null, receives why the file is unlike the training images; empty if it is like them.
+/// \param usual  If it is empty, there is no warning about blank rows or columns.
 /// \return C × H × W values from 0 to 255, planar, or an error whose message does not include the file name.
 Result<std::vector<std::uint8_t>> applyPreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> file,
-                                                     LocalizedText* warning = nullptr);
+                                                     LocalizedText* warning = nullptr,
+                                                     const TrainingBrightness& usual = {});
 
 /// Returns settings that scale and pad to \p shape, for models whose training data did not come from image files
 /// (Fashion-MNIST, CIFAR-10, generated datasets).

@@ -209,6 +209,12 @@ Result<void> DatasetBuilder::assignSplits()
             }
         }
     }
+    if (!leaks.empty() && std::ranges::count(split.assignments, Split::training) == 0) {
+        return error(GOSSIP_TEXT("%1: every training sample is also in the validation or test set; for example, %2 "
+                                 "equals %3. If the folders are the folds of a cross-validation, choose the folder of "
+                                 "one fold. Otherwise set dataset.split.kind to random"),
+                     {m_spec.path, samples()[leaks[1]].name, samples()[leaks[0]].name});
+    }
     if (!leaks.empty()) {
         const std::string count = std::to_string(leaks.size() / 2);
         m_report.concerns.push_back(

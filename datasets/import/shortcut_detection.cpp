@@ -16,6 +16,7 @@ constexpr std::size_t kMaxTraitClasses = 50;
 constexpr int kFolds = 5;
 constexpr int kShortcutTrainingSteps = 150;
 constexpr double kShortcutLearningRate = 0.5;
+constexpr double kSharpnessLead = 0.03;  ///< In balanced accuracy.
 
 /// Number of features per image; the size trait uses two.
 constexpr std::size_t kTraitFeatureCount = 5;
@@ -235,7 +236,9 @@ std::optional<ShortcutFinding> findShortcut(const ImportReport& report, std::spa
     ShortcutFinding found{kTraits.back().text, together, chance};
     double most = good;
     for (std::size_t t = 0; t + 1 < kTraits.size(); ++t) {
-        if (const double alone = crossValidate(examples, classes, kTraits[t]); alone >= most) {
+        // A brighter image also has stronger edges, so sharpness must beat brightness clearly.
+        const double lead = t == 1 && found.text == kTraits.front().text ? kSharpnessLead : 0.0;
+        if (const double alone = crossValidate(examples, classes, kTraits[t]); alone >= most + lead) {
             most = alone;
             found = {kTraits[t].text, alone, chance};
         }

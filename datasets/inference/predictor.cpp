@@ -226,8 +226,9 @@ Result<Predictor::Samples> Predictor::preprocess(const Bytes& content, const std
                    std::move(rows->warnings), std::move(rows->notes)};
     } else {
         samples.warnings.resize(1);
-        Result<Bytes> pixels = applyPreprocessing(known.empty() ? defaultPreprocessing(m_model->shape()) : known,
-                                                  content, samples.warnings.data());
+        Result<Bytes> pixels =
+            applyPreprocessing(known.empty() ? defaultPreprocessing(m_model->shape()) : known, content,
+                               samples.warnings.data(), {m_model->mean(), m_model->deviation()});
         GOSSIP_TRY(pixels);
         if (samples.warnings[0].text.empty()) {
             samples.warnings[0] = checkBrightness(*pixels, *m_model);

@@ -89,11 +89,15 @@ FileListing ListingBuilder::finish(const std::string& source, bool allowBackslas
             listing.files.back().name = std::move(*name);
         } else if (!m_entries[i].folder) {
             ++m_skippedCount;
+            if (name) {
+                listing.otherFiles.push_back(std::move(*name));
+            }
         }
     }
     listing.skippedCount = m_skippedCount;
     listing.folders.assign(folders.begin(), folders.end());
     std::ranges::sort(listing.sidecars);
+    std::ranges::sort(listing.otherFiles);
     // Names that differ only in Unicode normalization are equal here; the container's order breaks the tie.
     std::stable_sort(listing.files.begin(), listing.files.end(),
                      [](const TreeFile& a, const TreeFile& b) { return a.name < b.name; });

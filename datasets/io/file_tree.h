@@ -27,6 +27,7 @@ struct FileListing {
     std::vector<TreeFile> files;              ///< Sorted by name.
     std::vector<std::string> folders;         ///< All folders below the source, sorted and unique.
     std::vector<std::string> sidecars;        ///< The .txt, .xml and .json files, which may be annotations; sorted.
+    std::vector<std::string> otherFiles;      ///< Files that are neither images, tables nor junk; sorted.
     std::size_t skippedCount = 0;             ///< Number of files of other types and of junk files.
     std::vector<LocalizedText> folderErrors;  ///< One message for each folder that could not be read.
 };

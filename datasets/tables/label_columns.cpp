@@ -142,7 +142,11 @@ std::optional<LabelCandidate> singleColumnCandidate(const CsvTable& table, std::
     const LabelEvidence evidence = isPlain              ? LabelEvidence::name
                                    : fit > 0 || hasGood ? LabelEvidence::hint
                                                         : LabelEvidence::fewValues;
-    return LabelCandidate{{column, column}, evidence, 2 * fit + (hasGood ? 1 : 0), isNumber};
+    const bool mayNameParts = kind == SourceKind::list && evidence == LabelEvidence::fewValues &&
+                              (keywordScore(table.columns[column], ColumnKeyword::identifier) > 0 ||
+                               keywordScore(table.columns[column], ColumnKeyword::part) > 0 ||
+                               (classes.size() > kMaxGuessedClasses && table.rowCount() <= 10 * classes.size()));
+    return LabelCandidate{{column, column}, evidence, mayNameParts ? -1 : 2 * fit + (hasGood ? 1 : 0), isNumber};
 }
 
 /// Returns true if two candidates divide the rows alike, as a class number and a class name do.

@@ -2363,8 +2363,40 @@
         <translation>値のある画素がありません。すべて NaN か無限大です。測定を確認してください</translation>
     </message>
     <message>
-        <source>The image has another bit depth (%1) than the training images; save it as they were saved</source>
-        <translation>ビット深度（%1）が学習に使った画像と異なります。学習時と同じ形式で保存してください</translation>
+        <source>The image is saved with another bit depth (%1) than the training images; set the camera or its software to the pixel format that was used for training</source>
+        <translation>画像のビット深度（%1）が学習に使った画像と異なります。カメラや撮影ソフトの画素形式を学習時と同じ設定にしてください</translation>
+    </message>
+    <message>
+        <source>A large part of the image has one constant value, unlike the training images; check for an incomplete frame or a covered lens</source>
+        <translation>画像の広い範囲が同じ値で、学習に使った画像と異なります。画像の転送が途切れていないか、レンズがふさがれていないか確認してください</translation>
+    </message>
+    <message>
+        <source>The image has only %1 × %2 pixels, far fewer than the model&apos;s input of %3 × %4; check that it is not a thumbnail</source>
+        <translation>画像が %1 × %2 ピクセルしかなく、モデルの入力（%3 × %4）よりはるかに小さくなっています。サムネイルでないか確認してください</translation>
+    </message>
+    <message>
+        <source>floating-point numbers</source>
+        <translation>浮動小数点数</translation>
+    </message>
+    <message>
+        <source>32 bits with a sign</source>
+        <translation>符号付き32ビット</translation>
+    </message>
+    <message>
+        <source>16 bits with a sign</source>
+        <translation>符号付き16ビット</translation>
+    </message>
+    <message>
+        <source>32 bits</source>
+        <translation>32ビット</translation>
+    </message>
+    <message>
+        <source>10 to 16 bits</source>
+        <translation>10～16ビット</translation>
+    </message>
+    <message>
+        <source>8 bits</source>
+        <translation>8ビット</translation>
     </message>
     <message>
         <source>The pixel values, %1 to %2, lie far outside the range of the training images, %3 to %4; check the exposure and the unit</source>
@@ -2727,6 +2759,10 @@
         <translation>%1：学習用かテスト用のデータが残っていません。除外を減らすか、dataset.split.kind を random にしてください</translation>
     </message>
     <message>
+        <source>%1: every training sample is also in the validation or test set; for example, %2 equals %3. If the folders are the folds of a cross-validation, choose the folder of one fold. Otherwise set dataset.split.kind to random</source>
+        <translation>%1：学習用のサンプルがすべて、検証用またはテスト用にも入っています（例えば %2 と %3 は同じ内容です）。フォルダーが交差検証の fold の場合は、1つの fold のフォルダーを選んでください。そうでなければ dataset.split.kind を random にしてください</translation>
+    </message>
+    <message>
         <source>dataset.import.good_class: there is no class &quot;%1&quot; in these data; there are: %2</source>
         <translation>dataset.import.good_class：種類「%1」はこのデータにありません。あるのは %2 です</translation>
     </message>
@@ -2963,6 +2999,14 @@
         <translation>サムネイル%1枚（%2 など）を除外します</translation>
     </message>
     <message>
+        <source>Annotation files such as %1 are not read. If they hold the classes, sort the images into one folder for each class, or add a list (CSV) of files and labels</source>
+        <translation>%1 などのアノテーションファイルは読み込みません。クラスがそこに書かれている場合は、画像をクラスごとのフォルダーに分けるか、ファイル名とラベルの一覧（CSV）を追加してください</translation>
+    </message>
+    <message>
+        <source>Files of the type %1 in the folders of the classes are not read: %2, such as %3. If they are samples, convert them to PNG or TIFF</source>
+        <translation>クラスのフォルダーにある %1 形式のファイルは読み込みません：%2 件（%3 など）。サンプルとして使う場合は PNG か TIFF に変換してください</translation>
+    </message>
+    <message>
         <source>it shows the inspection result of another image</source>
         <translation>ほかの画像の検査結果を示す画像です</translation>
     </message>
@@ -3189,6 +3233,14 @@
     <message>
         <source>Classes are taken from the list %1, column &quot;%2&quot;; its text is read as %3</source>
         <translation>種類はリスト %1 の「%2」の列から取ります（文字コード %3）</translation>
+    </message>
+    <message>
+        <source>Files that are named like labels or a split are not used, because they name no images: %1. To use what they say, write one list (CSV) with the columns file, label and split</source>
+        <translation>ラベルや分割を表す名前のファイルがありますが、画像のファイル名が書かれていないため使いません：%1。内容を使うには、file、label、split の列がある一覧（CSV）にまとめてください</translation>
+    </message>
+    <message>
+        <source>The column &quot;%1&quot; is taken to name parts or lots: images with the same value stay in one split. To turn this off, use %2</source>
+        <translation>列「%1」を部品またはロットの番号とみなし、値が同じ画像は学習用とテスト用に分かれないようにします。オフにするには %2 を指定してください</translation>
     </message>
     <message>
         <source>it is not in the list</source>

@@ -15,6 +15,7 @@
 #include <set>
 #include <string_view>
 #include <tuple>
+#include <unordered_map>
 #include <unordered_set>
 #include <utility>
 
@@ -29,7 +30,8 @@ struct ListColumns {
     std::optional<LabelColumns> label;
     OptionalColumn group;
     OptionalColumn split;
-    OptionalColumn lot;  ///< The grouping column that SplitSpec requests.
+    OptionalColumn lot;          ///< The grouping column that SplitSpec requests.
+    OptionalColumn detectedLot;  ///< It gets no role, because the roles must agree among PCs whose lists differ.
 };
 
 /// Returns the column that names the most files, judged by some evenly spread rows.
@@ -176,6 +178,53 @@ ColumnReport::Role listColumnRole(std::size_t column, const ListColumns& columns
                                                               : Role::excluded;
 }
 
+/// Returns the number of parts, patients or lots that a column names, or 0 if it holds something else. A camera or a
+/// shot number has few values that occur in every class, and a class number has one value for each class.
+std::size_t countListedLots(const CsvTable& table, std::size_t column, LabelColumns label)
+{
+    constexpr std::size_t kMinLots = 5;  // With fewer, one lot is more than the usual test set.
+    constexpr std::size_t kManyLots = 20;
+    constexpr std::size_t kMaxImagesPerPart = 32;
+    std::unordered_map<std::string_view, std::set<std::string>> lots;  // The classes of each.
+    std::set<std::string> classes;
+    std::size_t filled = 0;
+    for (std::size_t row = 0; row < table.rowCount(); ++row) {
+        if (const std::string_view cell = table.cell(row, column); !isBlankLabel(cell)) {
+            lots[cell].insert(*classes.insert(classKey(readRowLabel(table, row, label, {}).name)).first);
+            ++filled;
+        }
+    }
+    const std::string& name = table.columns[column];
+    const bool isInOneClass = std::ranges::all_of(lots, [](const auto& lot) { return lot.second.size() == 1; });
+    if (lots.size() < kMinLots || lots.size() == filled || (isInOneClass && lots.size() < 3 * classes.size()) ||
+        keywordScore(name, ColumnKeyword::label) > 0) {
+        return 0;
+    }
+    const bool isNumber =
+        std::ranges::all_of(lots, [](const auto& lot) { return parseCsvNumber(lot.first).has_value(); });
+    const bool isIdentifier = keywordScore(name, ColumnKeyword::identifier) > 0;
+    const bool hasManySmall = lots.size() > kManyLots && filled <= kMaxImagesPerPart * lots.size();
+    const bool namesLots = keywordScore(name, ColumnKeyword::part) > (isNumber && !isIdentifier ? 1 : 0) ||
+                           (isIdentifier && (isInOneClass || hasManySmall)) ||
+                           (!isNumber && isInOneClass && hasManySmall && filled >= 2 * lots.size());
+    return namesLots ? lots.size() : 0;
+}
+
+/// A lot contains its parts, so the column with the fewest values keeps both together.
+OptionalColumn detectLotColumn(const CsvTable& table, const std::vector<bool>& taken, LabelColumns label)
+{
+    OptionalColumn best;
+    std::size_t fewest = table.rowCount();
+    for (std::size_t column = 0; column < taken.size(); ++column) {
+        const std::size_t lots = taken[column] || label.contains(column) ? 0 : countListedLots(table, column, label);
+        if (lots > 0 && lots < fewest) {
+            fewest = lots;
+            best = column;
+        }
+    }
+    return best;
+}
+
 /// Detects the roles that the scenario leaves open, except that of the files.
 void detectOtherColumns(const CsvTable& table, const SplitSpec& split, ListColumns& columns, LabelList& list)
 {
@@ -185,15 +234,31 @@ void detectOtherColumns(const CsvTable& table, const SplitSpec& split, ListColum
         columns.lot = columns.group;
     }
     list.isEvident = columns.label.has_value();
-    if (columns.label) {
-        return;
-    }
     std::vector<bool> taken;
     for (std::size_t column = 0; column < table.columns.size(); ++column) {
         taken.push_back(listColumnRole(column, columns) != ColumnReport::Role::excluded ||
                         isBookkeepingColumn(table.columns[column]));
     }
-    if (std::optional<LabelChoice> choice = detectLabelColumns(table, taken, SourceKind::list)) {
+    std::optional<LabelChoice> choice =
+        columns.label ? std::nullopt : detectLabelColumns(table, taken, SourceKind::list);
+    if (choice) {
+        columns.label = choice->columns;
+    }
+    if (columns.label && !columns.lot && split.keepSimilarTogether && split.kind != SplitKind::group &&
+        split.pattern.empty()) {
+        columns.detectedLot = detectLotColumn(table, taken, *columns.label);
+    }
+    if (columns.detectedLot) {
+        list.warnings.push_back(
+            {DataWarning::Kind::assumed,
+             false,
+             {GOSSIP_TEXT("The column \"%1\" is taken to name parts or lots: images with the same value stay in one "
+                          "split. To turn this off, use %2"),
+              {table.columns[*columns.detectedLot], "--set dataset.split.keep_similar_together=false"}}});
+        taken[*columns.detectedLot] = true;  // It is no rival of the label column.
+        choice = choice ? detectLabelColumns(table, taken, SourceKind::list) : std::nullopt;
+    }
+    if (choice) {
         columns.label = choice->columns;
         list.isEvident = choice->isEvident || table.columns.size() == 2;
         if (choice->ambiguity) {
@@ -247,7 +312,10 @@ void readListRows(const CsvTable& table, const ListColumns& columns, const FileF
         row.reference = cell(columns.file);
         row.label = readRowLabel(table, number, *columns.label, blankClass);
         row.group = cell(columns.group);
-        row.lot = cell(columns.lot);
+        row.lot = cell(columns.lot ? columns.lot : columns.detectedLot);
+        if (columns.detectedLot && isBlankLabel(row.lot)) {
+            row.lot.clear();
+        }
         row.split = splitFromName(cell(columns.split));
         row.match =
             finder.find(row.reference, {folderOfList(list.name), row.split ? row.split : list.split, row.label.name});

@@ -116,10 +116,19 @@ bool mentionsImageFiles(const std::vector<std::uint8_t>& bytes, std::string_view
     return count >= (looksLikePlainText(name) && !looksLikeJson(name) ? kMinInPlainText : 1);
 }
 
-/// Reads the lists in one pass, which matters for archives. Likely lists that cannot be read go to \p failures.
+bool isNamedLikeLabelsOrSplit(std::string_view path)
+{
+    const std::string stem = toLowerAscii(stemOf(path));
+    const auto words = {"label", "split", "ラベル", "正解", "分割"};
+    return splitInWordsOf(stem) ||
+           std::ranges::any_of(words, [&stem](const char* word) { return stem.find(word) != std::string::npos; });
+}
+
+/// Reads the lists in one pass, which matters for archives. Likely lists that cannot be read go to \p failures, and
+/// other files whose names suggest labels or a split go to \p passedOver.
 Result<std::vector<LabelList>> readLabelLists(const FileTree& tree, const std::vector<std::size_t>& candidates,
                                               const DatasetSpec& spec, bool isNamed, bool needsList,
-                                              std::vector<LocalizedText>& failures)
+                                              std::vector<LocalizedText>& failures, std::set<std::string>& passedOver)
 {
     const FileFinder finder(tree.listing().files);
     std::vector<LabelList> lists;
@@ -135,6 +144,8 @@ Result<std::vector<LabelList>> readLabelLists(const FileTree& tree, const std::v
                 lists.push_back(std::move(**list));
             } else if (!list && (!bytes || isMeant || mentionsImageFiles(*bytes, name))) {
                 failures.push_back(list.error().message);
+            } else if (isNamedLikeLabelsOrSplit(name)) {
+                passedOver.insert(name);
             }
             return true;
         });
@@ -238,8 +249,9 @@ Result<ChosenLists> findLabelLists(const SourceTree& source, const DatasetSpec& 
         return meaningOfClassName(path.substr(path.rfind('/') + 1)) == ClassMeaning::good;
     });
     std::vector<LocalizedText> failures;
+    std::set<std::string> passedOver;
     Result<std::vector<LabelList>> lists =
-        readLabelLists(*source.tree, *candidates, spec, !named.empty(), needsList, failures);
+        readLabelLists(*source.tree, *candidates, spec, !named.empty(), needsList, failures, passedOver);
     GOSSIP_TRY(lists);
     if (!named.empty() && lists->empty()) {
         return failures.empty() ? error(GOSSIP_TEXT("No column of %1 names images that are in its folder or below. If "
@@ -286,6 +298,14 @@ Result<ChosenLists> findLabelLists(const SourceTree& source, const DatasetSpec& 
     }
     for (LocalizedText& failure : failures) {
         unused.push_back({DataWarning::Kind::unreadable, true, std::move(failure)});
+    }
+    if (!passedOver.empty() && std::ranges::any_of(listing.files, looksLikeImage, &TreeFile::name)) {
+        unused.push_back(
+            {DataWarning::Kind::ignoredData,
+             false,
+             {GOSSIP_TEXT("Files that are named like labels or a split are not used, because they name no images: %1. "
+                          "To use what they say, write one list (CSV) with the columns file, label and split"),
+              {formatNameList(std::vector(passedOver.begin(), passedOver.end()))}}});
     }
     chooseAmongLists(std::move(usable), chosen);
     takeSitesFromFolders(chosen);

@@ -112,10 +112,11 @@ QString warningOf(const ImportResult& import, const char* words)
     return "none";
 }
 
-QString predictionWarning(const std::string& preprocessing, const QByteArray& file)
+QString predictionWarning(const std::string& preprocessing, const QByteArray& file,
+                          const TrainingBrightness& usual = {})
 {
     LocalizedText warning;
-    const auto sample = applyPreprocessing(preprocessing, images::bytesOf(file), &warning);
+    const auto sample = applyPreprocessing(preprocessing, images::bytesOf(file), &warning, usual);
     return QString::fromStdString(sample ? warning.str() : "refused: " + sample.error().str());
 }
 
@@ -149,6 +150,8 @@ private Q_SLOTS:
     void mixedBitDepthsAreReported();
     void aRangeThatLeavesNoContrastIsReported();
     void predictionsFlagUnfamiliarImages();
+    void predictionsFlagIncompleteImages();
+    void aBrighterClassIsNotCalledSharper();
     void modelsWithoutPixelTypesFlagByTheirRange();
     void refusalsNameTheReason_data();
     void refusalsNameTheReason();
@@ -486,14 +489,43 @@ void TestIndustrialImages::predictionsFlagUnfamiliarImages()
         import([](const Values& shares, int) { return tiff16(times(4095, shares)); }).data->preprocessing;
     const Values shares = sharesOf(7);
     QCOMPARE(predictionWarning(deep, tiff16(times(4400, shares))), "");
-    QVERIFY(predictionWarning(deep, written(grayImage(shares), "png")).contains("another bit depth (uint8)"));
-    QVERIFY(predictionWarning(deep, floatTiff(times(4095, shares))).contains("another bit depth (float)"));
+    QVERIFY(predictionWarning(deep, written(grayImage(shares), "png")).contains("another bit depth (8 bits)"));
+    QVERIFY(
+        predictionWarning(deep, floatTiff(times(4095, shares))).contains("another bit depth (floating-point numbers)"));
     for (const double factor : {0.0, 1023.0, 8191.0, 65535.0}) {
         QVERIFY(predictionWarning(deep, tiff16(times(factor, shares))).contains("far outside"));
     }
     const ImportResult shallow = import([](const Values& each, int) { return written(grayImage(each), "png"); });
     QCOMPARE(predictionWarning(shallow.data->preprocessing, written(grayImage(shares), "jpeg")), "");
     QVERIFY(predictionWarning(shallow.data->preprocessing, tiff16(times(65535, shares))).contains("bit depth"));
+}
+
+void TestIndustrialImages::predictionsFlagIncompleteImages()
+{
+    const auto warning = [](const QImage& image, float mean, float deviation) {
+        return predictionWarning(defaultPreprocessing({1, 64, 64}), written(image, "png"),
+                                 {{&mean, 1}, {&deviation, 1}});
+    };
+    const QImage whole = grayImage(sharesOf(40));
+    const QImage lowerHalfLost = whole.copy(0, kSide / 2, kSide, kSide);  // Pixels beyond the source are black.
+    QCOMPARE(warning(whole, 115, 30), "");
+    QVERIFY(warning(lowerHalfLost, 115, 30).contains("one constant value"));
+    QVERIFY(warning(whole.copy(-kSide / 4, 0, kSide, kSide), 115, 30).contains("one constant value"));
+    QCOMPARE(warning(lowerHalfLost, 57, 60), "");       // The training images were half black too.
+    QImage strip(kSide, 8, QImage::Format_Grayscale8);  // Its black border makes the padding black.
+    strip.fill(0);
+    for (int y = 1; y < 7; ++y) {
+        std::fill_n(strip.scanLine(y) + 1, kSide - 2, uchar(255));
+    }
+    QCOMPARE(warning(strip, 115, 30), "");
+    QVERIFY(warning(whole.copy(0, 0, 6, 6), 115, 30).contains("only 6 × 6 pixels"));
+}
+
+void TestIndustrialImages::aBrighterClassIsNotCalledSharper()
+{
+    const ImportResult aligned =
+        import([](const Values& shares, int number) { return tiff16(times(number < kDents ? 65535 : 4095, shares)); });
+    QVERIFY(warningOf(aligned, "Brightness alone").startsWith("serious"));
 }
 
 /// Such models come from version 0.2.0 or from several PCs.

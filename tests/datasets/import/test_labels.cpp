@@ -111,6 +111,8 @@ private Q_SLOTS:
     void labelsAreRead();
     void listsGiveTheSplit_data();
     void listsGiveTheSplit();
+    void listedPartsStayInOneSplit_data();
+    void listedPartsStayInOneSplit();
     void foldersOfListsAreSites();
     void aJsonListCanBeChosen();
     void unusableListsAreRefused_data();
@@ -313,6 +315,16 @@ void TestLabels::labelsAreRead_data()
     row("combined labels", flat + list("l.csv", "file,label\n", "p#.pgm,{a|b|a;b}\n", 12), "a 4, a;b 4, b 4",
         "! These labels name several classes");
 
+    row("refuse_industrial_formats mixed", sorted + images("NG/x#.npy", 4), two,
+        "! Files of the type .npy in the folders of the classes are not read: 4, such as NG/x0.npy");
+    row("a class of another type", sorted + images("dent/x#.mat", 4), "NG 6, OK* 6, dent 0",
+        "! Files of the type .mat");
+    row("sidecars of any type", sorted + images("{OK|NG}/p#.npy", 12) + images("{OK|NG}/p#.pgm.meta", 12), two);
+    row("list_cub_ids", sorted + list("train_test_split.txt", "", "# {0|1}\n", 12), two,
+        "- Files that are named like labels or a split are not used, because they name no images: \"train_test_split");
+    row("layout_shift_only_with_sidecars", sorted + images("{OK|NG}/p#.json", 12), two,
+        "- Annotation files such as NG/p1.json are not read");
+
     row("table_label_spellings", table("result", "{OK|OK|ok|ＯＫ|NG|NG|ng|ＮＧ|NG|OK}"), "NG 30, OK* 30",
         "\"ok\" → \"OK\"");
     row("number formats", table("class", "{1|1|1.0|01|2|3}"), "1 40, 2 10, 3 10", "\"1.0\" → \"1\"");
@@ -379,6 +391,44 @@ void TestLabels::listsGiveTheSplit()
     QVERIFY2(!labelWarningsOf(loaded->report).startsWith('!'), qPrintable(labelWarningsOf(loaded->report)));
 }
 
+void TestLabels::listedPartsStayInOneSplit_data()
+{
+    QTest::addColumn<QByteArray>("column");
+    QTest::addColumn<QByteArray>("prefix");
+    QTest::addColumn<int>("values");
+    QTest::addColumn<bool>("isLot");
+    const auto row = [](const char* name, const char* column, const char* prefix, int values, bool isLot) {
+        QTest::newRow(name) << QByteArray(column) << QByteArray(prefix) << values << isLot;
+    };
+    row("leak_list_with_patient", "lesion_id", "HAM_", 24, true);
+    row("no telling name", "board", "B", 24, true);
+    row("lots with both classes", "ロット", "", 9, true);
+    row("cameras", "camera_id", "", 9, false);
+    row("a measurement", "age", "", 24, false);
+}
+
+void TestLabels::listedPartsStayInOneSplit()
+{
+    QFETCH(QByteArray, column);
+    QFETCH(QByteArray, prefix);
+    QFETCH(int, values);
+    QFETCH(bool, isLot);
+    QByteArray rows = column + ",file,dx\n";
+    for (int i = 0; i < 72; ++i) {
+        rows += prefix + QByteArray::number(100 + i % values) + repeat(",p#.pgm,{nv|mel}\n", i + 1, i);
+    }
+    const Result<ImportResult> loaded = load(images("p#.pgm", 72) + Files{{"l.csv", rows}});
+    VERIFY_LOADED(loaded);
+    QCOMPARE(classesOf(loaded->report), QStringLiteral("mel 36, nv 36"));
+    QCOMPARE(labelWarningsOf(loaded->report).contains("could also be in"), !isLot);
+    QSet<int> tested;
+    QSet<int> trained;
+    for (const SampleReport& sample : loaded->report.samples) {
+        (sample.part == Split::test ? tested : trained) << std::stoi(sample.name.substr(1)) % values;
+    }
+    QCOMPARE(tested.intersects(trained), !isLot);
+}
+
 void TestLabels::foldersOfListsAreSites()
 {
     const Result<ImportResult> loaded =
@@ -427,6 +477,11 @@ void TestLabels::unusableListsAreRefused_data()
     QTest::newRow("one class is unreadable")
         << images("OK/#.pgm", 12) + Files{{"NG/a.png", "version https://git-lfs"}}
         << "in \"NG\" could be read; the first one: The file is only a Git LFS pointer";
+    Files folds = images("fold_1/{train|train|val|val}/{OK|NG}/#.pgm", 12);
+    for (int i = 0; i < 12; ++i) {
+        folds.append({repeat("fold_2/{val|val|train|train}/{OK|NG}/#.pgm", i + 1, i), folds[i].content});
+    }
+    QTest::newRow("layout_kfold") << folds << "choose the folder of one fold";
     QTest::newRow("other images") << flat + list("l.csv", "file,label\n", "q#.pgm,{OK|NG}\n", 12)
                                   << "l.csv names images that are not there";
     QTest::newRow("no labels") << flat + list("l.csv", "file,gain\n", "p#.pgm,1.#5\n", 12)
