@@ -5,10 +5,11 @@
 #include "datasets/import/image_signature.h"
 #include "datasets/io/fast_hash.h"
 
+#include <gossip/core/mutex.h>
+
 #include <algorithm>
 #include <array>
 #include <map>
-#include <mutex>
 #include <optional>
 #include <random>
 #include <string>
@@ -333,10 +334,10 @@ Result<SimilarImages> findSimilarImages(const SourceSamples& input, std::span<co
                                         const LoadProgress& progress)
 {
     // The same images are loaded again after each change of the split or the classes, so the last result is kept.
-    static std::mutex mutex;
+    static Mutex mutex;
     static std::optional<std::pair<std::uint64_t, SimilarImages>> last;
     const std::uint64_t hash = hashOfSearch(input, traits, fit);
-    if (const std::scoped_lock lock(mutex); last && last->first == hash) {
+    if (const Lock lock(mutex); last && last->first == hash) {
         return last->second;
     }
     SimilarImageSearch search(input, progress);
@@ -344,7 +345,7 @@ Result<SimilarImages> findSimilarImages(const SourceSamples& input, std::span<co
     if (!search.describeImages(traits, fit) || !search.findCandidates() || !search.verifyCandidates(found)) {
         return loadCancelled();
     }
-    const std::scoped_lock lock(mutex);
+    const Lock lock(mutex);
     last.emplace(hash, found);
     return found;
 }

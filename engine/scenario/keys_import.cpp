@@ -271,7 +271,7 @@ void addFolderKeys(Keys& keys)
          GOSSIP_TEXT("A regular expression for file names whose one group is the class, such as ^([^_]+)_. If it is "
                      "empty, a pattern is proposed when the folders give no classes.")},
         [](auto& s) -> auto& { return s.dataset.import.classPattern; }));
-    keys.back().write = [](const Scenario& s) { return omitIfEmpty(s.dataset.import.classPattern); };
+    keys.back().isOmittedAtDefault = true;
 }
 
 Key columnKey(const std::string& path, std::string ImportSpec::*member, KeyTexts texts)
@@ -350,7 +350,7 @@ void addTextFormatKeys(Keys& keys)
         "dataset.import.sheet", {0, kMaxColumnNameLength},
         {GOSSIP_TEXT("Sheet"), GOSSIP_TEXT("The sheet of an Excel workbook; empty: the one with the largest table.")},
         [](auto& s) -> auto& { return s.dataset.import.text.sheet; }));
-    keys.back().write = [](const Scenario& s) { return omitIfEmpty(s.dataset.import.text.sheet); };
+    keys.back().isOmittedAtDefault = true;
     keys.push_back(
         textFormatKey("dataset.import.decimal", {"auto", ".", ","}, &TextFormat::decimal,
                       {GOSSIP_TEXT("Decimal sign"), GOSSIP_TEXT("In the numbers of a table; auto recognises it.")}));

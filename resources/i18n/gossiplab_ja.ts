@@ -2832,7 +2832,7 @@
     </message>
     <message>
         <source>Many rows are near duplicates of others, such as rows %1 and %2, so the test result will be too good. If the table was oversampled, use the original. If parts were measured repeatedly, set dataset.split.kind to group and dataset.split.pattern to a column that names them</source>
-        <translation>ほかの行とほぼ同じ行が多いため（例: %1 行目と %2 行目）、テストの成績が実際より良くなります。オーバーサンプリングした表なら、元の表を使ってください。同じ部品を繰り返し測定した場合は、dataset.split.kind を group にし、dataset.split.pattern に部品を表す列を指定してください</translation>
+        <translation>ほかの行とほぼ同じ行が多いため（例：%1 行目と %2 行目）、テストの成績が実際より良くなります。オーバーサンプリングした表なら、元の表を使ってください。同じ部品を繰り返し測定した場合は、dataset.split.kind を group にし、dataset.split.pattern に部品を表す列を指定してください</translation>
     </message>
     <message>
         <source>Some classes occur only early or only late, so the last block of each class is tested instead. Slow drift can then pass for a class and make the test result too good. Record every class at several times</source>

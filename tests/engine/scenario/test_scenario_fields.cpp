@@ -61,8 +61,10 @@ void TestScenarioFields::theFieldTableCoversEverySimpleKey()
         written.erase("protocol." + parameter.key);
     }
     written.erase("protocol_overrides");
-    written.insert("dataset.import.sheet");  // It is omitted while it is empty.
-    written.erase("workers.speed");          // may be a list
+    // These are omitted while they have their defaults.
+    written.insert({"dataset.import.sheet", "dataset.import.class_pattern", "dataset.split.keep_similar_together",
+                    "dataset.split.time_column"});
+    written.erase("workers.speed");  // may be a list
     std::set<std::string> fields;
     for (const FieldInfo& field : scenarioFields()) {
         QVERIFY2(fields.insert(field.path).second, field.path.c_str());
