@@ -158,6 +158,14 @@ Measurement parseMeasurement(std::string_view cell, char decimal)
     if (cell.size() > kMaxNumberBytes) {
         return {};
     }
+    // Nearly all cells are plain numbers, and skipping the search for marks makes reading a table much faster.
+    if (cell.find_first_not_of(decimal == '.' ? "0123456789.-" : "0123456789-") == std::string_view::npos) {
+        double plain = 0.0;
+        if (const auto [end, failure] = std::from_chars(cell.data(), cell.data() + cell.size(), plain);
+            failure == std::errc() && end == cell.data() + cell.size()) {
+            return {Measurement::Kind::number, plain};
+        }
+    }
     const std::string folded = foldCompatibilityForms(cell);
     std::string_view text = trimmed(folded);
     takeEnclosure(text, "=\"", '"');

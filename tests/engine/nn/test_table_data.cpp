@@ -200,7 +200,7 @@ void TestTableData::ambiguousRowsUseTheTrainingFormat()
 {
     QByteArray csv = "x;side;class\n";
     for (int row = 0; row < 30; ++row) {  // 表 and 裏 in Shift_JIS
-        csv += QByteArray::number(row * row % 31) + (row % 2 == 0 ? ",5;\x95\x5C;" : ",5;\x97\xA0;") +
+        csv += QByteArray::number(1000 + row * row % 31 * 10) + (row % 2 == 0 ? ",5;\x95\x5C;" : ",5;\x97\xA0;") +
                (row % 3 == 0 ? "a\n" : "b\n");
     }
     const Dataset learnt = trainingSetFromTable(csv);
