@@ -114,10 +114,14 @@ std::optional<double> takeNumber(std::string_view& text, char decimal)
         text.remove_prefix(1);
         moveDigits(text, plain);
     }
-    if (text.size() > 1 && (text[0] == 'e' || text[0] == 'E')) {
+    // Fortran writes 1.2D+03. Without the fraction and the sign, it is rather a code such as 12D3.
+    const bool isFortran = text.size() > 1 && (text[0] == 'd' || text[0] == 'D') &&
+                           (text[1] == '+' || text[1] == '-') && plain.find('.') != std::string::npos;
+    if (isFortran || (text.size() > 1 && (text[0] == 'e' || text[0] == 'E'))) {
         const std::size_t start = text[1] == '+' || text[1] == '-' ? 2 : 1;
         if (countLeadingDigits(text.substr(start)) > 0) {
-            plain += text.substr(0, start);
+            plain += 'e';
+            plain += text.substr(1, start - 1);
             text.remove_prefix(start);
             moveDigits(text, plain);
         }

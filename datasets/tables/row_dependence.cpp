@@ -9,6 +9,7 @@
 #include <cmath>
 #include <map>
 #include <numeric>
+#include <set>
 #include <span>
 #include <string_view>
 #include <tuple>
@@ -251,6 +252,41 @@ bool areNeighborsAlike(const CsvTable& table, const ColumnRoles& roles, std::spa
     });
 }
 
+/// Warns if the identifiers in \p column, such as S07_3, begin with the name of a part whose rows share their class.
+std::optional<DataWarning> findPartsInIdentifiers(const CsvTable& table, const ColumnRoles& roles, std::size_t column)
+{
+    constexpr std::size_t kMinPartsPerClass = 4;  // Fewer stems may be the names of the classes or their kinds.
+    constexpr double kSameClass = 0.9;
+    std::vector<std::size_t> order = allRows(table);
+    std::ranges::stable_sort(order, {}, [&](std::size_t row) { return table.cell(row, column); });
+    const ExaminedRows examined(table, roles, order, column);
+    std::map<std::string_view, std::size_t> firstOfStem;
+    std::set<std::string_view> classes;
+    std::string_view example;
+    RowPairs pairs;
+    for (std::size_t k = 0; k < examined.rows.size(); ++k) {
+        const std::string_view name = examined.cell(k, column);
+        classes.insert(examined.classAt(k));
+        if (const std::size_t end = name.find_last_of("_-/#"); end != std::string_view::npos && end > 0) {
+            const auto [first, isNew] = firstOfStem.try_emplace(name.substr(0, end), k);
+            if (!isNew) {
+                pairs.emplace_back(first->second, k);
+                example = first->first;
+            }
+        }
+    }
+    if (firstOfStem.size() < kMinPartsPerClass * classes.size() || pairs.size() * 3 < examined.rows.size() ||
+        examined.classAgreement(pairs) < kSameClass) {
+        return std::nullopt;
+    }
+    return DataWarning{DataWarning::Kind::leak,
+                       true,
+                       {GOSSIP_TEXT("The column \"%1\" seems to name parts with several rows each, such as \"%2\", so "
+                                    "the test result will be too good. Add a column that names only the part, and set "
+                                    "dataset.split.kind to group and dataset.split.pattern to that column"),
+                        {table.columns[column], std::string(example)}}};
+}
+
 }  // namespace
 
 std::optional<std::size_t> findPartColumn(const CsvTable& table, const ColumnRoles& roles)
@@ -260,8 +296,10 @@ std::optional<std::size_t> findPartColumn(const CsvTable& table, const ColumnRol
     for (std::size_t column = 0; column < roles.stats.size(); ++column) {
         const ColumnStats& stats = roles.stats[column];
         const std::string& name = table.columns[column];
+        // "Charge" is German for a lot, but also a quantity.
+        const bool isQuantity = stats.isNumber && !stats.isInteger && stats.distinct * 4 > stats.filled;
         const bool isNamed = keywordScore(name, ColumnKeyword::identifier) > 0 ||
-                             keywordScore(name, ColumnKeyword::part) > (stats.isNumber ? 1 : 0);
+                             (!isQuantity && keywordScore(name, ColumnKeyword::part) > (stats.isNumber ? 1 : 0));
         if (!roles.label.contains(column) && column != roles.group && column != roles.split &&
             std::ranges::count(roles.times, column, &TimeColumn::column) == 0 && stats.distinct >= kMinParts &&
             stats.distinct < stats.filled && (isNamed || (!stats.isNumber && stats.distinct > kMaxCategories))) {
@@ -280,6 +318,15 @@ std::optional<DataWarning> findNearDuplicateRows(const CsvTable& table, const Co
     constexpr std::size_t kProbes = 200;
     constexpr std::size_t kMinHits = 10;
     constexpr std::size_t kMaxCopies = 100;
+    for (std::size_t column = 0, tried = 0; column < roles.stats.size() && tried < kMaxTriedColumns; ++column) {
+        if (roles.stats[column].isIdentifier() && !roles.label.contains(column) &&
+            std::ranges::count(roles.times, column, &TimeColumn::column) == 0) {
+            ++tried;
+            if (std::optional<DataWarning> parts = findPartsInIdentifiers(table, roles, column)) {
+                return parts;
+            }
+        }
+    }
     std::vector<std::size_t> order;  // Copies are often appended, so the examined rows span the whole table.
     for (std::size_t row = 0; row < table.rowCount(); row += 1 + table.rowCount() / kMaxExaminedRows) {
         order.push_back(row);

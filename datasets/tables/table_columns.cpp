@@ -189,9 +189,9 @@ std::span<const std::string_view> keywordsFor(ColumnKeyword word)
     static constexpr auto kIdentifier =
         std::to_array<std::string_view>({"id", "no", "nr", "index", "serial", "番号", "連番", "通番", "シリアル", "№"});
     static constexpr auto kPart = std::to_array<std::string_view>(
-        {"part",  "piece",    "workpiece", "sample",  "specimen", "unit",   "sn",     "s/n",
-         "lot",   "batch",    "wafer",     "subject", "patient",  "partid", "partno", "lotid",
-         "lotno", "serialno", "ロット",    "ワーク",  "個体",     "部品",   "試料",   "サンプル"});
+        {"part",   "piece",  "workpiece", "sample",  "specimen", "unit",     "sn",    "s/n",   "lot",
+         "batch",  "wafer",  "subject",   "patient", "partid",   "partno",   "lotid", "lotno", "serialno",
+         "ロット", "ワーク", "個体",      "部品",    "試料",     "サンプル", "charge"});
     static constexpr auto kTime =
         std::to_array<std::string_view>({"time", "t", "ts", "elapsed", "sec", "seconds", "epoch", "unixtime", "時間"});
     static constexpr auto kDate = std::to_array<std::string_view>(

@@ -143,7 +143,7 @@ class RowError(ValueError):
 MISSING = {"", "NA", "N/A", "n/a", "NaN", "nan", "NULL", "null", "None", "-", "--", "?", "—", "―", "ー"}
 MEASUREMENT = (r"(?P<limit>[<>]=?|[≤≥≦≧])?\s*(?P<open>\()?\s*(?P<before>[¥\\$€£φΦØ])?\s*(?P<sign>[-+−–‐▲△])?\s*"
                r"(?P<after>[¥\\$€£φΦØ])?\s*(?P<number>([1-9]\d{0,2}(?P<mark>[, '’])\d{3}((?P=mark)\d{3})*|\d+)(\.\d*)?|\.\d+)"
-               r"(?P<exponent>[eE][-+]?\d+)?\s*(?P<unit>-|([A-Za-z%/$]|[^\0-\x7f]){0,8}?((?<=[ms])[23])?)"
+               r"(?P<exponent>[eE][-+]?\d+|[dD][-+]\d+)?\s*(?P<unit>-|([A-Za-z%/$]|[^\0-\x7f]){0,8}?((?<=[ms])[23])?)"
                r"\s*(?(open)\))\s*(?P<bound>以上|以下|未満|超)?")
 REGISTER_ENDS = "32767 32768 65535 8388607 16777215 2147483647 2147483648 4294967295".split()
 
@@ -160,8 +160,11 @@ def measurement_in(cell, decimal):
     parts = re.fullmatch(MEASUREMENT, text.translate(str.maketrans(",.", ".,")) if decimal == "," else text) if len(text) <= 100 else None
     if not parts:
         return None
+    exponent = (parts["exponent"] or "").lower()
+    if exponent.startswith("d") and "." not in parts["number"]:  # Fortran writes 1.2D+03, but 12D-03 is a code.
+        return None
     minus_signs = bool(parts["open"]) + (parts["sign"] not in (None, "+")) + (parts["unit"] == "-")
-    number = float(re.sub("[, '’]", "", parts["number"]) + (parts["exponent"] or ""))
+    number = float(re.sub("[, '’]", "", parts["number"]) + exponent.replace("d", "e"))
     unit = ((parts["before"] or "") + (parts["after"] or "")).replace("\\", "¥") + parts["unit"].strip("-")
     return None if minus_signs > 1 else (-number if minus_signs else number, unit, bool(parts["limit"] or parts["bound"]))
 

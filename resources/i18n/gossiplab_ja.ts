@@ -2275,6 +2275,14 @@
         <translation>「%1」の列は行の番号なので、除外します</translation>
     </message>
     <message>
+        <source>The column &quot;%1&quot; seems to name parts with several rows each, such as &quot;%2&quot;, so the test result will be too good. Add a column that names only the part, and set dataset.split.kind to group and dataset.split.pattern to that column</source>
+        <translation>「%1」の列は、「%2」のように複数の行を持つ部品を表しているようです。このままではテストの結果が実際より良くなります。部品名だけの列を追加し、dataset.split.kind を group に、dataset.split.pattern をその列にしてください</translation>
+    </message>
+    <message>
+        <source>The column &quot;%1&quot; seems to hold measurements, but they cannot be read as numbers, so it is not used. To learn from it, write one plain number in each cell; otherwise leave it out (dataset.import.leave_out)</source>
+        <translation>「%1」の列は測定値のようですが、数値として読めないため使いません。学習に使うには、各セルに数値を 1 つだけ書いてください。使わない場合は除外してください（dataset.import.leave_out）</translation>
+    </message>
+    <message>
         <source>Nearly every row has its own value in the column &quot;%1&quot;; it is left out</source>
         <translation>「%1」の列はほとんどの行で値が違うので、除外します</translation>
     </message>

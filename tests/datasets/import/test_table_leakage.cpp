@@ -78,6 +78,8 @@ private Q_SLOTS:
     void independentRowsAreSplitAtRandom();
     void aLateClassIsTestedOnItsLastBlock();
     void repeatedMeasurementsStayTogether();
+    void partsAreFoundByTheirNames();
+    void unreadableMeasurementsAreSerious();
     void aFrozenTestSetSurvivesNewRows();
     void theTimeColumnCanBeNamed();
 
@@ -265,6 +267,33 @@ void TestTableLeakage::aLateClassIsTestedOnItsLastBlock()
     const auto import = inspect("a,b,c,result", 400, [&](int i) { return m_walk[i] + (i < 300 ? ",OK" : ",NG"); });
     QVERIFY(holds(import, Split::test, [](int i) { return (i >= 240 && i < 300) || i >= 380; }));
     QVERIFY(seriousTexts(import->report).contains("the last block of each class"));
+}
+
+void TestTableLeakage::partsAreFoundByTheirNames()
+{
+    const QStringList noise = sensorRows(240, 0.0);
+    for (const bool isClassOfPart : {true, false}) {
+        const auto import = inspect("name,a,b,c,result", 240, [&](int i) {
+            const bool isGood = (isClassOfPart ? i : i / 40) % 2 == 0;
+            return QString("S%1_%2,").arg(i % 40).arg(i / 40) + noise[i] + (isGood ? ",OK" : ",NG");
+        });
+        QCOMPARE(seriousTexts(import->report).contains("seems to name parts"), isClassOfPart);
+    }
+    const auto lots = inspect("Charge,a,b,c,result", 240, [&](int i) {
+        return QString("Q%1,").arg(i % 20) + noise[i % 20] + QString::number(i / 20) + (i % 2 == 0 ? ",OK" : ",NG");
+    });
+    QVERIFY(lots->report.columns[0].role != ColumnReport::Role::category);
+}
+
+void TestTableLeakage::unreadableMeasurementsAreSerious()
+{
+    const QStringList noise = sensorRows(100, 0.0);
+    for (const bool isVersion : {true, false}) {
+        const auto import = inspect("load,a,b,c,result", 100, [&](int i) {
+            return QString(isVersion ? "%1.5.1-b," : "%1.5 +/- 0.1,").arg(100 + i) + noise[i] + shortPeriods(i);
+        });
+        QCOMPARE(seriousTexts(import->report).contains("seems to hold measurements"), !isVersion);
+    }
 }
 
 void TestTableLeakage::repeatedMeasurementsStayTogether()

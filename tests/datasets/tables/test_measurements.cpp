@@ -140,7 +140,7 @@ private Q_SLOTS:
             {"-$5", -5, "$"},          {"5 %", 5, "%"},
             {"9.8 m/s²", 9.8, "m/s2"}, {"2e3Hz", 2000, "Hz"},
             {">64", 64, ""},           {"≦ 0.01 mm", 0.01, "mm"},
-            {"5mm以下", 5, "mm"}};
+            {"5mm以下", 5, "mm"},      {"1.2000D+03", 1200, ""}};
         for (const auto& [cell, value, unit] : numbers) {
             const Measurement read = parseMeasurement(cell, '.');
             QVERIFY2(read.hasValue() && read.value == value && read.unit == unit, cell);
