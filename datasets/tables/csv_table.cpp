@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 namespace gossip::datasets {
@@ -74,6 +75,14 @@ std::vector<std::string> columnNames(std::span<const std::string> header, std::s
         names.push_back(std::move(name));
     }
     return names;
+}
+
+/// Returns true if nearly all names of \p header are repeated. One table repeats only some, such as "min" and "max".
+bool looksLikeTablesSideBySide(std::span<const std::string> header, std::size_t repeatedCount)
+{
+    std::set<std::string_view> distinct(header.begin(), header.end());
+    distinct.erase(std::string_view());
+    return repeatedCount >= 2 && repeatedCount * 4 > distinct.size() * 3;
 }
 
 std::string quotedRow(const CellGrid& grid, std::size_t row)
@@ -198,7 +207,14 @@ Result<void> CsvBuilder::nameColumns()
         m_margin = std::min(m_margin, m_grid.firstFilled(row));
     }
     m_table.columns = columnNames(names, std::max(names.size(), filled), m_table.repeatedNames);
-    if (!m_table.repeatedNames.empty()) {
+    if (looksLikeTablesSideBySide(names, m_table.repeatedNames.size())) {
+        m_table.warnings.push_back(
+            {DataWarning::Kind::ambiguous,
+             true,
+             {GOSSIP_TEXT("Column names are repeated: %1. If these are tables side by side, put the blocks below each "
+                          "other under one header; otherwise give each column its own name"),
+              {formatNameList(m_table.repeatedNames)}}});
+    } else if (!m_table.repeatedNames.empty()) {
         m_table.warnings.push_back({DataWarning::Kind::assumed,
                                     false,
                                     {GOSSIP_TEXT("Columns with the same name are told apart by their order: %1"),

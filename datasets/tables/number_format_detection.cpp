@@ -113,6 +113,19 @@ ValueRange findUsualRange(std::span<const RepeatedValue> values)
     }
 }
 
+/// Returns true if the first of the ascending, distinct \p values is a negative whole number that stands apart from
+/// the others, such as -200 below 50 to 500. A smaller gap suffices if no other value is negative.
+/// \param values  At least three.
+bool startsWithNegativeCode(std::span<const RepeatedValue> values, double usualHigh)
+{
+    constexpr double kClearSteps = 5.0;  // In a column of -1, 0, 1 and so on, the gap is one step.
+    const double lowest = values[0].value;
+    const double next = values[1].value;
+    const double width = usualHigh - next;
+    const double step = width / double(values.size() - 2);
+    return lowest < 0.0 && lowest == std::floor(lowest) && next - lowest > (next < 0.0 ? width : kClearSteps * step);
+}
+
 void findOverloads(std::vector<double> numbers, DetectedFormat& found)
 {
     constexpr std::size_t kMinDistinct = 10;  // Fewer values are settings or counts, which may be far apart.
@@ -141,6 +154,12 @@ void findOverloads(std::vector<double> numbers, DetectedFormat& found)
             looksLikeOverload(value, std::clamp(value, usual.low, usual.high))) {
             found.format.overloads.push_back(value);
         }
+    }
+    // A code below the usual range is found by its distance, further down.
+    if (const RepeatedValue& lowest = ordinary.front(); ordinary.size() >= kMinDistinct &&
+                                                        lowest.count >= kMinRepeats && lowest.value == usual.low &&
+                                                        startsWithNegativeCode(ordinary, usual.high)) {
+        found.format.overloads.push_back(lowest.value);
     }
     const double minDistance = ordinary.size() < kMinDistinct ? kAbsurdGap : 0.0;
     std::erase_if(ordinary, [&](const RepeatedValue& each) { return usual.distanceTo(each.value) <= minDistance; });

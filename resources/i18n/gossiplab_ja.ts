@@ -2007,6 +2007,10 @@
         <translation>シート「%1」だけを読みます</translation>
     </message>
     <message>
+        <source>Column names are repeated: %1. If these are tables side by side, put the blocks below each other under one header; otherwise give each column its own name</source>
+        <translation>列名が重複しています：%1。複数の表が横に並んでいる場合は、見出しを 1 行にして縦に並べてください。そうでない場合は、列ごとに別の名前を付けてください</translation>
+    </message>
+    <message>
         <source>Columns with the same name are told apart by their order: %1</source>
         <translation>同じ名前の列は、並び順で区別します：%1</translation>
     </message>

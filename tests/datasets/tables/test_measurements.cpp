@@ -227,6 +227,33 @@ private Q_SLOTS:
         QCOMPARE(cellWarnings(partsTable(sometimes("0"))), QString());
     }
 
+    void nearbyNegativeCodesAreNotMeasurements()
+    {
+        const auto lowestOf = [](int code, int start) {
+            const QByteArray csv = partsTable(
+                [=](int i, double, bool) { return QByteArray::number(i % 50 == 7 ? code : start + i % 100); });
+            return std::ranges::min(test::trainingSetFromTable(csv).train.values);
+        };
+        QVERIFY(lowestOf(-20, 30) >= 0.0F);
+        QVERIFY(lowestOf(-200, -10) >= -10.0F);
+        QCOMPARE(lowestOf(-1, 0), -1.0F);
+        QCOMPARE(lowestOf(-20, -10), -20.0F);
+    }
+
+    void tablesSideBySideAreRaised()
+    {
+        const auto warningsWith = [](const QByteArray& header) {
+            QByteArray csv = header + '\n';
+            for (int row = 0; row < 40; ++row) {
+                const QByteArray block = fixed(5.0 + 0.01 * (row * 7 % 40)) + (row % 3 == 0 ? ",NG" : ",OK");
+                csv += block + ',' + block + '\n';
+            }
+            return cellWarnings(csv);
+        };
+        QVERIFY(warningsWith("width,result,width,result").contains(QRegularExpression("!.*below each other")));
+        QVERIFY(!warningsWith("width,check,width,result").contains("below each other"));
+    }
+
     void oddCellsOfOneClassAreRaised()
     {
         const QByteArray csv = partsTable(
