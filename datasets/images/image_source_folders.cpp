@@ -13,6 +13,7 @@
 #include <gossip/core/string_utils.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 #include <string_view>
@@ -136,8 +137,17 @@ void warnAboutCompanions(std::vector<std::size_t> companions, bool isSerious, Im
     }
 }
 
+bool hasArchiveExtension(std::string_view path)
+{
+    static constexpr auto kArchiveEndings = std::to_array<std::string_view>(
+        {".zip", ".tar", ".tgz", ".gz", ".7z", ".rar", ".bz2", ".xz", ".zst", ".lzh", ".cab"});
+    const std::string lower = toLowerAscii(path);
+    return !looksLikeTable(path) &&
+           std::ranges::any_of(kArchiveEndings, [&lower](std::string_view ending) { return lower.ends_with(ending); });
+}
+
 /// Warns about each type of file that is not read although it makes up a noticeable part of a class folder. A file that
-/// is named after an image only describes that image.
+/// is named after an image only describes that image. Every archive is named, because one can hold many images.
 void warnAboutOtherTypes(const FileListing& listing, ImageSource& source)
 {
     constexpr std::size_t kMinFiles = 3;
@@ -160,14 +170,26 @@ void warnAboutOtherTypes(const FileListing& listing, ImageSource& source)
         }
     }
     std::map<std::string, std::map<std::string_view, std::vector<std::string_view>>> types;  // Then by folder.
+    std::vector<std::string> archives;
     for (const std::string_view name : unread) {
         const std::string_view stem = withoutEnding(name);
         const std::string_view folder = folderOfList(name);
         const bool isInClass = images.contains(folder) ||
                                (!folder.empty() && !looksLikeSidecar(name) && classes.contains(foldersOf(name).back()));
-        if (isInClass && stem != name && !stems.contains(stem) && !stems.contains(withoutEnding(stem))) {
+        if (!folder.empty() && hasArchiveExtension(name) &&
+            (isInClass || std::ranges::any_of(foldersOf(name),
+                                              [&classes](std::string_view part) { return classes.contains(part); }))) {
+            archives.emplace_back(name);
+        } else if (isInClass && stem != name && !stems.contains(stem) && !stems.contains(withoutEnding(stem))) {
             types[toLowerAscii(name.substr(stem.size()))][folder].push_back(name);
         }
+    }
+    if (!archives.empty()) {
+        source.warnings.push_back({DataWarning::Kind::ignoredData,
+                                   true,
+                                   {GOSSIP_TEXT("Archives in the folders of the classes are not read: %1. Unpack them "
+                                                "there to use the images inside"),
+                                    {formatNameList(archives)}}});
     }
     std::size_t told = 0;
     for (const auto& [type, folders] : types) {

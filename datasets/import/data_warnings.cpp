@@ -4,13 +4,16 @@
 #include "datasets/import/image_shrinking.h"
 #include "datasets/import/import.h"
 #include "datasets/import/shortcut_detection.h"
+#include "datasets/io/file_names.h"
 
 #include <gossip/core/format.h>
 #include <gossip/core/string_utils.h>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <span>
+#include <string_view>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -182,6 +185,38 @@ void addClassWarnings(ImportReport& report)
     }
 }
 
+/// Codes such as 0, 1 and 2 or True and False do not say which split they stand for, so they are not guessed.
+void addUnusedSplitWarning(ImportReport& report)
+{
+    using Role = ColumnReport::Role;
+    constexpr std::size_t kMaxFolds = 10;
+    static constexpr auto kSplitColumnNames = std::to_array<std::string_view>(
+        {"isvalid", "isval", "isvalidation", "istest", "istrain", "istraining", "istrainingimage", "partition", "fold",
+         "kfold", "cvfold", "split", "splitid", "datasplit", "traintest", "traintestsplit", "subset", "分割"});
+    const auto givesSplit = [](const ColumnReport& column) {
+        return column.role == Role::split && std::ranges::any_of(column.examples, [](const std::string& cell) {
+                   return cell.empty() || splitFromName(cell).has_value();
+               });
+    };
+    if (std::ranges::any_of(report.columns, givesSplit)) {
+        return;
+    }
+    for (const ColumnReport& column : report.columns) {
+        std::string name = toLowerAscii(column.name);
+        std::erase_if(name, [](char c) { return c == '_' || c == '-' || c == '.' || c == ' '; });
+        if (column.role != Role::label && column.role != Role::group && column.distinct > 1 &&
+            column.distinct <= kMaxFolds && std::ranges::count(kSplitColumnNames, std::string_view(name)) > 0) {
+            appendWarning(
+                report, DataWarning::Kind::ignoredData, true,
+                {GOSSIP_TEXT(
+                     "The column \"%1\" is named like a split, but is not used as one. To use it, name it \"split\" "
+                     "and write train, val or test in its cells. If it means something else, rename it"),
+                 {column.name}});
+            return;
+        }
+    }
+}
+
 }  // namespace
 
 void addDataWarnings(LoadedData& loaded, ImportFit fit)
@@ -190,6 +225,7 @@ void addDataWarnings(LoadedData& loaded, ImportFit fit)
     const std::span<const ImageTraits> traits = loaded.traits;
     addDuplicateWarnings(report);
     addClassWarnings(report);
+    addUnusedSplitWarning(report);
     if (!traits.empty()) {
         if (const std::optional<ShortcutFinding> shortcut = findShortcut(report, traits)) {
             const auto percent = [](double share) { return std::to_string(std::lround(100.0 * share)); };

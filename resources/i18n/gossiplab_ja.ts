@@ -2955,6 +2955,14 @@
         <translation>%1 は空です。コピー、ダウンロード、または保存をやり直してください</translation>
     </message>
     <message>
+        <source>Archives in the folders of the classes are not read: %1. Unpack them there to use the images inside</source>
+        <translation>クラスのフォルダー内のアーカイブ（%1）は読み込まれません。中の画像を使うには、その場所に展開してください</translation>
+    </message>
+    <message>
+        <source>The column &quot;%1&quot; is named like a split, but is not used as one. To use it, name it &quot;split&quot; and write train, val or test in its cells. If it means something else, rename it</source>
+        <translation>列「%1」は分割を表すような名前ですが、分割には使われません。使うには、列名を「split」にして、セルに train、val、test のいずれかを書いてください。別の意味の列であれば、名前を変えてください</translation>
+    </message>
+    <message>
         <source>%1 is one part of a split archive; unpack all parts together and choose the folder</source>
         <translation>%1 は分割されたアーカイブの一部です。すべての部分をまとめて展開し、フォルダーを選んでください</translation>
     </message>

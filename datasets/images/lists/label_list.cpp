@@ -385,7 +385,9 @@ LabelList interpretList(const CsvTable& table, std::size_t fileColumn, const std
                         "%2. Choose a folder that holds both the list and the images, and give their paths "
                         "in the list"),
             {name, list.rows.front().reference}};
-        list.isProblemSerious = list.isEvident;
+        const auto named =
+            std::ranges::count_if(list.rows, [](const ListRow& row) { return namesImageFile(row.reference); });
+        list.isProblemSerious = list.isEvident || 2 * named > std::ssize(list.rows);
     }
     return list;
 }

@@ -113,6 +113,8 @@ private Q_SLOTS:
     void listsGiveTheSplit();
     void listedPartsStayInOneSplit_data();
     void listedPartsStayInOneSplit();
+    void unusedDataAreSerious_data();
+    void unusedDataAreSerious();
     void foldersOfListsAreSites();
     void aJsonListCanBeChosen();
     void unusableListsAreRefused_data();
@@ -441,6 +443,35 @@ void TestLabels::foldersOfListsAreSites()
     for (const SampleReport& sample : loaded->report.samples) {
         QCOMPARE(sample.group, sample.name.front() - 'A');
     }
+}
+
+void TestLabels::unusedDataAreSerious_data()
+{
+    QTest::addColumn<Files>("files");
+    QTest::addColumn<QString>("warning");
+    const Files flat = images("images/p#.pgm", 12);
+    const Files sorted = images("{OK|NG}/p#.pgm", 12);
+    QTest::newRow("list_fastai_is_valid")
+        << flat + list("l.csv", "file,label,is_valid\n", "p#.pgm,{OK|NG},{False|False|True}\n", 12)
+        << "! The column \"is_valid\" is named like a split";
+    QTest::newRow("list_celeba_signs") << flat + list("l.csv", "file,partition,label\n", "p#.pgm,{0|1|2},{1|-1}\n", 12)
+                                       << "! The column \"partition\" is named like a split";
+    QTest::newRow("folds in a table") << table("fold,label", "{0|1|2},{OK|NG}")
+                                      << "! The column \"fold\" is named like a split";
+    QTest::newRow("layout_dagm") << sorted + list("l.csv", "file,mark,gain\n", "q#.pgm,{a|b},1.#5\n", 12)
+                                 << "! l.csv names images that are not there";
+    QTest::newRow("refuse_videos_and_nested_zip")
+        << sorted + Files{{"NG/more.zip", user_files::zip(flat)}}
+        << "! Archives in the folders of the classes are not read: \"NG/more.zip\"";
+}
+
+void TestLabels::unusedDataAreSerious()
+{
+    QFETCH(Files, files);
+    QFETCH(QString, warning);
+    const Result<ImportResult> loaded = load(files);
+    VERIFY_LOADED(loaded);
+    QVERIFY2(labelWarningsOf(loaded->report).contains(warning), qPrintable(labelWarningsOf(loaded->report)));
 }
 
 void TestLabels::aJsonListCanBeChosen()
