@@ -231,11 +231,11 @@ private Q_SLOTS:
     {
         const auto lowestOf = [](int code, int start) {
             const QByteArray csv = partsTable(
-                [=](int i, double, bool) { return QByteArray::number(i % 50 == 7 ? code : start + i % 100); });
+                [=](int i, double, bool) { return QByteArray::number(i % 50 == 7 ? code : start + i * 37 % 101); });
             return std::ranges::min(test::trainingSetFromTable(csv).train.values);
         };
         QVERIFY(lowestOf(-20, 30) >= 0.0F);
-        QVERIFY(lowestOf(-200, -10) >= -10.0F);
+        QCOMPARE(lowestOf(-200, -10), -10.0F);
         QCOMPARE(lowestOf(-1, 0), -1.0F);
         QCOMPARE(lowestOf(-20, -10), -20.0F);
     }
