@@ -20,12 +20,12 @@ packages=(
     libqt6opengl6-dev                                   # Qt Charts needs it and does not pull it in
     qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools    # lrelease
     qt6-translations-l10n                               # Qt's own dialogs in Japanese
-    qt6-image-formats-plugins                           # own pictures that are WebP
+    qt6-image-formats-plugins                           # WebP images
     libgl-dev
     libdnnl-dev libtbb-dev nlohmann-json3-dev libcli11-dev libeigen3-dev
     libonnx-dev libprotobuf-dev protobuf-compiler zlib1g-dev libarchive-dev libxlsxwriter-dev
     libzip-dev libpng-dev libutf8proc-dev libfmt-dev libspdlog-dev libgsl-dev
-    libtiff-dev                                         # own pictures that are TIFF
+    libtiff-dev                                         # TIFF images
     libexpat1-dev                                       # Excel workbooks
     libzmq3-dev libsodium-dev                           # several PCs
     dataset-fashion-mnist fonts-noto-cjk

@@ -333,7 +333,7 @@ void setDecimalSeparator(CsvTable& table, const std::string& wanted)
     }
 }
 
-/// Names the rows of empty cells, since whoever asks for predictions expects an answer for each row.
+/// Names the rows of empty cells, so that no row vanishes from a prediction without a word.
 void noteEmptyRows(CsvTable& table, const CellGrid& grid)
 {
     constexpr std::ptrdiff_t kShownRows = 20;
