@@ -64,7 +64,7 @@ Result<Axis> readRange(const Json& json, const std::string& path, const std::str
 Result<Axis> readValues(const Json& json, const std::string& path, const std::string& key)
 {
     if (!json.is_array() || json.empty()) {
-        return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: a list of values such as [0.01, 0.1], or "
+        return error(GOSSIP_TEXT("%1: %2 is invalid; expected a list of values such as [0.01, 0.1], or a range such as "
                                  "{\"from\": 0.01, \"to\": 1, \"count\": 5, \"scale\": \"log\"}"),
                      {path, scenario::formatForError(json)});
     }

@@ -123,12 +123,12 @@ Result<ExperimentPlan> sweep::readComparison(Json document, const std::string& f
     GOSSIP_TRY(common);
     if (common->workload != Workload::training) {
         return error(
-            GOSSIP_TEXT("A race compares accuracies, which this workload has none of; set workload to training"));
+            GOSSIP_TEXT("A comparison needs accuracies, and this workload has none; set workload to training"));
     }
     Result<std::vector<std::string>> protocols = readProtocolIds(document["protocols"]);
     GOSSIP_TRY(protocols);
     if (protocols->empty()) {
-        return error(GOSSIP_TEXT("A race needs at least one protocol"));
+        return error(GOSSIP_TEXT("A comparison needs at least one protocol"));
     }
     Result<std::vector<std::uint64_t>> seeds = readSeedList(document["seeds"]);
     GOSSIP_TRY(seeds);

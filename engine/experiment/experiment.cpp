@@ -24,13 +24,12 @@ Result<void> checkSweepOptions(const ExperimentPlan& plan, const ExperimentOptio
     GOSSIP_TRY(check("workers", options.workers, 0, kMaxParallelRuns));
     GOSSIP_TRY(check("shard", options.shard, 1, options.shards));
     if (plan.firstScenario.clock == Clock::live && options.workers > 1) {
-        return error(
-            GOSSIP_TEXT("workers: on the live clock runs side by side would take each other's time; run one at "
-                        "a time, or set clock to simulated"));
+        return error(GOSSIP_TEXT("workers: parallel runs on the live clock would distort each other's timing; run one "
+                                 "at a time, or set clock to simulated"));
     }
     if (plan.kind == SweepKind::halving && options.shards > 1) {
-        return error(GOSSIP_TEXT("Halving needs all results of a round to choose the next, so it cannot be divided; "
-                                 "more workers make it faster"));
+        return error(GOSSIP_TEXT("Successive halving needs all results of a round before it starts the next, so it "
+                                 "cannot be divided into shards; use more parallel jobs instead"));
     }
     // Each computer would measure other values.
     return options.shards > 1 ? sweep::requireNoMeasuredSettings(plan.firstScenario) : Result<void>();

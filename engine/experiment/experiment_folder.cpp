@@ -135,9 +135,8 @@ Result<ExperimentPlan> sweep::readPlan(const std::string& folder)
         return readOldRacePlan(folder);
     }
     if (!text) {
-        return error(
-            GOSSIP_TEXT("%1 has no experiment.json; choose a folder that a race, a sweep or a study has written."),
-            {folder});
+        return error(GOSSIP_TEXT("%1 has no experiment.json; choose the folder of a comparison, a sweep or a study."),
+                     {folder});
     }
     Result<Json> document = scenario::parseStrictJson(*text);
     if (!document) {

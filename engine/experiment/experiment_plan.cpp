@@ -112,7 +112,7 @@ Result<void> checkRunCount(const Specification& read, std::size_t protocolCount)
                                                            : 0.0;
     const double runs = settings * double(protocolCount * read.seeds.size());
     if (runs > double(kMaxSweepRuns)) {
-        return error(GOSSIP_TEXT("This comes to %1 runs; allowed: at most %2"),
+        return error(GOSSIP_TEXT("This would take %1 runs; allowed: at most %2"),
                      {scenario::formatForError(runs), std::to_string(kMaxSweepRuns)});
     }
     return {};
@@ -206,11 +206,11 @@ Result<void> addHalvingLimits(ExperimentPlan& plan)
     const std::vector<std::string> limits = sweep::stopLimitKeys(stop);
     if (limits.empty()) {
         return error(
-            GOSSIP_TEXT("stop: nothing ends a run of this scenario; set stop.epochs, stop.seconds or stop.steps"));
+            GOSSIP_TEXT("stop: this scenario has no stop condition; set stop.epochs, stop.seconds or stop.steps"));
     }
     for (const std::string& key : plan.keys) {
         if (key.starts_with("stop.")) {
-            return error(GOSSIP_TEXT("%1: this is said by %2 for all runs; leave out one of them"),
+            return error(GOSSIP_TEXT("%1: %2 already sets this for all runs; remove one of the two"),
                          {"keys." + key, "kind"});
         }
     }
@@ -249,7 +249,7 @@ Result<ExperimentPlan> sweep::planSweep(Specification read, SweepRules rules)
     }
     addRuns(plan, allSettings(read, protocolCount));
     if (plan.runs.empty()) {
-        return error(GOSSIP_TEXT("budget_runs: %1 is too little for so many protocols and seeds"),
+        return error(GOSSIP_TEXT("budget_runs: %1 is too small for this many protocols and seeds"),
                      {std::to_string(read.budgetRuns)});
     }
     GOSSIP_TRY(checkRuns(plan, rules));

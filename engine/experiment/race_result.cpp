@@ -65,7 +65,7 @@ RaceResult raceResult(const ExperimentPlan& plan, const std::vector<TrialResult>
     const std::vector<ChosenTrials> chosen = chosenTrials(plan, rows);
     result.verdict = raceVerdict(result.scenario, result.standings, chosen.front().isTuned);
     if (!result.isComplete) {
-        result.verdict.notes.push_back({GOSSIP_TEXT("The race was stopped before all runs came to their end."), {}});
+        result.verdict.notes.push_back({GOSSIP_TEXT("The comparison was stopped before all runs had finished."), {}});
     }
     if (plan.precisionNote) {
         result.verdict.notes.push_back(*plan.precisionNote);

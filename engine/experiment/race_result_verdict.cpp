@@ -58,7 +58,7 @@ void addSlowdownCauses(const Standings& standings, const ArmResult& winner, std:
     };
     const ArmResult& waiting = most(&ArmResult::waitedShare);
     if (mean(waiting.waitedShare) >= std::max(kNotableWaitShare, 2.0 * mean(winner.waitedShare))) {
-        sentences.push_back({GOSSIP_TEXT("%1 lost %2 of its time waiting for others, %3 lost %4."),
+        sentences.push_back({GOSSIP_TEXT("%1 spent %2 of its time waiting for other workers; %3 spent %4."),
                              {raceProtocolLabel(waiting.protocol), formatCompactPercent(mean(waiting.waitedShare)),
                               raceProtocolLabel(winner.protocol), formatCompactPercent(mean(winner.waitedShare))}});
     }
@@ -93,20 +93,19 @@ ranking::Arms raceArms(const Scenario& scenario, const Standings& standings, std
 LocalizedText raceConditionsText(const Scenario& scenario)
 {
     if (!scenario.traces.isEmpty()) {
-        return {GOSSIP_TEXT("%1 workers; lines or speeds by the scenario's tables; %2"),
+        return {GOSSIP_TEXT("%1 workers; links or speeds from the scenario's traces; %2"),
                 {std::to_string(scenario.workers.count),
-                 translatable(scenario.clock == Clock::simulated ? GOSSIP_TEXT("virtual time (simulation)")
-                                                                 : GOSSIP_TEXT("real time of this PC"))}};
+                 translatable(scenario.clock == Clock::simulated ? GOSSIP_TEXT("simulated time")
+                                                                 : GOSSIP_TEXT("real time on this PC"))}};
     }
     const NetworkSpec& network = scenario.network;
     const TextArgument bandwidth = network.bandwidthMbps > 0.0 ? formatShortest(network.bandwidthMbps) + " Mbit/s"
                                                                : translatable(GOSSIP_TEXT("unlimited"));
-    return {
-        scenario.clock == Clock::simulated
-            ? GOSSIP_TEXT("%1 workers; latency %2 ms, bandwidth %3, message loss %4; virtual time (simulated clock)")
-            : GOSSIP_TEXT("%1 workers; latency %2 ms, bandwidth %3, message loss %4; real time (live clock)"),
-        {std::to_string(scenario.workers.count), formatShortest(network.latencyMs), bandwidth,
-         formatCompactPercent(network.loss)}};
+    return {scenario.clock == Clock::simulated
+                ? GOSSIP_TEXT("%1 workers; latency %2 ms, bandwidth %3, message loss %4; simulated time")
+                : GOSSIP_TEXT("%1 workers; latency %2 ms, bandwidth %3, message loss %4; real time"),
+            {std::to_string(scenario.workers.count), formatShortest(network.latencyMs), bandwidth,
+             formatCompactPercent(network.loss)}};
 }
 
 }  // namespace
@@ -121,10 +120,10 @@ RaceVerdict raceVerdict(const Scenario& scenario, const std::vector<ArmResult>& 
     // Nothing is ranked while a protocol has no completed run, because that protocol might be the best.
     const auto ended = std::ranges::count_if(standings, [](const ArmResult& each) { return each.runs > 0; });
     if (ended < std::ssize(standings)) {
-        verdict.headline = {
-            ended == 0 ? GOSSIP_TEXT("No run has come to its end yet.")
-                       : GOSSIP_TEXT("Nothing is decided yet: only %1 of %2 protocols came to the end of a run."),
-            {std::to_string(ended), std::to_string(standings.size())}};
+        verdict.headline = {ended == 0
+                                ? GOSSIP_TEXT("No run has finished yet.")
+                                : GOSSIP_TEXT("Nothing is decided yet: only %1 of %2 protocols have finished a run."),
+                            {std::to_string(ended), std::to_string(standings.size())}};
         return verdict;
     }
 
@@ -164,17 +163,14 @@ RaceVerdict raceVerdict(const Scenario& scenario, const std::vector<ArmResult>& 
     append(verdict.notes, ranking::describeMisses(arms, scenario));
     if (scenario.evaluation.metric == Metric::balancedAccuracy) {
         verdict.notes.push_back(
-            {GOSSIP_TEXT("The final accuracy is balanced: each class counts the same, however many samples it "
-                         "has."),
-             {}});
+            {GOSSIP_TEXT("The final accuracy is balanced: every class has the same weight, whatever its size."), {}});
     }
     if (const std::optional<LocalizedText> note = ranking::describeTooFewSeeds(arms)) {
         verdict.notes.push_back(*note);
     }
     if (!isTuned && standings.size() > 1) {
-        verdict.notes.push_back({GOSSIP_TEXT("The learning rates were not tuned, which can change the order; "
-                                             "“gossiplab-cli race --tune” tunes every protocol alike."),
-                                 {}});
+        verdict.notes.push_back(
+            {GOSSIP_TEXT("The learning rates were not tuned, and tuning can change the ranking."), {}});
     }
     return verdict;
 }

@@ -289,8 +289,8 @@ std::vector<LocalizedText> describeWarnings(const Arms& arms)
 {
     std::vector<LocalizedText> sentences;
     if (hasOldRuns(arms)) {
-        sentences.push_back({GOSSIP_TEXT("No winner is named, because an earlier version did some of these runs and "
-                                         "did not count the final averaging or the upload."),
+        sentences.push_back({GOSSIP_TEXT("No winner is named, because some of these runs come from an earlier version "
+                                         "that did not count the final averaging or the upload."),
                              {}});
     }
     for (const Arm& arm : arms) {
@@ -301,7 +301,7 @@ std::vector<LocalizedText> describeWarnings(const Arms& arms)
             }
         };
         add(outcome.diverged, GOSSIP_TEXT("%1 gets no verdict: it diverged in %2 of %3 runs."));
-        add(outcome.notLearned, GOSSIP_TEXT("%1 gets no verdict: it has not learned in %2 of %3 runs."));
+        add(outcome.notLearned, GOSSIP_TEXT("%1 gets no verdict: it failed to learn in %2 of %3 runs."));
         add(outcome.silent, GOSSIP_TEXT("%1 never communicated in %2 of %3 runs: its workers trained alone until the "
                                         "final averaging."));
     }

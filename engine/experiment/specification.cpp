@@ -143,7 +143,7 @@ private:
                                     : key == "protocol.id" && !m_result.protocols.empty() ? "protocols"
                                                                                           : "";
         if (!instead.empty()) {
-            return error(GOSSIP_TEXT("%1: this is said by %2 for all runs; leave out one of them"), {path, instead});
+            return error(GOSSIP_TEXT("%1: %2 already sets this for all runs; remove one of the two"), {path, instead});
         }
         return {};
     }
@@ -155,15 +155,15 @@ private:
             return {};
         }
         if (m_result.kind == SweepKind::list) {
-            return error(GOSSIP_TEXT("keys: a list has its keys in runs, such as [{\"protocol.probability\": 0.01, "
-                                     "\"protocol_overrides.easgd.tau\": 100}]"));
+            return error(GOSSIP_TEXT("keys: a sweep of kind \"list\" takes its keys in runs, such as "
+                                     "[{\"protocol.probability\": 0.01, \"protocol_overrides.easgd.tau\": 100}]"));
         }
         Result<std::vector<Axis>> axes = readAxes(*given, "keys");
         GOSSIP_TRY(axes);
         for (const Axis& axis : *axes) {
             GOSSIP_TRY(checkKey(scenario::pathTo("keys", truncateForDisplay(axis.key, 200)), axis.key));
             if (m_result.kind == SweepKind::grid && axis.values.empty()) {
-                return error(GOSSIP_TEXT("%1: a grid needs to know how many values; add a count"),
+                return error(GOSSIP_TEXT("%1: a grid needs the number of values; add a count"),
                              {scenario::pathTo("keys", truncateForDisplay(axis.key, 200))});
             }
         }
@@ -177,10 +177,10 @@ private:
         if (m_result.kind != SweepKind::list) {
             return given == nullptr
                        ? Result<void>()
-                       : error(GOSSIP_TEXT("runs: only a list has them; set kind to \"list\" or leave them out"));
+                       : error(GOSSIP_TEXT("runs: only valid if kind is \"list\"; change kind or remove runs"));
         }
         if (given == nullptr || given->empty()) {
-            return error(GOSSIP_TEXT("runs: a list needs them, such as [{\"protocol.probability\": 0.01, "
+            return error(GOSSIP_TEXT("runs: required if kind is \"list\", such as [{\"protocol.probability\": 0.01, "
                                      "\"protocol_overrides.easgd.tau\": 100}]"));
         }
         GOSSIP_TRY(scenario::requireList(*given, "runs", kMaxSweepRuns));
@@ -227,7 +227,7 @@ private:
             scenario::readInteger(given == nullptr ? Json() : *given, "budget_runs", 1, double(kMaxSweepRuns));
         GOSSIP_TRY(budget);
         if (m_result.axes.empty()) {
-            return error(GOSSIP_TEXT("keys: there is nothing to choose from; give at least one key with its range"));
+            return error(GOSSIP_TEXT("keys: there is nothing to sweep; give at least one key with its range"));
         }
         m_result.budgetRuns = int(*budget);
         return {};

@@ -122,7 +122,7 @@ std::optional<LocalizedText> whyIncomparable(const ExperimentPlan& plan, const s
                 return sweptValue(plan, each, key) != sweptValue(plan, settings.front(), key);
             })) {
             return LocalizedText{
-                GOSSIP_TEXT("No winner is named: the settings differ in “%1”, so they are not measured alike."),
+                GOSSIP_TEXT("No winner is named: the settings differ in “%1”, so their results are not comparable."),
                 {translatable(describeKey(key).label)}};
         }
     }

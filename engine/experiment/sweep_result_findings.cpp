@@ -78,10 +78,9 @@ void addRangeEdgeWarnings(Findings& findings, const ExperimentPlan& plan, const 
         }
         const TextArgument setTo = translatable(sweep::formatKeyValue(key, winner.values[i]));
         if (*value == *tried.begin() && *value > allowed.minimum) {
-            findings.push_back(
-                {GOSSIP_TEXT("%1 is the smallest that was tried: a better one may lie below."), {setTo}});
+            findings.push_back({GOSSIP_TEXT("%1 is the smallest value tried: a smaller one may be better."), {setTo}});
         } else if (*value == *tried.rbegin() && *value < allowed.maximum) {
-            findings.push_back({GOSSIP_TEXT("%1 is the largest that was tried: a better one may lie above."), {setTo}});
+            findings.push_back({GOSSIP_TEXT("%1 is the largest value tried: a larger one may be better."), {setTo}});
         }
     }
 }
@@ -157,14 +156,14 @@ std::vector<LocalizedText> SweepFindings::all() const
 SweepFindings sweepFindings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
     if (rows.empty()) {
-        return {{LocalizedText{GOSSIP_TEXT("No run has come to its end yet."), {}}}, {}};
+        return {{LocalizedText{GOSSIP_TEXT("No run has finished yet."), {}}}, {}};
     }
     const Scenario& scenario = plan.firstScenario;
     const std::vector<ArmResult> settings = sweepSettings(plan, rows);
     const ranking::Arms arms = sweep::armsOf(plan, settings);
     Findings findings;
     if (sweep::rankSettings(plan, settings, plan.goal.best).empty()) {
-        findings.push_back({GOSSIP_TEXT("No setting keeps to the limits of the goal."), {}});
+        findings.push_back({GOSSIP_TEXT("No setting meets the constraints of the sweep."), {}});
     } else {
         addMeasureFindings(findings, plan, settings, arms, plan.goal.best);
         const bool hasTarget = scenario.workload == Workload::training && scenario.effectiveTargetAccuracy() > 0.0;
@@ -190,8 +189,9 @@ SweepFindings sweepFindings(const ExperimentPlan& plan, const std::vector<TrialR
     addSettingRemarks(caveats, ranking::describeMisses(arms, scenario));
     addEffectiveSettings(caveats, plan);
     if (plan.duplicateRuns > 0) {
-        caveats.push_back({GOSSIP_TEXT("%1 runs equal others: what differs in them does not count for their protocol."),
-                           {std::to_string(plan.duplicateRuns)}});
+        caveats.push_back(
+            {GOSSIP_TEXT("%1 runs are duplicates: they differ only in settings that their protocol does not use."),
+             {std::to_string(plan.duplicateRuns)}});
     }
     if (const std::optional<LocalizedText> note = ranking::describeTooFewSeeds(arms)) {
         caveats.push_back(*note);

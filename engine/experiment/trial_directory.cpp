@@ -10,6 +10,7 @@
 
 #include <gossip/experiment/experiment.h>
 #include <gossip/run_store/run_files.h>
+#include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>
@@ -34,8 +35,8 @@ constexpr double kProgressIntervalS = 0.1;  // In real time.
 /// Returns a text that is equal for two runs of the same scenario, wherever their data are stored.
 std::string scenarioIdentity(Scenario scenario)
 {
-    scenario.dataset.path.clear();
-    return toJson(scenario);
+    scenario.dataset.path = scenario.dataset.path.empty() ? "" : "data";
+    return toEffectiveJson(withoutProtocolOverrides(std::move(scenario)));
 }
 
 }  // namespace
@@ -122,7 +123,7 @@ Result<std::vector<TrialResult>> readFinishedRows(const ExperimentPlan& plan, st
         const TrialResult& added = rows.emplace_back(std::move(**row));
         if (!added.data.empty() &&
             fingerprints.try_emplace(DatasetCache::keyOf(*scenario), added.data).first->second != added.data) {
-            return error(GOSSIP_TEXT("%1 used other data than the runs before it, so they cannot be compared"),
+            return error(GOSSIP_TEXT("%1 used different data from the earlier runs, so they cannot be compared"),
                          {trialFolder(folder, plan.runs[run])});
         }
     }

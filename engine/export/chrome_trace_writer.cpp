@@ -223,8 +223,8 @@ Result<std::vector<LocalizedText>> writeChromeTrace(const std::string& folder, c
     const std::string file = (std::filesystem::path(folder) / "timeline.csv").string();
     const Timeline timeline = readTimeline(file, run->scenario.workers.count);
     if (timeline.spans.empty()) {
-        return error(GOSSIP_TEXT("The run in %1 did not record who computed, waited and sent when. Run it again with "
-                                 "\"Record who waited for whom\" switched on (recording.timeline)."),
+        return error(GOSSIP_TEXT("The run in %1 has no timeline of computing, waiting and sending. Run it again with "
+                                 "recording.timeline switched on."),
                      {folder});
     }
     ChromeTraceBuilder trace(run->scenario);
@@ -253,9 +253,7 @@ Result<std::vector<LocalizedText>> writeChromeTrace(const std::string& folder, c
     GOSSIP_TRY(platform::writeFileAtomically(path, trace.serialize(provenance)));
     std::vector<LocalizedText> notes;
     if (timeline.isTruncated) {
-        notes.push_back({GOSSIP_TEXT("The run went on after the last step that the trace shows: timeline.csv was full "
-                                     "(8 MB)."),
-                         {}});
+        notes.push_back({GOSSIP_TEXT("The trace ends before the run did, because timeline.csv was full (8 MB)."), {}});
     }
     return notes;
 }

@@ -126,7 +126,7 @@ Result<Provenance> provenanceOf(const std::string& path)
     if (fs::path(path).extension() == ".csv" && fs::exists(fs::path(folder) / "scenario.json", unknown)) {
         return provenanceOfFolder(folder);  // CSV has no metadata, so use the scenario of its directory.
     }
-    return error(GOSSIP_TEXT("%1 does not say what scenario it comes from."), {path});
+    return error(GOSSIP_TEXT("%1 has no embedded scenario."), {path});
 }
 
 }  // namespace gossip

@@ -105,7 +105,7 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
         for (const ExporterEntry& each : exporterTable()) {
             known += (known.empty() ? "" : ", ") + each.info.extension;
         }
-        return error(GOSSIP_TEXT("%1: the file's ending says what is written; allowed: %2"), {path, known});
+        return error(GOSSIP_TEXT("%1: the file extension selects the format; allowed: %2"), {path, known});
     }
     if (format->write != nullptr) {
         return format->write(folder, path, study);
@@ -113,7 +113,8 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
     GOSSIP_TRY(checkModelChoice(folder, model));
     const std::string source = modelFileIn(folder, model);
     if (source.empty()) {
-        return error(GOSSIP_TEXT("%1 holds no trained model: the run has not ended, or trained none."), {folder});
+        return error(GOSSIP_TEXT("%1 holds no trained model: the run has not finished, or does not train one."),
+                     {folder});
     }
     GOSSIP_TRY(ModelFile::convert(source, path));
     ExportNotes notes;

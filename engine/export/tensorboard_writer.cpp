@@ -133,7 +133,7 @@ Result<std::vector<LocalizedText>> writeTensorBoardEvents(const std::string& fol
     GOSSIP_TRY(scenario);
     CsvReader reader((std::filesystem::path(folder) / metricsTable().fileName).string());
     if (!reader.next() || !metricsTable().isHeader(reader.fields())) {
-        return error(GOSSIP_TEXT("%1 holds no figures of a run (metrics.csv)."), {folder});
+        return error(GOSSIP_TEXT("%1 holds no run metrics (metrics.csv)."), {folder});
     }
     const std::vector<std::string> names = reader.fields();
     const double startS = runStartTime(folder);

@@ -245,7 +245,7 @@ Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>
     for (const fs::path& table : tables) {
         const SheetInfo sheet = writeTable(book, table, heading);
         if (sheet.isTruncated) {
-            notes.push_back({GOSSIP_TEXT("%1 is longer than a sheet of Excel; its first %2 rows are in the file."),
+            notes.push_back({GOSSIP_TEXT("%1 exceeds Excel's row limit; only its first %2 rows were written."),
                              {table.filename().string(), std::to_string(kMaxSheetRows - 1)}});
         }
         if (sheet.name == "metrics" && page != nullptr && sheet.rows > 1) {

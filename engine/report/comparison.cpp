@@ -123,13 +123,13 @@ std::vector<LocalizedText> comparisonCaveats(const std::vector<ComparedRun>& run
         return cautions;
     }
     if (std::size_t(liveCount) == runs.size()) {
-        cautions.push_back({GOSSIP_TEXT("Seconds do not compare speeds here: they are the real time of a PC, whose "
-                                        "cores all machines of a run shared."),
-                            {}});
+        cautions.push_back(
+            {GOSSIP_TEXT(
+                 "These times do not compare speed: they are real time on one PC, whose cores all workers shared."),
+             {}});
     } else if (liveCount > 0) {
-        cautions.push_back({GOSSIP_TEXT("Seconds cannot be compared here: some runs went in virtual time, others in "
-                                        "the real time of a PC."),
-                            {}});
+        cautions.push_back(
+            {GOSSIP_TEXT("Times cannot be compared: some runs used simulated time and others real time."), {}});
     }
     if (std::any_of(first, runs.end(),
                     [&](const ComparedRun& run) { return isTrainingRun(run) && !haveSameTestSet(run, *first); })) {
@@ -182,7 +182,7 @@ report::Table comparisonTable(const std::vector<ComparedRun>& runs, const Compar
     const report::ByteFormatter bytes = report::makeByteFormatter(sent);
     report::Table table = report::makeMetricsTable(by.metric, by.targetAccuracy, isReached, bytes);
     if (isReached) {
-        table.columns.push_back({{GOSSIP_TEXT("Data sent in all [%1]"), {bytes.unit}}, true});
+        table.columns.push_back({{GOSSIP_TEXT("Total data sent [%1]"), {bytes.unit}}, true});
     }
     const bool hasAveragingRuns = !std::all_of(runs.begin(), runs.end(), isTrainingRun);
     if (hasAveragingRuns) {

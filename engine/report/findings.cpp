@@ -47,15 +47,15 @@ Finding describeTarget(const TargetMetrics& metrics)
     }
     if (!metrics.reachedS) {  // The test accuracy may be above a target that the validation set has missed.
         return {{metrics.usedValidation
-                     ? GOSSIP_TEXT("The target of %1 was not reached on the validation set within %2 s. On the test "
-                                   "set the final %3 is %4.")
-                     : GOSSIP_TEXT("The goal of %1 was not reached within %2 s: the final %3 is %4."),
+                     ? GOSSIP_TEXT("The target of %1 was not reached on the validation set within %2 s; on the test "
+                                   "set, the final %3 is %4.")
+                     : GOSSIP_TEXT("The target of %1 was not reached within %2 s: the final %3 is %4."),
                  {goal, formatSeconds(metrics.durationS), name, accuracy}},
                 true};
     }
     return {{metrics.isVirtualTime
-                 ? GOSSIP_TEXT("The goal of %1 was reached after %2 s of virtual time; the final %3 is %4.")
-                 : GOSSIP_TEXT("The goal of %1 was reached after %2 s; the final %3 is %4."),
+                 ? GOSSIP_TEXT("The target of %1 was reached after %2 s of simulated time; the final %3 is %4.")
+                 : GOSSIP_TEXT("The target of %1 was reached after %2 s; the final %3 is %4."),
              {goal, formatSeconds(*metrics.reachedS), name, accuracy}}};
 }
 
@@ -67,13 +67,13 @@ std::optional<Finding> describeConsensus(std::optional<double> first, std::optio
     const double left = *last / *first;
     if (left >= 1.0) {
         return Finding{
-            {GOSSIP_TEXT("The machines have not come closer: at the end they are %1 times as far apart as at "
-                         "first."),
+            {GOSSIP_TEXT("The workers did not converge: the final consensus distance is %1 times its initial value."),
              {formatFixed(left, 1)}},
             true};
     }
-    return Finding{{GOSSIP_TEXT("The machines have come closer: at the end %1 of their first differences is left."),
-                    {left < 0.001 ? "< 0.1 %" : formatPercent(left)}}};
+    return Finding{
+        {GOSSIP_TEXT("The workers moved toward consensus: the consensus distance fell to %1 of its initial value."),
+         {left < 0.001 ? "< 0.1 %" : formatPercent(left)}}};
 }
 
 std::optional<Finding> describeTraffic(double bytes, double allReduceBytes)
@@ -85,18 +85,17 @@ std::optional<Finding> describeTraffic(double bytes, double allReduceBytes)
     const std::string sent = formatBytes(bytes);
     const std::string other = formatBytes(allReduceBytes);
     if (ratio == "1") {
-        return Finding{
-            {GOSSIP_TEXT("The machines sent %1, as much as if all had been averaged after every step."), {sent}}, true};
+        return Finding{{GOSSIP_TEXT("The workers sent %1, as much as all-reduce after every step."), {sent}}, true};
     }
     if (ratio.starts_with("1/")) {
-        return Finding{{GOSSIP_TEXT("The machines sent %1. Averaging all of them after every step (all-reduce) would "
-                                    "have taken %2, so this is %3 of it."),
-                        {sent, other, ratio}}};
+        return Finding{
+            {GOSSIP_TEXT("The workers sent %1, which is %3 of what all-reduce after every step would send (%2)."),
+             {sent, other, ratio}}};
     }
-    return Finding{{GOSSIP_TEXT("The machines sent %1, which is %3 times what averaging all of them after every step "
-                                "(all-reduce) would have taken (%2)."),
-                    {sent, other, ratio}},
-                   true};
+    return Finding{
+        {GOSSIP_TEXT("The workers sent %1, which is %3 times what all-reduce after every step would send (%2)."),
+         {sent, other, ratio}},
+        true};
 }
 
 std::optional<Finding> describeLocalModels(std::optional<double> averaged, std::optional<double> mean,
@@ -105,19 +104,20 @@ std::optional<Finding> describeLocalModels(std::optional<double> averaged, std::
     if (!averaged || !mean || !least || *averaged - *mean < kNegligibleAccuracyGap) {
         return std::nullopt;
     }
-    return Finding{{GOSSIP_TEXT("What a single machine holds is weaker than the model made of all: %1 on average and "
-                                "%2 at worst, against %3."),
-                    {formatPercent(*mean), formatPercent(*least), formatPercent(*averaged)}}};
+    return Finding{
+        {GOSSIP_TEXT(
+             "The local models are less accurate than the averaged model: %1 on average and %2 at worst, against %3."),
+         {formatPercent(*mean), formatPercent(*least), formatPercent(*averaged)}}};
 }
 
 Finding describeInspectionErrors(const Proportion& misses, const Proportion& falseAlarms)
 {
     if (misses.count == 0) {
-        return {{GOSSIP_TEXT("None of the %1 defects was missed; %2 of %3 good pieces (%4) would be looked at again."),
+        return {{GOSSIP_TEXT("None of the %1 defects was missed; %2 of %3 good parts (%4) were false alarms."),
                  {formatCount(misses.total), formatCount(falseAlarms.count), formatCount(falseAlarms.total),
                   formatPercent(falseAlarms.rate())}}};
     }
-    return {{GOSSIP_TEXT("Of %1 defects %2 were missed (%3); %4 of %5 good pieces (%6) would be looked at again."),
+    return {{GOSSIP_TEXT("Of %1 defects, %2 were missed (%3); %4 of %5 good parts (%6) were false alarms."),
              {formatCount(misses.total), formatCount(misses.count), formatPercent(misses.rate()),
               formatCount(falseAlarms.count), formatCount(falseAlarms.total), formatPercent(falseAlarms.rate())}}};
 }
@@ -141,7 +141,7 @@ std::optional<LocalizedText> describeTopConfusion(const std::vector<std::vector<
         return std::nullopt;
     }
     const std::uint64_t of = std::accumulate(confusion[truth].begin(), confusion[truth].end(), std::uint64_t(0));
-    return LocalizedText{GOSSIP_TEXT("The most frequent mistake: “%1” taken for “%2”, %3 times of %4."),
+    return LocalizedText{GOSSIP_TEXT("The most frequent error is “%1” predicted as “%2” (%3 of %4 samples)."),
                          {names[truth], names[predicted], formatCount(most), formatCount(of)}};
 }
 
@@ -157,16 +157,11 @@ std::optional<Finding> describeFaults(const std::vector<FaultImpact>& effects)
         return std::nullopt;
     }
     if (*least >= kFullStepRateRatio) {
-        return Finding{
-            {GOSSIP_TEXT(
-                 "Nobody had to wait: while machines or lines were disturbed, the others learnt on at full pace."),
-             {}}};
+        return Finding{{GOSSIP_TEXT("During the faults, the unaffected workers kept training at full speed."), {}}};
     }
-    return Finding{
-        {GOSSIP_TEXT(
-             "The others were held up, too: while machines or lines were disturbed, they fell to %1 of their pace."),
-         {formatCompactPercent(*least)}},
-        true};
+    return Finding{{GOSSIP_TEXT("During the faults, even the unaffected workers slowed to %1 of their normal speed."),
+                    {formatCompactPercent(*least)}},
+                   true};
 }
 
 std::optional<LocalizedText> describeFaultImpact(const FaultImpact& effect)
@@ -181,9 +176,9 @@ std::optional<LocalizedText> describeFaultImpact(const FaultImpact& effect)
         return LocalizedText{GOSSIP_TEXT("did not wait"), {}};
     }
     if (*kept <= kStalledStepRateRatio) {
-        return LocalizedText{GOSSIP_TEXT("stood still, too"), {}};
+        return LocalizedText{GOSSIP_TEXT("stalled"), {}};
     }
-    return LocalizedText{GOSSIP_TEXT("slowed down: %1 steps a second before, %2 meanwhile"), {before, during}};
+    return LocalizedText{GOSSIP_TEXT("slowed from %1 to %2 steps/s"), {before, during}};
 }
 
 std::optional<LocalizedText> describeRetainedStepRates(std::vector<RetainedStepRate> paces)
@@ -196,12 +191,13 @@ std::optional<LocalizedText> describeRetainedStepRates(std::vector<RetainedStepR
     const RetainedStepRate& best = paces.front();
     const RetainedStepRate& worst = paces.back();
     if (worst.share >= kFullStepRateRatio) {
-        return LocalizedText{GOSSIP_TEXT("No method had to wait for the disturbed machines or lines."), {}};
+        return LocalizedText{GOSSIP_TEXT("No protocol had to wait for the faulty workers or links."), {}};
     }
     if (best.share < kFullStepRateRatio) {
-        return LocalizedText{GOSSIP_TEXT("Every method was held up: %1 least, at %2 of its pace, %3 most, at %4."),
-                             {protocolLabel(best.protocol), formatCompactPercent(best.share),
-                              protocolLabel(worst.protocol), formatCompactPercent(worst.share)}};
+        return LocalizedText{
+            GOSSIP_TEXT("Every protocol slowed down: %1 least, to %2 of its normal speed, and %3 most, to %4."),
+            {protocolLabel(best.protocol), formatCompactPercent(best.share), protocolLabel(worst.protocol),
+             formatCompactPercent(worst.share)}};
     }
     // Among the protocols that kept their step rate, prefer to name a gossip protocol, as gossip is the report's
     // subject.
@@ -211,11 +207,11 @@ std::optional<LocalizedText> describeRetainedStepRates(std::vector<RetainedStepR
     const TextArgument first = protocolLabel(gossip != paces.end() ? gossip->protocol : best.protocol);
     if (worst.share <= kStalledStepRateRatio) {
         return LocalizedText{
-            GOSSIP_TEXT("With %1 the other machines learnt on at full pace; with %2 they stood still."),
+            GOSSIP_TEXT("With %1, the other workers kept training at full speed; with %2, they stalled."),
             {first, protocolLabel(worst.protocol)}};
     }
     return LocalizedText{
-        GOSSIP_TEXT("With %1 the other machines learnt on at full pace; with %2 they fell to %3 of it."),
+        GOSSIP_TEXT("With %1, the other workers kept training at full speed; with %2, they slowed to %3."),
         {first, protocolLabel(worst.protocol), formatCompactPercent(worst.share)}};
 }
 
@@ -232,34 +228,31 @@ Finding describeBusiestNode(const BusiestNode& busiest, int nodes, const Scenari
     const std::string share = formatCompactPercent(busiest.share);
     const double even = 2.0 / double(std::max(nodes, 2));  // Every message involves two nodes.
     if (busiest.node == kServerNode) {
-        return {{GOSSIP_TEXT("Everything goes through the server: it takes part in %1 of all messages."), {share}}};
+        return {{GOSSIP_TEXT("Traffic goes through the server, which sends or receives %1 of all messages."), {share}}};
     }
     if (busiest.share >= kHotSpotFactor * even) {
-        return {{GOSSIP_TEXT("Traffic piles up at one machine (%1), which takes part in %2 of all messages."),
-                 {name, share}},
+        return {{GOSSIP_TEXT("One worker (%1) is a hot spot: it sends or receives %2 of all messages."), {name, share}},
                 true};
     }
-    return {{GOSSIP_TEXT("Nobody is a bottleneck: the busiest machine (%1) takes part in %2 of all messages."),
+    return {{GOSSIP_TEXT("There is no bottleneck: the busiest worker (%1) sends or receives %2 of all messages."),
              {name, share}}};
 }
 
 LocalizedText describeSampleSize(Metric metric, std::uint64_t images, const ConfidenceInterval& interval)
 {
     return {images < kSmallTestSetSize
-                ? GOSSIP_TEXT("Only %1 test pictures stand behind the %2. On others like them it may be anything "
-                              "from %3 (95 % certain).")
-                : GOSSIP_TEXT("%1 test pictures stand behind the %2. On others like them it is %3 (95 % certain)."),
+                ? GOSSIP_TEXT("The %2 was measured on only %1 test samples. Its 95 % confidence interval is %3.")
+                : GOSSIP_TEXT("The %2 was measured on %1 test samples. Its 95 % confidence interval is %3."),
             {formatCount(images), translatable(metricName(metric)), formatPercentRange(interval.low, interval.high)}};
 }
 
 LocalizedText describeSeedCount(int seeds)
 {
-    return {seeds <= 1 ? GOSSIP_TEXT("Only one seed was run. Another one, with other first steps and other partners, "
-                                     "gives other figures; how far apart they lie is not known.")
+    return {seeds <= 1 ? GOSSIP_TEXT("Only one seed was run, so the run-to-run variance is unknown.")
             : seeds < kMinSeedsForClaim
                 ? GOSSIP_TEXT("Only %1 seeds were run, which is too few to estimate the run-to-run variance.")
-                : GOSSIP_TEXT("%1 seeds were run. Tables show their mean with its 95 % confidence interval (CI), and "
-                              "the thin lines on bars their range."),
+                : GOSSIP_TEXT("%1 seeds were run. Tables show the mean with its 95 % confidence interval (CI); "
+                              "whiskers on bars show the range."),
             {std::to_string(seeds)}};
 }
 

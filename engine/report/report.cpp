@@ -84,20 +84,19 @@ LocalizedText questionOf(const Scenario& scenario)
 {
     const std::string workers = std::to_string(scenario.workers.count);
     if (scenario.workload != Workload::training) {
-        return {GOSSIP_TEXT("How quickly do %1 machines agree when each tells others its numbers?"), {workers}};
+        return {GOSSIP_TEXT("How quickly do %1 workers reach consensus?"), {workers}};
     }
     if (!communicates(scenario.protocol)) {
-        return {GOSSIP_TEXT("How far do %1 machines get when each learns alone?"), {workers}};
+        return {GOSSIP_TEXT("How accurate do %1 workers get when each trains alone?"), {workers}};
     }
     if (!scenario.faults.empty()) {
-        return {GOSSIP_TEXT("Do %1 machines go on learning one model together when machines or lines fail?"),
-                {workers}};
+        return {GOSSIP_TEXT("Can %1 workers keep training one model when workers or links fail?"), {workers}};
     }
     if (scenario.workers.groups.size() > 1) {
-        return {GOSSIP_TEXT("Can %1 plants learn one model together without handing out their pictures?"),
+        return {GOSSIP_TEXT("Can %1 sites train one model together without sharing their data?"),
                 {std::to_string(scenario.workers.groups.size())}};
     }
-    return {GOSSIP_TEXT("Can %1 machines learn one model together, and what has to travel between them?"), {workers}};
+    return {GOSSIP_TEXT("Can %1 workers train one model together, and how much traffic does it take?"), {workers}};
 }
 
 void addRunWarnings(const RunReportData& run, std::vector<LocalizedText>& warnings)
@@ -112,11 +111,10 @@ void addRunWarnings(const RunReportData& run, std::vector<LocalizedText>& warnin
     }
     if (!run.files.summary) {
         warnings.push_back(
-            {GOSSIP_TEXT("This run broke off, or is still going on. What stands here is what was written "
-                         "in its first %1 s."),
+            {GOSSIP_TEXT("This run was interrupted or is still in progress. The report covers its first %1 s."),
              {formatSeconds(run.durationS())}});
     } else if (run.files.summary->outcome != RunState::finished) {
-        warnings.push_back({GOSSIP_TEXT("This run did not come to its planned end:"), {}});
+        warnings.push_back({GOSSIP_TEXT("This run ended early:"), {}});
         warnings.push_back(run.files.summary->reason);
     }
     warnings.insert(warnings.end(), run.files.readWarnings.begin(), run.files.readWarnings.end());
@@ -126,10 +124,10 @@ Document buildRunReport(const RunReportData& run, const Options& options)
 {
     const Scenario& scenario = run.scenario();
     Document document{.title = titleOf(scenario),
-                      .kind = {isSynthetic(scenario, options) ? GOSSIP_TEXT("Report of a run on synthetic data")
-                                                              : GOSSIP_TEXT("Report of a run"),
+                      .kind = {isSynthetic(scenario, options) ? GOSSIP_TEXT("Run report (synthetic data)")
+                                                              : GOSSIP_TEXT("Run report"),
                                {}},
-                      .conditions = {GOSSIP_TEXT("%1 · %2 machines · %3 · seed %4"),
+                      .conditions = {GOSSIP_TEXT("%1 · %2 workers · %3 · seed %4"),
                                      {protocolLabel(scenario.protocol.id), std::to_string(scenario.workers.count),
                                       translatable(clockName(scenario)), std::to_string(scenario.seed)}},
                       .question = questionOf(scenario),
@@ -221,11 +219,10 @@ LocalizedText raceQuestionOf(const RaceFolder& race)
 {
     const std::string protocols = std::to_string(race.plan.protocols.size());
     if (race.result.goal <= 0.0) {
-        return {GOSSIP_TEXT("Which of %1 methods makes the most accurate model, and with how much traffic?"),
+        return {GOSSIP_TEXT("Which of %1 protocols gives the most accurate model, and with how much traffic?"),
                 {protocols}};
     }
-    return {GOSSIP_TEXT("Which of %1 methods brings %2 machines to %3 soonest, with how little traffic, and how "
-                        "good does the model become?"),
+    return {GOSSIP_TEXT("Which of %1 protocols reaches %3 fastest on %2 workers, and with how much traffic?"),
             {protocols, std::to_string(race.result.scenario.workers.count), formatCompactPercent(race.result.goal)}};
 }
 
@@ -235,8 +232,8 @@ Document buildRaceReport(const RaceReportData& view, const std::string& folder, 
     const Scenario& scenario = race.result.scenario;
     Document document{.title = titleOf(scenario),
                       .kind = {isSynthetic(scenario, options)
-                                   ? GOSSIP_TEXT("Comparison of %1 methods on synthetic data")
-                                   : GOSSIP_TEXT("Comparison of %1 methods"),
+                                   ? GOSSIP_TEXT("Comparison of %1 protocols on synthetic data")
+                                   : GOSSIP_TEXT("Comparison of %1 protocols"),
                                {std::to_string(race.plan.protocols.size())}},
                       .conditions = race.result.verdict.conditions,
                       .question = raceQuestionOf(race),
@@ -250,9 +247,7 @@ Document buildRaceReport(const RaceReportData& view, const std::string& folder, 
     if (!race.result.isComplete) {
         document.warnings.insert(
             document.warnings.begin(),
-            {GOSSIP_TEXT("This comparison was ended before all runs were done. Only those that came "
-                         "to their end count."),
-             {}});
+            {GOSSIP_TEXT("This comparison is incomplete. Only the finished runs are counted."), {}});
     }
     const std::vector<LocalizedText>& unjudged = race.result.verdict.warnings;
     document.warnings.insert(document.warnings.end(), unjudged.begin(), unjudged.end());
@@ -298,9 +293,8 @@ Document buildSweepReport(const SweepReportData& view, const std::string& folder
     const std::vector<TrialResult>& rows = view.sweep.rows;
     const Scenario& scenario = view.scenario;
     Document document{.title = titleOf(scenario),
-                      .kind = {isSynthetic(scenario, options)
-                                   ? GOSSIP_TEXT("Search among %1 settings on synthetic data")
-                                   : GOSSIP_TEXT("Search among %1 settings"),
+                      .kind = {isSynthetic(scenario, options) ? GOSSIP_TEXT("Sweep of %1 settings on synthetic data")
+                                                              : GOSSIP_TEXT("Sweep of %1 settings"),
                                {std::to_string(view.settingCount())}},
                       .conditions = conditionsOf(view),
                       .question = questionOf(view),
@@ -313,10 +307,9 @@ Document buildSweepReport(const SweepReportData& view, const std::string& folder
                       .scenario = scenario,
                       .names = sweepSettingLabels(view.plan(), rows)};
     if (!view.sweep.isComplete) {
-        document.warnings.push_back(
-            {GOSSIP_TEXT("This search broke off, or is still going on: %1 of %2 runs have come to "
-                         "their end. The others may change what stands here."),
-             {std::to_string(rows.size()), std::to_string(view.plan().totalRuns)}});
+        document.warnings.push_back({GOSSIP_TEXT("This sweep was interrupted or is still in progress: %1 of %2 runs "
+                                                 "have finished. The rest may change the result."),
+                                     {std::to_string(rows.size()), std::to_string(view.plan().totalRuns)}});
     }
     addSection(document, measuresOf(view));
     if (view.run) {
@@ -369,7 +362,7 @@ Result<std::string> featuredModelFolder(const std::string& folder)
     GOSSIP_TRY(view);
     const RunReportData* shown = featuredRun(*view);
     return shown != nullptr ? Result<std::string>(shown->folder)
-                            : error(GOSSIP_TEXT("No run in %1 came to its end, so there is no model."), {folder});
+                            : error(GOSSIP_TEXT("No run in %1 has finished, so there is no model."), {folder});
 }
 
 Evaluation predictSubsample(const ModelFile& model, const LabeledSamples& images)
@@ -430,10 +423,10 @@ Result<ImageGrid> misclassifiedImages(const std::string& folder, const Dataset& 
     const Result<ModelFilePtr> model = ModelFile::read((std::filesystem::path(*shown) / "model.onnx").string());
     GOSSIP_TRY(model);
     if ((*model)->isTabular()) {
-        return error(GOSSIP_TEXT("The model in %1 learnt from a table: it has no pictures to show."), {*shown});
+        return error(GOSSIP_TEXT("The model in %1 was trained on a table, so there are no images to show."), {*shown});
     }
     if (!((*model)->shape() == data.shape) || (*model)->classNames().size() != data.classNames.size()) {
-        return error(GOSSIP_TEXT("The model in %1 learnt from other pictures than these."), {*shown});
+        return error(GOSSIP_TEXT("The model in %1 was trained on different images."), {*shown});
     }
     const bool isBuiltIn = data.preprocessing.empty();  // Only a user's dataset describes its preprocessing.
     // A user's files, or the way they are split, may have changed since the run.
@@ -444,7 +437,7 @@ Result<ImageGrid> misclassifiedImages(const std::string& folder, const Dataset& 
             GOSSIP_TEXT("The run in %1 was tested on other images: the data or their split have changed since."),
             {*shown});
     }
-    ImageGrid wrong{{GOSSIP_TEXT("Wrong, and surest of it"), {}}, data.shape, {}};
+    ImageGrid wrong{{GOSSIP_TEXT("Most confident errors"), {}}, data.shape, {}};
     for (const ConfidentMistake& sure : mistakesByConfidence(predictSubsample(**model, data.test), data.test)) {
         if (wrong.images.size() == kMaxReportImages) {
             break;
@@ -453,7 +446,7 @@ Result<ImageGrid> misclassifiedImages(const std::string& folder, const Dataset& 
         const auto begin = data.test.pixels.begin() + std::ptrdiff_t(size * sure.mistake.image);
         wrong.images.push_back({{begin, begin + std::ptrdiff_t(size)},
                                 nameMessage(classLabel(data.classNames[std::size_t(sure.mistake.truth)], isBuiltIn)),
-                                {GOSSIP_TEXT("taken for %1, %2 sure"),
+                                {GOSSIP_TEXT("predicted %1 (%2)"),
                                  {classLabel(data.classNames[std::size_t(sure.mistake.predicted)], isBuiltIn),
                                   formatPercent(double(sure.probability))}}});
     }

@@ -158,14 +158,14 @@ ColorRole colorRoleOf(FaultKind kind)
 
 std::string clockName(const Scenario& scenario)
 {
-    return scenario.clock == Clock::simulated     ? GOSSIP_TEXT("virtual time (simulated)")
-           : scenario.clock == Clock::distributed ? GOSSIP_TEXT("real time of several PCs")
-                                                  : GOSSIP_TEXT("real time of one PC");
+    return scenario.clock == Clock::simulated     ? GOSSIP_TEXT("simulated time")
+           : scenario.clock == Clock::distributed ? GOSSIP_TEXT("real time on several PCs")
+                                                  : GOSSIP_TEXT("real time on one PC");
 }
 
 Axis timeAxis(const Scenario& scenario)
 {
-    return {{scenario.clock == Clock::simulated ? GOSSIP_TEXT("Virtual time [s]") : GOSSIP_TEXT("Time [s]"), {}}};
+    return {{scenario.clock == Clock::simulated ? GOSSIP_TEXT("Simulated time [s]") : GOSSIP_TEXT("Time [s]"), {}}};
 }
 
 Axis accuracyAxis(const Scenario& scenario)
@@ -175,7 +175,7 @@ Axis accuracyAxis(const Scenario& scenario)
 
 LocalizedText targetAccuracyLabel(const Scenario& scenario)
 {
-    return {GOSSIP_TEXT("Goal: %1"), {formatCompactPercent(scenario.effectiveTargetAccuracy())}};
+    return {GOSSIP_TEXT("Target: %1"), {formatCompactPercent(scenario.effectiveTargetAccuracy())}};
 }
 
 }  // namespace gossip::report

@@ -69,7 +69,7 @@ double RunReportData::allReduceBytes() const
 
 LocalizedText seedNote(const std::vector<RunReportData>& runs)
 {
-    return {GOSSIP_TEXT("Of the runs with seed %1."), {std::to_string(runs.front().scenario().seed)}};
+    return {GOSSIP_TEXT("Shown for the runs with seed %1."), {std::to_string(runs.front().scenario().seed)}};
 }
 
 Result<RunReportData> readRun(const std::string& folder)
@@ -77,9 +77,9 @@ Result<RunReportData> readRun(const std::string& folder)
     Result<RunFiles> files = readRunFolder(folder);
     GOSSIP_TRY(files);
     if (files->records.empty()) {
-        return error(GOSSIP_TEXT("%1 holds a run that broke off before anything was recorded; there is nothing to "
-                                 "report."),
-                     {folder});
+        return error(
+            GOSSIP_TEXT("The run in %1 was interrupted before anything was recorded; there is nothing to report."),
+            {folder});
     }
     GOSSIP_TRY(requireWholeRunFolder(files->scenario, folder));
     RunReportData run{

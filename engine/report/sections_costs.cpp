@@ -44,17 +44,17 @@ std::string formatCostAmount(double amount, const Prices& prices)
 Table costTable(const std::vector<RunReportData>& runs, const Prices& prices, bool isPriced)
 {
     Table table{.title = {},
-                .columns = {{{GOSSIP_TEXT("Method"), {}}},
-                            {{GOSSIP_TEXT("Machine time"), {}}, true},
+                .columns = {{{GOSSIP_TEXT("Protocol"), {}}},
+                            {{GOSSIP_TEXT("Compute time"), {}}, true},
                             {{GOSSIP_TEXT("Data sent"), {}}, true},
-                            {{GOSSIP_TEXT("Machines stood still"), {}}, true}},
+                            {{GOSSIP_TEXT("Downtime"), {}}, true}},
                 .rows = {}};
     const bool hasTarget = runs.front().scenario().effectiveTargetAccuracy() > 0.0;
     if (isPriced) {
         table.columns.push_back({{GOSSIP_TEXT("Cost"), {}}, true});
     }
     if (isPriced && hasTarget) {
-        table.columns.push_back({{GOSSIP_TEXT("until the goal"), {}}, true});
+        table.columns.push_back({{GOSSIP_TEXT("to target"), {}}, true});
     }
     for (const RunReportData& run : runs) {
         const CostEstimate estimate = estimateRunCosts(run, prices);
@@ -79,7 +79,7 @@ Table costTable(const std::vector<RunReportData>& runs, const Prices& prices, bo
 
 Section costsSection(const std::vector<RunReportData>& runs, const Options& options)
 {
-    Section section{{GOSSIP_TEXT("What it would cost"), {}}, {}};
+    Section section{{GOSSIP_TEXT("Estimated cost"), {}}, {}};
     if (runs.empty()) {
         return section;
     }
@@ -89,19 +89,19 @@ Section costsSection(const std::vector<RunReportData>& runs, const Options& opti
     Paragraph assumptions{Paragraph::Kind::note, {}};
     if (isPriced) {
         assumptions.sentences.push_back(
-            {GOSSIP_TEXT("Assumed: %1 for an hour of one machine, %2 for a gigabyte sent."),
+            {GOSSIP_TEXT("Assumed prices: %1 per worker-hour and %2 per gigabyte sent."),
              {formatCostAmount(prices.machineHour, prices), formatCostAmount(prices.gigabyte, prices)}});
     } else {
         assumptions.sentences.push_back(
-            {GOSSIP_TEXT("Nobody has said what a machine or a gigabyte costs, so no money stands here."), {}});
+            {GOSSIP_TEXT("No prices were given for compute time or traffic, so no cost is shown."), {}});
     }
     assumptions.sentences.push_back(
-        {GOSSIP_TEXT("Machine time counts all machines that were up, whether they computed or waited."), {}});
+        {GOSSIP_TEXT("Compute time includes every worker that was up, whether it was computing or waiting."), {}});
     if (runs.size() > 1) {
         assumptions.sentences.push_back(seedNote(runs));
     }
     if (runs.front().scenario().clock == Clock::simulated) {
-        assumptions.sentences.push_back({GOSSIP_TEXT("It is virtual time: with slower machines it grows."), {}});
+        assumptions.sentences.push_back({GOSSIP_TEXT("It is simulated time and would be longer on slower PCs."), {}});
     }
     section.blocks.emplace_back(std::move(assumptions));
     if (runs.size() == 1 && runs.front().inspection && options.line.hasPrices()) {
@@ -109,8 +109,7 @@ Section costsSection(const std::vector<RunReportData>& runs, const Options& opti
         const ProductionForecast line = forecastProduction(inspection.test, inspection.point().test, options.line);
         section.blocks.emplace_back(
             Paragraph{Paragraph::Kind::plain,
-                      {{GOSSIP_TEXT("Mistakes among 1,000 pieces cost %1: %2 for each defect that passes, %3 for each "
-                                    "good piece that is looked at again."),
+                      {{GOSSIP_TEXT("Errors cost %1 per 1,000 parts, at %2 per missed defect and %3 per false alarm."),
                         {formatCostAmount(line.cost, prices), formatCostAmount(options.line.missPrice, prices),
                          formatCostAmount(options.line.falseAlarmPrice, prices)}}}});
         if (const auto yearly = yearlyCostAt(inspection, inspection.point(), options.line)) {

@@ -67,7 +67,7 @@ MatrixFigure exchangeMatrixOf(const RunReportData& run, std::vector<std::vector<
 
 Section exchangesSection(const std::vector<RunReportData>& runs)
 {
-    Section section{{GOSSIP_TEXT("Who exchanged with whom"), {}}, {}};
+    Section section{{GOSSIP_TEXT("Messages between workers"), {}}, {}};
     FigureRow figures;
     for (const RunReportData& run : runs) {
         const ProtocolInfo* protocol = findProtocol(run.scenario().protocol.id);
@@ -87,8 +87,8 @@ Section exchangesSection(const std::vector<RunReportData>& runs)
     }
     if (!figures.figures.empty()) {
         figures.note = {
-            GOSSIP_TEXT("Messages that arrived, from the machine of the row at that of the column. The darker, "
-                        "the more."),
+            GOSSIP_TEXT(
+                "Messages delivered from the worker in each row to the worker in each column. Darker means more."),
             {}};
         section.blocks.emplace_back(std::move(figures));
     }

@@ -24,17 +24,17 @@ LocalizedText formatPercentOrDash(std::optional<double> share)
 /// Returns the per-class metrics. With more than kMaxClassRows classes, only those with the lowest recall are listed.
 Table classScoreTable(std::vector<ClassScore> classes, bool isBuiltIn)
 {
-    Table table{.title = {GOSSIP_TEXT("Class by class"), {}},
+    Table table{.title = {GOSSIP_TEXT("Results by class"), {}},
                 .columns = {{{GOSSIP_TEXT("Class"), {}}},
-                            {{GOSSIP_TEXT("Test pictures"), {}}, true},
-                            {{GOSSIP_TEXT("Recognised"), {}}, true},
-                            {{GOSSIP_TEXT("Right when named"), {}}, true}},
+                            {{GOSSIP_TEXT("Test samples"), {}}, true},
+                            {{GOSSIP_TEXT("Recall"), {}}, true},
+                            {{GOSSIP_TEXT("Precision"), {}}, true}},
                 .rows = {}};
     if (classes.size() > kMaxClassRows) {
         std::stable_sort(classes.begin(), classes.end(), [](const ClassScore& a, const ClassScore& b) {
             return a.recall.value_or(1.0) < b.recall.value_or(1.0);
         });
-        table.note = {GOSSIP_TEXT("The %1 of %2 classes that are recognised worst."),
+        table.note = {GOSSIP_TEXT("The %1 of %2 classes with the lowest recall."),
                       {std::to_string(kMaxClassRows), std::to_string(classes.size())}};
         classes.resize(kMaxClassRows);
     }
@@ -47,9 +47,9 @@ Table classScoreTable(std::vector<ClassScore> classes, bool isBuiltIn)
 
 MatrixFigure confusionFigureOf(const Evaluation& evaluation, const std::vector<TextArgument>& names)
 {
-    MatrixFigure matrix{.title = {GOSSIP_TEXT("What it is taken for"), {}},
-                        .rowTitle = {GOSSIP_TEXT("What it is"), {}},
-                        .columnTitle = {GOSSIP_TEXT("What the model says"), {}},
+    MatrixFigure matrix{.title = {GOSSIP_TEXT("Confusion matrix"), {}},
+                        .rowTitle = {GOSSIP_TEXT("True class"), {}},
+                        .columnTitle = {GOSSIP_TEXT("Predicted class"), {}},
                         .names = {},
                         .counts = evaluation.confusion,
                         .marksDiagonal = true};
@@ -61,12 +61,11 @@ void addInspection(const Inspection& inspection, const ProductionAssumptions& te
 {
     const ThresholdPoint& at = inspection.point();
     const ProductionForecast line = forecastProduction(inspection.test, at.test, terms);
-    blocks.emplace_back(Paragraph{
-        Paragraph::Kind::plain,
-        {describeInspectionErrors(inspection.misses(at), inspection.falseAlarms(at)).sentence,
-         {GOSSIP_TEXT("Of 1,000 pieces with %1 defective ones, %2 defects would pass and %3 pieces would be looked at "
-                      "again."),
-          {formatFixed(line.defects, 0), formatFixed(line.missed, 1), formatFixed(line.rejected(), 0)}}}});
+    blocks.emplace_back(
+        Paragraph{Paragraph::Kind::plain,
+                  {describeInspectionErrors(inspection.misses(at), inspection.falseAlarms(at)).sentence,
+                   {GOSSIP_TEXT("In 1,000 parts with %1 defects, expect %2 missed defects and %3 parts to reinspect."),
+                    {formatFixed(line.defects, 0), formatFixed(line.missed, 1), formatFixed(line.rejected(), 0)}}}});
     for (const LocalizedText& conclusion : inspectionConclusions(inspection, at, terms)) {
         blocks.emplace_back(Paragraph{Paragraph::Kind::listItem, {conclusion}});
     }
@@ -76,7 +75,7 @@ void addInspection(const Inspection& inspection, const ProductionAssumptions& te
 
 Section errorsSection(const RunReportData& run, const Options& options)
 {
-    Section section{{GOSSIP_TEXT("What the model gets wrong"), {}}, {}};
+    Section section{{GOSSIP_TEXT("Error analysis"), {}}, {}};
     if (const auto note = run.files.summary ? evaluatedWorkerNote(run.scenario(), *run.files.summary) : std::nullopt) {
         section.blocks.emplace_back(Paragraph{Paragraph::Kind::plain, {*note}});
     }

@@ -48,7 +48,7 @@ BarFigure protocolBars(const RaceFolder& race, const StandingMetric& figure, Val
             }
             bar.label = verbatim(text(spread->mean));
         } else {
-            bar.label = standing.runs == 0 ? LocalizedText{GOSSIP_TEXT("no run came to its end"), {}}
+            bar.label = standing.runs == 0 ? LocalizedText{GOSSIP_TEXT("no run finished"), {}}
                                            : LocalizedText{GOSSIP_TEXT("not reached"), {}};
         }
         bars.bars.push_back(std::move(bar));
@@ -136,15 +136,15 @@ std::optional<double> minRelativeStepRate(const RunReportData& run)
 
 Table makeMetricsTable(Metric metric, double goal, bool isReached, const ByteFormatter& bytes)
 {
-    Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Method"), {}}}}, .rows = {}};
+    Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Protocol"), {}}}}, .rows = {}};
     if (isReached) {
         table.columns.push_back({{GOSSIP_TEXT("Time to %1 [s]"), {formatCompactPercent(goal)}}, true});
     }
     table.columns.push_back(
-        {{isReached ? GOSSIP_TEXT("Data sent until then [%1]") : GOSSIP_TEXT("Data sent in all [%1]"), {bytes.unit}},
+        {{isReached ? GOSSIP_TEXT("Traffic to target [%1]") : GOSSIP_TEXT("Total data sent [%1]"), {bytes.unit}},
          true});
-    table.columns.push_back({{GOSSIP_TEXT("%1 at the end [%]"), {translatable(metricTitle(metric))}}, true});
-    table.columns.push_back({{GOSSIP_TEXT("Machines' own models [%]"), {}}, true});
+    table.columns.push_back({{GOSSIP_TEXT("%1 (final) [%]"), {translatable(metricTitle(metric))}}, true});
+    table.columns.push_back({{GOSSIP_TEXT("Local models [%]"), {}}, true});
     return table;
 }
 
@@ -183,19 +183,20 @@ std::vector<KeyMetric> keyMetricsOf(const RaceFolder& race)
     };
     const std::string goal = formatCompactPercent(race.result.goal);
     if (race.result.goal > 0.0 && verdict.time.order.empty()) {
-        facts.push_back(
-            {{GOSSIP_TEXT("Time to %1"), {goal}}, {GOSSIP_TEXT("not reached"), {}}, {GOSSIP_TEXT("by no method"), {}}});
+        facts.push_back({{GOSSIP_TEXT("Time to %1"), {goal}},
+                         {GOSSIP_TEXT("not reached"), {}},
+                         {GOSSIP_TEXT("by any protocol"), {}}});
     }
     add(verdict.time, &ArmResult::timeToTargetS, secondsMessage, {GOSSIP_TEXT("Time to %1"), {goal}});
-    add(verdict.traffic, &ArmResult::bytesToTarget, bytesMessage, {GOSSIP_TEXT("Data sent until then"), {}});
+    add(verdict.traffic, &ArmResult::bytesToTarget, bytesMessage, {GOSSIP_TEXT("Traffic to target"), {}});
     add(verdict.quality, &ArmResult::accuracy, [](double share) { return verbatim(formatPercent(share)); },
-        {GOSSIP_TEXT("%1 at the end"), {translatable(metricTitle(race.result.scenario.evaluation.metric))}});
+        {GOSSIP_TEXT("%1 (final)"), {translatable(metricTitle(race.result.scenario.evaluation.metric))}});
     return facts;
 }
 
 Section metricsSection(const RaceReportData& view)
 {
-    Section section{{GOSSIP_TEXT("Time, traffic, quality"), {}}, {}};
+    Section section{{GOSSIP_TEXT("Time, traffic and accuracy"), {}}, {}};
     section.blocks.emplace_back(standingsTable(view));
     if (!view.race.result.verdict.notes.empty()) {
         section.blocks.emplace_back(Paragraph{Paragraph::Kind::note, view.race.result.verdict.notes});
@@ -207,7 +208,7 @@ Section metricsSection(const RaceReportData& view)
     }
     BarFigure sent =
         protocolBars(view.race, [&view](const ArmResult& each) { return bytesSentBy(view.race, each); }, formatBytes,
-                     {isReached ? GOSSIP_TEXT("Data sent until then") : GOSSIP_TEXT("Data sent in all"), {}}, {});
+                     {isReached ? GOSSIP_TEXT("Traffic to target") : GOSSIP_TEXT("Total data sent"), {}}, {});
     std::erase_if(sent.bars, [](const Bar& bar) { return bar.value == 0.0; });  // Omit protocols that send nothing.
     if (!sent.bars.empty()) {
         useByteUnit(sent);
@@ -227,13 +228,13 @@ Section metricsSection(const RaceReportData& view)
 
 Section faultsSection(const RaceReportData& view)
 {
-    Section section{{GOSSIP_TEXT("What the disturbances did"), {}}, {}};
+    Section section{{GOSSIP_TEXT("Impact of faults"), {}}, {}};
     std::vector<RetainedStepRate> paces;
     Table table{.title = {},
-                .columns = {{{GOSSIP_TEXT("Method"), {}}},
-                            {{GOSSIP_TEXT("Pace that the others kept"), {}}, true},
+                .columns = {{{GOSSIP_TEXT("Protocol"), {}}},
+                            {{GOSSIP_TEXT("Relative speed of other workers"), {}}, true},
                             {{GOSSIP_TEXT("Accuracy before"), {}}, true},
-                            {{GOSSIP_TEXT("at its end"), {}}, true}},
+                            {{GOSSIP_TEXT("At end of fault"), {}}, true}},
                 .rows = {}};
     const auto share = [](std::optional<double> value) { return verbatim(value ? formatPercent(*value) : "–"); };
     for (const RunReportData& run : view.runs) {

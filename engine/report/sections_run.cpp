@@ -54,7 +54,7 @@ LineFigure accuracyLines(const RunReportData& run)
         .title = {GOSSIP_TEXT("%1 over time"), {translatable(metricTitle(run.metric()))}},
         .x = timeAxis(scenario),
         .y = accuracyAxis(scenario),
-        .lines = {{{trainsAlone(scenario) ? GOSSIP_TEXT("Each alone (mean)") : GOSSIP_TEXT("Model made of all"), {}},
+        .lines = {{{trainsAlone(scenario) ? GOSSIP_TEXT("Local only (mean)") : GOSSIP_TEXT("Averaged model"), {}},
                    colorRoleOf(scenario.protocol.id),
                    downsamplePoints(averaged),
                    false,
@@ -62,7 +62,7 @@ LineFigure accuracyLines(const RunReportData& run)
         .faultSpans = faultSpansOf(run)};
     if (!own.empty() && scenario.workers.count > 1) {
         figure.lines.push_back(
-            {{GOSSIP_TEXT("A machine's own"), {}}, ColorRole::running, downsamplePoints(std::move(own))});
+            {{GOSSIP_TEXT("Local models (mean)"), {}}, ColorRole::running, downsamplePoints(std::move(own))});
     }
     if (run.targetAccuracy() > 0.0) {
         figure.targetLine = {targetAccuracyLabel(scenario), run.targetAccuracy()};
@@ -83,7 +83,7 @@ LineFigure distanceLines(const RunReportData& run)
             distances.push_back({record.metrics.timeS, *record.metrics.consensusDistance});
         }
     }
-    return {.title = {GOSSIP_TEXT("How far the machines are apart"), {}},
+    return {.title = {GOSSIP_TEXT("Parameter divergence"), {}},
             .x = timeAxis(run.scenario()),
             .y = {{GOSSIP_TEXT("Consensus distance"), {}}},
             .lines = {{{GOSSIP_TEXT("Consensus distance"), {}},
@@ -100,11 +100,11 @@ BarFigure trafficBars(const RunReportData& run)
         return Bar{.name = std::move(name), .colorRole = tone, .value = bytes, .label = bytesMessage(bytes)};
     };
     const std::string& protocol = run.scenario().protocol.id;
-    BarFigure bars{.title = {GOSSIP_TEXT("Data sent for as many steps"), {}},
+    BarFigure bars{.title = {GOSSIP_TEXT("Data sent for the same number of steps"), {}},
                    .x = {},
                    .bars = {bar(nameMessage(protocolLabel(protocol)), colorRoleOf(protocol), run.bytesSent())}};
     if (const double other = run.allReduceBytes(); other > 0.0 && colorRoleOf(protocol) != ColorRole::allReduce) {
-        bars.bars.push_back(bar({GOSSIP_TEXT("All-reduce (computed)"), {}}, ColorRole::allReduce, other));
+        bars.bars.push_back(bar({GOSSIP_TEXT("All-reduce (calculated)"), {}}, ColorRole::allReduce, other));
     }
     useByteUnit(bars);
     return bars;
@@ -118,7 +118,7 @@ Table::Row metricRow(LocalizedText what, LocalizedText value, LocalizedText how 
 
 LocalizedText finalScoreLabel(Metric metric)
 {
-    return {GOSSIP_TEXT("%1 at the end"), {translatable(metricTitle(metric))}};
+    return {GOSSIP_TEXT("%1 (final)"), {translatable(metricTitle(metric))}};
 }
 
 LocalizedText scoreNote(const RunScore& score)
@@ -148,7 +148,7 @@ Table runMetricsTable(const RunReportData& run)
     const MetricsRow& last = run.lastMetrics();
     const auto atGoal = run.targetPoint();
     const LocalizedText clock{scenario.clock == Clock::simulated
-                                  ? GOSSIP_TEXT("virtual time; confirmed by the next evaluation; %1")
+                                  ? GOSSIP_TEXT("simulated time; confirmed by the next evaluation; %1")
                                   : GOSSIP_TEXT("real time; confirmed by the next evaluation; %1"),
                               {translatable(targetSplitNote(hasValidationScores(run.files.records)).str())}};
     std::vector<Table::Row> rows;
@@ -159,13 +159,13 @@ Table runMetricsTable(const RunReportData& run)
     }
     if (communicates(scenario.protocol) || run.bytesSent() > 0.0) {
         if (atGoal) {
-            rows.push_back(metricRow({GOSSIP_TEXT("Data sent until then"), {}},
+            rows.push_back(metricRow({GOSSIP_TEXT("Traffic to target"), {}},
                                      verbatim(formatBytes(double(atGoal->bytes))),
-                                     {GOSSIP_TEXT("headers and repeats included"), {}}));
+                                     {GOSSIP_TEXT("including headers and retransmissions"), {}}));
         }
         const LocalizedText messages{GOSSIP_TEXT("%1 messages, of which %2 were lost"),
                                      {formatCount(last.messagesSent), formatCount(last.messagesLost)}};
-        rows.push_back(metricRow({GOSSIP_TEXT("Data sent in all"), {}}, verbatim(formatBytes(run.bytesSent())),
+        rows.push_back(metricRow({GOSSIP_TEXT("Total data sent"), {}}, verbatim(formatBytes(run.bytesSent())),
                                  run.extraTransferNote().value_or(messages)));
     }
     if (const auto score = run.score()) {
@@ -175,14 +175,14 @@ Table runMetricsTable(const RunReportData& run)
     const std::optional<double> localMean = meanLocalScore(last, run.metric());
     const std::optional<double> localMin = lowestLocalScore(last, run.metric());
     if (localMean && localMin && scenario.workers.count > 1) {
-        rows.push_back(metricRow({GOSSIP_TEXT("Machines' own models"), {}}, verbatim(formatPercent(*localMean)),
-                                 {GOSSIP_TEXT("on average; the weakest %1"), {formatPercent(*localMin)}}));
+        rows.push_back(metricRow({GOSSIP_TEXT("Local models"), {}}, verbatim(formatPercent(*localMean)),
+                                 {GOSSIP_TEXT("mean; lowest: %1"), {formatPercent(*localMin)}}));
     }
     if (run.inspection) {
         addInspectionRows(*run.inspection, rows);
     }
     return {.title = {},
-            .columns = {{{GOSSIP_TEXT("Measure"), {}}},
+            .columns = {{{GOSSIP_TEXT("Metric"), {}}},
                         {{GOSSIP_TEXT("Result"), {}}, true},
                         {{GOSSIP_TEXT("How it was measured"), {}}}},
             .rows = std::move(rows)};
@@ -267,14 +267,14 @@ std::vector<KeyMetric> keyMetricsOf(const RunReportData& run)
     } else if (run.targetAccuracy() > 0.0) {
         addTestResult({{GOSSIP_TEXT("Time to %1"), {formatCompactPercent(run.targetAccuracy())}},
                        atGoal ? secondsMessage(atGoal->timeS) : LocalizedText{GOSSIP_TEXT("not reached"), {}},
-                       {scenario.clock == Clock::simulated ? GOSSIP_TEXT("virtual time") : clockName(scenario), {}}});
+                       {scenario.clock == Clock::simulated ? GOSSIP_TEXT("simulated time") : clockName(scenario), {}}});
     }
     const double other = run.allReduceBytes();
     const double sent = run.bytesSent();
     facts.push_back({{GOSSIP_TEXT("Data sent"), {}},
                      verbatim(formatBytes(sent)),
                      other > 0.0 && sent > 0.0
-                         ? LocalizedText{GOSSIP_TEXT("%1 of all-reduce (computed)"), {formatRatio(sent / other)}}
+                         ? LocalizedText{GOSSIP_TEXT("%1 of all-reduce (calculated)"), {formatRatio(sent / other)}}
                          : run.extraTransferNote().value_or(LocalizedText{
                                GOSSIP_TEXT("%1 messages"), {formatCount(run.lastMetrics().messagesSent)}})});
     if (run.inspection) {
@@ -302,7 +302,7 @@ std::vector<FaultSpan> faultSpansOf(const RunReportData& run)
 
 Section metricsSection(const RunReportData& run)
 {
-    Section section{{GOSSIP_TEXT("Time, traffic, quality"), {}}, {}};
+    Section section{{GOSSIP_TEXT("Time, traffic and accuracy"), {}}, {}};
     section.blocks.emplace_back(runMetricsTable(run));
     if (run.score()) {
         section.blocks.emplace_back(FigureRow{{accuracyLines(run)}});
@@ -318,12 +318,12 @@ Section metricsSection(const RunReportData& run)
 Section faultsSection(const RunReportData& run)
 {
     Table table{.title = {},
-                .columns = {{{GOSSIP_TEXT("Disturbance"), {}}},
+                .columns = {{{GOSSIP_TEXT("Fault"), {}}},
                             {{GOSSIP_TEXT("From [s]"), {}}, true},
                             {{GOSSIP_TEXT("To [s]"), {}}, true},
                             {{GOSSIP_TEXT("%1 before"), {translatable(metricTitle(run.metric()))}}, true},
-                            {{GOSSIP_TEXT("at its end"), {}}, true},
-                            {{GOSSIP_TEXT("The other machines"), {}}}},
+                            {{GOSSIP_TEXT("At end of fault"), {}}, true},
+                            {{GOSSIP_TEXT("Other workers"), {}}}},
                 .rows = {}};
     const auto share = [](std::optional<double> value) { return verbatim(value ? formatPercent(*value) : "–"); };
     for (const FaultImpact& effect : run.faultImpacts) {
@@ -333,7 +333,7 @@ Section faultsSection(const RunReportData& run)
               share(effect.accuracyBefore), share(effect.accuracyAfter),
               describeFaultImpact(effect).value_or(verbatim("–"))}});
     }
-    Section section{{GOSSIP_TEXT("What the disturbances did"), {}}, {}};
+    Section section{{GOSSIP_TEXT("Impact of faults"), {}}, {}};
     if (!table.rows.empty()) {
         section.blocks.emplace_back(std::move(table));
     }

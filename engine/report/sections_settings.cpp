@@ -93,22 +93,23 @@ Table settingsTable(const ReproductionInfo& reproduction)
 {
     const Scenario& scenario = reproduction.scenario;
     static const Scenario defaults = *parseScenario(R"({"schema_version": 1})");
-    Table table{.title = {},
-                .columns = {{{GOSSIP_TEXT("Setting"), {}}},
-                            {{GOSSIP_TEXT("Value"), {}}},
-                            {{GOSSIP_TEXT("Key in the scenario"), {}}}},
-                .rows = reproduction.sweptRows};
+    Table table{
+        .title = {},
+        .columns = {{{GOSSIP_TEXT("Setting"), {}}}, {{GOSSIP_TEXT("Value"), {}}}, {{GOSSIP_TEXT("Scenario key"), {}}}},
+        .rows = reproduction.sweptRows};
     for (const FieldInfo& field : scenarioFields()) {
         const bool isChanged = fieldValue(scenario, field.path) != fieldValue(defaults, field.path);
         const bool isOfProtocol = field.path.starts_with("protocol.");
-        if (isOfProtocol || wasVaried(reproduction, field.path) || contains(kNeverShown, field.path) ||
+        // The row of dataset.id also names a user's data.
+        const bool isUsed = hasEffect(scenario, field.path == "dataset.id" ? "dataset" : field.path);
+        if (!isUsed || isOfProtocol || wasVaried(reproduction, field.path) || contains(kNeverShown, field.path) ||
             isUnusedWithoutTarget(scenario, field.path) || (!isChanged && !contains(kAlwaysShown, field.path))) {
             continue;
         }
         table.rows.push_back({{{field.label, {}}, settingValueOf(reproduction, field.path), verbatim(field.path)}});
     }
     if (!scenario.workers.speed.empty()) {
-        table.rows.push_back({{{GOSSIP_TEXT("Speeds of the machines"), {}},
+        table.rows.push_back({{{GOSSIP_TEXT("Worker speeds"), {}},
                                verbatim(speedsText(scenario.workers.speed)),
                                verbatim("workers.speed")}});
     }
@@ -128,9 +129,9 @@ Table settingsTable(const ReproductionInfo& reproduction)
 
 Section settingsSection(const ReproductionInfo& reproduction)
 {
-    Section section{{GOSSIP_TEXT("How it was made"), {}}, {}};
+    Section section{{GOSSIP_TEXT("Setup"), {}}, {}};
     section.blocks.emplace_back(settingsTable(reproduction));
-    Table origin{.title = {}, .columns = {{{GOSSIP_TEXT("Origin"), {}}}, {{"", {}}}}, .rows = {}};
+    Table origin{.title = {}, .columns = {{{GOSSIP_TEXT("Environment"), {}}}, {{"", {}}}}, .rows = {}};
     const auto add = [&origin](const char* name, LocalizedText value) {
         origin.rows.push_back({{{name, {}}, std::move(value)}});
     };
@@ -141,8 +142,7 @@ Section settingsSection(const ReproductionInfo& reproduction)
         add(GOSSIP_TEXT("Computer"), verbatim(reproduction.machine));
     }
     if (reproduction.wallSeconds > 0.0) {
-        add(reproduction.hasSeveralRuns ? GOSSIP_TEXT("Real time, summed over the runs")
-                                        : GOSSIP_TEXT("Real time that it took"),
+        add(reproduction.hasSeveralRuns ? GOSSIP_TEXT("Wall-clock time, all runs") : GOSSIP_TEXT("Wall-clock time"),
             {GOSSIP_TEXT("%1 s"), {formatSeconds(reproduction.wallSeconds)}});
     }
     if (!origin.rows.empty()) {
@@ -151,11 +151,10 @@ Section settingsSection(const ReproductionInfo& reproduction)
     section.blocks.emplace_back(Paragraph{
         Paragraph::Kind::plain,
         {{reproduction.sweptRows.empty()
-              ? GOSSIP_TEXT(
-                    "This line repeats it. The scenario is inside this file, too: “gossiplab-cli show” prints it.")
-              : GOSSIP_TEXT(
-                    "This line repeats it, with the plan file from the search's folder. The scenario of the best "
-                    "setting is inside this file: “gossiplab-cli show” prints it."),
+              ? GOSSIP_TEXT("The command below reproduces the result. The scenario is embedded in this file; "
+                            "“gossiplab-cli show” prints it.")
+              : GOSSIP_TEXT("The command below reproduces the sweep from the plan file in its folder. The scenario of "
+                            "the best setting is embedded in this file; “gossiplab-cli show” prints it."),
           {}}}});
     section.blocks.emplace_back(Paragraph{Paragraph::Kind::command, {verbatim(reproduction.commandLine)}});
     return section;
@@ -164,50 +163,47 @@ Section settingsSection(const ReproductionInfo& reproduction)
 Section limitationsSection(const LimitationsInput& input)
 {
     const Scenario& scenario = input.scenario;
-    Section section{{GOSSIP_TEXT("What this does not show"), {}}, {}};
+    Section section{{GOSSIP_TEXT("Limitations"), {}}, {}};
     const auto add = [&section](const char* heading, LocalizedText sentence) {
         section.blocks.emplace_back(Paragraph{Paragraph::Kind::listItem, {{heading, {}}, std::move(sentence)}});
     };
-    add(GOSSIP_TEXT("Seconds on your machines."),
+    add(GOSSIP_TEXT("Timing."),
         scenario.clock == Clock::simulated
-            ? LocalizedText{GOSSIP_TEXT("Every step of learning was really computed, but how long it and each transfer "
-                                        "take was "
-                                        "modelled. Virtual time compares methods; it promises no seconds."),
+            ? LocalizedText{GOSSIP_TEXT(
+                                "The training was really computed, but the durations of steps and transfers are "
+                                "simulated. Use them to compare protocols, not to predict the time on your PCs."),
                             {}}
         : scenario.clock == Clock::distributed
-            ? LocalizedText{GOSSIP_TEXT(
-                                "The times were measured on %1 real PCs and the lines between them. Other PCs and "
-                                "lines give other times."),
+            ? LocalizedText{GOSSIP_TEXT("The times were measured on %1 real PCs and their network. Other hardware will "
+                                        "give different times."),
                             {std::to_string(scenario.nodes.hosts.size())}}
             : LocalizedText{
-                  GOSSIP_TEXT("All %1 machines shared the processor of one PC. The times show the course of this "
-                              "run and do not compare methods."),
+                  GOSSIP_TEXT(
+                      "All %1 workers shared one PC's processor, so the times cannot be used to compare protocols."),
                   {std::to_string(scenario.workers.count)}});
     const std::optional<RunScore> score = input.run != nullptr ? input.run->score() : std::nullopt;
     if (score && score->interval) {
-        add(GOSSIP_TEXT("Other pictures."), describeSampleSize(score->metric, score->samples, *score->interval));
+        add(GOSSIP_TEXT("Test set size."), describeSampleSize(score->metric, score->samples, *score->interval));
     }
-    add(GOSSIP_TEXT("Chance."), describeSeedCount(input.seeds));
+    add(GOSSIP_TEXT("Run-to-run variance."), describeSeedCount(input.seeds));
     if (input.settings > 1) {
-        add(GOSSIP_TEXT("The best of many."),
-            {GOSSIP_TEXT("Whoever comes first among %1 settings also had luck: with other seeds its figures will be a "
-                         "little worse. Between and beyond the values that were tried a better one may lie."),
+        add(GOSSIP_TEXT("Selection bias."),
+            {GOSSIP_TEXT("The best of %1 settings is partly lucky and will probably do a little worse with other "
+                         "seeds. A better setting may lie between or beyond the values tried."),
              {std::to_string(input.settings)}});
     }
     if (scenario.workload != Workload::training) {
         return section;
     }
     add(GOSSIP_TEXT("Your data."),
-        input.isSynthetic
-            ? LocalizedText{GOSSIP_TEXT("The pictures were generated by the program. Real ones are harder."), {}}
+        input.isSynthetic ? LocalizedText{GOSSIP_TEXT("The data are synthetic. Real data are usually harder."), {}}
         : scenario.dataset.path.empty()
             ? LocalizedText{GOSSIP_TEXT(
-                                "The pictures are a public collection. What comes of your own only your own can show."),
+                                "The data come from a public dataset. Results on your data need a separate test."),
                             {}}
-            : LocalizedText{
-                  GOSSIP_TEXT("The test pictures come from the same source as those learnt from. Another camera, "
-                              "another lamp or another product needs a test of its own."),
-                  {}});
+            : LocalizedText{GOSSIP_TEXT("The test data come from the same source as the training data. A different "
+                                        "camera, lighting or product needs a new test."),
+                            {}});
     if (scenario.workers.groups.size() > 1 || scenario.clock == Clock::distributed) {
         add(GOSSIP_TEXT("Privacy."),
             {GOSSIP_TEXT("Model parameters can reveal information about the data; there is no differential privacy."),
@@ -215,18 +211,17 @@ Section limitationsSection(const LimitationsInput& input)
     }
     if (input.run != nullptr ? input.run->faultImpacts.empty() : scenario.faults.empty()) {
         add(GOSSIP_TEXT("Faults."),
-            {GOSSIP_TEXT("No machine and no line failed here. What happens then needs a run with disturbances."), {}});
+            {GOSSIP_TEXT("No worker or link failed here. To test fault tolerance, run a scenario with faults."), {}});
     }
     if (scenario.network.loss > 0.0) {
-        add(GOSSIP_TEXT("Lost messages."),
-            {GOSSIP_TEXT("A message is lost as a whole with the same chance, however large it is. On real lines large "
-                         "ones suffer more."),
-             {}});
+        add(GOSSIP_TEXT("Message loss."), {GOSSIP_TEXT("Every message is lost with the same probability, whatever its "
+                                                       "size. On real links, large messages are affected more."),
+                                           {}});
     }
     if (input.run != nullptr && !input.run->files.records.back().averagedModelAttainable) {
-        add(GOSSIP_TEXT("One model for all."),
-            {GOSSIP_TEXT("At the end not all machines could reach each other, so each part has a model of its own. The "
-                         "%1 is the mean of these."),
+        add(GOSSIP_TEXT("Network partition."),
+            {GOSSIP_TEXT("The network was still partitioned at the end, so each part has its own model. The %1 is the "
+                         "mean over these models."),
              {translatable(metricName(input.run->metric()))}});
     }
     return section;

@@ -62,9 +62,9 @@ Table::Row limitRow(const std::string& column, double most)
     const auto row = [&](const char* name, const LocalizedText& value) {
         return Table::Row{{{name, {}}, {GOSSIP_TEXT("at most %1"), {value.str()}}, verbatim("goal.at_most." + column)}};
     };
-    return column == "time_to_target_s"  ? row(GOSSIP_TEXT("Time to the goal"), secondsMessage(most))
-           : column == "bytes_to_target" ? row(GOSSIP_TEXT("Data sent until the goal"), bytesMessage(most))
-           : column == "bytes_sent"      ? row(GOSSIP_TEXT("Data sent in all"), bytesMessage(most))
+    return column == "time_to_target_s"  ? row(GOSSIP_TEXT("Time to target"), secondsMessage(most))
+           : column == "bytes_to_target" ? row(GOSSIP_TEXT("Traffic to target"), bytesMessage(most))
+           : column == "bytes_sent"      ? row(GOSSIP_TEXT("Total data sent"), bytesMessage(most))
            : column == "waited_share" ? row(GOSSIP_TEXT("Share of time spent waiting"), verbatim(formatPercent(most)))
                                       : row(GOSSIP_TEXT("Consensus distance"), verbatim(formatDistance(most)));
 }
@@ -93,8 +93,7 @@ Result<SweepReportData> readSweepReportData(const std::string& folder)
     Result<ExperimentOutcome> sweep = readExperimentFolder(folder);
     GOSSIP_TRY(sweep);
     if (sweep->rows.empty()) {
-        return error(GOSSIP_TEXT("No run of the sweep in %1 has come to its end yet; there is nothing to report."),
-                     {folder});
+        return error(GOSSIP_TEXT("No run of the sweep in %1 has finished yet; there is nothing to report."), {folder});
     }
     const ExperimentPlan& plan = sweep->plan;
     SweepReportData view{.sweep = {},
@@ -140,8 +139,8 @@ std::vector<SweepMetricInfo> sweepMetricsFor(const Scenario& scenario)
     }
     const TextArgument metric = translatable(metricTitle(scenario.evaluation.metric));
     const SweepMetricInfo accuracy{SweepMeasure::accuracy,
-                                   {GOSSIP_TEXT("%1 at the end"), {metric}},
-                                   {GOSSIP_TEXT("%1 at the end [%]"), {metric}},
+                                   {GOSSIP_TEXT("%1 (final)"), {metric}},
+                                   {GOSSIP_TEXT("%1 (final) [%]"), {metric}},
                                    [](double share) { return verbatim(formatPercent(share)); },
                                    0.01};
     if (scenario.effectiveTargetAccuracy() <= 0.0) {
@@ -149,7 +148,7 @@ std::vector<SweepMetricInfo> sweepMetricsFor(const Scenario& scenario)
     }
     const std::string goal = formatCompactPercent(scenario.effectiveTargetAccuracy());
     return {{SweepMeasure::timeToTarget, {GOSSIP_TEXT("Time to %1"), {goal}}, timeAxis(scenario).title, secondsMessage},
-            {SweepMeasure::bytesToTarget, {GOSSIP_TEXT("Data sent until %1"), {goal}}, {}, bytesMessage},
+            {SweepMeasure::bytesToTarget, {GOSSIP_TEXT("Traffic to %1"), {goal}}, {}, bytesMessage},
             accuracy};
 }
 
@@ -190,8 +189,8 @@ LocalizedText conditionsOf(const SweepReportData& view)
         }
     }
     const bool areSeveral = plan.protocols.size() > 1;
-    return {areSeveral ? GOSSIP_TEXT("%1 methods · %2 machines · %3 · seeds: %4")
-                       : GOSSIP_TEXT("%1 · %2 machines · %3 · seeds: %4"),
+    return {areSeveral ? GOSSIP_TEXT("%1 protocols · %2 workers · %3 · seeds: %4")
+                       : GOSSIP_TEXT("%1 · %2 workers · %3 · seeds: %4"),
             {areSeveral ? std::to_string(plan.protocols.size()) : protocolLabel(scenario.protocol.id), workers,
              translatable(clockName(scenario)), formatValueList("seed", seedTextsOf(plan)).str()}};
 }
@@ -201,17 +200,17 @@ LocalizedText questionOf(const SweepReportData& view)
     const std::string settings = std::to_string(view.settingCount());
     const std::string goal = formatCompactPercent(view.scenario.effectiveTargetAccuracy());
     if (view.scenario.workload != Workload::training) {
-        return {GOSSIP_TEXT("Which of %1 settings brings the machines closest together?"), {settings}};
+        return {GOSSIP_TEXT("Which of %1 settings gives the smallest consensus distance?"), {settings}};
     }
     switch (view.plan().goal.best) {
     case SweepMeasure::timeToTarget:
-        return {GOSSIP_TEXT("Which of %1 settings reaches %2 soonest?"), {settings, goal}};
+        return {GOSSIP_TEXT("Which of %1 settings reaches %2 fastest?"), {settings, goal}};
     case SweepMeasure::bytesToTarget:
         return {GOSSIP_TEXT("Which of %1 settings reaches %2 with the least traffic?"), {settings, goal}};
     case SweepMeasure::accuracy:
         break;
     }
-    return {GOSSIP_TEXT("Which of %1 settings makes the most accurate model?"), {settings}};
+    return {GOSSIP_TEXT("Which of %1 settings gives the most accurate model?"), {settings}};
 }
 
 std::vector<KeyMetric> factsOf(const SweepReportData& view)

@@ -127,7 +127,7 @@ void addFigure(const SweepReportData& view, std::vector<Block>& blocks)
                        differences[1].values.size() <= kMaxHeatMapRows;
     if (isMap) {
         blocks.emplace_back(FigureRow{{heatMapOf(view, measure)}});
-        note.sentences.push_back({GOSSIP_TEXT("The stronger the color, the better; a clear winner has a frame."), {}});
+        note.sentences.push_back({GOSSIP_TEXT("Stronger colors are better; a clear winner is outlined."), {}});
     } else {
         blocks.emplace_back(FigureRow{{settingBars(view, measure)}});
         if (view.order.size() > kMaxBars) {
@@ -138,8 +138,7 @@ void addFigure(const SweepReportData& view, std::vector<Block>& blocks)
     if (view.plan().seeds.size() > 1) {
         note.sentences.push_back(
             {isMap ? GOSSIP_TEXT("Each value is the mean over the seeds.")
-                   : GOSSIP_TEXT(
-                         "Each bar is the mean over the seeds; the thin line goes from the least to the largest."),
+                   : GOSSIP_TEXT("Each bar is the mean over the seeds; the whisker shows the range."),
              {}});
     }
     if (!note.sentences.empty()) {
@@ -166,20 +165,20 @@ std::vector<SettingMetricColumn> settingColumns(const SweepReportData& view)
     };
     if (view.scenario.workload != Workload::training) {
         return {{{GOSSIP_TEXT("Consensus distance"), {}}, &Setting::consensusDistance, formatDistance},
-                bytes(GOSSIP_TEXT("Data sent in all [%1]"), &Setting::bytesSent)};
+                bytes(GOSSIP_TEXT("Total data sent [%1]"), &Setting::bytesSent)};
     }
     const SettingMetricColumn accuracy{
-        {GOSSIP_TEXT("%1 at the end [%]"), {translatable(metricTitle(view.scenario.evaluation.metric))}},
+        {GOSSIP_TEXT("%1 (final) [%]"), {translatable(metricTitle(view.scenario.evaluation.metric))}},
         &Setting::accuracy,
         formatPercentagePoints};
     if (std::none_of(view.settings.begin(), view.settings.end(),
                      [](const Setting& each) { return each.reached > 0; })) {
-        return {accuracy, bytes(GOSSIP_TEXT("Data sent in all [%1]"), &Setting::bytesSent)};
+        return {accuracy, bytes(GOSSIP_TEXT("Total data sent [%1]"), &Setting::bytesSent)};
     }
     return {{{GOSSIP_TEXT("Time to %1 [s]"), {formatCompactPercent(view.scenario.effectiveTargetAccuracy())}},
              &Setting::timeToTargetS,
              formatSeconds},
-            bytes(GOSSIP_TEXT("Data sent until then [%1]"), &Setting::bytesToTarget),
+            bytes(GOSSIP_TEXT("Traffic to target [%1]"), &Setting::bytesToTarget),
             accuracy};
 }
 
@@ -250,7 +249,7 @@ Table sweepSettingsTable(const SweepReportData& view)
 
 Section measuresOf(const SweepReportData& view)
 {
-    Section section{{GOSSIP_TEXT("The settings compared"), {}}, {}};
+    Section section{{GOSSIP_TEXT("Comparison of settings"), {}}, {}};
     if (view.order.size() > 1) {
         addFigure(view, section.blocks);
     }
@@ -258,7 +257,7 @@ Section measuresOf(const SweepReportData& view)
     if (view.withinLimits < view.order.size()) {
         section.blocks.emplace_back(
             Paragraph{Paragraph::Kind::note,
-                      {{GOSSIP_TEXT("%1 of these settings exceed the limits of the search; they stand last."),
+                      {{GOSSIP_TEXT("%1 of these settings exceed the constraints of the sweep and are listed last."),
                         {std::to_string(view.order.size() - view.withinLimits)}}}});
     }
     return section;

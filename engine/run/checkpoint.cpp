@@ -5,6 +5,7 @@
 #include "core/files.h"
 #include "run/file_marks.h"
 
+#include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/fields.h>
 #include <gossip/scenario/parser.h>
 
@@ -37,8 +38,9 @@ std::uint32_t layoutOf(const RunSetup& setup)
 std::string differingKey(const Scenario& a, const Scenario& b)
 {
     const auto& fields = scenarioFields();
-    const auto found = std::find_if(fields.begin(), fields.end(),
-                                    [&](const FieldInfo& f) { return fieldValue(a, f.path) != fieldValue(b, f.path); });
+    const auto found = std::find_if(fields.begin(), fields.end(), [&](const FieldInfo& f) {
+        return hasEffect(b, f.path) && fieldValue(a, f.path) != fieldValue(b, f.path);
+    });
     return found == fields.end() ? "scenario" : found->path;
 }
 
@@ -132,7 +134,7 @@ Result<std::unique_ptr<Checkpoint>> Checkpoint::open(const std::string& folder)
 {
     std::ifstream file(stateFile(folder), std::ios::binary);
     if (!file) {
-        return error(GOSSIP_TEXT("The run in %1 cannot go on: it has no checkpoint"), {folder});
+        return error(GOSSIP_TEXT("The run in %1 cannot be resumed: it has no checkpoint"), {folder});
     }
     std::string bytes{std::istreambuf_iterator<char>(file), {}};
     std::unique_ptr<Checkpoint> checkpoint(new Checkpoint(folder, std::move(bytes)));
@@ -174,18 +176,18 @@ Result<void> Checkpoint::checkCompatible(const RunSetup& setup) const
     saved->checkpointEveryS = wanted.checkpointEveryS;
     saved->dataset.id = wanted.dataset.id;
     saved->dataset.path = wanted.dataset.path;
-    if (toJson(*saved) != toJson(wanted)) {
+    // The run's scenario.json lacks the settings without effect, whereas the checkpoint has them all.
+    if (toEffectiveJson(withoutProtocolOverrides(*saved)) != toEffectiveJson(withoutProtocolOverrides(wanted))) {
         return error(
-            GOSSIP_TEXT("The run in %1 was made with another %2; only the stop limits and the place of the data "
-                        "may differ"),
+            GOSSIP_TEXT("The run in %1 used a different %2; only the stop limits and the data location may change"),
             {m_folder, differingKey(*saved, wanted)});
     }
     if (Result<void> same = m_header.fingerprint.verifyMatches(setup.fingerprint, m_folder);
         !same || m_header.layout == layoutOf(setup)) {
         return same;
     }
-    return error(GOSSIP_TEXT("The run in %1 was made with another kind of processor or another oneDNN, which lay "
-                             "models out differently. Let it go on where it began, or start it anew."),
+    return error(GOSSIP_TEXT("The run in %1 used a different processor type or oneDNN version, with a different model "
+                             "layout. Resume it on the original PC, or start a new run."),
                  {m_folder});
 }
 
@@ -193,7 +195,7 @@ Result<void> Checkpoint::finishReading()
 {
     const Result<void> end = m_archive.end();
     if (!end) {
-        return error(GOSSIP_TEXT("The run in %1 cannot go on from its checkpoint: %2"),
+        return error(GOSSIP_TEXT("The run in %1 cannot be resumed from its checkpoint: %2"),
                      {m_folder, translatable(end.error().str())});
     }
     return {};

@@ -176,7 +176,7 @@ std::vector<Remedy> divergenceRemedies(const Scenario& scenario)
         remedies.push_back(
             {RemedyAction::change,
              {GOSSIP_TEXT("Try without momentum"), {}},
-             {GOSSIP_TEXT("A momentum of %1 makes steps up to %2 times as long."),
+             {GOSSIP_TEXT("A momentum of %1 makes updates up to %2 times as large."),
               {formatForError(training.momentum), formatSignificant(1.0 / (1.0 - training.momentum), 3)}},
              {"training.momentum=0", "training.nesterov=false"}});
     }
@@ -191,11 +191,12 @@ std::vector<Remedy> memoryRemedies(const Scenario& scenario)
     const std::string smaller = std::to_string(batch / 2);
     return {{RemedyAction::change,
              {GOSSIP_TEXT("Try half as many workers"), {}},
-             {GOSSIP_TEXT("%1 instead of %2: each holds a model of its own."), {fewer, std::to_string(workers)}},
+             {GOSSIP_TEXT("%1 instead of %2: each worker keeps its own model in memory."),
+              {fewer, std::to_string(workers)}},
              {"workers.count=" + fewer}},
             {RemedyAction::change,
-             {GOSSIP_TEXT("Try half the batch"), {}},
-             {GOSSIP_TEXT("%1 instead of %2: a step holds what every layer makes of them."),
+             {GOSSIP_TEXT("Try half the batch size"), {}},
+             {GOSSIP_TEXT("%1 instead of %2: a smaller batch needs less memory for activations."),
               {smaller, std::to_string(batch)}},
              {"training.batch=" + smaller}}};
 }
@@ -206,14 +207,14 @@ std::vector<Remedy> diskRemedies(FailureKind kind, const std::string& folder)
     std::error_code ignored;
     if (kind == FailureKind::diskFull && fs::exists(fs::path(folder) / "checkpoint" / "state", ignored)) {
         remedies.push_back({RemedyAction::resume,
-                            {GOSSIP_TEXT("Go on with the run"), {}},
-                            {GOSSIP_TEXT("Free at least %1 MB first, as much as it has written so far. It goes on from "
-                                         "its newest checkpoint."),
+                            {GOSSIP_TEXT("Resume the run"), {}},
+                            {GOSSIP_TEXT("First free at least %1 MB, as much as the run has written so far. It resumes "
+                                         "from its latest checkpoint."),
                              {folderMegabytes(folder)}}});
     }
     remedies.push_back({RemedyAction::chooseFolder,
-                        {GOSSIP_TEXT("Write into another folder"), {}},
-                        {GOSSIP_TEXT("This run starts again there, and later ones are written beside it."), {}}});
+                        {GOSSIP_TEXT("Save to another folder"), {}},
+                        {GOSSIP_TEXT("The run restarts there, and later runs are saved there too."), {}}});
     return remedies;
 }
 
@@ -234,19 +235,18 @@ LocalizedText describeFailure(const Scenario& scenario, const Summary& summary)
     switch (summary.failure) {
     case FailureKind::diverged:
         if (end.workersAlive > 0) {
-            return {GOSSIP_TEXT("The training diverged: at a learning rate of %1 the numbers of at least one model "
-                                "grew beyond all bounds."),
+            return {GOSSIP_TEXT("The training diverged: at a learning rate of %1, the parameters of at least one model "
+                                "overflowed."),
                     {formatForError(scenario.training.learningRate)}};
         }
-        return {GOSSIP_TEXT("The training of all workers diverged after %1 steps: at a learning rate of %2 the numbers "
-                            "grew beyond all bounds."),
+        return {GOSSIP_TEXT("The training of all workers diverged after %1 steps: at a learning rate of %2, the "
+                            "parameters overflowed."),
                 {std::to_string(end.steps), formatForError(scenario.training.learningRate)}};
     case FailureKind::diskFull:
-        return {GOSSIP_TEXT("The disk was full after %1 s. What the run had recorded until then is kept."),
+        return {GOSSIP_TEXT("The disk was full after %1 s. The results recorded until then have been kept."),
                 {formatFixed(end.timeS, 1)}};
     case FailureKind::folder:
-        return {GOSSIP_TEXT("After %1 s nothing more could be written into the run's folder."),
-                {formatFixed(end.timeS, 1)}};
+        return {GOSSIP_TEXT("After %1 s, the run folder could no longer be written to."), {formatFixed(end.timeS, 1)}};
     default:
         return summary.reason;
     }
@@ -268,7 +268,7 @@ std::vector<Remedy> remediesFor(FailureKind kind, const Scenario& scenario, cons
     case FailureKind::data:
         return {{RemedyAction::findData,
                  {GOSSIP_TEXT("Find the data"), {}},
-                 {GOSSIP_TEXT("Shows what is there now, and takes another folder or file."), {}}}};
+                 {GOSSIP_TEXT("Shows the current contents and lets you choose another folder or file."), {}}}};
     case FailureKind::other:
         break;
     }

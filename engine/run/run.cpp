@@ -37,8 +37,8 @@ try {
     return std::unique_ptr<Run>(new Run(std::move(impl)));
 } catch (const std::bad_alloc&) {
     return error(
-        GOSSIP_TEXT("There is not enough memory for this run. Take fewer workers, a smaller batch or a smaller "
-                    "model."),
+        GOSSIP_TEXT(
+            "There is not enough memory for this run. Use fewer workers, a smaller batch size or a smaller model."),
         {}, FailureKind::memory);
 } catch (const std::system_error& failure) {
     if (failure.code() == std::errc::resource_unavailable_try_again) {
@@ -117,7 +117,7 @@ Result<void> Run::setTimeline(const std::vector<Fault>& faults)
     Result<Scenario> checked = checkScenario(changed);
     GOSSIP_TRY(checked);
     const bool isTaken = m_impl->submit(std::move(checked->faults)) != 0;
-    return isTaken ? Result<void>() : error(GOSSIP_TEXT("The run has ended, or this member may only watch it."));
+    return isTaken ? Result<void>() : error(GOSSIP_TEXT("The run has ended, or this member has view-only access."));
 }
 
 void Run::setDiagnosticsEnabled(bool on)
@@ -180,8 +180,8 @@ Result<double> Run::exportSavedModel(const std::string& folder, const Scenario& 
                                      const std::string& path, ModelChoice choice)
 {
     if (scenario.clock == Clock::distributed) {
-        return error(GOSSIP_TEXT("Of a run on several PCs a folder keeps only model.onnx. Single workers' models are "
-                                 "exported from the window that watches it."));
+        return error(GOSSIP_TEXT("The folder of a run on several PCs keeps only model.onnx. Export local models from "
+                                 "the window that is connected to the run."));
     }
     Result<std::unique_ptr<Checkpoint>> checkpoint = Checkpoint::open(folder);
     GOSSIP_TRY(checkpoint);

@@ -14,6 +14,7 @@
 #include <gossip/nn/table_data.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run/failure.h>
+#include <gossip/scenario/effective_settings.h>
 
 #include <algorithm>
 #include <cmath>
@@ -179,31 +180,31 @@ void Run::Impl::setOutcome(const Result<void>& recorded)
     switch (m_scheduler->endReason()) {
     case ClusterEnd::stalled:
         assign(RunState::stalled, "stall",
-               {GOSSIP_TEXT("No worker could go on, and nothing on the timeline brings one back."), {}});
+               {GOSSIP_TEXT("No worker could continue, and no recovery is scheduled."), {}});
         break;
     case ClusterEnd::seconds:
-        assign(RunState::finished, "seconds", {GOSSIP_TEXT("The set time was over."), {}});
+        assign(RunState::finished, "seconds", {GOSSIP_TEXT("The time limit was reached."), {}});
         break;
     case ClusterEnd::limit:
         if (stop.steps > 0 && m_cluster.stepsDone() >= stop.steps) {
-            assign(RunState::finished, "steps", {GOSSIP_TEXT("The set number of steps was done."), {}});
+            assign(RunState::finished, "steps", {GOSSIP_TEXT("The step limit was reached."), {}});
         } else {
-            assign(RunState::finished, "epochs", {GOSSIP_TEXT("The set number of epochs was done."), {}});
+            assign(RunState::finished, "epochs", {GOSSIP_TEXT("The epoch limit was reached."), {}});
         }
         break;
     default:
         if (m_coordinator && m_coordinator->hasLeft()) {
             assign(RunState::stopped, "user",
-                   {GOSSIP_TEXT("This PC has left the run, which was not stopped on the others."), {}});
+                   {GOSSIP_TEXT("This PC has left the run, which was not stopped on the other PCs."), {}});
         } else if (m_stopRequested) {
-            assign(RunState::stopped, "user", {GOSSIP_TEXT("The run was stopped by hand."), {}});
+            assign(RunState::stopped, "user", {GOSSIP_TEXT("The run was stopped by the user."), {}});
         } else {
             assign(RunState::finished, "target_accuracy", {GOSSIP_TEXT("The target accuracy was reached."), {}});
         }
     }
     if (const int diverged = countDivergedWorkers(); diverged > 0) {
         m_summary.reason = {
-            GOSSIP_TEXT("%1 But under the Byzantine fault the training of %2 of %3 workers diverged."),
+            GOSSIP_TEXT("%1 However, the training of %2 of %3 workers diverged under the Byzantine fault."),
             {translatable(m_summary.reason.str()), std::to_string(diverged), std::to_string(m_cluster.workers())}};
     }
 }
@@ -385,7 +386,7 @@ Result<FlatArray> Run::Impl::parametersOf(ModelChoice choice) const
         }
         const std::shared_ptr<const Recorder::BestModel> best = m_recorder.best();
         return best ? Result<FlatArray>(best->parameters)
-                    : error(GOSSIP_TEXT("Nothing has been evaluated yet, so no model is the best so far."));
+                    : error(GOSSIP_TEXT("Nothing has been evaluated yet, so there is no best model."));
     }
     if (const Lock lock(m_mutex); m_commonModel && choice.worker < 0) {
         return *m_commonModel;
@@ -421,7 +422,8 @@ Result<Evaluation> Run::Impl::evaluate(ModelChoice choice, const EvaluateOptions
         return error(GOSSIP_TEXT("This workload trains no network, so there is nothing to evaluate."));
     }
     if (options.onValidation && m_setup.data->validationOrder.empty()) {
-        return error(GOSSIP_TEXT("These data have no validation part; dataset.split.validation_share makes one."));
+        return error(
+            GOSSIP_TEXT("These data have no validation set; set dataset.split.validation_share to create one."));
     }
     nn::useOneThread();
     Result<FlatArray> parameters = parametersOf(choice);
@@ -431,7 +433,7 @@ Result<Evaluation> Run::Impl::evaluate(ModelChoice choice, const EvaluateOptions
     nn::ExecutionSlot slot(m_setup.net);
     while (job.runChunk(slot)) {
         if (options.progress && !options.progress(job.shareDone())) {
-            return error(GOSSIP_TEXT("The evaluation was given up."));
+            return error(GOSSIP_TEXT("The evaluation was canceled."));
         }
     }
     return job.result(model);
@@ -476,7 +478,7 @@ Result<io::TrainedModel> Run::Impl::modelOf(ModelChoice choice, const Inspection
     if (const std::optional<ClusterResult> result = clusterResult(); result && choice.worker == ModelChoice::kOutput) {
         model.missingSites = result->missingSites();
     }
-    model.provenance = provenanceJson(stored, {});
+    model.provenance = provenanceJson(withoutProtocolOverrides(stored), {});
     return model;
 }
 

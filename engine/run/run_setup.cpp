@@ -163,10 +163,9 @@ Result<void> checkMemory(const RunSetup& setup, int workers)
         return {};
     }
     const auto gigabytes = [](double bytes) { return std::to_string(std::llround(std::ceil(bytes / kGigabyte))); };
-    return error(
-        GOSSIP_TEXT("This run needs at least %1 GB of memory, and less than %2 GB are free. Take fewer workers, a "
-                    "smaller batch or a smaller model."),
-        {gigabytes(needed), gigabytes(available)}, FailureKind::memory);
+    return error(GOSSIP_TEXT("This run needs at least %1 GB of memory, but less than %2 GB is free. Use fewer workers, "
+                             "a smaller batch size or a smaller model."),
+                 {gigabytes(needed), gigabytes(available)}, FailureKind::memory);
 }
 
 /// Times the steps of a throwaway worker on one thread.
@@ -247,7 +246,7 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     Result<Scenario> checked = checkScenario(wanted);
     GOSSIP_TRY(checked);
     if (checked->clock == Clock::distributed && !share) {
-        return error(GOSSIP_TEXT("This scenario is for several PCs: start it by Run ▸ Several PCs… or gossiplab-cli "
+        return error(GOSSIP_TEXT("This scenario is for several PCs: start it with Run ▸ Several PCs… or gossiplab-cli "
                                  "control, or choose another clock."));
     }
     const NodeShare own = share.value_or(NodeShare());
@@ -266,7 +265,7 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     setup.effective.faults = applicableFaults(setup.scenario.faults, running);
     if (setup.scenario.workload == Workload::training) {
         if (!dataset) {
-            return error(GOSSIP_TEXT("Training needs a data set, and none was loaded."));
+            return error(GOSSIP_TEXT("Training needs a dataset, but none was loaded."));
         }
         auto labels = data::trainingLabels(
             own.usesLocalDataset ? restrictedToWorkers(setup.scenario, own.workers) : setup.scenario, *dataset);

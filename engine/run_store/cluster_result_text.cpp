@@ -111,11 +111,11 @@ ClusterResultText describeClusterResult(const ClusterResult& result)
     if (result.isOfSeparateModels) {
         text.title = {GOSSIP_TEXT("Each site's own model"), {}};
         text.notes.push_back(
-            {GOSSIP_TEXT("This protocol does not communicate, so there is no common model. Each site tested its own "
-                         "model."),
+            {GOSSIP_TEXT(
+                 "This protocol does not communicate, so there is no averaged model. Each site tested its own model."),
              {}});
     } else {
-        text.title = {GOSSIP_TEXT("The common model at each site"), {}};
+        text.title = {GOSSIP_TEXT("The averaged model at each site"), {}};
     }
     text.notes.push_back({result.usesUserDataset
                               ? GOSSIP_TEXT("Each site used its own test data and sent only counts.")
@@ -125,7 +125,7 @@ ClusterResultText describeClusterResult(const ClusterResult& result)
     addSiteTable(result, metrics, text);
     addUntestedNotes(result, metrics, text);
     if (result.goodClass && !result.isOfSeparateModels) {
-        text.notes.push_back({GOSSIP_TEXT("The common model has the default threshold, because a threshold tuned at "
+        text.notes.push_back({GOSSIP_TEXT("The averaged model has the default threshold, because a threshold tuned at "
                                           "one site would not suit the others."),
                               {}});
     }
@@ -148,9 +148,10 @@ std::optional<LocalizedText> singlePcTestNote(const Scenario& resolved)
         resolved.dataset.path.empty()) {
         return std::nullopt;
     }
-    return LocalizedText{GOSSIP_TEXT("The test results below were measured only on this PC's test data. Other sites "
-                                     "may get different results."),
-                         {}};
+    return LocalizedText{
+        GOSSIP_TEXT(
+            "The test results below were measured only on this PC's test data; other sites may get different results."),
+        {}};
 }
 
 std::vector<LocalizedText> describeNodeModel(const std::string& folder)
@@ -161,14 +162,15 @@ std::vector<LocalizedText> describeNodeModel(const std::string& folder)
     }
     const std::optional<ClusterResult> result = readClusterResult(folder);
     if (!result || result->isOfSeparateModels) {
-        return {{GOSSIP_TEXT("This PC's own model is in %1. It is not a common model of all sites."), {model}}};
+        return {{GOSSIP_TEXT("This PC's local model is in %1. It is not the averaged model of all sites."), {model}}};
     }
     if (const std::optional<LocalizedText> warning = describeClusterResult(*result).warning) {
         return {
             {GOSSIP_TEXT("The partial model is in %1, and the results per site are in sites.csv beside it."), {model}},
             *warning};
     }
-    return {{GOSSIP_TEXT("The common model is in %1, and the results per site are in sites.csv beside it."), {model}}};
+    return {
+        {GOSSIP_TEXT("The averaged model is in %1, and the results per site are in sites.csv beside it."), {model}}};
 }
 
 }  // namespace gossip

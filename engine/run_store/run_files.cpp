@@ -63,7 +63,7 @@ private:
     void reportMalformedLine(const char* name, std::size_t line)
     {
         m_files.readWarnings.push_back(
-            {GOSSIP_TEXT("%1, line %2: this is no line that a run writes; it and what follows was left out."),
+            {GOSSIP_TEXT("%1, line %2: invalid line; it and all following lines were skipped."),
              {name, std::to_string(line)}});
     }
 
@@ -139,8 +139,7 @@ private:
         const CsvTable<MetricsRow>& table = io::metricsTable();
         CsvReader reader(path(table.fileName));
         if (!reader.next() || !table.isHeader(reader.fields())) {
-            return error(GOSSIP_TEXT("%1 has no metrics.csv of a run; choose a folder that a run has written."),
-                         {m_folder});
+            return error(GOSSIP_TEXT("%1 has no valid metrics.csv; choose a run folder."), {m_folder});
         }
         double lastS = -1.0;
         bool valid = true;
@@ -214,8 +213,7 @@ void addSummary(const std::string& text, RunFiles& files)
 {
     std::optional<io::SummaryFile> read = io::parseSummary(text);
     if (!read) {
-        files.readWarnings.push_back(
-            {GOSSIP_TEXT("%1 is not one that a run writes; it was left out."), {"summary.json"}});
+        files.readWarnings.push_back({GOSSIP_TEXT("%1 has an unexpected format and was skipped."), {"summary.json"}});
         return;
     }
     // The CSV files hold more of the last record and of the exchanges than the summary does.
@@ -268,7 +266,7 @@ Result<Scenario> readFolderScenario(const std::string& folder)
 {
     const auto json = platform::readFile((std::filesystem::path(folder) / "scenario.json").string(), kMaxScenarioBytes);
     if (!json) {
-        return error(GOSSIP_TEXT("%1 has no scenario.json; choose a folder that a run has written."), {folder});
+        return error(GOSSIP_TEXT("%1 has no scenario.json; choose a run folder."), {folder});
     }
     Result<Scenario> scenario = parseScenario(*json);
     if (scenario) {

@@ -13,6 +13,7 @@
 #include <gossip/network/event_format.h>
 #include <gossip/run_store/summary_writer.h>
 #include <gossip/scenario/data_path.h>
+#include <gossip/scenario/effective_settings.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -44,7 +45,7 @@ Result<LockedFolder> createLockedFolder(const std::string& folder)
     std::error_code code;
     const bool isNew = fs::create_directories(folder, code);
     if (code) {
-        return error(GOSSIP_TEXT("The run folder %1 cannot be created: %2; choose another place"),
+        return error(GOSSIP_TEXT("The run folder %1 cannot be created: %2; choose another location"),
                      {folder, code.message()}, FailureKind::folder);
     }
     Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder);
@@ -53,9 +54,7 @@ Result<LockedFolder> createLockedFolder(const std::string& folder)
         std::all_of(fs::directory_iterator(folder, code), fs::directory_iterator(),
                     [](const auto& entry) { return entry.path().filename() == platform::FolderLock::kLockFileName; });
     if (code || !empty) {
-        return error(
-            GOSSIP_TEXT("The run folder %1 is not empty; a run overwrites nothing, so choose a new or an empty folder"),
-            {folder});
+        return error(GOSSIP_TEXT("The run folder %1 is not empty; choose a new or empty folder"), {folder});
     }
     return LockedFolder{std::move(*lock), isNew};
 }
@@ -140,7 +139,7 @@ struct RunFolder::Impl {
     Result<void> createFiles(const Scenario& resolved)
     {
         configure(resolved);
-        const std::string scenario = toPortableJson(resolved, folder);
+        const std::string scenario = toPortableJson(withoutProtocolOverrides(resolved), folder);
         Result<void> result = platform::writeFileAtomically(file("scenario.json"), scenario);
         for (const CsvFile& csvFile : files()) {
             if (result) {
@@ -264,7 +263,7 @@ Result<void> RunFolder::resume(Marks marks, const Scenario& resolved)
                              "best.onnx.json", "best.onnx.py", "predictions.csv"}) {
         fs::remove(m_impl->file(name), ignored);
     }
-    const std::string scenario = toPortableJson(resolved, path());
+    const std::string scenario = toPortableJson(withoutProtocolOverrides(resolved), path());
     m_impl->log.emplace(path(), m_impl->logLevel, scenario);
     return writeFile("scenario.json", scenario);
 }

@@ -94,7 +94,7 @@ private:
     void addInspectionRows()
     {
         addRow({GOSSIP_TEXT("Missed defects"), {}},
-               GOSSIP_TEXT("The share of the defective test samples that the model lets pass."), PageUnit::share,
+               GOSSIP_TEXT("The share of the defective test samples that the model passes as good."), PageUnit::share,
                [](const StudyArmResult& arm) { return estimateCell(*arm.missRate); });
         addSiteRows(&StudyArmResult::missRateBySite, true);
         addKnownClassesRow(GOSSIP_TEXT("Only the kinds of defects that a site has seen"));
@@ -109,10 +109,10 @@ private:
         const Metric metric = m_study.scenario.evaluation.metric;
         addRow({metricTitle(metric), {}},
                metric == Metric::balancedAccuracy
-                   ? GOSSIP_TEXT("The share of the test samples that get the right class, with every class "
-                                 "counting equally. The recommendation rests on this row.")
-                   : GOSSIP_TEXT("The share of the test samples that get the right class. The recommendation "
-                                 "rests on this row."),
+                   ? GOSSIP_TEXT("The share of the test samples that are classified correctly, with every class "
+                                 "weighted equally. The recommendation is based on this row.")
+                   : GOSSIP_TEXT("The share of the test samples that are classified correctly. The recommendation is "
+                                 "based on this row."),
                PageUnit::share, [](const StudyArmResult& arm) { return estimateCell(arm.score); });
     }
 
@@ -120,7 +120,7 @@ private:
     {
         const auto add = [this](LocalizedText label, const CellOf& cellOf) {
             addRow(std::move(label),
-                   GOSSIP_TEXT("The result of the model that the site ends up with, on the test samples of all sites."),
+                   GOSSIP_TEXT("The result of the site's final model on the test samples of all sites."),
                    PageUnit::share, cellOf)
                 .isDetail = true;
         };
@@ -148,11 +148,10 @@ private:
     {
         if (std::ranges::any_of(m_study.arms,
                                 [](const StudyArmResult& arm) { return arm.onKnownClasses.has_value(); })) {
-            addRow(
-                {label, {}},
-                GOSSIP_TEXT("Each site's result on only the classes in its own training data, averaged over the sites. "
-                            "This matters if a site will never meet the other classes."),
-                PageUnit::share, [](const StudyArmResult& arm) { return shareCell(*arm.onKnownClasses); })
+            addRow({label, {}},
+                   GOSSIP_TEXT("Each site's result on only the classes in its own training data, averaged over the "
+                               "sites. This matters if the other classes will never occur at a site."),
+                   PageUnit::share, [](const StudyArmResult& arm) { return shareCell(*arm.onKnownClasses); })
                 .isDetail = true;
         }
     }

@@ -84,8 +84,7 @@ public:
         const std::vector<ChosenTrials> chosen = chosenTrials(plan, m_outcome.rows);
         std::optional<StudyData> data = study::parseData(plan.description);
         if (plan.experiment != ExperimentKind::study || chosen.size() != kStudyArms.size() || !data) {
-            return error(GOSSIP_TEXT("%1 does not hold a study; choose a folder that a study has written."),
-                         {m_folder});
+            return error(GOSSIP_TEXT("%1 does not hold a study; choose the folder of a study."), {m_folder});
         }
         m_study.scenario = comparisonScenario(plan);
         m_study.data = std::move(*data);

@@ -78,8 +78,8 @@ LocalizedText gossipHeadline(const Study& study)
     const StudyArmResult& gossip = study.arm(StudyArm::gossip);
     const bool isTable = study.data.isTable;
     if (!study.missRateChange || !study.missRateChange->isSignificant) {
-        return {isTable ? GOSSIP_TEXT("Training together raises the %1 from %2 to %3, without moving a record.")
-                        : GOSSIP_TEXT("Training together raises the %1 from %2 to %3, without moving an image."),
+        return {isTable ? GOSSIP_TEXT("Training together raises the %1 from %2 to %3, and no record leaves its site.")
+                        : GOSSIP_TEXT("Training together raises the %1 from %2 to %3, and no image leaves its site."),
                 {studyMetricName(study), formatPercent(local.score.mean), formatPercent(gossip.score.mean)}};
     }
     std::vector<TextArgument> rates{formatPercent(local.missRate->mean), formatPercent(gossip.missRate->mean)};
@@ -90,22 +90,23 @@ LocalizedText gossipHeadline(const Study& study)
             GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, while false alarms go from %3 to %4."),
             rates};
     }
-    return {isTable ? GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, without moving a record.")
-                    : GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, without moving an image."),
+    return {isTable ? GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, and no record leaves its site.")
+                    : GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, and no image leaves its site."),
             rates};
 }
 
 std::vector<LocalizedText> gossipRecommendation(const Study& study)
 {
     std::vector<LocalizedText> sentences{
-        {GOSSIP_TEXT("Gossip is recommended: it gains %1 points (%2 to %3) in %4 over each site alone."),
+        {GOSSIP_TEXT("Gossip is recommended: its %4 is %1 points (%2 to %3) higher than with local-only training."),
          gainWithBounds(study.gossipOverLocal)}};
     sentences.back().arguments.push_back(studyMetricName(study));
     if (study.centralizedOverGossip.interval) {
         sentences.push_back(
             {study.centralizedOverGossip.isSignificant
                  ? GOSSIP_TEXT("Centralized training differs from gossip by %1 points (%2 to %3).")
-                 : GOSSIP_TEXT("Whether centralized training is better is open: it differs by %1 points (%2 to %3)."),
+                 : GOSSIP_TEXT(
+                       "Centralized training differs from gossip by %1 points (%2 to %3), which is not significant."),
              pointsWithBounds(study.centralizedOverGossip)});
     }
     sentences.push_back({GOSSIP_TEXT("Next, try the exported model on newly collected samples from every site."), {}});
@@ -128,10 +129,11 @@ std::vector<LocalizedText> centralizedRecommendation(const Study& study)
     }
     if (study.arm(StudyArm::gossip).status == StudyStatus::learned && isClearGain(study.gossipOverLocal)) {
         addGain(
-            GOSSIP_TEXT("If the data must stay, gossip still gains %1 points (%2 to %3) in %4 over each site alone."),
+            GOSSIP_TEXT(
+                "If the data must stay on site, gossip still beats local-only training by %1 points (%2 to %3) in %4."),
             study.gossipOverLocal);
     } else {
-        sentences.push_back({GOSSIP_TEXT("Next, find out whether the data may be moved."), {}});
+        sentences.push_back({GOSSIP_TEXT("Next, find out whether the data may leave the sites."), {}});
     }
     return sentences;
 }
@@ -147,7 +149,7 @@ std::vector<LocalizedText> inconclusiveRecommendation(const Study& study)
              {}},
             {study.isComplete || int(study.plannedSeeds) < kMinSeedsForClaim
                  ? GOSSIP_TEXT("Next, repeat the study with three seeds.")
-                 : GOSSIP_TEXT("It follows when the study is complete."),
+                 : GOSSIP_TEXT("A recommendation will follow when the study is complete."),
              {}}};
 }
 
@@ -157,15 +159,15 @@ std::vector<LocalizedText> methodRecommendation(const Study& study)
     case StudyRecommendation::gossip:
         return gossipRecommendation(study);
     case StudyRecommendation::local:
-        return {{GOSSIP_TEXT("Let each site train alone: gossip differs from that by %1 points (%2 to %3), which does "
-                             "not show a gain."),
+        return {{GOSSIP_TEXT("Local-only training is recommended: gossip differs from it by %1 points (%2 to %3), "
+                             "which is no clear gain."),
                  pointsWithBounds(study.gossipOverLocal)},
                 {GOSSIP_TEXT("Repeat the study when there are more data, or new kinds of samples at some sites."), {}}};
     case StudyRecommendation::centralized:
         return centralizedRecommendation(study);
     case StudyRecommendation::notLearned:
         return {{GOSSIP_TEXT("Do not use any of these models."), {}},
-                {GOSSIP_TEXT("Next, check the labels and whether the data show what distinguishes the classes, and "
+                {GOSSIP_TEXT("Check that the labels are correct and the classes are distinguishable in the data, and "
                              "collect more samples."),
                  {}}};
     case StudyRecommendation::inconclusive:
@@ -203,8 +205,8 @@ void addKnownClassesWarning(const Study& study, std::vector<LocalizedText>& sent
                                "have seen, the sites did better alone (%1) than with gossip (%2)."),
              {formatPercent(*alone), formatPercent(*gossip)}});
     } else {
-        sentences.push_back({GOSSIP_TEXT("The test covers every class, but some sites have never seen some of them. A "
-                                         "site that will not meet those classes may be as well off alone."),
+        sentences.push_back({GOSSIP_TEXT("The test covers every class, including some that not all sites have seen. A "
+                                         "site where those classes never occur may do as well alone."),
                              {}});
     }
 }
@@ -225,9 +227,10 @@ void addTradeOffWarning(const Study& study, std::vector<LocalizedText>& sentence
         if (arm < *recommended && study.arm(arm).status == StudyStatus::learned && lossOf(arm) < lossOf(*recommended)) {
             sentences.push_back(
                 {hasCosts
-                     ? GOSSIP_TEXT("The recommendation rests on the %1. “%2” had the lower cost, which may be chance.")
+                     ? GOSSIP_TEXT(
+                           "The recommendation is based on the %1. “%2” had the lower cost, possibly by chance.")
                      : GOSSIP_TEXT(
-                           "The recommendation rests on the %1. “%2” missed fewer defects, which may be chance."),
+                           "The recommendation is based on the %1. “%2” missed fewer defects, possibly by chance."),
                  {studyMetricName(study), translatable(study::armLabel(arm))}});
             return;
         }
@@ -238,14 +241,15 @@ void addInspectionWarnings(const Study& study, std::vector<LocalizedText>& sente
 {
     addTradeOffWarning(study, sentences);
     if (study.recommendation == StudyRecommendation::inconclusive && study.missRateChange->isSignificant) {
-        sentences.push_back({GOSSIP_TEXT("Gossip changes the missed defects by %1 points (%2 to %3), compared with "
-                                         "each site alone."),
-                             pointsWithBounds(*study.missRateChange)});
+        sentences.push_back(
+            {GOSSIP_TEXT("Gossip changes the miss rate by %1 points (%2 to %3) compared with local-only training."),
+             pointsWithBounds(*study.missRateChange)});
     }
     if (study.recommendation == StudyRecommendation::gossip && !study.missRateChange->isSignificant) {
-        sentences.push_back({GOSSIP_TEXT("The difference in missed defects between gossip and each site alone could "
-                                         "be chance."),
-                             {}});
+        sentences.push_back(
+            {GOSSIP_TEXT(
+                 "The difference in missed defects between gossip and local-only training could be due to chance."),
+             {}});
     }
     const auto missesMoreThanToday = [&study](const StudyArmResult& arm) {
         return !arm.missRate || arm.missRate->mean > *study.prices.todaysMissRate;
@@ -287,9 +291,8 @@ void addTuningEvidence(const Study& study, std::vector<LocalizedText>& sentences
         grid += (grid.empty() ? "" : ", ") + formatShortest(rate);
     }
     LocalizedText tuning{
-        GOSSIP_TEXT(
-            "With the first seed, each method tried the learning rates %1 on %2 validation samples. The best was %3 "
-            "alone, %4 with gossip and %5 centralized."),
+        GOSSIP_TEXT("With the first seed, each method tried the learning rates %1 on %2 validation samples. The best "
+                    "was %3 for local-only, %4 for gossip and %5 for centralized training."),
         {grid, formatCount(totalOf(study.data.validation))}};
     for (const StudyArmResult& arm : study.arms) {
         tuning.arguments.emplace_back(formatShortest(arm.scenario.training.learningRate));
@@ -309,7 +312,7 @@ void addTuningEvidence(const Study& study, std::vector<LocalizedText>& sentences
 
 const char* study::armLabel(StudyArm arm)
 {
-    return arm == StudyArm::local    ? GOSSIP_TEXT("Each site alone")
+    return arm == StudyArm::local    ? GOSSIP_TEXT("Local only")
            : arm == StudyArm::gossip ? GOSSIP_TEXT("Gossip")
                                      : GOSSIP_TEXT("Centralized");
 }
@@ -413,7 +416,7 @@ std::vector<LocalizedText> study::notes(const Study& study)
 {
     std::vector<LocalizedText> sentences{
         {GOSSIP_TEXT("Every model was tested on the same %1 samples from all sites, which were not used for training. "
-                     "“Each site alone” is the mean over the sites."),
+                     "“Local only” is the mean over the sites."),
          {formatCount(totalOf(study.data.test))}}};
     if (hasEnoughSeeds(study)) {
         sentences.push_back(
