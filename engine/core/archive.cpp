@@ -21,18 +21,18 @@ constexpr std::size_t kChecksumBytes = 4;
 Result<std::string_view> checkedContent(std::string_view bytes)
 {
     if (!bytes.starts_with(kStateMagic) || bytes.size() < kStateMagic.size() + kVersionBytes + kChecksumBytes) {
-        return error(GOSSIP_TEXT("it is no saved state"));
+        return error(GOSSIP_TEXT("it is not a checkpoint"));
     }
     const std::uint64_t version = fromLittleEndian(bytes, kStateMagic.size(), kVersionBytes);
     if (version != kStateVersion) {
         return error(
             GOSSIP_TEXT(
-                "its format has the number %1 and this version reads %2; continue with the version that wrote it"),
+                "it has format version %1, but this program reads version %2; resume with the version that wrote it"),
             {std::to_string(version), std::to_string(kStateVersion)});
     }
     const std::string_view content = bytes.substr(0, bytes.size() - kChecksumBytes);
     if (fromLittleEndian(bytes, content.size(), kChecksumBytes) != checksum(content)) {
-        return error(GOSSIP_TEXT("it is damaged: its checksum is wrong"));
+        return error(GOSSIP_TEXT("it is damaged (checksum mismatch)"));
     }
     return content.substr(kStateMagic.size() + kVersionBytes);
 }
@@ -83,7 +83,7 @@ void Archive::require(bool condition)
 void Archive::fail()
 {
     if (!m_failure) {
-        m_failure = error(GOSSIP_TEXT("its part \"%1\" is not what it should be"), {m_section});
+        m_failure = error(GOSSIP_TEXT("its section \"%1\" is invalid"), {m_section});
     }
 }
 

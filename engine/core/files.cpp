@@ -123,16 +123,17 @@ Result<void> AppendFile::verify(const std::string& path, const FileMark& mark)
     while (found.size < mark.size) {
         file.read(chunk.data(), std::streamsize(std::min<std::uint64_t>(chunk.size(), mark.size - found.size)));
         if (file.gcount() == 0) {
-            return error(GOSSIP_TEXT("%1: it is shorter than at the checkpoint, so the run cannot go on"), {path});
+            return error(
+                GOSSIP_TEXT("%1: the file is shorter than it was at the checkpoint, so the run cannot be resumed"),
+                {path});
         }
         found.size += std::uint64_t(file.gcount());
         found.checksum = gossip::checksum({chunk.data(), std::size_t(file.gcount())}, found.checksum);
     }
     if (found.checksum != mark.checksum) {
-        return error(
-            GOSSIP_TEXT("%1: it was changed after the run had written it (another program may have saved it with "
-                        "other line ends), so the run cannot go on; put back the file as it was"),
-            {path});
+        return error(GOSSIP_TEXT("%1: the file was modified after the run wrote it (another program may have changed "
+                                 "its line endings), so the run cannot be resumed; restore the original file"),
+                     {path});
     }
     return {};
 }

@@ -160,9 +160,10 @@ Result<FolderLock> FolderLock::acquire(const std::string& folder)
                 line = "?";
             }
         }
-        return error(GOSSIP_TEXT("%1 is being written by %2 (process %3, since %4); wait until it has ended or choose "
-                                 "another folder"),
-                     {folder, owner[0], owner[1], owner[2]});
+        return error(
+            GOSSIP_TEXT(
+                "%1 is being written by %2 (process %3, since %4); wait for it to finish or choose another folder"),
+            {folder, owner[0], owner[1], owner[2]});
     }
     if (handle == kNoHandle) {
         return fileError(folder, lastError());

@@ -70,15 +70,13 @@ Error threadLimitError()
 #ifndef _WIN32
     rlimit limit{};
     if (::getrlimit(RLIMIT_NPROC, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY) {
-        return error(
-            GOSSIP_TEXT("The system refuses another thread: this user may have %1 processes and threads at once "
-                        "(ulimit -u). Close other programs, raise the limit, or use fewer threads."),
-            {std::to_string(limit.rlim_cur)});
+        return error(GOSSIP_TEXT("Cannot create another thread: this user is limited to %1 processes and threads "
+                                 "(ulimit -u). Close other programs, raise the limit, or use fewer threads."),
+                     {std::to_string(limit.rlim_cur)});
     }
 #endif
-    return error(
-        GOSSIP_TEXT("The system refuses another thread: its limit, or that of this container, is reached. Close "
-                    "other programs, raise the limit, or use fewer threads."));
+    return error(GOSSIP_TEXT("Cannot create another thread: the system or container limit has been reached. Close "
+                             "other programs, raise the limit, or use fewer threads."));
 }
 
 std::string resourceFolder()

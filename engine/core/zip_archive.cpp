@@ -29,12 +29,13 @@ constexpr std::size_t kMeanZipEntryBytes = 256;   ///< The directory may have th
 
 Error damagedZipError(const std::string& path)
 {
-    return error(GOSSIP_TEXT("%1 is no zip archive, or it is damaged or cut off; copy or download it again"), {path});
+    return error(GOSSIP_TEXT("%1 is not a zip archive, or it is damaged or truncated; copy or download it again"),
+                 {path});
 }
 
 Error tooManyZipEntriesError(const std::string& path, std::size_t maxEntries)
 {
-    return error(GOSSIP_TEXT("%1 holds more than %2 files"), {path, std::to_string(maxEntries)});
+    return error(GOSSIP_TEXT("%1 contains more than %2 files"), {path, std::to_string(maxEntries)});
 }
 
 /// What an end record claims about the central directory.
@@ -183,7 +184,7 @@ Result<void> ZipArchive::listEntries(const std::string& path, std::uint64_t file
             return damagedZipError(path);
         }
         if (entry.size > allowedBytes) {
-            return error(GOSSIP_TEXT("%1 claims to hold more than can be in it; it is damaged or a trap"), {path});
+            return error(GOSSIP_TEXT("%1 declares more content than it can hold; it is damaged or malicious"), {path});
         }
         allowedBytes -= entry.size;
         m_entries.push_back({.name = entry.name,
@@ -201,13 +202,12 @@ Result<std::vector<std::uint8_t>> ZipArchive::read(std::size_t index) const
 {
     const ZipEntry& entry = m_entries[index];
     if (entry.encrypted) {
-        return error(GOSSIP_TEXT("it is locked with a password; unpack the archive and choose the folder"));
+        return error(GOSSIP_TEXT("it is password-protected; extract the archive and choose the folder"));
     }
     // Other methods can exceed kMaxDeflateRatio, and each further decoder would add attack surface.
     if (entry.method != ZIP_CM_STORE && entry.method != ZIP_CM_DEFLATE) {
         return error(
-            GOSSIP_TEXT("it is packed in a way that is not read (method %1); unpack the archive and choose the "
-                        "folder"),
+            GOSSIP_TEXT("it uses an unsupported compression method (%1); extract the archive and choose the folder"),
             {std::to_string(entry.method)});
     }
     const Lock lock(m_mutex);
@@ -224,7 +224,7 @@ Result<std::vector<std::uint8_t>> ZipArchive::read(std::size_t index) const
     // libzip verifies the checksum only when a read reaches past the end.
     std::uint8_t excess = 0;
     if (!intact || zip_fread(file.get(), &excess, 1) != 0) {
-        return error(GOSSIP_TEXT("its data in the archive are damaged; copy or download the archive again"));
+        return error(GOSSIP_TEXT("its data in the archive is damaged; copy or download the archive again"));
     }
     return content;
 }

@@ -168,7 +168,7 @@ Result<AugmentPreviews> augmentedPreviews(const AugmentSpec& augment, std::span<
     const Result<ImageShape> window = networkInputShape(augment, shape);
     GOSSIP_TRY(window);
     if (image.size() != shape.size() || count < 0) {
-        return error(GOSSIP_TEXT("This sample is no picture: there is nothing to show of it."));
+        return error(GOSSIP_TEXT("This sample is not an image, so it cannot be displayed."));
     }
     std::vector<data::Augmentation> augmentations(std::size_t(count), data::Augmentation{});
     data::drawAugmentations(augment, shape, *window, seed, 0, 0, augmentations);
@@ -184,25 +184,23 @@ Result<ImageShape> networkInputShape(const AugmentSpec& augment, const ImageShap
 {
     const int largest = std::min(images.height, images.width);
     if (augment.crop > largest) {
-        return error(GOSSIP_TEXT("training.augment.crop: %1 is not possible with pictures of %2 × %3 pixels; allowed: "
-                                 "0 (whole pictures) to %4"),
+        return error(GOSSIP_TEXT("training.augment.crop: %1 is too large for images of %2 × %3 pixels; it must be "
+                                 "between 0 (no cropping) and %4"),
                      {std::to_string(augment.crop), std::to_string(images.width), std::to_string(images.height),
                       std::to_string(largest)});
     }
     const ImageShape window = augment.crop == 0 ? images : ImageShape{images.channels, augment.crop, augment.crop};
     if (augment.quarterTurns && window.height != window.width) {
-        return error(
-            GOSSIP_TEXT("training.augment.quarter_turns: pictures of %1 × %2 pixels are not square and cannot be "
-                        "turned; leave it off, or cut squares out of them with training.augment.crop"),
-            {std::to_string(window.width), std::to_string(window.height)});
+        return error(GOSSIP_TEXT("training.augment.quarter_turns: images of %1 × %2 pixels are not square and cannot "
+                                 "be rotated; turn this off, or crop them to squares with training.augment.crop"),
+                     {std::to_string(window.width), std::to_string(window.height)});
     }
     const int furthest = std::min(window.height, window.width) / 2;
     if (augment.shift > furthest) {
-        return error(
-            GOSSIP_TEXT("training.augment.shift: %1 would leave little of pictures of %2 × %3 pixels; allowed: 0 "
-                        "(none) to %4"),
-            {std::to_string(augment.shift), std::to_string(window.width), std::to_string(window.height),
-             std::to_string(furthest)});
+        return error(GOSSIP_TEXT("training.augment.shift: %1 is too large for images of %2 × %3 pixels; it must be "
+                                 "between 0 (no shift) and %4"),
+                     {std::to_string(augment.shift), std::to_string(window.width), std::to_string(window.height),
+                      std::to_string(furthest)});
     }
     return window;
 }

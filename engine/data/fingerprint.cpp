@@ -10,7 +10,7 @@ namespace gossip::data {
 
 namespace {
 
-constexpr std::array kFingerprintFields{GOSSIP_TEXT("channels, rows and columns"), GOSSIP_TEXT("classes"),
+constexpr std::array kFingerprintFields{GOSSIP_TEXT("channels, height and width"), GOSSIP_TEXT("classes"),
                                         GOSSIP_TEXT("training data"), GOSSIP_TEXT("test data")};
 
 /// Formats a count and a checksum, e.g. "60000 (CRC 0a1b2c3d)".
@@ -54,7 +54,7 @@ Result<void> DatasetFingerprint::verifyMatches(const DatasetFingerprint& current
     if (then == m_fields.end() || other == current.m_fields.end()) {
         return {};
     }
-    return error(GOSSIP_TEXT("The run in %1 was made with other data; its %2 were %3, these are %4"),
+    return error(GOSSIP_TEXT("The run in %1 used different data (%2: %3 in the run, %4 now)"),
                  {folder, translatable(kFingerprintFields[std::size_t(then - m_fields.begin())]), *then, *other},
                  FailureKind::data);
 }

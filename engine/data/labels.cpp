@@ -41,7 +41,7 @@ Result<std::vector<double>> givenWeights(const std::map<std::string, double>& by
     for (const auto& [name, weight] : byName) {
         const auto found = std::find(classNames.begin(), classNames.end(), name);
         if (found == classNames.end()) {
-            return error(GOSSIP_TEXT("training.class_weights: the data have no class \"%1\"; they have %2"),
+            return error(GOSSIP_TEXT("training.class_weights: the data has no class \"%1\"; its classes are %2"),
                          {name, formatNameList(classNames)});
         }
         weights[std::size_t(found - classNames.begin())] = weight;

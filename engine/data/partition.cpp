@@ -159,10 +159,9 @@ Result<WorkerParts> partitionByShards(int perWorker, std::span<const std::uint16
 {
     const std::size_t shards = std::size_t(workers) * std::size_t(perWorker);
     if (labels.size() < shards) {
-        return error(
-            GOSSIP_TEXT("dataset.partition.shards_per_worker: %1 shards for each of %2 workers are more than the %3 "
-                        "training pictures; use fewer shards or workers"),
-            {std::to_string(perWorker), std::to_string(workers), std::to_string(labels.size())});
+        return error(GOSSIP_TEXT("dataset.partition.shards_per_worker: %1 shards for each of %2 workers exceed the %3 "
+                                 "training samples; use fewer shards or workers"),
+                     {std::to_string(perWorker), std::to_string(workers), std::to_string(labels.size())});
     }
     SampleIndices sorted;
     for (const SampleIndices& ofClass : indicesByClass(labels, classes, random)) {
@@ -197,7 +196,7 @@ Result<WorkerParts> partitionByLabels(int perWorker, std::span<const std::uint16
                                       RandomStream& random)
 {
     if (perWorker > classes) {
-        return error(GOSSIP_TEXT("dataset.partition.labels_per_worker: %1 is more than the %2 classes of the data set"),
+        return error(GOSSIP_TEXT("dataset.partition.labels_per_worker: %1 exceeds the %2 classes in the dataset"),
                      {std::to_string(perWorker), std::to_string(classes)});
     }
     // Each worker takes the classes with the fewest holders so far, breaking ties at random. The holder counts
@@ -222,13 +221,13 @@ Result<std::vector<std::vector<int>>> holdersOfClasses(const Scenario& scenario,
         const auto group = std::find_if(scenario.workers.groups.begin(), scenario.workers.groups.end(),
                                         [&name = name](const auto& entry) { return entry.first == name; });
         if (group == scenario.workers.groups.end()) {
-            return error(GOSSIP_TEXT("dataset.partition.classes: there is no group \"%1\" in workers.groups"), {name});
+            return error(GOSSIP_TEXT("dataset.partition.classes: site \"%1\" is not in workers.groups"), {name});
         }
         for (const int c : held) {
             if (c < 0 || c >= classes) {
                 return error(
                     GOSSIP_TEXT(
-                        "dataset.partition.classes.%1: class %2 does not exist; the data set has classes 0 to %3"),
+                        "dataset.partition.classes.%1: class %2 does not exist; the dataset has classes 0 to %3"),
                     {name, std::to_string(c), std::to_string(classes - 1)});
             }
             std::vector<int>& takersOfClass = recipients[std::size_t(c)];
@@ -266,12 +265,12 @@ Result<WorkerParts> partitionBySites(const Groups& groups, const SampleSites& si
                                      const std::vector<SampleIndices>& images, int workers)
 {
     if (sites.names.empty()) {
-        return error(GOSSIP_TEXT("dataset.partition.kind: \"sites\" needs data that say from which plant each sample "
-                                 "comes, and these do not; choose another way to divide them"));
+        return error(GOSSIP_TEXT("dataset.partition.kind: \"sites\" requires data that records the site of each "
+                                 "sample, and this data does not; choose another data distribution"));
     }
     for (const auto& [name, members] : groups) {
         if (std::find(sites.names.begin(), sites.names.end(), name) == sites.names.end()) {
-            return error(GOSSIP_TEXT("workers.groups: no sample comes from a plant \"%1\"; the data have %2"),
+            return error(GOSSIP_TEXT("workers.groups: no sample comes from site \"%1\"; the sites in the data are %2"),
                          {name, formatNameList(sites.names)});
         }
     }
@@ -284,8 +283,8 @@ Result<WorkerParts> partitionBySites(const Groups& groups, const SampleSites& si
         if (group != groups.end()) {
             distributeEqually(ofSite[site], group->second, 0, parts);
         } else if (!ofSite[site].empty()) {
-            return error(GOSSIP_TEXT("workers.groups: %1 training samples come from plant \"%2\", and no group of "
-                                     "workers has that name; with partition kind sites every plant needs workers"),
+            return error(GOSSIP_TEXT("workers.groups: site \"%2\" has %1 training samples but no workers; partition "
+                                     "kind sites requires workers for every site"),
                          {std::to_string(ofSite[site].size()), name});
         }
     }
@@ -328,9 +327,8 @@ Result<void> applyExplicitHolders(const Scenario& scenario, std::span<const std:
         return {};
     }
     if (const int last = holders.rbegin()->first; last >= classes) {
-        return error(
-            GOSSIP_TEXT("dataset.partition.holders: class %1 does not exist; the data set has classes 0 to %2"),
-            {std::to_string(last), std::to_string(classes - 1)});
+        return error(GOSSIP_TEXT("dataset.partition.holders: class %1 does not exist; the dataset has classes 0 to %2"),
+                     {std::to_string(last), std::to_string(classes - 1)});
     }
     for (SampleIndices& part : parts) {
         std::erase_if(part, [&](std::uint32_t image) { return holders.contains(labels[image]); });
@@ -352,7 +350,7 @@ Result<WorkerParts> partition(const Scenario& scenario, std::span<const std::uin
                               const SampleSites& sites, int workers)
 {
     if (labels.size() < std::size_t(workers)) {
-        return error(GOSSIP_TEXT("%1 training pictures are too few for %2 workers; each needs at least one"),
+        return error(GOSSIP_TEXT("%1 training samples are too few for %2 workers; each needs at least one"),
                      {std::to_string(labels.size()), std::to_string(workers)});
     }
     if (isPooled(scenario.protocol)) {
@@ -365,10 +363,9 @@ Result<WorkerParts> partition(const Scenario& scenario, std::span<const std::uin
     GOSSIP_TRY(applyExplicitHolders(scenario, labels, classes, *parts));
     for (std::size_t w = 0; w < parts->size(); ++w) {
         if ((*parts)[w].empty()) {
-            return error(
-                GOSSIP_TEXT("dataset.partition: worker %1 would get no training picture; give it a class, or use "
-                            "more pictures (dataset.train_limit) or another way to divide them"),
-                {scenario.workerName(int(w))});
+            return error(GOSSIP_TEXT("dataset.partition: worker %1 would get no training samples; assign it a class, "
+                                     "use more samples (dataset.train_limit), or choose another data distribution"),
+                         {scenario.workerName(int(w))});
         }
         std::sort((*parts)[w].begin(), (*parts)[w].end());
     }

@@ -59,7 +59,7 @@ std::optional<LocalizedText> unusedClassesWarning(const ClassMatrix& counts, std
     if (names.empty()) {
         return std::nullopt;
     }
-    return LocalizedText{GOSSIP_TEXT("Nobody holds %1: %2 of %3 training pictures are not used."),
+    return LocalizedText{GOSSIP_TEXT("No worker is assigned %1, so %2 of %3 training samples are unused."),
                          {formatNameList(names), std::to_string(images), std::to_string(labels.size())}};
 }
 

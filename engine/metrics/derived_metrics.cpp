@@ -183,21 +183,20 @@ EvaluationSampleCounts evaluationSampleCounts(const EvaluationSpec& evaluation, 
 std::optional<LocalizedText> precisionNote(const PrecisionChoice& found)
 {
     if (found.wasAutomatic && found.bf16Ms == 0.0) {
-        return LocalizedText{GOSSIP_TEXT("f32 was chosen, as this processor does not compute in bf16."), {}};
+        return LocalizedText{GOSSIP_TEXT("Using f32, because this processor does not support bf16."), {}};
     }
     if (found.wasAutomatic && found.used == Precision::bf16) {
-        return LocalizedText{GOSSIP_TEXT("bf16 was chosen: a step takes %1 ms, in f32 %2 ms."),
+        return LocalizedText{GOSSIP_TEXT("Using bf16: a step takes %1 ms, compared with %2 ms in f32."),
                              {formatSeconds(found.bf16Ms), formatSeconds(found.f32Ms)}};
     }
     if (found.wasAutomatic) {
-        return LocalizedText{GOSSIP_TEXT("f32 was chosen: a step takes %1 ms, in bf16 %2 ms."),
+        return LocalizedText{GOSSIP_TEXT("Using f32: a step takes %1 ms, compared with %2 ms in bf16."),
                              {formatSeconds(found.f32Ms), formatSeconds(found.bf16Ms)}};
     }
     if (found.bf16Ms > found.f32Ms) {
-        return LocalizedText{
-            GOSSIP_TEXT("bf16 is slower than f32 on this processor: a step takes %1 ms instead of %2 ms. "
-                        "Set the precision to f32 or auto."),
-            {formatSeconds(found.bf16Ms), formatSeconds(found.f32Ms)}};
+        return LocalizedText{GOSSIP_TEXT("bf16 is slower than f32 on this processor: a step takes %1 ms instead of %2 "
+                                         "ms. Set the numeric precision to f32 or auto."),
+                             {formatSeconds(found.bf16Ms), formatSeconds(found.f32Ms)}};
     }
     return std::nullopt;
 }
@@ -207,9 +206,10 @@ std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const
     if (!summary.evaluatedWorker) {
         return std::nullopt;
     }
-    return LocalizedText{GOSSIP_TEXT("Each worker trained alone, so the result is the mean over their own models. The "
-                                     "mistakes, the results by class and the exported model are those of worker %1."),
-                         {scenario.workerName(*summary.evaluatedWorker)}};
+    return LocalizedText{
+        GOSSIP_TEXT("Each worker trained alone, so the result is the mean over the local models. The misclassified "
+                    "samples, per-class results and exported model are those of worker %1."),
+        {scenario.workerName(*summary.evaluatedWorker)}};
 }
 
 std::optional<LocalizedText> mergeNote(const Summary& summary)
@@ -217,18 +217,17 @@ std::optional<LocalizedText> mergeNote(const Summary& summary)
     if (summary.alteredMessages == 0) {
         return std::nullopt;
     }
-    return LocalizedText{
-        summary.weightedSumMoved > 0.0
-            ? GOSSIP_TEXT(
-                  "Messages altered by the defence: %1. That moved the weighted sum of the models by a distance of %2.")
-            : GOSSIP_TEXT("Messages altered by the defence: %1."),
-        {std::to_string(summary.alteredMessages), formatDistance(summary.weightedSumMoved)}};
+    return LocalizedText{summary.weightedSumMoved > 0.0
+                             ? GOSSIP_TEXT("Messages modified by robust aggregation: %1. This shifted the weighted sum "
+                                           "of the models by a distance of %2.")
+                             : GOSSIP_TEXT("Messages modified by robust aggregation: %1."),
+                         {std::to_string(summary.alteredMessages), formatDistance(summary.weightedSumMoved)}};
 }
 
 LocalizedText targetSplitNote(bool usedValidation)
 {
-    return {usedValidation ? GOSSIP_TEXT("target judged on the validation set")
-                           : GOSSIP_TEXT("target judged on the test set"),
+    return {usedValidation ? GOSSIP_TEXT("target measured on the validation set")
+                           : GOSSIP_TEXT("target measured on the test set"),
             {}};
 }
 

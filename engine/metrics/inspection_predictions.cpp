@@ -75,12 +75,12 @@ LocalizedText describeMcNemarResult(const McNemarResult& models, const std::stri
     const std::string ofFirst = std::to_string(models.onlyFirst);
     const std::string ofSecond = std::to_string(models.onlySecond);
     if (!models.isSignificant()) {
-        return {GOSSIP_TEXT("On these pictures nobody can tell which is better: %1 alone is right on %2, %3 alone on "
-                            "%4. That may be chance."),
+        return {GOSSIP_TEXT("The difference is not statistically significant: only %1 is correct on %2 samples, and "
+                            "only %3 on %4."),
                 {first, ofFirst, second, ofSecond}};
     }
     const bool firstIsBetter = models.onlyFirst > models.onlySecond;
-    return {GOSSIP_TEXT("%1 is better than %3, and not by chance: %1 alone is right on %2 pictures, %3 alone on %4."),
+    return {GOSSIP_TEXT("%1 is significantly better than %3: only %1 is correct on %2 samples, and only %3 on %4."),
             {firstIsBetter ? first : second, firstIsBetter ? ofFirst : ofSecond, firstIsBetter ? second : first,
              firstIsBetter ? ofSecond : ofFirst}};
 }

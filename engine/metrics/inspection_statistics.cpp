@@ -26,16 +26,17 @@ LocalizedText missRateConclusion(const Proportion& misses)
     const ConfidenceInterval limits = confidenceIntervalOf(misses);
     const std::uint64_t needed = zeroCountSampleSize(kDesiredMissRate);
     if (misses.count == 0 && misses.total >= needed) {
-        return {GOSSIP_TEXT("None of %1 defects was missed: in use it will be fewer than %2 (95 % certain)."),
-                {tested, formatErrorRate(limits.high)}};
+        return {
+            GOSSIP_TEXT("None of %1 defects was missed, so the miss rate in production is below %2 (95 % confidence)."),
+            {tested, formatErrorRate(limits.high)}};
     }
     if (misses.count == 0) {
         return {
-            GOSSIP_TEXT("None of %1 defects was missed, but in use it may be up to %2 of them. To show that it is "
-                        "below %3, about %4 defects without a miss are needed."),
+            GOSSIP_TEXT("None of %1 defects was missed, but the miss rate in production could be as high as %2. "
+                        "Showing that it is below %3 takes about %4 defects without a miss."),
             {tested, formatErrorRate(limits.high), formatErrorRate(kDesiredMissRate), formatRoundedUpCount(needed)}};
     }
-    return {GOSSIP_TEXT("Only %1 defects were tested: in use anything from %2 to %3 of the defects may be missed."),
+    return {GOSSIP_TEXT("Only %1 defects were tested, so the miss rate in production could be anywhere from %2 to %3."),
             {tested, formatErrorRate(limits.low), formatErrorRate(limits.high)}};
 }
 
@@ -48,22 +49,24 @@ LocalizedText thresholdSelectionNote(const Inspection& inspection, const Thresho
         const ThresholdPoint& proposed = inspection.curve[lowestCostIndex(inspection, {})];
         if (at == proposed || at == inspection.curve[lowestCostIndex(inspection, prices)] ||
             at == inspection.curve[zeroMissIndex(inspection)]) {
-            return {GOSSIP_TEXT("The threshold in use, %1, was chosen on %2 validation parts, so its test result is "
-                                "unbiased."),
-                    {formatThreshold(at.threshold), parts}};
+            return {
+                GOSSIP_TEXT(
+                    "The current threshold, %1, was chosen on %2 validation parts, so its test result is unbiased."),
+                {formatThreshold(at.threshold), parts}};
         }
-        return {GOSSIP_TEXT("Without prices, the %1 validation parts suggest the threshold %2. A threshold that is "
-                            "picked by its test result will do a little worse in use."),
+        return {GOSSIP_TEXT("Ignoring costs, the %1 validation parts suggest a threshold of %2. A threshold chosen by "
+                            "its test result will perform slightly worse in production."),
                 {parts, formatThreshold(proposed.threshold)}};
     }
     if (at.threshold == InspectionRule().threshold) {
-        return {GOSSIP_TEXT("The threshold in use is the default, %1. Choosing a better one without bias takes a "
-                            "validation set of at least %2 defects and %2 good parts."),
+        return {GOSSIP_TEXT("The current threshold is the default, %1. Tuning it without bias requires a validation "
+                            "set of at least %2 defects and %2 good parts."),
                 {formatThreshold(at.threshold), few}};
     }
-    return {GOSSIP_TEXT("The threshold in use, %1, was chosen on the test set, so it will do a little worse on new "
-                        "parts. An unbiased result takes a validation set of at least %2 defects and %2 good parts."),
-            {formatThreshold(at.threshold), few}};
+    return {
+        GOSSIP_TEXT("The current threshold, %1, was chosen on the test set, so it will perform slightly worse on new "
+                    "parts. An unbiased result requires a validation set of at least %2 defects and %2 good parts."),
+        {formatThreshold(at.threshold), few}};
 }
 
 }  // namespace
@@ -101,15 +104,15 @@ std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, c
     if (falseAlarms.total < kMinPiecesPerClass) {
         const ConfidenceInterval limits = confidenceIntervalOf(falseAlarms);
         sentences.push_back(
-            {GOSSIP_TEXT("Only %1 good parts were tested: in use anything from %2 to %3 of the good "
-                         "ones may be false alarms."),
+            {GOSSIP_TEXT("Only %1 good parts were tested, so the false alarm rate in production could be anywhere from "
+                         "%2 to %3."),
              {std::to_string(falseAlarms.total), formatErrorRate(limits.low), formatErrorRate(limits.high)}});
     }
     sentences.push_back(thresholdSelectionNote(inspection, at, prices));
     const std::vector<LocalizedText> zeroMiss = describeZeroMiss(inspection);
     sentences.insert(sentences.end(), zeroMiss.begin(), zeroMiss.end());
-    sentences.push_back({GOSSIP_TEXT("The ranges in use hold for this very model and for parts like the tested ones; "
-                                     "training again gives another model with other figures."),
+    sentences.push_back({GOSSIP_TEXT("The production ranges apply to this model and to parts like those tested. "
+                                     "Retraining gives a different model with different results."),
                          {}});
     return sentences;
 }

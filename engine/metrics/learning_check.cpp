@@ -85,8 +85,8 @@ struct ConfusionTotals {
 LocalizedText describeNotLearned(const Scenario& scenario, const Summary& summary)
 {
     if (!summary.final.averagedModelAttainable) {  // The evaluation does not cover the models that were judged.
-        return {GOSSIP_TEXT("The models have not learned: no worker has one that is clearly better than always "
-                            "answering the majority class."),
+        return {GOSSIP_TEXT("The models have not learned: no local model is clearly better than always predicting the "
+                            "majority class."),
                 {}};
     }
     const ConfusionTotals totals(summary.evaluation.value_or(Evaluation()).confusion);
@@ -96,13 +96,14 @@ LocalizedText describeNotLearned(const Scenario& scenario, const Summary& summar
     const auto count = [](double samples) { return formatFixed(samples, 0); };
     if (const auto answer = totals.constantAnswer(); answer && *answer < summary.classes.size()) {
         const std::string& name = summary.classes[*answer].name;
-        return {GOSSIP_TEXT("The model has not learned: it answers “%1” for %2 of %3 test samples, whatever their "
-                            "class."),
-                {scenario.dataset.path.empty() ? translatable(name) : TextArgument(name),
-                 count(totals.answers[*answer]), count(totals.total)}};
+        return {
+            GOSSIP_TEXT(
+                "The model has not learned: it predicts “%1” for %2 of %3 test samples, regardless of their class."),
+            {scenario.dataset.path.empty() ? translatable(name) : TextArgument(name), count(totals.answers[*answer]),
+             count(totals.total)}};
     }
-    return {GOSSIP_TEXT("The model has not learned: on %1 test samples it is not clearly better than always answering "
-                        "the majority class (accuracy %2 against %3, balanced accuracy %4 against %5)."),
+    return {GOSSIP_TEXT("The model has not learned: on %1 test samples it is not clearly better than always predicting "
+                        "the majority class (accuracy %2 vs. %3, balanced accuracy %4 vs. %5)."),
             {count(totals.total), formatPercent(totals.totalCorrect / totals.total),
              formatPercent(totals.majority() / totals.total), formatPercent(totals.recallSum / double(totals.classes)),
              formatPercent(1.0 / double(totals.classes))}};

@@ -51,10 +51,10 @@ std::vector<LocalizedText> describeZeroMiss(const Inspection& inspection)
     const ZeroMissOutcome outcome = zeroMissOutcome(inspection);
     if (outcome == ZeroMissOutcome::rejectsGoodParts) {
         sentences.push_back(
-            {GOSSIP_TEXT("“No missed defects” cannot be attained without rejecting most or all good parts."), {}});
+            {GOSSIP_TEXT("“No missed defects” cannot be achieved without rejecting most or all good parts."), {}});
     } else if (outcome == ZeroMissOutcome::missesDefects) {
         sentences.push_back(
-            {GOSSIP_TEXT("“No missed defects” is not attained: it holds on the validation set only."), {}});
+            {GOSSIP_TEXT("“No missed defects” is not achieved: it holds only on the validation set."), {}});
     }
     const ThresholdPoint& point = inspection.curve[zeroMissIndex(inspection)];
     if (inspection.validation) {

@@ -54,7 +54,7 @@ Result<void> writeModel(const TrainedModel& model, const std::string& path)
     GOSSIP_TRY(files);
     for (const ExportedFile& file : *files) {
         if (file.path != path && isUnrelatedFile(file.path)) {
-            return error(GOSSIP_TEXT("Writing the model would replace %1, which does not belong to a model. Move that "
+            return error(GOSSIP_TEXT("Exporting the model would overwrite %1, which is not part of a model. Move that "
                                      "file or choose another name."),
                          {file.path});
         }

@@ -39,7 +39,7 @@ Result<std::string> readModelBytes(const std::string& path)
     std::ifstream file(path, std::ios::binary | std::ios::ate);
     const std::streamoff size = file ? std::streamoff(file.tellg()) : -1;
     if (size > std::streamoff(kMaxModelFileBytes)) {
-        return error(GOSSIP_TEXT("%1 is larger than any model that Gossip Lab writes."), {path});
+        return error(GOSSIP_TEXT("%1 is too large to be a Gossip Lab model."), {path});
     }
     std::string bytes(std::size_t(std::max<std::streamoff>(size, 0)), '\0');
     if (size < 0 || !file.seekg(0) || !file.read(bytes.data(), std::streamsize(bytes.size()))) {

@@ -147,15 +147,16 @@ bool isConsistentModel(const TrainedModel& model)
 Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
 {
     if (bytes.substr(0, kProducerSearchBytes).find("gossiplab") == std::string_view::npos) {
-        return error(GOSSIP_TEXT("%1 is no model that Gossip Lab wrote. Only those can be tried here: they say how a "
-                                 "file becomes their input."),
+        return error(GOSSIP_TEXT("%1 is not a Gossip Lab model. Only models exported by Gossip Lab can be used here, "
+                                 "because they include their preprocessing."),
                      {source});
     }
     const std::size_t payloadSize = bytes.size() - std::min(bytes.size(), checksumTrailer({}).size());
     if (bytes.substr(payloadSize) != checksumTrailer(bytes.substr(0, payloadSize))) {
-        return error(GOSSIP_TEXT("%1 is not as Gossip Lab wrote it: it was changed or cut off, or is from version 0.2 "
-                                 "or before. Export the model again."),
-                     {source});
+        return error(
+            GOSSIP_TEXT(
+                "%1 was modified or truncated, or was exported by version 0.2 or earlier. Export the model again."),
+            {source});
     }
     TrainedModel model;
     Metadata metadata;
@@ -171,14 +172,14 @@ Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
         invalidEntry = "parameters";
     }
     if (!invalidEntry.empty()) {
-        return error(GOSSIP_TEXT("The model %1 holds something that this version of Gossip Lab does not know (%2). "
-                                 "Use the version that wrote it."),
+        return error(GOSSIP_TEXT("The model %1 uses a feature that this version of Gossip Lab does not support (%2). "
+                                 "Use the version that exported it."),
                      {source, invalidEntry});
     }
     if (!std::all_of(model.parameters.begin(), model.parameters.end(),
                      [](float value) { return std::isfinite(value); })) {
-        return error(GOSSIP_TEXT("The training of the model %1 diverged: it has no answers. Train it again with a "
-                                 "smaller learning rate."),
+        return error(GOSSIP_TEXT("The model %1 diverged during training and cannot make predictions. Retrain it with a "
+                                 "lower learning rate."),
                      {source});
     }
     return model;

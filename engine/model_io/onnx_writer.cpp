@@ -26,7 +26,7 @@ constexpr int kOpset = 13;     // Supported by every runtime since 2020.
 
 Error onnxExportError(const std::string& what)
 {
-    return error(GOSSIP_TEXT("The model cannot be written as ONNX: %1"), {what});
+    return error(GOSSIP_TEXT("The model cannot be exported to ONNX: %1"), {what});
 }
 
 /// Builds the ONNX graph as a chain in which every layer consumes the output of the previous one.

@@ -122,12 +122,12 @@ Result<Provenance> readProvenance(std::string_view document, const std::string& 
     const bool leadsToScenario = in.expect(',').readString() == "scenario";
     const std::string_view text = in.expect(':').rest();
     if (!in.ok() || !leadsToScenario) {
-        return error(GOSSIP_TEXT("What it says of its scenario was changed and cannot be read any more."));
+        return error(GOSSIP_TEXT("Its embedded scenario was modified and can no longer be read."));
     }
     const bool isNewer = parseVersion(found.version) > parseVersion(programVersion());
     Result<Scenario> scenario = parseScenario(text);
     if (!scenario && isNewer) {
-        return error(GOSSIP_TEXT("It comes from Gossip Lab %1, which is newer than this one (%2): %3"),
+        return error(GOSSIP_TEXT("It was created by Gossip Lab %1, which is newer than this version (%2): %3"),
                      {truncateForDisplay(found.version, kMaxProvenanceStringLength), programVersion(),
                       translatable(scenario.error().str())});
     }
@@ -149,10 +149,11 @@ std::optional<LocalizedText> provenanceWarning(const Provenance& provenance)
     case Provenance::State::unchanged:
         break;
     case Provenance::State::changed:
-        return LocalizedText{GOSSIP_TEXT("The scenario in this file was changed after Gossip Lab had written it."), {}};
+        return LocalizedText{GOSSIP_TEXT("The scenario in this file was modified after Gossip Lab wrote it."), {}};
     case Provenance::State::fromNewerVersion:
-        return LocalizedText{GOSSIP_TEXT("This file comes from Gossip Lab %1, which is newer than this one (%2)."),
-                             {truncateForDisplay(provenance.version, kMaxProvenanceStringLength), programVersion()}};
+        return LocalizedText{
+            GOSSIP_TEXT("This file was created by Gossip Lab %1, which is newer than this version (%2)."),
+            {truncateForDisplay(provenance.version, kMaxProvenanceStringLength), programVersion()}};
     }
     return std::nullopt;
 }

@@ -77,8 +77,8 @@ private:
     {
         for (const std::string& name : cells) {
             if (std::count(m_allowed.begin(), m_allowed.end(), name) != std::count(cells.begin(), cells.end(), name)) {
-                return lineError(GOSSIP_TEXT("%1, line %2: the column \"%3\" is not known, or is there twice; allowed, "
-                                             "with commas between: %4"),
+                return lineError(GOSSIP_TEXT("%1, line %2: the column \"%3\" is unknown or repeated; the valid "
+                                             "columns, separated by commas, are %4"),
                                  name, formatNameList(m_allowed));
             }
         }
@@ -92,7 +92,7 @@ private:
             return {};
         }
         if (cells.size() != m_heading.size()) {
-            return lineError(GOSSIP_TEXT("%1, line %2: there are %3 cells; allowed: %4, as in the first line"),
+            return lineError(GOSSIP_TEXT("%1, line %2: the line has %3 cells; it must have %4, like the header"),
                              std::to_string(cells.size()), std::to_string(m_heading.size()));
         }
         Row row;
@@ -110,17 +110,16 @@ private:
         if (column == kNumberColumns.end()) {
             const std::optional<int> selector = parseSelector(cell);
             if (!selector) {
-                return lineError(
-                    GOSSIP_TEXT("%1, line %2: nobody is called \"%3\"; allowed: a worker's name or number (0 "
-                                "to %4), a group, server, or nothing for all"),
-                    cell, std::to_string(m_workers.count - 1));
+                return lineError(GOSSIP_TEXT("%1, line %2: \"%3\" is unknown; use a worker's name or index (0 to %4), "
+                                             "a site, server, or an empty cell for all"),
+                                 cell, std::to_string(m_workers.count - 1));
             }
             (name == "to" ? row.endpoints.second : row.endpoints.first) = *selector;
             return {};
         }
         const std::optional<double> value = parseNumber(cell, column->minimum, column->maximum);
         if (!value) {
-            return lineError(GOSSIP_TEXT("%1, line %2: %3 is not allowed; allowed: %4"), name + " = " + cell,
+            return lineError(GOSSIP_TEXT("%1, line %2: %3 is not valid; the valid range is %4"), name + " = " + cell,
                              column->range);
         }
         if (const auto place = std::size_t(column - kNumberColumns.begin()); place < row.values.size()) {

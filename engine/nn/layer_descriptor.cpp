@@ -23,7 +23,7 @@ Result<void> LayerContext::checkRange(const char* key, int value, int minimum, i
     if (value >= minimum && value <= maximum) {
         return {};
     }
-    return error(GOSSIP_TEXT("%1 of the %2 layer is %3; allowed is %4 to %5."),
+    return error(GOSSIP_TEXT("%1 of the %2 layer is %3; it must be between %4 and %5."),
                  {path(key), descriptorOf(spec.kind).name, std::to_string(value), std::to_string(minimum),
                   std::to_string(maximum)});
 }
@@ -35,8 +35,8 @@ Result<ImageShape> LayerContext::slideWindow(int channels, int maxPadding) const
     GOSSIP_TRY(checkRange("padding", spec.padding, 0, maxPadding));
     if (spec.kernel > in.height + 2 * spec.padding || spec.kernel > in.width + 2 * spec.padding) {
         return error(
-            GOSSIP_TEXT("%1: the kernel of %2 × %2 pixels is larger than its input of %3 × %4 pixels. "
-                        "Use a smaller kernel, fewer layers before it, or larger pictures."),
+            GOSSIP_TEXT("%1: the %2 × %2 kernel is larger than its input of %3 × %4 pixels. Use a smaller kernel, "
+                        "fewer layers before it, or larger images."),
             {path("kernel"), std::to_string(spec.kernel), std::to_string(in.height), std::to_string(in.width)});
     }
     const auto side = [this](int pixels) { return (pixels + 2 * spec.padding - spec.kernel) / spec.stride + 1; };

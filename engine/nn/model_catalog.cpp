@@ -130,24 +130,22 @@ const std::vector<NamedModel>& namedModels()
     const LayerSpec relu = layerOfKind(LayerKind::relu);
     const LayerSpec flatten = layerOfKind(LayerKind::flatten);
     static const std::vector<NamedModel> all{
-        {{"softmax", GOSSIP_TEXT("One linear layer: softmax regression. The fastest, and convex.")},
+        {{"softmax",
+          GOSSIP_TEXT("Softmax regression: a single linear layer. It is the fastest model, and its loss is convex.")},
          always({flatten, linear(10)})},
-        {{"mlp", GOSSIP_TEXT("Two hidden layers of 256 and 128 units, no convolutions.")},
+        {{"mlp", GOSSIP_TEXT("Multilayer perceptron with two hidden layers of 256 and 128 units.")},
          always({flatten, linear(256), relu, linear(128), relu, linear(10)})},
-        {{"lenet5", GOSSIP_TEXT("Small convolutional network (LeNet-5) for pictures of about 28 × 28 pixels.")},
+        {{"lenet5", GOSSIP_TEXT("Small convolutional network (LeNet-5) for images of about 28 × 28 pixels.")},
          always(lenet5())},
         {{"easgd-cnn",
           GOSSIP_TEXT(
-              "Seven-layer convolutional network of the EASGD paper, for colour pictures of about 28 × 28 pixels.")},
+              "The seven-layer convolutional network from the EASGD paper, for color images of about 28 × 28 pixels.")},
          always(easgdCnn())},
-        {{"small-cnn",
-          GOSSIP_TEXT(
-              "Convolutional network that grows with the pictures, grey or colour, from 8 to 224 pixels a side. "
-              "For own data.")},
+        {{"small-cnn", GOSSIP_TEXT("Convolutional network that scales with the image size, for your grayscale or color "
+                                   "images of 8 to 224 pixels per side.")},
          smallCnn},
-        {{"compact-cnn",
-          GOSSIP_TEXT("Five convolutions and global pooling, with about 70,000 parameters for images of any size, "
-                      "gray or color. For training on your own images.")},
+        {{"compact-cnn", GOSSIP_TEXT("Five convolutional layers with global pooling and about 70,000 parameters, for "
+                                     "your grayscale or color images of any size.")},
          always(compactCnn())},
     };
     return all;
@@ -194,13 +192,13 @@ Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageS
         const auto named = std::find_if(namedModels().begin(), namedModels().end(),
                                         [&](const NamedModel& each) { return each.info.id == model.id; });
         if (named == namedModels().end()) {
-            return error(GOSSIP_TEXT("model.id \"%1\" is unknown; known are %2, or give model.layers."),
+            return error(GOSSIP_TEXT("model.id \"%1\" is unknown; use one of %2, or specify model.layers."),
                          {model.id, knownModels()});
         }
         layers = named->layersFor(input);
     }
     if (classes < 2) {
-        return error(GOSSIP_TEXT("The data set has %1 classes; at least 2 are needed to tell pictures apart."),
+        return error(GOSSIP_TEXT("Classification requires at least 2 classes, but the dataset has %1."),
                      {std::to_string(classes)});
     }
     if (layers.back().kind == LayerKind::linear) {

@@ -196,11 +196,9 @@ Result<void> checkBatches(const NetOptions& options, const std::vector<LayerShap
     }
     const int largest = std::max(options.batch, options.inferenceBatch);
     if (options.batch < 1 || options.inferenceBatch < 1 || activations > kMaxBatchActivations / std::size_t(largest)) {
-        return error(
-            GOSSIP_TEXT(
-                "A batch of %1 pictures is not possible with this model: at least 1 and at most %2 fit into memory. "
-                "Choose a smaller batch or a smaller model."),
-            {std::to_string(largest), std::to_string(kMaxBatchActivations / activations)});
+        return error(GOSSIP_TEXT("A batch size of %1 is not possible with this model; it must be between 1 and %2 to "
+                                 "fit in memory. Choose a smaller batch size or a smaller model."),
+                     {std::to_string(largest), std::to_string(kMaxBatchActivations / activations)});
     }
     return {};
 }
@@ -266,8 +264,8 @@ Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
         impl->classes = shapes->back().out.channels;
         impl->operandType = operandTypeOf(options.precision);
         if (!supportsPrecision(options.precision)) {
-            return error(GOSSIP_TEXT("training.precision: oneDNN does not compute in bf16 on this processor; it needs "
-                                     "AVX-512. Choose f32 or auto."));
+            return error(GOSSIP_TEXT("training.precision: bf16 requires AVX-512, which this processor does not "
+                                     "support. Choose f32 or auto."));
         }
         ParameterTable table;
         LayerFactory maker(options.layers, *shapes, impl->operandType, table);
@@ -278,7 +276,7 @@ Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
         describeParameters(*impl, table);
         return std::shared_ptr<const Net>(new Net(std::move(impl)));
     } catch (const std::exception& exception) {
-        return error(GOSSIP_TEXT("The network could not be prepared for this computer: oneDNN says \"%1\"."),
+        return error(GOSSIP_TEXT("The model could not be initialized on this PC. oneDNN reported \"%1\"."),
                      {exception.what()});
     }
 }

@@ -12,8 +12,8 @@ Result<LayerShape> shapeOf(const LayerContext& context, bool isFlat)
 {
     const LayerDescriptor& descriptor = descriptorOf(context.spec.kind);
     if (isFlat && descriptor.input == LayerInput::image) {
-        return error(GOSSIP_TEXT("%1: a %2 layer needs pictures, but the layers before it end in a flat vector. "
-                                 "Put it before the flatten and linear layers."),
+        return error(GOSSIP_TEXT("%1: a %2 layer requires image input, but the preceding layers output a flat vector. "
+                                 "Move it before the flatten and linear layers."),
                      {context.path(""), descriptor.name});
     }
     return descriptor.shape != nullptr ? descriptor.shape(context) : LayerShape{context.in, context.in};
@@ -22,18 +22,17 @@ Result<LayerShape> shapeOf(const LayerContext& context, bool isFlat)
 std::optional<Error> checkLayerListAndInput(const std::vector<LayerSpec>& layers, const ImageShape& input)
 {
     if (layers.empty() || layers.size() > kMaxLayers) {
-        return error(GOSSIP_TEXT("model.layers has %1 entries; allowed is 1 to %2."),
+        return error(GOSSIP_TEXT("model.layers has %1 entries; it must have between 1 and %2."),
                      {std::to_string(layers.size()), std::to_string(kMaxLayers)});
     }
     if (layers.back().kind != LayerKind::linear) {
         return error(
-            GOSSIP_TEXT(
-                "model.layers ends with a %1 layer; the last layer must be linear: it gives one value per class."),
+            GOSSIP_TEXT("model.layers ends with a %1 layer; the last layer must be linear, with one output per class."),
             {descriptorOf(layers.back().kind).name});
     }
     if (input.channels < 1 || input.height < 1 || input.width < 1 || input.size() > kMaxActivations) {
-        return error(GOSSIP_TEXT("Pictures of %1 × %2 pixels with %3 channels cannot be used: at least one pixel and "
-                                 "at most %4 values."),
+        return error(GOSSIP_TEXT("Images of %1 × %2 pixels with %3 channels cannot be used; an image must have at "
+                                 "least one pixel and at most %4 values."),
                      {std::to_string(input.width), std::to_string(input.height), std::to_string(input.channels),
                       std::to_string(kMaxActivations)});
     }
@@ -59,9 +58,8 @@ Result<std::vector<LayerShape>> layerShapes(const std::vector<LayerSpec>& layers
         parameters += totalCount(shape->parameters);
         activations += shape->out.size();
         if (parameters > kMaxParameters || activations > kMaxActivations) {
-            return error(GOSSIP_TEXT("model.layers[%1] (%2) makes the network too large: %3 learnable values and %4 "
-                                     "values for one picture; "
-                                     "allowed are %5 and %6."),
+            return error(GOSSIP_TEXT("model.layers[%1] (%2) makes the model too large: it has %3 parameters and %4 "
+                                     "activations per sample, and the limits are %5 and %6."),
                          {std::to_string(i), descriptor.name, std::to_string(parameters), std::to_string(activations),
                           std::to_string(kMaxParameters), std::to_string(kMaxActivations)});
         }

@@ -43,20 +43,21 @@ Result<void> checkTableCompatibility(const Scenario& scenario)
 {
     const std::vector<LayerSpec>& layers = scenario.model.layers;
     if (const auto sliding = std::find_if(layers.begin(), layers.end(), isSpatialLayer); sliding != layers.end()) {
-        return error(GOSSIP_TEXT("model.layers[%1] slides over pictures, but the data are a table; allowed are linear, "
-                                 "relu and dropout layers"),
-                     {std::to_string(sliding - layers.begin())});
+        return error(
+            GOSSIP_TEXT(
+                "model.layers[%1] requires images, but the data is a table; use only linear, relu and dropout layers"),
+            {std::to_string(sliding - layers.begin())});
     }
     const bool known = std::any_of(models().begin(), models().end(), [&](const ModelInfo& model) {
         return model.id == scenario.model.id && supportsTabularData(model);
     });
     if (layers.empty() && !known) {
-        return error(GOSSIP_TEXT("model.id: %1 is made for pictures, but the data are a table; allowed: %2"),
+        return error(GOSSIP_TEXT("model.id: %1 requires images, but the data is a table; use one of %2"),
                      {scenario.model.id, tabularModelNames()});
     }
     const AugmentSpec& augment = scenario.training.augment;
     if (augment.crop > 0 || augment.flip || data::needsAugmenter(augment)) {
-        return error(GOSSIP_TEXT("training.augment changes pictures, but the data are a table; leave it out"));
+        return error(GOSSIP_TEXT("training.augment applies only to images, but the data is a table; remove it"));
     }
     return {};
 }

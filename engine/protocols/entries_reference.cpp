@@ -7,9 +7,8 @@ std::vector<ProtocolEntry> referenceEntries()
 {
     return {
         {{.id = "isolated",
-          .label = GOSSIP_TEXT("No exchange (isolated)"),
-          .help = GOSSIP_TEXT(
-              "Every worker trains alone on its own data and never sends anything: what is lost without any exchange."),
+          .label = GOSSIP_TEXT("Local only"),
+          .help = GOSSIP_TEXT("Baseline without communication: each worker trains only on its own data."),
           .source = {},
           .parameters = {},
           .exchanges = false,
@@ -17,10 +16,9 @@ std::vector<ProtocolEntry> referenceEntries()
          {},
          [](const ProtocolSpec&, int) { return std::make_unique<Protocol>(); }},
         {{.id = "pooled",
-          .label = GOSSIP_TEXT("All data in one place (pooled)"),
+          .label = GOSSIP_TEXT("Centralized"),
           .help = GOSSIP_TEXT(
-              "One worker holds all the data, as if they had been collected first: what is possible at best. "
-              "The number of workers is ignored."),
+              "Baseline in which a single worker trains on all the data. The number of workers is ignored."),
           .source = {},
           .parameters =
               {{.key = "batch_multiple",
@@ -29,13 +27,13 @@ std::vector<ProtocolEntry> referenceEntries()
                 .defaultValue = 1,
                 .integer = true,
                 .unit = {},
-                .label = GOSSIP_TEXT("Batch multiple"),
+                .label = GOSSIP_TEXT("Batch size multiplier"),
                 .help = GOSSIP_TEXT(
-                    "The batch is this many times the scenario's, to compare with as many workers in step.")}},
+                    "Multiplies the batch size, to match the global batch size of this many synchronous workers.")}},
           .exchanges = false,
           .family = ProtocolFamily::pooled,
-          .singleNodeReason =
-              GOSSIP_TEXT("pooled runs on one PC only: it needs all pictures in one place, and none leaves its PC.")},
+          .singleNodeReason = GOSSIP_TEXT("Centralized training (pooled) runs on one PC only: it needs all the data in "
+                                          "one place, and data never leaves its PC.")},
          {},
          [](const ProtocolSpec&, int) { return std::make_unique<Protocol>(); },
          {},

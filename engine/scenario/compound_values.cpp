@@ -111,7 +111,7 @@ Result<LayerSpec> readLayer(const Json& json, const std::string& path)
     for (const nn::LayerField& field : descriptor.fields) {
         const double value = std::visit([&](auto member) { return double(layer.*member); }, field.member);
         if (value < field.minimum) {
-            return error(GOSSIP_TEXT("%1: a layer of kind %2 needs this key; allowed: %3 to %4"),
+            return error(GOSSIP_TEXT("%1: this key is required for a %2 layer; it must be between %3 and %4"),
                          {pathTo(path, field.key), descriptor.name, formatForError(field.minimum),
                           formatForError(field.maximum)});
         }
@@ -177,7 +177,7 @@ Result<Groups> readGroups(const Json& json, const std::string& path, int maximum
         GOSSIP_TRY(readText(name, where, 1, 100));
         GOSSIP_TRY(requireList(members, where, std::size_t(kMaxLabel) + 1));
         if (members.empty()) {
-            return error(GOSSIP_TEXT("%1: this list is empty; allowed: at least one number"), {where});
+            return error(GOSSIP_TEXT("%1: the list is empty; it must contain at least one number"), {where});
         }
         const Result<std::vector<int>> numbers = readDistinctIntegers(members, where, maximum);
         GOSSIP_TRY(numbers);
@@ -202,7 +202,7 @@ Result<std::vector<LayerSpec>> readLayers(const Json& json, const std::string& p
 {
     GOSSIP_TRY(requireList(json, path, kMaxLayers));
     if (json.empty()) {
-        return error(GOSSIP_TEXT("%1: this list is empty; allowed: 1 to %2 layers, or a model's id instead"),
+        return error(GOSSIP_TEXT("%1: the list is empty; specify 1 to %2 layers, or use a model id instead"),
                      {path, std::to_string(kMaxLayers)});
     }
     std::vector<LayerSpec> layers;
@@ -228,7 +228,7 @@ Result<std::vector<double>> readEpochs(const Json& json, const std::string& path
         const Result<double> epoch = readNumber(json[i], pathTo(path, i), 0.0, 1e6);
         GOSSIP_TRY(epoch);
         if (!epochs.empty() && *epoch <= epochs.back()) {
-            return error(GOSSIP_TEXT("%1: %2 does not come after %3; allowed: rising epochs"),
+            return error(GOSSIP_TEXT("%1: %2 is not greater than %3; the epochs must be in ascending order"),
                          {pathTo(path, i), formatForError(*epoch), formatForError(epochs.back())});
         }
         epochs.push_back(*epoch);
@@ -291,7 +291,8 @@ Result<std::vector<double>> readSpeed(const Json& json, const std::string& path,
     }
     if (json.size() != std::size_t(workers)) {
         return error(
-            GOSSIP_TEXT("%1: a list of %2 entries for %3 workers; allowed: one for each worker, or one number for all"),
+            GOSSIP_TEXT(
+                "%1: the list has %2 entries for %3 workers; specify one per worker, or a single number for all"),
             {path, std::to_string(json.size()), std::to_string(workers)});
     }
     return readNumberList(json, path, kMinSpeed, kMaxSpeed);
@@ -351,7 +352,7 @@ Result<double> readBandwidth(const Json& json, const std::string& path)
     constexpr double kMax = 1e6;
     const Result<double> bandwidth = readNumber(json, path, 0.0, kMax);
     if (bandwidth && *bandwidth > 0.0 && *bandwidth < kMin) {
-        return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: 0 (unlimited), or %3 to %4"),
+        return error(GOSSIP_TEXT("%1: %2 is out of range; it must be 0 (unlimited) or between %3 and %4"),
                      {path, formatForError(json), formatForError(kMin), formatForError(kMax)});
     }
     return bandwidth;

@@ -112,7 +112,7 @@ Result<void> FaultReader::readKindAndCheckKeys()
     }
     for (const std::string& key : faultKeysOf(info.required)) {
         if (find(key) == nullptr) {
-            return error(GOSSIP_TEXT("%1: a fault of kind %2 needs this key"), {pathTo(path, key), info.name});
+            return error(GOSSIP_TEXT("%1: this key is required for a %2 fault"), {pathTo(path, key), info.name});
         }
     }
     return {};
@@ -127,7 +127,7 @@ Result<void> FaultReader::readWorkers()
     const std::string where = pathTo(path, "workers");
     GOSSIP_TRY(requireList(*list, where, kMaxWorkers));
     if (list->empty()) {
-        return error(GOSSIP_TEXT("%1: this list is empty; allowed: at least one number"), {where});
+        return error(GOSSIP_TEXT("%1: the list is empty; it must contain at least one number"), {where});
     }
     Json workersOnly = Json::array();
     for (const Json& each : *list) {
@@ -136,7 +136,7 @@ Result<void> FaultReader::readWorkers()
         }
     }
     if (list->size() > workersOnly.size() + 1) {
-        return error(GOSSIP_TEXT("%1: the server is listed twice; allowed: once"), {where});
+        return error(GOSSIP_TEXT("%1: the server is listed twice"), {where});
     }
     const Result<std::vector<int>> numbers = readDistinctIntegers(workersOnly, where, lastWorker());
     GOSSIP_TRY(numbers);
@@ -153,11 +153,11 @@ Result<void> FaultReader::readDirection()
     const Json* to = find("to");
     const bool direction = from != nullptr && to != nullptr;
     if ((from != nullptr || to != nullptr) && (!direction || !fault.workers.empty())) {
-        return error(GOSSIP_TEXT("%1: a link is named by from and to together, or by workers alone"), {path});
+        return error(GOSSIP_TEXT("%1: specify a link either with both from and to, or with workers alone"), {path});
     }
     if (!direction) {
         return fault.workers.empty()
-                   ? Result<void>(error(GOSSIP_TEXT("%1: a link needs from and to, or workers"), {path}))
+                   ? Result<void>(error(GOSSIP_TEXT("%1: a link fault requires from and to, or workers"), {path}))
                    : Result<void>();
     }
     for (const auto& [key, value, out] : {std::tuple{"from", from, &fault.from}, std::tuple{"to", to, &fault.to}}) {
@@ -170,7 +170,7 @@ Result<void> FaultReader::readDirection()
         *out = static_cast<int>(*number);
     }
     if (fault.from == fault.to) {
-        return error(GOSSIP_TEXT("%1: a link leads from one worker to another; from and to are both %2"),
+        return error(GOSSIP_TEXT("%1: from and to are both %2; a link must connect two different workers"),
                      {path, formatForError(*from)});
     }
     return {};
@@ -187,15 +187,16 @@ Result<std::vector<int>> FaultReader::readGroup(const Json& group, const std::st
             names.push_back(name);
         }
         if (names.empty()) {
-            return error(GOSSIP_TEXT("%1: there is no group %2, workers.groups is empty; allowed: lists of workers"),
-                         {where, formatForError(group)});
+            return error(
+                GOSSIP_TEXT("%1: site %2 is unknown because workers.groups is empty; use lists of workers instead"),
+                {where, formatForError(group)});
         }
-        return error(GOSSIP_TEXT("%1: there is no group %2 in workers.groups; allowed: %3"),
+        return error(GOSSIP_TEXT("%1: site %2 is not in workers.groups; the sites are %3"),
                      {where, formatForError(group), join(names)});
     }
     GOSSIP_TRY(requireList(group, where, kMaxWorkers));
     if (group.empty()) {
-        return error(GOSSIP_TEXT("%1: this list is empty; allowed: at least one number"), {where});
+        return error(GOSSIP_TEXT("%1: the list is empty; it must contain at least one number"), {where});
     }
     return readDistinctIntegers(group, where, lastWorker());
 }
@@ -209,7 +210,7 @@ Result<void> FaultReader::readGroups()
     const std::string where = pathTo(path, "groups");
     GOSSIP_TRY(requireList(*list, where, kMaxWorkers));
     if (list->empty()) {
-        return error(GOSSIP_TEXT("%1: this list is empty; allowed: lists of workers, or names of groups"), {where});
+        return error(GOSSIP_TEXT("%1: the list is empty; it must contain lists of workers or site names"), {where});
     }
     std::set<int> seen;
     for (std::size_t i = 0; i < list->size(); ++i) {
@@ -217,7 +218,7 @@ Result<void> FaultReader::readGroups()
         GOSSIP_TRY(group);
         for (const int worker : *group) {
             if (!seen.insert(worker).second) {
-                return error(GOSSIP_TEXT("%1: worker %2 is in two groups; allowed: one"),
+                return error(GOSSIP_TEXT("%1: worker %2 is in two groups; each worker can be in only one"),
                              {pathTo(where, i), std::to_string(worker)});
             }
         }
@@ -238,7 +239,7 @@ Result<void> FaultReader::readLinkValues()
     }
     if (!fault.latencyMs && !fault.jitterMs && !fault.bandwidthMbps && !fault.loss) {
         return error(
-            GOSSIP_TEXT("%1: a fault of kind %2 needs at least one of latency_ms, jitter_ms, bandwidth_mbps, loss"),
+            GOSSIP_TEXT("%1: a %2 fault requires at least one of latency_ms, jitter_ms, bandwidth_mbps and loss"),
             {path, faultKindInfo(fault.kind).name});
     }
     return {};

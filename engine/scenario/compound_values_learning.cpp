@@ -50,7 +50,7 @@ Result<void> readLabelNoise(const Json& json, const std::string& path, DatasetSp
     for (const auto& [key, value] : shares.items()) {
         const std::optional<int> worker = parseIndexKey(key);
         if (!worker && key != kOtherWorkersKey) {
-            return error(GOSSIP_TEXT("%1: %2 is no worker's number; allowed: numbers from 0, and \"others\""),
+            return error(GOSSIP_TEXT("%1: %2 is not a worker index; use a number starting from 0, or \"others\""),
                          {path, formatForError(Json(truncateForDisplay(key, 100)))});
         }
         const Result<double> share = readNumber(value, hasWorkers ? pathTo(path, key) : path, 0.0, 1.0);
@@ -77,7 +77,7 @@ Result<std::map<int, std::vector<int>>> readHolders(const Json& json, const std:
     for (const auto& [key, workers] : *lists) {
         const std::optional<int> label = parseIndexKey(key);
         if (!label || *label > kMaxLabel) {
-            return error(GOSSIP_TEXT("%1: %2 is no class's number; allowed: numbers from 0"),
+            return error(GOSSIP_TEXT("%1: %2 is not a class index; use a number starting from 0"),
                          {path, formatForError(Json(truncateForDisplay(key, 100)))});
         }
         holders[*label] = workers;

@@ -14,7 +14,7 @@ Result<Scene> readScene(const Json& json, const std::string& path)
     Scene scene;
     for (const char* needed : {"at_s", "sentence"}) {
         if (!json.contains(needed)) {
-            return error(GOSSIP_TEXT("%1: a scene needs this key"), {pathTo(path, needed)});
+            return error(GOSSIP_TEXT("%1: this key is required for a scene"), {pathTo(path, needed)});
         }
     }
     for (const auto& [key, value] : json.items()) {
@@ -24,7 +24,7 @@ Result<Scene> readScene(const Json& json, const std::string& path)
             GOSSIP_TRY(texts);
             if (texts->empty()) {
                 return error(
-                    GOSSIP_TEXT("%1: there is no text; allowed: one for each language, like {\"en\": …, \"ja\": …}"),
+                    GOSSIP_TEXT("%1: the text is missing; specify one per language, such as {\"en\": …, \"ja\": …}"),
                     {where});
             }
             scene.sentence = *texts;
@@ -62,7 +62,7 @@ Result<std::vector<Scene>> readScenes(const Json& json, const std::string& path)
         GOSSIP_TRY(scene);
         if (!scenes.empty() && scene->atS <= scenes.back().atS) {
             return error(
-                GOSSIP_TEXT("%1: %2 does not come after %3; allowed: rising times"),
+                GOSSIP_TEXT("%1: %2 is not later than %3; the times must be in ascending order"),
                 {pathTo(pathTo(path, i), "at_s"), formatForError(scene->atS), formatForError(scenes.back().atS)});
         }
         scenes.push_back(*scene);

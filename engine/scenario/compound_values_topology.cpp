@@ -14,7 +14,7 @@ constexpr std::size_t kMaxEdges = 200'000;  // More than fit into a document of 
 Result<std::pair<int, int>> readEdge(const Json& json, const std::string& path)
 {
     if (!json.is_array() || json.size() != 2) {
-        return error(GOSSIP_TEXT("%1: %2 is no link; allowed: [from, to], two workers counted from 0"),
+        return error(GOSSIP_TEXT("%1: %2 is not a link; use [from, to] with two worker indices starting from 0"),
                      {path, formatForError(json)});
     }
     const Result<std::int64_t> from = readInteger(json[0], pathTo(path, 0), 0, kMaxWorkers - 1);

@@ -145,7 +145,7 @@ Result<void> setKeyOrParameter(Scenario& scenario, std::string_view path, const 
     }
     const scenario::Key* key = scenario::findKey(path);
     if (key == nullptr) {
-        return error(GOSSIP_TEXT("%1: a scenario has no such key"), {truncateForDisplay(path, 200)});
+        return error(GOSSIP_TEXT("%1: unknown scenario key"), {truncateForDisplay(path, 200)});
     }
     return scenario::readKey(*key, value, scenario);
 }

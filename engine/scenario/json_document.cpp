@@ -28,7 +28,7 @@ public:
         const std::string digits = text.substr(0, text.find_first_of("eE"));
         if (number == 0.0 && digits.find_first_of("123456789") != std::string::npos) {
             notJson = true;  // Treated like a syntax error, because no double can represent the number.
-            return reject(gossip::error(GOSSIP_TEXT("%1: %2 is too close to 0 to be computed with; allowed: 0"),
+            return reject(gossip::error(GOSSIP_TEXT("%1: %2 is too close to 0 to be represented; use 0 instead"),
                                         {path(), truncateForDisplay(text, 40)}));
         }
         return countValue();
@@ -45,10 +45,10 @@ public:
         Level& level = m_levels.back();
         level.key = name;
         if (!level.keys.insert(name).second) {
-            return reject(gossip::error(GOSSIP_TEXT("%1: this key is given twice; allowed: once"), {path()}));
+            return reject(gossip::error(GOSSIP_TEXT("%1: this key appears twice"), {path()}));
         }
         if (level.keys.size() > kMaxKeys) {
-            return reject(gossip::error(GOSSIP_TEXT("%1: too many keys; allowed: at most %2 in one object"),
+            return reject(gossip::error(GOSSIP_TEXT("%1: too many keys; an object can have at most %2"),
                                         {path(), std::to_string(kMaxKeys)}));
         }
         return true;
@@ -88,7 +88,7 @@ private:
     bool open(bool object)
     {
         if (m_levels.size() >= kMaxDepth) {
-            return reject(gossip::error(GOSSIP_TEXT("%1: nested too deeply; allowed: %2 levels"),
+            return reject(gossip::error(GOSSIP_TEXT("%1: nested too deeply; the limit is %2 levels"),
                                         {path(), std::to_string(kMaxDepth)}));
         }
         m_levels.push_back({object, {}, 0, {}});
@@ -119,7 +119,7 @@ private:
 std::optional<Error> validateJsonText(std::string_view text, bool& notJson)
 {
     if (text.size() > kMaxDocumentBytes) {
-        return error(GOSSIP_TEXT("The scenario is too big: %1 bytes; allowed: at most %2"),
+        return error(GOSSIP_TEXT("The scenario is too large: it has %1 bytes and the limit is %2"),
                      {std::to_string(text.size()), std::to_string(kMaxDocumentBytes)});
     }
     if (text.starts_with("\xEF\xBB\xBF")) {  // Skip the byte order mark, which editors do not count as a column.
@@ -130,9 +130,9 @@ std::optional<Error> validateJsonText(std::string_view text, bool& notJson)
     if (const std::size_t zero = text.find('\0'); zero != std::string_view::npos) {
         notJson = true;
         if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF")) {
-            return error(GOSSIP_TEXT("The scenario is in UTF-16; save the file as UTF-8"));
+            return error(GOSSIP_TEXT("The scenario is encoded in UTF-16; save the file as UTF-8"));
         }
-        return error(GOSSIP_TEXT("byte %1: zero bytes are not allowed; allowed: UTF-8 text"),
+        return error(GOSSIP_TEXT("byte %1: the file contains a null byte; it must be UTF-8 text"),
                      {std::to_string(zero + 1)});
     }
     Json::sax_parse(text.begin(), text.end(), &validator);
@@ -242,25 +242,26 @@ Error unknownKey(const std::string& path, const std::string& key, const std::vec
 {
     const std::string shownPath = truncateForDisplay(path, 200);
     if (const std::string suggestion = closestKey(key, allowed); !suggestion.empty()) {
-        return error(GOSSIP_TEXT("%1: this key is not known; nearest: %2; allowed: %3"),
+        return error(GOSSIP_TEXT("%1: unknown key; did you mean %2? Valid keys are %3"),
                      {shownPath, suggestion, join(allowed)});
     }
-    return error(GOSSIP_TEXT("%1: this key is not known; allowed: %2"), {shownPath, join(allowed)});
+    return error(GOSSIP_TEXT("%1: unknown key; valid keys are %2"), {shownPath, join(allowed)});
 }
 
 Error notAllowed(const std::string& path, const Json& value, const std::vector<std::string>& allowed)
 {
-    return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: %3"), {path, formatForError(value), join(allowed)});
+    return error(GOSSIP_TEXT("%1: %2 is not valid; it must be one of %3"),
+                 {path, formatForError(value), join(allowed)});
 }
 
 Error listedTwice(const std::string& path, const Json& value)
 {
-    return error(GOSSIP_TEXT("%1: %2 is listed twice; allowed: once"), {path, formatForError(value)});
+    return error(GOSSIP_TEXT("%1: %2 is listed twice"), {path, formatForError(value)});
 }
 
 Error outOfRange(const std::string& path, const Json& value, double minimum, double maximum)
 {
-    return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: %3 to %4"),
+    return error(GOSSIP_TEXT("%1: %2 is out of range; it must be between %3 and %4"),
                  {path, formatForError(value), formatForError(minimum), formatForError(maximum)});
 }
 

@@ -18,8 +18,7 @@ Result<void> readScenarioName(const Json& json, Scenario& scenario)
     // The name is used for the run directory.
     if (name->front() == '.' || name->find_first_of("/\\") != std::string::npos) {
         return error(
-            GOSSIP_TEXT(
-                "name: %1 cannot name a folder; allowed: a name without / and \\ that does not begin with a dot"),
+            GOSSIP_TEXT("name: %1 cannot be used as a folder name; it must not contain / or \\ or begin with a dot"),
             {formatForError(json)});
     }
     scenario.name = *name;
@@ -53,8 +52,8 @@ Key labelNoiseKey()
     Key key = valueKey(
         path, {0, 1},
         {GOSSIP_TEXT("Label noise"),
-         GOSSIP_TEXT("Share of training pictures that get a random wrong class, as careless labelling would give them. "
-                     "For single workers, counted from 0: {\"3\": 0.4}.")},
+         GOSSIP_TEXT("Fraction of training samples whose label is replaced with a random wrong class. To set it per "
+                     "worker, use indices starting from 0: {\"3\": 0.4}.")},
         [](auto& s) -> auto& { return s.dataset.labelNoise; });
     key.write = [](const Scenario& s) { return writeLabelNoise(s.dataset); };
     key.read = [path](const Json& json, Scenario& s) { return readLabelNoise(json, path, s.dataset); };
@@ -65,29 +64,29 @@ void addPartitionKeys(Keys& keys)
 {
     keys.push_back(enumKey(
         "dataset.partition.kind",
-        {GOSSIP_TEXT("Data split"),
-         GOSSIP_TEXT("How the training pictures are divided among the workers: evenly mixed (iid), or each "
-                     "worker sees mostly or only some classes, as in separate plants. sites: each plant keeps the "
-                     "pictures that come from it.")},
+        {GOSSIP_TEXT("Data distribution"),
+         GOSSIP_TEXT(
+             "How the training data is distributed across workers. IID gives every worker the same mix of classes; "
+             "non-IID gives each worker mostly or only some classes. With sites, each site keeps its own data.")},
         [](auto& s) -> auto& { return s.dataset.partition.kind; }));
     keys.push_back(valueKey(
         "dataset.partition.alpha", {0.001, 1e6},
-        {GOSSIP_TEXT("Skew (Dirichlet α)"),
-         GOSSIP_TEXT("For dirichlet: smaller is more skewed; 10 is nearly even, 0.1 severe.")},
+        {GOSSIP_TEXT("Dirichlet α"), GOSSIP_TEXT("Concentration of the Dirichlet distribution. Smaller values are more "
+                                                 "skewed: 10 is nearly IID and 0.1 is strongly non-IID.")},
         [](auto& s) -> auto& { return s.dataset.partition.alpha; }));
     keys.push_back(valueKey(
         "dataset.partition.shards_per_worker", {1, 1000},
         {GOSSIP_TEXT("Shards per worker"),
-         GOSSIP_TEXT("For shards: pictures are sorted by class and cut into pieces; each worker gets so many.")},
+         GOSSIP_TEXT("The samples are sorted by class and cut into shards, and each worker gets this many shards.")},
         [](auto& s) -> auto& { return s.dataset.partition.shardsPerWorker; }));
     keys.push_back(valueKey(
         "dataset.partition.labels_per_worker", {1, 1000},
-        {GOSSIP_TEXT("Classes per worker"), GOSSIP_TEXT("For labels: how many classes each worker sees.")},
+        {GOSSIP_TEXT("Classes per worker"), GOSSIP_TEXT("Number of classes in each worker's training data.")},
         [](auto& s) -> auto& { return s.dataset.partition.labelsPerWorker; }));
     keys.push_back(valueKey(
         "dataset.partition.exponent", {0, 10},
-        {GOSSIP_TEXT("Inequality of amounts"),
-         GOSSIP_TEXT("For quantity: worker k gets a share that falls with this power of k + 1; 0 is equal.")},
+        {GOSSIP_TEXT("Quantity skew"), GOSSIP_TEXT("Power-law exponent: the share of worker k is proportional to 1 / "
+                                                   "(k + 1) raised to this power. 0 gives equal shares.")},
         [](auto& s) -> auto& { return s.dataset.partition.exponent; }));
     keys.push_back(compoundKey(
         "dataset.partition.classes", [](const Scenario& s) { return writeGroups(s.dataset.partition.classes); },
@@ -113,9 +112,10 @@ Key startValuesKey()
     const std::string path = "workload_options.start";
     Key key = enumKey(
         path,
-        {GOSSIP_TEXT("Numbers at the start"),
-         GOSSIP_TEXT("For averaging: random, or spike (the first worker has 100, all others 0), camps (half have 0, "
-                     "half 100) or ramp (evenly from 0 to 100). A file can give a list with one for each worker.")},
+        {GOSSIP_TEXT("Initial values"),
+         GOSSIP_TEXT("Initial values for averaging: random, spike (the first worker has 100 and all others 0), camps "
+                     "(two clusters, at 0 and 100) or ramp (evenly spaced from 0 to 100). A scenario file can also "
+                     "list one value per worker.")},
         [](auto& s) -> auto& { return s.start; });
     key.write = [pattern = key.write](const Scenario& s) {
         return s.startValues.empty() ? pattern(s) : Json(s.startValues);
@@ -140,7 +140,7 @@ void addRunKeys(Keys& keys)
     Key version;
     version.info = makeFieldInfo(
         "schema_version", FieldInfo::Type::integer, {kSchemaVersion, kSchemaVersion},
-        {GOSSIP_TEXT("Format version"), GOSSIP_TEXT("Version of the scenario format; this program reads version 1.")});
+        {GOSSIP_TEXT("Format version"), GOSSIP_TEXT("Version of the scenario format. This program reads version 1.")});
     version.write = [](const Scenario&) { return Json(kSchemaVersion); };
     version.read = [](const Json& json, Scenario&) -> Result<void> {
         const Result<std::int64_t> number = readInteger(json, "schema_version", kSchemaVersion, kSchemaVersion);
@@ -150,7 +150,7 @@ void addRunKeys(Keys& keys)
 
     Key name = textKey(
         "name", {1, 100},
-        {GOSSIP_TEXT("Name"), GOSSIP_TEXT("Short name of the scenario; the run's folder is called after it.")},
+        {GOSSIP_TEXT("Name"), GOSSIP_TEXT("Short name of the scenario, also used to name the run folder.")},
         [](auto& s) -> auto& { return s.name; });
     name.read = readScenarioName;
     keys.push_back(name);
@@ -159,19 +159,18 @@ void addRunKeys(Keys& keys)
     keys.push_back(valueKey(
         "seed", {0, kMaxSafeInteger},
         {GOSSIP_TEXT("Seed"),
-         GOSSIP_TEXT(
-             "Start of all random draws: the same seed gives the same initial network, data split and batches.")},
+         GOSSIP_TEXT("Random seed. The same seed gives the same initial model, data distribution and mini-batches.")},
         [](auto& s) -> auto& { return s.seed; }));
     keys.push_back(enumKey(
         "workload",
         {GOSSIP_TEXT("Workload"),
-         GOSSIP_TEXT("Training a network, or only numbers: averaging (each worker holds a vector and exchanges it) "
-                     "or random-walk (which also adds a random step each time).")},
+         GOSSIP_TEXT("What the workers compute: model training, averaging (each worker holds a vector and only "
+                     "exchanges it) or a random walk (averaging with random noise added at every step).")},
         [](auto& s) -> auto& { return s.workload; }));
     keys.push_back(valueKey(
         "workload_options.dimension", {1, 1e6},
-        {GOSSIP_TEXT("Numbers per worker"),
-         GOSSIP_TEXT("For averaging and random-walk: length of the vector that each worker holds.")},
+        {GOSSIP_TEXT("Vector dimension"),
+         GOSSIP_TEXT("Length of each worker's vector in the averaging and random-walk workloads.")},
         [](auto& s) -> auto& { return s.dimension; }));
     keys.push_back(startValuesKey());
 }
@@ -179,24 +178,22 @@ void addRunKeys(Keys& keys)
 void addDatasetKeys(Keys& keys)
 {
     keys.push_back(textKey(
-        "dataset.id", {1, 100}, {GOSSIP_TEXT("Data set"), GOSSIP_TEXT("The pictures that the workers learn.")},
+        "dataset.id", {1, 100}, {GOSSIP_TEXT("Dataset"), GOSSIP_TEXT("The dataset that the workers train on.")},
         [](auto& s) -> auto& { return s.dataset.id; }));
     keys.push_back(textKey(
         "dataset.path", {0, 4096},
-        {GOSSIP_TEXT("Own data"),
-         GOSSIP_TEXT(
-             "Folder or archive (zip, tar) with the pictures of each class in a folder of its own, a list or table "
-             "(CSV, .xlsx), or a data set's files (IDX, CIFAR-10), relative to the scenario's file; empty: the one "
-             "named "
-             "above.")},
+        {GOSSIP_TEXT("Your data"),
+         GOSSIP_TEXT("Path to your data, relative to the scenario file: a folder or archive (zip, tar) with one "
+                     "subfolder of images per class, an image list or table (CSV, .xlsx), or dataset files (IDX, "
+                     "CIFAR-10). Leave it empty to use the built-in dataset.")},
         [](auto& s) -> auto& { return s.dataset.path; }));
     keys.push_back(valueKey(
         "dataset.train_limit", {0, 1e8},
-        {GOSSIP_TEXT("Training pictures"), GOSSIP_TEXT("Use only so many training pictures; 0: all.")},
+        {GOSSIP_TEXT("Training sample limit"), GOSSIP_TEXT("Maximum number of training samples to use. 0 uses all.")},
         [](auto& s) -> auto& { return s.dataset.trainLimit; }));
     keys.push_back(valueKey(
         "dataset.test_limit", {0, 1e8},
-        {GOSSIP_TEXT("Test pictures"), GOSSIP_TEXT("Use only so many pictures of the test set; 0: all.")},
+        {GOSSIP_TEXT("Test sample limit"), GOSSIP_TEXT("Maximum number of test samples to use. 0 uses all.")},
         [](auto& s) -> auto& { return s.dataset.testLimit; }));
     addPartitionKeys(keys);
     keys.push_back(labelNoiseKey());
@@ -206,7 +203,7 @@ void addDatasetKeys(Keys& keys)
 void addModelKeys(Keys& keys)
 {
     Key id = stringChoiceKey(
-        "model.id", modelIds(), {GOSSIP_TEXT("Model"), GOSSIP_TEXT("The network that every worker trains.")},
+        "model.id", modelIds(), {GOSSIP_TEXT("Model"), GOSSIP_TEXT("The neural network that each worker trains.")},
         [](const Scenario& s) { return s.model.id; },
         [](Scenario& s, const std::string& choice) {
             s.model = {choice, {}};

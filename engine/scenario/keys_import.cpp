@@ -46,7 +46,7 @@ Result<void> readImportSize(const Json& json, Scenario& s)
         return {};
     }
     if (!json.is_array() || json.size() != 2) {
-        return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: \"auto\", or [height, width] in pixels"),
+        return error(GOSSIP_TEXT("%1: %2 is not valid; it must be \"auto\" or [height, width] in pixels"),
                      {path, formatForError(json)});
     }
     const Result<std::int64_t> height = readInteger(json[0], pathTo(path, 0), kMinImportImageSide, kMaxImportImageSide);
@@ -80,13 +80,12 @@ Result<void> readMergedClasses(const Json& json, Scenario& s)
         Result<std::vector<std::string>> names = readNames(members, where, kMaxImportNames, kMaxImportNameLength);
         GOSSIP_TRY(names);
         if (names->empty()) {
-            return error(GOSSIP_TEXT("%1: this list is empty; allowed: names of classes as the data have them"),
+            return error(GOSSIP_TEXT("%1: the list is empty; it must contain class names as they appear in the data"),
                          {where});
         }
         for (const std::string& each : *names) {
             if (!seen.insert(each).second) {
-                return error(GOSSIP_TEXT("%1: %2 belongs to another class already; allowed: one"),
-                             {where, formatForError(each)});
+                return error(GOSSIP_TEXT("%1: %2 already belongs to another class"), {where, formatForError(each)});
             }
         }
         classes.emplace_back(name, std::move(*names));
@@ -120,7 +119,7 @@ Result<void> readScaling(const Json& json, Scenario& s)
     for (const Json& pair : json) {
         const std::string where = pathTo(path, s.dataset.scaling.size());
         if (!pair.is_array() || pair.size() != 2) {
-            return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: [mean, deviation]"),
+            return error(GOSSIP_TEXT("%1: %2 is not valid; it must be [mean, standard deviation]"),
                          {where, formatForError(pair)});
         }
         const Result<double> mean = readNumber(pair[0], pathTo(where, 0), -kMaxMagnitude, kMaxMagnitude);
@@ -137,7 +136,7 @@ Result<void> readPixelRange(const Json& json, Scenario& s)
     constexpr double kMaxLevel = 1e15;
     const std::string path = "dataset.import.pixel_range";
     const auto refusal = [&] {
-        return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: [black, white], two pixel values in ascending order"),
+        return error(GOSSIP_TEXT("%1: %2 is not valid; it must be [black, white], two pixel values in ascending order"),
                      {path, formatForError(json)});
     };
     if (!json.is_array() || (!json.empty() && json.size() != 2)) {
@@ -177,9 +176,8 @@ Result<void> readCategories(const Json& json, Scenario& s)
         GOSSIP_TRY(names);
         const std::size_t count = names->size() - std::size_t(std::ranges::count(*names, kOtherCategories));
         if (count == 0 || count > kMaxCategories) {
-            return error(
-                GOSSIP_TEXT("%1: %2 categories are not allowed; allowed: 1 to %3, and \"*\" for all other values"),
-                {where, std::to_string(count), std::to_string(kMaxCategories)});
+            return error(GOSSIP_TEXT("%1: there are %2 categories; specify 1 to %3, plus \"*\" for all other values"),
+                         {where, std::to_string(count), std::to_string(kMaxCategories)});
         }
         s.dataset.import.categories.emplace_back(column, std::move(*names));
     }
@@ -206,26 +204,26 @@ void addImageKeys(Keys& keys)
 {
     keys.push_back(enumKey(
         "dataset.import.kind",
-        {GOSSIP_TEXT("What own data are"),
-         GOSSIP_TEXT("Pictures in folders of classes (folders), pictures that a CSV file lists (list), or a table of "
-                     "numbers and words (table); auto recognises them.")},
+        {GOSSIP_TEXT("Data format"),
+         GOSSIP_TEXT("Layout of your data: images in class folders (folders), images listed in a CSV file (list), or "
+                     "tabular data (table). auto detects the format.")},
         [](auto& s) -> auto& { return s.dataset.import.kind; }));
     keys.push_back(compoundKey("dataset.import.size", writeImportSize, readImportSize));
     keys.push_back(enumKey(
         "dataset.import.colour",
-        {GOSSIP_TEXT("Colour"),
-         GOSSIP_TEXT("Whether your images are used in gray or in color; auto: in color if any image has color.")},
+        {GOSSIP_TEXT("Color mode"),
+         GOSSIP_TEXT("Whether your images are loaded in grayscale or color. auto uses color if any image has color.")},
         [](auto& s) -> auto& { return s.dataset.import.color; }));
     keys.push_back(enumKey(
         "dataset.import.fit",
-        {GOSSIP_TEXT("Pictures of another shape"),
-         GOSSIP_TEXT("Get an edge (pad), are stretched (stretch), or lose what does not fit (cut).")},
+        {GOSSIP_TEXT("Resize mode"), GOSSIP_TEXT("How images with a different aspect ratio are resized: padded (pad), "
+                                                 "stretched (stretch) or cropped (cut).")},
         [](auto& s) -> auto& { return s.dataset.import.fit; }));
     keys.push_back(enumKey(
         "dataset.import.range",
-        {GOSSIP_TEXT("Range of brightness"),
-         GOSSIP_TEXT("For images of more than 8 bits: auto takes the range that the whole set uses, without outliers "
-                     "such as hot pixels; full takes 0 to 65535.")},
+        {GOSSIP_TEXT("Intensity range"),
+         GOSSIP_TEXT("For images with more than 8 bits. auto uses the range found in the dataset, ignoring outliers "
+                     "such as hot pixels; full uses 0 to 65535.")},
         [](auto& s) -> auto& { return s.dataset.import.range; }));
     keys.push_back(compoundKey(
         "dataset.import.pixel_range", [](const Scenario& s) { return omitIfEmpty(s.dataset.import.pixelRange); },
@@ -253,7 +251,7 @@ Result<void> readFolderLevels(const Json& json, Scenario& s)
         const bool isSingle = role == FolderRole::label || role == FolderRole::split;
         if (!role || (isSingle && std::ranges::count(roles, *role) > 0)) {
             return error(
-                GOSSIP_TEXT("%1: %2 is not allowed; allowed: site, part, ignore, and once each split and class"),
+                GOSSIP_TEXT("%1: %2 is not valid; use site, part or ignore, and split and class at most once each"),
                 {pathTo(path, roles.size()), formatForError(each)});
         }
         roles.push_back(*role);
@@ -267,9 +265,9 @@ void addFolderKeys(Keys& keys)
     keys.push_back(asNameList(compoundKey("dataset.import.levels", writeFolderLevels, readFolderLevels)));
     keys.push_back(textKey(
         "dataset.import.class_pattern", {0, kMaxColumnNameLength},
-        {GOSSIP_TEXT("Class in the file name"),
-         GOSSIP_TEXT("A regular expression for file names whose one group is the class, such as ^([^_]+)_. If it is "
-                     "empty, a pattern is proposed when the folders give no classes.")},
+        {GOSSIP_TEXT("Class pattern in file names"),
+         GOSSIP_TEXT("A regular expression with one capture group that extracts the class from a file name, such as "
+                     "^([^_]+)_. If it is empty and the folders do not define classes, a pattern is suggested.")},
         [](auto& s) -> auto& { return s.dataset.import.classPattern; }));
     keys.back().isOmittedAtDefault = true;
 }
@@ -293,22 +291,22 @@ void addColumnKeys(Keys& keys)
 {
     keys.push_back(compoundKey(
         "dataset.import.list", [](const Scenario& s) { return omitIfEmpty(s.dataset.import.list); }, readListName));
-    keys.push_back(columnKey("dataset.import.file_column", &ImportSpec::fileColumn,
-                             {GOSSIP_TEXT("Column of files"),
-                              GOSSIP_TEXT("Of a list: the column that names the pictures; empty: recognised.")}));
+    keys.push_back(columnKey(
+        "dataset.import.file_column", &ImportSpec::fileColumn,
+        {GOSSIP_TEXT("File column"),
+         GOSSIP_TEXT("The column of an image list that holds the file names. Leave it empty to detect it.")}));
     keys.push_back(columnKey("dataset.import.label_column", &ImportSpec::labelColumn,
-                             {GOSSIP_TEXT("Column of classes"),
-                              GOSSIP_TEXT("Of a list or table: the column that says what is to be recognised; empty: "
-                                          "found by its name or its few values.")}));
-    keys.push_back(
-        columnKey("dataset.import.group_column", &ImportSpec::groupColumn,
-                  {GOSSIP_TEXT("Column of plants"),
-                   GOSSIP_TEXT("Of a list or table: the column that says which plant each row is from; empty: "
-                               "found by its name, or none.")}));
+                             {GOSSIP_TEXT("Class column"),
+                              GOSSIP_TEXT("The column of a list or table that holds the class to predict. Leave it "
+                                          "empty to detect it by its name or its small number of distinct values.")}));
+    keys.push_back(columnKey(
+        "dataset.import.group_column", &ImportSpec::groupColumn,
+        {GOSSIP_TEXT("Site column"), GOSSIP_TEXT("The column of a list or table that holds each row's site, if there "
+                                                 "is one. Leave it empty to detect it by its name.")}));
     keys.push_back(columnKey("dataset.import.split_column", &ImportSpec::splitColumn,
-                             {GOSSIP_TEXT("Column of the split"),
-                              GOSSIP_TEXT("Of a list or table: the column that says train, validation or test; empty: "
-                                          "found by its name, or none.")}));
+                             {GOSSIP_TEXT("Split column"),
+                              GOSSIP_TEXT("The column of a list or table that marks each row as train, validation or "
+                                          "test, if there is one. Leave it empty to detect it by its name.")}));
     keys.push_back(nameListKey("dataset.import.leave_out", &ImportSpec::leaveOut));
     keys.push_back(nameListKey("dataset.import.columns", &ImportSpec::columns));
     keys.back().write = [](const Scenario& s) { return omitIfEmpty(s.dataset.import.columns); };
@@ -317,9 +315,8 @@ void addColumnKeys(Keys& keys)
         "dataset.import.fill", [](const Scenario& s) { return omitIfEmpty(s.dataset.import.fill); }, readFill));
     keys.push_back(enumKey(
         "dataset.import.missing",
-        {GOSSIP_TEXT("Empty cells"),
-         GOSSIP_TEXT("Of a table: are filled with the usual value of their column (fill), or their rows are left out "
-                     "(drop).")},
+        {GOSSIP_TEXT("Missing values"), GOSSIP_TEXT("How empty cells in a table are handled: imputed with a typical "
+                                                    "value of their column (fill), or their rows are dropped (drop).")},
         [](auto& s) -> auto& { return s.dataset.import.missing; }));
 }
 
@@ -338,77 +335,85 @@ void addTextFormatKeys(Keys& keys)
     keys.push_back(textKey(
         "dataset.import.encoding", {1, 40},
         {GOSSIP_TEXT("Encoding"),
-         GOSSIP_TEXT("Of the text in a list or table: auto, or a name such as UTF-8, Shift_JIS or Windows-1252.")},
+         GOSSIP_TEXT(
+             "Character encoding of a list or table: auto, or a name such as UTF-8, Shift_JIS or Windows-1252.")},
         [](auto& s) -> auto& { return s.dataset.import.text.encoding; }));
-    keys.push_back(textFormatKey(
-        "dataset.import.separator", {"auto", ",", ";", "tab", "|", "space"}, &TextFormat::separator,
-        {GOSSIP_TEXT("Separator"), GOSSIP_TEXT("The sign between the cells of a list or table; auto recognises it.")}));
+    keys.push_back(
+        textFormatKey("dataset.import.separator", {"auto", ",", ";", "tab", "|", "space"}, &TextFormat::separator,
+                      {GOSSIP_TEXT("Delimiter"),
+                       GOSSIP_TEXT("The character that separates the cells of a list or table. auto detects it.")}));
     keys.back().read = [read = keys.back().read](const Json& json, Scenario& s) {
         return read(json == " " ? Json("space") : json, s);
     };
     keys.push_back(textKey(
         "dataset.import.sheet", {0, kMaxColumnNameLength},
-        {GOSSIP_TEXT("Sheet"), GOSSIP_TEXT("The sheet of an Excel workbook; empty: the one with the largest table.")},
+        {GOSSIP_TEXT("Sheet"),
+         GOSSIP_TEXT(
+             "The sheet to read from an Excel workbook. Leave it empty to use the sheet with the largest table.")},
         [](auto& s) -> auto& { return s.dataset.import.text.sheet; }));
     keys.back().isOmittedAtDefault = true;
-    keys.push_back(
-        textFormatKey("dataset.import.decimal", {"auto", ".", ","}, &TextFormat::decimal,
-                      {GOSSIP_TEXT("Decimal sign"), GOSSIP_TEXT("In the numbers of a table; auto recognises it.")}));
+    keys.push_back(textFormatKey("dataset.import.decimal", {"auto", ".", ","}, &TextFormat::decimal,
+                                 {GOSSIP_TEXT("Decimal separator"),
+                                  GOSSIP_TEXT("The decimal separator of the numbers in a table. auto detects it.")}));
     keys.push_back(textFormatKey(
         "dataset.import.header", {"auto", "yes", "no"}, &TextFormat::header,
-        {GOSSIP_TEXT("Names in the first row"),
-         GOSSIP_TEXT("Whether the first row of a list or table names its columns (yes) or is data already (no); auto "
-                     "recognises it.")}));
+        {GOSSIP_TEXT("Header row"),
+         GOSSIP_TEXT(
+             "Whether the first row of a list or table holds column names (yes) or data (no). auto detects it.")}));
 }
 
 void addSplitKeys(Keys& keys)
 {
     keys.push_back(enumKey(
         "dataset.split.kind",
-        {GOSSIP_TEXT("Training and test part"),
-         GOSSIP_TEXT("Of your data: as the folders or the list say (given; where they say nothing, by time for a time "
-                     "series and otherwise random), drawn from each class (random), by parts or lots (group), or with "
-                     "the latest rows of a table for testing (time).")},
+        {GOSSIP_TEXT("Train/test split"),
+         GOSSIP_TEXT("How your data is split. given follows the folders or the list; if they define no split, time "
+                     "series are split by time and other data at random. random is stratified by class, group keeps "
+                     "each part or lot together, and time tests on the latest rows of a table.")},
         [](auto& s) -> auto& { return s.dataset.split.kind; }));
     keys.push_back(valueKey(
         "dataset.split.test_share", {0.01, 0.9},
-        {GOSSIP_TEXT("Share for testing"), GOSSIP_TEXT("Of every class, where the parts are drawn.")},
+        {GOSSIP_TEXT("Test fraction"),
+         GOSSIP_TEXT("Fraction of each class that is held out for testing, unless the data defines the split.")},
         [](auto& s) -> auto& { return s.dataset.split.testShare; }));
     keys.push_back(valueKey(
         "dataset.split.validation_share", {0, 0.5},
-        {GOSSIP_TEXT("Share for validation"),
-         GOSSIP_TEXT("Of every class, held out from training. It judges the target and chooses the best model and the "
-                     "threshold, so that the test set chooses nothing. 0: none.")},
+        {GOSSIP_TEXT("Validation fraction"),
+         GOSSIP_TEXT("Fraction of each class that is held out for validation. It is used to check the target accuracy "
+                     "and to select the best model and the decision threshold, which keeps the test result unbiased. 0 "
+                     "means no validation set.")},
         [](auto& s) -> auto& { return s.dataset.split.validationShare; }));
     keys.push_back(valueKey(
         "dataset.split.seed", {0, kMaxSafeInteger},
-        {GOSSIP_TEXT("Seed of the split"), GOSSIP_TEXT("Another one draws other parts. The run's own seed does not "
-                                                       "change which pictures are held back for testing.")},
+        {GOSSIP_TEXT("Split seed"),
+         GOSSIP_TEXT(
+             "Random seed of the train/test split. The run's seed does not affect which samples are held out.")},
         [](auto& s) -> auto& { return s.dataset.split.seed; }));
     keys.push_back(enumKey(
         "dataset.split.group_from",
-        {GOSSIP_TEXT("Parts or lots are told by"),
-         GOSSIP_TEXT(
-             "For group: a column of the list or table, the folder that a picture is in, or a pattern in its name.")},
+        {GOSSIP_TEXT("Identify parts or lots by"),
+         GOSSIP_TEXT("Where a split by part or lot finds the identifier: in a column of the list or table, in the "
+                     "image's folder, or in its file name.")},
         [](auto& s) -> auto& { return s.dataset.split.groupFrom; }));
     keys.push_back(textKey(
         "dataset.split.pattern", {0, kMaxColumnNameLength},
         {GOSSIP_TEXT("Pattern or column"),
          GOSSIP_TEXT(
-             "For group: a regular expression for files' names without their folders, whose one group is the part's "
-             "name, such as ^([^_]+)_; or the name of the column, empty: that of the plants.")},
+             "For a split by part or lot: a regular expression with one capture group that extracts the part from a "
+             "file name, such as ^([^_]+)_, or a column name. An empty column name means the site column.")},
         [](auto& s) -> auto& { return s.dataset.split.pattern; }));
     keys.push_back(valueKey(
         "dataset.split.keep_similar_together", {0, 1},
         {GOSSIP_TEXT("Keep similar samples together"),
-         GOSSIP_TEXT("Near duplicates and the samples of one part or lot stay on one side of the split. Otherwise the "
-                     "test rewards memorizing them.")},
+         GOSSIP_TEXT("Keeps near-duplicates and samples of the same part or lot on the same side of the split, so that "
+                     "data leakage does not inflate the test result.")},
         [](auto& s) -> auto& { return s.dataset.split.keepSimilarTogether; }));
     keys.back().isOmittedAtDefault = true;
     keys.push_back(textKey(
         "dataset.split.time_column", {0, kMaxColumnNameLength},
-        {GOSSIP_TEXT("Time column"), GOSSIP_TEXT("Of a table: the column that orders the rows for a split by time; "
-                                                 "empty: detected, or the order of the file.")},
+        {GOSSIP_TEXT("Time column"),
+         GOSSIP_TEXT("The column that orders the rows of a table for a split by time. Leave it empty to detect it; if "
+                     "there is none, the file order is used.")},
         [](auto& s) -> auto& { return s.dataset.split.timeColumn; }));
     keys.back().isOmittedAtDefault = true;
 }
@@ -425,9 +430,8 @@ void addImportKeys(Keys& keys)
     keys.push_back(nameListKey("dataset.import.exclude", &ImportSpec::exclude));
     keys.push_back(textKey(
         "dataset.import.good_class", {0, kMaxColumnNameLength},
-        {GOSSIP_TEXT("Good class"),
-         GOSSIP_TEXT(
-             "The class that is no defect, for false alarms and misses; empty: found by its name, such as OK.")},
+        {GOSSIP_TEXT("Good class"), GOSSIP_TEXT("The class of good parts, used to count missed defects and false "
+                                                "alarms. Leave it empty to detect it by a name such as OK.")},
         [](auto& s) -> auto& { return s.dataset.import.goodClass; }));
     addSplitKeys(keys);
     keys.push_back(asNameList(compoundKey(

@@ -76,7 +76,7 @@ Key bandwidthKey()
 {
     Key key = valueKey(
         "network.bandwidth_mbps", {0, 1e6},
-        {GOSSIP_TEXT("Bandwidth"), GOSSIP_TEXT("Rate of each worker's line, up and down; 0: unlimited."),
+        {GOSSIP_TEXT("Bandwidth"), GOSSIP_TEXT("Upload and download bandwidth of each worker. 0 means unlimited."),
          GOSSIP_TEXT("Mbit/s")},
         [](auto& s) -> auto& { return s.network.bandwidthMbps; });
     key.read = [](const Json& json, Scenario& s) -> Result<void> {
@@ -96,7 +96,7 @@ Key deliveryKey()
         "network.delivery", {"best-effort", "reliable"},
         {GOSSIP_TEXT("Delivery"),
          GOSSIP_TEXT(
-             "What becomes of a lost message: best-effort does not send it again, reliable does until it arrives.")},
+             "What happens to a lost message: best-effort drops it, and reliable retransmits it until it arrives.")},
         [](const Scenario& s) { return isReliable(s.network.delivery, s.protocol) ? "reliable" : "best-effort"; },
         [](Scenario& s, const std::string& choice) {
             const Delivery wanted = choice == "reliable" ? Delivery::reliable : Delivery::bestEffort;
@@ -120,10 +120,10 @@ Key timeoutKey()
             return {};
         });
     key.isScalar = true;
-    key.info =
-        makeFieldInfo(path, FieldInfo::Type::number, {0, 3600},
-                      {GOSSIP_TEXT("Time-out"),
-                       GOSSIP_TEXT("How long a worker waits for others before it trains on; 0: for ever."), "s"});
+    key.info = makeFieldInfo(
+        path, FieldInfo::Type::number, {0, 3600},
+        {GOSSIP_TEXT("Timeout"),
+         GOSSIP_TEXT("How long a worker waits for others before it continues training. 0 waits indefinitely."), "s"});
     return key;
 }
 
@@ -131,24 +131,26 @@ void addStopKeys(Keys& keys)
 {
     keys.push_back(valueKey(
         "stop.epochs", {0, 1e6},
-        {GOSSIP_TEXT("Stop after"),
-         GOSSIP_TEXT("Ends the run when all workers together have seen the training set so often; 0: not set."),
+        {GOSSIP_TEXT("Epoch limit"),
+         GOSSIP_TEXT("Stops the run after this many passes over the training set, counted across all workers. 0 means "
+                     "no limit."),
          GOSSIP_TEXT("epochs")},
         [](auto& s) -> auto& { return s.stop.epochs; }));
     keys.push_back(valueKey(
         "stop.seconds", {0, 1e7},
-        {GOSSIP_TEXT("Stop after time"),
-         GOSSIP_TEXT("Ends the run after so many seconds, pauses excluded; 0: not set."), "s"},
+        {GOSSIP_TEXT("Duration"),
+         GOSSIP_TEXT("Stops the run after this many seconds, not counting pauses. 0 means no limit."), "s"},
         [](auto& s) -> auto& { return s.stop.seconds; }));
     keys.push_back(valueKey(
         "stop.steps", {0, 1e12},
-        {GOSSIP_TEXT("Stop after steps"),
-         GOSSIP_TEXT("Ends the run after so many steps of all workers together; 0: not set."), GOSSIP_TEXT("steps")},
+        {GOSSIP_TEXT("Step limit"),
+         GOSSIP_TEXT("Stops the run after this many steps, counted across all workers. 0 means no limit."),
+         GOSSIP_TEXT("steps")},
         [](auto& s) -> auto& { return s.stop.steps; }));
     keys.push_back(valueKey(
         "stop.target_accuracy", {0, 1},
         {GOSSIP_TEXT("Stop at accuracy"),
-         GOSSIP_TEXT("Ends the run when two evaluations in a row reach this accuracy; 0: not set.")},
+         GOSSIP_TEXT("Stops the run when two consecutive evaluations reach this accuracy. 0 turns this off.")},
         [](auto& s) -> auto& { return s.stop.targetAccuracy; }));
 }
 
@@ -156,48 +158,51 @@ void addEvaluationKeys(Keys& keys)
 {
     keys.push_back(valueKey(
         "recording.every_s", {0.05, 3600},
-        {GOSSIP_TEXT("Record every"), GOSSIP_TEXT("How often a row of figures is recorded."), "s"},
+        {GOSSIP_TEXT("Recording interval"), GOSSIP_TEXT("Time between two recorded rows of metrics."), "s"},
         [](auto& s) -> auto& { return s.recordingEveryS; }));
     keys.push_back(valueKey(
         "recording.instruments", {0, 1},
-        {GOSSIP_TEXT("Record how models lie to each other"),
-         GOSSIP_TEXT("Distances by layer and by pair, exchanges beside expected ones and the models' paths, in CSV "
-                     "files of their own.")},
+        {GOSSIP_TEXT("Record diagnostics"),
+         GOSSIP_TEXT("Writes per-layer and pairwise model distances, measured and expected mixing, and model "
+                     "trajectories to separate CSV files.")},
         [](auto& s) -> auto& { return s.recordInstruments; }));
     keys.push_back(valueKey(
         "recording.timeline", {0, 1},
-        {GOSSIP_TEXT("Record who waited for whom"),
-         GOSSIP_TEXT("Every step, wait and message with its times, in timeline.csv; the run can then be exported as a "
-                     "trace for Perfetto.")},
+        {GOSSIP_TEXT("Record timeline"),
+         GOSSIP_TEXT("Writes the timing of every step, wait and message to timeline.csv, so that the run can be "
+                     "exported as a Perfetto trace.")},
         [](auto& s) -> auto& { return s.recordTimeline; }));
     keys.push_back(valueKey(
         "evaluation.every_s", {0.1, 3600},
-        {GOSSIP_TEXT("Evaluate every"), GOSSIP_TEXT("How often the models are tried on the test set."), "s"},
+        {GOSSIP_TEXT("Evaluation interval"), GOSSIP_TEXT("Time between two evaluations of the models on the test set."),
+         "s"},
         [](auto& s) -> auto& { return s.evaluation.everyS; }));
     keys.push_back(valueKey(
         "evaluation.samples", {0, 1e8},
-        {GOSSIP_TEXT("Test pictures, mean model"), GOSSIP_TEXT("So many test pictures judge the mean model; 0: all.")},
+        {GOSSIP_TEXT("Test samples (averaged model)"),
+         GOSSIP_TEXT("Number of test samples used to evaluate the averaged model. 0 uses all.")},
         [](auto& s) -> auto& { return s.evaluation.samples; }));
     keys.push_back(valueKey(
         "evaluation.worker_samples", {0, 1e8},
-        {GOSSIP_TEXT("Test pictures, each worker"),
-         GOSSIP_TEXT("So many test pictures judge each single worker's model; 0: all.")},
+        {GOSSIP_TEXT("Test samples (local models)"),
+         GOSSIP_TEXT("Number of test samples used to evaluate each local model. 0 uses all.")},
         [](auto& s) -> auto& { return s.evaluation.workerSamples; }));
     keys.push_back(valueKey(
         "evaluation.goal", {0, 1},
-        {GOSSIP_TEXT("Goal"), GOSSIP_TEXT("Accuracy that is drawn as a line and timed, without ending the run.")},
+        {GOSSIP_TEXT("Target accuracy"), GOSSIP_TEXT("The accuracy that time to target is measured against. It is "
+                                                     "drawn as a line in the charts and does not stop the run.")},
         [](auto& s) -> auto& { return s.evaluation.goal; }));
     keys.push_back(enumKey(
         "evaluation.metric",
         {GOSSIP_TEXT("Evaluation metric"),
-         GOSSIP_TEXT("accuracy: the share of all test pictures that are right. balanced_accuracy: the mean of the "
-                     "classes' shares, so that a rare class counts as much as a frequent one.")},
+         GOSSIP_TEXT("Accuracy is the fraction of test samples classified correctly. Balanced accuracy is the mean "
+                     "recall over the classes, so rare classes count as much as frequent ones.")},
         [](auto& s) -> auto& { return s.evaluation.metric; }));
     keys.push_back(valueKey(
         "checkpoint.every_s", {0, 86400},
-        {GOSSIP_TEXT("Save state every"),
-         GOSSIP_TEXT("How much real time passes between two complete states in the run folder, from which an "
-                     "interrupted run goes on; 0: only at its end."),
+        {GOSSIP_TEXT("Checkpoint interval"),
+         GOSSIP_TEXT("Wall-clock time between checkpoints, from which an interrupted run can be resumed. 0 saves one "
+                     "only at the end."),
          "s"},
         [](auto& s) -> auto& { return s.checkpointEveryS; }));
 }
@@ -208,7 +213,7 @@ void addCommunicationKeys(Keys& keys)
 {
     keys.push_back(stringChoiceKey(
         "protocol.id", idsOf(protocols()),
-        {GOSSIP_TEXT("Protocol"), GOSSIP_TEXT("Who sends its parameters to whom, and when.")},
+        {GOSSIP_TEXT("Protocol"), GOSSIP_TEXT("The algorithm by which workers exchange and combine their models.")},
         [](const Scenario& s) { return s.protocol.id; },
         [](Scenario& s, const std::string& id) { s.protocol.id = id; }));
     keys.push_back(timeoutKey());
@@ -222,37 +227,40 @@ void addCommunicationKeys(Keys& keys)
             return {};
         }));
     keys.push_back(stringChoiceKey(
-        "topology.id", idsOf(topologies()), {GOSSIP_TEXT("Topology"), GOSSIP_TEXT("Which workers may send to which.")},
+        "topology.id", idsOf(topologies()),
+        {GOSSIP_TEXT("Topology"), GOSSIP_TEXT("The communication graph: which workers can send to which.")},
         [](const Scenario& s) { return s.topology.id; },
         [](Scenario& s, const std::string& id) { s.topology.id = id; }));
     keys.push_back(topologyParametersKey());
     keys.push_back(topologyChangesKey());
     keys.push_back(valueKey(
         "network.latency_ms", {0, 60000},
-        {GOSSIP_TEXT("Latency"), GOSSIP_TEXT("How long every message is on its way at least."), "ms"},
+        {GOSSIP_TEXT("Latency"), GOSSIP_TEXT("Minimum one-way delay of each message."), "ms"},
         [](auto& s) -> auto& { return s.network.latencyMs; }));
     keys.push_back(valueKey(
         "network.jitter_ms", {0, 60000},
         {GOSSIP_TEXT("Jitter"),
-         GOSSIP_TEXT("How much the latency varies: every message takes a random time longer, on average 0.8 times this "
-                     "(half-normal, standard deviation 0.6 times this)."),
+         GOSSIP_TEXT("Random extra delay of each message. It is half-normal, with a mean of 0.8 and a standard "
+                     "deviation of 0.6 times this value."),
          "ms"},
         [](auto& s) -> auto& { return s.network.jitterMs; }));
     keys.push_back(bandwidthKey());
     keys.push_back(valueKey(
-        "network.loss", {0, 1}, {GOSSIP_TEXT("Message loss"), GOSSIP_TEXT("Share of the messages that never arrive.")},
+        "network.loss", {0, 1},
+        {GOSSIP_TEXT("Message loss"), GOSSIP_TEXT("Fraction of messages that are lost in transit.")},
         [](auto& s) -> auto& { return s.network.loss; }));
     keys.push_back(deliveryKey());
     keys.push_back(enumKey(
         "network.compression",
         {GOSSIP_TEXT("Compression"),
-         GOSSIP_TEXT("How numbers travel: none sends 32 bits each, bf16 sends 16 and int8 about 8. Less traffic, but "
-                     "what arrives is rounded. Training with all-reduce is never compressed.")},
+         GOSSIP_TEXT("Quantizes messages to reduce traffic: none sends 32 bits per value, bf16 sends 16 and int8 about "
+                     "8. Training with All-reduce SGD is never compressed.")},
         [](auto& s) -> auto& { return s.network.compression; }));
     keys.push_back(valueKey(
         "network.server_ms", {0, 60000},
-        {GOSSIP_TEXT("Server time"),
-         GOSSIP_TEXT("How long the server of a centralised protocol takes for each message; it handles one at a time."),
+        {GOSSIP_TEXT("Server processing time"),
+         GOSSIP_TEXT("Time that the server of a server-based protocol spends on each message. It handles one message "
+                     "at a time."),
          "ms"},
         [](auto& s) -> auto& { return s.network.serverMs; }));
 }
@@ -278,8 +286,8 @@ void addTimeKeys(Keys& keys)
     keys.push_back(enumKey(
         "clock",
         {GOSSIP_TEXT("Clock"),
-         GOSSIP_TEXT("What the seconds of the run are: live is this computer's real time; simulated is virtual time, "
-                     "repeats exactly and shows more machines than there are.")},
+         GOSSIP_TEXT("How time is measured. live uses this PC's real time. simulated uses virtual time, which is "
+                     "exactly reproducible and can model more workers than this PC has cores.")},
         [](auto& s) -> auto& { return s.clock; }));
     addStopKeys(keys);
     addEvaluationKeys(keys);

@@ -77,7 +77,7 @@ Result<void> inlineTraceFiles(Json& document, const std::string& folder)
         const auto text = std::filesystem::is_regular_file(file, missing) ? platform::readFile(file, kMaxTraceFileBytes)
                                                                           : std::nullopt;
         if (!text || text->empty() || text->size() > kMaxTraceFileBytes || !decodeUtf8(*text)) {
-            return error(GOSSIP_TEXT("%1: %2 cannot be read as a table; allowed: a CSV file in UTF-8 of at most %3 kB"),
+            return error(GOSSIP_TEXT("%1: %2 cannot be read as a table; it must be a UTF-8 CSV file of at most %3 kB"),
                          {path, truncateForDisplay(file, 200), std::to_string(kMaxTraceFileBytes / 1000)});
         }
         setValueAtPath(document, path, splitTraceLines(*text));

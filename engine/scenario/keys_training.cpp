@@ -14,32 +14,32 @@ void addAugmentationKeys(Keys& keys)
 {
     keys.push_back(valueKey(
         "training.augment.flip_vertical", {0, 1},
-        {GOSSIP_TEXT("Random turning over"),
-         GOSSIP_TEXT("Mirrors every other training picture top to bottom, at random. For parts that lie either way.")},
+        {GOSSIP_TEXT("Random vertical flip"), GOSSIP_TEXT("Flips each training image vertically with a probability of "
+                                                          "50 %. Use it for parts that can lie either way up.")},
         [](auto& s) -> auto& { return s.training.augment.flipVertical; }));
     keys.push_back(valueKey(
         "training.augment.quarter_turns", {0, 1},
-        {GOSSIP_TEXT("Random quarter turns"),
-         GOSSIP_TEXT("Turns training pictures by 0, 90, 180 or 270 degrees. For square pictures without an upper "
-                     "side.")},
+        {GOSSIP_TEXT("Random 90° rotation"),
+         GOSSIP_TEXT("Rotates each training image by 0, 90, 180 or 270 degrees at random. Use it for square images "
+                     "with no fixed orientation.")},
         [](auto& s) -> auto& { return s.training.augment.quarterTurns; }));
     keys.push_back(valueKey(
         "training.augment.shift", {0, 512},
         {GOSSIP_TEXT("Random shift"),
-         GOSSIP_TEXT("Moves training pictures by up to so many pixels in each direction, as parts do not always lie at "
-                     "the same place. 0: not at all."),
+         GOSSIP_TEXT("Shifts each training image by up to this many pixels in each direction, to tolerate variation in "
+                     "part position. 0 turns this off."),
          GOSSIP_TEXT("pixels")},
         [](auto& s) -> auto& { return s.training.augment.shift; }));
     keys.push_back(valueKey(
         "training.augment.brightness", {0, 1},
         {GOSSIP_TEXT("Random brightness"),
-         GOSSIP_TEXT("Makes training pictures brighter or darker by up to this share of the full range, as lamps "
-                     "differ. 0: not at all.")},
+         GOSSIP_TEXT("Changes the brightness of each training image by up to this fraction of the full range, to "
+                     "tolerate variation in lighting. 0 turns this off.")},
         [](auto& s) -> auto& { return s.training.augment.brightness; }));
     keys.push_back(valueKey(
         "training.augment.contrast", {0, 1},
         {GOSSIP_TEXT("Random contrast"),
-         GOSSIP_TEXT("Raises or lowers the contrast of training pictures by up to this share. 0: not at all.")},
+         GOSSIP_TEXT("Changes the contrast of each training image by up to this fraction. 0 turns this off.")},
         [](auto& s) -> auto& { return s.training.augment.contrast; }));
 }
 
@@ -48,9 +48,9 @@ Key classWeightsKey()
     const std::string path = "training.class_weights";
     Key key = stringChoiceKey(
         path, {"none", "balanced"},
-        {GOSSIP_TEXT("Weights of the classes"),
-         GOSSIP_TEXT("balanced: rare classes count as much as frequent ones, so that few defects among many good parts "
-                     "are learnt, too. A file can give factors by name: {\"scratch\": 5}.")},
+        {GOSSIP_TEXT("Class weights"),
+         GOSSIP_TEXT("balanced weights the loss so that rare classes, such as defects among many good parts, count as "
+                     "much as frequent ones. A scenario file can also set weights by class name: {\"scratch\": 5}.")},
         {}, {});
     key.write = [](const Scenario& s) { return writeClassWeights(s.training); };
     key.read = [path](const Json& json, Scenario& s) { return readClassWeights(json, path, s.training); };
@@ -61,9 +61,9 @@ void addScheduleKeys(Keys& keys)
 {
     keys.push_back(enumKey(
         "training.schedule.kind",
-        {GOSSIP_TEXT("Learning rate over time"),
-         GOSSIP_TEXT("constant, step (multiplied by a factor at given epochs), cosine (falls smoothly to 0), linear "
-                     "(falls evenly to 0) or wsd (stays constant, then falls evenly to 0).")},
+        {GOSSIP_TEXT("Learning rate schedule"),
+         GOSSIP_TEXT("How the learning rate changes: constant, step (multiplied by a factor at given epochs), cosine "
+                     "or linear (decays to 0), or wsd (constant, then linear decay to 0).")},
         [](auto& s) -> auto& { return s.training.schedule.kind; }));
     keys.push_back(compoundKey(
         "training.schedule.at_epochs", [](const Scenario& s) { return Json(s.training.schedule.atEpochs); },
@@ -75,30 +75,31 @@ void addScheduleKeys(Keys& keys)
         }));
     keys.push_back(valueKey(
         "training.schedule.factor", {0, 10},
-        {GOSSIP_TEXT("Factor"),
-         GOSSIP_TEXT("For step: what the learning rate is multiplied by at each of the given epochs.")},
+        {GOSSIP_TEXT("Decay factor"),
+         GOSSIP_TEXT("With step decay, the learning rate is multiplied by this factor at each of the given epochs.")},
         [](auto& s) -> auto& { return s.training.schedule.factor; }));
     keys.push_back(valueKey(
         "training.schedule.decay_share", {0, 1},
-        {GOSSIP_TEXT("Decay share"),
-         GOSSIP_TEXT("For wsd: the last part of the run, in which the learning rate falls linearly to 0.")},
+        {GOSSIP_TEXT("Decay fraction"),
+         GOSSIP_TEXT("With WSD, the final fraction of the run, during which the learning rate decays linearly to 0.")},
         [](auto& s) -> auto& { return s.training.schedule.decayShare; }));
     keys.push_back(valueKey(
         "training.schedule.warmup_epochs", {0, 1e6},
         {GOSSIP_TEXT("Warm-up"),
-         GOSSIP_TEXT("The learning rate rises evenly, step by step, over so many epochs first; 0: no warm-up."),
+         GOSSIP_TEXT("Number of initial epochs during which the learning rate rises linearly. 0 turns this off."),
          GOSSIP_TEXT("epochs")},
         [](auto& s) -> auto& { return s.training.schedule.warmupEpochs; }));
     keys.push_back(valueKey(
         "training.schedule.warmup_share", {0, 1},
-        {GOSSIP_TEXT("Warm-up share"), GOSSIP_TEXT("The first part of the run, in which the learning rate rises "
-                                                   "linearly. Use it instead of a warm-up in epochs; 0: not set.")},
+        {GOSSIP_TEXT("Warm-up fraction"),
+         GOSSIP_TEXT("Initial fraction of the run during which the learning rate rises linearly, as an alternative to "
+                     "a warm-up in epochs. 0 turns this off.")},
         [](auto& s) -> auto& { return s.training.schedule.warmupShare; }));
     keys.push_back(valueKey(
         "training.schedule.epochs", {0, 1e6},
         {GOSSIP_TEXT("Schedule length"),
-         GOSSIP_TEXT("Where cosine, linear and wsd reach 0, and what the shares refer to; 0: the end of the run, in "
-                     "epochs or steps, whichever comes first."),
+         GOSSIP_TEXT("The epoch at which cosine, linear and WSD schedules reach 0; the warm-up and decay fractions "
+                     "refer to it. 0 uses the run's epoch or step limit, whichever comes first."),
          GOSSIP_TEXT("epochs")},
         [](auto& s) -> auto& { return s.training.schedule.epochs; }));
 }
@@ -108,7 +109,7 @@ Key workerCountKey()
     Key key = valueKey(
         "workers.count", {1, kMaxWorkers},
         {GOSSIP_TEXT("Workers"),
-         GOSSIP_TEXT("How many workers learn, each with its own copy of the model and its own part of the data.")},
+         GOSSIP_TEXT("Number of workers. Each trains its own copy of the model on its own share of the data.")},
         [](auto& s) -> auto& { return s.workers.count; });
     key.effectiveRange = [](const Scenario& s) {
         return Range{1, double(s.workload == Workload::training ? kMaxTrainingWorkers : kMaxWorkers)};
@@ -127,9 +128,9 @@ Key stepMsKey()
     constexpr Range kRange{0, 60000};
     Key key = valueKey(
         "workers.step_ms", kRange,
-        {GOSSIP_TEXT("Time of a step"),
-         GOSSIP_TEXT("Live clock: least time between two steps of a worker, 0: as fast as possible. "
-                     "Simulated clock: how long a step takes."),
+        {GOSSIP_TEXT("Step time"),
+         GOSSIP_TEXT("In simulated time, the duration of one training step. In real time, the minimum time between a "
+                     "worker's steps; 0 runs at full speed."),
          "ms"},
         [](auto& s) -> auto& { return s.workers.stepMs; });
     key.write = [](const Scenario& s) { return s.workers.measureStep ? Json("measure") : Json(s.workers.stepMs); };
@@ -170,70 +171,69 @@ void addTrainingKeys(Keys& keys)
 {
     keys.push_back(valueKey(
         "training.batch", {1, 4096},
-        {GOSSIP_TEXT("Batch"), GOSSIP_TEXT("Pictures that a worker learns from in one step.")},
+        {GOSSIP_TEXT("Batch size"), GOSSIP_TEXT("Number of samples in each worker's mini-batch.")},
         [](auto& s) -> auto& { return s.training.batch; }));
     keys.push_back(valueKey(
         "training.learning_rate", {0, 100},
         {GOSSIP_TEXT("Learning rate"),
-         GOSSIP_TEXT("How far one step moves the parameters. Too high diverges, too low learns slowly.")},
+         GOSSIP_TEXT("Step size of the optimizer. Training diverges if it is too high and is slow if it is too low.")},
         [](auto& s) -> auto& { return s.training.learningRate; }));
     keys.push_back(enumKey(
         "training.optimizer",
-        {GOSSIP_TEXT("Optimizer"),
-         GOSSIP_TEXT("sgd: steps along the gradient. adamw: every parameter has its own size of step; it wants a "
-                     "learning rate near 0.001, and brings its own momentum.")},
+        {GOSSIP_TEXT("Optimizer"), GOSSIP_TEXT("SGD follows the gradient. AdamW adapts the step size per parameter, "
+                                               "has its own momentum, and needs a learning rate near 0.001.")},
         [](auto& s) -> auto& { return s.training.optimizer; }));
     keys.push_back(valueKey(
         "training.momentum", {0, 0.9999},
-        {GOSSIP_TEXT("Momentum"), GOSSIP_TEXT("How much of the last step's direction is kept; 0: none.")},
+        {GOSSIP_TEXT("Momentum"),
+         GOSSIP_TEXT("Fraction of the previous update that carries over to the next step. 0 turns this off.")},
         [](auto& s) -> auto& { return s.training.momentum; }));
     keys.push_back(valueKey(
         "training.nesterov", {0, 1},
         {GOSSIP_TEXT("Nesterov momentum"),
-         GOSSIP_TEXT("Looks one step ahead along the momentum; needs a momentum above 0.")},
+         GOSSIP_TEXT("Uses Nesterov's look-ahead variant of momentum. Requires a momentum above 0.")},
         [](auto& s) -> auto& { return s.training.nesterov; }));
     keys.push_back(valueKey(
         "training.weight_decay", {0, 1},
         {GOSSIP_TEXT("Weight decay"),
-         GOSSIP_TEXT("Pulls all parameters towards 0 in each step, against learning by heart; 0: none.")},
+         GOSSIP_TEXT("Shrinks the parameters toward 0 at every step to reduce overfitting. 0 turns this off.")},
         [](auto& s) -> auto& { return s.training.weightDecay; }));
     keys.push_back(valueKey(
         "training.clip_norm", {0, 1e6},
-        {GOSSIP_TEXT("Gradient clipping"), GOSSIP_TEXT("Scales each mini-batch gradient down to at most this L2 norm, "
-                                                       "which keeps training stable at a high learning rate; 0: off.")},
+        {GOSSIP_TEXT("Gradient clipping"),
+         GOSSIP_TEXT("Limits the L2 norm of each mini-batch gradient to this value, which stabilizes training at high "
+                     "learning rates. 0 turns this off.")},
         [](auto& s) -> auto& { return s.training.clipNorm; }));
     keys.push_back(valueKey(
         "training.label_smoothing", {0, 0.9},
-        {GOSSIP_TEXT("Label smoothing"),
-         GOSSIP_TEXT("Spreads this fraction of each label over all classes, which keeps a model from becoming "
-                     "overconfident on few samples; 0: off.")},
+        {GOSSIP_TEXT("Label smoothing"), GOSSIP_TEXT("Spreads this fraction of each label over all classes, which "
+                                                     "reduces overconfidence on small datasets. 0 turns this off.")},
         [](auto& s) -> auto& { return s.training.labelSmoothing; }));
     keys.push_back(enumKey(
         "training.precision",
-        {GOSSIP_TEXT("Precision"),
-         GOSSIP_TEXT("Numbers that convolutions and products multiply; parameters and sums stay f32. bf16 is faster on "
-                     "some processors, slower on others. auto: a few steps are timed before the run, and the faster "
-                     "one is taken.")},
+        {GOSSIP_TEXT("Numeric precision"),
+         GOSSIP_TEXT("Number format of convolutions and matrix products; parameters and accumulators stay in f32. bf16 "
+                     "is faster on some processors and slower on others. auto times a few steps before the run and "
+                     "picks the faster format.")},
         [](auto& s) -> auto& { return s.training.precision; }));
     keys.push_back(enumKey(
         "training.sampling",
-        {GOSSIP_TEXT("Sampling"),
-         GOSSIP_TEXT("shuffle: a worker uses each of its samples equally often. balanced: it draws samples of rare "
-                     "classes more often, so that few defects among many good parts are learned too.")},
+        {GOSSIP_TEXT("Sampling"), GOSSIP_TEXT("shuffle uses each of a worker's samples equally often. balanced "
+                                              "oversamples rare classes, such as defects among many good parts.")},
         [](auto& s) -> auto& { return s.training.sampling; }));
     keys.push_back(classWeightsKey());
     keys.push_back(valueKey(
         "training.augment.crop", {0, 1024},
         {GOSSIP_TEXT("Random crop"),
-         GOSSIP_TEXT("The network sees square windows of so many pixels: at a random place when training, the centre "
-                     "when testing. 0: whole pictures. easgd-cnn on CIFAR-10: 28."),
+         GOSSIP_TEXT("Size of a square crop, taken at a random position for training and at the center for testing. 0 "
+                     "uses the whole image. Use 28 for EASGD-CNN on CIFAR-10."),
          GOSSIP_TEXT("pixels")},
         [](auto& s) -> auto& { return s.training.augment.crop; }));
     keys.push_back(valueKey(
         "training.augment.flip", {0, 1},
-        {GOSSIP_TEXT("Random mirroring"),
-         GOSSIP_TEXT("Mirrors every other training picture left to right, at random. Not for writing or where "
-                     "left and right matter.")},
+        {GOSSIP_TEXT("Random horizontal flip"),
+         GOSSIP_TEXT("Flips each training image horizontally with a probability of 50 %. Do not use it for text or "
+                     "where left and right matter.")},
         [](auto& s) -> auto& { return s.training.augment.flip; }));
     addAugmentationKeys(keys);
     addScheduleKeys(keys);
@@ -247,9 +247,8 @@ void addWorkersKeys(Keys& keys)
     keys.push_back(stepMsKey());
     keys.push_back(valueKey(
         "workers.step_jitter", {0, 2},
-        {GOSSIP_TEXT("Spread of step times"),
-         GOSSIP_TEXT(
-             "Simulated clock: how much a step's time varies (standard deviation of its logarithm); 0: not at all.")},
+        {GOSSIP_TEXT("Step time jitter"), GOSSIP_TEXT("In simulated time, the random variation of the step time "
+                                                      "(standard deviation of its logarithm). 0 turns this off.")},
         [](auto& s) -> auto& { return s.workers.stepJitter; }));
     keys.push_back(asNameList(compoundKey(
         "workers.names", [](const Scenario& s) { return Json(s.workers.names); }, readWorkerNames)));

@@ -16,12 +16,12 @@ namespace scenario {
 Result<Scenario> readDocument(const Json& document)
 {
     if (!document.is_object()) {
-        return error(GOSSIP_TEXT("The scenario is %1; allowed: an object such as {\"schema_version\": 1}"),
+        return error(GOSSIP_TEXT("The scenario is %1; it must be a JSON object such as {\"schema_version\": 1}"),
                      {formatForError(document)});
     }
     GOSSIP_TRY(checkKeys(document));
     if (findValue(document, "model.id") != nullptr && findValue(document, "model.layers") != nullptr) {
-        return error(GOSSIP_TEXT("model: id and layers are both given; allowed: one of them"));
+        return error(GOSSIP_TEXT("model: both id and layers are set; use only one of them"));
     }
     Scenario scenario;
     for (const Key& key : keys()) {
@@ -51,7 +51,7 @@ Result<void> checkGroupNames(const Groups& groups, const std::string& path)
     std::set<std::string> seen;
     for (const auto& [name, members] : groups) {
         if (!seen.insert(name).second) {
-            return error(GOSSIP_TEXT("%1: this key is given twice; allowed: once"), {pathTo(path, name)});
+            return error(GOSSIP_TEXT("%1: this key appears twice"), {pathTo(path, name)});
         }
     }
     return {};

@@ -143,7 +143,7 @@ bool isValidKeyPath(const std::string& path)
 
 Error invalidKeyPathError(const std::string& path)
 {
-    return error(GOSSIP_TEXT("%1: this is no path to a key; allowed: key=value with a path such as training.batch=64"),
+    return error(GOSSIP_TEXT("%1: not a valid key path; use key=value, such as training.batch=64"),
                  {truncateForDisplay(path, 200)});
 }
 
@@ -201,7 +201,7 @@ Result<void> overrideValue(Json& document, const std::string& path, const Json& 
         section = pathTo(section, parts[i]);
         const Json* inside = findValue(document, section);
         if (inside != nullptr && !inside->is_object()) {
-            return error(GOSSIP_TEXT("%1: %2 holds no keys"),
+            return error(GOSSIP_TEXT("%1: %2 is not a section, so it has no keys"),
                          {truncateForDisplay(path, 200), truncateForDisplay(section, 200)});
         }
     }
@@ -229,7 +229,7 @@ Result<void> applyOverride(Json& document, const std::string& assignment)
     }
     const Result<Json> value = parseOverrideValue(assignment.substr(equals + 1), findKey(path));
     if (!value) {
-        return error(GOSSIP_TEXT("%1: the value cannot be taken: %2"),
+        return error(GOSSIP_TEXT("%1: invalid value: %2"),
                      {truncateForDisplay(path, 200), translatable(value.error().str())});
     }
     return overrideValue(document, path, *value);

@@ -24,19 +24,20 @@ constexpr double kMinSimulatedStepMs = 0.001;
 Result<void> checkSizes(const Scenario& s)
 {
     if (s.workload != Workload::training && double(s.workers.count) * s.dimension > kMaxTotalElements) {
-        return error(GOSSIP_TEXT("workload_options.dimension: %1 numbers for each of %2 workers do not fit; "
-                                 "allowed: at most %3 for all workers together"),
-                     {std::to_string(s.dimension), std::to_string(s.workers.count), formatForError(kMaxTotalElements)});
+        return error(
+            GOSSIP_TEXT(
+                "workload_options.dimension: %1 values for each of %2 workers is too many; the limit is %3 in total"),
+            {std::to_string(s.dimension), std::to_string(s.workers.count), formatForError(kMaxTotalElements)});
     }
     if (!s.startValues.empty() && s.startValues.size() != std::size_t(s.workers.count)) {
-        return error(GOSSIP_TEXT("workload_options.start: %1 numbers for %2 workers; allowed: one for each worker"),
+        return error(GOSSIP_TEXT("workload_options.start: there are %1 values for %2 workers; specify one per worker"),
                      {std::to_string(s.startValues.size()), std::to_string(s.workers.count)});
     }
     const auto multiple = s.protocol.parameters.find("batch_multiple");
     if (multiple != s.protocol.parameters.end() && multiple->second * s.training.batch > kMaxImagesPerStep) {
         return error(
             GOSSIP_TEXT(
-                "protocol.batch_multiple: %1 times a batch of %2 does not fit; allowed: at most %3 pictures a step"),
+                "protocol.batch_multiple: %1 times a batch size of %2 is too large; the limit is %3 samples per step"),
             {formatForError(multiple->second), std::to_string(s.training.batch), formatForError(kMaxImagesPerStep)});
     }
     return {};
@@ -45,18 +46,18 @@ Result<void> checkSizes(const Scenario& s)
 Result<void> checkWorkers(const WorkersSpec& workers)
 {
     if (!workers.names.empty() && workers.names.size() != std::size_t(workers.count)) {
-        return error(GOSSIP_TEXT("workers.names: %1 names for %2 workers; allowed: one for each worker, or none"),
+        return error(GOSSIP_TEXT("workers.names: there are %1 names for %2 workers; specify one per worker, or none"),
                      {std::to_string(workers.names.size()), std::to_string(workers.count)});
     }
     if (workers.groups.size() > kMaxGroups) {
-        return error(GOSSIP_TEXT("workers.groups: %1 groups are not allowed; allowed: at most %2"),
+        return error(GOSSIP_TEXT("workers.groups: there are %1 sites; the limit is %2"),
                      {std::to_string(workers.groups.size()), std::to_string(kMaxGroups)});
     }
     std::set<int> seen;
     for (const auto& [name, members] : workers.groups) {
         for (const int worker : members) {
             if (!seen.insert(worker).second) {
-                return error(GOSSIP_TEXT("%1: worker %2 is in two groups; allowed: one"),
+                return error(GOSSIP_TEXT("%1: worker %2 is in two groups; each worker can be in only one"),
                              {pathTo("workers.groups", name), std::to_string(worker)});
             }
         }
@@ -73,7 +74,7 @@ Result<void> checkPartitionClasses(const Scenario& s)
 {
     for (const auto& [name, classes] : s.dataset.partition.classes) {
         if (!hasGroupNamed(s.workers.groups, name)) {
-            return error(GOSSIP_TEXT("%1: there is no such group in workers.groups"),
+            return error(GOSSIP_TEXT("%1: this site is not in workers.groups"),
                          {pathTo("dataset.partition.classes", name)});
         }
     }
@@ -82,11 +83,11 @@ Result<void> checkPartitionClasses(const Scenario& s)
         return {};
     }
     if (s.workers.groups.empty()) {
-        return error(GOSSIP_TEXT("dataset.partition.kind: \"%1\" needs workers.groups"), {nameOf(kind)});
+        return error(GOSSIP_TEXT("dataset.partition.kind: \"%1\" requires workers.groups"), {nameOf(kind)});
     }
     for (const auto& [name, members] : s.workers.groups) {
         if (kind == PartitionKind::groups && !hasGroupNamed(s.dataset.partition.classes, name)) {
-            return error(GOSSIP_TEXT("%1: missing; with partition kind groups every group needs its classes"),
+            return error(GOSSIP_TEXT("%1: missing; partition kind groups requires classes for every site"),
                          {pathTo("dataset.partition.classes", name)});
         }
     }
@@ -94,7 +95,7 @@ Result<void> checkPartitionClasses(const Scenario& s)
     const auto ungrouped = std::find(groups.begin(), groups.end(), -1);
     if (ungrouped != groups.end()) {
         return error(
-            GOSSIP_TEXT("workers.groups: worker %1 is in no group; with partition kind %2 every worker needs one"),
+            GOSSIP_TEXT("workers.groups: worker %1 has no site; partition kind %2 requires one for every worker"),
             {std::to_string(ungrouped - groups.begin()), nameOf(kind)});
     }
     return {};
@@ -105,7 +106,7 @@ Result<void> checkClassHolders(const Scenario& s)
     for (const auto& [label, workers] : s.dataset.partition.holders) {
         const int last = *std::max_element(workers.begin(), workers.end());
         if (last >= s.workers.count) {
-            return error(GOSSIP_TEXT("%1: there is no worker %2; allowed: 0 to %3"),
+            return error(GOSSIP_TEXT("%1: worker %2 does not exist; the workers are numbered 0 to %3"),
                          {pathTo("dataset.partition.holders", std::to_string(label)), std::to_string(last),
                           std::to_string(s.workers.count - 1)});
         }
@@ -117,7 +118,7 @@ Result<void> checkLabelNoise(const Scenario& s)
 {
     const auto& shares = s.dataset.labelNoiseByWorker;
     if (!shares.empty() && shares.rbegin()->first >= s.workers.count) {
-        return error(GOSSIP_TEXT("dataset.label_noise: there is no worker %1; allowed: 0 to %2"),
+        return error(GOSSIP_TEXT("dataset.label_noise: worker %1 does not exist; the workers are numbered 0 to %2"),
                      {std::to_string(shares.rbegin()->first), std::to_string(s.workers.count - 1)});
     }
     return {};
@@ -126,14 +127,13 @@ Result<void> checkLabelNoise(const Scenario& s)
 Result<void> checkSplit(const SplitSpec& split)
 {
     if (split.testShare + split.validationShare >= 1.0) {
-        return error(GOSSIP_TEXT("dataset.split: %1 for testing and %2 for validation leave nothing to learn from; "
-                                 "allowed: less than 1 together"),
+        return error(GOSSIP_TEXT("dataset.split: %1 for testing and %2 for validation leave no training data; their "
+                                 "sum must be less than 1"),
                      {formatForError(split.testShare), formatForError(split.validationShare)});
     }
     if (split.kind == SplitKind::group && split.groupFrom == GroupSource::pattern && split.pattern.empty()) {
-        return error(
-            GOSSIP_TEXT("dataset.split.pattern: missing; allowed: a regular expression with one group in parentheses, "
-                        "such as ^([^_]+)_"));
+        return error(GOSSIP_TEXT(
+            "dataset.split.pattern: missing; specify a regular expression with one capture group, such as ^([^_]+)_"));
     }
     return {};
 }
@@ -141,21 +141,20 @@ Result<void> checkSplit(const SplitSpec& split)
 Result<void> checkTraining(const Scenario& s)
 {
     if (s.training.nesterov && s.training.momentum == 0.0) {
-        return error(
-            GOSSIP_TEXT("training.nesterov: true is not allowed without momentum; set training.momentum above 0"));
+        return error(GOSSIP_TEXT("training.nesterov: Nesterov momentum requires training.momentum to be above 0"));
     }
     if (s.training.sampling == Sampling::balanced && s.training.classWeights == ClassWeights::balanced) {
         return error(
-            GOSSIP_TEXT("training.class_weights: balanced is not allowed with balanced sampling, because rare "
-                        "classes would be compensated twice; set it to none, or training.sampling to shuffle"));
+            GOSSIP_TEXT("training.class_weights: balanced cannot be combined with balanced sampling, because rare "
+                        "classes would be compensated twice; set it to none, or set training.sampling to shuffle"));
     }
     const ScheduleSpec& schedule = s.training.schedule;
     if (schedule.warmupShare > 0.0 && schedule.warmupEpochs > 0.0) {
         return error(
-            GOSSIP_TEXT("training.schedule: warmup_epochs and warmup_share are both set; allowed: one of them"));
+            GOSSIP_TEXT("training.schedule: both warmup_epochs and warmup_share are set; use only one of them"));
     }
     if (schedule.needsLength() && schedule.epochs == 0.0 && s.stop.epochs == 0.0 && s.stop.steps == 0) {
-        return error(GOSSIP_TEXT("training.schedule: %1 needs the length of the run; set stop.epochs, stop.steps or "
+        return error(GOSSIP_TEXT("training.schedule: %1 requires the length of the run; set stop.epochs, stop.steps or "
                                  "training.schedule.epochs"),
                      {schedule.decaysToZero() ? nameOf(schedule.kind) : "warmup_share"});
     }
@@ -167,12 +166,12 @@ Result<void> checkClock(const Scenario& s)
 {
     const WorkersSpec& workers = s.workers;
     if (s.clock != Clock::simulated && workers.measureStep) {
-        return error(GOSSIP_TEXT(
-            "workers.step_ms: \"measure\" belongs to the simulated clock; allowed on the live clock: 0 to 60000"));
+        return error(GOSSIP_TEXT("workers.step_ms: \"measure\" requires the simulated clock; on the live clock, it "
+                                 "must be between 0 and 60000"));
     }
     if (s.clock == Clock::simulated && !workers.measureStep && workers.stepMs < kMinSimulatedStepMs) {
-        return error(GOSSIP_TEXT("workers.step_ms: %1 is not allowed on the simulated clock, where steps take time; "
-                                 "allowed: %2 to 60000, or \"measure\""),
+        return error(GOSSIP_TEXT("workers.step_ms: %1 is too short for the simulated clock; it must be between %2 and "
+                                 "60000, or \"measure\""),
                      {formatForError(workers.stepMs), formatForError(kMinSimulatedStepMs)});
     }
     return {};
@@ -182,8 +181,8 @@ Result<void> checkTopologyAndNetwork(const Scenario& s)
 {
     GOSSIP_TRY(Topology::make(s.topology, s.workers.count, s.seed));
     if (!s.topologyChanges.empty() && findProtocol(s.protocol.id)->needsFixedLinks) {
-        return error(GOSSIP_TEXT("topology_changes: with %1 neighbours go in step, and could not agree on the round in "
-                                 "which links change; choose a protocol such as gosgd"),
+        return error(GOSSIP_TEXT("topology_changes: %1 runs in synchronous rounds and requires a fixed topology; "
+                                 "choose a protocol such as gosgd"),
                      {s.protocol.id});
     }
     for (std::size_t i = 0; i < s.topologyChanges.size(); ++i) {
@@ -192,8 +191,8 @@ Result<void> checkTopologyAndNetwork(const Scenario& s)
         }
     }
     if (fieldValue(s, "protocol.adapt") == "\"tokens\"" && isReliable(s.network.delivery, s.protocol)) {
-        return error(GOSSIP_TEXT("network.delivery: messages that are sent again would break the budget of "
-                                 "protocol.adapt; allowed: best-effort"));
+        return error(GOSSIP_TEXT(
+            "network.delivery: retransmissions would exceed the traffic budget of protocol.adapt; use best-effort"));
     }
     const Result<NetworkTrace> measured = NetworkTrace::read(s);
     return measured ? Result<void>() : measured.error();
@@ -212,8 +211,8 @@ Result<void> checkHosts(const Scenario& s)
     if (s.nodes.hosts.empty() || (oneServer && eachOnce && s.nodes.hosts.size() <= kMaxMembers)) {
         return {};
     }
-    return error(GOSSIP_TEXT("nodes.hosts: allowed are at most %1 PCs that hold each of the workers 0 to %2 once, and "
-                             "the server at most once"),
+    return error(GOSSIP_TEXT("nodes.hosts: list at most %1 PCs, assign each of the workers 0 to %2 exactly once, and "
+                             "assign the server at most once"),
                  {std::to_string(kMaxMembers), std::to_string(s.workers.count - 1)});
 }
 
@@ -229,13 +228,13 @@ Result<void> checkDistributed(const Scenario& s)
     const NetworkSpec& network = s.network;
     if (network.latencyMs + network.jitterMs + network.bandwidthMbps + network.loss + network.serverMs > 0.0 ||
         !s.traces.isEmpty()) {
-        return error(GOSSIP_TEXT("network: between several PCs the lines are real; set latency, jitter, bandwidth, "
-                                 "loss and server time to 0, and leave out traces"));
+        return error(GOSSIP_TEXT("network: a run on multiple PCs uses the real network; set latency, jitter, "
+                                 "bandwidth, loss and server time to 0, and remove any traces"));
     }
     if (s.nodes.silentS < 2e-3 * s.nodes.heartbeatMs || s.nodes.silentS > s.nodes.deadAfterS) {
-        return error(
-            GOSSIP_TEXT("nodes.silent_s: %1 is not allowed; allowed: from two heartbeats to nodes.dead_after_s"),
-            {formatForError(s.nodes.silentS)});
+        return error(GOSSIP_TEXT("nodes.silent_s: %1 is out of range; it must be between two heartbeat intervals and "
+                                 "nodes.dead_after_s"),
+                     {formatForError(s.nodes.silentS)});
     }
     return checkHosts(s);
 }
@@ -247,17 +246,18 @@ Result<void> checkDatalessWorkload(const Scenario& s)
     if (s.stop.epochs > 0.0) {
         return error(
             GOSSIP_TEXT(
-                "stop.epochs: %1 is not allowed, the workload %2 has no epochs; set stop.steps or stop.seconds"),
+                "stop.epochs: %1 cannot be used because the %2 workload has no epochs; set stop.steps or stop.seconds"),
             {formatForError(s.stop.epochs), workload});
     }
     if (s.stop.targetAccuracy > 0.0) {
-        return error(GOSSIP_TEXT("stop.target_accuracy: %1 is not allowed, the workload %2 has no accuracy; set "
+        return error(GOSSIP_TEXT("stop.target_accuracy: %1 cannot be used because the %2 workload has no accuracy; set "
                                  "stop.steps or stop.seconds"),
                      {formatForError(s.stop.targetAccuracy), workload});
     }
     if (isPooled(s.protocol)) {
-        return error(GOSSIP_TEXT("protocol.id: \"pooled\" is not allowed, the workload %1 has no data to pool"),
-                     {workload});
+        return error(
+            GOSSIP_TEXT("protocol.id: \"pooled\" cannot be used because the %1 workload has no data to centralize"),
+            {workload});
     }
     return {};
 }

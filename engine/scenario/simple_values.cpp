@@ -12,7 +12,7 @@ namespace gossip::scenario {
 Result<double> readNumber(const Json& value, const std::string& path, double minimum, double maximum)
 {
     if (!value.is_number() || !std::isfinite(value.get<double>())) {
-        return error(GOSSIP_TEXT("%1: %2 is not a number; allowed: %3 to %4"),
+        return error(GOSSIP_TEXT("%1: %2 is not a number; it must be between %3 and %4"),
                      {path, formatForError(value), formatForError(minimum), formatForError(maximum)});
     }
     const double number = value.get<double>();
@@ -26,7 +26,7 @@ Result<std::int64_t> readInteger(const Json& value, const std::string& path, dou
 {
     const bool isNumber = value.is_number() && std::isfinite(value.get<double>());
     if (!isNumber || value.get<double>() != std::floor(value.get<double>())) {
-        return error(GOSSIP_TEXT("%1: %2 is not a whole number; allowed: %3 to %4"),
+        return error(GOSSIP_TEXT("%1: %2 is not a whole number; it must be between %3 and %4"),
                      {path, formatForError(value), formatForError(minimum), formatForError(maximum)});
     }
     const double number = value.get<double>();
@@ -49,25 +49,23 @@ Result<std::string> readText(const Json& value, const std::string& path, std::si
 {
     const std::string range = std::to_string(minimum) + "–" + std::to_string(maximum);
     if (!value.is_string()) {
-        return error(GOSSIP_TEXT("%1: %2 is not a text; allowed: a text in quotation marks, %3 characters"),
+        return error(GOSSIP_TEXT("%1: %2 is not a string; it must be a quoted string of %3 characters"),
                      {path, formatForError(value), range});
     }
     const std::string& text = value.get_ref<const std::string&>();
     const std::optional<std::vector<char32_t>> characters = decodeUtf8(text);
     if (!characters) {
-        return error(
-            GOSSIP_TEXT("%1: this text is not valid UTF-8; allowed: UTF-8, also in names of files and folders"),
-            {path});
+        return error(GOSSIP_TEXT("%1: the text is not valid UTF-8; file and folder names must also be UTF-8"), {path});
     }
     if (characters->size() < minimum || characters->size() > maximum) {
-        return error(GOSSIP_TEXT("%1: a text of %2 characters is not allowed; allowed: %3 characters"),
+        return error(GOSSIP_TEXT("%1: the text has %2 characters; it must have %3"),
                      {path, std::to_string(characters->size()), range});
     }
     const bool clean = std::none_of(characters->begin(), characters->end(), [lines](char32_t c) {
         return isControl(c) && !(c == '\n' && lines == LineMode::multiLine);
     });
     if (!clean) {
-        return error(GOSSIP_TEXT("%1: %2 holds control characters; allowed: printable characters"),
+        return error(GOSSIP_TEXT("%1: %2 contains control characters; use printable characters only"),
                      {path, formatForError(value)});
     }
     return text;
@@ -76,7 +74,7 @@ Result<std::string> readText(const Json& value, const std::string& path, std::si
 Result<void> requireObject(const Json& value, const std::string& path)
 {
     if (!value.is_object()) {
-        return error(GOSSIP_TEXT("%1: %2 is not an object; allowed: keys and values in braces"),
+        return error(GOSSIP_TEXT("%1: %2 is not an object; put keys and values in braces"),
                      {path, formatForError(value)});
     }
     return {};
@@ -96,11 +94,11 @@ Result<void> requireObject(const Json& value, const std::string& path, const std
 Result<void> requireList(const Json& value, const std::string& path, std::size_t maxSize)
 {
     if (!value.is_array()) {
-        return error(GOSSIP_TEXT("%1: %2 is not a list; allowed: values in square brackets"),
+        return error(GOSSIP_TEXT("%1: %2 is not a list; put the values in square brackets"),
                      {path, formatForError(value)});
     }
     if (value.size() > maxSize) {
-        return error(GOSSIP_TEXT("%1: a list of %2 entries is not allowed; allowed: at most %3"),
+        return error(GOSSIP_TEXT("%1: the list has %2 entries; the limit is %3"),
                      {path, std::to_string(value.size()), std::to_string(maxSize)});
     }
     return {};

@@ -75,14 +75,13 @@ bool exceedsDoubleRange(std::string_view token)
 Error errorInsideString(std::string_view text, std::size_t at)
 {
     if (text[at - 1] == '\\') {
-        return errorAt(
-            text, at - 1,
-            GOSSIP_TEXT("line %1, column %2: a single \\ means something else in JSON; allowed: \\\\ for each "
-                        "\\, or / in paths"));
+        return errorAt(text, at - 1,
+                       GOSSIP_TEXT("line %1, column %2: a single \\ starts an escape sequence in JSON; write \\\\ "
+                                   "instead, or use / in paths"));
     }
     return errorAt(text, at,
-                   GOSSIP_TEXT("line %1, column %2: a text goes beyond its line or holds a control "
-                               "character; allowed: a closing quotation mark on the same line"));
+                   GOSSIP_TEXT("line %1, column %2: a string is unterminated or contains a control character; close it "
+                               "with a quotation mark on the same line"));
 }
 
 }  // namespace
@@ -91,46 +90,48 @@ Error syntaxError(std::string_view text, std::size_t at)
 {
     if (const std::size_t valid = validUtf8Length(text); valid < text.size()) {
         return looksLikeShiftJis(text)
-                   ? errorAt(text, valid,
-                             GOSSIP_TEXT("line %1, column %2: this text is in Shift_JIS; save the file as UTF-8"))
+                   ? errorAt(
+                         text, valid,
+                         GOSSIP_TEXT("line %1, column %2: the text is encoded in Shift_JIS; save the file as UTF-8"))
                    : errorAt(text, valid,
-                             GOSSIP_TEXT("line %1, column %2: this text is not in UTF-8 but in another encoding, such "
-                                         "as Windows-1252 (Latin-1); save the file as UTF-8"));
+                             GOSSIP_TEXT("line %1, column %2: the text is not UTF-8 and may be Windows-1252 (Latin-1); "
+                                         "save the file as UTF-8"));
     }
     if (text.find_first_not_of(kJsonWhitespace, at) == std::string_view::npos) {
-        return errorAt(text, std::min(at, text.size()),
-                       GOSSIP_TEXT("line %1, column %2: the text ends before the JSON document does; allowed: every "
-                                   "bracket and quotation mark closed"));
+        return errorAt(
+            text, std::min(at, text.size()),
+            GOSSIP_TEXT(
+                "line %1, column %2: unexpected end of the JSON document; close all brackets and quotation marks"));
     }
     if (const std::size_t open = findUnclosedQuote(text.substr(0, at)); open != std::string_view::npos) {
-        return text[at] == '"' ? errorAt(text, open,
-                                         GOSSIP_TEXT("line %1, column %2: a comma or colon is missing before "
-                                                     "this text"))
-                               : errorInsideString(text, at);
+        return text[at] == '"'
+                   ? errorAt(text, open,
+                             GOSSIP_TEXT("line %1, column %2: a comma or colon is missing before this string"))
+                   : errorInsideString(text, at);
     }
     const std::size_t before = text.find_last_not_of(kJsonWhitespace, at - (at > 0 ? 1 : 0));
     if ((text[at] == '}' || text[at] == ']') && at > 0 && before != std::string_view::npos && text[before] == ',') {
-        return errorAt(text, before,
-                       GOSSIP_TEXT("line %1, column %2: a comma before a closing bracket; allowed: commas between "
-                                   "entries only"));
+        return errorAt(
+            text, before,
+            GOSSIP_TEXT("line %1, column %2: JSON does not allow a comma before a closing bracket; remove it"));
     }
     const std::size_t start = text.substr(0, at).find_last_of(kJsonTokenDelimiters) + 1;  // npos + 1 is 0
     const std::string_view token = text.substr(start, text.find_first_of(kJsonTokenDelimiters, at) - start);
     if (token.starts_with("//") || token.starts_with("/*") || token.starts_with('#')) {
-        return errorAt(text, start, GOSSIP_TEXT("line %1, column %2: a comment; JSON has none, so take it out"));
+        return errorAt(text, start, GOSSIP_TEXT("line %1, column %2: JSON does not allow comments; remove this one"));
     }
     if (exceedsDoubleRange(token)) {
-        return errorAt(text, start,
-                       GOSSIP_TEXT("line %1, column %2: %3 is beyond every number that can be computed with"),
+        return errorAt(text, start, GOSSIP_TEXT("line %1, column %2: the number %3 is too large"),
                        {truncateForDisplay(token, 40)});
     }
     if (token.empty() || Json::accept(token)) {
-        return errorAt(text, start,
-                       GOSSIP_TEXT("line %1, column %2: this is not JSON; allowed: one complete JSON document"));
+        return errorAt(
+            text, start,
+            GOSSIP_TEXT("line %1, column %2: invalid JSON; the file must contain exactly one JSON document"));
     }
     return errorAt(text, start,
-                   GOSSIP_TEXT("line %1, column %2: %3 is no value of JSON; allowed: numbers such as 0.5, texts in "
-                               "double quotation marks, true, false, null"),
+                   GOSSIP_TEXT("line %1, column %2: %3 is not a JSON value; use a number such as 0.5, a string in "
+                               "double quotes, true, false or null"),
                    {truncateForDisplay(token, 40)});
 }
 

@@ -137,7 +137,7 @@ Tensor Dropout::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wa
 Result<LayerShape> dropoutShape(const LayerContext& context)
 {
     if (!(context.spec.rate >= 0.0 && context.spec.rate < 1.0)) {
-        return error(GOSSIP_TEXT("%1 is %2; allowed is 0 to less than 1 (the share of values dropped)."),
+        return error(GOSSIP_TEXT("%1 is %2; the dropout rate must be at least 0 and less than 1."),
                      {context.path("rate"), std::to_string(context.spec.rate)});
     }
     return LayerShape{context.in, context.in};

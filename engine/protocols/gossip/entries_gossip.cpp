@@ -34,61 +34,61 @@ ParameterInfo probabilityParameter(const char* key, double defaultValue, const c
 std::vector<ParameterInfo> gosgdParameters()
 {
     const std::vector<std::string> adaptive = {"consensus", "network", "schedule", "tokens"};
-    return {exchangeProbability(),
-            {.key = "adapt",
-             .maximum = 4,
-             .integer = true,
-             .unit = {},
-             .label = GOSSIP_TEXT("Adapt p"),
-             .help = GOSSIP_TEXT(
-                 "none: p stays. consensus: each worker exchanges more often the farther what it receives is from its "
-                 "own model. "
-                 "network: as often as its line can carry. schedule: p goes from its first to its last value. tokens: "
-                 "never more than a budget of traffic."),
-             .choices = {"none", "consensus", "network", "schedule", "tokens"}},
-            probabilityParameter("p_min", 0.001, GOSSIP_TEXT("Least p"), GOSSIP_TEXT("Adapting never makes p smaller."),
-                                 adaptive),
-            probabilityParameter("p_max", 0.5, GOSSIP_TEXT("Largest p"), GOSSIP_TEXT("Adapting never makes p larger."),
-                                 adaptive),
-            {.key = "target",
-             .minimum = 0.0001,
-             .maximum = 10.0,
-             .defaultValue = 0.05,
-             .unit = {},
-             .label = GOSSIP_TEXT("Wanted distance"),
-             .help = GOSSIP_TEXT("How far apart the models may be, relative to their size; p follows."),
-             .onlyFor = {"consensus"}},
-            probabilityParameter(
-                "p_end", 0.01, GOSSIP_TEXT("Last p"),
-                GOSSIP_TEXT(
-                    "Where p ends. Smaller than the first: often at first, rarely later; larger: the other way round."),
-                {"schedule"}),
-            {.key = "schedule_steps",
-             .minimum = 1,
-             .maximum = 1e9,
-             .defaultValue = 1000,
-             .integer = true,
-             .unit = {},
-             .label = GOSSIP_TEXT("Steps to the last p"),
-             .help = GOSSIP_TEXT("After so many steps of its own a worker's p is at its last value."),
-             .onlyFor = {"schedule"}},
-            {.key = "budget_mb_per_h",
-             .minimum = 0.001,
-             .maximum = 1e9,
-             .defaultValue = 1000,
-             .unit = "MB/h",
-             .label = GOSSIP_TEXT("Budget of each worker"),
-             .help = GOSSIP_TEXT("A worker's pushes never come to more than this, counted from the start of the run."),
-             .onlyFor = {"tokens"}},
-            {.key = "tokens",
-             .minimum = 1,
-             .maximum = 1000,
-             .defaultValue = 3,
-             .integer = true,
-             .unit = {},
-             .label = GOSSIP_TEXT("Messages that may be saved up"),
-             .help = GOSSIP_TEXT("So many messages a worker may send in a row after a quiet time."),
-             .onlyFor = {"tokens"}}};
+    return {
+        exchangeProbability(),
+        {.key = "adapt",
+         .maximum = 4,
+         .integer = true,
+         .unit = {},
+         .label = GOSSIP_TEXT("Adaptive p"),
+         .help =
+             GOSSIP_TEXT("How the gossip probability p adapts. none keeps it fixed. consensus raises it when received "
+                         "models are far from the worker's own. network matches it to the link capacity. schedule "
+                         "moves it from its initial to its final value. tokens keeps traffic within a budget."),
+         .choices = {"none", "consensus", "network", "schedule", "tokens"}},
+        probabilityParameter("p_min", 0.001, GOSSIP_TEXT("Minimum p"),
+                             GOSSIP_TEXT("Lower bound of the adaptive gossip probability."), adaptive),
+        probabilityParameter("p_max", 0.5, GOSSIP_TEXT("Maximum p"),
+                             GOSSIP_TEXT("Upper bound of the adaptive gossip probability."), adaptive),
+        {.key = "target",
+         .minimum = 0.0001,
+         .maximum = 10.0,
+         .defaultValue = 0.05,
+         .unit = {},
+         .label = GOSSIP_TEXT("Target distance"),
+         .help = GOSSIP_TEXT("The distance between models, relative to their norm, that p is adjusted to maintain."),
+         .onlyFor = {"consensus"}},
+        probabilityParameter(
+            "p_end", 0.01, GOSSIP_TEXT("Final p"),
+            GOSSIP_TEXT(
+                "Gossip probability at the end of the schedule. It can be lower or higher than the initial value."),
+            {"schedule"}),
+        {.key = "schedule_steps",
+         .minimum = 1,
+         .maximum = 1e9,
+         .defaultValue = 1000,
+         .integer = true,
+         .unit = {},
+         .label = GOSSIP_TEXT("Steps to final p"),
+         .help = GOSSIP_TEXT("Number of local steps after which a worker's p reaches its final value."),
+         .onlyFor = {"schedule"}},
+        {.key = "budget_mb_per_h",
+         .minimum = 0.001,
+         .maximum = 1e9,
+         .defaultValue = 1000,
+         .unit = "MB/h",
+         .label = GOSSIP_TEXT("Traffic budget per worker"),
+         .help = GOSSIP_TEXT("Upper limit on each worker's outgoing traffic, averaged from the start of the run."),
+         .onlyFor = {"tokens"}},
+        {.key = "tokens",
+         .minimum = 1,
+         .maximum = 1000,
+         .defaultValue = 3,
+         .integer = true,
+         .unit = {},
+         .label = GOSSIP_TEXT("Token bucket size"),
+         .help = GOSSIP_TEXT("Maximum number of messages that a worker can send in a burst after an idle period."),
+         .onlyFor = {"tokens"}}};
 }
 
 double budgetPerS(const std::map<std::string, double>& parameters)
@@ -128,10 +128,9 @@ std::unique_ptr<Protocol> makeGoSgd(const ProtocolSpec& spec, int workers)
 ProtocolEntry gosgd()
 {
     return {{.id = "gosgd",
-             .label = GOSSIP_TEXT("Gossip (GoSGD)"),
-             .help = GOSSIP_TEXT(
-                 "Every worker trains on its own and now and then pushes its parameters to one random peer. "
-                 "Nobody waits and there is no server."),
+             .label = GOSSIP_TEXT("GoSGD"),
+             .help = GOSSIP_TEXT("Asynchronous gossip: after each step, a worker pushes its model to one random peer "
+                                 "with probability p. No worker waits and there is no server."),
              .source = "Blot, Picard, Cord, Thome 2016, arXiv 1611.09726",
              .parameters = withRobustAggregation(gosgdParameters()),
              .mixing = MixingModel::pushes},
@@ -142,44 +141,41 @@ ProtocolEntry gosgd()
 ProtocolEntry gosgdRoundRobin()
 {
     std::vector<ParameterInfo> parameters = withRobustAggregation(gosgdParameters());
-    parameters.front().help = GOSSIP_TEXT("Pushes per step, at regular intervals: 0.25 is one push every fourth step. "
-                                          "Higher keeps the models closer together and costs more traffic.");
-    return {
-        {.id = "gosgd-rr",
-         .label = GOSSIP_TEXT("GoSGD, round-robin"),
-         .help = GOSSIP_TEXT("Our variant of GoSGD: every worker pushes its model at regular intervals, to its peers "
-                             "in turn. The workers keep a more even influence, which helps on non-IID data. No "
-                             "worker waits and there is no server."),
-         .source = "Gossip Lab, after arXiv 1611.09726 and arXiv 1811.10792",
-         .parameters = std::move(parameters),
-         .mixing = MixingModel::pushesInTurn},
-        gosgdTraffic,
-        makeGoSgd<GoSgdRoundRobin>};
+    parameters.front().help = GOSSIP_TEXT("Pushes per step, sent at regular intervals: 0.25 is one push every fourth "
+                                          "step. Higher values keep the models closer but use more bandwidth.");
+    return {{.id = "gosgd-rr",
+             .label = GOSSIP_TEXT("Round-robin GoSGD"),
+             .help = GOSSIP_TEXT("Gossip Lab's variant of GoSGD: each worker pushes its model to its peers in turn, at "
+                                 "regular intervals. This evens out the workers' influence, which helps on non-IID "
+                                 "data. No worker waits and there is no server."),
+             .source = "Gossip Lab, after arXiv 1611.09726 and arXiv 1811.10792",
+             .parameters = std::move(parameters),
+             .mixing = MixingModel::pushesInTurn},
+            gosgdTraffic,
+            makeGoSgd<GoSgdRoundRobin>};
 }
 
 ProtocolEntry gossipAverage()
 {
-    return {
-        {.id = "gossip-average",
-         .label = GOSSIP_TEXT("Gossip, plain halves"),
-         .help = GOSSIP_TEXT(
-             "As gossip, but the receiver simply takes the middle of both models. Nobody waits; without weights the "
-             "mean of all workers wanders a little with every push."),
-         .source = "Jin, Yuan, Iandola, Keutzer 2016, arXiv 1611.04581",
-         .parameters = withRobustAggregation({exchangeProbability()})},
-        [](const TrafficInputs& c) { return trafficOf(c.parameters.at("probability"), c.modelBytes); },
-        [](const ProtocolSpec& spec, int workers) {
-            return std::make_unique<GossipAverage>(spec.parameters.at("probability"), workers);
-        }};
+    return {{.id = "gossip-average",
+             .label = GOSSIP_TEXT("Unweighted push gossip"),
+             .help = GOSSIP_TEXT("GoSGD without push-sum weights: the receiver averages the two models equally. No "
+                                 "worker waits, but the global average drifts with every push."),
+             .source = "Jin, Yuan, Iandola, Keutzer 2016, arXiv 1611.04581",
+             .parameters = withRobustAggregation({exchangeProbability()})},
+            [](const TrafficInputs& c) { return trafficOf(c.parameters.at("probability"), c.modelBytes); },
+            [](const ProtocolSpec& spec, int workers) {
+                return std::make_unique<GossipAverage>(spec.parameters.at("probability"), workers);
+            }};
 }
 
 ProtocolEntry elasticGossip()
 {
     return {{.id = "elastic-gossip",
-             .label = GOSSIP_TEXT("Gossip in pairs (Elastic Gossip)"),
-             .help = GOSSIP_TEXT("Two workers move towards each other and keep the mean of all exactly. Closer "
-                                 "together than one-way gossip "
-                                 "at the same rate, but twice the traffic, and the one who asks waits for the answer."),
+             .label = GOSSIP_TEXT("Elastic Gossip"),
+             .help = GOSSIP_TEXT("Pairs of workers move their models toward each other, which preserves the global "
+                                 "average. The models stay closer than with push gossip at the same rate, but traffic "
+                                 "doubles and the initiator waits for the reply."),
              .source = "Pramod 2018, arXiv 1812.02407",
              .parameters = withRobustAggregation(
                  {exchangeProbability(),
@@ -188,8 +184,9 @@ ProtocolEntry elasticGossip()
                    .maximum = 1.0,
                    .defaultValue = 0.5,
                    .unit = {},
-                   .label = GOSSIP_TEXT("Pull rho"),
-                   .help = GOSSIP_TEXT("How far both move towards each other: 0.5 meets in the middle.")}}),
+                   .label = GOSSIP_TEXT("Moving rate ρ"),
+                   .help = GOSSIP_TEXT(
+                       "How far the two models move toward each other. At 0.5 they meet at their average.")}}),
              .reliable = true},
             [](const TrafficInputs& c) { return trafficOf(2.0 * c.parameters.at("probability"), c.modelBytes); },
             [](const ProtocolSpec& spec, int workers) {
@@ -200,77 +197,75 @@ ProtocolEntry elasticGossip()
 
 ProtocolEntry adPsgd()
 {
-    return {
-        {.id = "ad-psgd",
-         .label = GOSSIP_TEXT("Asynchronous pairs (AD-PSGD)"),
-         .help = GOSSIP_TEXT(
-             "In every step each worker averages with one random peer while it computes. Stands slow workers well and "
-             "keeps the models close, but sends two models a step."),
-         .source = "Lian, Zhang, Zhang, Liu 2018, arXiv 1710.06952",
-         .parameters = withRobustAggregation({}),
-         .reliable = true},
-        [](const TrafficInputs& c) { return trafficOf(2.0, c.modelBytes); },
-        [](const ProtocolSpec& spec, int workers) {
-            return std::make_unique<AdPsgd>(workers, effectiveTimeout(spec));
-        }};
+    return {{.id = "ad-psgd",
+             .label = GOSSIP_TEXT("AD-PSGD"),
+             .help = GOSSIP_TEXT(
+                 "Asynchronous decentralized SGD: at every step, each worker averages with one random peer while it "
+                 "computes. It tolerates stragglers and keeps the models close, but sends two models per step."),
+             .source = "Lian, Zhang, Zhang, Liu 2018, arXiv 1710.06952",
+             .parameters = withRobustAggregation({}),
+             .reliable = true},
+            [](const TrafficInputs& c) { return trafficOf(2.0, c.modelBytes); },
+            [](const ProtocolSpec& spec, int workers) {
+                return std::make_unique<AdPsgd>(workers, effectiveTimeout(spec));
+            }};
 }
 
 ProtocolEntry pushSum()
 {
-    return {{.id = "push-sum",
-             .label = GOSSIP_TEXT("Pushes in turn (SGP)"),
-             .help = GOSSIP_TEXT(
-                 "In every step each worker pushes half of its weight to the next peer in turn. Weights keep the mean "
-                 "right even "
-                 "over one-way links; one model a step, and a short wait unless transfers overlap with the next step."),
-             .source = "Assran, Loizou, Ballas, Rabbat 2019, arXiv 1811.10792",
-             .parameters = withRobustAggregation(
-                 {{.key = "overlap",
-                   .minimum = 0,
-                   .maximum = 1,
-                   .defaultValue = 0,
-                   .integer = true,
-                   .unit = {},
-                   .label = GOSSIP_TEXT("Overlap transfers"),
-                   .help = GOSSIP_TEXT("1 (OSGP): nobody waits, what arrives is mixed at the next step. 0 "
-                                       "(SGP): each step waits for its push.")}}),
-             .reliable = true,
-             .needsFixedLinks = true},
-            [](const TrafficInputs& c) { return trafficOf(1.0, c.modelBytes + double(kWeightBytes)); },
-            [](const ProtocolSpec& spec, int workers) {
-                return std::make_unique<PushSum>(spec.parameters.at("overlap") > 0.0, workers, effectiveTimeout(spec));
-            }};
+    return {
+        {.id = "push-sum",
+         .label = GOSSIP_TEXT("SGP (push-sum)"),
+         .help = GOSSIP_TEXT("Stochastic Gradient Push: at every step, each worker pushes half of its push-sum weight "
+                             "to the next peer in turn, which keeps the average unbiased on directed graphs. It sends "
+                             "one model per step and waits briefly unless communication is overlapped."),
+         .source = "Assran, Loizou, Ballas, Rabbat 2019, arXiv 1811.10792",
+         .parameters = withRobustAggregation(
+             {{.key = "overlap",
+               .minimum = 0,
+               .maximum = 1,
+               .defaultValue = 0,
+               .integer = true,
+               .unit = {},
+               .label = GOSSIP_TEXT("Overlap communication"),
+               .help = GOSSIP_TEXT("1 (OSGP) mixes incoming models at the next step without waiting. 0 (SGP) waits for "
+                                   "the incoming push at every step.")}}),
+         .reliable = true,
+         .needsFixedLinks = true},
+        [](const TrafficInputs& c) { return trafficOf(1.0, c.modelBytes + double(kWeightBytes)); },
+        [](const ProtocolSpec& spec, int workers) {
+            return std::make_unique<PushSum>(spec.parameters.at("overlap") > 0.0, workers, effectiveTimeout(spec));
+        }};
 }
 
 std::vector<ParameterInfo> chocoParameters()
 {
-    return {
-        {.key = "gamma",
-         .minimum = 0.001,
-         .maximum = 1.0,
-         .defaultValue = 0.3,
-         .unit = {},
-         .label = GOSSIP_TEXT("Consensus step gamma"),
-         .help = GOSSIP_TEXT("How far a worker moves towards its neighbours' public copies in each step. The less is "
-                             "sent, the smaller it has to be.")},
-        {.key = "compressor",
-         .maximum = 2,
-         .defaultValue = 1,
-         .integer = true,
-         .unit = {},
-         .label = GOSSIP_TEXT("What is sent"),
-         .help =
-             GOSSIP_TEXT("none: all differences as they are. top-k: only the largest. int8: all, rounded to 8 bits."),
-         .choices = {"none", "top-k", "int8"}},
-        {.key = "keep",
-         .minimum = 0.0001,
-         .maximum = 1.0,
-         .defaultValue = 0.1,
-         .unit = {},
-         .label = GOSSIP_TEXT("Share sent by top-k"),
-         .help = GOSSIP_TEXT(
-             "This share of all values is sent in each step, those that differ most from what the neighbours know."),
-         .onlyFor = {"top-k"}}};
+    return {{.key = "gamma",
+             .minimum = 0.001,
+             .maximum = 1.0,
+             .defaultValue = 0.3,
+             .unit = {},
+             .label = GOSSIP_TEXT("Consensus step size γ"),
+             .help = GOSSIP_TEXT("How far a worker moves toward its neighbors' public copies at each step. Stronger "
+                                 "compression requires a smaller value.")},
+            {.key = "compressor",
+             .maximum = 2,
+             .defaultValue = 1,
+             .integer = true,
+             .unit = {},
+             .label = GOSSIP_TEXT("Compression operator"),
+             .help = GOSSIP_TEXT("How model differences are compressed: none sends them in full, top-k sends only the "
+                                 "largest, and int8 quantizes them to 8 bits."),
+             .choices = {"none", "top-k", "int8"}},
+            {.key = "keep",
+             .minimum = 0.0001,
+             .maximum = 1.0,
+             .defaultValue = 0.1,
+             .unit = {},
+             .label = GOSSIP_TEXT("Top-k fraction"),
+             .help = GOSSIP_TEXT(
+                 "Fraction of the parameters sent at each step: those that differ most from the neighbors' copy."),
+             .onlyFor = {"top-k"}}};
 }
 
 std::size_t chocoMessageBytes(const TrafficInputs& c)
@@ -290,17 +285,16 @@ ProtocolEntry choco()
 {
     return {
         {.id = "choco",
-         .label = GOSSIP_TEXT("Compressed gossip (CHOCO-SGD)"),
-         .help = GOSSIP_TEXT("Neighbours in step that send only the most important changes. What is left out is caught "
-                             "up later, so the mean "
-                             "stays exact with a fraction of the traffic; needs memory for a copy of every neighbour."),
+         .label = GOSSIP_TEXT("CHOCO-SGD"),
+         .help = GOSSIP_TEXT(
+             "Synchronous gossip with compressed model differences. What is left out is sent later, so the average is "
+             "preserved with a fraction of the traffic. Each worker stores a copy of every neighbor's model."),
          .source = "Koloskova, Stich, Jaggi 2019, arXiv 1902.00340",
          .parameters = withRobustAggregation(chocoParameters()),
          .reliable = true,
          .needsFixedLinks = true,
-         .singleNodeReason =
-             GOSSIP_TEXT("choco runs on one PC only: its sparse differences have no form for real lines, "
-                         "where they would travel as whole models. Try d-psgd with network.compression.")},
+         .singleNodeReason = GOSSIP_TEXT("CHOCO-SGD (choco) runs on one PC only: between real PCs, its sparse updates "
+                                         "would be sent as full models. Try d-psgd with network.compression.")},
         [](const TrafficInputs& c) { return trafficOf(c.allNeighbors, double(chocoMessageBytes(c))); },
         [](const ProtocolSpec& spec, int workers) {
             const auto& parameters = spec.parameters;
@@ -321,65 +315,67 @@ ParameterInfo receiverCount()
             .defaultValue = 2,
             .integer = true,
             .unit = {},
-            .label = GOSSIP_TEXT("Receivers s"),
-            .help = GOSSIP_TEXT("To so many random peers goes each model, or each of its fragments.")};
+            .label = GOSSIP_TEXT("Fan-out s"),
+            .help = GOSSIP_TEXT("Number of random peers that each model or fragment is sent to.")};
 }
 
 ProtocolEntry epidemic()
 {
-    return {{.id = "epidemic",
-             .label = GOSSIP_TEXT("Plain means (Epidemic Learning)"),
-             .help = GOSSIP_TEXT("Every worker sends its model to a few random peers and takes the plain mean of what "
-                                 "came. Nobody waits and news spreads fast; without weights the mean of all wanders."),
-             .source = "de Vos et al. 2023, arXiv 2310.01972",
-             .parameters = withRobustAggregation(
-                 {localSteps(10),
-                  receiverCount(),
-                  {.key = "draw",
-                   .minimum = 0,
-                   .maximum = 1,
-                   .defaultValue = 0,
-                   .integer = true,
-                   .unit = {},
-                   .label = GOSSIP_TEXT("Who draws the receivers"),
-                   .help = GOSSIP_TEXT("local: each sender, among its neighbours. oracle: all together, "
-                                       "whatever the topology, so that everybody gets equally many."),
-                   .choices = {"local", "oracle"}}})},
-            [](const TrafficInputs& c) {
-                const bool isLocal = Epidemic::Draw(int(c.parameters.at("draw"))) == Epidemic::Draw::local;
-                const double receivers = c.parameters.at("receivers");
-                return trafficOf((isLocal ? c.cappedNeighbors(receivers) : std::min(receivers, c.workers - 1.0)) /
-                                     c.parameters.at("tau"),
-                                 c.modelBytes);
-            },
-            [](const ProtocolSpec& spec, int workers) {
-                const auto& parameters = spec.parameters;
-                return std::make_unique<Epidemic>(int(parameters.at("tau")), int(parameters.at("receivers")),
-                                                  Epidemic::Draw(int(parameters.at("draw"))), workers);
-            }};
+    return {
+        {.id = "epidemic",
+         .label = GOSSIP_TEXT("Epidemic Learning"),
+         .help =
+             GOSSIP_TEXT("Each worker sends its model to a few random peers and averages the models it receives. No "
+                         "worker waits and updates spread quickly, but without weights the global average drifts."),
+         .source = "de Vos et al. 2023, arXiv 2310.01972",
+         .parameters = withRobustAggregation(
+             {localSteps(10),
+              receiverCount(),
+              {.key = "draw",
+               .minimum = 0,
+               .maximum = 1,
+               .defaultValue = 0,
+               .integer = true,
+               .unit = {},
+               .label = GOSSIP_TEXT("Peer sampling"),
+               .help = GOSSIP_TEXT("local: each sender samples from its neighbors. oracle: sampling is coordinated and "
+                                   "ignores the topology, so that every worker receives the same number of models."),
+               .choices = {"local", "oracle"}}})},
+        [](const TrafficInputs& c) {
+            const bool isLocal = Epidemic::Draw(int(c.parameters.at("draw"))) == Epidemic::Draw::local;
+            const double receivers = c.parameters.at("receivers");
+            return trafficOf((isLocal ? c.cappedNeighbors(receivers) : std::min(receivers, c.workers - 1.0)) /
+                                 c.parameters.at("tau"),
+                             c.modelBytes);
+        },
+        [](const ProtocolSpec& spec, int workers) {
+            const auto& parameters = spec.parameters;
+            return std::make_unique<Epidemic>(int(parameters.at("tau")), int(parameters.at("receivers")),
+                                              Epidemic::Draw(int(parameters.at("draw"))), workers);
+        }};
 }
 
 ProtocolEntry divShare()
 {
-    return {{.id = "divshare",
-             .label = GOSSIP_TEXT("Gossip in fragments (DivShare)"),
-             .help = GOSSIP_TEXT("The model is cut into random fragments, each for other peers; what is not sent in "
-                                 "time is dropped. Nobody waits, and even a slow line carries a little to many."),
-             .source = "Biswas et al. 2025, arXiv 2410.12918",
-             .parameters = withRobustAggregation({localSteps(10), receiverCount(), fragmentCount(8)}),
-             .singleNodeReason =
-                 GOSSIP_TEXT("divshare runs on one PC only: it plans its fragments by the rate of each line, "
-                             "which is not known of real ones. Try epidemic.")},
-            [](const TrafficInputs& c) {
-                const double fragments = c.parameters.at("fragments");
-                return trafficOf(c.cappedNeighbors(c.parameters.at("receivers")) * fragments / c.parameters.at("tau"),
-                                 c.modelBytes / fragments);
-            },
-            [](const ProtocolSpec& spec, int workers) {
-                const auto& parameters = spec.parameters;
-                return std::make_unique<DivShare>(int(parameters.at("tau")), int(parameters.at("receivers")),
-                                                  int(parameters.at("fragments")), workers);
-            }};
+    return {
+        {.id = "divshare",
+         .label = GOSSIP_TEXT("DivShare"),
+         .help = GOSSIP_TEXT("Splits the model into random fragments and sends each to different peers, dropping any "
+                             "that are not sent in time. No worker waits, and even a slow link reaches many peers."),
+         .source = "Biswas et al. 2025, arXiv 2410.12918",
+         .parameters = withRobustAggregation({localSteps(10), receiverCount(), fragmentCount(8)}),
+         .singleNodeReason = GOSSIP_TEXT("DivShare (divshare) runs on one PC only: it schedules fragments by link "
+                                         "bandwidth, which is unknown on a real network. Try epidemic.")},
+        [](const TrafficInputs& c) {
+            const double fragments = c.parameters.at("fragments");
+            return trafficOf(c.cappedNeighbors(c.parameters.at("receivers")) * fragments / c.parameters.at("tau"),
+                             c.modelBytes / fragments);
+        },
+        [](const ProtocolSpec& spec, int workers) {
+            const auto& parameters = spec.parameters;
+            return std::make_unique<DivShare>(int(parameters.at("tau")), int(parameters.at("receivers")),
+                                              int(parameters.at("fragments")), workers);
+        }};
 }
 
 }  // namespace
@@ -391,9 +387,9 @@ ParameterInfo exchangeProbability()
             .maximum = 1.0,
             .defaultValue = 0.02,
             .unit = {},
-            .label = GOSSIP_TEXT("Exchange probability p"),
-            .help = GOSSIP_TEXT("How likely a worker is to exchange parameters with one random peer after a step. "
-                                "Higher keeps the models closer together and costs more traffic.")};
+            .label = GOSSIP_TEXT("Gossip probability"),
+            .help = GOSSIP_TEXT("Probability p that a worker gossips with a random peer after a step. Higher values "
+                                "keep the models closer but use more bandwidth.")};
 }
 
 ParameterInfo localSteps(double defaultValue)
@@ -404,9 +400,9 @@ ParameterInfo localSteps(double defaultValue)
             .defaultValue = defaultValue,
             .integer = true,
             .unit = {},
-            .label = GOSSIP_TEXT("Local steps tau"),
-            .help = GOSSIP_TEXT("So many steps of its own a worker makes between two exchanges. More saves traffic and "
-                                "lets the models drift apart.")};
+            .label = GOSSIP_TEXT("Local steps τ"),
+            .help = GOSSIP_TEXT(
+                "Local steps between communication rounds. More steps save bandwidth but let the models drift apart.")};
 }
 
 ParameterInfo fragmentCount(double defaultValue)
@@ -418,7 +414,7 @@ ParameterInfo fragmentCount(double defaultValue)
             .integer = true,
             .unit = {},
             .label = GOSSIP_TEXT("Fragments"),
-            .help = GOSSIP_TEXT("Into so many parts a model is cut, each of which travels by itself.")};
+            .help = GOSSIP_TEXT("Number of fragments that a model is split into. Each is sent separately.")};
 }
 
 std::vector<ParameterInfo> withClipping(std::vector<ParameterInfo> own)
@@ -427,10 +423,10 @@ std::vector<ParameterInfo> withClipping(std::vector<ParameterInfo> own)
     ParameterInfo& kind = own.emplace_back(all[0]);
     kind.maximum = 1;
     kind.choices.resize(2);
-    kind.help = GOSSIP_TEXT("clip limits how far a message moves a model. That may not save the training: the sums of "
-                            "the others pass through the bad machine.");
-    own.emplace_back(all[1]).help =
-        GOSSIP_TEXT("Nothing that comes counts as farther away than this. Give a distance: 0 limits nothing here.");
+    kind.help = GOSSIP_TEXT("clip limits how far one message can move a model. This may not protect the training, "
+                            "because the other workers' sums pass through the Byzantine worker.");
+    own.emplace_back(all[1]).help = GOSSIP_TEXT("Incoming values are clipped to this distance. With this protocol, 0 "
+                                                "disables clipping, so set a positive value.");
     return own;
 }
 
@@ -443,10 +439,10 @@ std::vector<ParameterInfo> withRobustAggregation(std::vector<ParameterInfo> own)
          .defaultValue = 0,
          .integer = true,
          .unit = {},
-         .label = GOSSIP_TEXT("Defence against bad models"),
+         .label = GOSSIP_TEXT("Robust aggregation"),
          .help = GOSSIP_TEXT(
-             "none: what comes is mixed in as it is. clip: a model that is too far away is brought nearer first. "
-             "trimmed, median: each number is compared with those of the last senders, and extremes are left out."),
+             "Defense against Byzantine workers. none merges incoming models as they are. clip limits their distance "
+             "first. trimmed and median compare each parameter across recent senders and discard the extremes."),
          .choices = {"none", "clip", "trimmed", "median"}});
     own.push_back(
         {.key = "clip_radius",
@@ -454,32 +450,30 @@ std::vector<ParameterInfo> withRobustAggregation(std::vector<ParameterInfo> own)
          .maximum = 1e9,
          .defaultValue = 0,
          .unit = {},
-         .label = GOSSIP_TEXT("Farthest distance"),
+         .label = GOSSIP_TEXT("Clipping radius"),
          .help = GOSSIP_TEXT(
-             "No model counts as farther away than this; 0: the second largest distance among the last senders."),
+             "Incoming models are clipped to this distance. 0 uses the second-largest distance among recent senders."),
          .onlyFor = {"clip"}});
-    own.push_back(
-        {.key = "merge_senders",
-         .minimum = 2,
-         .maximum = 32,
-         .defaultValue = 4,
-         .integer = true,
-         .unit = {},
-         .label = GOSSIP_TEXT("Senders compared"),
-         .help = GOSSIP_TEXT(
-             "The newest model of so many different senders is remembered. More stand more bad ones, but are older."),
-         .onlyFor = {"clip", "trimmed", "median"}});
-    own.push_back(
-        {.key = "trim",
-         .minimum = 1,
-         .maximum = 16,
-         .defaultValue = 1,
-         .integer = true,
-         .unit = {},
-         .label = GOSSIP_TEXT("Left out at each end"),
-         .help = GOSSIP_TEXT(
-             "So many of the largest and of the smallest values do not count: as many as there may be bad senders."),
-         .onlyFor = {"trimmed"}});
+    own.push_back({.key = "merge_senders",
+                   .minimum = 2,
+                   .maximum = 32,
+                   .defaultValue = 4,
+                   .integer = true,
+                   .unit = {},
+                   .label = GOSSIP_TEXT("Sender window"),
+                   .help = GOSSIP_TEXT("Number of senders whose latest model is kept for comparison. A larger window "
+                                       "tolerates more Byzantine senders but is staler."),
+                   .onlyFor = {"clip", "trimmed", "median"}});
+    own.push_back({.key = "trim",
+                   .minimum = 1,
+                   .maximum = 16,
+                   .defaultValue = 1,
+                   .integer = true,
+                   .unit = {},
+                   .label = GOSSIP_TEXT("Values trimmed per side"),
+                   .help = GOSSIP_TEXT("Number of largest and of smallest values to discard. Set it to the number of "
+                                       "Byzantine senders to tolerate."),
+                   .onlyFor = {"trimmed"}});
     return own;
 }
 

@@ -22,15 +22,16 @@ std::vector<ParameterInfo> outerParameters(double momentum, const std::vector<Pa
          .defaultValue = 0.7,
          .unit = {},
          .label = GOSSIP_TEXT("Outer learning rate"),
-         .help = GOSSIP_TEXT("How much of what a round of local steps came to is taken; 1: all of it.")},
+         .help = GOSSIP_TEXT("Step size of the outer optimizer, applied to the update from each round of local steps. "
+                             "1 applies the full update.")},
         {.key = "outer_momentum",
          .minimum = 0.0,
          .maximum = 0.99,
          .defaultValue = momentum,
          .unit = {},
          .label = GOSSIP_TEXT("Outer momentum"),
-         .help = GOSSIP_TEXT("How much of the last round's move is made again. Too much drives apart models that are "
-                             "not all averaged.")}};
+         .help = GOSSIP_TEXT(
+             "Momentum of the outer optimizer. Without global averaging, a high value drives the models apart.")}};
     all.insert(all.end(), more.begin(), more.end());
     return all;
 }
@@ -56,10 +57,10 @@ ExpectedTraffic randomPairsTraffic(const TrafficInputs& c)
 ProtocolEntry diloco()
 {
     return {{.id = "diloco",
-             .label = GOSSIP_TEXT("Mean with momentum (DiLoCo)"),
+             .label = GOSSIP_TEXT("DiLoCo"),
              .help = GOSSIP_TEXT(
-                 "As local SGD, but the mean of all is carried further by a momentum from round to round. Made for "
-                 "rare exchanges; at each of them everybody waits for the slowest, and one crash stops all."),
+                 "Local SGD with an outer momentum step on the averaged update, designed for infrequent communication. "
+                 "Every round waits for the slowest worker, and one crash stalls all workers."),
              .source = "Douillard et al. 2023, arXiv 2311.08105",
              .parameters = withClipping(outerParameters(0.9)),
              .reliable = true,
@@ -75,21 +76,21 @@ ProtocolEntry diloco()
 
 ProtocolEntry gasloc()
 {
-    const ParameterInfo partners{
-        .key = "partners",
-        .minimum = 0,
-        .maximum = 1,
-        .defaultValue = 0,
-        .integer = true,
-        .unit = {},
-        .label = GOSSIP_TEXT("Who meets"),
-        .help = GOSSIP_TEXT(
-            "pairs: random pairs of all workers, others in every round. neighbours: all neighbours of the topology."),
-        .choices = {"pairs", "neighbours"}};
+    const ParameterInfo partners{.key = "partners",
+                                 .minimum = 0,
+                                 .maximum = 1,
+                                 .defaultValue = 0,
+                                 .integer = true,
+                                 .unit = {},
+                                 .label = GOSSIP_TEXT("Partners"),
+                                 .help = GOSSIP_TEXT("Who a worker averages with: a new random partner in every round "
+                                                     "(pairs), or all of its neighbors in the topology (neighbours)."),
+                                 .choices = {"pairs", "neighbours"}};
     return {{.id = "gasloc",
-             .label = GOSSIP_TEXT("Gossip with momentum (after GASLoC)"),
-             .help = GOSSIP_TEXT("DiLoCo's rounds and momentum, but a worker meets only one random partner or its "
-                                 "neighbours. Little traffic and no centre; partners wait for each other."),
+             .label = GOSSIP_TEXT("GASLoC (variant)"),
+             .help = GOSSIP_TEXT(
+                 "Uses DiLoCo's rounds and outer momentum, but each worker averages only with one random partner or "
+                 "with its neighbors. Traffic is low and there is no server, but partners wait for each other."),
              .source = "arXiv 2606.11081",
              .parameters = withRobustAggregation(outerParameters(0.3, {partners})),
              .reliable = true,
@@ -108,9 +109,10 @@ ProtocolEntry gasloc()
 ProtocolEntry noloco()
 {
     return {{.id = "noloco",
-             .label = GOSSIP_TEXT("Pairs with momentum (NoLoCo)"),
-             .help = GOSSIP_TEXT("After each round of local steps random pairs move towards their middle, with a "
-                                 "momentum. One message a round and never a mean of all; the two wait for each other."),
+             .label = GOSSIP_TEXT("NoLoCo"),
+             .help = GOSSIP_TEXT(
+                 "After each round of local steps, random pairs move toward their average with momentum. It sends one "
+                 "message per round and needs no all-reduce, but partners wait for each other."),
              .source = "Kolehmainen et al. 2025, arXiv 2506.10911",
              .parameters = withRobustAggregation(outerParameters(0.5)),
              .reliable = true},
@@ -139,37 +141,37 @@ ProtocolEntry decoupled()
                                .defaultValue = 0.5,
                                .unit = {},
                                .label = GOSSIP_TEXT("Quorum"),
-                               .help = GOSSIP_TEXT("The server merges a fragment once this share of the workers has "
-                                                   "sent it. With fewer alive nothing is merged.")};
-    const ParameterInfo grace{.key = "grace_ms",
-                              .minimum = 0,
-                              .maximum = 60000,
-                              .defaultValue = 50,
-                              .unit = "ms",
-                              .label = GOSSIP_TEXT("Grace time"),
-                              .help =
-                                  GOSSIP_TEXT("So long the server waits for the others after the quorum is there.")};
-    return {
-        {.id = "decoupled",
-         .label = GOSSIP_TEXT("Quorum server (after Decoupled DiLoCo)"),
-         .help = GOSSIP_TEXT("Workers send fragments to a server and never wait; it merges as soon as enough of them "
-                             "are there. Slow and dead workers stop nobody, but without the server nobody exchanges."),
-         .source = "arXiv 2604.21428",
-         .parameters = withRobustAggregation(outerParameters(0.5, {fragmentCount(4), quorum, grace})),
-         .reliable = true,
-         .hasServer = true,
-         .family = ProtocolFamily::server,
-         .sendsFragments = true},
-        [](const TrafficInputs& c) {
-            return trafficOf(2.0 * c.parameters.at("fragments") / c.parameters.at("tau"),
-                             c.modelBytes / c.parameters.at("fragments"));
-        },
-        [](const ProtocolSpec& spec, int workers) {
-            return std::make_unique<DecoupledLearner>(decoupledOptions(spec, workers));
-        },
-        [](const ProtocolSpec& spec, int workers) {
-            return std::make_unique<DecoupledServer>(decoupledOptions(spec, workers), outerStepOf(spec));
-        }};
+                               .help = GOSSIP_TEXT("Fraction of the workers that must send a fragment before the "
+                                                   "server merges it. If fewer are running, nothing is merged.")};
+    const ParameterInfo grace{
+        .key = "grace_ms",
+        .minimum = 0,
+        .maximum = 60000,
+        .defaultValue = 50,
+        .unit = "ms",
+        .label = GOSSIP_TEXT("Grace period"),
+        .help = GOSSIP_TEXT("How long the server waits for the remaining workers once the quorum is reached.")};
+    return {{.id = "decoupled",
+             .label = GOSSIP_TEXT("Decoupled DiLoCo (variant)"),
+             .help = GOSSIP_TEXT(
+                 "Workers send fragments to a server without waiting, and the server merges them once a quorum has "
+                 "arrived. It tolerates stragglers and crashed workers, but the server is a single point of failure."),
+             .source = "arXiv 2604.21428",
+             .parameters = withRobustAggregation(outerParameters(0.5, {fragmentCount(4), quorum, grace})),
+             .reliable = true,
+             .hasServer = true,
+             .family = ProtocolFamily::server,
+             .sendsFragments = true},
+            [](const TrafficInputs& c) {
+                return trafficOf(2.0 * c.parameters.at("fragments") / c.parameters.at("tau"),
+                                 c.modelBytes / c.parameters.at("fragments"));
+            },
+            [](const ProtocolSpec& spec, int workers) {
+                return std::make_unique<DecoupledLearner>(decoupledOptions(spec, workers));
+            },
+            [](const ProtocolSpec& spec, int workers) {
+                return std::make_unique<DecoupledServer>(decoupledOptions(spec, workers), outerStepOf(spec));
+            }};
 }
 
 }  // namespace

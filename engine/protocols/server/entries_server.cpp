@@ -23,17 +23,16 @@ std::vector<ParameterInfo> elasticParameters()
              .maximum = 1.0,
              .defaultValue = 0.0,
              .unit = {},
-             .label = GOSSIP_TEXT("Pull alpha"),
-             .help = GOSSIP_TEXT("How far worker and server move towards each other at each exchange; 0: 0.9 divided "
-                                 "by the number of workers.")},
+             .label = GOSSIP_TEXT("Moving rate α"),
+             .help = GOSSIP_TEXT("How far the worker and the server move toward each other at each exchange. 0 uses "
+                                 "0.9 divided by the number of workers.")},
             {.key = "rho",
              .minimum = 0.0,
              .maximum = 1000.0,
              .defaultValue = 0.0,
              .unit = {},
-             .label = GOSSIP_TEXT("Pull by rho"),
-             .help = GOSSIP_TEXT(
-                 "The paper's other way to set the pull: alpha is rho times the learning rate; 0: not used.")}};
+             .label = GOSSIP_TEXT("Elastic penalty ρ"),
+             .help = GOSSIP_TEXT("Sets the moving rate as in the paper: α = ρ × learning rate. 0 turns this off.")}};
 }
 
 std::unique_ptr<Protocol> makeEasgd(const ProtocolSpec& spec, int)
@@ -59,41 +58,38 @@ void deriveAlphaFromRho(Scenario& scenario)
 
 ProtocolEntry easgd()
 {
-    return {
-        {.id = "easgd",
-         .label = GOSSIP_TEXT("Elastic server (EASGD)"),
-         .help = GOSSIP_TEXT(
-             "A server holds a centre; now and then each worker and the centre pull on each other like springs. Steady "
-             "with few exchanges, but all traffic meets at the server, and without it nobody exchanges."),
-         .source = "Zhang, Choromanska, LeCun 2015, arXiv 1412.6651",
-         .parameters = withRobustAggregation(elasticParameters()),
-         .reliable = true,
-         .hasServer = true,
-         .family = ProtocolFamily::server},
-        serverRoundTripTraffic,
-        makeEasgd,
-        makeEasgdServer,
-        deriveAlphaFromRho};
+    return {{.id = "easgd",
+             .label = GOSSIP_TEXT("EASGD"),
+             .help = GOSSIP_TEXT("Elastic Averaging SGD: each worker and a central model on a server periodically move "
+                                 "toward each other. It is stable with infrequent communication, but the server is a "
+                                 "bottleneck and a single point of failure."),
+             .source = "Zhang, Choromanska, LeCun 2015, arXiv 1412.6651",
+             .parameters = withRobustAggregation(elasticParameters()),
+             .reliable = true,
+             .hasServer = true,
+             .family = ProtocolFamily::server},
+            serverRoundTripTraffic,
+            makeEasgd,
+            makeEasgdServer,
+            deriveAlphaFromRho};
 }
 
 ProtocolEntry eamsgd()
 {
     std::vector<ParameterInfo> parameters = elasticParameters();
-    parameters.push_back(
-        {.key = "delta",
-         .minimum = 0.0,
-         .maximum = 0.999,
-         .defaultValue = 0.99,
-         .unit = {},
-         .label = GOSSIP_TEXT("Momentum delta"),
-         .help = GOSSIP_TEXT(
-             "Nesterov momentum of the workers; it takes the place of the training's. High momentum needs a "
-             "small learning rate.")});
+    parameters.push_back({.key = "delta",
+                          .minimum = 0.0,
+                          .maximum = 0.999,
+                          .defaultValue = 0.99,
+                          .unit = {},
+                          .label = GOSSIP_TEXT("Momentum δ"),
+                          .help = GOSSIP_TEXT("Nesterov momentum of the workers, which replaces the training momentum. "
+                                              "High values require a small learning rate.")});
     return {{.id = "eamsgd",
-             .label = GOSSIP_TEXT("Elastic server with momentum (EAMSGD)"),
+             .label = GOSSIP_TEXT("EAMSGD"),
              .help = GOSSIP_TEXT(
-                 "EASGD whose workers have Nesterov momentum. Stands long times between exchanges best of the server's "
-                 "methods, but wants its own small learning rate; the server stays the bottleneck."),
+                 "EASGD with Nesterov momentum on the workers. Of the server-based protocols it copes best with "
+                 "infrequent communication, but it needs a smaller learning rate and the server remains a bottleneck."),
              .source = "Zhang, Choromanska, LeCun 2015, arXiv 1412.6651",
              .parameters = withRobustAggregation(std::move(parameters)),
              .reliable = true,
@@ -112,10 +108,10 @@ ProtocolEntry eamsgd()
 ProtocolEntry downpour()
 {
     return {{.id = "downpour",
-             .label = GOSSIP_TEXT("Parameter server (Downpour)"),
-             .help = GOSSIP_TEXT(
-                 "Workers push the sum of their steps to a server and go on from its parameters. Simple and quick with "
-                 "frequent exchanges, unstable with rare ones; the server is the bottleneck and what breaks."),
+             .label = GOSSIP_TEXT("Downpour SGD"),
+             .help = GOSSIP_TEXT("Workers push their accumulated updates to a parameter server and continue from its "
+                                 "parameters. It is fast with frequent communication and unstable otherwise; the "
+                                 "server is a bottleneck and a single point of failure."),
              .source = "Dean et al. 2012",
              .parameters = withRobustAggregation({localSteps(1)}),
              .reliable = true,

@@ -12,60 +12,58 @@ namespace {
 
 ProtocolEntry allReduce()
 {
-    return {
-        {.id = "allreduce",
-         .label = GOSSIP_TEXT("All in step (all-reduce)"),
-         .help = GOSSIP_TEXT(
-             "After every step all workers take the exact mean, passed round in a ring: the same as one machine with a "
-             "larger batch. Exact, but everybody waits for the slowest and one crash stops all."),
-         .source = "Patarasuk, Yuan 2009",
-         .parameters = withClipping({}),
-         .reliable = true,
-         .barrier = true,
-         .family = ProtocolFamily::allReduce,
-         .sendsFragments = true},
-        [](const TrafficInputs& c) { return ringAllReduceTraffic(c, 1.0); },
-        [](const ProtocolSpec& spec, int workers) {
-            return std::make_unique<AllReduceSgd>(workers, effectiveTimeout(spec));
-        },
-        {},
-        [](Scenario& scenario) {
-            // The ring carries parameters, and its result replaces them. Rounding them after every step would erase
-            // each update that is smaller than the rounding error, so the training would stall or drift.
-            if (scenario.workload == Workload::training) {
-                scenario.network.compression = Compression::none;
-            }
-        }};
+    return {{.id = "allreduce",
+             .label = GOSSIP_TEXT("All-reduce SGD"),
+             .help = GOSSIP_TEXT("Synchronous SGD: after every step, a ring all-reduce computes the exact average, "
+                                 "which is equivalent to one worker with a larger batch. Every step waits for the "
+                                 "slowest worker, and one crash stalls all workers."),
+             .source = "Patarasuk, Yuan 2009",
+             .parameters = withClipping({}),
+             .reliable = true,
+             .barrier = true,
+             .family = ProtocolFamily::allReduce,
+             .sendsFragments = true},
+            [](const TrafficInputs& c) { return ringAllReduceTraffic(c, 1.0); },
+            [](const ProtocolSpec& spec, int workers) {
+                return std::make_unique<AllReduceSgd>(workers, effectiveTimeout(spec));
+            },
+            {},
+            [](Scenario& scenario) {
+                // The ring carries parameters, and its result replaces them. Rounding them after every step would erase
+                // each update that is smaller than the rounding error, so the training would stall or drift.
+                if (scenario.workload == Workload::training) {
+                    scenario.network.compression = Compression::none;
+                }
+            }};
 }
 
 ProtocolEntry localSgd()
 {
-    return {
-        {.id = "local-sgd",
-         .label = GOSSIP_TEXT("Mean now and then (local SGD)"),
-         .help = GOSSIP_TEXT(
-             "Every worker trains alone for some steps, then all take the exact mean together. Little traffic, but at "
-             "each mean everybody waits for the slowest and one crash stops all."),
-         .source = "Stich 2018, arXiv 1805.09767",
-         .parameters = withClipping({localSteps(50)}),
-         .reliable = true,
-         .barrier = true,
-         .family = ProtocolFamily::localSgd,
-         .sendsFragments = true},
-        [](const TrafficInputs& c) { return ringAllReduceTraffic(c, c.parameters.at("tau")); },
-        [](const ProtocolSpec& spec, int workers) {
-            return std::make_unique<LocalSgd>(int(spec.parameters.at("tau")), workers, effectiveTimeout(spec));
-        }};
+    return {{.id = "local-sgd",
+             .label = GOSSIP_TEXT("Local SGD"),
+             .help = GOSSIP_TEXT("Each worker takes τ local steps, and then all workers average their models, as in "
+                                 "federated averaging (FedAvg). Traffic is low, but every round waits for the slowest "
+                                 "worker, and one crash stalls all workers."),
+             .source = "Stich 2018, arXiv 1805.09767",
+             .parameters = withClipping({localSteps(50)}),
+             .reliable = true,
+             .barrier = true,
+             .family = ProtocolFamily::localSgd,
+             .sendsFragments = true},
+            [](const TrafficInputs& c) { return ringAllReduceTraffic(c, c.parameters.at("tau")); },
+            [](const ProtocolSpec& spec, int workers) {
+                return std::make_unique<LocalSgd>(int(spec.parameters.at("tau")), workers, effectiveTimeout(spec));
+            }};
 }
 
 ProtocolEntry dPsgd()
 {
     return {
         {.id = "d-psgd",
-         .label = GOSSIP_TEXT("Neighbours in step (D-PSGD)"),
-         .help = GOSSIP_TEXT("In every step each worker takes a weighted mean of its neighbours' models, sent while it "
-                             "computes. Exact and "
-                             "without a centre, but neighbours wait for each other, and one crash soon stops all."),
+         .label = GOSSIP_TEXT("D-PSGD"),
+         .help = GOSSIP_TEXT("Decentralized parallel SGD: at every step, each worker takes a weighted average of its "
+                             "neighbors' models. It preserves the average without a server, but neighbors wait for "
+                             "each other, and one crash soon stalls all workers."),
          .source = "Lian et al. 2017, arXiv 1705.09056",
          .parameters = withRobustAggregation({}),
          .reliable = true,
@@ -80,10 +78,10 @@ ProtocolEntry gossipPga()
 {
     return {
         {.id = "gossip-pga",
-         .label = GOSSIP_TEXT("Neighbours, and all now and then (Gossip-PGA)"),
+         .label = GOSSIP_TEXT("Gossip-PGA"),
          .help = GOSSIP_TEXT(
-             "Neighbours mix in every step, and every so often all workers take the exact mean together: gossip with a "
-             "central average now and then. Keeps large sparse networks together; everybody waits."),
+             "Gossip with periodic global averaging: neighbors average at every step, and all workers average every H "
+             "steps. It keeps large, sparse networks close to consensus, but all workers wait for each other."),
          .source = "Chen et al. 2021, arXiv 2105.09080",
          .parameters = withClipping(
              {{.key = "period",
@@ -92,9 +90,8 @@ ProtocolEntry gossipPga()
                .defaultValue = 10,
                .integer = true,
                .unit = {},
-               .label = GOSSIP_TEXT("Steps between averages H"),
-               .help = GOSSIP_TEXT(
-                   "Every so many steps all workers take the mean of all instead of their neighbours'; 1: always.")}}),
+               .label = GOSSIP_TEXT("Global averaging period H"),
+               .help = GOSSIP_TEXT("Number of steps between global averages. 1 averages globally at every step.")}}),
          .reliable = true,
          .barrier = true,
          .needsFixedLinks = true,
@@ -114,10 +111,10 @@ ProtocolEntry relay()
 {
     return {
         {.id = "relay",
-         .label = GOSSIP_TEXT("Sums along a tree (RelaySGD)"),
-         .help = GOSSIP_TEXT(
-             "Workers pass sums of models along a tree, so that each gets the exact mean, a few steps late. Good with "
-             "uneven data, but neighbours wait for each other, and one crash or cut divides the tree."),
+         .label = GOSSIP_TEXT("RelaySGD"),
+         .help = GOSSIP_TEXT("Workers relay sums of models along a spanning tree, so each gets the exact average with "
+                             "a delay of a few steps. It handles non-IID data well, but neighbors wait for each other, "
+                             "and one crash or link failure splits the tree."),
          .source = "Vogels et al. 2021, arXiv 2110.04175",
          .parameters = withClipping({}),
          .reliable = true,
