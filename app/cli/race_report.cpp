@@ -18,43 +18,44 @@ std::string wholePercent(double share)
 }
 
 /// Formats the time to the target accuracy and, if some seeds missed it, how many reached it.
-std::string timeCell(const ArmResult& standing, int width)
+std::string timeCell(const ArmResult& standing)
 {
     if (standing.runs == 0) {
-        return padded("no run ended", width, true);
+        return "no finished run";
     }
     if (standing.reached == 0) {
-        return padded("not reached (" + formatSeconds(standing.endS->maximum) + ")", width, true);
+        return "not reached (" + formatSeconds(standing.endS->maximum) + ")";
     }
     const std::string some = standing.reached < standing.runs ? " (" + std::to_string(standing.reached) + " of " +
                                                                     std::to_string(standing.runs) + ")"
                                                               : "";
-    return padded(seedStatsCell(standing.timeToTargetS, formatSeconds, 0) + some, width, true);
+    return seedStatsCell(standing.timeToTargetS, formatSeconds) + some;
 }
 
-/// Without a target accuracy, the time and the traffic are those of the whole run.
-std::string standingRow(const ArmResult& standing, bool hasTarget)
+/// Formats the results and, in a second table, what explains them. Without a target accuracy, the time and the traffic
+/// are those of the whole run.
+std::string standingsText(const RaceResult& result)
 {
-    return padded(standing.protocol, 16) +
-           (hasTarget ? timeCell(standing, 22) : seedStatsCell(standing.endS, formatSeconds, 22)) +
-           seedStatsCell(hasTarget ? standing.bytesToTarget : standing.bytesSent, formatBytes, 22) +
-           seedStatsCell(standing.accuracy, formatPercentagePoints, 21) +
-           seedStatsCell(standing.localScore, formatPercentagePoints, 15) +
-           seedStatsCell(standing.lowestLocalScore, formatPercentagePoints, 13) +
-           seedStatsCell(
-               standing.consensusDistance, [](double value) { return formatFixed(value, 2); }, 15) +
-           seedStatsCell(standing.waitedShare, wholePercent, 12) +
-           seedStatsCell(standing.bottleneckShare, wholePercent, 12) +
-           seedStatsCell(standing.busiestNodeBytes, formatBytes, 22) + "\n";
-}
-
-std::string standingsHeading(double goal, Metric metric)
-{
-    return padded("", 16) + padded(goal > 0.0 ? formatPercent(goal) + " after [s]" : "time [s]", 22, true) +
-           padded(goal > 0.0 ? "traffic until then" : "traffic", 22, true) +
-           padded(std::string(metricName(metric)) + " %", 21, true) + padded("own models %", 15, true) +
-           padded("worst one %", 13, true) + padded("divergence", 15, true) + padded("waiting %", 12, true) +
-           padded("busiest %", 12, true) + padded("busiest machine", 22, true) + "\n";
+    const bool hasTarget = result.goal > 0.0;
+    std::vector<TableRow> results{
+        {"protocol", hasTarget ? "time to " + formatPercent(result.goal) + " [s]" : "time [s]",
+         hasTarget ? "traffic to target" : "traffic", std::string(metricName(result.scenario.evaluation.metric)) + " %",
+         "local models %", "worst model %"}};
+    std::vector<TableRow> details{{"protocol", "consensus distance", "waiting %", "busiest link %", "busiest node"}};
+    for (const ArmResult& standing : result.standings) {
+        results.push_back({standing.protocol,
+                           hasTarget ? timeCell(standing) : seedStatsCell(standing.endS, formatSeconds),
+                           seedStatsCell(hasTarget ? standing.bytesToTarget : standing.bytesSent, formatBytes),
+                           seedStatsCell(standing.accuracy, formatPercentagePoints),
+                           seedStatsCell(standing.localScore, formatPercentagePoints),
+                           seedStatsCell(standing.lowestLocalScore, formatPercentagePoints)});
+        details.push_back(
+            {standing.protocol,
+             seedStatsCell(standing.consensusDistance, [](double value) { return formatFixed(value, 2); }),
+             seedStatsCell(standing.waitedShare, wholePercent), seedStatsCell(standing.bottleneckShare, wholePercent),
+             seedStatsCell(standing.busiestNodeBytes, formatBytes)});
+    }
+    return tableText(results) + "\n" + tableText(details);
 }
 
 std::string effectiveSettingsText(const std::vector<ArmResult>& standings)
@@ -63,9 +64,9 @@ std::string effectiveSettingsText(const std::vector<ArmResult>& standings)
     for (const ArmResult& standing : standings) {
         std::string line;
         for (const EffectiveSetting& setting : standing.settings) {
-            line += " " + setting.key + "=" + setting.value;
+            line += (line.empty() ? "" : " ") + setting.key + "=" + setting.value;
         }
-        text += line.empty() ? "" : padded(standing.protocol, 16) + line + "\n";
+        text += line.empty() ? "" : labeledText(standing.protocol, line, 17);
     }
     return text.empty() ? text : "Effective settings:\n" + text + "\n";
 }
@@ -74,19 +75,23 @@ std::string effectiveSettingsText(const std::vector<ArmResult>& standings)
 
 std::string raceText(const RaceResult& result, const std::string& folder)
 {
-    std::string text = titleText(result.scenario) + "\n" + result.verdict.conditions.str() + "\n\n";
-    text += standingsHeading(result.goal, result.scenario.evaluation.metric);
-    for (const ArmResult& standing : result.standings) {
-        text += standingRow(standing, result.goal > 0.0);
-    }
+    std::string text = titleText(result.scenario) + "\n" + paragraphText(result.verdict.conditions.str()) + "\n";
+    text += standingsText(result);
     const bool hasSpread = std::any_of(result.standings.begin(), result.standings.end(),
                                        [](const ArmResult& s) { return s.runs >= kMinSeedsForClaim; });
-    text += hasSpread ? "Mean over the seeds ± its 95 % confidence interval (CI).\n\n" : "\n";
+    text += hasSpread ? "Mean over seeds ± 95 % confidence interval.\n\n" : "\n";
     text += effectiveSettingsText(result.standings);
-    text += result.verdict.headline.str() + "\n";
-    for (const auto* part : {&result.verdict.details, &result.verdict.warnings, &result.verdict.notes}) {
+    text += paragraphText(result.verdict.headline.str());
+    const std::vector<LocalizedText>& summary = result.verdict.summary;
+    for (const LocalizedText& sentence : summary) {
+        text += paragraphText(sentence.str());
+    }
+    text += "\n";
+    for (const auto* part : {&result.verdict.warnings, &result.verdict.details, &result.verdict.notes}) {
         for (const LocalizedText& sentence : *part) {
-            text += sentence.str() + "\n";
+            if (std::ranges::count(summary, sentence.str(), &LocalizedText::str) == 0) {
+                text += paragraphText(sentence.str());
+            }
         }
     }
     return text + "Written to " + folder + "\n";

@@ -9,6 +9,7 @@
 #include "scenario/scenario_document.h"
 #include "scenario/simple_values.h"
 
+#include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>
@@ -121,6 +122,8 @@ Result<ExperimentPlan> sweep::readComparison(Json document, const std::string& f
     makeScenarioPathAbsolute(document["scenario"], folder);
     const Result<Scenario> common = scenario::readDocument(document["scenario"]);
     GOSSIP_TRY(common);
+    // Plans are compared as text, and must be equal if they differ only in settings that have no effect.
+    document["scenario"] = Json::parse(toEffectiveJson(*common));
     if (common->workload != Workload::training) {
         return error(
             GOSSIP_TEXT("A comparison needs accuracies, and this workload has none; set workload to training"));

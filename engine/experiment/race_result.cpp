@@ -66,6 +66,9 @@ RaceResult raceResult(const ExperimentPlan& plan, const std::vector<TrialResult>
     result.verdict = raceVerdict(result.scenario, result.standings, chosen.front().isTuned);
     if (!result.isComplete) {
         result.verdict.notes.push_back({GOSSIP_TEXT("The comparison was stopped before all runs had finished."), {}});
+        // This caveat matters more than the one about tuning, and takes its place.
+        result.verdict.summary.resize(std::min<std::size_t>(result.verdict.summary.size(), 1));
+        result.verdict.summary.push_back(result.verdict.notes.back());
     }
     if (plan.precisionNote) {
         result.verdict.notes.push_back(*plan.precisionNote);

@@ -167,10 +167,16 @@ RaceVerdict raceVerdict(const Scenario& scenario, const std::vector<ArmResult>& 
     }
     if (const std::optional<LocalizedText> note = ranking::describeTooFewSeeds(arms)) {
         verdict.notes.push_back(*note);
+        verdict.summary.push_back(*note);
+    } else if (!verdict.details.empty()) {
+        verdict.summary.push_back(verdict.details.front());
     }
     if (!isTuned && standings.size() > 1) {
         verdict.notes.push_back(
             {GOSSIP_TEXT("The learning rates were not tuned, and tuning can change the ranking."), {}});
+        verdict.summary.push_back(verdict.notes.back());
+        verdict.notes.push_back(
+            {GOSSIP_TEXT("“gossiplab-cli race --tune” tunes the learning rate of every protocol."), {}});
     }
     return verdict;
 }

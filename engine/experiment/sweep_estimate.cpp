@@ -139,6 +139,11 @@ Result<SweepEstimate> estimateSweep(const ExperimentPlan& plan, const std::vecto
         estimate.seconds *=
             sweep::workOfAllRounds(plan.runs.size(), plan.seeds.size()) / (initialSettings * sweep::roundFraction(0));
         estimate.bytes *= double(plan.totalRuns) / initialSettings;
+    } else if (!runs.empty()) {  // The runs that follow the tuning cost about as much as those that tune.
+        const double later = double(plan.totalRuns - plan.runs.size()) / options.shards;
+        const double scale = 1.0 + later / double(runs.size());
+        estimate.seconds *= scale;
+        estimate.bytes *= scale;
     }
     return estimate;
 }

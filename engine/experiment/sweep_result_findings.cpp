@@ -85,36 +85,39 @@ void addRangeEdgeWarnings(Findings& findings, const ExperimentPlan& plan, const 
     }
 }
 
-void addMeasureFindings(Findings& findings, const ExperimentPlan& plan, const std::vector<ArmResult>& settings,
+void addMeasureFindings(SweepFindings& findings, const ExperimentPlan& plan, const std::vector<ArmResult>& settings,
                         const ranking::Arms& arms, SweepMeasure measure)
 {
     const bool isGoal = measure == plan.goal.best;
+    Findings& results = isGoal ? findings.verdict : findings.details;
     const ranking::Ranking ranked = sweep::sweepRanking(plan, settings, measure);
     if (const std::optional<LocalizedText> reason = sweep::whyIncomparable(plan, settings, measure)) {
-        if (std::ranges::count(findings, reason->text, &LocalizedText::text) == 0) {
-            findings.push_back(*reason);
+        if (std::ranges::count(findings.all(), reason->text, &LocalizedText::text) == 0) {
+            results.push_back(*reason);
         }
         return;
     }
     const Findings sentences = ranking::describe(arms, ranked, plan.firstScenario, isGoal);
-    findings.insert(findings.end(), sentences.begin(), sentences.end());
     if (sentences.empty()) {
         if (isGoal) {
-            findings.push_back(ranking::describeNoResult(arms, plan.firstScenario));
+            results.push_back(ranking::describeNoResult(arms, plan.firstScenario));
         }
         return;
     }
+    for (std::size_t i = 0; i < sentences.size(); ++i) {
+        (i < 2 ? results : findings.details).push_back(sentences[i]);  // The result and its closest rival come first.
+    }
     const ranking::Arm& first = arms[ranked.order.front()];
     if (ranked.measure == ranking::Measure::validationScore && first.outcome->accuracy) {
-        findings.push_back({GOSSIP_TEXT("%1, chosen on the validation set, scores %2 on the test set."),
-                            {first.name, formatSeedStats(*first.outcome->accuracy, formatCompactPercent)}});
+        results.push_back({GOSSIP_TEXT("%1, chosen on the validation set, scores %2 on the test set."),
+                           {first.name, formatSeedStats(*first.outcome->accuracy, formatCompactPercent)}});
     } else if (ranked.measure == ranking::Measure::testScore && plan.totalRuns > plan.seeds.size()) {
-        findings.push_back({GOSSIP_TEXT("These runs have no validation scores, so the choice was made on the test set "
-                                        "and its result is optimistic."),
-                            {}});
+        results.push_back({GOSSIP_TEXT("These runs have no validation scores, so the choice was made on the test set "
+                                       "and its result is optimistic."),
+                           {}});
     }
     if (const std::optional<std::size_t> winner = ranked.winner(); winner && isGoal) {
-        addRangeEdgeWarnings(findings, plan, plan.runs[settings[*winner].run]);
+        addRangeEdgeWarnings(findings.caveats, plan, plan.runs[settings[*winner].run]);
     }
 }
 
@@ -148,7 +151,8 @@ void addEffectiveSettings(Findings& findings, const ExperimentPlan& plan)
 
 std::vector<LocalizedText> SweepFindings::all() const
 {
-    Findings sentences = results;
+    Findings sentences = verdict;
+    sentences.insert(sentences.end(), details.begin(), details.end());
     sentences.insert(sentences.end(), caveats.begin(), caveats.end());
     return sentences;
 }
@@ -156,14 +160,14 @@ std::vector<LocalizedText> SweepFindings::all() const
 SweepFindings sweepFindings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
     if (rows.empty()) {
-        return {{LocalizedText{GOSSIP_TEXT("No run has finished yet."), {}}}, {}};
+        return {{LocalizedText{GOSSIP_TEXT("No run has finished yet."), {}}}, {}, {}};
     }
     const Scenario& scenario = plan.firstScenario;
     const std::vector<ArmResult> settings = sweepSettings(plan, rows);
     const ranking::Arms arms = sweep::armsOf(plan, settings);
-    Findings findings;
+    SweepFindings findings;
     if (sweep::rankSettings(plan, settings, plan.goal.best).empty()) {
-        findings.push_back({GOSSIP_TEXT("No setting meets the constraints of the sweep."), {}});
+        findings.verdict.push_back({GOSSIP_TEXT("No setting meets the constraints of the sweep."), {}});
     } else {
         addMeasureFindings(findings, plan, settings, arms, plan.goal.best);
         const bool hasTarget = scenario.workload == Workload::training && scenario.effectiveTargetAccuracy() > 0.0;
@@ -173,7 +177,7 @@ SweepFindings sweepFindings(const ExperimentPlan& plan, const std::vector<TrialR
             }
         }
     }
-    Findings caveats;
+    Findings& caveats = findings.caveats;
     for (std::size_t key = 0; key < plan.keys.size(); ++key) {
         if (keyHadNoEffect(plan, rows, key)) {
             caveats.push_back({GOSSIP_TEXT("“%1” had no effect: runs that differ only in it have the same results."),
@@ -194,9 +198,9 @@ SweepFindings sweepFindings(const ExperimentPlan& plan, const std::vector<TrialR
              {std::to_string(plan.duplicateRuns)}});
     }
     if (const std::optional<LocalizedText> note = ranking::describeTooFewSeeds(arms)) {
-        caveats.push_back(*note);
+        findings.verdict.push_back(*note);  // With so few seeds, the verdict names no rival and has room for this.
     }
-    return {std::move(findings), std::move(caveats)};
+    return findings;
 }
 
 }  // namespace gossip

@@ -13,6 +13,8 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdint>
+#include <functional>
+#include <limits>
 #include <tuple>
 #include <utility>
 
@@ -29,6 +31,20 @@ void takeEvaluation(TrialResult& row, const MetricsRow& metrics, Metric metric)
     row.localScore = meanLocalScore(metrics, metric);
     row.lowestLocalScore = lowestLocalScore(metrics, metric);
     row.consensusDistance = metrics.consensusDistance;
+    row.trainLoss = metrics.trainLoss;
+}
+
+CurvePoint curvePointOf(const Record& record, Metric metric)
+{
+    constexpr double kMissing = std::numeric_limits<double>::quiet_NaN();
+    const MetricsRow& row = record.metrics;
+    return {row.timeS,
+            row.steps,
+            row.bytesSent,
+            attainableAccuracy(record, metric).value_or(kMissing),
+            row.epochs,
+            row.trainLoss.value_or(kMissing),
+            row.consensusDistance.value_or(kMissing)};
 }
 
 std::optional<double> shareOfTime(std::optional<double> seconds, double timeS)
@@ -49,11 +65,12 @@ std::pair<std::string, std::optional<double>> busiestOf(const std::vector<Value>
     return {isServer ? "server" : std::to_string(node), double(*most)};
 }
 
-std::optional<SeedStats> statsOverSeeds(const sweep::RowsBySeed& rows, const sweep::MetricColumn& column)
+std::optional<SeedStats> statsOverSeeds(const sweep::RowsBySeed& rows,
+                                        const std::function<std::optional<double>(const TrialResult&)>& valueOf)
 {
     SeedValues values;
     for (const auto& [seed, row] : rows) {
-        if (const std::optional<double> value = column.of(*row); value && std::isfinite(*value)) {
+        if (const std::optional<double> value = valueOf(*row); value && std::isfinite(*value)) {
             values[seed] = *value;
         }
     }
@@ -65,6 +82,16 @@ std::optional<SeedStats> statsOverSeeds(const sweep::RowsBySeed& rows, const swe
 }
 
 }  // namespace
+
+std::vector<CurvePoint> curveOf(const std::vector<Record>& records, Metric metric)
+{
+    std::vector<CurvePoint> curve;
+    curve.reserve(records.size());
+    for (const Record& record : records) {
+        curve.push_back(curvePointOf(record, metric));
+    }
+    return curve;
+}
 
 std::string trialsCsv(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
@@ -130,7 +157,7 @@ void addRecords(TrialResult& row, const std::vector<Record>& records, Metric met
         }
         row.waitedShare = shareOfTime(row.waitedS, metrics.timeS);
         if (const std::optional<double> accuracy = attainableAccuracy(record, metric)) {
-            row.curve.push_back({metrics.timeS, metrics.steps, metrics.bytesSent, *accuracy});
+            row.curve.push_back(curvePointOf(record, metric));
             row.score = accuracy;
             takeEvaluation(row, metrics, metric);
             target.add(record);
@@ -202,9 +229,10 @@ ArmResult aggregateArm(const std::string& protocol, const RowsBySeed& rows)
     }
     for (const MetricColumn& column : kMetricColumns) {
         if (column.stats != nullptr) {
-            arm.*column.stats = statsOverSeeds(rows, column);
+            arm.*column.stats = statsOverSeeds(rows, column.of);
         }
     }
+    arm.trainLoss = statsOverSeeds(rows, &TrialResult::trainLoss);
     return arm;
 }
 

@@ -37,13 +37,12 @@ Result<ExportNotes> writeUntranslated(const std::string& folder, const std::stri
 const std::vector<ExporterEntry>& exporterTable()
 {
     static const std::vector<ExporterEntry> all{
-        {{".xlsx", "Excel and LibreOffice: every table of the folder on a sheet of its own, with charts"},
-         io::writeWorkbook},
+        {{".xlsx", "Excel and LibreOffice: one sheet per table of the folder, with charts"}, io::writeWorkbook},
         {{".onnx", "The trained model, for any ONNX runtime; FILE.json describes it and FILE.py runs it"}, nullptr},
         {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},
-        {{".tfevents", "TensorBoard: the figures over time"}, writeUntranslated<io::writeTensorBoardEvents>},
-        {{".json", "Perfetto (ui.perfetto.dev): who computed, waited and sent when; the run must have "
-                   "recorded it (recording.timeline)"},
+        {{".tfevents", "TensorBoard: the metrics over time"}, writeUntranslated<io::writeTensorBoardEvents>},
+        {{".json", "Perfetto (ui.perfetto.dev): a timeline of computing, waiting and sending; needs a run with "
+                   "recording.timeline"},
          writeUntranslated<io::writeChromeTrace>},
     };
     return all;

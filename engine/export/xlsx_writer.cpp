@@ -13,6 +13,7 @@
 #include <gossip/model_io/provenance.h>
 #include <gossip/run_store/cluster_result_text.h>
 #include <gossip/run_store/run_files.h>
+#include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/fields.h>
 
 #include <xlsxwriter.h>
@@ -120,7 +121,7 @@ void writeScore(lxw_workbook* book, lxw_worksheet* page, const RunScore& score, 
     worksheet_write_string(page, 0, 0, metricTitle(score.metric), heading);
     worksheet_write_number(page, 0, 1, score.value, percent);
     if (score.isOfSeparateModels) {
-        worksheet_write_string(page, 0, 2, "mean of separate models", nullptr);
+        worksheet_write_string(page, 0, 2, "mean of the local models", nullptr);
     }
     if (isOfThisPc) {
         worksheet_write_string(page, 0, score.isOfSeparateModels ? 5 : 2, "on this PC's test data only", heading);
@@ -202,6 +203,9 @@ void writeSettings(lxw_workbook* book, const Scenario& scenario, lxw_format* hea
     worksheet_write_string(sheet, 0, 1, "value", heading);
     lxw_row_t row = 0;
     const auto add = [&](const std::string& key, std::string value) {
+        if (!hasEffect(scenario, key)) {
+            return;
+        }
         value.erase(std::remove(value.begin(), value.end(), '"'), value.end());
         writeCell(sheet, ++row, 0, key);
         writeCell(sheet, row, 1, value);
@@ -251,7 +255,7 @@ Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>
         if (sheet.name == "metrics" && page != nullptr && sheet.rows > 1) {
             const Metric metric = scenario != nullptr ? scenario->evaluation.metric : Metric::accuracy;
             addChart(book, page, 0, sheet, metricTitle(metric), scoreColumns(metric));
-            addChart(book, page, 1, sheet, "Divergence", {"consensus_distance"});
+            addChart(book, page, 1, sheet, "Parameter divergence", {"consensus_distance"});
         }
     }
     if (scenario != nullptr) {

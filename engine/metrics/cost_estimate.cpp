@@ -26,6 +26,11 @@ int currencyDecimals(const std::string& currency)
     return std::find(kYen.begin(), kYen.end(), currency) != kYen.end() ? 0 : 2;
 }
 
+TextArgument currencyName(const std::string& currency)
+{
+    return currency == "JPY" ? translatable(GOSSIP_TEXT("yen")) : TextArgument(currency);
+}
+
 CostEstimate roundedForDisplay(CostEstimate estimate, const std::string& currency)
 {
     const double scale = std::pow(10.0, currencyDecimals(currency));

@@ -206,6 +206,29 @@ report::Table comparisonTable(const std::vector<ComparedRun>& runs, const Compar
     return table;
 }
 
+void addCurves(const std::vector<ComparedRun>& runs, Comparison& comparison)
+{
+    report::CurveSet& curves = comparison.curves;
+    curves = {{}, comparison.metric, comparison.targetAccuracy, true};
+    std::vector<std::pair<Json, std::set<std::uint64_t>>> groups;  // The settings and the seeds of each group.
+    for (const ComparedRun& run : runs) {
+        Scenario unseeded = run.scenario;
+        const std::uint64_t seed = std::exchange(unseeded.seed, 0);
+        const Json settings = scenario::documentOf(unseeded);
+        const auto found = std::ranges::find_if(
+            groups, [&](const auto& group) { return group.first == settings && !group.second.contains(seed); });
+        const auto index = std::size_t(found - groups.begin());
+        if (index == groups.size()) {
+            groups.emplace_back().first = settings;
+            curves.groups.push_back({{}, run.scenario.protocol.id, {}});
+        }
+        groups[index].second.insert(seed);
+        curves.groups[index].seeds.push_back(curveOf(run.records, comparison.metric));
+        curves.isSimulated = curves.isSimulated && run.scenario.clock == Clock::simulated;
+        comparison.groupOfRun.push_back(index);
+    }
+}
+
 }  // namespace
 
 std::vector<std::string> runFoldersIn(const std::string& folder)
@@ -302,6 +325,7 @@ Comparison compareRuns(const std::vector<ComparedRun>& runs)
     });
     comparison.table = comparisonTable(runs, comparison);
     comparison.caveats = comparisonCaveats(runs);
+    addCurves(runs, comparison);
     return comparison;
 }
 

@@ -215,13 +215,6 @@ std::optional<LocalizedText> describeRetainedStepRates(std::vector<RetainedStepR
         {first, protocolLabel(worst.protocol), formatCompactPercent(worst.share)}};
 }
 
-std::vector<LocalizedText> conclusionsOf(const RaceResult& race)
-{
-    std::vector<LocalizedText> answer{race.verdict.headline};
-    answer.insert(answer.end(), race.verdict.details.begin(), race.verdict.details.end());
-    return answer;
-}
-
 Finding describeBusiestNode(const BusiestNode& busiest, int nodes, const Scenario& scenario)
 {
     const TextArgument name = nodeName(scenario, busiest.node);

@@ -70,9 +70,6 @@ struct RetainedStepRate {
 /// protocols.
 std::optional<LocalizedText> describeRetainedStepRates(std::vector<RetainedStepRate> paces);
 
-/// Returns the summary of a race: its headline and details.
-std::vector<LocalizedText> conclusionsOf(const RaceResult& race);
-
 /// The node that sent and received the most messages.
 struct BusiestNode {
     int node = 0;

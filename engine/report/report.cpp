@@ -29,7 +29,8 @@ namespace gossip::report {
 
 namespace {
 
-constexpr std::size_t kMaxReportImages = 24;  // Fills one page.
+constexpr std::size_t kMaxReportImages = 24;     // Fills one page.
+constexpr std::size_t kMaxVerdictSentences = 3;  // The headline and two more.
 constexpr std::size_t kMaxPredictedImages = 10'000;
 
 /// Returns the file's modification date, or an empty string on failure.
@@ -46,6 +47,16 @@ void addSection(Document& document, Section section)
     if (!section.blocks.empty()) {
         document.sections.push_back(std::move(section));
     }
+}
+
+/// Appends a section that lists the findings for which the verdict has no room.
+void addFurtherFindings(Document& document, const std::vector<LocalizedText>& findings)
+{
+    Section section{{GOSSIP_TEXT("Further findings"), {}}, {}};
+    for (const LocalizedText& finding : findings) {
+        section.blocks.emplace_back(Paragraph{Paragraph::Kind::listItem, {finding}});
+    }
+    addSection(document, std::move(section));
 }
 
 TextByLanguage titleOf(const Scenario& scenario)
@@ -123,6 +134,8 @@ void addRunWarnings(const RunReportData& run, std::vector<LocalizedText>& warnin
 Document buildRunReport(const RunReportData& run, const Options& options)
 {
     const Scenario& scenario = run.scenario();
+    const std::vector<LocalizedText> conclusions = conclusionsOf(run);
+    const auto further = conclusions.begin() + std::ptrdiff_t(std::min(conclusions.size(), kMaxVerdictSentences));
     Document document{.title = titleOf(scenario),
                       .kind = {isSynthetic(scenario, options) ? GOSSIP_TEXT("Run report (synthetic data)")
                                                               : GOSSIP_TEXT("Run report"),
@@ -133,7 +146,7 @@ Document buildRunReport(const RunReportData& run, const Options& options)
                       .question = questionOf(scenario),
                       .background = scenario.description,
                       .warnings = {},
-                      .answer = conclusionsOf(run),
+                      .answer = std::vector<LocalizedText>(conclusions.begin(), further),
                       .keyMetrics = keyMetricsOf(run),
                       .sections = {},
                       .date = modificationDateOf(run.folder, "metrics.csv"),
@@ -141,6 +154,7 @@ Document buildRunReport(const RunReportData& run, const Options& options)
     addRunWarnings(run, document.warnings);
     addSection(document, sitesSection(run));
     addSection(document, withSinglePcNote(metricsSection(run), run));
+    addFurtherFindings(document, std::vector<LocalizedText>(further, conclusions.end()));
     addSection(document, faultsSection(run));
     addSection(document, exchangesSection({run}));
     addSection(document, withSinglePcNote(errorsSection(run, options), run));
@@ -239,11 +253,13 @@ Document buildRaceReport(const RaceReportData& view, const std::string& folder, 
                       .question = raceQuestionOf(race),
                       .background = scenario.description,
                       .warnings = {},
-                      .answer = conclusionsOf(race.result),
+                      .answer = {race.result.verdict.headline},
                       .keyMetrics = keyMetricsOf(race),
                       .sections = {},
                       .date = modificationDateOf(folder, "race.csv"),
                       .scenario = scenario};
+    const std::vector<LocalizedText>& summary = race.result.verdict.summary;
+    document.answer.insert(document.answer.end(), summary.begin(), summary.end());
     if (!race.result.isComplete) {
         document.warnings.insert(
             document.warnings.begin(),
@@ -252,6 +268,7 @@ Document buildRaceReport(const RaceReportData& view, const std::string& folder, 
     const std::vector<LocalizedText>& unjudged = race.result.verdict.warnings;
     document.warnings.insert(document.warnings.end(), unjudged.begin(), unjudged.end());
     addSection(document, metricsSection(view));
+    addFurtherFindings(document, race.result.verdict.details);
     addSection(document, faultsSection(view));
     addSection(document, exchangesSection(view.runs));
     const RunReportData* shown = featuredRun(view);
@@ -292,6 +309,7 @@ Document buildSweepReport(const SweepReportData& view, const std::string& folder
 {
     const std::vector<TrialResult>& rows = view.sweep.rows;
     const Scenario& scenario = view.scenario;
+    SweepFindings findings = sweepFindings(view.plan(), rows);
     Document document{.title = titleOf(scenario),
                       .kind = {isSynthetic(scenario, options) ? GOSSIP_TEXT("Sweep of %1 settings on synthetic data")
                                                               : GOSSIP_TEXT("Sweep of %1 settings"),
@@ -300,7 +318,7 @@ Document buildSweepReport(const SweepReportData& view, const std::string& folder
                       .question = questionOf(view),
                       .background = scenario.description,
                       .warnings = {},
-                      .answer = sweepFindings(view.plan(), rows).all(),
+                      .answer = findings.verdict,
                       .keyMetrics = factsOf(view),
                       .sections = {},
                       .date = modificationDateOf(folder, "sweep.csv"),
@@ -311,6 +329,8 @@ Document buildSweepReport(const SweepReportData& view, const std::string& folder
                                                  "have finished. The rest may change the result."),
                                      {std::to_string(rows.size()), std::to_string(view.plan().totalRuns)}});
     }
+    findings.caveats.insert(findings.caveats.end(), findings.details.begin(), findings.details.end());
+    addFurtherFindings(document, findings.caveats);
     addSection(document, measuresOf(view));
     if (view.run) {
         const TextArgument name = translatable(view.nameOf(view.order.front()).str());
@@ -379,6 +399,25 @@ Evaluation predictSubsample(const ModelFile& model, const LabeledSamples& images
 }
 
 }  // namespace
+
+std::vector<Figure> mainChartsOf(const Document& document)
+{
+    std::vector<Figure> charts;
+    for (const Section& section : document.sections) {
+        for (const Block& block : section.blocks) {
+            if (const auto* row = std::get_if<FigureRow>(&block)) {
+                charts.insert(charts.end(), row->figures.begin(), row->figures.end());
+            }
+        }
+    }
+    const auto isCurve = [](const Figure& figure) { return std::holds_alternative<LineFigure>(figure); };
+    if (std::ranges::any_of(charts, isCurve)) {
+        std::erase_if(charts, [&isCurve](const Figure& figure) { return !isCurve(figure); });
+    } else if (!charts.empty()) {
+        charts.erase(charts.begin() + 1, charts.end());
+    }
+    return charts;
+}
 
 Result<Document> buildReport(const std::string& folder, const Options& options)
 {

@@ -79,14 +79,16 @@ void useByteUnit(BarFigure& bars)
 {
     double longest = 0.0;
     for (const Bar& bar : bars.bars) {
-        longest = std::max({longest, bar.value.value_or(0.0), bar.seedRange.second});
+        longest = std::max(longest, bar.value.value_or(0.0));
     }
     const ByteUnit unit = byteUnit(longest);
     for (Bar& bar : bars.bars) {
         if (bar.value) {
             *bar.value /= unit.bytes;
         }
-        bar.seedRange = {bar.seedRange.first / unit.bytes, bar.seedRange.second / unit.bytes};
+        if (bar.interval) {
+            bar.interval = {bar.interval->low / unit.bytes, bar.interval->high / unit.bytes};
+        }
     }
     bars.x.title = {GOSSIP_TEXT("Data sent [%1]"), {unit.name}};
 }
@@ -173,9 +175,9 @@ Axis accuracyAxis(const Scenario& scenario)
     return {{metricTitle(scenario.evaluation.metric), {}}, true};
 }
 
-LocalizedText targetAccuracyLabel(const Scenario& scenario)
+LocalizedText targetAccuracyLabel(double target)
 {
-    return {GOSSIP_TEXT("Target: %1"), {formatCompactPercent(scenario.effectiveTargetAccuracy())}};
+    return {GOSSIP_TEXT("Target: %1"), {formatCompactPercent(target)}};
 }
 
 }  // namespace gossip::report

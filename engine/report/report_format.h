@@ -39,7 +39,13 @@ ByteFormatter makeByteFormatter(const std::vector<std::optional<SeedStats>>& amo
 /// Converts bars whose values are bytes to a common unit and sets the axis title accordingly.
 void useByteUnit(BarFigure& bars);
 
-ColorRole colorRoleOf(const std::string& protocol);
+/// Keeps at most about 400 evenly spaced points, including the last. More cannot be told apart in a chart.
+std::vector<Point> downsamplePoints(const std::vector<Point>& points);
+
+/// Fills a map that has its row names with a square matrix of counts. A confusion matrix is shaded by the share of the
+/// row, and any other by the share of the largest count.
+void fillWithCounts(HeatMap& map, const std::vector<std::vector<std::uint64_t>>& counts, bool isConfusion);
+
 TextArgument protocolLabel(const std::string& protocol);
 /// Returns a class name, which is translatable only if it belongs to a built-in dataset.
 TextArgument classLabel(const std::string& name, bool isBuiltIn);
@@ -59,6 +65,6 @@ Axis timeAxis(const Scenario& scenario);
 Axis accuracyAxis(const Scenario& scenario);
 
 /// Returns the label of the target accuracy line. The accuracy axis names the metric.
-LocalizedText targetAccuracyLabel(const Scenario& scenario);
+LocalizedText targetAccuracyLabel(double target);
 
 }  // namespace gossip::report

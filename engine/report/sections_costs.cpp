@@ -7,6 +7,7 @@
 #include <gossip/metrics/threshold.h>
 #include <gossip/report/dash_pattern.h>
 
+#include <cmath>
 #include <utility>
 
 namespace gossip::report {
@@ -38,7 +39,14 @@ LocalizedText formatMachineTime(double hours)
 
 std::string formatCostAmount(double amount, const Prices& prices)
 {
-    return formatFixed(amount, currencyDecimals(prices.currency)) + " " + prices.currency;
+    const int decimals = currencyDecimals(prices.currency);
+    return decimals == 0 && amount >= 0.0 && amount < 1e15 ? formatCount(std::uint64_t(std::round(amount)))
+                                                           : formatFixed(amount, decimals);
+}
+
+LocalizedText costCell(double amount, const Prices& prices)
+{
+    return {GOSSIP_TEXT("%1 %2"), {formatCostAmount(amount, prices), currencyName(prices.currency)}};
 }
 
 Table costTable(const std::vector<RunReportData>& runs, const Prices& prices, bool isPriced)
@@ -64,10 +72,10 @@ Table costTable(const std::vector<RunReportData>& runs, const Prices& prices, bo
                        runs.size() > 1 ? std::optional(colorRoleOf(protocol)) : std::nullopt,
                        dashPatternOf(protocol)};
         if (isPriced) {
-            row.cells.push_back(verbatim(formatCostAmount(estimate.cost(), prices)));
+            row.cells.push_back(costCell(estimate.cost(), prices));
         }
         if (isPriced && hasTarget) {
-            row.cells.push_back(estimate.costToTarget ? verbatim(formatCostAmount(*estimate.costToTarget, prices))
+            row.cells.push_back(estimate.costToTarget ? costCell(*estimate.costToTarget, prices)
                                                       : LocalizedText{GOSSIP_TEXT("not reached"), {}});
         }
         table.rows.push_back(std::move(row));
@@ -89,8 +97,9 @@ Section costsSection(const std::vector<RunReportData>& runs, const Options& opti
     Paragraph assumptions{Paragraph::Kind::note, {}};
     if (isPriced) {
         assumptions.sentences.push_back(
-            {GOSSIP_TEXT("Assumed prices: %1 per worker-hour and %2 per gigabyte sent."),
-             {formatCostAmount(prices.machineHour, prices), formatCostAmount(prices.gigabyte, prices)}});
+            {GOSSIP_TEXT("Assumed prices: %1 %3 per worker-hour and %2 %3 per gigabyte sent."),
+             {formatCostAmount(prices.machineHour, prices), formatCostAmount(prices.gigabyte, prices),
+              currencyName(prices.currency)}});
     } else {
         assumptions.sentences.push_back(
             {GOSSIP_TEXT("No prices were given for compute time or traffic, so no cost is shown."), {}});
@@ -107,16 +116,17 @@ Section costsSection(const std::vector<RunReportData>& runs, const Options& opti
     if (runs.size() == 1 && runs.front().inspection && options.line.hasPrices()) {
         const Inspection& inspection = *runs.front().inspection;
         const ProductionForecast line = forecastProduction(inspection.test, inspection.point().test, options.line);
-        section.blocks.emplace_back(
-            Paragraph{Paragraph::Kind::plain,
-                      {{GOSSIP_TEXT("Errors cost %1 per 1,000 parts, at %2 per missed defect and %3 per false alarm."),
-                        {formatCostAmount(line.cost, prices), formatCostAmount(options.line.missPrice, prices),
-                         formatCostAmount(options.line.falseAlarmPrice, prices)}}}});
+        section.blocks.emplace_back(Paragraph{
+            Paragraph::Kind::plain,
+            {{GOSSIP_TEXT("Errors cost %1 %4 per 1,000 parts, at %2 %4 per missed defect and %3 %4 per false alarm."),
+              {formatCostAmount(line.cost, prices), formatCostAmount(options.line.missPrice, prices),
+               formatCostAmount(options.line.falseAlarmPrice, prices), currencyName(prices.currency)}}}});
         if (const auto yearly = yearlyCostAt(inspection, inspection.point(), options.line)) {
-            section.blocks.emplace_back(Paragraph{
-                Paragraph::Kind::plain,
-                {{GOSSIP_TEXT("At %1 parts per month, that is %2 per year."),
-                  {formatCount(std::uint64_t(options.line.partsPerMonth)), formatCostAmount(*yearly, prices)}}}});
+            section.blocks.emplace_back(
+                Paragraph{Paragraph::Kind::plain,
+                          {{GOSSIP_TEXT("At %1 parts per month, that is %2 %3 per year."),
+                            {formatCount(std::uint64_t(options.line.partsPerMonth)), formatCostAmount(*yearly, prices),
+                             currencyName(prices.currency)}}}});
         }
     }
     return section;

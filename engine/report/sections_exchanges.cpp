@@ -49,17 +49,19 @@ BusiestNode findBusiestNode(const std::vector<std::vector<std::uint64_t>>& count
     return {node == workers ? kServerNode : node, all > 0 ? double(*most) / double(all) : 0.0};
 }
 
-MatrixFigure exchangeMatrixOf(const RunReportData& run, std::vector<std::vector<std::uint64_t>> counts)
+HeatMap exchangeMatrixOf(const RunReportData& run, const std::vector<std::vector<std::uint64_t>>& counts)
 {
-    MatrixFigure matrix{.title = nameMessage(protocolLabel(run.scenario().protocol.id)),
-                        .rowTitle = {GOSSIP_TEXT("From"), {}},
-                        .columnTitle = {GOSSIP_TEXT("To"), {}},
-                        .names = {},
-                        .counts = std::move(counts)};
-    for (int node = 0; node < int(matrix.counts.size()); ++node) {
+    HeatMap matrix{.title = nameMessage(protocolLabel(run.scenario().protocol.id)),
+                   .rowTitle = {GOSSIP_TEXT("From"), {}},
+                   .columnTitle = {GOSSIP_TEXT("To"), {}},
+                   .rowNames = {},
+                   .columnNames = {},
+                   .cells = {}};
+    for (int node = 0; node < int(counts.size()); ++node) {
         const bool isServer = node == run.scenario().workers.count;
-        matrix.names.push_back(nameMessage(nodeName(run.scenario(), isServer ? kServerNode : node)));
+        matrix.rowNames.push_back(nameMessage(nodeName(run.scenario(), isServer ? kServerNode : node)));
     }
+    fillWithCounts(matrix, counts, false);
     return matrix;
 }
 
@@ -83,7 +85,7 @@ Section exchangesSection(const std::vector<RunReportData>& runs)
                 Paragraph{Paragraph::Kind::plain,
                           {describeBusiestNode(findBusiestNode(counts, workers), nodes, run.scenario()).sentence}});
         }
-        figures.figures.emplace_back(exchangeMatrixOf(run, std::move(counts)));
+        figures.figures.emplace_back(exchangeMatrixOf(run, counts));
     }
     if (!figures.figures.empty()) {
         figures.note = {

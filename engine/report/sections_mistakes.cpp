@@ -45,15 +45,16 @@ Table classScoreTable(std::vector<ClassScore> classes, bool isBuiltIn)
     return table;
 }
 
-MatrixFigure confusionFigureOf(const Evaluation& evaluation, const std::vector<TextArgument>& names)
+HeatMap confusionFigureOf(const Evaluation& evaluation, const std::vector<TextArgument>& names)
 {
-    MatrixFigure matrix{.title = {GOSSIP_TEXT("Confusion matrix"), {}},
-                        .rowTitle = {GOSSIP_TEXT("True class"), {}},
-                        .columnTitle = {GOSSIP_TEXT("Predicted class"), {}},
-                        .names = {},
-                        .counts = evaluation.confusion,
-                        .marksDiagonal = true};
-    std::transform(names.begin(), names.end(), std::back_inserter(matrix.names), nameMessage);
+    HeatMap matrix{.title = {GOSSIP_TEXT("Confusion matrix"), {}},
+                   .rowTitle = {GOSSIP_TEXT("True class"), {}},
+                   .columnTitle = {GOSSIP_TEXT("Predicted class"), {}},
+                   .rowNames = {},
+                   .columnNames = {},
+                   .cells = {}};
+    std::transform(names.begin(), names.end(), std::back_inserter(matrix.rowNames), nameMessage);
+    fillWithCounts(matrix, evaluation.confusion, true);
     return matrix;
 }
 

@@ -7,11 +7,11 @@
 #include <gossip/core/format.h>
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/protocols/catalog.h>
+#include <gossip/report/curves.h>
 #include <gossip/report/dash_pattern.h>
 
 #include <algorithm>
 #include <functional>
-#include <set>
 #include <utility>
 
 namespace gossip::report {
@@ -43,9 +43,7 @@ BarFigure protocolBars(const RaceFolder& race, const StandingMetric& figure, Val
         if (spread) {
             bar.value = spread->mean;
             bar.waited = waited ? waited(standing.protocol) : 0.0;
-            if (spread->count > 1) {
-                bar.seedRange = {spread->minimum, spread->maximum};
-            }
+            bar.interval = spread->interval;
             bar.label = verbatim(text(spread->mean));
         } else {
             bar.label = standing.runs == 0 ? LocalizedText{GOSSIP_TEXT("no run finished"), {}}
@@ -74,31 +72,9 @@ BarFigure timeBars(const RaceFolder& race)
     return bars;
 }
 
-/// Returns the accuracy curves. The first seed of each protocol has a normal line, and further seeds have thin lines.
-LineFigure accuracyCurves(const RaceReportData& view)
+LineFigure raceCurves(const RaceReportData& view, CurveMetric metric)
 {
-    const Scenario& scenario = view.race.result.scenario;
-    LineFigure figure{.title = {GOSSIP_TEXT("%1 over time"), {translatable(metricTitle(scenario.evaluation.metric))}},
-                      .x = timeAxis(scenario),
-                      .y = accuracyAxis(scenario),
-                      .lines = {}};
-    if (view.race.result.goal > 0.0) {
-        figure.targetLine = {targetAccuracyLabel(scenario), view.race.result.goal};
-    }
-    std::set<std::string> drawn;
-    for (const TrialResult& lane : view.race.result.runs) {
-        Line line{nameMessage(protocolLabel(lane.protocol)),
-                  colorRoleOf(lane.protocol),
-                  {},
-                  !drawn.insert(lane.protocol).second,
-                  dashPatternOf(lane.protocol)};
-        for (const CurvePoint& point : lane.curve) {
-            line.points.push_back({point.timeS, point.accuracy});
-        }
-        if (!line.points.empty()) {
-            figure.lines.push_back(std::move(line));
-        }
-    }
+    LineFigure figure = curveFigure(protocolCurves(view.race.result.scenario, view.race.result.runs), metric);
     if (!view.runs.empty()) {
         figure.faultSpans = faultSpansOf(view.runs.front());
     }
@@ -214,7 +190,7 @@ Section metricsSection(const RaceReportData& view)
         useByteUnit(sent);
         bars.figures.emplace_back(std::move(sent));
     }
-    FigureRow curves{{accuracyCurves(view)}};
+    FigureRow curves{{raceCurves(view, CurveMetric::accuracy)}};
     if (!isReached) {
         std::swap(bars, curves);  // Put the more informative figure first.
     }
@@ -222,6 +198,9 @@ Section metricsSection(const RaceReportData& view)
         if (!figures->figures.empty()) {
             section.blocks.emplace_back(std::move(*figures));
         }
+    }
+    for (const CurveMetric metric : {CurveMetric::loss, CurveMetric::consensusDistance}) {
+        section.blocks.emplace_back(FigureRow{{raceCurves(view, metric)}});
     }
     return section;
 }

@@ -9,6 +9,7 @@
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/metrics/threshold.h>
+#include <gossip/report/curves.h>
 #include <gossip/report/dash_pattern.h>
 #include <gossip/run_store/cluster_result_text.h>
 #include <gossip/spec/fault_kinds.h>
@@ -18,20 +19,6 @@
 namespace gossip::report {
 
 namespace {
-
-constexpr std::size_t kMaxLinePoints = 400;  // More points per line cannot be told apart in print.
-
-std::vector<Point> downsamplePoints(std::vector<Point> points)
-{
-    const std::size_t stride = points.size() / kMaxLinePoints + 1;
-    std::vector<Point> kept;
-    for (std::size_t i = 0; i < points.size(); ++i) {
-        if (i % stride == 0 || i + 1 == points.size()) {
-            kept.push_back(points[i]);
-        }
-    }
-    return kept;
-}
 
 LineFigure accuracyLines(const RunReportData& run)
 {
@@ -61,37 +48,25 @@ LineFigure accuracyLines(const RunReportData& run)
                    dashPatternOf(scenario.protocol.id)}},
         .faultSpans = faultSpansOf(run)};
     if (!own.empty() && scenario.workers.count > 1) {
-        figure.lines.push_back(
-            {{GOSSIP_TEXT("Local models (mean)"), {}}, ColorRole::running, downsamplePoints(std::move(own))});
+        figure.lines.push_back({{GOSSIP_TEXT("Local models (mean)"), {}}, ColorRole::running, downsamplePoints(own)});
     }
     if (run.targetAccuracy() > 0.0) {
-        figure.targetLine = {targetAccuracyLabel(scenario), run.targetAccuracy()};
+        figure.targetLine = {targetAccuracyLabel(run.targetAccuracy()), run.targetAccuracy()};
         if (!validation.empty()) {  // This is the curve that reaches the target.
             figure.lines.push_back(
-                {{GOSSIP_TEXT("Validation set"), {}}, ColorRole::muted, downsamplePoints(std::move(validation))});
+                {{GOSSIP_TEXT("Validation set"), {}}, ColorRole::muted, downsamplePoints(validation)});
         }
     }
     return figure;
 }
 
-/// Returns the consensus distance over time, for workloads that only average.
-LineFigure distanceLines(const RunReportData& run)
+LineFigure runCurve(const RunReportData& run, CurveMetric metric)
 {
-    std::vector<Point> distances;
-    for (const Record& record : run.files.records) {
-        if (record.metrics.consensusDistance) {
-            distances.push_back({record.metrics.timeS, *record.metrics.consensusDistance});
-        }
-    }
-    return {.title = {GOSSIP_TEXT("Parameter divergence"), {}},
-            .x = timeAxis(run.scenario()),
-            .y = {{GOSSIP_TEXT("Consensus distance"), {}}},
-            .lines = {{{GOSSIP_TEXT("Consensus distance"), {}},
-                       colorRoleOf(run.scenario().protocol.id),
-                       downsamplePoints(std::move(distances)),
-                       false,
-                       dashPatternOf(run.scenario().protocol.id)}},
-            .faultSpans = faultSpansOf(run)};
+    const CurveGroup group{{}, run.scenario().protocol.id, {curveOf(run.files.records, run.metric())}};
+    LineFigure figure =
+        curveFigure({.groups = {group}, .isSimulated = run.scenario().clock == Clock::simulated}, metric);
+    figure.faultSpans = faultSpansOf(run);
+    return figure;
 }
 
 BarFigure trafficBars(const RunReportData& run)
@@ -306,8 +281,10 @@ Section metricsSection(const RunReportData& run)
     section.blocks.emplace_back(runMetricsTable(run));
     if (run.score()) {
         section.blocks.emplace_back(FigureRow{{accuracyLines(run)}});
+        section.blocks.emplace_back(
+            FigureRow{{runCurve(run, CurveMetric::loss), runCurve(run, CurveMetric::consensusDistance)}});
     } else if (!run.isTraining()) {
-        section.blocks.emplace_back(FigureRow{{distanceLines(run)}});
+        section.blocks.emplace_back(FigureRow{{runCurve(run, CurveMetric::consensusDistance)}});
     }
     if (run.lastMetrics().bytesSent > 0) {
         section.blocks.emplace_back(FigureRow{{trafficBars(run)}});

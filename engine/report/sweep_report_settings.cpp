@@ -11,7 +11,6 @@
 #include <gossip/scenario/key_labels.h>
 
 #include <algorithm>
-#include <cmath>
 #include <functional>
 #include <iterator>
 #include <limits>
@@ -25,7 +24,6 @@ constexpr std::size_t kMaxTableRows = 25;
 constexpr std::size_t kMaxBars = 12;
 constexpr std::size_t kMaxHeatMapColumns = 16;
 constexpr std::size_t kMaxHeatMapRows = 24;
-constexpr double kLogScaleRatio = 20.0;  // Above this ratio of maximum to minimum, the color scale is logarithmic.
 constexpr std::size_t kMaxParameterColumns = 3;  // More swept parameters than this share a single column.
 
 /// Returns the metric that the sweep optimized, or the accuracy if no setting reached the target.
@@ -66,8 +64,6 @@ HeatMap heatMapOf(const SweepReportData& view, const SweepMetricInfo& measure)
             high = std::max(high, figure->mean);
         }
     }
-    const bool isWide = low > 0.0 && high > kLogScaleRatio * low;
-    const auto scaled = [isWide](double value) { return isWide ? std::log(value) : value; };
     const std::optional<std::size_t> winner = bestSetting(view.plan(), view.settings);
     const bool lessIsBetter = sweep::rankingMetric(view.plan(), measure.measure).sign > 0.0;
     for (std::size_t settingIndex = 0; settingIndex < view.settings.size(); ++settingIndex) {
@@ -78,8 +74,7 @@ HeatMap heatMapOf(const SweepReportData& view, const SweepMetricInfo& measure)
             map.cells[std::size_t(down.valueIndices[settingIndex])][std::size_t(across.valueIndices[settingIndex])];
         cell.text = settingMetricText(view, settingIndex, measure);
         if (const std::optional<SeedStats> figure = settingStats(view, settingIndex, measure)) {
-            const double share = high > low ? (scaled(figure->mean) - scaled(low)) / (scaled(high) - scaled(low)) : 0.0;
-            cell.score = lessIsBetter || high == low ? 1.0 - share : share;
+            cell.score = lessIsBetter ? sharePosition(high, low, figure->mean) : sharePosition(low, high, figure->mean);
             cell.isBest = settingIndex == winner;
         }
     }
@@ -104,8 +99,8 @@ BarFigure settingBars(const SweepReportData& view, const SweepMetricInfo& measur
                 .label = {}};
         if (figure) {
             bar.value = figure->mean / measure.unit;
-            if (figure->count > 1) {
-                bar.seedRange = {figure->minimum / measure.unit, figure->maximum / measure.unit};
+            if (figure->interval) {
+                bar.interval = {figure->interval->low / measure.unit, figure->interval->high / measure.unit};
             }
         }
         bar.label = settingMetricText(view, settingIndex, measure);
@@ -136,10 +131,10 @@ void addFigure(const SweepReportData& view, std::vector<Block>& blocks)
         }
     }
     if (view.plan().seeds.size() > 1) {
-        note.sentences.push_back(
-            {isMap ? GOSSIP_TEXT("Each value is the mean over the seeds.")
-                   : GOSSIP_TEXT("Each bar is the mean over the seeds; the whisker shows the range."),
-             {}});
+        note.sentences.push_back({isMap ? GOSSIP_TEXT("Each value is the mean over the seeds.")
+                                        : GOSSIP_TEXT("Bars show the mean over seeds. With three or more seeds, "
+                                                      "whiskers show its 95 % confidence interval."),
+                                  {}});
     }
     if (!note.sentences.empty()) {
         blocks.emplace_back(std::move(note));

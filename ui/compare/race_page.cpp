@@ -96,6 +96,13 @@ RacePage::~RacePage()
     delete m_race;  // Stop the race before the widgets that it updates are destroyed.
 }
 
+void RacePage::setAdvanced(bool advanced)
+{
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_clockLabel, m_clock, m_seedsLabel, m_seeds, m_tune}) {
+        widget->setVisible(advanced);
+    }
+}
+
 QWidget* RacePage::makeControls()
 {
     auto* panel = new QFrame(this);
@@ -447,12 +454,13 @@ void RacePage::showVerdict()
                                   "a network."));
     } else {
         m_headline->setText(engineText(result->verdict.headline));
-        for (const gossip::LocalizedText& sentence : result->verdict.details) {
-            details << engineText(sentence);
+        for (const auto* part : {&result->verdict.details, &result->verdict.notes}) {
+            for (const gossip::LocalizedText& sentence : *part) {
+                details << engineText(sentence);
+            }
         }
-        reasons = details.mid(0, 1);  // The comparison with the closest rival. More would push the chart away.
         details << QString() << tr("Effective settings") << effectiveSettingsText(result->standings);
-        for (const auto* part : {&result->verdict.warnings, &result->verdict.notes}) {
+        for (const auto* part : {&result->verdict.summary, &result->verdict.warnings}) {
             for (const gossip::LocalizedText& sentence : *part) {
                 reasons << engineText(sentence);
             }

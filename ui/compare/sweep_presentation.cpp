@@ -137,9 +137,8 @@ QString sweepSettingName(const gossip::ExperimentPlan& plan, const gossip::Trial
 QStringList sweepSentences(const gossip::ExperimentPlan& plan, const std::vector<gossip::TrialResult>& rows)
 {
     const gossip::SettingLabelMap names = gossip::sweepSettingLabels(plan, rows);
-    constexpr std::size_t kMaxResults = 5;
     gossip::SweepFindings findings = gossip::sweepFindings(plan, rows);
-    findings.results.resize(std::min(findings.results.size(), kMaxResults));
+    findings.details.clear();
     QStringList sentences;
     for (const gossip::LocalizedText& sentence : findings.all()) {
         sentences << formatLocalizedText(sentence, translated, names);

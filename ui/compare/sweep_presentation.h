@@ -31,7 +31,7 @@ int objectiveMetricIndex(const gossip::ExperimentPlan& plan);
 /// Describes a run's setting, such as "exchange probability p 10 %, message loss 0 %". Includes the protocol if the
 /// sweep has several.
 QString sweepSettingName(const gossip::ExperimentPlan& plan, const gossip::Trial& run);
-/// Returns the first few results of sweepFindings() and all its caveats, in the window's language.
+/// Returns the verdict of sweepFindings() and all its caveats, in the window's language.
 QStringList sweepSentences(const gossip::ExperimentPlan& plan, const std::vector<gossip::TrialResult>& rows);
 
 }  // namespace gossip::ui

@@ -77,9 +77,13 @@ QString ReportLanguage::text(const gossip::LocalizedText& message) const
 {
     static const QRegularExpression unit(
         QStringLiteral("(?<=[0-9]) (?=(%|ms|s|min|h|B|kB|MB|GB|TB|Mbit/s)(?![A-Za-z0-9]))"));
-    return formatLocalizedText(
-               message, [this](const std::string& text) { return translated(text); }, m_names)
-        .replace(unit, QString(QChar::Nbsp));  // Prevent a line break between a number and its unit.
+    static const QRegularExpression percent(QStringLiteral("(?<=[0-9]) %"));
+    QString result = formatLocalizedText(
+        message, [this](const std::string& text) { return translated(text); }, m_names);
+    if (m_code == QLatin1String("ja")) {
+        result.replace(percent, QStringLiteral("%"));  // Japanese has no space before a percent sign.
+    }
+    return result.replace(unit, QString(QChar::Nbsp));  // Prevent a line break between a number and its unit.
 }
 
 QString ReportLanguage::text(const std::vector<gossip::LocalizedText>& sentences) const

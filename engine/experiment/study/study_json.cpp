@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/study.h>
+#include <gossip/scenario/effective_settings.h>
 
 #include "experiment/study/study_data.h"
 #include "spec/enum_names.h"
@@ -71,7 +72,7 @@ StudyJson studyArmJson(const Study& study, const StudyArmResult& arm)
         json["time_s"] = arm.seconds;
         json["bytes_sent"] = std::uint64_t(arm.bytesSent + 0.5);
     }
-    const StudyJson scenario = StudyJson::parse(toJson(arm.scenario));
+    const StudyJson scenario = StudyJson::parse(toEffectiveJson(arm.scenario));
     json["settings"] = {{"protocol", scenario["protocol"]},
                         {"model", scenario["model"]},
                         {"training", scenario["training"]},

@@ -4,6 +4,7 @@
 #include "experiment/study/study_sentences.h"
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/cost_estimate.h>
 #include <gossip/metrics/primary_metric.h>
 
 #include <algorithm>
@@ -190,7 +191,7 @@ private:
 
     void addCostRow()
     {
-        const TextArgument currency = study::currencyName(m_study.prices.currency);
+        const TextArgument currency = currencyName(m_study.prices.currency);
         const std::optional<double> today = todaysYearlyCost(m_study.prices);
         addRow(today ? LocalizedText{GOSSIP_TEXT("Cost per year (today: %1 %2)"), {roundedAmount(*today), currency}}
                      : LocalizedText{GOSSIP_TEXT("Cost per year"), {}},

@@ -5,6 +5,7 @@
 
 #include <gossip/core/format.h>
 #include <gossip/experiment/study_page.h>
+#include <gossip/metrics/cost_estimate.h>
 #include <gossip/metrics/primary_metric.h>
 
 #include <algorithm>
@@ -95,22 +96,21 @@ LocalizedText gossipHeadline(const Study& study)
             rates};
 }
 
+/// Returns a sentence whose arguments are a clear gain with its bounds, and the name of the metric.
+LocalizedText gainSentence(const char* text, const Difference& gain, const Study& study)
+{
+    LocalizedText sentence{text, gainWithBounds(gain)};
+    sentence.arguments.push_back(studyMetricName(study));
+    return sentence;
+}
+
 std::vector<LocalizedText> gossipRecommendation(const Study& study)
 {
-    std::vector<LocalizedText> sentences{
-        {GOSSIP_TEXT("Gossip is recommended: its %4 is %1 points (%2 to %3) higher than with local-only training."),
-         gainWithBounds(study.gossipOverLocal)}};
-    sentences.back().arguments.push_back(studyMetricName(study));
-    if (study.centralizedOverGossip.interval) {
-        sentences.push_back(
-            {study.centralizedOverGossip.isSignificant
-                 ? GOSSIP_TEXT("Centralized training differs from gossip by %1 points (%2 to %3).")
-                 : GOSSIP_TEXT(
-                       "Centralized training differs from gossip by %1 points (%2 to %3), which is not significant."),
-             pointsWithBounds(study.centralizedOverGossip)});
-    }
-    sentences.push_back({GOSSIP_TEXT("Next, try the exported model on newly collected samples from every site."), {}});
-    return sentences;
+    return {
+        gainSentence(
+            GOSSIP_TEXT("Gossip is recommended: its %4 is %1 points (%2 to %3) higher than with local-only training."),
+            study.gossipOverLocal, study),
+        {GOSSIP_TEXT("Next, try the exported model on newly collected samples from every site."), {}}};
 }
 
 std::vector<LocalizedText> centralizedRecommendation(const Study& study)
@@ -120,18 +120,11 @@ std::vector<LocalizedText> centralizedRecommendation(const Study& study)
              ? GOSSIP_TEXT("Centralized training is recommended, but the records must then leave their sites.")
              : GOSSIP_TEXT("Centralized training is recommended, but the images must then leave their sites."),
          {}}};
-    const auto addGain = [&](const char* text, const Difference& gain) {
-        sentences.push_back({text, gainWithBounds(gain)});
-        sentences.back().arguments.push_back(studyMetricName(study));
-    };
-    if (isClearGain(study.centralizedOverGossip)) {
-        addGain(GOSSIP_TEXT("It gains %1 points (%2 to %3) in %4 over gossip."), study.centralizedOverGossip);
-    }
     if (study.arm(StudyArm::gossip).status == StudyStatus::learned && isClearGain(study.gossipOverLocal)) {
-        addGain(
+        sentences.push_back(gainSentence(
             GOSSIP_TEXT(
                 "If the data must stay on site, gossip still beats local-only training by %1 points (%2 to %3) in %4."),
-            study.gossipOverLocal);
+            study.gossipOverLocal, study));
     } else {
         sentences.push_back({GOSSIP_TEXT("Next, find out whether the data may leave the sites."), {}});
     }
@@ -176,6 +169,16 @@ std::vector<LocalizedText> methodRecommendation(const Study& study)
     return inconclusiveRecommendation(study);
 }
 
+/// Requires that the difference has an interval.
+LocalizedText centralizedComparison(const Study& study)
+{
+    return {study.centralizedOverGossip.isSignificant
+                ? GOSSIP_TEXT("Centralized training differs from gossip by %1 points (%2 to %3).")
+                : GOSSIP_TEXT(
+                      "Centralized training differs from gossip by %1 points (%2 to %3), which is not significant."),
+            pointsWithBounds(study.centralizedOverGossip)};
+}
+
 void addArmWarnings(const Study& study, std::vector<LocalizedText>& sentences)
 {
     for (const StudyArm arm : kStudyArms) {
@@ -205,8 +208,8 @@ void addKnownClassesWarning(const Study& study, std::vector<LocalizedText>& sent
                                "have seen, the sites did better alone (%1) than with gossip (%2)."),
              {formatPercent(*alone), formatPercent(*gossip)}});
     } else {
-        sentences.push_back({GOSSIP_TEXT("The test covers every class, including some that not all sites have seen. A "
-                                         "site where those classes never occur may do as well alone."),
+        sentences.push_back({GOSSIP_TEXT("The test includes classes that some sites have never seen. A site where "
+                                         "those classes never occur may do as well alone."),
                              {}});
     }
 }
@@ -317,11 +320,6 @@ const char* study::armLabel(StudyArm arm)
                                      : GOSSIP_TEXT("Centralized");
 }
 
-TextArgument study::currencyName(const std::string& currency)
-{
-    return currency == "JPY" ? translatable(GOSSIP_TEXT("yen")) : TextArgument(currency);
-}
-
 std::optional<StudyArm> study::recommendedArm(StudyRecommendation recommendation)
 {
     switch (recommendation) {
@@ -368,11 +366,12 @@ std::vector<LocalizedText> study::recommendation(const Study& study)
     const std::optional<StudyArm> arm = recommendedArm(study.recommendation);
     const std::optional<Estimate> cost = arm ? study.arm(*arm).yearlyCost : std::nullopt;
     if (today && cost && !(cost->interval && cost->interval->high < *today)) {
-        sentences.push_back(
-            {cost->mean > *today
-                 ? GOSSIP_TEXT("Do not replace today's inspection yet: in this estimate, it costs less.")
-                 : GOSSIP_TEXT("The recommended method has not been shown to cost less than today's inspection."),
-             {}});
+        // This matters more than the next step, and takes its place.
+        sentences.back() = LocalizedText{
+            cost->mean > *today
+                ? GOSSIP_TEXT("Do not replace today's inspection yet: in this estimate, it costs less.")
+                : GOSSIP_TEXT("The recommended method has not been shown to cost less than today's inspection."),
+            {}};
     }
     return sentences;
 }
@@ -389,6 +388,9 @@ std::vector<LocalizedText> study::warnings(const Study& study)
              {std::to_string(study.seeds.size()), std::to_string(study.plannedSeeds)}});
     }
     addArmWarnings(study, sentences);
+    if (study.recommendation == StudyRecommendation::gossip && isClearGain(study.centralizedOverGossip)) {
+        sentences.push_back(centralizedComparison(study));
+    }
     addKnownClassesWarning(study, sentences);
     if (study.hasMissRates) {
         addInspectionWarnings(study, sentences);
@@ -423,6 +425,12 @@ std::vector<LocalizedText> study::notes(const Study& study)
             {GOSSIP_TEXT("Values are means over %1 seeds, with 95 % intervals in parentheses that cover "
                          "the seeds and the choice of test samples."),
              {std::to_string(study.seeds.size())}});
+    }
+    // If centralized training beats the recommended gossip, the comparison is among the warnings instead.
+    if (study.centralizedOverGossip.interval &&
+        (study.recommendation == StudyRecommendation::centralized ||
+         (study.recommendation == StudyRecommendation::gossip && !isClearGain(study.centralizedOverGossip)))) {
+        sentences.push_back(centralizedComparison(study));
     }
     if (study.scenario.network.bandwidthMbps <= 0.0) {
         sentences.push_back(
@@ -485,7 +493,7 @@ std::vector<LocalizedText> studyEvidence(const Study& study)
             {GOSSIP_TEXT("The costs assume %1 parts per month, of which %2 % are defective, %3 %5 for a missed defect "
                          "and %4 %5 for a false alarm."),
              {number(prices.partsPerMonth), formatSignificant(prices.defectsPerThousand / 10.0, 4),
-              number(prices.missPrice), number(prices.falseAlarmPrice), study::currencyName(prices.currency)}});
+              number(prices.missPrice), number(prices.falseAlarmPrice), currencyName(prices.currency)}});
     }
     return sentences;
 }

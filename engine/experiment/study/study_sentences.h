@@ -12,7 +12,6 @@
 namespace gossip::study {
 
 const char* armLabel(StudyArm arm);
-TextArgument currencyName(const std::string& currency);
 std::optional<StudyArm> recommendedArm(StudyRecommendation recommendation);
 LocalizedText headline(const Study& study);
 std::vector<LocalizedText> recommendation(const Study& study);

@@ -251,7 +251,7 @@ void TestCliExport::invalidRequestsGiveOneError_data()
     QTest::addColumn<QString>("says");
     const QString show = QStringLiteral("show"), run = QStringLiteral("export"), folder = QStringLiteral("%1/gossip");
     QTest::newRow("no scenario inside") << QStringList{show, QStringLiteral(GOSSIP_TEST_DATA "/../read_export.py")}
-                                        << QStringLiteral("does not say");
+                                        << QStringLiteral("no embedded scenario");
     QTest::newRow("no file") << QStringList{show, QStringLiteral("%1/none.png")} << QStringLiteral("Cannot read");
     QTest::newRow("no format") << QStringList{run, folder, QStringLiteral("%1/a.doc")} << QStringLiteral(".xlsx");
     QTest::newRow("no run") << QStringList{run, QStringLiteral("%1"), QStringLiteral("%1/a.xlsx")}

@@ -164,10 +164,10 @@ void TestCliProcess::refusedThreadsAreOneSentence()
             continue;
         }
         ++refused;
-        QCOMPARE(ended.err, QStringLiteral("gossiplab-cli: The system refuses another thread: this user may have %1 "
-                                           "processes and threads at once (ulimit -u). Close other programs, raise the "
-                                           "limit, or use fewer threads.\n")
-                                .arg(limit));
+        QCOMPARE(ended.err,
+                 QStringLiteral("gossiplab-cli: Cannot create another thread: this user is limited to %1 processes and "
+                                "threads (ulimit -u). Close other programs, raise the limit, or use fewer threads.\n")
+                     .arg(limit));
         QCOMPARE(ended.code, 2);
         QVERIFY(!QFile::exists(folder));
     }
@@ -233,7 +233,7 @@ void TestCliProcess::resumeRejectsADifferentModelLayout()
                              "[{\"kind\": \"convolution\", "
                              "\"filters\": 32, \"kernel\": 3}, {\"kind\": \"linear\", \"units\": 4}]}' && "
                              "ONEDNN_MAX_CPU_ISA=AVX2 \"$0\" run r --resume --quiet --set stop.steps=16"));
-    QVERIFY2(ended.err.contains(QStringLiteral("another kind of processor")), qPrintable(ended.err));
+    QVERIFY2(ended.err.contains(QStringLiteral("different processor type")), qPrintable(ended.err));
     QCOMPARE(ended.code, 2);
 }
 

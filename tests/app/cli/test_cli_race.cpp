@@ -83,7 +83,7 @@ void TestCliRace::aRacePrintsItsTableAndWritesItsFolder()
                               "protocol_overrides.easgd.tau=3"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
     QVERIFY2(ended.out.contains(QStringLiteral("50.0 % after [s]")), qPrintable(ended.out));
-    QVERIFY2(ended.out.contains(QStringLiteral("Gossip (GoSGD)")), qPrintable(ended.out));
+    QVERIFY2(ended.out.contains(QStringLiteral("GoSGD")), qPrintable(ended.out));
     QVERIFY(!ended.out.contains(QStringLiteral("±")));  // Two seeds give no interval.
     QVERIFY(ended.out.contains(QStringLiteral(" protocol.tau=3")));
     QVERIFY(ended.out.contains(QStringLiteral("4 workers; latency 0 ms, bandwidth unlimited")));
@@ -149,8 +149,8 @@ void TestCliRace::badInputIsOneSentenceAndExitTwo_data()
     QTest::addColumn<QString>("part");
     QTest::newRow("no protocols") << QStringList{"small.json"} << "--protocols is required";
     QTest::newRow("unknown protocol") << QStringList{"small.json", "--protocols", "gosgd,x"}
-                                      << "\"x\" is not allowed; allowed: gosgd,";
-    QTest::newRow("empty protocol") << QStringList{"small.json", "--protocols", ""} << "\"\" is not allowed";
+                                      << "\"x\" is not valid; it must be one of gosgd,";
+    QTest::newRow("empty protocol") << QStringList{"small.json", "--protocols", ""} << "\"\" is not valid";
     QTest::newRow("twice") << QStringList{"small.json", "--protocols", "gosgd,gosgd"} << "\"gosgd\" is listed twice";
     QTest::newRow("seed twice") << QStringList{"small.json", "--protocols", "gosgd", "--seeds", "2,2"}
                                 << "2 is listed twice";
@@ -159,7 +159,7 @@ void TestCliRace::badInputIsOneSentenceAndExitTwo_data()
     QTest::newRow("no scenario") << QStringList{"nothing.json", "--protocols", "gosgd"} << "nothing.json";
     QTest::newRow("bad override") << QStringList{"small.json", "--protocols", "gosgd", "--set",
                                                  "protocol_overrides.easgd.learning_rate=-1"}
-                                  << "protocol_overrides.easgd.learning_rate: -1 is not allowed";
+                                  << "protocol_overrides.easgd.learning_rate: -1 is out of range";
     QTest::newRow("no accuracy") << QStringList{"averaging", "--protocols", "gosgd"} << "set workload to training";
     QTest::newRow("no such folder") << QStringList{"small.json", "--protocols", "gosgd", "--out", "/proc/no"}
                                     << "/proc/no";
@@ -191,7 +191,7 @@ void TestCliRace::interruptWritesPartialResults()
     QVERIFY(QFile::exists(at("out/runs/gosgd-1/checkpoint/state")));
     QVERIFY(!QJsonDocument::fromJson(contentOf(at("out/race.json"))).object()["is_complete"].toBool(true));
     QVERIFY(QString::fromUtf8(process.readAllStandardOutput())
-                .contains(QStringLiteral("The race was stopped before all runs came to their end.")));
+                .contains(QStringLiteral("The comparison was stopped before all runs had finished.")));
 }
 
 void TestCliRace::aRaceWhoseRunsAllDivergeFails()

@@ -73,7 +73,7 @@ void TestCliReports::aLessonIsExportedAndItsGuessesAreCounted()
                      .code,
                  0);
         QVERIFY(contentOf(page).contains("問2"));
-        QCOMPARE(contentOf(page).contains("乱数の種 3"), isTeachers);
+        QCOMPARE(contentOf(page).contains("シード 3"), isTeachers);
     }
     const QStringList count = {"lesson", "guesses", "03-push", m_folder.path()};
     QCOMPARE(cli(count).code, 2);
@@ -96,7 +96,7 @@ void TestCliReports::aSweepsFolderGivesAReport()
     const Ended report =
         cli({QStringLiteral("report"), folder, page, QStringLiteral("--language"), QStringLiteral("en")});
     QVERIFY2(report.code == 0, qPrintable(report.err));
-    QVERIFY(contentOf(page).contains("Search among 2 settings"));
+    QVERIFY(contentOf(page).contains("Sweep of 2 settings"));
 }
 
 void TestCliReports::invalidReportArgumentsAreRejected()

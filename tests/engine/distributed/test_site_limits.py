@@ -54,9 +54,9 @@ class Policy(unittest.TestCase):
         return refusal
 
     def runs(self, c, scenario, *settings, **how):
-        ended = (c.folder / "A.log").read_text().count("The set number of")
+        ended = (c.folder / "A.log").read_text().count("limit was reached")
         start(c, scenario, *settings, **how)
-        until(lambda: (c.folder / "A.log").read_text().count("The set number of") > ended, "the end of the run")
+        until(lambda: (c.folder / "A.log").read_text().count("limit was reached") > ended, "the end of the run")
 
     def test_a_member_invited_by_default_can_neither_start_nor_fetch(self):
         with Cluster("AB", nodes=False) as c:
@@ -151,7 +151,7 @@ class Policy(unittest.TestCase):
             self.assertLess(peak_mb(c), 120)
 
             start(c, VECTORS, "workload_options.dimension=500000", 'stop={"steps": 40}')
-            c.says("A", "The set number of")
+            c.says("A", "limit was reached")
             self.assertLess(peak_mb(c), audit(c, request="start", outcome="accepted")[-1]["estimated_mb"])
 
             # No estimate foresees a fault that holds every message back.

@@ -114,8 +114,8 @@ double shareWithWinner(std::size_t protocolCount, int seeds, double advantage)
     return double(wins) / kTrials;
 }
 
-const std::string kGossip = "Gossip (GoSGD)";
-const std::string kServer = "Elastic server (EASGD)";
+const std::string kGossip = "GoSGD";
+const std::string kServer = "EASGD";
 
 using Names = std::vector<std::string>;
 using RaceRunState = TrialResult::State;
@@ -140,6 +140,7 @@ private Q_SLOTS:
     void aProtocolThatDidNotLearnIsNotBeaten();
     void aProtocolWithoutMessagesIsFlagged();
     void untunedLearningRatesAreMentioned();
+    void theSummaryHasTheEvidenceAndOneCaveat();
     void theBarsScoreAlsoTheSeedsThatMissedTheTarget();
     void effectiveSettingsAreListedPerProtocol();
     void anUnreachableTargetDoesNotSuggestMoreEpochs();
@@ -323,7 +324,7 @@ void TestRace::aProtocolThatDidNotLearnIsNotBeaten()
     QVERIFY(!race.verdict.time.hasWinner);
     QVERIFY(!race.verdict.quality.hasWinner);
     QCOMPARE(race.verdict.quality.order, (Names{"gosgd"}));
-    QVERIFY(race.containsSentence(kServer + " gets no verdict: it has not learned in 1 of 3 runs."));
+    QVERIFY(race.containsSentence(kServer + " gets no verdict: it failed to learn in 1 of 3 runs."));
 }
 
 void TestRace::aProtocolWithoutMessagesIsFlagged()
@@ -334,6 +335,20 @@ void TestRace::aProtocolWithoutMessagesIsFlagged()
     const std::vector<LocalizedText> warnings = analyzeArms({{silent}, {alone}}).verdict.warnings;
     QCOMPARE(warnings.size(), std::size_t(1));
     QVERIFY(warnings[0].str().starts_with(kGossip + " never communicated in 1 of 1 runs"));
+}
+
+void TestRace::theSummaryHasTheEvidenceAndOneCaveat()
+{
+    const RaceVerdict verdict =
+        analyzeArms({seedsOf("gosgd", {5, 5, 5}), seedsOf("easgd", {9, 9, 9}), seedsOf("allreduce", {15, 15, 15})})
+            .verdict;
+    QVERIFY(verdict.details.size() > 2);
+    QCOMPARE(verdict.summary.size(), std::size_t(2));
+    QCOMPARE(verdict.summary[0].str(), verdict.details[0].str());
+    QVERIFY(verdict.summary[1].str().starts_with("The learning rates were not tuned"));
+    const RaceVerdict single = analyzeArms({seedsOf("gosgd", {5}), seedsOf("easgd", {9})}).verdict;
+    QCOMPARE(single.summary.size(), std::size_t(2));
+    QVERIFY(single.summary[0].str().starts_with("With fewer than three seeds"));
 }
 
 void TestRace::untunedLearningRatesAreMentioned()
@@ -385,7 +400,7 @@ void TestRace::anUnreachableTargetDoesNotSuggestMoreEpochs()
     const RaceAnalysis race =
         analyzeArms({{ended("gosgd", 1, 9, 30, 0.8)}, {ended("isolated", 1, 0, 0, 0.47)}}, scenario);
     QVERIFY(race.containsSentence(
-        "No exchange (isolated) cannot reach 80 % however long it trains: a site alone reaches 50 % at most."));
+        "Local only cannot reach 80 % however long it trains: a site alone reaches 50 % at most."));
     QVERIFY(std::ranges::none_of(race.verdict.notes, [](const LocalizedText& note) {
         return note.str().find("stopped it") != std::string::npos;
     }));
@@ -409,7 +424,7 @@ void TestRace::noProtocolReachesTheTarget()
     QVERIFY(race.verdict.traffic.order.empty());
     QVERIFY(race.containsSentence("Final accuracy: from 75 % for " + kServer + " to 70 % for " + kGossip + "."));
     const RaceAnalysis none = analyzeRuns({"gosgd", "easgd"}, {});
-    QCOMPARE(none.headline(), std::string("No run has come to its end yet."));
+    QCOMPARE(none.headline(), std::string("No run has finished yet."));
     QVERIFY(raceVerdict(Scenario(), {}, false).headline.str().empty());
     TrialResult diverged = ended("gosgd", 1, 0, 3000, 0.1);
     diverged.outcome = RunState::failed;
@@ -427,7 +442,7 @@ void TestRace::withoutATargetTheMostAccurateIsNamed()
     QCOMPARE(race.verdict.quality.order, (Names{"gosgd", "easgd"}));
     QCOMPARE(race.headline(), "Final accuracy: " + kGossip + " is best, with 85 % ± 0 %.");
     QCOMPARE(race.verdict.details.size(), std::size_t(1));
-    QCOMPARE(race.verdict.notes.size(), std::size_t(1));  // The learning rates were not tuned.
+    QCOMPARE(race.verdict.notes.size(), std::size_t(2));  // The learning rates were not tuned, and how to tune them.
     QVERIFY(raceProgress({"gosgd"}, gossip, false).front().state == RaceProgress::State::finished);
 }
 
@@ -486,7 +501,7 @@ void TestRace::thereIsNoWinnerUntilEveryProtocolHasRun()
     TrialResult stopped = ended("isolated", 1, 5, 0, 0.8);
     stopped.outcome = RunState::stopped;
     const RaceAnalysis race = analyzeRuns({"gosgd", "isolated"}, {ended("gosgd", 1, 10, 30, 0.8), stopped});
-    QCOMPARE(race.headline(), std::string("Nothing is decided yet: only 1 of 2 protocols came to the end of a run."));
+    QCOMPARE(race.headline(), std::string("Nothing is decided yet: only 1 of 2 protocols have finished a run."));
     QVERIFY(race.verdict.time.order.empty());
     QVERIFY(race.verdict.details.empty());
 }
@@ -522,9 +537,8 @@ void TestRace::reasonsComeFromWaitingAndBusyLinks()
         winner[i].waitedShare = 0.01;
     }
     const RaceAnalysis race = analyzeArms({winner, busy, waits});
-    QVERIFY(race.containsSentence(
-        "All in step (all-reduce) lost 60 % of its time waiting for others, Gossip (GoSGD) lost 1 %."));
-    QVERIFY(race.containsSentence("With Elastic server (EASGD) the server's link was in use for 97 % of the time."));
+    QVERIFY(race.containsSentence("All-reduce SGD spent 60 % of its time waiting for other workers; GoSGD spent 1 %."));
+    QVERIFY(race.containsSentence("With EASGD the server's link was in use for 97 % of the time."));
     for (TrialResult& run : winner) {
         run.waitedShare = 0.5;
     }

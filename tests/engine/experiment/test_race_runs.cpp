@@ -271,8 +271,7 @@ void TestRaceRuns::overridesReachTheirProtocolOnly()
     }
     const Scenario clash = scenarioFrom(kSmall, {"protocol_overrides.easgd.nesterov=true"});
     QCOMPARE(raceScenario(clash, "easgd", 1).error().str(),
-             std::string(
-                 "For easgd: training.nesterov: true is not allowed without momentum; set training.momentum above 0"));
+             std::string("For easgd: training.nesterov: Nesterov momentum requires training.momentum to be above 0"));
 }
 
 void TestRaceRuns::aRunGoesNoFurtherThanItsHorizon()
@@ -344,7 +343,7 @@ void TestRaceRuns::aStoppedRaceLeavesWhatItHas()
     QVERIFY(race->runs()[0].curve.size() >= 3);
     QCOMPARE(race->runs().back().state, TrialResult::State::queued);
     QCOMPARE(result.standings[0].runs, 0);
-    QCOMPARE(result.verdict.headline.str(), std::string("No run has come to its end yet."));
+    QCOMPARE(result.verdict.headline.str(), std::string("No run has finished yet."));
     QCOMPARE(rowsOf(contentOf(folder + "/race.csv")).size(), 1);
     QVERIFY(QFile::exists(QString::fromStdString(folder + "/runs/gosgd-1/summary.json")));
     QVERIFY(!nlohmann::json::parse(contentOf(folder + "/race.json").toStdString()).at("is_complete").get<bool>());
@@ -364,7 +363,9 @@ void TestRaceRuns::aRaceStoppedBetweenSeedsIsReportedAsIncomplete()
     const RaceResult& result = race->wait();
     QVERIFY(!result.isComplete);
     QVERIFY(!result.verdict.notes.empty());
-    QCOMPARE(result.verdict.notes.back().str(), std::string("The race was stopped before all runs came to their end."));
+    QCOMPARE(result.verdict.summary.back().str(), result.verdict.notes.back().str());
+    QCOMPARE(result.verdict.notes.back().str(),
+             std::string("The comparison was stopped before all runs had finished."));
     for (const ArmResult& standing : result.standings) {
         QVERIFY(standing.runs > 0);
         QVERIFY(standing.runs == result.standings.front().runs);
@@ -495,20 +496,20 @@ void TestRaceRuns::badInputIsRefusedWithASentence()
     const QTemporaryDir dir;
     const Scenario scenario = scenarioFrom(kSmall);
     QCOMPARE(refusal(scenario, {.protocols = {}, .seeds = {}, .folder = {}}),
-             std::string("A race needs at least one protocol"));
+             std::string("A comparison needs at least one protocol"));
     const std::string unknown = refusal(scenario, {.protocols = {"gosgd", "gosdg"}, .seeds = {}, .folder = {}});
-    QVERIFY2(unknown.starts_with("protocols[1]: \"gosdg\" is not allowed; allowed: gosgd, "), unknown.c_str());
+    QVERIFY2(unknown.starts_with("protocols[1]: \"gosdg\" is not valid; it must be one of gosgd, "), unknown.c_str());
     QCOMPARE(refusal(scenario, {.protocols = {"gosgd", "easgd", "gosgd"}, .seeds = {}, .folder = {}}),
-             std::string("protocols[2]: \"gosgd\" is listed twice; allowed: once"));
+             std::string("protocols[2]: \"gosgd\" is listed twice"));
     QCOMPARE(refusal(scenario, {.protocols = {"gosgd"}, .seeds = {1, 2, 1}, .folder = {}}),
-             std::string("seeds[2]: 1 is listed twice; allowed: once"));
+             std::string("seeds[2]: 1 is listed twice"));
     const std::string wild = refusal(scenario, {.protocols = {"gosgd"}, .seeds = {~std::uint64_t{0}}, .folder = {}});
-    QVERIFY2(wild.find("seeds[0]: 18446744073709551615 is not allowed") != std::string::npos, wild.c_str());
+    QVERIFY2(wild.find("seeds[0]: 18446744073709551615 is out of range") != std::string::npos, wild.c_str());
     QVERIFY(refusal(scenario, {.protocols = {"gosgd"}, .seeds = std::vector<std::uint64_t>(101), .folder = {}})
                 .starts_with("seeds: "));
     QVERIFY(refusal(scenario, {.protocols = {"gosgd"}, .seeds = {}, .folder = {}, .threads = 5000})
                 .starts_with("threads: 5000"));
-    QVERIFY(refusal(scenario, {.protocols = {"gosgd"}, .seeds = {}, .folder = {}}, nullptr).find("needs a data set") !=
+    QVERIFY(refusal(scenario, {.protocols = {"gosgd"}, .seeds = {}, .folder = {}}, nullptr).find("needs a dataset") !=
             std::string::npos);
     QVERIFY(refusal(scenarioFrom(R"({"workload": "averaging"})"), {.protocols = {"gosgd"}, .seeds = {}, .folder = {}})
                 .find("workload") != std::string::npos);

@@ -147,6 +147,8 @@ Study TestStudy::run(const Table& table, const std::vector<std::string>& setting
     if (!study) {
         qFatal("%s", study.error().str().c_str());
     }
+    QTest::qVerify(studyPage(*study).recommendation.size() <= 2, "a recommendation has at most two sentences", "",
+                   __FILE__, __LINE__);
     return *study;
 }
 
@@ -263,6 +265,7 @@ void TestStudy::pricesChooseTheThresholdAndGiveACost()
     prices.todaysMonthlyCost = 1.0;
     prices.todaysMissRate = 0.0;
     QVERIFY(mentions(joined(studyPage(*readStudy(folder(), prices)).recommendation), "Do not replace"));
+    QCOMPARE(studyPage(*readStudy(folder(), prices)).recommendation.size(), 2U);
     prices.missPrice = 50.0;
     const StudyArmResult lenient = readStudy(folder(), prices)->arm(StudyArm::gossip);
     QVERIFY(careful.missRate->mean < 0.05 && lenient.missRate->mean > 0.2);

@@ -28,7 +28,10 @@ using Texts = std::vector<std::string>;
 Texts sentences(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
     Texts texts;
-    for (const LocalizedText& each : sweepFindings(plan, rows).all()) {
+    const SweepFindings findings = sweepFindings(plan, rows);
+    QTest::qVerify(findings.verdict.size() <= 3, "a verdict is a headline and at most two sentences", "", __FILE__,
+                   __LINE__);
+    for (const LocalizedText& each : findings.all()) {
         texts.push_back(each.str());
     }
     return texts;
@@ -222,56 +225,58 @@ void TestSweep::refusals_data()
     row("no object", "3", "The specification is 3; allowed: an object");
     row("no JSON", "{", "line 1");
     row("unknown key", smallSweep(R"("key": {})"),
-        "key: this key is not known; nearest: keys; allowed: schema_version,");
+        "key: unknown key; did you mean keys? Valid keys are schema_version,");
     row("no scenario", "{}", "scenario: nothing is not allowed");
     row("unknown scenario", R"({"scenario": "large"})", "There is no scenario large");
-    row("bad scenario", R"({"scenario": {"stop": {"epochs": -1}}})", "stop.epochs: -1 is not allowed");
-    row("version", smallSweep(R"("schema_version": 2)"), "schema_version: 2 is not allowed; allowed: 1");
-    row("kind", smallSweep(R"("kind": "all")"), "kind: \"all\" is not allowed; allowed: grid, list, random, halving");
-    row("protocol", smallSweep(R"("protocols": ["gosgd", "x"])"), "protocols[1]: \"x\" is not allowed; allowed: gosgd");
+    row("bad scenario", R"({"scenario": {"stop": {"epochs": -1}}})", "stop.epochs: -1 is out of range");
+    row("version", smallSweep(R"("schema_version": 2)"), "schema_version: 2 is not valid; it must be one of 1");
+    row("kind", smallSweep(R"("kind": "all")"),
+        "kind: \"all\" is not valid; it must be one of grid, list, random, halving");
+    row("protocol", smallSweep(R"("protocols": ["gosgd", "x"])"),
+        "protocols[1]: \"x\" is not valid; it must be one of gosgd");
     row("protocol twice", smallSweep(R"("protocols": ["gosgd", "gosgd"])"), "protocols[1]: \"gosgd\" is listed twice");
-    row("seed", smallSweep(R"("seeds": [1, -1])"), "seeds[1]: -1 is not allowed; allowed: 0 to 9007199254740991");
-    row("no seed", smallSweep(R"("seeds": [])"), "seeds: [] is not allowed");
+    row("seed", smallSweep(R"("seeds": [1, -1])"),
+        "seeds[1]: -1 is out of range; it must be between 0 and 9007199254740991");
+    row("no seed", smallSweep(R"("seeds": [])"), "seeds: [] is not valid");
     row("one value", smallSweep(R"("keys": {"training.batch": 8})"),
-        "keys.training.batch: 8 is not allowed; allowed: a list of values such as [0.01, 0.1]");
+        "keys.training.batch: 8 is invalid; expected a list of values such as [0.01, 0.1]");
     row("value twice", smallSweep(R"("keys": {"training.batch": [8, 8.0]})"),
         "keys.training.batch[1]: 8 is listed twice");
     row("value out of range", smallSweep(R"("keys": {"training.batch": [8, 0]})"),
-        "With training.batch 0: training.batch: 0 is not allowed; allowed: 1 to 4096");
+        "With training.batch 0: training.batch: 0 is out of range; it must be between 1 and 4096");
     row("unknown path", smallSweep(R"("keys": {"training.bach": [8]})"),
-        "training.bach: this key is not known; nearest: batch");
-    row("no path", smallSweep(R"("keys": {"training..batch": [8]})"), "training..batch: this is no path to a key");
+        "training.bach: unknown key; did you mean batch?");
+    row("no path", smallSweep(R"("keys": {"training..batch": [8]})"), "training..batch: not a valid key path");
     row("range", smallSweep(R"("keys": {"network.loss": {"from": 1, "to": 0, "count": 2}})"),
-        "keys.network.loss.to: 0 is not allowed; allowed: 1 to");
+        "keys.network.loss.to: 0 is out of range; it must be between 1 and");
     row("range from 0", smallSweep(R"("keys": {"network.loss": {"from": 0, "to": 1, "count": 2, "scale": "log"}})"),
-        "keys.network.loss.from: 0 is not allowed");
+        "keys.network.loss.from: 0 is out of range");
     row("range's key", smallSweep(R"("keys": {"network.loss": {"from": 0, "to": 1, "step": 2}})"),
-        "keys.network.loss.step: this key is not known; allowed: from, to, count, scale");
+        "keys.network.loss.step: unknown key; valid keys are from, to, count, scale");
     row("endless grid", smallSweep(R"("keys": {"network.loss": {"from": 0, "to": 1}})"),
-        "keys.network.loss: a grid needs to know how many values; add a count");
+        "keys.network.loss: a grid needs the number of values; add a count");
     row("too many",
         smallSweep(
             R"("keys": {"network.loss": {"from": 0, "to": 1, "count": 1000}, "network.latency_ms": {"from": 0, "to": 1, "count": 1000}})"),
-        "This comes to 1000000 runs; allowed: at most 10000");
-    row("seed as a key", smallSweep(R"("keys": {"seed": [1, 2]})"), "keys.seed: this is said by seeds for all runs");
+        "This would take 1000000 runs; allowed: at most 10000");
+    row("seed as a key", smallSweep(R"("keys": {"seed": [1, 2]})"), "keys.seed: seeds already sets this for all runs");
     row("two protocols", smallSweep(R"("protocols": ["gosgd"], "keys": {"protocol.id": ["easgd"]})"),
-        "keys.protocol.id: this is said by protocols for all runs");
-    row("runs of a grid", smallSweep(R"("runs": [{}])"), "runs: only a list has them");
-    row("keys of a list", smallSweep(R"("kind": "list", "keys": {})"), "keys: a list has its keys in runs");
-    row("empty list", smallSweep(R"("kind": "list", "runs": [])"), "runs: a list needs them");
+        "keys.protocol.id: protocols already sets this for all runs");
+    row("runs of a grid", smallSweep(R"("runs": [{}])"), "runs: only valid if kind is");
+    row("keys of a list", smallSweep(R"("kind": "list", "keys": {})"), "takes its keys in runs");
+    row("empty list", smallSweep(R"("kind": "list", "runs": [])"), "runs: required if kind is");
     row("no run", smallSweep(R"("kind": "list", "runs": [3])"), "runs[0]: 3 is not an object");
     row("no budget", smallSweep(std::string(R"("kind": "random", )") + kProbabilityKeys),
         "budget_runs: null is not a whole number");
     row("small budget",
         smallSweep(std::string(R"("kind": "random", "budget_runs": 2, "seeds": [1, 2, 3], )") + kProbabilityKeys),
-        "budget_runs: 2 is too little for so many protocols and seeds");
+        "budget_runs: 2 is too small for this many protocols and seeds");
     row("budget of a grid", smallSweep(R"("budget_runs": 2)"), "budget_runs: only the kinds random and halving");
-    row("nothing to choose", smallSweep(R"("kind": "random", "budget_runs": 2)"),
-        "keys: there is nothing to choose from");
+    row("nothing to sweep", smallSweep(R"("kind": "random", "budget_runs": 2)"), "keys: there is nothing to sweep");
     row("goal", smallSweep(R"("goal": {"best": "price"})"),
-        "goal.best: \"price\" is not allowed; allowed: time_to_target");
-    row("limit", smallSweep(R"("goal": {"at_most": {"bytes": 3}})"), "goal.at_most.bytes: this key is not known");
-    row("keep", smallSweep(R"("keep": "all")"), "keep: \"all\" is not allowed; allowed: folders, figures");
+        "goal.best: \"price\" is not valid; it must be one of time_to_target");
+    row("limit", smallSweep(R"("goal": {"at_most": {"bytes": 3}})"), "goal.at_most.bytes: unknown key");
+    row("keep", smallSweep(R"("keep": "all")"), "keep: \"all\" is not valid; it must be one of folders, figures");
     row("measured", smallSweep(R"("keys": {"workers.step_ms": ["measure"]})"), "for a sweep give a number");
     row("other goals", smallSweep(R"("keys": {"evaluation.goal": [0.3, 0.8]})"),
         "evaluation.goal decides how results are measured");
@@ -280,7 +285,7 @@ void TestSweep::refusals_data()
         "evaluation.metric decides");
     row("other test sets", smallSweep(R"("keys": {"dataset.split.seed": [1, 2]})"), "dataset.split decides");
     row("rounds", smallSweep(R"("kind": "halving", "budget_runs": 9, "keys": {"stop.steps": [10, 20]})"),
-        "keys.stop.steps: this is said by kind for all runs");
+        "keys.stop.steps: kind already sets this for all runs");
 }
 
 void TestSweep::refusals()
@@ -411,7 +416,7 @@ void TestSweep::theBestIsNamedWithItsInterval()
     hasSentence(found, "Final accuracy: gosgd (protocol.probability 0.1) is best, with 90 % ± 0 %.");
     QCOMPARE(bestSetting(plan, sweepSettings(plan, rows)), std::optional<std::size_t>(1));
     hasSentence(sentences(plan, {rowOf(0, 0, 0, 0.3)}), "No run reached the target accuracy of 50 %.");
-    hasSentence(sentences(plan, {}), "No run has come to its end yet.");
+    hasSentence(sentences(plan, {}), "No run has finished yet.");
 }
 
 void TestSweep::inconclusiveResultsAreReported()
@@ -434,7 +439,7 @@ void TestSweep::aKeyWithoutEffectHasNoWinner()
     auto rows = withThreeSeeds({rowOf(0, 5, 1, 0.9), rowOf(1, 5, 1, 0.9), rowOf(2, 5, 1, 0.9)});
     QVERIFY(!bestSetting(plan, sweepSettings(plan, rows)));
     QVERIFY(mentions(sentences(plan, rows), "had no effect"));
-    QVERIFY(!mentions(sentences(plan, rows), "a better one may lie"));
+    QVERIFY(!mentions(sentences(plan, rows), "one may be better"));
     rows.back().testAccuracy = 0.8;
     QVERIFY(!mentions(sentences(plan, rows), "had no effect"));
 }
@@ -492,7 +497,7 @@ void TestSweep::otherDataOrTargetsHaveNoWinner()
     const ExperimentPlan goals =
         *sweep::planSweep(*sweep::readSpecification(old, "/nowhere", {}), sweep::SweepRules::version020);
     QVERIFY(!bestSetting(goals, sweepSettings(goals, withThreeSeeds(settings))));
-    QVERIFY(sentences(goals, withThreeSeeds(settings))[0].ends_with("so they are not measured alike."));
+    QVERIFY(sentences(goals, withThreeSeeds(settings))[0].ends_with("so their results are not comparable."));
     settings[1].data = "other";
     const ExperimentPlan plan = threeSeedPlan(kProbabilityKeys);
     QVERIFY(!bestSetting(plan, sweepSettings(plan, withThreeSeeds(settings))));
@@ -526,12 +531,12 @@ void TestSweep::aBestValueAtTheEdgeOfTheRangeIsReported()
         return sentences(plan, rows);
     };
     hasSentence(best("[0.1, 0.2, 0.4]", 0),
-                "protocol.probability 0.1 is the smallest that was tried: a better one may lie below.");
+                "protocol.probability 0.1 is the smallest value tried: a smaller one may be better.");
     hasSentence(best("[0.1, 0.2, 0.4]", 2),
-                "protocol.probability 0.4 is the largest that was tried: a better one may lie above.");
+                "protocol.probability 0.4 is the largest value tried: a larger one may be better.");
     for (const Texts& inside : {best("[0.1, 0.2, 0.4]", 1), best("[0.1, 0.2, 1]", 2)}) {  // 1 is the maximum.
         QVERIFY(std::none_of(inside.begin(), inside.end(),
-                             [](const std::string& text) { return text.find("was tried") != std::string::npos; }));
+                             [](const std::string& text) { return text.find("value tried") != std::string::npos; }));
     }
 }
 
@@ -543,7 +548,7 @@ void TestSweep::limitsLeaveOutWhatExceedsThem()
     QCOMPARE(bestSetting(plan, sweepSettings(plan, rows)), std::optional<std::size_t>(1));
     QCOMPARE(sentences(plan, rows).front(),
              std::string("Final accuracy: gosgd (protocol.probability 0.2) is best, with 80 % ± 0 %."));
-    hasSentence(sentences(plan, {rows[6]}), "No setting keeps to the limits of the goal.");
+    hasSentence(sentences(plan, {rows[6]}), "No setting meets the constraints of the sweep.");
 }
 
 void TestSweep::theParetoFrontHasTheUndominatedSettings()

@@ -271,7 +271,7 @@ void TestSweepRuns::runsOnChangedDataAreRefused()
     QVERIFY(QDir().rename(m_folder.filePath("after/runs/2-gosgd-1"), m_folder.filePath("before/runs/2-gosgd-1")));
     const Result<ExperimentOutcome> merged = readExperimentFolder(at("before"));
     QVERIFY(!merged);
-    QVERIFY(merged.error().str().find("2-gosgd-1 used other data") != std::string::npos);
+    QVERIFY(merged.error().str().find("2-gosgd-1 used different data") != std::string::npos);
 }
 
 void TestSweepRuns::foldersOfVersion020OpenAndResume()

@@ -134,7 +134,7 @@ void TestComparison::anInterruptedRunIsComparedAsFarAsItGot()
     QCOMPARE(found.runs.size(), std::size_t(1));
     QVERIFY(!found.runs[0].outcome);
     QVERIFY(found.runs[0].records.size() < whole);
-    QVERIFY(cell(compareRuns(found.runs), 0, "Accuracy at the end [%]") != "–");
+    QVERIFY(cell(compareRuns(found.runs), 0, "Accuracy (final) [%]") != "–");
 }
 
 void TestComparison::theNumberOfComparedRunsIsLimited()
@@ -159,7 +159,7 @@ void TestComparison::aRaceHasTheSameMetricsRunByRun()
     const Result<report::Document> document = report::buildReport(race);
     QVERIFY(document);
     const auto section = std::find_if(document->sections.begin(), document->sections.end(),
-                                      [](const auto& each) { return each.title.text == "Time, traffic, quality"; });
+                                      [](const auto& each) { return each.title.text == "Time, traffic and accuracy"; });
     const auto& standings = std::get<report::Table>(section->blocks.front());
     const Comparison comparison = compareRuns(findRuns({race}).runs);
     QCOMPARE(comparison.table.rows.size(), std::size_t(2));
@@ -178,9 +178,9 @@ void TestComparison::allRunsAreTimedToTheLowestTarget()
         {runOf(small({"evaluation.goal=0.75"})), runOf(small({"evaluation.goal=0.55"})), runOf(small(), 3.0)});
     QCOMPARE(comparison.targetAccuracy, 0.55);
     QCOMPARE(cell(comparison, 0, "Time to 55 % [s]"), std::string("6.00"));
-    QCOMPARE(cell(comparison, 1, "Data sent until then [MB]"), std::string("6.00"));
+    QCOMPARE(cell(comparison, 1, "Traffic to target [MB]"), std::string("6.00"));
     QCOMPARE(cell(comparison, 2, "Time to 55 % [s]"), std::string("not reached"));
-    QCOMPARE(cell(comparison, 2, "Data sent in all [MB]"), std::string("3.00"));
+    QCOMPARE(cell(comparison, 2, "Total data sent [MB]"), std::string("3.00"));
 }
 
 void TestComparison::allRunsAreTimedOnTheSameSplit()
@@ -204,8 +204,8 @@ void TestComparison::incomparableRunsGetACaveat()
     ComparedRun other = runOf(small({"clock=simulated"}), 9.0, "100 (CRC 2)");
     QVERIFY(compareRuns({live}).caveats.empty());
     QVERIFY(compareRuns({simulated, simulated}).caveats.empty());
-    QVERIFY(hasCaveat(compareRuns({live, live}), "Seconds do not compare speeds"));
-    QVERIFY(hasCaveat(compareRuns({simulated, live}), "Seconds cannot be compared"));
+    QVERIFY(hasCaveat(compareRuns({live, live}), "These times do not compare speed"));
+    QVERIFY(hasCaveat(compareRuns({simulated, live}), "Times cannot be compared"));
     QVERIFY(hasCaveat(compareRuns({simulated, other}), "Accuracy cannot be compared"));
     other.testSetId.clear();  // Interrupted, but on the same dataset.
     QVERIFY(compareRuns({simulated, other}).caveats.empty());
@@ -222,7 +222,7 @@ void TestComparison::averagingRunsShowTheirConsensusDistance()
     run.records.back().metrics.consensusDistance = 0.125;
     const Comparison comparison = compareRuns({run, run});
     QCOMPARE(cell(comparison, 0, "Consensus distance"), std::string("0.125"));
-    QCOMPARE(cell(comparison, 0, "Accuracy at the end [%]"), std::string("–"));
+    QCOMPARE(cell(comparison, 0, "Accuracy (final) [%]"), std::string("–"));
     QVERIFY(comparison.targetAccuracy == 0.0);
     QVERIFY(comparison.caveats.empty());
 }

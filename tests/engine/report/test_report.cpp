@@ -153,23 +153,24 @@ void TestReport::aRunBecomesADocument()
     QVERIFY(!document.answer.empty());
     QCOMPARE(document.keyMetrics.size(), std::size_t(3));
     QCOMPARE(document.date.size(), std::size_t(10));
+    QVERIFY(document.answer.size() <= 3);
 
-    const auto* faults = first<report::Table>(find(document, "What the disturbances did"));
+    const auto* faults = first<report::Table>(find(document, "Impact of faults"));
     QVERIFY(faults != nullptr);
     QCOMPARE(faults->rows.size(), std::size_t(1));
     QCOMPARE(faults->rows[0].cells[0].str(), std::string("Down: 1"));
     QCOMPARE(faults->rows[0].cells[5].str(), std::string("did not wait"));
 
-    const auto* exchanges = first<report::FigureRow>(find(document, "Who exchanged with whom"));
+    const auto* exchanges = first<report::FigureRow>(find(document, "Messages between workers"));
     QVERIFY(exchanges != nullptr);
     QCOMPARE(std::get<report::MatrixFigure>(exchanges->figures[0]).counts.size(), std::size_t(4));
-    for (const char* title : {"Time, traffic, quality", "What the model gets wrong", "What it would cost",
-                              "How it was made", "What this does not show"}) {
+    for (const char* title :
+         {"Time, traffic and accuracy", "Error analysis", "Estimated cost", "Setup", "Limitations"}) {
         QVERIFY2(find(document, title) != nullptr, title);
     }
     QVERIFY(isWhole(document));
-    const auto* made = first<report::Table>(find(document, "How it was made"));
-    QCOMPARE(valueOf(made, "dataset.partition.kind"), std::string("even (IID)"));
+    const auto* made = first<report::Table>(find(document, "Setup"));
+    QCOMPARE(valueOf(made, "dataset.partition.kind"), std::string("IID (uniform)"));
     QCOMPARE(valueOf(made, "protocol.probability"), std::string("30 %"));
 }
 
@@ -180,7 +181,7 @@ void TestReport::anInterruptedRunGetsAWarning()
     QVERIFY(QFile::remove(QString::fromStdString(folder + "/summary.json")));
     const report::Document document = read(folder);
     QCOMPARE(document.warnings.size(), std::size_t(1));
-    QVERIFY(document.warnings[0].str().find("broke off") != std::string::npos);
+    QVERIFY(document.warnings[0].str().find("was interrupted") != std::string::npos);
     QVERIFY(!document.answer.empty());
 }
 
@@ -202,18 +203,18 @@ void TestReport::aModelThatHasNotLearnedIsNamedFirst()
     const std::vector<LocalizedText> warnings = read(race).warnings;
     QCOMPARE(warnings.size(), std::size_t(1));
     QVERIFY(warnings[0].str().find("GoSGD") != std::string::npos);
-    QVERIFY(warnings[0].str().ends_with("has not learned in 1 of 1 runs."));
+    QVERIFY(warnings[0].str().ends_with("failed to learn in 1 of 1 runs."));
 
     // Each protocol has its own learning rate, and none is given for all.
     const report::Document raced = read(race);
     std::vector<std::string> rates;
-    for (const report::Table::Row& row : first<report::Table>(find(raced, "How it was made"))->rows) {
+    for (const report::Table::Row& row : first<report::Table>(find(raced, "Setup"))->rows) {
         if (row.cells.back().str() == "training.learning_rate") {
             rates.push_back(row.cells[0].str() + " " + row.cells[1].str());
         }
     }
     QCOMPARE(rates.size(), std::size_t(2));
-    QCOMPARE(rates[0], std::string("Gossip (GoSGD): Learning rate 1e-09"));
+    QCOMPARE(rates[0], std::string("GoSGD: Learning rate 1e-09"));
 }
 
 void TestReport::pricesAreNeverInvented()
@@ -221,11 +222,12 @@ void TestReport::pricesAreNeverInvented()
     const QTemporaryDir dir;
     const std::string folder = runIn(dir, crashing());
     const report::Document unpriced = read(folder);
-    QCOMPARE(first<report::Table>(find(unpriced, "What it would cost"))->columns.size(), std::size_t(4));
+    QCOMPARE(first<report::Table>(find(unpriced, "Estimated cost"))->columns.size(), std::size_t(4));
     report::Options options;
     options.prices.machineHour = 50.0;
     const report::Document priced = read(folder, options);
-    QCOMPARE(first<report::Table>(find(priced, "What it would cost"))->columns.size(), std::size_t(6));
+    QVERIFY(!textsOf(priced).filter(QStringLiteral("50 yen per worker-hour")).isEmpty());
+    QCOMPARE(first<report::Table>(find(priced, "Estimated cost"))->columns.size(), std::size_t(6));
 }
 
 void TestReport::averagingHasNoAccuracy()
@@ -236,8 +238,9 @@ void TestReport::averagingHasNoAccuracy()
         scenarioFrom(R"({"schema_version": 1, "workload": "averaging", "clock": "simulated", "stop": {"steps": 400},
                               "protocol": {"id": "gosgd", "probability": 0.5}, "dataset": {"id": "stripes"}})")));
     QVERIFY(!document.answer.empty());
-    QVERIFY2(document.answer[0].str().find("come closer") != std::string::npos, document.answer[0].str().c_str());
-    QVERIFY(find(document, "What the model gets wrong") == nullptr);
+    QVERIFY2(document.answer[0].str().find("moved toward consensus") != std::string::npos,
+             document.answer[0].str().c_str());
+    QVERIFY(find(document, "Error analysis") == nullptr);
 }
 
 void TestReport::aRaceIsReadBack()
@@ -255,11 +258,13 @@ void TestReport::aRaceIsReadBack()
 
     const report::Document document = read(folder);
     QVERIFY(document.warnings.empty());
-    QCOMPARE(document.kind.str(), std::string("Comparison of 2 methods"));
-    const auto* standings = first<report::Table>(find(document, "Time, traffic, quality"));
+    QCOMPARE(document.kind.str(), std::string("Comparison of 2 protocols"));
+    QVERIFY(document.answer.size() <= 3);
+    QVERIFY(document.answer.at(1).str().starts_with("With fewer than three seeds"));
+    const auto* standings = first<report::Table>(find(document, "Time, traffic and accuracy"));
     QVERIFY(standings != nullptr);
     QCOMPARE(standings->rows.size(), std::size_t(2));
-    const auto* exchanges = first<report::FigureRow>(find(document, "Who exchanged with whom"));
+    const auto* exchanges = first<report::FigureRow>(find(document, "Messages between workers"));
     QVERIFY(exchanges != nullptr);
     QCOMPARE(exchanges->figures.size(), std::size_t(2));
 }
@@ -293,8 +298,8 @@ void TestReport::damagedRacesAreReadAsFarAsTheyGo()
 void TestReport::foldersOfVersion020AreReported()
 {
     const std::string data = GOSSIP_SOURCE_DIR "/tests/support/data/";
-    QCOMPARE(read(data + "race-0.2.0").kind.str(), std::string("Comparison of 2 methods"));
-    QCOMPARE(read(data + "sweep-0.2.0").kind.str(), std::string("Search among 2 settings"));
+    QCOMPARE(read(data + "race-0.2.0").kind.str(), std::string("Comparison of 2 protocols"));
+    QCOMPARE(read(data + "sweep-0.2.0").kind.str(), std::string("Sweep of 2 settings"));
     for (const char* name : {"race-0.2.0", "sweep-0.2.0"}) {
         QVERIFY(read(data + name).answer.at(0).str().starts_with("Time to target (30 %): "));
     }
@@ -306,13 +311,13 @@ void TestReport::aSweepComparesItsSettings()
     const std::string folder = sweepIn(dir, easySweep(kTwoKeys));
     const report::Document document = read(folder);
     QVERIFY(document.warnings.empty());
-    QCOMPARE(document.kind.str(), std::string("Search among 4 settings"));
-    QCOMPARE(document.question.str(), std::string("Which of 4 settings reaches 20 % soonest?"));
+    QCOMPARE(document.kind.str(), std::string("Sweep of 4 settings"));
+    QCOMPARE(document.question.str(), std::string("Which of 4 settings reaches 20 % fastest?"));
     QCOMPARE(document.keyMetrics.size(), std::size_t(3));
     // The document carries the display names of the settings for the renderer.
     QVERIFY(document.names.contains(document.keyMetrics[0].note.arguments.at(0).text));
 
-    const report::Section* settings = find(document, "The settings compared");
+    const report::Section* settings = find(document, "Comparison of settings");
     const auto* figures = first<report::FigureRow>(settings);
     QVERIFY(figures != nullptr);
     const auto& map = std::get<report::HeatMap>(figures->figures.at(0));
@@ -330,7 +335,7 @@ void TestReport::aSweepComparesItsSettings()
     QVERIFY(isWhole(document));
 
     // The swept values replace the scenario's own values.
-    const auto* made = first<report::Table>(find(document, "How it was made"));
+    const auto* made = first<report::Table>(find(document, "Setup"));
     QCOMPARE(valueOf(made, "protocol.probability"), std::string("10 %, 100 %"));
     QCOMPARE(valueOf(made, "seed"), std::string("1, 2"));
     const Result<Scenario> best1 = report::readReportScenario(folder);
@@ -384,7 +389,7 @@ void TestReport::theNumberOfSweptKeysDecidesTheChart()
     QFETCH(bool, isMap);
     const QTemporaryDir dir;
     const report::Document document = read(sweepIn(dir, easySweep(rest.toStdString())));
-    const report::Section* settings = find(document, "The settings compared");
+    const report::Section* settings = find(document, "Comparison of settings");
     const auto* figures = first<report::FigureRow>(settings);
     QVERIFY(figures != nullptr);
     QCOMPARE(std::holds_alternative<report::HeatMap>(figures->figures.at(0)), isMap);
@@ -398,10 +403,10 @@ void TestReport::anUnreachedTargetIsReported()
     const report::Document document =
         read(sweepIn(dir, smallSweep(R"("keys": {"stop.steps": [8, 16], "network.loss": [0, 0.5]})")));
     QCOMPARE(document.keyMetrics.at(0).value.str(), std::string("not reached"));
-    const report::Section* settings = find(document, "The settings compared");
+    const report::Section* settings = find(document, "Comparison of settings");
     const auto& map = std::get<report::HeatMap>(first<report::FigureRow>(settings)->figures.at(0));
-    QCOMPARE(map.title.str(), std::string("Accuracy at the end"));
-    QCOMPARE(first<report::Table>(settings)->columns.at(2).title.str(), std::string("Accuracy at the end [%]"));
+    QCOMPARE(map.title.str(), std::string("Accuracy (final)"));
+    QCOMPARE(first<report::Table>(settings)->columns.at(2).title.str(), std::string("Accuracy (final) [%]"));
 }
 
 void TestReport::aMetricsOnlySweepHasAReportButNoImages()
@@ -409,8 +414,8 @@ void TestReport::aMetricsOnlySweepHasAReportButNoImages()
     const QTemporaryDir dir;
     const std::string folder = sweepIn(dir, smallSweep(R"("keep": "figures", "keys": {"network.loss": [0, 0.5]})"));
     const report::Document document = read(folder);
-    QVERIFY(find(document, "What the model gets wrong") == nullptr);
-    QVERIFY(find(document, "What this does not show") != nullptr);
+    QVERIFY(find(document, "Error analysis") == nullptr);
+    QVERIFY(find(document, "Limitations") != nullptr);
     QVERIFY(!report::misclassifiedImages(folder, *stripes()));
 }
 
@@ -419,7 +424,7 @@ void TestReport::misclassifiedImagesAreIncludedOnlyOnRequest()
     const QTemporaryDir dir;
     const std::string folder = runIn(dir, crashing());
     const report::Document without = read(folder);
-    QVERIFY(first<report::ImageGrid>(find(without, "What the model gets wrong")) == nullptr);
+    QVERIFY(first<report::ImageGrid>(find(without, "Error analysis")) == nullptr);
     Dataset mislabeled = *stripes();  // Makes sure that even a perfect model has mistakes to show.
     for (std::uint16_t& label : mislabeled.test.labels) {
         label = std::uint16_t((label + 1U) % mislabeled.classNames.size());
@@ -431,7 +436,7 @@ void TestReport::misclassifiedImagesAreIncludedOnlyOnRequest()
     QVERIFY(!wrong->images.empty());
     QCOMPARE(wrong->images[0].pixels.size(), wrong->shape.size());
     const report::Document with = read(folder, options);
-    QVERIFY(first<report::ImageGrid>(find(with, "What the model gets wrong")) != nullptr);
+    QVERIFY(first<report::ImageGrid>(find(with, "Error analysis")) != nullptr);
 }
 
 void TestReport::misclassifiedImagesNeedTheSplitOfTheRun()
@@ -470,7 +475,7 @@ void TestReport::withoutATargetNoneIsMentioned()
     const std::string swept = QByteArray::fromStdString(smallWithoutTarget()).replace("softmax", "mlp").toStdString();
     report::Options options;
     options.prices.machineHour = 50.0;
-    const QRegularExpression mention(QStringLiteral("goal|target|reach|soonest|until then|time to|^0 epochs"),
+    const QRegularExpression mention(QStringLiteral("goal|target|reach|fastest|time to|^0 epochs"),
                                      QRegularExpression::CaseInsensitiveOption);
     for (const auto& [folder, answer] :
          {std::pair(runIn(dir, scenario), "The final balanced accuracy is "),

@@ -55,7 +55,7 @@ void TestReportFindings::aMissedTargetIsANegativeFinding()
     TargetMetrics targetMetrics{.targetAccuracy = 0.8, .reachedS = 2.5, .durationS = 4.0, .accuracy = 0.85};
     QVERIFY(!describeTarget(targetMetrics).isNegative);
     QCOMPARE(describeTarget(targetMetrics).sentence.str(),
-             std::string("The goal of 80 % was reached after 2.50 s of virtual time; "
+             std::string("The target of 80 % was reached after 2.50 s of simulated time; "
                          "the final accuracy is 85.0 %."));
     targetMetrics.reachedS.reset();
     QVERIFY(describeTarget(targetMetrics).isNegative);
@@ -93,8 +93,8 @@ void TestReportFindings::aSlowdownOfUpToATenthIsNotWaiting()
     QVERIFY(slower->isNegative);
     QVERIFY(containsText(slower->sentence, "89 %"));
     QVERIFY(containsText(*describeFaultImpact(effectWith(10.0, 9.0)), "did not wait"));
-    QVERIFY(containsText(*describeFaultImpact(effectWith(10.0, 5.0)), "slowed down"));
-    QVERIFY(containsText(*describeFaultImpact(effectWith(10.0, 1.0)), "stood still"));
+    QVERIFY(containsText(*describeFaultImpact(effectWith(10.0, 5.0)), "slowed from"));
+    QVERIFY(containsText(*describeFaultImpact(effectWith(10.0, 1.0)), "stalled"));
 }
 
 void TestReportFindings::withoutFaultsThereIsNoFaultFinding()
@@ -107,12 +107,13 @@ void TestReportFindings::withoutFaultsThereIsNoFaultFinding()
 void TestReportFindings::protocolsThatWaitAreNamed()
 {
     QVERIFY(!describeRetainedStepRates({{"gosgd", 1.0}}));
-    QVERIFY(containsText(*describeRetainedStepRates({{"gosgd", 1.0}, {"easgd", 0.9}}), "No method had to wait"));
-    QVERIFY(containsText(
-        *describeRetainedStepRates({{"allreduce", 0.1}, {"easgd", 1.1}, {"gosgd", 0.9}}),
-        "With Gossip (GoSGD) the other machines learnt on at full pace; with All in step (all-reduce) they stood"));
-    QVERIFY(containsText(*describeRetainedStepRates({{"allreduce", 0.11}, {"gosgd", 0.9}}), "fell to 11 %"));
-    QVERIFY(containsText(*describeRetainedStepRates({{"allreduce", 0.1}, {"gosgd", 0.8}}), "Every method was held up"));
+    QVERIFY(containsText(*describeRetainedStepRates({{"gosgd", 1.0}, {"easgd", 0.9}}), "No protocol had to wait"));
+    QVERIFY(
+        containsText(*describeRetainedStepRates({{"allreduce", 0.1}, {"easgd", 1.1}, {"gosgd", 0.9}}),
+                     "With GoSGD, the other workers kept training at full speed; with All-reduce SGD, they stalled"));
+    QVERIFY(containsText(*describeRetainedStepRates({{"allreduce", 0.11}, {"gosgd", 0.9}}), "slowed to 11 %"));
+    QVERIFY(
+        containsText(*describeRetainedStepRates({{"allreduce", 0.1}, {"gosgd", 0.8}}), "Every protocol slowed down"));
 }
 
 void TestReportFindings::aHotSpotIsOneFromTwiceTheEvenShare()
@@ -128,8 +129,8 @@ void TestReportFindings::fewImagesAreCalledFew()
     const auto sentence = [](std::uint64_t images) {
         return describeSampleSize(Metric::accuracy, images, scoreInterval({{1800, 200}, {0, 0}}, Metric::accuracy));
     };
-    QVERIFY(containsText(sentence(299), "Only 299"));
-    QVERIFY(!containsText(sentence(300), "Only"));
+    QVERIFY(containsText(sentence(299), "only 299"));
+    QVERIFY(!containsText(sentence(300), "only"));
     QVERIFY(containsText(sentence(2000), "88.6–91.2 %"));
 }
 
@@ -143,9 +144,9 @@ void TestReportFindings::aPerfectModelHasNoTopConfusion()
 {
     QVERIFY(!describeTopConfusion({{5, 0}, {0, 5}}, {"good", "bad"}));
     QCOMPARE(describeTopConfusion({{5, 0}, {2, 3}}, {"good", "bad"})->str(),
-             std::string("The most frequent mistake: “bad” taken for “good”, 2 times of 5."));
+             std::string("The most frequent error is “bad” predicted as “good” (2 of 5 samples)."));
     QVERIFY(containsText(describeInspectionErrors({0, 20}, {1, 10}).sentence, "None of the 20 defects"));
-    QVERIFY(containsText(describeInspectionErrors({1, 20}, {1, 10}).sentence, "Of 20 defects 1"));
+    QVERIFY(containsText(describeInspectionErrors({1, 20}, {1, 10}).sentence, "Of 20 defects, 1"));
 }
 
 void TestReportFindings::averagingIsJudgedByItsDistance()

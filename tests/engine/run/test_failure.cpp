@@ -49,7 +49,7 @@ void TestFailure::tooLargeLearningRateIsReportedAsDivergence()
     QCOMPARE(scenarioFrom(toJson(scenario), remedies[0].settings).training.learningRate, 10.0);
     QCOMPARE(scenarioFrom(toJson(scenario), remedies[1].settings).training.clipNorm, 2.0);
     QCOMPARE(scenarioFrom(toJson(scenario), remedies[2].settings).training.momentum, 0.0);
-    QCOMPARE(remedies[2].reason.str(), std::string("A momentum of 0.9 makes steps up to 10 times as long."));
+    QCOMPARE(remedies[2].reason.str(), std::string("A momentum of 0.9 makes updates up to 10 times as large."));
 }
 
 void TestFailure::aFullDiskIsRecordedAndTheRunCanResume()

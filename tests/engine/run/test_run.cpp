@@ -119,7 +119,8 @@ void TestRun::someDivergedWorkersFailARunUnlessItWasAttacked()
     QCOMPARE(attacked->wait().outcome, RunState::finished);
     QCOMPARE(
         attacked->wait().reason.str(),
-        std::string("The set time was over. But under the Byzantine fault the training of 3 of 4 workers diverged."));
+        std::string(
+            "The time limit was reached. However, the training of 3 of 4 workers diverged under the Byzantine fault."));
 }
 
 void TestRun::learnsASmallDataSetAndLeavesEveryFile()
@@ -182,17 +183,17 @@ void TestRun::whatOnlyImagesHaveIsRefusedForATable_data()
 {
     QTest::addColumn<std::string>("setting");
     QTest::addColumn<std::string>("sentence");
-    QTest::newRow("a model") << std::string("model.id=lenet5")
-                             << std::string("model.id: lenet5 is made for pictures, but the data are a table; allowed: "
-                                            "softmax, mlp");
+    QTest::newRow("a model")
+        << std::string("model.id=lenet5")
+        << std::string("model.id: lenet5 requires images, but the data is a table; use one of softmax, mlp");
     QTest::newRow("a layer")
         << std::string(R"(model={"layers": [{"kind": "relu"}, {"kind": "convolution", "filters": 2, "kernel": 1},
                                             {"kind": "linear", "units": 2}]})")
-        << std::string("model.layers[1] slides over pictures, but the data are a table; allowed "
-                       "are linear, relu and dropout layers");
+        << std::string(
+               "model.layers[1] requires images, but the data is a table; use only linear, relu and dropout layers");
     QTest::newRow("augmentation") << std::string("training.augment.flip=true")
-                                  << std::string("training.augment changes pictures, but the data are a table; leave "
-                                                 "it out");
+                                  << std::string(
+                                         "training.augment applies only to images, but the data is a table; remove it");
 }
 
 void TestRun::whatOnlyImagesHaveIsRefusedForATable()
@@ -484,8 +485,8 @@ void TestRun::augmentationDependsOnTheSeedOnly()
     scenario.training.augment = {.crop = 13, .flip = false};
     const auto tooLarge = Run::start(scenario, stripes(), {});
     QVERIFY(!tooLarge);
-    QCOMPARE(tooLarge.error().str(), std::string("training.augment.crop: 13 is not possible with pictures of 12 × 12 "
-                                                 "pixels; allowed: 0 (whole pictures) to 12"));
+    QCOMPARE(tooLarge.error().str(), std::string("training.augment.crop: 13 is too large for images of 12 × 12 pixels; "
+                                                 "it must be between 0 (no cropping) and 12"));
 }
 
 QTEST_GUILESS_MAIN(TestRun)

@@ -151,13 +151,13 @@ private Q_SLOTS:
         QVERIFY(describeNodeModel(folder).empty());
         writeTestFile(folder + "/model.onnx", "");
         QVERIFY(
-            joined(describeNodeModel(folder)).startsWith("This PC's own model is in " + dir.filePath("model.onnx")));
+            joined(describeNodeModel(folder)).startsWith("This PC's local model is in " + dir.filePath("model.onnx")));
         ClusterResult result = threeSites();
         writeClusterResult(result, folder);
         QVERIFY(joined(describeNodeModel(folder)).contains("|Partial model: "));
         result.sites.pop_back();
         writeClusterResult(result, folder);
-        QVERIFY(joined(describeNodeModel(folder)).startsWith("The common model is in "));
+        QVERIFY(joined(describeNodeModel(folder)).startsWith("The averaged model is in "));
     }
 
     void noHeadlinePresentsOnePcAsTheCluster()
@@ -175,7 +175,7 @@ private Q_SLOTS:
         QVERIFY(joined(document.warnings).startsWith("Partial model"));
         QCOMPARE(joined({document.answer.front()}), "On the sites' own test data (2 / 3 sites), the accuracy is 80.0 % "
                                                     "overall and lowest at \"osaka\", with 70.0 %.");
-        QVERIFY(joined(document.answer).contains("Of 60 defects 34 were missed"));
+        QVERIFY(joined(document.answer).contains("Of 60 defects, 34 were missed"));
         QCOMPARE(document.keyMetrics.size(), 3U);
         QCOMPARE(joined({document.keyMetrics[0].value, document.keyMetrics[1].value}), "80.0 %|70.0 %");
         QCOMPARE(std::get<report::Table>(document.sections.at(0).blocks.at(0)).rows.size(), 4U);

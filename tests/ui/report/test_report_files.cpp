@@ -100,11 +100,11 @@ void TestReportFiles::aPdfIsReadBackInBothLanguages()
     if (!hasPdfToText()) {
         QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
     }
-    for (const char* part : {"One of them fails", "What the disturbances did", "Down: 1", "did not wait",
-                             "What this does not show", "Page 1 of"}) {
+    for (const char* part :
+         {"One of them fails", "Impact of faults", "Down: 1", "did not wait", "Limitations", "Page 1 of"}) {
         QVERIFY2(textOf(english).contains(QLatin1String(part)), part);
     }
-    for (const char* part : {"1台が故障", "障害の影響", "故障中：1", "この報告書では分からないこと"}) {
+    for (const char* part : {"1台が故障", "障害の影響", "故障中：1", "留意事項"}) {
         QVERIFY2(textOf(japanese).contains(QString::fromUtf8(part)), part);
     }
 }
@@ -137,7 +137,7 @@ void TestReportFiles::aWebPageIsWholeAndLoadsNothing()
     const std::string folder = raceIn(dir, {"gosgd", "allreduce"}, {1});
     const QString page = QString::fromUtf8(contentOf(write(dir, folder, "page.html", "ja").toStdString()));
     QVERIFY(page.contains(QStringLiteral("<html lang=\"ja\">")));
-    QVERIFY(page.contains(QString::fromUtf8("全員同期方式")));
+    QVERIFY(page.contains(QString::fromUtf8("All-reduce SGD")));
     static const QRegularExpression loads(QStringLiteral("<link|<iframe|url\\(|src=\"(?!data:)|href=|@import"));
     QVERIFY2(!page.contains(loads), qPrintable(loads.match(page).captured()));
 
@@ -178,10 +178,10 @@ void TestReportFiles::aSweepIsReadBackInBothLanguages()
         QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
     }
     for (const char* part :
-         {"The settings compared", "exchange probability p 10", "a few classes each", "even (IID)"}) {
+         {"Comparison of settings", "gossip probability 10", "non-IID (few classes each)", "IID (uniform)"}) {
         QVERIFY2(textOf(english).contains(QLatin1String(part)), part);
     }
-    for (const char* part : {"情報交換の頻度 10", "均等に配る"}) {
+    for (const char* part : {"情報交換の頻度 10", "均等（IID）"}) {
         QVERIFY2(textOf(japanese).contains(QString::fromUtf8(part)), part);
     }
     for (const QString& pdf : {english, japanese}) {  // The text uses labels, not identifiers.
@@ -198,7 +198,7 @@ void TestReportFiles::sixtyFourWorkersHaveRoom()
         QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
     }
     QVERIFY(textOf(pdf).contains(QStringLiteral("64 machines")));
-    QVERIFY(textOf(pdf).contains(QStringLiteral("Who exchanged with whom")));
+    QVERIFY(textOf(pdf).contains(QStringLiteral("Messages between workers")));
 }
 
 void TestReportFiles::anInterruptedRunIsReported()
@@ -207,7 +207,7 @@ void TestReportFiles::anInterruptedRunIsReported()
     const std::string folder = runIn(dir, crashing());
     QVERIFY(QFile::remove(QString::fromStdString(folder + "/summary.json")));
     const QString page = QString::fromUtf8(contentOf(write(dir, folder, "page.html", "ja").toStdString()));
-    QVERIFY(page.contains(QString::fromUtf8("この実験は途中で切れた")));
+    QVERIFY(page.contains(QString::fromUtf8("この実行は中断された")));
     QVERIFY(QFileInfo(write(dir, folder, "broken.pdf", "en")).size() > 10000);
 }
 
@@ -326,7 +326,7 @@ void TestReportFiles::onlyBuiltInClassNamesAreTranslated()
     };
     const ReportLanguage japanese("ja");
     const QString ring = japanese.text(LocalizedText{"%1", {translatable("ring")}});
-    QCOMPARE(ring, QStringLiteral("輪"));
+    QCOMPARE(ring, QStringLiteral("リング"));
     QCOMPARE(japanese.text(LocalizedText{"%1", {"ring"}}), QStringLiteral("ring"));
 
     const QString builtIn = japanesePage("built-in", stripes());

@@ -249,9 +249,9 @@ void TestOneMetric::theReportShowsItWithTheSameInterval()
 {
     const QString text = reportText();
     const QString range = percent(m_low).chopped(2) + u'–' + percent(m_high);
-    VERIFY_CONTAINS(text, QStringLiteral("Balanced accuracy at the end|%1|95 % CI %2").arg(percent(m_balanced), range));
-    VERIFY_CONTAINS(text, QStringLiteral("behind the balanced accuracy. On others like them it may be anything from ") +
-                              range);
+    VERIFY_CONTAINS(text, QStringLiteral("Balanced accuracy (final)|%1|95 % CI %2").arg(percent(m_balanced), range));
+    VERIFY_CONTAINS(text, QStringLiteral("test samples. Its 95 % confidence interval is ") + range);
+    VERIFY_CONTAINS(text, QStringLiteral("The balanced accuracy was measured on only "));
 }
 
 void TestOneMetric::theWorkbookShowsIt()
@@ -272,7 +272,7 @@ void TestOneMetric::theWorkbookShowsIt()
 void TestOneMetric::finishedRunsShowIt()
 {
     const gossip::report::Table table = gossip::compareRuns(gossip::findRuns({m_folder.toStdString()}, {}).runs).table;
-    QCOMPARE(table.columns.at(2).title.str(), std::string("Balanced accuracy at the end [%]"));
+    QCOMPARE(table.columns.at(2).title.str(), std::string("Balanced accuracy (final) [%]"));
     const auto cell = [&](std::size_t column) {
         return QString::fromStdString(table.rows.at(0).cells.at(column).str());
     };
@@ -297,7 +297,7 @@ void TestOneMetric::trainingAloneHasOneResultToo()
     QCOMPARE(card().valueText(), score);
     QCOMPARE(m_rig.window->findChild<ResultsPage*>()->findChild<MetricCard*>()->valueText(), score);
     VERIFY_CONTAINS(commandLineOutput(), QStringLiteral("Test result     balanced accuracy ") + score);
-    VERIFY_CONTAINS(reportText(), QStringLiteral("Balanced accuracy at the end|") + score);
+    VERIFY_CONTAINS(reportText(), QStringLiteral("Balanced accuracy (final)|") + score);
 }
 
 QTEST_MAIN(TestOneMetric)

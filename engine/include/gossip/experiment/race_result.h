@@ -28,9 +28,12 @@ struct RaceRanking {
 /// themselves translatable (GOSSIP_TEXT).
 struct RaceVerdict {
     RaceRanking time;
-    RaceRanking traffic;                  ///< By bytes sent until the target. Protocols that never send are omitted.
-    RaceRanking quality;                  ///< By final accuracy.
-    LocalizedText headline;               ///< The result in time to the target or, without a target, in final accuracy.
+    RaceRanking traffic;     ///< By bytes sent until the target. Protocols that never send are omitted.
+    RaceRanking quality;     ///< By final accuracy.
+    LocalizedText headline;  ///< The result in time to the target or, without a target, in final accuracy.
+    /// At most two sentences to show below the headline: the evidence for it and its main caveat. They are repeated in
+    /// `details` or `notes`.
+    std::vector<LocalizedText> summary;
     std::vector<LocalizedText> details;   ///< The paired differences, their causes, and the other measures.
     std::vector<LocalizedText> warnings;  ///< The protocols that get no verdict or never communicated.
     std::vector<LocalizedText> notes;     ///< Caveats.

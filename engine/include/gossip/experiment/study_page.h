@@ -32,7 +32,7 @@ struct StudyPage {
     std::array<LocalizedText, kStudyArms.size()> columns;
     std::optional<StudyArm> recommended;        ///< The column to emphasize.
     std::vector<Row> rows;                      ///< At most 14. Empty while there are no results.
-    std::vector<LocalizedText> recommendation;  ///< What to do and the next step.
+    std::vector<LocalizedText> recommendation;  ///< At most two sentences: what to do, and the next step.
     std::vector<LocalizedText> warnings;        ///< Facts that a reader must not miss, shown with the recommendation.
     std::vector<LocalizedText> notes;           ///< Small print: how the numbers were obtained.
 };

@@ -11,7 +11,7 @@
 /// User-facing labels for the settings of a sweep, and the keys in which the settings differ.
 namespace gossip {
 
-/// The label of a key and its formatted value, such as "Exchange probability p" and "10 %". The name is empty if the
+/// The label of a key and its formatted value, such as "Gossip probability" and "10 %". The name is empty if the
 /// value is self-explanatory.
 struct NamedValue {
     LocalizedText name;

@@ -20,7 +20,9 @@ std::vector<ArmResult> sweepSettings(const ExperimentPlan& plan, const std::vect
 
 /// The conclusions of a sweep as sentences for users.
 struct SweepFindings {
-    std::vector<LocalizedText> results;  ///< The result in each measure, starting with the goal's. Never empty.
+    /// The result in the goal's measure as a headline, followed by at most two sentences. Never empty.
+    std::vector<LocalizedText> verdict;
+    std::vector<LocalizedText> details;  ///< The comparisons with further rivals, and the other measures.
     std::vector<LocalizedText> caveats;  ///< Warnings and effective settings, none of which may be left out.
 
     [[nodiscard]] std::vector<LocalizedText> all() const;

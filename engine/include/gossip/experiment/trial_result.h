@@ -14,13 +14,19 @@
 /// The results of the single runs of an experiment.
 namespace gossip {
 
-/// One evaluation of a run. Counts are cumulative.
+/// One measurement of a run. Counts are cumulative, and a metric that was not measured is NaN.
 struct CurvePoint {
     double timeS = 0.0;
     std::uint64_t steps = 0;
     std::uint64_t bytes = 0;
     double accuracy = 0.0;  ///< attainableAccuracy() in the scenario's `evaluation.metric`.
+    double epochs = 0.0;
+    double loss = 0.0;  ///< The training loss.
+    double consensusDistance = 0.0;
 };
+
+/// Returns one point per record.
+std::vector<CurvePoint> curveOf(const std::vector<Record>& records, Metric metric);
 
 /// One run of an experiment. Once it has ended, this is read from its folder and is a row of the experiment's table.
 /// Until then it has the latest values. A metric is nullopt if the run does not have it.
@@ -54,7 +60,8 @@ struct TrialResult {
     std::optional<double> localScore;  ///< The mean over the local models, in the primary metric like the next.
     std::optional<double> lowestLocalScore;
     std::optional<double> consensusDistance;
-    std::vector<CurvePoint> curve;  ///< In chronological order. Of an ended run, only a race reads it back.
+    std::optional<double> trainLoss;
+    std::vector<CurvePoint> curve;  ///< One point per evaluation. Of an ended run, only a race reads it back.
 
     // The following fields are set when the run ends.
     RunState outcome = RunState::finished;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <gossip/core/result.h>
 #include <gossip/metrics/outage_tracker.h>
 #include <gossip/metrics/records.h>
 #include <gossip/network/active_faults.h>
@@ -44,6 +45,8 @@ struct CostEstimate {
 
 /// Returns the number of decimals with which amounts are displayed: 0 for yen and 2 for other currencies.
 int currencyDecimals(const std::string& currency);
+/// Returns the name that follows an amount in a sentence. Only that of the yen is translatable.
+TextArgument currencyName(const std::string& currency);
 /// Returns \p estimate with each amount rounded for display, so that the displayed parts add up to cost().
 CostEstimate roundedForDisplay(CostEstimate estimate, const std::string& currency);
 

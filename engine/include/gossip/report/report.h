@@ -7,6 +7,7 @@
 #include <gossip/experiment/sweep_labels.h>
 #include <gossip/metrics/cost_estimate.h>
 #include <gossip/metrics/inspection.h>
+#include <gossip/report/figure.h>
 #include <gossip/spec/scenario.h>
 
 #include <cstddef>
@@ -25,9 +26,6 @@ namespace gossip::report {
 
 /// A scenario text in several languages, keyed by language code ("en", "ja").
 using TextByLanguage = std::map<std::string, std::string>;
-
-/// The semantic color of a chart element. Reports use the same colors as the window.
-enum class ColorRole { ink, muted, gossip, allReduce, localSgd, server, isolated, pooled, running, slow, failed, cut };
 
 /// A paragraph of text.
 struct Paragraph {
@@ -59,97 +57,6 @@ struct Table {
     std::vector<Row> rows;
     LocalizedText note = {};
 };
-
-/// An axis of a chart.
-struct Axis {
-    LocalizedText title;     ///< Includes the unit.
-    bool isPercent = false;  ///< True if the axis runs from 0 to 100 %.
-};
-
-struct Point {
-    double x = 0.0;
-    double y = 0.0;
-};
-
-/// One series of a line chart.
-struct Line {
-    LocalizedText name;  ///< Label drawn at the end of the line.
-    ColorRole colorRole = ColorRole::ink;
-    std::vector<Point> points;
-    bool isThin = false;              ///< True for further seeds of the preceding line and for reference lines.
-    std::vector<double> dashes = {};  ///< Dash pattern as returned by dashPatternOf().
-};
-
-/// The time span of a fault, drawn as a shaded band.
-struct FaultSpan {
-    LocalizedText name;
-    ColorRole colorRole = ColorRole::failed;
-    double from = 0.0;
-    double to = 0.0;
-};
-
-/// A labeled horizontal line at a fixed y value.
-struct TargetLine {
-    LocalizedText name;
-    double at = 0.0;
-};
-
-/// A line chart.
-struct LineFigure {
-    LocalizedText title;
-    Axis x;
-    Axis y;
-    std::vector<Line> lines;
-    std::vector<FaultSpan> faultSpans = {};
-    std::optional<TargetLine> targetLine = {};  ///< Marks the target accuracy.
-};
-
-/// One bar of a bar chart.
-struct Bar {
-    LocalizedText name;
-    ColorRole colorRole = ColorRole::ink;
-    std::optional<double> value;  ///< Nullopt if there is no value; `label` then gives the reason.
-    double waited = 0.0;          ///< The part of the value spent waiting, drawn hatched.
-    /// Minimum and maximum over the seeds; both are 0 for a single seed.
-    std::pair<double, double> seedRange = {0.0, 0.0};
-    LocalizedText label;  ///< Drawn at the end of the bar.
-};
-
-/// A horizontal bar chart.
-struct BarFigure {
-    LocalizedText title;
-    Axis x;
-    std::vector<Bar> bars;
-    LocalizedText hatchingLabel = {};  ///< Legend of the hatched parts; empty if there are none.
-};
-
-/// A square matrix of counts, such as a confusion matrix or the messages between nodes.
-struct MatrixFigure {
-    LocalizedText title;
-    LocalizedText rowTitle;            ///< Title of the row axis.
-    LocalizedText columnTitle;         ///< Title of the column axis.
-    std::vector<LocalizedText> names;  ///< Labels of both the rows and the columns.
-    std::vector<std::vector<std::uint64_t>> counts;
-    bool marksDiagonal = false;  ///< True if the diagonal holds the correct predictions and is highlighted.
-};
-
-/// A heat map of a result over all combinations of two parameters.
-struct HeatMap {
-    struct Cell {
-        LocalizedText text = {};  ///< Empty if nothing is known about this combination.
-        /// From 0 (worst) to 1 (best, strongest color); nullopt if the cell has no value.
-        std::optional<double> score = {};
-        bool isBest = false;
-    };
-    LocalizedText title;
-    LocalizedText rowTitle;     ///< Title of the row axis.
-    LocalizedText columnTitle;  ///< Title of the column axis.
-    std::vector<LocalizedText> rowNames;
-    std::vector<LocalizedText> columnNames;
-    std::vector<std::vector<Cell>> cells;  ///< Indexed by row, then column.
-};
-
-using Figure = std::variant<LineFigure, BarFigure, MatrixFigure, HeatMap>;
 
 /// Figures laid out side by side with equal widths.
 struct FigureRow {
@@ -192,7 +99,7 @@ struct Document {
     LocalizedText question;
     TextByLanguage background;            ///< The scenario's description.
     std::vector<LocalizedText> warnings;  ///< Shown first, for example that the run is incomplete.
-    std::vector<LocalizedText> answer;    ///< Conclusions derived from the metrics, the most important first.
+    std::vector<LocalizedText> answer;    ///< The verdict: a headline and at most two sentences.
     std::vector<KeyMetric> keyMetrics;    ///< Time, traffic and accuracy.
     std::vector<Section> sections;
     std::string date;            ///< Local date of the measurement or of a study's report, such as "2026-12-22".
@@ -227,6 +134,9 @@ struct Options {
 /// Builds the report for a run, race, sweep or study folder, which may be incomplete. Blocks while reading the folder.
 /// A study is read with readStudyAtPrices(), and its report has at most four pages before the appendix.
 Result<Document> buildReport(const std::string& folder, const Options& options = {});
+
+/// Returns the charts that sum up a report: its curves over time or, if it has none, its first figure.
+std::vector<Figure> mainChartsOf(const Document& document);
 
 /// Returns the question that a study answers, which is the default title of its report.
 LocalizedText studyQuestion();

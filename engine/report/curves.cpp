@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/report/curves.h>
+
+#include "report/report_format.h"
+
+#include <gossip/core/format.h>
+#include <gossip/metrics/primary_metric.h>
+#include <gossip/report/dash_pattern.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <limits>
+#include <set>
+#include <utility>
+
+namespace gossip::report {
+
+namespace {
+
+constexpr double kSqueezedLengthRatio = 5.0;  // Of the longest to the shortest line.
+
+std::vector<Point> seedCurve(const std::vector<CurvePoint>& run, CurveMetric metric, CurveAxis axis)
+{
+    std::vector<Point> points;
+    for (const CurvePoint& point : run) {
+        const std::array xs{point.timeS, double(point.bytes), double(point.steps), point.epochs};
+        const std::array ys{point.accuracy, point.loss, point.consensusDistance};
+        if (const double y = ys[std::size_t(metric)]; std::isfinite(y)) {
+            points.push_back({xs[std::size_t(axis)], y});
+        }
+    }
+    return points;
+}
+
+/// \p x must not lie before the first point.
+double interpolateCurve(const std::vector<Point>& points, double x)
+{
+    const auto after = std::ranges::upper_bound(points, x, {}, &Point::x);
+    const Point& before = *(after - 1);
+    return after == points.end() ? before.y : std::lerp(before.y, after->y, (x - before.x) / (after->x - before.x));
+}
+
+Axis curveAxisOf(const CurveSet& curves, CurveAxis axis)
+{
+    const std::array titles{curves.isSimulated ? GOSSIP_TEXT("Virtual time [s]") : GOSSIP_TEXT("Time [s]"),
+                            GOSSIP_TEXT("Data sent"), GOSSIP_TEXT("Steps of all workers"), GOSSIP_TEXT("Epochs")};
+    return {.title = {titles[std::size_t(axis)], {}}, .isBytes = axis == CurveAxis::traffic};
+}
+
+/// The first line of a protocol has that protocol's style. Further lines get a style that is still free.
+void styleCurves(const std::vector<CurveGroup>& groups, std::vector<Line>& lines)
+{
+    constexpr std::array kColors{ColorRole::gossip,   ColorRole::allReduce, ColorRole::server,
+                                 ColorRole::localSgd, ColorRole::isolated,  ColorRole::pooled};
+    std::set<std::string> protocols;
+    std::set<ColorRole> taken;
+    std::vector<Line*> repeated;
+    for (std::size_t i = 0; i < groups.size(); ++i) {
+        lines[i].colorRole = colorRoleOf(groups[i].protocol);
+        lines[i].dashes = dashPatternOf(groups[i].protocol);
+        taken.insert(lines[i].colorRole);
+        if (!protocols.insert(groups[i].protocol).second) {
+            repeated.push_back(&lines[i]);
+        }
+    }
+    std::vector<double> dashes;
+    for (Line* line : repeated) {
+        if (taken.size() == kColors.size()) {
+            taken.clear();
+            dashes = {4, 2, 1, 2, 1, 2};
+        }
+        line->colorRole = *std::ranges::find_if(kColors, [&taken](ColorRole color) { return !taken.contains(color); });
+        line->dashes = dashes;
+        taken.insert(line->colorRole);
+    }
+}
+
+bool areSqueezed(const std::vector<Line>& lines)
+{
+    double shortest = std::numeric_limits<double>::infinity();
+    double longest = 0.0;
+    for (const Line& line : lines) {
+        if (!line.points.empty() && line.points.back().x > 0.0) {
+            shortest = std::min(shortest, line.points.back().x);
+            longest = std::max(longest, line.points.back().x);
+        }
+    }
+    return longest > kSqueezedLengthRatio * shortest;
+}
+
+}  // namespace
+
+CurveSet protocolCurves(const Scenario& scenario, const std::vector<TrialResult>& runs)
+{
+    CurveSet curves{
+        {}, scenario.evaluation.metric, scenario.effectiveTargetAccuracy(), scenario.clock == Clock::simulated};
+    for (const TrialResult& run : runs) {
+        auto group = std::ranges::find(curves.groups, run.protocol, &CurveGroup::protocol);
+        if (group == curves.groups.end()) {
+            group = curves.groups.insert(group, {nameMessage(protocolLabel(run.protocol)), run.protocol, {}});
+        }
+        const auto isDoneSibling = [&run](const TrialResult& other) {
+            return other.protocol == run.protocol && other.isDone();
+        };
+        if (!run.curve.empty() && (run.isDone() || std::ranges::none_of(runs, isDoneSibling))) {
+            group->seeds.push_back(run.curve);
+        }
+    }
+    return curves;
+}
+
+std::vector<Point> meanCurve(const CurveGroup& group, CurveMetric metric, CurveAxis axis)
+{
+    std::vector<std::vector<Point>> seeds;
+    double from = 0.0;
+    double to = std::numeric_limits<double>::infinity();
+    for (const std::vector<CurvePoint>& run : group.seeds) {
+        if (std::vector<Point> points = seedCurve(run, metric, axis); !points.empty()) {
+            from = std::max(from, points.front().x);
+            to = std::min(to, points.back().x);
+            seeds.push_back(std::move(points));
+        }
+    }
+    if (seeds.empty() || from > to) {
+        return {};
+    }
+    std::vector<Point> mean;
+    for (const Point& point : downsamplePoints(seeds.front())) {
+        const double x = std::clamp(point.x, from, to);
+        if (mean.empty() || x > mean.back().x) {
+            SeedValues values;
+            for (std::size_t seed = 0; seed < seeds.size(); ++seed) {
+                values[seed] = interpolateCurve(seeds[seed], x);
+            }
+            const Estimate estimate = estimateMean(values);
+            mean.push_back({x, estimate.mean, estimate.interval});
+        }
+    }
+    return mean;
+}
+
+LineFigure curveFigure(const CurveSet& curves, CurveMetric metric, CurveAxis axis)
+{
+    const std::string name = metric == CurveMetric::accuracy ? std::string(metricTitle(curves.metric))
+                             : metric == CurveMetric::loss   ? GOSSIP_TEXT("Training loss")
+                                                             : GOSSIP_TEXT("Consensus distance");
+    LineFigure figure{
+        .title = {}, .x = curveAxisOf(curves, axis), .y = {{name, {}}, metric == CurveMetric::accuracy}, .lines = {}};
+    int seeds = 0;
+    for (const CurveGroup& group : curves.groups) {
+        figure.lines.push_back({.name = group.name, .points = meanCurve(group, metric, axis)});
+        seeds = std::max(seeds, int(group.seeds.size()));
+    }
+    styleCurves(curves.groups, figure.lines);
+    figure.title = {
+        seeds >= kMinSeedsForClaim ? GOSSIP_TEXT("%1 (mean and 95 % confidence interval over seeds)")
+        : seeds > 1                ? GOSSIP_TEXT("%1 (mean over seeds)")
+                                   : "%1",
+        {translatable(metric == CurveMetric::consensusDistance ? GOSSIP_TEXT("Parameter divergence") : name)}};
+    if (metric == CurveMetric::accuracy && curves.targetAccuracy > 0.0) {
+        figure.targetLine = {targetAccuracyLabel(curves.targetAccuracy), curves.targetAccuracy};
+    }
+    if (areSqueezed(figure.lines)) {
+        figure.x.scale = Axis::Scale::logarithmic;
+    }
+    return figure;
+}
+
+}  // namespace gossip::report

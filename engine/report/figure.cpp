@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/report/figure.h>
+
+#include "report/report_format.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+
+namespace gossip::report {
+
+double sharePosition(double from, double to, double value)
+{
+    constexpr double kWideRatio = 20.0;
+    const double low = std::min(from, to);
+    const bool isWide = low > 0.0 && std::max(from, to) > kWideRatio * low;
+    const auto placeOf = [isWide](double each) { return isWide ? std::log(each) : each; };
+    const double width = placeOf(to) - placeOf(from);
+    return width == 0.0 ? 1.0 : (placeOf(value) - placeOf(from)) / width;
+}
+
+std::vector<Point> downsamplePoints(const std::vector<Point>& points)
+{
+    constexpr std::size_t kMaxLinePoints = 400;
+    const std::size_t stride = points.size() / kMaxLinePoints + 1;
+    std::vector<Point> kept;
+    for (std::size_t i = 0; i < points.size(); ++i) {
+        if (i % stride == 0 || i + 1 == points.size()) {
+            kept.push_back(points[i]);
+        }
+    }
+    return kept;
+}
+
+void fillWithCounts(HeatMap& map, const std::vector<std::vector<std::uint64_t>>& counts, bool isConfusion)
+{
+    std::uint64_t most = 1;
+    for (const auto& row : counts) {
+        for (const std::uint64_t count : row) {
+            most = std::max(most, count);
+        }
+    }
+    map.columnNames = map.rowNames;
+    map.hasSquareCells = true;
+    for (std::size_t row = 0; row < counts.size(); ++row) {
+        const std::uint64_t full =
+            isConfusion ? std::accumulate(counts[row].begin(), counts[row].end(), std::uint64_t(0)) : most;
+        std::vector<HeatMap::Cell>& cells = map.cells.emplace_back(counts[row].size());
+        for (std::size_t column = 0; column < cells.size(); ++column) {
+            if (const std::uint64_t count = counts[row][column]; count > 0) {
+                cells[column] = {.text = verbatim(std::to_string(count)),
+                                 .score = double(count) / double(full),
+                                 .isMistake = isConfusion && row != column};
+            }
+        }
+    }
+}
+
+}  // namespace gossip::report
