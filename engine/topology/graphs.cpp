@@ -125,9 +125,8 @@ std::optional<AdjacencyLists> drawConnected(std::uint64_t seed, Draw draw)
 
 Error tooManyLinksError(const char* key, int workers)
 {
-    return error(
-        GOSSIP_TEXT("%1: this gives %2 workers too many links; allowed: at most %3 in all, or the topology complete"),
-        {key, std::to_string(workers), std::to_string(kMaxLinks)});
+    return error(GOSSIP_TEXT("%1: too many links for %2 workers. Use at most %3 links, or the topology \"complete\"."),
+                 {key, std::to_string(workers), std::to_string(kMaxLinks)});
 }
 
 }  // namespace
@@ -149,8 +148,8 @@ Result<AdjacencyLists> torus(int workers)
         --rows;
     }
     if (rows < 2) {
-        return error(GOSSIP_TEXT("topology.id: a torus needs rows and columns, which %1 workers do not give; "
-                                 "allowed: a workers.count such as 4, 6, 8, 9 or 16 that is no prime number"),
+        return error(GOSSIP_TEXT("topology.id: a torus needs rows and columns, which %1 workers cannot form. Use a "
+                                 "workers.count that is not prime, such as 4, 6, 8, 9 or 16."),
                      {std::to_string(workers)});
     }
     const int columns = workers / rows;
@@ -196,8 +195,8 @@ Result<AdjacencyLists> erdosRenyi(int workers, double probability, std::uint64_t
         drawConnected(seed, [&](RandomStream& random) { return drawPairs(workers, drawn, random); });
     if (!links) {
         return error(
-            GOSSIP_TEXT("topology.edge_probability: with %1 none of %2 graphs drawn for %3 workers was connected; "
-                        "allowed: more, such as %4, or 0 for the usual one"),
+            GOSSIP_TEXT("topology.edge_probability: with %1, none of %2 random graphs of %3 workers was connected. Use "
+                        "a higher value, such as %4, or 0 for the default."),
             {formatProbability(drawn), std::to_string(kMaxDraws), std::to_string(workers), formatProbability(usual)});
     }
     return *std::move(links);
@@ -206,9 +205,10 @@ Result<AdjacencyLists> erdosRenyi(int workers, double probability, std::uint64_t
 Result<AdjacencyLists> smallWorld(int workers, int degree, double rewire, std::uint64_t seed)
 {
     if (degree % 2 != 0 || degree >= workers) {
-        return error(GOSSIP_TEXT("topology.degree: %1 is not allowed for %2 workers; allowed: an even number below the "
-                                 "number of workers"),
-                     {std::to_string(degree), std::to_string(workers)});
+        return error(
+            GOSSIP_TEXT(
+                "topology.degree: %1 is not allowed for %2 workers. Use an even number below the number of workers."),
+            {std::to_string(degree), std::to_string(workers)});
     }
     if (double(degree) * workers > double(kMaxLinks)) {
         return tooManyLinksError("topology.degree", workers);
@@ -217,8 +217,8 @@ Result<AdjacencyLists> smallWorld(int workers, int degree, double rewire, std::u
         drawConnected(seed, [&](RandomStream& random) { return drawRewired(workers, degree, rewire, random); });
     if (!links) {
         return error(
-            GOSSIP_TEXT("topology.rewire: with %1 and degree %2 none of %3 graphs drawn for %4 workers was connected; "
-                        "allowed: rewire less, or a higher degree"),
+            GOSSIP_TEXT("topology.rewire: with %1 and degree %2, none of %3 random graphs of %4 workers was connected. "
+                        "Lower the rewiring probability or raise the degree."),
             {formatProbability(rewire), std::to_string(degree), std::to_string(kMaxDraws), std::to_string(workers)});
     }
     return *std::move(links);
@@ -232,17 +232,15 @@ Result<AdjacencyLists> edgeList(int workers, const std::vector<std::pair<int, in
         const auto [from, to] = edges[k];
         const std::string where = "topology.edges[" + std::to_string(k) + "]";
         if (std::min(from, to) < 0 || std::max(from, to) >= workers) {
-            return error(GOSSIP_TEXT("%1: there is no worker %2; allowed: 0 to %3"),
+            return error(GOSSIP_TEXT("%1: worker %2 does not exist; the workers are numbered 0 to %3"),
                          {where, std::to_string(std::min(from, to) < 0 ? std::min(from, to) : std::max(from, to)),
                           std::to_string(workers - 1)});
         }
         if (from == to) {
-            return error(
-                GOSSIP_TEXT("%1: a link from worker %2 to itself is not allowed; allowed: two different workers"),
-                {where, std::to_string(from)});
+            return error(GOSSIP_TEXT("%1: worker %2 cannot be linked to itself"), {where, std::to_string(from)});
         }
         if (!seen.insert(edges[k]).second) {
-            return error(GOSSIP_TEXT("%1: the link from %2 to %3 is listed twice; allowed: once"),
+            return error(GOSSIP_TEXT("%1: the link from %2 to %3 is listed twice"),
                          {where, std::to_string(from), std::to_string(to)});
         }
         links[std::size_t(from)].push_back(to);

@@ -112,19 +112,19 @@ void TestCli::badInputIsOneSentenceAndExitTwo_data()
     QTest::newRow("endless file") << QStringList{"run", "/dev/zero"} << "too big";
     QTest::newRow("unknown key") << withSetting("training.speed=3") << "training.speed";
     QTest::newRow("p = 1.5") << withSetting("protocol.probability=1.5")
-                             << "protocol.probability: 1.5 is not allowed; allowed: 0 to 1";
-    QTest::newRow("no workers") << withSetting("workers.count=0") << "workers.count: 0 is not allowed";
+                             << "protocol.probability: 1.5 is out of range; it must be between 0 and 1";
+    QTest::newRow("no workers") << withSetting("workers.count=0") << "workers.count: 0 is out of range";
     QTest::newRow("a million workers") << withSetting("workers.count=1000000")
-                                       << "workers.count: 1000000 is not allowed";
+                                       << "workers.count: 1000000 is out of range";
     QTest::newRow("more workers than pictures")
-        << withSetting("dataset.train_limit=3") << "3 training pictures are too few for 4 workers";
+        << withSetting("dataset.train_limit=3") << "3 training samples are too few for 4 workers";
     QTest::newRow("setting without value") << withSetting("training.batch") << "training.batch";
     QTest::newRow("wrong type") << withSetting("training.batch=many") << "training.batch";
     QTest::newRow("unknown protocol") << withSetting("protocol.id=telepathy") << "telepathy";
     QTest::newRow("unknown data set") << withSetting("dataset.id=imagenet") << "imagenet";
     QTest::newRow("crop larger than the pictures") << withSetting("training.augment.crop=13")
-                                                   << "training.augment.crop: 13 is not possible with pictures of 12 × "
-                                                      "12 pixels; allowed: 0 (whole pictures) to 12";
+                                                   << "training.augment.crop: 13 is too large for images of 12 × 12 "
+                                                      "pixels; it must be between 0 (no cropping) and 12";
     QTest::newRow("file that is no archive")
         << withSetting("dataset.path=small.json") << "small.json holds data in the format JSON";
     QTest::newRow("folder without data") << withSetting("dataset.path=.") << "holds no data set that is known";
@@ -132,27 +132,28 @@ void TestCli::badInputIsOneSentenceAndExitTwo_data()
     QTest::newRow("parameter of another topology") << withSetting("topology.degree=4") << "topology.degree";
     QTest::newRow("torus of a prime number")
         << QStringList{"run", "small.json", "--set", "topology.id=torus", "--set", "workers.count=7"}
-        << "topology.id: a torus needs rows and columns, which 7 workers do not give; allowed: a workers.count such as "
+        << "topology.id: a torus needs rows and columns, which 7 workers cannot form. Use a workers.count that is not "
+           "prime, such as "
            "4, 6";
     QTest::newRow("own links without links")
-        << withSetting("topology.id=edges") << "topology.edges: no way leads from worker";
+        << withSetting("topology.id=edges") << "topology.edges: there is no path from worker";
     const auto withLinks = [](const char* links) {
         return QStringList{
             "run", "small.json", "--set", "topology.id=edges", "--set", QStringLiteral("topology.edges=") + links};
     };
     QTest::newRow("link to nobody") << withLinks("[[0,1],[1,4]]")
-                                    << "topology.edges[1]: there is no worker 4; allowed: 0 to 3";
-    QTest::newRow("link to itself") << withLinks("[[2,2]]") << "topology.edges[0]: a link from worker 2 to itself";
-    QTest::newRow("link of three") << withLinks("[[0,1,2]]") << "is no link; allowed: [from, to]";
+                                    << "topology.edges[1]: worker 4 does not exist; the workers are numbered 0 to 3";
+    QTest::newRow("link to itself") << withLinks("[[2,2]]") << "topology.edges[0]: worker 2 cannot be linked to itself";
+    QTest::newRow("link of three") << withLinks("[[0,1,2]]") << "is not a link; use [from, to]";
     QTest::newRow("nobody reaches worker 0")
-        << withLinks("[[0,1],[1,2],[2,3],[3,1]]") << "topology.edges: no way leads from worker";
+        << withLinks("[[0,1],[1,2],[2,3],[3,1]]") << "topology.edges: there is no path from worker";
     QTest::newRow("odd degree") << QStringList{"run",   "small.json",       "--set", "topology.id=small-world",
                                                "--set", "topology.degree=3"}
                                 << "topology.degree: 3 is not allowed for 4 workers";
     QTest::newRow("gap of protocols") << QStringList{"list", "protocols", "--workers", "8"}
                                       << "--workers belongs to: list topologies";
     QTest::newRow("gap for nobody") << QStringList{"list", "topologies", "--workers", "0"} << "--workers";
-    QTest::newRow("negative seed") << QStringList{"run", "small.json", "--seed", "-1"} << "seed: -1 is not allowed";
+    QTest::newRow("negative seed") << QStringList{"run", "small.json", "--seed", "-1"} << "seed: -1 is out of range";
     QTest::newRow("seed of letters") << QStringList{"run", "small.json", "--seed", "x"} << "--seed";
     QTest::newRow("threads of a half") << QStringList{"run", "small.json", "--threads", "1.5"}
                                        << "--threads: 1.5 is not allowed; allowed: whole numbers from 1 to 1024";
@@ -283,7 +284,7 @@ void TestCli::aModelThatCallsEverythingGoodGetsAWarning()
         "training": {"batch": 8, "learning_rate": 0.05}})");
     const Ended ended = cli({"run", "parts.json", "--quiet", "--out", "r"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
-    QVERIFY2(ended.out.contains(QStringLiteral("not-learned: The model has not learned: it answers “good” for ")),
+    QVERIFY2(ended.out.contains(QStringLiteral("not-learned: The model has not learned: it predicts “good” for ")),
              qPrintable(ended.out));
     const QJsonArray warnings = jsonFile(QStringLiteral("r/summary.json"))[QStringLiteral("warnings")].toArray();
     QCOMPARE(warnings.size(), 1);
@@ -387,8 +388,12 @@ void TestCli::aRunReportsTheAccuracyLimitOfOneSite()
 void TestCli::topologiesListTheirSpectralGap()
 {
     // Closed forms: ring (2/3)(1 − cos(2π/16)), star 1/16, torus 4 × 4 and exponential 0.4.
-    const QMap<QString, double> expected{{"complete", 1.0},    {"ring", 0.0507469783},        {"torus", 0.4},
-                                         {"exponential", 0.4}, {"one-peer-exponential", 1.0}, {"star", 0.0625}};
+    const QMap<QString, double> expected{{"complete", 1.0},
+                                         {"ring", 0.0507469783},
+                                         {"torus", 0.4},
+                                         {"exponential", 0.4},
+                                         {"one-peer-exponential", 0.1339745962},
+                                         {"star", 0.0625}};
     int compared = 0;
     for (const QJsonValue& entry :
          QJsonDocument::fromJson(cli({"list", "topologies", "--workers", "16", "--json"}).out.toUtf8()).array()) {
@@ -402,8 +407,8 @@ void TestCli::topologiesListTheirSpectralGap()
     }
     QCOMPARE(compared, expected.size());
     QVERIFY(cli({"list", "topologies", "--workers", "16"})
-                .out.contains(QStringLiteral(
-                    "Spectral gap with 16 workers: 0.0507, 32 links; differences halve in 13.3 rounds")));
+                .out.contains(
+                    QStringLiteral("Spectral gap with 16 workers and 32 links: 0.0507 (D-PSGD), 0.0332 (GoSGD)")));
     QVERIFY(
         cli({"list", "topologies", "--workers", "13"}).out.contains(QStringLiteral("a torus needs rows and columns")));
 }
@@ -421,9 +426,9 @@ void TestCli::aRingExchangesWithNeighborsOnly()
         QVERIFY2(places == 1 || places == 7, row.join(',').constData());
     }
     const QJsonValue topology = jsonFile(QStringLiteral("r/summary.json"))[QStringLiteral("topology")];
-    QVERIFY(std::abs(topology[QStringLiteral("spectral_gap")].toDouble() - 0.1952621459) < 1e-9);
+    QVERIFY(std::abs(topology[QStringLiteral("spectral_gap")].toDouble() - 0.1103950386) < 1e-9);
     const double predicted = topology[QStringLiteral("predicted_contraction_per_round")].toDouble();
-    QVERIFY(std::abs(predicted - (1.0 - 0.39 * 0.1 * 0.2928932188)) < 1e-9);
+    QVERIFY(std::abs(predicted - std::pow(1.0 - 0.110395038647, 0.1)) < 1e-9);
     // 400 rounds shrink the distance to about a hundredth. test_topology_runs checks the exact rate.
     const double measured = topology[QStringLiteral("measured_contraction_per_round")].toDouble();
     QVERIFY2(measured > 0.9, qPrintable(QString::number(measured)));

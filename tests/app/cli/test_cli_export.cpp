@@ -233,7 +233,7 @@ void TestCliExport::everyFileEmbedsItsScenario()
     const test::Ended tampered = test::cli({QStringLiteral("show"), file});
     QCOMPARE(tampered.code, 1);
     QVERIFY(tampered.out.contains(QStringLiteral("0.3")));
-    QVERIFY2(tampered.err.contains(QStringLiteral("was changed")), qPrintable(tampered.err));
+    QVERIFY2(tampered.err.contains(QStringLiteral("was modified")), qPrintable(tampered.err));
 }
 
 void TestCliExport::foldersAndTablesShowTheirScenario()

@@ -281,7 +281,7 @@ void TestCliPredict::invalidModelOrEmptyInputIsRejected()
         return ended.code == 2 && ended.out.isEmpty() && ended.err.contains(QLatin1String(reason)) &&
                ended.err.count(QLatin1Char('\n')) == 1;
     };
-    QVERIFY(refused({"pictures/0/000.pgm", "pictures"}, "is no model that Gossip Lab wrote"));
+    QVERIFY(refused({"pictures/0/000.pgm", "pictures"}, "is not a Gossip Lab model"));
     QVERIFY(refused({"none.onnx", "pictures"}, "none.onnx"));
     QVERIFY(refused({m_model}, "FILES is required"));
     QVERIFY(refused({m_model, "pictures", "--json", "--csv"}, "--json"));

@@ -447,7 +447,8 @@ void TestCliResume::aFailedResumeGivesOneErrorAndExitTwo_data()
                                 << QStringLiteral("another training.learning_rate");
     QTest::newRow("damaged") << QStringList{QStringLiteral("damaged"), resume} << QStringLiteral("damaged");
     QTest::newRow("torn") << QStringList{QStringLiteral("torn"), resume} << QStringLiteral("damaged");
-    QTest::newRow("other version") << QStringList{QStringLiteral("newer"), resume} << QStringLiteral("number 200");
+    QTest::newRow("other version") << QStringList{QStringLiteral("newer"), resume}
+                                   << QStringLiteral("format version 200");
     QTest::newRow("lines gone") << QStringList{QStringLiteral("short"), resume} << QStringLiteral("shorter");
 }
 

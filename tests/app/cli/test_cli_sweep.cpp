@@ -164,7 +164,7 @@ void TestCliSweep::badInputIsOneSentenceAndExitTwo_data()
     QTest::addColumn<QString>("part");
     QTest::newRow("nothing") << QStringList{} << "SPECIFICATION is required";
     QTest::newRow("no file") << QStringList{"none.json"} << "Cannot read the specification";
-    QTest::newRow("no specification") << QStringList{"small.json"} << "this key is not known";
+    QTest::newRow("no specification") << QStringList{"small.json"} << "unknown key";
     QTest::newRow("no sweep") << QStringList{"."} << "has no experiment.json";
     QTest::newRow("shard") << QStringList{"nine.json", "--shard", "3/2"} << "allowed: a share and how many there are";
     QTest::newRow("no shard") << QStringList{"nine.json", "--shard", "2"} << "allowed: a share and how many there are";

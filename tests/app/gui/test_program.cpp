@@ -18,6 +18,7 @@ private Q_SLOTS:
     void initTestCase();
     void closedStreamDescriptorsAreNotReused();
     void refusedThreadsAreOneSentence();
+    void helpAndVersionNeedNoDisplay();
     void sigtermShutsDownCleanly();
 
 private:
@@ -66,9 +67,17 @@ void TestProgram::refusedThreadsAreOneSentence()
     const Ended ended =
         shell(user + QStringLiteral("env ASAN_OPTIONS=detect_leaks=0 prlimit --nproc=1 \"$0\""), m_window);
     QCOMPARE(ended.code, 1);
-    QVERIFY2(ended.err.startsWith(QStringLiteral("gossiplab: The system refuses another thread")),
-             qPrintable(ended.err));
+    QVERIFY2(ended.err.startsWith(QStringLiteral("gossiplab: Cannot create another thread")), qPrintable(ended.err));
     QVERIFY2(ended.err.count(QLatin1Char('\n')) == 1, qPrintable(ended.err));
+}
+
+void TestProgram::helpAndVersionNeedNoDisplay()
+{
+    for (const char* option : {"--help", "--version"}) {
+        const Ended ended =
+            shell(QStringLiteral("env -u DISPLAY QT_QPA_PLATFORM=xcb \"$0\" ") + QLatin1String(option), m_window);
+        QVERIFY2(ended.code == 0 && ended.out.contains(QStringLiteral("gossiplab")), qPrintable(ended.err));
+    }
 }
 
 void TestProgram::sigtermShutsDownCleanly()

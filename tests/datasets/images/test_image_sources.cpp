@@ -334,7 +334,7 @@ void TestImageSources::invalidSourcesGiveOneError_data()
     QTest::addColumn<QString>("sentence");
     const QByteArray good = user_files::zip(user_files::images("a", 2, 1) + user_files::images("b", 2, 2));
     const QString damaged =
-        QStringLiteral("%1 is no zip archive, or it is damaged or cut off; copy or download it again");
+        QStringLiteral("%1 is not a zip archive, or it is damaged or truncated; copy or download it again");
     const QString none = QStringLiteral(
         "dataset.path: %1 holds no data set that is known. Put the pictures of each class into a folder of its "
         "own, or add a list (CSV or .xlsx) with a column of file names and one of classes");
@@ -351,7 +351,7 @@ void TestImageSources::invalidSourcesGiveOneError_data()
     QTest::newRow("cut off") << good.chopped(30) << damaged;
     QTest::newRow("only its first bytes") << QByteArray("PK\3\4") << damaged;
     QTest::newRow("a bomb") << user_files::zip(named({"a/1.png", "b/1.png"}), {.claimedSize = 0xFFFFFF00})
-                            << "%1 claims to hold more than can be in it; it is damaged or a trap";
+                            << "%1 declares more content than it can hold; it is damaged or malicious";
     QTest::newRow("something else")
         << QByteArray("Rar!\x1A\7\1") + QByteArray(1000, 'x')
         << "%1 is an archive in the format RAR, which is not read; unpack it and choose the folder or file inside";
@@ -377,15 +377,14 @@ void TestImageSources::damagedArchiveEntriesAreReportedIndividually_data()
     QTest::addColumn<QByteArray>("archive");
     QTest::addColumn<QString>("sentence");
     const Files files = user_files::images("a", 1, 1) + user_files::images("b", 1, 2);
-    const QString damaged = QStringLiteral("its data in the archive are damaged; copy or download the archive again");
+    const QString damaged = QStringLiteral("its data in the archive is damaged; copy or download the archive again");
     QTest::newRow("a flipped bit") << user_files::zip(files, {.packed = false}).replace(100, 1, "\xFF") << damaged;
     QTest::newRow("another size") << user_files::zip(files, {.claimedSize = 5}) << damaged;
     QTest::newRow("a password") << user_files::zip(files, {.flags = 1})
-                                << "it is locked with a password; unpack the archive and choose the folder";
+                                << "it is password-protected; extract the archive and choose the folder";
     QTest::newRow("another method")
         << user_files::zip(files, {.otherMethod = 14})
-        << "it is packed in a way that is not read (method 14); unpack the archive and choose "
-           "the folder";
+        << "it uses an unsupported compression method (14); extract the archive and choose the folder";
 }
 
 void TestImageSources::damagedArchiveEntriesAreReportedIndividually()
@@ -477,7 +476,7 @@ void TestImageSources::aMillionFilesAreRefusedOrListedInBoundedMemory()
     const QString path = idxfiles::write(QDir(m_folder->path()), "many.zip", list + end);
     const auto source = open(path);
     QVERIFY(!source);
-    QCOMPARE(QString::fromStdString(source.error().str()), path + QStringLiteral(" holds more than 1000000 files"));
+    QCOMPARE(QString::fromStdString(source.error().str()), path + QStringLiteral(" contains more than 1000000 files"));
 }
 
 void TestImageSources::scanningCanBeCancelled()

@@ -352,7 +352,7 @@ void TestTableFiles::otherFilesAreReadOrNamed_data()
     row("both.zip", zip({{"a.csv", csv}, {"legend.xlsx", book}, {"run.log", "text"}}));
     row("zip.csv", zip({{"a.csv", csv}}));
     row("readme.zip", zip({{"readme.txt", csv}}), "holds no data set");
-    row("locked.zip", zip({{"a.csv", csv}}, {.flags = 1}), "a.csv: it is locked with a password");
+    row("locked.zip", zip({{"a.csv", csv}}, {.flags = 1}), "a.csv: it is password-protected");
     row("locked.xlsx", hex("d0cf11e0a1b11ae1"), "locked with a password");
     row("a.xls", hex("d0cf11e0a1b11ae1"), "Excel 97-2003");
     row("7z.zip", hex("377abcaf271c"), "format 7z");

@@ -244,7 +244,7 @@ void TestTables::parseErrorsNameTheLine_data()
     row("many columns", "a,b\n" + QByteArray(5000, ',') + "1\n", "line 2: allowed are 4096 columns");
     row("a zero byte", QByteArray("a,b\n1,2\n3,\0", 11), "line 3 holds a zero byte");
     row("an old workbook", "\xD0\xCF\x11\xE0 and so on", "save the table as CSV");
-    row("a cut-off workbook", "PK\x03\x04 and so on", "damaged or cut off");
+    row("a cut-off workbook", "PK\x03\x04 and so on", "damaged or truncated");
     row("nothing", "", "a.csv is empty");
     row("only blanks", " \n\n,,\n", "a.csv is empty");
     row("too few names", "a,b\n1,2,3\n4,5,6\n", "row 1 names 2 columns, but most rows below it have 3");

@@ -155,13 +155,13 @@ void TestFileFormats::zipEntriesKeepTheirRawNamesAndTimes()
 void TestFileFormats::hostileZipDirectoriesAreRefused()
 {
     QCOMPARE(refusal(overlappingZip("x", 3, 3), 3), QString());
-    QVERIFY(refusal(overlappingZip("x", 3, 3), 2).endsWith("holds more than 2 files"));
-    QVERIFY(refusal(overlappingZip("x", 100, 1), 2).endsWith("holds more than 2 files"));
-    QVERIFY(refusal(overlappingZip("x", 65537, 1), 65536).endsWith("holds more than 65536 files"));
+    QVERIFY(refusal(overlappingZip("x", 3, 3), 2).endsWith("contains more than 2 files"));
+    QVERIFY(refusal(overlappingZip("x", 100, 1), 2).endsWith("contains more than 2 files"));
+    QVERIFY(refusal(overlappingZip("x", 65537, 1), 65536).endsWith("contains more than 65536 files"));
     // libzip would also load the directory of the first end record.
-    QVERIFY(refusal(overlappingZip("x", 100, 100) + user_files::zip({}), 2).endsWith("holds more than 2 files"));
-    QVERIFY(refusal(overlappingZip(QByteArray(1'000'000, 'x'), 10, 10), 10).endsWith("damaged or a trap"));
-    QVERIFY(refusal("", 10).contains("is no zip archive"));
+    QVERIFY(refusal(overlappingZip("x", 100, 100) + user_files::zip({}), 2).endsWith("contains more than 2 files"));
+    QVERIFY(refusal(overlappingZip(QByteArray(1'000'000, 'x'), 10, 10), 10).endsWith("damaged or malicious"));
+    QVERIFY(refusal("", 10).contains("is not a zip archive"));
 }
 
 void TestFileFormats::zipContentMustMatchItsEntry()

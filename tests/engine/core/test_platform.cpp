@@ -69,7 +69,7 @@ void TestPlatform::failedAtomicWriteKeepsTheOldContent()
         const FileSizeLimit full(1000);
         const Result<void> result = platform::writeFileAtomically(file, std::string(5000, 'x'));
         QVERIFY(!result);
-        QVERIFY2(result.error().str().find("free some space") != std::string::npos, result.error().str().c_str());
+        QVERIFY2(result.error().str().find("free up space") != std::string::npos, result.error().str().c_str());
     }
     QCOMPARE(content(QString::fromStdString(file)), QByteArray("old"));
     QVERIFY(!QFile::exists(QString::fromStdString(file + ".part")));

@@ -286,10 +286,10 @@ void TestAugment::invalidSettingsAreRejected_data()
     QTest::addColumn<bool>("turns");
     QTest::addColumn<int>("shift");
     QTest::addColumn<QString>("expectedError");
-    QTest::newRow("square") << 0 << true << 0 << "pictures of 11 × 10 pixels are not square";
+    QTest::newRow("square") << 0 << true << 0 << "images of 11 × 10 pixels are not square";
     QTest::newRow("squares cut out of it") << 8 << true << 4 << "";
-    QTest::newRow("shift") << 0 << false << 6 << "training.augment.shift: 6 would leave little";
-    QTest::newRow("crop") << 11 << false << 0 << "training.augment.crop: 11 is not possible";
+    QTest::newRow("shift") << 0 << false << 6 << "training.augment.shift: 6 is too large";
+    QTest::newRow("crop") << 11 << false << 0 << "training.augment.crop: 11 is too large";
 }
 
 void TestAugment::invalidSettingsAreRejected()

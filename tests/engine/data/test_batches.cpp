@@ -214,7 +214,7 @@ void TestBatches::weightsOfUnknownClassesAreRefused()
     const auto weights = data::classWeights(training, {"OK", "dent"}, {}, {});
     QVERIFY(!weights);
     QCOMPARE(weights.error().str(),
-             std::string("training.class_weights: the data have no class \"NG\"; they have \"OK\", \"dent\""));
+             std::string("training.class_weights: the data has no class \"NG\"; its classes are \"OK\", \"dent\""));
 }
 
 void TestBatches::scalingEqualsTheNaiveOne()

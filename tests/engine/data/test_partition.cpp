@@ -414,13 +414,13 @@ void TestPartition::sitesThatDoNotFitTheDataAreRejected()
     Scenario scenario = threeSites(PartitionKind::sites, 1, 8);
     QCOMPARE(failure(scenario, dataset), QString());
     scenario.workers.groups[1].first = "Nara";
-    QCOMPARE(failure(scenario, dataset), QStringLiteral("workers.groups: no sample comes from a plant \"Nara\"; the "
-                                                        "data have \"工場\", \"Kyoto\", \"Osaka\""));
+    QCOMPARE(failure(scenario, dataset), QStringLiteral("workers.groups: no sample comes from site \"Nara\"; the sites "
+                                                        "in the data are \"工場\", \"Kyoto\", \"Osaka\""));
     scenario.workers.groups.erase(scenario.workers.groups.begin() + 1);
-    QVERIFY(failure(scenario, dataset).contains(QStringLiteral("come from plant \"Osaka\", and no group")));
+    QVERIFY(failure(scenario, dataset).contains(QStringLiteral("site \"Osaka\" has")));
     Dataset unknown = dataset;
     unknown.train.groups.clear();
-    QVERIFY(failure(scenario, unknown).contains(QStringLiteral("and these do not")));
+    QVERIFY(failure(scenario, unknown).contains(QStringLiteral("and this data does not")));
 }
 
 void TestPartition::classesGivenByHandGoToTheirHoldersAndTheOthersStay()
@@ -458,7 +458,7 @@ void TestPartition::unusedClassesAreReported()
     };
     QCOMPARE(warningText(), QString());
     scenario.dataset.partition.classes[1].second = {5, 6, 7, 8};
-    QCOMPARE(warningText(), QStringLiteral("Nobody holds \"cat\": %1 of %2 training pictures are not used.")
+    QCOMPARE(warningText(), QStringLiteral("No worker is assigned \"cat\", so %1 of %2 training samples are unused.")
                                 .arg(std::count(labels.begin(), labels.end(), 9))
                                 .arg(labels.size()));
     scenario.dataset.partition.holders = {{9, {0}}};
@@ -490,7 +490,7 @@ void TestPartition::impossiblePartitionsAreRejected()
     QVERIFY(failure(scenario, 8).contains(QStringLiteral("shards_per_worker")));
     scenario = scenarioWith(PartitionKind::labels, 1, 8);
     scenario.dataset.partition.labelsPerWorker = 11;
-    QVERIFY(failure(scenario, 8).contains(QStringLiteral("11 is more than the 10 classes")));
+    QVERIFY(failure(scenario, 8).contains(QStringLiteral("11 exceeds the 10 classes")));
     scenario = twoSites(1);
     scenario.dataset.partition.classes[1].second = {5, 10};
     QVERIFY(failure(scenario, 8).contains(QStringLiteral("class 10 does not exist")));
@@ -500,7 +500,7 @@ void TestPartition::impossiblePartitionsAreRejected()
     scenario = twoSites(1);
     scenario.workers.groups[0].second = {0, 1, 2};
     scenario.workers.names = {"a", "b", "c", "lonely", "e", "f", "g", "h"};
-    QVERIFY(failure(scenario, 8).contains(QStringLiteral("worker lonely would get no training picture")));
+    QVERIFY(failure(scenario, 8).contains(QStringLiteral("worker lonely would get no training samples")));
 }
 
 QTEST_GUILESS_MAIN(TestPartition)

@@ -25,6 +25,8 @@ private Q_SLOTS:
     void oneLanguageIsEnough();
     void onlyRegularFilesAreRead();
     void placeholdersAreFilled();
+    void valuesHaveTheirUnit();
+    void theMeanErrorIsRelativeToTheTrueMean();
     void answersLieBetweenLimits();
     void centralizedTrainingCountsOneWorker();
 
@@ -84,6 +86,15 @@ void TestLesson::everyShippedLessonIsSound()
                  lesson ? "" : qPrintable(name + QStringLiteral(": ") + QString::fromStdString(lesson.error().str())));
         QCOMPARE(lesson->id, name.toStdString());
         QVERIFY(lesson->title.at("en") != lesson->title.at("ja"));
+        for (const char* language : {"en", "ja"}) {
+            for (const LessonText* text : {&lesson->concepts, &lesson->setup, &lesson->formula, &lesson->notation}) {
+                QVERIFY2(!text->at(language).empty(), qPrintable(name));
+            }
+            for (const LessonStep& step : lesson->steps) {
+                QVERIFY2(step.hasAnswer() ? step.typical.has_value() : !step.modelAnswer.at(language).empty(),
+                         step.id.c_str());
+            }
+        }
         QVERIFY(lesson->steps.size() >= 3);
         QVERIFY(lesson->steps.size() <= 5);
         QVERIFY(!lesson->steps.front().explanation.empty());
@@ -114,18 +125,18 @@ void TestLesson::errorsAreReportedWithTheirLocation_data()
     };
     row("no JSON", "lesson.json", "{\"id\": \"often\"", "{\"id\" \"often\"", "lesson.json: line 5, column");
     row("unknown key", "lesson.json", "\"observe\"", "\"obsrve\"",
-        "lesson.json, line 4: steps[0].obsrve: this key is not known; nearest: observe");
+        "lesson.json, line 4: steps[0].obsrve: unknown key; did you mean observe?");
     row("unknown figure", "lesson.json", "\"traffic_share\"", "\"trafic\"",
         "lesson.json, line 6: steps[2].observe: \"trafic\" is not");
     row("unknown control", "lesson.json", "\"show\": \"probability\"", "\"show\": \"window\"",
         "steps[0].show: \"window\" is not");
     row("falling limits", "lesson.json", "[0.1, 0.5]", "[0.5, 0.1]",
-        "steps[2].limits[1]: 0.1 is not allowed; allowed: 0.5 to 1");
+        "steps[2].limits[1]: 0.1 is out of range; it must be between 0.5 and 1");
     row("no limits", "lesson.json", ",\n     \"limits\": [0.1, 0.5]", "", "steps[2].limits: only accuracies");
     row("bad change", "lesson.json", "0.5}", "5}",
-        "lesson.json, line 5: steps[1].do: protocol.probability: 5 is not allowed");
+        "lesson.json, line 5: steps[1].do: protocol.probability: 5 is out of range");
     row("unknown scenario key", "scenario.json", "\"seed\"", "\"sed\"",
-        "scenario.json: sed: this key is not known; nearest: seed");
+        "scenario.json: sed: unknown key; did you mean seed?");
     row("no end", "scenario.json", "\"seconds\": 20", "\"steps\": 20",
         "steps[0]: this experiment does not end by itself");
     row("a step twice", "lesson.json", "\"often\"", "\"rarely\"", "line 5: steps[1].id");
@@ -181,6 +192,30 @@ void TestLesson::placeholdersAreFilled()
     QCOMPARE(fillPlaceholders("{a} of {b}.", twice), std::string("aa of bb."));
     QCOMPARE(fillPlaceholders("none", twice), std::string("none"));
     QCOMPARE(fillPlaceholders("{a} {open", twice), std::string("aa {open"));
+}
+
+void TestLesson::valuesHaveTheirUnit()
+{
+    Lesson lesson;
+    lesson.steps.resize(1);
+    lesson.steps[0].id = "first";
+    lesson.steps[0].observed = "time_to_target";
+    QCOMPARE(fillPlaceholders("{first}, {accuracy}, {mean_error}", lesson, {{"accuracy", 0.871}, {"mean_error", 3e-4}},
+                              {{"first", 8.5}}),
+             std::string("8.5 s, 87 %, 0.03 %"));
+}
+
+void TestLesson::theMeanErrorIsRelativeToTheTrueMean()
+{
+    Scenario scenario;
+    scenario.workload = Workload::averaging;
+    MetricsRow first;
+    first.valueMean = 8.0;
+    Summary summary;
+    summary.final.workers.resize(2);
+    summary.final.workers[0].value = 5.0;
+    summary.final.workers[1].value = 7.0;
+    QCOMPARE(lessonMetrics(scenario, first, summary).at("mean_error"), 0.25);
 }
 
 void TestLesson::answersLieBetweenLimits()

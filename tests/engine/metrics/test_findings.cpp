@@ -202,15 +202,15 @@ void TestFindings::precisionIsChosenByTimingAndReported_data()
     QTest::newRow("faster bf16") << Precision::bf16 << true << 31.0 << Precision::bf16 << QString();
     QTest::newRow("slower bf16") << Precision::bf16 << true << 93.2 << Precision::bf16
                                  << "bf16 is slower than f32 on this processor: a step takes 93.2 ms instead of 54.0 "
-                                    "ms. Set the precision to f32 or auto.";
+                                    "ms. Set the numeric precision to f32 or auto.";
     QTest::newRow("auto, bf16 faster") << Precision::automatic << true << 31.0 << Precision::bf16
-                                       << "bf16 was chosen: a step takes 31.0 ms, in f32 54.0 ms.";
+                                       << "Using bf16: a step takes 31.0 ms, compared with 54.0 ms in f32.";
     QTest::newRow("auto, bf16 hardly faster") << Precision::automatic << true << 53.0 << Precision::f32
-                                              << "f32 was chosen: a step takes 54.0 ms, in bf16 53.0 ms.";
+                                              << "Using f32: a step takes 54.0 ms, compared with 53.0 ms in bf16.";
     QTest::newRow("auto, bf16 slower") << Precision::automatic << true << 134.0 << Precision::f32
-                                       << "f32 was chosen: a step takes 54.0 ms, in bf16 134 ms.";
+                                       << "Using f32: a step takes 54.0 ms, compared with 134 ms in bf16.";
     QTest::newRow("auto, no bf16") << Precision::automatic << false << 1.0 << Precision::f32
-                                   << "f32 was chosen, as this processor does not compute in bf16.";
+                                   << "Using f32, because this processor does not support bf16.";
 }
 
 void TestFindings::precisionIsChosenByTimingAndReported()

@@ -316,15 +316,15 @@ void TestInspection::conclusionsDependOnTheSampleSize()
         }
         return conclusionTexts;
     };
-    QVERIFY(sentences(50, 0, 100).front().contains(QStringLiteral("up to 5.8 %")));
-    QVERIFY(sentences(298, 0, 100).front().contains(QStringLiteral("below 1.0 %, about 300 defects")));
-    QVERIFY(sentences(299, 0, 100).front().contains(QStringLiteral("fewer than 1.0 %")));
+    QVERIFY(sentences(50, 0, 100).front().contains(QStringLiteral("as high as 5.8 %")));
+    QVERIFY(sentences(298, 0, 100).front().contains(QStringLiteral("below 1.0 % takes about 300 defects")));
+    QVERIFY(sentences(299, 0, 100).front().contains(QStringLiteral("is below 1.0 % (95 % confidence)")));
     QVERIFY(sentences(29, 1, 100).front().startsWith(QStringLiteral("Only 29 defects were tested")));
     QCOMPARE(sentences(30, 0, 30).size(), 4);  // Includes notes on the threshold, zero misses and intervals.
     QCOMPARE(sentences(30, 1, 30).size(), 3);
-    QVERIFY(sentences(30, 1, 30)[0].startsWith(QStringLiteral("The threshold in use is the default, 50 %.")));
+    QVERIFY(sentences(30, 1, 30)[0].startsWith(QStringLiteral("The current threshold is the default, 50 %.")));
     QVERIFY(sentences(30, 1, 30)[1].startsWith(QStringLiteral("The threshold 15 % misses none of 30 test defects")));
-    QVERIFY(sentences(30, 1, 30).back().contains(QStringLiteral("training again gives another model")));
+    QVERIFY(sentences(30, 1, 30).back().contains(QStringLiteral("Retraining gives a different model")));
     QVERIFY(sentences(30, 1, 29).front().startsWith(QStringLiteral("Only 29 good parts were tested")));
 }
 
@@ -370,14 +370,14 @@ void TestInspection::noMissedDefectsSaysWhenItCannotBeAttained()
     QCOMPARE(missingJson["chosen_on"].toString(), QStringLiteral("validation"));
     QCOMPARE(missingJson["on_validation"]["misses"]["count"].toInt(-1), 0);
     QCOMPARE(missingJson["misses"]["count"].toInt(), 1);
-    QVERIFY(says(missing, "is not attained"));
+    QVERIFY(says(missing, "is not achieved"));
     QVERIFY(says(missing, "On the validation set, the threshold 25 % misses none of 30 defects and rejects 0 of 40 "
                           "good parts; on the test set, it misses 1 of 30 and rejects 0 of 40."));
 
     for (const ScoredPieces& validation : {ScoredPieces(), parts(0.0625F)}) {
         const Inspection rejecting = inspected(parts(0.0625F), validation);
         QVERIFY(!stored(rejecting)["attainable"].toBool(true));
-        QVERIFY(says(rejecting, "cannot be attained without rejecting"));
+        QVERIFY(says(rejecting, "cannot be achieved without rejecting"));
         QVERIFY(says(rejecting, "rejects 40 of 40"));
     }
 
@@ -412,9 +412,10 @@ void TestInspection::mcNemarTestMatchesTheBinomialDistribution()
     QVERIFY(
         isNear(mcNemarTest(1900, 2100).pValue, std::erfc((100.0 - 0.5) / std::sqrt(1000.0) / std::sqrt(2.0)), 1e-4));
     const LocalizedText better = describeMcNemarResult(mcNemarTest(2, 20), "Mean model", "A-1");
-    QCOMPARE(better.str(), std::string("A-1 is better than Mean model, and not by chance: A-1 alone is right on 20 "
-                                       "pictures, Mean model alone on 2."));
-    QVERIFY(describeMcNemarResult(mcNemarTest(2, 4), "a", "b").str().find("nobody can tell") != std::string::npos);
+    QCOMPARE(better.str(), std::string("A-1 is significantly better than Mean model: only A-1 is correct on 20 "
+                                       "samples, and only Mean model on 2."));
+    QVERIFY(describeMcNemarResult(mcNemarTest(2, 4), "a", "b").str().find("not statistically significant") !=
+            std::string::npos);
 }
 
 void TestInspection::onlyImagesThatBothLookedAtAreCompared()

@@ -135,13 +135,14 @@ void TestLearningCheck::aSelectedThresholdCanRedeemAModel()
 
 void TestLearningCheck::theWarningGivesTheNumbers()
 {
-    QCOMPARE(describe({{60, 0}, {1, 0}}),
-             std::string("The model has not learned: it answers “good” for 61 of 61 test samples, whatever their "
-                         "class."));
-    QCOMPARE(describe({{18, 12}, {5, 5}}),
-             std::string("The model has not learned: on 40 test samples it is not clearly better than always answering "
-                         "the majority class (accuracy 57.5 % against 75.0 %, balanced accuracy 55.0 % against "
-                         "50.0 %)."));
+    QCOMPARE(
+        describe({{60, 0}, {1, 0}}),
+        std::string(
+            "The model has not learned: it predicts “good” for 61 of 61 test samples, regardless of their class."));
+    QCOMPARE(
+        describe({{18, 12}, {5, 5}}),
+        std::string("The model has not learned: on 40 test samples it is not clearly better than always predicting the "
+                    "majority class (accuracy 57.5 % vs. 75.0 %, balanced accuracy 55.0 % vs. 50.0 %)."));
     QCOMPARE(describe({}), std::string("The model has not learned."));
 }
 

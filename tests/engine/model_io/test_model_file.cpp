@@ -340,8 +340,8 @@ void TestModelFile::foreignOrModifiedModelsAreRefused_data()
     const auto row = [](const char* name, const std::string& bytes, const char* reason) {
         QTest::newRow(name) << QByteArray::fromStdString(bytes) << QString::fromLatin1(reason);
     };
-    const char* const foreign = "is no model that Gossip Lab wrote";
-    const char* const other = "is not as Gossip Lab wrote it";
+    const char* const foreign = "is not a Gossip Lab model";
+    const char* const other = "was modified or truncated";
     row("nothing", "", foreign);
     row("text", "a model, perhaps", foreign);
     row("of another program",
@@ -396,7 +396,7 @@ void TestModelFile::foreignOrModifiedModelsAreRefused_data()
             [](auto& proto) { proto.mutable_graph()->mutable_initializer()->RemoveLast(); });
     TrainedModel diverged = linearModel();
     diverged.parameters[7] = std::numeric_limits<float>::quiet_NaN();
-    row("diverged", bytesOf(diverged), "diverged: it has no answers");
+    row("diverged", bytesOf(diverged), "diverged during training");
 }
 
 void TestModelFile::foreignOrModifiedModelsAreRefused()
@@ -421,7 +421,8 @@ void TestModelFile::filesThatCannotBeModelsAreNotRead()
     QVERIFY(giant.resize(qint64{1} << 40));  // A sparse file.
     const auto model = ModelFile::read(file());
     QVERIFY(!model);
-    QVERIFY2(model.error().str().find("larger than any model") != std::string::npos, model.error().str().c_str());
+    QVERIFY2(model.error().str().find("too large to be a Gossip Lab model") != std::string::npos,
+             model.error().str().c_str());
 }
 
 void TestModelFile::occlusionOfALinearModelMatchesItsWeights()

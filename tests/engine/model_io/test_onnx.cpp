@@ -285,7 +285,7 @@ void TestOnnx::parametersThatDoNotFitAreRefused()
     }
     const auto bytes = toOnnx(model);
     QVERIFY(!bytes);
-    QVERIFY2(bytes.error().str().starts_with("The model cannot be written as ONNX: "), bytes.error().str().c_str());
+    QVERIFY2(bytes.error().str().starts_with("The model cannot be exported to ONNX: "), bytes.error().str().c_str());
 }
 
 QTEST_GUILESS_MAIN(TestOnnx)

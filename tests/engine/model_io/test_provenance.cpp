@@ -100,7 +100,7 @@ void TestProvenance::changesAreReported()
     const auto found = readProvenance(text, "/tmp");
     QVERIFY2(found, found ? "" : found.error().str().c_str());
     QVERIFY(found->state == Provenance::State::changed);
-    QVERIFY(provenanceWarning(*found)->str().find("changed") != std::string::npos);
+    QVERIFY(provenanceWarning(*found)->str().find("modified") != std::string::npos);
 }
 
 void TestProvenance::newerVersionsAreReported()

@@ -89,12 +89,12 @@ void TestNetworkTrace::aFileBecomesPartOfTheScenario()
 void TestNetworkTrace::errorsIncludeTheLineNumber()
 {
     for (const auto& [lines, expectedError] :
-         std::map<std::string, std::string>{{R"("from;to")", "line 1: the column \"from;to\" is not known"},
+         std::map<std::string, std::string>{{R"("from;to")", "line 1: the column \"from;to\" is unknown"},
                                             {R"("loss,loss")", "line 1: the column \"loss\""},
-                                            {R"("from,loss", "", "1")", "line 3: there are 1 cells"},
-                                            {R"("from,loss", "8,0")", "line 2: nobody is called \"8\""},
-                                            {R"("loss", "nan")", "line 2: loss = nan is not allowed"},
-                                            {R"("latency_ms", "5ms")", "line 2: latency_ms = 5ms is not allowed"}}) {
+                                            {R"("from,loss", "", "1")", "line 3: the line has 1 cells"},
+                                            {R"("from,loss", "8,0")", "line 2: \"8\" is unknown"},
+                                            {R"("loss", "nan")", "line 2: loss = nan is not valid"},
+                                            {R"("latency_ms", "5ms")", "line 2: latency_ms = 5ms is not valid"}}) {
         const std::string errorText = parseScenario("{}", {"network.matrix=[" + lines + "]"}).error().str();
         QVERIFY2(errorText.starts_with("network.matrix, " + expectedError), errorText.c_str());
     }

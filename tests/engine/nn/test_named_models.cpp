@@ -148,7 +148,7 @@ void TestNamedModels::unfittingLayersAreRefusedWithTheirPlace_data()
     dropAll.rate = 1.0;
     using Layers = std::vector<LayerSpec>;
     QTest::newRow("kernel larger than picture")
-        << Layers{convolution(4, 29), linear(10)} << "model.layers[0].kernel: the kernel of 29";
+        << Layers{convolution(4, 29), linear(10)} << "model.layers[0].kernel: the 29 × 29 kernel";
     QTest::newRow("pooled to nothing") << Layers{pooling(LayerKind::maxPool, 20), pooling(LayerKind::maxPool, 2),
                                                  linear(10)}
                                        << "model.layers[1].kernel";
@@ -170,7 +170,7 @@ void TestNamedModels::unfittingLayersAreRefusedWithTheirPlace_data()
         << Layers{linear(30), pooling(LayerKind::maxPool, 1), linear(10)} << "flat vector";
     QTest::newRow("no linear layer at the end") << Layers{linear(10), relu} << "the last layer must be linear";
     QTest::newRow("drop everything") << Layers{dropAll, linear(10)} << "model.layers[0].rate";
-    QTest::newRow("a thousand layers") << Layers(1'000, linear(10)) << "1 to 100";
+    QTest::newRow("a thousand layers") << Layers(1'000, linear(10)) << "between 1 and 100";
 }
 
 void TestNamedModels::unfittingLayersAreRefusedWithTheirPlace()

@@ -324,7 +324,7 @@ void TestNet::tooLargeBatchesAreRefused()
     const nn::NetOptions options{{linear(2)}, {3, 1000, 1000}, 1000, 1};
     const auto net = nn::Net::compile(options);
     QVERIFY(!net);
-    QVERIFY(net.error().str().find("batch of 1000") != std::string::npos);
+    QVERIFY(net.error().str().find("batch size of 1000") != std::string::npos);
 }
 
 /// Without this check, the tests of the custom convolution kernels might all have been testing oneDNN.

@@ -260,7 +260,7 @@ void TestResumedRuns::theDatasetMayMoveButNotChange()
         return refusal(scenario, others);
     };
     const auto expect = [](const std::string& sentence, const char* part) {
-        QVERIFY2(sentence.find("was made with other data") != std::string::npos, sentence.c_str());
+        QVERIFY2(sentence.find("used different data") != std::string::npos, sentence.c_str());
         QVERIFY2(sentence.find(part) != std::string::npos, sentence.c_str());
     };
     expect(reported([](Dataset& data) {
@@ -333,7 +333,7 @@ void TestResumedRuns::aFileSavedByAnotherProgramIsRefusedAndLeftIntact()
     QVERIFY(read->readWarnings.empty());
     QCOMPARE(read->records.size(), records);
     const std::string reported = refusal(scenarioFrom(kTraining, {"stop.seconds=1.2"}));
-    QVERIFY2(reported.find(name.toStdString() + ": it was changed after the run had written it") != std::string::npos,
+    QVERIFY2(reported.find(name.toStdString() + ": the file was modified after the run wrote it") != std::string::npos,
              reported.c_str());
     compare(filesIn(folder()), files);
     QVERIFY(QFile::exists(m_dir->filePath(QStringLiteral("run/summary.json"))));

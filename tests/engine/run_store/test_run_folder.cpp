@@ -522,9 +522,11 @@ void TestRunFolder::summaryHoldsEveryMetricUnderItsName()
                                          {"was_automatic", true},
                                          {"f32_step_ms", 54.0},
                                          {"bf16_step_ms", 93.5},
-                                         {"note", "f32 was chosen: a step takes 54.0 ms, in bf16 93.5 ms."}}));
-    QCOMPARE(json.at("topology"),
-             Json::parse(R"({"id":"complete","links":56,"spectral_gap":1.0,"spectral_gap_converged":true,
+                                         {"note", "Using f32: a step takes 54.0 ms, compared with 93.5 ms in bf16."}}));
+    Json topology = json.at("topology");
+    QVERIFY(std::abs(topology.at("spectral_gap").get<double>() - (1.0 - std::exp(-9.0 / 28.0))) < 1e-12);
+    topology.erase("spectral_gap");
+    QCOMPARE(topology, Json::parse(R"({"id":"complete","links":56,"spectral_gap_converged":true,
         "predicted_contraction_per_round":null,"measured_contraction_per_round":0.875})"));
     QCOMPARE(json.at("model_parameters"), Json(44426));
     QCOMPARE(json.at("expected_messages"), Json(12.5));

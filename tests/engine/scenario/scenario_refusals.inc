@@ -1,251 +1,247 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Test rows for test_scenario.cpp: an invalid document and the exact error message for it.
-row("not JSON", "{\n  \"seed\": 1,,\n}", "line 2, column 13: this is not JSON; allowed: one complete JSON document");
-row("cut off", "{\"seed\": 1", "line 1, column 11: the text ends before the JSON document does; allowed: every bracket and quotation mark closed");
-row("text after the end", "{} 3", "line 1, column 4: this is not JSON; allowed: one complete JSON document");
-row("NaN", R"({"seed": NaN})", "line 1, column 10: NaN is no value of JSON; allowed: numbers such as 0.5, texts in double quotation marks, true, false, null");
-row("-Infinity", R"({"seed": -Infinity})", "line 1, column 10: -Infinity is no value of JSON; allowed: numbers such as 0.5, texts in double quotation marks, true, false, null");
-row("single quotes", R"({'seed': 1})", "line 1, column 2: 'seed' is no value of JSON; allowed: numbers such as 0.5, texts in double quotation marks, true, false, null");
-row("decimal comma", R"({"network": {"loss": 0,5}})", "line 1, column 24: this is not JSON; allowed: one complete JSON document");
-row("beyond a double", R"({"network": {"latency_ms": 1e400}})", "line 1, column 28: 1e400 is beyond every number that can be computed with");
-row("below a double", R"({"network": {"latency_ms": 1e-400}})", "network.latency_ms: 1e-400 is too close to 0 to be computed with; allowed: 0");
-row("comment", "// hello\n{}", "line 1, column 1: a comment; JSON has none, so take it out");
-row("comment behind a value", "{\"seed\": 1, # mine\n}", "line 1, column 13: a comment; JSON has none, so take it out");
-row("comma before the end", R"({"name": "日本", "seed": 1, })", "line 1, column 25: a comma before a closing bracket; allowed: commas between entries only");
-row("comma missing", R"({"name": "日本" "seed": 1})", "line 1, column 15: a comma or colon is missing before this text");
-row("path with single backslashes", R"({"dataset": {"path": "C:\data"}})", "line 1, column 25: a single \\ means something else in JSON; allowed: \\\\ for each \\, or / in paths");
-row("quotation mark missing", "{\"name\": \"a,\n\"seed\": 1}", "line 1, column 13: a text goes beyond its line or holds a control character; allowed: a closing quotation mark on the same line");
-row("Shift_JIS", QByteArray("{\"seed\": 1,\n \"name\": \"\x93\xFA\x96{\"}"), "line 2, column 11: this text is in Shift_JIS; save the file as UTF-8");
-row("Latin-1", QByteArray("{\"name\": \"caf\xE9\"}"), "line 1, column 14: this text is not in UTF-8 but in another encoding, such as Windows-1252 (Latin-1); save the file as UTF-8");
-row("UTF-16", QByteArray("\xFF\xFE{\0}\0", 6), "The scenario is in UTF-16; save the file as UTF-8");
-row("byte order mark", "\uFEFF{,}", "line 1, column 2: this is not JSON; allowed: one complete JSON document");
-row("zero byte", QByteArray("{}\0{", 4), "byte 3: zero bytes are not allowed; allowed: UTF-8 text");
-row("a list", "[]", "The scenario is []; allowed: an object such as {\"schema_version\": 1}");
-row("key given twice", R"({"training": {"batch": 1, "batch": 2}})", "training.batch: this key is given twice; allowed: once");
+row("not JSON", "{\n  \"seed\": 1,,\n}", "line 2, column 13: invalid JSON; the file must contain exactly one JSON document");
+row("cut off", "{\"seed\": 1", "line 1, column 11: unexpected end of the JSON document; close all brackets and quotation marks");
+row("text after the end", "{} 3", "line 1, column 4: invalid JSON; the file must contain exactly one JSON document");
+row("NaN", R"({"seed": NaN})", "line 1, column 10: NaN is not a JSON value; use a number such as 0.5, a string in double quotes, true, false or null");
+row("-Infinity", R"({"seed": -Infinity})", "line 1, column 10: -Infinity is not a JSON value; use a number such as 0.5, a string in double quotes, true, false or null");
+row("single quotes", R"({'seed': 1})", "line 1, column 2: 'seed' is not a JSON value; use a number such as 0.5, a string in double quotes, true, false or null");
+row("decimal comma", R"({"network": {"loss": 0,5}})", "line 1, column 24: invalid JSON; the file must contain exactly one JSON document");
+row("beyond a double", R"({"network": {"latency_ms": 1e400}})", "line 1, column 28: the number 1e400 is too large");
+row("below a double", R"({"network": {"latency_ms": 1e-400}})", "network.latency_ms: 1e-400 is too close to 0 to be represented; use 0 instead");
+row("comment", "// hello\n{}", "line 1, column 1: JSON does not allow comments; remove this one");
+row("comment behind a value", "{\"seed\": 1, # mine\n}", "line 1, column 13: JSON does not allow comments; remove this one");
+row("comma before the end", R"({"name": "日本", "seed": 1, })", "line 1, column 25: JSON does not allow a comma before a closing bracket; remove it");
+row("comma missing", R"({"name": "日本" "seed": 1})", "line 1, column 15: a comma or colon is missing before this string");
+row("path with single backslashes", R"({"dataset": {"path": "C:\data"}})", "line 1, column 25: a single \\ starts an escape sequence in JSON; write \\\\ instead, or use / in paths");
+row("quotation mark missing", "{\"name\": \"a,\n\"seed\": 1}", "line 1, column 13: a string is unterminated or contains a control character; close it with a quotation mark on the same line");
+row("Shift_JIS", QByteArray("{\"seed\": 1,\n \"name\": \"\x93\xFA\x96{\"}"), "line 2, column 11: the text is encoded in Shift_JIS; save the file as UTF-8");
+row("Latin-1", QByteArray("{\"name\": \"caf\xE9\"}"), "line 1, column 14: the text is not UTF-8 and may be Windows-1252 (Latin-1); save the file as UTF-8");
+row("UTF-16", QByteArray("\xFF\xFE{\0}\0", 6), "The scenario is encoded in UTF-16; save the file as UTF-8");
+row("byte order mark", "\uFEFF{,}", "line 1, column 2: invalid JSON; the file must contain exactly one JSON document");
+row("zero byte", QByteArray("{}\0{", 4), "byte 3: the file contains a null byte; it must be UTF-8 text");
+row("a list", "[]", "The scenario is []; it must be a JSON object such as {\"schema_version\": 1}");
+row("key given twice", R"({"training": {"batch": 1, "batch": 2}})", "training.batch: this key appears twice");
 row("unknown key with a near one", R"({"workers": {"cuont": 3}})",
-    "workers.cuont: this key is not known; nearest: count; allowed: count, speed, step_ms, step_jitter, names, groups, trace");
+    "workers.cuont: unknown key; did you mean count? Valid keys are count, speed, step_ms, step_jitter, names, groups, trace");
 row("unknown key", R"({"stop": {"whenever": 3}})",
-    "stop.whenever: this key is not known; allowed: epochs, seconds, steps, target_accuracy");
+    "stop.whenever: unknown key; valid keys are epochs, seconds, steps, target_accuracy");
 row("a path as a key", R"({"workload_options": {}, "stop.epochs": 1})",
-    "stop.epochs: this key is not known; allowed: schema_version, name, title, description, seed, workload, workload_options, dataset, "
-    "model, training, workers, protocol, protocol_overrides, topology, topology_changes, network, faults, scenes, clock, stop, recording, evaluation, checkpoint, nodes");
-row("section is no object", R"({"training": 3})", "training: 3 is not an object; allowed: keys and values in braces");
-row("version", R"({"schema_version": 2})", "schema_version: 2 is not allowed; allowed: 1 to 1");
-row("below the range", R"({"training": {"batch": 0}})", "training.batch: 0 is not allowed; allowed: 1 to 4096");
-row("above the range", R"({"training": {"batch": 4097}})", "training.batch: 4097 is not allowed; allowed: 1 to 4096");
-row("not whole", R"({"training": {"batch": 1.5}})", "training.batch: 1.5 is not a whole number; allowed: 1 to 4096");
-row("text for a number", R"({"network": {"loss": "0"}})", "network.loss: \"0\" is not a number; allowed: 0 to 1");
-row("number for a truth value", R"({"training": {"nesterov": 1}})", "training.nesterov: 1 is not allowed; allowed: true, false");
-row("number for a text", R"({"name": 1})", "name: 1 is not a text; allowed: a text in quotation marks, 1–100 characters");
-row("unknown word", R"({"workload": "learning"})", "workload: \"learning\" is not allowed; allowed: training, averaging, random-walk");
-row("unknown model", R"({"model": {"id": "vgg"}})", "model.id: \"vgg\" is not allowed; allowed: softmax, mlp, lenet5, easgd-cnn, small-cnn, compact-cnn");
-row("unknown protocol", R"({"protocol": {"id": "telepathy"}})", "protocol.id: \"telepathy\" is not allowed; allowed: gosgd, gosgd-rr, gossip-average, elastic-gossip, ad-psgd, push-sum, choco, epidemic, divshare, allreduce, local-sgd, d-psgd, gossip-pga, relay, easgd, eamsgd, downpour, diloco, gasloc, noloco, decoupled, isolated, pooled");
-row("unknown topology", R"({"topology": {"id": "mesh"}})", "topology.id: \"mesh\" is not allowed; allowed: complete, ring, torus, "
-    "exponential, one-peer-exponential, star, erdos-renyi, small-world, edges");
+    "stop.epochs: unknown key; valid keys are schema_version, name, title, description, seed, workload, workload_options, dataset, model, training, workers, protocol, protocol_overrides, topology, topology_changes, network, faults, scenes, clock, stop, recording, evaluation, checkpoint, nodes");
+row("section is no object", R"({"training": 3})", "training: 3 is not an object; put keys and values in braces");
+row("version", R"({"schema_version": 2})", "schema_version: 2 is out of range; it must be between 1 and 1");
+row("below the range", R"({"training": {"batch": 0}})", "training.batch: 0 is out of range; it must be between 1 and 4096");
+row("above the range", R"({"training": {"batch": 4097}})", "training.batch: 4097 is out of range; it must be between 1 and 4096");
+row("not whole", R"({"training": {"batch": 1.5}})", "training.batch: 1.5 is not a whole number; it must be between 1 and 4096");
+row("text for a number", R"({"network": {"loss": "0"}})", "network.loss: \"0\" is not a number; it must be between 0 and 1");
+row("number for a truth value", R"({"training": {"nesterov": 1}})", "training.nesterov: 1 is not valid; it must be one of true, false");
+row("number for a text", R"({"name": 1})", "name: 1 is not a string; it must be a quoted string of 1–100 characters");
+row("unknown word", R"({"workload": "learning"})", "workload: \"learning\" is not valid; it must be one of training, averaging, random-walk");
+row("unknown model", R"({"model": {"id": "vgg"}})", "model.id: \"vgg\" is not valid; it must be one of softmax, mlp, lenet5, easgd-cnn, small-cnn, compact-cnn");
+row("unknown protocol", R"({"protocol": {"id": "telepathy"}})", "protocol.id: \"telepathy\" is not valid; it must be one of gosgd, gosgd-rr, gossip-average, elastic-gossip, ad-psgd, push-sum, choco, epidemic, divshare, allreduce, local-sgd, d-psgd, gossip-pga, relay, easgd, eamsgd, downpour, diloco, gasloc, noloco, decoupled, isolated, pooled");
+row("unknown topology", R"({"topology": {"id": "mesh"}})", "topology.id: \"mesh\" is not valid; it must be one of complete, ring, torus, exponential, one-peer-exponential, star, erdos-renyi, small-world, edges");
 row("another topology's parameter", R"({"topology": {"id": "ring", "degree": 4}})",
-    "topology.degree: this key is not known; allowed: id");
+    "topology.degree: unknown key; valid keys are id");
 row("degree above the range", R"({"topology": {"id": "small-world", "degree": 2000}})",
-    "topology.degree: 2000 is not allowed; allowed: 2 to 1000");
+    "topology.degree: 2000 is out of range; it must be between 2 and 1000");
 row("odd degree", R"({"topology": {"id": "small-world", "degree": 3}})",
     "topology.degree: 3 is not allowed for 8 workers; allowed: an even number below the number of workers");
 row("torus of a prime", R"({"topology": {"id": "torus"}, "workers": {"count": 7}})",
     "topology.id: a torus needs rows and columns, which 7 workers do not give; "
     "allowed: a workers.count such as 4, 6, 8, 9 or 16 that is no prime number");
 row("edge of one worker", R"({"topology": {"id": "edges", "edges": [[0]]}})",
-    "topology.edges[0]: [0] is no link; allowed: [from, to], two workers counted from 0");
+    "topology.edges[0]: [0] is not a link; use [from, to] with two worker indices starting from 0");
 row("edge to nobody", R"({"topology": {"id": "edges", "edges": [[0, 8]]}})",
-    "topology.edges[0]: there is no worker 8; allowed: 0 to 7");
+    "topology.edges[0]: worker 8 does not exist; the workers are numbered 0 to 7");
 row("edge to itself", R"({"topology": {"id": "edges", "edges": [[1, 1]]}})",
-    "topology.edges[0]: a link from worker 1 to itself is not allowed; allowed: two different workers");
+    "topology.edges[0]: a link from worker 1 to itself is not valid; it must be one of two different workers");
 row("disconnected", R"({"topology": {"id": "edges", "edges": [[0, 1], [1, 0]]}, "workers": {"count": 3}})",
     "topology.edges: no way leads from worker 0 to worker 2; allowed: links over which everybody reaches everybody else "
     "([from, to] is one direction)");
 row("hopeless random graph", R"({"topology": {"id": "erdos-renyi", "edge_probability": 0.01}})",
     "topology.edge_probability: with 0.01 none of 100 graphs drawn for 8 workers was connected; "
     "allowed: more, such as 0.51986, or 0 for the usual one");
-row("p = 1.5", R"({"protocol": {"probability": 1.5}})", "protocol.probability: 1.5 is not allowed; allowed: 0 to 1");
+row("p = 1.5", R"({"protocol": {"probability": 1.5}})", "protocol.probability: 1.5 is out of range; it must be between 0 and 1");
 row("another protocol's parameter", R"({"protocol": {"id": "pooled", "probability": 0.5}})",
-    "protocol.probability: this key is not known; allowed: id, timeout_s, batch_multiple");
-row("0 workers", R"({"workers": {"count": 0}})", "workers.count: 0 is not allowed; allowed: 1 to 1024");
-row("a million workers", R"({"workers": {"count": 1000000}})", "workers.count: 1000000 is not allowed; allowed: 1 to 1024");
+    "protocol.probability: unknown key; valid keys are id, timeout_s, batch_multiple");
+row("0 workers", R"({"workers": {"count": 0}})", "workers.count: 0 is out of range; it must be between 1 and 1024");
+row("a million workers", R"({"workers": {"count": 1000000}})", "workers.count: 1000000 is out of range; it must be between 1 and 1024");
 row("a million workers without data", R"({"workload": "averaging", "workers": {"count": 1000000}})",
-    "workers.count: 1000000 is not allowed; allowed: 1 to 100000");
+    "workers.count: 1000000 is out of range; it must be between 1 and 100000");
 row("too many numbers", R"({"workload": "averaging", "workers": {"count": 10000}, "workload_options": {"dimension": 5001}})",
-    "workload_options.dimension: 5001 numbers for each of 10000 workers do not fit; allowed: at most 50000000 for all workers together");
+    "workload_options.dimension: 5001 values for each of 10000 workers is too many; the limit is 50000000 in total");
 row("numbers for too few", R"({"workload": "averaging", "workers": {"count": 3}, "workload_options": {"start": [1, 2]}})",
-    "workload_options.start: 2 numbers for 3 workers; allowed: one for each worker");
+    "workload_options.start: there are 2 values for 3 workers; specify one per worker");
 row("no numbers", R"({"workload_options": {"start": []}})",
-    "workload_options.start: [] is not allowed; allowed: random, spike, camps, ramp");
+    "workload_options.start: [] is not valid; it must be one of random, spike, camps, ramp");
 row("a number too large", R"({"workers": {"count": 2}, "workload_options": {"start": [0, 1e4]}})",
-    "workload_options.start[1]: 10000 is not allowed; allowed: -1000 to 1000");
+    "workload_options.start[1]: 10000 is out of range; it must be between -1000 and 1000");
 row("too many pictures", R"({"training": {"batch": 4096}, "protocol": {"id": "pooled", "batch_multiple": 5}})",
-    "protocol.batch_multiple: 5 times a batch of 4096 does not fit; allowed: at most 16384 pictures a step");
-row("unknown clock", R"({"clock": "sundial"})", "clock: \"sundial\" is not allowed; allowed: live, simulated, distributed");
+    "protocol.batch_multiple: 5 times a batch size of 4096 is too large; the limit is 16384 samples per step");
+row("unknown clock", R"({"clock": "sundial"})", "clock: \"sundial\" is not valid; it must be one of live, simulated, distributed");
 row("steps without time", R"({"clock": "simulated", "workers": {"step_ms": 0}})",
-    "workers.step_ms: 0 is not allowed on the simulated clock, where steps take time; allowed: 0.001 to 60000, or \"measure\"");
-row("precision", R"({"training": {"precision": "f16"}})", "training.precision: \"f16\" is not allowed; allowed: f32, bf16, auto");
-row("delivery", R"({"network": {"delivery": "sure"}})", "network.delivery: \"sure\" is not allowed; allowed: best-effort, reliable");
+    "workers.step_ms: 0 is too short for the simulated clock; it must be between 0.001 and 60000, or \"measure\"");
+row("precision", R"({"training": {"precision": "f16"}})", "training.precision: \"f16\" is not valid; it must be one of f32, bf16, auto");
+row("delivery", R"({"network": {"delivery": "sure"}})", "network.delivery: \"sure\" is not valid; it must be one of best-effort, reliable");
 row("measured step on the live clock", R"({"workers": {"step_ms": "measure"}})",
-    "workers.step_ms: \"measure\" belongs to the simulated clock; allowed on the live clock: 0 to 60000");
-row("step jitter", R"({"workers": {"step_jitter": 2.5}})", "workers.step_jitter: 2.5 is not allowed; allowed: 0 to 2");
-row("augment is no object", R"({"training": {"augment": true}})", "training.augment: true is not an object; allowed: keys and values in braces");
-row("unknown augmentation", R"({"training": {"augment": {"rotate": 5}}})", "training.augment.rotate: this key is not known; allowed: crop, flip, flip_vertical, quarter_turns, shift, brightness, contrast");
-row("negative crop", R"({"training": {"augment": {"crop": -1}}})", "training.augment.crop: -1 is not allowed; allowed: 0 to 1024");
-row("flip is no truth value", R"({"training": {"augment": {"flip": 1}}})", "training.augment.flip: 1 is not allowed; allowed: true, false");
-row("server", R"({"network": {"server_ms": -1}})", "network.server_ms: -1 is not allowed; allowed: 0 to 60000");
-row("race settings", R"({"protocol_overrides": 3})", "protocol_overrides: 3 is not an object; allowed: keys and values in braces");
-row("race settings of one", R"({"protocol_overrides": {"easgd": 0.1}})", "protocol_overrides.easgd: 0.1 is not an object; allowed: keys and values in braces");
+    "workers.step_ms: \"measure\" requires the simulated clock; on the live clock, it must be between 0 and 60000");
+row("step jitter", R"({"workers": {"step_jitter": 2.5}})", "workers.step_jitter: 2.5 is out of range; it must be between 0 and 2");
+row("augment is no object", R"({"training": {"augment": true}})", "training.augment: true is not an object; put keys and values in braces");
+row("unknown augmentation", R"({"training": {"augment": {"rotate": 5}}})", "training.augment.rotate: unknown key; valid keys are crop, flip, flip_vertical, quarter_turns, shift, brightness, contrast");
+row("negative crop", R"({"training": {"augment": {"crop": -1}}})", "training.augment.crop: -1 is out of range; it must be between 0 and 1024");
+row("flip is no truth value", R"({"training": {"augment": {"flip": 1}}})", "training.augment.flip: 1 is not valid; it must be one of true, false");
+row("server", R"({"network": {"server_ms": -1}})", "network.server_ms: -1 is out of range; it must be between 0 and 60000");
+row("race settings", R"({"protocol_overrides": 3})", "protocol_overrides: 3 is not an object; put keys and values in braces");
+row("race settings of one", R"({"protocol_overrides": {"easgd": 0.1}})", "protocol_overrides.easgd: 0.1 is not an object; put keys and values in braces");
 row("race setting", R"({"protocol_overrides": {"isolated": {"tau": 3}}})",
-    "protocol_overrides.isolated.tau: this key is not known; allowed: learning_rate, momentum, nesterov, weight_decay, timeout_s");
+    "protocol_overrides.isolated.tau: unknown key; valid keys are learning_rate, momentum, nesterov, weight_decay, timeout_s");
 row("race setting out of range", R"({"protocol_overrides": {"easgd": {"learning_rate": -1}}})",
-    "protocol_overrides.easgd.learning_rate: -1 is not allowed; allowed: 0 to 100");
+    "protocol_overrides.easgd.learning_rate: -1 is out of range; it must be between 0 and 100");
 row("race parameter out of range", R"({"protocol_overrides": {"easgd": {"tau": 0.5}}})",
-    "protocol_overrides.easgd.tau: 0.5 is not a whole number; allowed: 1 to 1000000");
+    "protocol_overrides.easgd.tau: 0.5 is not a whole number; it must be between 1 and 1000000");
 row("race truth value", R"({"protocol_overrides": {"easgd": {"nesterov": 1}}})",
-    "protocol_overrides.easgd.nesterov: 1 is not allowed; allowed: true, false");
+    "protocol_overrides.easgd.nesterov: 1 is not valid; it must be one of true, false");
 row("slash in the name", R"({"name": "a/b"})",
-    "name: \"a/b\" cannot name a folder; allowed: a name without / and \\ that does not begin with a dot");
+    "name: \"a/b\" cannot be used as a folder name; it must not contain / or \\ or begin with a dot");
 row("hidden name", R"({"name": ".a"})",
-    "name: \".a\" cannot name a folder; allowed: a name without / and \\ that does not begin with a dot");
-row("empty name", R"({"name": ""})", "name: a text of 0 characters is not allowed; allowed: 1–100 characters");
+    "name: \".a\" cannot be used as a folder name; it must not contain / or \\ or begin with a dot");
+row("empty name", R"({"name": ""})", "name: the text has 0 characters; it must have 1–100");
 row("long name", R"({"name": ")" + QByteArray(101, 'a') + R"("})",
-    "name: a text of 101 characters is not allowed; allowed: 1–100 characters");
-row("control character", R"({"name": "a\nb"})", "name: \"a\\nb\" holds control characters; allowed: printable characters");
+    "name: the text has 101 characters; it must have 1–100");
+row("control character", R"({"name": "a\nb"})", "name: \"a\\nb\" contains control characters; use printable characters only");
 row("names are short", R"({"workers": {"count": 2, "names": ["a"]}})",
-    "workers.names: 1 names for 2 workers; allowed: one for each worker, or none");
-row("two of a name", R"({"workers": {"count": 2, "names": ["a", "a"]}})", "workers.names[1]: \"a\" is listed twice; allowed: once");
+    "workers.names: there are 1 names for 2 workers; specify one per worker, or none");
+row("two of a name", R"({"workers": {"count": 2, "names": ["a", "a"]}})", "workers.names[1]: \"a\" is listed twice");
 row("speeds are short", R"({"workers": {"count": 2, "speed": [1]}})",
-    "workers.speed: a list of 1 entries for 2 workers; allowed: one for each worker, or one number for all");
-row("speed 0", R"({"workers": {"count": 2, "speed": [1, 0]}})", "workers.speed[1]: 0 is not allowed; allowed: 0.01 to 100");
+    "workers.speed: the list has 1 entries for 2 workers; specify one per worker, or a single number for all");
+row("speed 0", R"({"workers": {"count": 2, "speed": [1, 0]}})", "workers.speed[1]: 0 is out of range; it must be between 0.01 and 100");
 row("speed law", R"({"workers": {"speed": {"kind": "normal", "sigma": 1}}})",
-    "workers.speed.kind: \"normal\" is not allowed; allowed: lognormal");
+    "workers.speed.kind: \"normal\" is not valid; it must be one of lognormal");
 row("worker of a group", R"({"workers": {"count": 2, "groups": {"A": [0, 2]}}})",
-    "workers.groups.A[1]: 2 is not allowed; allowed: 0 to 1");
+    "workers.groups.A[1]: 2 is out of range; it must be between 0 and 1");
 row("worker of two groups", R"({"workers": {"count": 2, "groups": {"A": [0], "B": [1, 0]}}})",
-    "workers.groups.B: worker 0 is in two groups; allowed: one");
+    "workers.groups.B: worker 0 is in two groups; each worker can be in only one");
 row("split without groups", R"({"dataset": {"partition": {"kind": "groups"}}})",
-    "dataset.partition.kind: \"groups\" needs workers.groups");
+    "dataset.partition.kind: \"groups\" requires workers.groups");
 row("group without classes", R"({"workers": {"count": 2, "groups": {"A": [0], "B": [1]}},
                                  "dataset": {"partition": {"kind": "groups", "classes": {"A": [0]}}}})",
-    "dataset.partition.classes.B: missing; with partition kind groups every group needs its classes");
+    "dataset.partition.classes.B: missing; partition kind groups requires classes for every site");
 row("classes without group", R"({"workers": {"count": 1, "groups": {"A": [0]}}, "dataset": {"partition": {"classes": {"C": [0]}}}})",
-    "dataset.partition.classes.C: there is no such group in workers.groups");
+    "dataset.partition.classes.C: this site is not in workers.groups");
 row("worker without group", R"({"workers": {"count": 2, "groups": {"A": [0]}},
                                 "dataset": {"partition": {"kind": "groups", "classes": {"A": [0]}}}})",
-    "workers.groups: worker 1 is in no group; with partition kind groups every worker needs one");
+    "workers.groups: worker 1 has no site; partition kind groups requires one for every worker");
 row("holder that is not there", R"({"workers": {"count": 2}, "dataset": {"partition": {"holders": {"3": [0, 2]}}}})",
-    "dataset.partition.holders.3: there is no worker 2; allowed: 0 to 1");
+    "dataset.partition.holders.3: worker 2 does not exist; the workers are numbered 0 to 1");
 row("class without holder", R"({"dataset": {"partition": {"holders": {"3": []}}}})",
-    "dataset.partition.holders.3: this list is empty; allowed: at least one number");
+    "dataset.partition.holders.3: the list is empty; it must contain at least one number");
 row("holders of no number", R"({"dataset": {"partition": {"holders": {"cat": [0]}}}})",
-    "dataset.partition.holders: \"cat\" is no class's number; allowed: numbers from 0");
+    "dataset.partition.holders: \"cat\" is not a class index; use a number starting from 0");
 row("sites without groups", R"({"dataset": {"partition": {"kind": "sites"}}})",
-    "dataset.partition.kind: \"sites\" needs workers.groups");
+    "dataset.partition.kind: \"sites\" requires workers.groups");
 row("worker without site", R"({"workers": {"count": 2, "groups": {"A": [0]}}, "dataset": {"partition": {"kind": "sites"}}})",
-    "workers.groups: worker 1 is in no group; with partition kind sites every worker needs one");
-row("noise of nobody", R"({"dataset": {"label_noise": {"8": 0.5}}})", "dataset.label_noise: there is no worker 8; allowed: 0 to 7");
+    "workers.groups: worker 1 has no site; partition kind sites requires one for every worker");
+row("noise of nobody", R"({"dataset": {"label_noise": {"8": 0.5}}})", "dataset.label_noise: worker 8 does not exist; the workers are numbered 0 to 7");
 row("noise of a name", R"({"dataset": {"label_noise": {"03": 0.5}}})",
-    "dataset.label_noise: \"03\" is no worker's number; allowed: numbers from 0, and \"others\"");
-row("noise of one above 1", R"({"dataset": {"label_noise": {"3": 1.5}}})", "dataset.label_noise.3: 1.5 is not allowed; allowed: 0 to 1");
-row("noise as a text", R"({"dataset": {"label_noise": "much"}})", "dataset.label_noise: \"much\" is not a number; allowed: 0 to 1");
+    "dataset.label_noise: \"03\" is not a worker index; use a number starting from 0, or \"others\"");
+row("noise of one above 1", R"({"dataset": {"label_noise": {"3": 1.5}}})", "dataset.label_noise.3: 1.5 is out of range; it must be between 0 and 1");
+row("noise as a text", R"({"dataset": {"label_noise": "much"}})", "dataset.label_noise: \"much\" is not a number; it must be between 0 and 1");
 row("class weights", R"({"training": {"class_weights": "fair"}})",
-    "training.class_weights: \"fair\" is not allowed; allowed: none, balanced, {\"class\": 3, …}");
+    "training.class_weights: \"fair\" is not valid; it must be one of none, balanced, {\"class\": 3, …}");
 row("weight of a class", R"({"training": {"class_weights": {"dent": 0}}})",
-    "training.class_weights.dent: 0 is not allowed; allowed: 0.001 to 1000");
-row("metric", R"({"evaluation": {"metric": "f1"}})", "evaluation.metric: \"f1\" is not allowed; allowed: accuracy, balanced_accuracy");
+    "training.class_weights.dent: 0 is out of range; it must be between 0.001 and 1000");
+row("metric", R"({"evaluation": {"metric": "f1"}})", "evaluation.metric: \"f1\" is not valid; it must be one of accuracy, balanced_accuracy");
 row("class twice", R"({"dataset": {"partition": {"classes": {"A": [1, 1]}}}})",
-    "dataset.partition.classes.A[1]: 1 is listed twice; allowed: once");
-row("model twice", R"({"model": {"id": "mlp", "layers": []}})", "model: id and layers are both given; allowed: one of them");
-row("no layers", R"({"model": {"layers": []}})", "model.layers: this list is empty; allowed: 1 to 100 layers, or a model's id instead");
+    "dataset.partition.classes.A[1]: 1 is listed twice");
+row("model twice", R"({"model": {"id": "mlp", "layers": []}})", "model: both id and layers are set; use only one of them");
+row("no layers", R"({"model": {"layers": []}})", "model.layers: the list is empty; specify 1 to 100 layers, or use a model id instead");
 row("layer kind", R"({"model": {"layers": [{"kind": "lstm"}]}})",
-    "model.layers[0].kind: \"lstm\" is not allowed; allowed: linear, convolution, relu, max-pool, average-pool, flatten, dropout, "
-    "subtract-mean, global-average-pool, global-max-pool, global-average-max-pool");
+    "model.layers[0].kind: \"lstm\" is not valid; it must be one of linear, convolution, relu, max-pool, average-pool, flatten, dropout, subtract-mean, global-average-pool, global-max-pool, global-average-max-pool");
 row("layer key", R"({"model": {"layers": [{"kind": "relu"}, {"kind": "linear", "filters": 3}]}})",
-    "model.layers[1].filters: this key is not known; allowed: kind, units, init");
+    "model.layers[1].filters: unknown key; valid keys are kind, units, init");
 row("layer initialization", R"({"model": {"layers": [{"kind": "linear", "units": 2, "init": "xavier"}]}})",
-    "model.layers[0].init: \"xavier\" is not allowed; allowed: uniform, he, zeros");
+    "model.layers[0].init: \"xavier\" is not valid; it must be one of uniform, he, zeros");
 row("initialization without parameters", R"({"model": {"layers": [{"kind": "relu", "init": "he"}]}})",
-    "model.layers[0].init: this key is not known; allowed: kind");
+    "model.layers[0].init: unknown key; valid keys are kind");
 row("layer lacks a key", R"({"model": {"layers": [{"kind": "linear"}]}})",
-    "model.layers[0].units: a layer of kind linear needs this key; allowed: 1 to 65536");
+    "model.layers[0].units: this key is required for a linear layer; it must be between 1 and 65536");
 row("pool padding", R"({"model": {"layers": [{"kind": "max-pool", "kernel": 2, "padding": 2}]}})",
-    "model.layers[0].padding: 2 is not allowed; allowed: 0 to 1");
+    "model.layers[0].padding: 2 is out of range; it must be between 0 and 1");
 row("epochs fall", R"({"training": {"schedule": {"at_epochs": [3, 2]}}})",
-    "training.schedule.at_epochs[1]: 2 does not come after 3; allowed: rising epochs");
+    "training.schedule.at_epochs[1]: 2 is not greater than 3; the epochs must be in ascending order");
 row("cosine without end", R"({"training": {"schedule": {"kind": "cosine"}}, "stop": {"seconds": 3}})",
-    "training.schedule: cosine needs the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
+    "training.schedule: cosine requires the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
 row("linear without end", R"({"training": {"schedule": {"kind": "linear"}}, "stop": {"target_accuracy": 0.9}})",
-    "training.schedule: linear needs the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
+    "training.schedule: linear requires the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
 row("wsd without end", R"({"training": {"schedule": {"kind": "wsd"}}, "stop": {"seconds": 3}})",
-    "training.schedule: wsd needs the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
+    "training.schedule: wsd requires the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
 row("warm-up share without end", R"({"training": {"schedule": {"warmup_share": 0.1}}, "stop": {"seconds": 3}})",
-    "training.schedule: warmup_share needs the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
+    "training.schedule: warmup_share requires the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
 row("two warm-ups", R"({"training": {"schedule": {"warmup_share": 0.1, "warmup_epochs": 1}}})",
-    "training.schedule: warmup_epochs and warmup_share are both set; allowed: one of them");
-row("sampling", R"({"training": {"sampling": "fair"}})", "training.sampling: \"fair\" is not allowed; allowed: shuffle, balanced");
+    "training.schedule: both warmup_epochs and warmup_share are set; use only one of them");
+row("sampling", R"({"training": {"sampling": "fair"}})", "training.sampling: \"fair\" is not valid; it must be one of shuffle, balanced");
 row("balanced twice", R"({"training": {"sampling": "balanced", "class_weights": "balanced"}})",
-    "training.class_weights: balanced is not allowed with balanced sampling, because rare classes would be compensated twice; "
-    "set it to none, or training.sampling to shuffle");
+    "training.class_weights: balanced cannot be combined with balanced sampling, because rare classes would be compensated twice; set it to none, or set training.sampling to shuffle");
 row("nesterov without momentum", R"({"training": {"nesterov": true}})",
-    "training.nesterov: true is not allowed without momentum; set training.momentum above 0");
+    "training.nesterov: Nesterov momentum requires training.momentum to be above 0");
 row("epochs without data", R"({"workload": "random-walk", "stop": {"epochs": 3}})",
-    "stop.epochs: 3 is not allowed, the workload random-walk has no epochs; set stop.steps or stop.seconds");
+    "stop.epochs: 3 cannot be used because the random-walk workload has no epochs; set stop.steps or stop.seconds");
 row("accuracy without data", R"({"workload": "averaging", "stop": {"target_accuracy": 0.5}})",
-    "stop.target_accuracy: 0.5 is not allowed, the workload averaging has no accuracy; set stop.steps or stop.seconds");
+    "stop.target_accuracy: 0.5 cannot be used because the averaging workload has no accuracy; set stop.steps or stop.seconds");
 row("pooled without data", R"({"workload": "averaging", "protocol": {"id": "pooled"}})",
-    "protocol.id: \"pooled\" is not allowed, the workload averaging has no data to pool");
+    "protocol.id: \"pooled\" cannot be used because the averaging workload has no data to centralize");
 row("endless transfers", R"({"network": {"bandwidth_mbps": 1e-300}})",
-    "network.bandwidth_mbps: 1e-300 is not allowed; allowed: 0 (unlimited), or 0.001 to 1000000");
-row("language", R"({"title": {"EN": "x"}})", "title.EN: this key is not known; nearest: en; allowed: en, ja");
-row("faults are no list", R"({"faults": {}})", "faults: {} is not a list; allowed: values in square brackets");
+    "network.bandwidth_mbps: 1e-300 is out of range; it must be 0 (unlimited) or between 0.001 and 1000000");
+row("language", R"({"title": {"EN": "x"}})", "title.EN: unknown key; did you mean en? Valid keys are en, ja");
+row("faults are no list", R"({"faults": {}})", "faults: {} is not a list; put the values in square brackets");
 row("fault kind", R"({"faults": [{"kind": "fire"}]})",
-    "faults[0].kind: \"fire\" is not allowed; allowed: crash, rejoin, slow, partition, heal, link, network, corrupt, probability");
+    "faults[0].kind: \"fire\" is not valid; it must be one of crash, rejoin, slow, partition, heal, link, network, corrupt, probability");
 row("fault lacks a key", R"({"faults": [{"kind": "heal"}, {"kind": "slow", "workers": [0]}]})",
-    "faults[1].factor: a fault of kind slow needs this key");
+    "faults[1].factor: this key is required for a slow fault");
 row("another fault's key", R"({"faults": [{"kind": "crash", "workers": [0], "factor": 2}]})",
-    "faults[0].factor: this key is not known; allowed: at_s, kind, workers, for_s");
+    "faults[0].factor: unknown key; valid keys are at_s, kind, workers, for_s");
 row("fault's worker", R"({"faults": [{"kind": "heal"}, {"kind": "heal"}, {"kind": "crash", "workers": [9]}]})",
-    "faults[2].workers[0]: 9 is not allowed; allowed: 0 to 7");
+    "faults[2].workers[0]: 9 is out of range; it must be between 0 and 7");
 row("server twice", R"({"faults": [{"kind": "crash", "workers": ["server", "server"]}]})",
-    "faults[0].workers: the server is listed twice; allowed: once");
+    "faults[0].workers: the server is listed twice");
 row("server's link", R"({"faults": [{"kind": "link", "from": "server", "to": "server", "loss": 1}]})",
-    "faults[0]: a link leads from one worker to another; from and to are both \"server\"");
+    "faults[0]: from and to are both \"server\"; a link must connect two different workers");
 row("half a link", R"({"faults": [{"kind": "link", "from": 1, "loss": 1}]})",
-    "faults[0]: a link is named by from and to together, or by workers alone");
-row("no link", R"({"faults": [{"kind": "link", "loss": 1}]})", "faults[0]: a link needs from and to, or workers");
+    "faults[0]: specify a link either with both from and to, or with workers alone");
+row("no link", R"({"faults": [{"kind": "link", "loss": 1}]})", "faults[0]: a link fault requires from and to, or workers");
 row("link to itself", R"({"faults": [{"kind": "link", "from": 1, "to": 1, "loss": 1}]})",
-    "faults[0]: a link leads from one worker to another; from and to are both 1");
+    "faults[0]: from and to are both 1; a link must connect two different workers");
 row("network without a change", R"({"faults": [{"kind": "network"}]})",
-    "faults[0]: a fault of kind network needs at least one of latency_ms, jitter_ms, bandwidth_mbps, loss");
+    "faults[0]: a network fault requires at least one of latency_ms, jitter_ms, bandwidth_mbps and loss");
 row("group of a cut", R"({"workers": {"groups": {"A": [0]}}, "faults": [{"kind": "partition", "groups": ["B"]}]})",
-    "faults[0].groups[0]: there is no group \"B\" in workers.groups; allowed: A");
+    "faults[0].groups[0]: site \"B\" is not in workers.groups; the sites are A");
 row("cut without groups", R"({"faults": [{"kind": "partition", "groups": ["B"]}]})",
-    "faults[0].groups[0]: there is no group \"B\", workers.groups is empty; allowed: lists of workers");
+    "faults[0].groups[0]: site \"B\" is unknown because workers.groups is empty; use lists of workers instead");
 row("both sides of a cut", R"({"faults": [{"kind": "partition", "groups": [[0, 1], [1]]}]})",
-    "faults[0].groups[1]: worker 1 is in two groups; allowed: one");
+    "faults[0].groups[1]: worker 1 is in two groups; each worker can be in only one");
 row("scene without text", R"({"scenes": [{"at_s": 1, "sentence": {}}]})",
-    "scenes[0].sentence: there is no text; allowed: one for each language, like {\"en\": …, \"ja\": …}");
-row("scene without time", R"({"scenes": [{"sentence": {"en": "a"}}]})", "scenes[0].at_s: a scene needs this key");
+    "scenes[0].sentence: the text is missing; specify one per language, such as {\"en\": …, \"ja\": …}");
+row("scene without time", R"({"scenes": [{"sentence": {"en": "a"}}]})", "scenes[0].at_s: this key is required for a scene");
 row("scenes in order", R"({"scenes": [{"at_s": 2, "sentence": {"en": "a"}}, {"at_s": 2, "sentence": {"en": "b"}}]})",
-    "scenes[1].at_s: 2 does not come after 2; allowed: rising times");
+    "scenes[1].at_s: 2 is not later than 2; the times must be in ascending order");
 row("scene's key", R"({"scenes": [{"at_s": 2, "text": 1, "sentence": {"en": "a"}}]})",
-    "scenes[0].text: this key is not known; allowed: at_s, for_s, sentence");
-row("pictures too small", R"({"dataset": {"import": {"size": [2, 64]}}})", "dataset.import.size[0]: 2 is not allowed; allowed: 4 to 1024");
+    "scenes[0].text: unknown key; valid keys are at_s, for_s, sentence");
+row("pictures too small", R"({"dataset": {"import": {"size": [2, 64]}}})", "dataset.import.size[0]: 2 is out of range; it must be between 4 and 1024");
 row("size without width", R"({"dataset": {"import": {"size": 64}}})",
-    "dataset.import.size: 64 is not allowed; allowed: \"auto\", or [height, width] in pixels");
+    "dataset.import.size: 64 is not valid; it must be \"auto\" or [height, width] in pixels");
 row("levels in the wrong order", R"({"dataset": {"import": {"pixel_range": [900, 900]}}})",
-    "dataset.import.pixel_range: [900,900] is not allowed; allowed: [black, white], two pixel values in ascending order");
+    "dataset.import.pixel_range: [900,900] is not valid; it must be [black, white], two pixel values in ascending order");
 row("one level", R"({"dataset": {"import": {"pixel_range": 4095}}})",
-    "dataset.import.pixel_range: 4095 is not allowed; allowed: [black, white], two pixel values in ascending order");
+    "dataset.import.pixel_range: 4095 is not valid; it must be [black, white], two pixel values in ascending order");
 row("only other categories", R"({"dataset": {"import": {"categories": {"machine": ["*"]}}}})",
-    "dataset.import.categories.machine: 0 categories are not allowed; allowed: 1 to 32, and \"*\" for all other values");
+    "dataset.import.categories.machine: there are 0 categories; specify 1 to 32, plus \"*\" for all other values");
 row("an unknown folder role", R"({"dataset": {"import": {"levels": ["site", "label"]}}})",
-    "dataset.import.levels[1]: \"label\" is not allowed; allowed: site, part, ignore, and once each split and class");
+    "dataset.import.levels[1]: \"label\" is not valid; use site, part or ignore, and split and class at most once each");
 row("two class levels", R"({"dataset": {"import": {"levels": ["class", "class"]}}})",
-    "dataset.import.levels[1]: \"class\" is not allowed; allowed: site, part, ignore, and once each split and class");
+    "dataset.import.levels[1]: \"class\" is not valid; use site, part or ignore, and split and class at most once each");
 row("a class merged into two", R"({"dataset": {"import": {"classes": {"a": ["x"], "b": ["x"]}}}})",
-    "dataset.import.classes.b: \"x\" belongs to another class already; allowed: one");
+    "dataset.import.classes.b: \"x\" already belongs to another class");
 row("parts that leave nothing", R"({"dataset": {"split": {"test_share": 0.6, "validation_share": 0.5}}})",
-    "dataset.split: 0.6 for testing and 0.5 for validation leave nothing to learn from; allowed: less than 1 together");
+    "dataset.split: 0.6 for testing and 0.5 for validation leave no training data; their sum must be less than 1");
 row("lots without a pattern", R"({"dataset": {"split": {"kind": "group", "group_from": "pattern"}}})",
-    "dataset.split.pattern: missing; allowed: a regular expression with one group in parentheses, such as ^([^_]+)_");
+    "dataset.split.pattern: missing; specify a regular expression with one capture group, such as ^([^_]+)_");

@@ -231,9 +231,9 @@ void TestScenario::refusals_data()
     };
 #include "tests/engine/scenario/scenario_refusals.inc"
     row("too big", QByteArray(1024 * 1024 + 1, ' '),
-        "The scenario is too big: 1048577 bytes; allowed: at most 1048576");
+        "The scenario is too large: it has 1048577 bytes and the limit is 1048576");
     row("too deep", QByteArray(17, '['),
-        "[0][0][0][0][0][0][0][0][0][0][0][0][0][0][0][0]: nested too deeply; allowed: 16 levels");
+        "[0][0][0][0][0][0][0][0][0][0][0][0][0][0][0][0]: nested too deeply; the limit is 16 levels");
 }
 
 void TestScenario::refusals()
@@ -279,8 +279,8 @@ void TestScenario::shippedScenariosReadBackAsTheyWereWritten()
 void TestScenario::twoSitesIsTheFirstScenario()
 {
     const Scenario s = parsed(shipped(QStringLiteral("two-plants.json")));
-    QCOMPARE(s.title.at("en"), std::string("Two plants learn together"));
-    QCOMPARE(s.title.at("ja"), std::string("2つの工場で学ぶ"));
+    QCOMPARE(s.title.at("en"), std::string("Clothing images at two sites"));
+    QCOMPARE(s.title.at("ja"), std::string("2拠点での衣類画像の学習"));
     QVERIFY((s.workers.groups == Groups{{"A", {0, 1, 2, 3}}, {"B", {4, 5, 6, 7}}}));
     QVERIFY((s.dataset.partition.classes == Groups{{"A", {0, 1, 2, 3, 4}}, {"B", {5, 6, 7, 8, 9}}}));
     QCOMPARE(s.workerName(0), std::string("A-1"));
@@ -376,25 +376,23 @@ void TestScenario::overridesThatCannotBeAreRefused_data()
 {
     QTest::addColumn<QString>("assignment");
     QTest::addColumn<QString>("expected");
-    const char* const kNoPath = ": this is no path to a key; allowed: key=value with a path such as training.batch=64";
+    const char* const kNoPath = ": not a valid key path; use key=value, such as training.batch=64";
     for (const char* bad : {"training.batch", "=3", "training..batch=3", ".=1", ""}) {
         QTest::newRow(bad) << bad << QString::fromUtf8(bad) + QLatin1String(kNoPath);
     }
     const auto row = [](const char* assignment, const char* expected) {
         QTest::newRow(assignment) << assignment << expected;
     };
-    row("training.batch=0", "training.batch: 0 is not allowed; allowed: 1 to 4096");
-    row("training.batch=", "training.batch: \"\" is not a whole number; allowed: 1 to 4096");
-    row("training.batch=many", "training.batch: \"many\" is not a whole number; allowed: 1 to 4096");
-    row("training.batch.x=1", "training.batch.x: training.batch holds no keys");
+    row("training.batch=0", "training.batch: 0 is out of range; it must be between 1 and 4096");
+    row("training.batch=", "training.batch: \"\" is not a whole number; it must be between 1 and 4096");
+    row("training.batch=many", "training.batch: \"many\" is not a whole number; it must be between 1 and 4096");
+    row("training.batch.x=1", "training.batch.x: training.batch is not a section, so it has no keys");
     row("training.bach=1",
-        "training.bach: this key is not known; nearest: batch; allowed: batch, learning_rate, "
-        "optimizer, momentum, nesterov, "
-        "weight_decay, clip_norm, label_smoothing, precision, sampling, class_weights, augment, schedule");
-    row("seed=NaN", "seed: \"NaN\" is not a whole number; allowed: 0 to 9007199254740991");
-    row("seed=1e999", "seed: \"1e999\" is not a whole number; allowed: 0 to 9007199254740991");
-    row("network={\"loss\": 0, \"loss\": 1}",
-        "network: the value cannot be taken: loss: this key is given twice; allowed: once");
+        "training.bach: unknown key; did you mean batch? Valid keys are batch, learning_rate, optimizer, momentum, "
+        "nesterov, weight_decay, clip_norm, label_smoothing, precision, sampling, class_weights, augment, schedule");
+    row("seed=NaN", "seed: \"NaN\" is not a whole number; it must be between 0 and 9007199254740991");
+    row("seed=1e999", "seed: \"1e999\" is not a whole number; it must be between 0 and 9007199254740991");
+    row("network={\"loss\": 0, \"loss\": 1}", "network: invalid value: loss: this key appears twice");
 }
 
 void TestScenario::overridesThatCannotBeAreRefused()
@@ -411,7 +409,7 @@ void TestScenario::anotherProtocolDropsTheOldOnesParameters()
     QCOMPARE(errorTextOf(isolated), QString());
     QVERIFY(isolated->protocol.parameters.empty());
     QCOMPARE(errorTextOf(parseScenario(sites, {"protocol.id=isolated", "protocol.probability=0.1"})),
-             QStringLiteral("protocol.probability: this key is not known; allowed: id, timeout_s"));
+             QStringLiteral("protocol.probability: unknown key; valid keys are id, timeout_s"));
     Scenario form = parsed(sites);
     QVERIFY(setFieldValue(form, "protocol.id", "\"pooled\""));
     QCOMPARE(form.protocol.parameters.size(), std::size_t(1));
@@ -435,7 +433,7 @@ void TestScenario::settingsCanBeOverriddenPerProtocol()
     QVERIFY(s->training.learningRate == 0.1);  // Overrides do not apply to a plain run.
     const QString unknown = errorTextOf(parseScenario(R"({"protocol_overrides": {"easgb": {}}})"));
     QVERIFY2(unknown.startsWith(
-                 QStringLiteral("protocol_overrides.easgb: this key is not known; nearest: easgd; allowed: gosgd, ")),
+                 QStringLiteral("protocol_overrides.easgb: unknown key; did you mean easgd? Valid keys are gosgd, ")),
              qPrintable(unknown));
     Scenario inMemory;
     inMemory.protocolOverrides["easgd"]["tau"] = std::numeric_limits<double>::quiet_NaN();
@@ -477,22 +475,22 @@ void TestScenario::aScenarioInMemoryIsCheckedToo()
     Scenario s;
     s.training.learningRate = std::numeric_limits<double>::quiet_NaN();
     QCOMPARE(errorTextOf(checkScenario(s)),
-             QStringLiteral("training.learning_rate: NaN is not a number; allowed: 0 to 100"));
+             QStringLiteral("training.learning_rate: NaN is not a number; it must be between 0 and 100"));
     s = {};
     s.name = "\xff";
     QCOMPARE(errorTextOf(checkScenario(s)),
-             QStringLiteral("name: this text is not valid UTF-8; allowed: UTF-8, also in names of files and folders"));
+             QStringLiteral("name: the text is not valid UTF-8; file and folder names must also be UTF-8"));
     s = {};
     s.workers.groups = {{"A", {0}}, {"A", {1}}};
-    QCOMPARE(errorTextOf(checkScenario(s)), QStringLiteral("workers.groups.A: this key is given twice; allowed: once"));
+    QCOMPARE(errorTextOf(checkScenario(s)), QStringLiteral("workers.groups.A: this key appears twice"));
     s = {};
     s.seed = std::numeric_limits<std::uint64_t>::max();
     QCOMPARE(errorTextOf(checkScenario(s)),
-             QStringLiteral("seed: 18446744073709551615 is not allowed; allowed: 0 to 9007199254740991"));
+             QStringLiteral("seed: 18446744073709551615 is out of range; it must be between 0 and 9007199254740991"));
     s = {};
     s.faults.resize(1);
     QCOMPARE(errorTextOf(checkScenario(s)),
-             QStringLiteral("faults[0].workers: this list is empty; allowed: at least one number"));
+             QStringLiteral("faults[0].workers: the list is empty; it must contain at least one number"));
 }
 
 QTEST_GUILESS_MAIN(TestScenario)

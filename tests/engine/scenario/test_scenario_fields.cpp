@@ -88,17 +88,17 @@ void TestScenarioFields::fieldsDescribeThemselves()
 void TestScenarioFields::keysAndValuesHaveReadableLabels()
 {
     const auto value = [](const char* path, const char* json) { return valueLabel(path, json).str(); };
-    QCOMPARE(value("dataset.partition.kind", "\"iid\""), std::string("even (IID)"));
-    QCOMPARE(value("training.precision", "\"auto\""), std::string("the faster one (auto)"));
-    QCOMPARE(value("protocol.id", "\"allreduce\""), std::string("All in step (all-reduce)"));
+    QCOMPARE(value("dataset.partition.kind", "\"iid\""), std::string("IID (uniform)"));
+    QCOMPARE(value("training.precision", "\"auto\""), std::string("auto (fastest)"));
+    QCOMPARE(value("protocol.id", "\"allreduce\""), std::string("All-reduce SGD"));
     QCOMPARE(value("network.loss", "0.07"), std::string("7 %"));
     QCOMPARE(value("protocol_overrides.gosgd.probability", "0.0005"), std::string("0.05 %"));
     QCOMPARE(value("training.momentum", "0.9"), std::string("0.9"));  // Not a percentage.
     QCOMPARE(value("network.latency_ms", "20"), std::string("20 ms"));
     QCOMPARE(value("network.bandwidth_mbps", "0"), std::string("unlimited"));
-    QCOMPARE(keyLabel("protocol.probability").str(), std::string("Exchange probability p"));
-    QCOMPARE(keyLabel("protocol_overrides.easgd.tau").str(), std::string("Elastic server (EASGD): Local steps tau"));
-    QCOMPARE(keyLabel("protocol_overrides.easgd.momentum").str(), std::string("Elastic server (EASGD): Momentum"));
+    QCOMPARE(keyLabel("protocol.probability").str(), std::string("Gossip probability"));
+    QCOMPARE(keyLabel("protocol_overrides.easgd.tau").str(), std::string("EASGD: Local steps τ"));
+    QCOMPARE(keyLabel("protocol_overrides.easgd.momentum").str(), std::string("EASGD: Momentum"));
     QCOMPARE(keyLabel("no.such").str(), std::string("no.such"));
     for (const FieldInfo& field : scenarioFields()) {
         QCOMPARE(keyLabel(field.path).str(), field.label);
@@ -164,7 +164,7 @@ void TestScenarioFields::aFieldBeyondItsBoundsIsRefusedAndNothingChanges()
         }
     }
     QCOMPARE(QString::fromStdString(setFieldValue(scenario, "training.nothing", "1").error().str()),
-             QStringLiteral("training.nothing: a scenario has no such key"));
+             QStringLiteral("training.nothing: unknown scenario key"));
     QCOMPARE(toJson(scenario), before);
 }
 
@@ -183,7 +183,7 @@ void TestScenarioFields::namesGroupsAndSpeedsFollowTheNumberOfWorkers()
     const Result<void> four = setFieldValue(s, "workers.count", "4");
     QVERIFY(!four);
     QCOMPARE(QString::fromStdString(four.error().str()),
-             QStringLiteral("workers.groups.B: this list is empty; allowed: at least one number"));
+             QStringLiteral("workers.groups.B: the list is empty; it must contain at least one number"));
     QCOMPARE(s.workers.count, 5);
 }
 

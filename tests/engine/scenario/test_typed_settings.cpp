@@ -65,12 +65,11 @@ void TestTypedSettings::whatIsNoListOfNamesIsStillRefused()
 {
     const auto refusal = [](const std::string& setting) { return parseScenario("{}", {setting}).error().str(); };
     QCOMPARE(refusal("dataset.import.leave_out=TWF"),
-             std::string("dataset.import.leave_out: \"TWF\" is not a list; allowed: values in square brackets"));
+             std::string("dataset.import.leave_out: \"TWF\" is not a list; put the values in square brackets"));
     QCOMPARE(refusal("dataset.import.leave_out=[TWF,,HDF]"),
-             std::string("dataset.import.leave_out[1]: a text of 0 characters is not allowed; allowed: 1–4096 "
-                         "characters"));
+             std::string("dataset.import.leave_out[1]: the text has 0 characters; it must have 1–4096"));
     QCOMPARE(refusal("training.batch=[8]"),
-             std::string("training.batch: [8] is not a whole number; allowed: 1 to 4096"));
+             std::string("training.batch: [8] is not a whole number; it must be between 1 and 4096"));
 }
 
 QTEST_APPLESS_MAIN(TestTypedSettings)

@@ -90,6 +90,7 @@ private Q_SLOTS:
     void onePeerAveragesExactly();
     void closedFormsAgree();
     void iterationAgrees();
+    void pushGapsMatchTheSecondMoments();
     void everyGraphMixes_data();
     void everyGraphMixes();
     void randomGraphsFollowTheirSeed();
@@ -159,7 +160,9 @@ void TestTopology::gapsOfTheTable_data()
         row("exponential", 64, .286, 1e-3);
     row("complete", 8, 1, 1e-9), row("complete", 64, 1, 1e-9);
     row("star", 16, .0625, 1e-4), row("star", 32, .0312, 1e-4), row("star", 64, .0156, 1e-4);
-    row("one-peer-exponential", 16, 1, 1e-9);
+    // Of the τ hops, only the first damps the alternating mode, so the gap is 1 − √(1 − 1/τ).
+    row("one-peer-exponential", 16, 1.0 - std::sqrt(3.0 / 4.0), 1e-12);
+    row("one-peer-exponential", 6, 1.0 - std::sqrt(2.0 / 3.0), 1e-12);
 }
 
 void TestTopology::gapsOfTheTable()
@@ -271,6 +274,26 @@ void TestTopology::iterationAgrees()
     QVERIFY(spectralGap(graph("erdos-renyi", 1500)).converged);
 }
 
+void TestTopology::pushGapsMatchTheSecondMoments()
+{
+    // Computed with NumPy as 1 − exp(λ/2), where λ is the largest eigenvalue of Σ (W ⊗ W − I)/degree(i) on the zero-sum
+    // vectors, summed over all links i → j, and W is the identity with ½ at (j, j) and (j, i).
+    const std::pair<const char*, double> gaps[] = {
+        {"complete", 0.246731343545}, {"ring", 0.033200246674},        {"star", 0.022704982837},
+        {"torus", 0.170510199808},    {"exponential", 0.193510688248}, {"one-peer-exponential", 0.193510688248}};
+    for (const auto& [id, gap] : gaps) {
+        const SpectralGap found = *pushSpectralGap(graph(id, 16));
+        QVERIFY2(found.converged && std::abs(found.gap - gap) < 1e-7, id);
+    }
+    TopologySpec directed = spec("edges");
+    directed.edges = {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}, {1, 0}};
+    QVERIFY(std::abs(pushSpectralGap(*Topology::make(directed, 6, 1))->gap - 0.162178627797) < 1e-7);
+    // With two workers, each of the two pushes of a round removes 3/4 of the squared difference.
+    QVERIFY(std::abs(pushSpectralGap(graph("star", 2))->gap - (1.0 - std::exp(-0.75))) < 1e-12);
+    QVERIFY(std::abs(pushSpectralGap(graph("complete", 1000))->gap - (1.0 - std::exp(-1001.0 / 3996.0))) < 1e-12);
+    QVERIFY(!pushSpectralGap(graph("star", 101)));
+}
+
 void TestTopology::everyGraphMixes_data()
 {
     QTest::addColumn<QString>("id");
@@ -349,11 +372,12 @@ void TestTopology::randomGraphsFollowTheirSeed()
 
 void TestTopology::refusals()
 {
-    QVERIFY(refusal(spec("torus"), 7).find("a torus needs rows and columns, which 7 workers do not give") !=
+    QVERIFY(refusal(spec("torus"), 7).find("a torus needs rows and columns, which 7 workers cannot form") !=
             std::string::npos);
     TopologySpec sparse = spec("erdos-renyi");
     sparse.parameters["edge_probability"] = 0.001;
-    QVERIFY(refusal(sparse, 50).find("topology.edge_probability: with 0.001 none of 100 graphs") != std::string::npos);
+    QVERIFY(refusal(sparse, 50).find("topology.edge_probability: with 0.001, none of 100 random graphs") !=
+            std::string::npos);
     sparse.parameters["edge_probability"] = 1.0;
     QVERIFY(refusal(sparse, 10000).find("too many links") != std::string::npos);
     TopologySpec odd = spec("small-world");
@@ -363,13 +387,14 @@ void TestTopology::refusals()
             std::string::npos);
     TopologySpec own = spec("edges");
     own.edges = {{0, 1}, {1, 0}};
-    QVERIFY(refusal(own, 3).find("no way leads from worker 0 to worker 2") != std::string::npos);
+    QVERIFY(refusal(own, 3).find("no path from worker 0 to worker 2") != std::string::npos);
     own.edges = {{0, 1}, {1, 2}};
-    QVERIFY(refusal(own, 3).find("no way leads from worker 1 to worker 0") != std::string::npos);
+    QVERIFY(refusal(own, 3).find("no path from worker 1 to worker 0") != std::string::npos);
     own.edges = {{0, 1}, {2, 2}};
-    QVERIFY(refusal(own, 3).find("topology.edges[1]: a link from worker 2 to itself") != std::string::npos);
+    QVERIFY(refusal(own, 3).find("topology.edges[1]: worker 2 cannot be linked to itself") != std::string::npos);
     own.edges = {{0, 3}};
-    QVERIFY(refusal(own, 3).find("topology.edges[0]: there is no worker 3; allowed: 0 to 2") != std::string::npos);
+    QVERIFY(refusal(own, 3).find("topology.edges[0]: worker 3 does not exist; the workers are numbered 0 to 2") !=
+            std::string::npos);
     own.edges = {{0, 1}, {0, 1}};
     QVERIFY(refusal(own, 3).find("listed twice") != std::string::npos);
 }

@@ -106,11 +106,11 @@ void TestFinishedRuns::runsAreNamedByTheirDifferingSettings()
     const auto ring = runOf("/runs/c", {"protocol.id=allreduce"});
     const auto others = runOf("/runs/d", {"seed=7", "training.batch=8", "network.loss=0.1"});
     QCOMPARE(namesOf({gossip}), QStringList{QStringLiteral("a")});
-    QCOMPARE(namesOf({gossip, often}), (QStringList{QStringLiteral("Exchange probability p 10 %"),
-                                                    QStringLiteral("Exchange probability p 50 %")}));
+    QCOMPARE(namesOf({gossip, often}),
+             (QStringList{QStringLiteral("Gossip probability 10 %"), QStringLiteral("Gossip probability 50 %")}));
     const QStringList three = namesOf({gossip, often, ring});
-    QCOMPARE(three[0], QStringLiteral("Gossip (GoSGD), exchange probability p 10 %"));
-    QCOMPARE(three[2], QStringLiteral("All in step (all-reduce)"));
+    QCOMPARE(three[0], QStringLiteral("GoSGD, gossip probability 10 %"));
+    QCOMPARE(three[2], QStringLiteral("All-reduce SGD"));
     QCOMPARE(namesOf({gossip, runOf("/x/a", {"protocol.probability=0.1"})}),
              (QStringList{QStringLiteral("/runs/a"), QStringLiteral("/x/a")}));
     QCOMPARE(namesOf({others, runOf("/x/e", {})}), (QStringList{QStringLiteral("Seed 7"), QStringLiteral("Seed 1")}));
@@ -130,10 +130,10 @@ void TestFinishedRuns::settingsUseTheLabelsOfTheForm()
     QCOMPARE(of("network.bandwidth_mbps"), QStringLiteral("Bandwidth|100 Mbit/s|unlimited"));
     QVERIFY2(of("seed").contains(QStringLiteral("222|1")), qPrintable(of("seed")));
     QVERIFY2(of("dataset.partition.alpha").endsWith(QStringLiteral("|–")), qPrintable(of("dataset.partition.alpha")));
-    QCOMPARE(of("faults"), QStringLiteral("Planned disturbances|0:25–0:30 2 down|–"));
-    QVERIFY2(of("protocol.probability").startsWith(QStringLiteral("Exchange probability p|–|")),
+    QCOMPARE(of("faults"), QStringLiteral("Scheduled faults|0:25–0:30 2 down|–"));
+    QVERIFY2(of("protocol.probability").startsWith(QStringLiteral("Gossip probability|–|")),
              qPrintable(of("protocol.probability")));
-    QCOMPARE(of("recording.timeline"), QStringLiteral("Record who waited for whom|no|yes"));
+    QCOMPARE(of("recording.timeline"), QStringLiteral("Record timeline|no|yes"));
 }
 
 void TestFinishedRuns::smoothedCurvesAreDrawnWithTheRawValues()
@@ -191,12 +191,12 @@ void TestFinishedRuns::droppedFoldersStandSideBySide()
 
     auto* table = find<QTableWidget>("finishedRuns");
     QCOMPARE(table->rowCount(), 2);
-    QCOMPARE(table->item(0, 0)->text(), QStringLiteral("Exchange probability p 50 %"));
+    QCOMPARE(table->item(0, 0)->text(), QStringLiteral("Gossip probability 50 %"));
     QCOMPARE(table->item(1, 1)->toolTip(), QDir::toNativeSeparators(m_rarely));
     QVERIFY(table->item(1, table->columnCount() - 1)->text().startsWith(QStringLiteral("finished")));
     auto* differences = find<QTableWidget>("finishedDifferences");
     QCOMPARE(differences->rowCount(), 1);
-    QCOMPARE(differences->item(0, 0)->text(), QStringLiteral("Exchange probability p"));
+    QCOMPARE(differences->item(0, 0)->text(), QStringLiteral("Gossip probability"));
     QCOMPARE(differences->item(0, 2)->text(), QStringLiteral("10 %"));
     auto* curves = find<RaceCurves>("finishedCurves");
     QCOMPARE(curves->labelRects(curves->size()).size(), std::size_t(2));
@@ -253,6 +253,7 @@ void TestFinishedRuns::aFolderOfManyRunsOpensWhereItBelongs()
 void TestFinishedRuns::theResultsPageOpensAComparison()
 {
     m_rig.open();
+    m_rig.window->actions().advanced->trigger();
     m_rig.workspace().run()->open(m_often);
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
     m_rig.window->setPage(Page::results);

@@ -127,7 +127,7 @@ void TestDocuments::init()
 void TestDocuments::openWindow()
 {
     m_window = std::make_unique<MainWindow>(*m_language);
-    m_window->openAtStart({});
+    m_window->openAtStart(QStringLiteral("two-plants"));
     m_window->show();
 }
 
@@ -285,7 +285,7 @@ void TestDocuments::changesOfACrashedWindowAreOffered()
     openWindow();
     QVERIFY(m_window->messageBar().isVisible());
     QVERIFY(currentWorkspace().document()->scenario().seed != 4711);
-    press(QStringLiteral("Bring them back"));
+    press(QStringLiteral("Restore changes"));
     QCOMPARE(currentWorkspace().document()->scenario().seed, std::uint64_t(4711));
     QVERIFY(currentWorkspace().document()->isModified());
     QVERIFY(m_window->isWindowModified());
@@ -294,7 +294,7 @@ void TestDocuments::changesOfACrashedWindowAreOffered()
     m_window.reset();
     writeOrphanedRecoveryFile(kept);
     openWindow();
-    press(QStringLiteral("Drop them"));
+    press(QStringLiteral("Discard changes"));
     QVERIFY(!m_window->messageBar().isVisible());
     QVERIFY(!QFile::exists(file));
     QVERIFY(!currentWorkspace().document()->isModified());
@@ -357,11 +357,11 @@ void TestDocuments::unsavedChangesAreAskedForBeforeTheyAreLost()
             box->reject();
         });
     };
-    answer(QStringLiteral("Go back"));
+    answer(QStringLiteral("Cancel"));
     m_window->close();
     QVERIFY(m_window->isVisible());
     QVERIFY(currentWorkspace().document()->isModified());
-    answer(QStringLiteral("Do not save"));
+    answer(QStringLiteral("Don't save"));
     m_window->close();
     QVERIFY(!m_window->isVisible());
 }
@@ -411,7 +411,7 @@ void TestDocuments::anExportedFileOpensItsScenario()
     write(file, "<svg>" + QByteArray(origin).replace("\"steps\":400", "\"steps\":500") + "</svg>");
     drop(file);
     QCOMPARE(currentWorkspace().document()->scenario().stop.steps, std::uint64_t(500));
-    QVERIFY2(m_window->messageBar().message().contains(QStringLiteral("changed")),
+    QVERIFY2(m_window->messageBar().message().contains(QStringLiteral("modified")),
              qPrintable(m_window->messageBar().message()));
     m_window->openAtStart({});
     QVERIFY(currentWorkspace().document()->scenario().stop.steps != 500);
@@ -498,7 +498,7 @@ void TestDocuments::aResumedRunLooksLikeOneRun()
     }
     QVERIFY(targetMonitor.reached().has_value());
     drop(folder);
-    press(QStringLiteral("Go on with it"));
+    press(QStringLiteral("Resume the run"));
     QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::running, kWaitTimeoutMs);
     QCOMPARE(currentWorkspace().run()->folder(), folder);
     RunHistory& history = *m_window->runPage().history();
@@ -526,12 +526,12 @@ void TestDocuments::aRunKilledBeforeItsStateWasSavedIsLookedAtOrStartsAgain()
         QStringLiteral("/metrics.csv"), 5);
     QVERIFY(!QFile::exists(folder + QStringLiteral("/checkpoint/state")));
     drop(folder);
-    press(QStringLiteral("Look at it"));
+    press(QStringLiteral("View the run"));
     QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
     QVERIFY(currentWorkspace().run()->latest().status.timeS > 0.2);
     QVERIFY(currentWorkspace().run()->engineRun() == nullptr);
     const QString now = m_window->runPage().statusText();
-    QVERIFY2(now.contains(QStringLiteral("broke off at")), qPrintable(now));
+    QVERIFY2(now.contains(QStringLiteral("failed at")), qPrintable(now));
     drop(folder);
     press(QStringLiteral("Start again"));
     QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::running, kWaitTimeoutMs);

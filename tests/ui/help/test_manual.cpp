@@ -293,6 +293,8 @@ void TestManual::f1LeadsToTheControl()
     QCOMPARE(contents->currentItem()->text(0), QStringLiteral("Map of the machines"));
     QVERIFY(contents->currentItem()->parent()->isExpanded());
     window.setPage(Page::prepare);
+    window.actions().advanced->trigger();
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // Deletes the rows of Simple mode.
     const auto* batch = window.findChild<FieldEditor*>(QStringLiteral("training.batch"));
     QCOMPARE(placeOf(batch->editor()), QStringLiteral("settings.html#training.batch"));
     const auto* probability = window.findChild<FieldEditor*>(QStringLiteral("protocol.probability"));
@@ -307,15 +309,14 @@ void TestManual::itIsWrittenAsWebPages()
     const QTemporaryDir folder;
     QVERIFY(writeManual(m_rig.language(), folder.filePath(QStringLiteral("manual"))));
     QCOMPARE(m_rig.language().choice(), QStringLiteral("en"));
-    for (const auto& [language, words] :
-         {std::pair("en", "Exchange probability p"), std::pair("ja", "情報交換の頻度")}) {
+    for (const auto& [language, words] : {std::pair("en", "Gossip probability"), std::pair("ja", "ゴシップ確率")}) {
         for (const QString& name : Manual::files()) {
             QFile file(folder.filePath(QStringLiteral("manual/%1/%2").arg(QLatin1String(language), name)));
             QVERIFY2(file.open(QIODevice::ReadOnly), qPrintable(file.fileName()));
             const QString html = QString::fromUtf8(file.readAll());
             QVERIFY(html.startsWith(QLatin1String("<!DOCTYPE html>")));
             QVERIFY(name != QLatin1String("protocols.html") || html.contains(QString::fromUtf8(words)));
-            QVERIFY(!html.contains(QLatin1String("Crash one")) || QLatin1String(language) == QLatin1String("en"));
+            QVERIFY(!html.contains(QLatin1String("Crash a worker")) || QLatin1String(language) == QLatin1String("en"));
         }
     }
     QVERIFY(!writeManual(m_rig.language(), QStringLiteral("/dev/null/manual")));

@@ -98,6 +98,8 @@ void TestPreparePage::init()
     m_workspace = std::make_unique<Workspace>();
     open(QStringLiteral("two-plants"));
     m_page = std::make_unique<PreparePage>(m_workspace.get());
+    m_page->setAdvanced(true);
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // Deletes the rows of Simple mode.
     m_page->resize(1208, 704);
     m_page->show();
 }
@@ -348,14 +350,14 @@ void TestPreparePage::anEditThatLeavesAWorkerWithoutDataIsRejected()
             return !label->isHidden() && label->text().contains(words);
         });
     };
-    QVERIFY(showsText(QStringLiteral("Nobody holds \"falling\"")));
+    QVERIFY(showsText(QStringLiteral("No worker is assigned \"falling\"")));
     auto* grid = panel.findChild<DataDistributionView*>();
     Q_EMIT grid->assignRequested(0, 5, false);
-    QVERIFY(showsText(QStringLiteral("would get no training picture")));
+    QVERIFY(showsText(QStringLiteral("would get no training samples")));
     QVERIFY(edits.isEmpty());
     Q_EMIT grid->toggleRequested(3, 5);
     QCOMPARE(edits.size(), 1);
-    QVERIFY(!showsText(QStringLiteral("Nobody holds")));
+    QVERIFY(!showsText(QStringLiteral("No worker is assigned")));
 }
 
 void TestPreparePage::aStepScheduleGetsDefaultEpochs()
@@ -408,7 +410,7 @@ void TestPreparePage::topologiesBringTheirOwnFields()
     QCOMPARE(m_workspace->document()->scenario().topology.parameters.at("degree"), 4.0);
     m_workspace->document()->setScenario(*withField(m_workspace->document()->scenario(), "topology.id", "\"edges\""));
     type(m_page->editor("topology.edges"), QStringLiteral("[0, 1], [1, 0]"));
-    QVERIFY2(m_page->editor("topology.edges")->errorText().contains(QStringLiteral("no way leads")),
+    QVERIFY2(m_page->editor("topology.edges")->errorText().contains(QStringLiteral("there is no path")),
              qPrintable(m_page->editor("topology.edges")->errorText()));
     QCOMPARE(m_workspace->document()->scenario().topology.edges.size(), std::size_t(8));  // The initial ring remains.
     auto both = m_workspace->document()->scenario().topology.edges;
@@ -423,8 +425,8 @@ void TestPreparePage::topologiesBringTheirOwnFields()
 
 void TestPreparePage::workersThatBreakTheTopologyAreRefusedInSight()
 {
-    for (const auto& [topology, sentence] :
-         {std::pair("\"torus\"", "a torus needs rows and columns"), std::pair("\"edges\"", "there is no worker 7")}) {
+    for (const auto& [topology, sentence] : {std::pair("\"torus\"", "a torus needs rows and columns"),
+                                             std::pair("\"edges\"", "worker 7 does not exist")}) {
         m_workspace->document()->setScenario(*withField(m_workspace->document()->scenario(), "topology.id", topology));
         FieldEditor* count = m_page->editor("workers.count");
         type(count, QStringLiteral("7"));
@@ -445,13 +447,13 @@ void TestPreparePage::spectralGapIsShown()
         return std::any_of(labels.begin(), labels.end(),
                            [&text](const QLabel* label) { return label->isVisible() && label->text().contains(text); });
     };
-    QTRY_VERIFY(shown(QStringLiteral("(spectral gap): 1")));
+    QTRY_VERIFY(shown(QStringLiteral("Spectral gap: 0.275")));
     m_workspace->document()->setScenario(*withField(m_workspace->document()->scenario(), "topology.id", "\"ring\""));
-    QTRY_VERIFY(shown(QStringLiteral("(spectral gap): 0.195")));
-    QVERIFY(shown(QStringLiteral("about 3.2 rounds")));  // ln 2 ÷ −ln(1 − 0.1953)
+    QTRY_VERIFY(shown(QStringLiteral("Spectral gap: 0.11")));
+    QVERIFY(shown(QStringLiteral("about 5.9 rounds")));  // ln 2 ÷ −ln(1 − 0.1104)
     m_workspace->document()->setScenario(
         *withField(m_workspace->document()->scenario(), "protocol.id", "\"isolated\""));
-    QTRY_VERIFY(!shown(QStringLiteral("spectral gap")));
+    QTRY_VERIFY(!shown(QStringLiteral("Spectral gap")));
 }
 
 void TestPreparePage::unreadableGroupsAreExplained()
@@ -506,7 +508,7 @@ void TestPreparePage::replacedEditsCanBeBroughtBack()
     Q_EMIT list->itemClicked(list->item(1));  // Row 0 is a heading.
     QVERIFY(m_workspace->document()->scenario().training.batch != 77);
     for (auto* button : m_page->findChildren<QPushButton*>()) {
-        if (button->text() == QStringLiteral("Bring back my changes")) {
+        if (button->text() == QStringLiteral("Restore my changes")) {
             button->click();
         }
     }

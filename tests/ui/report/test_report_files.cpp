@@ -181,7 +181,7 @@ void TestReportFiles::aSweepIsReadBackInBothLanguages()
          {"Comparison of settings", "gossip probability 10", "non-IID (few classes each)", "IID (uniform)"}) {
         QVERIFY2(textOf(english).contains(QLatin1String(part)), part);
     }
-    for (const char* part : {"情報交換の頻度 10", "均等（IID）"}) {
+    for (const char* part : {"ゴシップ確率 10", "均等（IID）"}) {
         QVERIFY2(textOf(japanese).contains(QString::fromUtf8(part)), part);
     }
     for (const QString& pdf : {english, japanese}) {  // The text uses labels, not identifiers.

@@ -350,7 +350,7 @@ void TestResultsPage::anEndedRunIsReported()
 {
     auto* button = m_page->findChild<QPushButton*>(QStringLiteral("makeReport"));
     runToTheEnd();
-    QVERIFY(button->isEnabled());
+    QVERIFY(button->isVisible());
     button->click();
     auto* dialog = m_page->findChild<ReportDialog*>();
     QVERIFY(dialog != nullptr);
@@ -480,11 +480,11 @@ void TestResultsPage::anOpenedFolderKeepsTheUsersClassName()
 void TestResultsPage::aWorkerIsComparedWithTheAveragedModel()
 {
     runToTheEnd();
-    QVERIFY(!allTexts(*m_page).contains(QStringLiteral("alone is right")));
+    QVERIFY(!allTexts(*m_page).contains(QStringLiteral("is correct on")));
     m_page->exports()->findChild<QComboBox*>()->setCurrentIndex(2);  // the first worker
     m_page->exports()->evaluateNow();
     waitForExport();
-    QVERIFY2(allTexts(*m_page).contains(QStringLiteral("alone is right")), qPrintable(allTexts(*m_page)));
+    QVERIFY2(allTexts(*m_page).contains(QStringLiteral("is correct on")), qPrintable(allTexts(*m_page)));
 }
 
 void TestResultsPage::wronglyLabelledImagesAreLeftOutByTheScenario()

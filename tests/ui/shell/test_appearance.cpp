@@ -69,7 +69,7 @@ private Q_SLOTS:
     void arrowsAndTicksCanBeDrawn() { QVERIFY(!QImage(QStringLiteral(":/icons/down_light.svg")).isNull()); }
     void everyPageHasOnePrimaryButton();
     void aPausedRunHasOneResumeButton();
-    void theEndLeadsToResultsAndRace();
+    void theEndLeadsToResults();
     void sitesHaveAFrameAndANameFromTheStart();
     void theRatioToAllReduceStandsBesideTheTraffic();
     void faultsThatOverlapStandInRows();
@@ -218,20 +218,19 @@ void TestAppearance::aPausedRunHasOneResumeButton()
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::paused, kPatienceMs);
     QVERIFY(find<QPushButton>("start")->isEnabled());
     QVERIFY(!find<QPushButton>("pause")->isEnabled());
-    QVERIFY(find<QPushButton>("start")->text().startsWith(QStringLiteral("Go on")));
+    QVERIFY(find<QPushButton>("start")->text().startsWith(QStringLiteral("Resume")));
     m_rig.window->actions().stop->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
 }
 
-void TestAppearance::theEndLeadsToResultsAndRace()
+void TestAppearance::theEndLeadsToResults()
 {
     m_rig.open();
-    QVERIFY(!find<QPushButton>("toRace")->isVisible());
+    QVERIFY(!find<QPushButton>("toResults")->isVisible());
     runFor(2.0);
     QVERIFY(find<QPushButton>("toResults")->isVisible());
-    QVERIFY(find<QPushButton>("toRace")->isVisible());
-    QTest::mouseClick(find<QPushButton>("toRace"), Qt::LeftButton);
-    QCOMPARE(m_rig.window->page(), Page::compare);
+    QTest::mouseClick(find<QPushButton>("toResults"), Qt::LeftButton);
+    QCOMPARE(m_rig.window->page(), Page::results);
 }
 
 void TestAppearance::sitesHaveAFrameAndANameFromTheStart()
@@ -362,6 +361,7 @@ void TestAppearance::curvesOfARaceCanBeLookedAtClosely()
 void TestAppearance::everyShippedScenarioIsInAGroupAndFound()
 {
     m_rig.open();
+    m_rig.window->actions().advanced->trigger();
     m_rig.window->setPage(Page::prepare);
     auto* list = m_rig.window->findChild<ScenarioList*>();
     const auto shown = [list] {
@@ -373,7 +373,7 @@ void TestAppearance::everyShippedScenarioIsInAGroupAndFound()
     };
     const auto shipped = QDir(bundledPath(QStringLiteral("scenarios"))).entryList({QStringLiteral("*.json")}).size();
     QCOMPARE(shown(), int(shipped));
-    find<QLineEdit>("findScenario")->setText(QStringLiteral("two plants TOGETHER"));
+    find<QLineEdit>("findScenario")->setText(QStringLiteral("clothing two SITES"));
     QCOMPARE(shown(), 1);
     find<QLineEdit>("findScenario")->clear();
     QCOMPARE(shown(), int(shipped));

@@ -15,7 +15,7 @@ namespace gossip {
 /// override such as "protocol_overrides.easgd.tau". For an override, the returned path is that of the overridden key. A
 /// key without a label uses its path as the label. Lists and objects have no range.
 FieldInfo describeKey(const std::string& path);
-/// Returns the label of a key, such as "Exchange probability p". The label of a per-protocol override is prefixed with
+/// Returns the label of a key, such as "Gossip probability". The label of a per-protocol override is prefixed with
 /// the protocol's name.
 LocalizedText keyLabel(const std::string& path);
 
