@@ -175,7 +175,7 @@ private:
 
     [[nodiscard]] std::string metadataEvents() const
     {
-        const std::string clock = m_scenario.clock == Clock::simulated ? " (virtual time)" : " (real time)";
+        const std::string clock = m_scenario.clock == Clock::simulated ? " (simulated time)" : " (real time)";
         std::string all = R"({"ph":"M","name":"process_name","pid":1,"args":{"name":)" +
                           jsonStringLiteral(m_scenario.name + clock) + "}}";
         for (int node = 0; node < m_workers + (scenarioHasServer(m_scenario) ? 1 : 0); ++node) {

@@ -138,7 +138,7 @@ void TestCliExport::tensorsHaveTheirNames()
 void TestCliExport::theTraceShowsWaitsBetweenWorkers_data()
 {
     QTest::addColumn<QString>("clock");
-    QTest::newRow("virtual time") << QStringLiteral("simulated");
+    QTest::newRow("simulated time") << QStringLiteral("simulated");
     QTest::newRow("real time") << QStringLiteral("live");
 }
 
