@@ -43,7 +43,7 @@ double interpolateCurve(const std::vector<Point>& points, double x)
 
 Axis curveAxisOf(const CurveSet& curves, CurveAxis axis)
 {
-    const std::array titles{curves.isSimulated ? GOSSIP_TEXT("Virtual time [s]") : GOSSIP_TEXT("Time [s]"),
+    const std::array titles{curves.isSimulated ? GOSSIP_TEXT("Simulated time [s]") : GOSSIP_TEXT("Time [s]"),
                             GOSSIP_TEXT("Data sent"), GOSSIP_TEXT("Steps of all workers"), GOSSIP_TEXT("Epochs")};
     return {.title = {titles[std::size_t(axis)], {}}, .isBytes = axis == CurveAxis::traffic};
 }
