@@ -244,8 +244,8 @@ LocalizedText describeSeedCount(int seeds)
     return {seeds <= 1 ? GOSSIP_TEXT("Only one seed was run, so the run-to-run variance is unknown.")
             : seeds < kMinSeedsForClaim
                 ? GOSSIP_TEXT("Only %1 seeds were run, which is too few to estimate the run-to-run variance.")
-                : GOSSIP_TEXT("%1 seeds were run. Tables show the mean with its 95 % confidence interval (CI); "
-                              "whiskers on bars show the range."),
+                : GOSSIP_TEXT(
+                      "%1 seeds were run. Tables and whiskers show the mean with its 95 % confidence interval (CI)."),
             {std::to_string(seeds)}};
 }
 
