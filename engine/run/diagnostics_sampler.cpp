@@ -61,7 +61,7 @@ std::shared_ptr<const Diagnostics> DiagnosticsSampler::sample(const ClusterSnaps
                                                               std::span<const float> mean,
                                                               std::optional<double> distance, bool evaluated)
 {
-    if (!m_scenario.recordInstruments && !m_watched) {
+    if (!m_scenario.recordInstruments && !(m_samplesEvaluations && evaluated)) {
         return nullptr;
     }
     auto result = std::make_shared<Diagnostics>();
@@ -144,7 +144,10 @@ std::optional<double> DiagnosticsSampler::predictContraction()
         return std::nullopt;
     }
     if (!m_gap) {
-        m_gap = spectralGap(*m_topology);
+        m_gap = spectralGap(*m_topology, m_scenario.protocol);
+    }
+    if (!m_gap) {
+        return std::nullopt;
     }
     // Predict for communication alone. The measured contraction also includes the effect of training or the random
     // walk.

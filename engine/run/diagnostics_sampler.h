@@ -7,7 +7,6 @@
 
 #include <gossip/topology/topology.h>
 
-#include <atomic>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -17,14 +16,14 @@ namespace gossip {
 /// Computes diagnostics from cluster snapshots if the scenario records them or an observer has enabled them. The cost
 /// is bounded so that training is not affected: at most 64 workers are compared (fewer, but at least 8, if they would
 /// exceed 8 million parameters), and pairwise distances are computed only at evaluations.
-/// Threading: setWatched() may be called from any thread; all other members only from the recording thread.
+/// Threading: recording thread only.
 class DiagnosticsSampler {
 public:
     /// \param net  Null for workloads without a neural network, in which case all values form one layer.
     DiagnosticsSampler(const Scenario& scenario, ClusterView& cluster, const nn::Net* net);
 
-    void setWatched(bool on) { m_watched = on; }
-    /// Returns null if diagnostics are neither recorded nor watched.
+    void setSamplesEvaluations(bool on) { m_samplesEvaluations = on; }
+    /// Returns null unless the scenario records diagnostics, or this is an evaluation and those are sampled.
     /// \param mean  The mean of the live workers' models.
     std::shared_ptr<const Diagnostics> sample(const ClusterSnapshot& snapshot, std::span<const float> mean,
                                               std::optional<double> distance, bool evaluated);
@@ -46,7 +45,7 @@ private:
     std::optional<Topology> m_topology;
     std::optional<SpectralGap> m_gap;                 ///< Computed on first use.
     std::optional<std::pair<double, double>> m_last;  ///< Round and consensus distance of the previous record.
-    std::atomic<bool> m_watched{false};
+    bool m_samplesEvaluations = false;
 };
 
 }  // namespace gossip

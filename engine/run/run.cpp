@@ -120,11 +120,6 @@ Result<void> Run::setTimeline(const std::vector<Fault>& faults)
     return isTaken ? Result<void>() : error(GOSSIP_TEXT("The run has ended, or this member has view-only access."));
 }
 
-void Run::setDiagnosticsEnabled(bool on)
-{
-    m_impl->m_recorder.setWatched(on);
-}
-
 void Run::drain(RunUpdate& update)
 {
     // Read the state first, so that a caller that sees an ended run has also received all of its output.

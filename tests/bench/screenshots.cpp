@@ -164,10 +164,10 @@ void captureRunViews(MainWindow& window, ScreenshotTaker& camera)
     scenario.stop.epochs = kEpochs;
     window.workspace().document()->setScenario(scenario);
     window.setPage(Page::run);
-    const auto simple = [&] { window.runPage().setDetailed(false); };
+    const auto simple = [&] { window.actions().simple->trigger(); };
     const auto tab = [&](int index) {
         return [&window, index] {
-            window.runPage().setDetailed(true);
+            window.actions().advanced->trigger();
             openTab(window, index);
         };
     };
@@ -321,6 +321,7 @@ int main(int argc, char** argv)
     window.show();
     ScreenshotTaker camera(stage, window, arguments[1], arguments.mid(2));
     QTest::qWait(kSettleMs);
+    camera.take(QStringLiteral("start"), [&] { window.setPage(Page::start); });
     camera.take(QStringLiteral("prepare"), [&] { window.setPage(Page::prepare); });
     camera.take(QStringLiteral("study-empty"), [&] { window.setPage(Page::study); });
     if (camera.wantsAny({QStringLiteral("learn"), QStringLiteral("lesson")})) {

@@ -36,9 +36,6 @@ const QHash<QString, const char*> kRunHelpTexts = {
     {QStringLiteral("toResults"),
      QT_TRANSLATE_NOOP("explain",
                        "Leads to the results of this run. There every class can be seen and the model exported.")},
-    {QStringLiteral("toRace"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Leads to the race. There other protocols learn under the same conditions as this one.")},
     {QStringLiteral("pace"),
      QT_TRANSLATE_NOOP(
          "explain",
@@ -98,23 +95,39 @@ const QHash<QString, const char*> kRunHelpTexts = {
 
 const QHash<QString, const char*> kViewHelpTexts = {
     {QStringLiteral("page1"),
+     QT_TRANSLATE_NOOP("explain",
+                       "Opens the Start page. It offers the demo, your own data, the lessons and your recent work.")},
+    {QStringLiteral("startDemo"),
+     QT_TRANSLATE_NOOP(
+         "explain",
+         "Trains an inspection model at three factories on built-in images. A study of the same data follows.")},
+    {QStringLiteral("startData"),
+     QT_TRANSLATE_NOOP("explain", "Opens your own images or table. You can also drop them on the window.")},
+    {QStringLiteral("startLessons"),
+     QT_TRANSLATE_NOOP("explain",
+                       "Opens the list of lessons. Each one asks for a prediction and then runs the experiment.")},
+    {QStringLiteral("startRecent"), QT_TRANSLATE_NOOP("explain", "Reopens this work. File ▸ Recent lists more.")},
+    {QStringLiteral("advancedMode"),
+     QT_TRANSLATE_NOOP(
+         "explain", "Shows all settings and diagnostics on every page. Hidden settings still apply in Simple mode.")},
+    {QStringLiteral("page2"),
      QT_TRANSLATE_NOOP(
          "explain",
          "Leads to the scenario: data, model, workers, protocol and network. Changes count from the next start on.")},
-    {QStringLiteral("page2"),
+    {QStringLiteral("page3"),
      QT_TRANSLATE_NOOP("explain",
                        "Leads to the study. It answers whether training together by gossip is worth it on your data.")},
-    {QStringLiteral("page3"),
+    {QStringLiteral("page4"),
      QT_TRANSLATE_NOOP(
          "explain",
          "Leads to the run: map, curves and disturbances. The run of an opened folder is shown there, too.")},
-    {QStringLiteral("page4"),
+    {QStringLiteral("page5"),
      QT_TRANSLATE_NOOP("explain", "Leads to the race of several protocols. All run under the "
                                   "same conditions and are compared in time, traffic and accuracy.")},
-    {QStringLiteral("page5"),
+    {QStringLiteral("page6"),
      QT_TRANSLATE_NOOP("explain",
                        "Leads to what the last run came to. Classes, confusions, costs, and the model to take away.")},
-    {QStringLiteral("page6"),
+    {QStringLiteral("page7"),
      QT_TRANSLATE_NOOP("explain",
                        "Leads to short lessons. Each asks for a guess, shows the experiment, and says why.")},
     {QStringLiteral("map"),
@@ -145,21 +158,20 @@ const QHash<QString, const char*> kViewHelpTexts = {
          "explain",
          "Shows how far the workers' models are apart. The scale is logarithmic, so equal steps mean equal factors.")},
     {QStringLiteral("lossChart"),
-     QT_TRANSLATE_NOOP(
-         "explain",
-         "Shows the training error of the selected worker and of all. Lower is better; the scale follows the data.")},
+     QT_TRANSLATE_NOOP("explain", "Shows the training loss, averaged over the workers, and the test loss of the "
+                                  "averaged model. Thin lines are single workers.")},
     {QStringLiteral("trafficChart"),
      QT_TRANSLATE_NOOP("explain", "Shows how much data was sent so far. The computed line tells what all-reduce would "
                                   "have sent for the same steps.")},
     {QStringLiteral("toNewest"),
      QT_TRANSLATE_NOOP("explain", "Follows the newest values again. Zooming and moving had left them.")},
     {QStringLiteral("details"),
-     QT_TRANSLATE_NOOP("explain", "Opens or closes the details at the right. They show single workers, all workers, "
-                                  "further charts and the log.")},
-    {QStringLiteral("drawerTabs"),
      QT_TRANSLATE_NOOP(
          "explain",
-         "Chooses what the details show. The selected worker, all workers, further charts, or what happened and why.")},
+         "Shows or hides the details on the right. They cover the workers, traffic, diagnostics and the log.")},
+    {QStringLiteral("drawerTabs"),
+     QT_TRANSLATE_NOOP("explain", "Chooses what the details show. The tabs cover the selected worker, all workers, "
+                                  "traffic, diagnostics and the log.")},
     {QStringLiteral("workerTable"),
      QT_TRANSLATE_NOOP(
          "explain",
@@ -183,8 +195,6 @@ const QHash<QString, const char*> kViewHelpTexts = {
     {QStringLiteral("confusionTable"),
      QT_TRANSLATE_NOOP(
          "explain", "Shows what each class was taken for. The diagonal is right, everything beside it is a mistake.")},
-    {QStringLiteral("startFromResults"),
-     QT_TRANSLATE_NOOP("explain", "Starts a run of the present scenario. Its results will stand here.")},
     {QStringLiteral("findScenario"),
      QT_TRANSLATE_NOOP("explain",
                        "Leaves the scenarios whose title or description has these words. Empty, it shows all again.")},
@@ -343,6 +353,8 @@ const QHash<QString, const char*> kActionHelpTexts = {
     {QStringLiteral("newScenario"),
      QT_TRANSLATE_NOOP("explain",
                        "Begins a new scenario with usual values. Changes that were not saved are asked for first.")},
+    {QStringLiteral("openData"),
+     QT_TRANSLATE_NOOP("explain", "Opens your own images or table. You can also drop them on the window.")},
     {QStringLiteral("open"),
      QT_TRANSLATE_NOOP("explain", "Opens a scenario from a file. Dropping the file on the window does the same.")},
     {QStringLiteral("save"),
@@ -370,15 +382,14 @@ const QHash<QString, const char*> kActionHelpTexts = {
     {QStringLiteral("redo"),
      QT_TRANSLATE_NOOP("explain", "Does once more what was undone. During a run it acts now, not at its old time.")},
     {QStringLiteral("simple"),
-     QT_TRANSLATE_NOOP("explain", "Shows what most people need. Numbers for experts are put away, not switched off.")},
-    {QStringLiteral("detailed"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Opens the details beside the charts. Workers, error, traffic and the log stand there.")},
+     QT_TRANSLATE_NOOP("explain", "Shows only the main settings and results. Hidden settings still apply.")},
+    {QStringLiteral("advanced"),
+     QT_TRANSLATE_NOOP(
+         "explain", "Shows all settings and diagnostics on every page. Hidden settings still apply in Simple mode.")},
     {QStringLiteral("presenter"),
-     QT_TRANSLATE_NOOP("explain", "Shows one sentence, three figures, map and accuracy on the whole screen, to be read "
-                                  "from three metres. On the Study page it shows the study. Esc leads back.")},
-    {QStringLiteral("toPage"),
-     QT_TRANSLATE_NOOP("explain", "Leads to this page of the window. The keys Ctrl+1 to Ctrl+6 do the same.")},
+     QT_TRANSLATE_NOOP(
+         "explain", "Shows the current page in full screen, with runs and studies in large type. Press Esc to leave.")},
+    {QStringLiteral("toPage"), QT_TRANSLATE_NOOP("explain", "Opens this page. Ctrl+1 to Ctrl+7 do the same.")},
     {QStringLiteral("theme"),
      QT_TRANSLATE_NOOP("explain", "Chooses light or dark colours. As the system: the window follows the desktop.")},
     {QStringLiteral("language"),
@@ -398,8 +409,6 @@ const QHash<QString, const char*> kActionHelpTexts = {
     {QStringLiteral("manual"),
      QT_TRANSLATE_NOOP("explain", "Opens the manual at what it says of the control that has the keyboard. It needs no "
                                   "connection, and its search finds any word.")},
-    {QStringLiteral("tour"), QT_TRANSLATE_NOOP("explain", "Opens the first example and leads through it in three "
-                                                          "stops. It takes a minute, and you cut the line yourself.")},
     {QStringLiteral("manualFind"),
      QT_TRANSLATE_NOOP("explain", "Leaves the headings below which all these words stand. Enter opens the first one.")},
     {QStringLiteral("manualContents"),

@@ -21,7 +21,7 @@ QColor localModelsColor()
 {
     return theme().running;
 }
-QColor unattainableCurveColor()
+QColor separateModelsColor()
 {
     return theme().resting;
 }
@@ -33,11 +33,11 @@ AccuracyChart::AccuracyChart(TimeAxis* axis, QWidget* parent)
       m_workerBand(addBand(localModelsColor, 0.13)),
       m_raw(addLine(QString(), {[this] { return protocolColor(); }, 1.0, Qt::SolidLine, 0.35})),
       m_local(addLine(QString(), {localModelsColor, 2.0})),
-      m_unattainable(addLine(QString(), {unattainableCurveColor, 3.0})),
+      m_separate(addLine(QString(), {separateModelsColor, 3.0})),
       m_averaged(addLine(QString(), {[this] { return protocolColor(); }, 3.0})),
       m_validation(addLine(QString(), {[this] { return protocolColor(); }, 2.0, Qt::DashLine}))
 {
-    m_averaged.rawValues = m_unattainable.rawValues = &m_rawMean;
+    m_averaged.rawValues = m_separate.rawValues = &m_rawMean;
     m_raw.showEndLabel = false;
     m_raw.showInHover = false;
     for (const Qt::PenStyle pen : kIslandPens) {
@@ -61,10 +61,10 @@ void AccuracyChart::setReferencesShown(bool shown)
 
 void AccuracyChart::configure()
 {
-    m_averaged.label = tr("Mean model");
-    m_unattainable.label = gossip::trainsAlone(scenario()) ? tr("Each alone") : tr("If collected");
-    m_local.label = tr("Workers' models");
-    m_validation.label = tr("Validation set");
+    m_averaged.label = tr("Averaged model");
+    m_separate.label = tr("Separate models");
+    m_local.label = tr("Local models");
+    m_validation.label = tr("Validation");
     nameColumns();
     for (std::size_t i = 0; i < m_islandNames.size(); ++i) {
         m_islands[i]->label = islandLabel(m_islandNames[i]);
@@ -88,13 +88,13 @@ void AccuracyChart::updateReferences()
 {
     std::vector<ReferenceLine> lines;
     if (m_referencesShown && scenario().workload == gossip::Workload::training) {
-        const double goal = 100.0 * scenario().effectiveTargetAccuracy();
-        if (goal > 0.0) {
+        const double target = 100.0 * scenario().effectiveTargetAccuracy();
+        if (target > 0.0) {
             const QString text = compactPercentText(scenario().effectiveTargetAccuracy());
-            lines.push_back({goal, tr("Goal %1").arg(text), Qt::DashDotLine});
+            lines.push_back({target, tr("Target %1").arg(text), Qt::DashDotLine});
         }
         if (const auto limit = gossip::singleSiteAccuracyLimit(scenario(), m_dataset)) {
-            lines.push_back({100.0 * *limit, tr("Limit of one plant"), Qt::DotLine});
+            lines.push_back({100.0 * *limit, tr("Single-site limit"), Qt::DotLine});
         }
     }
     setReferenceLines(std::move(lines));
@@ -112,12 +112,13 @@ void AccuracyChart::appendData(const gossip::RunUpdate& update)
 
 void AccuracyChart::appendAveraged(const gossip::Record& record)
 {
-    const std::optional<double> score = gossip::scoreOf(record.metrics, primaryMetric());
+    const std::optional<double> score = gossip::attainableAccuracy(record, primaryMetric());
     if (!score) {
         return;
     }
     m_rawMean.append(record.metrics.timeS, 100.0 * *score);
-    m_raw.buffer.append(record.metrics.timeS, 100.0 * *score);
+    const bool isOutputModel = record.averagedModelAttainable || gossip::trainsAlone(scenario());
+    m_raw.buffer.append(record.metrics.timeS, isOutputModel ? 100.0 * *score : NAN);
     m_medianMean.append(record.metrics.timeS, NAN);
     m_attainable.push_back(record.averagedModelAttainable);
 
@@ -128,12 +129,12 @@ void AccuracyChart::appendAveraged(const gossip::Record& record)
     }
     const double timeS = m_rawMean.at(count - 1).x();
     m_averaged.buffer.append(timeS, NAN);
-    m_unattainable.buffer.append(timeS, NAN);
+    m_separate.buffer.append(timeS, NAN);
     for (std::size_t i = count > 4 ? count - 4 : 0; i < count; ++i) {
         const bool grayHere = !m_attainable[i];
         const bool grayBeside = (i > 0 && !m_attainable[i - 1]) || (i + 1 < count && !m_attainable[i + 1]);
         m_averaged.buffer.setValue(i, grayHere ? NAN : m_medianMean.at(i).y());
-        m_unattainable.buffer.setValue(i, grayHere || grayBeside ? m_medianMean.at(i).y() : NAN);
+        m_separate.buffer.setValue(i, grayHere || grayBeside ? m_medianMean.at(i).y() : NAN);
     }
 }
 
@@ -232,12 +233,17 @@ QString AccuracyChart::title() const
     return tr("%1 [%]").arg(metricTitleText(primaryMetric()));
 }
 
+QString AccuracyChart::note() const
+{
+    return tr("thick line: moving median of 5");
+}
+
 QString AccuracyChart::emptyText() const
 {
     if (scenario().workload == gossip::Workload::training) {
-        return tr("Start the experiment and the accuracy appears here.");
+        return tr("Start a run to see the accuracy.");
     }
-    return tr("This workload has no pictures, so there is no accuracy. Watch the model divergence.");
+    return tr("This workload trains no model, so there is no accuracy.");
 }
 
 QString AccuracyChart::valueText(double value) const
@@ -247,7 +253,7 @@ QString AccuracyChart::valueText(double value) const
 
 QStringList AccuracyChart::labelsToReserve() const
 {
-    QStringList labels{m_averaged.label, m_unattainable.label, m_local.label};
+    QStringList labels{m_averaged.label, m_separate.label, m_local.label};
     for (const auto& [name, workers] : scenario().workers.groups) {
         labels.append(islandLabel(name));
     }

@@ -128,6 +128,28 @@ void ChartDecor::drawTitle(const QString& quantity, const QString& clock)
     m_painter.drawText(rest, Qt::AlignLeft | Qt::AlignVCenter, metrics.elidedText(clock, Qt::ElideRight, rest.width()));
 }
 
+void ChartDecor::drawTitleWithLegend(const QString& quantity, const std::vector<EndLabel>& labels)
+{
+    drawTitle(quantity, {});
+    const double scale = m_frame.scale;
+    const double y = m_frame.viewRect.top() + 16 * scale;
+    double x =
+        m_frame.viewRect.left() + 24 * scale + QFontMetricsF(chartFont(13, scale, true)).horizontalAdvance(quantity);
+    for (const EndLabel& label : labels) {
+        const double width = labelWidth(label.text, scale);
+        if (x + width > m_frame.viewRect.right()) {
+            return;
+        }
+        m_painter.setPen(label.pen);
+        m_painter.drawLine(QPointF(x, y), QPointF(x + kLineSampleLength * scale, y));
+        m_painter.setPen(theme().ink);
+        m_painter.drawText(
+            QRectF(x + (kLineSampleLength + kChartLabelMargin) * scale, y - 10 * scale, width, 20 * scale),
+            Qt::AlignLeft | Qt::AlignVCenter, label.text);
+        x += width;
+    }
+}
+
 void ChartDecor::drawFaults(const std::vector<FaultBand>& bands, const std::vector<FaultMark>& marks,
                             const std::function<QString(int)>& workerName)
 {

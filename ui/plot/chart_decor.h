@@ -66,6 +66,8 @@ public:
     ChartDecor(QPainter& painter, const ChartFrame& frame) : m_painter(painter), m_frame(frame) {}
 
     void drawBackground();
+    /// Draws the title, followed by a line sample and the text of as many labels as fit.
+    void drawTitleWithLegend(const QString& quantity, const std::vector<EndLabel>& labels);
     void drawTitle(const QString& quantity, const QString& clock);
     /// Draws the faults as labeled strips above the plot. Overlapping strips are stacked in rows.
     /// \param workerName  Returns the name for a worker index.

@@ -22,7 +22,7 @@ void DivergenceChart::configure()
 {
     m_distance.label = tr("All workers");
     m_contractionFactor = gossip::predictedContraction(scenario());
-    m_predicted.label = m_contractionFactor ? tr("Rough forecast") : QString();
+    m_predicted.label = m_contractionFactor ? tr("Predicted") : QString();
 }
 
 void DivergenceChart::appendData(const gossip::RunUpdate& update)
@@ -30,9 +30,9 @@ void DivergenceChart::appendData(const gossip::RunUpdate& update)
     for (const gossip::Record& record : update.delta.records) {
         if (record.metrics.consensusDistance) {
             m_distance.buffer.append(record.metrics.timeS, *record.metrics.consensusDistance);
-            const auto& disturbed = update.status.faults;
-            if (m_contractionFactor && (!disturbed || disturbed->all().empty() ||
-                                        record.metrics.timeS <= disturbed->all().front().fault.atS)) {
+            const auto& faults = update.status.faults;
+            if (m_contractionFactor &&
+                (!faults || faults->all().empty() || record.metrics.timeS <= faults->all().front().fault.atS)) {
                 predict(record.metrics);
             }
         }
@@ -51,11 +51,15 @@ void DivergenceChart::predict(const gossip::MetricsRow& row)
 
 QString DivergenceChart::title() const
 {
-    return tr("Model divergence (consensus distance, log scale)");
+    return tr("Parameter divergence");
+}
+QString DivergenceChart::note() const
+{
+    return tr("consensus distance, log scale");
 }
 QString DivergenceChart::emptyText() const
 {
-    return tr("Start the experiment and it shows here how far the models are apart.");
+    return tr("Start a run to see how far apart the models are.");
 }
 QString DivergenceChart::valueText(double value) const
 {

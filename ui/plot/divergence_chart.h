@@ -17,6 +17,7 @@ protected:
     void appendData(const gossip::RunUpdate& update) override;
     void clearData() override { m_initialDistance.reset(); }
     [[nodiscard]] QString title() const override;
+    [[nodiscard]] QString note() const override;
     [[nodiscard]] QString emptyText() const override;
     [[nodiscard]] QString valueText(double value) const override;
 

@@ -2,21 +2,50 @@
 #include "ui/plot/loss_chart.h"
 
 #include "ui/common/format.h"
+#include "ui/common/theme/theme.h"
+
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/primary_metric.h>
+
+#include <cmath>
 
 namespace gossip::ui {
 
 LossChart::LossChart(TimeAxis* axis, QWidget* parent)
-    : WorkersChart(axis, QStringLiteral("train_loss"), QStringLiteral("train_loss"), parent)
+    : WorkersChart(axis, QStringLiteral("train_loss"), QStringLiteral("train_loss"), parent),
+      m_test(addLine(QStringLiteral("test_loss"), {[] { return theme().ink; }, 2.0, Qt::DashLine}))
 {}
+
+void LossChart::configure()
+{
+    WorkersChart::configure();
+    m_test.label = tr("Test", "loss");
+}
+
+void LossChart::appendData(const gossip::RunUpdate& update)
+{
+    WorkersChart::appendData(update);
+    for (const gossip::Record& record : update.delta.records) {
+        if (record.metrics.testLoss) {
+            const bool exists = record.averagedModelAttainable || gossip::trainsAlone(scenario());
+            m_test.buffer.append(record.metrics.timeS, exists ? *record.metrics.testLoss : NAN);
+        }
+    }
+}
+
+QString LossChart::meanLabel() const
+{
+    return tr("Training", "loss");
+}
 
 QString LossChart::title() const
 {
-    return tr("Training loss [nat]");
+    return tr("Loss");
 }
 QString LossChart::emptyText() const
 {
-    return isMeasured() ? tr("Start the experiment and the training loss appears here.")
-                        : tr("Nothing is learned here, so there is no training loss. Watch the model divergence.");
+    return isMeasured() ? tr("Start a run to see the training and test loss.")
+                        : tr("This workload trains no model, so there is no loss.");
 }
 QString LossChart::valueText(double value) const
 {

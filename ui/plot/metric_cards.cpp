@@ -49,14 +49,7 @@ QString islandsText(const std::vector<gossip::GroupRow>& islands, const gossip::
     }
     const auto [low, high] = std::minmax_element(islands.begin(), islands.end(),
                                                  [&](const auto& a, const auto& b) { return score(a) < score(b); });
-    const bool single =
-        std::all_of(islands.begin(), islands.end(), [](const auto& island) { return island.workers.size() == 1; });
-    const int count = int(islands.size());
-    const auto percent = [](double share) { return fixedText(100.0 * share, 0); };
-    //: %1 and %2 are the lowest and highest accuracy
-    return (single ? MetricCards::tr("%n alone\n(%1–%2 %)", nullptr, count)
-                   : MetricCards::tr("%n parts\n(%1–%2 %)", nullptr, count))
-        .arg(percent(score(*low)), percent(score(*high)));
+    return MetricCards::tr("Highest %1\nLowest %2").arg(percentText(score(*high)), percentText(score(*low)));
 }
 
 }  // namespace
@@ -226,9 +219,9 @@ QString MetricCards::targetNote() const
     if (m_facts.targetAccuracy <= 0.0) {
         return {};
     }
-    const QString goal = compactPercentText(m_facts.targetAccuracy);
+    const QString target = compactPercentText(m_facts.targetAccuracy);
     const QString reached = m_facts.targetReachedS ? timeText(*m_facts.targetReachedS) : QString();
-    return tr("Goal %1").arg(goal) +
+    return tr("Target %1").arg(target) +
            (reached.isEmpty() ? QString() : QLatin1Char('\n') + tr("reached at %1").arg(reached));
 }
 
@@ -243,28 +236,23 @@ void MetricCards::showAccuracy()
         m_cards[0]->displayAccuracy(scoreCaption(m_scenario, m_facts.metric, false),
                                     m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy), targetNote());
     } else {
-        const bool isAlone = gossip::trainsAlone(m_scenario) && !m_facts.exchanges;
-        m_cards[0]->displayAccuracy(isAlone ? scoreCaption(m_scenario, m_facts.metric, true)
-                                            : tr("If all models were collected"),
-                                    m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy),
-                                    islandsText(m_facts.islands, m_scenario), isAlone);
+        m_cards[0]->displayAccuracy(scoreCaption(m_scenario, m_facts.metric, true), m_facts.testImageCounts.outputModel,
+                                    percentText(m_facts.attainableAccuracy), islandsText(m_facts.islands, m_scenario));
     }
     QStringList note;
     note << tr("Lowest %1").arg(percentText(m_facts.workerAccuracyMin));
     if (m_facts.singleSiteLimit) {
-        note << tr("Limit of one plant %1").arg(compactPercentText(*m_facts.singleSiteLimit));
+        note << tr("Single-site limit %1").arg(compactPercentText(*m_facts.singleSiteLimit));
     }
-    m_cards[1]->displayAccuracy(tr("Workers' models (mean)"), m_facts.testImageCounts.localModels,
+    m_cards[1]->displayAccuracy(tr("Local models (mean)"), m_facts.testImageCounts.localModels,
                                 percentText(m_facts.workerAccuracyMean), note.join(QLatin1Char('\n')));
 }
 
 void MetricCards::showDistance()
 {
-    m_cards[0]->display(tr("Divergence of the models"), numberText(m_facts.consensusDistance),
-                        tr("Distance to\ntheir mean"));
+    m_cards[0]->display(tr("Parameter divergence"), numberText(m_facts.consensusDistance), tr("Consensus\ndistance"));
     const auto sum = m_facts.valueMean ? std::optional(*m_facts.valueMean * m_facts.workers) : std::nullopt;
-    m_cards[1]->display(tr("Mean of the numbers"), numberText(m_facts.valueMean, 4),
-                        tr("Sum %1").arg(numberText(sum, 6)));
+    m_cards[1]->display(tr("Mean value"), numberText(m_facts.valueMean, 4), tr("Sum %1").arg(numberText(sum, 6)));
 }
 
 void MetricCards::showWorkers()
@@ -277,21 +265,21 @@ void MetricCards::showWorkers()
     if (!m_started) {
         note << tr("Not started");
     } else if (m_facts.partitionedSinceS) {
-        note << tr("Line cut since %1").arg(timeText(*m_facts.partitionedSinceS));
+        note << tr("Partitioned at %1").arg(timeText(*m_facts.partitionedSinceS));
     } else if (!m_facts.exchanges) {
-        note << tr("No exchange");
+        note << tr("No communication");
     } else if (m_facts.hasLinkFaults) {
-        note << tr("Single lines disturbed");
+        note << tr("Some links degraded");
         // With a node down in a distributed run, the link state is unknown.
     } else if (m_scenario.clock != gossip::Clock::distributed || m_facts.down.empty()) {
-        note << tr("Lines in order");
+        note << tr("Network OK");
     }
     if (!m_facts.slow.empty()) {
         note << tr("%n slow", nullptr, int(m_facts.slow.size()));
     } else if (m_facts.messageLoss > 0.0) {
         note << tr("%1 lost").arg(percentText(m_facts.messageLoss, 0));
     }
-    m_cards[2]->display(tr("Running"), value, note.join(QLatin1Char('\n')));
+    m_cards[2]->display(tr("Workers"), value, note.join(QLatin1Char('\n')));
 }
 
 void MetricCards::showTraffic()
@@ -308,7 +296,7 @@ void MetricCards::showTraffic()
     m_cards[3]->displayRatio(tr("Data sent"), sent,
                              ratio.startsWith(QLatin1String("1/")) ? tr("%1 of all-reduce").arg(ratio)
                                                                    : tr("%1 × all-reduce").arg(ratio),
-                             tr("%1, computed").arg(byteCountText(std::uint64_t(computed), total)));
+                             tr("%1, estimated").arg(byteCountText(std::uint64_t(computed), total)));
 }
 
 }  // namespace gossip::ui

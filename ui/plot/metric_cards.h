@@ -34,7 +34,6 @@ public:
     [[nodiscard]] QString valueText() const { return m_value->text(); }
     [[nodiscard]] QString ratio() const { return m_ratio->text(); }
     [[nodiscard]] QString note() const { return m_note->text(); }
-    [[nodiscard]] bool isHealthy() const { return m_healthy; }
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

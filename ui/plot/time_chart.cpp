@@ -19,6 +19,7 @@ constexpr int kChartRefreshMs = 100;      // Curves do not need the 30 frames a 
 constexpr double kPlotMarginLeft = 52.0;  // Margins around the plot, in pixels.
 constexpr double kPlotMarginTop = 46.0;   // Holds the title and the first row of fault strips.
 constexpr double kPlotMarginBottom = 24.0;
+constexpr double kCompactMarginRight = 14.0;
 constexpr int kMinPointsPerCurve = 200;
 
 bool isTerminalRunState(gossip::RunState state)
@@ -49,7 +50,7 @@ TimeChart::TimeChart(TimeAxis* axis, QWidget* parent)
     setFrameShape(QFrame::NoFrame);
     setRenderHint(QPainter::Antialiasing);
     setMouseTracking(true);
-    setMinimumSize(240, 120);
+    setMinimumSize(160, 120);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);  // The current content must not influence the size hint.
     m_followButton->setObjectName(QStringLiteral("toNewest"));
     m_followButton->setCursor(Qt::PointingHandCursor);
@@ -123,6 +124,12 @@ void TimeChart::setScale(double text, double lines)
     updateLabels();
 }
 
+void TimeChart::setCompact(bool compact)
+{
+    m_compact = compact;
+    scheduleRefresh();
+}
+
 double TimeChart::textSize() const
 {
     return m_scale * textScale();
@@ -175,7 +182,7 @@ QColor TimeChart::protocolColor() const
 void TimeChart::updateLabels()
 {
     configure();
-    m_followButton->setText(tr("To the newest"));
+    m_followButton->setText(tr("Show latest"));
     m_followButton->setFont(uiFont(12));
     m_followButton->adjustSize();
     setAccessibleName(title());
@@ -210,8 +217,9 @@ void TimeChart::layOut()
     const ChartFrame before = m_frame;
     m_frame.viewRect = QRectF(viewport()->rect());
     setSceneRect(m_frame.viewRect);
-    m_frame.plot = m_frame.viewRect.adjusted(kPlotMarginLeft * textSize(), kPlotMarginTop * textSize(),
-                                             -m_axis->labelWidth(), -kPlotMarginBottom * textSize());
+    const double right = m_compact ? kCompactMarginRight * textSize() : m_axis->labelWidth();
+    m_frame.plot = m_frame.viewRect.adjusted(kPlotMarginLeft * textSize(), kPlotMarginTop * textSize(), -right,
+                                             -kPlotMarginBottom * textSize());
     m_frame.fromS = m_axis->fromS();
     m_frame.toS = m_axis->toS();
     m_frame.newestS = m_axis->newestS();
@@ -361,10 +369,10 @@ QStringList TimeChart::hoverNotes(double timeS) const
 QString TimeChart::placeholderText() const
 {
     if (!hasData()) {
-        return m_started && isMeasured() ? tr("The first measurement is on its way.") : emptyText();
+        return m_started && isMeasured() ? tr("Waiting for the first measurement…") : emptyText();
     }
     const bool allZeroOnLogScale = m_range.scale() == SteppedRange::Scale::logarithmic && m_range.isEmpty();
-    return allZeroOnLogScale ? tr("0 so far. A logarithmic scale has no place for it.") : QString();
+    return allZeroOnLogScale ? tr("0 so far, which a log scale cannot show.") : QString();
 }
 
 void TimeChart::drawBackground(QPainter* painter, const QRectF&)
@@ -380,12 +388,28 @@ void TimeChart::drawBackground(QPainter* painter, const QRectF&)
     decor.drawFaults(m_bands, m_marks, [this](int worker) { return workerText(m_scenario, worker); });
 }
 
+QString TimeChart::subtitle() const
+{
+    const QString clock =
+        m_scenario.clock == gossip::Clock::simulated ? tr("simulated time [s]") : tr("elapsed time [s]");
+    if (note().isEmpty()) {
+        return clock;
+    }
+    return m_compact ? note() : clock + QStringLiteral(" · ") + note();
+}
+
 void TimeChart::drawForeground(QPainter* painter, const QRectF&)
 {
     ChartDecor decor(*painter, m_frame);
-    decor.drawTitle(title(),
-                    m_scenario.clock == gossip::Clock::simulated ? tr("virtual time [s]") : tr("real time [s]"));
-    decor.drawEndLabels(endLabels());
+    const std::vector<EndLabel> labels = endLabels();
+    if (m_compact && labels.size() > 1) {
+        decor.drawTitleWithLegend(title(), labels);
+    } else {
+        decor.drawTitle(title(), subtitle());
+    }
+    if (!m_compact) {
+        decor.drawEndLabels(labels);
+    }
     if (const QString placeholder = placeholderText(); !placeholder.isEmpty()) {
         return decor.drawPlaceholder(placeholder);
     }

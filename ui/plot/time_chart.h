@@ -3,8 +3,8 @@
 
 #include "ui/plot/chart_decor.h"
 #include "ui/plot/chart_line.h"
-#include "ui/plot/slide.h"
 #include "ui/plot/time_axis.h"
+#include "ui/report/slide.h"
 
 #include <gossip/metrics/run_status.h>
 
@@ -34,6 +34,9 @@ public:
     void clear();
     /// Sets the scale factors of text and lines: 1 in the normal window, larger for presentations.
     void setScale(double text, double lines);
+
+    /// A compact chart names its curves in the title row, which leaves its whole width to the plot.
+    void setCompact(bool compact);
 
     /// These export the visible time range as a Slide. They return false if the file cannot be written.
     bool savePng(const QString& path);
@@ -79,6 +82,8 @@ protected:
     virtual void appendData(const gossip::RunUpdate& update) = 0;  ///< Appends the update's values to the curves.
     virtual void clearData() {}  ///< Clears any state that the subclass keeps besides the curves' buffers.
     [[nodiscard]] virtual QString title() const = 0;
+    /// Returns a remark for the title row, such as how the curves are smoothed, or an empty string.
+    [[nodiscard]] virtual QString note() const { return {}; }
     [[nodiscard]] virtual QString emptyText() const = 0;
     /// Returns true if the current scenario produces this chart's metric.
     [[nodiscard]] virtual bool isMeasured() const { return true; }
@@ -107,6 +112,7 @@ private:
     bool save(const QString& path, bool (Slide::*write)(const QString&) const);
     void layOutFor(const QSize& size, double text, double lines);
     void askAndSave(const QString& filter, const std::function<bool(const QString&)>& save);
+    [[nodiscard]] QString subtitle() const;
     [[nodiscard]] bool hasData() const;
     [[nodiscard]] double textSize() const;
     [[nodiscard]] double lineScale() const;
@@ -133,6 +139,7 @@ private:
     double m_scale = 1.0;  ///< The text scale, relative to the window's.
     double m_lineScale = 1.0;
     double m_dragX = -1.0;  ///< In pixels; negative while not dragging.
+    bool m_compact = false;
     bool m_started = false;
     bool m_isIdle = false;
     bool m_linesStale = true;  ///< True if the series no longer match the curves' data.

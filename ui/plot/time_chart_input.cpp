@@ -5,6 +5,7 @@
 #include "ui/common/csv_bom.h"
 #include "ui/common/format.h"
 #include "ui/common/save_dialog.h"
+#include "ui/common/theme/theme.h"
 
 #include <gossip/core/string_utils.h>
 
@@ -87,25 +88,25 @@ void TimeChart::contextMenuEvent(QContextMenuEvent* event)
 {
     QMenu menu(this);
     menu.addAction(tr("Save as PNG…"), this, [this] {
-        askAndSave(tr("Picture (*.png)"), [this](const QString& path) { return savePng(path); });
+        askAndSave(tr("PNG image (*.png)"), [this](const QString& path) { return savePng(path); });
     });
     menu.addAction(tr("Save as SVG…"), this, [this] {
-        askAndSave(tr("Drawing (*.svg)"), [this](const QString& path) { return saveSvg(path); });
+        askAndSave(tr("SVG image (*.svg)"), [this](const QString& path) { return saveSvg(path); });
     });
     menu.addAction(tr("Save as PDF…"), this, [this] {
-        askAndSave(tr("Document (*.pdf)"), [this](const QString& path) { return savePdf(path); });
+        askAndSave(tr("PDF document (*.pdf)"), [this](const QString& path) { return savePdf(path); });
     });
-    menu.addAction(tr("Copy as picture"), this, &TimeChart::copyImage);
+    menu.addAction(tr("Copy as image"), this, &TimeChart::copyImage);
     menu.addSeparator();
     const auto saveValues = [this](ExportRange range) {
-        askAndSave(tr("Table (*.csv)"), [this, range](const QString& path) { return saveCsv(path, range); });
+        askAndSave(tr("CSV file (*.csv)"), [this, range](const QString& path) { return saveCsv(path, range); });
     };
     menu.addAction(tr("Save values as CSV…"), this, [saveValues] { saveValues(ExportRange::whole); });
-    menu.addAction(tr("Save values shown as CSV…"), this, [saveValues] { saveValues(ExportRange::visible); });
+    menu.addAction(tr("Save visible range as CSV…"), this, [saveValues] { saveValues(ExportRange::visible); });
     addCsvBomAction(menu);
     menu.addSeparator();
     menu.addAction(tr("Show as table"), this, &TimeChart::showTable);
-    menu.addAction(tr("To the newest"), m_axis, &TimeAxis::follow)->setEnabled(!m_axis->isFollowing());
+    menu.addAction(tr("Show latest"), m_axis, &TimeAxis::follow)->setEnabled(!m_axis->isFollowing());
     menu.exec(event->globalPos());
 }
 
@@ -115,7 +116,7 @@ void TimeChart::askAndSave(const QString& filter, const std::function<bool(const
     if (path.isEmpty() || save(path)) {
         return;
     }
-    Q_EMIT saveFailed(tr("%1 could not be written. Choose another folder, or free some space.").arg(path));
+    Q_EMIT saveFailed(tr("%1 could not be written. Choose another folder or free up disk space.").arg(path));
 }
 
 bool TimeChart::savePng(const QString& path)
@@ -150,16 +151,18 @@ void TimeChart::withSlide(const std::function<void(const Slide& slide)>& use)
     const QSize shownSize = viewport()->size();
     const double text = m_scale;
     const double lines = m_lineScale;
+    const bool compact = m_compact;
+    m_compact = false;
     m_axis->setHover(std::nullopt);  // The hover readout must not appear in the export.
-    const Slide slide{{},
-                      conditionsOf(m_scenario).join(QStringLiteral(" · ")),
+    const Slide slide{conditionsOf(m_scenario).join(QStringLiteral(" · ")),
                       [this](QPainter& painter, QSizeF size) {
+                          const ScopedExportTheme colors;
                           layOutFor(size.toSize(), kSlideTextScale, kSlideLineScale);
                           render(&painter, QRectF(QPointF(), size), QRect(mapFromScene(QPointF()), size.toSize()));
                       },
-                      m_scenario,
-                      1.0};
+                      m_scenario};
     use(slide);
+    m_compact = compact;
     layOutFor(shownSize, text, lines);
 }
 

@@ -23,7 +23,7 @@ TrafficChart::TrafficChart(TimeAxis* axis, QWidget* parent)
 void TrafficChart::configure()
 {
     m_sent.label = tr("Sent");
-    m_allReduce.label = tr("All-reduce (computed)");
+    m_allReduce.label = tr("All-reduce (est.)");
 }
 
 void TrafficChart::appendData(const gossip::RunUpdate& update)
@@ -45,7 +45,7 @@ QString TrafficChart::title() const
 }
 QString TrafficChart::emptyText() const
 {
-    return tr("Start the experiment and the data sent appear here.");
+    return tr("Start a run to see the network traffic.");
 }
 QString TrafficChart::valueText(double value) const
 {

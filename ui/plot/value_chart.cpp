@@ -11,11 +11,11 @@ ValueChart::ValueChart(TimeAxis* axis, QWidget* parent)
 
 QString ValueChart::title() const
 {
-    return tr("Numbers of the workers");
+    return tr("Worker values");
 }
 QString ValueChart::emptyText() const
 {
-    return tr("Start the experiment and the workers' numbers appear here.");
+    return tr("Start a run to see the workers' values.");
 }
 QString ValueChart::valueText(double value) const
 {

@@ -15,6 +15,7 @@ public:
 protected:
     [[nodiscard]] std::optional<double> meanOf(const gossip::MetricsRow& row) const override { return row.valueMean; }
     [[nodiscard]] std::optional<double> valueOf(const gossip::WorkerRow& row) const override { return row.value; }
+    [[nodiscard]] QString meanLabel() const override { return tr("Mean"); }
     [[nodiscard]] QString title() const override;
     [[nodiscard]] QString emptyText() const override;
     [[nodiscard]] bool isMeasured() const override { return scenario().workload != gossip::Workload::training; }

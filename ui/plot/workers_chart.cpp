@@ -41,7 +41,7 @@ WorkersChart::WorkersChart(TimeAxis* axis, const QString& mean, const QString& s
 
 void WorkersChart::configure()
 {
-    m_mean.label = tr("Mean");
+    m_mean.label = meanLabel();
     m_selectedLine.label = m_selected < 0 ? QString() : QString::fromStdString(scenario().workerName(m_selected));
     m_histories.resize(std::size_t(std::max(0, scenario().workers.count)));
     for (int i = 0; i < kMaxWorkerCurves; ++i) {

@@ -25,6 +25,7 @@ protected:
     void configure() override;
     void appendData(const gossip::RunUpdate& update) override;
     void clearData() override;
+    [[nodiscard]] virtual QString meanLabel() const = 0;
     [[nodiscard]] virtual std::optional<double> meanOf(const gossip::MetricsRow& row) const = 0;
     [[nodiscard]] virtual std::optional<double> valueOf(const gossip::WorkerRow& row) const = 0;
 

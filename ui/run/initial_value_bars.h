@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/plot/chart_decor.h"
+#include "ui/plot/plot_view.h"
 #include "ui/plot/value_scale.h"
+#include "ui/plot_layout/axis_steps.h"
 
 #include <gossip/spec/scenario.h>
-
-#include <QWidget>
 
 #include <vector>
 
@@ -16,13 +15,13 @@ namespace gossip::ui {
 ///
 /// The user drags a bar, or changes the selected bar in small steps with the mouse wheel or the Up and Down keys. Left
 /// and Right select another bar.
-class InitialValueBars : public QWidget {
+class InitialValueBars : public PlotView {
     Q_OBJECT
 public:
     explicit InitialValueBars(QWidget* parent = nullptr);
 
     void setScenario(const gossip::Scenario& scenario);
-    void setScale(double text);  ///< Sets the text scale: 1 in the normal window, larger in presentation mode.
+    void setScale(double text) { setMagnification(text); }  ///< 1 in the normal window, larger in presenter mode.
     /// Returns the center of the end of a worker's bar, in widget coordinates.
     [[nodiscard]] QPointF barTop(int worker) const;
 
@@ -32,8 +31,6 @@ Q_SIGNALS:
     void valueStepped(int worker, int steps);
 
 protected:
-    void paintEvent(QPaintEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
     void mouseReleaseEvent(QMouseEvent* event) override;
@@ -41,24 +38,15 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    void layOut();
-    void selectBar(int worker);
+    void showValues();
     void dragTo(double y);
-    void paintBar(QPainter& painter, int worker) const;
     [[nodiscard]] int workerCount() const { return int(m_values.size()); }
     [[nodiscard]] int workerAt(double x) const;
-    /// Width per bar, in px.
-    [[nodiscard]] double slotWidth() const { return m_frame.plot.width() / std::max(1, workerCount()); }
-    [[nodiscard]] double mean() const;
-    [[nodiscard]] QString meanText() const;
 
     gossip::Scenario m_scenario;
     std::vector<double> m_values;
     ValueScale m_colors;
     SteppedRange m_range;
-    ChartFrame m_frame;
-    int m_selected = 0;
-    double m_scale = 1.0;  ///< Text scale, applied on top of the window's.
     bool m_dragging = false;
 };
 

@@ -16,8 +16,6 @@ namespace gossip::ui {
 namespace {
 
 constexpr double kRecentEventS = 6.0;  // How long an event is still reported after it happened.
-// Run time from which a user who has not tried a partition yet is invited to.
-constexpr double kPartitionHintAtS = 25.0;
 constexpr int kMaxListedNames = 3;
 
 QString formatWorkerNames(const gossip::Scenario& scenario, const std::vector<int>& workers)
@@ -49,13 +47,13 @@ bool waitsForAll(const gossip::Scenario& scenario)
 QString Narrator::textBeforeRun(const gossip::Scenario& scenario, bool loading)
 {
     if (loading) {
-        return tr("The data are being read.\nThe workers start by themselves as soon as they are there.");
+        return tr("Loading the data…\nTraining starts automatically.");
     }
     const QString count = tr("%n workers are ready.", nullptr, gossip::effectiveWorkerCount(scenario));
     const QString then =
-        scenario.workload != gossip::Workload::training ? tr("Press [Start the run]: they average their numbers.")
-        : gossip::communicates(scenario.protocol)       ? tr("Press [Start the run]: they learn and teach each other.")
-                                                        : tr("Press [Start the run]: each of them learns alone.");
+        scenario.workload != gossip::Workload::training ? tr("They will compute the average of their values.")
+        : gossip::communicates(scenario.protocol)       ? tr("They will train locally and share their models.")
+                                                        : tr("Each will train on its own data only.");
     return count + QLatin1Char('\n') + then;
 }
 
@@ -65,10 +63,10 @@ QString Narrator::statusText(const gossip::Scenario& scenario, const RunOverview
         return describeEnd(scenario, facts);
     }
     if (facts.state == gossip::RunState::paused) {
-        return tr("Paused. Everything stands still.\nSpace goes on, F10 makes one step of every worker.");
+        return tr("Paused.\nPress Space to resume.");
     }
     if (!facts.diverged.empty()) {
-        return tr("%1 diverged and stopped.\nThe other %2 go on. A smaller learning rate helps.")
+        return tr("%1 diverged; the other %2 continue.\nTry a lower learning rate.")
             .arg(formatWorkerNames(scenario, facts.diverged))
             .arg(facts.alive());
     }
@@ -89,8 +87,8 @@ QString Narrator::statusText(const gossip::Scenario& scenario, const RunOverview
 
 QString Narrator::sceneCaption(const gossip::Scenario& scenario, const RunOverview& facts)
 {
-    const bool disturbed = facts.partitionedSinceS || !facts.down.empty() || !facts.slow.empty();
-    if (facts.state != gossip::RunState::running || (disturbed && scenario.faults.empty())) {
+    const bool hasFaults = facts.partitionedSinceS || !facts.down.empty() || !facts.slow.empty();
+    if (facts.state != gossip::RunState::running || (hasFaults && scenario.faults.empty())) {
         return {};
     }
     const auto next = std::upper_bound(scenario.scenes.begin(), scenario.scenes.end(), facts.timeS,
@@ -105,83 +103,81 @@ QString Narrator::describeEnd(const gossip::Scenario& scenario, const RunOvervie
 {
     switch (facts.state) {
     case gossip::RunState::stopping:
-        return tr("The run is ending: last evaluation, files are written.");
+        return tr("Finishing: final evaluation and saving…");
     case gossip::RunState::stalled:
-        return tr(
-            "Nobody can go on: every worker waits or is down.\nBring one back, restore the line, or end the run.");
+        return tr("Stalled: every worker is waiting or down.\nClear the faults or stop the run.");
     case gossip::RunState::failed:
-        return tr("The run broke off at %1.\nWhat was recorded until then is kept.").arg(timeText(facts.timeS));
+        return tr("The run failed at %1.\nThe data recorded so far has been kept.").arg(timeText(facts.timeS));
     default:
         break;
     }
     if (facts.hasNotLearned) {
-        return tr("The run is over, but the model has not learned.\n[Results] says why and what to try.");
+        return tr("The run has finished, but the model has not learned.");
     }
-    const QString first = facts.result
-                              ? tr("The run is over. %1: %2.")
-                                    .arg(scoreCaption(scenario, facts.result->metric, facts.result->isOfSeparateModels),
-                                         percentText(facts.result->value))
-                              : tr("The run is over.");
-    return first + QLatin1Char('\n') + tr("[Results] has the details and everything to take away.");
+    const QString finished = tr("The run has finished.");
+    if (!facts.result) {
+        return finished;
+    }
+    return finished + QLatin1Char('\n') +
+           tr("%1: %2").arg(scoreCaption(scenario, facts.result->metric, facts.result->isOfSeparateModels),
+                            percentText(facts.result->value));
 }
 
 QString Narrator::describePartition(const gossip::Scenario& scenario, const RunOverview& facts)
 {
     const int seconds = int(facts.timeS - *facts.partitionedSinceS);
-    const QString first =
-        tr("The line has been cut for %1 s. %2").arg(seconds).arg(describeIslands(scenario, facts.components));
-    const QString then = waitsForAll(scenario) ? tr("Who needs all the others waits until the line is back.")
-                                               : tr("Nobody stops. Once joined, they recover in seconds.");
+    const QString first = tr("Disconnected for %1 s. %2").arg(seconds).arg(describeIslands(scenario, facts.components));
+    const QString then =
+        waitsForAll(scenario) ? tr("This protocol waits until the network is restored.") : tr("No worker has to wait.");
     return first + QLatin1Char('\n') + then;
 }
 
 QString Narrator::describeReconnection(const gossip::Scenario& scenario, const RunOverview& facts)
 {
     const int seconds = int(facts.timeS - *facts.healedS);
-    const QString first = facts.down.empty() ? tr("The line has been back for %1 s; all exchange again.").arg(seconds)
-                                             : tr("The line has been back for %1 s.").arg(seconds) + QLatin1Char(' ') +
+    const QString first = facts.down.empty() ? tr("Reconnected %1 s ago; all exchange models again.").arg(seconds)
+                                             : tr("Reconnected %1 s ago.").arg(seconds) + QLatin1Char(' ') +
                                                    listAffectedWorkers(scenario, facts);
     if (!facts.workerAccuracyMeanAtHeal || !facts.workerAccuracyMean) {
         return first;
     }
     return first + QLatin1Char('\n') +
-           tr("The workers' own models: %1 at the repair, now %2.")
+           tr("Local models: %1 at reconnection, now %2.")
                .arg(percentText(facts.workerAccuracyMeanAtHeal), percentText(facts.workerAccuracyMean));
 }
 
 QString Narrator::describeIslands(const gossip::Scenario& scenario, const std::vector<std::vector<int>>& parts)
 {
     if (scenario.workload != gossip::Workload::training) {
-        return tr("Every part comes to a mean of its own.");
+        return tr("Each side averages on its own.");
     }
     if (gossip::islandsMatchGroups(parts, scenario)) {
-        return parts.size() == 2 ? tr("The two plants learn apart.")
-                                 : tr("%n plants learn apart.", nullptr, int(parts.size()));
+        return tr("Each site trains on its own.");
     }
     const auto isAlone = [](const std::vector<int>& part) { return part.size() == 1; };
     const auto alone = std::count_if(parts.begin(), parts.end(), isAlone);
     if (std::size_t(alone) == parts.size()) {
-        return tr("Every worker learns alone.");
+        return tr("Each worker trains alone.");
     }
     if (alone == 1 && parts.size() == 2) {
         const auto& one = *std::find_if(parts.begin(), parts.end(), isAlone);
-        return tr("%1 learns alone.").arg(workerText(scenario, one.front()));
+        return tr("%1 trains alone.").arg(workerText(scenario, one.front()));
     }
-    return tr("The workers learn in %n parts.", nullptr, int(parts.size()));
+    return tr("Training continues in %n parts.", nullptr, int(parts.size()));
 }
 
 QString Narrator::describeNoExchange(const gossip::Scenario& scenario, const RunOverview& facts)
 {
-    const QString first = gossip::isPooled(scenario.protocol) ? tr("One worker learns from all the data.")
+    const QString first = gossip::isPooled(scenario.protocol) ? tr("Centralized: one worker trains on all the data.")
                           : scenario.workload == gossip::Workload::training
-                              ? tr("No exchange: every worker learns from its own data only.")
-                              : tr("No exchange: every worker keeps its own numbers.");
+                              ? tr("No communication: each worker trains on its own data.")
+                              : tr("No communication: each worker keeps its own value.");
     const QString trouble = listAffectedWorkers(scenario, facts);
-    const QString second = !trouble.isEmpty()                    ? trouble
-                           : gossip::isPooled(scenario.protocol) ? tr("This is the limit that sharing models aims at.")
-                           : scenario.workload == gossip::Workload::training
-                               ? tr("Their mean is a model that nobody could form.")
-                               : QString();
+    const QString second = !trouble.isEmpty() ? trouble
+                           : gossip::isPooled(scenario.protocol)
+                               ? tr("This is the baseline for decentralized training.")
+                           : scenario.workload == gossip::Workload::training ? tr("There is no shared model.")
+                                                                             : QString();
     return second.isEmpty() ? first : first + QLatin1Char('\n') + second;
 }
 
@@ -201,22 +197,22 @@ QString Narrator::listAffectedWorkers(const gossip::Scenario& scenario, const Ru
 QString Narrator::describeWorkerFaults(const gossip::Scenario& scenario, const RunOverview& facts)
 {
     if (facts.alive() == 0) {
-        return tr("Every worker is down. [Restore all] brings them back.");
+        return tr("All workers are down.");
     }
     const bool waits = waitsForAll(scenario);
     QStringList lines;
     if (!facts.down.empty()) {
         lines << (waits ? tr("Down: %1. The other %2 wait for it.")
-                        : tr("Down: %1. The other %2 go on without waiting."))
+                        : tr("Down: %1. The other %2 continue without waiting."))
                      .arg(formatWorkerNames(scenario, facts.down))
                      .arg(facts.alive());
     }
     if (!facts.slow.empty()) {
-        lines << (waits ? tr("Slow: %1. All others wait for it.") : tr("Slow: %1. Nobody waits for it."))
+        lines << (waits ? tr("Slow: %1. All others wait for it.") : tr("Slow: %1. The others do not wait for it."))
                      .arg(formatWorkerNames(scenario, facts.slow));
     }
     if (facts.slow.empty() && !waits && scenario.workload == gossip::Workload::training) {
-        lines << tr("What it knew lives on in the others' models.");
+        lines << tr("What it learned remains in the other models.");
     }
     return lines.join(QLatin1Char('\n'));
 }
@@ -226,30 +222,22 @@ QString Narrator::describeNormalRun(const gossip::Scenario& scenario, const RunO
     // On imbalanced data a constant answer can reach the target, but its balanced accuracy is at most one half.
     const bool isConvincing = facts.averagedBalancedAccuracy.value_or(1.0) >= std::min(facts.targetAccuracy, 0.55);
     if (isConvincing && isRecentEvent(facts.targetReachedS, facts.timeS - 2.0)) {
-        return tr("The mean model has reached the goal of %1 at %2.")
+        return tr("The averaged model has reached %1 at %2.")
             .arg(targetAccuracyText(facts.targetAccuracy, facts.metric), timeText(*facts.targetReachedS));
     }
     if (isRecentEvent(facts.singleSiteLimitPassedS, facts.timeS)) {
-        return tr("The mean model beats the limit of one plant (%1).\nOnly models were sent, though they can reveal "
+        return tr("The averaged model beats the single-site limit (%1).\nOnly models were sent, though they can reveal "
                   "some data.")
             .arg(compactPercentText(*facts.singleSiteLimit));
     }
-    // The hint is not shown for a user dataset: that user wants a trained model, and the network is only simulated.
-    const bool canCut = scenario.workers.count > 1 && !facts.everPartitioned && scenario.dataset.path.empty();
-    if (canCut && facts.timeS > kPartitionHintAtS && facts.timeS < 2 * kPartitionHintAtS &&
-        scenario.workload == gossip::Workload::training) {
-        return scenario.workers.groups.empty()
-                   ? tr("All is well. Try [Cut the line]:\nwhat happens when the halves cannot reach each other?")
-                   : tr("All is well. Try [Cut the line]:\nwhat happens when the plants cannot reach each other?");
-    }
     if (facts.messageLoss >= 0.2) {
-        return tr("%1 of the messages get lost on their way.\nLearning goes on with those that arrive.")
+        return tr("%1 of the messages are being lost.\nThe run continues with those that arrive.")
             .arg(percentText(facts.messageLoss, 0));
     }
     if (scenario.workload != gossip::Workload::training) {
-        return tr("%n workers exchange their numbers now and then.", nullptr, facts.alive());
+        return tr("%n workers are averaging their values.", nullptr, facts.alive());
     }
-    return tr("%n workers learn from their own pictures", nullptr, facts.alive()) + QLatin1Char('\n') +
+    return tr("%n workers train on their own data", nullptr, facts.alive()) + QLatin1Char('\n') +
            describeExchange(scenario);
 }
 
@@ -257,13 +245,13 @@ QString Narrator::describeExchange(const gossip::Scenario& scenario)
 {
     const gossip::ProtocolInfo* protocol = gossip::findProtocol(scenario.protocol.id);
     if (protocol != nullptr && protocol->hasServer) {
-        return tr("and exchange models with the server now and then.");
+        return tr("and exchange models with the server.");
     }
     if (protocol != nullptr && protocol->mixing == gossip::MixingModel::pushesInTurn) {
         return tr("and send their model to their peers in turn.");
     }
-    return protocol != nullptr && protocol->barrier ? tr("and average their models in step, waiting for each other.")
-                                                    : tr("and send their model to a random peer now and then.");
+    return protocol != nullptr && protocol->barrier ? tr("and average their models synchronously.")
+                                                    : tr("and occasionally send their model to a random peer.");
 }
 
 }  // namespace gossip::ui

@@ -306,11 +306,6 @@ void PresenterPage::refresh()
         m_metrics[i].title->setFittedText(card.title());
         m_metrics[i].value->setFittedText(card.valueText());
         m_metrics[i].note->setFittedText(card.ratio().isEmpty() ? joinIntoOneLine(card.note()) : card.ratio());
-        const QString color =
-            QStringLiteral("color: %1").arg((card.isHealthy() ? theme().ink : theme().resting).name());
-        if (m_metrics[i].value->styleSheet() != color) {
-            m_metrics[i].value->setStyleSheet(color);
-        }
     }
     refreshButtons();
 }
@@ -319,7 +314,7 @@ void PresenterPage::refreshButtons()
 {
     const FaultControls& strip = *m_page->strip();
     const QString texts[] = {strip.crashText(), strip.cutText(), strip.restoreText()};
-    const bool underWay = m_workspace->run()->isInProgress();
+    const bool inProgress = m_workspace->run()->isInProgress();
     const QFont font = unscaledFont(int(std::lround(kPresenterTextPx * screenScale(size()))), false);
     const QFontMetrics metrics(font);
     for (std::size_t i = 0; i < m_faultButtons.size(); ++i) {
@@ -328,7 +323,7 @@ void PresenterPage::refreshButtons()
         // Set the size explicitly so that the reserved space is exact: a hidden button has not been laid out yet.
         m_faultButtons[i]->setFixedSize(metrics.horizontalAdvance(texts[i]) + 2 * kButtonMargin,
                                         metrics.height() + 2 * kButtonPadding);
-        m_faultButtons[i]->setEnabled(underWay);
+        m_faultButtons[i]->setEnabled(inProgress);
     }
     m_faultButtons[2]->setEnabled(m_page->editor()->canRestore());
     m_buttons->setFixedHeight(m_faultButtons.front()->height());

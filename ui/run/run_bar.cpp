@@ -21,6 +21,8 @@ namespace gossip::ui {
 namespace {
 
 constexpr double kUnlimitedPace = 1e9;  // The slider's last value, meaning as fast as possible.
+constexpr double kLeftRiseFactor = 1.3;
+constexpr double kLeftRiseS = 3.0;
 constexpr Px kRunBarHeight(48);
 constexpr Px kPaceWidth(170);
 constexpr Px kProgressWidth(150);
@@ -47,7 +49,6 @@ RunBar::RunBar(Workspace* workspace, QWidget* parent)
       m_stop(quietButton(IconShape::stop, "stop", this)),
       m_resumeFromCheckpoint(quietButton(IconShape::play, "goOn", this)),
       m_results(quietButton(IconShape::results, "toResults", this)),
-      m_race(quietButton(IconShape::bars, "toRace", this)),
       m_title(new QLabel(this)),
       m_pace(new ValueSlider(kPaces, this)),
       m_right(new QStackedWidget(this)),
@@ -96,7 +97,7 @@ RunBar::RunBar(Workspace* workspace, QWidget* parent)
     row->setContentsMargins(12, 0, 14, 0);
     row->setSpacing(4);
     for (QWidget* widget :
-         std::initializer_list<QWidget*>{m_start, m_pause, m_step, m_stop, m_resumeFromCheckpoint, m_results, m_race}) {
+         std::initializer_list<QWidget*>{m_start, m_pause, m_step, m_stop, m_resumeFromCheckpoint, m_results}) {
         row->addWidget(widget);
     }
     row->addSpacing(16);
@@ -112,7 +113,6 @@ RunBar::RunBar(Workspace* workspace, QWidget* parent)
     connect(m_cancel, &QPushButton::clicked, m_workspace->run(), &RunSession::stop);
     connect(m_resumeFromCheckpoint, &QPushButton::clicked, this, &RunBar::resumeFromCheckpointRequested);
     connect(m_results, &QPushButton::clicked, this, &RunBar::resultsRequested);
-    connect(m_race, &QPushButton::clicked, this, &RunBar::raceRequested);
     connect(m_pace, &ValueSlider::valuePicked, this,
             [this](double pace) { m_workspace->run()->setPace(pace >= kUnlimitedPace ? 0.0 : pace); });
     connect(m_workspace->run(), &RunSession::paceChanged, this, [this] {
@@ -149,9 +149,21 @@ void RunBar::pauseOrResume()
     }
 }
 
+void RunBar::setAdvanced(bool advanced)
+{
+    m_advanced = advanced;
+    updateClockNote();
+    refresh();
+}
+
+void RunBar::updateClockNote()
+{
+    m_clockNote->setVisible(m_advanced && width() >= kMinWidthForClockNote);
+}
+
 void RunBar::resizeEvent(QResizeEvent* event)
 {
-    m_clockNote->setVisible(width() >= kMinWidthForClockNote);
+    updateClockNote();
     QWidget::resizeEvent(event);
 }
 
@@ -190,7 +202,7 @@ void RunBar::applyTheme()
     setFixedHeight(kRunBarHeight.rounded());
     m_pace->setFixedWidth(kPaceWidth.rounded());
     m_progress->setFixedWidth(kProgressWidth.rounded());
-    m_clockNote->setVisible(width() >= kMinWidthForClockNote);
+    updateClockNote();
     m_start->setMinimumWidth(0);
     refresh();
 }
@@ -204,16 +216,16 @@ void RunBar::refresh()
     const bool isComparing = m_workspace->hasBlocker(Workspace::Blocker::experiment);
     const bool wasDistributed =
         phase == RunSession::Phase::ended && m_workspace->run()->scenario().clock == gossip::Clock::distributed;
-    m_start->setText(isComparing                            ? tr("Comparison under way")
-                     : paused                               ? tr("Go on  F5")
+    m_start->setText(isComparing                            ? tr("Comparison running")
+                     : paused                               ? tr("Resume  F5")
                      : wasDistributed                       ? tr("Start on this PC  F5")
-                     : phase == RunSession::Phase::ended    ? tr("Start again  F5")
-                     : inactive                             ? tr("Start the run  F5")
-                     : phase == RunSession::Phase::stopping ? tr("Ending…")
-                     : phase == RunSession::Phase::loading  ? tr("Reading data…")
+                     : phase == RunSession::Phase::ended    ? tr("Run again  F5")
+                     : inactive                             ? tr("Start  F5")
+                     : phase == RunSession::Phase::stopping ? tr("Stopping…")
+                     : phase == RunSession::Phase::loading  ? tr("Loading data…")
                                                             : tr("Running"));
     m_start->setEnabled((inactive && !isComparing) || paused);
-    m_start->setToolTip(isComparing ? tr("End the comparison first; then a run has all cores.") : QString());
+    m_start->setToolTip(isComparing ? tr("Stop the comparison first, so that the run can use all cores.") : QString());
     // Never shrink, so that neighboring widgets do not move.
     m_start->setMinimumWidth(std::max(m_start->minimumWidth(), m_start->sizeHint().width()));
     if (paused && m_pause->hasFocus()) {
@@ -222,29 +234,26 @@ void RunBar::refresh()
     m_pause->setText(tr("Pause"));
     m_pause->setToolTip(tr("Space"));
     m_pause->setEnabled(running);
-    m_step->setText(tr("1 step"));
-    m_step->setToolTip(tr("One step of every worker (F10)"));
+    m_step->setText(tr("Step"));
+    m_step->setToolTip(tr("Advances every worker by one step (F10)"));
     m_step->setEnabled((inactive && !isComparing) || running || paused);
-    m_stop->setText(tr("End"));
-    m_stop->setToolTip(tr("Ends the run, evaluates and writes everything (Shift+F5)"));
+    m_stop->setText(tr("Stop"));
+    m_stop->setToolTip(tr("Stops the run, evaluates the model and saves the results (Shift+F5)"));
     m_stop->setEnabled(running || paused || phase == RunSession::Phase::loading);
-    m_resumeFromCheckpoint->setText(tr("Go on with it"));
-    m_resumeFromCheckpoint->setToolTip(tr("The run was ended before its time. It learns on from where it stood."));
-    m_results->setText(tr("See the results"));
-    m_race->setText(tr("Compare protocols"));
+    m_resumeFromCheckpoint->setText(tr("Continue training"));
+    m_resumeFromCheckpoint->setToolTip(tr("Resumes the stopped run from its last checkpoint."));
+    m_results->setText(tr("View results"));
     // After the run has ended, follow-up actions replace pause, step and stop.
     const bool ended = phase == RunSession::Phase::ended;
-    m_pause->setVisible(!ended);
-    m_step->setVisible(!ended);
-    m_stop->setVisible(!ended);
+    m_pause->setVisible(!inactive);
+    m_step->setVisible(m_advanced && !ended);
+    m_stop->setVisible(!inactive);
     m_resumeFromCheckpoint->setVisible(m_workspace->run()->canResumeFromCheckpoint());
     m_results->setVisible(ended);
-    // A run that was stopped early is not a result to compare.
-    m_race->setVisible(ended && !m_workspace->run()->canResumeFromCheckpoint());
-    m_pace->setTexts(tr("Pace"), tr("How fast virtual time passes at most, beside real time."), [](double pace) {
-        return pace >= kUnlimitedPace ? tr("as fast as possible") : tr("%1 × real time").arg(numberText(pace));
+    m_pace->setTexts(tr("Speed"), tr("Maximum speed of the simulation relative to real time."), [](double pace) {
+        return pace >= kUnlimitedPace ? tr("maximum") : tr("%1 × real time").arg(numberText(pace));
     });
-    m_loading->setText(tr("Reading the pictures"));
+    m_loading->setText(tr("Loading data…"));
     m_cancel->setText(tr("Cancel"));
     m_cancel->setEnabled(phase == RunSession::Phase::loading);
     if (phase == RunSession::Phase::loading) {
@@ -276,15 +285,18 @@ void RunBar::refreshTitle()
     m_title->setToolTip(shown == title ? description : title + u'\n' + description);
 }
 
-/// Formats the remaining time, rounded up to coarse steps so that it does not fluctuate with the estimate.
-QString RunBar::remainingTimeText() const
+/// Formats the remaining time in coarse steps. It counts down, and goes up only when the estimate has clearly risen.
+QString RunBar::remainingTimeText()
 {
     const std::optional<double> leftS = m_workspace->run()->secondsLeft();
-    if (!leftS) {
+    if (!leftS || !m_shownLeftS || *leftS < *m_shownLeftS || *leftS > kLeftRiseFactor * *m_shownLeftS + kLeftRiseS) {
+        m_shownLeftS = leftS;
+    }
+    if (!m_shownLeftS) {
         return {};
     }
-    const double stepS = *leftS > 120.0 ? 30.0 : *leftS > 20.0 ? 5.0 : 1.0;
-    return tr(" · about %1 left").arg(clockText(stepS * std::ceil(*leftS / stepS)));
+    const double stepS = *m_shownLeftS > 180.0 ? 60.0 : *m_shownLeftS > 30.0 ? 15.0 : 5.0;
+    return tr(" · about %1 left").arg(clockText(stepS * std::ceil(*m_shownLeftS / stepS)));
 }
 
 void RunBar::showClock()
@@ -295,19 +307,19 @@ void RunBar::showClock()
     const bool simulated = scenario.clock == gossip::Clock::simulated;
     const bool distributed = scenario.clock == gossip::Clock::distributed;
     m_pace->setVisible(simulated);
-    const QString name = simulated     ? tr("Virtual time (simulation)  %1")
-                         : distributed ? tr("Real time of the cluster  %1")
-                                       : tr("Real time of this PC  %1");
+    const QString name = simulated     ? tr("Simulated time  %1")
+                         : distributed ? tr("Elapsed time (cluster)  %1")
+                                       : tr("Elapsed time  %1");
     const double timeS = ran ? run.latest().status.timeS : 0.0;
     m_clock->setText(name.arg(run.phase() == RunSession::Phase::ended ? timeText(timeS) : clockText(timeS)) +
                      remainingTimeText());
     const int workers = scenario.workers.count;
     const int cores = QThread::idealThreadCount();
     m_clockNote->setText(
-        simulated         ? tr("%1 ms a step, however fast this PC is").arg(numberText(scenario.workers.stepMs))
-        : distributed     ? tr("Real PCs and real lines; see Run ▸ Several PCs")
-        : workers > cores ? tr("%1 workers share %2 cores; speeds are compared in [Compare]").arg(workers).arg(cores)
-                          : tr("Speeds are compared in [Compare]"));
+        simulated         ? tr("%1 ms per step, regardless of this PC's speed").arg(numberText(scenario.workers.stepMs))
+        : distributed     ? tr("Running on real PCs over a real network")
+        : workers > cores ? tr("%1 workers share %2 cores; use Compare for timings").arg(workers).arg(cores)
+                          : tr("Use Compare for timings"));
     m_clock->setToolTip(m_clockNote->text());
 }
 

@@ -27,13 +27,13 @@ public:
     /// Makes the start button lose its primary style while another primary button of \p window is visible, so that a
     /// page has only one primary action.
     void yieldToPrimaryButtonsOf(const QWidget* window);
-    /// Sets the scenario of a race in progress, which the title then shows; nullopt if there is no race.
+    void setAdvanced(bool advanced);  ///< Advanced mode adds the step button and a note about the clock.
+    /// Sets the scenario of a comparison in progress, which the title then shows; nullopt if there is none.
     void setRaceScenario(const std::optional<gossip::Scenario>& scenario);
 
 Q_SIGNALS:
     void resumeFromCheckpointRequested();  ///< The user wants to continue the stopped run.
     void resultsRequested();
-    void raceRequested();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -45,7 +45,8 @@ private:
     void refreshStartButtonRole();
     void refreshTitle();
     void showClock();
-    [[nodiscard]] QString remainingTimeText() const;
+    void updateClockNote();
+    [[nodiscard]] QString remainingTimeText();
 
     Workspace* m_workspace;
     QPushButton* m_start;
@@ -54,7 +55,6 @@ private:
     QPushButton* m_stop;
     QPushButton* m_resumeFromCheckpoint;
     QPushButton* m_results;
-    QPushButton* m_race;
     QLabel* m_title;
     std::optional<gossip::Scenario> m_raceScenario;
     ValueSlider* m_pace;  ///< Shown only for the simulated clock.
@@ -64,6 +64,8 @@ private:
     QLabel* m_loading;
     QProgressBar* m_progress;
     QPushButton* m_cancel;
+    bool m_advanced = false;
+    std::optional<double> m_shownLeftS;               ///< The remaining time on display.
     QList<const QPushButton*> m_otherPrimaryButtons;  ///< These take precedence over the start button while visible.
 };
 

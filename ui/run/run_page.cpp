@@ -11,7 +11,6 @@
 #include "ui/plot/loss_chart.h"
 #include "ui/plot/metric_cards.h"
 #include "ui/plot/time_axis.h"
-#include "ui/plot/traffic_chart.h"
 #include "ui/plot/value_chart.h"
 #include "ui/run/details/detail_drawer.h"
 #include "ui/run/initial_value_bars.h"
@@ -23,10 +22,8 @@
 #include <gossip/metrics/derived_metrics.h>
 
 #include <QEvent>
-#include <QGridLayout>
 #include <QHBoxLayout>
 #include <QPushButton>
-#include <QSignalBlocker>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
@@ -38,12 +35,10 @@ namespace {
 
 constexpr int kHintMs = 5000;
 constexpr int kSampleImageLimit = 200;
-constexpr int kDivergenceHeightPercent = 42;  // Percentage of the chart area's height.
-// In px. Each chart gets half of it, and about half of that remains for its plot.
-constexpr int kMinFourChartsWidth = 1160;
+constexpr int kLowerChartsHeightPercent = 45;  // Percentage of the chart area's height.
 // Compared with the window height, so that a message bar above the page does not fold the timeline.
 constexpr Px kMinUnfoldedWindowHeight(760);
-constexpr Px kMinTwoChartsHeight(560);  // With the top bar visible, a page lower than this shows only one chart.
+constexpr Px kMinTwoRowsHeight(560);  // With the top bar visible, a page lower than this shows only one chart.
 constexpr Px kMinMapWidth(420);
 constexpr Px kMaxMapWidth(537);  // 620 px at 1920×1080
 
@@ -63,6 +58,7 @@ RunPage::RunPage(Workspace* workspace, RunHistory* history, QWidget* parent)
       m_values(new ValueChart(m_axis, m_mainView)),
       m_initialValues(new InitialValueBars(m_mainView)),
       m_newValuesButton(new QPushButton(this)),
+      m_loss(new LossChart(m_axis, this)),
       m_divergence(new DivergenceChart(m_axis, this)),
       m_drawer(new DetailDrawer(history, this)),
       m_strip(new FaultControls(this))
@@ -84,8 +80,7 @@ RunPage::RunPage(Workspace* workspace, RunHistory* history, QWidget* parent)
     connect(m_map, &ClusterMap::workerSelected, m_drawer, &DetailDrawer::setSelectedWorker);
     connect(m_drawer, &DetailDrawer::workerSelected, m_map, &ClusterMap::selectWorker);
     connect(m_drawer, &DetailDrawer::commandRequested, m_editor, &RunEditor::applyCommand);
-    connect(m_drawer, &DetailDrawer::openChanged, this, &RunPage::detailedChanged);
-    connect(m_drawer, &DetailDrawer::openChanged, this, &RunPage::placeCharts);
+    connect(m_map, &ClusterMap::highlightChanged, this, &RunPage::highlightWorker);
     connect(m_map, &ClusterMap::commandRequested, m_editor, &RunEditor::applyCommand);
     connect(m_map, &ClusterMap::commandsRequested, m_editor, &RunEditor::applyCommands);
     connect(m_map, &ClusterMap::restoreRequested, m_editor, &RunEditor::restoreLinks);
@@ -113,6 +108,9 @@ RunPage::RunPage(Workspace* workspace, RunHistory* history, QWidget* parent)
     });
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &RunPage::applyTheme);
     m_map->setObjectName(QStringLiteral("map"));
+    m_loss->setObjectName(QStringLiteral("lossChart"));
+    m_loss->setCompact(true);
+    m_drawer->hide();
     m_divergence->setObjectName(QStringLiteral("divergenceChart"));
     m_hintTimer.setSingleShot(true);
     m_hintTimer.setInterval(kHintMs);
@@ -122,7 +120,7 @@ RunPage::RunPage(Workspace* workspace, RunHistory* history, QWidget* parent)
     m_history->reset(m_workspace->document()->scenario());
     onLanguageChange(this, [this] {
         m_hintTimer.stop();
-        m_newValuesButton->setText(tr("Set new numbers"));
+        m_newValuesButton->setText(tr("Edit initial values"));
         refreshStatusText();
     });
 }
@@ -130,8 +128,8 @@ RunPage::RunPage(Workspace* workspace, RunHistory* history, QWidget* parent)
 RunPage::~RunPage()
 {
     // The charts use their axes until they are destroyed. As child objects they would be deleted after the axes.
-    m_drawer->reclaimCharts();
     delete m_accuracy;
+    delete m_loss;
     delete m_values;
     delete m_divergence;
 }
@@ -158,26 +156,20 @@ QWidget* RunPage::makeMapPanel()
 QWidget* RunPage::makeCharts()
 {
     auto* charts = new QWidget(this);
-    auto* grid = new QGridLayout(charts);
-    m_chartGrid = grid;
-    grid->setContentsMargins(0, 0, 0, 0);
-    grid->setSpacing(4);
+    m_chartRows = new QVBoxLayout(charts);
+    m_chartRows->setContentsMargins(0, 0, 0, 0);
+    m_chartRows->setSpacing(4);
     m_accuracyPanel = makePanel(m_mainView);
     m_accuracyPanel->layout()->addWidget(m_newValuesButton);
     m_accuracyPanel->layout()->setAlignment(m_newValuesButton, Qt::AlignRight);
     m_divergencePanel = makePanel(m_divergence);
-    m_lossPanel = makePanel(nullptr);
-    m_trafficPanel = makePanel(nullptr);
-    grid->addWidget(m_accuracyPanel, 0, 0);
-    grid->addWidget(m_divergencePanel, 1, 0);
-    grid->addWidget(m_lossPanel, 0, 1);
-    grid->addWidget(m_trafficPanel, 1, 1);
-    grid->setRowStretch(0, 100 - kDivergenceHeightPercent);
-    grid->setRowStretch(1, kDivergenceHeightPercent);
-    grid->setColumnStretch(0, 1);
-    for (QFrame* panel : {m_lossPanel, m_trafficPanel}) {
-        panel->hide();
-    }
+    m_lossPanel = makePanel(m_loss);
+    auto* lower = new QHBoxLayout;
+    lower->setSpacing(4);
+    lower->addWidget(m_lossPanel, 1);
+    lower->addWidget(m_divergencePanel, 1);
+    m_chartRows->addWidget(m_accuracyPanel, 100 - kLowerChartsHeightPercent);
+    m_chartRows->addLayout(lower, kLowerChartsHeightPercent);
     return charts;
 }
 
@@ -191,8 +183,7 @@ void RunPage::makeMainView()
         m_mainView->addWidget(view);
     }
     m_mainView->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_newValuesButton->setText(tr("Set new numbers"));
-    connect(m_map, &ClusterMap::workerSelected, m_values, &ValueChart::selectWorker);
+    m_newValuesButton->setText(tr("Edit initial values"));
     connect(m_map, &ClusterMap::valueStepped, m_editor, &RunEditor::stepInitialValue);
     connect(m_initialValues, &InitialValueBars::valueStepped, m_editor, &RunEditor::stepInitialValue);
     connect(m_initialValues, &InitialValueBars::valueDragged, m_editor, &RunEditor::setInitialValue);
@@ -225,29 +216,14 @@ QFrame* RunPage::makePanel(QWidget* chart)
     setRole(panel, "panel");
     auto* inside = new QVBoxLayout(panel);
     inside->setContentsMargins(2, 2, 2, 2);
-    if (chart != nullptr) {
-        inside->addWidget(chart);
-    }
+    inside->addWidget(chart);
     return panel;
 }
 
-/// Shows four charts if each is still legible; otherwise the loss and traffic charts stay in the drawer.
-void RunPage::placeCharts()
+void RunPage::highlightWorker(int worker)
 {
-    const int availableWidth = width() - m_mapPanel->minimumWidth() - m_drawer->minimumWidth();
-    const bool four = m_drawer->isOpen() && availableWidth >= kMinFourChartsWidth;
-    if (four == m_fourCharts) {
-        return;
-    }
-    m_fourCharts = four;
-    if (four) {
-        m_drawer->lendCharts(m_lossPanel->layout(), m_trafficPanel->layout());
-    } else {
-        m_drawer->reclaimCharts();
-    }
-    m_lossPanel->setVisible(four);
-    m_trafficPanel->setVisible(four);
-    m_chartGrid->setColumnStretch(1, four ? 1 : 0);
+    m_values->selectWorker(worker);
+    m_loss->selectWorker(worker);
 }
 
 void RunPage::setTopBar(QWidget* bar)
@@ -354,10 +330,12 @@ void RunPage::resetViews()
     m_accuracy->setDataset(m_history->dataset());
     m_accuracy->setScenario(scenario);
     m_values->setScenario(scenario);
-    m_values->selectWorker(m_map->selectedWorker());
+    m_loss->setScenario(scenario);
+    highlightWorker(m_map->highlightedWorker());
     m_initialValues->setScenario(scenario);
     showMainView();
     m_divergence->setScenario(scenario);
+    updateLayout();
     m_strip->setMoment(std::nullopt);
     m_strip->setRecordedUntil(0.0);
     m_strip->setScenario(scenario);
@@ -403,6 +381,7 @@ void RunPage::apply(const gossip::RunUpdate& update)
 {
     m_accuracy->apply(update);
     m_values->apply(update);
+    m_loss->apply(update);
     m_divergence->apply(update);
     m_strip->apply(update);
     m_strip->setRecordedUntil(m_history->newestS());
@@ -444,11 +423,12 @@ void RunPage::refreshStatusText()
     }
 }
 
-void RunPage::setDetailed(bool detailed)
+void RunPage::setAdvanced(bool advanced)
 {
-    const QSignalBlocker blocker(this);  // Emit detailedChanged() only for user actions.
-    m_drawer->setOpen(detailed);
-    placeCharts();
+    m_advanced = advanced;
+    m_drawer->setOpen(advanced);
+    m_drawer->setVisible(advanced);
+    updateLayout();
 }
 
 void RunPage::resizeEvent(QResizeEvent* event)
@@ -469,11 +449,17 @@ void RunPage::applyTheme()
 void RunPage::updateLayout()
 {
     m_mapPanel->setFixedWidth(std::clamp(width() / 3, kMinMapWidth.rounded(), kMaxMapWidth.rounded()));
-    m_strip->setFolded(window()->height() < kMinUnfoldedWindowHeight);
-    const bool crowded = m_topBar != nullptr && !m_topBar->isHidden() && height() < kMinTwoChartsHeight;
+    // Lessons, which use the top bar, ask students to use the sliders and the timeline.
+    const bool hasTopBar = m_topBar != nullptr && !m_topBar->isHidden();
+    const bool showsAllFaults = m_advanced || hasTopBar;
+    m_strip->setSlidersVisible(showsAllFaults);
+    m_strip->setFolded(!showsAllFaults || window()->height() < kMinUnfoldedWindowHeight);
+    const bool crowded = hasTopBar && height() < kMinTwoRowsHeight;
+    const bool trains = m_history->scenario().workload == gossip::Workload::training;
+    m_lossPanel->setVisible(trains && !crowded);
     m_divergencePanel->setVisible(!crowded);
-    m_chartGrid->setRowStretch(1, crowded ? 0 : kDivergenceHeightPercent);
-    placeCharts();
+    m_divergence->setCompact(trains);
+    m_chartRows->setStretch(1, crowded ? 0 : kLowerChartsHeightPercent);
 }
 
 }  // namespace gossip::ui

@@ -13,9 +13,9 @@
 #include <optional>
 #include <vector>
 
-class QGridLayout;
 class QPushButton;
 class QStackedWidget;
+class QVBoxLayout;
 
 namespace gossip::ui {
 
@@ -24,13 +24,14 @@ class ClusterMap;
 class DetailDrawer;
 class DivergenceChart;
 class FaultControls;
+class LossChart;
 class MetricCards;
 class RunEditor;
 class InitialValueBars;
 class TimeAxis;
 class ValueChart;
 
-/// The Run page (実験): metric cards, the map with the status text, the charts, the details drawer and the fault strip.
+/// The Run page (実行): metric cards, the map with the status text, the charts, the details drawer and the fault strip.
 /// Requests from the fault strip and the map are forwarded to RunEditor.
 class RunPage : public QWidget {
     Q_OBJECT
@@ -53,11 +54,8 @@ public:
     void reclaimViews();
     [[nodiscard]] QString statusText() const { return m_statusLabel->text(); }
     [[nodiscard]] RunEditor* editor() const { return m_editor; }
-    /// Opens or closes the details drawer without emitting detailedChanged().
-    void setDetailed(bool detailed);
-
-Q_SIGNALS:
-    void detailedChanged(bool detailed);  ///< Emitted when the user opens or closes the drawer with its handle.
+    /// Advanced mode adds the details drawer, the network sliders and the fault timeline.
+    void setAdvanced(bool advanced);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -69,7 +67,7 @@ private:
     QFrame* makePanel(QWidget* chart);
     void makeMainView();
     void showMainView();
-    void placeCharts();
+    void highlightWorker(int worker);
     void connectWorkspace();
     void resetViews();
     void loadSampleImages();
@@ -96,10 +94,9 @@ private:
     QFrame* m_accuracyPanel = nullptr;
     QFrame* m_divergencePanel = nullptr;
     QWidget* m_topBar = nullptr;  ///< The widget passed to setTopBar(), or null.
-    QGridLayout* m_chartGrid = nullptr;
+    QVBoxLayout* m_chartRows = nullptr;
     QFrame* m_lossPanel = nullptr;
-    QFrame* m_trafficPanel = nullptr;
-    bool m_fourCharts = false;  ///< True if the loss and traffic charts are shown beside accuracy and divergence.
+    bool m_advanced = false;
     QLabel* m_statusLabel;
     TimeAxis* m_axis;
     QStackedWidget* m_mainView;
@@ -107,6 +104,7 @@ private:
     ValueChart* m_values;
     InitialValueBars* m_initialValues;
     QPushButton* m_newValuesButton;  ///< Shown below the value chart after an averaging run has ended.
+    LossChart* m_loss;
     DivergenceChart* m_divergence;
     DetailDrawer* m_drawer;
     FaultControls* m_strip;

@@ -5,6 +5,31 @@
 
 namespace gossip::ui {
 
+namespace {
+
+/// Names the unnamed workers of a distributed run after their PCs, numbered where a PC hosts several.
+void nameWorkersAfterPcs(gossip::Scenario& scenario)
+{
+    if (scenario.clock != gossip::Clock::distributed || !scenario.workers.names.empty()) {
+        return;
+    }
+    std::vector<std::string> names(std::size_t(scenario.workers.count));
+    for (const auto& [pc, nodes] : scenario.nodes.hosts) {
+        const auto hosted = std::count_if(nodes.begin(), nodes.end(), [](int node) { return node >= 0; });
+        int number = 0;
+        for (const int node : nodes) {
+            if (node >= 0 && node < scenario.workers.count) {
+                names[std::size_t(node)] = hosted == 1 ? pc : pc + "-" + std::to_string(++number);
+            }
+        }
+    }
+    if (std::find(names.begin(), names.end(), std::string()) == names.end()) {
+        scenario.workers.names = std::move(names);
+    }
+}
+
+}  // namespace
+
 RunHistory::RunHistory(RunSession* run, QObject* parent) : QObject(parent), m_run(run)
 {
     connect(run, &RunSession::started, this, [this] { reset(m_run->scenario(), m_run->dataset()); });
@@ -20,6 +45,7 @@ void RunHistory::reset(const gossip::Scenario& scenario)
 void RunHistory::reset(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
 {
     m_scenario = scenario;
+    nameWorkersAfterPcs(m_scenario);
     m_dataset = dataset;
     m_tracker.start(scenario, dataset);
     m_recording.reset();

@@ -116,6 +116,7 @@ void applyRecord(const gossip::Record& record, RunOverview& facts)
         return;  // No new evaluation: keep the last accuracy together with its attainability.
     }
     facts.accuracy = gossip::scoreOf(row, facts.metric);
+    facts.attainableAccuracy = gossip::attainableAccuracy(record, facts.metric);
     facts.usedValidation = row.validationScore.has_value();
     facts.averagedBalancedAccuracy = row.balancedAccuracy;
     facts.averagedModelAttainable = record.averagedModelAttainable;
@@ -165,7 +166,6 @@ void RunOverviewTracker::applyPartition(const gossip::RunUpdate& update)
     const bool cut = m_facts.exchanges && update.status.islands.size() > 1;
     if (cut && !m_facts.partitionedSinceS) {
         m_facts.partitionedSinceS = partitionStartS(update.status);
-        m_facts.everPartitioned = true;
     } else if (!cut && m_facts.partitionedSinceS) {
         const double sinceS = *std::exchange(m_facts.partitionedSinceS, std::nullopt);
         if (!activeFaultsOfKind(update.status, gossip::FaultKind::partition).empty()) {

@@ -21,7 +21,9 @@ struct RunOverview {
     gossip::RunState state = gossip::RunState::running;
     double timeS = 0.0;
     int workers = 0;
-    std::optional<double> accuracy;                  ///< The latest test accuracy of the averaged model.
+    std::optional<double> accuracy;  ///< The latest test accuracy of the averaged model.
+    /// Like `accuracy`, but during a network partition the mean over the islands' own models.
+    std::optional<double> attainableAccuracy;
     std::optional<double> averagedBalancedAccuracy;  ///< The latest balanced accuracy of the averaged model.
     std::optional<double> workerAccuracyMean;
     std::optional<double> workerAccuracyMin;
@@ -60,7 +62,6 @@ struct RunOverview {
     std::optional<double> healedS;            ///< The time at which the latest partition ended.
     /// The last value before the partition ended; set once a later evaluation exists.
     std::optional<double> workerAccuracyMeanAtHeal;
-    bool everPartitioned = false;
     bool hasNotLearned = false;  ///< True once the run has ended with RunWarning::notLearned.
 
     [[nodiscard]] int alive() const { return workers - int(down.size()); }

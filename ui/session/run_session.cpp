@@ -98,6 +98,7 @@ void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, 
     m_folder = folder;
     gossip::RunOptions options{QDir::toNativeSeparators(folder).toStdString(), 0, true, resume};
     options.pace = m_pace;
+    options.samplesDiagnostics = true;
     load([this, options](const std::stop_token& stop) { return prepare(stop, options); });
 }
 
@@ -343,6 +344,7 @@ void RunSession::resetToIdle()
 void RunSession::setPace(double timesRealTime)
 {
     m_pace = timesRealTime;
+    m_timeLeft = gossip::TimeLeft(m_scenario.stop);  // The speed so far says nothing about the new one.
     if (m_run) {
         m_run->setPace(timesRealTime);
     }
@@ -352,7 +354,7 @@ void RunSession::setPace(double timesRealTime)
 bool RunSession::saveReplay(const QString& path, QString* error) const
 {
     if (!m_hasRun) {
-        *error = tr("Nothing was run yet, so there is nothing to repeat. Start a run first.");
+        *error = tr("There is no run to save yet. Start a run first.");
         return false;
     }
     return writeScenario(m_run ? m_run->recordedScenario() : m_scenario, path, error);
@@ -362,7 +364,7 @@ bool RunSession::checkCanCommand()
 {
     const bool observerOnly = isInProgress() && m_agent && !m_agent->status().roles.controller;
     if (observerOnly) {
-        Q_EMIT failed(tr("This member file only allows watching. The run goes on as it was."));
+        Q_EMIT failed(tr("This member file only allows observing. The run was not changed."));
     }
     return isInProgress() && !observerOnly;
 }
@@ -431,7 +433,7 @@ std::uint64_t RunSession::restoreAll()
 bool RunSession::setTimeline(const std::vector<gossip::Fault>& faults, QString* error)
 {
     if (!isInProgress()) {
-        *error = tr("Nothing runs now.");
+        *error = tr("No run is in progress.");
         return false;
     }
     if (const auto taken = m_run->setTimeline(faults); !taken) {

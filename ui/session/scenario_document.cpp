@@ -104,7 +104,7 @@ bool ScenarioDocument::replaceWith(const QString& path, QString* error)
         content && !isModified() && content->savedJson == m_content.savedJson && content->path == m_content.path;
     if (content && !unchanged) {
         m_history.push(
-            new EditCommand(this, std::move(*content), {tr("Another scenario"), {}, ScenarioChange::replaced}));
+            new EditCommand(this, std::move(*content), {tr("Change scenario"), {}, ScenarioChange::replaced}));
     }
     return content.has_value();
 }

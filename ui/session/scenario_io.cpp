@@ -25,14 +25,13 @@ std::optional<gossip::Scenario> readScenario(const QString& path, QString* error
     QFile file(info.isDir() ? path + QLatin1String("/scenario.json") : path);
     const QString shown = QDir::toNativeSeparators(path);
     if (info.isDir() && !file.exists()) {
-        *error = ScenarioDocument::tr(
-                     "%1 is not a run folder: it holds no scenario.json. Choose a folder that a run has written, or "
-                     "a scenario file.")
+        *error = ScenarioDocument::tr("%1 is not a run folder: it has no scenario.json. Choose the output folder of a "
+                                      "run, or a scenario file.")
                      .arg(shown);
         return std::nullopt;
     }
     if (file.exists() && !QFileInfo(file).isFile()) {  // Reading a pipe could block the GUI forever.
-        *error = ScenarioDocument::tr("%1 is not an ordinary file. Choose a scenario file (JSON) or a run folder.")
+        *error = ScenarioDocument::tr("%1 is not a regular file. Choose a scenario file (JSON) or a run folder.")
                      .arg(QDir::toNativeSeparators(file.fileName()));
         return std::nullopt;
     }
@@ -45,8 +44,7 @@ std::optional<gossip::Scenario> readScenario(const QString& path, QString* error
     const std::string folder = QFileInfo(file).absolutePath().toStdString();
     auto parsed = gossip::parseScenario({json.constData(), std::size_t(json.size())}, {}, folder);
     if (!parsed) {
-        *error =
-            ScenarioDocument::tr("%1 is not a scenario that can be opened. %2").arg(shown, engineText(parsed.error()));
+        *error = ScenarioDocument::tr("%1 is not a valid scenario. %2").arg(shown, engineText(parsed.error()));
         return std::nullopt;
     }
     gossip::makePathAbsolute(parsed->dataset, folder);

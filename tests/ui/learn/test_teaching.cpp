@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests the features around the lessons: the student's locked window, the teacher's page and the tour.
+// Tests the features around the lessons: the student's locked window and the teacher's page.
 #include "datasets/catalog/lesson_catalog.h"
 #include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
@@ -9,7 +9,6 @@
 #include "ui/learn/guess_mark.h"
 #include "ui/learn/lesson_bar.h"
 #include "ui/plot/divergence_chart.h"
-#include "ui/shell/tour_bar.h"
 
 #include <gossip/model_io/provenance.h>
 
@@ -17,7 +16,6 @@
 #include <QTimer>
 
 #include <cmath>
-#include <numbers>
 
 using namespace gossip::ui;
 
@@ -44,8 +42,6 @@ private Q_SLOTS:
     void aDroppedLessonStandsBesideTheOthers();
     void aGuessIsDrawn();
     void thePredictedLineIsThatOfTheRing();
-    void theTourEndsWithACutByHand();
-    void theTourIsOfferedOnceAndSkippedAtOnce();
     void cleanup() { m_rig.close(); }
 
 private:
@@ -84,7 +80,7 @@ void TestTeaching::firstGuessesReachTheTeacher()
     find("lessonNext")->click();
     answerAndRun(1);
     find("lessonNext")->click();
-    QCOMPARE(find("lessonNext")->text(), QStringLiteral("Next pupil"));
+    QCOMPARE(find("lessonNext")->text(), QStringLiteral("Next student"));
     find("lessonNext")->click();
     answerAndRun(1);
 
@@ -116,14 +112,15 @@ void TestTeaching::aLockedWindowHasNoWayOut()
         }
     });
     watch.start(10);
-    for (const char* keys : {"Ctrl+2", "Ctrl+4", "Ctrl+5", "Ctrl+6", "F6", "Ctrl+N", "Ctrl+O", "Ctrl+Shift+O", "Ctrl+S",
-                             "Ctrl+E", "F11"}) {
+    for (const char* keys : {"Ctrl+1", "Ctrl+3", "Ctrl+5", "Ctrl+6", "Ctrl+7", "Ctrl+I", "F6", "Ctrl+N", "Ctrl+O",
+                             "Ctrl+Shift+O", "Ctrl+S", "Ctrl+E", "F11"}) {
         QTest::keySequence(&window, QKeySequence(QLatin1String(keys)));
         QVERIFY2(find<LessonBar>()->isVisible(), keys);
     }
+    window.actions().advanced->trigger();
     for (const Page page : {Page::run, Page::prepare}) {
         window.setPage(page);
-        for (const char* name : {"page2", "page4", "page5", "page6", "toResults", "toRace", "lessonClose", "ownData",
+        for (const char* name : {"page1", "page3", "page5", "page6", "page7", "toResults", "lessonClose", "ownData",
                                  "exampleList", "saveFromPrepare", "browse"}) {
             QVERIFY2(!find<QWidget>(name)->isVisible(), name);
         }
@@ -149,7 +146,7 @@ void TestTeaching::nothingRunsBeforeItsGuess()
     m_rig.workspace().run()->setPace(0.0);
     m_rig.window->actions().start->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    QVERIFY(find<LessonBar>()->text().startsWith(QStringLiteral("You had a hand")));
+    QVERIFY(find<LessonBar>()->text().startsWith(QStringLiteral("You changed this run")));
 }
 
 void TestTeaching::anUnwritableFolderIsReported()
@@ -157,7 +154,7 @@ void TestTeaching::anUnwritableFolderIsReported()
     m_rig.window->lockTo(lessonCalled("03-push"), QStringLiteral("/dev/null/class"));
     answerAndRun(0);
     QTRY_VERIFY(m_rig.window->messageBar().isVisible());
-    QVERIFY(m_rig.window->messageBar().message().startsWith(QStringLiteral("Your guesses are not handed in")));
+    QVERIFY(m_rig.window->messageBar().message().startsWith(QStringLiteral("Your predictions could not be submitted")));
 }
 
 void TestTeaching::sheetsAreWrittenOrCancelled()
@@ -220,53 +217,9 @@ void TestTeaching::thePredictedLineIsThatOfTheRing()
     const std::vector<QStringList> rows = find<DivergenceChart>("divergenceChart")->table();
     const qsizetype column = rows.front().indexOf(QStringLiteral("predicted_distance"));
     const double left = rows.back()[column].toDouble() / rows[1][column].toDouble();
-    QVERIFY(std::abs(left - std::pow(1.0 - 0.039 * (1.0 - std::cos(std::numbers::pi / 8.0)), 200.0)) < 0.01);
+    QVERIFY(std::abs(left - std::pow(1.0 - 0.0332, 20.0)) < 0.01);
     QCOMPARE(rows[1][column], rows[1][column - 1]);
     QVERIFY(rows.back()[column - 1].toDouble() < rows.back()[column].toDouble());  // as the lesson says
-}
-
-void TestTeaching::theTourEndsWithACutByHand()
-{
-    m_rig.workspace().document()->setScenario(endlessScenario());
-    m_rig.window->startTourOnFirstLaunch();
-    const TourBar& tour = *find<TourBar>();
-    const auto pressWhatIsLit = [this] {
-        processPendingEvents();
-        const auto* ring = find<QWidget>("tourLight");
-        QTest::mouseClick(ring->parentWidget()->childAt(ring->geometry().center()), Qt::LeftButton);
-    };
-    pressWhatIsLit();
-    QTRY_COMPARE_WITH_TIMEOUT(tour.currentStep(), TourBar::Step::watch, kPatienceMs);
-    m_rig.workspace().run()->stop();  // The run to partition is gone.
-    QTRY_VERIFY_WITH_TIMEOUT(!m_rig.workspace().run()->isActive(), kPatienceMs);
-    QCOMPARE(tour.currentStep(), TourBar::Step::start);
-    pressWhatIsLit();
-    QTRY_VERIFY_WITH_TIMEOUT(find("tourNext")->isVisible() && find("cut")->isEnabled(), kPatienceMs);
-    find("tourNext")->click();
-    QVERIFY(!find("tourNext")->isVisible());
-    pressWhatIsLit();
-    QTRY_COMPARE_WITH_TIMEOUT(tour.currentStep(), TourBar::Step::done, kPatienceMs);
-    QTRY_VERIFY(find("restore")->isEnabled());
-    pressWhatIsLit();
-    QTRY_VERIFY_WITH_TIMEOUT(tour.isHidden(), kPatienceMs);
-}
-
-void TestTeaching::theTourIsOfferedOnceAndSkippedAtOnce()
-{
-    const TourBar& tour = *find<TourBar>();
-    m_rig.window->startTourOnFirstLaunch();
-    QVERIFY(tour.isVisible());
-    find("tourClose")->click();
-    m_rig.window->startTourOnFirstLaunch();
-    QVERIFY(tour.isHidden());
-    QVERIFY(find<QWidget>("tourLight")->isHidden());
-    m_rig.window->beginLesson(lessonCalled("03-push"));
-    m_rig.window->actions().tour->trigger();
-    QVERIFY(tour.isVisible());
-    QVERIFY(find<LessonBar>()->isHidden());
-    QCOMPARE(m_rig.workspace().document()->scenario().name, "two-plants");
-    m_rig.window->beginLesson(lessonCalled("03-push"));
-    QVERIFY(tour.isHidden());
 }
 
 QTEST_MAIN(TestTeaching)

@@ -96,6 +96,7 @@ private Q_SLOTS:
     void thePlaceholderExplainsThatAccuracyIsNeverMeasured();
     void aDistanceOfZeroIsShownAsText();
     void aShortRunFillsItsAxis();
+    void theLossChartShowsTheTestLossOfAModelThatExists();
     void hiddenChartsDrawNothing();
     void drawnPointsStayWithinBudget();
     void everyNumberHasALineAndTheirMeanToo();
@@ -453,11 +454,11 @@ void TestCharts::curvesKeepTheirLabelsAfterReconnection()
     for (const EndLabel& label : chart.endLabels()) {
         names[label.text] = label.isOngoing;
     }
-    for (const char* ended : {"A only", "B only", "If collected"}) {
+    for (const char* ended : {"A only", "B only", "Separate models"}) {
         QVERIFY2(names.contains(QLatin1String(ended)), ended);
         QVERIFY2(!names[QLatin1String(ended)], ended);
     }
-    QVERIFY(names[QStringLiteral("Mean model")]);
+    QVERIFY(names[QStringLiteral("Averaged model")]);
 }
 
 void TestCharts::everyIslandsSampleLooksDifferent()
@@ -531,6 +532,23 @@ void TestCharts::aShortRunFillsItsAxis()
     axis.setNewest(1.8, true);
     QVERIFY2(axis.toS() >= 1.8, qPrintable(QString::number(axis.toS())));
     QVERIFY2(axis.toS() <= 2.0, qPrintable(QString::number(axis.toS())));
+}
+
+void TestCharts::theLossChartShowsTheTestLossOfAModelThatExists()
+{
+    const Scenario scenario = fake::twoSites();
+    TimeAxis axis;
+    LossChart chart(&axis);
+    chart.setScenario(scenario);
+    for (int t = 0; t < 3; ++t) {
+        RunUpdate update = fake::updateAt(scenario, t);
+        update.delta.records.front().metrics.testLoss = 3.0 - t;
+        if (t == 1) {
+            fake::cutOff(update, scenario, 0.7, 0.5);
+        }
+        chart.apply(update);
+    }
+    QCOMPARE(column(chart, QStringLiteral("test_loss")), (QStringList{"3", "", "1"}));
 }
 
 void TestCharts::hiddenChartsDrawNothing()

@@ -50,6 +50,8 @@ private Q_SLOTS:
     void workersNeverOverlapAndStayInside_data();
     void workersNeverOverlapAndStayInside();
     void groupsStandApart();
+    void threeSitesFormATriangle();
+    void onlyTheUsersSelectionHasARing();
     void wallSeparatesAndMixedPartsHaveNone();
     void statesDifferWithoutColor();
     void gaugeIsFilledToTheAccuracy();
@@ -134,6 +136,28 @@ void TestClusterMap::groupsStandApart()
     QVERIFY(layout.radius >= 26.0);
 }
 
+void TestClusterMap::threeSitesFormATriangle()
+{
+    for (const QSizeF& size : {QSizeF(400, 330), QSizeF(400, 600)}) {
+        const auto at = layOutMap({3, false, {0, 1, 2}}, QRectF(QPointF(), size), 24.0).centers;
+        for (std::size_t i = 0; i < 3; ++i) {
+            QVERIFY(QLineF(at[i], (at[(i + 1) % 3] + at[(i + 2) % 3]) / 2.0).length() > 100.0);
+        }
+    }
+}
+
+void TestClusterMap::onlyTheUsersSelectionHasARing()
+{
+    SmallMap map(fake::twoSites());
+    QVERIFY(!map.workerItem(1).appearance().current);
+    QCOMPARE(map.highlightedWorker(), -1);
+    QTest::mouseClick(map.viewport(), Qt::LeftButton, {}, map.mapFromScene(map.mapLayout().centers[1]));
+    QVERIFY(map.workerItem(1).appearance().current);
+    QCOMPARE(map.highlightedWorker(), 1);
+    QTest::mouseClick(map.viewport(), Qt::LeftButton, {}, QPoint(2, 2));
+    QVERIFY(!map.workerItem(1).appearance().current);
+}
+
 void TestClusterMap::wallSeparatesAndMixedPartsHaveNone()
 {
     const QRectF room(0, 0, 100, 100);
@@ -192,7 +216,7 @@ void TestClusterMap::arrowsSelectNeighbors()
     map.resize(420, 520);
     QSignalSpy spy(&map, &ClusterMap::workerSelected);
     map.setScenario(fake::twoSites());
-    QCOMPARE(map.selectedWorker(), 1);  // A worker is always selected.
+    QCOMPARE(map.selectedWorker(), 1);  // Commands always have a target.
     const auto press = [&](Qt::Key key) {
         QTest::keyClick(&map, key);
         return map.selectedWorker();
@@ -280,6 +304,7 @@ void TestClusterMap::faultyLinksAreDrawnUntilRestored()
     map.resize(600, 600);
     const Scenario scenario = fake::noGroups(24);  // Only the selected worker's links are drawn.
     map.setScenario(scenario);
+    map.selectWorker(1);
     const auto count = [&](State state) {
         return std::count_if(map.backdrop().links().begin(), map.backdrop().links().end(),
                              [state](const auto& link) { return link.state == state; });
@@ -451,7 +476,13 @@ void TestClusterMap::aLargeClusterShowsOnlyTheSelectedLinks()
     SmallMap map(fake::noGroups(16));
     QCOMPARE(map.backdrop().links().size(), std::size_t(120));
     map.setScenario(fake::noGroups(17));
+    QVERIFY(map.backdrop().links().empty());
+    map.selectWorker(1);
     QCOMPARE(map.backdrop().links().size(), std::size_t(16));
+    Scenario ring = fake::noGroups(40);
+    ring.topology.id = "ring";
+    map.setScenario(ring);
+    QCOMPARE(map.backdrop().links().size(), std::size_t(40));  // A sparse topology is drawn completely.
 }
 
 QTEST_MAIN(TestClusterMap)

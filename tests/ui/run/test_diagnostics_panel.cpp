@@ -79,7 +79,7 @@ class TestDiagnosticsPanel : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
-    void diagnosticsAreComputedOnlyWhileVisible();
+    void diagnosticsAreThereAfterARunThatHidThem();
     void everyDiagnosticShowsItsValues();
     void aPastMomentShowsItsDiagnostics();
     void historiesStayBoundedAndEvenlySpread();
@@ -100,39 +100,23 @@ void TestDiagnosticsPanel::initTestCase()
     m_themes = std::make_unique<ThemeStore>();
 }
 
-void TestDiagnosticsPanel::diagnosticsAreComputedOnlyWhileVisible()
+void TestDiagnosticsPanel::diagnosticsAreThereAfterARunThatHidThem()
 {
     Workspace testWorkspace;
     testWorkspace.document()->setScenario(endless(4));
     RunHistory history(testWorkspace.run());
     DiagnosticsPanel panel(&history, 1, nullptr);
-    int with = 0;
-    int without = 0;
-    connect(testWorkspace.run(), &RunSession::updated, &panel, [&](const gossip::RunUpdate& update) {
-        for (const gossip::Record& record : update.delta.records) {
-            ++(record.diagnostics ? with : without);
-        }
-    });
     testWorkspace.start();
-    QTRY_VERIFY_WITH_TIMEOUT(without > 5, kPatienceMs);
-    QCOMPARE(with, 0);
+    QTRY_VERIFY_WITH_TIMEOUT(history.newestS() > 0.5, kPatienceMs);
+    testWorkspace.run()->stop();
+    QTRY_COMPARE_WITH_TIMEOUT(testWorkspace.run()->phase(), RunSession::Phase::ended, kPatienceMs);
     panel.resize(300, 600);
     panel.show();
-    auto* pages = panel.findChild<QStackedWidget*>();
-    QCOMPARE(pages->currentIndex(), 0);
-    QTRY_VERIFY_WITH_TIMEOUT(pages->currentIndex() == 1, kPatienceMs);
-    QVERIFY(with > 0);
+    QCOMPARE(panel.findChild<QStackedWidget*>()->currentIndex(), 1);
     // The panel draws the values that the engine reported.
     const auto shown = history.diagnostics().newestEvaluated();
     QCOMPARE(panel.findChildren<HeatMap*>().front()->values().rows.size(), 4);
     QCOMPARE(shown->layers.size(), std::size_t(3));  // Two hidden layers and the output layer.
-    panel.hide();
-    without = 0;
-    QTRY_VERIFY_WITH_TIMEOUT(without > 3, kPatienceMs);  // The records from before hide() have arrived by then.
-    const int still = with;
-    without = 0;
-    QTRY_VERIFY_WITH_TIMEOUT(without > 3, kPatienceMs);
-    QVERIFY(with <= still + 1);
 }
 
 void TestDiagnosticsPanel::everyDiagnosticShowsItsValues()
@@ -157,7 +141,7 @@ void TestDiagnosticsPanel::everyDiagnosticShowsItsValues()
     QVERIFY(panel.findChild<TrajectoryView*>()->accessibleDescription().contains(QStringLiteral("75")));
     bool agreement = false;
     for (const QLabel* label : panel.findChildren<QLabel*>()) {
-        agreement |= label->text().contains(QStringLiteral("0.9000, half in 6.6 rounds"));
+        agreement |= label->text().contains(QStringLiteral("0.9000, halves in 6.6 rounds"));
     }
     QVERIFY(agreement);
 }

@@ -393,11 +393,11 @@ void TestMapActions::onlyInjectedSlowdownsCanBeRestored()
     update.status.workers[2].state = WorkerState::slow;  // Slow by configuration, not by a fault.
     map.apply(update);
     map.setSelectedNodes({2});
-    QVERIFY(!can(QStringLiteral("Back to full speed")));
+    QVERIFY(!can(QStringLiteral("Restore speed")));
     fake::injectFault(update, fake::faultOf(FaultKind::slow, {2}, 4.0));
     update.status.workers[2].state = WorkerState::waiting;
     map.apply(update);
-    QVERIFY(can(QStringLiteral("Back to full speed")));
+    QVERIFY(can(QStringLiteral("Restore speed")));
 }
 
 QTEST_MAIN(TestMapActions)

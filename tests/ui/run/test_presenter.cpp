@@ -2,6 +2,7 @@
 #include "tests/ui/support/fake_run.h"
 #include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
+#include "ui/common/format.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/plot/accuracy_chart.h"
@@ -133,6 +134,12 @@ void TestPresenter::everyTextIsLargeEnoughAndFits()
     cut.status.bytesSent = 12'340'000'000;
     gossip::fake::cutOff(cut, m_rig.window->workspace().document()->scenario(), 0.63, 0.47);
     cut.status.state = gossip::RunState::paused;  // Metrics update immediately when paused.
+    gossip::Record& record = cut.delta.records.front();
+    for (gossip::GroupRow& site : record.groups) {
+        site.balancedAccuracy = site.testAccuracy;
+    }
+    const auto expected = gossip::attainableAccuracy(record, gossip::Metric::accuracy);
+    QVERIFY(expected < 0.63);
     Q_EMIT m_rig.window->workspace().run()->updated(cut);
     moveMouse();
     QTRY_VERIFY(presenter().findChild<QAbstractButton*>(QStringLiteral("presenterCut"))->isVisible());
@@ -145,6 +152,8 @@ void TestPresenter::everyTextIsLargeEnoughAndFits()
         QVERIFY2(label->fontMetrics().height() <= label->height(), qPrintable(label->text()));
     }
     QCOMPARE(labels, 10);
+    // The headline is the mean of the sites' own models.
+    QCOMPARE(m_rig.window->runPage().metricCards().card(MetricCards::accuracy).valueText(), percentText(expected));
     QCOMPARE(presenter().findChild<FitLabel*>(QStringLiteral("presenterSentence"))->font().pixelSize(), 48);
     for (const QAbstractButton* button : presenter().findChildren<QAbstractButton*>()) {
         if (!button->objectName().startsWith(QLatin1String("presenter"))) {
@@ -186,7 +195,7 @@ void TestPresenter::faultButtonsAppearWithTheMouseAndAct()
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.window->workspace().run()->latest().status.islands.size(), std::size_t(2),
                               kPatienceMs);
     QTRY_VERIFY(cut->text() != before);
-    QTRY_VERIFY(presenter().statusText().contains(QStringLiteral("cut")));
+    QTRY_VERIFY(presenter().statusText().contains(QStringLiteral("Disconnected")));
     m_rig.window->actions().stop->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.window->workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
 }

@@ -300,7 +300,7 @@ void TestWhyNotes::everyNoteHasItsOwnWords()
         QVERIFY(!texts.contains(text));
         texts << text;
     }
-    QVERIFY(texts.first().startsWith(QStringLiteral("Since the cut at 0:12")));
+    QVERIFY(texts.first().startsWith(QStringLiteral("Since the partition at 0:12")));
 }
 
 void TestWhyNotes::theModelKeepsItsContractAndTheListLeadsToTheMoment()

@@ -62,6 +62,7 @@ private Q_SLOTS:
     void anEvaluationBelongsToItsInstantHoweverLateItIsKnown();
     void recordingsOfAnyLengthStayWithinTheirBounds();
     void pausedTimeIsOneMoment();
+    void workersOnSeveralPcsAreNamedAfterThem();
     void lookingBackShowsThatMomentEverywhere();
     void theKeyEndAndTheSlidersEndGoBackToLive();
     void aCommandGivenWhileBrowsingHistoryAppliesLive();
@@ -97,6 +98,8 @@ void TestRecorder::start()
 /// The slider's handle and the timeline show the same time at the same position.
 void TestRecorder::verifySliderAlignsWithTimeline()
 {
+    page().setAdvanced(true);
+    processPendingEvents();
     const auto* slider = find<QSlider>("scrub");
     const Timeline* timeline = page().strip()->timeline();
     const double endX = slider->x() + slider->width() - 9.0;  // The handle's half width is 9 px.
@@ -177,6 +180,16 @@ void TestRecorder::recordingsOfAnyLengthStayWithinTheirBounds()
         }
         QVERIFY2(farthest <= 4.0 * updates / double(recording.momentCount()), qPrintable(QString::number(farthest)));
     }
+}
+
+void TestRecorder::workersOnSeveralPcsAreNamedAfterThem()
+{
+    gossip::Scenario scenario = gossip::fake::noGroups(3);
+    scenario.clock = gossip::Clock::distributed;
+    scenario.nodes.hosts = {{"osaka", {0}}, {"kyoto", {1, 2}}};
+    RunHistory history(currentWorkspace().run());
+    history.reset(scenario);
+    QCOMPARE(history.scenario().workers.names, (std::vector<std::string>{"osaka", "kyoto-1", "kyoto-2"}));
 }
 
 void TestRecorder::pausedTimeIsOneMoment()
@@ -336,7 +349,7 @@ void TestRecorder::undoingAPlanEditShowsTheRunsFaultsAgain()
              qPrintable(find<QLabel>("past")->text()));
     QVERIFY2(!find<QLabel>("past")->text().contains(QLocale().toString(0.0, 'f', 1) + QStringLiteral(" s")),
              qPrintable(find<QLabel>("past")->text()));
-    QVERIFY(find<QPushButton>("toLive")->text().contains(QStringLiteral("To the end")));
+    QVERIFY(find<QPushButton>("toLive")->text().contains(QStringLiteral("Go to end")));
 
     m_rig.window->actions().undo->trigger();
     QCOMPARE(marks().size(), std::size_t(1));

@@ -96,7 +96,6 @@ private Q_SLOTS:
     void theStatusNamesCrashedWorkersAndCountsTheRest();
     void divergenceIsReportedEvenDuringAPartition();
     void withoutSitesThePartitionSplitsInHalves();
-    void userDatasetsGetNoHintToDisconnect();
 };
 
 void TestRunFacts::theTargetCountsOnlyWhenTheNextEvaluationConfirmsIt()
@@ -166,7 +165,6 @@ void TestRunFacts::aPartitionHasABeginningAndAnEnd()
     const RunOverviewTracker after = trackerAfter({updateAt(29), partitionedAt(30), partitionedAt(34), updateAt(35)});
     QVERIFY(!after.facts().partitionedSinceS);
     QCOMPARE(*after.facts().healedS, 35.0);
-    QVERIFY(after.facts().everPartitioned);
 }
 
 void TestRunFacts::aPartitionBeginsWhenAppliedNotWhenObserved()
@@ -200,10 +198,10 @@ void TestRunFacts::currentAccuracyMustBeMeasuredAfterReconnection()
     const gossip::RunUpdate late = after(31, 29.9, 0.5);
     QVERIFY2(!statusAfter({during, late}).contains(QStringLiteral("now")), qPrintable(statusAfter({during, late})));
     const QString sentence = statusAfter({during, late, after(33, 32, 0.7)});
-    QVERIFY2(sentence.contains(QStringLiteral("40.0 % at the repair, now 60.0 %")), qPrintable(sentence));
+    QVERIFY2(sentence.contains(QStringLiteral("40.0 % at reconnection, now 60.0 %")), qPrintable(sentence));
     // The reconnection and the evaluation arrive in the same update.
     const QString atOnce = statusAfter({during, after(31, 30.5, 0.7)});
-    QVERIFY2(atOnce.contains(QStringLiteral("30.0 % at the repair, now 60.0 %")), qPrintable(atOnce));
+    QVERIFY2(atOnce.contains(QStringLiteral("30.0 % at reconnection, now 60.0 %")), qPrintable(atOnce));
 }
 
 void TestRunFacts::aPartitionDoesNotHealWhenOneSideCrashes()
@@ -232,7 +230,7 @@ void TestRunFacts::aFailedRunReportsWhenItFailed()
 {
     gossip::RunUpdate end = updateAt(8);
     end.status.state = gossip::RunState::failed;
-    QVERIFY2(statusAfter({end}).contains(QStringLiteral("broke off at 8.0 s")), qPrintable(statusAfter({end})));
+    QVERIFY2(statusAfter({end}).contains(QStringLiteral("failed at 8.0 s")), qPrintable(statusAfter({end})));
 }
 
 void TestRunFacts::aConstantAnswerThatReachesTheTargetIsNotCelebrated()
@@ -284,7 +282,7 @@ void TestRunFacts::silentWorkersAreNotPartitioned()
     const RunOverviewTracker tracker = trackerAfter({updateAt(29), silent});
     QVERIFY(!tracker.facts().partitionedSinceS);
     QVERIFY(!tracker.facts().exchanges);
-    QVERIFY(statusAfter({updateAt(29), silent}).startsWith(QStringLiteral("No exchange")));
+    QVERIFY(statusAfter({updateAt(29), silent}).startsWith(QStringLiteral("No communication")));
     QVERIFY(trackerAfter({silent, updateAt(31)}).facts().exchanges);
 }
 
@@ -293,12 +291,11 @@ void TestRunFacts::theStatusReportsAPartitionFirst()
     gossip::RunUpdate cut = partitionedAt(34);
     cut.status.workers[1].state = gossip::WorkerState::crashed;
     const QString sentence = statusAfter({partitionedAt(30), cut});
-    QVERIFY2(sentence.contains(QStringLiteral("cut for 4 s")), qPrintable(sentence));
-    QVERIFY2(sentence.contains(QStringLiteral("two plants")), qPrintable(sentence));
+    QVERIFY2(sentence.contains(QStringLiteral("Disconnected for 4 s")), qPrintable(sentence));
+    QVERIFY2(sentence.contains(QStringLiteral("Each site")), qPrintable(sentence));
     QCOMPARE(sentence.count(QLatin1Char('\n')), 1);
-    QVERIFY(statusAfter({partitionedAt(30), updateAt(33)}).contains(QStringLiteral("The line has been back")));
-    QVERIFY(!statusAfter({partitionedAt(30), updateAt(33), updateAt(60)})
-                 .contains(QStringLiteral("The line has been back")));
+    QVERIFY(statusAfter({partitionedAt(30), updateAt(33)}).contains(QStringLiteral("Reconnected")));
+    QVERIFY(!statusAfter({partitionedAt(30), updateAt(33), updateAt(60)}).contains(QStringLiteral("Reconnected")));
 }
 
 void TestRunFacts::theStatusDescribesTheIslands()
@@ -308,13 +305,13 @@ void TestRunFacts::theStatusDescribesTheIslands()
         update.status.islands = std::move(islands);
         return statusAfter({update});
     };
-    QVERIFY(during({{0, 1}, {2, 3}}).contains(QStringLiteral("The two plants learn apart")));
-    QVERIFY(
-        during({{0}, {2, 3}}).contains(QStringLiteral("The two plants learn apart")));  // One worker of site A is down.
-    QVERIFY(during({{0, 2}, {1, 3}}).contains(QStringLiteral("learn in 2 parts")));
-    QVERIFY(during({{0}, {1}, {2, 3}}).contains(QStringLiteral("learn in 3 parts")));
-    QVERIFY(during({{0, 1, 3}, {2}}).contains(QStringLiteral("B-1 learns alone")));
-    QVERIFY(during({{0}, {1}, {2}, {3}}).contains(QStringLiteral("Every worker learns alone")));
+    QVERIFY(during({{0, 1}, {2, 3}}).contains(QStringLiteral("Each site trains on its own")));
+    QVERIFY(during({{0}, {2, 3}})
+                .contains(QStringLiteral("Each site trains on its own")));  // One worker of site A is down.
+    QVERIFY(during({{0, 2}, {1, 3}}).contains(QStringLiteral("continues in 2 parts")));
+    QVERIFY(during({{0}, {1}, {2, 3}}).contains(QStringLiteral("continues in 3 parts")));
+    QVERIFY(during({{0, 1, 3}, {2}}).contains(QStringLiteral("B-1 trains alone")));
+    QVERIFY(during({{0}, {1}, {2}, {3}}).contains(QStringLiteral("Each worker trains alone")));
 }
 
 void TestRunFacts::theStatusReportsThatNothingIsExchanged()
@@ -323,24 +320,12 @@ void TestRunFacts::theStatusReportsThatNothingIsExchanged()
     silent.status.probability = 0.0;
     silent.status.workers[3].state = gossip::WorkerState::slow;
     const QString sentence = statusAfter({silent});
-    QVERIFY2(sentence.startsWith(QStringLiteral("No exchange")), qPrintable(sentence));
+    QVERIFY2(sentence.startsWith(QStringLiteral("No communication")), qPrintable(sentence));
     QVERIFY2(sentence.contains(QStringLiteral("Slow: B-2")), qPrintable(sentence));
     gossip::Scenario alone = twoSites();
-    QVERIFY(Narrator::textBeforeRun(alone, false).contains(QStringLiteral("teach each other")));
+    QVERIFY(Narrator::textBeforeRun(alone, false).contains(QStringLiteral("share their models")));
     alone.protocol = {"isolated", {}, {}};
-    QVERIFY(Narrator::textBeforeRun(alone, false).contains(QStringLiteral("learns alone")));
-}
-
-void TestRunFacts::userDatasetsGetNoHintToDisconnect()
-{
-    const auto hints = [](const gossip::Scenario& scenario) {
-        const QString sentence = Narrator::statusText(scenario, trackerAfter({updateAt(35)}, scenario).facts());
-        return sentence.contains(QStringLiteral("[Cut the line]"));
-    };
-    gossip::Scenario own = twoSites();
-    QVERIFY(hints(own));
-    own.dataset.path = "/data/parts";
-    QVERIFY(!hints(own));
+    QVERIFY(Narrator::textBeforeRun(alone, false).contains(QStringLiteral("own data only")));
 }
 
 void TestRunFacts::theStatusSaysHowPeersAreChosen()
@@ -367,14 +352,14 @@ void TestRunFacts::theStatusNamesCrashedWorkersAndCountsTheRest()
 {
     gossip::RunUpdate update = updateAt(40);
     update.status.workers[1].state = gossip::WorkerState::crashed;
-    QVERIFY2(statusAfter({update}).contains(QStringLiteral("Down: A-2. The other 3 go on")),
+    QVERIFY2(statusAfter({update}).contains(QStringLiteral("Down: A-2. The other 3 continue")),
              qPrintable(statusAfter({update})));
     update.status.workers[3].state = gossip::WorkerState::slow;
     QVERIFY(statusAfter({update}).contains(QStringLiteral("Slow: B-2")));
     for (gossip::WorkerStatus& worker : update.status.workers) {
         worker.state = gossip::WorkerState::crashed;
     }
-    QVERIFY(statusAfter({update}).contains(QStringLiteral("Every worker is down")));
+    QVERIFY(statusAfter({update}).contains(QStringLiteral("All workers are down")));
 }
 
 void TestRunFacts::divergenceIsReportedEvenDuringAPartition()

@@ -163,7 +163,7 @@ void TestDisplayedValues::imagesAreOfTheRunWhateverScenarioIsOpenSince()
     QVERIFY(filesIn(folder) == before);  // No file is overwritten.
     QVERIFY(filesIn(folder + QStringLiteral("-2")) == before);
     for (const QByteArray& image : before) {
-        QVERIFY(!image.contains("Start the experiment"));
+        QVERIFY(!image.contains("Start a run"));
     }
 }
 
@@ -177,6 +177,7 @@ void TestDisplayedValues::anEditLeavesTheRunInSight()
                marks[0].past;
     };
     QVERIFY(isInSight());
+    m_rig.window->actions().advanced->trigger();
     auto* form = m_rig.window->findChild<PreparePage*>();
     for (const auto& [field, value] : {std::pair("training.batch", "16"), std::pair("workers.count", "6")}) {
         const std::string before = gossip::toJson(workspace().document()->scenario());
@@ -211,15 +212,15 @@ void TestDisplayedValues::whatCannotBeOpenedEndsNoRun()
     QVERIFY(file.open(QIODevice::WriteOnly));
     QVERIFY(file.write(R"({"schema_version": 1, "workers": {"count": -3}})") > 0);
     file.close();
-    std::unique_ptr<QTimer> answering = answer(QStringLiteral("End it and open"));
+    std::unique_ptr<QTimer> answering = answer(QStringLiteral("Stop and open"));
     files->openPath(bad);
     QVERIFY(waitForUpdates(workspace().run(), 2));  // They would show a stop request.
     QCOMPARE(workspace().run()->phase(), RunSession::Phase::running);
-    QTRY_VERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("not a scenario")));
+    QTRY_VERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("not a valid scenario")));
     gossip::Scenario edited = workspace().document()->scenario();
     edited.seed = 99;
     workspace().document()->setScenario(edited);
-    answering = answer(QStringLiteral("Go back"));
+    answering = answer(QStringLiteral("Cancel"));
     files->openPath(bundledPath(QStringLiteral("scenarios/averaging.json")));
     QCOMPARE(workspace().run()->phase(), RunSession::Phase::running);
     QCOMPARE(workspace().document()->scenario().seed, std::uint64_t(99));
@@ -304,11 +305,11 @@ void TestDisplayedValues::aHintGoesWhenTheRunBegins()
 {
     open(endlessScenario());
     m_rig.window->runPage().editor()->applyCommand(gossip::fake::faultOf(gossip::FaultKind::crash, {1}));
-    QVERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("Nothing runs now")));
+    QVERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("No run is in progress")));
     QSignalSpy started(workspace().run(), &RunSession::started);
     m_rig.window->actions().start->trigger();
     QVERIFY(!started.isEmpty() || started.wait(kPatienceMs));
-    QVERIFY(!m_rig.window->runPage().statusText().contains(QStringLiteral("Nothing runs now")));
+    QVERIFY(!m_rig.window->runPage().statusText().contains(QStringLiteral("No run is in progress")));
 }
 
 void TestDisplayedValues::aRunThatEndedPartitionedHasNoAveragedModel()

@@ -92,7 +92,7 @@ private Q_SLOTS:
     void longNamesOfWorkersAreShownWhole();
     void longNamesDoNotOverlapOnTheMap_data();
     void longNamesDoNotOverlapOnTheMap();
-    void fourChartsStandWhereThereIsRoom();
+    void threeChartsAreReadableInBothModes();
     void cleanupTestCase() { m_rig.close(); }
 
 private:
@@ -115,6 +115,7 @@ void TestEveryPage::everyControlAndActionIsExplained()
 {
     QFETCH(QString, language);
     m_rig.open(language);
+    m_rig.window->actions().advanced->trigger();
     QStringList missing;
     const QList<QWidget*> controls = controlsOf(m_rig.window.get());
     QVERIFY(controls.size() > 60);
@@ -137,6 +138,7 @@ void TestEveryPage::everyControlHasAName()
 {
     QFETCH(QString, language);
     m_rig.open(language);
+    m_rig.window->actions().advanced->trigger();
     QStringList nameless;
     for (const QWidget* widget : controlsOf(m_rig.window.get())) {
         const auto* button = qobject_cast<const QAbstractButton*>(widget);
@@ -152,7 +154,7 @@ void TestEveryPage::theTabKeyReachesEveryControl()
 {
     m_rig.open();
     m_rig.workspace().document()->setScenario(endlessScenario());
-    m_rig.window->actions().detailed->trigger();
+    m_rig.window->actions().advanced->trigger();
     m_rig.window->actions().start->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(m_rig.workspace().run()->phase() == RunSession::Phase::running &&
                                  m_rig.workspace().run()->latest().status.steps > 50,
@@ -231,7 +233,7 @@ void TestEveryPage::noTextIsCutOffOnAnyScreen()
     QTRY_VERIFY_WITH_TIMEOUT(m_rig.workspace().run()->phase() == RunSession::Phase::running &&
                                  m_rig.workspace().run()->latest().status.steps > 50,
                              kPatienceMs);
-    m_rig.window->actions().detailed->trigger();
+    m_rig.window->actions().advanced->trigger();
     checkAllPages(QStringLiteral("running"));
     m_rig.window->actions().cut->trigger();
     m_rig.window->actions().crash->trigger();
@@ -260,7 +262,7 @@ void TestEveryPage::longNamesOfWorkersAreShownWhole()
     gossip::Scenario scenario = endlessScenario();
     scenario.workers.names = {"Plant A line 1", "Plant A line 2", "Plant B line 1", "第二工場 検査ライン2号機"};
     m_rig.workspace().document()->setScenario(scenario);
-    m_rig.window->actions().detailed->trigger();
+    m_rig.window->actions().advanced->trigger();
     m_rig.window->actions().start->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(m_rig.workspace().run()->phase() == RunSession::Phase::running &&
                                  m_rig.workspace().run()->latest().status.steps > 50,
@@ -345,32 +347,23 @@ void TestEveryPage::longNamesDoNotOverlapOnTheMap()
     }
 }
 
-void TestEveryPage::fourChartsStandWhereThereIsRoom()
+void TestEveryPage::threeChartsAreReadableInBothModes()
 {
-    m_rig.open(QStringLiteral("en"), {1920, 1080});
+    m_rig.open(QStringLiteral("en"), {1366, 700});
+    m_rig.window->setPage(Page::run);
     RunPage& page = m_rig.window->runPage();
-    QWidget* loss = m_rig.window->findChild<QWidget*>(QStringLiteral("lossChart"));
-    auto* tabs = m_rig.window->findChild<QTabWidget*>(QStringLiteral("drawerTabs"));
-    page.setDetailed(true);
-    QVERIFY(tabs->isAncestorOf(loss));
-    QVERIFY(tabs->isTabVisible(2));
-    QTRY_VERIFY2(page.accuracyChart()->width() > 800, qPrintable(QString::number(page.accuracyChart()->width())));
-    m_rig.window->resize(2560, 1440);
-    QTRY_VERIFY(!tabs->isAncestorOf(loss) && loss->isVisible());
-    QVERIFY(!tabs->isTabVisible(2));
-    QTRY_VERIFY2(page.accuracyChart()->width() > 500 && loss->width() > 500,
-                 qPrintable(QString::number(loss->width())));
-    m_rig.window->setPresenterMode(true);
-    m_rig.window->setPresenterMode(false);
-    m_rig.window->setWindowState(Qt::WindowNoState);
-    m_rig.window->resize(2560, 1440);
-    QTRY_VERIFY(loss->isVisible() && page.accuracyChart()->isVisible());
-    page.setDetailed(false);
-    QVERIFY(tabs->isAncestorOf(loss));
-    QVERIFY(!loss->isVisible());
-    page.setDetailed(true);
-    QTRY_VERIFY(loss->isVisible());
-    m_rig.close();  // Closing is safe with the charts outside the drawer.
+    for (const bool advanced : {false, true}) {
+        page.setAdvanced(advanced);
+        m_rig.redrawCharts();
+        for (const char* name : {"accuracyChart", "lossChart", "divergenceChart"}) {
+            const auto* chart = page.findChild<TimeChart*>(QLatin1String(name));
+            QVERIFY2(chart->isVisible(), name);
+            QTRY_VERIFY2(chart->chart()->plotArea().width() >= 170 && chart->chart()->plotArea().height() >= 110, name);
+        }
+        for (const char* name : {"drawerTabs", "latency"}) {
+            QCOMPARE(page.findChild<QWidget*>(QLatin1String(name))->isVisible(), advanced);
+        }
+    }
 }
 
 QTEST_MAIN(TestEveryPage)

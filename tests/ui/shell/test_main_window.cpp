@@ -40,7 +40,7 @@ class TestMainWindow : public QObject {
 private Q_SLOTS:
     void init() { m_rig.open(); }
     void cleanup() { m_rig.close(); }
-    void opensWithTheFirstExampleAndNoDialog();
+    void opensAScenarioWithoutADialog();
     void anUnreadableFileIsReportedAndTheFirstExampleOpens();
     void theNameOfAShippedScenarioOpensIt();
     void everyPageIsReachedByRailAndKeys();
@@ -78,7 +78,7 @@ void TestMainWindow::startSmallRun()
                              kPatienceMs);
 }
 
-void TestMainWindow::opensWithTheFirstExampleAndNoDialog()
+void TestMainWindow::opensAScenarioWithoutADialog()
 {
     QVERIFY(QApplication::activeModalWidget() == nullptr);
     QCOMPARE(QString::fromStdString(testWorkspace().document()->scenario().name), QStringLiteral("two-plants"));
@@ -97,7 +97,7 @@ void TestMainWindow::anUnreadableFileIsReportedAndTheFirstExampleOpens()
     m_rig.window->openAtStart(QStringLiteral("/no/such/scenario.json"));
     QVERIFY(m_rig.window->messageBar().isVisible());
     QVERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("/no/such/scenario.json")));
-    QCOMPARE(QString::fromStdString(testWorkspace().document()->scenario().name), QStringLiteral("two-plants"));
+    QCOMPARE(QString::fromStdString(testWorkspace().document()->scenario().name), QStringLiteral("three-plants"));
 }
 
 void TestMainWindow::theNameOfAShippedScenarioOpensIt()
@@ -160,7 +160,7 @@ void TestMainWindow::faultButtonsActOnTheSelectedWorkerAndUndoPlaysTheOpposite()
     QTRY_COMPARE_WITH_TIMEOUT(stateOf(1), gossip::WorkerState::slow, kPatienceMs);
     click("cut");
     QTRY_COMPARE_WITH_TIMEOUT(testWorkspace().run()->latest().status.islands.size(), std::size_t(2), kPatienceMs);
-    QTRY_VERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("cut")));
+    QTRY_VERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("Disconnected")));
     m_rig.window->actions().undo->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(testWorkspace().run()->latest().status.islands.size(), std::size_t(1), kPatienceMs);
     m_rig.window->actions().undo->trigger();
@@ -212,18 +212,14 @@ void TestMainWindow::anUnattainableAccuracyIsGrayedOut()
     };
     QVERIFY(texts().contains(QStringLiteral("Mean model, accuracy")));
     facts.averagedModelAttainable = false;
+    facts.attainableAccuracy = 0.55;
     facts.islands = {{1.0, "A", {0, 1}, 0.63}, {1.0, "B", {2, 3}, 0.47}};
     cardsWidget.apply(facts);
     QVERIFY(!texts().contains(QStringLiteral("Mean model, accuracy")));
-    QVERIFY(texts().contains(QStringLiteral("If all models were collected")));
+    QCOMPARE(cardsWidget.card(MetricCards::accuracy).valueText(), QStringLiteral("55.0 %"));
     QVERIFY2(texts().join(QLatin1Char('|')).contains(QStringLiteral("A alone 63.0 %\nB alone 47.0 %")),
              qPrintable(texts().join(QLatin1Char('|'))));
-    const QString gray = theme().resting.name();
-    bool isGray = false;
-    for (const QLabel* label : cardsWidget.findChildren<QLabel*>()) {
-        isGray = isGray || (label->text() == QStringLiteral("80.0 %") && label->styleSheet().contains(gray));
-    }
-    QVERIFY(isGray);
+    QVERIFY(!texts().contains(QStringLiteral("80.0 %")));
 }
 
 void TestMainWindow::everyTextFollowsTheLanguageWhileRunning()
@@ -245,7 +241,7 @@ void TestMainWindow::everyTextFollowsTheLanguageWhileRunning()
     };
     const auto english = texts();
     m_rig.language().setChoice(QStringLiteral("ja"));
-    QTRY_COMPARE(find<QAbstractButton>("cut")->text(), QStringLiteral("回線を切る"));
+    QTRY_COMPARE(find<QAbstractButton>("cut")->text(), QStringLiteral("切断"));
     const auto japanese = texts();
     for (auto it = english.begin(); it != english.end(); ++it) {
         if (japanese.contains(it.key())) {
@@ -255,7 +251,7 @@ void TestMainWindow::everyTextFollowsTheLanguageWhileRunning()
     QTRY_VERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("台")));
     QCOMPARE(testWorkspace().run()->phase(), RunSession::Phase::running);
     m_rig.language().setChoice(QStringLiteral("en"));
-    QTRY_COMPARE(find<QAbstractButton>("cut")->text(), QStringLiteral("Cut the line"));
+    QTRY_COMPARE(find<QAbstractButton>("cut")->text(), QStringLiteral("Disconnect"));
 }
 
 void TestMainWindow::everyStatusSentenceFitsItsTwoLines()
@@ -308,6 +304,7 @@ void TestMainWindow::themesChangeColorsAtOnceAndAreKept()
 
 void TestMainWindow::anEntryThatIsNotAllowedIsShownInsteadOfARun()
 {
+    m_rig.window->actions().advanced->trigger();
     auto* page = m_rig.window->findChild<PreparePage*>();
     page->editor("training.batch")->enterText(QStringLiteral("0"));
     for (QAction* action :
@@ -369,6 +366,7 @@ void TestMainWindow::theSmallestSizeFollowsTheScreen()
 
 void TestMainWindow::everyTextFollowsTheWindowsSize()
 {
+    m_rig.window->actions().advanced->trigger();
     const auto textSizes = [this](const QSize& size) {
         m_rig.window->resize(size);
         processPendingEvents();

@@ -4,7 +4,6 @@
 #include "ui/common/format.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
-#include "ui/plot/loss_chart.h"
 #include "ui/plot/time_axis.h"
 #include "ui/plot/traffic_chart.h"
 #include "ui/run/details/diagnostics_panel.h"
@@ -146,8 +145,7 @@ DetailDrawer::DetailDrawer(RunHistory* history, QWidget* parent)
 
 DetailDrawer::~DetailDrawer()
 {
-    // The charts use the axis until they are destroyed, so they must be deleted before it.
-    reclaimCharts();
+    // The chart uses the axis until it is destroyed, so it must be deleted first.
     delete m_tabs;
 }
 
@@ -157,44 +155,18 @@ void DetailDrawer::makeTabs()
     m_diagnostics = new DiagnosticsPanel(m_history, 1, m_tabs);
     m_table = makeTable(m_tabs, m_workers);
     m_table->setObjectName(QStringLiteral("workerTable"));
+    m_traffic = new TrafficChart(m_axis, m_tabs);
+    m_traffic->setObjectName(QStringLiteral("trafficChart"));
+    m_traffic->setCompact(true);
     m_tabs->setDocumentMode(true);
     m_tabs->tabBar()->setExpanding(true);
     m_tabs->tabBar()->setUsesScrollButtons(false);
     m_tabs->tabBar()->setStyleSheet(QStringLiteral("QTabBar::tab { padding: 6px 5px; }"));
-    for (QWidget* page : std::initializer_list<QWidget*>{m_panel, m_table, makeCharts(), m_diagnostics, makeLog()}) {
+    for (QWidget* page : std::initializer_list<QWidget*>{m_panel, m_table, m_traffic, m_diagnostics, makeLog()}) {
         m_tabs->addTab(page, QString());
     }
     connect(m_tabs, &QTabWidget::currentChanged, this, &DetailDrawer::flush);
     connect(m_panel, &WorkerPanel::commandRequested, this, &DetailDrawer::commandRequested);
-}
-
-QWidget* DetailDrawer::makeCharts()
-{
-    m_chartsPage = new QWidget(m_tabs);
-    m_loss = new LossChart(m_axis, m_chartsPage);
-    m_traffic = new TrafficChart(m_axis, m_chartsPage);
-    m_loss->setObjectName(QStringLiteral("lossChart"));
-    m_traffic->setObjectName(QStringLiteral("trafficChart"));
-    auto* column = new QVBoxLayout(m_chartsPage);
-    column->setContentsMargins(0, 4, 0, 0);
-    column->addWidget(m_loss, 1);
-    column->addWidget(m_traffic, 1);
-    return m_chartsPage;
-}
-
-void DetailDrawer::lendCharts(QLayout* loss, QLayout* traffic)
-{
-    loss->addWidget(m_loss);
-    traffic->addWidget(m_traffic);
-    m_tabs->setTabVisible(m_tabs->indexOf(m_chartsPage), false);
-}
-
-void DetailDrawer::reclaimCharts()
-{
-    for (QWidget* chart : std::initializer_list<QWidget*>{m_loss, m_traffic}) {
-        static_cast<QVBoxLayout*>(m_chartsPage->layout())->addWidget(chart, 1);
-    }
-    m_tabs->setTabVisible(m_tabs->indexOf(m_chartsPage), true);
 }
 
 QWidget* DetailDrawer::makeLog()
@@ -265,7 +237,6 @@ void DetailDrawer::reset()
     m_panel->begin();
     m_axis->clear();
     m_traffic->setDataset(m_history->dataset());
-    m_loss->setScenario(scenario);
     m_traffic->setScenario(scenario);
     m_table->resizeColumnsToContents();
     setSelectedWorker(m_selected < workers ? m_selected : -1);
@@ -273,7 +244,6 @@ void DetailDrawer::reset()
 
 void DetailDrawer::apply(const gossip::RunUpdate& update)
 {
-    m_loss->apply(update);
     m_traffic->apply(update);
     m_insights->apply(update);
     if (m_history->momentS()) {
@@ -289,7 +259,7 @@ void DetailDrawer::apply(const gossip::RunUpdate& update)
     }
 }
 
-/// Shows the state at another time. The charts keep their complete histories.
+/// Shows the state at another time. The chart keeps its complete history.
 void DetailDrawer::onMomentChanged(const gossip::RunUpdate& moment)
 {
     m_axis->setMoment(m_history->momentS());
@@ -320,13 +290,9 @@ bool DetailDrawer::isOpen() const
 
 void DetailDrawer::setOpen(bool open)
 {
-    const bool was = !m_tabs->isHidden();
     m_handle->setChecked(open);
     m_tabs->setVisible(open);
     setFixedWidth((open ? kOpenWidth : kClosedWidth).rounded());
-    if (open != was) {
-        Q_EMIT openChanged(open);
-    }
 }
 
 void DetailDrawer::setSelectedWorker(int worker)
@@ -334,7 +300,6 @@ void DetailDrawer::setSelectedWorker(int worker)
     m_selected = worker;
     m_panel->setWorker(worker);
     m_diagnostics->setSelectedWorker(worker);
-    m_loss->selectWorker(worker);
     const QSignalBlocker blocker(m_table->selectionModel());
     if (worker >= 0 && worker < m_workers->rowCount()) {
         m_table->selectRow(worker);
@@ -348,14 +313,14 @@ void DetailDrawer::retranslate()
 {
     m_handle->setText(tr("Details"));
     m_tabs->setAccessibleName(tr("Details"));
-    m_handle->setAccessibleName(tr("Details of workers and events"));
-    m_handle->setToolTip(tr("Opens and closes the details"));
-    const QString titles[] = {tr("Selected"), tr("Workers"), tr("Charts"), tr("Models"), tr("Log")};
+    m_handle->setAccessibleName(tr("Worker and event details"));
+    m_handle->setToolTip(tr("Shows or hides the details"));
+    const QString titles[] = {tr("Selected"), tr("Workers"), tr("Traffic"), tr("Diagnostics"), tr("Log")};
     for (int tab = 0; tab < m_tabs->count(); ++tab) {
         m_tabs->setTabText(tab, titles[tab]);
     }
     m_table->setAccessibleName(tr("All workers"));
-    m_log->setAccessibleName(tr("What happened"));
+    m_log->setAccessibleName(tr("Event"));
     m_workers->retranslate();
     m_events->retranslate();
     sizeColumns();

@@ -8,22 +8,20 @@
 #include <QWidget>
 
 class QAbstractButton;
-class QLayout;
 class QTabWidget;
 class QTableView;
 
 namespace gossip::ui {
 
 class DiagnosticsPanel;
-class LossChart;
 class RunHistory;
 class TimeAxis;
 class TrafficChart;
 class InsightPanel;
 class WorkerPanel;
 
-/// The "Details" drawer at the right of the run page. Its tabs show the selected worker, all workers, the loss and
-/// traffic charts, the diagnostics and the event log. When closed, it is a strip 28 px wide. Metrics are refreshed at
+/// The "Details" drawer at the right of the run page. Its tabs show the selected worker, all workers, the
+/// traffic chart, the diagnostics and the event log. When closed, it is a strip 28 px wide. Metrics are refreshed at
 /// most four times a second, and only while they are visible.
 class DetailDrawer : public QWidget {
     Q_OBJECT
@@ -35,9 +33,6 @@ public:
     void setOpen(bool open);
     [[nodiscard]] int selectedWorker() const { return m_selected; }
     [[nodiscard]] InsightPanel* insightPanel() const { return m_insights; }
-    /// Moves the loss and traffic charts into the caller's layouts and hides their tab until reclaimCharts() is called.
-    void lendCharts(QLayout* loss, QLayout* traffic);
-    void reclaimCharts();
 
 public Q_SLOTS:
     void setSelectedWorker(int worker);  ///< Pass -1 for no worker.
@@ -45,11 +40,9 @@ public Q_SLOTS:
 Q_SIGNALS:
     void workerSelected(int worker);                    ///< The user selected a worker in the table.
     void commandRequested(const gossip::Fault& fault);  ///< The user requested an action on the selected worker.
-    void openChanged(bool open);
 
 private:
     void makeTabs();
-    QWidget* makeCharts();
     QWidget* makeLog();
     void selectEventAt(double timeS);
     void setUpTables();
@@ -66,13 +59,11 @@ private:
     EventLogModel* m_events;
     QAbstractButton* m_handle;
     QTabWidget* m_tabs;
-    QWidget* m_chartsPage = nullptr;
     WorkerPanel* m_panel = nullptr;
     QTableView* m_table = nullptr;
     QTableView* m_log = nullptr;
     InsightPanel* m_insights = nullptr;
     TimeAxis* m_axis;
-    LossChart* m_loss = nullptr;
     TrafficChart* m_traffic = nullptr;
     DiagnosticsPanel* m_diagnostics = nullptr;
     gossip::RunUpdate m_pending;  ///< The latest status and all records since the last flush().

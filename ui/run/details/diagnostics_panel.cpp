@@ -45,7 +45,7 @@ QString contractionFactorText(std::optional<double> factor)
         return DiagnosticsPanel::tr("× %1").arg(times);
     }
     const double half = gossip::halfLifeRounds(*factor);
-    return DiagnosticsPanel::tr("× %1, half in %2 rounds").arg(times, estimateText(half));
+    return DiagnosticsPanel::tr("× %1, halves in %2 rounds").arg(times, estimateText(half));
 }
 
 }  // namespace
@@ -150,22 +150,9 @@ QWidget* DiagnosticsPanel::makeExchanges()
     return pair;
 }
 
-void DiagnosticsPanel::updateSampling()
-{
-    if (m_largeButton == nullptr) {  // This is the large copy; the panel that opened it decides for both.
-        Q_EMIT visibilityChanged();
-        return;
-    }
-    const bool anyVisible = isVisible() || (m_largePanel && m_largePanel->isVisible());
-    if (const auto& run = m_history->run()->engineRun()) {
-        run->setDiagnosticsEnabled(anyVisible);
-    }
-}
-
 void DiagnosticsPanel::reset()
 {
     m_paths->setScenario(m_history->scenario());
-    updateSampling();
     refresh();
 }
 
@@ -199,7 +186,6 @@ void DiagnosticsPanel::showLarge()
         column->addWidget(m_largePanel);
         window->resize(kLargeSize);
         m_window = window;
-        connect(m_largePanel, &DiagnosticsPanel::visibilityChanged, this, &DiagnosticsPanel::updateSampling);
         m_largePanel->setSelectedWorker(m_selected);
         retranslate();
     }
@@ -226,20 +212,15 @@ void DiagnosticsPanel::refresh()
     const auto now = diagnosticsHistory.at(momentS);
     const auto evaluated = diagnosticsHistory.evaluatedAt(momentS);
     m_pages->setCurrentIndex(now && evaluated ? 1 : 0);
-    const RunSession& run = *m_history->run();
-    const bool hasPast = !m_history->isEmpty();
-    const bool ofFolder = hasPast && run.engineRun() == nullptr;
-    const bool isPast = momentS || (hasPast && run.engineRun() != nullptr && !run.isActive());
-    m_empty->setText(isPast     ? tr("Nobody watched the instruments up to this moment. They fill while they are seen.")
-                     : ofFolder ? tr("An opened folder holds no models. Start the run again to see its instruments.")
-                     : run.isActive() ? tr("The instruments fill at the next evaluation.")
-                                      : tr("Start the run; the instruments fill at its evaluations."));
+    const bool isFromFolder = !m_history->isEmpty() && m_history->run()->engineRun() == nullptr;
+    m_empty->setText(isFromFolder ? tr("Diagnostics are not available for a saved run. Run it again to see them.")
+                                  : tr("Diagnostics appear after the first evaluation."));
     if (!now || !evaluated) {
         return;
     }
     const int all = m_history->scenario().workers.count;
     const QString sample = int(evaluated->workers.size()) < all
-                               ? tr(", %1 of %2 workers, evenly chosen").arg(evaluated->workers.size()).arg(all)
+                               ? tr(", sample of %1 of %2 workers").arg(evaluated->workers.size()).arg(all)
                                : QString();
     m_note->setText(tr("At %1%2").arg(timeText(evaluated->timeS), sample));
     showPairwiseDistances(*evaluated);
@@ -282,7 +263,7 @@ void DiagnosticsPanel::showExchanges(const gossip::Diagnostics& diagnostics)
         map->setTexts(
             {},
             [names, numbers](int row, int column) {
-                return tr("%1 to %2: %3 a step")
+                return tr("%1 to %2: %3 per step")
                     .arg(names.value(row), names.value(column),
                          percentText(double(numbers[std::size_t(row * names.size() + column)]), 2));
             },
@@ -294,7 +275,7 @@ void DiagnosticsPanel::showExchanges(const gossip::Diagnostics& diagnostics)
     const bool known = !diagnostics.expectedPerStep.empty();
     m_expected->setVisible(known);
     m_expectedTitle->setText(known ? tr("Expected")
-                                   : tr("Nothing is expected: this protocol has no exchange frequency."));
+                                   : tr("No expected value: this protocol has no gossip probability."));
     if (known) {
         fill(m_expected, diagnostics.expectedPerStep);
     }
@@ -302,12 +283,13 @@ void DiagnosticsPanel::showExchanges(const gossip::Diagnostics& diagnostics)
 
 void DiagnosticsPanel::showContraction(const gossip::Diagnostics& diagnostics)
 {
-    const QString predicted = diagnostics.predictedContraction ? contractionFactorText(diagnostics.predictedContraction)
-                                                               : tr("no rule for this protocol, topology or network");
-    QString text = tr("Measured since the record before: %1\nPredicted for exchanges alone: %2")
+    const QString predicted = diagnostics.predictedContraction
+                                  ? contractionFactorText(diagnostics.predictedContraction)
+                                  : tr("not available for this protocol, topology or network");
+    QString text = tr("Measured: %1\nPredicted for communication alone: %2")
                        .arg(contractionFactorText(diagnostics.contraction), predicted);
     if (m_history->scenario().workload != gossip::Workload::averaging) {
-        text += QLatin1Char('\n') + tr("Steps push the models apart again: that is the difference between the two.");
+        text += QLatin1Char('\n') + tr("The two differ because local steps move the models apart.");
     }
     m_contraction->setText(text);
     m_contraction->setAccessibleDescription(text);  // The accessible name does not include the values.
@@ -315,44 +297,37 @@ void DiagnosticsPanel::showContraction(const gossip::Diagnostics& diagnostics)
 
 void DiagnosticsPanel::retranslate()
 {
-    const QString titles[] = {tr("Distances between models"), tr("Exchanges per step, from row to column"),
-                              tr("Divergence by layer"), tr("Divergence from round to round"),
-                              tr("Paths of the models")};
+    const QString titles[] = {tr("Pairwise model distances"), tr("Messages per step (row to column)"),
+                              tr("Divergence by layer"), tr("Contraction per round"), tr("Model trajectories (PCA)")};
     for (int part = Distances; part <= Paths; ++part) {
         m_titles[part]->setText(titles[part]);
     }
-    m_sentTitle->setText(tr("Seen"));
+    m_sentTitle->setText(tr("Observed"));
     m_distances->setAccessibleName(titles[Distances]);
-    m_distances->setWhatsThis(tr("How far every two workers' models are apart, darker for farther in the light theme. "
-                                 "Blocks along the diagonal are "
-                                 "groups that agree among themselves."));
-    m_sent->setAccessibleName(tr("Exchanges seen"));
-    m_sent->setWhatsThis(tr("How many messages a step of the row's worker has sent to the column's worker so far. "
-                            "Beside it stands what exchange "
-                            "frequency and topology lead to expect."));
-    m_expected->setAccessibleName(tr("Exchanges expected"));
-    m_expected->setWhatsThis(tr("The exchange frequency of now, shared evenly by those whom a worker may send to. Both "
-                                "matrices have one scale."));
+    m_distances->setWhatsThis(tr("The Euclidean distance between the models of each pair of workers. Blocks along the "
+                                 "diagonal are clusters of similar models."));
+    m_sent->setAccessibleName(tr("Observed messages"));
+    m_sent->setWhatsThis(tr("Messages per step that the row's worker has sent to the column's worker. The matrix "
+                            "beside it shows what the gossip probability and topology predict."));
+    m_expected->setAccessibleName(tr("Expected messages"));
+    m_expected->setWhatsThis(tr("The current gossip probability, divided evenly among each worker's neighbors. Both "
+                                "matrices use the same color scale."));
     m_layers->setAccessibleName(titles[Layers]);
-    m_layers->setWhatsThis(tr("How far the workers are from their mean in each layer of the network alone. The squares "
-                              "of the bars add up to that of "
-                              "the whole."));
+    m_layers->setWhatsThis(tr("The consensus distance within each layer of the model. The squares of the bars sum to "
+                              "the square of the total."));
     m_contraction->setAccessibleName(titles[Agreement]);
-    m_contraction->setWhatsThis(
-        tr("A round is one step of every worker; the factor tells what becomes of the divergence "
-           "in one. The prediction is a rule "
-           "of thumb for exchanges alone."));
+    m_contraction->setWhatsThis(tr("The factor by which the consensus distance changes per round, which is one step of "
+                                   "every worker. The prediction is an approximation that ignores training."));
     m_paths->setAccessibleName(titles[Paths]);
-    m_paths->setWhatsThis(tr("Every worker's model as a point that moves on the plane in which models move and differ "
-                             "most (principal components). "
-                             "The plane is fitted anew at each evaluation, so that the whole course lies in one."));
+    m_paths->setWhatsThis(tr("Each worker's model, projected onto the first two principal components. The projection "
+                             "is refitted to the whole run at every evaluation."));
     if (m_largeButton != nullptr) {
-        m_largeButton->setText(tr("Large"));
+        m_largeButton->setText(tr("Enlarge"));
         m_largeButton->setWhatsThis(
-            tr("Opens the instruments in a window of their own, twice as large. Both show the same."));
+            tr("Opens the diagnostics in a separate, larger window. Both views show the same data."));
     }
     if (m_window) {
-        m_window->setWindowTitle(tr("Instruments"));
+        m_window->setWindowTitle(tr("Diagnostics"));
     }
     refresh();
 }
@@ -360,14 +335,7 @@ void DiagnosticsPanel::retranslate()
 void DiagnosticsPanel::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    updateSampling();
     refresh();
-}
-
-void DiagnosticsPanel::hideEvent(QHideEvent* event)
-{
-    QWidget::hideEvent(event);
-    updateSampling();
 }
 
 }  // namespace gossip::ui

@@ -20,7 +20,6 @@ class RunHistory;
 
 /// Shows how the workers' models relate to each other: pairwise distances, observed and expected exchange rates,
 /// consensus distance per layer, measured and predicted contraction per round, and the models' trajectories on a plane.
-/// The engine computes these diagnostics only while the panel is visible.
 class DiagnosticsPanel : public QWidget {
     Q_OBJECT
 public:
@@ -31,19 +30,14 @@ public:
     void setSelectedWorker(int worker);
     void showLarge();  ///< Opens a larger copy of the panel in a separate window.
 
-Q_SIGNALS:
-    void visibilityChanged();  ///< Emitted by the large copy when it is shown or hidden.
-
 protected:
     void showEvent(QShowEvent* event) override;
-    void hideEvent(QHideEvent* event) override;
 
 private:
     QWidget* makeContent(int columns);
     QWidget* makeExchanges();
     void reset();
     void apply(const gossip::RunUpdate& update);
-    void updateSampling();
     void refresh();
     void showPairwiseDistances(const gossip::Diagnostics& diagnostics);
     void showExchanges(const gossip::Diagnostics& diagnostics);

@@ -57,39 +57,39 @@ QString eventKindText(const gossip::Event& event)
 {
     switch (event.kind) {
     case EventKind::started:
-        return EventLogTr::tr("The run started");
+        return EventLogTr::tr("Run started");
     case EventKind::rejoined:
-        return EventLogTr::tr("Is back and learns again");
+        return EventLogTr::tr("Rejoined and resumed training");
     case EventKind::diverged:
-        return EventLogTr::tr("Diverged: its numbers left all bounds; the others go on");
+        return EventLogTr::tr("Diverged and stopped; the others continue");
     case EventKind::rejected:
-        return EventLogTr::tr("Refused a damaged model");
+        return EventLogTr::tr("Rejected a corrupt model");
     case EventKind::pcUp:
-        return EventLogTr::tr("The PC answers and takes part");
+        return EventLogTr::tr("PC connected");
     case EventKind::pcSilent:
-        return EventLogTr::tr("The PC does not answer any more");
+        return EventLogTr::tr("PC not responding");
     case EventKind::pcDead:
-        return EventLogTr::tr("The PC has been away for long; it may still come back");
+        return EventLogTr::tr("PC unreachable for a long time; it can still rejoin");
     case EventKind::pcCut:
-        return EventLogTr::tr("Some PCs do not hear each other");
+        return EventLogTr::tr("Some PCs cannot reach each other");
     case EventKind::pcHealed:
-        return EventLogTr::tr("The PCs that answer hear each other");
+        return EventLogTr::tr("All responding PCs can reach each other");
     case EventKind::paused:
         return EventLogTr::tr("Paused");
     case EventKind::resumed:
-        return EventLogTr::tr("Went on");
+        return EventLogTr::tr("Resumed");
     case EventKind::step:
-        return EventLogTr::tr("One step of every worker");
+        return EventLogTr::tr("Advanced by one step");
     case EventKind::replanned:
-        return EventLogTr::tr("The plan of faults was changed");
+        return EventLogTr::tr("Fault schedule changed");
     case EventKind::finished:
-        return EventLogTr::tr("The run finished");
+        return EventLogTr::tr("Run finished");
     case EventKind::stopped:
-        return EventLogTr::tr("The run ended");
+        return EventLogTr::tr("Run stopped");
     case EventKind::stalled:
-        return EventLogTr::tr("Nobody can go on");
+        return EventLogTr::tr("Run stalled: no worker can proceed");
     case EventKind::failed:
-        return EventLogTr::tr("The run broke off");
+        return EventLogTr::tr("Run failed");
     case EventKind::unknown:
     case EventKind::fault:
     case EventKind::counted:
@@ -103,7 +103,7 @@ QString eventKindText(const gossip::Event& event)
 QString eventText(const gossip::Event& event)
 {
     if (event.counted) {
-        return EventLogTr::tr("Workers in its average from now on: %1").arg(*event.counted);
+        return EventLogTr::tr("Workers now included in its average: %1").arg(*event.counted);
     }
     return event.fault ? faultEventText(*event.fault, event.phase) : eventKindText(event);
 }
@@ -214,7 +214,7 @@ QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole || section < 0 || section >= ColumnCount) {
         return {};
     }
-    const QString titles[ColumnCount] = {tr("Time"), tr("What happened"), tr("Where")};
+    const QString titles[ColumnCount] = {tr("Time"), tr("Event"), tr("Source")};
     return titles[section];
 }
 

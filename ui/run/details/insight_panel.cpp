@@ -72,10 +72,9 @@ void InsightPanel::updateCurrentPage()
 
 void InsightPanel::retranslate()
 {
-    m_title->setText(tr("Why?"));
-    m_empty->setText(
-        tr("Disturb the run. Five seconds later it says here what has changed, with the measured numbers."));
-    m_list->setAccessibleName(tr("Why? What the numbers show"));
+    m_title->setText(tr("Insights"));
+    m_empty->setText(tr("Inject a fault. Its measured effect appears here five seconds later."));
+    m_list->setAccessibleName(tr("Insights from the metrics"));
     m_insights->retranslate();
 }
 

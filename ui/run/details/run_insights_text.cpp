@@ -26,30 +26,28 @@ QString accuracyInsightText(const Insight& insight)
     const QString after = percentText(insight.after, 0);
     switch (insight.kind) {
     case Insight::Kind::islandAccuracyFell:
-        return RunInsightsTr::tr(
-                   "Since the cut at %1 the own models of %2 have fallen from %3 to %4: they no longer hear of "
-                   "what only the others see.")
+        return RunInsightsTr::tr("Since the partition at %1, the local models of %2 have fallen from %3 to %4: they no "
+                                 "longer learn from the other side's data.")
             .arg(at, name, before, after);
     case Insight::Kind::islandAccuracyStalled:
-        return RunInsightsTr::tr("Since the cut at %1 the own models of %2 have stood still: %3, then %4.")
+        return RunInsightsTr::tr("Since the partition at %1, the local models of %2 have not improved: %3, then %4.")
             .arg(at, name, before, after);
     case Insight::Kind::islandAccuracyRose:
-        return RunInsightsTr::tr("The own models of %2 have gone on rising since the cut at %1: from %3 to %4.")
+        return RunInsightsTr::tr("The local models of %2 have kept improving since the partition at %1: from %3 to %4.")
             .arg(at, name, before, after);
     case Insight::Kind::recoveredAfterHeal:
-        return RunInsightsTr::
-            tr("Since the repair at %1 the workers' own models have risen from %2 to %3: they learn together again.")
-                .arg(at, before, after);
+        return RunInsightsTr::tr("Since the reconnection at %1, the local models have risen from %2 to %3.")
+            .arg(at, before, after);
     case Insight::Kind::accuracyHeldAfterCrash:
-        return RunInsightsTr::tr("%2 went down at %1. The mean model kept its level: %3 before, %4 after.")
+        return RunInsightsTr::tr("%2 went down at %1. The averaged model kept its level: %3 before, %4 after.")
             .arg(at, name, before, after);
     case Insight::Kind::accuracyFellAfterCrash:
-        return RunInsightsTr::tr("%2 went down at %1. The mean model has fallen since, from %3 to %4.")
+        return RunInsightsTr::tr("%2 went down at %1. The averaged model has since fallen from %3 to %4.")
             .arg(at, name, before, after);
     default:
-        return RunInsightsTr::
-            tr("Since the network changed at %1, %2 of the messages were lost. The mean model: %3 before, %4 after.")
-                .arg(at, percentText(insight.fraction, 0), before, after);
+        return RunInsightsTr::tr("Since the network changed at %1, %2 of the messages have been lost. Averaged model: "
+                                 "%3 before, %4 after.")
+            .arg(at, percentText(insight.fraction, 0), before, after);
     }
 }
 
@@ -62,25 +60,27 @@ QString distanceOrRateInsightText(const Insight& insight)
     const QString after = numberText(insight.after, 2);
     switch (insight.kind) {
     case Insight::Kind::driftApart:
-        return RunInsightsTr::tr("Since the cut at %1 the parts have drifted apart: the divergence rose from %2 to %3.")
+        return RunInsightsTr::tr(
+                   "Since the partition at %1, the models have drifted apart: the divergence rose from %2 to %3.")
             .arg(at, before, after);
     case Insight::Kind::learningRateFell:
-        return RunInsightsTr::
-            tr("At %1 the learning rate fell. Smaller steps lead the workers less far apart: divergence %2, then %3.")
-                .arg(at, before, after);
+        return RunInsightsTr::tr(
+                   "The learning rate dropped at %1. Smaller updates keep the models closer: divergence %2, then %3.")
+            .arg(at, before, after);
     case Insight::Kind::frequencyChanged:
         return (insight.after > insight.before
                     ? RunInsightsTr::tr(
-                          "Since %1 exchange happens after %2 of the steps: the divergence rose from %3 to %4.")
+                          "The gossip probability has been %2 since %1: the divergence rose from %3 to %4.")
                     : RunInsightsTr::tr(
-                          "Since %1 exchange happens after %2 of the steps: the divergence fell from %3 to %4."))
+                          "The gossip probability has been %2 since %1: the divergence fell from %3 to %4."))
             .arg(at, percentText(insight.fraction, 0), before, after);
     case Insight::Kind::othersKeptPace:
         return RunInsightsTr::tr(
-                   "%2 became slow at %1, nobody waited: the others made %3 steps a second before, %4 after.")
+                   "%2 became a straggler at %1, but the others did not wait: %3 steps per second before, %4 after.")
             .arg(at, name, estimateText(insight.before), estimateText(insight.after));
     default:
-        return RunInsightsTr::tr("%2 became slow at %1 and the others with it: %3 steps a second before, %4 after.")
+        return RunInsightsTr::tr(
+                   "%2 became a straggler at %1 and slowed the others down: %3 steps per second before, %4 after.")
             .arg(at, name, estimateText(insight.before), estimateText(insight.after));
     }
 }
@@ -93,19 +93,16 @@ QString insightText(const Insight& insight)
     const QString name = QString::fromStdString(insight.name);
     switch (insight.kind) {
     case Insight::Kind::targetReached:
-        return RunInsightsTr::tr("The mean model reached the goal of %1 at %2, after %3 of traffic.")
+        return RunInsightsTr::tr("The averaged model reached the target of %1 at %2, after %3 of traffic.")
             .arg(percentText(insight.fraction, 0), at, byteCountText(insight.bytes));
     case Insight::Kind::siteLimitPassed:
-        return RunInsightsTr::tr(
-                   "At %2 the mean model passed %1, the most that one plant's kinds of pictures allow: knowledge "
-                   "of the others has arrived.")
+        return RunInsightsTr::tr("At %2 the averaged model passed %1, the best possible with one site's classes: it "
+                                 "has learned from the other sites.")
             .arg(percentText(insight.fraction, 0), at);
     case Insight::Kind::diverged:
-        return RunInsightsTr::tr(
-                   "The numbers of %1 left all bounds at %2. It stopped, sends nothing and counts no longer.")
-            .arg(name, at);
+        return RunInsightsTr::tr("%1 diverged at %2. It has stopped and is excluded from the average.").arg(name, at);
     case Insight::Kind::rejected:
-        return RunInsightsTr::tr("%1 refused damaged data of %3 at %2, so its own model is unharmed.")
+        return RunInsightsTr::tr("%1 rejected corrupt data from %3 at %2, so its model is unaffected.")
             .arg(name, at, QString::fromStdString(insight.other));
     case Insight::Kind::driftApart:
     case Insight::Kind::learningRateFell:

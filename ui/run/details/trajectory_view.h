@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/plot/plot_view.h"
+
 #include <gossip/metrics/records.h>
 #include <gossip/spec/scenario.h>
-
-#include <QWidget>
 
 #include <memory>
 #include <optional>
@@ -12,9 +12,9 @@
 
 namespace gossip::ui {
 
-/// Plots the trajectories of the workers' models, projected onto a plane. Both axes have the same scale, and a scale
-/// bar shows the distance between models. Up to 16 workers are labeled; with more, only the selected one is.
-class TrajectoryView : public QWidget {
+/// Plots the trajectories of the workers' models, projected onto a plane. Both axes have the same
+/// scale. Up to 16 workers are labeled; with more, only the selected one is.
+class TrajectoryView : public PlotView {
     Q_OBJECT
 public:
     explicit TrajectoryView(QWidget* parent);
@@ -28,19 +28,9 @@ public:
     void setSelected(int worker);
     [[nodiscard]] QSize sizeHint() const override;
 
-protected:
-    void paintEvent(QPaintEvent* event) override;
-
 private:
-    [[nodiscard]] std::size_t shownInstants() const;
-    [[nodiscard]] QRectF extent() const;
-    [[nodiscard]] QColor colorOf(int worker) const;
-    /// Paints one worker's trajectory.
-    /// \return The worker's current screen position, or nullopt if it is not alive.
-    std::optional<QPointF> paintPath(QPainter& painter, std::size_t number, const QTransform& toScreen) const;
-    void paintName(QPainter& painter, int worker, const QPointF& at, std::vector<QRectF>& occupied) const;
-    void paintAxes(QPainter& painter, const QRectF& plot, double pxPerUnit) const;
-    void updateAccessibleDescription();
+    void showPaths();
+    void addPath(std::size_t number, report::LineFigure& chart) const;
 
     gossip::Scenario m_scenario;
     std::vector<int> m_groups;

@@ -189,7 +189,7 @@ void WorkerEvaluationView::refresh()
     if (m_evaluateButton->isEnabled() && hasFocus()) {
         m_evaluateButton->setFocus();
     }
-    m_evaluateButton->setText(result != nullptr ? tr("Look again") : tr("Look now"));
+    m_evaluateButton->setText(result != nullptr ? tr("Re-evaluate") : tr("Evaluate"));
     m_progress->setVisible(m_job.isBusy());
     for (QWidget* part : std::initializer_list<QWidget*>{m_gallery, m_confusionTitle, m_confusion}) {
         part->setVisible(result != nullptr);
@@ -197,14 +197,12 @@ void WorkerEvaluationView::refresh()
     if (result != nullptr) {
         showResult(*result);
     } else if (m_history->momentS()) {
-        m_note->setText(tr("Nobody looked at these answers up to this moment. Go back to live to look at them."));
+        m_note->setText(tr("This worker had not been evaluated by this time. Return to live to evaluate it."));
     } else if (m_history->run()->hasRun() && m_history->run()->engineRun() == nullptr) {
-        m_note->setText(tr("An opened folder holds figures, not models. Start the run again to look at its answers."));
+        m_note->setText(tr("A saved run does not include the local models. Run it again to evaluate them."));
     } else {
-        m_note->setText(
-            canEvaluate()
-                ? tr("“Look now” tries this worker's own model on test pictures and shows which it gets wrong.")
-                : tr("Start the run; then this worker's mistakes can be looked at here."));
+        m_note->setText(canEvaluate() ? tr("Click Evaluate to test this worker's model and see its mistakes.")
+                                      : tr("Start a run to see this worker's mistakes."));
     }
     Q_EMIT displayChanged();
 }
@@ -236,9 +234,9 @@ void WorkerEvaluationView::showResult(const WorkerResult& result)
     const auto kept = result.evaluation;
     const QStringList names = classNames();
     m_confusion->setTexts(
-        tr("Rows: what it is. Columns: the answer, by number."),
+        tr("Rows: true class. Columns: predicted class."),
         [kept, names](int row, int column) {
-            return tr("%1 %2 taken for %3 %4: %5")
+            return tr("%1 %2 predicted as %3 %4: %5")
                 .arg(row)
                 .arg(names.value(row))
                 .arg(column)
@@ -250,20 +248,17 @@ void WorkerEvaluationView::showResult(const WorkerResult& result)
 
 void WorkerEvaluationView::retranslate()
 {
-    m_title->setText(tr("What it gets wrong"));
-    m_evaluateButton->setWhatsThis(
-        tr("Tries this worker's own model on the test pictures, in the background. After that it looks again at every "
-           "evaluation as long as that is quick."));
-    m_progress->setAccessibleName(tr("Progress of looking"));
-    m_gallery->setAccessibleName(tr("Pictures that this worker gets wrong"));
-    m_gallery->setWhatsThis(
-        tr("Test pictures that this worker's own model gets wrong: above what they show, below in red what it says. "
-           "They are the first wrong ones of the test pictures, not chosen."));
-    m_confusionTitle->setText(tr("What it takes them for (confusion matrix)"));
+    m_title->setText(tr("Misclassified images"));
+    m_evaluateButton->setWhatsThis(tr("Evaluates this worker's model on the test images in the background. If that is "
+                                      "fast, it is repeated at every evaluation."));
+    m_progress->setAccessibleName(tr("Evaluation progress"));
+    m_gallery->setAccessibleName(tr("Images that this worker misclassifies"));
+    m_gallery->setWhatsThis(tr("The first test images that this worker's model misclassifies. The true class is above, "
+                               "and the prediction is below in red."));
+    m_confusionTitle->setText(tr("Confusion matrix"));
     m_confusion->setAccessibleName(tr("Confusion matrix of this worker"));
-    m_confusion->setWhatsThis(tr(
-        "Each row is a class, each column an answer; the colour tells the share of the row. A worker that never saw a "
-        "class has nothing in that class's column."));
+    m_confusion->setWhatsThis(tr("Rows are true classes, columns are predictions, and color shows the share of the "
+                                 "row. The column of a class that the worker has never seen stays empty."));
     refresh();
 }
 

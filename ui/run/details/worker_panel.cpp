@@ -47,9 +47,9 @@ WorkerPanel::WorkerPanel(RunHistory* history, const WorkerTableModel* workers, Q
       m_valueLabel(makeRoleLabel(QString(), nullptr)),
       m_crash(new QPushButton),
       m_slow(new QPushButton),
-      m_accuracy(new HistoryStrip([] { return theme().running; }, 0.0, 100.0, nullptr)),
-      m_loss(new HistoryStrip([] { return theme().ink; }, 0.0, std::nullopt, nullptr)),
-      m_probability(new HistoryStrip([] { return theme().gossip; }, 0.0, std::nullopt, nullptr)),
+      m_accuracy(new HistoryStrip(report::ColorRole::running, 100.0, nullptr)),
+      m_loss(new HistoryStrip(report::ColorRole::ink, std::nullopt, nullptr)),
+      m_probability(new HistoryStrip(report::ColorRole::gossip, std::nullopt, nullptr)),
       m_dataTitle(makeRoleLabel(QStringLiteral("title"), nullptr)),
       m_dataNote(makeRoleLabel(QStringLiteral("muted"), nullptr)),
       m_classes(new ClassBars(nullptr)),
@@ -166,7 +166,7 @@ void WorkerPanel::showClasses()
     const bool known = hasWorker() && std::size_t(m_worker) < m_counts.size();
     m_classes->setVisible(known);
     if (!known) {
-        m_dataNote->setText(tr("Which pictures it learns from appears here once a run has loaded them."));
+        m_dataNote->setText(tr("Start a run to see this worker's training data."));
         return;
     }
     const auto& own = m_counts[std::size_t(m_worker)];
@@ -182,7 +182,7 @@ void WorkerPanel::showClasses()
     const auto images = std::accumulate(own.begin(), own.end(), std::uint64_t{0});
     const auto held = int(std::count_if(own.begin(), own.end(), [](std::uint32_t count) { return count > 0; }));
     m_dataNote->setText(
-        tr("%1 pictures, %2 of %3 classes").arg(QLocale().toString(qulonglong(images))).arg(held).arg(own.size()));
+        tr("%1 samples, %2 of %3 classes").arg(QLocale().toString(qulonglong(images))).arg(held).arg(own.size()));
     m_classes->setCounts(own, names, maxCount);
 }
 
@@ -212,8 +212,8 @@ void WorkerPanel::refresh()
     for (int column = WorkerTableModel::Steps; column < WorkerTableModel::ColumnCount; ++column) {
         m_metricRows[column].value->setText(m_workers->index(m_worker, column).data().toString());
     }
-    m_crash->setText(isDown(row.state) ? tr("Bring back") : tr("Take down"));
-    m_slow->setText(isSlowed() ? tr("Normal speed") : tr("Slow down"));
+    m_crash->setText(isDown(row.state) ? tr("Restart") : tr("Crash"));
+    m_slow->setText(isSlowed() ? tr("Restore speed") : tr("Slow down"));
     m_slow->setEnabled(canAct && !isDown(row.state));
 }
 
@@ -223,10 +223,10 @@ QString WorkerPanel::valueText(const WorkerTableRow& row) const
     if (!row.value) {
         return {};
     }
-    const QString number = tr("Its number: x = %1").arg(numberText(row.value, 4));
+    const QString number = tr("Value: x = %1").arg(numberText(row.value, 4));
     return !row.sumWeight ? number
                           : number + QLatin1Char('\n') +
-                                tr("as the pair w·x = %1 and w = %2: x is their quotient")
+                                tr("push-sum pair w·x = %1 and w = %2; x is their ratio")
                                     .arg(numberText(*row.sumWeight * *row.value, 4), numberText(row.sumWeight, 4));
 }
 
@@ -288,12 +288,11 @@ void WorkerPanel::retranslate()
         m_metricRows[column].title->setToolTip(
             m_workers->headerData(column, Qt::Horizontal, Qt::ToolTipRole).toString());
     }
-    m_crash->setText(tr("Take down"));
+    m_crash->setText(tr("Crash"));
     m_slow->setText(tr("Slow down"));
-    m_crash->setWhatsThis(tr("Stops this worker at once, or brings it back. The others go on without it."));
+    m_crash->setWhatsThis(tr("Crashes this worker, or restarts it. The others continue without it."));
     m_slow->setWhatsThis(
-        tr("Makes this worker four times slower, or lets it run at its own speed again. Nobody waits for it unless the "
-           "protocol says so."));
+        tr("Makes this worker four times slower, or restores its speed. Only synchronous protocols wait for it."));
     retranslateViews();
     m_evaluationView->retranslate();
     showClasses();
@@ -304,22 +303,21 @@ void WorkerPanel::retranslateViews()
 {
     const auto percent = [](double value) { return percentText(value / 100.0); };
     m_accuracy->setTexts(tr("%1 [%]").arg(metricTitleText(m_history->scenario().evaluation.metric)),
-                         tr("The score of this worker's own model on test images, at each evaluation. "
-                            "Mixing in others' models lifts it above what its own data could teach it."),
+                         tr("The score of this worker's local model on test images at each evaluation. Mixing in other "
+                            "models can lift it above what its own data allows."),
                          percent);
-    m_loss->setTexts(tr("Mean training loss [nat]"),
-                     tr("Mean loss of this worker's own batches between two records. It falls as the model fits "
-                        "the pictures that this worker holds."),
+    m_loss->setTexts(tr("Training loss"),
+                     tr("The mean cross-entropy of this worker's batches since the previous record. It falls as the "
+                        "model fits the worker's data."),
                      [](double value) { return numberText(value); });
-    m_probability->setTexts(tr("Exchange frequency [%]"),
-                            tr("How often a step of this worker is followed by sending its model (exchange "
-                               "probability p). The slider and the timeline change it while the run goes on."),
+    m_probability->setTexts(tr("Gossip probability [%]"),
+                            tr("The probability p that this worker sends its model after a step. The slider and the "
+                               "timeline can change it during a run."),
                             percent);
-    m_dataTitle->setText(tr("What data it holds"));
-    m_classes->setAccessibleName(tr("Training pictures of this worker by class"));
-    m_classes->setWhatsThis(tr(
-        "How many training pictures of each class this worker learns from. All workers' bars have the same scale, so "
-        "that they compare."));
+    m_dataTitle->setText(tr("Training data"));
+    m_classes->setAccessibleName(tr("This worker's training samples by class"));
+    m_classes->setWhatsThis(
+        tr("The number of training samples of each class on this worker. The scale is the same for all workers."));
 }
 
 void WorkerPanel::showEvent(QShowEvent* event)

@@ -174,22 +174,22 @@ QVariant WorkerTableModel::headerData(int section, Qt::Orientation orientation, 
     }
     if (role == Qt::DisplayRole) {
         const QString titles[ColumnCount] = {
-            tr("Name"),     tr("State"), tr("Steps"), tr("Newest loss"), tr("Distance"),
-            tr("Weight w"), tr("Inbox"), tr("Age"),   tr("Speed"),       metricTitleText(m_metric)};
+            tr("Name"),     tr("State"), tr("Steps"),     tr("Loss"),  tr("Distance"),
+            tr("Weight w"), tr("Inbox"), tr("Staleness"), tr("Speed"), metricTitleText(m_metric)};
         return titles[section];
     }
     if (role == Qt::ToolTipRole) {
         const QString helps[ColumnCount] = {
-            tr("The worker's name"),
-            tr("What the worker does now"),
-            tr("Steps that it has finished"),
-            tr("Training loss of its newest batch (cross-entropy)"),
-            tr("How far its model is from the mean model"),
-            tr("Sum-weight w: how much its model counts when it is mixed into another"),
-            tr("Models that wait to be mixed in"),
-            tr("Staleness: age of the models that it mixed in, in steps of their sender"),
+            tr("Worker name"),
+            tr("Current state"),
+            tr("Completed training steps"),
+            tr("Training loss of the latest batch (cross-entropy)"),
+            tr("Distance from the averaged model"),
+            tr("Push-sum weight w: how much this model counts when it is mixed into another"),
+            tr("Received models waiting to be mixed in"),
+            tr("Age of the models that it mixed in, in steps of their sender"),
             tr("Relative speed: 1 is normal, 0.25 is four times slower"),
-            tr("The score of its own model on test images")};
+            tr("Score of the local model on test images")};
         return helps[section];
     }
     return {};

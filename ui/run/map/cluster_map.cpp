@@ -117,7 +117,8 @@ void ClusterMap::makeItems()
         m_scene.addItem(m_items.back());
     }
     m_animation.setInterval(m_links.nodeCount() <= kMaxFullFrameRateNodes + 1 ? kFrameMs : 2 * kFrameMs);
-    // Select the second worker: in the default scenario it has neighbors and a site that it can be cut off from.
+    // Commands go to the second worker until the user selects one, because the first can be the hub of a star.
+    m_showsSelection = false;
     m_currentWorker = m_currentNode = std::min(1, m_scenario.workers.count - 1);
     m_selection = m_currentNode < 0 ? std::set<int>() : std::set{m_currentNode};
 }
@@ -229,7 +230,7 @@ void ClusterMap::updateAppearances()
         appearance.state = m_status[i].state;
         appearance.started = m_started;
         appearance.cutOff = m_cutOff[i];
-        appearance.current = int(i) == m_currentNode;
+        appearance.current = m_showsSelection && int(i) == m_currentNode;
         appearance.multiSelected = m_selection.size() > 1 && m_selection.contains(int(i));
         appearance.focused = hasFocus();
         appearance.detailed = m_scenario.workers.count <= MapLayout::kMaxDetailedWorkers;
@@ -313,10 +314,10 @@ double ClusterMap::pxScale() const
 
 void ClusterMap::restyle()
 {
-    setAccessibleName(tr("Map of the machines"));
+    setAccessibleName(tr("Cluster map"));
     m_legendButton->setText(tr("?"));
-    m_legendButton->setAccessibleName(tr("What the signs mean"));
-    m_legendButton->setToolTip(tr("What the signs mean (?)"));
+    m_legendButton->setAccessibleName(tr("Legend"));
+    m_legendButton->setToolTip(tr("Legend (?)"));
     m_messages->setColor(theme().protocolColor(m_scenario.protocol.id));
     setBackgroundBrush(theme().panel);
     for (WorkerItem* item : m_items) {
@@ -372,24 +373,24 @@ void ClusterMap::animate()
 QString ClusterMap::headerNote() const
 {
     if (m_gesture.kind == MapGesture::Kind::cutting) {
-        return tr("cuts %n link(s)", nullptr, int(m_links.crossedBy(m_gesture.line(), m_layout.centers).size()));
+        return tr("disconnects %n link(s)", nullptr, int(m_links.crossedBy(m_gesture.line(), m_layout.centers).size()));
     }
     if (m_linkMode) {
-        return tr("drag from one machine to another: link on or off");
+        return tr("drag between workers to add or remove a link");
     }
     if (m_selection.size() > 1) {
-        return tr("%n machines chosen", nullptr, int(m_selection.size()));
+        return tr("%n workers selected", nullptr, int(m_selection.size()));
     }
     if (m_reduceMotion) {
-        return tr("numbers: messages so far");
+        return tr("numbers: messages delivered");
     }
     if (canEditValues()) {
-        return tr("the wheel changes a number");
+        return tr("scroll to change a value");
     }
     if (!m_started || !m_links.exchanges()) {
         return {};
     }
-    const QString slowed = tr("flights slowed");
+    const QString slowed = tr("messages in slow motion");
     if (m_animator.samplingInterval() <= 1) {
         return slowed;
     }
@@ -404,7 +405,7 @@ void ClusterMap::drawForeground(QPainter* painter, const QRectF&)
         return;
     }
     const QRectF line(12, 6, m_legendButton->x() / pxScale() - 18, 20);
-    const QString title = tr("Exchanges between machines");
+    const QString title = tr("Cluster map");
     painter->setFont(unscaledFont(13, true));
     painter->setPen(theme().ink);
     painter->drawText(line, Qt::AlignLeft | Qt::AlignVCenter, title);

@@ -56,6 +56,8 @@ public:
 
     /// Returns -1 only before the first scenario is set.
     [[nodiscard]] int selectedWorker() const { return m_currentWorker; }
+    /// Returns selectedWorker() if the user has selected it, or -1 while it is only the default target of commands.
+    [[nodiscard]] int highlightedWorker() const { return m_showsSelection ? m_currentWorker : -1; }
     void selectWorker(int worker);
     /// The nodes that commands apply to.
     [[nodiscard]] const std::set<int>& selectedNodes() const { return m_selection; }
@@ -84,6 +86,7 @@ public:
 
 Q_SIGNALS:
     void workerSelected(int worker);
+    void highlightChanged(int worker);  ///< Passes highlightedWorker().
     void commandRequested(const gossip::Fault& command);
     /// Several commands that form one user action.
     void commandsRequested(const std::vector<gossip::Fault>& commands);
@@ -138,6 +141,7 @@ private:
     void requestFault(gossip::FaultKind kind, const std::vector<int>& nodes, double factor = 1.0,
                       gossip::CorruptMode mode = gossip::CorruptMode::nan);
     void setCurrentNode(int node);
+    void hideSelection();
     void selectTowards(const QPointF& direction, bool extend);
     void moveSelection(const QPointF& by);
     void setLinkMode(bool on);
@@ -177,8 +181,9 @@ private:
     double m_animationS = 0.0;
     MapGesture m_gesture;
     std::set<int> m_selection;
-    int m_currentNode = -1;    ///< The selected node that has the thick ring.
-    int m_currentWorker = -1;  ///< The worker that was current most recently; never the server.
+    int m_currentNode = -1;         ///< The selected node that has the thick ring.
+    int m_currentWorker = -1;       ///< The worker that was current most recently; never the server.
+    bool m_showsSelection = false;  ///< False until the user selects a node.
     bool m_started = false;
     bool m_paused = false;
     bool m_reduceMotion = false;

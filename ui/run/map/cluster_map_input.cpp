@@ -47,7 +47,7 @@ std::optional<QPointF> arrowKeyDirection(int key)
 
 void ClusterMap::selectWorker(int worker)
 {
-    if (worker < 0 || worker >= m_scenario.workers.count || worker == m_currentNode) {
+    if (worker < 0 || worker >= m_scenario.workers.count || (m_showsSelection && worker == m_currentNode)) {
         return;
     }
     m_selection = {worker};
@@ -69,15 +69,26 @@ void ClusterMap::setSelectedNodes(std::set<int> nodes)
 void ClusterMap::setCurrentNode(int node)
 {
     m_currentNode = node;
+    m_showsSelection = true;
     updateAppearances();
     updateLinks();
     viewport()->update();  // The header shows the number of selected nodes.
     setAccessibleDescription(toolTipOf(node));
-    if (node == m_currentWorker || node == m_links.server()) {
-        return;
+    if (node != m_currentWorker && node != m_links.server()) {
+        m_currentWorker = node;
+        Q_EMIT workerSelected(node);
     }
-    m_currentWorker = node;
-    Q_EMIT workerSelected(node);
+    Q_EMIT highlightChanged(highlightedWorker());
+}
+
+void ClusterMap::hideSelection()
+{
+    m_selection = {m_currentNode};
+    m_showsSelection = false;
+    updateAppearances();
+    updateLinks();
+    viewport()->update();
+    Q_EMIT highlightChanged(highlightedWorker());
 }
 
 void ClusterMap::keyPressEvent(QKeyEvent* event)
@@ -128,7 +139,7 @@ void ClusterMap::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Escape:
         m_gesture = {};
         setLinkMode(false);
-        return setSelectedNodes({m_currentNode});
+        return hideSelection();
     default:
         QGraphicsView::keyPressEvent(event);
     }
@@ -214,7 +225,7 @@ void ClusterMap::mousePressEvent(QMouseEvent* event)
     if (node >= 0 && (m_linkMode || event->modifiers().testFlag(Qt::AltModifier))) {
         m_gesture.kind = Kind::linking;
     } else if (node >= 0 && control) {
-        std::set<int> selection = m_selection;
+        std::set<int> selection = m_showsSelection ? m_selection : std::set<int>();
         if (!selection.insert(node).second && selection.size() > 1) {
             selection.erase(node);
         } else {
@@ -228,7 +239,7 @@ void ClusterMap::mousePressEvent(QMouseEvent* event)
         setCurrentNode(node);
     } else if (event->modifiers().testFlag(Qt::ShiftModifier)) {
         m_gesture.kind = Kind::cutting;
-    } else if (control) {
+    } else if (control && m_showsSelection) {
         m_gesture.initialSelection = m_selection;
     }
     event->accept();
@@ -267,7 +278,7 @@ void ClusterMap::continueGesture(const QPointF& to)
                 inside.insert(node);
             }
         }
-        if (!inside.empty() && inside != m_selection) {
+        if (!inside.empty() && (!m_showsSelection || inside != m_selection)) {
             setSelectedNodes(std::move(inside));
         }
     }
@@ -281,9 +292,12 @@ void ClusterMap::mouseReleaseEvent(QMouseEvent* event)
         return QGraphicsView::mouseReleaseEvent(event);
     }
     m_gesture.to = mapToScene(event->pos());
-    const bool onNode = m_gesture.kind == Kind::pressed && m_gesture.node >= 0;
-    if (onNode && !event->modifiers().testFlag(Qt::ControlModifier)) {
-        setSelectedNodes({m_gesture.node});
+    if (m_gesture.kind == Kind::pressed && !event->modifiers().testFlag(Qt::ControlModifier)) {
+        if (m_gesture.node >= 0) {
+            setSelectedNodes({m_gesture.node});
+        } else {
+            hideSelection();
+        }
     }
     finishGesture();
     viewport()->update();
@@ -331,7 +345,7 @@ QString ClusterMap::toolTipOf(int node) const
     const double level = m_levels[std::size_t(node)];
     const QString name = nameOf(node);
     const QString number =
-        showsValues() && !std::isnan(level) ? u'\n' + tr("its number: %1").arg(numberText(level, 4)) : QString();
+        showsValues() && !std::isnan(level) ? u'\n' + tr("value: %1").arg(numberText(level, 4)) : QString();
     if (!m_started) {
         return tr("%1: not started").arg(name) + number;
     }
@@ -342,10 +356,10 @@ QString ClusterMap::toolTipOf(int node) const
         text += u'\n' + tr("%1 steps").arg(QLocale().toString(qulonglong(status.steps)));
     }
     if (m_links.isCorrupt(node)) {
-        text += u'\n' + tr("sends broken data");
+        text += u'\n' + tr("sending corrupt data");
     }
     if (!std::isnan(level) && !showsValues()) {
-        text += u'\n' + withTestCount(tr("own model: %1").arg(scoreText(level, m_scenario.evaluation.metric)),
+        text += u'\n' + withTestCount(tr("local model: %1").arg(scoreText(level, m_scenario.evaluation.metric)),
                                       m_testImageCount);
     }
     return text + number;

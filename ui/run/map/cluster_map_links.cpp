@@ -5,11 +5,13 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/mistake_gallery.h"
+#include "ui/common/theme/theme.h"
 #include "ui/run/map/message_layer.h"
 
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/nn/table_data.h>
 
+#include <QFontMetricsF>
 #include <QLocale>
 
 #include <algorithm>
@@ -22,6 +24,21 @@ namespace {
 constexpr qsizetype kSampleImagesPerSite = 3;
 constexpr std::size_t kMaxSingleLinkCuts = 64;  // Each link that is cut individually costs a lookup for every message.
 
+/// Widens each frame that is too narrow for its name, if there is space beside it.
+void widenFramesToNames(std::vector<MapBackdrop::SiteFrame>& sites, const QRectF& bounds)
+{
+    constexpr double kNamePadding = 16.0;
+    const QFontMetricsF metrics(unscaledFont(12, true));
+    for (MapBackdrop::SiteFrame& site : sites) {
+        const double extra = (metrics.horizontalAdvance(site.name) + kNamePadding - site.frame.width()) / 2.0;
+        const QRectF wider = site.frame.adjusted(-extra, 0.0, extra, 0.0);
+        const auto isInTheWay = [&](const auto& other) { return &other != &site && other.frame.intersects(wider); };
+        if (extra > 0.0 && bounds.contains(wider) && std::none_of(sites.begin(), sites.end(), isInTheWay)) {
+            site.frame = wider;
+        }
+    }
+}
+
 }  // namespace
 
 void ClusterMap::updateLinks()
@@ -31,11 +48,12 @@ void ClusterMap::updateLinks()
     if (m_layout.centers.size() != m_items.size()) {
         return;  // Not laid out yet.
     }
-    const bool all = m_scenario.workers.count <= MapLayout::kMaxDetailedWorkers;
+    const bool sparse = m_links.isSparse();
+    const bool all = sparse || m_scenario.workers.count <= MapLayout::kMaxDetailedWorkers;
     const std::vector<int>& part = m_links.sides();
     for (int i = 0; i < m_links.nodeCount(); ++i) {
         for (int j = i + 1; j < m_links.nodeCount(); ++j) {
-            const bool touchesCurrent = i == m_currentNode || j == m_currentNode;
+            const bool touchesCurrent = m_showsSelection && (i == m_currentNode || j == m_currentNode);
             const bool shown = touchesCurrent || all || m_links.hasLinkFaults();
             if (!shown || part[std::size_t(i)] != part[std::size_t(j)]) {
                 continue;  // Links across a partition are not drawn.
@@ -50,7 +68,9 @@ void ClusterMap::updateLinks()
             }
             link.line = QLineF(m_layout.centers[std::size_t(i)], m_layout.centers[std::size_t(j)]);
             link.highlighted = touchesCurrent && all;
-            if (m_reduceMotion && touchesCurrent && m_links.messageCount(i, j) > 0) {
+            link.faint = !sparse;
+            if (m_reduceMotion && (touchesCurrent || (sparse && m_layout.showsNames)) &&
+                m_links.messageCount(i, j) > 0) {
                 link.count = QLocale().toString(qulonglong(m_links.messageCount(i, j)));
             }
             links.push_back(link);
@@ -110,6 +130,7 @@ void ClusterMap::updateSiteFrames()
         }
         sites.push_back({frame, siteText(name), sampleImagesOf(name)});
     }
+    widenFramesToNames(sites, m_scene.sceneRect());
     m_backdrop->setSiteFrames(std::move(sites));
 }
 
@@ -147,24 +168,24 @@ void ClusterMap::updateWalls()
         }
     }
     m_messages->setWalls(walls);
-    m_backdrop->setWalls(std::move(walls), tr("Line cut %1").arg(timeText(m_links.partitionStartS())));
+    m_backdrop->setWalls(std::move(walls), tr("Disconnected at %1").arg(timeText(m_links.partitionStartS())));
 }
 
 void ClusterMap::cutAlong(const QLineF& line)
 {
     std::vector<NodePair> crossed = m_links.crossedBy(line, m_layout.centers);
     if (crossed.empty()) {
-        return Q_EMIT hintRequested(tr("The line crosses no link.\nDraw it across links with Shift held down."));
+        return Q_EMIT hintRequested(tr("No link was crossed.\nHold Shift and drag across the links to disconnect."));
     }
     std::erase_if(crossed, [this](const NodePair& link) { return !m_links.canCommunicate(link.first, link.second); });
     if (crossed.empty()) {
-        return Q_EMIT hintRequested(tr("These links are cut already.\nThe key H restores them."));
+        return Q_EMIT hintRequested(tr("These links are already disconnected.\nPress H to reconnect them."));
     }
     const std::vector<gossip::Fault> cuts =
         cutLinksCommands(m_scenario, m_links.sides(), m_links.undirectedLinks(), crossed);
     if (cuts.size() > 2 * kMaxSingleLinkCuts) {
         return Q_EMIT hintRequested(
-            tr("These are too many links to cut one by one.\nDraw the line right across to part the machines."));
+            tr("Too many links to disconnect one by one.\nDrag across the whole map to partition the network."));
     }
     if (cuts.size() == 1) {
         Q_EMIT commandRequested(cuts.front());
@@ -184,11 +205,11 @@ void ClusterMap::setLinksEditable(bool editable)
 void ClusterMap::setLinkMode(bool on)
 {
     if (on && !m_links.hasTopology()) {
-        return Q_EMIT hintRequested(
-            tr("This way of learning has no links of its own.\nChoose one whose machines exchange directly."));
+        return Q_EMIT hintRequested(tr("This protocol has no topology to edit.\nChoose a peer-to-peer protocol."));
     }
     if (on && !m_linksEditable) {
-        return Q_EMIT hintRequested(tr("Links can be changed before a run.\nEnd this one first; a cut acts at once."));
+        return Q_EMIT hintRequested(
+            tr("The topology cannot be edited during a run.\nStop the run first, or disconnect links instead."));
     }
     m_linkMode = on;
     viewport()->setCursor(on ? Qt::CrossCursor : Qt::ArrowCursor);
@@ -207,7 +228,7 @@ void ClusterMap::toggleSelectionLinks()
     }
     if (pairs.empty()) {
         return Q_EMIT hintRequested(
-            tr("Choose two machines or more first.\nCtrl+click, Shift+arrows or a frame does it."));
+            tr("Select at least two workers first.\nUse Ctrl+click or Shift+arrow, or drag a box."));
     }
     toggleLinks(pairs);
 }

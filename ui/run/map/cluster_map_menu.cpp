@@ -139,37 +139,36 @@ std::unique_ptr<QMenu> ClusterMap::makeMenu()
 {
     auto menu = std::make_unique<QMenu>(this);
     const int count = int(m_selection.size());
-    addMenuHeading(*menu, count == 1 ? nameOf(*m_selection.begin()) : tr("%n machines chosen", nullptr, count));
-    addMenuActions(*menu,
-                   {{Action::crash, tr("Crash\tK")},
-                    {Action::rejoin, tr("Bring back\tR")},
-                    {Action::slow, tr("Slow down 4 times\tL")},
-                    {Action::fullSpeed, tr("Back to full speed")},
-                    {Action::corrupt, tr("Send broken data\tD")},
-                    {Action::noise, tr("Send noise instead of the model")},
-                    {Action::isolate, count == 1 ? tr("Cut off from the others\tI") : tr("Cut off each alone\tI")}});
+    addMenuHeading(*menu, count == 1 ? nameOf(*m_selection.begin()) : tr("%n workers selected", nullptr, count));
+    addMenuActions(*menu, {{Action::crash, tr("Crash\tK")},
+                           {Action::rejoin, tr("Restart\tR")},
+                           {Action::slow, tr("Slow down 4×\tL")},
+                           {Action::fullSpeed, tr("Restore speed")},
+                           {Action::corrupt, tr("Send corrupt data\tD")},
+                           {Action::noise, tr("Send noise instead of the model")},
+                           {Action::isolate, count == 1 ? tr("Isolate\tI") : tr("Isolate each\tI")}});
     if (count > 1) {
-        addMenuActions(*menu, {{Action::cutOff, tr("Cut off together\tX")}});
+        addMenuActions(*menu, {{Action::cutOff, tr("Isolate as a group\tX")}});
     }
     menu->addSeparator();
-    addMenuActions(*menu, {{Action::partition, count > 1 ? tr("Cut the line") : tr("Cut the line\tX")},
-                           {Action::heal, tr("Restore the line\tH")}});
+    addMenuActions(*menu, {{Action::partition, count > 1 ? tr("Disconnect") : tr("Disconnect\tX")},
+                           {Action::heal, tr("Reconnect\tH")}});
     menu->addSeparator();
-    QAction* mode = menu->addAction(tr("Change links by dragging\tE"), this, [this] { setLinkMode(!m_linkMode); });
+    QAction* mode = menu->addAction(tr("Edit links by dragging\tE"), this, [this] { setLinkMode(!m_linkMode); });
     mode->setCheckable(true);
     mode->setChecked(m_linkMode);
     mode->setEnabled(m_linksEditable && m_links.hasTopology());
-    menu->addAction(tr("Link or unlink the chosen\tN"), this, &ClusterMap::toggleSelectionLinks)
+    menu->addAction(tr("Link or unlink selection\tN"), this, &ClusterMap::toggleSelectionLinks)
         ->setEnabled(mode->isEnabled() && count > 1);
-    menu->addAction(tr("What the signs mean\t?"), this, &ClusterMap::showLegend);
-    addArrangements(*menu->addMenu(tr("Arrangement")));
+    menu->addAction(tr("Legend\t?"), this, &ClusterMap::showLegend);
+    addArrangements(*menu->addMenu(tr("Layout")));
     return menu;
 }
 
 void ClusterMap::addArrangements(QMenu& menu)
 {
-    const std::initializer_list<std::pair<MapArrangement, QString>> all{{MapArrangement::automatic, tr("As fits best")},
-                                                                        {MapArrangement::groups, tr("By groups")},
+    const std::initializer_list<std::pair<MapArrangement, QString>> all{{MapArrangement::automatic, tr("Automatic")},
+                                                                        {MapArrangement::groups, tr("By site")},
                                                                         {MapArrangement::ring, tr("Ring")},
                                                                         {MapArrangement::circle, tr("Circles")},
                                                                         {MapArrangement::grid, tr("Grid")}};
@@ -181,7 +180,7 @@ void ClusterMap::addArrangements(QMenu& menu)
         action->setChecked(arrangement == m_placement.arrangement());
     }
     menu.addSeparator();
-    menu.addAction(tr("Arrange again"), this, [this] { setArrangement(m_placement.arrangement()); })
+    menu.addAction(tr("Reset positions"), this, [this] { setArrangement(m_placement.arrangement()); })
         ->setEnabled(!m_placement.movedNodes().empty());
 }
 
@@ -195,6 +194,7 @@ void ClusterMap::contextMenuEvent(QContextMenuEvent* event)
     if (node >= 0 && !m_selection.contains(node)) {
         setSelectedNodes({node});
     }
+    setCurrentNode(m_currentNode);  // Shows which nodes the menu applies to.
     const QPoint at = byKey ? viewport()->mapToGlobal(mapFromScene(m_layout.centers[std::size_t(m_currentNode)]))
                             : event->globalPos();
     QMenu* menu = makeMenu().release();

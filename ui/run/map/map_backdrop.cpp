@@ -25,8 +25,14 @@ QPen linkPen(const MapBackdrop::Link& link)
     case MapBackdrop::LinkState::slow:
         return QPen(theme().slow, 2.0, Qt::DashDotLine, Qt::FlatCap);
     default:
-        return QPen(link.highlighted ? theme().border : theme().grid, 1.0);
+        break;
     }
+    if (link.highlighted) {
+        return QPen(theme().muted, 1.8);
+    }
+    QColor color = theme().border;
+    color.setAlphaF(link.faint ? 0.45F : 1.0F);
+    return QPen(color, link.faint ? 1.0 : 1.4);
 }
 
 /// Clips a line to a rectangle (Liang–Barsky).
@@ -107,6 +113,9 @@ void MapBackdrop::paintSiteFrames(QPainter& painter) const
         QRectF line(site.frame.left() + 8.0, site.frame.top() + 2.0, site.frame.width() - 12.0,
                     MapLayout::kSiteNameHeight);
         for (auto image = site.images.rbegin(); image != site.images.rend(); ++image) {
+            if (line.width() - kSampleImageSize - 4.0 < metrics.horizontalAdvance(site.name)) {
+                break;  // The name matters more.
+            }
             const QRectF place(line.right() - kSampleImageSize, line.center().y() - kSampleImageSize / 2.0,
                                kSampleImageSize, kSampleImageSize);
             painter.drawImage(place, *image);
@@ -166,7 +175,9 @@ void MapBackdrop::paintWalls(QPainter& painter) const
         std::clamp(top.x() - width / 2.0, m_bounds.left(), std::max(m_bounds.left(), m_bounds.right() - width));
     painter.setPen(theme().cut);
     // The label goes into the strip above the workers even if the wall is horizontal.
-    painter.drawText(QRectF(left, m_bounds.top(), width, kLabelHeight), Qt::AlignCenter, m_wallLabel);
+    const QRectF label(left, m_bounds.top(), width, kLabelHeight);
+    painter.fillRect(label, theme().panel);
+    painter.drawText(label, Qt::AlignCenter, m_wallLabel);
 }
 
 }  // namespace gossip::ui

@@ -19,6 +19,7 @@ public:
     struct Link {
         QLineF line;
         bool highlighted = false;  ///< True for the links of the current node.
+        bool faint = false;        ///< True for the many links of a dense topology.
         LinkState state = LinkState::normal;
         QString count;  ///< The message count shown in reduced-motion mode, or empty.
     };

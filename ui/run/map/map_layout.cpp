@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/map/map_layout.h"
 
+#include <QPolygonF>
+
 #include <algorithm>
 #include <cmath>
 #include <functional>
@@ -15,6 +17,8 @@ constexpr double kMaxNodeRadius = 64.0;  // px
 constexpr double kMinNodeRadius = 0.5;
 constexpr double kNodeGap = 6.0;    // Between neighbors, in addition to ring and name, in px.
 constexpr double kGroupGap = 28.0;  // Between sites, in px; leaves space for a wall.
+constexpr double kCircleSiteGap = 12.0;
+constexpr std::size_t kMaxSitesOnCircle = 6;  // More would leave too little space for their workers.
 constexpr double kMarginBelowName = 4.0;
 constexpr double kFrameMargin = MapLayout::kRingMargin + 2.0;
 // Small cells need no full ring margin: only one node at a time has a ring.
@@ -256,6 +260,50 @@ MapLayout layOutGrids(int workers, const std::vector<std::vector<int>>& members,
     return layout;
 }
 
+/// Places the sites on a circle, so that none stands between the others like a server.
+MapLayout layOutSitesOnCircle(int workers, const std::vector<std::vector<int>>& members, const QRectF& bounds,
+                              double nameHeight)
+{
+    // The corners of a regular polygon with a horizontal base, stretched to fill the unit square.
+    const std::size_t count = members.size();
+    QPolygonF corners;
+    std::size_t largest = 0;
+    for (std::size_t site = 0; site < count; ++site) {
+        const double angle = 2.0 * std::numbers::pi * (double(site) - (count % 2 == 0 ? 0.5 : 0.0)) / double(count);
+        corners << QPointF(std::sin(angle), -std::cos(angle));
+        largest = std::max(largest, members[site].size());
+    }
+    const QRectF box = corners.boundingRect();
+    for (QPointF& corner : corners) {
+        corner = QPointF((corner.x() - box.left()) / box.width(), (corner.y() - box.top()) / box.height());
+    }
+    double nearest = 1.0;
+    for (qsizetype i = 0; i < corners.size(); ++i) {
+        const QPointF apart = corners[i] - corners[(i + 1) % corners.size()];
+        nearest = std::min(nearest, std::max(std::abs(apart.x()), std::abs(apart.y())));
+    }
+    // Cells of this size just touch their nearest neighbors.
+    const QSizeF gap(kCircleSiteGap, kCircleSiteGap);
+    const QSizeF cell = (bounds.size() + gap) * (nearest / (1.0 + nearest)) - gap;
+    const QSizeF inside = cell - QSizeF(0.0, MapLayout::kSiteNameHeight);
+    const NodeGrid grid = bestGrid(int(largest), inside, nameHeight);
+    MapLayout layout;
+    layout.radius = std::max(1.0, grid.radius);
+    layout.nameHeight = nameHeight;
+    layout.centers.resize(std::size_t(workers));
+    for (std::size_t site = 0; site < count; ++site) {
+        const QPointF corner = corners[qsizetype(site)];
+        const QPointF topLeft(bounds.left() + corner.x() * (bounds.width() - cell.width()),
+                              bounds.top() + corner.y() * (bounds.height() - cell.height()) +
+                                  MapLayout::kSiteNameHeight);
+        const auto places = gridCenters(int(members[site].size()), grid, QRectF(topLeft, inside), nameHeight);
+        for (std::size_t i = 0; i < places.size(); ++i) {
+            layout.centers[std::size_t(members[site][i])] = places[i];
+        }
+    }
+    return layout;
+}
+
 /// Places a server above the workers, dividing the area so that the common node radius is as large as possible.
 MapLayout layOutGridsBelowServer(const MapContent& content, const std::vector<std::vector<int>>& members,
                                  const QRectF& bounds, double nameHeight)
@@ -336,6 +384,9 @@ MapLayout layOutMap(const MapContent& content, const QRectF& bounds, double name
         }
         if (arrangement == MapArrangement::circle) {
             return layOutCircles(content, bounds, height);
+        }
+        if (!content.server && members.size() > 2 && members.size() <= kMaxSitesOnCircle) {
+            return layOutSitesOnCircle(content.workers, members, bounds, height);
         }
         return content.server ? layOutGridsBelowServer(content, members, bounds, height)
                               : layOutGrids(content.workers, members, bounds, height);

@@ -45,10 +45,9 @@ struct MapContent {
 
 /// Positions the nodes within \p bounds, with the largest radius that fits.
 ///
-/// `groups` keeps each site together (side by side, or stacked in a tall area), `ring` follows the edge of the area,
-/// `circle` uses concentric circles and `grid` uses rows. A server is placed at the center of a ring or of circles, and
-/// above the workers otherwise.
-/// \param nameHeight The height that a name needs below its node, in px.
+/// `groups` keeps each site together (three to six sites stand on a circle, others in rows), `ring` follows the edge of
+/// the area, `circle` uses concentric circles and `grid` uses rows. A server is placed at the center of a ring or of
+/// circles, and above the workers otherwise. \param nameHeight The height that a name needs below its node, in px.
 MapLayout layOutMap(const MapContent& content, const QRectF& bounds, double nameHeight);
 
 /// Returns the straight line across \p bounds that separates two point sets with the widest margin. Returns nullopt if

@@ -55,24 +55,24 @@ std::vector<MapLegendEntry> workerLegendEntries()
             makeWorkerEntry(workerStateText(is), [is](WorkerAppearance& appearance) { appearance.state = is; }));
     };
     entries.push_back(
-        makeWorkerEntry(MapLegendTr::tr("running; filled up to its own accuracy"), [](WorkerAppearance&) {}));
-    entries.push_back(makeWorkerEntry(MapLegendTr::tr("without pictures: its number, larger ones in a stronger colour"),
+        makeWorkerEntry(MapLegendTr::tr("running; the fill shows its accuracy"), [](WorkerAppearance&) {}));
+    entries.push_back(makeWorkerEntry(MapLegendTr::tr("averaging: its value; stronger color means larger"),
                                       [](WorkerAppearance& appearance) { appearance.value = 60.0; }));
     state(WorkerState::slow);
     state(WorkerState::waiting);
-    entries.push_back(
-        makeWorkerEntry(MapLegendTr::tr("line cut"), [](WorkerAppearance& appearance) { appearance.cutOff = true; }));
+    entries.push_back(makeWorkerEntry(MapLegendTr::tr("disconnected"),
+                                      [](WorkerAppearance& appearance) { appearance.cutOff = true; }));
     state(WorkerState::crashed);
     state(WorkerState::diverged);
     state(WorkerState::rejoining);
     entries.push_back(makeWorkerEntry(MapLegendTr::tr("not started"),
                                       [](WorkerAppearance& appearance) { appearance.started = false; }));
-    entries.push_back(makeWorkerEntry(MapLegendTr::tr("sends broken data"),
+    entries.push_back(makeWorkerEntry(MapLegendTr::tr("sending corrupt data"),
                                       [](WorkerAppearance& appearance) { appearance.corrupt = true; }));
     entries.push_back(
         makeWorkerEntry(MapLegendTr::tr("selected"), [](WorkerAppearance& appearance) { appearance.current = true; }));
     entries.push_back(
-        makeWorkerEntry(MapLegendTr::tr("server and the messages that wait there"), [](WorkerAppearance& appearance) {
+        makeWorkerEntry(MapLegendTr::tr("server and its message queue"), [](WorkerAppearance& appearance) {
             appearance.server = true;
             appearance.queueLength = 3;
         }));
@@ -86,11 +86,11 @@ std::vector<MapLegendEntry> messageLegendEntries(const QColor& color)
             [is, color](QPainter& painter) { paintMessageMarker(painter, is, QPointF(), kMessageRadius, color); },
             text};
     };
-    return {entry(MessageMarker::model, MapLegendTr::tr("a model on its way")),
-            entry(MessageMarker::late, MapLegendTr::tr("late, or sent again")),
-            entry(MessageMarker::stale, MapLegendTr::tr("stale: the sender has long learned on")),
+    return {entry(MessageMarker::model, MapLegendTr::tr("model in transit")),
+            entry(MessageMarker::late, MapLegendTr::tr("delayed or retransmitted")),
+            entry(MessageMarker::stale, MapLegendTr::tr("stale model")),
             entry(MessageMarker::request, MapLegendTr::tr("request")),
-            entry(MessageMarker::reply, MapLegendTr::tr("answer")),
+            entry(MessageMarker::reply, MapLegendTr::tr("reply")),
             {[](QPainter& painter) { paintLostMarker(painter, QPointF()); }, MapLegendTr::tr("lost")},
             {[](QPainter& painter) { paintRejectedMarker(painter, QPointF()); },
              MapLegendTr::tr("rejected by the receiver")}};
@@ -98,7 +98,7 @@ std::vector<MapLegendEntry> messageLegendEntries(const QColor& color)
 
 MapLegend::MapLegend(const QColor& messageColor, QWidget* parent)
     : QFrame(parent, Qt::Popup),
-      m_columns{{tr("Machines"), workerLegendEntries()}, {tr("Messages"), messageLegendEntries(messageColor)}}
+      m_columns{{tr("Workers"), workerLegendEntries()}, {tr("Messages"), messageLegendEntries(messageColor)}}
 {
     setObjectName(QStringLiteral("signLegend"));
     setAttribute(Qt::WA_DeleteOnClose);
@@ -108,7 +108,7 @@ MapLegend::MapLegend(const QColor& messageColor, QWidget* parent)
             all << entry.text;
         }
     }
-    setAccessibleName(tr("What the signs mean"));
+    setAccessibleName(tr("Legend"));
     setAccessibleDescription(all.join(QStringLiteral("; ")));
     resize(sizeHint());
 }

@@ -91,6 +91,19 @@ MapBackdrop::LinkState MapLinks::state(int a, int b) const
                : MapBackdrop::LinkState::slow;
 }
 
+bool MapLinks::isSparse() const
+{
+    constexpr std::size_t kMaxLinksPerWorker = 4;
+    std::size_t links = 0;
+    for (int from = 0; m_topology && !m_hasServer && from < m_workers; ++from) {
+        links += m_topology->out(from).size();
+        if (links > kMaxLinksPerWorker * std::size_t(m_workers)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 bool MapLinks::linked(int a, int b) const
 {
     if (!m_exchanges || a == b) {

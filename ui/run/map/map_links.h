@@ -35,6 +35,8 @@ public:
     [[nodiscard]] int server() const { return m_hasServer ? m_workers : -1; }  ///< The server's node number, or -1.
     [[nodiscard]] bool exchanges() const { return m_exchanges; }
     [[nodiscard]] bool hasTopology() const { return m_topology.has_value() && !m_hasServer && m_exchanges; }
+    /// Returns true if there are few enough links to tell them apart when all are drawn.
+    [[nodiscard]] bool isSparse() const;
     [[nodiscard]] bool linked(int a, int b) const;  ///< True if there is a link in either direction.
     [[nodiscard]] std::vector<NodePair> undirectedLinks() const;
     [[nodiscard]] std::vector<std::pair<int, int>> directedLinks() const;  ///< The edges of the topology.

@@ -96,6 +96,7 @@ void FaultControls::layOut()
     for (ValueSlider* slider : {m_probability, m_latency, m_loss}) {
         row->addWidget(slider, 1);
     }
+    row->addStretch();  // Keeps the buttons together while the sliders are hidden.
     row->setStretchFactor(m_probability, 3);
     row->setStretchFactor(m_latency, 2);
     row->setStretchFactor(m_loss, 2);
@@ -210,10 +211,10 @@ void FaultControls::refreshPlaybackRow()
     const auto seconds = [](double timeS) { return fixedText(timeS, 1); };
     const bool over = m_runState != gossip::RunState::running && m_runState != gossip::RunState::paused;
     m_playbackLabel->setText(tr("Showing %1 s of %2 s").arg(seconds(*m_momentS), seconds(m_newestS)));
-    m_playbackNote->setText(over                                     ? tr("The run is over; this is how it was then.")
-                            : m_runState == gossip::RunState::paused ? tr("The run is paused; this is how it was then.")
-                                                                     : tr("The run goes on meanwhile."));
-    m_toLive->setText(over ? tr("To the end (End)") : tr("Back to live (End)"));
+    m_playbackNote->setText(over                                     ? tr("The run has finished.")
+                            : m_runState == gossip::RunState::paused ? tr("The run is paused.")
+                                                                     : tr("The run continues in the background."));
+    m_toLive->setText(over ? tr("Go to end (End)") : tr("Back to live (End)"));
 }
 
 void FaultControls::setSelectedWorker(int worker)
@@ -240,6 +241,13 @@ void FaultControls::resizeEvent(QResizeEvent* event)
         button->setIcon(narrow ? QIcon() : themedIcon(sign));
     }
     retranslate();
+}
+
+void FaultControls::setSlidersVisible(bool visible)
+{
+    for (ValueSlider* slider : {m_probability, m_latency, m_loss}) {
+        slider->setVisible(visible);
+    }
 }
 
 void FaultControls::setFolded(bool folded)
@@ -278,7 +286,7 @@ void FaultControls::toggleSlowdown()
 {
     if (isSelectedDown()) {  // The button is disabled, but the menu or a shortcut can still get here.
         Q_EMIT hintRequested(
-            tr("%1 is down.\nBring it back first, or select another one.").arg(workerText(m_scenario, m_selected)));
+            tr("%1 is down.\nRestart it first, or select another worker.").arg(workerText(m_scenario, m_selected)));
         return;
     }
     gossip::Fault command;
@@ -313,39 +321,39 @@ void FaultControls::refreshButtons()
         return;  // This function is called 30 times a second.
     }
     m_buttonStateKey = stateKey;
-    const QString crashText = tr("Crash one");
-    const QString rejoinText = tr("Bring back %1").arg(workerName);
+    const QString crashText = tr("Crash a worker");
+    const QString rejoinText = tr("Restart %1").arg(workerName);
     const bool narrow = m_title->isHidden();  // No space is reserved for the alternative caption then.
     const auto show = [narrow](QPushButton* target, bool pressed, const QString& first, const QString& second) {
         const QString& shown = pressed ? second : first;
         setToggleCaption(target, shown, narrow ? shown : pressed ? first : second);
     };
     show(m_crash, down, crashText, rejoinText);
-    m_crash->setToolTip(down ? tr("%1 takes a model from a peer and goes on.").arg(workerName)
-                             : tr("Stops %1, the selected worker. Key K on the map.").arg(workerName));
+    m_crash->setToolTip(down ? tr("%1 copies a peer's model and resumes training.").arg(workerName)
+                             : tr("Crashes %1. Click a worker on the map to choose another.").arg(workerName));
     m_slow->setEnabled(!down);
-    const QString slowText = tr("Slow one down");
-    const QString normalText = tr("%1 to full speed").arg(workerName);
+    const QString slowText = tr("Slow a worker");
+    const QString normalText = tr("Speed up %1").arg(workerName);
     show(m_slow, slow, slowText, normalText);
-    m_slow->setToolTip(tr("Makes %1, the selected worker, four times slower. Key L on the map.").arg(workerName));
-    show(m_cut, cut, tr("Cut the line"), tr("Join the line"));
-    m_cut->setToolTip(tr("Cuts between the groups; without groups, the first half from the second. Key X on the map."));
+    m_slow->setToolTip(
+        tr("Makes %1 a straggler, four times slower. Click a worker on the map to choose another.").arg(workerName));
+    show(m_cut, cut, tr("Disconnect"), tr("Reconnect"));
+    m_cut->setToolTip(tr("Partitions the network between the sites, or into two halves if there are no sites."));
 }
 
 void FaultControls::retranslate()
 {
-    m_title->setText(tr("Try faults"));
+    m_title->setText(tr("Faults"));
     m_restore->setText(tr("Restore all"));
-    m_restore->setToolTip(tr("Joins the line, brings everyone back, sets the sliders as the scenario says (Ctrl+R)."));
-    m_probability->setTexts(tr("Exchange frequency"),
-                            tr("How often a worker sends its model after a step (exchange probability p)."),
+    m_restore->setToolTip(tr("Clears all faults and resets the network settings (Ctrl+R)."));
+    m_probability->setTexts(tr("Gossip probability"), tr("Probability p that a worker sends its model after a step."),
                             [](double value) { return percentText(value, value > 0.0 && value < 0.01 ? 1 : 0); });
-    m_latency->setTexts(tr("Latency"), tr("How long every message is on its way."),
+    m_latency->setTexts(tr("Latency"), tr("One-way delay of each message."),
                         [](double value) { return tr("%1 ms").arg(fixedText(value, 0)); });
-    m_loss->setTexts(tr("Lost messages"), tr("Share of the messages that never arrive."),
+    m_loss->setTexts(tr("Message loss"), tr("Fraction of messages that never arrive."),
                      [](double value) { return percentText(value, 0); });
     m_toLive->setAccessibleName(tr("Back to live (End)"));
-    m_toLive->setWhatsThis(tr("Shows again what is happening now, or how the run ended. The key End does the same."));
+    m_toLive->setWhatsThis(tr("Returns to the latest state of the run. The End key does the same."));
     m_buttonStateKey.clear();
     refreshButtons();
     refreshPlaybackRow();

@@ -25,6 +25,7 @@ public:
     void apply(const gossip::RunUpdate& update);
     void setSelectedWorker(int worker);
     [[nodiscard]] Timeline* timeline() const { return m_timeline; }
+    void setSlidersVisible(bool visible);
     void setFolded(bool folded);  ///< A folded strip hides its timeline.
     /// Replaces the controls with a note that the page shows the past time \p timeS, where no fault can be injected.
     /// nullopt returns to the live controls.

@@ -48,7 +48,7 @@ FaultEditor::FaultEditor(const gossip::Scenario& scenario, const Fault& fault, Q
       m_errorLabel(new QLabel(this))
 {
     setObjectName(QStringLiteral("faultEditor"));
-    setWindowTitle(tr("Fault on the timeline"));
+    setWindowTitle(tr("Scheduled fault"));
     m_errorLabel->setObjectName(QStringLiteral("why"));
     m_errorLabel->setWordWrap(true);
     auto* column = new QVBoxLayout(this);
@@ -125,15 +125,15 @@ void FaultEditor::makeKindAndTimeFields()
         m_kind->addItem(engineText(faultKindInfo(kind).texts.label), int(kind));
     }
     connect(m_kind, &QComboBox::currentIndexChanged, this, &FaultEditor::updateVisibleRows);
-    addRow("kind", tr("What happens"), m_kind, tr("What this entry does to the run. The fields below follow it."));
+    addRow("kind", tr("Fault type"), m_kind, tr("The type of fault to inject. The fields below depend on it."));
     m_at = makeSpinBox("at", 0.0, maximumOf("stop.seconds"), 3, tr(" s"));
-    addRow("at", tr("At"), m_at, tr("When it acts, in seconds of the run's clock. Pauses do not count."));
-    m_ends = new QCheckBox(tr("Ends by itself after"), this);
+    addRow("at", tr("Start time"), m_at, tr("When the fault starts, in seconds of run time. Pauses are not counted."));
+    m_ends = new QCheckBox(tr("Ends after"), this);
     m_ends->setObjectName(QStringLiteral("ends"));
     m_duration = makeSpinBox("duration", 0.1, maximumOf("stop.seconds"), 3, tr(" s"));
     m_duration->setAccessibleName(m_ends->text());
     for (QWidget* each : std::initializer_list<QWidget*>{m_ends, m_duration}) {
-        each->setWhatsThis(tr("How long it lasts. Without it, it lasts until another entry ends it."));
+        each->setWhatsThis(tr("How long the fault lasts. If unchecked, it lasts until another entry ends it."));
     }
     connect(m_ends, &QCheckBox::toggled, m_duration, &QWidget::setEnabled);
     connect(m_ends, &QCheckBox::toggled, this, &FaultEditor::validate);
@@ -143,31 +143,34 @@ void FaultEditor::makeKindAndTimeFields()
 void FaultEditor::makeStrengthFields()
 {
     m_factor = makeSpinBox("factor", 1.0, 1000.0, 1, tr(" times"));
-    addRow("factor", tr("Slower by"), m_factor, tr("How many times longer each step takes. 1 is the usual speed."));
+    addRow("factor", tr("Slowdown"), m_factor, tr("How many times longer each step takes. 1 is normal speed."));
     m_mode = new QComboBox(this);
-    m_mode->addItem(tr("unreadable: receivers reject it"), int(gossip::CorruptMode::nan));
-    m_mode->addItem(tr("noise: nobody notices"), int(gossip::CorruptMode::noise));
-    m_mode->addItem(tr("the opposite of its model"), int(gossip::CorruptMode::signFlip));
-    m_mode->addItem(tr("ten times its model"), int(gossip::CorruptMode::scale));
-    m_mode->addItem(tr("what it learns from swapped labels"), int(gossip::CorruptMode::labelFlip));
+    m_mode->addItem(tr("Invalid data (receivers reject it)"), int(gossip::CorruptMode::nan));
+    m_mode->addItem(tr("Noise (not detected)"), int(gossip::CorruptMode::noise));
+    m_mode->addItem(tr("Sign-flipped model"), int(gossip::CorruptMode::signFlip));
+    m_mode->addItem(tr("Model scaled by 10"), int(gossip::CorruptMode::scale));
+    m_mode->addItem(tr("Model trained on flipped labels"), int(gossip::CorruptMode::labelFlip));
     connect(m_mode, &QComboBox::currentIndexChanged, this, &FaultEditor::validate);
     addRow("mode", tr("Data sent"), m_mode,
-           tr("What the machines send instead of their models. Noise spreads, unreadable data does not."));
+           tr("What the Byzantine workers send instead of their models. Noise spreads, whereas invalid data is "
+              "rejected."));
     m_probability = makeSpinBox("probability", 0.0, 100.0, 1, tr(" %"));
-    addRow("probability", tr("Exchange frequency"), m_probability,
-           tr("How often a machine sends its model after a step. 0 % stops all exchanges."));
+    addRow("probability", tr("Gossip probability"), m_probability,
+           tr("Probability that a worker sends its model after a step. 0 % stops all gossip."));
 }
 
 void FaultEditor::makeNetworkFields()
 {
     m_latency = addOptionalRow("latency", tr("Latency"), "network.latency_ms", tr(" ms"),
-                               tr("How long every message is on its way. Unticked, it stays as it is."));
+                               tr("One-way delay of each message. Leave it unchecked to keep the current value."));
     m_jitter = addOptionalRow("jitter", tr("Jitter"), "network.jitter_ms", tr(" ms"),
-                              tr("How much the latency varies. Unticked, it stays as it is."));
-    m_bandwidth = addOptionalRow("bandwidth", tr("Bandwidth"), "network.bandwidth_mbps", tr(" Mbit/s"),
-                                 tr("How much a line carries; 0 is unlimited. Unticked, it stays as it is."));
-    m_loss = addOptionalRow("loss", tr("Lost messages"), kLossPath, tr(" %"),
-                            tr("Share of the messages that never arrive. Unticked, it stays as it is."));
+                              tr("Random variation of the latency. Leave it unchecked to keep the current value."));
+    m_bandwidth =
+        addOptionalRow("bandwidth", tr("Bandwidth"), "network.bandwidth_mbps", tr(" Mbit/s"),
+                       tr("Capacity of a link; 0 is unlimited. Leave it unchecked to keep the current value."));
+    m_loss =
+        addOptionalRow("loss", tr("Message loss"), kLossPath, tr(" %"),
+                       tr("Fraction of messages that never arrive. Leave it unchecked to keep the current value."));
 }
 
 void FaultEditor::makeNodeList()
@@ -175,8 +178,8 @@ void FaultEditor::makeNodeList()
     m_nodes = new QListWidget(this);
     m_nodes->setFixedHeight(kNodesHeight);
     connect(m_nodes, &QListWidget::itemChanged, this, &FaultEditor::validate);
-    addRow("nodes", tr("Machines"), m_nodes,
-           tr("Whom it concerns. For a cut: who stays together, apart from all others."));
+    addRow("nodes", tr("Workers"), m_nodes,
+           tr("The workers that the fault affects. In a partition, they are separated from all others."));
 }
 
 void FaultEditor::fillFields()
@@ -328,7 +331,7 @@ QString FaultEditor::rangeError() const
         const double value = range.field->value();
         const bool counts = range.field->isEnabled() && range.field->isVisibleTo(this);
         if (counts && (value < range.minimum || value > range.maximum)) {
-            return tr("%1: allowed is %2–%3%4 (entered: %5).")
+            return tr("%1 must be in the range %2–%3%4 (entered: %5).")
                 .arg(range.field->accessibleName(), locale.toString(range.minimum),
                      locale.toString(range.maximum, 'g', 8), range.field->suffix(), locale.toString(value, 'g', 8));
         }

@@ -146,9 +146,9 @@ RunEditor::RunEditor(Workspace* workspace, QObject* parent)
     connect(m_runStack, &QUndoStack::indexChanged, this, [this, run] { setCanRestore(run->isInProgress()); });
     const auto updateCanRestore = [this, run] {
         const gossip::RunStatus& now = run->latest().status;
-        const bool disturbed = now.faults && !now.faults->active().empty();
+        const bool hasFaults = now.faults && !now.faults->active().empty();
         setCanRestore(run->isInProgress() &&
-                      (disturbed || std::any_of(now.workers.begin(), now.workers.end(), [](const auto& worker) {
+                      (hasFaults || std::any_of(now.workers.begin(), now.workers.end(), [](const auto& worker) {
                            return worker.state == gossip::WorkerState::diverged;
                        })));
     };
@@ -219,7 +219,7 @@ void RunEditor::applyCommand(const gossip::Fault& fault)
     }
     const int slider = mergeIdOf(fault);
     if (slider == MergeId::none) {
-        Q_EMIT hintRequested(tr("Nothing runs now.\nStart a run first; then this acts at once."));
+        Q_EMIT hintRequested(tr("No run is in progress.\nStart a run to inject faults."));
         return;
     }
     const QString description = faultText(fault, m_workspace->document()->scenario());
@@ -254,7 +254,7 @@ void RunEditor::restoreLinks(const std::vector<std::uint64_t>& faultIds)
 {
     RunSession* run = m_workspace->run();
     if (run->isInProgress()) {
-        m_runStack->push(new RunUndoCommand(run, {run->endFaults(faultIds)}, MergeId::none, tr("Restore the line")));
+        m_runStack->push(new RunUndoCommand(run, {run->endFaults(faultIds)}, MergeId::none, tr("Reconnect")));
     }
 }
 
@@ -298,7 +298,7 @@ bool RunEditor::setPlannedFaults(const std::vector<gossip::Fault>& faults, const
         const auto reapply = [this](const TimelineUndoCommand::Faults& from, const TimelineUndoCommand::Faults& to) {
             const bool inTime = firstChangeS(from, to) > m_workspace->run()->latest().status.timeS;
             if (!inTime) {
-                Q_EMIT hintRequested(tr("The time of this entry has come.\nWhat has happened stays."));
+                Q_EMIT hintRequested(tr("This fault has already started.\nPast faults cannot be edited."));
             }
             return inTime && replan(to);
         };
@@ -311,7 +311,7 @@ bool RunEditor::setPlannedFaults(const std::vector<gossip::Fault>& faults, const
 
 void RunEditor::setTopology(const gossip::TopologySpec& topology)
 {
-    editScenario({tr("Links changed"), {}, ScenarioChange::faultsOrTopology},
+    editScenario({tr("Edit topology"), {}, ScenarioChange::faultsOrTopology},
                  [&topology](gossip::Scenario& scenario) { scenario.topology = topology; });
 }
 
@@ -338,7 +338,7 @@ void RunEditor::editInitialValue(int worker, const std::function<double(double)>
     std::vector<double> values = gossip::startValues(scenario);
     double& value = values[std::size_t(worker)];
     value = change(value);
-    editScenario({tr("%1 starts with %2").arg(workerText(scenario, worker), numberText(value, 4)), field},
+    editScenario({tr("Set initial value of %1 to %2").arg(workerText(scenario, worker), numberText(value, 4)), field},
                  [&values](gossip::Scenario& changed) { changed.startValues = values; });
 }
 

@@ -109,11 +109,10 @@ void ScrubBar::layOutSlider()
 
 void ScrubBar::retranslate()
 {
-    m_slider->setAccessibleName(tr("Look back over the run"));
-    m_slider->setToolTip(tr("Drag to look back; End goes back to live"));
-    m_slider->setWhatsThis(tr(
-        "Drag it to the left to look back: map, figures, charts and details then show that moment, while the run goes "
-        "on. The right end, or the key End, is back to live."));
+    m_slider->setAccessibleName(tr("Playback position"));
+    m_slider->setToolTip(tr("Drag to rewind; press End to return to live"));
+    m_slider->setWhatsThis(tr("Drag left to show the map, metrics and charts at an earlier time while the run "
+                              "continues. Drag to the right end or press End to return to live."));
 }
 
 void ScrubBar::resizeEvent(QResizeEvent* event)

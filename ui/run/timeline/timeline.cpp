@@ -111,7 +111,7 @@ Timeline::Timeline(QWidget* parent) : QWidget(parent)
 
 void Timeline::retranslate()
 {
-    setAccessibleName(tr("Timeline of the faults"));
+    setAccessibleName(tr("Fault timeline"));
 }
 
 QSize Timeline::sizeHint() const
@@ -368,7 +368,7 @@ void Timeline::paintAxis(QPainter& painter) const
     if (m_marks.empty() && m_nowS == 0.0 && m_editable == Editable::all) {
         painter.setFont(uiFont(12));
         painter.drawText(QRectF(kMargin, 0, width() - 2 * kMargin, y - 4), Qt::AlignCenter,
-                         tr("Click on the line to plan a fault for a time"));
+                         tr("Click the timeline to schedule a fault"));
     }
     if (hasFocus() && m_current < 0) {
         painter.setPen(QPen(t.ink, 1, Qt::DashLine));
@@ -409,7 +409,7 @@ QString Timeline::textOf(const Mark& mark) const
 {
     const QString when = timeText(mark.fault.atS);
     const QString description = faultText(mark.fault, m_scenario);
-    QString text = mark.past ? tr("%1  %2").arg(when, description) : tr("%1  %2 (planned)").arg(when, description);
+    QString text = mark.past ? tr("%1  %2").arg(when, description) : tr("%1  %2 (scheduled)").arg(when, description);
     if (mark.fault.forS) {
         text += u'\n' + tr("for %1 s").arg(numberText(*mark.fault.forS));
     }
@@ -428,8 +428,8 @@ bool Timeline::event(QEvent* event)
     } else {
         QToolTip::showText(help->globalPos(),
                            textOf(m_marks[std::size_t(index)]) + u'\n' +
-                               (canEdit(index) ? tr("Drag to move, double click to edit.")
-                                               : tr("What has happened stays; undo plays the opposite.")),
+                               (canEdit(index) ? tr("Drag to move, double-click to edit.")
+                                               : tr("Past faults cannot be edited. Undo reverses their effect.")),
                            this);
     }
     return true;

@@ -127,10 +127,9 @@ bool Timeline::rejectIfLocked(int index)
 {
     const bool refused = !canEdit(index);
     if (refused) {
-        Q_EMIT hintRequested(
-            m_editable == Editable::none
-                ? tr("The plan cannot be edited just now.")
-                : tr("What has happened stays; undo plays the opposite.\nWhat is still to come can be edited."));
+        Q_EMIT hintRequested(m_editable == Editable::none
+                                 ? tr("The schedule cannot be edited right now.")
+                                 : tr("Past faults cannot be edited.\nUndo reverses their effect."));
     }
     return refused;
 }
@@ -140,8 +139,8 @@ bool Timeline::rejectIfUnplannable(double timeS)
     const bool refused = !canPlan(timeS);
     if (refused) {
         Q_EMIT hintRequested(m_editable == Editable::none
-                                 ? tr("The plan cannot be edited just now.")
-                                 : tr("This time is over.\nFaults can be planned for times to come."));
+                                 ? tr("The schedule cannot be edited right now.")
+                                 : tr("This time has already passed.\nFaults can only be scheduled in the future."));
     }
     return refused;
 }
@@ -166,7 +165,7 @@ void Timeline::addMark(const Fault& fault)
     }
     m_marks.push_back({fault, false});
     setCurrent(int(m_marks.size()) - 1);
-    emitPlanEdited(tr("Plan: %1").arg(faultText(fault, m_scenario)));
+    emitPlanEdited(tr("Schedule: %1").arg(faultText(fault, m_scenario)));
 }
 
 void Timeline::changeMark(int index, const Fault& fault, const QString& description)
@@ -199,7 +198,7 @@ void Timeline::editMark(int index)
             std::find_if(m_marks.begin(), m_marks.end(), [&](const Mark& mark) { return mark.fault == before; });
         const int foundIndex = found == m_marks.end() ? -1 : int(found - m_marks.begin());
         if (foundIndex < 0) {
-            Q_EMIT hintRequested(tr("The time of this entry has come.\nWhat has happened stays."));
+            Q_EMIT hintRequested(tr("This fault has already started.\nPast faults cannot be edited."));
         } else if (!rejectIfLocked(foundIndex) && !rejectIfUnplannable(editor->fault().atS)) {
             changeMark(foundIndex, editor->fault(), tr("Edit: %1"));
         }
@@ -306,7 +305,7 @@ std::unique_ptr<QMenu> Timeline::makeMenu(double timeS)
         menu->addAction(tr("Delete\tDel"), this, [this] { removeMark(m_current); });
         menu->addSeparator();
     }
-    addMenuHeading(*menu, tr("Plan for %1").arg(timeText(timeS)));
+    addMenuHeading(*menu, tr("Schedule at %1").arg(timeText(timeS)));
     std::vector<FaultKind> kinds = faultKindsByTarget();
     std::stable_partition(kinds.begin(), kinds.end(), isPlannedForOneWorker);
     for (const FaultKind kind : kinds) {

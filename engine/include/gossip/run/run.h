@@ -34,6 +34,9 @@ struct RunOptions {
     /// Simulated clock only: time stops at this value until runUntil() moves it.
     double horizonS = std::numeric_limits<double>::infinity();
     double pace = 0.0;  ///< Initial value for setPace(), effective from the first step.
+    /// Adds diagnostics to the records of evaluations even if the scenario does not record them. They change no result
+    /// and no file, and cost little beside the evaluation itself.
+    bool samplesDiagnostics = false;
     LogLevel logLevel = LogLevel::info;
     /// Distributed clock only: this process's session in the distributed run. Set by NodeAgent.
     std::shared_ptr<RunCoordinator> coordinator = {};
@@ -114,10 +117,6 @@ public:
     /// Replaces the future part of the timeline with \p faults, skipping those whose time has passed. Logged as
     /// "replanned". Fails without changing anything if the faults are not valid for the scenario.
     Result<void> setTimeline(const std::vector<Fault>& faults);
-
-    /// Adds diagnostics to the records even if the scenario does not request them. This costs a few milliseconds per
-    /// record.
-    void setDiagnosticsEnabled(bool on);
 
     /// Moves everything produced since the last call into \p update, replacing its vectors. A resumed run first
     /// delivers its earlier records and events.
