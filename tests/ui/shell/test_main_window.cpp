@@ -47,7 +47,7 @@ private Q_SLOTS:
     void theRunIsStartedPausedSteppedAndEndedByItsActions();
     void faultButtonsActOnTheSelectedWorkerAndUndoPlaysTheOpposite();
     void slidersActWhileRunningAndEditTheScenarioAtRest();
-    void anUnattainableAccuracyIsGrayedOut();
+    void aPartitionShowsTheSitesOwnAccuracy();
     void everyTextFollowsTheLanguageWhileRunning();
     void everyStatusSentenceFitsItsTwoLines();
     void themesChangeColorsAtOnceAndAreKept();
@@ -191,7 +191,7 @@ void TestMainWindow::slidersActWhileRunningAndEditTheScenarioAtRest()
     QCOMPARE(testWorkspace().document()->scenario().network.loss, 0.3);
 }
 
-void TestMainWindow::anUnattainableAccuracyIsGrayedOut()
+void TestMainWindow::aPartitionShowsTheSitesOwnAccuracy()
 {
     MetricCards cardsWidget;
     cardsWidget.resize(1200, 100);  // Narrow cards shorten their titles.
