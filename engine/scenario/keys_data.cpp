@@ -71,8 +71,9 @@ void addPartitionKeys(Keys& keys)
         [](auto& s) -> auto& { return s.dataset.partition.kind; }));
     keys.push_back(valueKey(
         "dataset.partition.alpha", {0.001, 1e6},
-        {GOSSIP_TEXT("Dirichlet α"), GOSSIP_TEXT("Concentration of the Dirichlet distribution. Smaller values are more "
-                                                 "skewed: 10 is nearly IID and 0.1 is strongly non-IID.")},
+        {GOSSIP_TEXT("Skew (Dirichlet α)"),
+         GOSSIP_TEXT("Concentration of the Dirichlet distribution. Smaller values are more "
+                     "skewed: 10 is nearly IID and 0.1 is strongly non-IID.")},
         [](auto& s) -> auto& { return s.dataset.partition.alpha; }));
     keys.push_back(valueKey(
         "dataset.partition.shards_per_worker", {1, 1000},

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the report files by reading them back with independent programs.
 #include "datasets/catalog/catalog.h"
+#include "tests/support/programs.h"
 #include "tests/support/report_folders.h"
 #include "ui/common/report_dialog.h"
-#include "ui/plot/slide.h"
 #include "ui/report/pagination.h"
 #include "ui/report/pdf_updates.h"
 #include "ui/report/report_file.h"
 #include "ui/report/report_language.h"
+#include "ui/report/slide.h"
 
 #include <gossip/model_io/provenance.h>
 
@@ -73,6 +74,7 @@ class TestReportFiles : public QObject {
 private Q_SLOTS:
     void aPdfIsReadBackInBothLanguages();
     void theTextOfAPdfIsSearchable();
+    void theExportCommandWritesCharts();
     void aWebPageIsWholeAndLoadsNothing();
     void aSweepIsReadBackInBothLanguages();
     void sixtyFourWorkersHaveRoom();
@@ -104,7 +106,7 @@ void TestReportFiles::aPdfIsReadBackInBothLanguages()
          {"One of them fails", "Impact of faults", "Down: 1", "did not wait", "Limitations", "Page 1 of"}) {
         QVERIFY2(textOf(english).contains(QLatin1String(part)), part);
     }
-    for (const char* part : {"1台が故障", "障害の影響", "故障中：1", "留意事項"}) {
+    for (const char* part : {"1台が故障", "障害の影響", "停止中：1", "留意事項"}) {
         QVERIFY2(textOf(japanese).contains(QString::fromUtf8(part)), part);
     }
 }
@@ -124,11 +126,33 @@ void TestReportFiles::theTextOfAPdfIsSearchable()
     QVERIFY2(textOf(report).contains(text), qPrintable(textOf(report)));
 
     Slide slide;
-    slide.title = text;
+    slide.conditions = text;
     slide.draw = [](QPainter&, const QSizeF&) {};
     const QString chart = dir.filePath(QStringLiteral("chart.pdf"));
     QVERIFY(slide.savePdf(chart));
     QVERIFY2(textOf(chart).contains(text), qPrintable(textOf(chart)));
+}
+
+void TestReportFiles::theExportCommandWritesCharts()
+{
+    const QTemporaryDir dir;
+    const std::string race = raceIn(dir, {"gosgd", "allreduce"}, {1, 2, 3});
+    const auto exported = [&dir](const std::string& folder, const QString& name) {
+        const test::Ended ended =
+            test::cli({"export", QString::fromStdString(folder), dir.filePath(name), "--language", "en"});
+        return ended.code == 0 ? QString::fromUtf8(contentOf(dir.filePath(name).toStdString())) : ended.err;
+    };
+    const QString compared = exported(race, "race.svg");
+    for (const char* text :
+         {"<svg", "Training loss", "Consensus distance", "95 % confidence interval", "GoSGD", "[s]"}) {
+        QVERIFY2(compared.contains(QLatin1String(text)), text);
+    }
+    QVERIFY(!compared.contains(QString::fromStdString(report::buildReport(race)->answer.at(0).str())));  // No verdict.
+    QVERIFY(exported(race + "/runs/gosgd-1", "run.svg").contains("Training loss"));
+    exported(race, "race.png");
+    QCOMPARE(QImage(dir.filePath("race.png")).width(), 2560);
+    QVERIFY(provenanceOf(dir.filePath("race.png").toStdString()));
+    QVERIFY(exported(race, "missing/race.png").contains("Cannot write"));
 }
 
 void TestReportFiles::aWebPageIsWholeAndLoadsNothing()
