@@ -7,10 +7,8 @@
 #include "ui/common/format.h"
 #include "ui/compare/sweep_presentation.h"
 #include "ui/forms/scenario_form.h"
-#include "ui/plot/series_buffer.h"
 #include "ui/report/report_language.h"
 
-#include <gossip/protocols/catalog.h>
 #include <gossip/scenario/parser.h>
 
 #include <QCoreApplication>
@@ -19,8 +17,6 @@
 #include <QLocale>
 
 #include <algorithm>
-#include <cmath>
-#include <limits>
 #include <string_view>
 #include <utility>
 
@@ -28,7 +24,6 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kMaxRunLinePoints = 4000;  // Leaves a point every few pixels even when zoomed in.
 constexpr int kMaxSettingsPerName = 2;
 constexpr int kMaxNameValueLength = 32;  // Characters.
 constexpr int kDigits = 15;              // Enough for long seeds, yet prints 100 × 0.07 as 7.
@@ -94,99 +89,13 @@ bool areDistinct(const QStringList& names)
     return QStringList(names).removeDuplicates() == 0;
 }
 
-/// Returns a setting as part of a run's name, such as "exchange probability p 10 %". A protocol needs no label.
+/// Returns a setting as part of a run's name, such as "gossip probability 10 %". A protocol needs no label.
 QString runNamePart(const RunSetting& setting, int run)
 {
     const QString& value = setting.values.at(run);
     return setting.path == "protocol.id"
                ? value
                : FinishedRunsTr::tr("%1 %2", "a setting").arg(inlineLabel(setting.name), value);
-}
-
-std::optional<double> plottedValueOf(const gossip::Record& record, PlottedMetric figure, gossip::Metric metric)
-{
-    return figure == PlottedMetric::accuracy ? gossip::attainableAccuracy(record, metric)
-           : figure == PlottedMetric::loss   ? record.metrics.trainLoss
-                                             : record.metrics.consensusDistance;
-}
-
-double axisValueOf(const gossip::MetricsRow& row, RaceAxis axis)
-{
-    switch (axis) {
-    case RaceAxis::time:
-        return row.timeS;
-    case RaceAxis::traffic:
-        return double(row.bytesSent);
-    case RaceAxis::steps:
-        return double(row.steps);
-    case RaceAxis::epochs:
-        break;
-    }
-    return row.epochs;
-}
-
-std::vector<QPointF> pointsOf(const SeriesBuffer& buffer)
-{
-    std::vector<QPointF> points;
-    for (const QList<QPointF>& part : buffer.window(0.0, std::numeric_limits<double>::max(), kMaxRunLinePoints)) {
-        points.insert(points.end(), part.begin(), part.end());
-    }
-    return points;
-}
-
-/// Returns, for each run, the index of the first run that differs from it only in the seed, or else its own index.
-std::vector<std::size_t> firstSeeds(const std::vector<gossip::ComparedRun>& runs)
-{
-    std::vector<std::pair<std::string, std::uint64_t>> settings;
-    std::vector<std::size_t> firsts;
-    for (std::size_t i = 0; i < runs.size(); ++i) {
-        gossip::Scenario scenario = runs[i].scenario;
-        const std::uint64_t seed = std::exchange(scenario.seed, 0);
-        settings.emplace_back(gossip::toJson(scenario), seed);
-        const auto same = std::find_if(settings.begin(), settings.end() - 1, [&](const auto& other) {
-            return other.first == settings.back().first && other.second != seed;
-        });
-        firsts.push_back(std::size_t(same - settings.begin()));
-    }
-    return firsts;
-}
-
-/// Gives each line its protocol's color or, if that is taken, an unused one. All seeds of a setting share a color.
-void chooseColors(std::vector<RaceCurves::Line>& lines, const std::vector<std::size_t>& firsts)
-{
-    const auto familyOf = [](const std::string& id) { return gossip::findProtocol(id)->family; };
-    std::vector<std::string> all;  // One representative protocol per color.
-    for (const gossip::ProtocolInfo& protocol : gossip::protocols()) {
-        if (std::none_of(all.begin(), all.end(), [&](const auto& id) { return familyOf(id) == protocol.family; })) {
-            all.push_back(protocol.id);
-        }
-    }
-    std::sort(all.begin(), all.end(), [&](const auto& a, const auto& b) { return familyOf(a) < familyOf(b); });
-    std::vector<std::string> free = all;
-    std::vector<RaceCurves::Line*> others;
-    for (std::size_t i = 0; i < lines.size(); ++i) {
-        if (firsts[i] != i) {
-            continue;
-        }
-        RaceCurves::Line& line = lines[i];
-        const auto own = std::find_if(free.begin(), free.end(),
-                                      [&](const auto& id) { return familyOf(id) == familyOf(line.protocol); });
-        own != free.end() ? void(free.erase(own)) : others.push_back(&line);
-    }
-    bool reusesColor = false;
-    for (RaceCurves::Line* line : others) {
-        if (free.empty()) {
-            free = all;
-            reusesColor = true;
-        }
-        line->protocol = free.front();
-        line->reusesColor = reusesColor;
-        free.erase(free.begin());
-    }
-    for (std::size_t i = 0; i < lines.size(); ++i) {
-        lines[i].protocol = lines[firsts[i]].protocol;
-        lines[i].reusesColor = lines[firsts[i]].reusesColor;
-    }
 }
 
 }  // namespace
@@ -257,28 +166,24 @@ QString runOutcomeText(const gossip::ComparedRun& run)
                                             timeText(run.records.back().metrics.timeS));
 }
 
-std::vector<RaceCurves::Line> runLines(const std::vector<gossip::ComparedRun>& runs, const QStringList& names,
-                                       PlottedMetric figure, RaceAxis axis, gossip::Metric metric)
+report::CurveSet namedCurves(const std::vector<gossip::ComparedRun>& runs, const gossip::Comparison& comparison)
 {
-    std::vector<RaceCurves::Line> lines;
+    report::CurveSet curves = comparison.curves;
+    std::vector<gossip::ComparedRun> firsts;  // The first run of each group, without what does not name it.
     for (std::size_t i = 0; i < runs.size(); ++i) {
-        SeriesBuffer raw;
-        for (const gossip::Record& record : runs[i].records) {
-            if (const auto value = plottedValueOf(record, figure, metric); value && std::isfinite(*value)) {
-                raw.append(axisValueOf(record.metrics, axis), *value);
-            }
+        if (comparison.groupOfRun[i] == firsts.size()) {
+            gossip::ComparedRun& first = firsts.emplace_back();
+            first.folder = runs[i].folder;
+            first.scenario = runs[i].scenario;
+            first.scenario.seed = 0;
         }
-        SeriesBuffer smooth;
-        for (std::size_t point = 0; point < raw.size(); ++point) {
-            smooth.append(raw.at(point).x(), medianOfFive(raw, point));
-        }
-        lines.push_back({.protocol = runs[i].scenario.protocol.id,
-                         .points = pointsOf(smooth),
-                         .name = names.at(qsizetype(i)),
-                         .raw = pointsOf(raw)});
     }
-    chooseColors(lines, firstSeeds(runs));
-    return lines;
+    const QStringList names = firsts.size() == 1 ? QStringList{protocolText(firsts.front().scenario.protocol.id)}
+                                                 : runNames(firsts, differingSettings(firsts));
+    for (std::size_t i = 0; i < firsts.size(); ++i) {
+        curves.groups[i].name = {"%1", {names.at(qsizetype(i)).toStdString()}};
+    }
+    return curves;
 }
 
 }  // namespace gossip::ui

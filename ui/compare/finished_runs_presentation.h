@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/compare/race_curves.h"
-
 #include <gossip/report/comparison.h>
 
 #include <QString>
@@ -17,7 +15,7 @@ namespace gossip::ui {
 /// A scenario key in which runs differ, labeled as in the scenario form.
 struct RunSetting {
     std::string path;    ///< "protocol.probability"
-    QString name;        ///< "Exchange probability p"
+    QString name;        ///< "Gossip probability"
     QStringList values;  ///< One value per run, such as "10 %"; a dash if the key does not apply to that run.
 };
 std::vector<RunSetting> differingSettings(const std::vector<gossip::ComparedRun>& runs);
@@ -28,13 +26,7 @@ QStringList runNames(const std::vector<gossip::ComparedRun>& runs, const std::ve
 /// Returns the outcome and duration of a run, such as "finished, 1:38".
 QString runOutcomeText(const gossip::ComparedRun& run);
 
-/// The metric that the chart of finished runs plots.
-enum class PlottedMetric { accuracy, loss, distance };
-
-/// Returns a smoothed line for each run, together with its raw measurements. A run gets its protocol's color unless an
-/// earlier run with other settings already has it.
-/// \param metric The accuracy metric to plot.
-std::vector<RaceCurves::Line> runLines(const std::vector<gossip::ComparedRun>& runs, const QStringList& names,
-                                       PlottedMetric figure, RaceAxis axis, gossip::Metric metric);
+/// Returns the curves of \p comparison, each named by the settings that set its runs apart from the others.
+report::CurveSet namedCurves(const std::vector<gossip::ComparedRun>& runs, const gossip::Comparison& comparison);
 
 }  // namespace gossip::ui

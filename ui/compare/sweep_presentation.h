@@ -17,7 +17,7 @@ namespace gossip::ui {
 /// A scenario key with its translated label and unit.
 struct SweepKey {
     std::string path;      ///< "protocol.probability"
-    QString name;          ///< Such as "Exchange probability p"; the path if the key has no label.
+    QString name;          ///< Such as "Gossip probability"; the path if the key has no label.
     QString unit;          ///< "ms", "%"
     bool percent = false;  ///< True for a fraction that is displayed and entered as a percentage.
 };
@@ -28,7 +28,7 @@ SweepTable sweepTable(const gossip::ExperimentPlan& plan, const std::vector<goss
 /// Returns the index in SweepTable::metrics of the metric that the sweep optimizes.
 int objectiveMetricIndex(const gossip::ExperimentPlan& plan);
 
-/// Describes a run's setting, such as "exchange probability p 10 %, message loss 0 %". Includes the protocol if the
+/// Describes a run's setting, such as "gossip probability 10 %, message loss 0 %". Includes the protocol if the
 /// sweep has several.
 QString sweepSettingName(const gossip::ExperimentPlan& plan, const gossip::Trial& run);
 /// Returns the verdict of sweepFindings() and all its caveats, in the window's language.

@@ -17,7 +17,7 @@ namespace gossip::ui {
 
 /// A dimension in which the settings differ: a scenario key or the protocol.
 struct SweepAxis {
-    QString name;                             ///< "Exchange probability p"
+    QString name;                             ///< "Gossip probability"
     QStringList values = {};                  ///< Display texts, in ascending order.
     std::vector<double> numbers = {};         ///< The values as numbers; empty if they are not numeric.
     std::vector<std::string> protocols = {};  ///< The values as protocol IDs, if this axis is the protocol.
@@ -29,6 +29,8 @@ struct SweepChartMetric {
     std::function<QString(double)> text;
     bool moreIsBetter = false;
     bool isPercent = false;  ///< True if its axis runs from 0 to 100 %.
+    bool isBytes = false;
+    bool isSeconds = false;
 };
 
 /// One setting, with its metrics aggregated over the seeds.
@@ -49,7 +51,7 @@ struct SweepTable {
     bool hasTargetMetrics = true;  ///< True if `metrics` begins with those three.
 };
 
-enum class SweepChart { map, lines, front, parallel };
+enum class SweepChart { map, lines, front };
 
 /// The chart, metric and axes that the user selected.
 struct SweepChartOptions {

@@ -14,7 +14,8 @@
 
 namespace gossip::ui {
 
-using Translate = std::function<QString(const std::string&)>;  ///< Translates a single source text.
+using TextOf = std::function<QString(const gossip::LocalizedText&)>;  ///< Translates a text with its arguments.
+using Translate = std::function<QString(const std::string&)>;         ///< Translates a single source text.
 
 /// Translates an engine message and substitutes its arguments. Literal arguments stay as they are. A translatable
 /// argument is translated or, if it is a key of \p names, replaced by the description of that sweep setting.
@@ -24,7 +25,7 @@ QString formatLocalizedText(const gossip::LocalizedText& message, const Translat
 /// Adapts a key's label for use inside a sentence: removes the part in full-width parentheses and lowercases the first
 /// letter of an ordinary word.
 QString inlineLabel(const QString& name);
-/// Describes a sweep setting for use inside a sentence: "exchange probability p 10 %, message loss 0 %".
+/// Describes a sweep setting for use inside a sentence: "gossip probability 10 %, message loss 0 %".
 QString settingText(const gossip::SettingLabel& setting, const Translate& translate);
 
 /// Translates the texts of one report, independently of the language of the window or the system.
@@ -41,6 +42,11 @@ public:
     /// Translates the sentences and joins them with sentenceSeparator().
     [[nodiscard]] QString text(const std::vector<gossip::LocalizedText>& sentences) const;
     [[nodiscard]] QString text(const gossip::report::TextByLanguage& texts) const;
+    /// Returns text() as a function, which must not outlive this object.
+    [[nodiscard]] TextOf textFunction() const
+    {
+        return [this](const gossip::LocalizedText& message) { return text(message); };
+    }
     [[nodiscard]] QString titleOf(const gossip::report::Document& document) const;
     /// Returns the document's conditions, followed by its date.
     [[nodiscard]] QString datedConditionsOf(const gossip::report::Document& document) const;
