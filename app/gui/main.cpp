@@ -16,8 +16,10 @@
 #include <QFile>
 #include <QIcon>
 
+#include <algorithm>
 #include <clocale>
 #include <cstdio>
+#include <string_view>
 
 namespace {
 
@@ -27,22 +29,44 @@ int exportManual(gossip::ui::Language& language, const QString& folder)
     if (gossip::ui::writeManual(language, folder)) {
         return 0;
     }
-    std::fprintf(stderr, "gossiplab: %s cannot be written; choose a folder that you may write to\n",
-                 qPrintable(folder));
+    std::fprintf(stderr, "gossiplab: cannot write to %s; choose a writable folder\n", qPrintable(folder));
     return 1;
 }
 
-void addLessonOptions(QCommandLineParser& arguments)
+void describeArguments(QCommandLineParser& arguments)
 {
+    arguments.addHelpOption();
+    arguments.addVersionOption();
     arguments.addOptions(
-        {{QStringLiteral("lesson"),
-          QCoreApplication::translate("main", "Begin this lesson: its name, such as 06-gossip, or its folder."),
+        {{QStringLiteral("manual"), QCoreApplication::translate("main", "Write the manual as HTML to FOLDER and exit."),
+          QStringLiteral("FOLDER")},
+         {QStringLiteral("lesson"),
+          QCoreApplication::translate("main", "Start a lesson, given by its name (such as 06-gossip) or its folder."),
           QStringLiteral("ID")},
          {QStringLiteral("locked"),
-          QCoreApplication::translate("main",
-                                      "With --lesson: nothing but that lesson, and the guesses are handed in.")},
-         {QStringLiteral("hand-in"), QCoreApplication::translate("main", "With --locked: the folder for the guesses."),
+          QCoreApplication::translate("main", "With --lesson: show only that lesson and submit the predictions.")},
+         {QStringLiteral("hand-in"),
+          QCoreApplication::translate("main", "With --locked: submit predictions to FOLDER."),
           QStringLiteral("FOLDER")}});
+    arguments.addPositionalArgument(
+        QStringLiteral("path"),
+        QCoreApplication::translate("main", "The scenario file, results folder or data to open."),
+        QStringLiteral("[SCENARIO.json | RUN_FOLDER | DATA]"));
+}
+
+/// Answers --help and --version without connecting to a display, and exits. Returns if neither is given.
+void printHelpOrVersion(int argc, char** argv)
+{
+    if (std::none_of(argv + std::min(argc, 1), argv + argc, [](std::string_view word) {
+            return word == "-h" || word == "--help" || word == "--help-all" || word == "-v" || word == "--version";
+        })) {
+        return;
+    }
+    const QCoreApplication application(argc, argv);
+    const gossip::ui::Language language;
+    QCommandLineParser arguments;
+    describeArguments(arguments);
+    arguments.process(application);
 }
 
 /// Opens the scenario, folder or lesson named on the command line. Returns an error message, or an empty string on
@@ -54,15 +78,11 @@ QString openFromCommandLine(gossip::ui::MainWindow& window, const QCommandLinePa
     const bool hasLesson = arguments.isSet(QStringLiteral("lesson"));
     const bool isLocked = arguments.isSet(QStringLiteral("locked"));
     if ((hasLesson ? !given.isEmpty() : isLocked) || (!isLocked && !handIn.isEmpty())) {
-        return QCoreApplication::translate("main",
-                                           "A lesson is begun so: gossiplab --lesson ID [--locked [--hand-in FOLDER]]");
+        return QCoreApplication::translate(
+            "main", "To start a lesson, use: gossiplab --lesson ID [--locked [--hand-in FOLDER]]");
     }
     if (!hasLesson) {
-        if (!given.isEmpty()) {
-            window.openAtStart(given);
-        } else if (!window.openLastWork()) {
-            window.startTourOnFirstLaunch();
-        }
+        given.isEmpty() ? window.openLastWork() : window.openAtStart(given);
         return {};
     }
     const auto lesson = gossip::datasets::findLesson(arguments.value(QStringLiteral("lesson")).toStdString());
@@ -88,11 +108,12 @@ int main(int argc, char** argv)
         std::fprintf(stderr, "gossiplab: %s\n", enough.error().str().c_str());
         return 1;
     }
-    QApplication application(argc, argv);
-    std::setlocale(LC_NUMERIC, "C");  // Qt has set the system locale, in which C libraries might write 0,5 into files.
     QCoreApplication::setOrganizationName(QStringLiteral("gossiplab"));
     QCoreApplication::setApplicationName(QStringLiteral("gossiplab"));
     QCoreApplication::setApplicationVersion(QStringLiteral(GOSSIP_VERSION));
+    printHelpOrVersion(argc, argv);
+    QApplication application(argc, argv);
+    std::setlocale(LC_NUMERIC, "C");  // Qt has set the system locale, in which C libraries might write 0,5 into files.
     QGuiApplication::setApplicationDisplayName(QStringLiteral("Gossip Lab"));
     QGuiApplication::setWindowIcon(QIcon(QStringLiteral(":/icons/gossiplab.svg")));
 
@@ -100,29 +121,19 @@ int main(int argc, char** argv)
     gossip::ui::ThemeStore themes;
 
     QCommandLineParser arguments;
-    arguments.addHelpOption();
-    arguments.addVersionOption();
-    const QCommandLineOption manual(
-        QStringLiteral("manual"),
-        QCoreApplication::translate("main", "Write the manual as web pages into this folder, and exit."),
-        QStringLiteral("FOLDER"));
-    arguments.addOption(manual);
-    addLessonOptions(arguments);
-    arguments.addPositionalArgument(
-        QStringLiteral("scenario"),
-        QCoreApplication::translate("main", "Scenario file, run folder or own data to open."),
-        QStringLiteral("[SCENARIO.json | RUN_FOLDER | DATA]"));
+    describeArguments(arguments);
     arguments.process(application);
     if (arguments.positionalArguments().size() > 1) {
         arguments.showHelp(2);
     }
     const QString lessons = gossip::ui::bundledPath(QStringLiteral("lessons"));
     if (!QFile::exists(lessons)) {
-        std::fprintf(stderr, "gossiplab: %s is missing: install Gossip Lab again, or move bin and share together\n",
+        std::fprintf(stderr,
+                     "gossiplab: %s is missing; reinstall Gossip Lab, or keep bin and share in the same folder\n",
                      qPrintable(lessons));
         return 1;
     }
-    if (arguments.isSet(manual)) {
+    if (const QString manual = QStringLiteral("manual"); arguments.isSet(manual)) {
         return exportManual(language, arguments.value(manual));
     }
 

@@ -143,7 +143,7 @@ int main(int argc, char** argv)
 {
     BenchApplication stage(argc, argv);
     MainWindow window(stage.language);
-    window.openAtStart({});
+    window.openAtStart(QStringLiteral("two-plants"));
     Runs runs(window);
     const FirstPaint first(
         &window, [] { return true; },

@@ -11,8 +11,9 @@
 namespace gossip::ui {
 
 namespace {
-constexpr std::array<IconShape, kPageCount> kPageIcons = {IconShape::prepare, IconShape::scales,  IconShape::nodes,
-                                                          IconShape::bars,    IconShape::results, IconShape::learn};
+constexpr std::array<IconShape, kPageCount> kPageIcons = {IconShape::home,  IconShape::prepare, IconShape::scales,
+                                                          IconShape::nodes, IconShape::bars,    IconShape::results,
+                                                          IconShape::learn};
 constexpr Px kRailWidth(72);
 constexpr Px kRailButtonHeight(56);
 constexpr Px kRailIconSize(20);
@@ -55,6 +56,8 @@ void PageRail::hideButton(Page page)
 QString PageRail::title(Page page)
 {
     switch (page) {
+    case Page::start:
+        return tr("Start");
     case Page::prepare:
         return tr("Prepare");
     case Page::study:

@@ -9,10 +9,10 @@
 
 namespace gossip::ui {
 
-enum class Page { prepare, study, run, compare, results, learn };
-inline constexpr int kPageCount = 6;
+enum class Page { start, prepare, study, run, compare, results, learn };
+inline constexpr int kPageCount = 7;
 
-/// The navigation rail on the left, with one button per page (Ctrl+1 to Ctrl+6).
+/// The navigation rail on the left, with one button per page (Ctrl+1 to Ctrl+7).
 class PageRail : public QWidget {
     Q_OBJECT
 public:

@@ -39,28 +39,27 @@ void OngoingWork::onPhaseChanged()
 bool OngoingWork::confirmEnd(const QString& acceptText) const
 {
     if (m_workspace->run()->isInProgress()) {
-        return ask(m_workspace->run()->isDistributed() ? tr("End the recording here? The other PCs go on with the run.")
-                                                       : tr("A run is going on. End it?"),
-                   m_workspace->run()->folder(), acceptText, tr("Keep running"));
+        return ask(m_workspace->run()->isDistributed()
+                       ? tr("Stop recording on this PC? The other PCs will keep running.")
+                       : tr("A run is in progress. Stop it?"),
+                   m_workspace->run()->folder(), acceptText);
     }
     for (const ExperimentController* experiment : m_workspace->activeExperiments()) {
         using Phase = ExperimentController::Phase;
         if (experiment->phase() == Phase::running || experiment->phase() == Phase::paused) {
-            return ask(tr("A comparison is running. End it? You can resume it later."), experiment->folder(),
-                       acceptText, tr("Keep comparing"));
+            return ask(tr("A study or comparison is running. Stop it? You can resume it later."), experiment->folder(),
+                       acceptText);
         }
     }
     return true;
 }
 
-bool OngoingWork::ask(const QString& question, const QString& folder, const QString& acceptText,
-                      const QString& rejectText) const
+bool OngoingWork::ask(const QString& question, const QString& folder, const QString& acceptText) const
 {
     QMessageBox box(QMessageBox::Question, tr("Gossip Lab"), question, QMessageBox::NoButton, m_window);
-    box.setInformativeText(
-        tr("What it has done so far stays in its folder:\n%1").arg(QDir::toNativeSeparators(folder)));
+    box.setInformativeText(tr("The results so far are kept in:\n%1").arg(QDir::toNativeSeparators(folder)));
     const QPushButton* yes = box.addButton(acceptText, QMessageBox::DestructiveRole);
-    QPushButton* no = box.addButton(rejectText, QMessageBox::RejectRole);
+    QPushButton* no = box.addButton(tr("Keep running"), QMessageBox::RejectRole);
     box.setDefaultButton(no);
     box.exec();  // The run continues while the dialog is open.
     return box.clickedButton() == yes;

@@ -35,8 +35,7 @@ Q_SIGNALS:
     void ended();
 
 private:
-    [[nodiscard]] bool ask(const QString& question, const QString& folder, const QString& acceptText,
-                           const QString& rejectText) const;
+    [[nodiscard]] bool ask(const QString& question, const QString& folder, const QString& acceptText) const;
     void onPhaseChanged();
 
     Workspace* m_workspace;

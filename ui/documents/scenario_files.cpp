@@ -6,7 +6,6 @@
 #include "ui/common/format.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/save_dialog.h"
-#include "ui/common/theme/menu_heading.h"
 #include "ui/session/scenario_io.h"
 
 #include <gossip/experiment/experiment.h>
@@ -28,6 +27,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr auto kScenarioFolderSettingsKey = "scenario folder";
+constexpr std::size_t kMaxRecentMenuEntries = 16;
 
 /// Returns the extensions of exported files that can embed their scenario.
 QStringList exportedExtensions()
@@ -47,7 +47,7 @@ QString bundledScenarioPath(const QString& name)
 
 QString firstExamplePath()
 {
-    return bundledScenarioPath(QStringLiteral("two-plants"));
+    return bundledScenarioPath(QStringLiteral("three-plants"));
 }
 
 /// Resolves a name such as two-plants to the bundled scenario, as the command line does. Existing paths are returned
@@ -112,7 +112,7 @@ void ScenarioFiles::openAtStart(const QString& given)
         } else if (openExperiment(given) || openEmbeddedScenario(given)) {
             return;
         } else if (!first.isEmpty()) {
-            Q_EMIT failed(tr("%1 (The first example is open instead.)").arg(first));
+            Q_EMIT failed(tr("%1 The first example was opened instead.").arg(first));
         } else if (data) {
             Q_EMIT dataOpened(given, {});
         }
@@ -122,17 +122,33 @@ void ScenarioFiles::openAtStart(const QString& given)
     showRun(path);
 }
 
-QString ScenarioFiles::lastWorkIfAvailable()
+void ScenarioFiles::openLastWork()
 {
     const auto [kind, path] = lastWork();
-    if (path.isEmpty()) {
-        return {};
-    }
     QString error;
-    const bool isAvailable = kind == RecentKind::data          ? isUserDatasetPath(path)
-                             : kind == RecentKind::experiments ? experimentFolderOf(path) == path
-                                                               : readScenario(path, &error).has_value();
-    return isAvailable ? path : QString();
+    const bool isAvailable =
+        !path.isEmpty() && (kind == RecentKind::data          ? isUserDatasetPath(path)
+                            : kind == RecentKind::experiments ? experimentFolderOf(path) == path
+                                                              : readScenario(path, &error).has_value());
+    openAtStart(isAvailable ? path : QString());
+    // The folder of a race has a scenario file, which is open already.
+    if (isAvailable && kind == RecentKind::experiments && !isRunFolder(path)) {
+        if (const auto scenario = experimentScenario(path)) {
+            m_workspace->document()->replaceWith(*scenario, {});
+            m_workspace->document()->history()->clear();  // Undo would bring back the example.
+        }
+    }
+}
+
+void ScenarioFiles::openRecent(const RecentWork& work)
+{
+    if (work.kind == RecentKind::data) {
+        Q_EMIT dataOpened(work.path, {});  // If the data is missing, the import page helps to locate it.
+    } else if (work.kind != RecentKind::experiments) {
+        openPath(work.path);
+    } else if (!openExperiment(work.path)) {
+        Q_EMIT failed(tr("%1 has been moved or deleted.").arg(QDir::toNativeSeparators(work.path)));
+    }
 }
 
 void ScenarioFiles::addToRecentOnStart(const ExperimentController* controller)
@@ -178,7 +194,7 @@ void ScenarioFiles::prepareToOpen(const QString& path, const std::function<void(
     if (QString error; !readScenario(path, &error)) {
         Q_EMIT failed(error);
     } else if (maybeSave()) {
-        m_work->afterEndingRun(tr("End it and open"), then);
+        m_work->afterEndingRun(tr("Stop and open"), then);
     }
 }
 
@@ -199,7 +215,7 @@ void ScenarioFiles::openFirstExample(const std::function<void()>& then)
 void ScenarioFiles::openScenario(const gossip::Scenario& scenario, const QString& description,
                                  const std::function<void()>& then)
 {
-    m_work->afterEndingRun(tr("End it and open"), [this, scenario, description, then] {
+    m_work->afterEndingRun(tr("Stop and open"), [this, scenario, description, then] {
         m_workspace->document()->replaceWith(scenario, description);
         Q_EMIT opened();
         then();
@@ -234,7 +250,7 @@ bool ScenarioFiles::openEmbeddedScenario(const QString& path)
     if (!found) {
         return false;
     }
-    openScenario(found->scenario, tr("Scenario of %1").arg(info.fileName()), [this, found] {
+    openScenario(found->scenario, tr("Scenario from %1").arg(info.fileName()), [this, found] {
         if (const auto warning = gossip::provenanceWarning(*found)) {
             Q_EMIT failed(engineText(*warning));
         }
@@ -256,8 +272,7 @@ void ScenarioFiles::openDropped(const QStringList& paths)
         return folders.size() == paths.size()
                    ? Q_EMIT dataOpened(info.absolutePath(), folders)
                    : Q_EMIT failed(
-                         tr("Several things at once are understood when they are folders of pictures that lie "
-                            "side by side, one for each class."));
+                         tr("To drop several items at once, use image folders that lie side by side, one per class."));
     }
     if (openExperiment(path) || (!isRunFolder(info.absolutePath()) && openEmbeddedScenario(path))) {
         return;
@@ -276,9 +291,9 @@ void ScenarioFiles::openDropped(const QStringList& paths)
     if (isUserDatasetPath(path)) {
         return Q_EMIT dataOpened(path, {});
     }
-    Q_EMIT failed(tr("%1 cannot be opened here. Drop a scenario (JSON), a run folder or one of its files, or a folder, "
-                     "archive or table of your own data.")
-                      .arg(QDir::toNativeSeparators(path)));
+    Q_EMIT failed(
+        tr("%1 cannot be opened. Drop a scenario file, a results folder, or your data as a folder, archive or table.")
+            .arg(QDir::toNativeSeparators(path)));
 }
 
 void ScenarioFiles::restore(const RecoveryData& recovered)
@@ -303,7 +318,7 @@ void ScenarioFiles::askAndOpen()
     const QString exported = QLatin1String("*.") + exportedExtensions().join(QLatin1String(" *."));
     const QString path = QFileDialog::getOpenFileName(m_window, tr("Open scenario"), lastScenarioFolder(),
                                                       tr("Scenarios (*.json)") + QLatin1String(";;") +
-                                                          tr("Scenario of an exported file (%1)").arg(exported));
+                                                          tr("Exported files with a scenario (%1)").arg(exported));
     if (!path.isEmpty()) {
         openDropped({path});
     }
@@ -311,8 +326,7 @@ void ScenarioFiles::askAndOpen()
 
 void ScenarioFiles::askAndOpenFolder()
 {
-    const QString path =
-        QFileDialog::getExistingDirectory(m_window, tr("Open a study or run folder"), lastScenarioFolder());
+    const QString path = QFileDialog::getExistingDirectory(m_window, tr("Open results folder"), lastScenarioFolder());
     if (!path.isEmpty()) {
         openDropped({path});
     }
@@ -360,7 +374,7 @@ bool ScenarioFiles::saveAs()
 
 void ScenarioFiles::saveReplay()
 {
-    const QString path = askForSavePath(tr("Save with what was disturbed"));
+    const QString path = askForSavePath(tr("Save with injected faults"));
     if (path.isEmpty()) {
         return;
     }
@@ -377,13 +391,12 @@ bool ScenarioFiles::maybeSave()
     if (!m_workspace->document()->isModified()) {
         return true;
     }
-    QMessageBox box(
-        QMessageBox::Question, tr("Gossip Lab"),
-        tr("The scenario \"%1\" was changed. Save it?").arg(scenarioTitle(m_workspace->document()->scenario())),
-        QMessageBox::NoButton, m_window);
+    QMessageBox box(QMessageBox::Question, tr("Gossip Lab"),
+                    tr("Save the changes to \"%1\"?").arg(scenarioTitle(m_workspace->document()->scenario())),
+                    QMessageBox::NoButton, m_window);
     QPushButton* keep = box.addButton(tr("Save"), QMessageBox::AcceptRole);
-    QPushButton* drop = box.addButton(tr("Do not save"), QMessageBox::DestructiveRole);
-    box.addButton(tr("Go back"), QMessageBox::RejectRole);
+    QPushButton* drop = box.addButton(tr("Don't save"), QMessageBox::DestructiveRole);
+    box.addButton(tr("Cancel"), QMessageBox::RejectRole);
     box.exec();
     if (box.clickedButton() == keep) {
         return save();
@@ -442,31 +455,15 @@ void ScenarioFiles::fillExamples(QMenu* menu)
 void ScenarioFiles::fillRecent(QMenu* menu)
 {
     menu->clear();
-    const std::pair<RecentKind, QString> kinds[] = {{RecentKind::experiments, tr("Studies and comparisons")},
-                                                    {RecentKind::data, tr("Own data")},
-                                                    {RecentKind::scenarios, tr("Scenarios")},
-                                                    {RecentKind::runs, tr("Runs")}};
-    for (const auto& [kind, title] : kinds) {
-        const QStringList files = recentFiles(kind);
-        if (!files.isEmpty()) {
-            addMenuHeading(*menu, title);
-        }
-        for (const QString& file : files) {
-            connect(menu->addAction(QDir::toNativeSeparators(file)), &QAction::triggered, this,
-                    [this, file, kind = kind] {
-                        if (kind == RecentKind::data) {
-                            // If the data is missing, the import page reports it and helps locate it.
-                            Q_EMIT dataOpened(file, {});
-                        } else if (kind != RecentKind::experiments) {
-                            openPath(file);
-                        } else if (!openExperiment(file)) {
-                            Q_EMIT failed(tr("%1 has been moved or deleted.").arg(QDir::toNativeSeparators(file)));
-                        }
-                    });
-        }
+    menu->setToolTipsVisible(true);
+    for (const RecentWork& work : recentWork(kMaxRecentMenuEntries)) {
+        QAction* action =
+            menu->addAction(work.title().replace(u'&', QStringLiteral("&&")) + u'\t' + work.kindAndDate());
+        action->setToolTip(QDir::toNativeSeparators(work.path));
+        connect(action, &QAction::triggered, this, [this, work] { openRecent(work); });
     }
     if (menu->isEmpty()) {
-        menu->addAction(tr("Nothing yet"))->setEnabled(false);
+        menu->addAction(tr("No recent work"))->setEnabled(false);
     }
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/documents/ongoing_work.h"
+#include "ui/documents/recent_work.h"
 #include "ui/documents/recovery.h"
 #include "ui/session/workspace.h"
 
@@ -25,14 +26,16 @@ public:
     /// Opens a scenario file, run folder, experiment folder, user dataset or bundled scenario name at startup. An empty
     /// string opens the first example.
     void openAtStart(const QString& given);
-    /// Returns the path of the user's last work, or an empty string if that no longer is what it was.
-    [[nodiscard]] static QString lastWorkIfAvailable();
+    /// Opens what the user last worked on or, if that is gone, the first example. For an experiment, its scenario
+    /// becomes the one being edited.
+    void openLastWork();
+    void openRecent(const RecentWork& work);
     /// Adds the folder of every experiment that \p controller starts or resumes to the recent files.
     void addToRecentOnStart(const ExperimentController* controller);
     /// Opens \p path after the checks of prepareToOpen().
     /// \param then  Called after opening; not called if opening fails or the user cancels.
     void openPath(const QString& path, const std::function<void()>& then = {});
-    void openFirstExample(const std::function<void()>& then);
+    void openFirstExample(const std::function<void()>& then);  ///< The first example is the scenario of the demo.
     /// Like openPath(), for a scenario without a file. Undo restores the previous scenario.
     /// \param description  The text of the undo step.
     void openScenario(const gossip::Scenario& scenario, const QString& description, const std::function<void()>& then);

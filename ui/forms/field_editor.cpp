@@ -8,6 +8,7 @@
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 
+#include <QAbstractItemView>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QEvent>
@@ -35,11 +36,12 @@ using FormFieldType = gossip::FieldInfo::Type;
 
 constexpr Px kWideNumberEditWidth(130);
 constexpr Px kWideFieldWidth(304);    // For combo boxes and text fields.
+constexpr Px kSimpleFieldWidth(360);  // The same in the simple layout, which has more room.
 constexpr Px kNarrowFieldWidth(152);  // The same in the narrow layouts.
 constexpr Px kNarrowNumberEditWidth(66);
 constexpr Px kNumberColumnWidth(112);  // Includes the unit.
 constexpr Px kUnitLabelWidth(78);      // For the unit or the range.
-constexpr Px kMaxFieldLabelWidth(460);
+constexpr Px kMaxFieldLabelWidth(540);
 constexpr Px kResetButtonSize(26);
 constexpr Px kBrowseWidth(34);
 
@@ -65,10 +67,16 @@ protected:
 };
 
 /// A combo box that ignores the mouse wheel unless it has focus, so that scrolling the page does not change it. Long
-/// text is elided.
+/// text is elided in the box, but not in its list.
 class FormComboBox : public QComboBox {
 public:
     using QComboBox::QComboBox;
+
+    void showPopup() override
+    {
+        view()->setMinimumWidth(sizeHint().width());
+        QComboBox::showPopup();
+    }
 
 protected:
     void paintEvent(QPaintEvent*) override
@@ -132,6 +140,7 @@ void FieldEditor::makeEditor()
 {
     if (m_field.info.type == FormFieldType::choice) {
         m_choice = new FormComboBox(this);
+        m_choice->setSizeAdjustPolicy(QComboBox::AdjustToContents);
         m_choice->setFocusPolicy(Qt::StrongFocus);
         connect(m_choice, &QComboBox::activated, this, [this](int index) {
             Q_EMIT edited(m_field.info.path, toJsonString(m_choice->itemData(index).toString()));
@@ -183,6 +192,7 @@ void FieldEditor::makeLayout()
     QSizePolicy keepsPlace = m_reset->sizePolicy();
     keepsPlace.setRetainSizeWhenHidden(true);
     m_reset->setSizePolicy(keepsPlace);
+    showResetButton(true);
 
     auto* labelBox = new QWidget(this);
     auto* labelColumn = new QVBoxLayout(labelBox);
@@ -215,42 +225,49 @@ void FieldEditor::makeLayout()
     entryBox->setLayout(entry);
     entry->setContentsMargins(0, 0, 0, 0);
 
-    const bool isWide = m_fieldLayout == FieldLayout::wide;
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, isWide ? 5 : 2, 0, isWide ? 5 : 2);
-    row->setSpacing(isWide ? 10 : 4);
+    row->setContentsMargins(0, isWide() ? 5 : 2, 0, isWide() ? 5 : 2);
+    row->setSpacing(isWide() ? 10 : 4);
     row->addWidget(labelBox, 1);
-    const Qt::Alignment place = isWide ? Qt::AlignTop : Qt::AlignVCenter;
+    const Qt::Alignment place = isWide() ? Qt::AlignTop : Qt::AlignVCenter;
     row->addWidget(entryBox, 0, place);
     row->addWidget(m_reset, 0, place);
-    if (isWide) {
+    if (isWide()) {
         row->addStretch();
     }
-    m_label->setWordWrap(!isWide);
+    m_label->setWordWrap(!isWide());
     m_label->setBuddy(editor());
 }
 
 /// Updates the widths that depend on the text size.
 void FieldEditor::fitWidths()
 {
-    const bool isWide = m_fieldLayout == FieldLayout::wide;
-    const int widest = (isWide ? kWideFieldWidth : kNarrowFieldWidth).rounded();
+    const int widest = (m_fieldLayout == FieldLayout::simple ? kSimpleFieldWidth
+                        : isWide()                           ? kWideFieldWidth
+                                                             : kNarrowFieldWidth)
+                           .rounded();
     if (m_choice != nullptr) {
         m_choice->setFixedWidth(widest);
     } else if (m_lineEdit != nullptr) {
         const bool isText = m_field.info.type == FormFieldType::text;
-        m_lineEdit->setFixedWidth((isText   ? widest
-                                   : isWide ? kWideNumberEditWidth.rounded()
-                                            : kNarrowNumberEditWidth.rounded()) -
+        m_lineEdit->setFixedWidth((isText     ? widest
+                                   : isWide() ? kWideNumberEditWidth.rounded()
+                                              : kNarrowNumberEditWidth.rounded()) -
                                   (m_browse != nullptr ? kBrowseWidth.rounded() : 0));
     }
-    m_unit->setMinimumWidth(isWide ? kUnitLabelWidth.rounded() : 0);
+    m_unit->setMinimumWidth(isWide() ? kUnitLabelWidth.rounded() : 0);
     m_range->setMinimumWidth(kUnitLabelWidth.rounded());
     m_reset->setFixedSize(kResetButtonSize.rounded(), kResetButtonSize.rounded());
     // Keeps the input next to its label in a wide window.
     m_label->parentWidget()->setMaximumWidth(kMaxFieldLabelWidth.rounded());
-    const int entry = m_fieldLayout == FieldLayout::numbers ? kNumberColumnWidth.rounded() : widest + (isWide ? 20 : 0);
+    const int entry =
+        m_fieldLayout == FieldLayout::numbers ? kNumberColumnWidth.rounded() : widest + (isWide() ? 20 : 0);
     editor()->parentWidget()->setFixedWidth(entry);
+}
+
+void FieldEditor::showResetButton(bool visible)
+{
+    m_reset->setVisible(visible && m_fieldLayout != FieldLayout::simple);
 }
 
 QWidget* FieldEditor::editor() const
@@ -302,21 +319,21 @@ void FieldEditor::setValue(const std::string& json)
         m_enteredText = m_lineEdit->text();
         m_lineEdit->setCursorPosition(0);
     }
-    m_reset->setVisible(json != m_default);
+    showResetButton(json != m_default);
 }
 
 void FieldEditor::showError(const QString& message)
 {
     m_error->setText(message);
     m_error->show();
-    m_reset->show();
+    showResetButton(true);
     editor()->setAccessibleDescription(message);
 }
 
 void FieldEditor::setDefault(const std::string& json)
 {
     m_default = json;
-    m_reset->setVisible(m_value != m_default || !m_error->text().isEmpty());
+    showResetButton(m_value != m_default || !m_error->text().isEmpty());
 }
 
 void FieldEditor::setRange(double minimum, double maximum)
@@ -365,8 +382,8 @@ void FieldEditor::commitNumber(const QString& text)
     const bool whole = m_field.info.type != FormFieldType::integer || value == std::floor(value);
     if (!readable || !whole || scaled < m_field.info.minimum || scaled > m_field.info.maximum) {
         const QString label = engineText(m_field.info.label);
-        showError(text.isEmpty() ? tr("%1 is empty; allowed is %2.").arg(label, rangeText(m_field))
-                                 : tr("%1: allowed is %2 (entered: %3).").arg(label, rangeText(m_field), text));
+        showError(text.isEmpty() ? tr("%1 is empty. Enter %2.").arg(label, rangeText(m_field))
+                                 : tr("%1 must be %2 (you entered %3).").arg(label, rangeText(m_field), text));
         return;
     }
     const QString json = m_field.info.type == FormFieldType::integer ? QString::number(qulonglong(value))
@@ -400,22 +417,22 @@ void FieldEditor::retranslate()
     m_label->setText(label);
     m_help->setText(help);
     m_help->setFont(uiFont(12));
-    m_help->setVisible(!help.isEmpty() && m_fieldLayout == FieldLayout::wide);
+    m_help->setVisible(!help.isEmpty() && isWide());
     m_range->setText(boundsText(m_field));
     m_range->setFont(uiFont(11));
     m_unit->setText(m_field.percent ? QStringLiteral("%") : engineText(m_field.info.unit));
     m_unit->setVisible(m_lineEdit != nullptr && m_field.info.type != FormFieldType::text && !m_unit->text().isEmpty());
-    m_reset->setToolTip(tr("Back to the default"));
-    m_reset->setAccessibleName(tr("%1: back to the default").arg(label));
+    m_reset->setToolTip(tr("Reset to default"));
+    m_reset->setAccessibleName(tr("%1: reset to default").arg(label));
     editor()->setAccessibleName(label);
     editor()->setAccessibleDescription(help);
     const QString key = QString::fromStdString(m_field.keyInFile());
-    editor()->setToolTip(tr("%1 (in the file: %2)").arg(help, key));
-    editor()->setWhatsThis(tr("%1 In the scenario's file it is called %2.").arg(help, key));
+    editor()->setToolTip(help);
+    editor()->setWhatsThis(tr("%1 Its key in scenario files is %2.").arg(help, key));
     if (m_browse != nullptr) {
         m_chooseFolder->setText(tr("Choose a folder…"));
         m_chooseFile->setText(tr("Choose an archive…"));
-        m_browse->setToolTip(tr("Choose where the data are"));
+        m_browse->setToolTip(tr("Browse for data"));
         m_browse->setAccessibleName(m_browse->toolTip());
     }
     if (m_choice == nullptr) {

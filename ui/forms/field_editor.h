@@ -20,6 +20,7 @@ namespace gossip::ui {
 /// The layout of a form row, depending on the available width.
 enum class FieldLayout {
     wide,
+    simple,  ///< Like `wide`, without the range and the reset button.
     narrow,  ///< For use next to other content; help and range are not shown inline.
     numbers  ///< Like `narrow`, for a column of numbers and check boxes.
 };
@@ -58,6 +59,8 @@ private:
     void submitPath(const QString& path);
     void makeLayout();
     void fitWidths();
+    void showResetButton(bool visible);
+    [[nodiscard]] bool isWide() const { return m_fieldLayout <= FieldLayout::simple; }
     void retranslate();
     void commitNumber(const QString& text);
     [[nodiscard]] static QString boundsText(const FormField& field);

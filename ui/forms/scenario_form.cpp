@@ -17,6 +17,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <string_view>
 
 namespace gossip::ui {
@@ -95,9 +96,9 @@ FormField sitesField()
     info.path = kSitesPath;
     info.type = FormFieldType::integer;
     info.maximum = kMaxSites;
-    info.label = QT_TRANSLATE_NOOP("engine", "Plants");
+    info.label = QT_TRANSLATE_NOOP("engine", "Sites");
     info.help = QT_TRANSLATE_NOOP(
-        "engine", "Divides the workers evenly into so many plants and names them A-1, A-2, … 0: no plants.");
+        "engine", "Divides the workers evenly among this many sites and names them A-1, A-2, … 0: no sites.");
     FormField made = makeFormField(std::move(info));
     made.isComposite = true;
     return made;
@@ -110,8 +111,8 @@ FormField numbersField()
     info.path = kNumbersPath;
     info.type = FormFieldType::text;
     info.maximum = kMaxFieldTextLength;
-    info.label = QT_TRANSLATE_NOOP("engine", "Numbers by hand");
-    info.help = QT_TRANSLATE_NOOP("engine", "One for each worker, with commas between; empty: as chosen above.");
+    info.label = QT_TRANSLATE_NOOP("engine", "Custom initial values");
+    info.help = QT_TRANSLATE_NOOP("engine", "One value per worker, separated by commas. Empty: use the pattern above.");
     FormField made = makeFormField(std::move(info));
     made.isComposite = true;
     return made;
@@ -121,19 +122,22 @@ void appendCompositeFields(std::vector<FormField>& fields)
 {
     fields.push_back(numbersField());
     fields.push_back(sitesField());
-    fields.push_back(textField(
-        kGroupsPath, QT_TRANSLATE_NOOP("engine", "Which workers, counted from 0, share a site: A: 0-3; B: 4-7.")));
-    fields.push_back(textField(
-        kNamesPath, QT_TRANSLATE_NOOP("engine", "One for each worker, with commas between; empty: their numbers.")));
-    fields.push_back(textField(
-        kClassesPath,
-        QT_TRANSLATE_NOOP("engine", "Which classes, counted from 0, each plant's pictures show: A: 0-4; B: 5-9.")));
     fields.push_back(
-        textField(kEpochsPath, QT_TRANSLATE_NOOP("engine", "Rising numbers with commas between, e.g. 11, 13.")));
+        textField(kGroupsPath,
+                  QT_TRANSLATE_NOOP("engine", "The workers at each site, numbered from 0. Example: A: 0-3; B: 4-7.")));
+    fields.push_back(textField(
+        kNamesPath,
+        QT_TRANSLATE_NOOP("engine", "One name per worker, separated by commas. Empty: workers are numbered.")));
+    fields.push_back(
+        textField(kClassesPath,
+                  QT_TRANSLATE_NOOP("engine", "The classes at each site, numbered from 0. Example: A: 0-4; B: 5-9.")));
+    fields.push_back(textField(
+        kEpochsPath, QT_TRANSLATE_NOOP("engine", "Epochs in ascending order, separated by commas. Example: 11, 13.")));
     fields.push_back(textField(
         kEdgesPath,
         QT_TRANSLATE_NOOP(
-            "engine", "Who may send to whom, workers counted from 0: [0, 1], [1, 0] links two in both directions.")));
+            "engine",
+            "Directed links between workers, numbered from 0. Example: [0, 1], [1, 0] links two workers both ways.")));
 }
 
 void appendParameters(const std::string& section, const std::vector<gossip::ParameterInfo>& parameters,
@@ -429,6 +433,45 @@ std::vector<FormField> formFields(const gossip::Scenario& scenario)
     return fields;
 }
 
+std::string durationPath(const gossip::Scenario& scenario)
+{
+    return scenario.stop.epochs > 0.0 ? "stop.epochs" : scenario.stop.steps > 0 ? "stop.steps" : "stop.seconds";
+}
+
+std::vector<FormField> simpleFormFields(const gossip::Scenario& scenario)
+{
+    const std::vector<FormField> all = formFields(scenario);
+    const std::vector<std::string> paths = {scenario.dataset.path.empty() ? "dataset.id" : "dataset.path",
+                                            "workers.count",
+                                            "protocol.id",
+                                            "protocol.probability",
+                                            "network.latency_ms",
+                                            "network.bandwidth_mbps",
+                                            "network.loss",
+                                            durationPath(scenario)};
+    std::vector<FormField> fields;
+    for (const std::string& path : paths) {
+        const auto found =
+            std::find_if(all.begin(), all.end(), [&path](const auto& one) { return one.info.path == path; });
+        if (found == all.end()) {
+            continue;  // Only some protocols have a gossip probability.
+        }
+        gossip::FieldInfo& info = fields.emplace_back(*found).info;
+        if (path == "protocol.id") {
+            info.choices = {"gosgd", "allreduce", "local-sgd", "d-psgd", "isolated"};
+            if (std::count(info.choices.begin(), info.choices.end(), scenario.protocol.id) == 0) {
+                info.choices.insert(info.choices.begin(), scenario.protocol.id);
+            }
+        } else if (path == "dataset.path") {
+            info.help = QT_TRANSLATE_NOOP("engine", "The folder, archive or table that holds your data.");
+        } else if (path == paths.back()) {
+            info.label = QT_TRANSLATE_NOOP("engine", "Duration");
+            info.help = QT_TRANSLATE_NOOP("engine", "How long the workers train.");
+        }
+    }
+    return fields;
+}
+
 bool fieldApplies(const gossip::Scenario& scenario, const std::string& path)
 {
     const auto& partition = scenario.dataset.partition.kind;
@@ -575,6 +618,32 @@ ScenarioResult withField(const gossip::Scenario& scenario, const std::string& pa
     }
     GOSSIP_TRY(gossip::setFieldValue(changed, path, json));
     return changed;
+}
+
+ScenarioResult withSimpleField(const gossip::Scenario& scenario, const std::string& path, const std::string& json)
+{
+    gossip::Scenario changed = scenario;
+    if (path == durationPath(scenario)) {
+        const double before = parseJsonValue(formValue(scenario, path)).toDouble();
+        const double after = parseJsonValue(json).toDouble();
+        if (after <= 0.0) {
+            return gossip::error(QT_TRANSLATE_NOOP("engine", "Enter a duration greater than 0."));
+        }
+        const double factor = before > 0.0 ? after / before : 1.0;
+        changed.stop.seconds *= factor;
+        changed.stop.steps = std::uint64_t(std::ceil(double(changed.stop.steps) * factor));
+    }
+    const gossip::PartitionKind kind = scenario.dataset.partition.kind;
+    if (path == "dataset.id" && json != formValue(scenario, path)) {
+        changed.dataset.partition.holders.clear();
+        // These partitions name the sites or the classes of the previous dataset.
+        if (kind == gossip::PartitionKind::sites || kind == gossip::PartitionKind::groups) {
+            changed.dataset.partition = {};
+            GOSSIP_TRY(gossip::setFieldValue(changed, path, json));
+            return withPartition(changed, toJsonString(QStringLiteral("groups")));
+        }
+    }
+    return withField(changed, path, json);
 }
 
 }  // namespace gossip::ui

@@ -41,6 +41,11 @@ inline constexpr auto kClassesPath = "dataset.partition.classes";  ///< "A: 0-4;
 /// Returns all fields for the scenario's protocol, sorted by FormSection.
 std::vector<FormField> formFields(const gossip::Scenario& scenario);
 
+/// Returns the key of the stop limit that Simple mode shows as the duration.
+std::string durationPath(const gossip::Scenario& scenario);
+/// Returns the few fields of Simple mode, in the order of its form.
+std::vector<FormField> simpleFormFields(const gossip::Scenario& scenario);
+
 /// Returns true if the key has an effect in this scenario. For example, alpha applies only to the Dirichlet partition.
 bool fieldApplies(const gossip::Scenario& scenario, const std::string& path);
 
@@ -55,5 +60,9 @@ std::string toJsonString(const QString& word);
 /// groups and worker names.
 gossip::Result<gossip::Scenario> withField(const gossip::Scenario& scenario, const std::string& path,
                                            const std::string& json);
+/// Like withField(), but also adjusts the settings that Simple mode hides: the other stop limits scale with the
+/// duration, and the partition follows the dataset.
+gossip::Result<gossip::Scenario> withSimpleField(const gossip::Scenario& scenario, const std::string& path,
+                                                 const std::string& json);
 
 }  // namespace gossip::ui

@@ -54,8 +54,9 @@ gossip::Result<gossip::Scenario> withClassToggled(const gossip::Scenario& scenar
     }
     if (holders.empty()) {
         return gossip::error(
-            QT_TRANSLATE_NOOP("engine", "Only %1 holds class %2. Give it to another worker first, or its pictures "
-                                        "would be left out."),
+            QT_TRANSLATE_NOOP(
+                "engine",
+                "Only %1 holds class %2. Assign it to another worker first, so that its images are still used."),
             {scenario.workerName(worker), std::to_string(label)});
     }
     return withClassAssigned(scenario, label, std::move(holders));

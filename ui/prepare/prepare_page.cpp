@@ -5,11 +5,13 @@
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/language.h"
+#include "ui/common/recent_files.h"
 #include "ui/common/theme/theme.h"
 #include "ui/prepare/preview_panel.h"
 #include "ui/prepare/scenario_list.h"
 #include "ui/session/workspace.h"
 
+#include <QCheckBox>
 #include <QEvent>
 #include <QFrame>
 #include <QHBoxLayout>
@@ -52,6 +54,18 @@ PreparePage::PreparePage(Workspace* workspace, QWidget* parent) : QWidget(parent
         syncWithDocument();
     });
     retranslate();
+    setAdvanced(false);
+}
+
+void PreparePage::setAdvanced(bool advanced)
+{
+    commitEntries();  // The rows are about to be replaced.
+    m_isAdvanced = advanced;
+    m_advanced->setChecked(advanced);
+    m_find->clear();
+    for (QWidget* part : std::initializer_list<QWidget*>{m_find, m_navigation, m_right, m_sections.front().title}) {
+        part->setVisible(advanced);
+    }
     syncWithDocument();
 }
 
@@ -148,13 +162,20 @@ QWidget* PreparePage::makeMiddle()
     m_save->setObjectName(QStringLiteral("saveFromPrepare"));
     connect(m_save, &QPushButton::clicked, this, &PreparePage::saveRequested);
 
+    m_advanced = new QCheckBox(middle);
+    m_advanced->setObjectName(QStringLiteral("advancedMode"));
+    connect(m_advanced, &QCheckBox::clicked, this, &PreparePage::advancedToggled);
+    m_navigation = makeNavigation();
+
     auto* titleColumn = new QVBoxLayout;
     titleColumn->setSpacing(1);
     titleColumn->addWidget(m_title);
     titleColumn->addWidget(m_description);
     auto* head = new QHBoxLayout;
     head->addLayout(titleColumn, 1);
-    head->addWidget(m_save, 0, Qt::AlignTop);
+    head->addWidget(m_advanced);
+    head->addSpacing(8);
+    head->addWidget(m_save);
 
     m_scroll = new QScrollArea(middle);
     m_scroll->setWidgetResizable(true);
@@ -170,7 +191,7 @@ QWidget* PreparePage::makeMiddle()
     column->setSpacing(6);
     column->addLayout(head);
     column->addWidget(m_runNote);
-    column->addWidget(makeNavigation());
+    column->addWidget(m_navigation);
     column->addWidget(m_scroll, 1);
     makeForm();
     return middle;
@@ -219,9 +240,18 @@ QWidget* PreparePage::makeRight()
     return frame;
 }
 
-/// Rebuilds the form's rows, which is necessary when the protocol changes because each protocol has its own parameters.
+/// Identifies the set of rows. Each protocol has its own parameters, and Simple mode picks its rows by the scenario.
+std::string PreparePage::rowsKey() const
+{
+    const gossip::Scenario& scenario = m_workspace->document()->scenario();
+    return scenario.protocol.id +
+           (m_isAdvanced ? std::string() : durationPath(scenario) + (scenario.dataset.path.empty() ? "" : " path"));
+}
+
+/// Rebuilds the form's rows. Simple mode puts all of them into the first section.
 void PreparePage::fillSections()
 {
+    m_shownRows = rowsKey();  // Set first, because hiding a focused editor commits its text.
     const auto defaults = gossip::checkScenario(gossip::Scenario{});
     gossip::Scenario defaultScenario = defaults ? *defaults : gossip::Scenario{};
     defaultScenario.protocol = {m_workspace->document()->scenario().protocol.id, defaultScenario.protocol.timeoutS, {}};
@@ -229,16 +259,17 @@ void PreparePage::fillSections()
         defaultScenario = *resolved;
     }
     for (Section& section : m_sections) {
-        for (FieldEditor* old : section.editors) {
+        for (FieldEditor* old : std::exchange(section.editors, {})) {
             old->hide();
             old->deleteLater();  // Deferred, because this editor may be the one emitting the edit.
         }
-        section.editors.clear();
     }
     QWidget* before = m_sections.back().jump;
-    for (const FormField& field : formFields(m_workspace->document()->scenario())) {
-        Section& section = m_sections[std::size_t(field.section)];
-        auto* made = new FieldEditor(field, formValue(defaultScenario, field.info.path), section.frame);
+    const gossip::Scenario& scenario = m_workspace->document()->scenario();
+    for (const FormField& field : m_isAdvanced ? formFields(scenario) : simpleFormFields(scenario)) {
+        Section& section = m_sections[m_isAdvanced ? std::size_t(field.section) : 0];
+        auto* made = new FieldEditor(field, formValue(defaultScenario, field.info.path), section.frame,
+                                     m_isAdvanced ? FieldLayout::wide : FieldLayout::simple);
         connect(made, &FieldEditor::edited, this, &PreparePage::apply);
         section.frame->layout()->addWidget(made);
         made->editor()->installEventFilter(this);
@@ -246,7 +277,6 @@ void PreparePage::fillSections()
         before = made->editor();
         section.editors.push_back(made);
     }
-    m_shownProtocol = m_workspace->document()->scenario().protocol.id;
 }
 
 FieldEditor* PreparePage::editor(const std::string& path) const
@@ -292,7 +322,7 @@ void PreparePage::revealFirstError()
 void PreparePage::commitEntries()
 {
     for (const Section& section : m_sections) {
-        for (FieldEditor* editor : section.editors) {
+        for (FieldEditor* editor : std::vector(section.editors)) {  // A commit may replace the rows.
             editor->commit();
         }
     }
@@ -369,17 +399,17 @@ void PreparePage::syncWithDocument()
             }
         }
     }
-    if (scenario.protocol.id != m_shownProtocol) {
+    if (rowsKey() != m_shownRows) {
         fillSections();
     }
     FieldEditor* const changed = updateEditors();
-    m_title->setText(m_workspace->document()->isModified() ? tr("%1 (changed)").arg(scenarioTitle(scenario))
+    m_title->setText(m_workspace->document()->isModified() ? tr("%1 (modified)").arg(scenarioTitle(scenario))
                                                            : scenarioTitle(scenario));
     m_description->setText(scenarioDescription(scenario));
     m_list->setCurrentScenario(scenario.name);
     // For a listed scenario, its card already shows the description.
     m_description->setVisible(m_list->currentRow() < 0 && !m_description->text().isEmpty());
-    m_data->setText(scenario.dataset.path.empty() ? tr("Learn from your own data…") : tr("Back to your own data"));
+    m_data->setText(scenario.dataset.path.empty() ? tr("Try your data…") : tr("Back to your data"));
     revalidate(refused);
     updateInvalidEntryBlocker();
     if (std::exchange(m_shownName, scenario.name) == scenario.name && changed != nullptr && !m_isApplying) {
@@ -398,7 +428,7 @@ void PreparePage::showNotes()
 
 void PreparePage::apply(const std::string& path, const std::string& json)
 {
-    const auto changed = withField(m_workspace->document()->scenario(), path, json);
+    const auto changed = (m_isAdvanced ? withField : withSimpleField)(m_workspace->document()->scenario(), path, json);
     FieldEditor* origin = editor(path);
     if (!changed) {
         if (origin != nullptr) {
@@ -426,6 +456,7 @@ void PreparePage::loadScenario(const QString& path)
     m_loadError->setText(error);
     m_loadError->setVisible(!opened);
     if (opened) {
+        setLastWork(RecentKind::scenarios, path);
         clearErrors();  // Needed even if the same scenario was chosen again.
     }
     if (opened && hadEdits) {
@@ -514,20 +545,21 @@ void PreparePage::retranslate()
     if (isVisible()) {
         m_previewTimer.start();
     }
-    const QString titles[] = {tr("Data"), tr("Model and training"), tr("Workers"), tr("Protocol"), tr("Network"),
-                              tr("End"),  tr("Evaluation"),         tr("Scenario")};
+    const QString titles[] = {tr("Data"),    tr("Model and training"), tr("Workers"),    tr("Protocol"),
+                              tr("Network"), tr("Stopping"),           tr("Evaluation"), tr("Scenario")};
     for (std::size_t section = 0; section < m_sections.size(); ++section) {
         m_sections[section].title->setText(titles[section]);
         m_sections[section].title->setFont(uiFont(15, true));
         m_sections[section].jump->setText(titles[section]);
         m_sections[section].jump->setAccessibleName(tr("Go to: %1").arg(titles[section]));
     }
-    m_listTitle->setText(tr("Ready scenarios"));
-    m_find->setPlaceholderText(tr("Find"));
-    m_find->setAccessibleName(tr("Find a scenario"));
+    m_listTitle->setText(tr("Scenarios"));
+    m_find->setPlaceholderText(tr("Search"));
+    m_find->setAccessibleName(tr("Search scenarios"));
     m_title->setFont(uiFont(16, true));
-    m_restoreEditsButton->setText(tr("Bring back my changes"));
-    m_runNote->setText(tr("A run is going on. What you change here counts for the next run."));
+    m_restoreEditsButton->setText(tr("Restore my changes"));
+    m_runNote->setText(tr("A run is in progress. Changes apply to the next run."));
+    m_advanced->setText(tr("Advanced mode"));
     m_save->setText(tr("Save scenario…"));
 }
 

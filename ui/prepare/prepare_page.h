@@ -12,6 +12,7 @@
 #include <optional>
 #include <vector>
 
+class QCheckBox;
 class QFrame;
 class QHBoxLayout;
 class QLabel;
@@ -27,11 +28,13 @@ class ScenarioList;
 
 /// The Prepare page: the list of bundled scenarios, the form for the scenario being edited, and a preview of its
 /// consequences. The engine validates every input. Invalid input is reported next to its field and leaves the scenario
-/// unchanged.
+/// unchanged. Simple mode shows only the list and the main settings.
 class PreparePage : public QWidget {
     Q_OBJECT
 public:
     explicit PreparePage(Workspace* workspace, QWidget* parent = nullptr);
+
+    void setAdvanced(bool advanced);  ///< Does not emit advancedToggled().
 
     /// Returns the editor for a scenario key, or null if the form is not currently showing it.
     [[nodiscard]] FieldEditor* editor(const std::string& path) const;
@@ -40,6 +43,7 @@ public:
     void revealFirstError();  ///< Scrolls to the first invalid field and focuses it.
 
 Q_SIGNALS:
+    void advancedToggled(bool advanced);
     void saveRequested();  ///< The user wants to save the scenario to a file.
     void dataRequested();  ///< The user wants to view or import a user dataset.
 
@@ -56,6 +60,7 @@ private:
     QWidget* makeNavigation();
     void connectWorkspace();
     void fillSections();
+    [[nodiscard]] std::string rowsKey() const;
     void retranslate();
     void updateColumnWidths();
     void clearErrors();
@@ -81,7 +86,8 @@ private:
     };
 
     Workspace* m_workspace;
-    std::string m_shownProtocol;  ///< The protocol whose parameters the form currently shows.
+    bool m_isAdvanced = false;
+    std::string m_shownRows;  ///< The rowsKey() for which the rows were made.
     std::array<Section, std::size_t(FormSection::Count)> m_sections;
     std::optional<std::size_t> m_pinnedSection;  ///< The section that the user navigated to.
     int m_undoIndexBeforeSwitch = 0;             ///< The undo stack index before another scenario was chosen.
@@ -97,6 +103,8 @@ private:
     QLabel* m_runNote = nullptr;
     QLabel* m_loadError = nullptr;
     QPushButton* m_restoreEditsButton = nullptr;
+    QWidget* m_navigation = nullptr;
+    QCheckBox* m_advanced = nullptr;
     QPushButton* m_save = nullptr;
     QPushButton* m_data = nullptr;
     QPointer<FieldEditor> m_revealed;

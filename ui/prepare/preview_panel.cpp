@@ -77,7 +77,7 @@ PreviewPanel::PreviewPanel(QWidget* parent)
       m_skewText(makeRoleLabel(QString(), this)),
       m_skew(new QSlider(Qt::Horizontal, this)),
       m_assignmentNote(makeRoleLabel(QStringLiteral("muted"), this)),
-      m_resetAssignments(new QPushButton(tr("Take back what was given by hand"), this)),
+      m_resetAssignments(new QPushButton(tr("Reset manual assignments"), this)),
       m_unused(makeRoleLabel(QStringLiteral("warning"), this)),
       m_costTitle(makeRoleLabel(QStringLiteral("title"), this)),
       m_costs(makeRoleLabel(QString(), this)),
@@ -135,7 +135,7 @@ void PreviewPanel::connectDistribution()
         gossip::Scenario withoutAssignments = m_scenario;
         withoutAssignments.dataset.partition.holders.clear();
         setScenario(gossip::Scenario(withoutAssignments), m_dataset);
-        Q_EMIT edited(withoutAssignments, tr("Who gets which pictures"), {});
+        Q_EMIT edited(withoutAssignments, tr("Data distribution"), {});
     });
 }
 
@@ -147,7 +147,7 @@ void PreviewPanel::applyAssignment(const gossip::Scenario& changed)
         return;
     }
     setScenario(gossip::Scenario(changed), m_dataset);
-    Q_EMIT edited(changed, tr("Who gets which pictures"), {});
+    Q_EMIT edited(changed, tr("Data distribution"), {});
 }
 
 /// Updates the grid while the slider moves, without waiting for the form to apply the change.
@@ -165,7 +165,8 @@ void PreviewPanel::showAssignmentControls(const gossip::Scenario& scenario)
     const bool skewed = hasDistribution && scenario.dataset.partition.kind == gossip::PartitionKind::dirichlet;
     m_skew->setVisible(skewed);
     m_skewText->setVisible(skewed);
-    m_skewText->setText(tr("Skew α: %1 (smaller is more skewed)").arg(numberText(scenario.dataset.partition.alpha)));
+    m_skewText->setText(
+        tr("Dirichlet α: %1 (smaller is more non-IID)").arg(numberText(scenario.dataset.partition.alpha)));
     m_skew->setAccessibleName(tr("Skew"));
     const QSignalBlocker blocker(m_skew);
     m_skew->setValue(
@@ -173,14 +174,14 @@ void PreviewPanel::showAssignmentControls(const gossip::Scenario& scenario)
     m_assignmentNote->setVisible(hasDistribution);
     m_assignmentNote->setText(
         scenario.workers.groups.empty()
-            ? tr("Drag a class to a worker: it alone holds it then. A click gives or takes it.")
-            : tr("Drag a class to a worker: it alone holds it then, or with Shift its whole plant. A click gives or "
-                 "takes it."));
+            ? tr("Click a cell to add or remove a class. Drag a class to give it to one worker only.")
+            : tr("Click a cell to add or remove a class. Drag a class to give it to one worker only, or with Shift to "
+                 "one site."));
     const bool hasManualAssignments = !scenario.dataset.partition.holders.empty();
     if (hasManualAssignments && scenario.dataset.partition.kind == gossip::PartitionKind::sites) {
-        m_assignmentNote->setText(tr("What was given by hand leaves the plant that it comes from."));
+        m_assignmentNote->setText(tr("Manually assigned images leave their original site."));
     }
-    m_resetAssignments->setText(tr("Take back what was given by hand"));
+    m_resetAssignments->setText(tr("Reset manual assignments"));
     const bool trains = scenario.workload == gossip::Workload::training;
     m_resetAssignments->setVisible(trains && hasManualAssignments);
 }
@@ -192,14 +193,14 @@ void PreviewPanel::setScenario(const gossip::Scenario& scenario, const gossip::D
     m_dataset = dataset;
     m_counts.clear();
     m_unused->hide();
-    m_distributionTitle->setText(tr("Who gets which pictures"));
+    m_distributionTitle->setText(tr("Data distribution"));
     m_distributionTitle->setVisible(trains);
     m_distribution->setVisible(trains);
-    m_costTitle->setText(tr("What follows"));
+    m_costTitle->setText(tr("Model size and traffic"));
     if (trains) {
         showDistribution(scenario, dataset);
     } else {
-        m_distributionNote->setText(tr("This scenario needs no pictures: every worker holds a row of numbers."));
+        m_distributionNote->setText(tr("This scenario uses no dataset: each worker holds a vector of numbers."));
     }
     showAssignmentControls(scenario);
     showCosts(scenario, dataset);
@@ -223,18 +224,17 @@ void PreviewPanel::showDistribution(const gossip::Scenario& scenario, const goss
     const auto info = findCatalogDataset(scenario.dataset.id);
     const bool real = dataset != nullptr;
     if (!real && info && !info->available && scenario.dataset.path.empty()) {
-        m_distributionNote->setText(
-            tr("These pictures are not on this computer yet. %1").arg(engineText(info->installHint)));
+        m_distributionNote->setText(tr("This dataset is not installed. %1").arg(engineText(info->installHint)));
         return;
     }
     // This partition needs each image's site, which only the loaded data has.
     const bool bySites = scenario.dataset.partition.kind == gossip::PartitionKind::sites;
     if (!real && (!info || info->classNames.empty() || !scenario.dataset.path.empty() || bySites)) {
-        m_distributionNote->setText(tr("The picture appears once the data were loaded by a run."));
+        m_distributionNote->setText(tr("Shown after a run has loaded the data."));
         return;
     }
     if (gossip::isPooled(scenario.protocol)) {
-        m_distributionNote->setText(tr("One machine holds all pictures."));
+        m_distributionNote->setText(tr("One worker holds all the data."));
         return;
     }
     const std::vector<std::string>& classNames = real ? dataset->classNames : info->classNames;
@@ -259,7 +259,7 @@ void PreviewPanel::showDistribution(const gossip::Scenario& scenario, const goss
         numbered << QStringLiteral("%1 %2").arg(i).arg(classes[i]);
     }
     const QString legend = tr("Classes: %1.").arg(numbered.join(tr(", ")));
-    m_distributionNote->setText(real ? legend : tr("%1 Computed for equally large classes.").arg(legend));
+    m_distributionNote->setText(real ? legend : tr("%1 Assumes classes of equal size.").arg(legend));
 }
 
 void PreviewPanel::showCosts(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
@@ -268,7 +268,7 @@ void PreviewPanel::showCosts(const gossip::Scenario& scenario, const gossip::Dat
     const auto info = scenario.dataset.path.empty() ? findCatalogDataset(scenario.dataset.id) : std::nullopt;
     const bool trains = scenario.workload == gossip::Workload::training;
     if (trains && !dataset && !info) {
-        m_costs->setText(tr("Known once the data were looked through."));
+        m_costs->setText(tr("Shown after the data has been loaded."));
         return;
     }
     std::size_t values = std::size_t(std::max(0, scenario.dimension));
@@ -286,14 +286,14 @@ void PreviewPanel::showCosts(const gossip::Scenario& scenario, const gossip::Dat
     }
     const gossip::ExpectedTraffic step = gossip::expectedTraffic(scenario, values);
     if (step.messages <= 0.0) {
-        lines << tr("Nobody sends anything.");
+        lines << tr("No messages are sent.");
     } else {
         lines << tr("One message carries %1.").arg(byteCountText(std::uint64_t(step.bytes / step.messages)));
-        lines << tr("Expected: %1 messages in one step of all %2 workers, that is %3 for each.")
+        lines << tr("Expected messages per step: %1 from all %2 workers, %3 from each.")
                      .arg(numberText(step.messages * scenario.workers.count))
                      .arg(scenario.workers.count)
                      .arg(numberText(step.messages));
-        lines << tr("In 1,000 steps of each worker: about %1.")
+        lines << tr("Total traffic per 1,000 steps: about %1.")
                      .arg(byteCountText(std::uint64_t(1000.0 * step.bytes * scenario.workers.count)));
     }
     if (info && !info->available && trains) {
@@ -305,25 +305,22 @@ void PreviewPanel::showCosts(const gossip::Scenario& scenario, const gossip::Dat
 void PreviewPanel::showSpectralGap(const gossip::Scenario& scenario)
 {
     const auto topology = gossip::Topology::make(scenario.topology, scenario.workers.count, scenario.seed);
-    const bool matters = topology && scenario.workers.count > 1 && gossip::communicates(scenario.protocol);
-    m_spectralGap->setVisible(matters);
-    m_spectralGapNote->setVisible(matters);
-    if (!matters) {
+    const bool isQuick =
+        topology && scenario.workers.count > 1 &&
+        (scenario.workers.count <= kMaxWorkersForSpectralGap || topology->isComplete() || topology->isCirculant());
+    const auto gap = isQuick ? gossip::spectralGap(*topology, scenario.protocol) : std::nullopt;
+    m_spectralGap->setVisible(gap.has_value());
+    m_spectralGapNote->setVisible(gap.has_value());
+    if (!gap) {
         return;
     }
-    if (scenario.workers.count > kMaxWorkersForSpectralGap && !topology->isComplete() && !topology->isCirculant()) {
-        m_spectralGap->setText(tr("Ease of spreading (spectral gap): after the run"));
-        m_spectralGapNote->setText(tr("With so many workers it takes a while to compute; summary.json has it."));
-        return;
-    }
-    const double gap = gossip::spectralGap(*topology).gap;
-    m_spectralGap->setText(tr("Ease of spreading (spectral gap): %1").arg(numberText(gap)));
-    const double rounds = gossip::halfLifeRounds(1.0 - gap);
-    m_spectralGapNote->setText(rounds < 1.0 ? tr("From 0 to 1, given by the topology. 1: after one round in which "
-                                                 "everybody averages with all neighbours, all agree.")
-                                            : tr("From 0 to 1, given by the topology. Differences halve in about %1 "
-                                                 "rounds in which everybody averages with all neighbours.")
-                                                  .arg(estimateText(rounds)));
+    m_spectralGap->setText(tr("Spectral gap: %1").arg(numberText(gap->gap)));
+    const double rounds = gossip::halfLifeRounds(1.0 - gap->gap);
+    m_spectralGapNote->setText(
+        rounds < 1.0 ? tr("With this protocol and topology, one round at least halves the consensus distance.")
+                     : tr("With this protocol and topology, the consensus distance halves in about %1 rounds. In one "
+                          "round, every worker communicates once on average.")
+                           .arg(estimateText(rounds)));
 }
 
 }  // namespace gossip::ui

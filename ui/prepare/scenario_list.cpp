@@ -30,8 +30,8 @@ constexpr int kListMargin = 10;               // px
 constexpr Px kHeadingHeight(28);
 
 /// The bundled scenarios, in the order in which a new user should try them.
-constexpr std::array kIntroScenarios = {"two-plants",   "iid-reference", "isolated",    "three-plants",
-                                        "wrong-labels", "averaging",     "random-walk", "cifar-10"};
+constexpr std::array kIntroScenarios = {"three-plants", "two-plants", "iid-reference", "isolated",
+                                        "wrong-labels", "averaging",  "random-walk",   "cifar-10"};
 constexpr std::array kFaultScenarios = {"slow-network", "straggler",  "lossy-network",      "crash-and-rejoin",
                                         "server-crash", "cut-in-two", "one-rotten-machine", "modern-server"};
 constexpr std::array kRaceScenarios = {"healthy-cluster",      "uneven-data", "many-workers",
@@ -168,20 +168,20 @@ QString ScenarioList::titleOf(Group group)
 {
     switch (group) {
     case firstSteps:
-        return tr("First steps");
+        return tr("Getting started");
     case oneFault:
-        return tr("One disturbance each");
+        return tr("Faults");
     case races:
-        return tr("For comparing protocols");
+        return tr("Protocol comparisons");
     default:
-        return tr("Your own");
+        return tr("Your scenarios");
     }
 }
 
 void ScenarioList::fill()
 {
     const QSignalBlocker blocker(this);
-    setAccessibleName(tr("Scenarios that come with the program"));
+    setAccessibleName(tr("Scenarios"));
     clear();
     for (int group = 0; group < kGroups; ++group) {
         auto* heading = new QListWidgetItem(titleOf(Group(group)), this);

@@ -198,6 +198,14 @@ void ExportPanel::makeLayout()
     column->addLayout(statusRow);
 }
 
+void ExportPanel::setAdvanced(bool advanced)
+{
+    m_isAdvanced = advanced;
+    m_metricsButton->setVisible(advanced);
+    m_chartsButton->setVisible(advanced);
+    refresh();
+}
+
 void ExportPanel::refresh()
 {
     fillModels();  // The available actions depend on the chosen model.
@@ -211,9 +219,11 @@ void ExportPanel::refresh()
     const bool hasModels = m_run->engineRun() != nullptr && !m_job.isBusy();
     const bool trains = m_run->scenario().workload == gossip::Workload::training;
     const bool hasFolder = hasRun && !m_run->folder().isEmpty();
-    for (QWidget* part : std::initializer_list<QWidget*>{m_modelLabel, m_model, m_evaluate, m_exportModelButton}) {
-        part->setVisible(trains);
-    }
+    const bool showsChoice = trains && (m_isAdvanced || m_model->currentIndex() > 0);
+    m_modelLabel->setVisible(showsChoice);
+    m_model->setVisible(showsChoice);
+    m_evaluate->setVisible(trains && (showsChoice || m_run->isActive()));
+    m_exportModelButton->setVisible(trains);
     m_model->setEnabled(hasModels || (hasRun && m_model->count() > 1));
     // The best model so far has already been evaluated.
     m_evaluate->setEnabled(hasModels && chosenModel().worker != gossip::ModelChoice::kBest);

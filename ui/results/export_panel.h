@@ -35,6 +35,7 @@ public:
     /// Sets the callback that supplies the good class and the threshold for exported models. If it returns no class,
     /// the run's own rule is kept.
     void setRuleProvider(std::function<gossip::InspectionRule()> rule) { m_ruleProvider = std::move(rule); }
+    void setAdvanced(bool advanced);           ///< Simple mode hides the choice of model, the metrics and the charts.
     void refresh();                            ///< Updates the controls for the current state of the run.
     [[nodiscard]] QString statusText() const;  ///< The outcome of the last export or evaluation.
     [[nodiscard]] bool isBusy() const { return m_job.isBusy(); }
@@ -77,6 +78,7 @@ private:
     void startJob(const QString& message, const BackgroundJob::Work& work);
 
     RunSession* m_run;
+    bool m_isAdvanced = true;
     std::function<gossip::InspectionRule()> m_ruleProvider;
     std::unique_ptr<Charts> m_charts;  ///< Null until a run has started.
     QLabel* m_modelLabel;

@@ -98,20 +98,33 @@ ResultsPage::ResultsPage(RunHistory* history, ScenarioDocument* document, QWidge
     onLanguageChange(this, [this] { retranslate(); });
 }
 
+void ResultsPage::setAdvanced(bool advanced)
+{
+    m_isAdvanced = advanced;
+    m_compare->setVisible(advanced);
+    m_costs->setVisible(advanced);
+    m_exports->setAdvanced(advanced);
+    showMetrics();
+}
+
+void ResultsPage::setStudyRun(const QString& folder)
+{
+    m_studyRun = folder;
+}
+
+bool ResultsPage::showsStudyRun() const
+{
+    return m_run->hasRun() && !m_studyRun.isEmpty() && m_run->folder() == m_studyRun;
+}
+
 QWidget* ResultsPage::makeEmptyPage()
 {
     auto* page = new QWidget(this);
     m_emptyText = makeRoleLabel(QStringLiteral("muted"), page);
     m_emptyText->setAlignment(Qt::AlignCenter);
-    m_emptyStart = new QPushButton(page);
-    m_emptyStart->setObjectName(QStringLiteral("startFromResults"));
-    m_emptyStart->setProperty("role", QStringLiteral("primary"));
-    connect(m_emptyStart, &QPushButton::clicked, this, &ResultsPage::startRequested);
     auto* column = new QVBoxLayout(page);
     column->addStretch();
     column->addWidget(m_emptyText);
-    column->addSpacing(12);
-    column->addWidget(m_emptyStart, 0, Qt::AlignHCenter);
     column->addStretch();
     return page;
 }
@@ -138,9 +151,13 @@ QWidget* ResultsPage::makeContentPage()
     m_singlePcNote = makeRoleLabel(QStringLiteral("title"), page);
     m_singlePcNote->setObjectName(QStringLiteral("singlePcNote"));
     column->addWidget(m_singlePcNote);
+    m_studyNote = makeRoleLabel(QStringLiteral("title"), page);
+    m_studyNote->setObjectName(QStringLiteral("studyRunNote"));
+    column->addWidget(m_studyNote);
     column->addWidget(makeMetricCards());
     m_report = new QPushButton(page);
     m_report->setObjectName(QStringLiteral("makeReport"));
+    setRole(m_report, "primary");
     connect(m_report, &QPushButton::clicked, this, &ResultsPage::makeReport);
     m_compare = new QPushButton(page);
     m_compare->setObjectName(QStringLiteral("compareWithRuns"));
@@ -285,6 +302,7 @@ void ResultsPage::showFailure()
     const std::optional<RunFailure>& failure = m_run->failure();
     const auto* kind = failure ? std::get_if<gossip::FailureKind>(&failure->kind) : nullptr;
     m_stack->setVisible(kind == nullptr || (m_run->hasRun() && *kind != gossip::FailureKind::diverged));
+    showMetrics();
 }
 
 void ResultsPage::onRunStarted()
@@ -417,7 +435,11 @@ void ResultsPage::showConditions()
 {
     const gossip::Scenario& scenario = m_run->scenario();
     const gossip::Summary* summary = m_run->summary();
+    m_studyNote->setVisible(showsStudyRun());
     QStringList parts = conditionsOf(scenario);
+    if (!m_isAdvanced) {
+        parts.removeLast();  // The seed comes last.
+    }
     parts << timeText(m_facts.timeS) << runStateText(summary != nullptr ? summary->outcome : m_facts.state);
     const bool isExplained = m_run->failure() && !m_run->failure()->isWarning();
     const bool omitReason = isExplained || summary == nullptr || summary->outcome == gossip::RunState::stopped;
@@ -435,9 +457,11 @@ void ResultsPage::showConditions()
         parts << tr("Data sent: %1").arg(engineText(*note));
     }
     m_conditions->setText(parts.join(tr(" · ")));
-    for (QPushButton* button : {m_compare, m_report}) {
-        button->setEnabled(!m_run->isActive() && !m_run->folder().isEmpty());
-    }
+    const bool isRecorded = !m_run->isActive() && !m_run->folder().isEmpty();
+    m_compare->setEnabled(isRecorded);
+    m_report->setVisible(isRecorded);
+    // After a failure, its first remedy is the primary action.
+    setRole(m_report, m_run->failure() && !m_run->failure()->remedies.empty() ? "" : "primary");
 }
 
 void ResultsPage::makeReport()
@@ -578,7 +602,7 @@ void ResultsPage::retranslate()
 {
     m_emptyText->setText(
         tr("Once a run has begun, the model's accuracy, its mistakes and everything to take away are here."));
-    m_emptyStart->setText(tr("Start the run"));
+    m_studyNote->setText(tr("This is one gossip run of the study. The Study page has the overall result."));
     m_report->setText(tr("Make a report…"));
     explainControl(m_report, m_report->text(),
                    tr("Puts the answer in sentences, figures and tables, to print or hand on. PDF or web page, "

@@ -41,9 +41,12 @@ public:
     ResultsPage(RunHistory* history, ScenarioDocument* document, QWidget* parent = nullptr);
 
     [[nodiscard]] ExportPanel* exports() const { return m_exports; }
+    /// Simple mode leaves out the seed, the costs, other runs and all exports but the model.
+    void setAdvanced(bool advanced);
+    void setStudyRun(const QString& folder);  ///< Marks the run in \p folder as one of the runs of the study.
+    [[nodiscard]] bool showsStudyRun() const;
 
 Q_SIGNALS:
-    void startRequested();                                  ///< The start button of the empty page was clicked.
     void studyRequested(const gossip::Scenario& run);       ///< Asks for a study of the run's scenario.
     void remedyRequested(const gossip::Remedy& remedy);     ///< The user chose a remedy after a failure.
     void folderComparisonRequested(const QString& folder);  ///< Asks to compare the run in \p folder with other runs.
@@ -82,6 +85,8 @@ private:
 
     RunHistory* m_history;
     RunSession* m_run;
+    bool m_isAdvanced = true;
+    QString m_studyRun;
     RunOverview m_facts;  ///< Describes the last run, even if another scenario has been opened since.
     gossip::Evaluation m_evaluation;
     int m_evaluatedWorker = -1;  ///< -1 for the averaged model.
@@ -91,7 +96,7 @@ private:
     QElapsedTimer m_sinceRefresh;
     QStackedWidget* m_stack = nullptr;
     QLabel* m_emptyText = nullptr;
-    QPushButton* m_emptyStart = nullptr;
+    QLabel* m_studyNote = nullptr;
     ClusterResultView* m_clusterResult = nullptr;
     QLabel* m_singlePcNote = nullptr;
     MetricCard* m_cards[4] = {};

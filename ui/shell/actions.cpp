@@ -34,6 +34,7 @@ QAction* Actions::makeAction(const char* name, const QKeySequence& keys, bool ch
 void Actions::makeAll()
 {
     newScenario = makeAction("newScenario", QKeySequence::New);
+    openData = makeAction("openData", QKeySequence(QStringLiteral("Ctrl+I")));
     open = makeAction("open", QKeySequence::Open);
     openFolder = makeAction("openFolder", QKeySequence(QStringLiteral("Ctrl+Shift+O")));
     save = makeAction("save", QKeySequence::Save);
@@ -58,7 +59,7 @@ void Actions::makeAll()
     later = makeAction("later", QKeySequence(QStringLiteral("Alt+Right")));
     toLive = makeAction("toLive", QKeySequence(Qt::Key_End));
     simple = makeAction("simple", {}, true);
-    detailed = makeAction("detailed", {}, true);
+    advanced = makeAction("advanced", {}, true);
     presenter = makeAction("presenter", QKeySequence(Qt::Key_F11), true);
     for (int i = 0; i < kPageCount; ++i) {
         pages[std::size_t(i)] = makeAction("toPage", QKeySequence(QStringLiteral("Ctrl+%1").arg(i + 1)));
@@ -72,7 +73,6 @@ void Actions::makeAll()
     about = makeAction("about");
     manual = makeAction("manual", QKeySequence(Qt::Key_F1));
     manual->setShortcutContext(Qt::ApplicationShortcut);  // Also works while the diagnostics are in a separate window.
-    tour = makeAction("tour");
     shortcuts = makeAction("shortcuts");
     whatsThis = makeAction("whatsThis", QKeySequence::WhatsThis);
     diagnostics = makeAction("diagnostics");
@@ -88,13 +88,13 @@ void Actions::fillMenus(QMenuBar* bar)
             group->addAction(action);
         }
     };
-    exclusive(std::array{simple, detailed});
+    exclusive(std::array{simple, advanced});
     exclusive(themes);
     exclusive(languages);
 
     m_file = bar->addMenu(QString());
     m_file->addAction(newScenario);
-    m_file->addActions({open, openFolder});
+    m_file->addActions({openData, open, openFolder});
     examples = m_file->addMenu(QString());
     recent = m_file->addMenu(QString());
     m_file->addSeparator();
@@ -110,7 +110,7 @@ void Actions::fillMenus(QMenuBar* bar)
     m_view = bar->addMenu(QString());
     m_view->addActions({pages.begin(), pages.end()});
     m_view->addSeparator();
-    m_view->addActions({simple, detailed});
+    m_view->addActions({simple, advanced});
     m_view->addSeparator();
     m_theme = m_view->addMenu(QString());
     m_theme->addActions({themes.begin(), themes.end()});
@@ -130,7 +130,7 @@ void Actions::fillMenus(QMenuBar* bar)
     m_run->addAction(cluster);
 
     m_help = bar->addMenu(QString());
-    m_help->addActions({manual, tour, shortcuts, whatsThis, diagnostics, about});
+    m_help->addActions({manual, shortcuts, whatsThis, diagnostics, about});
 }
 
 void Actions::retranslate()
@@ -141,33 +141,33 @@ void Actions::retranslate()
     m_run->setTitle(tr("&Run"));
     m_help->setTitle(tr("&Help"));
     newScenario->setText(tr("&New scenario"));
+    openData->setText(tr("Open &data…"));
     open->setText(tr("&Open scenario…"));
-    openFolder->setText(tr("Open a study or &run folder…"));
+    openFolder->setText(tr("Open &results folder…"));
     examples->setTitle(tr("&Examples"));
     recent->setTitle(tr("Re&cent"));
     save->setText(tr("&Save scenario"));
     saveAs->setText(tr("Save scenario &as…"));
-    saveReplay->setText(tr("Save with what was &disturbed…"));
-    exportModel->setText(tr("&Export model and figures…"));
-    copyCommand->setText(tr("&Copy as command"));
+    saveReplay->setText(tr("Save with injected &faults…"));
+    exportModel->setText(tr("E&xport model…"));
+    copyCommand->setText(tr("Copy as co&mmand"));
     quit->setText(tr("&Quit"));
     setUndoTexts({}, {});
     study->setText(tr("Run the stu&dy"));
-    start->setText(tr("&Start or go on"));
-    pause->setText(tr("&Pause or go on"));
-    step->setText(tr("One s&tep"));
-    stop->setText(tr("&End the run"));
-    crash->setText(tr("&Crash or bring back the selected worker"));
-    slow->setText(tr("S&low the selected worker down or not"));
-    cut->setText(tr("C&ut or join the line"));
+    start->setText(tr("&Start or resume"));
+    pause->setText(tr("&Pause or resume"));
+    step->setText(tr("S&tep"));
+    stop->setText(tr("St&op"));
+    crash->setText(tr("&Crash or restart the selected worker"));
+    slow->setText(tr("S&low down or restore the selected worker"));
+    cut->setText(tr("Disconnect or reco&nnect"));
     restore->setText(tr("&Restore all"));
     cluster->setText(tr("Se&veral PCs…"));
-    earlier->setText(tr("Look one second &back"));
-    later->setText(tr("Look one second &ahead"));
+    earlier->setText(tr("&Back one second"));
+    later->setText(tr("&Forward one second"));
     toLive->setText(tr("Back to l&ive"));
     manual->setText(tr("&Manual"));
-    tour->setText(tr("A &first look"));
-    shortcuts->setText(tr("&Keys"));
+    shortcuts->setText(tr("&Keyboard shortcuts"));
     whatsThis->setText(tr("&What's this?"));
     diagnostics->setText(tr("Copy &diagnostics"));
     about->setText(tr("&About Gossip Lab"));
@@ -185,14 +185,14 @@ void Actions::retranslateView()
     for (int i = 0; i < kPageCount; ++i) {
         pages[std::size_t(i)]->setText(PageRail::title(Page(i)));
     }
-    simple->setText(tr("&Simple"));
-    detailed->setText(tr("&Detailed"));
-    m_theme->setTitle(tr("&Colors"));
-    themes[0]->setText(tr("As the &system"));
+    simple->setText(tr("&Simple mode"));
+    advanced->setText(tr("&Advanced mode"));
+    m_theme->setTitle(tr("&Theme"));
+    themes[0]->setText(tr("&System default"));
     themes[1]->setText(tr("&Light"));
     themes[2]->setText(tr("&Dark"));
     m_language->setTitle(tr("&Language"));
-    languages[0]->setText(tr("As the &system"));
+    languages[0]->setText(tr("&System default"));
     languages[1]->setText(QStringLiteral("日本語"));
     languages[2]->setText(QStringLiteral("English"));
     presenter->setText(tr("&Presenter mode"));

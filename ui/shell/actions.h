@@ -24,15 +24,15 @@ public:
     /// Names the steps that undo and redo would affect; empty if there is none.
     void setUndoTexts(const QString& undone, const QString& redone);
 
-    QAction *newScenario, *open, *openFolder, *save, *saveAs, *saveReplay, *exportModel, *copyCommand, *quit;
+    QAction *newScenario, *openData, *open, *openFolder, *save, *saveAs, *saveReplay, *exportModel, *copyCommand, *quit;
     QAction *undo, *redo;
     QAction *study, *start, *pause, *step, *stop, *crash, *slow, *cut, *restore, *cluster;
     QAction *earlier, *later, *toLive;  ///< Navigation through the run's history.
-    QAction *simple, *detailed, *presenter;
+    QAction *simple, *advanced, *presenter;
     std::array<QAction*, kPageCount> pages;
     std::array<QAction*, 3> themes;     ///< System, light, dark.
     std::array<QAction*, 3> languages;  ///< System, Japanese, English.
-    QAction *manual, *tour, *about, *shortcuts, *whatsThis, *diagnostics;
+    QAction *manual, *about, *shortcuts, *whatsThis, *diagnostics;
     QMenu *examples, *recent;  ///< Populated by the main window.
 
 private:

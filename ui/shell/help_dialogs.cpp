@@ -61,11 +61,10 @@ void showAbout(QWidget* parent)
     icon->setPixmap(QIcon(QStringLiteral(":/icons/gossiplab.svg")).pixmap(64, 64));
     auto* name = new QLabel(QStringLiteral("Gossip Lab"));
     name->setFont(uiFont(22, true));
-    auto* text = new QLabel(
-        HelpDialogsTr::tr("See how many machines train one network by telling each other now and then what they know, "
-                          "without a center and without waiting.\n\nNothing leaves this PC: no pictures, no models, no "
-                          "usage data. Only in a cluster that you make yourself do models travel, between its PCs. "
-                          "Model parameters can reveal information about the data; there is no differential privacy."));
+    auto* text = new QLabel(HelpDialogsTr::tr(
+        "Visualize, evaluate and teach decentralized training, in which workers train one model by gossip, without a "
+        "server.\n\nNo images, models or usage data leave this PC. Models are sent only between the PCs of a cluster "
+        "that you set up. Model parameters can reveal information about the data; there is no differential privacy."));
     text->setWordWrap(true);
     text->setFixedWidth(kTextWidth.rounded());
     // Layouts use heightForWidth() only in windows that can grow.
@@ -83,7 +82,7 @@ void showAbout(QWidget* parent)
 
 void showShortcuts(QWidget* parent, const Actions& actions)
 {
-    QVBoxLayout* content = makeDialog(parent, HelpDialogsTr::tr("Keys"));
+    QVBoxLayout* content = makeDialog(parent, HelpDialogsTr::tr("Keyboard shortcuts"));
     // Use two columns, as a single one would be taller than many screens.
     auto* columns = new QHBoxLayout;
     columns->setSpacing(36);
@@ -104,20 +103,20 @@ void showShortcuts(QWidget* parent, const Actions& actions)
     for (const QAction* action :
          {actions.study, actions.start, actions.pause, actions.step, actions.stop, actions.restore, actions.earlier,
           actions.later, actions.toLive, actions.undo, actions.redo, actions.open, actions.save, actions.exportModel,
-          actions.detailed, actions.presenter, actions.manual, actions.quit}) {
+          actions.presenter, actions.manual, actions.quit}) {
         line(action->shortcut().toString(QKeySequence::NativeText), withoutAccessKey(action->text()));
     }
-    line(QStringLiteral("Ctrl+1 … Ctrl+6"), HelpDialogsTr::tr("The six pages"));
+    line(QStringLiteral("Ctrl+D"), HelpDialogsTr::tr("Switch between Simple and Advanced"));
+    line(QStringLiteral("Ctrl+1 … Ctrl+%1").arg(kPageCount), HelpDialogsTr::tr("Go to a page"));
     beginColumn();
-    line(HelpDialogsTr::tr("On the map: arrows"), HelpDialogsTr::tr("Select a worker"));
-    line(HelpDialogsTr::tr("On the map: Shift or Ctrl with arrows"), HelpDialogsTr::tr("Select several, move them"));
-    line(HelpDialogsTr::tr("On the map: K, L, X, R"), HelpDialogsTr::tr("Crash, slow down, cut the line, bring back"));
-    line(HelpDialogsTr::tr("On the map: I, D, H"),
-         HelpDialogsTr::tr("Cut off alone, send broken data, restore the line"));
-    line(HelpDialogsTr::tr("On the map: Shift+drag"), HelpDialogsTr::tr("Cut the links that the line crosses"));
-    line(HelpDialogsTr::tr("On the map: Alt+drag, E, N"), HelpDialogsTr::tr("Before a run: change links"));
-    line(HelpDialogsTr::tr("On the timeline: arrows, with Ctrl"), HelpDialogsTr::tr("Select an entry, move it"));
-    line(HelpDialogsTr::tr("On the timeline: Enter, Delete, Insert"), HelpDialogsTr::tr("Edit, delete, add an entry"));
+    line(HelpDialogsTr::tr("Map: arrow keys"), HelpDialogsTr::tr("Select a worker"));
+    line(HelpDialogsTr::tr("Map: Shift or Ctrl + arrow keys"), HelpDialogsTr::tr("Select several workers, move them"));
+    line(HelpDialogsTr::tr("Map: K, L, X, R"), HelpDialogsTr::tr("Crash, slow down, disconnect, restart"));
+    line(HelpDialogsTr::tr("Map: I, D, H"), HelpDialogsTr::tr("Isolate, make Byzantine, reconnect"));
+    line(HelpDialogsTr::tr("Map: Shift+drag"), HelpDialogsTr::tr("Disconnect the links that you cross"));
+    line(HelpDialogsTr::tr("Map: Alt+drag, E, N"), HelpDialogsTr::tr("Edit links before a run"));
+    line(HelpDialogsTr::tr("Timeline: arrow keys, with Ctrl"), HelpDialogsTr::tr("Select a fault, move it"));
+    line(HelpDialogsTr::tr("Timeline: Enter, Delete, Insert"), HelpDialogsTr::tr("Edit, delete, add a fault"));
     openHelpDialog(content);
 }
 

@@ -23,8 +23,7 @@ namespace {
 
 bool isRestrictedWidget(const QObject* widget)
 {
-    constexpr std::array kNames = {"toResults",       "toRace",       "goOn",  "otherScenarios",
-                                   "saveFromPrepare", "dataset.path", "browse"};
+    constexpr std::array kNames = {"toResults", "goOn", "otherScenarios", "saveFromPrepare", "dataset.path", "browse"};
     return std::any_of(kNames.begin(), kNames.end(),
                        [widget](const char* name) { return widget->objectName() == QLatin1String(name); });
 }
@@ -61,11 +60,11 @@ void LessonLock::hideRestrictedControls()
 {
     const Actions& a = m_window->actions();
     for (QAction* action :
-         {a.newScenario, a.open, a.openFolder, a.examples->menuAction(), a.recent->menuAction(), a.save, a.saveAs,
-          a.saveReplay, a.exportModel, a.copyCommand, a.presenter, a.tour, a.cluster, a.study}) {
+         {a.newScenario, a.openData, a.open, a.openFolder, a.examples->menuAction(), a.recent->menuAction(), a.save,
+          a.saveAs, a.saveReplay, a.exportModel, a.copyCommand, a.presenter, a.cluster, a.study}) {
         action->setVisible(false);  // This also disables its shortcut.
     }
-    for (const Page page : {Page::study, Page::compare, Page::results, Page::learn}) {
+    for (const Page page : {Page::start, Page::study, Page::compare, Page::results, Page::learn}) {
         a.pages[std::size_t(page)]->setVisible(false);
         m_window->findChild<PageRail*>()->hideButton(page);
     }
@@ -93,7 +92,7 @@ void LessonLock::submitGuesses()
 {
     if (const auto written = gossip::submitGuesses(m_lesson, m_guesses, m_folder.toStdString()); !written) {
         const QString sentence =
-            tr("Your guesses are not handed in yet. Tell your teacher; it is tried again with every run. %1")
+            tr("Your predictions could not be submitted. Tell your instructor; every run tries again. %1")
                 .arg(engineText(written.error()));
         QMetaObject::invokeMethod(  // Queued, because starting a run clears the message bar.
             this, [this, sentence] { m_window->messageBar().showError(sentence); }, Qt::QueuedConnection);

@@ -35,7 +35,6 @@
 #include "ui/shell/help_dialogs.h"
 #include "ui/shell/manual_controls.h"
 #include "ui/shell/status_line.h"
-#include "ui/shell/tour_bar.h"
 #include "ui/study/study_presenter.h"
 #include "ui/study/study_screen.h"
 
@@ -44,10 +43,12 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QCloseEvent>
+#include <QComboBox>
 #include <QDir>
 #include <QGraphicsView>
 #include <QGuiApplication>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QLocale>
 #include <QMenuBar>
 #include <QResizeEvent>
@@ -79,8 +80,8 @@ constexpr std::array kTextSizeSteps = {TextSizeStep{{3200, 1700}, 20}, TextSizeS
 constexpr int kMaxShownCommandLength = 140;  // Characters of a copied command shown in the message bar.
 constexpr int kTitleBarHeight = 32;          // Pixels reserved for the window manager's title bar.
 constexpr auto kGeometryKey = "window/geometry";
-constexpr auto kDetailedShortcut = "Ctrl+D";
-constexpr auto kDetailedSettingsKey = "window/detailed";
+constexpr auto kModeShortcut = "Ctrl+D";
+constexpr auto kAdvancedSettingsKey = "window/advanced";
 const QStringList kLanguages = {QStringLiteral("system"), QStringLiteral("ja"), QStringLiteral("en")};
 
 }  // namespace
@@ -106,7 +107,7 @@ MainWindow::MainWindow(Language& language, QWidget* parent)
     connectRun();
     connectView();
     restoreSettings();
-    setPage(Page::run);
+    setPage(Page::start);
     onLanguageChange(this, [this] {
         m_actions->retranslate();
         applyWhatsThisTexts(this);
@@ -128,10 +129,21 @@ MainWindow::~MainWindow()
 
 void MainWindow::openAtStart(const QString& path)
 {
+    setPage(Page::run);  // Data and experiments then switch to their own pages.
     m_files->openAtStart(path);
     if (!m_messageBar->isVisibleTo(this)) {  // An error about the path takes precedence.
         offerRecovery();
     }
+}
+
+void MainWindow::openLastWork()
+{
+    if (m_recovery->find()) {
+        openAtStart({});
+    } else {
+        m_files->openLastWork();
+    }
+    setPage(Page::start);
 }
 
 void MainWindow::offerRecovery()
@@ -147,15 +159,15 @@ void MainWindow::offerRecovery()
     if (!recovered->runFolder.isEmpty()) {
         return offerInterruptedRun(recovered->runFolder, next);
     }
-    m_messageBar->showPrompt(tr("The window was closed before \"%1\" was saved. The changes are still there.")
+    m_messageBar->showPrompt(tr("\"%1\" had unsaved changes when the window closed. You can restore them.")
                                  .arg(scenarioTitle(*recovered->edited)),
-                             {{tr("Bring them back"),
+                             {{tr("Restore changes"),
                                [this, recovered = *recovered] {
                                    m_files->restore(recovered);
                                    m_recovery->save();
                                    m_recovery->discard(recovered);
                                }},
-                              {tr("Drop them"), next}});
+                              {tr("Discard changes"), next}});
 }
 
 void MainWindow::offerInterruptedRun(const QString& folder, const std::function<void()>& decided)
@@ -174,9 +186,9 @@ void MainWindow::offerInterruptedRun(const QString& folder, const std::function<
         };
     };
     const QString where = QDir::toNativeSeparators(folder);
-    const MessageBar::Choice viewChoice = {tr("Look at it"),
+    const MessageBar::Choice viewChoice = {tr("View the run"),
                                            choice([this, folder] { m_workspace->run()->open(folder); })};
-    const MessageBar::Choice leave = {tr("Leave it"), decided};
+    const MessageBar::Choice leave = {tr("Dismiss"), decided};
     QString error;  // Ignored here; opening the folder reports it.
     if (const auto scenario = readScenario(folder, &error); scenario && scenario->clock == gossip::Clock::distributed) {
         const auto showPcs = [this, decided] {
@@ -185,17 +197,17 @@ void MainWindow::offerInterruptedRun(const QString& folder, const std::function<
             ClusterDialog::showFor(m_workspace, this);
         };
         m_messageBar->showPrompt(
-            tr("The recording in %1 broke off. The other PCs may be going on with the run.").arg(where),
+            tr("The recording in %1 was interrupted. The other PCs may still be running.").arg(where),
             {{tr("Show the PCs"), showPcs}, viewChoice, leave});
     } else if (runFolderState(folder) == gossip::RunFolderState::interrupted) {
         m_messageBar->showPrompt(
-            tr("The run in %1 broke off. It can go on from its last saved state.").arg(where),
-            {{tr("Go on with it"), choice([this, folder] { m_workspace->resumeFromCheckpoint(folder); })},
+            tr("The run in %1 was interrupted. It can resume from its last checkpoint.").arg(where),
+            {{tr("Resume the run"), choice([this, folder] { m_workspace->resumeFromCheckpoint(folder); })},
              viewChoice,
              leave});
     } else {
         m_messageBar->showPrompt(
-            tr("The run in %1 broke off before its state was saved. It can only start again.").arg(where),
+            tr("The run in %1 was interrupted before its first checkpoint, so it cannot be resumed.").arg(where),
             {{tr("Start again"), choice([this] { m_workspace->start(); })}, viewChoice, leave});
     }
 }
@@ -217,7 +229,7 @@ void MainWindow::copyCommand()
     m_messageBar->showPrompt(
         line.size() <= kMaxShownCommandLength
             ? tr("Copied: %1").arg(line)
-            : tr("Copied: a command of %1 characters that repeats exactly this. Paste it into a terminal.")
+            : tr("Copied a command of %1 characters. Paste it into a terminal to reproduce this run.")
                   .arg(QLocale().toString(line.size())),
         {});
 }
@@ -248,13 +260,13 @@ Page MainWindow::page() const
 
 void MainWindow::makePages()
 {
-    auto* prepare = new PreparePage(m_workspace);
-    connect(m_workspace, &Workspace::refused, this, [this, prepare](Workspace::Blocker error) {
+    m_form = new PreparePage(m_workspace);
+    connect(m_workspace, &Workspace::refused, this, [this](Workspace::Blocker error) {
         if (error == Workspace::Blocker::experiment) {
-            m_blockerMessage = tr("A comparison is running. End it first; you can resume it later.");
+            m_blockerMessage = tr("A study or comparison is running. Stop it first; you can resume it later.");
         } else if (error == Workspace::Blocker::guess) {
             setPage(Page::run);
-            m_blockerMessage = tr("Make your guess first.");
+            m_blockerMessage = tr("Make your prediction first.");
         } else if (error == Workspace::Blocker::data) {
             showImport(true);
             setPage(Page::prepare);
@@ -262,14 +274,13 @@ void MainWindow::makePages()
         } else {
             showImport(false);
             setPage(Page::prepare);
-            prepare->revealFirstError();
-            m_blockerMessage =
-                tr("%1 Until that is mended nothing starts and nothing is saved.").arg(prepare->firstError());
+            m_form->revealFirstError();
+            m_blockerMessage = tr("%1 Correct this before you start or save.").arg(m_form->firstError());
         }
         m_messageBar->showError(m_blockerMessage);
     });
     connect(m_workspace, &Workspace::blockerCleared, this, [this] { m_messageBar->dismissError(m_blockerMessage); });
-    auto* results = new ResultsPage(m_history, m_workspace->document());
+    m_results = new ResultsPage(m_history, m_workspace->document());
     m_runPage = new RunPage(m_workspace, m_history);
     m_race = new RacePage(m_workspace);
     auto* sweepPage = new SweepPage(m_workspace);
@@ -279,20 +290,20 @@ void MainWindow::makePages()
     m_files = new ScenarioFiles(m_workspace, m_work, this);
     m_files->addToRecentOnStart(&m_race->race());
     m_files->addToRecentOnStart(&sweepPage->sweep());
+    m_pages->addWidget(scrollable(makeStart(), m_pages));
     m_pages->addWidget(m_prepare);
-    m_prepare->addWidget(scrollable(prepare, m_prepare));
+    m_prepare->addWidget(scrollable(m_form, m_prepare));
     m_pages->addWidget(makeStudy());
     m_pages->addWidget(m_runPage);  // Adapts to small sizes without scrolling.
     m_pages->addWidget(m_compare);
-    m_pages->addWidget(scrollable(results, m_pages));
+    m_pages->addWidget(scrollable(m_results, m_pages));
     m_pages->addWidget(scrollable(makeLearn(), m_pages));
-    m_status = new StatusLine(m_history, m_workspace, m_runPage->map()->viewport());
+    m_status = new StatusLine(m_history, m_workspace);
     connect(&m_race->race(), &ExperimentController::phaseChanged, this, [this] {
         m_runBar->setRaceScenario(m_race->race().isActive() ? std::optional(m_race->shownScenario()) : std::nullopt);
         refreshTitle();
     });
-    connect(results, &ResultsPage::startRequested, m_workspace, &Workspace::start);
-    connect(results, &ResultsPage::remedyRequested, this, &MainWindow::tryRemedy);
+    connect(m_results, &ResultsPage::remedyRequested, this, &MainWindow::tryRemedy);
     connect(sweepPage, &SweepPage::failed, m_messageBar, &MessageBar::showError);
     connect(m_finished, &FinishedRunsPage::failed, m_messageBar, &MessageBar::showError);
     const auto showRun = [this](const QString& folder) {
@@ -308,17 +319,20 @@ void MainWindow::makePages()
         showComparison(Comparison::race);
         m_race->open(folder);
     });
-    connect(results, &ResultsPage::folderComparisonRequested, this, [this](const QString& folder) {
+    connect(m_results, &ResultsPage::folderComparisonRequested, this, [this](const QString& folder) {
         if (m_finished->compareWith(folder)) {
             showComparison(Comparison::finishedRuns);
         }
     });
-    connect(results, &ResultsPage::studyRequested, this, [this](const gossip::Scenario& run) {
+    connect(m_results, &ResultsPage::studyRequested, this, [this](const gossip::Scenario& run) {
+        if (m_results->showsStudyRun()) {
+            return setPage(Page::study);
+        }
         m_files->openScenario(run, tr("Scenario of the study"), [this] { startStudy(); });
     });
-    connect(prepare, &PreparePage::saveRequested, m_files, &ScenarioFiles::save);
+    connect(m_form, &PreparePage::saveRequested, m_files, &ScenarioFiles::save);
     m_prepare->addWidget(makeImport());
-    connect(prepare, &PreparePage::dataRequested, this, &MainWindow::showData);
+    connect(m_form, &PreparePage::dataRequested, this, &MainWindow::showData);
 }
 
 /// Builds the widget tree from the outside in, because reparenting a widget reapplies the style sheet to it and all its
@@ -332,8 +346,6 @@ void MainWindow::layOut()
     beside->setSpacing(0);
     beside->addWidget(m_runBar);
     beside->addWidget(m_messageBar);
-    m_tour = new TourBar(m_workspace, normalView);
-    beside->addWidget(m_tour);
     beside->addWidget(m_pages, 1);
     auto* row = new QHBoxLayout;
     row->setSpacing(0);
@@ -344,35 +356,53 @@ void MainWindow::layOut()
     column->setSpacing(0);
     column->addLayout(row, 1);
     makePages();
-    connectTour();
     column->addWidget(m_status);
     m_runBar->yieldToPrimaryButtonsOf(normalView);
     m_presenter = new PresenterPage(m_workspace, m_runPage);
     m_rootStack->addWidget(m_presenter);
     m_studyPresenter = new StudyPresenter(&m_study->session());
     m_rootStack->addWidget(m_studyPresenter);
+    for (QComboBox* box : findChildren<QComboBox*>()) {
+        // By default a combo box keeps its first width, and clips later items and other languages.
+        if (box->sizeAdjustPolicy() == QComboBox::AdjustToContentsOnFirstShow) {
+            box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+        }
+    }
 }
 
 void MainWindow::setPresenterMode(bool on)
 {
-    if (on == (m_rootStack->currentIndex() != 0)) {
+    if (on == m_isPresenting) {
         return;
     }
-    if (on && page() == Page::study && m_study->session().hasResults()) {
-        m_rootStack->setCurrentWidget(m_studyPresenter);
-    } else if (on) {
-        setPage(Page::run);
-        m_rootStack->setCurrentWidget(m_presenter);
-        m_presenter->enter();
-    } else {
-        if (m_rootStack->currentWidget() == m_presenter) {
-            m_presenter->leave();
-        }
-        m_rootStack->setCurrentIndex(0);
+    m_isPresenting = on;
+    for (QWidget* frame : std::initializer_list<QWidget*>{menuBar(), m_rail, m_status}) {
+        frame->setVisible(!on);
     }
-    menuBar()->setVisible(!on);
+    showView();
     setWindowState(windowState().setFlag(Qt::WindowFullScreen, on));
     m_actions->presenter->setChecked(on);
+}
+
+/// A run and the results of a study have their own views for presenting. Other pages are presented as they are.
+void MainWindow::showView()
+{
+    QWidget* view = m_rootStack->widget(0);
+    if (m_isPresenting && page() == Page::run) {
+        view = m_presenter;
+    } else if (m_isPresenting && page() == Page::study && m_study->session().hasResults()) {
+        view = m_studyPresenter;
+    }
+    if (view == m_rootStack->currentWidget()) {
+        return;
+    }
+    if (m_rootStack->currentWidget() == m_presenter) {
+        m_presenter->leave();
+    }
+    m_rootStack->setCurrentWidget(view);
+    if (view == m_presenter) {
+        m_presenter->enter();
+    }
 }
 
 void MainWindow::connectFiles()
@@ -380,6 +410,7 @@ void MainWindow::connectFiles()
     const Actions& a = *m_actions;
     connect(a.newScenario, &QAction::triggered, m_files,
             [this] { m_files->newScenario([this] { setPage(Page::prepare); }); });
+    connect(a.openData, &QAction::triggered, this, &MainWindow::showData);
     connect(a.open, &QAction::triggered, m_files, &ScenarioFiles::askAndOpen);
     connect(a.openFolder, &QAction::triggered, m_files, &ScenarioFiles::askAndOpenFolder);
     connect(a.save, &QAction::triggered, m_files, &ScenarioFiles::save);
@@ -393,7 +424,12 @@ void MainWindow::connectFiles()
     connect(a.examples, &QMenu::aboutToShow, m_files, [this] { m_files->fillExamples(m_actions->examples); });
     connect(a.recent, &QMenu::aboutToShow, m_files, [this] { m_files->fillRecent(m_actions->recent); });
     connect(m_files, &ScenarioFiles::failed, m_messageBar, &MessageBar::showError);
-    connect(m_files, &ScenarioFiles::opened, m_messageBar, &QWidget::hide);
+    connect(m_files, &ScenarioFiles::opened, this, [this] {
+        m_messageBar->hide();
+        if (page() == Page::start) {
+            setPage(Page::prepare);
+        }
+    });
     connect(m_race, &RacePage::failed, m_messageBar, &MessageBar::showError);
     connect(m_workspace->run(), &RunSession::failureChanged, this, &MainWindow::showFailureOrWarning);
     connect(m_workspace->run(), &RunSession::failed, this, [this](const QString& sentence) {
@@ -433,11 +469,10 @@ void MainWindow::connectRun()
         const QString folder = m_workspace->run()->folder();
         m_files->prepareToOpen(folder, [this, folder] { m_workspace->resumeFromCheckpoint(folder); });
     });
-    connect(m_runBar, &RunBar::raceRequested, this, [this] { showComparison(Comparison::race); });
     connect(m_workspace->run(), &RunSession::phaseChanged, this, [this](RunSession::Phase phase) {
         refreshActions();
         refreshTitle();
-        if (phase == RunSession::Phase::loading && page() != Page::run) {
+        if (phase == RunSession::Phase::loading && page() != Page::run && !m_keepsPage) {
             setPage(Page::run);
         }
     });
@@ -455,9 +490,9 @@ void MainWindow::connectView()
     for (int i = 0; i < kPageCount; ++i) {
         connect(a.pages[std::size_t(i)], &QAction::triggered, this, [this, i] { setPage(Page(i)); });
     }
-    connect(a.simple, &QAction::triggered, this, [this] { setDetailed(false); });
-    connect(a.detailed, &QAction::triggered, this, [this] { setDetailed(true); });
-    connect(m_runPage, &RunPage::detailedChanged, this, &MainWindow::setDetailed);
+    connect(a.simple, &QAction::triggered, this, [this] { setAdvanced(false); });
+    connect(a.advanced, &QAction::triggered, this, [this] { setAdvanced(true); });
+    connect(m_form, &PreparePage::advancedToggled, this, &MainWindow::setAdvanced);
     connect(a.presenter, &QAction::toggled, this, &MainWindow::setPresenterMode);
     connect(m_presenter, &PresenterPage::leaveRequested, this, [this] { setPresenterMode(false); });
     connect(m_studyPresenter, &StudyPresenter::leaveRequested, this, [this] { setPresenterMode(false); });
@@ -507,32 +542,38 @@ void MainWindow::restoreSettings()
         setWindowState(Qt::WindowMaximized);
     }
     restoreGeometry(settings.value(QLatin1String(kGeometryKey)).toByteArray());
-    showDetailed(settings.value(QLatin1String(kDetailedSettingsKey), false).toBool());
+    showMode(settings.value(QLatin1String(kAdvancedSettingsKey), false).toBool());
 }
 
-void MainWindow::setDetailed(bool detailed)
+void MainWindow::setAdvanced(bool advanced)
 {
-    QSettings().setValue(QLatin1String(kDetailedSettingsKey), detailed);
-    showDetailed(detailed);
+    QSettings().setValue(QLatin1String(kAdvancedSettingsKey), advanced);
+    showMode(advanced);
+    applyWhatsThisTexts(m_form);  // The form has new rows.
 }
 
-void MainWindow::showDetailed(bool detailed)
+void MainWindow::showMode(bool advanced)
 {
-    QAction* const shown = detailed ? m_actions->detailed : m_actions->simple;
-    QAction* const other = detailed ? m_actions->simple : m_actions->detailed;
+    QAction* const shown = advanced ? m_actions->advanced : m_actions->simple;
+    QAction* const other = advanced ? m_actions->simple : m_actions->advanced;
     shown->setChecked(true);
     shown->setShortcut({});  // The shortcut always belongs to the other mode, so that it toggles.
-    other->setShortcut(QKeySequence(QLatin1String(kDetailedShortcut)));
-    m_runPage->setDetailed(detailed);
+    other->setShortcut(QKeySequence(QLatin1String(kModeShortcut)));
+    m_form->setAdvanced(advanced);
+    m_runPage->setAdvanced(advanced);
+    m_runBar->setAdvanced(advanced);
+    m_race->setAdvanced(advanced);
+    m_compare->setTabVisible(int(Comparison::sweep), advanced);
+    m_results->setAdvanced(advanced);
+    m_status->setAdvanced(advanced);
 }
 
 void MainWindow::setPage(Page page)
 {
-    if (m_rootStack->currentWidget() == m_studyPresenter && page != Page::study) {
-        setPresenterMode(false);
-    }
     m_pages->setCurrentIndex(int(page));
     m_rail->setPage(page);
+    showView();
+    showStudyRun();
     refreshRunBar();
     refreshTitle();
     const bool imports = m_prepare->currentIndex() == 1;
@@ -544,13 +585,14 @@ void MainWindow::setPage(Page page)
 void MainWindow::showComparison(Comparison what)
 {
     setPage(Page::compare);
+    m_compare->setTabVisible(int(what), true);  // A sweep can also be opened in Simple mode.
     m_compare->setCurrentIndex(int(what));
 }
 
 void MainWindow::closeEvent(QCloseEvent* event)
 {
     QSettings().setValue(QLatin1String(kGeometryKey), saveGeometry());
-    if (!m_closing && (!m_work->confirmEnd(tr("End it and close")) || (m_lock == nullptr && !m_files->maybeSave()))) {
+    if (!m_closing && (!m_work->confirmEnd(tr("Stop and quit")) || (m_lock == nullptr && !m_files->maybeSave()))) {
         return event->ignore();
     }
     // Wait for the final evaluation and the files. A second close request does not wait.
@@ -583,11 +625,15 @@ void MainWindow::resizeEvent(QResizeEvent* event)
         return one.from.boundedTo(event->size()) == one.from;
     });
     ThemeStore::instance().setTextSize(step->px);
-    // Large windows default to the detailed view, unless the user has made a choice.
-    if (const QSettings settings; !settings.contains(QLatin1String(kDetailedSettingsKey))) {
-        showDetailed(textScale() > 1.0);
-    }
     QMainWindow::resizeEvent(event);
+}
+
+void MainWindow::keyPressEvent(QKeyEvent* event)
+{
+    if (m_isPresenting && event->key() == Qt::Key_Escape) {
+        return setPresenterMode(false);
+    }
+    QMainWindow::keyPressEvent(event);
 }
 
 void MainWindow::refreshActions()

@@ -26,9 +26,11 @@ class LearnPage;
 class LessonLock;
 class MessageBar;
 class OngoingWork;
+class PreparePage;
 class PresenterPage;
 class RacePage;
 class Recovery;
+class ResultsPage;
 class RunBar;
 class RunHistory;
 class RunPage;
@@ -36,7 +38,6 @@ class ScenarioFiles;
 class StatusLine;
 class StudyPresenter;
 class StudyScreen;
-class TourBar;
 
 /// The main window: menus, run bar, page rail, pages and status line. It stores its state in QSettings.
 class MainWindow : public QMainWindow {
@@ -46,14 +47,11 @@ public:
     explicit MainWindow(Language& language, QWidget* parent = nullptr);
     ~MainWindow() override;
 
-    /// Opens a scenario file, run folder, experiment folder or user dataset at startup. An empty path opens the first
-    /// example.
+    /// Opens a scenario file, run folder, experiment folder or user dataset at startup, and shows its page.
     void openAtStart(const QString& path);
-    /// Opens what the user last worked on. If that is gone, or if there is work to recover, opens the first example.
-    /// \return True if the last work was opened.
-    bool openLastWork();
-    /// Starts the guided tour of the first example, unless the user has been offered it before.
-    void startTourOnFirstLaunch();
+    /// Shows the Start page, and opens what the user last worked on behind it. If that is gone, or if there is work to
+    /// recover, opens the first example instead.
+    void openLastWork();
     void beginLesson(const gossip::Lesson& lesson);
     /// Permanently locks the window to a lesson; see LessonLock.
     /// \param submissionFolder  The folder to which guesses are submitted.
@@ -67,7 +65,7 @@ public:
 
 public Q_SLOTS:
     void setPage(gossip::ui::Page page);
-    void setPresenterMode(bool on);  ///< Enters or leaves the full-screen presenter mode.
+    void setPresenterMode(bool on);  ///< Presenter mode shows the current page alone, on the full screen.
     /// Quits without prompting because the desktop session is ending. The run is stopped and written, and unsaved edits
     /// are kept for the next start.
     void quitWithoutPrompt();
@@ -76,18 +74,23 @@ protected:
     void showEvent(QShowEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
     void dragEnterEvent(QDragEnterEvent* event) override;
     void dropEvent(QDropEvent* event) override;
 
 private:
     void makePages();
+    QWidget* makeStart();
+    void startDemo();
+    void continueDemo();
     QWidget* makeImport();
     QWidget* makeStudy();
     void startStudy();
+    void showStudyRun();
     void refreshRunBar();
     QWidget* makeLearn();
-    void connectTour();
     void showData();
+    void showView();
     enum class Comparison { race, sweep, finishedRuns };  ///< In the order of the tabs of ComparePages.
     void showComparison(Comparison what);
     void showImport(bool inFront);  ///< Switches the Prepare page between the dataset import and the scenario form.
@@ -107,8 +110,8 @@ private:
     void tryRemedy(const gossip::Remedy& remedy);
     void copyDiagnostics();
     void showModelExport();
-    void setDetailed(bool detailed);  ///< Applies the user's choice and stores it in the settings.
-    void showDetailed(bool detailed);
+    void setAdvanced(bool advanced);  ///< Applies the user's choice and stores it in the settings.
+    void showMode(bool advanced);
     void refreshActions();
     void refreshTitle();
 
@@ -126,20 +129,25 @@ private:
     PageRail* m_rail;
     QStackedWidget* m_pages;
     QStackedWidget* m_rootStack;  ///< Holds the normal view and the presenter views.
+    PreparePage* m_form = nullptr;
+    ResultsPage* m_results = nullptr;
     StudyScreen* m_study = nullptr;
     RunPage* m_runPage = nullptr;
     RacePage* m_race = nullptr;
     ComparePages* m_compare = nullptr;
     FinishedRunsPage* m_finished = nullptr;
     LearnPage* m_learn = nullptr;
-    TourBar* m_tour = nullptr;
     LessonLock* m_lock = nullptr;  ///< Null unless the window is locked to a lesson.
     StatusLine* m_status = nullptr;
     PresenterPage* m_presenter = nullptr;
     StudyPresenter* m_studyPresenter = nullptr;
     Actions* m_actions;
     QString m_blockerMessage;  ///< The last message that explained why a run cannot start.
-    bool m_closing = false;    ///< Closing is confirmed, and the active work is writing its files.
+    QString m_demoMessage;     ///< Explains the demo. Empty unless the run of the demo is active.
+    bool m_isPresenting = false;
+    bool m_isStudyNewest = false;  ///< A study has been started or opened since the last run.
+    bool m_keepsPage = false;      ///< True while a run is opened without switching to the Run page.
+    bool m_closing = false;        ///< Closing is confirmed, and the active work is writing its files.
 };
 
 }  // namespace gossip::ui

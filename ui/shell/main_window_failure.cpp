@@ -46,7 +46,7 @@ void MainWindow::showFailureOrWarning()
     }
     if (!showFailure() && isWarning && page() != Page::run) {
         m_messageBar->showPrompt(engineText(failure->what),
-                                 {{tr("Show what to try"), [this] { setPage(Page::results); }}});
+                                 {{tr("Show suggestions"), [this] { setPage(Page::results); }}});
     }
 }
 
@@ -68,7 +68,7 @@ void MainWindow::tryRemedy(const gossip::Remedy& remedy)
         m_files->prepareToOpen(folder, [this, folder] { m_workspace->resumeFromCheckpoint(folder); });
         break;
     case gossip::Remedy::Action::chooseFolder: {
-        const QString other = QFileDialog::getExistingDirectory(this, tr("Where runs are written"), runsFolder());
+        const QString other = QFileDialog::getExistingDirectory(this, tr("Choose a folder for results"), runsFolder());
         if (!other.isEmpty()) {
             setRunsFolder(other);
             m_workspace->start();
@@ -77,7 +77,6 @@ void MainWindow::tryRemedy(const gossip::Remedy& remedy)
     }
     case gossip::Remedy::Action::findData:
         showData();
-        setPage(Page::prepare);
     }
 }
 
@@ -94,10 +93,9 @@ void MainWindow::copyDiagnostics()
          .scenario = m_workspace->scenario(),
          .window = window.toStdString(),
          .message = shown.toStdString()})));
-    m_messageBar->showPrompt(
-        tr("Copied: versions, this PC, the settings and the newest messages. No pictures, and no folders. "
-           "Paste it where you ask for help."),
-        {});
+    m_messageBar->showPrompt(tr("Copied the versions, system details, settings and latest messages, without images or "
+                                "paths. Paste them into your support request."),
+                             {});
 }
 
 }  // namespace gossip::ui

@@ -22,7 +22,7 @@ QWidget* MainWindow::makeImport()
 {
     m_importPage = new ImportPage(m_workspace, m_import);
     connect(m_importPage, &ImportPage::trainingRequested, this,
-            [this] { m_work->afterEndingRun(tr("End it and learn"), [this] { m_workspace->start(); }); });
+            [this] { m_work->afterEndingRun(tr("Stop and train"), [this] { m_workspace->start(); }); });
     connect(m_importPage, &ImportPage::studyRequested, this, &MainWindow::startStudy);
     connect(m_import, &ImportSession::changed, this, [this] {
         // The path alone does not say which of its subfolders were chosen, so such a choice is not reopened.
@@ -49,6 +49,7 @@ void MainWindow::showData()
         m_importPage->open(scenario);
     }
     showImport(true);
+    setPage(Page::prepare);
 }
 
 void MainWindow::showImport(bool inFront)

@@ -1,16 +1,85 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The part of MainWindow that starts and opens studies, and that returns to the user's last work.
+// The part of MainWindow that handles the Start page, the demo and studies.
 #include "ui/shell/main_window.h"
 
 #include "ui/common/message_bar.h"
 #include "ui/documents/ongoing_work.h"
-#include "ui/documents/recovery.h"
 #include "ui/documents/scenario_files.h"
+#include "ui/results/results_page.h"
 #include "ui/run/run_bar.h"
 #include "ui/shell/actions.h"
+#include "ui/shell/start_page.h"
 #include "ui/study/study_screen.h"
 
+#include <QScopedValueRollback>
+
+#include <utility>
+
 namespace gossip::ui {
+
+namespace {
+
+/// A study trains 15 times, so the demo uses a quarter of the example's samples. That is enough for a clear result.
+gossip::Scenario shortenedForDemo(gossip::Scenario example)
+{
+    example.stop.steps = 1500;
+    example.training.batch = 8;
+    example.training.learningRate = 0.07;
+    return example;
+}
+
+}  // namespace
+
+QWidget* MainWindow::makeStart()
+{
+    auto* start = new StartPage;
+    connect(start, &StartPage::demoRequested, this, &MainWindow::startDemo);
+    connect(start, &StartPage::dataRequested, this, &MainWindow::showData);
+    connect(start, &StartPage::lessonsRequested, this, [this] { setPage(Page::learn); });
+    connect(start, &StartPage::recentWorkChosen, m_files, &ScenarioFiles::openRecent);
+    // Queued, so that the views have seen the start or the end of the run first.
+    connect(m_workspace->run(), &RunSession::phaseChanged, this, &MainWindow::continueDemo, Qt::QueuedConnection);
+    return start;
+}
+
+/// The demo trains the first example once on the Run page, and then runs its study.
+void MainWindow::startDemo()
+{
+    if (m_workspace->checkBlocked(Workspace::Blocker::experiment)) {
+        return;
+    }
+    m_files->openFirstExample([this] {
+        ScenarioDocument& document = *m_workspace->document();
+        document.replaceWith(shortenedForDemo(document.scenario()), {});
+        document.history()->clear();
+        m_workspace->start();
+        m_demoMessage = tr("Demo: three factories train by exchanging models, never images. When the run ends, a study "
+                           "compares this with training alone and with centralized training.");
+    });
+}
+
+void MainWindow::continueDemo()
+{
+    const RunSession& run = *m_workspace->run();
+    if (m_demoMessage.isEmpty()) {
+        return;
+    }
+    if (run.isActive()) {
+        if (m_messageBar->isHidden()) {
+            m_messageBar->showPrompt(m_demoMessage, {});
+        }
+        return;
+    }
+    if (m_messageBar->message() == std::exchange(m_demoMessage, {})) {
+        m_messageBar->hide();
+    }
+    // Stopping the run or editing the scenario ends the demo.
+    if (run.phase() == RunSession::Phase::ended && run.summary() != nullptr &&
+        run.summary()->outcome == gossip::RunState::finished && !m_closing &&
+        m_workspace->document()->history()->index() == 0) {
+        startStudy();
+    }
+}
 
 QWidget* MainWindow::makeStudy()
 {
@@ -20,30 +89,35 @@ QWidget* MainWindow::makeStudy()
     connect(m_actions->study, &QAction::triggered, this, &MainWindow::startStudy);
     connect(m_study, &StudyScreen::startRequested, this, &MainWindow::startStudy);
     connect(m_study, &StudyScreen::resumeRequested, this, [this, session] {
-        m_work->afterEndingRun(tr("End it and run the study"), [session] { session->resume(); });
+        m_work->afterEndingRun(tr("Stop and run the study"), [session] { session->resume(); });
     });
-    connect(m_study, &StudyScreen::dataRequested, this, [this] {
-        showData();
-        setPage(Page::prepare);
-    });
+    connect(m_study, &StudyScreen::dataRequested, this, &MainWindow::showData);
     connect(m_study, &StudyScreen::trainingRequested, this, [this](const gossip::Scenario& scenario) {
         m_files->openScenario(scenario, tr("Scenario of the study"), [this] { m_workspace->start(); });
     });
     connect(m_files, &ScenarioFiles::studyOpened, this, [this, session](const QString& folder) {
         m_messageBar->hide();
         if (!session->open(folder)) {
-            m_messageBar->showError(tr("A study is running. Wait until the study has finished, or cancel it."));
+            m_messageBar->showError(tr("A study is running. Wait for it to finish, or cancel it."));
         }
         setPage(Page::study);
     });
-    connect(session, &StudySession::changed, this, &MainWindow::refreshTitle);
+    connect(session, &StudySession::replaced, this, [this] { m_isStudyNewest = true; });
+    connect(m_workspace->run(), &RunSession::phaseChanged, this, [this](RunSession::Phase phase) {
+        m_isStudyNewest = m_isStudyNewest && phase != RunSession::Phase::loading;
+    });
+    connect(session, &StudySession::changed, this, [this] {
+        refreshTitle();
+        showView();
+        showStudyRun();
+    });
     connect(m_workspace->run(), &RunSession::phaseChanged, this, &MainWindow::refreshRunBar);
     return m_study;
 }
 
 void MainWindow::startStudy()
 {
-    m_work->afterEndingRun(tr("End it and run the study"), [this] {
+    m_work->afterEndingRun(tr("Stop and run the study"), [this] {
         if (m_study->session().start()) {
             m_messageBar->hide();
             setPage(Page::study);
@@ -51,17 +125,23 @@ void MainWindow::startStudy()
     });
 }
 
-/// The run bar is about the scenario being edited, which need not be the study's.
-void MainWindow::refreshRunBar()
+/// If the latest work is a study, the Results page shows the study's first gossip run.
+void MainWindow::showStudyRun()
 {
-    m_runBar->setVisible(page() != Page::study || m_workspace->run()->isActive());
+    const StudySession& session = m_study->session();
+    if (page() != Page::results || !m_isStudyNewest || !session.hasResults() || session.isActive() ||
+        session.isOutdated() || m_workspace->run()->isActive()) {
+        return;
+    }
+    const QScopedValueRollback<bool> keeping(m_keepsPage, true);
+    m_workspace->run()->open(QString::fromStdString(session.study()->arm(gossip::StudyArm::gossip).runFolder));
+    m_results->setStudyRun(m_workspace->run()->folder());
 }
 
-bool MainWindow::openLastWork()
+/// The run bar is about the scenario being edited, which neither the Start page nor the Study page shows.
+void MainWindow::refreshRunBar()
 {
-    const QString path = m_recovery->find() ? QString() : ScenarioFiles::lastWorkIfAvailable();
-    openAtStart(path);
-    return !path.isEmpty();
+    m_runBar->setVisible((page() != Page::start && page() != Page::study) || m_workspace->run()->isActive());
 }
 
 }  // namespace gossip::ui

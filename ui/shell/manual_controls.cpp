@@ -15,6 +15,7 @@
 #include "ui/run/run_page.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/start_page.h"
 #include "ui/study/study_screen.h"
 
 #include <QAbstractButton>
@@ -44,8 +45,9 @@ struct ControlsSection {
 std::vector<ControlsSection> makeControlsSections()
 {
     return {{ManualControlsTr::tr("On every page")},
+            {PageRail::title(Page::start), {&StartPage::staticMetaObject}},
             {PageRail::title(Page::prepare), {&PreparePage::staticMetaObject}},
-            {ImportPage::tr("Own data"), {&ImportPage::staticMetaObject}},
+            {ManualControlsTr::tr("Data"), {&ImportPage::staticMetaObject}},
             {PageRail::title(Page::study), {&StudyScreen::staticMetaObject}},
             {PageRail::title(Page::run), {&RunPage::staticMetaObject}},
             {PageRail::title(Page::compare), {&ComparePages::staticMetaObject}},
@@ -130,7 +132,7 @@ QString controlsHtml(const QWidget* window)
                             QStringLiteral("control-%1").arg(++number));
         }
     }
-    sections.push_back({ManualControlsTr::tr("Menus and keys")});
+    sections.push_back({ManualControlsTr::tr("Menus and shortcuts")});
     for (const QAction* action : window->findChild<QMenuBar*>()->actions()) {
         addMenuEntries(sections.back(), action->menu(), {});
     }

@@ -10,7 +10,6 @@
 #include "ui/session/workspace.h"
 
 #include <QDir>
-#include <QEvent>
 #include <QFontMetrics>
 #include <QHBoxLayout>
 #include <QLocale>
@@ -27,52 +26,46 @@ constexpr double kMaxFolderWidthFraction = 0.28;  // Relative to the width of th
 constexpr Px kMaxFolderLabelWidth(420);           // Longer paths are elided in the middle.
 }  // namespace
 
-StatusLine::StatusLine(RunHistory* history, const Workspace* workspace, QWidget* painted, QWidget* parent)
+StatusLine::StatusLine(RunHistory* history, const Workspace* workspace, QWidget* parent)
     : QWidget(parent),
       m_history(history),
       m_workspace(workspace),
-      m_painted(painted),
       m_privacy(new QLabel(this)),
       m_speed(new QLabel(this)),
-      m_frames(new QLabel(this)),
       m_notes(new QLabel(this)),
       m_folder(new QLabel(this))
 {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(12, 0, 12, 0);
     row->setSpacing(18);
-    for (QLabel* label : {m_privacy, m_speed, m_frames, m_folder, m_notes}) {
+    for (QLabel* label : {m_privacy, m_speed, m_folder, m_notes}) {
         row->addWidget(label);
     }
     row->addStretch();
-    for (QLabel* label : {m_privacy, m_speed, m_frames, m_folder}) {
+    for (QLabel* label : {m_privacy, m_speed, m_folder}) {
         setRole(label, "muted");
     }
     setRole(m_notes, "warning");
     m_folder->setObjectName(QStringLiteral("recordingFolder"));
     m_folder->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    painted->installEventFilter(this);
     connect(m_history->run(), &RunSession::phaseChanged, this, &StatusLine::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &StatusLine::refresh);
     connect(&m_timer, &QTimer::timeout, this, &StatusLine::refresh);
     m_timer.start(kStatusRefreshMs);
-    m_frameRateTimer.start();
     onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
-bool StatusLine::eventFilter(QObject* watched, QEvent* event)
+void StatusLine::setAdvanced(bool advanced)
 {
-    if (event->type() == QEvent::Paint) {
-        ++m_paintCount;
-    }
-    return QWidget::eventFilter(watched, event);
+    m_isAdvanced = advanced;
+    refresh();
 }
 
 QString StatusLine::speedText() const
 {
     const auto& speed = m_history->newestFacts().samplesPerSecond;
-    return speed && *speed > 0.0 ? tr("%1 pictures/s").arg(fixedText(*speed, 0)) : QString();
+    return speed && *speed > 0.0 ? tr("%1 samples/s").arg(fixedText(*speed, 0)) : QString();
 }
 
 QString StatusLine::folder() const
@@ -94,43 +87,36 @@ QString StatusLine::folderText() const
                 .elidedText(shown, Qt::ElideMiddle,
                             int(std::min<double>(kMaxFolderLabelWidth, kMaxFolderWidthFraction * width())));
     return !m_workspace->activeExperiments().empty() || m_history->run()->isActive() ? tr("Recording: %1").arg(shown)
-           : m_history->isEmpty() ? tr("The run before this is in %1").arg(shown)
-                                  : tr("Recorded in %1").arg(shown);
+           : m_history->isEmpty()                                                    ? tr("Previous run: %1").arg(shown)
+                                                                                     : tr("Recorded in %1").arg(shown);
 }
 
 void StatusLine::refresh()
 {
     setFixedHeight(kStatusLineHeight.rounded());
-    for (QLabel* label : {m_privacy, m_speed, m_frames, m_folder, m_notes}) {
+    for (QLabel* label : {m_privacy, m_speed, m_folder, m_notes}) {
         label->setFont(uiFont(12));
     }
-    m_privacy->setText(tr("Pictures never leave this PC"));
+    m_privacy->setText(tr("Your data never leaves this PC"));
     m_privacy->setToolTip(
         tr("A model that you share can reveal information about the data; there is no differential privacy."));
     const bool running = m_history->run()->phase() == RunSession::Phase::running;
-    const qint64 elapsed = m_frameRateTimer.elapsed();
-    if (elapsed >= kStatusRefreshMs) {
-        m_frames->setText(running && m_painted->isVisible()
-                              ? tr("%1 frames/s drawn").arg(qRound(1000.0 * m_paintCount / double(elapsed)))
-                              : QString());
-        m_paintCount = 0;
-        m_frameRateTimer.restart();
-    }
-    m_speed->setText(running ? speedText() : QString());
+    m_speed->setText(running && m_isAdvanced ? speedText() : QString());
     m_folder->setText(folderText());
     m_folder->setToolTip(folder());
+    m_folder->setVisible(m_isAdvanced);
     QStringList notes;
     const auto& [status, delta] = m_history->run()->latest();
     if (running && m_history->run()->scenario().workers.stepMs > 0.0 && status.timeS > 2.0 &&
         status.paceRatio < kPaceWarningThreshold) {
-        notes << tr("This PC reaches %1 % of the speed that was set").arg(qRound(100.0 * status.paceRatio));
+        notes << tr("Running at %1 % of the configured speed").arg(qRound(100.0 * status.paceRatio));
     }
-    if (delta.lossesSkipped + delta.messagesSkipped > 0) {
-        notes << tr("%1 samples not drawn")
+    if (m_isAdvanced && delta.lossesSkipped + delta.messagesSkipped > 0) {
+        notes << tr("%1 data points not drawn")
                      .arg(QLocale().toString(qulonglong(delta.lossesSkipped + delta.messagesSkipped)));
     }
     m_notes->setText(notes.join(QStringLiteral("   ")));
-    for (QLabel* label : {m_speed, m_frames, m_notes}) {
+    for (QLabel* label : {m_speed, m_notes}) {
         label->setVisible(!label->text().isEmpty());
     }
 }

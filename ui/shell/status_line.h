@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QElapsedTimer>
 #include <QLabel>
 #include <QTimer>
 #include <QWidget>
@@ -11,16 +10,13 @@ namespace gossip::ui {
 class RunHistory;
 class Workspace;
 
-/// The status line at the bottom of the window: privacy note, throughput, frame rate, skipped samples and output
-/// folder.
+/// The status line at the bottom of the window: the privacy note and warnings. Advanced mode adds the throughput and
+/// the output folder.
 class StatusLine : public QWidget {
     Q_OBJECT
 public:
-    /// \param painted  The widget whose paint events are counted as frames.
-    StatusLine(RunHistory* history, const Workspace* workspace, QWidget* painted, QWidget* parent = nullptr);
-
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
+    StatusLine(RunHistory* history, const Workspace* workspace, QWidget* parent = nullptr);
+    void setAdvanced(bool advanced);
 
 private:
     void refresh();
@@ -30,15 +26,12 @@ private:
 
     RunHistory* m_history;
     const Workspace* m_workspace;
-    QWidget* m_painted;
     QLabel* m_privacy;
     QLabel* m_speed;
-    QLabel* m_frames;
     QLabel* m_notes;
     QLabel* m_folder;
     QTimer m_timer;
-    QElapsedTimer m_frameRateTimer;
-    int m_paintCount = 0;
+    bool m_isAdvanced = false;
 };
 
 }  // namespace gossip::ui

@@ -50,6 +50,7 @@ StudyScreen::StudyScreen(Workspace* workspace, QWidget* parent)
       m_title(makeRoleLabel(QStringLiteral("muted"), this)),
       m_message(makeRoleLabel(QString(), this)),
       m_buttons(new QWidget(this)),
+      m_data(namedButton("studyTryData", m_buttons)),
       m_report(namedButton("studyReport", m_buttons)),
       m_export(namedButton("studyExport", m_buttons)),
       m_watch(namedButton("studyWatch", m_buttons)),
@@ -69,6 +70,7 @@ StudyScreen::StudyScreen(Workspace* workspace, QWidget* parent)
 
     connect(m_intro, &StudyIntro::startRequested, this, &StudyScreen::startRequested);
     connect(m_intro, &StudyIntro::dataRequested, this, &StudyScreen::dataRequested);
+    connect(m_data, &QPushButton::clicked, this, &StudyScreen::dataRequested);
     connect(m_report, &QPushButton::clicked, this, [this] {
         ReportSource source;
         source.folder = QDir::toNativeSeparators(m_session.folder()).toStdString();
@@ -107,7 +109,7 @@ void StudyScreen::makeLayout()
     auto* row = new QHBoxLayout(m_buttons);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(8);
-    for (QPushButton* button : {m_report, m_export, m_watch, m_details}) {
+    for (QPushButton* button : {m_data, m_report, m_export, m_watch, m_details}) {
         row->addWidget(button);
     }
     row->addStretch();
@@ -159,7 +161,13 @@ void StudyScreen::refreshButtons()
     const std::optional<gossip::Study>& study = m_session.study();
     const bool hasModel = m_session.hasResults() && study->recommendation != gossip::StudyRecommendation::notLearned &&
                           study->arm(exportedArm(*study)).status == gossip::StudyArmResult::Status::learned;
-    setRole(m_report, m_session.canResume() ? "" : "primary");
+    // A study of built-in data is a demonstration, after which the next step is the user's own data.
+    const bool isDemo = study && study->scenario.dataset.path.empty();
+    m_data->setVisible(isDemo);
+    setRole(m_data, isDemo && !m_session.canResume() ? "primary" : "");
+    setRole(m_report, isDemo || m_session.canResume() ? "" : "primary");
+    setUp(m_data, tr("Try your data…"),
+          tr("Opens your own images or table for the same study. The data stays on this PC."));
     setUp(m_report, tr("Make a report"),
           tr("Writes a report for management or an Excel workbook. Its first page is this page."));
     setUp(m_export, tr("Export the model"),

@@ -51,6 +51,7 @@ private:
     StudySheet* m_sheet = nullptr;
     QLabel* m_message;
     QWidget* m_buttons;
+    QPushButton* m_data;
     QPushButton* m_report;
     QPushButton* m_export;
     QPushButton* m_watch;

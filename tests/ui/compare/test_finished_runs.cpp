@@ -3,10 +3,11 @@
 #include "tests/support/sweeps.h"
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/window_rig.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
 #include "ui/common/message_bar.h"
 #include "ui/compare/finished_runs_page.h"
 #include "ui/compare/finished_runs_presentation.h"
-#include "ui/compare/race_curves.h"
 #include "ui/compare/race_page.h"
 #include "ui/compare/sweep_page.h"
 #include "ui/session/workspace.h"
@@ -25,7 +26,6 @@
 #include <QTimer>
 
 #include <algorithm>
-#include <set>
 
 using namespace gossip::ui;
 
@@ -64,8 +64,7 @@ private Q_SLOTS:
     void initTestCase();
     void runsAreNamedByTheirDifferingSettings();
     void settingsUseTheLabelsOfTheForm();
-    void smoothedCurvesAreDrawnWithTheRawValues();
-    void aDozenRunsGetDistinctPens();
+    void seedsOfOneSettingShareACurve();
     void droppedFoldersStandSideBySide();
     void aFolderOfManyRunsOpensWhereItBelongs();
     void theResultsPageOpensAComparison();
@@ -136,45 +135,18 @@ void TestFinishedRuns::settingsUseTheLabelsOfTheForm()
     QCOMPARE(of("recording.timeline"), QStringLiteral("Record timeline|no|yes"));
 }
 
-void TestFinishedRuns::smoothedCurvesAreDrawnWithTheRawValues()
+void TestFinishedRuns::seedsOfOneSettingShareACurve()
 {
-    const std::vector<gossip::ComparedRun> runs{runOf("/a", {})};
-    const auto lines =
-        runLines(runs, {QStringLiteral("a")}, PlottedMetric::accuracy, RaceAxis::time, gossip::Metric::accuracy);
-    QCOMPARE(lines[0].raw[4], QPointF(4.0, 0.9));
-    QCOMPARE(lines[0].points[4], QPointF(4.0, 0.5));
-    QCOMPARE(runLines(runs, {QString()}, PlottedMetric::loss, RaceAxis::time, {})[0].points[0].y(), 2.0);
-    QVERIFY(runLines(runs, {QString()}, PlottedMetric::distance, RaceAxis::time, {})[0].points.empty());
-
-    RaceCurves curves;
-    curves.resize(600, 300);
-    curves.setLines(RaceAxis::time, 0.0, lines);
-    const QImage both = curves.grab().toImage();
-    auto smooth = lines;
-    smooth[0].raw.clear();
-    curves.setLines(RaceAxis::time, 0.0, smooth);
-    QVERIFY(both != curves.grab().toImage());
-}
-
-void TestFinishedRuns::aDozenRunsGetDistinctPens()
-{
-    std::vector<gossip::ComparedRun> runs(gossip::kMaxComparedRuns, runOf("/a", {}));
-    runs[5].scenario.protocol.id = "allreduce";
-    QStringList names;
-    for (std::size_t i = 0; i < runs.size(); ++i) {
-        names << QStringLiteral("run %1").arg(i);
-    }
-    const auto lines = runLines(runs, names, PlottedMetric::accuracy, RaceAxis::time, gossip::Metric::accuracy);
-    std::set<std::pair<QRgb, int>> looks;
-    for (const RaceCurves::Line& line : lines) {
-        looks.emplace(line.pen().color().rgb(), int(line.pen().style()));
-    }
-    QCOMPARE(looks.size(), runs.size());
-    QCOMPARE(lines[0].pen().color(), theme().gossip);
-    QCOMPARE(lines[5].pen().color(), theme().allReduce);  // The protocol keeps its usual color.
-    runs[7].scenario.seed = 2;
-    const auto seeds = runLines(runs, names, PlottedMetric::accuracy, RaceAxis::time, gossip::Metric::accuracy);
-    QCOMPARE(seeds[7].pen(), seeds[0].pen());  // Seeds share one pen.
+    const std::vector<gossip::ComparedRun> runs{runOf("/a", {}), runOf("/b", {"protocol.id=allreduce", "seed=2"}),
+                                                runOf("/c", {"seed=2"}), runOf("/d", {"seed=3"})};
+    const gossip::Comparison comparison = gossip::compareRuns(runs);
+    QCOMPARE(comparison.groupOfRun, (std::vector<std::size_t>{0, 1, 0, 0}));
+    const auto lines = curveFigure(namedCurves(runs, comparison), gossip::report::CurveMetric::loss).lines;
+    QCOMPARE(lines.size(), std::size_t(2));
+    QCOMPARE(engineText(lines[0].name), protocolText("gosgd"));
+    QCOMPARE(lines[0].points.at(4).y, 2.0);
+    QVERIFY(lines[0].points.at(4).interval);
+    QVERIFY(!lines[1].points.at(4).interval);
 }
 
 void TestFinishedRuns::droppedFoldersStandSideBySide()
@@ -198,11 +170,11 @@ void TestFinishedRuns::droppedFoldersStandSideBySide()
     QCOMPARE(differences->rowCount(), 1);
     QCOMPARE(differences->item(0, 0)->text(), QStringLiteral("Gossip probability"));
     QCOMPARE(differences->item(0, 2)->text(), QStringLiteral("10 %"));
-    auto* curves = find<RaceCurves>("finishedCurves");
-    QCOMPARE(curves->labelRects(curves->size()).size(), std::size_t(2));
-    const double wholeS = curves->valueAt(1.0);
-    find<QComboBox>("finishedAxis")->setCurrentIndex(int(RaceAxis::traffic));
-    QVERIFY(curves->valueAt(1.0) > 100.0 * wholeS);  // The axis now counts bytes.
+    auto* curves = find<CurvesPanel>("finishedCurves");
+    QCOMPARE(curves->view().figureLayout().labels.size(), std::size_t(2));
+    const double wholeS = curves->view().figureLayout().x.high;
+    curves->findChild<QComboBox*>("curveAxis")->setCurrentIndex(int(gossip::report::CurveAxis::traffic));
+    QVERIFY(curves->view().figureLayout().x.high > 100.0 * wholeS);  // The axis now counts bytes.
 
     const QString png = m_files.filePath(QStringLiteral("chart.png"));
     QVERIFY(page().slide().savePng(png));

@@ -2,7 +2,7 @@
 #include "tests/support/sweeps.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/report_dialog.h"
-#include "ui/compare/sweep_drawing.h"
+#include "ui/compare/sweep_figures.h"
 #include "ui/compare/sweep_page.h"
 #include "ui/compare/sweep_presentation.h"
 #include "ui/compare/sweep_setup.h"
@@ -83,6 +83,7 @@ private:
 SweepPage& TestSweepPage::openSweepPage(const gossip::Scenario& scenario)
 {
     m_rig.open();
+    m_rig.window->actions().advanced->trigger();
     const QString path = m_files.filePath(QStringLiteral("small.json"));
     QString why;
     if (!writeScenario(scenario, path, &why) || !m_rig.workspace().document()->open(path, &why)) {
@@ -162,26 +163,24 @@ void TestSweepPage::everyChartShowsEverySettingThatItCan_data()
     QTest::newRow("map") << int(SweepChart::map) << 4;
     QTest::newRow("lines") << int(SweepChart::lines) << 3;  // Time to target, which one missed.
     QTest::newRow("front") << int(SweepChart::front) << 3;
-    QTest::newRow("parallel") << int(SweepChart::parallel) << 4;
 }
 
 void TestSweepPage::everyChartShowsEverySettingThatItCan()
 {
     QFETCH(int, chart);
     QFETCH(int, shown);
-    SweepChartView image;
+    PlotView image;
     image.resize(800, 500);
-    image.setTable(sweepTable(planOf(smallSweep(kFour)), kRows));
-    image.setChoice({SweepChart(chart), 0, 0, 1});
+    image.setFigure(sweepFigure(sweepTable(planOf(smallSweep(kFour)), kRows), {SweepChart(chart), 0, 0, 1}));
     image.grab();
     int places = 0;
     for (int point = 0; point < 4; ++point) {
-        const QRectF place = image.pointRect(point);
+        const QRectF place = image.itemRect(point);
         places += place.isEmpty() ? 0 : 1;
         QVERIFY(place.isEmpty() || QRectF(image.rect()).contains(place));
     }
     QCOMPARE(places, shown);
-    QSignalSpy picked(&image, &SweepChartView::pointActivated);
+    QSignalSpy picked(&image, &PlotView::itemActivated);
     QTest::keyClick(&image, Qt::Key_Right);
     QTest::keyClick(&image, Qt::Key_Return);
     QCOMPARE(picked.size(), 1);
@@ -252,15 +251,16 @@ void TestSweepPage::aSweepRunsAndItsCellsOpenTheirRuns()
     QVERIFY(m_rig.workspace().hasBlocker(Workspace::Blocker::experiment));
     QTRY_VERIFY_WITH_TIMEOUT(!page.sweep().isActive(), kWaitTimeoutMs);
     QCOMPARE(page.sweep().rows().size(), std::size_t(4));
+    QVERIFY(page.sweep().rows().front().trainLoss);
     QVERIFY(!m_rig.workspace().hasBlocker(Workspace::Blocker::experiment));
     QCOMPARE(find<QLabel>("searchHeadline")->text(), sweepSentences(*page.sweep().plan(), page.sweep().rows()).front());
 
     const QString png = m_files.filePath(QStringLiteral("a.png"));
     const QString svg = m_files.filePath(QStringLiteral("a.svg"));
     const QString csv = m_files.filePath(QStringLiteral("a.csv"));
-    QVERIFY(page.savePng(png));
-    QVERIFY(page.saveSvg(svg));
-    QVERIFY(page.saveCsv(csv));
+    QVERIFY(page.findChild<ExportButton*>()->saveAs(png, "png"));
+    QVERIFY(page.findChild<ExportButton*>()->saveAs(svg, "svg"));
+    QVERIFY(page.findChild<ExportButton*>()->saveAs(csv, "csv"));
     QVERIFY(QImage(png).width() >= 1600);
     QVERIFY(QFileInfo(svg).size() > 1000);
     for (const QString& image : {png, svg}) {
@@ -280,9 +280,9 @@ void TestSweepPage::aSweepRunsAndItsCellsOpenTheirRuns()
     QVERIFY2(QFile::exists(html), qPrintable(report->statusText()));
     report->close();
 
-    auto* image = find<SweepChartView>("sweepPicture");
-    QTRY_VERIFY(!image->pointRect(2).isEmpty());
-    const QPoint cell = image->pointRect(2).center().toPoint();
+    auto* image = find<PlotView>("sweepChart");
+    QTRY_VERIFY(!image->itemRect(2).isEmpty());
+    const QPoint cell = image->itemRect(2).center().toPoint();
     QTest::mouseMove(image, cell);
     QTRY_VERIFY(find<QLabel>("searchPointed")->text().contains(QStringLiteral("100 %")));
     QTest::mouseClick(image, Qt::LeftButton, {}, cell);

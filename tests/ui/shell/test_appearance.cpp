@@ -5,8 +5,6 @@
 #include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/bundled_files.h"
-#include "ui/compare/race_bars.h"
-#include "ui/compare/race_curves.h"
 #include "ui/compare/race_page.h"
 #include "ui/plot/fault_strips.h"
 #include "ui/plot/metric_cards.h"
@@ -74,9 +72,6 @@ private Q_SLOTS:
     void theRatioToAllReduceStandsBesideTheTraffic();
     void faultsThatOverlapStandInRows();
     void signsOfTheTimelineDoNotCoverEachOther();
-    void barsOfARunningRaceGrowAlongAnAxis();
-    void aSlowProtocolDoesNotSqueezeTheOthers();
-    void curvesOfARaceCanBeLookedAtClosely();
     void everyShippedScenarioIsInAGroupAndFound();
     void allClassesAreWholeInTheSmallestWindow();
     void namesStayOnTheMapInPresenterMode();
@@ -298,64 +293,6 @@ void TestAppearance::signsOfTheTimelineDoNotCoverEachOther()
     for (std::size_t i = 1; i < places.size(); ++i) {
         QVERIFY(places[i] - places[i - 1] >= 16.0);
     }
-}
-
-void TestAppearance::barsOfARunningRaceGrowAlongAnAxis()
-{
-    const auto filled = [](double seconds) {
-        RaceBars bars;
-        bars.resize(1000, 200);
-        RaceProgress bar;
-        bar.protocol = "gosgd";
-        bar.state = RaceProgress::State::running;
-        bar.seconds = bar.minS = bar.maxS = seconds;
-        bars.setBars({bar});
-        const QImage image = bars.grab().toImage();
-        int count = 0;
-        for (int x = 200; x < image.width(); ++x) {
-            count += image.pixelColor(x, 30 + (image.height() - 82) / 2) == theme().gossip;
-        }
-        return count;
-    };
-    const int early = filled(5.5);
-    const int later = filled(9.0);  // Both bars use a ten-second axis.
-    QVERIFY2(early > 50, qPrintable(QStringLiteral("%1 %2").arg(early).arg(later)));
-    QVERIFY2(later > 1.4 * early, qPrintable(QStringLiteral("%1 %2").arg(early).arg(later)));
-}
-
-void TestAppearance::aSlowProtocolDoesNotSqueezeTheOthers()
-{
-    RaceCurves curves;
-    const std::vector<QPointF> quick{{1.0, 0.3}, {20.0, 0.8}};
-    const std::vector<QPointF> slow{{1.0, 0.1}, {800.0, 0.8}};
-    curves.setLines(RaceAxis::time, 0.8, {{"gosgd", true, quick}, {"easgd", true, quick}});
-    QVERIFY(!curves.isLogarithmic());
-    curves.setLines(RaceAxis::time, 0.8, {{"gosgd", true, quick}, {"allreduce", true, slow}});
-    QVERIFY(curves.isLogarithmic());
-    QVERIFY(curves.valueAt(0.5) < 40.0);  // the quick one has nearly half of the width
-    curves.setLogarithmic(false);
-    curves.setLines(RaceAxis::time, 0.8, {{"gosgd", true, quick}, {"allreduce", true, slow}});
-    QVERIFY(!curves.isLogarithmic());  // The user's choice is kept.
-}
-
-void TestAppearance::curvesOfARaceCanBeLookedAtClosely()
-{
-    RaceCurves curves;
-    curves.resize(900, 400);
-    curves.setLines(RaceAxis::time, 0.8, {{"gosgd", true, {{1.0, 0.3}, {100.0, 0.8}}}});
-    const double whole = curves.valueAt(1.0) - curves.valueAt(0.0);
-    QWheelEvent closer({400, 200}, {400, 200}, {}, {0, 360}, Qt::NoButton, Qt::NoModifier, Qt::NoScrollPhase, false);
-    QApplication::sendEvent(&curves, &closer);
-    const double part = curves.valueAt(1.0) - curves.valueAt(0.0);
-    QVERIFY(part < 0.6 * whole);
-    const QImage before = curves.grab().toImage();
-    QTest::mouseMove(&curves, {300, 200});
-    QMouseEvent move(QEvent::MouseMove, QPointF(300, 200), QPointF(300, 200), Qt::NoButton, Qt::NoButton,
-                     Qt::NoModifier);
-    QApplication::sendEvent(&curves, &move);
-    QVERIFY(curves.grab().toImage() != before);  // Hovering shows the values.
-    QTest::mouseDClick(&curves, Qt::LeftButton, {}, {300, 200});
-    QCOMPARE(curves.valueAt(1.0) - curves.valueAt(0.0), whole);
 }
 
 void TestAppearance::everyShippedScenarioIsInAGroupAndFound()

@@ -7,7 +7,6 @@
 #include "ui/common/bundled_files.h"
 #include "ui/common/message_bar.h"
 #include "ui/common/save_dialog.h"
-#include "ui/compare/race_bars.h"
 #include "ui/compare/race_page.h"
 #include "ui/documents/scenario_files.h"
 #include "ui/forms/field_editor.h"
@@ -60,16 +59,6 @@ QMap<QString, QByteArray> filesIn(const QString& folder)
     return files;
 }
 
-gossip::RaceProgress missed(double seconds, std::uint64_t bytes)
-{
-    gossip::RaceProgress bar;
-    bar.protocol = "gosgd";
-    bar.state = gossip::RaceProgress::State::missed;
-    bar.seconds = bar.minS = bar.maxS = seconds;
-    bar.bytes = bytes;
-    return bar;
-}
-
 }  // namespace
 
 class TestDisplayedValues : public QObject {
@@ -82,7 +71,6 @@ private Q_SLOTS:
     void anOpenedRunIsSavedWithItsFaults();
     void whatCannotBeOpenedEndsNoRun();
     void aRaceIsNamedAndRepeatedAsItWasStarted();
-    void aMissedTargetShowsNoTraffic();
     void aValueKeepsTheNameOfItsTime();
     void aFewEpochsMayBeRaced();
     void aHintGoesWhenTheRunBegins();
@@ -91,7 +79,6 @@ private Q_SLOTS:
     void aNameWithoutEndingGetsOne();
     void aMessageLeavesTheTimelineInSight();
     void theModelsButtonsAreScrolledTo();
-    void noTextStandsOnTheEdgeOfABar();
     void theDefaultCurrencyFollowsTheLanguage();
 
 private:
@@ -252,18 +239,6 @@ void TestDisplayedValues::aRaceIsNamedAndRepeatedAsItWasStarted()
     QVERIFY(page->command().contains(QStringLiteral("small")));
 }
 
-void TestDisplayedValues::aMissedTargetShowsNoTraffic()
-{
-    RaceBars little;
-    RaceBars much;
-    little.setBars({missed(10.0, 1000)});
-    much.setBars({missed(10.0, 5'000'000'000)});
-    for (RaceBars* bars : {&little, &much}) {
-        bars->resize(1000, 140);
-    }
-    QCOMPARE(little.grab().toImage(), much.grab().toImage());
-}
-
 void TestDisplayedValues::aValueKeepsTheNameOfItsTime()
 {
     const gossip::Scenario scenario = gossip::fake::twoSites();
@@ -377,32 +352,6 @@ void TestDisplayedValues::theModelsButtonsAreScrolledTo()
     m_rig.window->actions().exportModel->trigger();
     QCOMPARE(m_rig.window->page(), Page::results);
     QTRY_VERIFY(!find<QPushButton>("exportOnnx")->visibleRegion().isEmpty());
-}
-
-void TestDisplayedValues::noTextStandsOnTheEdgeOfABar()
-{
-    const auto isInk = [](const QColor& color) { return color.value() < 110; };
-    const auto isEdge = [](const QColor& color) { return color.hsvSaturation() > 90 && color.value() >= 110; };
-    for (int share = 30; share <= 100; share += 2) {
-        RaceBars bars;
-        bars.resize(860, 200);
-        bars.setBars({missed(100.0, 0), missed(share, 0)});
-        const QImage image = bars.grab().toImage();
-        const int y = 30 + 58 + 29;  // the middle of the second row
-        for (int x = 250; x < image.width() - 12; ++x) {
-            bool edge = false;
-            bool before = false;
-            bool after = false;
-            for (int row = y - 7; row <= y + 7; ++row) {
-                edge = edge || isEdge(image.pixelColor(x, row));
-                for (int away = 2; away <= 6; ++away) {
-                    before = before || isInk(image.pixelColor(x - away, row));
-                    after = after || isInk(image.pixelColor(x + away, row));
-                }
-            }
-            QVERIFY2(!(edge && before && after), qPrintable(QStringLiteral("%1 % at %2").arg(share).arg(x)));
-        }
-    }
 }
 
 void TestDisplayedValues::theDefaultCurrencyFollowsTheLanguage()

@@ -105,7 +105,7 @@ void TestQuitting::aRunThatMayEndIsWrittenBeforeTheWindowGoes()
     m_rig.window->actions().pause->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(workspace().run()->phase(), RunSession::Phase::paused, kPatienceMs);
     const QString folder = workspace().run()->folder();
-    closeAnswering({QStringLiteral("End it and close")});
+    closeAnswering({QStringLiteral("Stop and quit")});
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.window->isVisible(), kPatienceMs);
     QCOMPARE(workspace().run()->phase(), RunSession::Phase::ended);
     QVERIFY(QFile::exists(folder + QStringLiteral("/summary.json")));
@@ -117,10 +117,10 @@ void TestQuitting::unsavedEditsAreAskedAboutEvenWhileARunGoesOn()
     gossip::Scenario edited = workspace().document()->scenario();
     edited.seed = 99;
     workspace().document()->setScenario(edited);
-    closeAnswering({QStringLiteral("End it and close"), QStringLiteral("Go back")});
+    closeAnswering({QStringLiteral("Stop and quit"), QStringLiteral("Cancel")});
     QVERIFY(m_rig.window->isVisible());
     QCOMPARE(workspace().run()->phase(), RunSession::Phase::running);
-    closeAnswering({QStringLiteral("End it and close"), QStringLiteral("Do not save")});
+    closeAnswering({QStringLiteral("Stop and quit"), QStringLiteral("Don't save")});
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.window->isVisible(), kPatienceMs);
 }
 
@@ -134,10 +134,10 @@ void TestQuitting::aRaceIsAskedAbout()
     m_rig.window->findChild<QDoubleSpinBox*>(QStringLiteral("raceEpochs"))->setValue(500.0);
     m_rig.window->findChild<QPushButton*>(QStringLiteral("raceStart"))->click();
     QTRY_COMPARE_WITH_TIMEOUT(race.phase(), ExperimentController::Phase::running, kPatienceMs);
-    closeAnswering({QStringLiteral("Keep comparing")});
+    closeAnswering({QStringLiteral("Keep running")});
     QVERIFY(m_rig.window->isVisible());
     QVERIFY(race.isActive());
-    closeAnswering({QStringLiteral("End it and close")});
+    closeAnswering({QStringLiteral("Stop and quit")});
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.window->isVisible(), kPatienceMs);
     QVERIFY(!race.isActive());
 }
@@ -176,7 +176,7 @@ void TestQuitting::anotherScenarioIsOpenedOnceTheRunMayEnd()
     };
     open(QStringLiteral("Keep running"));
     QCOMPARE(workspace().run()->phase(), RunSession::Phase::running);
-    open(QStringLiteral("End it and open"));
+    open(QStringLiteral("Stop and open"));
     QTRY_COMPARE_WITH_TIMEOUT(workspace().document()->scenario().name, std::string("averaging"), kPatienceMs);
     QVERIFY(!workspace().run()->isActive());
     QCOMPARE(workspace().run()->summary()->stoppedBy, std::string("user"));
@@ -197,7 +197,7 @@ void TestQuitting::theEndOfTheSessionSavesUnasked()
     MainWindow next(m_rig.language());
     next.openAtStart({});
     next.show();
-    QVERIFY2(next.messageBar().message().contains(QStringLiteral("changes are still there")),
+    QVERIFY2(next.messageBar().message().contains(QStringLiteral("had unsaved changes")),
              qPrintable(next.messageBar().message()));
 }
 

@@ -157,8 +157,8 @@ void TestStartActions::reselectingTheCurrentPageChangesNothing()
 {
     QVERIFY(waitUntilInspected());
     const std::string before = gossip::toJson(document());
-    find<QToolButton>("page1")->click();
-    m_rig.window->actions().pages[0]->trigger();
+    find<QToolButton>("page2")->click();
+    m_rig.window->actions().pages[std::size_t(Page::prepare)]->trigger();
     QVERIFY(page()->isVisible());
     QCOMPARE(gossip::toJson(document()), before);
 }
@@ -210,7 +210,7 @@ void TestStartActions::whatWasLearntFromAndRunCanBeFoundAgain()
     const QList<QAction*> entries = m_rig.window->actions().recent->actions();
     for (const QString& path : {m_folder.path(), run}) {
         const bool isListed = std::any_of(entries.begin(), entries.end(), [&path](const QAction* entry) {
-            return entry->isEnabled() && entry->text() == QDir::toNativeSeparators(path);
+            return entry->isEnabled() && entry->toolTip() == QDir::toNativeSeparators(path);
         });
         QVERIFY2(isListed, qPrintable(path));
     }

@@ -72,6 +72,7 @@ private Q_SLOTS:
     void aCanceledStudyIsResumedAfterARestart();
     void aStudyReopensFromRecentWithoutItsData();
     void theProgramStartsOnTheLastWork();
+    void theResultsPageShowsARunOfTheStudy();
     void thePresenterShowsTheSameTextsLarger();
     void pricesGiveCostsAndAreAdoptedFromAStudy();
     void aStudyThatCannotBeWrittenStillOpens();
@@ -93,7 +94,6 @@ private:
     void dropImages();
     void openStudy(const QString& folder);
     [[nodiscard]] QString copyOfStudy(const QString& name) const;
-    bool restart();
 
     WindowRig m_rig;
     QTemporaryDir m_folder;
@@ -163,16 +163,6 @@ QString TestStudyScreen::copyOfStudy(const QString& name) const
     const QString copy = m_folder.filePath(name);
     std::filesystem::copy(m_study.toStdString(), copy.toStdString(), std::filesystem::copy_options::recursive);
     return copy;
-}
-
-/// Starts the program again with the same settings. Returns true if it opened the last work.
-bool TestStudyScreen::restart()
-{
-    m_rig.window.reset();
-    m_rig.window = std::make_unique<MainWindow>(m_rig.language());
-    const bool opened = m_rig.window->openLastWork();
-    m_rig.window->show();
-    return opened;
 }
 
 void TestStudyScreen::aDroppedFolderBecomesAReportInFourClicks()
@@ -288,11 +278,13 @@ void TestStudyScreen::aCanceledStudyIsResumedAfterARestart()
     whenRunning([this] { m_rig.window->close(); });
     click(find("studyResume"));
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.window->isVisible(), kPatienceMs);
-    QVERIFY2(question.contains(QStringLiteral("is running. End it?")), qPrintable(question));
+    QVERIFY2(question.contains(QStringLiteral("is running. Stop it?")), qPrintable(question));
 
-    QVERIFY(restart());
+    m_rig.restart();
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     QCOMPARE(session().folder(), folder);
+    click(find("startRecent"));
+    QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     click(find("studyResume"));
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest() && session().study()->isComplete, kPatienceMs);
     processPendingEvents();
@@ -307,7 +299,10 @@ void TestStudyScreen::aStudyReopensFromRecentWithoutItsData()
     addRecentFile(RecentKind::experiments, m_study);
     QMenu* recent = m_rig.window->actions().recent;
     Q_EMIT recent->aboutToShow();
-    QCOMPARE(recent->actions().last()->text(), m_study);
+    QCOMPARE(recent->actions().last()->toolTip(), m_study);
+    QVERIFY2(recent->actions().last()->text().contains(QStringLiteral("\tStudy")) &&
+                 !recent->actions().last()->text().contains(u'/'),
+             qPrintable(recent->actions().last()->text()));
     recent->actions().last()->trigger();
     QCOMPARE(m_rig.window->page(), Page::study);
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
@@ -328,24 +323,39 @@ void TestStudyScreen::aStudyReopensFromRecentWithoutItsData()
 
 void TestStudyScreen::theProgramStartsOnTheLastWork()
 {
-    QVERIFY(!restart());  // The first start.
+    const auto dataPath = [this] { return m_rig.workspace().document()->scenario().dataset.path; };
     const QString copy = copyOfStudy(QStringLiteral("last"));
     m_rig.window->openAtStart(copy + QStringLiteral("/experiment.json"));
-    QVERIFY(restart());
-    QCOMPARE(m_rig.window->page(), Page::study);
+    m_rig.restart();
+    QCOMPARE(m_rig.window->page(), Page::start);
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     QCOMPARE(session().folder(), copy);
+    QCOMPARE(dataPath(), session().study()->scenario.dataset.path);
 
     QVERIFY(QFile::remove(copy + QStringLiteral("/experiment.json")));
-    QVERIFY(!restart());
-    QCOMPARE(m_rig.window->page(), Page::run);
+    m_rig.restart();
+    QVERIFY(session().folder().isEmpty() && dataPath().empty());
     QVERIFY(!m_rig.window->messageBar().isVisible());
 
     dropImages();
-    QVERIFY(restart());
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().document()->scenario().dataset.path, images().toStdString(),
-                              kPatienceMs);
+    m_rig.restart();
+    QTRY_COMPARE_WITH_TIMEOUT(dataPath(), images().toStdString(), kPatienceMs);
+    m_rig.window->setPage(Page::prepare);
     QVERIFY(find("importStudy")->isVisible());
+}
+
+void TestStudyScreen::theResultsPageShowsARunOfTheStudy()
+{
+    openStudy(m_study);
+    m_rig.window->setPage(Page::results);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QCOMPARE(m_rig.window->page(), Page::results);
+    QCOMPARE(m_rig.workspace().run()->folder().toStdString(),
+             session().study()->arm(gossip::StudyArm::gossip).runFolder);
+    QVERIFY(find<QLabel>("studyRunNote")->isVisible());
+    find("resultsStudy")->click();
+    QCOMPARE(m_rig.window->page(), Page::study);
+    QVERIFY(!session().isActive());
 }
 
 void TestStudyScreen::thePresenterShowsTheSameTextsLarger()

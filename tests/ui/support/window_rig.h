@@ -47,12 +47,20 @@ public:
         QSettings().setValue(QStringLiteral("look/language"), language);
         m_language = std::make_unique<Language>();
         window = std::make_unique<MainWindow>(*m_language);
-        window->openAtStart({});
+        window->openAtStart(QStringLiteral("two-plants"));
         window->show();
         window->setWindowState(Qt::WindowNoState);
         window->resize(size);
         QVERIFY(QTest::qWaitForWindowExposed(window.get()));
         processPendingEvents();
+    }
+    /// Starts the program again, without arguments and with the same settings.
+    void restart()
+    {
+        window.reset();
+        window = std::make_unique<MainWindow>(*m_language);
+        window->openLastWork();
+        window->show();
     }
     /// Lays out the window and redraws its charts now, instead of waiting for their refresh timers.
     void redrawCharts()

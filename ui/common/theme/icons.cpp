@@ -43,7 +43,11 @@ IconPaths playbackIconPaths(IconShape shape)
 IconPaths pageIconPaths(IconShape shape)
 {
     IconPaths d;
-    if (shape == IconShape::prepare) {
+    if (shape == IconShape::home) {
+        d.lines.addPolygon(QPolygonF({{1.5, 8}, {8, 2}, {14.5, 8}}));
+        d.lines.addPolygon(QPolygonF({{3.5, 6.5}, {3.5, 14}, {12.5, 14}, {12.5, 6.5}}));
+        d.areas.addRect(6.6, 9.5, 2.8, 4.5);
+    } else if (shape == IconShape::prepare) {
         for (const auto& [y, x] : {std::pair{3.5, 10.5}, {8.0, 5.0}, {12.5, 9.0}}) {
             addIconLine(d.lines, 1.5, y, 14.5, y);
             d.areas.addEllipse(QPointF(x, y), 2.1, 2.1);

@@ -15,6 +15,7 @@ enum class IconShape {
     pause,
     step,
     stop,
+    home,
     prepare,
     scales,
     nodes,
