@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
 
+#include "datasets/images/unused_files.h"
 #include "datasets/io/file_kind.h"
 #include "datasets/io/file_names.h"
 
@@ -72,6 +73,7 @@ Result<ImageSource> openImageSource(const DatasetSpec& spec, const LoadProgress&
     const Result<SourceTree> source = openSourceTree(spec.path, progress);
     GOSSIP_TRY(source);
     std::vector<DataWarning> passedOver;  // Why an earlier layout was not used.
+    std::set<std::string> lists;
     // Roles or a class pattern say that the names give the classes, even if a list lies among the images.
     const bool readsNames = (!spec.import.levels.empty() || !spec.import.classPattern.empty()) && source->list.empty();
     const ImportKind kind =
@@ -82,6 +84,9 @@ Result<ImageSource> openImageSource(const DatasetSpec& spec, const LoadProgress&
         }
         Result<std::optional<ImageSource>> found = layout->open(*source, spec);
         GOSSIP_TRY(found);
+        if (*found) {
+            lists.merge((*found)->lists);
+        }
         if (*found && !(*found)->files->files().empty()) {
             const FileListing& listing = source->tree->listing();
             (*found)->skippedCount += listing.skippedCount;
@@ -89,6 +94,9 @@ Result<ImageSource> openImageSource(const DatasetSpec& spec, const LoadProgress&
                 (*found)->warnings.push_back({DataWarning::Kind::unreadable, true, closed});
             }
             (*found)->warnings.insert((*found)->warnings.end(), passedOver.begin(), passedOver.end());
+            if (std::optional<DataWarning> unused = findUnusedFiles(listing, lists, layout->kind, spec.import)) {
+                (*found)->warnings.push_back(std::move(*unused));
+            }
             return std::move(**found);
         }
         if (*found) {

@@ -6,6 +6,7 @@
 
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -24,6 +25,7 @@ struct ImageSource {
     /// Images without a class, with the reason; they are not in `files`.
     std::vector<std::pair<std::string, LocalizedText>> unlabeled;
     std::vector<ColumnReport> columns;  ///< The columns of the list, if there is one.
+    std::set<std::string> lists;        ///< The lists that are used, or that a warning names.
     std::optional<TextFormat> text;     ///< The format in which the list was read.
     std::vector<DataWarning> warnings;  ///< Assumptions made and folders that could not be read.
     std::size_t skippedCount = 0;

@@ -7,13 +7,12 @@
 #include "datasets/folders/level_proposal.h"
 #include "datasets/folders/name_hints.h"
 #include "datasets/images/derived_images.h"
-#include "datasets/images/lists/label_list.h"
+#include "datasets/images/unused_files.h"
 #include "datasets/io/file_names.h"
 
 #include <gossip/core/string_utils.h>
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 #include <string_view>
@@ -134,84 +133,6 @@ void warnAboutCompanions(std::vector<std::size_t> companions, bool isSerious, Im
                                        "marks, so move the copies away"),
                            {std::to_string(companions.size()), files[companions.front()].name}};
         source.warnings.push_back({DataWarning::Kind::shortcut, isSerious, std::move(text), std::move(companions)});
-    }
-}
-
-bool hasArchiveExtension(std::string_view path)
-{
-    static constexpr auto kArchiveEndings = std::to_array<std::string_view>(
-        {".zip", ".tar", ".tgz", ".gz", ".7z", ".rar", ".bz2", ".xz", ".zst", ".lzh", ".cab"});
-    const std::string lower = toLowerAscii(path);
-    return !looksLikeTable(path) &&
-           std::ranges::any_of(kArchiveEndings, [&lower](std::string_view ending) { return lower.ends_with(ending); });
-}
-
-/// Warns about each type of file that is not read although it makes up a noticeable part of a class folder. A file that
-/// is named after an image only describes that image. Every archive is named, because one can hold many images.
-void warnAboutOtherTypes(const FileListing& listing, ImageSource& source)
-{
-    constexpr std::size_t kMinFiles = 3;
-    constexpr std::size_t kMaxTypes = 3;
-    const auto withoutEnding = [](std::string_view path) {
-        return path.substr(0, folderOfList(path).size() + stemOf(path).size());
-    };
-    std::map<std::string_view, std::size_t> images;  // By folder.
-    std::set<std::string_view> stems;
-    std::set<std::string_view> classes(source.emptyClasses.begin(), source.emptyClasses.end());
-    for (const ImageFile& file : source.files->files()) {
-        ++images[folderOfList(file.name)];
-        stems.insert(withoutEnding(file.name));
-        classes.insert(file.foundClass);
-    }
-    std::vector<std::string_view> unread(listing.otherFiles.begin(), listing.otherFiles.end());
-    for (const TreeFile& file : listing.files) {
-        if (looksLikeTable(file.name)) {
-            unread.push_back(file.name);
-        }
-    }
-    std::map<std::string, std::map<std::string_view, std::vector<std::string_view>>> types;  // Then by folder.
-    std::vector<std::string> archives;
-    for (const std::string_view name : unread) {
-        const std::string_view stem = withoutEnding(name);
-        const std::string_view folder = folderOfList(name);
-        const bool isInClass = images.contains(folder) ||
-                               (!folder.empty() && !looksLikeSidecar(name) && classes.contains(foldersOf(name).back()));
-        if (!folder.empty() && hasArchiveExtension(name) &&
-            (isInClass || std::ranges::any_of(foldersOf(name),
-                                              [&classes](std::string_view part) { return classes.contains(part); }))) {
-            archives.emplace_back(name);
-        } else if (isInClass && stem != name && !stems.contains(stem) && !stems.contains(withoutEnding(stem))) {
-            types[toLowerAscii(name.substr(stem.size()))][folder].push_back(name);
-        }
-    }
-    if (!archives.empty()) {
-        source.warnings.push_back({DataWarning::Kind::ignoredData,
-                                   true,
-                                   {GOSSIP_TEXT("Archives in the folders of the classes are not read: %1. Unpack them "
-                                                "there to use the images inside"),
-                                    {formatNameList(archives)}}});
-    }
-    std::size_t told = 0;
-    for (const auto& [type, folders] : types) {
-        std::size_t count = 0;
-        std::string example;
-        bool isSerious = false;
-        for (const auto& [folder, names] : folders) {
-            count += names.size();
-            if (names.size() >= kMinFiles && 10 * names.size() >= images[folder]) {
-                example = example.empty() ? std::string(names.front()) : example;
-                // Logs and notes are seldom samples.
-                isSerious = isSerious || (4 * names.size() >= images[folder] && !looksLikeSidecar(names.front()) &&
-                                          !looksLikePlainText(names.front()));
-            }
-        }
-        if (!example.empty() && told++ < kMaxTypes) {
-            source.warnings.push_back({DataWarning::Kind::ignoredData,
-                                       isSerious,
-                                       {GOSSIP_TEXT("Files of the type %1 in the folders of the classes are not read: "
-                                                    "%2, such as %3. If they are samples, convert them to PNG or TIFF"),
-                                        {type, std::to_string(count), example}}});
-        }
     }
 }
 
@@ -440,7 +361,7 @@ void FolderImport::reportOmissions(const std::vector<Omission>& omissions, std::
         samples[omissions[k]].push_back(used + k);  // In the report, these images follow the others.
     }
     for (auto& [omission, which] : samples) {
-        const bool isSerious = omission >= Omission::besideSplits && 10 * unexpected > used;
+        const bool isSerious = omission >= Omission::besideSplits && unexpected >= kMinOmittedImages;
         LocalizedText text{textsFor(omission).warning,
                            {std::to_string(which.size()), source.unlabeled[which.front() - used].first}};
         source.warnings.push_back({DataWarning::Kind::ignoredData, isSerious, std::move(text), std::move(which)});
@@ -516,15 +437,6 @@ Result<std::optional<ImageSource>> FolderImport::read()
     askAboutTestClass(classes, source);
     reportOmissions(omissions, unexpected, source);
     warnAboutCompanions(std::move(companions), m_spec.import.levels.empty(), source);
-    warnAboutOtherTypes(m_tree->listing(), source);
-    if (!m_annotation.empty() && !looksLikeImage(m_annotation)) {
-        source.warnings.push_back(
-            {DataWarning::Kind::ignoredData,
-             false,
-             {GOSSIP_TEXT("Annotation files such as %1 are not read. If they hold the classes, sort the images into "
-                          "one folder for each class, or add a list (CSV) of files and labels"),
-              {m_annotation}}});
-    }
     if (!possibleMasks.empty()) {
         LocalizedText text{GOSSIP_TEXT("Black-and-white images with the same names as other images are used as "
                                        "samples: %1, such as %2. If they are segmentation masks, rename their folder "

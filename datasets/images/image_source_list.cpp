@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
 
+#include "datasets/folders/name_hints.h"
 #include "datasets/images/lists/json_list.h"
 #include "datasets/images/lists/list_search.h"
+#include "datasets/images/unused_files.h"
 #include "datasets/io/file_names.h"
 #include "datasets/tables/table_reader.h"
 
@@ -111,27 +113,26 @@ void warnAboutCoverage(const std::vector<ListedFile>& listed, const std::vector<
                        const ImportSpec& options, std::vector<DataWarning>& warnings)
 {
     const std::unordered_set<std::string> excluded = excludedNames(options);
-    const auto folderOf = [&files](std::size_t i) { return files[i].name.substr(0, files[i].name.rfind('/') + 1); };
     ListFindings twoLabels;
     ListFindings twoSplits;
-    std::set<std::string> folders;
-    std::size_t used = 0;
     for (std::size_t i = 0; i < files.size(); ++i) {
         if (listed[i].row == nullptr || excluded.contains(files[i].name)) {
             continue;
         }
-        ++used;
-        folders.insert(folderOf(i));
         if (listed[i].hasTwoLabels || listed[i].hasTwoSplits) {
             (listed[i].hasTwoLabels ? twoLabels : twoSplits).add(files[i].name);
         }
     }
     ListFindings unlisted;
-    std::size_t amongListed = 0;  // Other folders often hold masks or unlabeled test images.
+    std::size_t unexpected = 0;
+    // Public datasets often come with masks, or with test images that have no classes.
+    const auto needsNoLabels = [](std::string_view folder) {
+        return suggests(folder, NameHint::mask) || splitFromFolderName(folder) == Split::test;
+    };
     for (std::size_t i = 0; i < files.size(); ++i) {
         if (listed[i].row == nullptr && !looksLikeTable(files[i].name) && !excluded.contains(files[i].name)) {
             unlisted.add(files[i].name);
-            amongListed += folders.contains(folderOf(i)) ? 1 : 0;
+            unexpected += std::ranges::any_of(foldersOfListedFile(files[i].name), needsNoLabels) ? 0 : 1;
         }
     }
     twoLabels.report(DataWarning::Kind::conflict, true,
@@ -140,7 +141,7 @@ void warnAboutCoverage(const std::vector<ListedFile>& listed, const std::vector<
     twoSplits.report(DataWarning::Kind::leak, true,
                      GOSSIP_TEXT("Images that are listed for two splits are kept out of training: %1, such as %2"),
                      warnings);
-    unlisted.report(DataWarning::Kind::ignoredData, amongListed * 10 > used || unlisted.count > used,
+    unlisted.report(DataWarning::Kind::ignoredData, unexpected >= kMinOmittedImages,
                     GOSSIP_TEXT("Images that are not in the list are left out: %1, such as %2. If they are the good "
                                 "ones, add them to the list"),
                     warnings);
@@ -234,6 +235,7 @@ Result<std::optional<ImageSource>> openImageList(const SourceTree& named, const 
     ImageSource source;
     source.kind = SourceKind::list;
     source.warnings = chosen->warnings;
+    source.lists = chosen->names;
     ImageFilesBuilder builder;
     if (chosen->lists.empty()) {
         source.files = builder.finish(named.tree);

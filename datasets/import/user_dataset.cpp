@@ -3,6 +3,7 @@
 
 #include "datasets/images/image_source.h"
 #include "datasets/images/image_store.h"
+#include "datasets/images/unused_files.h"
 #include "datasets/import/copy_names.h"
 #include "datasets/import/dataset_builder.h"
 #include "datasets/import/lots.h"
@@ -250,8 +251,14 @@ Result<CsvTable> readContainedTable(const DatasetSpec& spec, const Error& otherw
             {spec.path, formatNameList(tables)});
     }
     const Result<std::vector<std::uint8_t>> bytes = readTreeFile(**tree, last);
-    return bytes ? readCsv(*bytes, tables.front(), spec.import.text)
-                 : error(GOSSIP_TEXT("%1: %2"), {tables.front(), translatable(bytes.error().str())});
+    Result<CsvTable> table = bytes ? readCsv(*bytes, tables.front(), spec.import.text)
+                                   : error(GOSSIP_TEXT("%1: %2"), {tables.front(), translatable(bytes.error().str())});
+    GOSSIP_TRY(table);
+    if (std::optional<DataWarning> unused =
+            findUnusedFiles((*tree)->listing(), {tables.front()}, ImportKind::table, spec.import)) {
+        table->warnings.push_back(std::move(*unused));
+    }
+    return table;
 }
 
 /// Finds out whether `dataset.path` holds images or a table, and passes them to \p useImages or \p useTable.

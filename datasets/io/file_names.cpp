@@ -32,13 +32,6 @@ std::string replaceNonAscii(std::string name)
     return name;
 }
 
-/// Returns the extension in lower case without the dot, or an empty string if there is none.
-std::string lowercaseExtension(std::string_view name)
-{
-    const std::size_t dot = name.rfind('.');
-    return dot == std::string_view::npos || dot == 0 ? "" : toLowerAscii(name.substr(dot + 1));
-}
-
 /// Converts a name to lower case and removes word separators.
 std::string normalizeKeyword(std::string_view name)
 {
@@ -74,6 +67,12 @@ void normalizeNames(std::vector<std::string>& names, const std::string& source)
     for (std::string& name : names) {
         name = truncateForDisplay(normalizeNfc(name), std::numeric_limits<std::size_t>::max());
     }
+}
+
+std::string lowercaseExtension(std::string_view name)
+{
+    const std::size_t dot = name.rfind('.');
+    return dot == std::string_view::npos || dot == 0 ? "" : toLowerAscii(name.substr(dot + 1));
 }
 
 bool isJunkFileName(std::string_view name)

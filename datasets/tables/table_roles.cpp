@@ -28,22 +28,14 @@ std::string quotedNameList(const std::vector<std::string>& names)
     return names.size() > kShown ? list + ", …" : list;
 }
 
-/// Returns true if most filled cells begin with a decimal fraction. Dates and versions such as 1.2.3 do not count.
-bool beginsWithFractions(const CsvTable& table, std::size_t column, std::size_t filled)
+/// Returns true if a text column whose values hardly repeat may hold measurements in a form that was not understood.
+bool mayHoldMeasurements(const CsvTable& table, std::size_t column, std::size_t filled)
 {
-    constexpr std::string_view kDigits = "0123456789";
-    const char decimal = table.decimalOf(column).separator;
-    std::size_t count = 0;
+    std::size_t withDigits = 0;
     for (std::size_t row = 0; row < table.rowCount(); ++row) {
-        std::string_view cell = table.cell(row, column);
-        cell.remove_prefix(cell.starts_with('-') || cell.starts_with('+') ? 1U : 0U);
-        const std::size_t point = cell.find_first_not_of(kDigits);
-        if (point > 0 && point < cell.size() && cell[point] == decimal) {
-            const std::size_t end = std::min(cell.find_first_not_of(kDigits, point + 1), cell.size());
-            count += end > point + 1 && !cell.substr(end).starts_with(decimal) ? 1U : 0U;
-        }
+        withDigits += table.cell(row, column).find_first_of("0123456789") != std::string_view::npos ? 1U : 0U;
     }
-    return count * 2 > filled;
+    return withDigits * 2 > filled && keywordScore(table.columns[column], ColumnKeyword::identifier) == 0;
 }
 
 /// Implements chooseColumnRoles().
@@ -333,11 +325,11 @@ void RoleChooser::excludeUninformativeColumns()
         } else if (columnStats.isCounter) {
             addWarning(DataWarning::Kind::rowNumber,
                        {GOSSIP_TEXT("The column \"%1\" only counts the rows; it is left out"), {name}});
-        } else if (columnStats.isIdentifier() && beginsWithFractions(m_table, column, columnStats.filled)) {
+        } else if (columnStats.isIdentifier() && mayHoldMeasurements(m_table, column, columnStats.filled)) {
             m_chosen.warnings.push_back(
                 {DataWarning::Kind::oddCells,
                  true,
-                 {GOSSIP_TEXT("The column \"%1\" seems to hold measurements, but they cannot be read as numbers, so it "
+                 {GOSSIP_TEXT("The column \"%1\" may hold measurements, but they cannot be read as numbers, so it "
                               "is not used. To learn from it, write one plain number in each cell; otherwise leave it "
                               "out (dataset.import.leave_out)"),
                   {name}}});

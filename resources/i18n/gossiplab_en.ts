@@ -43,37 +43,6 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::MetricCards</name>
-    <message numerus="yes">
-        <source>%n slow</source>
-        <translation>
-            <numerusform>%n slow</numerusform>
-            <numerusform>%n slow</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n alone
-(%1–%2 %)</source>
-        <extracomment>%1 and %2 are the lowest and highest accuracy</extracomment>
-        <translation>
-            <numerusform>%n alone
-(%1–%2 %)</numerusform>
-            <numerusform>%n alone
-(%1–%2 %)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n parts
-(%1–%2 %)</source>
-        <translation>
-            <numerusform>%n parts
-(%1–%2 %)</numerusform>
-            <numerusform>%n parts
-(%1–%2 %)</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>gossip::ui::FinishedRunsPage</name>
     <message numerus="yes">
         <source>%1 (And %n more.)</source>
@@ -88,6 +57,32 @@
         <translation>
             <numerusform>%n finished run</numerusform>
             <numerusform>%n finished runs</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::FormatTr</name>
+    <message numerus="yes">
+        <source>%1 and %n more</source>
+        <extracomment>%1 is a worker&apos;s name, %n how many others are with it</extracomment>
+        <translation>
+            <numerusform>%1 and %n more</numerusform>
+            <numerusform>%1 and %n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n worker(s)</source>
+        <translation>
+            <numerusform>%n worker</numerusform>
+            <numerusform>%n workers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · %Ln tests</source>
+        <extracomment>%1 is an accuracy&apos;s name, %n on how many images, or rows of a table, it was measured</extracomment>
+        <translation>
+            <numerusform>%1 · %Ln test</numerusform>
+            <numerusform>%1 · %Ln tests</numerusform>
         </translation>
     </message>
 </context>
@@ -108,6 +103,30 @@
         <translation>
             <numerusform>%n column</numerusform>
             <numerusform>%n columns</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ImportImages</name>
+    <message numerus="yes">
+        <source>%n picture(s) chosen</source>
+        <translation>
+            <numerusform>%n picture chosen</numerusform>
+            <numerusform>%n pictures chosen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pair(s) that look alike</source>
+        <translation>
+            <numerusform>%n pair that look alike</numerusform>
+            <numerusform>%n pairs that look alike</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n picture(s)</source>
+        <translation>
+            <numerusform>%1: %n picture</numerusform>
+            <numerusform>%1: %n pictures</numerusform>
         </translation>
     </message>
 </context>
@@ -143,30 +162,6 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::ImportImages</name>
-    <message numerus="yes">
-        <source>%n picture(s) chosen</source>
-        <translation>
-            <numerusform>%n picture chosen</numerusform>
-            <numerusform>%n pictures chosen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n pair(s) that look alike</source>
-        <translation>
-            <numerusform>%n pair that look alike</numerusform>
-            <numerusform>%n pairs that look alike</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n picture(s)</source>
-        <translation>
-            <numerusform>%1: %n picture</numerusform>
-            <numerusform>%1: %n pictures</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>gossip::ui::ImportSplit</name>
     <message numerus="yes">
         <source>%n part(s) found: %1</source>
@@ -197,6 +192,37 @@
         <translation>
             <numerusform>%n point higher than you guessed: %1, not %2.</numerusform>
             <numerusform>%n points higher than you guessed: %1, not %2.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::MetricCards</name>
+    <message numerus="yes">
+        <source>%n slow</source>
+        <translation>
+            <numerusform>%n slow</numerusform>
+            <numerusform>%n slow</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alone
+(%1–%2 %)</source>
+        <extracomment>%1 and %2 are the lowest and highest accuracy</extracomment>
+        <translation>
+            <numerusform>%n alone
+(%1–%2 %)</numerusform>
+            <numerusform>%n alone
+(%1–%2 %)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n parts
+(%1–%2 %)</source>
+        <translation>
+            <numerusform>%n parts
+(%1–%2 %)</numerusform>
+            <numerusform>%n parts
+(%1–%2 %)</numerusform>
         </translation>
     </message>
 </context>
@@ -306,32 +332,6 @@
         <translation>
             <numerusform>and %n more</numerusform>
             <numerusform>and %n more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::FormatTr</name>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <extracomment>%1 is a worker&apos;s name, %n how many others are with it</extracomment>
-        <translation>
-            <numerusform>%1 and %n more</numerusform>
-            <numerusform>%1 and %n more</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n worker(s)</source>
-        <translation>
-            <numerusform>%n worker</numerusform>
-            <numerusform>%n workers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 · %Ln tests</source>
-        <extracomment>%1 is an accuracy&apos;s name, %n on how many pictures, or rows of a table, it was measured</extracomment>
-        <translation>
-            <numerusform>%1 · %Ln test</numerusform>
-            <numerusform>%1 · %Ln tests</numerusform>
         </translation>
     </message>
 </context>

@@ -2283,10 +2283,6 @@
         <translation>「%1」の列は、「%2」のように複数の行を持つ部品を表しているようです。このままではテストの結果が実際より良くなります。部品名だけの列を追加し、dataset.split.kind を group に、dataset.split.pattern をその列にしてください</translation>
     </message>
     <message>
-        <source>The column &quot;%1&quot; seems to hold measurements, but they cannot be read as numbers, so it is not used. To learn from it, write one plain number in each cell; otherwise leave it out (dataset.import.leave_out)</source>
-        <translation>「%1」の列は測定値のようですが、数値として読めないため使いません。学習に使うには、各セルに数値を 1 つだけ書いてください。使わない場合は除外してください（dataset.import.leave_out）</translation>
-    </message>
-    <message>
         <source>Nearly every row has its own value in the column &quot;%1&quot;; it is left out</source>
         <translation>「%1」の列はほとんどの行で値が違うので、除外します</translation>
     </message>
@@ -2967,10 +2963,6 @@
         <translation>%1 は空です。コピー、ダウンロード、または保存をやり直してください</translation>
     </message>
     <message>
-        <source>Archives in the folders of the classes are not read: %1. Unpack them there to use the images inside</source>
-        <translation>クラスのフォルダー内のアーカイブ（%1）は読み込まれません。中の画像を使うには、その場所に展開してください</translation>
-    </message>
-    <message>
         <source>The column &quot;%1&quot; is named like a split, but is not used as one. To use it, name it &quot;split&quot; and write train, val or test in its cells. If it means something else, rename it</source>
         <translation>列「%1」は分割を表すような名前ですが、分割には使われません。使うには、列名を「split」にして、セルに train、val、test のいずれかを書いてください。別の意味の列であれば、名前を変えてください</translation>
     </message>
@@ -3037,14 +3029,6 @@
     <message>
         <source>Thumbnails are left out: %1, such as %2</source>
         <translation>サムネイル%1枚（%2 など）を除外します</translation>
-    </message>
-    <message>
-        <source>Annotation files such as %1 are not read. If they hold the classes, sort the images into one folder for each class, or add a list (CSV) of files and labels</source>
-        <translation>%1 などのアノテーションファイルは読み込みません。クラスがそこに書かれている場合は、画像をクラスごとのフォルダーに分けるか、ファイル名とラベルの一覧（CSV）を追加してください</translation>
-    </message>
-    <message>
-        <source>Files of the type %1 in the folders of the classes are not read: %2, such as %3. If they are samples, convert them to PNG or TIFF</source>
-        <translation>クラスのフォルダーにある %1 形式のファイルは読み込みません：%2 件（%3 など）。サンプルとして使う場合は PNG か TIFF に変換してください</translation>
     </message>
     <message>
         <source>it shows the inspection result of another image</source>
@@ -3281,10 +3265,6 @@
     <message>
         <source>Classes are taken from the list %1, column &quot;%2&quot;; its text is read as %3</source>
         <translation>種類はリスト %1 の「%2」の列から取ります（文字コード %3）</translation>
-    </message>
-    <message>
-        <source>Files that are named like labels or a split are not used, because they name no images: %1. To use what they say, write one list (CSV) with the columns file, label and split</source>
-        <translation>ラベルや分割を表す名前のファイルがありますが、画像のファイル名が書かれていないため使いません：%1。内容を使うには、file、label、split の列がある一覧（CSV）にまとめてください</translation>
     </message>
     <message>
         <source>The column &quot;%1&quot; is taken to name parts or lots: images with the same value stay in one split. To turn this off, use %2</source>
@@ -6922,6 +6902,18 @@
         <source>%1 To learn the classes of all PCs as they are, add: --set %2</source>
         <translation>%1 すべてのPCの種類をそのまま学習するには、次を追加してください：--set %2</translation>
     </message>
+    <message>
+        <source>These columns of %1 are not used: %2. If one gives the class, the site, the split or the part, name it in dataset.import.label_column, group_column or split_column, or in dataset.split.pattern. Otherwise confirm with %3</source>
+        <translation>%1 の次の列は使っていません：%2。クラス、拠点、分割、部品を表す列があれば、dataset.import.label_column、group_column、split_column、または dataset.split.pattern で指定してください。このままでよければ %3 で確定してください</translation>
+    </message>
+    <message>
+        <source>Files that are not used: %1, such as %2. If they hold samples, labels or a split, unpack them, or convert them to PNG images or a CSV table. Otherwise move them away, or confirm with %3</source>
+        <translation>使っていないファイルが %1 個あります（%2 など）。サンプル、ラベル、分割の情報が入っている場合は、展開するか、PNG 画像または CSV の表に変換してください。不要であれば別の場所へ移すか、%3 で確定してください</translation>
+    </message>
+    <message>
+        <source>The column &quot;%1&quot; may hold measurements, but they cannot be read as numbers, so it is not used. To learn from it, write one plain number in each cell; otherwise leave it out (dataset.import.leave_out)</source>
+        <translation>「%1」の列は測定値の可能性がありますが、数値として読めないため使いません。学習に使うには、各セルに数値を 1 つだけ書いてください。使わない場合は除外してください（dataset.import.leave_out）</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>
@@ -7709,284 +7701,29 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::PredictionTableModel</name>
+    <name>gossip::ui::AugmentationPreview</name>
     <message>
-        <source>%1, row %2</source>
-        <translation>%1、%2行目</translation>
+        <source>Examples of varied pictures</source>
+        <translation>変化を付けた画像の例</translation>
     </message>
     <message>
-        <source>not readable</source>
-        <translation>読めません</translation>
-    </message>
-    <message>
-        <source>Verdict</source>
-        <translation>良否</translation>
-    </message>
-    <message>
-        <source>Answer</source>
-        <translation>判定</translation>
-    </message>
-    <message>
-        <source>Sure</source>
-        <translation>確からしさ</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>ファイル</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>備考</translation>
+        <source>One picture as training would vary it, anew each time. Tests use pictures as they are.</source>
+        <translation>1枚の画像に、学習のたびに付く変化の例です。確認では元の画像を使います。</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::WorkerEvaluationView</name>
+    <name>gossip::ui::BudgetBox</name>
     <message>
-        <source>Look again</source>
-        <translation>もう一度調べる</translation>
+        <source> steps</source>
+        <translation> ステップ</translation>
     </message>
     <message>
-        <source>Look now</source>
-        <translation>いま調べる</translation>
+        <source> s</source>
+        <translation> 秒</translation>
     </message>
     <message>
-        <source>Nobody looked at these answers up to this moment. Go back to live to look at them.</source>
-        <translation>この時点までに、この計算機の答えは調べていません。最新に戻ると調べられます。</translation>
-    </message>
-    <message>
-        <source>“Look now” tries this worker&apos;s own model on test pictures and shows which it gets wrong.</source>
-        <translation>「いま調べる」を押すと、この計算機の手元のモデルをテスト用の画像で試し、間違えた画像を出します。</translation>
-    </message>
-    <message>
-        <source>Start the run; then this worker&apos;s mistakes can be looked at here.</source>
-        <translation>実験を始めると、この計算機が間違えた画像をここで調べられます。</translation>
-    </message>
-    <message>
-        <source>Rows: what it is. Columns: the answer, by number.</source>
-        <translation>行：正しい種類&#x3000;列：答え（番号）</translation>
-    </message>
-    <message>
-        <source>%1 %2 taken for %3 %4: %5</source>
-        <translation>%1 %2 を %3 %4 と判定：%5枚</translation>
-    </message>
-    <message>
-        <source>What it gets wrong</source>
-        <translation>間違えた画像</translation>
-    </message>
-    <message>
-        <source>Tries this worker&apos;s own model on the test pictures, in the background. After that it looks again at every evaluation as long as that is quick.</source>
-        <translation>この計算機の手元のモデルを、裏でテスト用の画像にかけます。そのあとは、すぐ終わるうちは測定のたびに調べ直します。</translation>
-    </message>
-    <message>
-        <source>Progress of looking</source>
-        <translation>調べた割合</translation>
-    </message>
-    <message>
-        <source>Pictures that this worker gets wrong</source>
-        <translation>この計算機が間違えた画像</translation>
-    </message>
-    <message>
-        <source>Test pictures that this worker&apos;s own model gets wrong: above what they show, below in red what it says. They are the first wrong ones of the test pictures, not chosen.</source>
-        <translation>この計算機の手元のモデルが間違えたテスト用の画像です。上が正しい種類、下の赤字がモデルの答えで、選んだものではなく先頭から順に出しています。</translation>
-    </message>
-    <message>
-        <source>What it takes them for (confusion matrix)</source>
-        <translation>判定の内訳（混同行列）</translation>
-    </message>
-    <message>
-        <source>Confusion matrix of this worker</source>
-        <translation>この計算機の判定の内訳</translation>
-    </message>
-    <message>
-        <source>Each row is a class, each column an answer; the colour tells the share of the row. A worker that never saw a class has nothing in that class&apos;s column.</source>
-        <translation>行が正しい種類、列が答えで、色はその行の中の割合です。一度も見ていない種類の列には何も入りません。</translation>
-    </message>
-    <message>
-        <source>An opened folder holds figures, not models. Start the run again to look at its answers.</source>
-        <translation>開いたフォルダーにあるのは記録だけで、各計算機のモデルはありません。答えを調べるには、実験をもう一度始めてください。</translation>
-    </message>
-    <message>
-        <source>At %1: %2 on %3 test samples.</source>
-        <translation>%1 の時点：%2（テストデータ%3件）</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::PriceStore</name>
-    <message>
-        <source>USD</source>
-        <comment>usual currency of this language&apos;s readers</comment>
-        <translation>円</translation>
-    </message>
-    <message>
-        <source>JPY</source>
-        <translation>円</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::PriceForm</name>
-    <message>
-        <source>Parts per month</source>
-        <translation>月間の検査数</translation>
-    </message>
-    <message>
-        <source>How many parts are inspected per month. It is needed for the cost per year.</source>
-        <translation>1か月に検査する個数です。年間費用の計算に必要です。</translation>
-    </message>
-    <message>
-        <source>Defect rate</source>
-        <translation>不良率</translation>
-    </message>
-    <message>
-        <source>The share of defective parts on your line. It is needed for the cost per year. Where defects are rare, most alarms are false alarms.</source>
-        <translation>実際のラインでの不良品の割合です。年間費用の計算に必要です。不良がまれなほど、NG判定の多くは過検出になります。</translation>
-    </message>
-    <message>
-        <source>Cost of a missed defect</source>
-        <translation>見逃し1個の費用</translation>
-    </message>
-    <message>
-        <source>What it costs when one defective part passes. Include returns, rework and claims.</source>
-        <translation>不良品が1個流出したときにかかる費用です。返品、手直し、クレーム対応の費用も含めます。</translation>
-    </message>
-    <message>
-        <source>Cost of a false alarm</source>
-        <translation>過検出1個の費用</translation>
-    </message>
-    <message>
-        <source>What it costs to inspect one good part again. If rejected parts are scrapped, enter the value of a part.</source>
-        <translation>良品1個を再検査するのにかかる費用です。NG品を廃棄する場合は、製品1個の価値を入力します。</translation>
-    </message>
-    <message>
-        <source>Today&apos;s cost per month</source>
-        <translation>現在の月間検査費</translation>
-    </message>
-    <message>
-        <source>What your present inspection costs per month, without the defects that it misses. It is needed for today&apos;s cost per year.</source>
-        <translation>現在の検査に1か月でかかる費用で、見逃しによる費用は含めません。現在の年間費用の計算に必要です。</translation>
-    </message>
-    <message>
-        <source>Today&apos;s miss rate</source>
-        <translation>現在の見逃し率</translation>
-    </message>
-    <message>
-        <source>The share of defective parts that pass your present inspection. It is needed for today&apos;s cost per year.</source>
-        <translation>不良品のうち、現在の検査で見逃している割合です。現在の年間費用の計算に必要です。</translation>
-    </message>
-    <message>
-        <source>One PC for an hour</source>
-        <translation>PC 1台1時間</translation>
-    </message>
-    <message>
-        <source>What one PC costs for an hour, with power and space. The cost of the run follows from it.</source>
-        <translation>PC 1台を1時間使う費用です。電気代や設置場所の費用も含めます。</translation>
-    </message>
-    <message>
-        <source>A gigabyte sent</source>
-        <translation>送信 1 GB</translation>
-    </message>
-    <message>
-        <source>What it costs to send a gigabyte. Leave it empty if you pay a flat rate.</source>
-        <translation>1 GBを送信する費用です。定額の回線では空欄のままにします。</translation>
-    </message>
-    <message>
-        <source>Currency</source>
-        <translation>通貨</translation>
-    </message>
-    <message>
-        <source>The currency of all prices. Amounts are not converted.</source>
-        <translation>すべての単価に共通の通貨です。金額は換算されません。</translation>
-    </message>
-    <message>
-        <source>%1: “%2” was not accepted. Enter a number from 0 to %3.</source>
-        <translation>%1：「%2」は使えません。0から%3までの数を入力してください。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::CostPanel</name>
-    <message>
-        <source>virtual time</source>
-        <translation>仮想時間</translation>
-    </message>
-    <message>
-        <source>Goal reached after %1 (%2)</source>
-        <translation>目標到達：%1（%2）</translation>
-    </message>
-    <message>
-        <source>Goal not reached in %1 (%2)</source>
-        <translation>目標に届かず：%1（%2）</translation>
-    </message>
-    <message>
-        <source>Data sent: %1, until the goal %2</source>
-        <translation>送ったデータ量：%1（目標まで %2）</translation>
-    </message>
-    <message>
-        <source>Data sent: %1</source>
-        <translation>送ったデータ量：%1</translation>
-    </message>
-    <message>
-        <source>; until the goal %1</source>
-        <translation>、目標まで %1</translation>
-    </message>
-    <message>
-        <source>Outages: none</source>
-        <translation>障害：なし</translation>
-    </message>
-    <message>
-        <source>What it would cost</source>
-        <translation>費用の目安</translation>
-    </message>
-    <message>
-        <source>So far: %1 (%2)</source>
-        <translation>これまで：%1（%2）</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1秒</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1分</translation>
-    </message>
-    <message>
-        <source>%1 h</source>
-        <translation>%1時間</translation>
-    </message>
-    <message>
-        <source>Machines: %1 together. With your prices above, the cost stands here.</source>
-        <translation>計算機：延べ%1。上に単価を入れると、費用がここに出ます。</translation>
-    </message>
-    <message>
-        <source>Cost: %1 (machines, %2 together: %3; data: %4)</source>
-        <translation>費用：%1（計算機は延べ%2で%3、データは%4）</translation>
-    </message>
-    <message>
-        <source>Length: %1 (%2)</source>
-        <translation>長さ：%1（%2）</translation>
-    </message>
-    <message>
-        <source>Outages: %1 with machines or lines down; machines stood still for %2</source>
-        <translation>障害：計算機か回線の停止が%1、計算機の停止は延べ%2</translation>
-    </message>
-    <message>
-        <source> (%1)</source>
-        <comment>money</comment>
-        <translation>（%1）</translation>
-    </message>
-    <message>
-        <source>What mistakes cost stands here once “Good or defective” knows the good class.</source>
-        <translation>「良品か不良か」で良品の種類を選ぶと、間違いの費用がここに出ます。</translation>
-    </message>
-    <message>
-        <source>Say under “Good or defective” what a mistake costs: then both stand here, mistakes with this model and without any inspection.</source>
-        <translation>「良品か不良か」で間違い1個の費用を入れると、このモデルで検査したときと検査しないときの費用がここに並びます。</translation>
-    </message>
-    <message>
-        <source>Mistakes among 1,000 parts: %1. Without any inspection: %2.</source>
-        <translation>1,000個あたりの誤判定の費用：%1。検査しない場合：%2。</translation>
-    </message>
-    <message>
-        <source>With this threshold the inspection does not pay.</source>
-        <translation>この判定しきい値では、検査しないほうが安くなります。</translation>
+        <source> epochs</source>
+        <translation> 周回</translation>
     </message>
 </context>
 <context>
@@ -8016,6 +7753,57 @@
         <translation>
             <numerusform>ほか%n種類</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ClassScoreModel</name>
+    <message>
+        <source>Class</source>
+        <translation>種類</translation>
+    </message>
+    <message>
+        <source>Precision</source>
+        <translation>適合率</translation>
+    </message>
+    <message>
+        <source>Recall</source>
+        <translation>検出率</translation>
+    </message>
+    <message>
+        <source>False alarm</source>
+        <translation>過検出率</translation>
+    </message>
+    <message>
+        <source>Miss</source>
+        <translation>見逃し率</translation>
+    </message>
+    <message>
+        <source>Tests</source>
+        <translation>件数</translation>
+    </message>
+    <message>
+        <source>What it is</source>
+        <translation>正しい種類</translation>
+    </message>
+    <message>
+        <source>How many of this class were tested</source>
+        <translation>確認に使ったこの種類の数</translation>
+    </message>
+    <message>
+        <source>Of all that is called this class: the share that is right</source>
+        <translation>この種類と判定したうち、正しかった割合（適合率）</translation>
+    </message>
+    <message>
+        <source>Of this class: the share that was found</source>
+        <translation>この種類のうち、見つけられた割合（検出率・再現率）</translation>
+    </message>
+    <message>
+        <source>Of the other classes: the share wrongly called this class</source>
+        <translation>ほかの種類のうち、誤ってこの種類と判定した割合（過検出率・誤検出率）</translation>
+    </message>
+    <message>
+        <source>Of this class: the share that was missed (1 − recall)</source>
+        <translation>この種類のうち、見逃した割合（1 − 検出率）</translation>
     </message>
 </context>
 <context>
@@ -8147,57 +7935,6 @@
     <message>
         <source>Ends the experiments that are run for answers or guesses. Nothing is written.</source>
         <translation>解答や集計のための実験を中止します。何も書き出しません。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ClassScoreModel</name>
-    <message>
-        <source>Class</source>
-        <translation>種類</translation>
-    </message>
-    <message>
-        <source>Precision</source>
-        <translation>適合率</translation>
-    </message>
-    <message>
-        <source>Recall</source>
-        <translation>検出率</translation>
-    </message>
-    <message>
-        <source>False alarm</source>
-        <translation>過検出率</translation>
-    </message>
-    <message>
-        <source>Miss</source>
-        <translation>見逃し率</translation>
-    </message>
-    <message>
-        <source>Tests</source>
-        <translation>件数</translation>
-    </message>
-    <message>
-        <source>What it is</source>
-        <translation>正しい種類</translation>
-    </message>
-    <message>
-        <source>How many of this class were tested</source>
-        <translation>確認に使ったこの種類の数</translation>
-    </message>
-    <message>
-        <source>Of all that is called this class: the share that is right</source>
-        <translation>この種類と判定したうち、正しかった割合（適合率）</translation>
-    </message>
-    <message>
-        <source>Of this class: the share that was found</source>
-        <translation>この種類のうち、見つけられた割合（検出率・再現率）</translation>
-    </message>
-    <message>
-        <source>Of the other classes: the share wrongly called this class</source>
-        <translation>ほかの種類のうち、誤ってこの種類と判定した割合（過検出率・誤検出率）</translation>
-    </message>
-    <message>
-        <source>Of this class: the share that was missed (1 − recall)</source>
-        <translation>この種類のうち、見逃した割合（1 − 検出率）</translation>
     </message>
 </context>
 <context>
@@ -8379,37 +8116,6 @@ gossiplab-cli node --join %1.member</translation>
     <message>
         <source>That run is on each PC&apos;s own data. First drop on the window the pictures that its model is to be tested on here.</source>
         <translation>この実験は、各PCが自分のデータで学習しています。ここでモデルの確認に使う画像を、先にウィンドウにドロップしてください。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::FetchResultDialog</name>
-    <message>
-        <source>Open the folder</source>
-        <translation>フォルダーを開く</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>キャンセル</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>閉じる</translation>
-    </message>
-    <message>
-        <source>Result of the last run</source>
-        <translation>最後の実験の結果</translation>
-    </message>
-    <message>
-        <source>Fetching the result from the PCs…</source>
-        <translation>各PCから結果を受け取っています…</translation>
-    </message>
-    <message>
-        <source>The model of “%1” and its results per site are in %2.</source>
-        <translation>「%1」のモデルと拠点別の成績を %2 に保存しました。</translation>
-    </message>
-    <message>
-        <source>The results per site of “%1” are in %2. The model of this run stays on the PCs.</source>
-        <translation>「%1」の拠点別の成績を %2 に保存しました。この実験のモデルは各PCだけに保存されています。</translation>
     </message>
 </context>
 <context>
@@ -8662,14 +8368,91 @@ Hキーで復旧します。</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ManualControlsTr</name>
+    <name>gossip::ui::CostPanel</name>
     <message>
-        <source>On every page</source>
-        <translation>どのページでも</translation>
+        <source>virtual time</source>
+        <translation>仮想時間</translation>
     </message>
     <message>
-        <source>Menus and keys</source>
-        <translation>メニューとキー</translation>
+        <source>Goal reached after %1 (%2)</source>
+        <translation>目標到達：%1（%2）</translation>
+    </message>
+    <message>
+        <source>Goal not reached in %1 (%2)</source>
+        <translation>目標に届かず：%1（%2）</translation>
+    </message>
+    <message>
+        <source>Data sent: %1, until the goal %2</source>
+        <translation>送ったデータ量：%1（目標まで %2）</translation>
+    </message>
+    <message>
+        <source>Data sent: %1</source>
+        <translation>送ったデータ量：%1</translation>
+    </message>
+    <message>
+        <source>; until the goal %1</source>
+        <translation>、目標まで %1</translation>
+    </message>
+    <message>
+        <source>Outages: none</source>
+        <translation>障害：なし</translation>
+    </message>
+    <message>
+        <source>What it would cost</source>
+        <translation>費用の目安</translation>
+    </message>
+    <message>
+        <source>So far: %1 (%2)</source>
+        <translation>これまで：%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1秒</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1分</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1時間</translation>
+    </message>
+    <message>
+        <source>Machines: %1 together. With your prices above, the cost stands here.</source>
+        <translation>計算機：延べ%1。上に単価を入れると、費用がここに出ます。</translation>
+    </message>
+    <message>
+        <source>Cost: %1 (machines, %2 together: %3; data: %4)</source>
+        <translation>費用：%1（計算機は延べ%2で%3、データは%4）</translation>
+    </message>
+    <message>
+        <source>Length: %1 (%2)</source>
+        <translation>長さ：%1（%2）</translation>
+    </message>
+    <message>
+        <source>Outages: %1 with machines or lines down; machines stood still for %2</source>
+        <translation>障害：計算機か回線の停止が%1、計算機の停止は延べ%2</translation>
+    </message>
+    <message>
+        <source> (%1)</source>
+        <comment>money</comment>
+        <translation>（%1）</translation>
+    </message>
+    <message>
+        <source>What mistakes cost stands here once “Good or defective” knows the good class.</source>
+        <translation>「良品か不良か」で良品の種類を選ぶと、間違いの費用がここに出ます。</translation>
+    </message>
+    <message>
+        <source>Say under “Good or defective” what a mistake costs: then both stand here, mistakes with this model and without any inspection.</source>
+        <translation>「良品か不良か」で間違い1個の費用を入れると、このモデルで検査したときと検査しないときの費用がここに並びます。</translation>
+    </message>
+    <message>
+        <source>Mistakes among 1,000 parts: %1. Without any inspection: %2.</source>
+        <translation>1,000個あたりの誤判定の費用：%1。検査しない場合：%2。</translation>
+    </message>
+    <message>
+        <source>With this threshold the inspection does not pay.</source>
+        <translation>この判定しきい値では、検査しないほうが安くなります。</translation>
     </message>
 </context>
 <context>
@@ -8732,6 +8515,139 @@ Hキーで復旧します。</translation>
     <message>
         <source>Models</source>
         <translation>計器</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::DiagnosticsPanel</name>
+    <message>
+        <source>× %1</source>
+        <translation>× %1</translation>
+    </message>
+    <message>
+        <source>× %1, half in %2 rounds</source>
+        <translation>× %1（%2周で半分）</translation>
+    </message>
+    <message>
+        <source>Nobody watched the instruments up to this moment. They fill while they are seen.</source>
+        <translation>この時点までに、計器は開かれていません。計器は開いている間に記録されます。</translation>
+    </message>
+    <message>
+        <source>An opened folder holds no models. Start the run again to see its instruments.</source>
+        <translation>開いたフォルダーにモデルはありません。計器を見るには、実験をもう一度始めてください。</translation>
+    </message>
+    <message>
+        <source>The instruments fill at the next evaluation.</source>
+        <translation>次の測定で、ここに計器が出ます。</translation>
+    </message>
+    <message>
+        <source>Start the run; the instruments fill at its evaluations.</source>
+        <translation>実験を始めると、測定のたびにここへ計器が出ます。</translation>
+    </message>
+    <message>
+        <source>, %1 of %2 workers, evenly chosen</source>
+        <translation>、%2台から均等に選んだ%1台</translation>
+    </message>
+    <message>
+        <source>At %1%2</source>
+        <translation>%1 の時点%2</translation>
+    </message>
+    <message>
+        <source>%1 and %2: %3</source>
+        <translation>%1 と %2：%3</translation>
+    </message>
+    <message>
+        <source>%1 to %2: %3 a step</source>
+        <translation>%1 から %2：学習1回あたり %3</translation>
+    </message>
+    <message>
+        <source>Nothing is expected: this protocol has no exchange frequency.</source>
+        <translation>この学習方式には情報交換の頻度がないので、見込みはありません。</translation>
+    </message>
+    <message>
+        <source>no rule for this protocol, topology or network</source>
+        <translation>この学習方式・つなぎ方・回線では見込みを計算できません</translation>
+    </message>
+    <message>
+        <source>Measured since the record before: %1
+Predicted for exchanges alone: %2</source>
+        <translation>前の記録からの測定：%1
+情報交換だけの場合の見込み：%2</translation>
+    </message>
+    <message>
+        <source>Steps push the models apart again: that is the difference between the two.</source>
+        <translation>差は、学習がモデルどうしをふたたび離す分です。</translation>
+    </message>
+    <message>
+        <source>Distances between models</source>
+        <translation>モデルどうしの距離</translation>
+    </message>
+    <message>
+        <source>Exchanges per step, from row to column</source>
+        <translation>学習1回あたりの情報交換（行から列へ）</translation>
+    </message>
+    <message>
+        <source>Divergence by layer</source>
+        <translation>層ごとのばらつき</translation>
+    </message>
+    <message>
+        <source>Divergence from round to round</source>
+        <translation>1周ごとのばらつきの変化</translation>
+    </message>
+    <message>
+        <source>Paths of the models</source>
+        <translation>モデルの道すじ</translation>
+    </message>
+    <message>
+        <source>Seen</source>
+        <translation>測定</translation>
+    </message>
+    <message>
+        <source>How far every two workers&apos; models are apart, darker for farther in the light theme. Blocks along the diagonal are groups that agree among themselves.</source>
+        <translation>2台のモデルがどれだけ離れているかを色で示し、明るいテーマでは遠いほど濃くなります。対角線に沿った四角は、仲間どうしで近いグループです。</translation>
+    </message>
+    <message>
+        <source>Exchanges seen</source>
+        <translation>情報交換（測定）</translation>
+    </message>
+    <message>
+        <source>How many messages a step of the row&apos;s worker has sent to the column&apos;s worker so far. Beside it stands what exchange frequency and topology lead to expect.</source>
+        <translation>行の計算機が学習1回あたり列の計算機へ送った数です。となりに、情報交換の頻度とつなぎ方から見込まれる値を並べています。</translation>
+    </message>
+    <message>
+        <source>Exchanges expected</source>
+        <translation>情報交換（見込み）</translation>
+    </message>
+    <message>
+        <source>The exchange frequency of now, shared evenly by those whom a worker may send to. Both matrices have one scale.</source>
+        <translation>いまの情報交換の頻度を、送ってよい相手で等分した値です。2つの図の色の目盛りは同じです。</translation>
+    </message>
+    <message>
+        <source>How far the workers are from their mean in each layer of the network alone. The squares of the bars add up to that of the whole.</source>
+        <translation>ネットワークの層ごとに、計算機が平均からどれだけ離れているかです。棒の値の2乗を足すと、全体のばらつきの2乗になります。</translation>
+    </message>
+    <message>
+        <source>A round is one step of every worker; the factor tells what becomes of the divergence in one. The prediction is a rule of thumb for exchanges alone.</source>
+        <translation>1周は全台が1回ずつ学習することで、倍率はその間にばらつきが何倍になるかです。見込みは、情報交換だけを考えた目安です。</translation>
+    </message>
+    <message>
+        <source>Every worker&apos;s model as a point that moves on the plane in which models move and differ most (principal components). The plane is fitted anew at each evaluation, so that the whole course lies in one.</source>
+        <translation>各計算機のモデルを、いちばん大きく動き、いちばん違いの出る平面（主成分）の上の点で示します。平面は測定のたびに全体に合わせ直すので、道すじはすべて同じ平面にあります。</translation>
+    </message>
+    <message>
+        <source>Large</source>
+        <translation>拡大</translation>
+    </message>
+    <message>
+        <source>Opens the instruments in a window of their own, twice as large. Both show the same.</source>
+        <translation>計器を別の大きなウィンドウで開きます。内容は同じです。</translation>
+    </message>
+    <message>
+        <source>Instruments</source>
+        <translation>計器</translation>
+    </message>
+    <message>
+        <source>Expected</source>
+        <translation>見込み</translation>
     </message>
 </context>
 <context>
@@ -9054,6 +8970,123 @@ Hキーで復旧します。</translation>
     </message>
 </context>
 <context>
+    <name>gossip::ui::FaultControls</name>
+    <message>
+        <source>Crash one</source>
+        <translation>1台を故障させる</translation>
+    </message>
+    <message>
+        <source>Bring back %1</source>
+        <translation>%1を復帰</translation>
+    </message>
+    <message>
+        <source>%1 takes a model from a peer and goes on.</source>
+        <translation>%1がほかの1台からモデルをもらい、学習を再開します。</translation>
+    </message>
+    <message>
+        <source>Stops %1, the selected worker. Key K on the map.</source>
+        <translation>選択中の%1を止めます。やり取りの図ではKキー。</translation>
+    </message>
+    <message>
+        <source>Slow one down</source>
+        <translation>1台を遅くする</translation>
+    </message>
+    <message>
+        <source>%1 to full speed</source>
+        <translation>%1を元の速さに</translation>
+    </message>
+    <message>
+        <source>Makes %1, the selected worker, four times slower. Key L on the map.</source>
+        <translation>選択中の%1の速さを1/4にします。やり取りの図ではLキー。</translation>
+    </message>
+    <message>
+        <source>Join the line</source>
+        <translation>回線をつなぐ</translation>
+    </message>
+    <message>
+        <source>Cut the line</source>
+        <translation>回線を切る</translation>
+    </message>
+    <message>
+        <source>Cuts between the groups; without groups, the first half from the second. Key X on the map.</source>
+        <translation>拠点と拠点の間を切ります。拠点がなければ前半と後半の間です。やり取りの図ではXキー。</translation>
+    </message>
+    <message>
+        <source>Try faults</source>
+        <translation>障害を試す</translation>
+    </message>
+    <message>
+        <source>Restore all</source>
+        <translation>すべて復旧</translation>
+    </message>
+    <message>
+        <source>Joins the line, brings everyone back, sets the sliders as the scenario says (Ctrl+R).</source>
+        <translation>回線をつなぎ、全台を復帰させ、つまみを実験条件の値に戻します（Ctrl+R）。</translation>
+    </message>
+    <message>
+        <source>Exchange frequency</source>
+        <translation>情報交換の頻度</translation>
+    </message>
+    <message>
+        <source>How often a worker sends its model after a step (exchange probability p).</source>
+        <translation>1回学習するごとにモデルを送る確率です（交換確率 p）。</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>遅延</translation>
+    </message>
+    <message>
+        <source>How long every message is on its way.</source>
+        <translation>情報が届くまでの時間です。</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>Lost messages</source>
+        <translation>届かない割合</translation>
+    </message>
+    <message>
+        <source>Share of the messages that never arrive.</source>
+        <translation>届かない情報の割合です（消失率）。</translation>
+    </message>
+    <message>
+        <source>Showing %1 s of %2 s</source>
+        <translation>%2秒のうち%1秒の時点を表示中</translation>
+    </message>
+    <message>
+        <source>The run is over; this is how it was then.</source>
+        <translation>実験は終わりました。そのときの様子です。</translation>
+    </message>
+    <message>
+        <source>The run is paused; this is how it was then.</source>
+        <translation>実験は一時停止中です。そのときの様子です。</translation>
+    </message>
+    <message>
+        <source>The run goes on meanwhile.</source>
+        <translation>実験はこの間も続いています。</translation>
+    </message>
+    <message>
+        <source>To the end (End)</source>
+        <translation>終わりへ（End）</translation>
+    </message>
+    <message>
+        <source>Back to live (End)</source>
+        <translation>最新に戻る（End）</translation>
+    </message>
+    <message>
+        <source>Shows again what is happening now, or how the run ended. The key End does the same.</source>
+        <translation>いまの様子、または実験の終わりの様子に戻します。Endキーでも同じです。</translation>
+    </message>
+    <message>
+        <source>%1 is down.
+Bring it back first, or select another one.</source>
+        <translation>%1は停止中です。
+先に復帰させるか、ほかの1台を選んでください。</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::FaultEditor</name>
     <message>
         <source>Fault on the timeline</source>
@@ -9201,120 +9234,34 @@ Hキーで復旧します。</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::FaultControls</name>
+    <name>gossip::ui::FetchResultDialog</name>
     <message>
-        <source>Crash one</source>
-        <translation>1台を故障させる</translation>
+        <source>Open the folder</source>
+        <translation>フォルダーを開く</translation>
     </message>
     <message>
-        <source>Bring back %1</source>
-        <translation>%1を復帰</translation>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
     </message>
     <message>
-        <source>%1 takes a model from a peer and goes on.</source>
-        <translation>%1がほかの1台からモデルをもらい、学習を再開します。</translation>
+        <source>Close</source>
+        <translation>閉じる</translation>
     </message>
     <message>
-        <source>Stops %1, the selected worker. Key K on the map.</source>
-        <translation>選択中の%1を止めます。やり取りの図ではKキー。</translation>
+        <source>Result of the last run</source>
+        <translation>最後の実験の結果</translation>
     </message>
     <message>
-        <source>Slow one down</source>
-        <translation>1台を遅くする</translation>
+        <source>Fetching the result from the PCs…</source>
+        <translation>各PCから結果を受け取っています…</translation>
     </message>
     <message>
-        <source>%1 to full speed</source>
-        <translation>%1を元の速さに</translation>
+        <source>The model of “%1” and its results per site are in %2.</source>
+        <translation>「%1」のモデルと拠点別の成績を %2 に保存しました。</translation>
     </message>
     <message>
-        <source>Makes %1, the selected worker, four times slower. Key L on the map.</source>
-        <translation>選択中の%1の速さを1/4にします。やり取りの図ではLキー。</translation>
-    </message>
-    <message>
-        <source>Join the line</source>
-        <translation>回線をつなぐ</translation>
-    </message>
-    <message>
-        <source>Cut the line</source>
-        <translation>回線を切る</translation>
-    </message>
-    <message>
-        <source>Cuts between the groups; without groups, the first half from the second. Key X on the map.</source>
-        <translation>拠点と拠点の間を切ります。拠点がなければ前半と後半の間です。やり取りの図ではXキー。</translation>
-    </message>
-    <message>
-        <source>Try faults</source>
-        <translation>障害を試す</translation>
-    </message>
-    <message>
-        <source>Restore all</source>
-        <translation>すべて復旧</translation>
-    </message>
-    <message>
-        <source>Joins the line, brings everyone back, sets the sliders as the scenario says (Ctrl+R).</source>
-        <translation>回線をつなぎ、全台を復帰させ、つまみを実験条件の値に戻します（Ctrl+R）。</translation>
-    </message>
-    <message>
-        <source>Exchange frequency</source>
-        <translation>情報交換の頻度</translation>
-    </message>
-    <message>
-        <source>How often a worker sends its model after a step (exchange probability p).</source>
-        <translation>1回学習するごとにモデルを送る確率です（交換確率 p）。</translation>
-    </message>
-    <message>
-        <source>Latency</source>
-        <translation>遅延</translation>
-    </message>
-    <message>
-        <source>How long every message is on its way.</source>
-        <translation>情報が届くまでの時間です。</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>Lost messages</source>
-        <translation>届かない割合</translation>
-    </message>
-    <message>
-        <source>Share of the messages that never arrive.</source>
-        <translation>届かない情報の割合です（消失率）。</translation>
-    </message>
-    <message>
-        <source>Showing %1 s of %2 s</source>
-        <translation>%2秒のうち%1秒の時点を表示中</translation>
-    </message>
-    <message>
-        <source>The run is over; this is how it was then.</source>
-        <translation>実験は終わりました。そのときの様子です。</translation>
-    </message>
-    <message>
-        <source>The run is paused; this is how it was then.</source>
-        <translation>実験は一時停止中です。そのときの様子です。</translation>
-    </message>
-    <message>
-        <source>The run goes on meanwhile.</source>
-        <translation>実験はこの間も続いています。</translation>
-    </message>
-    <message>
-        <source>To the end (End)</source>
-        <translation>終わりへ（End）</translation>
-    </message>
-    <message>
-        <source>Back to live (End)</source>
-        <translation>最新に戻る（End）</translation>
-    </message>
-    <message>
-        <source>Shows again what is happening now, or how the run ended. The key End does the same.</source>
-        <translation>いまの様子、または実験の終わりの様子に戻します。Endキーでも同じです。</translation>
-    </message>
-    <message>
-        <source>%1 is down.
-Bring it back first, or select another one.</source>
-        <translation>%1は停止中です。
-先に復帰させるか、ほかの1台を選んでください。</translation>
+        <source>The results per site of “%1” are in %2. The model of this run stays on the PCs.</source>
+        <translation>「%1」の拠点別の成績を %2 に保存しました。この実験のモデルは各PCだけに保存されています。</translation>
     </message>
 </context>
 <context>
@@ -9366,131 +9313,6 @@ Bring it back first, or select another one.</source>
     <message>
         <source>%1 is empty; allowed is %2.</source>
         <translation>%1は空欄です。%2を入れてください。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::MetricCards</name>
-    <message>
-        <source>%1 alone %2</source>
-        <translation>%1だけ %2</translation>
-    </message>
-    <message>
-        <source>Goal %1</source>
-        <translation>目標 %1</translation>
-    </message>
-    <message>
-        <source>reached at %1</source>
-        <translation>到達 %1</translation>
-    </message>
-    <message>
-        <source>Lowest %1</source>
-        <translation>最低 %1</translation>
-    </message>
-    <message>
-        <source>Limit of one plant %1</source>
-        <translation>1工場の上限 %1</translation>
-    </message>
-    <message>
-        <source>Divergence of the models</source>
-        <translation>モデルのばらつき</translation>
-    </message>
-    <message>
-        <source>Distance to
-their mean</source>
-        <translation>平均からの
-距離</translation>
-    </message>
-    <message>
-        <source>%1 / %2</source>
-        <comment>running of all workers</comment>
-        <translation>%1 / %2 台</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>未開始</translation>
-    </message>
-    <message>
-        <source>Line cut since %1</source>
-        <translation>回線断 %1から</translation>
-    </message>
-    <message>
-        <source>No exchange</source>
-        <translation>情報交換なし</translation>
-    </message>
-    <message>
-        <source>Lines in order</source>
-        <translation>回線は正常</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n slow</source>
-        <translation>
-            <numerusform>低速%n台</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 lost</source>
-        <translation>%1が届かない</translation>
-    </message>
-    <message>
-        <source>Running</source>
-        <translation>稼働</translation>
-    </message>
-    <message>
-        <source>%1 messages</source>
-        <translation>送信%1件</translation>
-    </message>
-    <message>
-        <source>Data sent</source>
-        <translation>送ったデータ量</translation>
-    </message>
-    <message>
-        <source>If all models were collected</source>
-        <translation>全台を集めた場合（仮定）</translation>
-    </message>
-    <message>
-        <source>Single lines disturbed</source>
-        <translation>一部の回線に障害</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n alone
-(%1–%2 %)</source>
-        <extracomment>%1 and %2 are the lowest and highest accuracy</extracomment>
-        <translation>
-            <numerusform>%n台が孤立
-（%1～%2 %）</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n parts
-(%1–%2 %)</source>
-        <translation>
-            <numerusform>%nつに分断
-（%1～%2 %）</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of all-reduce</source>
-        <translation>全員同期の%1</translation>
-    </message>
-    <message>
-        <source>%1 × all-reduce</source>
-        <translation>全員同期の%1倍</translation>
-    </message>
-    <message>
-        <source>%1, computed</source>
-        <translation>計算値 %1</translation>
-    </message>
-    <message>
-        <source>Workers&apos; models (mean)</source>
-        <translation>手元のモデル（平均）</translation>
-    </message>
-    <message>
-        <source>Mean of the numbers</source>
-        <translation>数値の平均</translation>
-    </message>
-    <message>
-        <source>Sum %1</source>
-        <translation>合計 %1</translation>
     </message>
 </context>
 <context>
@@ -9719,6 +9541,132 @@ their mean</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::FormatTr</name>
+    <message>
+        <source>running</source>
+        <translation>稼働中</translation>
+    </message>
+    <message>
+        <source>slow</source>
+        <translation>低速</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>故障中</translation>
+    </message>
+    <message>
+        <source>coming back</source>
+        <translation>復帰中</translation>
+    </message>
+    <message>
+        <source>diverged</source>
+        <translation>発散</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>待ち</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>一時停止</translation>
+    </message>
+    <message>
+        <source>ending</source>
+        <translation>終えています</translation>
+    </message>
+    <message>
+        <source>finished</source>
+        <translation>終了</translation>
+    </message>
+    <message>
+        <source>ended by hand</source>
+        <translation>手動で終了</translation>
+    </message>
+    <message>
+        <source>stood still</source>
+        <translation>停止（続行不可）</translation>
+    </message>
+    <message>
+        <source>broke off</source>
+        <translation>途中で停止</translation>
+    </message>
+    <message>
+        <source>the server</source>
+        <translation>中央サーバー</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %n more</source>
+        <extracomment>%1 is a worker&apos;s name, %n how many others are with it</extracomment>
+        <translation>
+            <numerusform>%1ほか%n台</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1秒</translation>
+    </message>
+    <message>
+        <source>Untitled</source>
+        <translation>名称未設定</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n worker(s)</source>
+        <translation>
+            <numerusform>%n台</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>seed %1</source>
+        <translation>乱数の種 %1</translation>
+    </message>
+    <message>
+        <source>Plant %1</source>
+        <translation>%1工場</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>a score</comment>
+        <extracomment>%1 is the name of a metric, %2 its value</extracomment>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>Separate models, mean %1</source>
+        <translation>個別モデルの%1の平均</translation>
+    </message>
+    <message>
+        <source>Mean model, %1</source>
+        <translation>統合モデルの%1</translation>
+    </message>
+    <message>
+        <source>This PC&apos;s data, %1</source>
+        <translation>このPCのデータでの%1</translation>
+    </message>
+    <message>
+        <source>This PC&apos;s data, mean %1</source>
+        <translation>このPCのデータでの%1（平均）</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a target and its metric</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1 (synthetic data)</source>
+        <translation>%1（合成データ）</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · %Ln tests</source>
+        <extracomment>%1 is an accuracy&apos;s name, %n on how many images, or rows of a table, it was measured</extracomment>
+        <translation>
+            <numerusform>%1（%Ln件）</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::GroupsTextTr</name>
     <message>
         <source>“%1” cannot be read. Write a name, a colon and numbers, like A: 0-3; B: 4-7.</source>
@@ -9848,6 +9796,88 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
         <translation>たくさんの計算機が、中央の管理なしに、だれも待たずに、ときどき教え合って1つのネットワークを育てる様子を見るためのソフトです。
 
 画像も、モデルも、使い方の記録も、このPCの外に出ません。自分で複数台のPCをつないだときだけ、その間でモデルを送ります。モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ImportAssignmentModel</name>
+    <message>
+        <source>Name</source>
+        <translation>名前</translation>
+    </message>
+    <message>
+        <source>Class</source>
+        <translation>種類</translation>
+    </message>
+    <message>
+        <source>Plant</source>
+        <translation>工場</translation>
+    </message>
+    <message>
+        <source>Where it went</source>
+        <translation>行き先</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>理由</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ImportAssignments</name>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%2件中%1件</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2.</source>
+        <translation>%1 に書き込めません：%2。</translation>
+    </message>
+    <message>
+        <source>where each one went.csv</source>
+        <translation>行き先の一覧.csv</translation>
+    </message>
+    <message>
+        <source>Tables (*.csv)</source>
+        <translation>表 (*.csv)</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>戻る</translation>
+    </message>
+    <message>
+        <source>Esc</source>
+        <translation>Esc</translation>
+    </message>
+    <message>
+        <source>Where did each one go?</source>
+        <translation>それぞれの行き先</translation>
+    </message>
+    <message>
+        <source>Find</source>
+        <translation>検索</translation>
+    </message>
+    <message>
+        <source>Find a file, class or reason</source>
+        <translation>ファイル、種類、理由を検索</translation>
+    </message>
+    <message>
+        <source>Where each one went</source>
+        <translation>それぞれの行き先の一覧</translation>
+    </message>
+    <message>
+        <source>Leave out</source>
+        <translation>除外</translation>
+    </message>
+    <message>
+        <source>Take back</source>
+        <translation>元に戻す</translation>
+    </message>
+    <message>
+        <source>Uses again what was left out by hand.</source>
+        <translation>手で除外したものをまた使います。</translation>
+    </message>
+    <message>
+        <source>Save as CSV…</source>
+        <translation>CSVで保存…</translation>
     </message>
 </context>
 <context>
@@ -10047,77 +10077,60 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
     </message>
 </context>
 <context>
-    <name>gossip::ui::ImportWarnings</name>
+    <name>gossip::ui::ImportImages</name>
     <message>
-        <source>Nothing stands out: no unreadable files, copies or classes too small.</source>
-        <translation>気になる点はありません。読めないファイル、重複、少なすぎる種類は見つかりませんでした。</translation>
+        <source> · </source>
+        <translation> · </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n picture(s) chosen</source>
+        <translation>
+            <numerusform>%n枚を選択中</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Before you learn from these</source>
-        <translation>学習の前に確認してください</translation>
+        <source>Back</source>
+        <translation>戻る</translation>
     </message>
     <message>
-        <source>Serious: %1</source>
-        <translation>重要：%1</translation>
+        <source>Esc</source>
+        <translation>Esc</translation>
     </message>
     <message>
-        <source>Original (%1)</source>
-        <translation>元の画像（%1）</translation>
+        <source>Leave out</source>
+        <translation>除外</translation>
     </message>
     <message>
-        <source>Model input (%1 × %2)</source>
-        <translation>モデルへの入力（%1 × %2）</translation>
+        <source>Leaves the chosen pictures out for good (Del). The files stay as they are.</source>
+        <translation>選んだ画像を今後も除外します（Delキー）。ファイルは変わりません。</translation>
     </message>
     <message>
-        <source>The square magnifies the place where shrinking loses the most detail.</source>
-        <translation>四角い枠は、縮小で細部が最も失われる場所の拡大です。</translation>
+        <source>Pictures</source>
+        <translation>画像</translation>
     </message>
     <message>
-        <source>Use %1 × %2 pixels</source>
-        <translation>%1 × %2 画素にする</translation>
+        <source>How different two pictures may be</source>
+        <translation>2枚の違いの許容範囲</translation>
     </message>
     <message>
-        <source>Reads the images again at this size, so that smaller defects stay visible. Training takes longer and needs more memory.</source>
-        <translation>小さい欠陥も残るように、このサイズで画像を読み込み直します。学習時間とメモリ使用量は増えます。</translation>
+        <source>How different they may be</source>
+        <translation>違いの許容範囲</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pair(s) that look alike</source>
+        <translation>
+            <numerusform>よく似た画像 %n組</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Training takes about %1 times as long.</source>
-        <translation>学習時間は約%1倍になります</translation>
+        <source>The most alike come first. Pictures of one part look alike, too: choose what is one and the same picture and leave one of them out.</source>
+        <translation>似ている順に並んでいます。同じ部品を写した別の画像も似て見えます。同じ画像だと分かったものだけ、片方を選んで除外してください。</translation>
     </message>
-    <message>
-        <source>Leave them out for good</source>
-        <translation>今後も除外</translation>
-    </message>
-    <message>
-        <source>Leaves these files out from now on. The files themselves stay as they are.</source>
-        <translation>これらのファイルを今後は使いません。ファイルそのものは変わりません。</translation>
-    </message>
-    <message>
-        <source>Show</source>
-        <translation>見る</translation>
-    </message>
-    <message>
-        <source>Shows what this sentence is about. Nothing is changed by it.</source>
-        <translation>この文が指しているものを表示します。何も変わりません。</translation>
-    </message>
-    <message>
-        <source>Show: %1</source>
-        <translation>見る：%1</translation>
-    </message>
-    <message>
-        <source>Look for near copies…</source>
-        <translation>よく似た画像を探す…</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::AugmentationPreview</name>
-    <message>
-        <source>Examples of varied pictures</source>
-        <translation>変化を付けた画像の例</translation>
-    </message>
-    <message>
-        <source>One picture as training would vary it, anew each time. Tests use pictures as they are.</source>
-        <translation>1枚の画像に、学習のたびに付く変化の例です。確認では元の画像を使います。</translation>
+    <message numerus="yes">
+        <source>%1: %n picture(s)</source>
+        <translation>
+            <numerusform>%1：%n枚</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10402,145 +10415,6 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
     </message>
 </context>
 <context>
-    <name>gossip::ui::ImportImages</name>
-    <message>
-        <source> · </source>
-        <translation> · </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n picture(s) chosen</source>
-        <translation>
-            <numerusform>%n枚を選択中</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>戻る</translation>
-    </message>
-    <message>
-        <source>Esc</source>
-        <translation>Esc</translation>
-    </message>
-    <message>
-        <source>Leave out</source>
-        <translation>除外</translation>
-    </message>
-    <message>
-        <source>Leaves the chosen pictures out for good (Del). The files stay as they are.</source>
-        <translation>選んだ画像を今後も除外します（Delキー）。ファイルは変わりません。</translation>
-    </message>
-    <message>
-        <source>Pictures</source>
-        <translation>画像</translation>
-    </message>
-    <message>
-        <source>How different two pictures may be</source>
-        <translation>2枚の違いの許容範囲</translation>
-    </message>
-    <message>
-        <source>How different they may be</source>
-        <translation>違いの許容範囲</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n pair(s) that look alike</source>
-        <translation>
-            <numerusform>よく似た画像 %n組</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The most alike come first. Pictures of one part look alike, too: choose what is one and the same picture and leave one of them out.</source>
-        <translation>似ている順に並んでいます。同じ部品を写した別の画像も似て見えます。同じ画像だと分かったものだけ、片方を選んで除外してください。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n picture(s)</source>
-        <translation>
-            <numerusform>%1：%n枚</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ImportAssignments</name>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%2件中%1件</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written: %2.</source>
-        <translation>%1 に書き込めません：%2。</translation>
-    </message>
-    <message>
-        <source>where each one went.csv</source>
-        <translation>行き先の一覧.csv</translation>
-    </message>
-    <message>
-        <source>Tables (*.csv)</source>
-        <translation>表 (*.csv)</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>戻る</translation>
-    </message>
-    <message>
-        <source>Esc</source>
-        <translation>Esc</translation>
-    </message>
-    <message>
-        <source>Where did each one go?</source>
-        <translation>それぞれの行き先</translation>
-    </message>
-    <message>
-        <source>Find</source>
-        <translation>検索</translation>
-    </message>
-    <message>
-        <source>Find a file, class or reason</source>
-        <translation>ファイル、種類、理由を検索</translation>
-    </message>
-    <message>
-        <source>Where each one went</source>
-        <translation>それぞれの行き先の一覧</translation>
-    </message>
-    <message>
-        <source>Leave out</source>
-        <translation>除外</translation>
-    </message>
-    <message>
-        <source>Take back</source>
-        <translation>元に戻す</translation>
-    </message>
-    <message>
-        <source>Uses again what was left out by hand.</source>
-        <translation>手で除外したものをまた使います。</translation>
-    </message>
-    <message>
-        <source>Save as CSV…</source>
-        <translation>CSVで保存…</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ImportAssignmentModel</name>
-    <message>
-        <source>Name</source>
-        <translation>名前</translation>
-    </message>
-    <message>
-        <source>Class</source>
-        <translation>種類</translation>
-    </message>
-    <message>
-        <source>Plant</source>
-        <translation>工場</translation>
-    </message>
-    <message>
-        <source>Where it went</source>
-        <translation>行き先</translation>
-    </message>
-    <message>
-        <source>Why</source>
-        <translation>理由</translation>
-    </message>
-</context>
-<context>
     <name>gossip::ui::ImportProposal</name>
     <message>
         <source>%1 (proposed)</source>
@@ -10677,6 +10551,103 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
     </message>
 </context>
 <context>
+    <name>gossip::ui::ImportWarnings</name>
+    <message>
+        <source>Nothing stands out: no unreadable files, copies or classes too small.</source>
+        <translation>気になる点はありません。読めないファイル、重複、少なすぎる種類は見つかりませんでした。</translation>
+    </message>
+    <message>
+        <source>Before you learn from these</source>
+        <translation>学習の前に確認してください</translation>
+    </message>
+    <message>
+        <source>Serious: %1</source>
+        <translation>重要：%1</translation>
+    </message>
+    <message>
+        <source>Original (%1)</source>
+        <translation>元の画像（%1）</translation>
+    </message>
+    <message>
+        <source>Model input (%1 × %2)</source>
+        <translation>モデルへの入力（%1 × %2）</translation>
+    </message>
+    <message>
+        <source>The square magnifies the place where shrinking loses the most detail.</source>
+        <translation>四角い枠は、縮小で細部が最も失われる場所の拡大です。</translation>
+    </message>
+    <message>
+        <source>Use %1 × %2 pixels</source>
+        <translation>%1 × %2 画素にする</translation>
+    </message>
+    <message>
+        <source>Reads the images again at this size, so that smaller defects stay visible. Training takes longer and needs more memory.</source>
+        <translation>小さい欠陥も残るように、このサイズで画像を読み込み直します。学習時間とメモリ使用量は増えます。</translation>
+    </message>
+    <message>
+        <source>Training takes about %1 times as long.</source>
+        <translation>学習時間は約%1倍になります</translation>
+    </message>
+    <message>
+        <source>Leave them out for good</source>
+        <translation>今後も除外</translation>
+    </message>
+    <message>
+        <source>Leaves these files out from now on. The files themselves stay as they are.</source>
+        <translation>これらのファイルを今後は使いません。ファイルそのものは変わりません。</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>見る</translation>
+    </message>
+    <message>
+        <source>Shows what this sentence is about. Nothing is changed by it.</source>
+        <translation>この文が指しているものを表示します。何も変わりません。</translation>
+    </message>
+    <message>
+        <source>Show: %1</source>
+        <translation>見る：%1</translation>
+    </message>
+    <message>
+        <source>Look for near copies…</source>
+        <translation>よく似た画像を探す…</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::InitialValueBars</name>
+    <message>
+        <source>Numbers at the start</source>
+        <translation>最初の数値</translation>
+    </message>
+    <message>
+        <source>Mean %1</source>
+        <translation>平均 %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>drag a bar, or turn the wheel on it</source>
+        <translation>棒をドラッグするか、ホイールを回して変更</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::InsightPanel</name>
+    <message>
+        <source>Why?</source>
+        <translation>なぜ？</translation>
+    </message>
+    <message>
+        <source>Disturb the run. Five seconds later it says here what has changed, with the measured numbers.</source>
+        <translation>障害を試してください。5秒後に、何が変わったかを測定値とともにここに示します。</translation>
+    </message>
+    <message>
+        <source>Why? What the numbers show</source>
+        <translation>なぜ？ 数値が示すこと</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::InspectionPanel</name>
     <message>
         <source>%1
@@ -10807,139 +10778,6 @@ in use %2 to %3</source>
     <message>
         <source>Among the tests is no good piece, or no defect: nothing can be said.</source>
         <translation>テスト用データに良品か不良品のどちらかがないため、何も言えません。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::DiagnosticsPanel</name>
-    <message>
-        <source>× %1</source>
-        <translation>× %1</translation>
-    </message>
-    <message>
-        <source>× %1, half in %2 rounds</source>
-        <translation>× %1（%2周で半分）</translation>
-    </message>
-    <message>
-        <source>Nobody watched the instruments up to this moment. They fill while they are seen.</source>
-        <translation>この時点までに、計器は開かれていません。計器は開いている間に記録されます。</translation>
-    </message>
-    <message>
-        <source>An opened folder holds no models. Start the run again to see its instruments.</source>
-        <translation>開いたフォルダーにモデルはありません。計器を見るには、実験をもう一度始めてください。</translation>
-    </message>
-    <message>
-        <source>The instruments fill at the next evaluation.</source>
-        <translation>次の測定で、ここに計器が出ます。</translation>
-    </message>
-    <message>
-        <source>Start the run; the instruments fill at its evaluations.</source>
-        <translation>実験を始めると、測定のたびにここへ計器が出ます。</translation>
-    </message>
-    <message>
-        <source>, %1 of %2 workers, evenly chosen</source>
-        <translation>、%2台から均等に選んだ%1台</translation>
-    </message>
-    <message>
-        <source>At %1%2</source>
-        <translation>%1 の時点%2</translation>
-    </message>
-    <message>
-        <source>%1 and %2: %3</source>
-        <translation>%1 と %2：%3</translation>
-    </message>
-    <message>
-        <source>%1 to %2: %3 a step</source>
-        <translation>%1 から %2：学習1回あたり %3</translation>
-    </message>
-    <message>
-        <source>Nothing is expected: this protocol has no exchange frequency.</source>
-        <translation>この学習方式には情報交換の頻度がないので、見込みはありません。</translation>
-    </message>
-    <message>
-        <source>no rule for this protocol, topology or network</source>
-        <translation>この学習方式・つなぎ方・回線では見込みを計算できません</translation>
-    </message>
-    <message>
-        <source>Measured since the record before: %1
-Predicted for exchanges alone: %2</source>
-        <translation>前の記録からの測定：%1
-情報交換だけの場合の見込み：%2</translation>
-    </message>
-    <message>
-        <source>Steps push the models apart again: that is the difference between the two.</source>
-        <translation>差は、学習がモデルどうしをふたたび離す分です。</translation>
-    </message>
-    <message>
-        <source>Distances between models</source>
-        <translation>モデルどうしの距離</translation>
-    </message>
-    <message>
-        <source>Exchanges per step, from row to column</source>
-        <translation>学習1回あたりの情報交換（行から列へ）</translation>
-    </message>
-    <message>
-        <source>Divergence by layer</source>
-        <translation>層ごとのばらつき</translation>
-    </message>
-    <message>
-        <source>Divergence from round to round</source>
-        <translation>1周ごとのばらつきの変化</translation>
-    </message>
-    <message>
-        <source>Paths of the models</source>
-        <translation>モデルの道すじ</translation>
-    </message>
-    <message>
-        <source>Seen</source>
-        <translation>測定</translation>
-    </message>
-    <message>
-        <source>How far every two workers&apos; models are apart, darker for farther in the light theme. Blocks along the diagonal are groups that agree among themselves.</source>
-        <translation>2台のモデルがどれだけ離れているかを色で示し、明るいテーマでは遠いほど濃くなります。対角線に沿った四角は、仲間どうしで近いグループです。</translation>
-    </message>
-    <message>
-        <source>Exchanges seen</source>
-        <translation>情報交換（測定）</translation>
-    </message>
-    <message>
-        <source>How many messages a step of the row&apos;s worker has sent to the column&apos;s worker so far. Beside it stands what exchange frequency and topology lead to expect.</source>
-        <translation>行の計算機が学習1回あたり列の計算機へ送った数です。となりに、情報交換の頻度とつなぎ方から見込まれる値を並べています。</translation>
-    </message>
-    <message>
-        <source>Exchanges expected</source>
-        <translation>情報交換（見込み）</translation>
-    </message>
-    <message>
-        <source>The exchange frequency of now, shared evenly by those whom a worker may send to. Both matrices have one scale.</source>
-        <translation>いまの情報交換の頻度を、送ってよい相手で等分した値です。2つの図の色の目盛りは同じです。</translation>
-    </message>
-    <message>
-        <source>How far the workers are from their mean in each layer of the network alone. The squares of the bars add up to that of the whole.</source>
-        <translation>ネットワークの層ごとに、計算機が平均からどれだけ離れているかです。棒の値の2乗を足すと、全体のばらつきの2乗になります。</translation>
-    </message>
-    <message>
-        <source>A round is one step of every worker; the factor tells what becomes of the divergence in one. The prediction is a rule of thumb for exchanges alone.</source>
-        <translation>1周は全台が1回ずつ学習することで、倍率はその間にばらつきが何倍になるかです。見込みは、情報交換だけを考えた目安です。</translation>
-    </message>
-    <message>
-        <source>Every worker&apos;s model as a point that moves on the plane in which models move and differ most (principal components). The plane is fitted anew at each evaluation, so that the whole course lies in one.</source>
-        <translation>各計算機のモデルを、いちばん大きく動き、いちばん違いの出る平面（主成分）の上の点で示します。平面は測定のたびに全体に合わせ直すので、道すじはすべて同じ平面にあります。</translation>
-    </message>
-    <message>
-        <source>Large</source>
-        <translation>拡大</translation>
-    </message>
-    <message>
-        <source>Opens the instruments in a window of their own, twice as large. Both show the same.</source>
-        <translation>計器を別の大きなウィンドウで開きます。内容は同じです。</translation>
-    </message>
-    <message>
-        <source>Instruments</source>
-        <translation>計器</translation>
-    </message>
-    <message>
-        <source>Expected</source>
-        <translation>見込み</translation>
     </message>
 </context>
 <context>
@@ -11244,6 +11082,28 @@ Predicted for exchanges alone: %2</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::ManualControlsTr</name>
+    <message>
+        <source>On every page</source>
+        <translation>どのページでも</translation>
+    </message>
+    <message>
+        <source>Menus and keys</source>
+        <translation>メニューとキー</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ManualTablesTr</name>
+    <message>
+        <source>usually %1</source>
+        <translation>標準 %1</translation>
+    </message>
+    <message>
+        <source>Source: %1</source>
+        <translation>出典：%1</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::ManualWindow</name>
     <message>
         <source>Manual</source>
@@ -11279,14 +11139,77 @@ Predicted for exchanges alone: %2</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ManualTablesTr</name>
+    <name>gossip::ui::MapLegend</name>
     <message>
-        <source>usually %1</source>
-        <translation>標準 %1</translation>
+        <source>Machines</source>
+        <translation>計算機</translation>
     </message>
     <message>
-        <source>Source: %1</source>
-        <translation>出典：%1</translation>
+        <source>Messages</source>
+        <translation>通信</translation>
+    </message>
+    <message>
+        <source>What the signs mean</source>
+        <translation>記号の意味</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::MapLegendTr</name>
+    <message>
+        <source>line cut</source>
+        <translation>回線断</translation>
+    </message>
+    <message>
+        <source>not started</source>
+        <translation>未開始</translation>
+    </message>
+    <message>
+        <source>sends broken data</source>
+        <translation>壊れたデータを送信中</translation>
+    </message>
+    <message>
+        <source>selected</source>
+        <translation>選択中</translation>
+    </message>
+    <message>
+        <source>server and the messages that wait there</source>
+        <translation>中央サーバーと順番待ち</translation>
+    </message>
+    <message>
+        <source>a model on its way</source>
+        <translation>送信中のモデル</translation>
+    </message>
+    <message>
+        <source>late, or sent again</source>
+        <translation>遅れ・再送</translation>
+    </message>
+    <message>
+        <source>stale: the sender has long learned on</source>
+        <translation>古い情報（送り手は学習が進んだ）</translation>
+    </message>
+    <message>
+        <source>request</source>
+        <translation>要求</translation>
+    </message>
+    <message>
+        <source>answer</source>
+        <translation>返答</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>消失</translation>
+    </message>
+    <message>
+        <source>rejected by the receiver</source>
+        <translation>受け取り拒否</translation>
+    </message>
+    <message>
+        <source>running; filled up to its own accuracy</source>
+        <translation>稼働中（手元の正解率まで塗る）</translation>
+    </message>
+    <message>
+        <source>without pictures: its number, larger ones in a stronger colour</source>
+        <translation>画像を使わないとき：持っている数値（大きいほど目立つ色）</translation>
     </message>
 </context>
 <context>
@@ -11297,10 +11220,135 @@ Predicted for exchanges alone: %2</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::MetricCards</name>
+    <message>
+        <source>%1 alone %2</source>
+        <translation>%1だけ %2</translation>
+    </message>
+    <message>
+        <source>Goal %1</source>
+        <translation>目標 %1</translation>
+    </message>
+    <message>
+        <source>reached at %1</source>
+        <translation>到達 %1</translation>
+    </message>
+    <message>
+        <source>Lowest %1</source>
+        <translation>最低 %1</translation>
+    </message>
+    <message>
+        <source>Limit of one plant %1</source>
+        <translation>1工場の上限 %1</translation>
+    </message>
+    <message>
+        <source>Divergence of the models</source>
+        <translation>モデルのばらつき</translation>
+    </message>
+    <message>
+        <source>Distance to
+their mean</source>
+        <translation>平均からの
+距離</translation>
+    </message>
+    <message>
+        <source>%1 / %2</source>
+        <comment>running of all workers</comment>
+        <translation>%1 / %2 台</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>未開始</translation>
+    </message>
+    <message>
+        <source>Line cut since %1</source>
+        <translation>回線断 %1から</translation>
+    </message>
+    <message>
+        <source>No exchange</source>
+        <translation>情報交換なし</translation>
+    </message>
+    <message>
+        <source>Lines in order</source>
+        <translation>回線は正常</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n slow</source>
+        <translation>
+            <numerusform>低速%n台</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 lost</source>
+        <translation>%1が届かない</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>稼働</translation>
+    </message>
+    <message>
+        <source>%1 messages</source>
+        <translation>送信%1件</translation>
+    </message>
+    <message>
+        <source>Data sent</source>
+        <translation>送ったデータ量</translation>
+    </message>
+    <message>
+        <source>If all models were collected</source>
+        <translation>全台を集めた場合（仮定）</translation>
+    </message>
+    <message>
+        <source>Single lines disturbed</source>
+        <translation>一部の回線に障害</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alone
+(%1–%2 %)</source>
+        <extracomment>%1 and %2 are the lowest and highest accuracy</extracomment>
+        <translation>
+            <numerusform>%n台が孤立
+（%1～%2 %）</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n parts
+(%1–%2 %)</source>
+        <translation>
+            <numerusform>%nつに分断
+（%1～%2 %）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of all-reduce</source>
+        <translation>全員同期の%1</translation>
+    </message>
+    <message>
+        <source>%1 × all-reduce</source>
+        <translation>全員同期の%1倍</translation>
+    </message>
+    <message>
+        <source>%1, computed</source>
+        <translation>計算値 %1</translation>
+    </message>
+    <message>
+        <source>Workers&apos; models (mean)</source>
+        <translation>手元のモデル（平均）</translation>
+    </message>
+    <message>
+        <source>Mean of the numbers</source>
+        <translation>数値の平均</translation>
+    </message>
+    <message>
+        <source>Sum %1</source>
+        <translation>合計 %1</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::MistakeGallery</name>
     <message>
         <source>%1, taken for %2</source>
-        <extracomment>%1 is what a picture shows, %2 what the model says that it is</extracomment>
+        <extracomment>%1 is what an image shows, %2 what the model says that it is</extracomment>
         <translation>%1 を %2 と判定</translation>
     </message>
 </context>
@@ -11310,7 +11358,7 @@ Predicted for exchanges alone: %2</source>
         <source>%1
 → %2
 %3</source>
-        <extracomment>a picture&apos;s label, what the model takes it for, and how sure it is</extracomment>
+        <extracomment>an image&apos;s label, what the model takes it for, and how sure it is</extracomment>
         <translation>%1
 → %2
 %3</translation>
@@ -11644,6 +11692,63 @@ What was recorded until then is kept.</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::NodeTableModel</name>
+    <message>
+        <source>%1 + server</source>
+        <translation>%1＋サーバー</translation>
+    </message>
+    <message>
+        <source>Name of the PC</source>
+        <translation>PCの名前</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状態</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>アドレス</translation>
+    </message>
+    <message>
+        <source>Workers</source>
+        <translation>計算機</translation>
+    </message>
+    <message>
+        <source>Since last
+heard</source>
+        <translation>最後の
+応答から</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>メモリ</translation>
+    </message>
+    <message>
+        <source>Sent,
+measured</source>
+        <translation>通信量
+（実測）</translation>
+    </message>
+    <message>
+        <source>Sent,
+modelled</source>
+        <translation>通信量
+（計算）</translation>
+    </message>
+    <message>
+        <source>Sent for
+watching</source>
+        <translation>表示用の
+通信量</translation>
+    </message>
+    <message>
+        <source>Refused
+messages</source>
+        <translation>拒否した
+通信</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::OngoingWork</name>
     <message>
         <source>A run is going on. End it?</source>
@@ -11704,95 +11809,186 @@ What was recorded until then is kept.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::TrajectoryView</name>
+    <name>gossip::ui::ParallelCoordinatesTr</name>
     <message>
-        <source>The plane shows %1 of how the models move and differ.</source>
-        <translation>この平面で、モデルの動きと違いの %1 が見えています。</translation>
+        <source>Colour: %1</source>
+        <translation>色：%1</translation>
     </message>
     <message>
-        <source>distance %1; shows %2 of all movement</source>
-        <translation>距離 %1・動き全体の %2 を表示</translation>
-    </message>
-    <message>
-        <source>The paths appear once the models have moved.</source>
-        <translation>モデルが動くと、ここに道すじが出ます。</translation>
+        <source>not reached</source>
+        <translation>届かず</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::NodeTableModel</name>
+    <name>gossip::ui::ParetoFrontTr</name>
     <message>
-        <source>%1 + server</source>
-        <translation>%1＋サーバー</translation>
-    </message>
-    <message>
-        <source>Name of the PC</source>
-        <translation>PCの名前</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状態</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>アドレス</translation>
-    </message>
-    <message>
-        <source>Workers</source>
-        <translation>計算機</translation>
-    </message>
-    <message>
-        <source>Since last
-heard</source>
-        <translation>最後の
-応答から</translation>
-    </message>
-    <message>
-        <source>Memory</source>
-        <translation>メモリ</translation>
-    </message>
-    <message>
-        <source>Sent,
-measured</source>
-        <translation>通信量
-（実測）</translation>
-    </message>
-    <message>
-        <source>Sent,
-modelled</source>
-        <translation>通信量
-（計算）</translation>
-    </message>
-    <message>
-        <source>Sent for
-watching</source>
-        <translation>表示用の
-通信量</translation>
-    </message>
-    <message>
-        <source>Refused
-messages</source>
-        <translation>拒否した
-通信</translation>
+        <source>Ringed: no other setting is better in time, traffic and accuracy at once.</source>
+        <translation>丸で囲んだもの：時間・通信量・正解率のすべてで上回る設定がほかにありません。</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::SiteScoresPanel</name>
+    <name>gossip::ui::PredictionPanel</name>
     <message>
-        <source>%1 %2 (of %3)</source>
-        <extracomment>a plant&apos;s name, the share that is right, the number of pictures</extracomment>
-        <translation>%1 %2（%3枚中）</translation>
+        <source>Try the model on</source>
+        <translation>モデルを試す対象</translation>
     </message>
     <message>
-        <source>%1, %2 on each site&apos;s own test images: %3</source>
-        <translation>%1の拠点別の%2（その拠点のテスト画像）：%3</translation>
+        <source>Save the answers</source>
+        <translation>判定を保存</translation>
     </message>
     <message>
-        <source>, </source>
-        <translation>、</translation>
+        <source>CSV table (*.csv)</source>
+        <translation>CSVの表 (*.csv)</translation>
     </message>
     <message>
-        <source>Is gossip worth it? Run the study</source>
-        <translation>ゴシップ方式の効果を検証する</translation>
+        <source>test picture %1</source>
+        <translation>テスト用画像 %1</translation>
+    </message>
+    <message>
+        <source>The model of this moment is taken …</source>
+        <translation>今の時点のモデルを取り出しています…</translation>
+    </message>
+    <message>
+        <source>There is nothing in it that this model could take.</source>
+        <translation>このモデルで判定できるものがありません。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 files</source>
+        <translation>%2件中%1件</translation>
+    </message>
+    <message>
+        <source>%1; %2 could not be read</source>
+        <translation>%1（%2件は読めませんでした）</translation>
+    </message>
+    <message>
+        <source>%1; files with a note in their first row: %2</source>
+        <translation>%1、先頭の行に注記のあるファイル %2 件</translation>
+    </message>
+    <message>
+        <source>%1; %2 with a warning</source>
+        <translation>%1、警告あり %2 件</translation>
+    </message>
+    <message>
+        <source>%1, %2 sure.</source>
+        <translation>%1（確からしさ%2）</translation>
+    </message>
+    <message>
+        <source>%1: %2 for a defect, the threshold is %3.</source>
+        <extracomment>%1 is OK or NG; %2 how sure the model is that the piece is defective</extracomment>
+        <translation>%1：不良の確からしさ%2、判定しきい値%3</translation>
+    </message>
+    <message>
+        <source>The answers are in %1.</source>
+        <translation>判定を%1に保存しました。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written. Choose a folder that you may write to.</source>
+        <translation>%1に書き込めません。書き込めるフォルダーを選んでください。</translation>
+    </message>
+    <message>
+        <source>the answer</source>
+        <translation>判定された種類</translation>
+    </message>
+    <message>
+        <source>nothing: the picture alone</source>
+        <translation>なし（画像だけ）</translation>
+    </message>
+    <message>
+        <source>Drop pictures, a folder or a table here: the model says what they are.
+It sees them as it saw those that it learnt from. They stay on this PC.</source>
+        <translation>画像、フォルダー、表をここにドロップすると、モデルが判定します。
+学習したときと同じ手順で読み込みます。データはこのPCの外に出ません。</translation>
+    </message>
+    <message>
+        <source>Files…</source>
+        <translation>ファイル…</translation>
+    </message>
+    <message>
+        <source>Folder…</source>
+        <translation>フォルダー…</translation>
+    </message>
+    <message>
+        <source>Answers (CSV)…</source>
+        <translation>判定（CSV）…</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>中止</translation>
+    </message>
+    <message>
+        <source>Show what speaks for</source>
+        <translation>根拠を表示する種類</translation>
+    </message>
+    <message>
+        <source>What the model says</source>
+        <translation>モデルの判定</translation>
+    </message>
+    <message>
+        <source>The picture as the model sees it</source>
+        <translation>モデルから見た画像</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>進み具合</translation>
+    </message>
+    <message>
+        <source>Chooses pictures, an archive of pictures, or a table, and tries the model of this moment on them. Dropping them here does the same.</source>
+        <translation>画像、画像の圧縮ファイル、または表を選び、今の時点のモデルで判定します。ここにドロップしても同じです。</translation>
+    </message>
+    <message>
+        <source>Chooses a folder; every picture in it and below it is tried. What systems leave lying about is passed over.</source>
+        <translation>フォルダーを選び、その中の画像を下の階層まですべて判定します。OSが残す不要なファイルは飛ばします。</translation>
+    </message>
+    <message>
+        <source>Ends the trial. The answers so far stay.</source>
+        <translation>判定を中止します。それまでの判定は残ります。</translation>
+    </message>
+    <message>
+        <source>What the model says of each file. The chosen one is shown beside it.</source>
+        <translation>ファイルごとのモデルの判定です。選んだものが横に表示されます。</translation>
+    </message>
+    <message>
+        <source>The picture as the model sees it. What glows speaks for the class below: covered with the usual colour of the training pictures, it makes the model less sure. If the background glows, the model looks at the wrong thing.</source>
+        <translation>モデルから見た画像です。光っている部分が、下で選んだ種類の根拠です。そこを学習用画像の平均の色で隠すと、モデルの確信が下がります。背景が光っていたら、モデルは見るべきでないところを見ています。</translation>
+    </message>
+    <message>
+        <source>Saves all answers as a table that every spreadsheet opens. It says how sure the model is of each class.</source>
+        <translation>すべての答えを、表計算ソフトで開ける表に保存します。種類ごとの確からしさも入ります。</translation>
+    </message>
+    <message>
+        <source>Chooses the class for which the picture shows what speaks. That of the answer is shown first.</source>
+        <translation>画像のどこが手がかりかを、どの種類について表示するか選びます。最初は、答えた種類です。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::PredictionTableModel</name>
+    <message>
+        <source>%1, row %2</source>
+        <translation>%1、%2行目</translation>
+    </message>
+    <message>
+        <source>not readable</source>
+        <translation>読めません</translation>
+    </message>
+    <message>
+        <source>Verdict</source>
+        <translation>良否</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>判定</translation>
+    </message>
+    <message>
+        <source>Sure</source>
+        <translation>確からしさ</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>ファイル</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>備考</translation>
     </message>
 </context>
 <context>
@@ -11978,18 +12174,94 @@ messages</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::BudgetBox</name>
+    <name>gossip::ui::PriceForm</name>
     <message>
-        <source> steps</source>
-        <translation> ステップ</translation>
+        <source>Parts per month</source>
+        <translation>月間の検査数</translation>
     </message>
     <message>
-        <source> s</source>
-        <translation> 秒</translation>
+        <source>How many parts are inspected per month. It is needed for the cost per year.</source>
+        <translation>1か月に検査する個数です。年間費用の計算に必要です。</translation>
     </message>
     <message>
-        <source> epochs</source>
-        <translation> 周回</translation>
+        <source>Defect rate</source>
+        <translation>不良率</translation>
+    </message>
+    <message>
+        <source>The share of defective parts on your line. It is needed for the cost per year. Where defects are rare, most alarms are false alarms.</source>
+        <translation>実際のラインでの不良品の割合です。年間費用の計算に必要です。不良がまれなほど、NG判定の多くは過検出になります。</translation>
+    </message>
+    <message>
+        <source>Cost of a missed defect</source>
+        <translation>見逃し1個の費用</translation>
+    </message>
+    <message>
+        <source>What it costs when one defective part passes. Include returns, rework and claims.</source>
+        <translation>不良品が1個流出したときにかかる費用です。返品、手直し、クレーム対応の費用も含めます。</translation>
+    </message>
+    <message>
+        <source>Cost of a false alarm</source>
+        <translation>過検出1個の費用</translation>
+    </message>
+    <message>
+        <source>What it costs to inspect one good part again. If rejected parts are scrapped, enter the value of a part.</source>
+        <translation>良品1個を再検査するのにかかる費用です。NG品を廃棄する場合は、製品1個の価値を入力します。</translation>
+    </message>
+    <message>
+        <source>Today&apos;s cost per month</source>
+        <translation>現在の月間検査費</translation>
+    </message>
+    <message>
+        <source>What your present inspection costs per month, without the defects that it misses. It is needed for today&apos;s cost per year.</source>
+        <translation>現在の検査に1か月でかかる費用で、見逃しによる費用は含めません。現在の年間費用の計算に必要です。</translation>
+    </message>
+    <message>
+        <source>Today&apos;s miss rate</source>
+        <translation>現在の見逃し率</translation>
+    </message>
+    <message>
+        <source>The share of defective parts that pass your present inspection. It is needed for today&apos;s cost per year.</source>
+        <translation>不良品のうち、現在の検査で見逃している割合です。現在の年間費用の計算に必要です。</translation>
+    </message>
+    <message>
+        <source>One PC for an hour</source>
+        <translation>PC 1台1時間</translation>
+    </message>
+    <message>
+        <source>What one PC costs for an hour, with power and space. The cost of the run follows from it.</source>
+        <translation>PC 1台を1時間使う費用です。電気代や設置場所の費用も含めます。</translation>
+    </message>
+    <message>
+        <source>A gigabyte sent</source>
+        <translation>送信 1 GB</translation>
+    </message>
+    <message>
+        <source>What it costs to send a gigabyte. Leave it empty if you pay a flat rate.</source>
+        <translation>1 GBを送信する費用です。定額の回線では空欄のままにします。</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>通貨</translation>
+    </message>
+    <message>
+        <source>The currency of all prices. Amounts are not converted.</source>
+        <translation>すべての単価に共通の通貨です。金額は換算されません。</translation>
+    </message>
+    <message>
+        <source>%1: “%2” was not accepted. Enter a number from 0 to %3.</source>
+        <translation>%1：「%2」は使えません。0から%3までの数を入力してください。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::PriceStore</name>
+    <message>
+        <source>USD</source>
+        <comment>usual currency of this language&apos;s readers</comment>
+        <translation>円</translation>
+    </message>
+    <message>
+        <source>JPY</source>
+        <translation>円</translation>
     </message>
 </context>
 <context>
@@ -12866,6 +13138,77 @@ What has happened stays.</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::RunInsightsTr</name>
+    <message>
+        <source>Since the cut at %1 the own models of %2 have fallen from %3 to %4: they no longer hear of what only the others see.</source>
+        <translation>%1 の回線断から、%2 の手元のモデルは %3 から %4 に下がりました。相手だけが見ているものの情報が届かないためです。</translation>
+    </message>
+    <message>
+        <source>Since the cut at %1 the own models of %2 have stood still: %3, then %4.</source>
+        <translation>%1 の回線断から、%2 の手元のモデルは伸びていません（%3 → %4）。</translation>
+    </message>
+    <message>
+        <source>The own models of %2 have gone on rising since the cut at %1: from %3 to %4.</source>
+        <translation>%1 の回線断のあとも、%2 の手元のモデルは %3 から %4 に上がりました。</translation>
+    </message>
+    <message>
+        <source>Since the repair at %1 the workers&apos; own models have risen from %2 to %3: they learn together again.</source>
+        <translation>%1 の復旧から、手元のモデルは %2 から %3 に上がりました。また一緒に学んでいます。</translation>
+    </message>
+    <message>
+        <source>%2 went down at %1. The mean model kept its level: %3 before, %4 after.</source>
+        <translation>%1 に %2 が故障しました。統合モデルは水準を保っています（前 %3、後 %4）。</translation>
+    </message>
+    <message>
+        <source>%2 went down at %1. The mean model has fallen since, from %3 to %4.</source>
+        <translation>%1 に %2 が故障しました。統合モデルはその後 %3 から %4 に下がりました。</translation>
+    </message>
+    <message>
+        <source>Since the network changed at %1, %2 of the messages were lost. The mean model: %3 before, %4 after.</source>
+        <translation>%1 に回線の条件が変わってから、送ったデータの %2 が消失しました。統合モデルは前 %3、後 %4。</translation>
+    </message>
+    <message>
+        <source>Since the cut at %1 the parts have drifted apart: the divergence rose from %2 to %3.</source>
+        <translation>%1 の回線断から、分かれた側どうしのモデルが離れています。ばらつきは %2 から %3 に増えました。</translation>
+    </message>
+    <message>
+        <source>At %1 the learning rate fell. Smaller steps lead the workers less far apart: divergence %2, then %3.</source>
+        <translation>%1 に学習率が下がりました。1回の変化が小さくなり、計算機どうしが離れにくくなります（ばらつき %2 → %3）。</translation>
+    </message>
+    <message>
+        <source>Since %1 exchange happens after %2 of the steps: the divergence rose from %3 to %4.</source>
+        <translation>%1 から情報交換の頻度は %2 です。ばらつきは %3 から %4 に増えました。</translation>
+    </message>
+    <message>
+        <source>Since %1 exchange happens after %2 of the steps: the divergence fell from %3 to %4.</source>
+        <translation>%1 から情報交換の頻度は %2 です。ばらつきは %3 から %4 に減りました。</translation>
+    </message>
+    <message>
+        <source>%2 became slow at %1, nobody waited: the others made %3 steps a second before, %4 after.</source>
+        <translation>%1 に %2 が低速になりましたが、だれも待っていません。ほかの計算機の学習回数は毎秒%3回 → %4回。</translation>
+    </message>
+    <message>
+        <source>%2 became slow at %1 and the others with it: %3 steps a second before, %4 after.</source>
+        <translation>%1 に %2 が低速になり、ほかの計算機も遅くなりました。学習回数は毎秒%3回 → %4回。</translation>
+    </message>
+    <message>
+        <source>The mean model reached the goal of %1 at %2, after %3 of traffic.</source>
+        <translation>統合モデルが %2 に目標 %1 に届きました。それまでに送ったデータ量は %3 です。</translation>
+    </message>
+    <message>
+        <source>At %2 the mean model passed %1, the most that one plant&apos;s kinds of pictures allow: knowledge of the others has arrived.</source>
+        <translation>%2 に統合モデルが %1（1工場の種類だけで当てられる上限）を超えました。相手の知識が届いています。</translation>
+    </message>
+    <message>
+        <source>The numbers of %1 left all bounds at %2. It stopped, sends nothing and counts no longer.</source>
+        <translation>%2 に %1 の計算が発散しました。停止し、何も送らず、平均にも入りません。</translation>
+    </message>
+    <message>
+        <source>%1 refused damaged data of %3 at %2, so its own model is unharmed.</source>
+        <translation>%2 に %1 は %3 からの壊れたデータの受け取りを拒否しました。手元のモデルは無事です。</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::RunPage</name>
     <message>
         <source>Set new numbers</source>
@@ -13026,6 +13369,88 @@ What has happened stays.</source>
     <message>
         <source>Your own</source>
         <translation>自分の実験条件</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ScrubBar</name>
+    <message>
+        <source>live</source>
+        <translation>最新</translation>
+    </message>
+    <message>
+        <source>Look back over the run</source>
+        <translation>実験をさかのぼって見る</translation>
+    </message>
+    <message>
+        <source>Drag to look back; End goes back to live</source>
+        <translation>つまみを動かすとさかのぼれます。Endで最新に戻ります</translation>
+    </message>
+    <message>
+        <source>Drag it to the left to look back: map, figures, charts and details then show that moment, while the run goes on. The right end, or the key End, is back to live.</source>
+        <translation>左へ動かすと、やり取りの図・数字・グラフ・詳細がその時点の様子になり、実験はそのまま続きます。右端かEndキーで最新に戻ります。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::SiteScoresPanel</name>
+    <message>
+        <source>%1 %2 (of %3)</source>
+        <extracomment>a site&apos;s name, its score, the number of images</extracomment>
+        <translation>%1 %2（%3枚中）</translation>
+    </message>
+    <message>
+        <source>%1, %2 on each site&apos;s own test images: %3</source>
+        <translation>%1の拠点別の%2（その拠点のテスト画像）：%3</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>Is gossip worth it? Run the study</source>
+        <translation>ゴシップ方式の効果を検証する</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::StatusLine</name>
+    <message>
+        <source>%1 pictures/s</source>
+        <translation>毎秒%1枚</translation>
+    </message>
+    <message>
+        <source>Not recording</source>
+        <translation>記録していません</translation>
+    </message>
+    <message>
+        <source>Recording: %1</source>
+        <translation>記録：%1</translation>
+    </message>
+    <message>
+        <source>Pictures never leave this PC</source>
+        <translation>画像はこのPCの外に出ません</translation>
+    </message>
+    <message>
+        <source>A model that you share can reveal information about the data; there is no differential privacy.</source>
+        <translation>モデルを共有すると、データの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
+    </message>
+    <message>
+        <source>%1 frames/s drawn</source>
+        <translation>描画 %1 fps</translation>
+    </message>
+    <message>
+        <source>This PC reaches %1 % of the speed that was set</source>
+        <translation>このPCでは設定の%1 %の速さです</translation>
+    </message>
+    <message>
+        <source>%1 samples not drawn</source>
+        <translation>%1件は描画を省略</translation>
+    </message>
+    <message>
+        <source>Recorded in %1</source>
+        <translation>記録先：%1</translation>
+    </message>
+    <message>
+        <source>The run before this is in %1</source>
+        <translation>1つ前の実験の記録先：%1</translation>
     </message>
 </context>
 <context>
@@ -13265,9 +13690,6 @@ What has happened stays.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::StudySession</name>
-</context>
-<context>
     <name>gossip::ui::StudySheet</name>
     <message>
         <source>Recommended</source>
@@ -13275,22 +13697,19 @@ What has happened stays.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ScrubBar</name>
+    <name>gossip::ui::SweepHeatMapTr</name>
     <message>
-        <source>live</source>
-        <translation>最新</translation>
+        <source>not reached</source>
+        <translation>届かず</translation>
     </message>
     <message>
-        <source>Look back over the run</source>
-        <translation>実験をさかのぼって見る</translation>
+        <source>best</source>
+        <extracomment>in the cell of the setting that is best by the goal</extracomment>
+        <translation>最適</translation>
     </message>
     <message>
-        <source>Drag to look back; End goes back to live</source>
-        <translation>つまみを動かすとさかのぼれます。Endで最新に戻ります</translation>
-    </message>
-    <message>
-        <source>Drag it to the left to look back: map, figures, charts and details then show that moment, while the run goes on. The right end, or the key End, is back to live.</source>
-        <translation>左へ動かすと、やり取りの図・数字・グラフ・詳細がその時点の様子になり、実験はそのまま続きます。右端かEndキーで最新に戻ります。</translation>
+        <source>%1 of %2 seeds</source>
+        <translation>種%2個中%1個で到達</translation>
     </message>
 </context>
 <context>
@@ -13562,6 +13981,37 @@ What has happened stays.</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::SweepPresentationTr</name>
+    <message>
+        <source>Time until %1</source>
+        <translation>目標 %1 までの時間</translation>
+    </message>
+    <message>
+        <source>Data sent until %1</source>
+        <translation>目標 %1 までの通信量</translation>
+    </message>
+    <message>
+        <source>Balanced accuracy</source>
+        <translation>クラス平均正解率</translation>
+    </message>
+    <message>
+        <source>Accuracy at the end</source>
+        <translation>最後の正解率</translation>
+    </message>
+    <message>
+        <source>Divergence at the end</source>
+        <translation>最後のモデルのばらつき</translation>
+    </message>
+    <message>
+        <source>Data sent in all</source>
+        <translation>送ったデータ量の合計</translation>
+    </message>
+    <message>
+        <source>Share of time spent waiting</source>
+        <translation>待ち時間の割合</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::SweepSetup</name>
     <message>
         <source>%1: write the values to try with commas between, or a range such as 0 .. 40.</source>
@@ -13716,207 +14166,6 @@ What has happened stays.</source>
     <message>
         <source>How much a sample or a knock-out may take. Runs of a knock-out that end early count as the part that they were.</source>
         <translation>「一部を試す」と「勝ち抜き」で実験してよい回数です。「勝ち抜き」で途中まで行った実験は、その分だけ数えます。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::MapLegend</name>
-    <message>
-        <source>Machines</source>
-        <translation>計算機</translation>
-    </message>
-    <message>
-        <source>Messages</source>
-        <translation>通信</translation>
-    </message>
-    <message>
-        <source>What the signs mean</source>
-        <translation>記号の意味</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::MapLegendTr</name>
-    <message>
-        <source>line cut</source>
-        <translation>回線断</translation>
-    </message>
-    <message>
-        <source>not started</source>
-        <translation>未開始</translation>
-    </message>
-    <message>
-        <source>sends broken data</source>
-        <translation>壊れたデータを送信中</translation>
-    </message>
-    <message>
-        <source>selected</source>
-        <translation>選択中</translation>
-    </message>
-    <message>
-        <source>server and the messages that wait there</source>
-        <translation>中央サーバーと順番待ち</translation>
-    </message>
-    <message>
-        <source>a model on its way</source>
-        <translation>送信中のモデル</translation>
-    </message>
-    <message>
-        <source>late, or sent again</source>
-        <translation>遅れ・再送</translation>
-    </message>
-    <message>
-        <source>stale: the sender has long learned on</source>
-        <translation>古い情報（送り手は学習が進んだ）</translation>
-    </message>
-    <message>
-        <source>request</source>
-        <translation>要求</translation>
-    </message>
-    <message>
-        <source>answer</source>
-        <translation>返答</translation>
-    </message>
-    <message>
-        <source>lost</source>
-        <translation>消失</translation>
-    </message>
-    <message>
-        <source>rejected by the receiver</source>
-        <translation>受け取り拒否</translation>
-    </message>
-    <message>
-        <source>running; filled up to its own accuracy</source>
-        <translation>稼働中（手元の正解率まで塗る）</translation>
-    </message>
-    <message>
-        <source>without pictures: its number, larger ones in a stronger colour</source>
-        <translation>画像を使わないとき：持っている数値（大きいほど目立つ色）</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::InitialValueBars</name>
-    <message>
-        <source>Numbers at the start</source>
-        <translation>最初の数値</translation>
-    </message>
-    <message>
-        <source>Mean %1</source>
-        <translation>平均 %1</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>drag a bar, or turn the wheel on it</source>
-        <translation>棒をドラッグするか、ホイールを回して変更</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::StatusLine</name>
-    <message>
-        <source>%1 pictures/s</source>
-        <translation>毎秒%1枚</translation>
-    </message>
-    <message>
-        <source>Not recording</source>
-        <translation>記録していません</translation>
-    </message>
-    <message>
-        <source>Recording: %1</source>
-        <translation>記録：%1</translation>
-    </message>
-    <message>
-        <source>Pictures never leave this PC</source>
-        <translation>画像はこのPCの外に出ません</translation>
-    </message>
-    <message>
-        <source>A model that you share can reveal information about the data; there is no differential privacy.</source>
-        <translation>モデルを共有すると、データの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
-    </message>
-    <message>
-        <source>%1 frames/s drawn</source>
-        <translation>描画 %1 fps</translation>
-    </message>
-    <message>
-        <source>This PC reaches %1 % of the speed that was set</source>
-        <translation>このPCでは設定の%1 %の速さです</translation>
-    </message>
-    <message>
-        <source>%1 samples not drawn</source>
-        <translation>%1件は描画を省略</translation>
-    </message>
-    <message>
-        <source>Recorded in %1</source>
-        <translation>記録先：%1</translation>
-    </message>
-    <message>
-        <source>The run before this is in %1</source>
-        <translation>1つ前の実験の記録先：%1</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ParetoFrontTr</name>
-    <message>
-        <source>Ringed: no other setting is better in time, traffic and accuracy at once.</source>
-        <translation>丸で囲んだもの：時間・通信量・正解率のすべてで上回る設定がほかにありません。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::SweepHeatMapTr</name>
-    <message>
-        <source>not reached</source>
-        <translation>届かず</translation>
-    </message>
-    <message>
-        <source>best</source>
-        <extracomment>in the cell of the setting that is best by the goal</extracomment>
-        <translation>最適</translation>
-    </message>
-    <message>
-        <source>%1 of %2 seeds</source>
-        <translation>種%2個中%1個で到達</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ParallelCoordinatesTr</name>
-    <message>
-        <source>Colour: %1</source>
-        <translation>色：%1</translation>
-    </message>
-    <message>
-        <source>not reached</source>
-        <translation>届かず</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::SweepPresentationTr</name>
-    <message>
-        <source>Time until %1</source>
-        <translation>目標 %1 までの時間</translation>
-    </message>
-    <message>
-        <source>Data sent until %1</source>
-        <translation>目標 %1 までの通信量</translation>
-    </message>
-    <message>
-        <source>Balanced accuracy</source>
-        <translation>クラス平均正解率</translation>
-    </message>
-    <message>
-        <source>Accuracy at the end</source>
-        <translation>最後の正解率</translation>
-    </message>
-    <message>
-        <source>Divergence at the end</source>
-        <translation>最後のモデルのばらつき</translation>
-    </message>
-    <message>
-        <source>Data sent in all</source>
-        <translation>送ったデータ量の合計</translation>
-    </message>
-    <message>
-        <source>Share of time spent waiting</source>
-        <translation>待ち時間の割合</translation>
     </message>
 </context>
 <context>
@@ -14192,137 +14441,18 @@ What has happened stays.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::PredictionPanel</name>
+    <name>gossip::ui::TrajectoryView</name>
     <message>
-        <source>Try the model on</source>
-        <translation>モデルを試す対象</translation>
+        <source>The plane shows %1 of how the models move and differ.</source>
+        <translation>この平面で、モデルの動きと違いの %1 が見えています。</translation>
     </message>
     <message>
-        <source>Save the answers</source>
-        <translation>判定を保存</translation>
+        <source>distance %1; shows %2 of all movement</source>
+        <translation>距離 %1・動き全体の %2 を表示</translation>
     </message>
     <message>
-        <source>CSV table (*.csv)</source>
-        <translation>CSVの表 (*.csv)</translation>
-    </message>
-    <message>
-        <source>test picture %1</source>
-        <translation>テスト用画像 %1</translation>
-    </message>
-    <message>
-        <source>The model of this moment is taken …</source>
-        <translation>今の時点のモデルを取り出しています…</translation>
-    </message>
-    <message>
-        <source>There is nothing in it that this model could take.</source>
-        <translation>このモデルで判定できるものがありません。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 files</source>
-        <translation>%2件中%1件</translation>
-    </message>
-    <message>
-        <source>%1; %2 could not be read</source>
-        <translation>%1（%2件は読めませんでした）</translation>
-    </message>
-    <message>
-        <source>%1; files with a note in their first row: %2</source>
-        <translation>%1、先頭の行に注記のあるファイル %2 件</translation>
-    </message>
-    <message>
-        <source>%1; %2 with a warning</source>
-        <translation>%1、警告あり %2 件</translation>
-    </message>
-    <message>
-        <source>%1, %2 sure.</source>
-        <translation>%1（確からしさ%2）</translation>
-    </message>
-    <message>
-        <source>%1: %2 for a defect, the threshold is %3.</source>
-        <extracomment>%1 is OK or NG; %2 how sure the model is that the piece is defective</extracomment>
-        <translation>%1：不良の確からしさ%2、判定しきい値%3</translation>
-    </message>
-    <message>
-        <source>The answers are in %1.</source>
-        <translation>判定を%1に保存しました。</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written. Choose a folder that you may write to.</source>
-        <translation>%1に書き込めません。書き込めるフォルダーを選んでください。</translation>
-    </message>
-    <message>
-        <source>the answer</source>
-        <translation>判定された種類</translation>
-    </message>
-    <message>
-        <source>nothing: the picture alone</source>
-        <translation>なし（画像だけ）</translation>
-    </message>
-    <message>
-        <source>Drop pictures, a folder or a table here: the model says what they are.
-It sees them as it saw those that it learnt from. They stay on this PC.</source>
-        <translation>画像、フォルダー、表をここにドロップすると、モデルが判定します。
-学習したときと同じ手順で読み込みます。データはこのPCの外に出ません。</translation>
-    </message>
-    <message>
-        <source>Files…</source>
-        <translation>ファイル…</translation>
-    </message>
-    <message>
-        <source>Folder…</source>
-        <translation>フォルダー…</translation>
-    </message>
-    <message>
-        <source>Answers (CSV)…</source>
-        <translation>判定（CSV）…</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>中止</translation>
-    </message>
-    <message>
-        <source>Show what speaks for</source>
-        <translation>根拠を表示する種類</translation>
-    </message>
-    <message>
-        <source>What the model says</source>
-        <translation>モデルの判定</translation>
-    </message>
-    <message>
-        <source>The picture as the model sees it</source>
-        <translation>モデルから見た画像</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>進み具合</translation>
-    </message>
-    <message>
-        <source>Chooses pictures, an archive of pictures, or a table, and tries the model of this moment on them. Dropping them here does the same.</source>
-        <translation>画像、画像の圧縮ファイル、または表を選び、今の時点のモデルで判定します。ここにドロップしても同じです。</translation>
-    </message>
-    <message>
-        <source>Chooses a folder; every picture in it and below it is tried. What systems leave lying about is passed over.</source>
-        <translation>フォルダーを選び、その中の画像を下の階層まですべて判定します。OSが残す不要なファイルは飛ばします。</translation>
-    </message>
-    <message>
-        <source>Ends the trial. The answers so far stay.</source>
-        <translation>判定を中止します。それまでの判定は残ります。</translation>
-    </message>
-    <message>
-        <source>What the model says of each file. The chosen one is shown beside it.</source>
-        <translation>ファイルごとのモデルの判定です。選んだものが横に表示されます。</translation>
-    </message>
-    <message>
-        <source>The picture as the model sees it. What glows speaks for the class below: covered with the usual colour of the training pictures, it makes the model less sure. If the background glows, the model looks at the wrong thing.</source>
-        <translation>モデルから見た画像です。光っている部分が、下で選んだ種類の根拠です。そこを学習用画像の平均の色で隠すと、モデルの確信が下がります。背景が光っていたら、モデルは見るべきでないところを見ています。</translation>
-    </message>
-    <message>
-        <source>Saves all answers as a table that every spreadsheet opens. It says how sure the model is of each class.</source>
-        <translation>すべての答えを、表計算ソフトで開ける表に保存します。種類ごとの確からしさも入ります。</translation>
-    </message>
-    <message>
-        <source>Chooses the class for which the picture shows what speaks. That of the answer is shown first.</source>
-        <translation>画像のどこが手がかりかを、どの種類について表示するか選びます。最初は、答えた種類です。</translation>
+        <source>The paths appear once the models have moved.</source>
+        <translation>モデルが動くと、ここに道すじが出ます。</translation>
     </message>
 </context>
 <context>
@@ -14337,215 +14467,74 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::RunInsightsTr</name>
+    <name>gossip::ui::WorkerEvaluationView</name>
     <message>
-        <source>Since the cut at %1 the own models of %2 have fallen from %3 to %4: they no longer hear of what only the others see.</source>
-        <translation>%1 の回線断から、%2 の手元のモデルは %3 から %4 に下がりました。相手だけが見ているものの情報が届かないためです。</translation>
-    </message>
-    <message>
-        <source>Since the cut at %1 the own models of %2 have stood still: %3, then %4.</source>
-        <translation>%1 の回線断から、%2 の手元のモデルは伸びていません（%3 → %4）。</translation>
+        <source>Look again</source>
+        <translation>もう一度調べる</translation>
     </message>
     <message>
-        <source>The own models of %2 have gone on rising since the cut at %1: from %3 to %4.</source>
-        <translation>%1 の回線断のあとも、%2 の手元のモデルは %3 から %4 に上がりました。</translation>
+        <source>Look now</source>
+        <translation>いま調べる</translation>
     </message>
     <message>
-        <source>Since the repair at %1 the workers&apos; own models have risen from %2 to %3: they learn together again.</source>
-        <translation>%1 の復旧から、手元のモデルは %2 から %3 に上がりました。また一緒に学んでいます。</translation>
+        <source>Nobody looked at these answers up to this moment. Go back to live to look at them.</source>
+        <translation>この時点までに、この計算機の答えは調べていません。最新に戻ると調べられます。</translation>
     </message>
     <message>
-        <source>%2 went down at %1. The mean model kept its level: %3 before, %4 after.</source>
-        <translation>%1 に %2 が故障しました。統合モデルは水準を保っています（前 %3、後 %4）。</translation>
+        <source>“Look now” tries this worker&apos;s own model on test pictures and shows which it gets wrong.</source>
+        <translation>「いま調べる」を押すと、この計算機の手元のモデルをテスト用の画像で試し、間違えた画像を出します。</translation>
     </message>
     <message>
-        <source>%2 went down at %1. The mean model has fallen since, from %3 to %4.</source>
-        <translation>%1 に %2 が故障しました。統合モデルはその後 %3 から %4 に下がりました。</translation>
+        <source>Start the run; then this worker&apos;s mistakes can be looked at here.</source>
+        <translation>実験を始めると、この計算機が間違えた画像をここで調べられます。</translation>
     </message>
     <message>
-        <source>Since the network changed at %1, %2 of the messages were lost. The mean model: %3 before, %4 after.</source>
-        <translation>%1 に回線の条件が変わってから、送ったデータの %2 が消失しました。統合モデルは前 %3、後 %4。</translation>
+        <source>Rows: what it is. Columns: the answer, by number.</source>
+        <translation>行：正しい種類&#x3000;列：答え（番号）</translation>
     </message>
     <message>
-        <source>Since the cut at %1 the parts have drifted apart: the divergence rose from %2 to %3.</source>
-        <translation>%1 の回線断から、分かれた側どうしのモデルが離れています。ばらつきは %2 から %3 に増えました。</translation>
+        <source>%1 %2 taken for %3 %4: %5</source>
+        <translation>%1 %2 を %3 %4 と判定：%5枚</translation>
     </message>
     <message>
-        <source>At %1 the learning rate fell. Smaller steps lead the workers less far apart: divergence %2, then %3.</source>
-        <translation>%1 に学習率が下がりました。1回の変化が小さくなり、計算機どうしが離れにくくなります（ばらつき %2 → %3）。</translation>
+        <source>What it gets wrong</source>
+        <translation>間違えた画像</translation>
     </message>
     <message>
-        <source>Since %1 exchange happens after %2 of the steps: the divergence rose from %3 to %4.</source>
-        <translation>%1 から情報交換の頻度は %2 です。ばらつきは %3 から %4 に増えました。</translation>
+        <source>Tries this worker&apos;s own model on the test pictures, in the background. After that it looks again at every evaluation as long as that is quick.</source>
+        <translation>この計算機の手元のモデルを、裏でテスト用の画像にかけます。そのあとは、すぐ終わるうちは測定のたびに調べ直します。</translation>
     </message>
     <message>
-        <source>Since %1 exchange happens after %2 of the steps: the divergence fell from %3 to %4.</source>
-        <translation>%1 から情報交換の頻度は %2 です。ばらつきは %3 から %4 に減りました。</translation>
+        <source>Progress of looking</source>
+        <translation>調べた割合</translation>
     </message>
     <message>
-        <source>%2 became slow at %1, nobody waited: the others made %3 steps a second before, %4 after.</source>
-        <translation>%1 に %2 が低速になりましたが、だれも待っていません。ほかの計算機の学習回数は毎秒%3回 → %4回。</translation>
+        <source>Pictures that this worker gets wrong</source>
+        <translation>この計算機が間違えた画像</translation>
     </message>
     <message>
-        <source>%2 became slow at %1 and the others with it: %3 steps a second before, %4 after.</source>
-        <translation>%1 に %2 が低速になり、ほかの計算機も遅くなりました。学習回数は毎秒%3回 → %4回。</translation>
+        <source>Test pictures that this worker&apos;s own model gets wrong: above what they show, below in red what it says. They are the first wrong ones of the test pictures, not chosen.</source>
+        <translation>この計算機の手元のモデルが間違えたテスト用の画像です。上が正しい種類、下の赤字がモデルの答えで、選んだものではなく先頭から順に出しています。</translation>
     </message>
     <message>
-        <source>The mean model reached the goal of %1 at %2, after %3 of traffic.</source>
-        <translation>統合モデルが %2 に目標 %1 に届きました。それまでに送ったデータ量は %3 です。</translation>
+        <source>What it takes them for (confusion matrix)</source>
+        <translation>判定の内訳（混同行列）</translation>
     </message>
     <message>
-        <source>At %2 the mean model passed %1, the most that one plant&apos;s kinds of pictures allow: knowledge of the others has arrived.</source>
-        <translation>%2 に統合モデルが %1（1工場の種類だけで当てられる上限）を超えました。相手の知識が届いています。</translation>
+        <source>Confusion matrix of this worker</source>
+        <translation>この計算機の判定の内訳</translation>
     </message>
     <message>
-        <source>The numbers of %1 left all bounds at %2. It stopped, sends nothing and counts no longer.</source>
-        <translation>%2 に %1 の計算が発散しました。停止し、何も送らず、平均にも入りません。</translation>
+        <source>Each row is a class, each column an answer; the colour tells the share of the row. A worker that never saw a class has nothing in that class&apos;s column.</source>
+        <translation>行が正しい種類、列が答えで、色はその行の中の割合です。一度も見ていない種類の列には何も入りません。</translation>
     </message>
     <message>
-        <source>%1 refused damaged data of %3 at %2, so its own model is unharmed.</source>
-        <translation>%2 に %1 は %3 からの壊れたデータの受け取りを拒否しました。手元のモデルは無事です。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::InsightPanel</name>
-    <message>
-        <source>Why?</source>
-        <translation>なぜ？</translation>
+        <source>An opened folder holds figures, not models. Start the run again to look at its answers.</source>
+        <translation>開いたフォルダーにあるのは記録だけで、各計算機のモデルはありません。答えを調べるには、実験をもう一度始めてください。</translation>
     </message>
     <message>
-        <source>Disturb the run. Five seconds later it says here what has changed, with the measured numbers.</source>
-        <translation>障害を試してください。5秒後に、何が変わったかを測定値とともにここに示します。</translation>
-    </message>
-    <message>
-        <source>Why? What the numbers show</source>
-        <translation>なぜ？ 数値が示すこと</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::FormatTr</name>
-    <message>
-        <source>running</source>
-        <translation>稼働中</translation>
-    </message>
-    <message>
-        <source>slow</source>
-        <translation>低速</translation>
-    </message>
-    <message>
-        <source>down</source>
-        <translation>故障中</translation>
-    </message>
-    <message>
-        <source>coming back</source>
-        <translation>復帰中</translation>
-    </message>
-    <message>
-        <source>diverged</source>
-        <translation>発散</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>待ち</translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>一時停止</translation>
-    </message>
-    <message>
-        <source>ending</source>
-        <translation>終えています</translation>
-    </message>
-    <message>
-        <source>finished</source>
-        <translation>終了</translation>
-    </message>
-    <message>
-        <source>ended by hand</source>
-        <translation>手動で終了</translation>
-    </message>
-    <message>
-        <source>stood still</source>
-        <translation>停止（続行不可）</translation>
-    </message>
-    <message>
-        <source>broke off</source>
-        <translation>途中で停止</translation>
-    </message>
-    <message>
-        <source>the server</source>
-        <translation>中央サーバー</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>、</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <extracomment>%1 is a worker&apos;s name, %n how many others are with it</extracomment>
-        <translation>
-            <numerusform>%1ほか%n台</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1秒</translation>
-    </message>
-    <message>
-        <source>Untitled</source>
-        <translation>名称未設定</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n worker(s)</source>
-        <translation>
-            <numerusform>%n台</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>seed %1</source>
-        <translation>乱数の種 %1</translation>
-    </message>
-    <message>
-        <source>Plant %1</source>
-        <translation>%1工場</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>a score</comment>
-        <extracomment>%1 is the name of a metric, %2 its value</extracomment>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>Separate models, mean %1</source>
-        <translation>個別モデルの%1の平均</translation>
-    </message>
-    <message>
-        <source>Mean model, %1</source>
-        <translation>統合モデルの%1</translation>
-    </message>
-    <message>
-        <source>This PC&apos;s data, %1</source>
-        <translation>このPCのデータでの%1</translation>
-    </message>
-    <message>
-        <source>This PC&apos;s data, mean %1</source>
-        <translation>このPCのデータでの%1（平均）</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <comment>a target and its metric</comment>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
-        <source>%1 (synthetic data)</source>
-        <translation>%1（合成データ）</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 · %Ln tests</source>
-        <extracomment>%1 is an accuracy&apos;s name, %n on how many pictures, or rows of a table, it was measured</extracomment>
-        <translation>
-            <numerusform>%1（%Ln件）</numerusform>
-        </translation>
+        <source>At %1: %2 on %3 test samples.</source>
+        <translation>%1 の時点：%2（テストデータ%3件）</translation>
     </message>
 </context>
 <context>

@@ -341,13 +341,36 @@ void checkForRegions(const CsvTable& table, const ListColumns& columns, const Im
                         "classifies whole images. Crop the regions into one folder per class, or list one "
                         "class per image"),
             {list.name}};
-        list.isProblemSerious = true;
     } else {
         list.warnings.push_back({DataWarning::Kind::ignoredData,
                                  true,
                                  {GOSSIP_TEXT("%1 has bounding boxes, as for object detection. They are not used: each "
                                               "whole image gets the class of its box"),
                                   {list.name}}});
+    }
+}
+
+/// Names the unused columns whose values repeat, since those can say more about the images than the program understood.
+void warnAboutUnusedColumns(const ListColumns& columns, const ImportSpec& options, LabelList& list)
+{
+    std::vector<std::string> unused;
+    for (std::size_t i = 0; i < list.columns.size(); ++i) {
+        const ColumnReport& column = list.columns[i];
+        const bool varies = column.distinct + (column.missing > 0 ? 1 : 0) > 1;
+        if (column.role == ColumnReport::Role::excluded && i != columns.detectedLot && varies &&
+            column.distinct + column.missing < list.rows.size() && !isBookkeepingColumn(column.name)) {
+            unused.push_back(column.name);
+        }
+    }
+    if (!unused.empty()) {
+        list.warnings.push_back(
+            {DataWarning::Kind::ignoredData,
+             options.labelColumn.empty(),
+             {GOSSIP_TEXT("These columns of %1 are not used: %2. If one gives the class, the site, the split or the "
+                          "part, name it in dataset.import.label_column, group_column or split_column, or in "
+                          "dataset.split.pattern. Otherwise confirm with %3"),
+              {list.name, formatNameList(unused),
+               importSetOption("dataset.import.label_column", labelColumnsName(list.columns))}}});
     }
 }
 
@@ -361,7 +384,6 @@ LabelList interpretList(const CsvTable& table, std::size_t fileColumn, const std
     Result<ListColumns> columns = findConfiguredColumns(table, spec);
     if (!columns) {
         list.problem = columns.error().message;
-        list.isProblemSerious = true;
         return list;
     }
     columns->file = fileColumn;
@@ -379,15 +401,13 @@ LabelList interpretList(const CsvTable& table, std::size_t fileColumn, const std
         return list;
     }
     readListRows(table, *columns, finder, spec, list);
+    warnAboutUnusedColumns(*columns, spec.import, list);
     if (std::ranges::none_of(list.rows, [](const ListRow& row) { return row.match.file.has_value(); })) {
         list.problem = {
             GOSSIP_TEXT("%1 names images that are not there, or whose names occur in several folders, such as "
                         "%2. Choose a folder that holds both the list and the images, and give their paths "
                         "in the list"),
             {name, list.rows.front().reference}};
-        const auto named =
-            std::ranges::count_if(list.rows, [](const ListRow& row) { return namesImageFile(row.reference); });
-        list.isProblemSerious = list.isEvident || 2 * named > std::ssize(list.rows);
     }
     return list;
 }

@@ -37,7 +37,6 @@ struct LabelList {
     std::vector<DataWarning> warnings;
     /// Why the list gives no classes although it names images; empty if it is usable.
     LocalizedText problem;
-    bool isProblemSerious = false;  ///< True if the list may well hold the labels that the user means.
 };
 
 /// Returns the folder in the path of a list, with a final slash unless it is empty.

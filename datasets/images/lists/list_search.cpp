@@ -116,19 +116,11 @@ bool mentionsImageFiles(const std::vector<std::uint8_t>& bytes, std::string_view
     return count >= (looksLikePlainText(name) && !looksLikeJson(name) ? kMinInPlainText : 1);
 }
 
-bool isNamedLikeLabelsOrSplit(std::string_view path)
-{
-    const std::string stem = toLowerAscii(stemOf(path));
-    const auto words = {"label", "split", "ラベル", "正解", "分割"};
-    return splitInWordsOf(stem) ||
-           std::ranges::any_of(words, [&stem](const char* word) { return stem.find(word) != std::string::npos; });
-}
-
-/// Reads the lists in one pass, which matters for archives. Likely lists that cannot be read go to \p failures, and
-/// other files whose names suggest labels or a split go to \p passedOver.
+/// Reads the lists in one pass, which matters for archives. Likely lists that cannot be read go to \p failures, by
+/// name.
 Result<std::vector<LabelList>> readLabelLists(const FileTree& tree, const std::vector<std::size_t>& candidates,
                                               const DatasetSpec& spec, bool isNamed, bool needsList,
-                                              std::vector<LocalizedText>& failures, std::set<std::string>& passedOver)
+                                              std::map<std::string, LocalizedText>& failures)
 {
     const FileFinder finder(tree.listing().files);
     std::vector<LabelList> lists;
@@ -143,9 +135,7 @@ Result<std::vector<LabelList>> readLabelLists(const FileTree& tree, const std::v
             if (list && *list) {
                 lists.push_back(std::move(**list));
             } else if (!list && (!bytes || isMeant || mentionsImageFiles(*bytes, name))) {
-                failures.push_back(list.error().message);
-            } else if (isNamedLikeLabelsOrSplit(name)) {
-                passedOver.insert(name);
+                failures[name] = list.error().message;
             }
             return true;
         });
@@ -195,7 +185,7 @@ void chooseAmongLists(std::vector<LabelList> lists, ChosenLists& chosen)
         } else {
             chosen.warnings.push_back(
                 {DataWarning::Kind::ambiguous,
-                 differs && list.isEvident == first->isEvident,
+                 differs,
                  {differs ? GOSSIP_TEXT("The list %1 is used, and not %2, which labels the images differently. Confirm "
                                         "this with %3, or choose the other with %4")
                           : GOSSIP_TEXT("The list %1 is used, and not %2, which gives the same labels. Confirm this "
@@ -245,24 +235,21 @@ Result<ChosenLists> findLabelLists(const SourceTree& source, const DatasetSpec& 
     const std::set<std::string> folders = findImageFolders(listing);
     const bool needsList = !named.empty() || spec.import.kind == ImportKind::list || !spec.import.labelColumn.empty() ||
                            folders.size() < 2;
-    const bool hasGoodFolder = std::ranges::any_of(folders, [](const std::string& path) {
-        return meaningOfClassName(path.substr(path.rfind('/') + 1)) == ClassMeaning::good;
-    });
-    std::vector<LocalizedText> failures;
-    std::set<std::string> passedOver;
+    std::map<std::string, LocalizedText> failures;
     Result<std::vector<LabelList>> lists =
-        readLabelLists(*source.tree, *candidates, spec, !named.empty(), needsList, failures, passedOver);
+        readLabelLists(*source.tree, *candidates, spec, !named.empty(), needsList, failures);
     GOSSIP_TRY(lists);
     if (!named.empty() && lists->empty()) {
         return failures.empty() ? error(GOSSIP_TEXT("No column of %1 names images that are in its folder or below. If "
                                                     "one does, name it in dataset.import.file_column"),
                                         {named})
-                                : Error{failures.front()};
+                                : Error{failures.begin()->second};
     }
     // A note on a few images must not take the place of the class folders.
     std::size_t rows = 0;
     for (const LabelList& list : *lists) {
         rows += list.rows.size();
+        chosen.names.insert(list.name);
     }
     const bool namesFew =
         rows * 10 < std::size_t(std::ranges::count_if(listing.files, looksLikeImage, &TreeFile::name));
@@ -270,10 +257,11 @@ Result<ChosenLists> findLabelLists(const SourceTree& source, const DatasetSpec& 
     std::vector<DataWarning> unused;
     for (LabelList& list : *lists) {
         if (!list.problem.text.empty()) {
-            unused.push_back({DataWarning::Kind::ignoredData, list.isProblemSerious, std::move(list.problem)});
+            unused.push_back(
+                {DataWarning::Kind::ignoredData, spec.import.kind == ImportKind::automatic, std::move(list.problem)});
         } else if (namesFew && !needsList) {
             unused.push_back({DataWarning::Kind::ambiguous,
-                              !hasGoodFolder,
+                              true,
                               {GOSSIP_TEXT("The list %1 is not used, because it names few of the images. To take the "
                                            "classes from it, use %2; to confirm the folders, use %3"),
                                {list.name, importSetOption("dataset.import.list", list.name),
@@ -283,7 +271,7 @@ Result<ChosenLists> findLabelLists(const SourceTree& source, const DatasetSpec& 
         } else {
             unused.push_back(
                 {DataWarning::Kind::ambiguous,
-                 !hasGoodFolder,
+                 true,
                  {GOSSIP_TEXT("The list %1 is not used, because none of its columns is named like a label. "
                               "To take the classes from it, use %2; to confirm the folders, use %3"),
                   {list.name, importSetOption("dataset.import.label_column", labelColumnsName(list.columns)),
@@ -294,18 +282,11 @@ Result<ChosenLists> findLabelLists(const SourceTree& source, const DatasetSpec& 
     const bool hasNamesOnly =
         std::ranges::all_of(*lists, [](const LabelList& list) { return list.columns.size() == 1; });
     if (usable.empty() && needsList && !hasNamesOnly) {
-        return Error{std::ranges::max(unused, {}, &DataWarning::serious).text};
+        return Error{unused.front().text};
     }
-    for (LocalizedText& failure : failures) {
+    for (auto& [name, failure] : failures) {
+        chosen.names.insert(name);
         unused.push_back({DataWarning::Kind::unreadable, true, std::move(failure)});
-    }
-    if (!passedOver.empty() && std::ranges::any_of(listing.files, looksLikeImage, &TreeFile::name)) {
-        unused.push_back(
-            {DataWarning::Kind::ignoredData,
-             false,
-             {GOSSIP_TEXT("Files that are named like labels or a split are not used, because they name no images: %1. "
-                          "To use what they say, write one list (CSV) with the columns file, label and split"),
-              {formatNameList(std::vector(passedOver.begin(), passedOver.end()))}}});
     }
     chooseAmongLists(std::move(usable), chosen);
     takeSitesFromFolders(chosen);

@@ -4,6 +4,8 @@
 #include "datasets/images/image_source.h"
 #include "datasets/images/lists/label_list.h"
 
+#include <set>
+#include <string>
 #include <vector>
 
 namespace gossip::datasets {
@@ -12,6 +14,7 @@ namespace gossip::datasets {
 struct ChosenLists {
     std::vector<LabelList> lists;       ///< Usable lists that complete each other, such as one per split.
     std::vector<DataWarning> warnings;  ///< About the lists that are not used.
+    std::set<std::string> names;        ///< Of all these lists, used or not.
 };
 
 /// Reads the list that the scenario names, or else searches the source for lists. Fails if no list is usable although

@@ -273,14 +273,16 @@ void TestLabels::labelsAreRead_data()
     row("an empty note beside names that give the classes", images("p#_{OK|NG}.pgm", 24) + Files{{"notes.txt", ""}},
         "NG 12, OK* 12");
     row("boxes whose class numbers resemble the names of images",
-        images("{OK|NG}/#.pgm", 12) + Files{{"other.txt", "0 0.5 0.5 0.1 0.2\n1 0.5 0.5 0.1 0.2\n"}}, two);
+        images("{OK|NG}/#.pgm", 12) + Files{{"other.txt", "0 0.5 0.5 0.1 0.2\n1 0.5 0.5 0.1 0.2\n"}}, two,
+        "! Files that are not used: 1");
 
     row("a log whose values resemble the names of images",
-        images("{OK|NG}/#.pgm", 12) + list("log.txt", "", "gain #\n", 4), two);
+        images("{OK|NG}/#.pgm", 12) + list("log.txt", "", "gain #\n", 4), two, "! Files that are not used: 1");
     row("prose that mentions an image",
-        sorted + Files{{"メモ.txt", "撮影条件\np1.pgm はピンぼけ\n照明は 2 灯, 角度 45 度\n"}}, two);
+        sorted + Files{{"メモ.txt", "撮影条件\np1.pgm はピンぼけ\n照明は 2 灯, 角度 45 度\n"}}, two,
+        "! Files that are not used: 1");
     row("remarks on two images", images("{OK|NG}/p#.pgm", 24) + list("notes.txt", "", "p#.pgm {dark|blurred}\n", 2),
-        "NG 12, OK* 12", "- The list notes.txt is not used, because it names few");
+        "NG 12, OK* 12", "! The list notes.txt is not used, because it names few");
 
     row("URLs",
         images("a b/é #.pgm", 12) + list("l.csv", "url,label\n", "https://x/a%20b/%C3%89%20#.PGM?s=1.2,{OK|NG}\n", 12),
@@ -307,7 +309,7 @@ void TestLabels::labelsAreRead_data()
     row("the same in other words", sorted + list("l.csv", "file,label\np0.pgm,bad\n", "p#.pgm,{good|bad}\n", 12, 1),
         "bad 7, good* 5", "! Images whose folder contradicts the list: 1");
     row("metadata beside class folders", sorted + list("l.csv", "file,camera,gain\n", "p#.pgm,{a|b|c},1.#\n", 12), two,
-        "- The list l.csv is not used");
+        "! The list l.csv is not used");
     row("boxes beside class folders", sorted + list("l.csv", "file,class,xmin,ymax\n", "p1.pgm,dent,#,9\n", 3), two,
         "! l.csv marks boxes");
     row("a copy of the list", flat + plain + list("old.csv", "file,label\n", "p#.pgm,{OK|NG}\n", 8), two,
@@ -319,14 +321,18 @@ void TestLabels::labelsAreRead_data()
         "! These labels name several classes");
 
     row("refuse_industrial_formats mixed", sorted + images("NG/x#.npy", 4), two,
-        "! Files of the type .npy in the folders of the classes are not read: 4, such as NG/x0.npy");
+        "! Files that are not used: 4, such as \"NG/x0.npy\"");
     row("a class of another type", sorted + images("dent/x#.mat", 4), "NG 6, OK* 6, dent 0",
-        "! Files of the type .mat");
-    row("sidecars of any type", sorted + images("{OK|NG}/p#.npy", 12) + images("{OK|NG}/p#.pgm.meta", 12), two);
+        "! Files that are not used: 4, such as \"dent/x0.mat\"");
+    row("sidecars of any type", sorted + images("{OK|NG}/p#.npy", 12) + images("{OK|NG}/p#.pgm.meta", 12), two,
+        "! Files that are not used: 24, such as \"NG/p1.pgm.meta\", \"NG/p1.npy\"");
+    row("documents", sorted + Files{{"README.txt", "Two classes.\n"}, {"spec.pdf", "%PDF"}, {"LICENSE", "CC0"}}, two);
+    row("a column that is not understood", flat + list("l.csv", "file,label,cavity\n", "p#.pgm,{OK|NG},{7|8|9}\n", 12),
+        two, "! These columns of l.csv are not used: \"cavity\"");
     row("list_cub_ids", sorted + list("train_test_split.txt", "", "# {0|1}\n", 12), two,
-        "- Files that are named like labels or a split are not used, because they name no images: \"train_test_split");
+        "! Files that are not used: 1, such as \"train_test_split");
     row("layout_shift_only_with_sidecars", sorted + images("{OK|NG}/p#.json", 12), two,
-        "- Annotation files such as NG/p1.json are not read");
+        "! Files that are not used: 12, such as \"NG/p1.json\"");
 
     row("table_label_spellings", table("result", "{OK|OK|ok|ＯＫ|NG|NG|ng|ＮＧ|NG|OK}"), "NG 30, OK* 30",
         "\"ok\" → \"OK\"");
@@ -460,9 +466,8 @@ void TestLabels::unusedDataAreSerious_data()
                                       << "! The column \"fold\" is named like a split";
     QTest::newRow("layout_dagm") << sorted + list("l.csv", "file,mark,gain\n", "q#.pgm,{a|b},1.#5\n", 12)
                                  << "! l.csv names images that are not there";
-    QTest::newRow("refuse_videos_and_nested_zip")
-        << sorted + Files{{"NG/more.zip", user_files::zip(flat)}}
-        << "! Archives in the folders of the classes are not read: \"NG/more.zip\"";
+    QTest::newRow("refuse_videos_and_nested_zip") << sorted + Files{{"NG/more.zip", user_files::zip(flat)}}
+                                                  << "! Files that are not used: 1, such as \"NG/more.zip\"";
 }
 
 void TestLabels::unusedDataAreSerious()

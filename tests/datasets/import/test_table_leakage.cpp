@@ -288,11 +288,12 @@ void TestTableLeakage::partsAreFoundByTheirNames()
 void TestTableLeakage::unreadableMeasurementsAreSerious()
 {
     const QStringList noise = sensorRows(100, 0.0);
-    for (const bool isVersion : {true, false}) {
-        const auto import = inspect("load,a,b,c,result", 100, [&](int i) {
-            return QString(isVersion ? "%1.5.1-b," : "%1.5 +/- 0.1,").arg(100 + i) + noise[i] + shortPeriods(i);
-        });
-        QCOMPARE(seriousTexts(import->report).contains("seems to hold measurements"), !isVersion);
+    for (const QString cell : {"%1.5 +/- 0.1,", "0x%1F,", "%1/3,"}) {
+        for (const QString name : {"load", "serial"}) {
+            const auto import = inspect(name + ",a,b,c,result", 100,
+                                        [&](int i) { return cell.arg(100 + i) + noise[i] + shortPeriods(i); });
+            QCOMPARE(seriousTexts(import->report).contains("may hold measurements"), name == "load");
+        }
     }
 }
 

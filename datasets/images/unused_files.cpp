@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/images/unused_files.h"
+
+#include "datasets/io/file_names.h"
+#include "datasets/tables/labels.h"
+
+#include <gossip/core/string_utils.h>
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <map>
+#include <string_view>
+#include <vector>
+
+namespace gossip::datasets {
+namespace {
+
+bool isDocumentOrProgram(std::string_view path)
+{
+    static constexpr auto kEndings =
+        std::to_array<std::string_view>({"md", "rst", "pdf", "doc", "docx", "ppt", "pptx", "bib", "cff", "url", "lnk",
+                                         "py", "ipynb", "m", "sh", "bat"});
+    static constexpr auto kWords = std::to_array<std::string_view>(
+        {"readme", "read me", "license", "licence", "copying", "citation", "changelog", "はじめに", "お読み", "~$"});
+    const std::string name = toLowerAscii(path.substr(path.rfind('/') + 1));
+    return std::ranges::count(kEndings, std::string_view(lowercaseExtension(name))) > 0 ||
+           std::ranges::any_of(kWords, [&name](std::string_view word) { return name.starts_with(word); });
+}
+
+}  // namespace
+
+std::optional<DataWarning> findUnusedFiles(const FileListing& listing, const std::set<std::string>& accountedFor,
+                                           ImportKind kind, const ImportSpec& options)
+{
+    constexpr std::size_t kMaxNamedPerType = 3;
+    std::map<std::string, std::vector<std::string_view>> byType;
+    const auto consider = [&](const std::string& name) {
+        if (!looksLikeImage(name) && !isDocumentOrProgram(name) && !accountedFor.contains(name)) {
+            byType[lowercaseExtension(name.substr(name.rfind('/') + 1))].push_back(name);
+        }
+    };
+    std::ranges::for_each(listing.files, consider, &TreeFile::name);
+    std::ranges::for_each(listing.otherFiles, consider);
+    if (byType.empty()) {
+        return std::nullopt;
+    }
+    // A single list must not disappear among a thousand annotation files, so every type gets its example.
+    std::vector<std::string> examples;
+    std::size_t count = 0;
+    for (const auto& [type, names] : byType) {
+        count += names.size();
+        examples.insert(examples.end(), names.begin(),
+                        names.size() > kMaxNamedPerType ? names.begin() + 1 : names.end());
+    }
+    const char* kindName = kind == ImportKind::folders ? "folders" : kind == ImportKind::list ? "list" : "table";
+    return DataWarning{
+        DataWarning::Kind::ignoredData,
+        options.kind == ImportKind::automatic && options.list.empty(),
+        {GOSSIP_TEXT("Files that are not used: %1, such as %2. If they hold samples, labels or a split, "
+                     "unpack them, or convert them to PNG images or a CSV table. Otherwise move them "
+                     "away, or confirm with %3"),
+         {std::to_string(count), formatNameList(examples), importSetOption("dataset.import.kind", kindName)}}};
+}
+
+}  // namespace gossip::datasets
