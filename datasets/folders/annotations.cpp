@@ -1,17 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/folders/annotations.h"
 
+#include "datasets/io/file_names.h"
+
 #include <gossip/core/string_utils.h>
 
 #include <unordered_set>
 
 namespace gossip::datasets {
-
-std::string_view stemOf(std::string_view path)
-{
-    const std::string_view file = path.substr(path.rfind('/') + 1);
-    return file.substr(0, file.rfind('.'));
-}
 
 std::string findAnnotationFile(std::span<const std::string> sidecars, std::span<const std::string_view> images)
 {

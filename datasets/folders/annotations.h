@@ -8,9 +8,6 @@
 /// Recognizes the annotation files of datasets for object detection by their names.
 namespace gossip::datasets {
 
-/// Returns the file name in \p path without its extension.
-std::string_view stemOf(std::string_view path);
-
 /// Returns one of the \p sidecars if they annotate the \p images, or an empty string. YOLO, Pascal VOC and LabelMe name
 /// one file after each image, and COCO has one JSON file for all.
 std::string findAnnotationFile(std::span<const std::string> sidecars, std::span<const std::string_view> images);

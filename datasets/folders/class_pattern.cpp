@@ -2,6 +2,7 @@
 #include "datasets/folders/class_pattern.h"
 
 #include "datasets/folders/name_hints.h"
+#include "datasets/io/file_names.h"
 
 #include <gossip/core/utf8.h>
 
@@ -52,14 +53,13 @@ ClassEvidence rateFileClasses(const std::vector<std::string>& classes)
 
 bool dividesFolders(std::span<const std::string_view> paths, const std::vector<std::string>& classes)
 {
-    const auto folderOf = [](std::string_view path) { return path.substr(0, path.rfind('/') + 1); };
     std::map<std::string_view, std::set<std::string_view>> classesIn;
     for (std::size_t i = 0; i < paths.size(); ++i) {
         if (!classes[i].empty()) {
-            classesIn[folderOf(paths[i])].insert(classes[i]);
+            classesIn[folderPartOf(paths[i])].insert(classes[i]);
         }
     }
-    const auto isInMixedFolder = [&](std::string_view path) { return classesIn[folderOf(path)].size() > 1; };
+    const auto isInMixedFolder = [&](std::string_view path) { return classesIn[folderPartOf(path)].size() > 1; };
     return 2 * std::ranges::count_if(paths, isInMixedFolder) > std::ssize(paths);
 }
 
@@ -84,7 +84,7 @@ Result<std::vector<std::string>> captureInFileNames(std::span<const std::string_
         std::vector<std::string> captured;
         captured.reserve(paths.size());
         for (const std::string_view path : paths) {
-            const std::string file(path.substr(path.rfind('/') + 1));
+            const std::string file(fileNameOf(path));
             std::smatch match;
             std::string name = std::regex_search(file, match, expression) ? match[1].str() : "";
             name.resize(validUtf8Length(name));  // The expression counts bytes, so it can cut a character in two.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/folders/name_hints.h"
 
+#include "datasets/io/ascii.h"
 #include "datasets/io/file_names.h"
 
 #include <gossip/core/class_names.h>
@@ -12,26 +13,6 @@
 namespace gossip::datasets {
 namespace {
 
-bool isDigitChar(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
-bool isUpperChar(char c)
-{
-    return c >= 'A' && c <= 'Z';
-}
-
-bool isLowerChar(char c)
-{
-    return c >= 'a' && c <= 'z';
-}
-
-bool isAsciiText(std::string_view text)
-{
-    return std::ranges::all_of(text, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
-}
-
 /// A name, prepared for looking up keywords.
 class NameWords {
 public:
@@ -39,13 +20,13 @@ public:
     {
         for (std::size_t i = 0; i < name.size(); ++i) {
             // A capital begins a word in "plantA" and in "JPEGImages".
-            const bool precedesLower = i + 1 < name.size() && isLowerChar(name[i + 1]);
-            const bool beginsWord = i > 0 && isUpperChar(name[i]) && (isLowerChar(name[i - 1]) || precedesLower);
+            const bool precedesLower = i + 1 < name.size() && isAsciiLower(name[i + 1]);
+            const bool beginsWord = i > 0 && isAsciiUpper(name[i]) && (isAsciiLower(name[i - 1]) || precedesLower);
             m_text.append(beginsWord ? " " : "").push_back(name[i]);
         }
         m_text = foldCaseAndWidth(m_text);
-        m_words = runsOf(isLowerChar);
-        m_numbers = runsOf(isDigitChar);
+        m_words = runsOf(isAsciiLower);
+        m_numbers = runsOf(isAsciiDigit);
     }
 
     /// Returns true if the name has one of the \p keywords, which are separated by slashes. An ASCII keyword must be a
@@ -53,7 +34,7 @@ public:
     [[nodiscard]] bool has(std::string_view keywords) const
     {
         return std::ranges::any_of(pathComponents(keywords), [this](std::string_view keyword) {
-            return isAsciiText(keyword)
+            return std::ranges::all_of(keyword, isAscii)
                        ? std::ranges::any_of(m_words, [keyword](const auto& word) { return matches(word, keyword); })
                        : m_text.find(keyword) != std::string::npos;
         });
@@ -63,7 +44,7 @@ public:
     [[nodiscard]] bool hasOnly(std::string_view keywords) const
     {
         const std::vector<std::string_view> all = pathComponents(keywords);
-        if (!isAsciiText(m_text)) {
+        if (!std::ranges::all_of(m_text, isAscii)) {
             return std::ranges::count(all, m_text) > 0;
         }
         return !m_words.empty() && m_numbers.empty() && std::ranges::all_of(m_words, [&all](const auto& word) {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/derived_images.h"
 
-#include "datasets/folders/annotations.h"
 #include "datasets/folders/folder_levels.h"
 #include "datasets/folders/name_hints.h"
 #include "datasets/images/image_decoder.h"
+#include "datasets/io/file_names.h"
 
 #include <gossip/core/string_utils.h>
 
@@ -81,11 +81,6 @@ enum class MaskNaming {
 using MaskFamily = std::tuple<MaskNaming, std::string, std::string_view>;
 /// Pairs of a possible mask and its partner, as indices into the images.
 using MaskPairs = std::vector<std::pair<std::size_t, std::size_t>>;
-
-std::string_view folderPartOf(std::string_view path)
-{
-    return path.substr(0, path.rfind('/') + 1);
-}
 
 /// Pairs images by their names.
 class ImagePairing {

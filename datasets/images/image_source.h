@@ -3,6 +3,7 @@
 
 #include "datasets/io/file_tree.h"
 #include "datasets/io/image_files.h"
+#include "datasets/tables/csv_table.h"
 
 #include <memory>
 #include <optional>
@@ -43,8 +44,9 @@ Result<ImageSource> openImageSource(const DatasetSpec& spec, const LoadProgress&
 /// The result is empty if the source cannot be read.
 std::vector<FolderLevelReport> surveyFolderLevels(const DatasetSpec& spec, const LoadProgress& progress);
 
-/// Returns true if a CSV file lists image files, as opposed to being tabular data.
-Result<bool> isImageList(const std::string& path, const ImportSpec& options);
+/// Reads a file of tabular data, or returns nullopt if it is a list of image files.
+Result<std::optional<CsvTable>> readTableUnlessImageList(const std::string& path, const ImportSpec& options,
+                                                         const LoadProgress& progress);
 
 /// A file tree together with the list that the scenario names, if any.
 struct SourceTree {

@@ -153,7 +153,7 @@ Result<void> FolderImport::survey()
 {
     const FileListing& listing = m_tree->listing();
     for (std::size_t i = 0; i < listing.files.size(); ++i) {
-        if (const std::string_view name = listing.files[i].name; looksLikeImage(name.substr(name.rfind('/') + 1))) {
+        if (const std::string_view name = listing.files[i].name; looksLikeImage(name)) {
             m_images.push_back(i);
             m_names.push_back(name);
         }
@@ -200,7 +200,7 @@ Error FolderImport::noClassesError() const
     }
     if (!m_pattern.empty()) {
         return error(GOSSIP_TEXT("dataset.import.class_pattern: \"%1\" matches no file name; one of them is %2"),
-                     {m_pattern, std::string(m_names.front().substr(m_names.front().rfind('/') + 1))});
+                     {m_pattern, std::string(fileNameOf(m_names.front()))});
     }
     return error(GOSSIP_TEXT("%1: neither the folders nor the file names give classes (one image is %2). Put the "
                              "images of each class into a folder of its own, give a folder level the role class "

@@ -45,7 +45,7 @@ struct ListFindings {
 
 std::vector<std::string_view> foldersOfListedFile(std::string_view name)
 {
-    return pathComponents(name.substr(0, name.rfind('/') + 1));
+    return pathComponents(folderPartOf(name));
 }
 
 /// Returns the split of a row without a split cell: that of its list, or else that of its file's folder.
@@ -273,22 +273,24 @@ Result<std::optional<ImageSource>> openImageList(const SourceTree& named, const 
 
 const SourceLayout kImageListLayout{ImportKind::list, openImageList};
 
-Result<bool> isImageList(const std::string& path, const ImportSpec& options)
+Result<std::optional<CsvTable>> readTableUnlessImageList(const std::string& path, const ImportSpec& options,
+                                                         const LoadProgress& progress)
 {
-    if (options.kind != ImportKind::automatic) {
-        return options.kind == ImportKind::list;
+    const bool detects = options.kind == ImportKind::automatic;
+    if (options.kind == ImportKind::list || (detects && !options.fileColumn.empty())) {
+        return std::optional<CsvTable>();
     }
-    if (!options.fileColumn.empty()) {
-        return true;
-    }
-    if (looksLikeJson(path)) {  // If it is no list, the table reader says why it is refused.
+    if (detects && looksLikeJson(path)) {  // If it is no list, the table reader says why it is refused.
         const Result<std::vector<std::uint8_t>> bytes = readSourceFile(path);
-        const Result<CsvTable> records = bytes ? readJsonList(*bytes, path) : bytes.error();
-        return records && looksLikeImageList(*records);
+        if (const Result<CsvTable> records = bytes ? readJsonList(*bytes, path) : bytes.error();
+            records && looksLikeImageList(*records)) {
+            return std::optional<CsvTable>();
+        }
     }
-    const Result<CsvTable> table = readTable(path, options.text, {});
+    Result<CsvTable> table = readTable(path, options.text, progress);
     GOSSIP_TRY(table);
-    return looksLikeImageList(*table);
+    return detects && !looksLikeJson(path) && looksLikeImageList(*table) ? std::nullopt
+                                                                         : std::optional(std::move(*table));
 }
 
 }  // namespace gossip::datasets

@@ -23,7 +23,7 @@ bool isDocumentOrProgram(std::string_view path)
                                          "py", "ipynb", "m", "sh", "bat"});
     static constexpr auto kWords = std::to_array<std::string_view>(
         {"readme", "read me", "license", "licence", "copying", "citation", "changelog", "はじめに", "お読み", "~$"});
-    const std::string name = toLowerAscii(path.substr(path.rfind('/') + 1));
+    const std::string name = toLowerAscii(fileNameOf(path));
     return std::ranges::count(kEndings, std::string_view(lowercaseExtension(name))) > 0 ||
            std::ranges::any_of(kWords, [&name](std::string_view word) { return name.starts_with(word); });
 }
@@ -37,7 +37,7 @@ std::optional<DataWarning> findUnusedFiles(const FileListing& listing, const std
     std::map<std::string, std::vector<std::string_view>> byType;
     const auto consider = [&](const std::string& name) {
         if (!looksLikeImage(name) && !isDocumentOrProgram(name) && !accountedFor.contains(name)) {
-            byType[lowercaseExtension(name.substr(name.rfind('/') + 1))].push_back(name);
+            byType[lowercaseExtension(fileNameOf(name))].push_back(name);
         }
     };
     std::ranges::for_each(listing.files, consider, &TreeFile::name);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/copy_names.h"
 
+#include "datasets/io/file_names.h"
+
 #include <gossip/core/string_utils.h>
 
 #include <algorithm>
@@ -42,8 +44,7 @@ bool isCopyWord(std::string_view word)
 
 MarkedName parseMarkedName(std::string_view path)
 {
-    std::string name = toLowerAscii(std::string(path.substr(path.rfind('/') + 1)));
-    name.resize(std::min(name.size(), name.rfind('.')));
+    const std::string name = toLowerAscii(stemOf(path));
     const auto before = [&](std::size_t end) {
         return name.substr(0, name.substr(0, end).find_last_not_of(kNameSeparators) + 1);
     };
@@ -123,8 +124,7 @@ std::vector<SamplePair> findCopiesByName(std::span<const SampleReport> samples)
         const auto count = originals.find({samples[i].foundClass, names[i].original, {}});
         if (count != originals.end() && !names[i].original.empty()) {
             // If several folders have an original of this name, each numbers its files separately.
-            const std::string_view path = samples[i].name;
-            const std::string_view folder = path.substr(0, count->second > 1 ? path.rfind('/') + 1 : 0);
+            const std::string_view folder = count->second > 1 ? folderPartOf(samples[i].name) : std::string_view();
             families[{samples[i].foundClass, names[i].original, folder}].add(i, names[i].mark);
         }
     }

@@ -10,7 +10,6 @@
 #include <gossip/core/string_utils.h>
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <span>
 #include <string_view>
@@ -190,9 +189,6 @@ void addUnusedSplitWarning(ImportReport& report)
 {
     using Role = ColumnReport::Role;
     constexpr std::size_t kMaxFolds = 10;
-    static constexpr auto kSplitColumnNames = std::to_array<std::string_view>(
-        {"isvalid", "isval", "isvalidation", "istest", "istrain", "istraining", "istrainingimage", "partition", "fold",
-         "kfold", "cvfold", "split", "splitid", "datasplit", "traintest", "traintestsplit", "subset", "分割"});
     const auto givesSplit = [](const ColumnReport& column) {
         return column.role == Role::split && std::ranges::any_of(column.examples, [](const std::string& cell) {
                    return cell.empty() || splitFromName(cell).has_value();
@@ -202,10 +198,8 @@ void addUnusedSplitWarning(ImportReport& report)
         return;
     }
     for (const ColumnReport& column : report.columns) {
-        std::string name = toLowerAscii(column.name);
-        std::erase_if(name, [](char c) { return c == '_' || c == '-' || c == '.' || c == ' '; });
         if (column.role != Role::label && column.role != Role::group && column.distinct > 1 &&
-            column.distinct <= kMaxFolds && std::ranges::count(kSplitColumnNames, std::string_view(name)) > 0) {
+            column.distinct <= kMaxFolds && looksLikeSplitColumn(column.name)) {
             appendWarning(
                 report, DataWarning::Kind::ignoredData, true,
                 {GOSSIP_TEXT(

@@ -2,6 +2,7 @@
 #include "datasets/import/lots.h"
 
 #include "datasets/import/split.h"
+#include "datasets/io/file_names.h"
 
 #include <algorithm>
 #include <map>
@@ -19,8 +20,7 @@ constexpr std::size_t kMinPatternSamples = 20;  // Smaller classes show no patte
 std::string_view numberedWordAt(std::string_view path, int place)
 {
     constexpr std::string_view kSeparators = " _-.";
-    std::string_view rest = path.substr(path.rfind('/') + 1);
-    rest = rest.substr(0, rest.rfind('.'));
+    std::string_view rest = stemOf(path);
     for (; place > 0; --place) {
         rest.remove_prefix(std::min(rest.size(), rest.find_first_not_of(kSeparators, rest.find_first_of(kSeparators))));
     }
@@ -40,7 +40,6 @@ std::size_t countSerialNumbers(std::span<const SampleReport> samples, int place)
         bool isInOneClass = true;
         bool repeatsInFolder = false;  ///< Otherwise, it may be that each folder numbers its files.
     };
-    const auto folderOf = [](std::string_view path) { return path.substr(0, path.rfind('/') + 1); };
     std::unordered_map<std::string_view, Word> words;
     std::unordered_map<std::string_view, std::size_t> classSizes;
     for (const SampleReport& sample : samples) {
@@ -49,7 +48,7 @@ std::size_t countSerialNumbers(std::span<const SampleReport> samples, int place)
             Word& word = words.try_emplace(numberedWordAt(sample.name, place), Word{&sample}).first->second;
             ++word.images;
             word.isInOneClass &= sample.foundClass == word.first->foundClass;
-            word.repeatsInFolder |= !word.folders.insert(folderOf(sample.name)).second;
+            word.repeatsInFolder |= !word.folders.insert(folderPartOf(sample.name)).second;
         }
     }
     words.erase("");

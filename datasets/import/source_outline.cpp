@@ -40,11 +40,6 @@ Result<DataOutline> outlineImages(const ImageSource& source, const DatasetSpec& 
         addToOutline(outline, column.name, column.role);
     }
     outline.labelColumn = labelColumnsName(source.columns);
-    // A column that was chosen for both the files and the classes is reported as that of the files.
-    const auto file = std::ranges::find(source.columns, ColumnReport::Role::file, &ColumnReport::role);
-    if (outline.labelColumn.empty() && file != source.columns.end()) {
-        outline.labelColumn = file->name;
-    }
     // A site's policy treats these choices like that of a label column, because they too decide which names are sent.
     if (!source.classPattern.empty() || source.hasUnusualClassLevel) {
         outline.labelColumn = source.hasUnusualClassLevel ? "dataset.import.levels" : source.classPattern;

@@ -33,15 +33,6 @@
 namespace gossip::datasets {
 namespace {
 
-/// Returns the name of the column that holds the classes, or an empty string if there is none.
-std::string labelColumnName(const std::vector<ColumnReport>& columns)
-{
-    // A list's column that was chosen for both the files and the classes is reported as that of the files.
-    const std::string name = labelColumnsName(columns);
-    const auto file = std::ranges::find(columns, ColumnReport::Role::file, &ColumnReport::role);
-    return name.empty() && file != columns.end() ? file->name : name;
-}
-
 std::vector<SizeReport> countImageSizes(const std::vector<ImageMetadata>& metadata)
 {
     std::map<std::pair<int, int>, std::size_t> counts;
@@ -160,7 +151,7 @@ Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec,
     GOSSIP_TRY(built);
     loaded.data = std::move(built->data);
     loaded.data.has16BitImages = decoded->has16BitImages;
-    loaded.data.labelColumn = source.classPattern.empty() ? labelColumnName(source.columns) : source.classPattern;
+    loaded.data.labelColumn = source.classPattern.empty() ? labelColumnsName(source.columns) : source.classPattern;
     loaded.report = std::move(built->report);
     addPixelWarnings(loaded.report, *decoded, spec.import);
     loaded.files = std::move(source.files);
@@ -198,8 +189,8 @@ Result<LoadedData> loadTableDataset(const CsvTable& table, const DatasetSpec& sp
     input.rowOrder = std::move(found->order);
     Result<BuiltDataset> built = buildDataset(std::move(input), spec);
     GOSSIP_TRY(built);
-    GOSSIP_TRY(encodeTableFeatures(built->data, table, found->columns, built->report.samples, spec.import));
-    built->data.labelColumn = labelColumnName(found->columns);
+    GOSSIP_TRY(encodeTableFeatures(built->data, table, found->features, built->report.samples, spec.import));
+    built->data.labelColumn = labelColumnsName(found->columns);
     LoadedData loaded{std::move(built->data), std::move(built->report), {}};
     loaded.report.kind = SourceKind::table;
     loaded.report.columns = std::move(found->columns);
@@ -276,11 +267,10 @@ Result<T> withUserSource(const DatasetSpec& spec, const LoadProgress& progress,
     }
     const bool isText = isTableFile(spec.path);
     if (isText) {
-        const Result<bool> isList = isImageList(spec.path, spec.import);
-        GOSSIP_TRY(isList);
-        if (!*isList) {
-            const Result<CsvTable> table = readTable(spec.path, spec.import.text, progress);
-            return table ? useTable(*table, spec) : table.error();
+        const Result<std::optional<CsvTable>> table = readTableUnlessImageList(spec.path, spec.import, progress);
+        GOSSIP_TRY(table);
+        if (*table) {
+            return useTable(**table, spec);
         }
     }
     Result<ImageSource> images = openImageSource(spec, progress);

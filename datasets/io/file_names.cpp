@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/file_names.h"
 
+#include "datasets/io/ascii.h"
 #include "datasets/io/text_encoding.h"
 #include "datasets/io/unicode_normalization.h"
 
@@ -18,11 +19,6 @@ template <std::size_t N>
 bool isOneOf(std::string_view word, const std::array<std::string_view, N>& words)
 {
     return std::find(words.begin(), words.end(), word) != words.end();
-}
-
-bool isAscii(char c)
-{
-    return static_cast<signed char>(c) >= 0;
 }
 
 std::string replaceNonAscii(std::string name)
@@ -101,9 +97,9 @@ bool looksLikeImage(std::string_view name)
          "tif", "tiff",  "gif", "webp", "heic", "heif",  "hif", "avif", "jp2", "j2k", "jxl", "dng", "cr2",
          "cr3", "nef",   "arw", "tga",  "orf",  "rw2",   "raf", "raw",  "jpf", "jpx", "j2c", "jxr", "jls",
          "dcm", "dicom", "psd", "exr",  "fits", "pfm",   "pam", "qoi",  "btf", "apng"});
-    name.remove_prefix(name.rfind('/') + 1);
+    name = fileNameOf(name);
     // Some programs write images without an extension: "0012" counts as an image, "README" does not.
-    const bool number = std::all_of(name.begin(), name.end(), [](char c) { return c >= '0' && c <= '9'; });
+    const bool number = std::ranges::all_of(name, isAsciiDigit);
     return number || isOneOf(lowercaseExtension(name), kEndings);
 }
 
@@ -117,7 +113,7 @@ bool looksLikePlainText(std::string_view name)
 bool looksLikeTable(std::string_view name)
 {
     static constexpr auto kEndings = std::to_array<std::string_view>({"csv", "tsv", "tab", "xlsx", "xlsm"});
-    if (name.substr(name.rfind('/') + 1).starts_with("~$")) {
+    if (fileNameOf(name).starts_with("~$")) {
         return false;  // Excel's lock file for a workbook that is open.
     }
     if (looksLikePlainText(name)) {
@@ -156,9 +152,33 @@ std::optional<Split> splitFromName(std::string_view name)
     return isOneOf(word, kValidation) ? std::optional(Split::validation) : std::nullopt;
 }
 
+bool looksLikeSplitColumn(std::string_view name)
+{
+    static constexpr auto kNames = std::to_array<std::string_view>(
+        {"isvalid", "isval", "isvalidation", "istest", "istrain", "istraining", "istrainingimage", "partition", "fold",
+         "kfold", "cvfold", "split", "splitid", "datasplit", "traintest", "traintestsplit", "subset", "分割"});
+    return isOneOf(normalizeKeyword(name), kNames);
+}
+
 bool looksLikeSidecar(std::string_view name)
 {
     return isOneOf(lowercaseExtension(name), std::to_array<std::string_view>({"txt", "xml", "json"}));
+}
+
+std::string_view folderPartOf(std::string_view path)
+{
+    return path.substr(0, path.rfind('/') + 1);
+}
+
+std::string_view fileNameOf(std::string_view path)
+{
+    return path.substr(path.rfind('/') + 1);
+}
+
+std::string_view stemOf(std::string_view path)
+{
+    const std::string_view file = fileNameOf(path);
+    return file.substr(0, file.rfind('.'));
 }
 
 std::vector<std::string_view> pathComponents(std::string_view path)

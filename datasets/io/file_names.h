@@ -42,8 +42,21 @@ bool looksLikeJson(std::string_view name);
 /// none.
 std::optional<Split> splitFromName(std::string_view name);
 
+/// Returns true for column names such as "is_valid" and "fold". They tell of a split whatever the cells say, unlike
+/// "usage", which makes a split column only together with its cells.
+bool looksLikeSplitColumn(std::string_view name);
+
 /// Returns true if the name has the extension of an annotation file (.txt, .xml, .json).
 bool looksLikeSidecar(std::string_view name);
+
+/// Returns the folders in \p path, with a final slash unless there are none.
+std::string_view folderPartOf(std::string_view path);
+
+/// Returns the last component of \p path.
+std::string_view fileNameOf(std::string_view path);
+
+/// Returns the file name in \p path without its extension.
+std::string_view stemOf(std::string_view path);
 
 /// Splits a path at each slash. The last component is the file name.
 std::vector<std::string_view> pathComponents(std::string_view path);

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/text_encoding.h"
 
+#include "datasets/io/ascii.h"
+
+#include <gossip/core/string_utils.h>
 #include <gossip/core/utf8.h>
 
 #include <iconv.h>
@@ -25,11 +28,6 @@ std::string_view charactersOf(Bytes bytes)
     return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
 }
 
-std::string lineNumberAfter(std::string_view before)
-{
-    return std::to_string(1 + std::count(before.begin(), before.end(), '\n'));
-}
-
 struct CloseConverter {
     void operator()(iconv_t converter) const { iconv_close(converter); }
 };
@@ -42,8 +40,8 @@ Converter converterFrom(const std::string& encoding)
     // A slash would introduce iconv options such as //IGNORE.
     const bool isName = !encoding.empty() && encoding.size() <= kMaxEncodingName &&
                         std::all_of(encoding.begin(), encoding.end(), [](char c) {
-                            return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') ||
-                                   c == '-' || c == '_' || c == '.' || c == ':';
+                            return isAsciiDigit(c) || isAsciiUpper(c) || isAsciiLower(c) || c == '-' || c == '_' ||
+                                   c == '.' || c == ':';
                         });
     iconv_t const converter = isName ? iconv_open("UTF-8", encoding.c_str()) : iconv_t(-1);
     return Converter(converter == iconv_t(-1) ? nullptr : converter);
@@ -158,16 +156,17 @@ DecodedText detectEncoding(Bytes bytes)
 /// Maps Shift_JIS to Microsoft's superset CP932, which nearly all such files really use.
 std::string resolveEncodingAlias(const std::string& name)
 {
-    std::string plain;
-    for (const char c : name) {
-        if (c != '-' && c != '_') {
-            plain += c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c;
-        }
-    }
+    std::string plain = toLowerAscii(name);
+    std::erase_if(plain, [](char c) { return c == '-' || c == '_'; });
     return plain == "shiftjis" || plain == "sjis" ? "CP932" : name;
 }
 
 }  // namespace
+
+std::string lineNumberAfter(std::string_view before)
+{
+    return std::to_string(1 + std::ranges::count(before, '\n'));
+}
 
 Result<DecodedText> decodeText(Bytes bytes, const std::string& encoding, const std::string& source)
 {

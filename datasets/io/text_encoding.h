@@ -31,4 +31,7 @@ struct DecodedText {
 Result<DecodedText> decodeText(std::span<const std::uint8_t> bytes, const std::string& encoding,
                                const std::string& source);
 
+/// Returns, for an error message, the one-based number of the line in which the text \p before ends.
+std::string lineNumberAfter(std::string_view before);
+
 }  // namespace gossip::datasets

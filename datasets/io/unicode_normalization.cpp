@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/unicode_normalization.h"
 
+#include "datasets/io/ascii.h"
+
 #include <gossip/core/utf8.h>
 
 #include <utf8proc.h>
@@ -13,7 +15,7 @@ namespace gossip::datasets {
 
 std::string normalizeNfc(std::string_view utf8)
 {
-    const bool ascii = std::all_of(utf8.begin(), utf8.end(), [](unsigned char c) { return c < 0x80; });
+    const bool ascii = std::ranges::all_of(utf8, isAscii);
     const std::optional<std::vector<char32_t>> characters = ascii ? std::nullopt : decodeUtf8(utf8);
     if (!characters) {
         return std::string(utf8);

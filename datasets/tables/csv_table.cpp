@@ -380,9 +380,8 @@ Result<CsvTable> readUncompressedCsv(std::span<const std::uint8_t> bytes, const 
     GOSSIP_TRY(decoded);
     const std::string_view text = decoded->text;
     if (const std::size_t zero = text.find('\0'); zero != std::string_view::npos) {
-        const auto line = 1 + std::count(text.begin(), text.begin() + std::ptrdiff_t(zero), '\n');
         return error(GOSSIP_TEXT("%1, line %2 holds a zero byte: it is no text, or was cut off while it was written"),
-                     {source, std::to_string(line)});
+                     {source, lineNumberAfter(text.substr(0, zero))});
     }
     Result<TextGrid> grid = splitIntoCells(text, options.separator, source);
     GOSSIP_TRY(grid);
@@ -394,6 +393,13 @@ Result<CsvTable> readUncompressedCsv(std::span<const std::uint8_t> bytes, const 
         table->encoding = decoded->encoding;
         table->encodingAssumed = decoded->assumed;
         setDecimalSeparator(*table, options.decimal);
+        if (grid->joinedRow > 0) {
+            table->warnings.push_back({DataWarning::Kind::ambiguous,
+                                       true,
+                                       {GOSSIP_TEXT("In row %1, quotes join several lines that look like rows into one "
+                                                    "cell. If they are rows, remove the quotes"),
+                                        {std::to_string(grid->joinedRow)}}});
+        }
         if (!inputs.empty()) {
             noteEmptyRows(*table, sheet.cells);
         }

@@ -43,6 +43,9 @@ bool isPlainLabelName(const std::string& name)
 /// Reads a cell of a one-hot column. Returns nullopt if it is neither set nor clear.
 std::optional<bool> readOneHotCell(std::string_view cell)
 {
+    if (cell == "0" || cell == "1") {  // Nearly all cells are these, and classKey() is slow.
+        return cell == "1";
+    }
     const std::string key = classKey(cell);
     if (key == "1" || key == "true" || key == "○") {
         return true;
@@ -207,7 +210,9 @@ std::string labelColumnsName(const std::vector<ColumnReport>& columns)
             rest = std::string(kColumnRangeSign) + column.name;
         }
     }
-    return first + rest;
+    // A list's column that was chosen for both the files and the classes is reported as that of the files.
+    const auto file = std::ranges::find(columns, ColumnReport::Role::file, &ColumnReport::role);
+    return first.empty() && file != columns.end() ? file->name : first + rest;
 }
 
 std::optional<LabelColumns> findLabelColumns(const CsvTable& table, const std::string& name)

@@ -25,7 +25,7 @@ struct LabelColumns {
 
 /// Returns the value of `dataset.import.label_column` that selects \p columns: a name, or "first..last".
 std::string labelColumnsName(const CsvTable& table, LabelColumns columns);
-/// Returns the same for the columns of a report, or an empty string if none has the role `label`.
+/// Returns the same for the columns of a report, or an empty string if none holds the classes.
 std::string labelColumnsName(const std::vector<ColumnReport>& columns);
 /// The inverse of labelColumnsName(). Returns nullopt if the table has no such columns.
 std::optional<LabelColumns> findLabelColumns(const CsvTable& table, const std::string& name);

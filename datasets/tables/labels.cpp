@@ -30,22 +30,37 @@ std::vector<std::string> classesListedIn(const DatasetSpec& spec)
     return names;
 }
 
+using ClassMembers = std::map<std::string, std::set<std::string>>;
+
+/// Returns the classes as found that make up each class of \p report.
+ClassMembers classMembersOf(const ImportReport& report)
+{
+    ClassMembers members;
+    for (const SampleReport& sample : report.samples) {
+        if (sample.label >= 0) {
+            members[report.classNames[std::size_t(sample.label)]].insert(sample.foundClass);
+        }
+    }
+    return members;
+}
+
+std::string classesOption(const ClassMembers& members)
+{
+    return importSetOption("dataset.import.classes",
+                           nlohmann::json(members).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+}
+
 /// Returns the options that make one good class of \p good, which are classes of the report or kBlankClass.
 std::string optionsForOneGoodClass(const ImportReport& report, const std::vector<std::string>& good)
 {
-    std::map<std::string, std::set<std::string>> members;
-    for (const SampleReport& sample : report.samples) {
-        if (sample.label >= 0) {
-            const std::string& name = report.classNames[std::size_t(sample.label)];
-            members[std::ranges::count(good, name) > 0 ? good.front() : name].insert(sample.foundClass);
-        }
+    ClassMembers members;
+    for (auto& [name, found] : classMembersOf(report)) {
+        members[std::ranges::count(good, name) > 0 ? good.front() : name].merge(found);
     }
     if (good.back() == kBlankClass) {
         members[good.front()].insert(kBlankClass);
     }
-    const std::string json = nlohmann::json(members).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-    return importSetOption("dataset.import.classes", json) + " " +
-           importSetOption("dataset.import.good_class", good.front());
+    return classesOption(members) + " " + importSetOption("dataset.import.good_class", good.front());
 }
 
 /// Returns a warning without a text about the samples that are excluded for \p reason. It is serious if they are more
@@ -105,21 +120,15 @@ std::optional<DataWarning> findUndecidedClasses(const ImportReport& report)
     if (undecided.empty()) {
         return std::nullopt;
     }
-    std::map<std::string, std::set<std::string>> others;
-    for (const SampleReport& sample : report.samples) {
-        if (sample.label >= 0) {
-            others[report.classNames[std::size_t(sample.label)]].insert(sample.foundClass);
-        }
-    }
+    ClassMembers others = classMembersOf(report);
     for (const std::string& name : undecided) {
         others.erase(name);
     }
-    const std::string json = nlohmann::json(others).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
     return DataWarning{DataWarning::Kind::labels,
                        true,
                        {GOSSIP_TEXT("These classes probably hold samples that have no label yet: %1. They are learned "
                                     "like any other class. Label them, or leave them out with %2"),
-                        {formatNameList(undecided), importSetOption("dataset.import.classes", json)}}};
+                        {formatNameList(undecided), classesOption(others)}}};
 }
 
 /// Returns true for names such as 0, B or true, which do not say what they stand for.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/measurement.h"
 
+#include "datasets/io/ascii.h"
 #include "datasets/tables/csv_table.h"
 #include "datasets/tables/formats/csv_record_reader.h"
 
@@ -23,20 +24,10 @@ namespace {
 
 using Affixes = std::initializer_list<std::string_view>;
 
-bool isDecimalDigit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
-bool isAsciiByte(char c)
-{
-    return static_cast<unsigned char>(c) < 0x80;
-}
-
 /// Applies NFKC, which unifies full-width forms, the kinds of blank, and variants of units such as ㎜ and ℃.
 std::string foldCompatibilityForms(std::string_view cell)
 {
-    if (std::ranges::all_of(cell, isAsciiByte)) {
+    if (std::ranges::all_of(cell, isAscii)) {
         return std::string(cell);
     }
     utf8proc_uint8_t* mapped = nullptr;
@@ -50,7 +41,7 @@ std::string foldCompatibilityForms(std::string_view cell)
 /// Removes the first of \p prefixes with which \p text starts, and the blanks after it. Returns what it was.
 std::string_view takePrefix(std::string_view& text, Affixes prefixes)
 {
-    for (const std::string_view prefix : text.empty() || isDecimalDigit(text.front()) ? Affixes() : prefixes) {
+    for (const std::string_view prefix : text.empty() || isAsciiDigit(text.front()) ? Affixes() : prefixes) {
         if (text.starts_with(prefix)) {
             text = trimmed(text.substr(prefix.size()));
             return prefix;
@@ -61,7 +52,7 @@ std::string_view takePrefix(std::string_view& text, Affixes prefixes)
 
 bool takeSuffix(std::string_view& text, Affixes suffixes)
 {
-    for (const std::string_view suffix : text.empty() || isDecimalDigit(text.back()) ? Affixes() : suffixes) {
+    for (const std::string_view suffix : text.empty() || isAsciiDigit(text.back()) ? Affixes() : suffixes) {
         if (text.ends_with(suffix)) {
             text = trimmed(text.substr(0, text.size() - suffix.size()));
             return true;
@@ -81,7 +72,7 @@ bool takeEnclosure(std::string_view& text, std::string_view opening, char closin
 
 std::size_t countLeadingDigits(std::string_view text)
 {
-    return std::size_t(std::ranges::find_if_not(text, isDecimalDigit) - text.begin());
+    return std::size_t(std::ranges::find_if_not(text, isAsciiDigit) - text.begin());
 }
 
 /// Moves the digits at the start of \p text to the end of \p plain.
@@ -142,8 +133,7 @@ bool hasFormOfUnit(std::string_view text)
     }
     return std::size_t(std::ranges::count_if(text, startsCharacter)) <= kMaxUnitCharacters &&
            std::ranges::all_of(text, [](char c) {
-               return !isAsciiByte(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '%' || c == '/' ||
-                      c == '$';
+               return !isAscii(c) || isAsciiLower(c) || isAsciiUpper(c) || c == '%' || c == '/' || c == '$';
            });
 }
 
@@ -206,27 +196,26 @@ std::optional<double> parseCellNumber(std::string_view cell, char decimal)
     return isPlain ? std::optional(read.value) : std::nullopt;
 }
 
-Measurement NumberFormat::read(std::string_view cell) const
+Measurement NumberFormat::convert(Measurement cell) const
 {
     // SCPI instruments write 9.9E+37 for an overload, and others the largest float. Nothing that is measured is so big.
     constexpr double kMinOverload = 1e30;
-    Measurement result = parseMeasurement(cell, decimal);
-    if (!result.hasValue()) {
-        return result;
+    if (!cell.hasValue()) {
+        return cell;
     }
-    if (!result.unit.empty()) {
-        const auto factor = units.find(result.unit);
+    if (!cell.unit.empty()) {
+        const auto factor = units.find(cell.unit);
         if (factor == units.end()) {
-            result.kind = Measurement::Kind::otherUnit;
-            return result;
+            cell.kind = Measurement::Kind::otherUnit;
+            return cell;
         }
-        result.value *= factor->second;
+        cell.value *= factor->second;
     }
-    if (std::abs(result.value) >= kMinOverload ||
-        (result.kind == Measurement::Kind::number && std::ranges::find(overloads, result.value) != overloads.end())) {
-        result.kind = Measurement::Kind::overload;
+    if (std::abs(cell.value) >= kMinOverload ||
+        (cell.kind == Measurement::Kind::number && std::ranges::find(overloads, cell.value) != overloads.end())) {
+        cell.kind = Measurement::Kind::overload;
     }
-    return result;
+    return cell;
 }
 
 std::map<std::string, double> unitsConvertibleTo(const std::string& unit)

@@ -41,7 +41,9 @@ struct NumberFormat {
     std::vector<double> overloads = {};  ///< Values that stand for a failed measurement in this column.
 
     /// Returns the cell's value in the column's unit, or the reason why it has none.
-    [[nodiscard]] Measurement read(std::string_view cell) const;
+    [[nodiscard]] Measurement read(std::string_view cell) const { return convert(parseMeasurement(cell, decimal)); }
+    /// Does the same for a cell that has already been parsed.
+    [[nodiscard]] Measurement convert(Measurement cell) const;
 };
 
 /// Returns \p unit and the units that differ from it by an SI prefix, with the factors that convert them to \p unit.

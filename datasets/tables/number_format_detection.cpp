@@ -192,13 +192,13 @@ void detectDecimalSeparators(CsvTable& table)
     }
 }
 
-DetectedFormat detectNumberFormat(const CsvTable& table, std::size_t column)
+DetectedFormat detectNumberFormat(std::span<const Measurement> cells, char decimal)
 {
     DetectedFormat found;
-    found.format.decimal = table.decimalOf(column).separator;
+    found.format.decimal = decimal;
     std::map<std::string, std::size_t> unitCounts;
-    for (std::size_t row = 0; row < table.rowCount(); ++row) {
-        if (const Measurement cell = parseMeasurement(table.cell(row, column), found.format.decimal); cell.hasValue()) {
+    for (const Measurement& cell : cells) {
+        if (cell.hasValue()) {
             ++unitCounts[cell.unit];
         }
     }
@@ -212,9 +212,8 @@ DetectedFormat detectNumberFormat(const CsvTable& table, std::size_t column)
         found.format.units[found.unit] = 1.0;
     }
     std::vector<double> numbers;
-    for (std::size_t row = 0; row < table.rowCount(); ++row) {
-        if (const Measurement cell = found.format.read(table.cell(row, column));
-            cell.kind == Measurement::Kind::number) {
+    for (const Measurement& parsed : cells) {
+        if (const Measurement cell = found.format.convert(parsed); cell.kind == Measurement::Kind::number) {
             numbers.push_back(cell.value);
         }
     }

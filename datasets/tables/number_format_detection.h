@@ -5,6 +5,7 @@
 #include "datasets/tables/measurement.h"
 
 #include <cstddef>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -24,6 +25,7 @@ struct DetectedFormat {
 
 /// Finds the unit and the overload values of a column. A value is an overload if it is isolated from the others and
 /// either looks like the end of a range, is repeated exactly, or is absurdly distant.
-DetectedFormat detectNumberFormat(const CsvTable& table, std::size_t column);
+/// \param cells  All cells of the column, parsed with \p decimal.
+DetectedFormat detectNumberFormat(std::span<const Measurement> cells, char decimal);
 
 }  // namespace gossip::datasets

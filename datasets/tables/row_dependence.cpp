@@ -201,12 +201,18 @@ RowPairs successiveRows(const ExaminedRows& examined, std::optional<std::size_t>
     return pairs;
 }
 
+std::vector<std::size_t> rowsSortedBy(const CsvTable& table, std::size_t column)
+{
+    std::vector<std::size_t> order = allRows(table);
+    std::ranges::stable_sort(order, {}, [&](std::size_t row) { return table.cell(row, column); });
+    return order;
+}
+
 bool namesParts(const CsvTable& table, const ColumnRoles& roles, std::size_t column)
 {
     constexpr std::size_t kManyParts = 20;  // Fewer values with mixed classes are rather machines or cavities.
     constexpr double kSameClass = 0.8;
-    std::vector<std::size_t> order = allRows(table);
-    std::ranges::stable_sort(order, {}, [&](std::size_t row) { return table.cell(row, column); });
+    const std::vector<std::size_t> order = rowsSortedBy(table, column);
     const ExaminedRows examined(table, roles, order, column);
     RowPairs near;
     RowPairs far;
@@ -253,12 +259,11 @@ bool areNeighborsAlike(const CsvTable& table, const ColumnRoles& roles, std::spa
 }
 
 /// Warns if the identifiers in \p column, such as S07_3, begin with the name of a part whose rows share their class.
-std::optional<DataWarning> findPartsInIdentifiers(const CsvTable& table, const ColumnRoles& roles, std::size_t column)
+std::optional<DataWarning> findPartsInColumn(const CsvTable& table, const ColumnRoles& roles, std::size_t column)
 {
     constexpr std::size_t kMinPartsPerClass = 4;  // Fewer stems may be the names of the classes or their kinds.
     constexpr double kSameClass = 0.9;
-    std::vector<std::size_t> order = allRows(table);
-    std::ranges::stable_sort(order, {}, [&](std::size_t row) { return table.cell(row, column); });
+    const std::vector<std::size_t> order = rowsSortedBy(table, column);
     const ExaminedRows examined(table, roles, order, column);
     std::map<std::string_view, std::size_t> firstOfStem;
     std::set<std::string_view> classes;
@@ -313,20 +318,25 @@ std::optional<std::size_t> findPartColumn(const CsvTable& table, const ColumnRol
     return found == columns.end() ? std::nullopt : std::optional(*found);
 }
 
+std::optional<DataWarning> findPartsInIdentifiers(const CsvTable& table, const ColumnRoles& roles)
+{
+    for (std::size_t column = 0, tried = 0; column < roles.stats.size() && tried < kMaxTriedColumns; ++column) {
+        if (roles.stats[column].isIdentifier() && !roles.label.contains(column) &&
+            std::ranges::count(roles.times, column, &TimeColumn::column) == 0) {
+            ++tried;
+            if (std::optional<DataWarning> parts = findPartsInColumn(table, roles, column)) {
+                return parts;
+            }
+        }
+    }
+    return std::nullopt;
+}
+
 std::optional<DataWarning> findNearDuplicateRows(const CsvTable& table, const ColumnRoles& roles)
 {
     constexpr std::size_t kProbes = 200;
     constexpr std::size_t kMinHits = 10;
     constexpr std::size_t kMaxCopies = 100;
-    for (std::size_t column = 0, tried = 0; column < roles.stats.size() && tried < kMaxTriedColumns; ++column) {
-        if (roles.stats[column].isIdentifier() && !roles.label.contains(column) &&
-            std::ranges::count(roles.times, column, &TimeColumn::column) == 0) {
-            ++tried;
-            if (std::optional<DataWarning> parts = findPartsInIdentifiers(table, roles, column)) {
-                return parts;
-            }
-        }
-    }
     std::vector<std::size_t> order;  // Copies are often appended, so the examined rows span the whole table.
     for (std::size_t row = 0; row < table.rowCount(); row += 1 + table.rowCount() / kMaxExaminedRows) {
         order.push_back(row);

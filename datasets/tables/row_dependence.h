@@ -18,8 +18,10 @@ namespace gossip::datasets {
 /// Returns the column that names parts with several rows that are alike, if there is one.
 std::optional<std::size_t> findPartColumn(const CsvTable& table, const ColumnRoles& roles);
 
-/// Returns a serious warning if many rows of a class are almost equal to a few others, as after oversampling, or if
-/// identifiers such as S07_3 show that several rows belong to one part.
+/// Returns a serious warning if identifiers such as S07_3 show that several rows belong to one part.
+std::optional<DataWarning> findPartsInIdentifiers(const CsvTable& table, const ColumnRoles& roles);
+
+/// Returns a serious warning if many rows of a class are almost equal to a few others, as after oversampling.
 std::optional<DataWarning> findNearDuplicateRows(const CsvTable& table, const ColumnRoles& roles);
 
 /// The order of a table's rows in time.

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/table_columns.h"
 
+#include "datasets/io/ascii.h"
+
+#include <gossip/core/string_utils.h>
+
 #include <algorithm>
 #include <array>
 #include <cmath>
 #include <map>
 #include <numeric>
+#include <set>
 #include <span>
 #include <unordered_map>
 #include <unordered_set>
@@ -71,12 +76,12 @@ struct CellCensus {
     std::map<std::string, std::size_t> units;
 };
 
-CellCensus takeCellCensus(const CsvTable& table, std::size_t column)
+CellCensus takeCellCensus(const CsvTable& table, std::size_t column, std::span<const Measurement> parsed)
 {
     CellCensus census;
     for (std::size_t row = 0; row < table.rowCount(); ++row) {
         const std::string_view cell = table.cell(row, column);
-        const Measurement read = parseMeasurement(cell, table.decimalOf(column).separator);
+        const Measurement& read = parsed[row];
         if (read.hasValue()) {
             ++census.numbers;
             ++census.units[read.unit];
@@ -130,17 +135,23 @@ bool holdsMeasurements(const CellCensus& census, const ColumnStats& facts, std::
 
 void addNumericStats(ColumnStats& facts, const CsvTable& table, std::size_t column)
 {
-    const CellCensus census = takeCellCensus(table, column);
+    const char decimal = table.decimalOf(column).separator;
+    std::vector<Measurement> parsed;
+    parsed.reserve(table.rowCount());
+    for (std::size_t row = 0; row < table.rowCount(); ++row) {
+        parsed.push_back(parseMeasurement(table.cell(row, column), decimal));
+    }
+    const CellCensus census = takeCellCensus(table, column, parsed);
     facts.isBlank = census.numbers == 0 && census.texts == census.formulaErrors;
     facts.isNumber = census.numbers > 0 && holdsMeasurements(census, facts, table.columns[column]);
-    facts.numbers.format.decimal = table.decimalOf(column).separator;
+    facts.numbers.format.decimal = decimal;
     if (!facts.isNumber) {
         return;
     }
-    facts.numbers = detectNumberFormat(table, column);
+    facts.numbers = detectNumberFormat(parsed, decimal);
     std::vector<double> numbers;
-    for (std::size_t row = 0; row < table.rowCount(); ++row) {
-        if (const Measurement cell = facts.numbers.format.read(table.cell(row, column)); cell.hasValue()) {
+    for (Measurement& each : parsed) {
+        if (const Measurement cell = facts.numbers.format.convert(std::move(each)); cell.hasValue()) {
             numbers.push_back(cell.value);
         }
     }
@@ -164,11 +175,8 @@ bool losesDigitsAsFloat(const std::vector<double>& numbers, double median)
 std::string normalizeColumnName(std::string_view name)
 {
     std::string plain = " ";
-    for (const char c : name) {
-        const bool isLetter = (c >= 'a' && c <= 'z') || static_cast<signed char>(c) < 0;
-        if (c >= 'A' && c <= 'Z') {
-            plain += char(c - 'A' + 'a');
-        } else if (isLetter || c == '/') {
+    for (const char c : toLowerAscii(name)) {
+        if (isAsciiLower(c) || !isAscii(c) || c == '/') {
             plain += c;
         } else if (!plain.ends_with(' ')) {
             plain += ' ';
@@ -253,39 +261,34 @@ std::vector<std::size_t> allRows(const CsvTable& table)
     return rows;
 }
 
-FeatureColumn fitFeatureColumn(const CsvTable& table, std::size_t column, bool isNumber,
-                               std::span<const std::size_t> rows)
+void fitNumbers(FeatureColumn& feature, const CsvTable& table, std::span<const std::size_t> rows)
 {
-    FeatureColumn feature;
-    feature.name = table.columns[column];
-    feature.place = column;
-    if (isNumber) {
-        DetectedFormat detected = detectNumberFormat(table, column);
-        feature.format = std::move(detected.format);
-        feature.unit = std::move(detected.unit);
-        // A value that occurs only in other rows, such as the test rows, must not shape the model.
-        std::erase_if(feature.format.overloads, [&](double code) {
-            return !looksLikeOverload(code, 0.0) && std::ranges::none_of(rows, [&](std::size_t row) {
-                return feature.format.read(table.cell(row, column)).value == code;
-            });
-        });
-    }
     std::vector<double> numbers;
-    ValueCounts counts;
+    std::set<double> codes;
     for (const std::size_t row : rows) {
-        const std::string_view cell = table.cell(row, column);
-        if (!isNumber && !cell.empty()) {
-            ++counts[cell];
-        } else if (const std::optional<double> number = isNumber ? feature.read(cell) : std::nullopt) {
-            numbers.push_back(*number);
+        if (const Measurement cell = feature.format.read(table.cell(row, feature.place)); cell.hasValue()) {
+            numbers.push_back(cell.value);
+        } else if (cell.kind == Measurement::Kind::overload) {
+            codes.insert(cell.value);
         }
     }
-    if (isNumber) {
-        feature.usual = medianOf(numbers);
-        feature.offset = losesDigitsAsFloat(numbers, feature.usual) ? feature.usual : 0.0;
-        return feature;
+    // A value that occurs only in other rows, such as the test rows, must not shape the model.
+    std::erase_if(feature.format.overloads,
+                  [&](double code) { return !looksLikeOverload(code, 0.0) && !codes.contains(code); });
+    feature.usual = medianOf(numbers);
+    feature.offset = losesDigitsAsFloat(numbers, feature.usual) ? feature.usual : 0.0;
+}
+
+void fitCategories(FeatureColumn& feature, const CsvTable& table, std::span<const std::size_t> rows)
+{
+    ValueCounts counts;
+    for (const std::size_t row : rows) {
+        if (const std::string_view cell = table.cell(row, feature.place); !cell.empty()) {
+            ++counts[cell];
+        }
     }
     const auto frequent = mostFrequent(counts);
+    feature.categories.clear();
     for (const auto& [text, count] : frequent) {
         feature.categories.emplace_back(text);
     }
@@ -294,11 +297,9 @@ FeatureColumn fitFeatureColumn(const CsvTable& table, std::size_t column, bool i
         feature.categories.emplace_back();
     }
     const std::string usual = feature.categories.front();
-    std::sort(feature.categories.begin(), feature.categories.end());
-    feature.usual = double(std::lower_bound(feature.categories.begin(), feature.categories.end(), usual) -
-                           feature.categories.begin());
+    std::ranges::sort(feature.categories);
+    feature.usual = double(std::ranges::find(feature.categories, usual) - feature.categories.begin());
     feature.hasOthers = counts.size() > frequent.size();
-    return feature;
 }
 
 int keywordScore(std::string_view name, ColumnKeyword word)
@@ -306,9 +307,8 @@ int keywordScore(std::string_view name, ColumnKeyword word)
     const std::string plain = normalizeColumnName(name);
     int best = 0;
     for (const std::string_view each : keywordsFor(word)) {
-        const bool isLatin = static_cast<signed char>(each.front()) > 0;
         // Japanese has no blanks between words.
-        const std::string wanted = isLatin ? " " + std::string(each) + " " : std::string(each);
+        const std::string wanted = isAscii(each.front()) ? " " + std::string(each) + " " : std::string(each);
         const bool isWhole = plain == " " + std::string(each) + " ";
         best = std::max(best, isWhole ? 2 : plain.find(wanted) != std::string::npos ? 1 : 0);
     }

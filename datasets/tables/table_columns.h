@@ -37,10 +37,12 @@ ColumnStats computeColumnStats(const CsvTable& table, std::size_t column);
 
 std::vector<std::size_t> allRows(const CsvTable& table);
 
-/// Fits a column's encoding to the given rows: its categories and its fill value (the median or the most frequent
-/// category). How its numbers are written is found from all rows.
-FeatureColumn fitFeatureColumn(const CsvTable& table, std::size_t column, bool isNumber,
-                               std::span<const std::size_t> rows);
+/// Fits a numeric column whose format is known to the given rows: its fill value (the median) and its offset. Overload
+/// codes that these rows give no reason for are dropped from the format.
+void fitNumbers(FeatureColumn& feature, const CsvTable& table, std::span<const std::size_t> rows);
+
+/// Fits a column's categories and its fill value (the most frequent category) to the given rows.
+void fitCategories(FeatureColumn& feature, const CsvTable& table, std::span<const std::size_t> rows);
 
 /// Column roles that can be recognized from keywords in the column name.
 enum class ColumnKeyword { label, group, split, part, time, date, identifier };

@@ -112,9 +112,18 @@ TableSampleBuilder::TableSampleBuilder(const CsvTable& table, const std::string&
       m_options(spec.import),
       m_roles(std::move(roles))
 {
+    const std::vector<std::size_t> rows = allRows(table);
     for (const std::size_t column : m_roles.featureColumns()) {
-        m_columns.push_back(
-            fitFeatureColumn(table, column, m_roles.roles[column] == ColumnReport::Role::number, allRows(table)));
+        FeatureColumn& feature = m_columns.emplace_back();
+        feature.name = table.columns[column];
+        feature.place = column;
+        if (m_roles.roles[column] == ColumnReport::Role::number) {
+            feature.format = m_roles.stats[column].numbers.format;
+            feature.unit = m_roles.stats[column].numbers.unit;
+            fitNumbers(feature, table, rows);
+        } else {
+            fitCategories(feature, table, rows);
+        }
     }
 }
 
@@ -288,13 +297,13 @@ void TableSampleBuilder::warnAboutFeatures()
             m_result.warnings.push_back(std::move(*warning));
         }
     }
-    for (const FeatureColumn& column : m_columns) {
+    for (FeatureColumn& column : m_columns) {
         if (column.categories.empty()) {
             std::ranges::move(findOddCells(samples, column.place, m_roles.stats[column.place].numbers),
                               std::back_inserter(m_result.warnings));
         }
         if (flags && std::ranges::count(flags->places, column.place) > 0) {
-            m_result.columns[column.place].isPartOfLabel = true;
+            column.isPartOfLabel = m_result.columns[column.place].isPartOfLabel = true;
         } else if (std::optional<DataWarning> warning = findTargetLeakage(samples, column)) {
             m_result.warnings.push_back(std::move(*warning));
         }
@@ -321,6 +330,7 @@ Result<TableSamples> TableSampleBuilder::build()
     m_result.warnings.insert(m_result.warnings.end(), m_roles.warnings.begin(), m_roles.warnings.end());
     warnAboutMalformedData();
     warnAboutFeatures();
+    m_result.features = std::move(m_columns);
     m_result.foundClasses = std::move(m_classes.names);
     m_result.groupNames = std::move(m_groups.names);
     return std::move(m_result);
@@ -358,9 +368,12 @@ Result<TableSamples> analyzeTable(const CsvTable& table, const std::string& sour
     Result<ColumnRoles> roles = chooseColumnRoles(table, source, spec);
     GOSSIP_TRY(roles);
     RowOrder order = findRowOrder(table, *roles, !spec.split.timeColumn.empty());
-    if (std::optional<DataWarning> copies =
-            order.isSeries || roles->lot ? std::nullopt : findNearDuplicateRows(table, *roles)) {
-        roles->warnings.push_back(std::move(*copies));
+    if (!order.isSeries && !roles->lot) {
+        if (std::optional<DataWarning> parts = findPartsInIdentifiers(table, *roles)) {
+            roles->warnings.push_back(std::move(*parts));
+        } else if (std::optional<DataWarning> copies = findNearDuplicateRows(table, *roles)) {
+            roles->warnings.push_back(std::move(*copies));
+        }
     }
     Result<TableSamples> samples = TableSampleBuilder(table, source, spec, std::move(*roles)).build();
     if (samples) {

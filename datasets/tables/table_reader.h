@@ -5,6 +5,7 @@
 #include "datasets/common/load_progress.h"
 #include "datasets/tables/csv_table.h"
 #include "datasets/tables/row_dependence.h"
+#include "datasets/tables/table_preprocessing.h"
 
 #include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
@@ -22,6 +23,7 @@ namespace gossip::datasets {
 struct TableSamples {
     std::vector<std::string> foundClasses;  ///< Numbers in numeric order, then text in alphabetical order.
     std::vector<std::string> groupNames;
+    std::vector<FeatureColumn> features;  ///< Fitted to all rows; see encodeTableFeatures().
 
     // One entry per usable row:
     std::vector<std::size_t> sample;      ///< Index into `samples`.

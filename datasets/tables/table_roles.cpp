@@ -3,6 +3,8 @@
 
 #include "datasets/tables/row_dependence.h"
 
+#include <gossip/core/string_utils.h>
+
 #include <algorithm>
 #include <string_view>
 #include <tuple>
@@ -17,16 +19,6 @@ using OptionalColumnIndex = std::optional<std::size_t>;
 
 /// A numeric column with no more distinct values than this is never taken for serial numbers.
 constexpr std::size_t kMaxGuessedClasses = 20;
-
-std::string quotedNameList(const std::vector<std::string>& names)
-{
-    constexpr std::size_t kShown = 20;
-    std::string list;
-    for (std::size_t i = 0; i < std::min(names.size(), kShown); ++i) {
-        list += (i == 0 ? "\"" : ", \"") + names[i] + '"';
-    }
-    return names.size() > kShown ? list + ", …" : list;
-}
 
 /// Returns true if a text column whose values hardly repeat may hold measurements in a form that was not understood.
 bool mayHoldMeasurements(const CsvTable& table, std::size_t column, std::size_t filled)
@@ -55,26 +47,19 @@ public:
 
     Result<ColumnRoles> choose()
     {
-        Result<void> done = applyConfiguredRoles();
-        if (done) {
-            done = applyListedFeatures();
+        GOSSIP_TRY(applyConfiguredRoles());
+        GOSSIP_TRY(applyListedFeatures());
+        detectGroupAndSplitColumns();
+        GOSSIP_TRY(assignLotColumn());
+        GOSSIP_TRY(assignTimeColumns());
+        if (!m_hasLabel) {
+            GOSSIP_TRY(detectLabelColumn());
         }
-        if (done) {
-            detectGroupAndSplitColumns();
-            done = assignLotColumn();
-        }
-        if (done) {
-            done = assignTimeColumns();
-        }
-        if (done) {
-            done = m_hasLabel ? Result<void>() : detectLabelColumn();
-        }
-        GOSSIP_TRY(done);
         detectPartColumn();
         excludeUninformativeColumns();
         if (m_chosen.featureColumns().empty()) {
             return error(GOSSIP_TEXT("%1: no column is left to learn from; left out or of no use are %2"),
-                         {m_source, quotedNameList(m_table.columns)});
+                         {m_source, formatNameList(m_table.columns)});
         }
         return std::move(m_chosen);
     }
@@ -122,7 +107,7 @@ Result<OptionalColumnIndex> RoleChooser::findConfiguredColumn(const std::string&
     const OptionalColumnIndex column = m_table.columnNamed(name);
     if (!column && !name.empty()) {
         return error(GOSSIP_TEXT("%1: there is no column \"%2\" in %3; there are %4"),
-                     {key, name, m_source, quotedNameList(m_table.columns)});
+                     {key, name, m_source, formatNameList(m_table.columns)});
     }
     return column;
 }
@@ -217,7 +202,7 @@ Result<void> RoleChooser::assignLotColumn()
         return error(
             GOSSIP_TEXT("dataset.split.pattern: name the column whose rows must stay on one side together, such as "
                         "that of the lot; there are %1"),
-            {quotedNameList(m_table.columns)});
+            {formatNameList(m_table.columns)});
     }
     if (*column) {
         assignRole(**column, Role::group);
@@ -287,7 +272,7 @@ Result<void> RoleChooser::detectLabelColumn()
     if (!best) {
         return error(
             GOSSIP_TEXT("%1: no column looks like a class. Name it in dataset.import.label_column; there are %2"),
-            {m_source, quotedNameList(m_table.columns)});
+            {m_source, formatNameList(m_table.columns)});
     }
     assignLabel(best->columns);
     LocalizedText taken{
@@ -344,7 +329,7 @@ void RoleChooser::excludeUninformativeColumns()
     }
     if (!constant.empty()) {
         addWarning(DataWarning::Kind::assumed,
-                   {GOSSIP_TEXT("Left out, as every row says the same there: %1"), {quotedNameList(constant)}});
+                   {GOSSIP_TEXT("Left out, as every row says the same there: %1"), {formatNameList(constant)}});
     }
 }
 

@@ -60,17 +60,13 @@ Result<void> makeShareable(FeatureColumn& column, const CsvTable& table, std::sp
     return {};
 }
 
-Result<TablePreprocessing> fitTablePreprocessing(const CsvTable& table, const std::vector<ColumnReport>& columns,
+Result<TablePreprocessing> fitTablePreprocessing(const CsvTable& table, const std::vector<FeatureColumn>& columns,
                                                  std::span<const std::size_t> rows, const ImportSpec& options)
 {
-    TablePreprocessing encoding{formatOf(table), {}};
-    for (std::size_t place = 0; place < columns.size(); ++place) {
-        const bool isNumber = columns[place].role == ColumnReport::Role::number;
-        if (!isNumber && columns[place].role != ColumnReport::Role::category) {
-            continue;
-        }
-        FeatureColumn& column = encoding.columns.emplace_back(fitFeatureColumn(table, place, isNumber, rows));
-        column.isPartOfLabel = columns[place].isPartOfLabel;
+    TablePreprocessing encoding{formatOf(table), columns};
+    for (FeatureColumn& column : encoding.columns) {
+        const bool isNumber = column.categories.empty();
+        (isNumber ? fitNumbers : fitCategories)(column, table, rows);
         const auto listed =
             std::ranges::find_if(options.categories, [&](const auto& each) { return each.first == column.name; });
         if (listed != options.categories.end()) {
@@ -149,7 +145,7 @@ Result<CsvTable> readForPrediction(const TablePreprocessing& encoding, std::span
 
 }  // namespace
 
-Result<void> encodeTableFeatures(Dataset& data, const CsvTable& table, const std::vector<ColumnReport>& columns,
+Result<void> encodeTableFeatures(Dataset& data, const CsvTable& table, const std::vector<FeatureColumn>& columns,
                                  const std::vector<SampleReport>& samples, const ImportSpec& options)
 {
     const auto rowsOf = [&samples](Split part) {

@@ -21,9 +21,9 @@ namespace gossip::datasets {
 /// Fills in the feature values and `preprocessing` of a dataset that has already been split. Fill values and categories
 /// that \p options does not give are fitted to the training split only. Fails if a training row has a category that is
 /// not among those listed for its column.
-/// \param columns  See TableSamples::columns.
+/// \param columns  See TableSamples::features.
 /// \param samples  One report per table row, with its split.
-Result<void> encodeTableFeatures(Dataset& data, const CsvTable& table, const std::vector<ColumnReport>& columns,
+Result<void> encodeTableFeatures(Dataset& data, const CsvTable& table, const std::vector<FeatureColumn>& columns,
                                  const std::vector<SampleReport>& samples, const ImportSpec& options);
 
 /// Table rows encoded for prediction. Each list but the notes has one entry per row.

@@ -107,7 +107,7 @@ std::optional<double> parseClock(std::span<const DigitRun> runs, std::string_vie
 std::optional<TimeFields> parseTimeFields(std::string_view cell)
 {
     constexpr std::size_t kMaxLength = 64;
-    const std::string text = withNumericMonth(toLowerAscii(std::string(cell.substr(0, kMaxLength))));
+    const std::string text = withNumericMonth(toLowerAscii(cell.substr(0, kMaxLength)));
     const std::vector<DigitRun> all = digitRunsOf(text);
     if (all.size() < 2 || (all[0].digits.data() != text.data() && !text.starts_with("午"))) {
         return std::nullopt;
@@ -170,20 +170,26 @@ std::vector<double> readTimes(const CsvTable& table, std::size_t column, const R
     return times;
 }
 
-/// Returns true if the numbers rise or fall nearly throughout; a few restarts are allowed. A time that restarts often,
-/// such as that since a tool was changed, is a measurement.
-bool runsInOneDirection(const std::vector<double>& numbers)
+/// Counts the steps from each number to the next: those in the rarer direction, and those in the more frequent one.
+std::pair<std::size_t, std::size_t> countStepsByDirection(const std::vector<double>& numbers)
 {
-    constexpr std::size_t kStepsPerRestart = 20;
-    constexpr std::size_t kMaxRestarts = 4;
     std::size_t rises = 0;
     std::size_t falls = 0;
     for (std::size_t i = 1; i < numbers.size(); ++i) {
         rises += numbers[i] > numbers[i - 1] ? 1 : 0;
         falls += numbers[i] < numbers[i - 1] ? 1 : 0;
     }
-    return std::min(rises, falls) <= kMaxRestarts &&
-           std::max(rises, falls) >= kStepsPerRestart * std::max<std::size_t>(1, std::min(rises, falls));
+    return std::minmax(rises, falls);
+}
+
+/// Returns true if the numbers rise or fall nearly throughout; a few restarts are allowed. A time that restarts often,
+/// such as that since a tool was changed, is a measurement.
+bool runsInOneDirection(const std::vector<double>& numbers)
+{
+    constexpr std::size_t kStepsPerRestart = 20;
+    constexpr std::size_t kMaxRestarts = 4;
+    const auto [backward, forward] = countStepsByDirection(numbers);
+    return backward <= kMaxRestarts && forward >= kStepsPerRestart * std::max<std::size_t>(1, backward);
 }
 
 std::optional<TimeColumn> readNumericTimes(const CsvTable& table, std::size_t column, bool isChosen)
@@ -247,14 +253,9 @@ bool looksLikeDuration(const CsvTable& table, const TimeColumn& time)
         (keywordScore(name, ColumnKeyword::time) == 2 && std::ranges::any_of(table.columns, namesDate))) {
         return false;
     }
-    std::size_t rises = 0;
-    std::size_t falls = 0;
-    for (std::size_t i = 1; i < time.times.size(); ++i) {
-        rises += time.times[i] > time.times[i - 1] ? 1 : 0;
-        falls += time.times[i] < time.times[i - 1] ? 1 : 0;
-    }
+    const auto [backward, forward] = countStepsByDirection(time.times);
     // A clock also falls, but only once a day.
-    return std::min(rises, falls) >= kMinTurns && std::min(rises, falls) * 3 > std::max(rises, falls) * 2;
+    return backward >= kMinTurns && backward * 3 > forward * 2;
 }
 
 }  // namespace gossip::datasets

@@ -60,7 +60,7 @@ std::string withoutUploadPrefix(std::string path)
 
 bool hasImageExtension(std::string_view path)
 {
-    const std::string_view name = path.substr(path.rfind('/') + 1);
+    const std::string_view name = fileNameOf(path);
     return name.find('.') != std::string_view::npos && looksLikeImage(name);
 }
 
@@ -162,9 +162,7 @@ std::optional<std::size_t> FileFinder::chooseAmong(std::vector<std::size_t> file
         }
     };
     const auto preferFolder = [&](const auto& fits) {
-        prefer([&](std::string_view name) {
-            return std::ranges::any_of(pathComponents(name.substr(0, name.rfind('/') + 1)), fits);
-        });
+        prefer([&](std::string_view name) { return std::ranges::any_of(pathComponents(folderPartOf(name)), fits); });
     };
     prefer([&](std::string_view name) { return name.starts_with(context.folder); });
     preferFolder([&](std::string_view folder) { return context.split && splitInWordsOf(folder) == context.split; });

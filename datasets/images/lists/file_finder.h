@@ -15,7 +15,9 @@ namespace gossip::datasets {
 /// Returns true if a cell is a path or URL with the extension of an image.
 bool namesImageFile(std::string_view cell);
 
-/// Returns the split that a word of a file or folder name denotes, as in "train_labels.csv".
+/// Returns the split that a word of a file or folder name denotes, as in "train_labels.csv". No other name
+/// confirms the result, so this is stricter than splitFromFolderName(): 試験結果.csv and machine_learning name no
+/// split.
 std::optional<Split> splitInWordsOf(std::string_view name);
 
 /// What tells apart several files with the name that a row gives.

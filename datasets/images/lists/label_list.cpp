@@ -318,7 +318,7 @@ void readListRows(const CsvTable& table, const ListColumns& columns, const FileF
         }
         row.split = splitFromName(cell(columns.split));
         row.match =
-            finder.find(row.reference, {folderOfList(list.name), row.split ? row.split : list.split, row.label.name});
+            finder.find(row.reference, {folderPartOf(list.name), row.split ? row.split : list.split, row.label.name});
     }
 }
 
@@ -414,11 +414,6 @@ LabelList interpretList(const CsvTable& table, std::size_t fileColumn, const std
 
 }  // namespace
 
-std::string_view folderOfList(std::string_view name)
-{
-    return name.substr(0, name.rfind('/') + 1);
-}
-
 Result<std::optional<LabelList>> readLabelList(std::span<const std::uint8_t> bytes, const std::string& name,
                                                const FileFinder& finder, const DatasetSpec& spec)
 {
@@ -426,7 +421,7 @@ Result<std::optional<LabelList>> readLabelList(std::span<const std::uint8_t> byt
     Result<CsvTable> table = looksLikeJson(name) ? readJsonList(bytes, name) : readCsv(bytes, name, format);
     GOSSIP_TRY(table);
     OptionalColumn files = table->columnNamed(spec.import.fileColumn);
-    files = files ? files : detectFileColumn(*table, &finder, folderOfList(name));
+    files = files ? files : detectFileColumn(*table, &finder, folderPartOf(name));
     if (!files || table->rowCount() == 0) {
         return std::optional<LabelList>();
     }

@@ -39,9 +39,6 @@ struct LabelList {
     LocalizedText problem;
 };
 
-/// Returns the folder in the path of a list, with a final slash unless it is empty.
-std::string_view folderOfList(std::string_view name);
-
 /// Returns nullopt if the file does not name images. Fails if it cannot be read as a table.
 Result<std::optional<LabelList>> readLabelList(std::span<const std::uint8_t> bytes, const std::string& name,
                                                const FileFinder& finder, const DatasetSpec& spec);

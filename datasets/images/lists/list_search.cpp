@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/lists/list_search.h"
 
-#include "datasets/folders/annotations.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/unicode_normalization.h"
 #include "datasets/tables/labels.h"
@@ -39,7 +38,7 @@ std::vector<std::size_t> findListCandidates(const FileListing& listing)
             imageStems.insert(stemOf(name));
         } else if (!stem.starts_with("readme") && stem.find("submission") == std::string::npos) {
             // The sample submission of a competition has the form of a list, with made-up labels.
-            folders[folderOfList(name)].push_back(i);
+            folders[folderPartOf(name)].push_back(i);
         }
     }
     std::vector<std::size_t> candidates;
@@ -91,7 +90,7 @@ std::set<std::string> findImageFolders(const FileListing& listing)
     std::set<std::string_view> paths;
     for (const TreeFile& file : listing.files) {
         if (!looksLikeTable(file.name)) {
-            paths.insert(std::string_view(file.name).substr(0, file.name.rfind('/') + 1));
+            paths.insert(folderPartOf(file.name));
         }
     }
     std::set<std::string> folders;
@@ -174,7 +173,7 @@ void chooseAmongLists(std::vector<LabelList> lists, ChosenLists& chosen)
         const bool isAlike = first != nullptr && list.isEvident == first->isEvident &&
                              (isOfSplit(list) || labelColumnsName(list.columns) == labelColumnsName(first->columns) ||
                               stemOf(list.name) == stemOf(first->name) ||
-                              (list.isEvident && folderOfList(list.name) != folderOfList(first->name)));
+                              (list.isEvident && folderPartOf(list.name) != folderPartOf(first->name)));
         if (first == nullptr || (isAlike && added > known)) {
             for (const ListRow& row : list.rows) {
                 if (row.match.file) {
@@ -202,7 +201,7 @@ void takeSitesFromFolders(ChosenLists& chosen)
     std::set<std::string> sites;
     bool mixesClasses = false;  // Otherwise the folders are those of the classes.
     for (const LabelList& list : chosen.lists) {
-        sites.insert(withoutSplitFolders(folderOfList(list.name)));
+        sites.insert(withoutSplitFolders(folderPartOf(list.name)));
         mixesClasses = mixesClasses || std::ranges::any_of(list.rows, [&list](const ListRow& row) {
                            return row.label.name != list.rows.front().label.name;
                        });
@@ -211,7 +210,7 @@ void takeSitesFromFolders(ChosenLists& chosen)
         return;
     }
     for (LabelList& list : chosen.lists) {
-        const std::string site = withoutSplitFolders(folderOfList(list.name));
+        const std::string site = withoutSplitFolders(folderPartOf(list.name));
         for (ListRow& row : list.rows) {
             row.group = row.group.empty() ? site : row.group;
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/formats/csv_record_reader.h"
 
+#include "datasets/io/text_encoding.h"
 #include "datasets/tables/csv_table.h"
 #include "datasets/tables/formats/row_words.h"
 
@@ -24,6 +25,22 @@ bool isLineEnd(char c)
 bool mayBeControl(unsigned char c)
 {
     return c < ' ' || c == 0x7F || c == 0xC2 || c == 0xE2;
+}
+
+/// Returns true if the text of a record has several lines, most of which have enough separators for all its \p cells.
+bool consistsOfRows(std::string_view text, char separator, std::size_t cells)
+{
+    const auto isSeparator = [separator](char c) { return c == separator || (separator == ' ' && c == '\t'); };
+    std::size_t lines = 0;
+    std::size_t rows = 0;
+    while (!text.empty()) {
+        const std::string_view line = text.substr(0, text.find_first_of("\r\n"));
+        const auto separators = std::size_t(std::ranges::count_if(line, isSeparator));
+        lines += line.empty() ? 0 : 1;
+        rows += separators > 0 && separators + 1 >= cells ? 1 : 0;
+        text.remove_prefix(std::min(line.size() + 1, text.size()));
+    }
+    return lines > 1 && rows * 2 > lines;
 }
 
 }  // namespace
@@ -86,12 +103,6 @@ CsvRecordReader::CsvRecordReader(std::string_view text, std::size_t start, char 
       m_position(start)
 {}
 
-std::string CsvRecordReader::lineNumberAt(std::size_t place) const
-{
-    const std::string_view before = m_text.substr(0, place);
-    return std::to_string(1 + std::count(before.begin(), before.end(), '\n'));
-}
-
 bool CsvRecordReader::isAtRecordEnd() const
 {
     return m_position == m_text.size() || isLineEnd(m_text[m_position]);
@@ -124,6 +135,12 @@ CsvCell CsvRecordReader::readCell(bool isFirst)
     return readCsvCell(m_text, m_position, m_separator, m_unquoted, 2 * kMaxCsvCellBytes);
 }
 
+bool CsvRecordReader::mayHaveJoinedRows(const CsvRecord& record) const
+{
+    const std::string_view text = m_text.substr(m_recordStart, m_position - m_recordStart);
+    return text.find('"') != std::string_view::npos && consistsOfRows(text, m_separator, record.size());
+}
+
 Result<bool> CsvRecordReader::next(CsvRecord& record)
 {
     record.clear();
@@ -131,18 +148,19 @@ Result<bool> CsvRecordReader::next(CsvRecord& record)
         return false;
     }
     ++m_recordNumber;
+    m_recordStart = m_position;
     for (;;) {
         const std::size_t start = m_position;
         skipBlanks();
         const CsvCell cell = readCell(record.size() == 0);
         if (cell.quotes == CsvCell::Quotes::unclosed) {
             return error(GOSSIP_TEXT("%1, line %2: a quote opens a cell, and none closes it"),
-                         {m_source, lineNumberAt(start)});
+                         {m_source, lineNumberAfter(m_text.substr(0, start))});
         }
         if (cell.text.size() > kMaxCsvCellBytes || record.size() == kMaxCsvColumns) {
-            return error(
-                GOSSIP_TEXT("%1, line %2: allowed are %3 columns, and %4 bytes in a cell; is this a table?"),
-                {m_source, lineNumberAt(start), std::to_string(kMaxCsvColumns), std::to_string(kMaxCsvCellBytes)});
+            return error(GOSSIP_TEXT("%1, line %2: allowed are %3 columns, and %4 bytes in a cell; is this a table?"),
+                         {m_source, lineNumberAfter(m_text.substr(0, start)), std::to_string(kMaxCsvColumns),
+                          std::to_string(kMaxCsvCellBytes)});
         }
         record.add(cell.text);
         m_position = cell.end;

@@ -45,17 +45,21 @@ public:
     /// One-based number of the record last read.
     [[nodiscard]] std::size_t recordNumber() const { return m_recordNumber; }
 
+    /// Returns true if \p record, the one last read, spans several lines that look like rows of their own. Two stray
+    /// quotes, such as ditto marks, have that effect.
+    [[nodiscard]] bool mayHaveJoinedRows(const CsvRecord& record) const;
+
 private:
     [[nodiscard]] bool isAtRecordEnd() const;
     void skipBlanks();
     CsvCell readCell(bool isFirst);
-    [[nodiscard]] std::string lineNumberAt(std::size_t place) const;
 
     std::string_view m_text;
     char m_separator;
     const std::string& m_source;
     std::string m_unquoted;
     std::size_t m_position = 0;
+    std::size_t m_recordStart = 0;
     std::size_t m_recordNumber = 0;
 };
 

@@ -89,6 +89,9 @@ char detectSeparator(std::string_view text, std::size_t start)
             best = score;
             likeliest = separator.character;
         }
+        if (best == 1.0) {
+            break;
+        }
     }
     return likeliest;
 }
@@ -225,6 +228,9 @@ Result<TextGrid> splitIntoCells(std::string_view text, const std::string& separa
         GOSSIP_TRY(more);
         if (!*more) {
             break;
+        }
+        if (grid.joinedRow == 0 && records.mayHaveJoinedRows(record)) {
+            grid.joinedRow = records.recordNumber();
         }
         if (!grid.cells.add(record, records.recordNumber())) {
             return tableTooLargeError(source);

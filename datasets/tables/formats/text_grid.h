@@ -13,7 +13,8 @@ namespace gossip::datasets {
 
 struct TextGrid {
     CellGrid cells;
-    char separator = ',';  ///< A space stands for any run of spaces and tabs.
+    char separator = ',';       ///< A space stands for any run of spaces and tabs.
+    std::size_t joinedRow = 0;  ///< The number of the first row in which quotes seem to join several rows, or 0.
 };
 
 /// Splits UTF-8 text. Fails on an unclosed quote (with the line number) or if a limit is exceeded.

@@ -138,9 +138,9 @@ void TestImageSources::aGzippedListNeedsMemoryForItsContentOnly()
     const QByteArray list = idxfiles::gzip("file,label\n1.png,ok\n2.png,ng\n") + QByteArray(1 << 20, '\0');
     const QString path = idxfiles::write(QDir(m_folder->path()), "list.csv.gz", list);
     const long before = peakKb();
-    const Result<bool> isList = datasets::isImageList(path.toStdString(), {});
-    QVERIFY(isList);
-    QVERIFY(*isList);
+    const auto table = datasets::readTableUnlessImageList(path.toStdString(), {}, {});
+    QVERIFY(table);
+    QVERIFY(!*table);
     QVERIFY(peakKb() - before < 100'000);
 }
 

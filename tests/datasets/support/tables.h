@@ -34,7 +34,8 @@ inline Dataset trainingSetFromTable(const datasets::CsvTable& table, datasets::T
             sample.part = datasets::Split::training;
         }
     }
-    (void)datasets::encodeTableFeatures(data, table, found.columns, found.samples, {});  // Only listed categories fail.
+    (void)datasets::encodeTableFeatures(data, table, found.features, found.samples,
+                                        {});  // Only listed categories fail.
     return data;
 }
 

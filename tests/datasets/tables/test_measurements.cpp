@@ -411,7 +411,7 @@ private Q_SLOTS:
                 sample.part = Split::training;
             }
             Dataset data;
-            const Result<void> done = encodeTableFeatures(data, table, found.columns, found.samples, spec.import);
+            const Result<void> done = encodeTableFeatures(data, table, found.features, found.samples, spec.import);
             return done ? data.preprocessing : done.error().str();
         };
         const std::string first =

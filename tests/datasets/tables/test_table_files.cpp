@@ -73,6 +73,7 @@ private Q_SLOTS:
     void findsTheTable_data();
     void findsTheTable();
     void skippedRowsAreReported();
+    void strayQuotesAreReported();
     void blanksSeparateCells_data();
     void blanksSeparateCells();
     void predictionKeepsDoubtfulRows();
@@ -165,6 +166,17 @@ void TestTableFiles::findsTheTable()
     QFETCH(QByteArray, text);
     QFETCH(QString, expected);
     QCOMPARE(outline(test::readCsv(text)), expected);
+}
+
+void TestTableFiles::strayQuotesAreReported()
+{
+    const auto around = [](const QByteArray& rows) {
+        return outline(test::readCsv("a,b,c\n" + dataRows(10) + rows + dataRows(10)));
+    };
+    QCOMPARE(around("1,2,\"OK\n3,4,NG\n5,6,\"OK\n"), "a|b|c: 21!");
+    QCOMPARE(around("1,\",OK\r\n3,\",NG\r\n"), "a|b|c: 21!");
+    QCOMPARE(around("\"1,2,OK\n3,4,NG\n5\",6,OK\n"), "a|b|c: 21!");
+    QCOMPARE(around("1,2,\"dent,\nlong, deep\"\n"), "a|b|c: 21");
 }
 
 void TestTableFiles::skippedRowsAreReported()
