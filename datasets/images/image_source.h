@@ -3,9 +3,11 @@
 
 #include "datasets/io/file_tree.h"
 #include "datasets/io/image_files.h"
+#include "datasets/tables/csv_table.h"
 
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -24,6 +26,7 @@ struct ImageSource {
     /// Images without a class, with the reason; they are not in `files`.
     std::vector<std::pair<std::string, LocalizedText>> unlabeled;
     std::vector<ColumnReport> columns;  ///< The columns of the list, if there is one.
+    std::set<std::string> lists;        ///< The lists that are used, or that a warning names.
     std::optional<TextFormat> text;     ///< The format in which the list was read.
     std::vector<DataWarning> warnings;  ///< Assumptions made and folders that could not be read.
     std::size_t skippedCount = 0;
@@ -41,8 +44,9 @@ Result<ImageSource> openImageSource(const DatasetSpec& spec, const LoadProgress&
 /// The result is empty if the source cannot be read.
 std::vector<FolderLevelReport> surveyFolderLevels(const DatasetSpec& spec, const LoadProgress& progress);
 
-/// Returns true if a CSV file lists image files, as opposed to being tabular data.
-Result<bool> isImageList(const std::string& path, const ImportSpec& options);
+/// Reads a file of tabular data, or returns nullopt if it is a list of image files.
+Result<std::optional<CsvTable>> readTableUnlessImageList(const std::string& path, const ImportSpec& options,
+                                                         const LoadProgress& progress);
 
 /// A file tree together with the list that the scenario names, if any.
 struct SourceTree {

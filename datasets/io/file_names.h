@@ -16,6 +16,9 @@ namespace gossip::datasets {
 /// characters. The names come from one system, so the encoding is detected from all of them together.
 void normalizeNames(std::vector<std::string>& names, const std::string& source);
 
+/// Returns the extension of a file name in lower case and without the dot; empty if there is none.
+std::string lowercaseExtension(std::string_view name);
+
 /// Returns true for hidden files and the clutter of operating systems and file servers, such as Thumbs.db and @eaDir.
 /// \param name  A single file or folder name without its parent folders.
 bool isJunkFileName(std::string_view name);
@@ -39,8 +42,21 @@ bool looksLikeJson(std::string_view name);
 /// none.
 std::optional<Split> splitFromName(std::string_view name);
 
+/// Returns true for column names such as "is_valid" and "fold". They tell of a split whatever the cells say, unlike
+/// "usage", which makes a split column only together with its cells.
+bool looksLikeSplitColumn(std::string_view name);
+
 /// Returns true if the name has the extension of an annotation file (.txt, .xml, .json).
 bool looksLikeSidecar(std::string_view name);
+
+/// Returns the folders in \p path, with a final slash unless there are none.
+std::string_view folderPartOf(std::string_view path);
+
+/// Returns the last component of \p path.
+std::string_view fileNameOf(std::string_view path);
+
+/// Returns the file name in \p path without its extension.
+std::string_view stemOf(std::string_view path);
 
 /// Splits a path at each slash. The last component is the file name.
 std::vector<std::string_view> pathComponents(std::string_view path);

@@ -3,6 +3,8 @@
 
 #include "datasets/tables/row_dependence.h"
 
+#include <gossip/core/string_utils.h>
+
 #include <algorithm>
 #include <string_view>
 #include <tuple>
@@ -18,32 +20,14 @@ using OptionalColumnIndex = std::optional<std::size_t>;
 /// A numeric column with no more distinct values than this is never taken for serial numbers.
 constexpr std::size_t kMaxGuessedClasses = 20;
 
-std::string quotedNameList(const std::vector<std::string>& names)
+/// Returns true if a text column whose values hardly repeat may hold measurements in a form that was not understood.
+bool mayHoldMeasurements(const CsvTable& table, std::size_t column, std::size_t filled)
 {
-    constexpr std::size_t kShown = 20;
-    std::string list;
-    for (std::size_t i = 0; i < std::min(names.size(), kShown); ++i) {
-        list += (i == 0 ? "\"" : ", \"") + names[i] + '"';
-    }
-    return names.size() > kShown ? list + ", …" : list;
-}
-
-/// Returns true if most filled cells begin with a decimal fraction. Dates and versions such as 1.2.3 do not count.
-bool beginsWithFractions(const CsvTable& table, std::size_t column, std::size_t filled)
-{
-    constexpr std::string_view kDigits = "0123456789";
-    const char decimal = table.decimalOf(column).separator;
-    std::size_t count = 0;
+    std::size_t withDigits = 0;
     for (std::size_t row = 0; row < table.rowCount(); ++row) {
-        std::string_view cell = table.cell(row, column);
-        cell.remove_prefix(cell.starts_with('-') || cell.starts_with('+') ? 1U : 0U);
-        const std::size_t point = cell.find_first_not_of(kDigits);
-        if (point > 0 && point < cell.size() && cell[point] == decimal) {
-            const std::size_t end = std::min(cell.find_first_not_of(kDigits, point + 1), cell.size());
-            count += end > point + 1 && !cell.substr(end).starts_with(decimal) ? 1U : 0U;
-        }
+        withDigits += table.cell(row, column).find_first_of("0123456789") != std::string_view::npos ? 1U : 0U;
     }
-    return count * 2 > filled;
+    return withDigits * 2 > filled && keywordScore(table.columns[column], ColumnKeyword::identifier) == 0;
 }
 
 /// Implements chooseColumnRoles().
@@ -63,26 +47,19 @@ public:
 
     Result<ColumnRoles> choose()
     {
-        Result<void> done = applyConfiguredRoles();
-        if (done) {
-            done = applyListedFeatures();
+        GOSSIP_TRY(applyConfiguredRoles());
+        GOSSIP_TRY(applyListedFeatures());
+        detectGroupAndSplitColumns();
+        GOSSIP_TRY(assignLotColumn());
+        GOSSIP_TRY(assignTimeColumns());
+        if (!m_hasLabel) {
+            GOSSIP_TRY(detectLabelColumn());
         }
-        if (done) {
-            detectGroupAndSplitColumns();
-            done = assignLotColumn();
-        }
-        if (done) {
-            done = assignTimeColumns();
-        }
-        if (done) {
-            done = m_hasLabel ? Result<void>() : detectLabelColumn();
-        }
-        GOSSIP_TRY(done);
         detectPartColumn();
         excludeUninformativeColumns();
         if (m_chosen.featureColumns().empty()) {
             return error(GOSSIP_TEXT("%1: no column is left to learn from; left out or of no use are %2"),
-                         {m_source, quotedNameList(m_table.columns)});
+                         {m_source, formatNameList(m_table.columns)});
         }
         return std::move(m_chosen);
     }
@@ -130,7 +107,7 @@ Result<OptionalColumnIndex> RoleChooser::findConfiguredColumn(const std::string&
     const OptionalColumnIndex column = m_table.columnNamed(name);
     if (!column && !name.empty()) {
         return error(GOSSIP_TEXT("%1: there is no column \"%2\" in %3; there are %4"),
-                     {key, name, m_source, quotedNameList(m_table.columns)});
+                     {key, name, m_source, formatNameList(m_table.columns)});
     }
     return column;
 }
@@ -225,7 +202,7 @@ Result<void> RoleChooser::assignLotColumn()
         return error(
             GOSSIP_TEXT("dataset.split.pattern: name the column whose rows must stay on one side together, such as "
                         "that of the lot; there are %1"),
-            {quotedNameList(m_table.columns)});
+            {formatNameList(m_table.columns)});
     }
     if (*column) {
         assignRole(**column, Role::group);
@@ -295,7 +272,7 @@ Result<void> RoleChooser::detectLabelColumn()
     if (!best) {
         return error(
             GOSSIP_TEXT("%1: no column looks like a class. Name it in dataset.import.label_column; there are %2"),
-            {m_source, quotedNameList(m_table.columns)});
+            {m_source, formatNameList(m_table.columns)});
     }
     assignLabel(best->columns);
     LocalizedText taken{
@@ -333,11 +310,11 @@ void RoleChooser::excludeUninformativeColumns()
         } else if (columnStats.isCounter) {
             addWarning(DataWarning::Kind::rowNumber,
                        {GOSSIP_TEXT("The column \"%1\" only counts the rows; it is left out"), {name}});
-        } else if (columnStats.isIdentifier() && beginsWithFractions(m_table, column, columnStats.filled)) {
+        } else if (columnStats.isIdentifier() && mayHoldMeasurements(m_table, column, columnStats.filled)) {
             m_chosen.warnings.push_back(
                 {DataWarning::Kind::oddCells,
                  true,
-                 {GOSSIP_TEXT("The column \"%1\" seems to hold measurements, but they cannot be read as numbers, so it "
+                 {GOSSIP_TEXT("The column \"%1\" may hold measurements, but they cannot be read as numbers, so it "
                               "is not used. To learn from it, write one plain number in each cell; otherwise leave it "
                               "out (dataset.import.leave_out)"),
                   {name}}});
@@ -352,7 +329,7 @@ void RoleChooser::excludeUninformativeColumns()
     }
     if (!constant.empty()) {
         addWarning(DataWarning::Kind::assumed,
-                   {GOSSIP_TEXT("Left out, as every row says the same there: %1"), {quotedNameList(constant)}});
+                   {GOSSIP_TEXT("Left out, as every row says the same there: %1"), {formatNameList(constant)}});
     }
 }
 
