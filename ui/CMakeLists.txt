@@ -2,13 +2,13 @@
 # The window's modules, from the lowest to the highest.
 add_compile_definitions(QT_NO_KEYWORDS QT_NO_CAST_FROM_ASCII)
 
-# Reports are typeset without a window, also by the command line, so these two modules use Qt Gui only.
+# Reports and charts are drawn without a window, also by the command line, so these two modules use no widgets.
 gossip_add_module(gossip_ui_plot_layout plot_layout
     LIBRARIES Qt6::Gui)
 target_include_directories(gossip_ui_plot_layout PUBLIC ${PROJECT_SOURCE_DIR})
 gossip_add_module(gossip_ui_report report
     MODULES gossip_engine gossip_ui_plot_layout
-    LIBRARIES Qt6::Gui)
+    LIBRARIES Qt6::Gui Qt6::Svg)
 
 function(gossip_ui_module folder)
     string(REPLACE "/" "_" target gossip_ui_${folder})
@@ -38,7 +38,7 @@ gossip_ui_module(forms
 
 # The features. None depends on another, except that lessons are played on the run page.
 gossip_ui_module(prepare
-    MODULES gossip_engine gossip_datasets gossip_ui_common gossip_ui_session gossip_ui_forms)
+    MODULES gossip_engine gossip_datasets gossip_ui_common gossip_ui_session gossip_ui_plot gossip_ui_forms)
 gossip_ui_module(import
     MODULES gossip_engine gossip_datasets gossip_ui_common gossip_ui_session gossip_ui_forms)
 gossip_ui_module(study
@@ -50,7 +50,7 @@ gossip_ui_module(run/timeline
 gossip_ui_module(run/details
     MODULES gossip_engine gossip_ui_plot_layout gossip_ui_common gossip_ui_session gossip_ui_plot)
 gossip_ui_module(run
-    MODULES gossip_engine gossip_datasets gossip_ui_common gossip_ui_session gossip_ui_plot gossip_ui_run_map
+    MODULES gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_common gossip_ui_session gossip_ui_plot gossip_ui_run_map
             gossip_ui_run_timeline gossip_ui_run_details)
 gossip_ui_module(compare
     MODULES gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_report gossip_ui_common gossip_ui_session

@@ -30,7 +30,7 @@ std::string systemLanguage()
 int writeDocument(const std::string& file, const std::string& language, const DocumentFactory& make)
 {
     if (!ui::hasReportExtension(file)) {
-        return printDiagnostic("\"" + file + "\" ends neither in .pdf nor in .html", kExitBadInput);
+        return printDiagnostic("\"" + file + "\" must end in .pdf or .html", kExitBadInput);
     }
     const std::string chosen = language.empty() ? systemLanguage() : language;
     const Result<report::Document> document = make(chosen);
@@ -39,6 +39,12 @@ int writeDocument(const std::string& file, const std::string& language, const Do
     }
     const Result<void> written = ui::writeReport(*document, file, chosen);
     return written ? kExitDone : printDiagnostic(written.error().str(), kExitFailed);
+}
+
+int writeDocumentCharts(const std::string& file, const std::string& language, const report::Document& document)
+{
+    const Result<void> written = ui::writeCharts(document, file, language.empty() ? systemLanguage() : language);
+    return written ? kExitDone : printDiagnostic(written.error().str(), kExitBadInput);
 }
 
 Result<TextTranslator> exportTranslator(const std::string& language)
@@ -54,14 +60,20 @@ namespace gossip::cli {
 
 int writeDocument(const std::string&, const std::string&, const DocumentFactory&)
 {
-    return printDiagnostic("This build makes no reports: it was made without Qt. Build it with GOSSIP_GUI=ON",
+    return printDiagnostic("This build cannot write reports because it has no Qt. Rebuild with GOSSIP_GUI=ON",
+                           kExitFailed);
+}
+
+int writeDocumentCharts(const std::string&, const std::string&, const report::Document&)
+{
+    return printDiagnostic("This build cannot draw charts because it has no Qt. Rebuild with GOSSIP_GUI=ON",
                            kExitFailed);
 }
 
 Result<TextTranslator> exportTranslator(const std::string& language)
 {
     if (language == "ja") {
-        return error("This build has no Japanese texts: it was made without Qt. Build it with GOSSIP_GUI=ON");
+        return error("This build has no Japanese texts because it has no Qt. Rebuild with GOSSIP_GUI=ON");
     }
     return TextTranslator(&LocalizedText::str);
 }

@@ -17,6 +17,9 @@ using DocumentFactory = std::function<Result<report::Document>(const std::string
 /// \return The exit code.
 int writeDocument(const std::string& file, const std::string& language, const DocumentFactory& make);
 
+/// Writes the main charts of \p document as one SVG or PNG image. The rest is as for writeDocument().
+int writeDocumentCharts(const std::string& file, const std::string& language, const report::Document& document);
+
 /// Returns the translator for exportFolder(). A build without Qt has only English, and fails if Japanese is asked for.
 /// \param language  As for writeDocument().
 Result<TextTranslator> exportTranslator(const std::string& language);

@@ -51,16 +51,13 @@ private:
 void fillProgressMetrics(RaceProgress& progress, const RaceRuns& counted)
 {
     const RaceRuns runs = preferring(counted, [](const TrialResult& run) { return run.timeToTargetS.has_value(); });
-    OptionalMean seconds;
+    SeedValues seconds;
     OptionalMean waited;
     OptionalMean bytes;
     OptionalMean accuracy;
     OptionalMean own;
     for (const TrialResult* run : runs) {
-        const double lasted = secondsOf(*run);
-        progress.minS = run == runs.front() ? lasted : std::min(progress.minS, lasted);
-        progress.maxS = std::max(progress.maxS, lasted);
-        seconds.add(lasted);
+        seconds.emplace(seconds.size(), secondsOf(*run));
         waited.add(run->waitedShare);
         bytes.add(run->timeToTargetS ? run->bytesToTarget : run->bytesSent);
     }
@@ -68,7 +65,9 @@ void fillProgressMetrics(RaceProgress& progress, const RaceRuns& counted)
         accuracy.add(run->score);
         own.add(run->localScore);
     }
-    progress.seconds = seconds.value().value_or(0.0);
+    const Estimate time = seconds.empty() ? Estimate() : estimateMean(seconds);
+    progress.seconds = time.mean;
+    progress.interval = time.interval;
     progress.waitedShare = waited.value().value_or(0.0);
     progress.bytes = std::uint64_t(bytes.value().value_or(0.0) + 0.5);
     progress.accuracy = accuracy.value();

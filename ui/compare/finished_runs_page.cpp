@@ -32,9 +32,6 @@ namespace {
 
 constexpr int kSampleWidth = 28;  // Pixels. The line sample next to a run's name.
 constexpr int kSampleHeight = 12;
-constexpr int kMinChartHeight = 250;  // Pixels.
-constexpr int kChartChromeHeight = 100;
-constexpr int kChartLabelHeight = 18;
 constexpr Px kRunHeight(24);
 enum RunTableColumn { nameColumn, folderColumn, firstMetricColumn };  // The first metric column names the protocol.
 constexpr int kLongTitle = 14;  // Titles with at least this many characters are wrapped.
@@ -87,12 +84,14 @@ void resetTable(QTableWidget* table, int rows, const QStringList& titles, const 
     table->verticalHeader()->setDefaultSectionSize(kRunHeight.rounded());
 }
 
-QIcon lineSampleIcon(const RaceCurves::Line& line)
+QIcon lineSampleIcon(const report::Line& line)
 {
     QPixmap pixmap(kSampleWidth, kSampleHeight);
     pixmap.fill(Qt::transparent);
     QPainter painter(&pixmap);
-    painter.setPen(line.pen());
+    QPen pen(reportColor(colorName(line.colorRole), theme().dark), 2.4, Qt::SolidLine, Qt::FlatCap);
+    pen.setDashPattern({line.dashes.begin(), line.dashes.end()});
+    painter.setPen(pen);
     painter.drawLine(QPointF(0, kSampleHeight / 2.0), QPointF(kSampleWidth, kSampleHeight / 2.0));
     return pixmap;
 }
@@ -103,15 +102,11 @@ FinishedRunsPage::FinishedRunsPage(QWidget* parent)
     : QWidget(parent),
       m_readJob(new BackgroundJob(this)),
       m_add(new QPushButton(this)),
-      m_metricLabel(new QLabel(this)),
-      m_axisLabel(new QLabel(this)),
-      m_metric(new QComboBox(this)),
-      m_axis(new QComboBox(this)),
-      m_logarithmic(new QPushButton(this)),
-      m_export(new QPushButton(this)),
+      m_export(new ExportButton(
+          QStringLiteral("comparison"), [this] { return slide(); }, {}, this)),
       m_caveats(makeRoleLabel(QStringLiteral("warning"), this)),
       m_empty(makeRoleLabel(QStringLiteral("muted"), this)),
-      m_curves(new RaceCurves(this)),
+      m_curves(new CurvesPanel(this)),
       m_runsTitle(makeRoleLabel(QStringLiteral("title"), this)),
       m_remove(new QPushButton(this)),
       m_table(makeRunTable("finishedRuns", this)),
@@ -128,16 +123,13 @@ FinishedRunsPage::FinishedRunsPage(QWidget* parent)
     column->addWidget(m_resultPanels[0], 1);
     column->addWidget(m_resultPanels[1]);
     column->addWidget(m_resultPanels[2]);
-    makeExports();
+    connect(m_export, &ExportButton::failed, this, &FinishedRunsPage::failed);
     connect(m_add, &QPushButton::clicked, this, &FinishedRunsPage::askAndAdd);
     connect(m_remove, &QPushButton::clicked, this, &FinishedRunsPage::removeSelected);
     connect(new QShortcut(QKeySequence::Delete, m_table, nullptr, nullptr, Qt::WidgetShortcut), &QShortcut::activated,
             this, &FinishedRunsPage::removeSelected);
     connect(m_table, &QTableWidget::cellActivated, this,
             [this](int run) { Q_EMIT openRunRequested(QString::fromStdString(m_runs[std::size_t(run)].folder)); });
-    connect(m_metric, &QComboBox::currentIndexChanged, this, &FinishedRunsPage::refreshCurves);
-    connect(m_axis, &QComboBox::currentIndexChanged, this, &FinishedRunsPage::refreshCurves);
-    connect(m_logarithmic, &QPushButton::clicked, m_curves, &RaceCurves::setLogarithmic);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &FinishedRunsPage::refresh);
     onLanguageChange(this, [this] { retranslate(); });
     retranslate();
@@ -147,23 +139,10 @@ QWidget* FinishedRunsPage::makeControls()
 {
     QFrame* frame = makePanel(this);
     m_add->setObjectName(QStringLiteral("finishedAdd"));
-    m_metric->setObjectName(QStringLiteral("finishedFigure"));
-    m_axis->setObjectName(QStringLiteral("finishedAxis"));
     m_caveats->setObjectName(QStringLiteral("finishedCautions"));
-    m_metric->addItems({QString(), QString(), QString()});
-    m_axis->addItems({QString(), QString(), QString(), QString()});
-    m_metricLabel->setBuddy(m_metric);
-    m_axisLabel->setBuddy(m_axis);
-    m_logarithmic->setCheckable(true);
-    setRole(m_export, "menu");
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
     row->addWidget(m_add);
-    row->addSpacing(12);
-    for (QWidget* widget :
-         std::initializer_list<QWidget*>{m_metricLabel, m_metric, m_axisLabel, m_axis, m_logarithmic}) {
-        row->addWidget(widget);
-    }
     row->addStretch();
     row->addWidget(m_export);
     auto* column = new QVBoxLayout(frame);
@@ -178,7 +157,7 @@ QWidget* FinishedRunsPage::makeChart()
     QFrame* frame = makePanel(this);
     m_curves->setObjectName(QStringLiteral("finishedCurves"));
     auto* column = new QVBoxLayout(frame);
-    column->setContentsMargins(6, 4, 6, 4);
+    column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(m_curves);
     return frame;
 }
@@ -303,13 +282,10 @@ void FinishedRunsPage::refresh()
     for (QWidget* part : m_resultPanels) {
         part->setVisible(hasRuns);
     }
-    for (QWidget* part : std::initializer_list<QWidget*>{m_metric, m_axis, m_logarithmic, m_export}) {
-        part->setEnabled(hasRuns);
-    }
+    m_export->setEnabled(hasRuns);
     m_empty->setVisible(!hasRuns);
     setRole(m_add, hasRuns ? "" : "primary");
     m_comparison = gossip::compareRuns(m_runs);
-    m_metric->setItemText(int(PlottedMetric::accuracy), metricTitleText(m_comparison.metric));
     QStringList cautions;
     for (const gossip::LocalizedText& caution : m_comparison.caveats) {
         cautions << engineText(caution);
@@ -317,28 +293,8 @@ void FinishedRunsPage::refresh()
     m_caveats->setText(cautions.join(QLatin1Char(' ')));
     m_caveats->setVisible(!cautions.isEmpty());
     refreshDifferences();
-    refreshCurves();
+    m_curves->setCurves(namedCurves(m_runs, m_comparison));
     refreshRuns();
-}
-
-void FinishedRunsPage::refreshCurves()
-{
-    const auto trains = [](const gossip::ComparedRun& run) {
-        return run.scenario.workload == gossip::Workload::training;
-    };
-    const auto axis = RaceAxis(m_axis->currentIndex());
-    const bool anyTraining = m_runs.empty() || std::any_of(m_runs.begin(), m_runs.end(), trains);
-    // Averaging runs have no other metric.
-    const auto metric = anyTraining ? PlottedMetric(m_metric->currentIndex()) : PlottedMetric::distance;
-    m_lines = runLines(m_runs, m_names, metric, axis, m_comparison.metric);
-    m_curves->setMetric(m_comparison.metric);
-    m_curves->setQuantity(metric == PlottedMetric::accuracy ? QString()
-                          : metric == PlottedMetric::loss   ? tr("Training loss [nat]")
-                                                            : tr("Model divergence (consensus distance)"));
-    m_curves->setLines(axis, metric == PlottedMetric::accuracy ? m_comparison.targetAccuracy : 0.0, m_lines);
-    m_curves->setMinimumHeight(
-        Px(std::max(kMinChartHeight, kChartChromeHeight + kChartLabelHeight * int(m_lines.size()))).rounded());
-    m_logarithmic->setChecked(m_curves->isLogarithmic());
 }
 
 void FinishedRunsPage::refreshRuns()
@@ -356,13 +312,14 @@ void FinishedRunsPage::refreshRuns()
     }
     titles << tr("How it ended");
     resetTable(m_table, int(m_runs.size()), titles, areNumbers);
+    const std::vector<report::Line>& lines = std::get<report::LineFigure>(m_curves->view().figure()).lines;
     bool areNamedByMethod = true;
     bool areNamedByFolder = true;
     for (int run = 0; run < m_table->rowCount(); ++run) {
         const gossip::ComparedRun& shown = m_runs[std::size_t(run)];
         const QFileInfo place(QString::fromStdString(shown.folder));
         auto* name = makeRunTableItem(m_names.at(run));
-        name->setIcon(lineSampleIcon(m_lines[std::size_t(run)]));
+        name->setIcon(lineSampleIcon(lines[m_comparison.groupOfRun[std::size_t(run)]]));
         m_table->setItem(run, nameColumn, name);
         m_table->setItem(run, folderColumn, makeRunTableItem(place.fileName()));
         m_table->item(run, folderColumn)->setToolTip(QDir::toNativeSeparators(place.filePath()));

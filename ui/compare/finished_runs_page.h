@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/compare/race_curves.h"
-#include "ui/plot/slide.h"
+#include "ui/compare/curves_panel.h"
+#include "ui/compare/export_button.h"
 
 #include <gossip/report/comparison.h>
 
-#include <QComboBox>
 #include <QLabel>
 #include <QPushButton>
 #include <QStringList>
@@ -21,7 +20,7 @@ namespace gossip::ui {
 
 class BackgroundJob;
 
-/// The PredictionReorderBuffer runs tab (終わった実験). Shows runs from arbitrary folders in one chart and one table,
+/// The finished runs tab (終わった実験). Shows runs from arbitrary folders in one chart and one table,
 /// and lists the settings in which they differ.
 class FinishedRunsPage : public QWidget {
     Q_OBJECT
@@ -47,17 +46,14 @@ private:
     QWidget* makeChart();
     QWidget* makeRuns();
     QWidget* makeDifferences();
-    void makeExports();
     void askAndAdd();
     QStringList askForFolders(const QString& beside);
     void readPendingFolders();
     void onRunsRead(const gossip::FoundRuns& found);
     void removeSelected();
     void refresh();
-    void refreshCurves();
     void refreshRuns();
     void refreshDifferences();
-    void askAndExport(const QString& filter, bool (Slide::*save)(const QString&) const);
     [[nodiscard]] QString conditionsText() const;
     void retranslate();
     void updateHelpTexts();
@@ -65,17 +61,13 @@ private:
     std::vector<gossip::ComparedRun> m_runs;
     gossip::Comparison m_comparison;  ///< Comparison of m_runs.
     QStringList m_names;              ///< Display name of each run.
-    std::vector<RaceCurves::Line> m_lines;
     QStringList m_pendingFolders;
     BackgroundJob* m_readJob;
     QPushButton* m_add;
-    QLabel *m_metricLabel, *m_axisLabel;
-    QComboBox *m_metric, *m_axis;
-    QPushButton *m_logarithmic, *m_export;
-    QAction *m_png = nullptr, *m_svg = nullptr, *m_pdf = nullptr, *m_copy = nullptr;
+    ExportButton* m_export;
     QLabel* m_caveats;
     QLabel* m_empty;
-    RaceCurves* m_curves;
+    CurvesPanel* m_curves;
     QLabel* m_runsTitle;
     QPushButton* m_remove;
     QTableWidget* m_table;

@@ -5,24 +5,55 @@
 
 #include <gossip/protocols/catalog.h>
 
+#include <QKeyEvent>
+#include <QMouseEvent>
+#include <QSignalBlocker>
+
 #include <algorithm>
 
 namespace gossip::ui {
 
-ProtocolMenu::ProtocolMenu(QWidget* parent) : QMenu(parent)
+ProtocolMenu::ProtocolMenu(QWidget* parent) : QMenu(parent), m_all(addAction(QString()))
 {
+    m_all->setCheckable(true);
+    addSeparator();
+    std::vector<std::string> ids;
     for (const gossip::ProtocolInfo& protocol : gossip::protocols()) {
-        QAction* action = addAction(QString());
+        QAction* action = m_protocols.emplace_back(addAction(QString()));
         action->setCheckable(true);
-        action->setData(QString::fromStdString(protocol.id));
-        connect(action, &QAction::toggled, this, &ProtocolMenu::selectionChanged);
+        action->setData(QString::fromStdString(ids.emplace_back(protocol.id)));
+        connect(action, &QAction::toggled, this, &ProtocolMenu::onSelectionChanged);
     }
+    connect(m_all, &QAction::triggered, this,
+            [this, ids](bool isChecked) { setCheckedIds(isChecked ? ids : std::vector<std::string>()); });
+}
+
+void ProtocolMenu::onSelectionChanged()
+{
+    m_all->setChecked(checkedIds().size() == m_protocols.size());
+    Q_EMIT selectionChanged();
+}
+
+void ProtocolMenu::mouseReleaseEvent(QMouseEvent* event)
+{
+    if (QAction* action = actionAt(event->pos()); action != nullptr && action->isCheckable()) {
+        return action->trigger();
+    }
+    QMenu::mouseReleaseEvent(event);
+}
+
+void ProtocolMenu::keyPressEvent(QKeyEvent* event)
+{
+    if (event->key() == Qt::Key_Space && activeAction() != nullptr) {
+        return activeAction()->trigger();
+    }
+    QMenu::keyPressEvent(event);
 }
 
 std::vector<std::string> ProtocolMenu::checkedIds() const
 {
     std::vector<std::string> ids;
-    for (const QAction* action : actions()) {
+    for (const QAction* action : m_protocols) {
         if (action->isChecked()) {
             ids.push_back(action->data().toString().toStdString());
         }
@@ -32,14 +63,21 @@ std::vector<std::string> ProtocolMenu::checkedIds() const
 
 void ProtocolMenu::setCheckedIds(const std::vector<std::string>& ids)
 {
-    for (QAction* action : actions()) {
+    const std::vector<std::string> before = checkedIds();
+    QSignalBlocker blocker(this);  // Listeners plan a whole experiment, so they hear of the change only once.
+    for (QAction* action : m_protocols) {
         action->setChecked(std::find(ids.begin(), ids.end(), action->data().toString().toStdString()) != ids.end());
+    }
+    blocker.unblock();
+    if (checkedIds() != before) {
+        Q_EMIT selectionChanged();
     }
 }
 
 void ProtocolMenu::retranslate()
 {
-    for (QAction* action : actions()) {
+    m_all->setText(tr("All"));
+    for (QAction* action : m_protocols) {
         action->setText(protocolText(action->data().toString().toStdString()));
     }
 }

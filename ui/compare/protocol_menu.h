@@ -8,7 +8,7 @@
 
 namespace gossip::ui {
 
-/// A menu with a checkable entry for every protocol.
+/// A menu with a checkable entry for every protocol, and one for all of them. It stays open while they are ticked.
 class ProtocolMenu : public QMenu {
     Q_OBJECT
 public:
@@ -20,6 +20,16 @@ public:
 
 Q_SIGNALS:
     void selectionChanged();
+
+protected:
+    void mouseReleaseEvent(QMouseEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    void onSelectionChanged();
+
+    QAction* m_all;
+    std::vector<QAction*> m_protocols;
 };
 
 }  // namespace gossip::ui

@@ -8,14 +8,12 @@
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/compare/comparison_limits.h"
-#include "ui/compare/race_bars.h"
 #include "ui/compare/race_presentation.h"
 #include "ui/session/command_line.h"
 #include "ui/session/workspace.h"
 
 #include <gossip/experiment/race_conditions.h>
 
-#include <QButtonGroup>
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
@@ -46,7 +44,9 @@ RacePage::RacePage(Workspace* workspace, QWidget* parent)
       m_cancel(new QPushButton(this)),
       m_goOn(new QPushButton(this)),
       m_open(new QPushButton(this)),
-      m_export(new QPushButton(this)),
+      m_export(new ExportButton(
+          QStringLiteral("comparison"), [this] { return slide(); },
+          [this] { return gossip::standingsCsv(m_result->standings); }, this)),
       m_report(new QPushButton(this)),
       m_progress(new QProgressBar(this)),
       m_progressLabel(new QLabel(this)),
@@ -54,10 +54,8 @@ RacePage::RacePage(Workspace* workspace, QWidget* parent)
       m_reasons(new QLabel(this)),
       m_conditionsNote(new QLabel(this)),
       m_tabs(new QTabWidget(this)),
-      m_bars(new RaceBars),
-      m_curves(new RaceCurves),
-      m_axes(new QButtonGroup(this)),
-      m_logarithmic(new QPushButton(this)),
+      m_bars(new PlotView),
+      m_curves(new CurvesPanel),
       m_details(new QLabel)
 {
     auto* column = new QVBoxLayout(this);
@@ -66,11 +64,14 @@ RacePage::RacePage(Workspace* workspace, QWidget* parent)
     column->addWidget(makeControls());
     column->addWidget(makeSummaryPanel());
     auto* scroll = new QScrollArea;
+    m_bars->setObjectName(QStringLiteral("raceBars"));
+    m_bars->setFocusPolicy(Qt::StrongFocus);
     scroll->setWidget(m_bars);
+    scroll->setFrameShape(QFrame::NoFrame);
     scroll->setWidgetResizable(true);
     scroll->setFocusPolicy(Qt::NoFocus);
     m_tabs->addTab(scroll, QString());
-    m_tabs->addTab(makeCurves(), QString());
+    m_tabs->addTab(m_curves, QString());
     m_details->setObjectName(QStringLiteral("raceSettings"));
     m_details->setWordWrap(true);
     m_details->setTextFormat(Qt::PlainText);
@@ -122,7 +123,6 @@ QWidget* RacePage::makeControls()
     m_export->setObjectName(QStringLiteral("raceExport"));
     m_protocols->setMenu(m_protocolMenu);
     setRole(m_protocols, "menu");
-    setRole(m_export, "menu");
     m_clock->addItems({QString(), QString()});
     m_seeds->setRange(1, kMaxSeeds);
     m_seeds->setCorrectionMode(QAbstractSpinBox::CorrectToNearestValue);  // Clamp instead of reverting.
@@ -176,32 +176,6 @@ QWidget* RacePage::makeSummaryPanel()
     column->addWidget(m_reasons);
     column->addWidget(m_conditionsNote);
     return panel;
-}
-
-QWidget* RacePage::makeCurves()
-{
-    auto* page = new QWidget;
-    auto* row = new QHBoxLayout;
-    m_axes->setExclusive(true);
-    for (int axis = 0; axis < 3; ++axis) {
-        auto* button = new QPushButton(page);
-        button->setObjectName(QStringLiteral("raceAxis%1").arg(axis));
-        button->setCheckable(true);
-        button->setChecked(axis == 0);
-        m_axes->addButton(button, axis);
-        row->addWidget(button);
-    }
-    m_logarithmic->setObjectName(QStringLiteral("raceLogarithmic"));
-    m_logarithmic->setCheckable(true);
-    row->addSpacing(16);
-    row->addWidget(m_logarithmic);
-    row->addStretch();
-    auto* column = new QVBoxLayout(page);
-    column->addLayout(row);
-    column->addWidget(m_curves, 1);
-    connect(m_logarithmic, &QPushButton::clicked, m_curves, &RaceCurves::setLogarithmic);
-    connect(m_axes, &QButtonGroup::idClicked, this, &RacePage::showRace);
-    return page;
 }
 
 void RacePage::connectRace()
@@ -381,11 +355,7 @@ void RacePage::refreshControls()
         control->setEnabled(!racing);
     }
     m_protocols->setText(tr("%n protocols", nullptr, int(selectedProtocols().size())));
-    const bool shown = !m_runs.empty();
-    for (QAction* action : {m_png, m_svg, m_pdf, m_copyImage}) {
-        action->setEnabled(shown);
-    }
-    m_csv->setEnabled(m_result.has_value());
+    m_export->setAvailable(!m_runs.empty(), m_result.has_value());
     m_report->setVisible(m_result.has_value());
     m_goOn->setVisible(m_race->canRunRemaining());
     m_goOn->setEnabled(!m_workspace->run()->isActive());
@@ -423,14 +393,17 @@ void RacePage::refreshProgress()
 void RacePage::showRace()
 {
     const gossip::Scenario race = shownScenario();
-    const double goal = race.effectiveTargetAccuracy();
-    const auto axis = RaceAxis(m_axes->checkedId());
-    m_bars->setTargetAccuracy(goal, race.evaluation.metric);
-    m_curves->setMetric(race.evaluation.metric);
-    m_bars->setBars(
-        gossip::raceProgress(hasRace() ? m_race->plan()->protocols : selectedProtocols(), m_runs, goal > 0.0));
-    m_curves->setLines(axis, goal, raceLines(axis, m_runs));
-    m_logarithmic->setChecked(m_curves->isLogarithmic());
+    report::BarFigure chart = raceBars(gossip::raceProgress(hasRace() ? m_race->plan()->protocols : selectedProtocols(),
+                                                            m_runs, race.effectiveTargetAccuracy() > 0.0),
+                                       race);
+    QStringList spoken;
+    for (const report::Bar& bar : chart.bars) {
+        spoken << engineText(bar.name) + QLatin1Char(' ') + engineText(bar.label);
+    }
+    m_bars->setAccessibleName(engineText(chart.title));
+    m_bars->setAccessibleDescription(spoken.join(QLatin1Char('\n')));
+    m_bars->setFigure(std::move(chart));
+    m_curves->setCurves(report::protocolCurves(race, m_runs));
 }
 
 void RacePage::showVerdict()
@@ -488,24 +461,14 @@ void RacePage::retranslate()
     m_clock->setItemText(1, tr("Real time of this PC"));
     m_runLengthLabel->setText(tr("At most"));
     m_seedsLabel->setText(tr("Seeds"));
-    m_export->setText(tr("Export"));
     m_report->setText(tr("Make a report…"));
-    m_png->setText(tr("Picture (PNG)…"));
-    m_svg->setText(tr("Picture (SVG)…"));
-    m_pdf->setText(tr("Picture (PDF)…"));
-    m_copyImage->setText(tr("Copy as picture"));
-    m_csv->setText(tr("Figures (CSV)…"));
     m_copyCommand->setText(tr("Copy as command"));
     m_tabs->setTabText(0, tr("Who is first"));
     m_tabs->setTabText(1, tr("Curves"));
     m_tabs->setTabText(2, tr("Differences and settings"));
-    const QString axes[] = {tr("Over time"), tr("Over data sent"), tr("Over steps")};
-    for (int axis = 0; axis < 3; ++axis) {
-        m_axes->button(axis)->setText(axes[axis]);
-    }
-    m_logarithmic->setText(tr("Logarithmic"));
     m_protocolMenu->retranslate();
     updateHelpTexts();
+    showRace();
     refresh();
 }
 

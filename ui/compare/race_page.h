@@ -2,9 +2,9 @@
 #pragma once
 
 #include "ui/compare/budget_box.h"
+#include "ui/compare/curves_panel.h"
+#include "ui/compare/export_button.h"
 #include "ui/compare/protocol_menu.h"
-#include "ui/compare/race_curves.h"
-#include "ui/plot/slide.h"
 #include "ui/session/experiment_controller.h"
 
 #include <gossip/experiment/race_result.h>
@@ -23,12 +23,9 @@
 #include <string>
 #include <vector>
 
-class QButtonGroup;
-
 namespace gossip::ui {
 
 class Workspace;
-class RaceBars;
 
 /// The race tab of the Compare page (比較). Runs several protocols under the same conditions and shows, in a chart and
 /// a summary, which one reaches the target accuracy first and at what cost or, without a target, ends most accurate.
@@ -47,14 +44,11 @@ public:
     [[nodiscard]] gossip::Scenario shownScenario() const;
     /// Returns the shell command that repeats the displayed race or, before the first race, runs the one configured.
     [[nodiscard]] QString command() const;
-    bool savePng(const QString& path) const;  ///< Exports the visible chart as a slide.
-    bool saveSvg(const QString& path) const;
-    bool savePdf(const QString& path) const;
-    bool saveCsv(const QString& path) const;  ///< Exports the metrics aggregated over the seeds.
 
 public Q_SLOTS:
     void start();
     void open(const QString& folder);  ///< Displays an earlier race, which can then be continued.
+    void setAdvanced(bool advanced);   ///< Simple mode hides the clock, the number of seeds and the tuning.
 
 Q_SIGNALS:
     void failed(const QString& sentence);
@@ -62,7 +56,6 @@ Q_SIGNALS:
 private:
     QWidget* makeControls();
     QWidget* makeSummaryPanel();
-    QWidget* makeCurves();
     void makeExports();
     void connectRace();
     void askForFolder();
@@ -76,7 +69,6 @@ private:
     void suggestOptions();
     [[nodiscard]] bool hasRace() const;  ///< True if a running or finished race is displayed.
     [[nodiscard]] std::vector<std::uint64_t> seedsFrom(std::uint64_t first) const;
-    void askAndExport(const QString& filter, bool (RacePage::*save)(const QString&) const);
     [[nodiscard]] Slide slide() const;
     void retranslate();
     void updateHelpTexts();
@@ -104,19 +96,17 @@ private:
     QPushButton* m_cancel;
     QPushButton* m_goOn;
     QPushButton* m_open;
-    QPushButton* m_export;
+    ExportButton* m_export;
     QPushButton* m_report;
-    QAction *m_png, *m_svg, *m_pdf, *m_csv, *m_copyCommand, *m_copyImage;
+    QAction* m_copyCommand;
     QProgressBar* m_progress;
     QLabel* m_progressLabel;
     QLabel* m_headline;
     QLabel* m_reasons;
     QLabel* m_conditionsNote;
     QTabWidget* m_tabs;
-    RaceBars* m_bars;
-    RaceCurves* m_curves;
-    QButtonGroup* m_axes;
-    QPushButton* m_logarithmic;
+    PlotView* m_bars;
+    CurvesPanel* m_curves;
     QLabel* m_details;
 };
 

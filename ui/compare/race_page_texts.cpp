@@ -2,18 +2,12 @@
 // The help texts, condition summary and exports of RacePage.
 #include "ui/compare/race_page.h"
 
-#include "ui/common/csv_bom.h"
 #include "ui/common/explain_control.h"
 #include "ui/common/format.h"
 #include "ui/common/report_dialog.h"
-#include "ui/common/save_dialog.h"
-#include "ui/common/theme/theme.h"
-#include "ui/compare/race_bars.h"
 #include "ui/session/workspace.h"
 
-#include <QButtonGroup>
 #include <QClipboard>
-#include <QDir>
 #include <QGuiApplication>
 
 #include <algorithm>
@@ -22,34 +16,12 @@ namespace gossip::ui {
 
 void RacePage::makeExports()
 {
-    auto* menu = new QMenu(this);
-    m_png =
-        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("PNG (*.png)"), &RacePage::savePng); });
-    m_svg =
-        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("SVG (*.svg)"), &RacePage::saveSvg); });
-    m_pdf =
-        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("PDF (*.pdf)"), &RacePage::savePdf); });
-    m_csv =
-        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("CSV (*.csv)"), &RacePage::saveCsv); });
-    menu->addSeparator();
-    m_copyImage =
-        menu->addAction(QString(), this, [this] { QGuiApplication::clipboard()->setImage(slide().toImage()); });
-    m_copyCommand = menu->addAction(QString(), this, [this] {
+    connect(m_export, &ExportButton::failed, this, &RacePage::failed);
+    m_copyCommand = m_export->menu()->addAction(QString(), this, [this] {
         if (hasRace() || !m_workspace->checkBlocked(Workspace::Blocker::invalidEntry)) {
             QGuiApplication::clipboard()->setText(command());
         }
     });
-    m_export->setMenu(menu);
-}
-
-void RacePage::askAndExport(const QString& filter, bool (RacePage::*save)(const QString&) const)
-{
-    const QString ending = filter.section(QLatin1Char('*'), 1).chopped(1);
-    const QString path =
-        askWhereToSave(this, tr("Save the race"), QDir::home().filePath(QLatin1String("race") + ending), filter);
-    if (!path.isEmpty() && !(this->*save)(path)) {
-        Q_EMIT failed(tr("%1 cannot be written.").arg(QDir::toNativeSeparators(path)));
-    }
 }
 
 void RacePage::makeReport()
@@ -66,32 +38,8 @@ Slide RacePage::slide() const
     }
     const QString seedsText =
         seeds.isEmpty() ? QString() : u' ' + tr("Seeds: %1.").arg(seeds.join(tr(", ", "between conditions")));
-    return {m_headline->text(), m_conditionsNote->text() + seedsText,
-            [this](QPainter& painter, const QSizeF& size) {
-                m_tabs->currentIndex() != 1 ? m_bars->draw(painter, size) : m_curves->draw(painter, size);
-            },
-            shownScenario()};
-}
-
-bool RacePage::savePng(const QString& path) const
-{
-    return slide().savePng(path);
-}
-
-bool RacePage::saveSvg(const QString& path) const
-{
-    return slide().saveSvg(path);
-}
-
-bool RacePage::savePdf(const QString& path) const
-{
-    return slide().savePdf(path);
-}
-
-bool RacePage::saveCsv(const QString& path) const
-{
-    return m_result && saveFileAtomically(path, csvByteOrderMark() + QByteArray::fromStdString(
-                                                                         gossip::standingsCsv(m_result->standings)));
+    const PlotView& view = m_tabs->currentWidget() == m_curves ? m_curves->view() : *m_bars;
+    return view.slide(m_conditionsNote->text() + seedsText, shownScenario());
 }
 
 QString RacePage::conditionsText() const
@@ -153,22 +101,9 @@ void RacePage::updateHelpTexts()
     explainControl(m_tabs, tr("Picture of the race"),
                    tr("Chooses between the bars, which say who was first, and the curves. Both show the same race."));
     explainControl(
-        m_export, m_export->text(),
-        tr("Saves the picture or the figures, or copies the command line that repeats this race. Nothing leaves this "
-           "PC by itself."));
-    explainControl(
         m_report, m_report->text(),
         tr("Puts the answer in sentences, figures and tables, to print or hand on. PDF or web page, in Japanese or "
            "English."));
-    m_curves->setAccessibleName(tr("Accuracy of each protocol in the race"));
-    explainControl(m_logarithmic, m_logarithmic->text(),
-                   tr("Equal ways along the axis are equal factors. So a slow protocol does not squeeze the others."));
-    for (int axis = 0; axis < 3; ++axis) {
-        explainControl(
-            m_axes->button(axis), m_axes->button(axis)->text(),
-            tr("Draws the accuracy over this quantity. Time shows who is fast, data sent who is thrifty, steps who "
-               "learns most from each."));
-    }
 }
 
 }  // namespace gossip::ui

@@ -2,33 +2,88 @@
 #include "ui/compare/race_presentation.h"
 
 #include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/plot/plot_view.h"
+#include "ui/plot_layout/axis_steps.h"
 #include "ui/report/report_language.h"
 
 #include <gossip/scenario/key_labels.h>
 
+#include <QCoreApplication>
 #include <QStringList>
 
 #include <algorithm>
+#include <limits>
+#include <utility>
 
 namespace gossip::ui {
 
-std::vector<RaceCurves::Line> raceLines(RaceAxis axis, const std::vector<gossip::TrialResult>& lanes)
+namespace {
+
+struct RaceBarsTr {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::RaceBarsTr)
+};
+
+using RaceState = gossip::RaceProgress::State;
+
+/// Returns the key by which the bars are sorted. Rows move only when a result is final.
+std::pair<int, double> raceBarRank(const gossip::RaceProgress& bar)
 {
-    std::vector<RaceCurves::Line> lines;
-    for (const gossip::TrialResult& lane : lanes) {
-        RaceCurves::Line line;
-        line.protocol = lane.protocol;
-        line.isLabeled = std::none_of(lines.begin(), lines.end(),
-                                      [&](const RaceCurves::Line& other) { return other.protocol == lane.protocol; });
-        for (const gossip::CurvePoint& point : lane.curve) {
-            const double x = axis == RaceAxis::time      ? point.timeS
-                             : axis == RaceAxis::traffic ? double(point.bytes)
-                                                         : double(point.steps);
-            line.points.emplace_back(x, point.accuracy);
-        }
-        lines.push_back(std::move(line));
+    return {-bar.reached, bar.state == RaceState::reached    ? bar.seconds
+                          : bar.state == RaceState::finished ? -bar.accuracy.value_or(0.0)
+                                                             : std::numeric_limits<double>::infinity()};
+}
+
+report::Bar raceBar(const gossip::RaceProgress& progress)
+{
+    report::Bar bar{.name = literalText(protocolText(progress.protocol)),
+                    .colorRole = report::colorRoleOf(progress.protocol),
+                    .value = {},
+                    .label = {},
+                    .cells = {literalText(percentText(progress.accuracy)),
+                              literalText(percentText(progress.localAccuracy)), literalText(QStringLiteral("–"))}};
+    const QString time = secondsText(progress.seconds);
+    if (progress.state == RaceState::missed) {
+        bar.label = literalText(RaceBarsTr::tr("Target not reached in %1").arg(time));
+    } else if (progress.seconds > 0.0) {
+        bar.value = progress.seconds;
+        bar.waited = progress.waitedShare * progress.seconds;
+        bar.interval = progress.interval;
+        bar.label =
+            literalText(progress.state == RaceState::running ? RaceBarsTr::tr("%1, running").arg(time)
+                        : progress.state == RaceState::reached && progress.reached < progress.seeds
+                            ? RaceBarsTr::tr("%1 (%2 of %3 seeds)").arg(time).arg(progress.reached).arg(progress.seeds)
+                            : time);
+        bar.cells.back() = literalText(byteCountText(progress.bytes));
     }
-    return lines;
+    return bar;
+}
+
+}  // namespace
+
+report::BarFigure raceBars(std::vector<gossip::RaceProgress> protocols, const gossip::Scenario& scenario)
+{
+    std::ranges::stable_sort(protocols, {}, raceBarRank);
+    const double target = scenario.effectiveTargetAccuracy();
+    const gossip::Metric metric = scenario.evaluation.metric;
+    report::BarFigure chart{
+        .title = literalText(target > 0.0
+                                 ? RaceBarsTr::tr("Time to target accuracy: %1").arg(targetAccuracyText(target, metric))
+                                 : RaceBarsTr::tr("Training time")),
+        .x = {literalText(scenario.clock == gossip::Clock::simulated ? RaceBarsTr::tr("Simulated time [s]")
+                                                                     : RaceBarsTr::tr("Time [s]"))},
+        .bars = {},
+        .hatchingLabel = literalText(RaceBarsTr::tr("Waiting for other workers or the network")),
+        .columns = {literalText(metricTitleText(metric)), literalText(RaceBarsTr::tr("Local models")),
+                    literalText(target > 0.0 ? RaceBarsTr::tr("Data to target") : RaceBarsTr::tr("Data sent"))}};
+    for (const gossip::RaceProgress& progress : protocols) {
+        chart.bars.push_back(raceBar(progress));
+        if (progress.state == RaceState::running && progress.seconds > 0.0) {
+            // Running bars are all equally long, so the axis grows in steps to make their growth visible.
+            chart.x.maximum = std::max(chart.x.maximum.value_or(0.0), niceStep(1.05 * progress.seconds));
+        }
+    }
+    return chart;
 }
 
 QString effectiveSettingsText(const std::vector<gossip::ArmResult>& standings)

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/compare/race_curves.h"
-
+#include <gossip/experiment/race_progress.h>
 #include <gossip/experiment/race_result.h>
+#include <gossip/report/figure.h>
 
 #include <QString>
 
@@ -12,8 +12,9 @@
 /// Converts the engine's data into what RacePage displays. Contains no widgets.
 namespace gossip::ui {
 
-/// Returns one accuracy curve per lane. Only the first lane of each protocol is labeled.
-std::vector<RaceCurves::Line> raceLines(RaceAxis axis, const std::vector<gossip::TrialResult>& lanes);
+/// Returns the main chart of a race: one bar per protocol for its time to the target accuracy, the fastest on top, with
+/// its accuracy and traffic beside it. Without a target, the bars cover the whole runs and the most accurate is on top.
+report::BarFigure raceBars(std::vector<gossip::RaceProgress> protocols, const gossip::Scenario& scenario);
 
 /// Returns one line per protocol that has effective settings.
 QString effectiveSettingsText(const std::vector<gossip::ArmResult>& standings);

@@ -24,7 +24,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr int kEstimateDebounceMs = 700;
-constexpr int kCharts = 4;
+constexpr int kCharts = 3;
 constexpr Px kSetupWidth(292);
 
 }  // namespace
@@ -52,9 +52,11 @@ SweepPage::SweepPage(Workspace* workspace, QWidget* parent)
       m_across(new QComboBox(this)),
       m_down(new QComboBox(this)),
       m_report(new QPushButton(this)),
-      m_export(new QPushButton(this)),
+      m_export(new ExportButton(
+          QStringLiteral("sweep"), [this] { return slide(); },
+          [this] { return gossip::trialsCsv(*m_sweep->plan(), m_sweep->rows()); }, this)),
       m_choices(new QWidget(this)),
-      m_chartView(new SweepChartView(this)),
+      m_chartView(new PlotView(this)),
       m_pointDetails(new QLabel(this))
 {
     auto* row = new QHBoxLayout(this);
@@ -66,7 +68,6 @@ SweepPage::SweepPage(Workspace* workspace, QWidget* parent)
     column->addWidget(makeSummaryPanel());
     column->addWidget(makeChartPanel(), 1);
     row->addLayout(column, 1);
-    makeExports();
     connectAll();
     onLanguageChange(this, [this] {
         m_shownPlan.reset();  // Forces the chart's labels to be rebuilt in the new language.
@@ -93,9 +94,9 @@ QWidget* SweepPage::makeSetup()
     auto* column = new QVBoxLayout(panel);
     column->setContentsMargins(12, 10, 12, 10);
     column->setSpacing(10);
-    column->addWidget(m_setup);
+    column->addWidget(m_start);  // It comes first, so that it is visible however long the form is.
     column->addWidget(m_cost);
-    column->addWidget(m_start);
+    column->addWidget(m_setup);
     column->addStretch();
     column->addWidget(m_open, 0, Qt::AlignLeft);
     panel->setFixedWidth(kSetupWidth.rounded());
@@ -141,13 +142,14 @@ QWidget* SweepPage::makeChartPanel()
 {
     auto* panel = new QFrame(this);
     setRole(panel, "panel");
-    setRole(m_export, "menu");
     setRole(m_pointDetails, "muted");
     m_metric->setObjectName(QStringLiteral("searchFigure"));
     m_across->setObjectName(QStringLiteral("searchAcross"));
     m_down->setObjectName(QStringLiteral("searchDown"));
     m_report->setObjectName(QStringLiteral("makeSearchReport"));
     m_export->setObjectName(QStringLiteral("searchExport"));
+    m_chartView->setObjectName(QStringLiteral("sweepChart"));
+    m_chartView->setFocusPolicy(Qt::StrongFocus);
     m_pointDetails->setObjectName(QStringLiteral("searchPointed"));
     m_pointDetails->setTextFormat(Qt::PlainText);
     m_pointDetails->setWordWrap(true);
@@ -206,6 +208,8 @@ void SweepPage::connectAll()
     });
     connect(m_pause, &QPushButton::clicked, this,
             [this] { m_sweep->phase() == ExperimentController::Phase::paused ? m_sweep->resume() : m_sweep->pause(); });
+    connect(m_report, &QPushButton::clicked, this, &SweepPage::makeReport);
+    connect(m_export, &ExportButton::failed, this, &SweepPage::failed);
     m_workspace->track(m_sweep);
     connect(m_sweep, &ExperimentController::phaseChanged, this, &SweepPage::refresh);
     connect(m_sweep, &ExperimentController::updated, this, &SweepPage::onSweepUpdated);
@@ -219,8 +223,8 @@ void SweepPage::connectAll()
     for (const QComboBox* box : {m_metric, m_across, m_down}) {
         connect(box, &QComboBox::currentIndexChanged, this, &SweepPage::applyChartChoice);
     }
-    connect(m_chartView, &SweepChartView::pointHovered, this, &SweepPage::showPointDetails);
-    connect(m_chartView, &SweepChartView::pointActivated, this, &SweepPage::openRun);
+    connect(m_chartView, &PlotView::itemHighlighted, this, &SweepPage::showPointDetails);
+    connect(m_chartView, &PlotView::itemActivated, this, &SweepPage::openRun);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &SweepPage::retranslate);
 }
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/compare/sweep_chart_view.h"
-#include "ui/plot/slide.h"
+#include "ui/compare/export_button.h"
+#include "ui/compare/sweep_table.h"
+#include "ui/plot/plot_view.h"
 #include "ui/session/experiment_controller.h"
 
 #include <QComboBox>
@@ -31,9 +32,6 @@ public:
     ~SweepPage() override;
 
     [[nodiscard]] ExperimentController& sweep() { return *m_sweep; }
-    bool savePng(const QString& path) const;  ///< Exports the visible chart as a slide.
-    bool saveSvg(const QString& path) const;
-    bool saveCsv(const QString& path) const;  ///< Exports one row per run.
 
 public Q_SLOTS:
     void start();
@@ -49,7 +47,6 @@ private:
     QWidget* makeSetup();
     QWidget* makeSummaryPanel();
     QWidget* makeChartPanel();
-    void makeExports();
     void connectAll();
     void refresh();
     void onSweepUpdated();
@@ -65,7 +62,6 @@ private:
     void openRun(int point);
     void askForFolder();
     void makeReport();
-    void askAndExport(const QString& filter, bool (SweepPage::*save)(const QString&) const);
     [[nodiscard]] bool canStart() const;
     [[nodiscard]] Slide slide() const;
     [[nodiscard]] QString conditionsText() const;
@@ -85,13 +81,14 @@ private:
     QButtonGroup* m_charts;
     QLabel *m_metricLabel, *m_acrossLabel, *m_downLabel;
     QComboBox *m_metric, *m_across, *m_down;
-    QPushButton *m_report, *m_export;
-    QAction *m_png = nullptr, *m_svg = nullptr, *m_csv = nullptr;
+    QPushButton* m_report;
+    ExportButton* m_export;
     QWidget* m_choices;  ///< The chart controls, which are visible only once there are results.
-    SweepChartView* m_chartView;
+    PlotView* m_chartView;
     QLabel* m_pointDetails;
     std::shared_ptr<const gossip::ExperimentPlan> m_shownPlan;
     std::size_t m_shownRows = 0;
+    SweepTable m_table;
 };
 
 }  // namespace gossip::ui

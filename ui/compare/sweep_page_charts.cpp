@@ -2,6 +2,7 @@
 // The charts of SweepPage: which are available, what they show, and the details of a hovered setting.
 #include "ui/compare/sweep_page.h"
 
+#include "ui/compare/sweep_figures.h"
 #include "ui/compare/sweep_presentation.h"
 
 #include <QButtonGroup>
@@ -16,9 +17,7 @@ void SweepPage::refreshCharts()
 {
     const gossip::ExperimentPlan* plan = m_sweep->plan().get();
     const std::size_t rows = m_sweep->rows().size();
-    for (QAction* action : {m_png, m_svg, m_csv}) {
-        action->setEnabled(rows > 0);
-    }
+    m_export->setAvailable(rows > 0, rows > 0);
     m_choices->setVisible(rows > 0);
     m_chartView->setVisible(rows > 0);
     m_pointDetails->setAlignment(rows > 0 ? Qt::AlignLeft | Qt::AlignVCenter : Qt::AlignCenter);
@@ -28,7 +27,7 @@ void SweepPage::refreshCharts()
     if (m_sweep->plan() == m_shownPlan && rows == m_shownRows) {
         return;
     }
-    m_chartView->setTable(sweepTable(*plan, m_sweep->rows()));
+    m_table = sweepTable(*plan, m_sweep->rows());
     m_shownPlan = m_sweep->plan();
     m_shownRows = rows;
     refreshChoices();
@@ -37,7 +36,7 @@ void SweepPage::refreshCharts()
 /// Refills the combo boxes. The user's selection is kept as long as the items are unchanged.
 void SweepPage::refreshChoices()
 {
-    const SweepTable& table = m_chartView->table();
+    const SweepTable& table = m_table;
     QStringList axes;
     QStringList metrics;
     for (const SweepAxis& axis : table.axes) {
@@ -66,22 +65,19 @@ void SweepPage::refreshChoices()
 
 void SweepPage::applyChartChoice()
 {
-    const SweepTable& table = m_chartView->table();
+    const SweepTable& table = m_table;
     const bool hasTwo = table.axes.size() > 1;
     const bool hasAny = !table.axes.empty() && !table.points.empty();
     m_charts->button(int(SweepChart::map))->setEnabled(hasTwo);
     m_charts->button(int(SweepChart::front))->setEnabled(hasAny && table.hasTargetMetrics);
-    for (const SweepChart chart : {SweepChart::lines, SweepChart::parallel}) {
-        m_charts->button(int(chart))->setEnabled(hasAny);
-    }
+    m_charts->button(int(SweepChart::lines))->setEnabled(hasAny);
     if (hasAny && !m_charts->checkedButton()->isEnabled()) {
         m_charts->button(int(SweepChart::lines))->setChecked(true);
     }
     const auto chart = SweepChart(m_charts->checkedId());
-    const bool hasAxes = chart == SweepChart::map || chart == SweepChart::lines;
     m_metric->setEnabled(hasAny && chart != SweepChart::front);
     for (QComboBox* box : {m_across, m_down}) {
-        box->setEnabled(hasTwo && hasAxes);
+        box->setEnabled(hasTwo && chart != SweepChart::front);
     }
     // Keep the axes distinct by changing the other box.
     if (hasTwo && m_across->currentIndex() == m_down->currentIndex()) {
@@ -89,16 +85,14 @@ void SweepPage::applyChartChoice()
         const QSignalBlocker blocker(other);
         other->setCurrentIndex((other->currentIndex() + 1) % other->count());
     }
-    if (hasAny) {
-        m_chartView->setChoice({chart, std::max(0, m_metric->currentIndex()), std::max(0, m_across->currentIndex()),
-                                std::max(0, m_down->currentIndex())});
-    }
+    const SweepChartOptions choice{chart, m_metric->currentIndex(), m_across->currentIndex(), m_down->currentIndex()};
+    m_chartView->setFigure(hasAny ? sweepFigure(table, choice) : report::HeatMap());
     showPointDetails(-1);
 }
 
 void SweepPage::showPointDetails(int point)
 {
-    const SweepTable& table = m_chartView->table();
+    const SweepTable& table = m_table;
     if (point < 0) {
         return m_pointDetails->setText(table.points.empty()
                                            ? tr("Start the search, and pictures of all settings will be here.")
@@ -108,14 +102,11 @@ void SweepPage::showPointDetails(int point)
     QStringList metrics;
     for (std::size_t i = 0; i < table.metrics.size() && i < 3; ++i) {
         const std::optional<gossip::SeedStats>& spread = shown.metrics[i];
-        const QString value =
-            !table.hasTargetMetrics && (!spread || spread->count < shown.runs) ? QStringLiteral("–")
-            : !spread                                                          ? tr("not reached")
-            : spread->count < shown.runs ? tr("reached with %1 of %2 seeds only").arg(spread->count).arg(shown.runs)
-            : spread->count > 1
-                ? tr("%1 to %2", "over the seeds")
-                      .arg(table.metrics[i].text(spread->minimum), table.metrics[i].text(spread->maximum))
-                : table.metrics[i].text(spread->mean);
+        const QString value = !table.hasTargetMetrics && (!spread || spread->count < shown.runs) ? QStringLiteral("–")
+                              : !spread                                                          ? tr("not reached")
+                              : spread->count < shown.runs
+                                  ? tr("reached with %1 of %2 seeds only").arg(spread->count).arg(shown.runs)
+                                  : sweepStatsText(*spread, table.metrics[i]);
         metrics << tr("%1: %2", "a figure and its value").arg(table.metrics[i].name, value);
     }
     const gossip::ExperimentPlan& plan = *m_sweep->plan();
@@ -128,7 +119,7 @@ void SweepPage::showPointDetails(int point)
 /// Opens the setting's run with the first seed.
 void SweepPage::openRun(int point)
 {
-    const gossip::Trial& run = m_sweep->plan()->runs[m_chartView->table().points[std::size_t(point)].run];
+    const gossip::Trial& run = m_sweep->plan()->runs[m_table.points[std::size_t(point)].run];
     const QString folder = m_sweep->folder() + QLatin1String("/runs/") + QString::fromStdString(run.name);
     if (QFileInfo::exists(folder + QLatin1String("/metrics.csv"))) {
         Q_EMIT openRunRequested(folder);

@@ -2,29 +2,13 @@
 // The texts and exports of SweepPage.
 #include "ui/compare/sweep_page.h"
 
-#include "ui/common/csv_bom.h"
 #include "ui/common/explain_control.h"
 #include "ui/common/report_dialog.h"
-#include "ui/common/save_dialog.h"
 
 #include <QButtonGroup>
 #include <QDir>
-#include <QMenu>
 
 namespace gossip::ui {
-
-void SweepPage::makeExports()
-{
-    auto* menu = new QMenu(this);
-    m_png =
-        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("PNG (*.png)"), &SweepPage::savePng); });
-    m_svg =
-        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("SVG (*.svg)"), &SweepPage::saveSvg); });
-    m_csv =
-        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("CSV (*.csv)"), &SweepPage::saveCsv); });
-    m_export->setMenu(menu);
-    connect(m_report, &QPushButton::clicked, this, &SweepPage::makeReport);
-}
 
 void SweepPage::makeReport()
 {
@@ -33,38 +17,10 @@ void SweepPage::makeReport()
     dialog->open();
 }
 
-void SweepPage::askAndExport(const QString& filter, bool (SweepPage::*save)(const QString&) const)
-{
-    const QString ending = filter.section(QLatin1Char('*'), 1).chopped(1);
-    const QString path =
-        askWhereToSave(this, tr("Save the search"), QDir::home().filePath(QLatin1String("search") + ending), filter);
-    if (!path.isEmpty() && !(this->*save)(path)) {
-        Q_EMIT failed(tr("%1 cannot be written.").arg(QDir::toNativeSeparators(path)));
-    }
-}
-
 /// The exported file embeds the first run's scenario.
 Slide SweepPage::slide() const
 {
-    return {m_headline->text(), conditionsText(),
-            [this](QPainter& painter, const QSizeF& size) { m_chartView->draw(painter, size); },
-            m_sweep->plan()->firstScenario};
-}
-
-bool SweepPage::savePng(const QString& path) const
-{
-    return slide().savePng(path);
-}
-
-bool SweepPage::saveSvg(const QString& path) const
-{
-    return slide().saveSvg(path);
-}
-
-bool SweepPage::saveCsv(const QString& path) const
-{
-    return saveFileAtomically(
-        path, csvByteOrderMark() + QByteArray::fromStdString(gossip::trialsCsv(*m_sweep->plan(), m_sweep->rows())));
+    return m_chartView->slide(conditionsText(), m_sweep->plan()->firstScenario);
 }
 
 void SweepPage::retranslate()
@@ -77,12 +33,8 @@ void SweepPage::retranslate()
     m_acrossLabel->setText(tr("Across"));
     m_downLabel->setText(tr("Down"));
     m_report->setText(tr("Make a report…"));
-    m_export->setText(tr("Export"));
-    m_png->setText(tr("Picture (PNG)…"));
-    m_svg->setText(tr("Picture (SVG)…"));
-    m_csv->setText(tr("Figures (CSV)…"));
-    const QString charts[] = {tr("Map"), tr("Lines"), tr("Trade-offs"), tr("All at once")};
-    for (int chart = 0; chart < 4; ++chart) {
+    const QString charts[] = {tr("Heat map"), tr("Lines"), tr("Trade-offs")};
+    for (int chart = 0; chart < 3; ++chart) {
         m_charts->button(chart)->setText(charts[chart]);
     }
     m_chartView->setAccessibleName(tr("Picture of the search"));
@@ -114,17 +66,12 @@ void SweepPage::updateHelpTexts()
     explainControl(m_report, m_report->text(),
                    tr("Puts the answer in sentences, figures and tables, to print or hand on. PDF or web page, in "
                       "Japanese or English."));
-    explainControl(m_export, m_export->text(),
-                   tr("Saves the picture, or the figures of all runs. Nothing leaves this PC by itself."));
-    const QString chartHelp[] = {
-        tr("Two things that vary, a cell for each setting. A click opens its run."),
-        tr("One thing that varies, a line for each value of another. The band is the spread over "
-           "the seeds."),
-        tr("Time against traffic, with accuracy as colour. Ringed settings are those worth "
-           "choosing from."),
-        tr("Every setting is a line through all its values to what came of it. So it is seen which "
-           "values the good ones share.")};
-    for (int chart = 0; chart < 4; ++chart) {
+    const QString chartHelp[] = {tr("Two things that vary, a cell for each setting. A click opens its run."),
+                                 tr("Plots the metric over one parameter, with a line for each value of another. The "
+                                    "band is the 95 % confidence interval over seeds."),
+                                 tr("Time against traffic, with accuracy as colour. Ringed settings are those worth "
+                                    "choosing from.")};
+    for (int chart = 0; chart < 3; ++chart) {
         explainControl(m_charts->button(chart), m_charts->button(chart)->text(), chartHelp[chart]);
     }
 }

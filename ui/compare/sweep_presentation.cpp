@@ -53,8 +53,10 @@ std::vector<SweepMetricSource> sweepMetricSources(const gossip::Scenario& scenar
     std::vector<SweepMetricSource> measures;
     if (measuresTimeToTarget(scenario)) {
         const QString goal = compactPercentText(scenario.effectiveTargetAccuracy());
-        measures = {{{SweepPresentationTr::tr("Time until %1").arg(goal), secondsText}, &Setting::timeToTargetS},
-                    {{SweepPresentationTr::tr("Data sent until %1").arg(goal), bytesText}, &Setting::bytesToTarget}};
+        measures = {{{SweepPresentationTr::tr("Time until %1").arg(goal), secondsText, false, false, false, true},
+                     &Setting::timeToTargetS},
+                    {{SweepPresentationTr::tr("Data sent until %1").arg(goal), bytesText, false, false, true},
+                     &Setting::bytesToTarget}};
     }
     if (scenario.workload == gossip::Workload::training) {
         measures.push_back({{scenario.evaluation.metric == gossip::Metric::balancedAccuracy
@@ -62,9 +64,11 @@ std::vector<SweepMetricSource> sweepMetricSources(const gossip::Scenario& scenar
                                  : SweepPresentationTr::tr("Accuracy at the end"),
                              shareText, true, true},
                             &Setting::accuracy});
+        measures.push_back({{SweepPresentationTr::tr("Final training loss"), distanceText}, &Setting::trainLoss});
     }
     measures.push_back({{SweepPresentationTr::tr("Divergence at the end"), distanceText}, &Setting::consensusDistance});
-    measures.push_back({{SweepPresentationTr::tr("Data sent in all"), bytesText}, &Setting::bytesSent});
+    measures.push_back(
+        {{SweepPresentationTr::tr("Data sent in all"), bytesText, false, false, true}, &Setting::bytesSent});
     measures.push_back(
         {{SweepPresentationTr::tr("Share of time spent waiting"), shareText, false, true}, &Setting::waitedShare});
     return measures;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/plot/plot_view.h"
+
 #include <QStringList>
-#include <QWidget>
 
 #include <functional>
 #include <vector>
@@ -17,10 +18,8 @@ struct HeatValues {
     double maxValue = 0.0;      ///< The value of the strongest color; 0 means the largest cell value.
 };
 
-/// Displays a matrix as square colored cells with a color scale below. A cell's description appears in a tooltip and,
-/// during keyboard navigation with the arrow keys, below the matrix. If space is short, only some rows and columns are
-/// labeled.
-class HeatMap : public QWidget {
+/// Displays a matrix as square colored cells with a color scale below. A tooltip describes each cell.
+class HeatMap : public PlotView {
     Q_OBJECT
 public:
     /// Returns the description of a cell, such as "A-1 to B-2: 0.42".
@@ -35,38 +34,15 @@ public:
     void setMarked(int index);
     [[nodiscard]] const HeatValues& values() const { return m_values; }
     [[nodiscard]] QString cellText(int row, int column) const;
-    [[nodiscard]] bool hasHeightForWidth() const override { return true; }
-    [[nodiscard]] int heightForWidth(int width) const override;
-    [[nodiscard]] QSize sizeHint() const override;
-    [[nodiscard]] QSize minimumSizeHint() const override;
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
-    void keyPressEvent(QKeyEvent* event) override;
-    void focusInEvent(QFocusEvent* event) override;
-    void focusOutEvent(QFocusEvent* event) override;
-    bool event(QEvent* event) override;
 
 private:
-    [[nodiscard]] int rows() const { return int(m_values.rows.size()); }
-    [[nodiscard]] int columns() const { return int(m_values.columns.size()); }
-    [[nodiscard]] double scaleMaximum() const;
-    [[nodiscard]] double rowLabelWidth() const;
-    [[nodiscard]] double cellSide(double width) const;
-    [[nodiscard]] double headerHeight() const;
-    [[nodiscard]] QRectF matrixRect() const;
-    void paintCells(QPainter& painter) const;
-    void paintNames(QPainter& painter) const;
-    void paintScale(QPainter& painter) const;
-    void setCurrentCell(int row, int column);
+    void showValues();
 
     HeatValues m_values;
     QString m_axes;
     CellText m_cellText;
     std::function<QString(double)> m_valueText;
     int m_marked = -1;
-    int m_row = 0;
-    int m_column = 0;
 };
 
 }  // namespace gossip::ui

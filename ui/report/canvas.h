@@ -11,7 +11,7 @@
 
 #include <vector>
 
-/// The drawing interface for report figures, implemented for PDF and SVG. All lengths are in points (1/72 inch). Colors
+/// The drawing interface for figures, implemented for QPainter and SVG. All lengths are in points (1/72 inch). Colors
 /// are names from theme.json, so that a page can be rendered in a light and a dark theme.
 namespace gossip::ui {
 
@@ -33,11 +33,12 @@ struct TextStyle {
     bool isVertical = false;  ///< Rotated by 90 degrees to read from bottom to top.
 };
 
-/// An abstract surface on which figures draw polylines, rectangles and text.
+/// An abstract surface on which figures draw lines, areas and text.
 class Canvas {
 public:
     virtual ~Canvas() = default;
     virtual void drawPolyline(const std::vector<QPointF>& points, const Stroke& stroke) = 0;
+    virtual void fillPolygon(const std::vector<QPointF>& points, const QString& color, double opacity = 1.0) = 0;
     virtual void fillRect(const QRectF& box, const QString& color, double opacity = 1.0) = 0;
     /// \param at The anchor point, on the baseline.
     virtual void drawText(const QPointF& at, const QString& text, const TextStyle& style) = 0;

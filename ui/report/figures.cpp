@@ -2,83 +2,56 @@
 #include "ui/report/figures.h"
 
 #include "ui/plot_layout/axis_steps.h"
+#include "ui/report/figure_parts.h"
+
+#include <gossip/core/format.h>
 
 #include <algorithm>
 #include <cmath>
-#include <type_traits>
 
 namespace gossip::ui {
 
 namespace {
 
-namespace rep = gossip::report;
+using AxisScale = report::Axis::Scale;
 
-constexpr double kBarRowHeight = 27.0;
-constexpr double kMinBarRowHeight = 22.5;
-constexpr double kBarFooterHeight = 28.0;
-constexpr double kBarLegendHeight = 12.0;
-constexpr double kBarThickness = 9.0;
-constexpr double kBarNameBaseline = 10.5;  // Distance below the top of the row.
-constexpr int kBarTicks = 5;
+constexpr double kFigureTitleSize = 8.5;
+constexpr int kHeatLevels = 6;
 
-/// Returns the space below the bars, for the axis and the legend.
-double barFooterHeight(const rep::BarFigure& figure)
+double titleHeightOf(const LocalizedText& title)
 {
-    return kBarFooterHeight + (figure.hatchingLabel.text.empty() ? 0.0 : kBarLegendHeight);
+    return title.text.empty() ? 0.0 : 15.0;
 }
 
-/// Fills a rectangle with diagonal hatching.
-void hatch(const QRectF& box, const QString& color, Canvas& canvas)
+double onScale(AxisScale scale, double value)
 {
-    constexpr double kGap = 3.5;
-    for (double from = box.left() - box.height(); from < box.right(); from += kGap) {
-        const double left = std::max(from, box.left());
-        const double right = std::min(from + box.height(), box.right());
-        if (right > left) {
-            canvas.drawPolyline({{left, box.bottom() - (left - from)}, {right, box.bottom() - (right - from)}},
-                                {color, 0.6});
-        }
-    }
+    return scale == AxisScale::logarithmic  ? std::log(value)
+           : scale == AxisScale::squareRoot ? std::sqrt(value)
+                                            : value;
 }
 
-void drawBar(const rep::Bar& bar, const QRectF& row, double perUnit, const ReportLanguage& language, Canvas& canvas)
+/// Returns the center of a text of the given length that is as close to \p wanted as the limits allow.
+double centerWithin(double wanted, double length, double low, double high)
 {
-    const QString color = colorName(bar.colorRole);
-    const double top = row.top() + kBarNameBaseline + 3.0;
-    const double middle = top + kBarThickness / 2.0;
-    const QString name = elideToWidth(language.text(bar.name), kFigureFontSize + 0.5, row.width());
-    canvas.fillRect(
-        QRectF(row.left(), row.top() + 2.0, reportTextWidth(name, kFigureFontSize + 0.5) + 2.0, kBarNameBaseline + 1.0),
-        QStringLiteral("panel"));  // Keeps grid lines from running through the name.
-    canvas.drawText({row.left(), row.top() + kBarNameBaseline}, name, {kFigureFontSize + 0.5});
-    const QString label = language.text(bar.label);
-    if (!bar.value) {
-        canvas.drawPolyline({{row.left(), top}, {row.left(), top + kBarThickness}}, {QStringLiteral("border")});
-        canvas.drawText({row.left() + 5.0, middle + 2.7}, label, {kFigureFontSize, QStringLiteral("muted")});
-        return;
-    }
-    const double waited = std::clamp(bar.waited, 0.0, *bar.value) * perUnit;
-    const QRectF all(row.left(), top, std::max(0.6, *bar.value * perUnit), kBarThickness);
-    canvas.fillRect(QRectF(all.left(), top, all.width() - waited, kBarThickness), color);
-    if (waited > 0.5) {
-        const QRectF end(all.right() - waited, top, waited, kBarThickness);
-        canvas.fillRect(end, color, 0.18);
-        hatch(end, color, canvas);
-    }
-    double right = all.right();
-    if (bar.seedRange.second > bar.seedRange.first) {
-        const double low = row.left() + bar.seedRange.first * perUnit;
-        const double high = row.left() + bar.seedRange.second * perUnit;
-        canvas.drawPolyline({{low, middle}, {high, middle}}, {QStringLiteral("ink"), 0.9});
-        for (const double x : {low, high}) {
-            canvas.drawPolyline({{x, middle - 2.5}, {x, middle + 2.5}}, {QStringLiteral("ink"), 0.9});
-        }
-        right = std::max(right, high);
-    }
-    canvas.drawText({right + 4.0, middle + 2.9}, label, {kFigureFontSize + 0.5, QStringLiteral("ink"), true});
+    return std::max(low + length / 2.0, std::min(wanted, high - length / 2.0));
 }
 
 }  // namespace
+
+double AxisMap::position(double value) const
+{
+    const double start = onScale(scale, low);
+    return std::lerp(from, to, (onScale(scale, std::clamp(value, low, high)) - start) / (onScale(scale, high) - start));
+}
+
+double AxisMap::value(double position) const
+{
+    const double share = std::clamp((position - from) / (to - from), 0.0, 1.0);
+    const double scaled = std::lerp(onScale(scale, low), onScale(scale, high), share);
+    return scale == AxisScale::logarithmic  ? std::exp(scaled)
+           : scale == AxisScale::squareRoot ? scaled * scaled
+                                            : scaled;
+}
 
 QString elideToWidth(const QString& text, double size, double width)
 {
@@ -100,91 +73,148 @@ QString elideToWidth(const QString& text, double size, double width)
     return keeping(count);
 }
 
-FigureHeight figureHeight(const rep::Figure& figure, double width, const ReportLanguage& language)
+FigureHeight figureHeight(const report::Figure& figure, double width, const TextOf& text)
 {
     return std::visit(
         [&](const auto& each) -> FigureHeight {
-            using Kind = std::decay_t<decltype(each)>;
-            if constexpr (std::is_same_v<Kind, rep::LineFigure>) {
-                return {std::clamp(0.46 * width, 170.0, 225.0), 165.0};
-            } else if constexpr (std::is_same_v<Kind, rep::BarFigure>) {
-                const double rest = kFigureTitleHeight + barFooterHeight(each);
-                return {rest + kBarRowHeight * double(each.bars.size()),
-                        rest + kMinBarRowHeight * double(each.bars.size())};
-            } else if constexpr (std::is_same_v<Kind, rep::HeatMap>) {
-                const double rest = kFigureTitleHeight + kHeatLabelHeight + 2.0;
-                return {rest + kMaxHeatCellHeight * double(each.cells.size()),
-                        rest + kMinHeatCellHeight * double(each.cells.size())};
-            } else {
-                const auto height = [&](const MatrixLayout& measure) {
-                    return kFigureTitleHeight + measure.above + measure.cell * double(each.names.size()) + 2.0;
-                };
-                return {height(layoutMatrix(each, width, kMaxMatrixCellSize, language)),
-                        height(layoutMatrix(each, width, kCompactMatrixCellSize, language))};
-            }
+            const FigureHeight body = bodyHeight(each, width, text);
+            return {titleHeightOf(each.title) + body.preferred, titleHeightOf(each.title) + body.minimum};
         },
         figure);
 }
 
-void drawFigure(const rep::Figure& figure, const QRectF& rect, const ReportLanguage& language, Canvas& canvas)
+FigureLayout drawFigure(const report::Figure& figure, const QRectF& rect, const FigureContext& context)
 {
-    std::visit(
+    return std::visit(
         [&](const auto& each) {
-            using Kind = std::decay_t<decltype(each)>;
-            canvas.drawText({rect.left(), rect.top() + 9.0}, elideToWidth(language.text(each.title), 9.0, rect.width()),
-                            {9.0, QStringLiteral("ink"), true});
-            const QRectF rest = rect.adjusted(0.0, kFigureTitleHeight, 0.0, 0.0);
-            if constexpr (std::is_same_v<Kind, rep::LineFigure>) {
-                drawLines(each, rest, language, canvas);
-            } else if constexpr (std::is_same_v<Kind, rep::BarFigure>) {
-                drawBars(each, rest, language, canvas);
-            } else if constexpr (std::is_same_v<Kind, rep::HeatMap>) {
-                drawHeatMap(each, rest, language, canvas);
-            } else {
-                drawMatrix(each, rest, language, canvas);
+            if (!each.title.text.empty()) {
+                context.canvas.drawText({rect.left(), rect.top() + 9.0},
+                                        elideToWidth(context.text(each.title), kFigureTitleSize, rect.width()),
+                                        {kFigureTitleSize, QStringLiteral("ink"), true});
             }
+            return drawBody(each, rect.adjusted(0.0, titleHeightOf(each.title), 0.0, 0.0), context);
         },
         figure);
 }
 
-void drawBars(const rep::BarFigure& figure, const QRectF& rect, const ReportLanguage& language, Canvas& canvas)
+QString axisValueText(const report::Axis& axis, double value, int digits)
 {
-    double longest = 0.0;
-    double endText = 0.0;
-    for (const rep::Bar& bar : figure.bars) {
-        if (bar.value) {
-            longest = std::max({longest, *bar.value, bar.seedRange.second});
-            endText = std::max(endText, reportTextWidth(language.text(bar.label), kFigureFontSize + 0.5, true));
+    value += 0.0;  // Turns a negative zero into zero.
+    const ByteUnit unit = byteUnit(value);
+    return QString::fromStdString(axis.isPercent ? formatSignificant(100.0 * value, digits) + " %"
+                                  : axis.isBytes ? formatSignificant(value / unit.bytes, digits) + " " + unit.name
+                                                 : formatSignificant(value, digits));
+}
+
+double labelWidth(const QString& text)
+{
+    return reportTextWidth(text, kFigureFontSize);
+}
+
+void drawLabel(const QPointF& at, const QString& text, double width, Qt::AlignmentFlag alignment, Canvas& canvas,
+               const char* color, bool isBold)
+{
+    if (!text.isEmpty()) {
+        canvas.drawText(at + QPointF(0.0, 0.36 * kFigureFontSize), elideToWidth(text, kFigureFontSize, width + 0.1),
+                        {kFigureFontSize, QLatin1String(color), isBold, alignment});
+    }
+}
+
+double rowFor(const LocalizedText& text)
+{
+    return text.text.empty() ? 0.0 : kFigureTextRow;
+}
+
+void drawTitleBelow(const QString& title, const QRectF& rect, const QRectF& plot, Canvas& canvas)
+{
+    const double x =
+        centerWithin(plot.center().x(), std::min(labelWidth(title), rect.width()), rect.left(), rect.right());
+    drawLabel({x, rect.bottom() - kFigureTextRow / 2.0}, title, rect.width(), Qt::AlignHCenter, canvas, "muted");
+}
+
+void drawTitleLeft(const QString& title, const QRectF& rect, const QRectF& plot, Canvas& canvas)
+{
+    if (!title.isEmpty()) {
+        const QString shown = elideToWidth(title, kFigureFontSize, rect.height());
+        canvas.drawText({rect.left() + kFigureFontSize,
+                         centerWithin(plot.center().y(), labelWidth(shown), rect.top(), rect.bottom())},
+                        shown, {kFigureFontSize, QStringLiteral("muted"), false, Qt::AlignHCenter, true});
+    }
+}
+
+std::vector<TickLabel> ticksOf(const report::Axis& axis, const AxisMap& map, const TextOf& text)
+{
+    std::vector<TickLabel> ticks;
+    for (const report::Tick& tick : axis.ticks) {
+        ticks.push_back({tick.at, text(tick.label)});
+    }
+    if (!ticks.empty()) {
+        return ticks;
+    }
+    const int most = std::clamp(int(std::abs(map.to - map.from) / 14.0), 3, 6);
+    std::vector<double> values =
+        map.scale == AxisScale::logarithmic ? logTicks(map.low, map.high, most + 3) : std::vector<double>();
+    if (values.size() < 2) {
+        values = linearTicks(map.low, map.high, most);
+    }
+    for (const double value : values) {
+        ticks.push_back({value, axisValueText(axis, value, 6)});
+    }
+    return ticks;
+}
+
+void drawTicksBelow(const std::vector<TickLabel>& ticks, const AxisMap& map, double y, const QRectF& bounds,
+                    Canvas& canvas)
+{
+    double freeFrom = bounds.left() - 1.0;
+    for (const TickLabel& tick : ticks) {
+        const double x = map.position(tick.value);
+        canvas.drawPolyline({{x, y}, {x, y + 2.0}}, {QStringLiteral("border"), 0.5});
+        const double width = labelWidth(tick.text);
+        const double center = centerWithin(x, width, bounds.left(), bounds.right());
+        if (center - width / 2.0 >= freeFrom) {
+            drawLabel({center, y + 7.0}, tick.text, width, Qt::AlignHCenter, canvas, "muted");
+            freeFrom = center + width / 2.0 + 4.0;
         }
     }
-    const double perUnit = longest > 0.0 ? (rect.width() - endText - 8.0) / longest : 0.0;
-    const double row =
-        std::clamp((rect.height() - barFooterHeight(figure)) / double(std::max<std::size_t>(1, figure.bars.size())),
-                   kMinBarRowHeight, kBarRowHeight);
-    const double foot = rect.top() + row * double(figure.bars.size()) + 4.0;
-    if (longest > 0.0) {
-        for (const double tick : linearTicks(0.0, longest, kBarTicks)) {
-            const double x = rect.left() + tick * perUnit;
-            canvas.drawPolyline({{x, rect.top() + 2.0}, {x, foot}}, {QStringLiteral("grid"), 0.5});
-            canvas.drawText({x, foot + 8.0}, QString::number(tick),
-                            {kFigureFontSize - 0.5, QStringLiteral("muted"), false,
-                             tick == 0.0 ? Qt::AlignLeft : Qt::AlignHCenter});
-        }
+}
+
+std::vector<QPointF> cornersOf(const QRectF& box)
+{
+    return {box.topLeft(), box.topRight(), box.bottomRight(), box.bottomLeft(), box.topLeft()};
+}
+
+void drawOutline(const QRectF& box, const Stroke& stroke, Canvas& canvas)
+{
+    canvas.drawPolyline(cornersOf(box), stroke);
+}
+
+void fillWithHeat(const std::vector<QPointF>& polygon, double share, Canvas& canvas)
+{
+    // A canvas knows only named colors, so two neighboring ones are blended.
+    const double place = (share > 0.0 ? std::min(share, 1.0) : 0.0) * (kHeatLevels - 1);
+    const int level = int(place);
+    canvas.fillPolygon(polygon, QStringLiteral("heat%1").arg(level));
+    if (place - level > 0.02) {
+        canvas.fillPolygon(polygon, QStringLiteral("heat%1").arg(level + 1), place - level);
     }
-    double top = rect.top();
-    for (const rep::Bar& bar : figure.bars) {
-        drawBar(bar, QRectF(rect.left(), top, rect.width(), row), perUnit, language, canvas);
-        top += row;
+}
+
+void drawHeatLegend(const report::HeatLegend& legend, const QRectF& rect, const FigureContext& context)
+{
+    if (legend.high.text.empty()) {
+        return;
     }
-    canvas.drawText({rect.left(), foot + 18.0}, language.text(figure.x.title),
-                    {kFigureFontSize, QStringLiteral("muted")});
-    if (!figure.hatchingLabel.text.empty()) {
-        const QRectF sample(rect.left(), foot + 23.5, 14.0, 7.0);
-        canvas.fillRect(sample, QStringLiteral("muted"), 0.18);
-        hatch(sample, QStringLiteral("muted"), canvas);
-        canvas.drawText({sample.right() + 4.0, foot + 30.0}, language.text(figure.hatchingLabel),
-                        {kFigureFontSize, QStringLiteral("muted")});
+    const QString low = context.text(legend.low);
+    const QString high = context.text(legend.high);
+    const double y = rect.bottom() - kFigureTextRow / 2.0;
+    const double swatch = std::clamp((rect.width() - labelWidth(low + high) - 8.0) / kHeatLevels, 2.0, 10.0);
+    drawLabel({rect.left(), y}, low, rect.width(), Qt::AlignLeft, context.canvas, "muted");
+    double x = rect.left() + labelWidth(low) + 3.0;
+    for (int level = 0; level < kHeatLevels; ++level, x += swatch) {
+        context.canvas.fillRect({x, y - 3.0, swatch, 6.0}, QStringLiteral("heat%1").arg(level));
     }
+    drawLabel({x + 3.0, y}, high, rect.right() - x - 3.0, Qt::AlignLeft, context.canvas, "muted");
 }
 
 }  // namespace gossip::ui

@@ -4,51 +4,65 @@
 #include "ui/report/canvas.h"
 #include "ui/report/report_language.h"
 
-#include <gossip/report/report.h>
+#include <gossip/report/figure.h>
 
+#include <vector>
+
+/// Draws every chart except the live ones, for the window, exported images and reports. Lengths are in points.
 namespace gossip::ui {
 
-/// The preferred and the minimum height of a figure at a given width, in points.
+/// Where and how a figure is drawn.
+struct FigureContext {
+    Canvas& canvas;
+    TextOf text;
+    int highlightedItem = -1;
+    int highlightedLine = -1;  ///< The other lines are faded.
+};
+
+/// Converts between the values of an axis and positions on the canvas.
+struct AxisMap {
+    report::Axis::Scale scale = report::Axis::Scale::linear;
+    double low = 0.0;
+    double high = 1.0;
+    double from = 0.0;  ///< The position of `low`.
+    double to = 1.0;
+
+    [[nodiscard]] double position(double value) const;  ///< Values outside the range map to its ends.
+    [[nodiscard]] double value(double position) const;
+};
+
+/// Where the parts of a figure were drawn.
+struct FigureLayout {
+    struct Area {
+        QRectF rect;
+        int id = 0;
+    };
+    struct Sample {
+        QPointF at;
+        std::size_t line = 0;
+        std::size_t point = 0;
+    };
+    QRectF plot;  ///< The area inside the axes, or the cells of a heat map.
+    AxisMap x;
+    AxisMap y;
+    std::vector<Area> items;
+    std::vector<Area> labels;     ///< The labels of the lines, by the index of the line.
+    std::vector<Sample> samples;  ///< The points of the labeled lines.
+};
+
+/// The preferred and the minimum height of a figure at a given width.
 struct FigureHeight {
     double preferred = 0.0;
     double minimum = 0.0;
 };
-FigureHeight figureHeight(const gossip::report::Figure& figure, double width, const ReportLanguage& language);
+FigureHeight figureHeight(const report::Figure& figure, double width, const TextOf& text);
 
-/// Draws a figure into \p rect, which must be at least as high as the minimum that figureHeight() returns.
-void drawFigure(const gossip::report::Figure& figure, const QRectF& rect, const ReportLanguage& language,
-                Canvas& canvas);
+FigureLayout drawFigure(const report::Figure& figure, const QRectF& rect, const FigureContext& context);
 
-/// The following functions each draw one kind of figure, without its title.
-void drawLines(const gossip::report::LineFigure& figure, const QRectF& rect, const ReportLanguage& language,
-               Canvas& canvas);
-void drawBars(const gossip::report::BarFigure& figure, const QRectF& rect, const ReportLanguage& language,
-              Canvas& canvas);
-void drawMatrix(const gossip::report::MatrixFigure& figure, const QRectF& rect, const ReportLanguage& language,
-                Canvas& canvas);
-void drawHeatMap(const gossip::report::HeatMap& figure, const QRectF& rect, const ReportLanguage& language,
-                 Canvas& canvas);
-/// The maximum and minimum height of a heat map cell, and the space for the column labels, in points.
-inline constexpr double kMaxHeatCellHeight = 26.0;
-inline constexpr double kMinHeatCellHeight = 13.0;
-inline constexpr double kHeatLabelHeight = 23.0;
-/// The side length of a matrix's cells and the space for the labels to their left and above them, in points.
-struct MatrixLayout {
-    double cell = 0.0;
-    double left = 0.0;
-    double above = 0.0;
-};
-inline constexpr double kMaxMatrixCellSize = 22.0;
-inline constexpr double kCompactMatrixCellSize = 14.0;  ///< Used when a page is nearly full.
-/// Lays out a matrix figure for the given width.
-/// \param largest The maximum cell size, however much space there is.
-MatrixLayout layoutMatrix(const gossip::report::MatrixFigure& figure, double width, double largest,
-                          const ReportLanguage& language);
+/// Formats a value of an axis with its unit.
+QString axisValueText(const report::Axis& axis, double value, int digits);
 
-inline constexpr double kFigureTitleHeight = 16.0;
-inline constexpr double kFigureFontSize = 7.5;
-
-/// Shortens \p text to fit into \p width, ending it with "…" if anything was removed.
+/// Shortens \p text to fit into \p width, with "…" in place of what was removed.
 QString elideToWidth(const QString& text, double size, double width);
 
 }  // namespace gossip::ui

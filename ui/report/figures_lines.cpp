@@ -1,216 +1,417 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/report/figures.h"
+#include "ui/report/figure_parts.h"
 
 #include "ui/plot_layout/axis_steps.h"
 #include "ui/plot_layout/label_layout.h"
 
 #include <algorithm>
 #include <cmath>
-#include <set>
+#include <limits>
+#include <numbers>
 
 namespace gossip::ui {
 
 namespace {
 
-namespace rep = gossip::report;
+constexpr std::size_t kMaxLinesPerPanel = 8;  // More cannot be told apart, so each gets its own panel.
+constexpr std::size_t kMaxFaultRows = 4;
+constexpr double kLineSample = 16.0;  // Length of the line sample in front of a label.
+constexpr double kLabelGap = 10.0;
+constexpr double kMaxLabelShare = 0.34;  // Of the figure's width.
 
-constexpr double kFaultLabelRowHeight = 11.0;
-constexpr double kTimeAxisHeight = 24.0;
-constexpr double kLineSample = 14.0;  // Length of the line sample in front of a label.
-constexpr double kLabelGap = 11.0;
-constexpr double kMaxLabelWidthFraction = 0.34;  // Fraction of the figure's width.
-constexpr int kLineTicks = 6;
+std::vector<std::size_t> labeledLines(const report::LineFigure& figure)
+{
+    std::vector<std::size_t> labeled;
+    for (std::size_t i = 0; i < figure.lines.size(); ++i) {
+        if (!figure.lines[i].name.text.empty() && !figure.lines[i].points.empty()) {
+            labeled.push_back(i);
+        }
+    }
+    return labeled;
+}
 
-/// A line's label and the point at which the line ends.
-struct EndLabel {
-    QString text;
-    Stroke stroke;
-    QPointF end;
-};
+/// Returns the range of an axis that has to show \p values.
+AxisMap rangeOf(const report::Axis& axis, const std::vector<double>& values, bool hasRoundEnds)
+{
+    const bool isLogarithmic = axis.scale == report::Axis::Scale::logarithmic;
+    AxisMap map{axis.scale, isLogarithmic ? std::numeric_limits<double>::max() : 0.0, axis.isPercent ? 1.0 : 0.0};
+    for (const double value : values) {
+        if (std::isfinite(value) && !axis.isPercent && (!isLogarithmic || value > 0.0)) {
+            map.low = std::min(map.low, value);
+            map.high = std::max(map.high, value);
+        }
+    }
+    if (isLogarithmic && map.low >= map.high) {
+        map = {.high = map.high};
+    }
+    if (hasRoundEnds && !isLogarithmic && !axis.isPercent && map.high > map.low) {
+        SteppedRange range;
+        range.fitTo(map.low, map.high);
+        map = {axis.scale, range.low(), range.high()};
+    }
+    map.low = axis.minimum.value_or(map.low);
+    map.high = axis.maximum.value_or(map.high);
+    map.high = map.high > map.low ? map.high : map.low + 1.0;
+    return map;
+}
+
+std::vector<QPointF> circleAround(const QPointF& center, double radius)
+{
+    constexpr int kCorners = 20;
+    std::vector<QPointF> points;
+    for (int i = 0; i <= kCorners; ++i) {
+        const double angle = 2.0 * std::numbers::pi * i / kCorners;
+        points.push_back(center + radius * QPointF(std::cos(angle), std::sin(angle)));
+    }
+    return points;
+}
 
 /// Lays out and draws one line chart.
 class LinesPainter {
 public:
-    LinesPainter(const rep::LineFigure& figure, const QRectF& rect, const ReportLanguage& language, Canvas& canvas)
+    LinesPainter(const report::LineFigure& figure, const QRectF& rect, const FigureContext& context)
         : m_figure(figure),
-          m_language(language),
-          m_canvas(canvas)
+          m_context(context),
+          m_canvas(context.canvas),
+          m_rect(rect),
+          m_labeled(labeledLines(figure))
     {
-        findRange();
-        stackFaultBands();
-        double labels = 0.0;
-        for (const rep::Line& line : figure.lines) {
-            labels = std::max(labels, reportTextWidth(language.text(line.name), kFigureFontSize));
+        std::vector<double> xs;
+        std::vector<double> ys;
+        for (const report::Line& line : figure.lines) {
+            for (const report::Point& point : line.points) {
+                xs.push_back(point.x);
+                // A very wide interval is cut off, so that it does not flatten the lines.
+                ys.push_back(point.interval ? std::min(point.interval->high, 2.0 * point.y) : point.y);
+            }
         }
-        const double right = std::min(labels + kLineSample + 12.0, kMaxLabelWidthFraction * rect.width());
-        m_labelWidth = right - kLineSample - 11.0;
-        m_plot = rect.adjusted(axisWidth(), 11.0 + kFaultLabelRowHeight * double(m_rows), -right, -kTimeAxisHeight);
+        for (const report::Mark& mark : figure.marks) {
+            xs.push_back(mark.x);
+            ys.push_back(mark.y);
+        }
+        m_layout.x = rangeOf(figure.x, xs, false);
+        m_layout.y = rangeOf(figure.y, ys, true);
     }
 
-    void draw()
+    FigureLayout draw()
     {
-        drawFaultBands();
-        drawAxes();
-        drawTargetLine();
-        for (const rep::Line& line : m_figure.lines) {
-            drawLine(line);
+        drawHeatLegend(m_figure.legend, m_rect, m_context);
+        m_rect.adjust(0.0, 0.0, 0.0, -rowFor(m_figure.legend.high));
+        QRectF area =
+            m_rect.adjusted(rowFor(m_figure.y.title), 4.0, -4.0, -rowFor(m_figure.x.title) - kFigureTextRow - 1.0);
+        setPlot(area);
+        double ticks = 12.0;
+        for (const TickLabel& tick : ticksOf(m_figure.y, m_layout.y, m_context.text)) {
+            ticks = std::max(ticks, labelWidth(tick.text));
         }
-        drawLabels();
+        area.setLeft(area.left() + ticks + 5.0);
+        m_labeled.size() > kMaxLinesPerPanel ? drawPanels(area) : drawSinglePanel(area);
+        drawTitleLeft(m_context.text(m_figure.y.title), m_rect, m_layout.plot, m_canvas);
+        drawTitleBelow(m_context.text(m_figure.x.title), m_rect, m_layout.plot, m_canvas);
+        return std::move(m_layout);
     }
 
 private:
-    void findRange()
+    void setPlot(const QRectF& plot)
     {
-        for (const rep::Line& line : m_figure.lines) {
-            for (const rep::Point& point : line.points) {
-                m_maxX = std::max(m_maxX, point.x);
-                m_maxY = std::max(m_maxY, point.y);
-            }
-        }
-        m_maxX = m_maxX > 0.0 ? m_maxX : 1.0;
-        m_maxY = m_figure.y.isPercent ? 1.0 : m_maxY > 0.0 ? niceStep(m_maxY) : 1.0;
+        m_layout.plot = {plot.topLeft(), plot.size().expandedTo({1.0, 1.0})};
+        m_layout.x.from = m_layout.plot.left();
+        m_layout.x.to = m_layout.plot.right();
+        m_layout.y.from = m_layout.plot.bottom();
+        m_layout.y.to = m_layout.plot.top();
     }
 
-    /// Assigns each fault band to a label row so that the labels of overlapping bands are stacked.
-    void stackFaultBands()
+    [[nodiscard]] QPointF at(double x, double y) const { return {m_layout.x.position(x), m_layout.y.position(y)}; }
+
+    void drawSinglePanel(const QRectF& area)
     {
+        double labels = 0.0;
+        for (const std::size_t line : m_labeled) {
+            labels = std::max(labels, labelWidth(m_context.text(m_figure.lines[line].name)) + kLineSample + 8.0);
+        }
+        const std::vector<std::size_t> rows = faultRows();
+        const std::size_t rowCount = rows.empty() ? 0 : std::min(std::ranges::max(rows) + 1, kMaxFaultRows);
+        setPlot(area.adjusted(0.0, kFigureTextRow * double(rowCount),
+                              -std::min(labels, kMaxLabelShare * m_rect.width()), 0.0));
+        if (m_figure.hasEqualScales) {
+            equalizeScales();
+        }
+        drawFaultNames(rows, rowCount);
+        drawBackground(true, true);
+        for (std::size_t line = 0; line < m_figure.lines.size(); ++line) {
+            drawLine(line, m_context.highlightedLine >= 0 && int(line) != m_context.highlightedLine);
+        }
+        drawMarks(-1);
+        drawEndLabels();
+        if (m_figure.targetLine) {  // Curves rise steeply on the left, which leaves room for the name there.
+            const QPointF start(m_layout.plot.left() + 3.0, m_layout.y.position(m_figure.targetLine->at) - 5.5);
+            drawLabel(start, m_context.text(m_figure.targetLine->name), m_layout.plot.width(), Qt::AlignLeft, m_canvas);
+        }
+    }
+
+    /// Draws small multiples: each line in its own panel, in front of the others in gray.
+    void drawPanels(const QRectF& area)
+    {
+        const std::size_t count = m_labeled.size();
+        const double fitting = std::sqrt(double(count) * area.width() / std::max(1.0, area.height()) / 1.8);
+        const auto wanted = std::size_t(std::clamp(std::round(fitting), 1.0, double(count)));
+        const std::size_t rows = (count + wanted - 1) / wanted;
+        const std::size_t columns = (count + rows - 1) / rows;
+        const QSizeF size((area.width() + 8.0) / double(columns), area.height() / double(rows));
+        for (std::size_t i = 0; i < count; ++i) {
+            const std::size_t row = i / columns;
+            const QPointF corner(double(i % columns) * size.width(), double(row) * size.height());
+            const QRectF name(area.topLeft() + corner, QSizeF(size.width() - 8.0, kFigureTextRow + 2.0));
+            setPlot({name.bottomLeft(), QSizeF(name.width(), size.height() - name.height())});
+            drawLabel({name.left(), name.center().y() + 1.0}, m_context.text(m_figure.lines[m_labeled[i]].name),
+                      name.width(), Qt::AlignLeft, m_canvas);
+            m_layout.labels.push_back({name, int(m_labeled[i])});
+            drawBackground(row + 1 == rows, i % columns == 0);
+            for (const report::Line& other : m_figure.lines) {
+                drawPath(other, {QStringLiteral("border"), 0.5, {}, 0.45}, 3.0);
+            }
+            drawLine(m_labeled[i], false);
+            drawMarks(int(m_labeled[i]));
+        }
+        m_layout.plot = area;
+    }
+
+    void equalizeScales()
+    {
+        const auto unitsPerPoint = [](const AxisMap& map) {
+            return (map.high - map.low) / std::abs(map.to - map.from);
+        };
+        const double units = std::max(unitsPerPoint(m_layout.x), unitsPerPoint(m_layout.y));
+        for (AxisMap* map : {&m_layout.x, &m_layout.y}) {
+            const double more = (units - unitsPerPoint(*map)) * std::abs(map->to - map->from) / 2.0;
+            map->low -= more;
+            map->high += more;
+        }
+    }
+
+    /// Assigns each fault a row for its name, so that the names of overlapping faults are stacked.
+    [[nodiscard]] std::vector<std::size_t> faultRows() const
+    {
+        std::vector<std::size_t> rows;
         std::vector<double> ends;
-        for (const rep::FaultSpan& band : m_figure.faultSpans) {
-            const auto free = std::find_if(ends.begin(), ends.end(), [&](double end) { return end <= band.from; });
-            m_rowOf.push_back(int(free - ends.begin()));
-            if (free == ends.end()) {
-                ends.push_back(band.to);
-            } else {
-                *free = band.to;
+        for (const report::FaultSpan& span : m_figure.faultSpans) {
+            const auto free = std::ranges::find_if(ends, [&span](double end) { return end <= span.from; });
+            rows.push_back(std::size_t(free - ends.begin()));
+            ends.resize(std::max(ends.size(), rows.back() + 1));
+            ends[rows.back()] = span.to;
+        }
+        return rows;
+    }
+
+    void drawFaultNames(const std::vector<std::size_t>& rows, std::size_t rowCount)
+    {
+        for (std::size_t i = 0; i < rows.size(); ++i) {
+            if (rows[i] < rowCount) {
+                const report::FaultSpan& span = m_figure.faultSpans[i];
+                const double from = m_layout.x.position(span.from);
+                const double y = m_layout.plot.top() - kFigureTextRow * double(rowCount - rows[i] - 1);
+                m_canvas.fillRect({from, y - 2.0, m_layout.x.position(span.to) - from, 1.6}, colorName(span.colorRole));
+                drawLabel({from, y - 6.5}, m_context.text(span.name), m_rect.right() - from, Qt::AlignLeft, m_canvas);
             }
         }
-        m_rows = std::min(int(ends.size()), 4);
     }
 
-    [[nodiscard]] double axisWidth() const { return m_figure.y.isPercent ? 28.0 : 34.0; }
-    [[nodiscard]] double x(double value) const { return m_plot.left() + value / m_maxX * m_plot.width(); }
-    [[nodiscard]] double y(double value) const
+    void drawBackground(bool hasXTicks, bool hasYTicks)
     {
-        return m_plot.bottom() - std::clamp(value / m_maxY, 0.0, 1.0) * m_plot.height();
+        const QRectF& plot = m_layout.plot;
+        for (const report::FaultSpan& span : m_figure.faultSpans) {
+            m_canvas.fillRect({at(span.from, m_layout.y.high), at(span.to, m_layout.y.low)}, colorName(span.colorRole),
+                              0.09);
+        }
+        const auto drawAcross = [&](double y, const Stroke& stroke) {
+            m_canvas.drawPolyline({{plot.left(), y}, {plot.right(), y}}, stroke);
+        };
+        double freeBelow = plot.bottom() + 1.0;
+        for (const TickLabel& tick : ticksOf(m_figure.y, m_layout.y, m_context.text)) {
+            const double y = m_layout.y.position(tick.value);
+            drawAcross(y, {QStringLiteral("grid"), 0.5});
+            if (hasYTicks && y <= freeBelow) {
+                drawLabel({plot.left() - 4.0, y}, tick.text, m_rect.width(), Qt::AlignRight, m_canvas, "muted");
+                freeBelow = y - kFigureFontSize;
+            }
+        }
+        drawAcross(plot.bottom(), {QStringLiteral("border"), 0.5});
+        if (hasXTicks) {
+            drawTicksBelow(ticksOf(m_figure.x, m_layout.x, m_context.text), m_layout.x, plot.bottom(),
+                           plot.adjusted(-4.0, 0.0, 3.0, 0.0), m_canvas);
+        }
+        if (m_figure.targetLine) {
+            drawAcross(m_layout.y.position(m_figure.targetLine->at), {QStringLiteral("ink"), 0.6, {2.0, 2.0}});
+        }
+        if (m_figure.cursor) {
+            m_canvas.drawPolyline({at(*m_figure.cursor, m_layout.y.low), at(*m_figure.cursor, m_layout.y.high)},
+                                  {QStringLiteral("ink"), 0.8});
+        }
     }
 
-    void drawFaultBands()
+    /// A logarithmic axis has no place for zero.
+    [[nodiscard]] bool isVisible(const report::Point& point) const
     {
-        for (std::size_t i = 0; i < m_figure.faultSpans.size(); ++i) {
-            const rep::FaultSpan& band = m_figure.faultSpans[i];
-            const double from = x(band.from);
-            const double to = x(std::min(band.to, m_maxX));
-            const QString color = colorName(band.colorRole);
-            m_canvas.fillRect(QRectF(from, m_plot.top(), to - from, m_plot.height()), color, 0.09);
-            if (m_rowOf[i] >= m_rows) {
+        return std::isfinite(point.y) && (point.x > 0.0 || m_layout.x.scale != report::Axis::Scale::logarithmic);
+    }
+
+    /// \param spacing Points that are closer to the previous one than this are left out.
+    void drawPath(const report::Line& line, const Stroke& stroke, double spacing)
+    {
+        std::vector<QPointF> path;
+        for (std::size_t i = 0; i < line.points.size(); ++i) {
+            if (!isVisible(line.points[i])) {
                 continue;
             }
-            const double top = m_plot.top() - kFaultLabelRowHeight * double(m_rows - m_rowOf[i]);
-            m_canvas.fillRect(QRectF(from, top + kFaultLabelRowHeight - 2.5, to - from, 2.0), color);
-            const QString name =
-                elideToWidth(m_language.text(band.name), kFigureFontSize - 0.5, m_plot.right() - from + 60.0);
-            m_canvas.drawText({from, top + kFaultLabelRowHeight - 4.0}, name,
-                              {kFigureFontSize - 0.5, QStringLiteral("ink")});
+            const QPointF next = at(line.points[i].x, line.points[i].y);
+            const bool isLast = i + 1 == line.points.size() || !isVisible(line.points[i + 1]);
+            if (path.empty() || isLast || (next - path.back()).manhattanLength() >= spacing) {
+                path.push_back(next);
+            }
+            if (isLast) {
+                m_canvas.drawPolyline(path, stroke);
+                path.clear();
+            }
         }
     }
 
-    void drawAxes()
+    void drawLine(std::size_t index, bool isFaded)
     {
-        const TextStyle small{kFigureFontSize - 0.5, QStringLiteral("muted")};
-        TextStyle left = small;
-        left.alignment = Qt::AlignRight;
-        for (const double tick : linearTicks(0.0, m_maxY, kLineTicks)) {
-            m_canvas.drawPolyline({{m_plot.left(), y(tick)}, {m_plot.right(), y(tick)}},
-                                  {tick == 0.0 ? QStringLiteral("border") : QStringLiteral("grid"), 0.5});
-            const QString text = m_figure.y.isPercent ? QString::number(std::lround(100.0 * tick)) + QLatin1String(" %")
-                                                      : QString::number(tick);
-            m_canvas.drawText({m_plot.left() - 4.0, y(tick) + 2.5}, text, left);
-        }
-        TextStyle below = small;
-        below.alignment = Qt::AlignHCenter;
-        for (const double tick : linearTicks(0.0, m_maxX, kLineTicks)) {
-            m_canvas.drawPolyline({{x(tick), m_plot.bottom()}, {x(tick), m_plot.bottom() + 2.5}},
-                                  {QStringLiteral("border"), 0.5});
-            m_canvas.drawText({x(tick), m_plot.bottom() + 10.0}, QString::number(tick), below);
-        }
-        m_canvas.drawText({m_plot.left(), m_plot.bottom() + 20.0}, m_language.text(m_figure.x.title),
-                          {kFigureFontSize, QStringLiteral("muted")});
-        if (m_rows == 0) {
-            m_canvas.drawText({m_plot.left() - axisWidth(), m_plot.top() - 6.0}, m_language.text(m_figure.y.title),
-                              {kFigureFontSize, QStringLiteral("muted")});
-        }
-    }
-
-    void drawTargetLine()
-    {
-        if (m_figure.targetLine) {
-            const double at = y(m_figure.targetLine->at);
-            m_canvas.drawPolyline({{m_plot.left(), at}, {m_plot.right(), at}},
-                                  {QStringLiteral("ink"), 0.6, {2.0, 2.0}});
-            m_canvas.drawText({m_plot.left() + 3.0, at - 3.0}, m_language.text(m_figure.targetLine->name),
-                              {kFigureFontSize - 0.5, QStringLiteral("ink")});
-        }
-    }
-
-    void drawLine(const rep::Line& line)
-    {
-        std::vector<QPointF> points;
-        for (const rep::Point& point : line.points) {
-            points.emplace_back(x(point.x), y(point.y));
-        }
+        const report::Line& line = m_figure.lines[index];
         Stroke stroke = strokeOf(line.colorRole, line.dashes);
-        if (line.isThin) {
-            stroke.width = 0.7;
-            stroke.opacity = 0.75;
+        stroke.width = line.isThin ? 0.6 : stroke.width;
+        stroke.opacity = isFaded ? 0.2 : 1.0;
+        std::vector<QPointF> band;
+        std::vector<QPointF> lower;
+        for (std::size_t i = 0; i < line.points.size(); ++i) {
+            const report::Point& point = line.points[i];
+            if (isVisible(point) && point.interval) {
+                band.push_back(at(point.x, point.interval->high));
+                lower.push_back(at(point.x, point.interval->low));
+            }
+            if (isVisible(point) && !line.name.text.empty()) {
+                m_layout.samples.push_back({at(point.x, point.y), index, i});
+            }
         }
-        m_canvas.drawPolyline(points, stroke);
-        const QString name = m_language.text(line.name);
-        if (!points.empty() && m_named.insert(name).second) {
-            m_labels.push_back({name, strokeOf(line.colorRole, line.dashes), points.back()});
+        if (!band.empty() && !isFaded) {
+            band.insert(band.end(), lower.rbegin(), lower.rend());
+            m_canvas.fillPolygon(band, stroke.color, 0.16);
+        }
+        drawPath(line, stroke, 0.5);
+    }
+
+    /// \param line The line whose marks are drawn, or -1 for all marks.
+    void drawMarks(int line)
+    {
+        const double slot = m_layout.plot.width() / double(std::max<std::size_t>(1, m_figure.marks.size()));
+        std::vector<std::pair<const report::Mark*, QRectF>> drawn;
+        for (const report::Mark& mark : m_figure.marks) {
+            if (line < 0 || mark.line == line) {
+                drawn.emplace_back(&mark, drawMark(mark, std::min(0.7 * slot, 28.0)));
+            }
+        }
+        // Later marks lie on top and choose the places of their labels first.
+        std::vector<QRectF> taken;
+        for (auto each = drawn.rbegin(); each != drawn.rend(); ++each) {
+            const QString text = each->first->label.text.empty() ? QString() : m_context.text(each->first->label);
+            const QRectF& box = each->second;
+            const QSizeF size(text.isEmpty() ? 0.0 : labelWidth(text), 9.0);
+            std::vector<QPointF> corners{{box.center().x() - size.width() / 2.0, box.top() - 10.0}};
+            if (each->first->shape != report::Mark::Shape::column) {
+                corners.push_back({box.right() + 2.0, box.center().y() - 4.5});
+                corners.push_back({box.left() - 2.0 - size.width(), box.center().y() - 4.5});
+            }
+            const auto free = std::ranges::find_if(corners, [&](const QPointF& corner) {
+                const QRectF room(corner, size);
+                return m_rect.adjusted(0.0, -7.0, 0.0, 0.0).contains(room) &&
+                       std::ranges::none_of(taken, [&room](const QRectF& other) { return other.intersects(room); });
+            });
+            if (!text.isEmpty() && free != corners.end()) {
+                drawLabel(*free + QPointF(0.0, 4.5), text, size.width(), Qt::AlignLeft, m_canvas);
+                taken.emplace_back(*free, size);
+            }
         }
     }
 
-    void drawLabels()
+    /// Returns the bounds of the mark.
+    QRectF drawMark(const report::Mark& mark, double columnWidth)
     {
-        std::vector<double> wanted;
-        for (const EndLabel& label : m_labels) {
-            wanted.push_back(label.end.y());
+        const QPointF center = at(mark.x, mark.y);
+        const bool isColumn = mark.shape == report::Mark::Shape::column;
+        const bool isHighlighted = mark.item >= 0 && mark.item == m_context.highlightedItem;
+        const bool isRinged = isHighlighted || mark.shape == report::Mark::Shape::ring;
+        const double radius = isColumn ? columnWidth / 2.0 : isRinged ? 4.2 : 2.6;
+        const QRectF box =
+            isColumn ? QRectF(center - QPointF(radius, 0.0), at(mark.x, 0.0) + QPointF(radius, 0.0)).normalized()
+                     : QRectF(center - QPointF(radius, radius), center + QPointF(radius, radius));
+        const std::vector<QPointF> shape = isColumn ? cornersOf(box) : circleAround(center, radius);
+        mark.heat ? fillWithHeat(shape, *mark.heat, m_canvas) : m_canvas.fillPolygon(shape, colorName(mark.colorRole));
+        if (isRinged || mark.heat) {  // The weakest colors of the heat scale are close to the background.
+            m_canvas.drawPolyline(shape, {QLatin1String(isRinged ? "ink" : "border"), isHighlighted ? 2.0
+                                                                                      : isRinged    ? 1.2
+                                                                                                    : 0.6});
         }
-        const std::vector<double> places = placeLabels(wanted, kLabelGap, m_plot.top(), m_plot.bottom());
-        const double left = m_plot.right() + 8.0;
+        if (mark.item >= 0) {
+            m_layout.items.push_back({box.adjusted(-3.0, -3.0, 3.0, 3.0), mark.item});
+        }
+        return box;
+    }
+
+    void drawEndLabels()
+    {
+        std::vector<QPointF> ends;
+        std::vector<double> wanted;
+        for (const std::size_t line : m_labeled) {
+            const report::Point& last = m_figure.lines[line].points.back();
+            ends.push_back(at(last.x, std::isfinite(last.y) ? last.y : 0.0));
+            wanted.push_back(ends.back().y());
+        }
+        const std::vector<double> places = placeLabels(wanted, kLabelGap, m_layout.plot.top(), m_layout.plot.bottom());
+        const double left = m_layout.plot.right() + 8.0;
         for (std::size_t i = 0; i < places.size(); ++i) {
-            const EndLabel& label = m_labels[i];
-            // The line ended early: a leader across other lines would confuse.
-            if (m_plot.right() - label.end.x() > 2.0) {
-                m_canvas.fillRect(QRectF(label.end - QPointF(1.6, 1.6), QSizeF(3.2, 3.2)), label.stroke.color);
-            } else if (std::abs(places[i] - label.end.y()) > 1.0) {
-                m_canvas.drawPolyline({label.end + QPointF(1.5, 0.0), {left - 1.0, places[i]}},
+            const report::Line& line = m_figure.lines[m_labeled[i]];
+            const Stroke stroke = strokeOf(line.colorRole, line.dashes);
+            // A line that ends early gets a dot, because a leader across other lines would confuse.
+            if (m_layout.plot.right() - ends[i].x() > 2.0 || line.points.size() == 1) {
+                m_canvas.fillPolygon(circleAround(ends[i], 1.9), stroke.color);
+            } else {
+                m_canvas.drawPolyline({ends[i] + QPointF(1.5, 0.0), {left - 1.0, places[i]}},
                                       {QStringLiteral("border"), 0.4});
             }
-            m_canvas.drawPolyline({{left, places[i]}, {left + kLineSample, places[i]}}, label.stroke);
-            m_canvas.drawText({left + kLineSample + 3.0, places[i] + 2.6},
-                              elideToWidth(label.text, kFigureFontSize, m_labelWidth), {kFigureFontSize});
+            m_canvas.drawPolyline({{left, places[i]}, {left + kLineSample, places[i]}}, stroke);
+            const double textLeft = left + kLineSample + 3.0;
+            const bool isFaded = m_context.highlightedLine >= 0 && int(m_labeled[i]) != m_context.highlightedLine;
+            drawLabel({textLeft, places[i]}, m_context.text(line.name), m_rect.right() - textLeft, Qt::AlignLeft,
+                      m_canvas, isFaded ? "border" : "ink");
+            m_layout.labels.push_back(
+                {{left, places[i] - kLabelGap / 2.0, m_rect.right() - left, kLabelGap}, int(m_labeled[i])});
         }
     }
 
-    const rep::LineFigure& m_figure;
-    const ReportLanguage& m_language;
+    const report::LineFigure& m_figure;
+    const FigureContext& m_context;
     Canvas& m_canvas;
-    QRectF m_plot;
-    double m_maxX = 0.0;
-    double m_maxY = 0.0;
-    double m_labelWidth = 0.0;
-    std::vector<int> m_rowOf;  ///< Label row of each fault band.
-    int m_rows = 0;
-    std::vector<EndLabel> m_labels;
-    std::set<QString> m_named;
+    QRectF m_rect;
+    std::vector<std::size_t> m_labeled;  ///< Indices of the lines that have a label.
+    FigureLayout m_layout;
 };
 
 }  // namespace
 
-void drawLines(const rep::LineFigure& figure, const QRectF& rect, const ReportLanguage& language, Canvas& canvas)
+FigureHeight bodyHeight(const report::LineFigure& figure, double width, const TextOf&)
 {
-    LinesPainter(figure, rect, language, canvas).draw();
+    const std::size_t lines = labeledLines(figure).size();
+    if (lines > kMaxLinesPerPanel) {
+        const double rows = std::ceil(double(lines) / std::max(2.0, std::floor(width / 115.0)));
+        return {28.0 + 64.0 * rows, 28.0 + 52.0 * rows};
+    }
+    const double minimum = lines == 0 ? 110.0 : figure.faultSpans.empty() ? 130.0 : 150.0;
+    return {std::clamp(0.42 * width, minimum, 210.0), minimum};
+}
+
+FigureLayout drawBody(const report::LineFigure& figure, const QRectF& rect, const FigureContext& context)
+{
+    return LinesPainter(figure, rect, context).draw();
 }
 
 }  // namespace gossip::ui

@@ -260,9 +260,9 @@ private:
         const double width = figures.figures.size() == 1 ? kHtmlFigureWidth : (kHtmlFigureWidth - kHtmlFigureGap) / 2.0;
         m_text += QStringLiteral("<figure><div class=\"row\">");
         for (const rep::Figure& figure : figures.figures) {
-            const QSizeF size(width, figureHeight(figure, width, m_language).preferred);
+            const QSizeF size(width, figureHeight(figure, width, m_language.textFunction()).preferred);
             SvgCanvas svg;
-            drawFigure(figure, QRectF({0.0, 0.0}, size), m_language, svg);
+            drawFigure(figure, QRectF({0.0, 0.0}, size), {svg, m_language.textFunction()});
             const QString name = std::visit([this](const auto& each) { return m_language.text(each.title); }, figure);
             m_text += svg.element(size, name);
         }

@@ -2,6 +2,7 @@
 #include "ui/report/painter_canvas.h"
 
 #include <QFontDatabase>
+#include <QPaintEngine>
 #include <QPainter>
 #include <QTextOption>
 
@@ -31,13 +32,31 @@ void drawWithSeparateDigits(QPainter& painter, const QString& text, int begin, i
     }
 }
 
+QPolygonF toPainterUnits(const std::vector<QPointF>& points)
+{
+    QPolygonF polygon;
+    for (const QPointF& point : points) {
+        polygon << kUnitsPerPoint * point;
+    }
+    return polygon;
+}
+
 }  // namespace
+
+QColor PainterCanvas::colorOf(const QString& name, double opacity)
+{
+    QColor& known = m_colors[name];
+    if (!known.isValid()) {
+        known = reportColor(name, m_isDark);
+    }
+    QColor color = known;
+    color.setAlphaF(float(opacity));
+    return color;
+}
 
 void PainterCanvas::drawPolyline(const std::vector<QPointF>& points, const Stroke& stroke)
 {
-    QColor color = reportColor(stroke.color);
-    color.setAlphaF(float(stroke.opacity));
-    QPen pen(color, stroke.width * kUnitsPerPoint);
+    QPen pen(colorOf(stroke.color, stroke.opacity), stroke.width * kUnitsPerPoint);
     pen.setJoinStyle(Qt::RoundJoin);
     pen.setCapStyle(Qt::FlatCap);
     if (!stroke.dashes.empty()) {
@@ -47,27 +66,28 @@ void PainterCanvas::drawPolyline(const std::vector<QPointF>& points, const Strok
         }
         pen.setDashPattern(pattern);
     }
-    QPolygonF polygon;
-    for (const QPointF& point : points) {
-        polygon << kUnitsPerPoint * point;
-    }
     m_painter.setPen(pen);
     m_painter.setBrush(Qt::NoBrush);
-    m_painter.drawPolyline(polygon);
+    m_painter.drawPolyline(toPainterUnits(points));
+}
+
+void PainterCanvas::fillPolygon(const std::vector<QPointF>& points, const QString& color, double opacity)
+{
+    m_painter.setPen(Qt::NoPen);
+    m_painter.setBrush(colorOf(color, opacity));
+    m_painter.drawPolygon(toPainterUnits(points));
 }
 
 void PainterCanvas::fillRect(const QRectF& box, const QString& color, double opacity)
 {
-    QColor fill = reportColor(color);
-    fill.setAlphaF(float(opacity));
-    m_painter.fillRect(QRectF(kUnitsPerPoint * box.topLeft(), kUnitsPerPoint * box.size()), fill);
+    m_painter.fillRect(QRectF(kUnitsPerPoint * box.topLeft(), kUnitsPerPoint * box.size()), colorOf(color, opacity));
 }
 
 void PainterCanvas::drawText(const QPointF& at, const QString& text, const TextStyle& style)
 {
     m_painter.save();
     m_painter.setFont(reportFont(style.size * kUnitsPerPoint, style.isBold));
-    m_painter.setPen(reportColor(style.color));
+    m_painter.setPen(colorOf(style.color));
     m_painter.translate(kUnitsPerPoint * at);
     if (style.isVertical) {
         m_painter.rotate(-90.0);
@@ -79,7 +99,11 @@ void PainterCanvas::drawText(const QPointF& at, const QString& text, const TextS
     const auto xOf = [&](int character) {
         return left + reportTextWidth(text.left(character), style.size, style.isBold) * kUnitsPerPoint;
     };
-    drawWithSeparateDigits(m_painter, text, 0, int(text.size()), xOf, 0.0);
+    if (m_painter.paintEngine()->type() == QPaintEngine::Pdf) {
+        drawWithSeparateDigits(m_painter, text, 0, int(text.size()), xOf, 0.0);
+    } else {
+        m_painter.drawText(QPointF(left, 0.0), text);
+    }
     m_painter.restore();
 }
 

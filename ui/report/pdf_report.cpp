@@ -277,7 +277,7 @@ private:
             const std::size_t end = std::min(first + perRow, figures.figures.size());
             FigureHeight height;
             for (std::size_t i = first; i < end; ++i) {
-                const FigureHeight own = figureHeight(figures.figures[i], width, m_language);
+                const FigureHeight own = figureHeight(figures.figures[i], width, m_language.textFunction());
                 height = {std::max(height.preferred, own.preferred), std::max(height.minimum, own.minimum)};
             }
             m_items.push_back({.height = height.preferred,
@@ -288,8 +288,8 @@ private:
                                    for (std::size_t i = first; i < end; ++i) {
                                        const double left = rect.left() + double(i - first) * (width + kBetweenFigures);
                                        gossip::ui::drawFigure(figures.figures[i],
-                                                              QRectF(left, rect.top(), width, rect.height()), language,
-                                                              canvas);
+                                                              QRectF(left, rect.top(), width, rect.height()),
+                                                              {canvas, language.textFunction()});
                                    }
                                }});
         }

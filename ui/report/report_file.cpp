@@ -3,6 +3,7 @@
 
 #include "ui/report/html_report.h"
 #include "ui/report/pdf_report.h"
+#include "ui/report/slide.h"
 
 #include <gossip/model_io/provenance.h>
 
@@ -49,6 +50,24 @@ TextTranslator translatorFor(const std::string& language)
 bool hasReportExtension(const std::string& path)
 {
     return endsWith(path, ".pdf") || endsWith(path, ".html") || endsWith(path, ".htm");
+}
+
+Result<void> writeCharts(const report::Document& document, const std::string& path, const std::string& language)
+{
+    const std::vector<report::Figure> charts = report::mainChartsOf(document);
+    if (charts.empty()) {
+        return error(
+            QT_TRANSLATE_NOOP("engine", "This folder has no charts. Use the folder of a run, comparison or sweep."));
+    }
+    const std::unique_ptr<QGuiApplication> application = ensureOffscreenApplication();
+    const ReportLanguage texts(language, document.names);
+    const Slide slide = slideOf(charts, texts.textFunction(), texts.text(document.conditions), document.scenario);
+    const QString name = QString::fromStdString(path);
+    if (!(endsWith(path, ".svg") ? slide.saveSvg(name) : slide.savePng(name))) {
+        return error(QT_TRANSLATE_NOOP("engine", "Cannot write %1. Check that its folder exists and is writable."),
+                     {path});
+    }
+    return {};
 }
 
 Result<void> writeReport(const report::Document& document, const std::string& path, const std::string& language)

@@ -16,6 +16,10 @@ namespace gossip::ui {
 /// \param language "ja" or "en", independent of the system language.
 Result<void> writeReport(const report::Document& document, const std::string& path, const std::string& language);
 
+/// Writes report::mainChartsOf() as one image: SVG or PNG, depending on the file extension. Otherwise like
+/// writeReport().
+Result<void> writeCharts(const report::Document& document, const std::string& path, const std::string& language);
+
 /// Returns the function with which exportFolder() translates into "ja" or "en". It must be used by one thread only.
 TextTranslator translatorFor(const std::string& language);
 

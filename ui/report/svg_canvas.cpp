@@ -16,6 +16,15 @@ QString svgNumber(double value)
     return text.endsWith(QLatin1Char('.')) ? text.chopped(1) : text;
 }
 
+QString svgPoints(const std::vector<QPointF>& points)
+{
+    QStringList places;
+    for (const QPointF& point : points) {
+        places << svgNumber(point.x()) + QLatin1Char(',') + svgNumber(point.y());
+    }
+    return places.join(QLatin1Char(' '));
+}
+
 QString svgOpacityAttribute(double opacity)
 {
     return opacity < 1.0 ? QStringLiteral(" opacity=\"%1\"").arg(svgNumber(opacity)) : QString();
@@ -25,20 +34,22 @@ QString svgOpacityAttribute(double opacity)
 
 void SvgCanvas::drawPolyline(const std::vector<QPointF>& points, const Stroke& stroke)
 {
-    QStringList places;
-    for (const QPointF& point : points) {
-        places << svgNumber(point.x()) + QLatin1Char(',') + svgNumber(point.y());
-    }
     QStringList dashes;
     for (const double dash : stroke.dashes) {
         dashes << svgNumber(dash);
     }
     m_content +=
         QStringLiteral("<polyline points=\"%1\" style=\"stroke:var(--%2)\" stroke-width=\"%3\"%4%5/>")
-            .arg(places.join(QLatin1Char(' ')), stroke.color, svgNumber(stroke.width),
+            .arg(svgPoints(points), stroke.color, svgNumber(stroke.width),
                  dashes.isEmpty() ? QString()
                                   : QStringLiteral(" stroke-dasharray=\"%1\"").arg(dashes.join(QLatin1Char(' '))),
                  svgOpacityAttribute(stroke.opacity));
+}
+
+void SvgCanvas::fillPolygon(const std::vector<QPointF>& points, const QString& color, double opacity)
+{
+    m_content += QStringLiteral("<polygon points=\"%1\" style=\"fill:var(--%2)\"%3/>")
+                     .arg(svgPoints(points), color, svgOpacityAttribute(opacity));
 }
 
 void SvgCanvas::fillRect(const QRectF& box, const QString& color, double opacity)

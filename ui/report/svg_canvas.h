@@ -9,6 +9,7 @@ namespace gossip::ui {
 class SvgCanvas : public Canvas {
 public:
     void drawPolyline(const std::vector<QPointF>& points, const Stroke& stroke) override;
+    void fillPolygon(const std::vector<QPointF>& points, const QString& color, double opacity = 1.0) override;
     void fillRect(const QRectF& box, const QString& color, double opacity = 1.0) override;
     void drawText(const QPointF& at, const QString& text, const TextStyle& style) override;
 

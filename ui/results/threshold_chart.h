@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/metrics/inspection.h>
+#include "ui/plot/plot_view.h"
 
-#include <QWidget>
+#include <gossip/metrics/inspection.h>
 
 #include <cstddef>
 #include <optional>
@@ -13,7 +13,7 @@ namespace gossip::ui {
 /// Plots the miss rate against the false alarm rate, with one point per threshold; the lower left corner is best. Both
 /// axes are fixed and use a square-root scale, which spreads out small rates. A click selects the threshold of the
 /// nearest point.
-class ThresholdChart : public QWidget {
+class ThresholdChart : public PlotView {
     Q_OBJECT
 public:
     explicit ThresholdChart(QWidget* parent = nullptr);
@@ -28,16 +28,13 @@ Q_SIGNALS:
     void pointPicked(int index);
 
 protected:
-    void paintEvent(QPaintEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
 
 private:
-    [[nodiscard]] QRectF plot() const;  ///< The plot area, before scaling by the text scale.
-    [[nodiscard]] QPointF mapToPlot(const gossip::ThresholdPoint& point) const;
     void pickNearest(const QPointF& where);
-    void drawAxes(QPainter& painter) const;
-    void drawCurve(QPainter& painter) const;
+
+    void showCurve();
 
     std::optional<gossip::Inspection> m_inspection;
     std::size_t m_selectedIndex = 0;

@@ -28,7 +28,8 @@ namespace {
 struct ExportArguments {
     std::string folder;  ///< The folder of a run, race, sweep or study.
     std::string file;
-    std::string language;  ///< Of a study's workbook: "ja" or "en". If empty, the system language is used.
+    std::string
+        language;  ///< Of charts and of a study's workbook: "ja" or "en". If empty, the system language is used.
     ModelChoice model;
     bool quiet = false;
 };
@@ -46,7 +47,7 @@ Result<ModelChoice> readModelChoice(const std::string& text)
     }
     const Result<double> worker = readNumber(text, kWorkerIndexRange);
     return worker ? Result<ModelChoice>(ModelChoice{int(*worker)})
-                  : error("\"%1\" is no model; allowed: mean, best, or the number of a worker", {text});
+                  : error("\"%1\" is not a model; expected mean, best or a worker index", {text});
 }
 
 /// Exports a model from the run's newest checkpoint. This needs the dataset that the run was trained on.
@@ -67,12 +68,17 @@ int exportFromCheckpoint(const ExportArguments& arguments)
     }
     return arguments.quiet
                ? kExitDone
-               : printDiagnostic("The model is as the run saved it after " + formatDuration(*savedS), kExitDone);
+               : printDiagnostic("The model is from the checkpoint saved after " + formatDuration(*savedS), kExitDone);
 }
 
 /// Exports a folder to a file for another program. Returns the exit code.
 int exportCommand(const ExportArguments& arguments)
 {
+    if (arguments.file.ends_with(".svg") || arguments.file.ends_with(".png")) {
+        const Result<report::Document> document = report::buildReport(arguments.folder);
+        return document ? writeDocumentCharts(arguments.file, arguments.language, *document)
+                        : printDiagnostic(document.error().str(), kExitBadInput);
+    }
     if (isModelFormat(arguments.file) && checkModelChoice(arguments.folder, arguments.model) &&
         modelFileIn(arguments.folder, arguments.model).empty()) {
         return exportFromCheckpoint(arguments);
@@ -97,10 +103,14 @@ int exportCommand(const ExportArguments& arguments)
 void addExportCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<ExportArguments>();
-    CLI::App* command = app.add_subcommand("export", "Turn a run's folder into a file for another program");
-    command->add_option("FOLDER", arguments->folder, "Folder of a run (for .xlsx also of a race, sweep or study)")
+    CLI::App* command = app.add_subcommand("export", "Export results or a model for use in other programs");
+    command
+        ->add_option(
+            "FOLDER", arguments->folder,
+            "A run folder or, for .xlsx, .svg and .png, the folder of a comparison or sweep (.xlsx: also of a study)")
         ->required();
-    command->add_option("FILE", arguments->file, "What to write; its ending says which format (see below)")->required();
+    command->add_option("FILE", arguments->file, "Output file; its extension selects the format (see below)")
+        ->required();
     const auto setModel = [arguments](const std::string& text) {
         const Result<ModelChoice> model = readModelChoice(text);
         if (!model) {
@@ -110,22 +120,24 @@ void addExportCommand(CLI::App& app, int& exitCode)
     };
     command
         ->add_option_function<std::string>("--model", setModel,
-                                           "Of .onnx and .safetensors: mean (default), best (on the validation set), "
-                                           "or a worker's number, counted from 0")
+                                           "For .onnx and .safetensors: mean (the averaged model; default), best (on "
+                                           "validation data) or a worker index from 0")
         ->type_name("WHICH");
     addLanguageOption(*command, arguments->language);
-    command->add_flag("--quiet", arguments->quiet, "No progress on standard error");
+    addQuietFlag(*command, arguments->quiet);
     std::string formats = "Formats:\n";
     for (const ExportFormat& format : exportFormats()) {
-        formats += "  " + padded(format.extension, 14) + format.description + "\n";
+        formats += labeledText(std::string("  ") + format.extension, format.description, 16, 80);
     }
-    command->footer(formats + "Each file says what scenario it comes from: gossiplab-cli show FILE.\n\n"
+    formats += labeledText("  .svg, .png", "The charts of a run, comparison or sweep as one image", 16, 80);
+    command->footer(formats + "Every file embeds its scenario; gossiplab-cli show FILE prints it.\n\n"
                               "Examples:\n"
                               "  gossiplab-cli export results/p002 p002.xlsx\n"
+                              "  gossiplab-cli export results/race curves.svg\n"
                               "  gossiplab-cli export results/study study.xlsx --language ja\n"
                               "  gossiplab-cli export results/p002 worker3.onnx --model 3\n"
-                              "  gossiplab-cli run two-plants --set recording.timeline=true --out results/traced\n"
-                              "  gossiplab-cli export results/traced who-waited.json");
+                              "  gossiplab-cli run two-plants --set recording.timeline=true -o traced\n"
+                              "  gossiplab-cli export traced timeline.json");
     command->callback([arguments, &exitCode] { exitCode = exportCommand(*arguments); });
 }
 

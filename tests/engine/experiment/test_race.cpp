@@ -14,6 +14,7 @@
 #include <QTest>
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 #include <random>
 
@@ -186,8 +187,10 @@ void TestRace::withSeveralSeedsProgressNeverShrinks()
     raceRuns[1] = laneOf("gosgd", RaceRunState::running, 20.0, 16.0);
     const RaceProgress both = progressOf(raceRuns);
     QVERIFY(both.seconds == 14.0);
-    QVERIFY(both.minS == 12.0);
-    QVERIFY(both.maxS == 16.0);
+    QVERIFY(!both.interval);  // That takes three seeds.
+    const RaceProgress three = progressOf({raceRuns[0], raceRuns[1], laneOf("gosgd", RaceRunState::ended, 30.0, 14.0)});
+    QVERIFY(three.interval);
+    QVERIFY(std::abs(three.interval->high - 18.968) < 1e-3);  // 14 + 4.303 · 2 / √3
     QVERIFY(both.reached == 2);
     QVERIFY(both.seeds == 2);
     raceRuns[1] = laneOf("gosgd", RaceRunState::ended, 40.0);

@@ -163,7 +163,7 @@ void TestReport::aRunBecomesADocument()
 
     const auto* exchanges = first<report::FigureRow>(find(document, "Messages between workers"));
     QVERIFY(exchanges != nullptr);
-    QCOMPARE(std::get<report::MatrixFigure>(exchanges->figures[0]).counts.size(), std::size_t(4));
+    QCOMPARE(std::get<report::HeatMap>(exchanges->figures[0]).cells.size(), std::size_t(4));
     for (const char* title :
          {"Time, traffic and accuracy", "Error analysis", "Estimated cost", "Setup", "Limitations"}) {
         QVERIFY2(find(document, title) != nullptr, title);

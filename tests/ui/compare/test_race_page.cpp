@@ -2,12 +2,12 @@
 #include "tests/support/race_lanes.h"
 #include "tests/support/sweeps.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/format.h"
 #include "ui/common/report_dialog.h"
 #include "ui/common/theme/theme.h"
 #include "ui/compare/protocol_menu.h"
-#include "ui/compare/race_bars.h"
-#include "ui/compare/race_curves.h"
 #include "ui/compare/race_page.h"
+#include "ui/compare/race_presentation.h"
 #include "ui/session/workspace.h"
 
 #include <QAbstractButton>
@@ -17,7 +17,6 @@
 #include <QFile>
 #include <QImage>
 #include <QLabel>
-#include <QPainter>
 #include <QProcess>
 #include <QSettings>
 #include <QSpinBox>
@@ -45,16 +44,9 @@ gossip::Scenario small()
         "workers": {"count": 4, "step_ms": 10}, "clock": "live", "stop": {"epochs": 2}, "evaluation": {"every_s": 1, "goal": 0.5}})");
 }
 
-/// Pixels of a color in a strip of an image.
-int pixelsOf(const QImage& image, const QColor& color, const QRect& strip)
+const std::vector<gossip::report::Bar>& barsOf(const RacePage& page)
 {
-    int count = 0;
-    for (int y = strip.top(); y <= strip.bottom(); ++y) {
-        for (int x = strip.left(); x <= strip.right(); ++x) {
-            count += image.pixelColor(x, y) == color ? 1 : 0;
-        }
-    }
-    return count;
+    return std::get<gossip::report::BarFigure>(page.findChild<PlotView*>("raceBars")->figure()).bars;
 }
 
 }  // namespace
@@ -66,8 +58,7 @@ private Q_SLOTS:
     void initTestCase();
     void aMissedTargetLooksDifferentFromARunInProgress();
     void theFastestIsOnTopAndOthersKeepTheirPlaces();
-    void computingIsSolidAndWaitingHatched();
-    void namesAtTheCurvesEndsDoNotOverlap();
+    void theProtocolPickerStaysOpenAndOffersAll();
     void aLiveScenarioIsRacedInVirtualTimeUnlessAsked();
     void aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine();
     void theScenariosOwnGossipIsSelectedUntilTheUserChooses();
@@ -102,82 +93,67 @@ void TestRacePage::aMissedTargetLooksDifferentFromARunInProgress()
     QVERIFY(missed.state == gossip::RaceProgress::State::missed);
     QVERIFY(missed.seconds == 40.0);
     QVERIFY(missed.reached == 0);
-    RaceBars under, over;
-    for (RaceBars* bars : {&under, &over}) {
-        bars->resize(1000, 120);
-        bars->setTargetAccuracy(0.8, gossip::Metric::accuracy);
-    }
-    under.setBars({progressOf({laneOf("isolated", LaneState::running, 40.0)})});
-    over.setBars({missed});
-    const QImage one = under.grab().toImage(), two = over.grab().toImage();
-    const QRect strip(0, 30, one.width(), one.height() - 30);
-    QVERIFY(pixelsOf(one, theme().isolated, strip) > 3000);
-    QVERIFY(pixelsOf(two, theme().isolated, strip) < 1000);  // The bar is only a dashed outline.
-    QVERIFY(over.accessibleDescription().contains(QStringLiteral("goal not reached")));
+    const gossip::report::Bar over = raceBars({missed}, small()).bars.at(0);
+    QVERIFY(!over.value);
+    QCOMPARE(engineText(over.label), QStringLiteral("Target not reached in 40.0 s"));
+    QCOMPARE(engineText(over.cells.back()), QStringLiteral("–"));  // There is no traffic up to the target.
+
+    const auto running = raceBars({progressOf({laneOf("isolated", LaneState::running, 40.0)})}, small());
+    QCOMPARE(running.bars.at(0).value, std::optional(40.0));
+    QCOMPARE(running.x.maximum, std::optional(50.0));  // The bar has room to grow.
 }
 
 void TestRacePage::theFastestIsOnTopAndOthersKeepTheirPlaces()
 {
-    RaceBars bars;
+    std::vector<gossip::report::Bar> bars;
     const auto order = [&bars] {
         QStringList ids;
-        for (const gossip::RaceProgress& bar : bars.bars()) {
-            ids << QString::fromStdString(bar.protocol);
+        for (const gossip::report::Bar& bar : bars) {
+            for (const char* id : {"gosgd", "easgd", "isolated"}) {
+                if (engineText(bar.name) == protocolText(id)) {
+                    ids << QLatin1String(id);
+                }
+            }
         }
         return ids.join(QLatin1Char(' '));
     };
     const std::vector<std::string> racers = {"gosgd", "easgd", "isolated"};
-    bars.setBars(gossip::raceProgress(racers, {laneOf("gosgd", LaneState::running, 9.0),
-                                               laneOf("easgd", LaneState::running, 9.0),
-                                               laneOf("isolated", LaneState::running, 9.0)}));
+    bars = raceBars(gossip::raceProgress(racers, {laneOf("gosgd", LaneState::running, 9.0),
+                                                  laneOf("easgd", LaneState::running, 9.0),
+                                                  laneOf("isolated", LaneState::running, 9.0)}),
+                    small())
+               .bars;
     QCOMPARE(order(), QStringLiteral("gosgd easgd isolated"));
-    bars.setBars(gossip::raceProgress(racers, {laneOf("gosgd", LaneState::running, 9.0),
-                                               laneOf("easgd", LaneState::running, 9.0),
-                                               laneOf("isolated", LaneState::running, 9.0, 8.0)}));
+    bars = raceBars(gossip::raceProgress(racers, {laneOf("gosgd", LaneState::running, 9.0),
+                                                  laneOf("easgd", LaneState::running, 9.0),
+                                                  laneOf("isolated", LaneState::running, 9.0, 8.0)}),
+                    small())
+               .bars;
     QCOMPARE(order(), QStringLiteral("isolated gosgd easgd"));
-    bars.setBars(gossip::raceProgress(racers, {laneOf("gosgd", LaneState::running, 9.0, 7.0),
-                                               laneOf("easgd", LaneState::running, 9.0),
-                                               laneOf("isolated", LaneState::running, 9.0, 8.0)}));
+    bars = raceBars(gossip::raceProgress(racers, {laneOf("gosgd", LaneState::running, 9.0, 7.0),
+                                                  laneOf("easgd", LaneState::running, 9.0),
+                                                  laneOf("isolated", LaneState::running, 9.0, 8.0)}),
+                    small())
+               .bars;
     QCOMPARE(order(), QStringLiteral("gosgd isolated easgd"));
 }
 
-void TestRacePage::computingIsSolidAndWaitingHatched()
+void TestRacePage::theProtocolPickerStaysOpenAndOffersAll()
 {
-    const auto solidPixels = [](double waitedShare) {
-        RaceBars bars;
-        bars.resize(1000, 120);
-        gossip::RaceProgress bar;
-        bar.protocol = "gosgd";
-        bar.state = gossip::RaceProgress::State::reached;
-        bar.seconds = bar.minS = bar.maxS = 10.0;
-        bar.waitedShare = waitedShare;
-        bars.setBars({bar});
-        const QImage image = bars.grab().toImage();
-        return pixelsOf(image, theme().gossip, QRect(200, 30, image.width() - 200, image.height() - 30));
+    ProtocolMenu menu(nullptr);
+    menu.retranslate();
+    menu.popup({0, 0});
+    QVERIFY(QTest::qWaitForWindowExposed(&menu));
+    const auto click = [&menu](QAction* action) {
+        QTest::mouseClick(&menu, Qt::LeftButton, {}, menu.actionGeometry(action).center());
     };
-    const int all = solidPixels(0.0), half = solidPixels(0.5), none = solidPixels(1.0);
-    QVERIFY2(all > 5000, qPrintable(QStringLiteral("%1 %2 %3").arg(all).arg(half).arg(none)));
-    QVERIFY2(half > 0.4 * all, qPrintable(QStringLiteral("%1 %2 %3").arg(all).arg(half).arg(none)));
-    QVERIFY2(half < 0.75 * all, qPrintable(QStringLiteral("%1 %2 %3").arg(all).arg(half).arg(none)));
-    QVERIFY2(none < 0.5 * all, qPrintable(QStringLiteral("%1 %2 %3").arg(all).arg(half).arg(none)));
-}
-
-void TestRacePage::namesAtTheCurvesEndsDoNotOverlap()
-{
-    RaceCurves curves;
-    std::vector<RaceCurves::Line> lines;
-    for (const char* protocol : {"gosgd", "easgd", "allreduce", "isolated", "local-sgd"}) {
-        lines.push_back({protocol, true, {{0.0, 0.1}, {10.0, 0.8}}});  // All curves end at the same point.
-    }
-    curves.setLines(RaceAxis::time, 0.8, lines);
-    const std::vector<QRectF> places = curves.labelRects({700, 400});
-    QCOMPARE(places.size(), lines.size());
-    for (std::size_t i = 0; i < places.size(); ++i) {
-        QVERIFY(QRectF(0, 0, 700, 400).contains(places[i]));
-        for (std::size_t j = 0; j < i; ++j) {
-            QVERIFY(!places[i].adjusted(0, 0.5, 0, -0.5).intersects(places[j]));
-        }
-    }
+    QAction* all = menu.actions().front();
+    click(all);
+    QCOMPARE(menu.checkedIds().size(), gossip::protocols().size());
+    click(menu.actions().at(2));
+    QCOMPARE(menu.checkedIds().size(), gossip::protocols().size() - 1);
+    QVERIFY(!all->isChecked());
+    QVERIFY(menu.isVisible());
 }
 
 void TestRacePage::aLiveScenarioIsRacedInVirtualTimeUnlessAsked()
@@ -218,25 +194,27 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
     QVERIFY(result->isComplete);
     QCOMPARE(find<QLabel>(page, "raceHeadline")->text(), engineText(result->verdict.headline));
     QVERIFY(find<QLabel>(page, "raceSettings")->text().contains(QStringLiteral("xchange probability p")));
-    QCOMPARE(find<RaceBars>(page, "raceBars")->bars().size(), std::size_t(4));
+    QCOMPARE(barsOf(page).size(), std::size_t(4));
 
     const QString png = m_folder.filePath(QStringLiteral("race.png")),
                   svg = m_folder.filePath(QStringLiteral("race.svg"));
     const QString csv = m_folder.filePath(QStringLiteral("race.csv"));
-    QVERIFY(page.savePng(png));
-    QVERIFY(page.saveSvg(svg));
-    QVERIFY(page.saveCsv(csv));
+    QVERIFY(page.findChild<ExportButton*>()->saveAs(png, "png"));
+    QVERIFY(page.findChild<ExportButton*>()->saveAs(svg, "svg"));
+    QVERIFY(page.findChild<ExportButton*>()->saveAs(csv, "csv"));
     QVERIFY(QImage(png).width() >= 1600);
     QFile svgFile(svg), csvFile(csv);
     QVERIFY(svgFile.open(QIODevice::ReadOnly));
-    QVERIFY(svgFile.readAll().contains("<svg"));
+    const QString drawing = QString::fromUtf8(svgFile.readAll());
+    QVERIFY(drawing.contains(QStringLiteral("Simulated time [s]")));
+    QVERIFY(!drawing.contains(engineText(result->verdict.headline)));
     QVERIFY(csvFile.open(QIODevice::ReadOnly));
     const QList<QByteArray> rows = csvFile.readAll().trimmed().split('\n');
     QCOMPARE(rows.size(), 5);
     for (const QByteArray& row : rows) {
         QCOMPARE(row.count(','), rows.front().count(','));
     }
-    QVERIFY(!page.savePng(QStringLiteral("/no/such/folder/x.png")));
+    QVERIFY(!page.findChild<ExportButton*>()->saveAs(QStringLiteral("/no/such/folder/x.png"), "png"));
 
     auto* button = find<QPushButton>(page, "makeRaceReport");
     QVERIFY(button->isVisible());
@@ -296,7 +274,7 @@ void TestRacePage::anIncompleteRaceIsReopenedAndResumed()
     page.open(folder);
     QTRY_VERIFY_WITH_TIMEOUT(page.result(), kWaitTimeoutMs);
     QVERIFY(!page.result()->isComplete);
-    QCOMPARE(find<RaceBars>(page, "raceBars")->bars().size(), std::size_t(2));
+    QCOMPARE(barsOf(page).size(), std::size_t(2));
     auto* goOn = find<QAbstractButton>(page, "raceGoOn");
     QVERIFY(goOn->isVisible());
     goOn->click();
@@ -348,10 +326,12 @@ void TestRacePage::withoutATargetAllTrainForTheBudgetInSteps()
     QTRY_VERIFY_WITH_TIMEOUT(page.result(), kWaitTimeoutMs);
     QCOMPARE(page.result()->runs.front().steps, std::uint64_t(80));
     QVERIFY(find<QLabel>(page, "raceHeadline")->text().startsWith(QStringLiteral("Final accuracy: ")));
-    const auto* bars = find<RaceBars>(page, "raceBars");
-    QCOMPARE(bars->bars().front().protocol, page.result()->verdict.quality.order.front());
-    QVERIFY(!(bars->accessibleName() + bars->accessibleDescription()).contains(QStringLiteral("goal")));
+    QCOMPARE(engineText(barsOf(page).front().name), protocolText(page.result()->verdict.quality.order.front()));
+    const auto* bars = find<PlotView>(page, "raceBars");
+    QVERIFY(!(bars->accessibleName() + bars->accessibleDescription()).contains("target", Qt::CaseInsensitive));
 }
 
 QTEST_MAIN(TestRacePage)
 #include "test_race_page.moc"
+
+#include <gossip/protocols/catalog.h>

@@ -137,7 +137,7 @@ void TestDiagnosticsPanel::everyDiagnosticShowsItsValues()
     QVERIFY2(maps[1]->cellText(1, 2).contains(QLocale().toString(2.0, 'f', 2)), qPrintable(maps[1]->cellText(1, 2)));
     QVERIFY2(maps[2]->cellText(1, 2).contains(QLocale().toString(2.5, 'f', 2)), qPrintable(maps[2]->cellText(1, 2)));
     QCOMPARE(maps[1]->values().maxValue, maps[2]->values().maxValue);
-    QCOMPARE(panel.findChild<LayerBars*>()->text(), QStringLiteral("Layer 1: 0.25, Layer 2: 0.75"));
+    QCOMPARE(panel.findChild<LayerBars*>()->accessibleDescription(), QStringLiteral("Layer 1: 0.25, Layer 2: 0.75"));
     QVERIFY(panel.findChild<TrajectoryView*>()->accessibleDescription().contains(QStringLiteral("75")));
     bool agreement = false;
     for (const QLabel* label : panel.findChildren<QLabel*>()) {

@@ -133,7 +133,7 @@ void TestWorkerPanel::barsShowTheImagesOfTheSelectedWorker()
         for (std::size_t label = 0; label < counts->at(0).size(); ++label) {
             expected << QStringLiteral(": %1").arg(counts->at(std::size_t(worker))[label]);
         }
-        const QStringList parts = find<ClassBars>()->text().split(QStringLiteral(", "));
+        const QStringList parts = find<ClassBars>()->accessibleDescription().split(QStringLiteral(", "));
         QCOMPARE(parts.size(), expected.size());
         for (int i = 0; i < parts.size(); ++i) {
             QVERIFY2(parts[i].endsWith(expected[i]), qPrintable(parts[i]));
@@ -277,7 +277,7 @@ void TestWorkerPanel::thinnedHistoriesKeepTheirMeasurements()
 
 void TestWorkerPanel::aStripWritesTheValueAtItsMarker()
 {
-    HistoryStrip strip([] { return theme().ink; }, 0.0, std::nullopt, nullptr);
+    HistoryStrip strip(gossip::report::ColorRole::ink, std::nullopt, nullptr);
     strip.setTexts(QStringLiteral("Loss"), QString(), [](double value) { return QString::number(value); });
     QCOMPARE(strip.shownValue(), QStringLiteral("–"));
     strip.setPoints({{0.0, 3.0}, {1.0, 2.0}, {2.0, NAN}, {3.0, 1.0}}, 3.0);

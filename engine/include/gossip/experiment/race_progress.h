@@ -2,6 +2,7 @@
 #pragma once
 
 #include <gossip/experiment/trial_result.h>
+#include <gossip/metrics/statistics.h>
 
 #include <cstdint>
 #include <optional>
@@ -18,13 +19,12 @@ struct RaceProgress {
     State state = State::waiting;
     /// Mean over the seeds of the time to the target, or the time so far if running, or else the end time.
     double seconds = 0.0;
-    double minS = 0.0;  ///< minS and maxS give the range of that time over the seeds.
-    double maxS = 0.0;
-    double waitedShare = 0.0;             ///< Fraction of the runs' time spent waiting, from 0 to 1.
-    std::optional<double> accuracy;       ///< The mean of TrialResult::score.
-    std::optional<double> localAccuracy;  ///< Latest mean accuracy of the workers' local models.
-    std::uint64_t bytes = 0;              ///< Bytes sent up to `seconds`.
-    int reached = 0;                      ///< Number of seeds that reached the target.
+    std::optional<ConfidenceInterval> interval;  ///< Of `seconds`; see Estimate.
+    double waitedShare = 0.0;                    ///< Fraction of the runs' time spent waiting, from 0 to 1.
+    std::optional<double> accuracy;              ///< The mean of TrialResult::score.
+    std::optional<double> localAccuracy;         ///< Latest mean accuracy of the workers' local models.
+    std::uint64_t bytes = 0;                     ///< Bytes sent up to `seconds`.
+    int reached = 0;                             ///< Number of seeds that reached the target.
     int seeds = 0;
 };
 

@@ -3,6 +3,7 @@
 
 #include <gossip/core/result.h>
 #include <gossip/metrics/records.h>
+#include <gossip/report/curves.h>
 #include <gossip/report/report.h>
 #include <gossip/spec/scenario.h>
 
@@ -56,8 +57,10 @@ struct Comparison {
     double targetAccuracy = 0.0;
     /// True if the target is judged on the validation set. That needs such scores, in `metric`, of all training runs.
     bool usesValidation = false;
-    report::Table table;                 ///< One row per run, with the same metrics as a race.
-    std::vector<LocalizedText> caveats;  ///< Explains which metrics are not comparable between these runs, and why.
+    report::Table table;                  ///< One row per run, with the same metrics as a race.
+    report::CurveSet curves;              ///< One unnamed group for all runs that differ only in the seed.
+    std::vector<std::size_t> groupOfRun;  ///< For each run, its index in `curves.groups`.
+    std::vector<LocalizedText> caveats;   ///< Explains which metrics are not comparable between these runs, and why.
 };
 /// Compares the runs using a common accuracy metric and target accuracy.
 Comparison compareRuns(const std::vector<ComparedRun>& runs);

@@ -1,28 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/plot/slide.h"
+#include "ui/report/slide.h"
 
-#include "ui/common/theme/theme.h"
+#include "ui/report/figures.h"
+#include "ui/report/painter_canvas.h"
 #include "ui/report/pdf_updates.h"
 
 #include <gossip/model_io/provenance.h>
 
 #include <QBuffer>
 #include <QFileInfo>
-#include <QFontMetricsF>
 #include <QPageSize>
 #include <QPainter>
 #include <QPdfWriter>
 #include <QSaveFile>
 #include <QtSvg/QSvgGenerator>
 
+#include <algorithm>
+
 namespace gossip::ui {
 
 namespace {
 
-constexpr QSize kSlideSize(1280, 720);
 constexpr int kPngScale = 2;
 constexpr double kSlideMargin = 32.0;  // px
-constexpr int kSlideTitleFontPx = 26;
 constexpr int kSlideConditionsFontPx = 16;
 constexpr double kSlideTextGap = 10.0;
 
@@ -38,23 +38,44 @@ double drawSlideText(QPainter& painter, const QRectF& area, int flags, const QSt
 
 }  // namespace
 
+Slide slideOf(const std::vector<report::Figure>& figures, const TextOf& text, const QString& conditions,
+              const gossip::Scenario& scenario)
+{
+    constexpr double kPixelsPerPoint = 2.3;
+    constexpr double kGap = 10.0;  // Points.
+    Slide slide{conditions, {}, scenario};
+    std::vector<double> heights;
+    double total = 0.0;
+    for (const report::Figure& figure : figures) {
+        const double width = (slide.size.width() - 2.0 * kSlideMargin) / kPixelsPerPoint;
+        total += heights.emplace_back(figureHeight(figure, width, text).preferred + kGap);
+    }
+    slide.size.setHeight(std::max(slide.size.height(), int(total * kPixelsPerPoint + 3.0 * kSlideMargin)));
+    slide.draw = [figures, text, heights, total](QPainter& painter, const QSizeF& pixels) {
+        painter.scale(kPixelsPerPoint / kUnitsPerPoint, kPixelsPerPoint / kUnitsPerPoint);
+        PainterCanvas canvas(painter);
+        const QSizeF room = pixels / kPixelsPerPoint;
+        double top = 0.0;
+        for (std::size_t i = 0; i < figures.size(); ++i) {
+            const double height = room.height() * heights[i] / total;
+            drawFigure(figures[i], {0.0, top, room.width(), height - kGap}, {canvas, text});
+            top += height;
+        }
+    };
+    return slide;
+}
+
 void Slide::paint(QPainter& painter) const
 {
-    const ScopedExportTheme colors;
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.fillRect(QRectF(QPointF(), kSlideSize), theme().panel);
-    QRectF area =
-        QRectF(QPointF(), kSlideSize).adjusted(kSlideMargin, kSlideMargin / 2.0, -kSlideMargin, -kSlideMargin / 2.0);
-    painter.setFont(uiFont(kSlideTitleFontPx, true));
-    painter.setPen(theme().ink);
-    if (!title.isEmpty()) {
-        area.setTop(area.top() + drawSlideText(painter, area, int(Qt::AlignLeft | Qt::AlignTop), title));
-    }
-    painter.setFont(uiFont(kSlideConditionsFontPx));
+    QRectF area(QPointF(), size);
+    painter.fillRect(area, reportColor(QStringLiteral("panel")));
+    area.adjust(kSlideMargin, kSlideMargin / 2.0, -kSlideMargin, -kSlideMargin / 2.0);
+    painter.setPen(reportColor(QStringLiteral("ink")));
+    painter.setFont(reportFont(kSlideConditionsFontPx));
     area.setBottom(area.bottom() - drawSlideText(painter, area, int(Qt::AlignLeft | Qt::AlignBottom), conditions));
     painter.translate(area.topLeft());
-    painter.scale(drawingScale, drawingScale);
-    draw(painter, area.size() / drawingScale);
+    draw(painter, area.size());
 }
 
 std::string Slide::provenanceFor(const QString& path) const
@@ -64,7 +85,7 @@ std::string Slide::provenanceFor(const QString& path) const
 
 QImage Slide::toImage() const
 {
-    QImage image(kSlideSize * kPngScale, QImage::Format_RGB32);
+    QImage image(size * kPngScale, QImage::Format_RGB32);
     image.setDevicePixelRatio(kPngScale);
     QPainter painter(&image);
     paint(painter);
@@ -86,10 +107,9 @@ bool Slide::saveSvg(const QString& path) const
     QBuffer buffer(&bytes);
     QSvgGenerator generator;
     generator.setOutputDevice(&buffer);
-    generator.setSize(kSlideSize);
-    generator.setViewBox(QRect(QPoint(), kSlideSize));
-    generator.setTitle(title);
-    generator.setDescription(conditions);
+    generator.setSize(size);
+    generator.setViewBox(QRect(QPoint(), size));
+    generator.setTitle(conditions);
     QPainter painter(&generator);
     paint(painter);
     painter.end();
@@ -107,10 +127,10 @@ bool Slide::savePdf(const QString& path) const
     buffer.open(QIODevice::WriteOnly);
     {
         QPdfWriter writer(&buffer);
-        writer.setTitle(title.isEmpty() ? conditions : title);
+        writer.setTitle(conditions);
         writer.setCreator(QStringLiteral("Gossip Lab"));
         writer.setResolution(kPixelsPerInch);
-        writer.setPageSize(QPageSize(QSizeF(kSlideSize) * kPointsPerPixel, QPageSize::Point));
+        writer.setPageSize(QPageSize(QSizeF(size) * kPointsPerPixel, QPageSize::Point));
         writer.setPageMargins({});
         writer.setDocumentXmpMetadata(QByteArray::fromStdString(gossip::provenanceXmp(provenanceFor(path))));
         QPainter painter(&writer);

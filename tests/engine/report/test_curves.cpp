@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/report/curves.h>
+
+#include <QTest>
+
+#include <cmath>
+#include <set>
+#include <utility>
+
+using namespace gossip;
+using namespace gossip::report;
+
+namespace {
+
+/// Returns a run whose loss rises in a straight line from \p offset, by 1 per second.
+std::vector<CurvePoint> straightRun(const std::vector<double>& timesS, double offset)
+{
+    std::vector<CurvePoint> run;
+    for (const double timeS : timesS) {
+        run.push_back({.timeS = timeS, .accuracy = 0.5, .loss = offset + timeS});
+    }
+    return run;
+}
+
+}  // namespace
+
+/// Tests the learning curves of comparisons.
+class TestCurves : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theMeanCoversWhatAllSeedsCover();
+    void aRunningSeedDoesNotShortenTheCurve();
+    void aSlowProtocolDoesNotSqueezeTheOthers();
+    void aDozenSettingsGetDistinctStyles();
+};
+
+void TestCurves::theMeanCoversWhatAllSeedsCover()
+{
+    const CurveGroup group{
+        {}, "gosgd", {straightRun({0, 2, 4, 6}, 1.0), straightRun({1, 5}, 2.0), straightRun({0, 3, 9}, 3.0)}};
+    const std::vector<Point> mean = meanCurve(group, CurveMetric::loss, CurveAxis::time);
+    QCOMPARE(mean.size(), std::size_t(4));
+    QCOMPARE(mean.front().x, 1.0);
+    QCOMPARE(mean.back().x, 5.0);
+    for (const Point& point : mean) {
+        QCOMPARE(point.y, point.x + 2.0);
+        QVERIFY(point.interval);
+        QVERIFY(std::abs(point.interval->high - point.y - 2.484) < 1e-3);  // 4.303 · 1 / √3
+    }
+}
+
+void TestCurves::aRunningSeedDoesNotShortenTheCurve()
+{
+    std::vector<TrialResult> runs(2);
+    runs[0].protocol = runs[1].protocol = "gosgd";
+    runs[0].curve = straightRun({0, 10}, 0.0);
+    runs[1].curve = straightRun({0, 1}, 0.0);
+    runs[1].state = TrialResult::State::running;
+    const LineFigure chart = curveFigure(protocolCurves(Scenario(), runs), CurveMetric::accuracy);
+    QCOMPARE(chart.lines.size(), std::size_t(1));
+    QCOMPARE(chart.lines[0].points.back().x, 10.0);
+}
+
+void TestCurves::aSlowProtocolDoesNotSqueezeTheOthers()
+{
+    const auto scaleWith = [](double endS) {
+        const CurveSet curves{
+            {{{}, "gosgd", {straightRun({1, 20}, 0.0)}}, {{}, "allreduce", {straightRun({1, endS}, 0.0)}}}};
+        return curveFigure(curves, CurveMetric::accuracy).x.scale;
+    };
+    QVERIFY(scaleWith(30.0) == Axis::Scale::linear);
+    QVERIFY(scaleWith(800.0) == Axis::Scale::logarithmic);
+}
+
+void TestCurves::aDozenSettingsGetDistinctStyles()
+{
+    CurveSet curves{std::vector<CurveGroup>(12, {{}, "gosgd", {}})};
+    curves.groups[5].protocol = "allreduce";
+    const std::vector<Line> lines = curveFigure(curves, CurveMetric::accuracy).lines;
+    std::set<std::pair<ColorRole, std::vector<double>>> styles;
+    for (const Line& line : lines) {
+        styles.emplace(line.colorRole, line.dashes);
+    }
+    QCOMPARE(styles.size(), lines.size());
+    QVERIFY(lines[0].colorRole == ColorRole::gossip);
+    QVERIFY(lines[5].colorRole == ColorRole::allReduce);  // A protocol keeps its usual color.
+}
+
+QTEST_GUILESS_MAIN(TestCurves)
+#include "test_curves.moc"

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/report/figures.h"
+#include "ui/report/slide.h"
+
+#include <gossip/report/figure.h>
+
+#include <QWidget>
+
+#include <functional>
+#include <optional>
+
+namespace gossip::ui {
+
+/// Wraps text that is already in the window's language for use in a figure.
+LocalizedText literalText(const QString& text);
+
+/// Shows a report::Figure in the window's theme. Pointing at a line highlights it and shows its value in a tooltip. The
+/// pointer or the arrow keys highlight an item, and a click or Enter activates it.
+class PlotView : public QWidget {
+    Q_OBJECT
+public:
+    enum class Height {
+        available,  ///< The figure fills the room that it gets.
+        fitted      ///< The view asks for the height that the figure needs.
+    };
+    explicit PlotView(QWidget* parent = nullptr, Height height = Height::available);
+
+    void setFigure(report::Figure figure);
+    [[nodiscard]] const report::Figure& figure() const { return m_figure; }
+    /// Sets the function that describes an item in tooltips and for screen readers.
+    void setItemText(std::function<QString(int item)> itemText);
+    void setMagnification(double factor);  ///< Applied on top of the window's text scale.
+
+    [[nodiscard]] int currentItem() const { return m_currentItem; }  ///< The item that the keyboard is on, or -1.
+    void setCurrentItem(int item);
+
+    /// Returns where the parts of the figure are. Multiply by pixelsPerPoint() to get widget coordinates.
+    [[nodiscard]] const FigureLayout& figureLayout() const;
+    [[nodiscard]] double pixelsPerPoint() const;
+    /// These use widget coordinates. itemRect() is empty for an item that is not shown.
+    [[nodiscard]] QRectF itemRect(int item) const;
+    [[nodiscard]] QPointF positionOfValue(double x, double y) const;
+    [[nodiscard]] QString toolTipAt(const QPointF& position) const;
+
+    [[nodiscard]] Slide slide(const QString& conditions, const Scenario& scenario) const;  ///< For exporting.
+
+    [[nodiscard]] int heightForWidth(int width) const override;
+    [[nodiscard]] QSize sizeHint() const override;
+    [[nodiscard]] QSize minimumSizeHint() const override;
+
+Q_SIGNALS:
+    void itemHighlighted(int item);  ///< \p item is -1 for none.
+    void itemActivated(int item);
+
+protected:
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void mouseReleaseEvent(QMouseEvent* event) override;
+    void leaveEvent(QEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    void draw(Canvas& canvas) const;
+    void hover(int item, int line);
+    void moveCurrentItem(const QPointF& direction);
+    [[nodiscard]] int itemAt(const QPointF& position) const;
+    [[nodiscard]] const FigureLayout::Sample* sampleAt(const QPointF& position) const;
+
+    report::Figure m_figure;
+    Height m_height;
+    std::function<QString(int)> m_itemText;
+    double m_magnification = 1.0;
+    int m_currentItem = -1;
+    int m_hoveredItem = -1;
+    int m_hoveredLine = -1;
+    mutable FigureLayout m_layout;
+    mutable std::optional<QSizeF> m_layoutSize;  ///< The size in points for which m_layout is valid.
+};
+
+}  // namespace gossip::ui

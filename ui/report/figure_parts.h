@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/report/figures.h"
+
+/// The parts from which drawFigure() is made.
+namespace gossip::ui {
+
+inline constexpr double kFigureFontSize = 7.5;
+inline constexpr double kFigureTextRow = 11.0;  ///< The height of a row of text.
+
+/// These measure and draw one kind of figure, without its title.
+FigureHeight bodyHeight(const report::LineFigure& figure, double width, const TextOf& text);
+FigureHeight bodyHeight(const report::BarFigure& figure, double width, const TextOf& text);
+FigureHeight bodyHeight(const report::HeatMap& figure, double width, const TextOf& text);
+FigureLayout drawBody(const report::LineFigure& figure, const QRectF& rect, const FigureContext& context);
+FigureLayout drawBody(const report::BarFigure& figure, const QRectF& rect, const FigureContext& context);
+FigureLayout drawBody(const report::HeatMap& figure, const QRectF& rect, const FigureContext& context);
+
+/// Draws a label whose middle is at the height of \p at, shortened to \p width.
+void drawLabel(const QPointF& at, const QString& text, double width, Qt::AlignmentFlag alignment, Canvas& canvas,
+               const char* color = "ink", bool isBold = false);
+double labelWidth(const QString& text);
+
+/// Returns the room for an axis title or a legend, which is 0 if \p text is empty.
+double rowFor(const LocalizedText& text);
+/// These draw an axis title along the bottom or the left edge of \p rect, centered on \p plot as far as possible.
+void drawTitleBelow(const QString& title, const QRectF& rect, const QRectF& plot, Canvas& canvas);
+void drawTitleLeft(const QString& title, const QRectF& rect, const QRectF& plot, Canvas& canvas);
+
+struct TickLabel {
+    double value = 0.0;
+    QString text;
+};
+std::vector<TickLabel> ticksOf(const report::Axis& axis, const AxisMap& map, const TextOf& text);
+/// Draws the ticks below \p y, and as many of their labels as fit inside \p bounds without touching.
+void drawTicksBelow(const std::vector<TickLabel>& ticks, const AxisMap& map, double y, const QRectF& bounds,
+                    Canvas& canvas);
+
+void drawOutline(const QRectF& box, const Stroke& stroke, Canvas& canvas);
+/// Fills a polygon with the color at \p share of the heat scale.
+void fillWithHeat(const std::vector<QPointF>& polygon, double share, Canvas& canvas);
+std::vector<QPointF> cornersOf(const QRectF& box);
+/// Draws the legend of the heat scale in the last row of \p rect.
+void drawHeatLegend(const report::HeatLegend& legend, const QRectF& rect, const FigureContext& context);
+
+}  // namespace gossip::ui
