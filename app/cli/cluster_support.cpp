@@ -37,53 +37,38 @@ int withConnectedAgent(const NodeAgentOptions& options, const std::function<Resu
 
 std::string pcTable(const ClusterStatus& status)
 {
-    int addressWidth = 16;  // Enough for IPv4.
-    for (const PcStatus& pc : status.pcs) {
-        addressWidth = std::max(addressWidth, int(pcAddressLabel(pc).str().size()) + 1);
-    }
-    int nameWidth = 16;
-    for (const PcStatus& pc : status.pcs) {
-        nameWidth = std::max(nameWidth, displayWidth(elided(pc.name)));
-    }
-    std::string text = padded("PC", nameWidth) + " State             " + padded("Address", addressWidth) +
-                       " Workers     Memory  Exchanges  Measuring  Refused\n";
+    std::vector<TableRow> rows{{"PC", "State", "Address", "Workers", "Memory", "Exchanges", "Monitoring"}};
     std::string problems;
     for (const PcStatus& pc : status.pcs) {
         const PcMetrics& metrics = pc.metrics;
-        text += padded(elided(pc.name), nameWidth) + " " + padded(pcStateLabel(metrics.state).str(), 18) +
-                padded(pcAddressLabel(pc).str(), addressWidth) + padded(formatCount(pc.workers.size()), 8, true);
+        TableRow& row = rows.emplace_back(TableRow{elided(pc.name), pcStateLabel(metrics.state).str(),
+                                                   pcAddressLabel(pc).str(), formatCount(pc.workers.size())});
         for (const std::uint64_t amount : {metrics.residentBytes, metrics.exchangeBytes, metrics.measuringBytes}) {
-            text += padded(pc.heardAgoS ? formatBytes(double(amount)) : "-", 11, true);
+            row.push_back(pc.heardAgoS ? formatBytes(double(amount)) : "-");
         }
-        text += "  " + (metrics.refused.empty() ? "-" : formatRejections(metrics)) + "\n";
+        problems += metrics.refused.empty() ? "" : pc.name + " refused: " + formatRejections(metrics) + "\n";
         problems += metrics.problem.text.empty() ? "" : metrics.problem.str() + "\n";
     }
     for (const LocalizedText& problem : status.problems) {
         problems += problem.str() + "\n";
     }
-    return text + problems;
+    return tableText(rows, 3) + problems;
 }
 
 std::string siteTable(const ClusterResult& result)
 {
     const ClusterResultText description = describeClusterResult(result);
-    std::vector<std::vector<LocalizedText>> rows{description.header};
-    rows.insert(rows.end(), description.rows.begin(), description.rows.end());
-    std::vector<std::string> lines(rows.size());
-    for (std::size_t column = 0; column < description.header.size(); ++column) {
-        int width = 0;
-        for (const std::vector<LocalizedText>& row : rows) {
-            width = std::max(width, displayWidth(elided(row[column].str())));
+    std::vector<TableRow> rows;
+    const auto addRow = [&rows](const std::vector<LocalizedText>& cells) {
+        TableRow& row = rows.emplace_back();
+        for (const LocalizedText& cell : cells) {
+            row.push_back(elided(cell.str()));
         }
-        for (std::size_t i = 0; i < rows.size(); ++i) {
-            lines[i] += (column > 0 ? "  " : "") + padded(elided(rows[i][column].str()), width, column > 0);
-        }
-    }
+    };
+    addRow(description.header);
+    std::ranges::for_each(description.rows, addRow);
     std::string text = description.warning ? wrapWithPrefix("Warning: ", description.warning->str()) + "\n" : "";
-    text += description.title.str() + "\n";
-    for (const std::string& line : lines) {
-        text += line + "\n";
-    }
+    text += description.title.str() + "\n" + tableText(rows);
     for (const LocalizedText& note : description.notes) {
         text += wrapWithPrefix("", note.str());
     }

@@ -28,5 +28,6 @@ void addNodeCommand(CLI::App& app, int& exitCode);
 void addObserveCommand(CLI::App& app, int& exitCode);
 void addControlCommand(CLI::App& app, int& exitCode);
 void addDiagnosticsCommand(CLI::App& app, int& exitCode);
+void addHelpCommand(CLI::App& app, int& exitCode);
 
 }  // namespace gossip::cli

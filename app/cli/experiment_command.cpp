@@ -6,7 +6,9 @@
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/poll_until_ended.h"
+#include "cli/shared_options.h"
 #include "cli/status_line.h"
+#include "cli/sweep_report.h"
 
 #include <gossip/core/format.h>
 #include <gossip/metrics/primary_metric.h>
@@ -54,7 +56,7 @@ public:
         }
         m_status.show(line + (now.secondsLeft ? ", " + formatDuration(*now.secondsLeft) + " left" : ""));
     }
-    void stopping() { m_status.show("Stopping; a second Ctrl-C ends at once without writing", true); }
+    void stopping() { m_status.show("Stopping; press Ctrl-C again to exit without saving", true); }
     void finish() { m_status.clear(); }
 
 private:
@@ -63,10 +65,11 @@ private:
         if (row.outcome == RunState::failed) {
             return "diverged";
         }
-        const std::string goal = row.timeToTargetS ? "goal after " + formatFixed(*row.timeToTargetS, 1) + " s, " : "";
+        const std::string goal =
+            row.timeToTargetS ? "target reached after " + formatFixed(*row.timeToTargetS, 1) + " s, " : "";
         const std::string name = std::string(metricName(metric)) + " ";
         return goal + (row.score ? name + formatPercent(*row.score)
-                                 : "distance " + formatFixed(row.consensusDistance.value_or(0.0), 4));
+                                 : "consensus distance " + formatFixed(row.consensusDistance.value_or(0.0), 4));
     }
 
     const Experiment& m_experiment;
@@ -97,12 +100,46 @@ void parseShard(const std::string& text, ExperimentOptions& options)
     const Result<double> shards = readNumber(text.substr(std::min(slash + 1, text.size())), kShards);
     const Result<double> shard = readNumber(text.substr(0, slash), {1, shards ? *shards : 1});
     if (!shard || !shards) {
-        throw CLI::ValidationError("--shard",
-                                   (text.empty() ? "nothing" : text) +
-                                       " is not allowed; allowed: a share and how many there are, as in 2/8");
+        throw CLI::ValidationError("--shard", (text.empty() ? "an empty value" : text) +
+                                                  " is not allowed; expected K/N, such as 2/8");
     }
     options.shard = int(*shard);
     options.shards = int(*shards);
+}
+
+/// Returns the indices of the runs that this invocation would execute.
+std::vector<std::size_t> runsToDo(const ExperimentPlan& plan, const std::vector<TrialResult>& ended,
+                                  const ExperimentArguments& arguments)
+{
+    std::vector<std::size_t> runs = runsOfShard(plan, arguments.options.shard, arguments.options.shards);
+    std::erase_if(runs, [&](std::size_t run) {
+        return plan.kind != SweepKind::halving &&
+               std::any_of(ended.begin(), ended.end(), [run](const TrialResult& row) { return row.run == run; });
+    });
+    return runs;
+}
+
+int printEstimate(const ExperimentPlan& plan, const std::vector<TrialResult>& ended,
+                  const ExperimentArguments& arguments, const DataLoader& load)
+{
+    installSignalHandlers();  // Not earlier; see runCommand().
+    const std::vector<std::size_t> runs = runsToDo(plan, ended, arguments);
+    StatusLine status(isStderrTerminal());
+    const auto progress = [&](double share) {
+        if (!arguments.quiet && status.onTerminal()) {
+            status.show("Estimating: " + formatPercent(share));
+        }
+        return !stopRequested();
+    };
+    const Result<SweepEstimate> estimate = estimateSweep(plan, runs, load, arguments.options, progress);
+    status.clear();
+    if (!estimate) {
+        return printDiagnostic(estimate.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
+    }
+    if (stopRequested()) {  // The settings that were not tried would appear with a wrong cost.
+        return printDiagnostic("The dry run was stopped before the estimate was complete", kExitFailed);
+    }
+    return printOutput(arguments.json ? estimateJson(plan, runs, *estimate) : estimateText(plan, runs, *estimate));
 }
 
 }  // namespace
@@ -111,19 +148,17 @@ void addExperimentOptions(CLI::App& command, ExperimentArguments& arguments)
 {
     constexpr OptionRange kParallelRunsRange{0, 256};
     ExperimentOptions& options = arguments.options;
+    addOutOption(command, options.folder,
+                 "Output folder, new or empty (default: runs/<name>-" + command.get_name() + "-<time>)");
+    command.add_flag("--dry-run", arguments.dryRun, "List the runs with their estimated time and disk space, and exit");
     command.add_flag("--resume", options.resume,
-                     "Continue in the folder: ended runs stay, interrupted ones go on from their checkpoints");
-    addNumberOption(command, "--workers", options.workers, kParallelRunsRange,
-                    "Runs in parallel (default 0: one per thread on the simulated clock, as far as memory allows)");
-    addThreadsOption(command, options.threads, "Training threads of all runs together");
-    command
-        .add_option("--out", options.folder,
-                    "Folder for the results, new or empty (default: runs/<name>-" + command.get_name() + "-<time>)")
-        ->type_name("DIR")
-        ->check(
-            CLI::Validator([](std::string& folder) { return folder.empty() ? "the folder's name is empty" : ""; }, ""));
-    command.add_flag("--json", arguments.json, "Print JSON instead of the table");
-    command.add_flag("--quiet", arguments.quiet, "No progress on standard error");
+                     "Keep the finished runs in the folder and resume the others from their checkpoints");
+    addNumberOption(
+        command, "-j,--jobs,--workers", options.workers, kParallelRunsRange,
+        "Number of parallel runs (default: one per thread on the simulated clock if memory allows, otherwise one)");
+    addThreadsOption(command, options.threads, "Total number of training threads");
+    command.add_flag("--json", arguments.json, "Print the results as JSON");
+    addQuietFlag(command, arguments.quiet);
 }
 
 void addShardOption(CLI::App& command, ExperimentOptions& options)
@@ -131,7 +166,8 @@ void addShardOption(CLI::App& command, ExperimentOptions& options)
     command
         .add_option_function<std::string>(
             "--shard", [&options](const std::string& text) { parseShard(text, options); },
-            "Do only the K-th of N shares, on this PC; then put the folders' runs/ together and use --resume")
+            "Run only shard K of N. To combine the shards, copy the contents of their runs/ folders together and use "
+            "--resume")
         ->type_name("K/N");
 }
 
@@ -146,8 +182,7 @@ void addSeedsOption(CLI::App& command, std::vector<std::uint64_t>& seeds)
     };
     command
         .add_option_function<std::vector<std::string>>(
-            "--seeds", setSeeds,
-            "Everything runs with each of them, e.g. 1,2,5-8 (default: the scenario's and the next two)")
+            "--seeds", setSeeds, "Seeds to run, e.g. 1,2,5-8 (default: the scenario's seed and the next two)")
         ->type_name("N,...")
         ->delimiter(',')
         ->allow_extra_args(false);
@@ -164,7 +199,7 @@ DataLoader experimentLoader(bool quiet, DataWarnings warnings)
 Result<ExperimentOutcome> openExperiment(const std::string& folder, ExperimentKind kind, ExperimentArguments& arguments)
 {
     if (!arguments.options.folder.empty()) {
-        return error("--out names a folder, and so does the first argument; leave out one of them");
+        return error("Both --out and the first argument name a folder; leave out one of them");
     }
     arguments.options.folder = folder;
     Result<ExperimentOutcome> outcome = readExperimentFolder(folder);
@@ -177,9 +212,12 @@ Result<ExperimentOutcome> openExperiment(const std::string& folder, ExperimentKi
 int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, const DataLoader& load,
                   const OutcomePrinter& print)
 {
+    if (arguments.dryRun) {
+        return printEstimate(plan, {}, arguments, load);
+    }
     ExperimentOptions options = arguments.options;
     if (options.resume && options.folder.empty()) {
-        return printDiagnostic("--resume needs the folder of the results; give it as the first argument or with --out",
+        return printDiagnostic("--resume needs the output folder; give it as the first argument or with --out",
                                kExitBadInput);
     }
     installSignalHandlers();  // Not earlier; see runCommand().
@@ -210,15 +248,26 @@ int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, con
     }
     if (!outcome.problems.empty() && !stopRequested()) {
         const ExperimentProblem& first = outcome.problems.front();
-        return printDiagnostic(std::to_string(outcome.problems.size()) + " runs could not be done; the first, " +
-                                   first.name + ": " + first.reason.str(),
+        return printDiagnostic(std::to_string(outcome.problems.size()) +
+                                   " runs could not be completed. The first was " + first.name + ": " +
+                                   first.reason.str(),
                                kExitFailed);
     }
     const bool allFailed =
         !outcome.rows.empty() && std::all_of(outcome.rows.begin(), outcome.rows.end(),
                                              [](const TrialResult& row) { return row.outcome == RunState::failed; });
-    return allFailed ? printDiagnostic("In every run the training diverged; try smaller learning rates", kExitFailed)
+    return allFailed ? printDiagnostic("Training diverged in every run; try a lower learning rate", kExitFailed)
                      : printed;
+}
+
+int revisitExperiment(ExperimentOutcome outcome, const ExperimentArguments& arguments, const DataLoader& load,
+                      const OutcomePrinter& print)
+{
+    if (arguments.dryRun) {
+        return printEstimate(outcome.plan, outcome.rows, arguments, load);
+    }
+    return arguments.options.resume ? runExperiment(std::move(outcome.plan), arguments, load, print)
+                                    : print(outcome, arguments.options.folder);
 }
 
 }  // namespace gossip::cli

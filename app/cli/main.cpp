@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
 #include "cli/common/output.h"
+#include "cli/help_text.h"
 
 #include <gossip/core/process.h>
 #include <gossip/nn/versions.h>
@@ -15,19 +16,13 @@
 namespace gossip::cli {
 namespace {
 
-std::string commandNames(const CLI::App& app)
-{
-    std::string names;
-    for (const CLI::App* command : app.get_subcommands([](const CLI::App*) { return true; })) {
-        names += (names.empty() ? "" : ", ") + command->get_name();
-    }
-    return names;
-}
-
 int dispatch(int argc, char** argv)
 {
-    CLI::App app("Gossip Lab on the command line: workers that learn together by gossip, without a server",
-                 "gossiplab-cli");
+    CLI::App app("Run, compare and evaluate decentralized (gossip) training", "gossiplab-cli");
+    // Commands inherit both settings, so these must come first.
+    app.set_help_flag("-h,--help", "Show this help and exit");
+    app.formatter_fn(
+        [](const CLI::App* command, const std::string&, CLI::AppFormatMode) { return helpText(*command); });
     int exitCode = kExitDone;
     addStudyCommand(app, exitCode);
     addRunCommand(app, exitCode);
@@ -46,10 +41,14 @@ int dispatch(int argc, char** argv)
     addObserveCommand(app, exitCode);
     addControlCommand(app, exitCode);
     addDiagnosticsCommand(app, exitCode);
-    app.set_version_flag("--version", versions());
+    addHelpCommand(app, exitCode);
+    app.set_version_flag("-V,--version", versions())->description("Show the version and exit");
     app.require_subcommand(1);
-    app.footer("Examples:\n  gossiplab-cli study our-images\n  gossiplab-cli run two-plants\n  gossiplab-cli list "
-               "datasets\n  gossiplab-cli run --help");
+    app.footer("Examples:\n"
+               "  gossiplab-cli study our-images\n"
+               "  gossiplab-cli list scenarios\n"
+               "  gossiplab-cli run two-plants\n"
+               "  gossiplab-cli help run");
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& stop) {
@@ -60,11 +59,13 @@ int dispatch(int argc, char** argv)
         }
         const std::vector<std::string> extra = app.remaining();
         // Name the unknown command; CLI11 would only say that a subcommand is required.
-        const bool noCommand = app.get_subcommands().empty() && !extra.empty();
-        const std::string sentence =
-            noCommand ? "\"" + extra.front() + "\" is neither a command (" + commandNames(app) + ") nor an option"
-                      : stop.what();
-        return printDiagnostic(sentence + "; see gossiplab-cli --help", kExitBadInput);
+        const std::vector<CLI::App*> chosen = app.get_subcommands();
+        const std::string sentence = chosen.empty() && !extra.empty() ? "Unknown command or option \"" + extra.front() +
+                                                                            "\" (commands: " + commandNames(app) + ")"
+                                                                      : stop.what();
+        return printDiagnostic(sentence + "; see gossiplab-cli help" +
+                                   (chosen.empty() ? "" : " " + chosen.front()->get_name()),
+                               kExitBadInput);
     }
     return exitCode;
 }

@@ -23,9 +23,11 @@
 namespace gossip::cli {
 namespace {
 
+constexpr int kSummaryIndent = 16;
+
 std::string summaryRow(const std::string& name, const std::string& value)
 {
-    return padded(name, 16) + value + "\n";
+    return labeledText(name, value, kSummaryIndent);
 }
 
 std::string workersText(const Scenario& resolved, const Summary& summary)
@@ -61,7 +63,7 @@ std::string scoreRows(const Scenario& resolved, const Summary& summary)
         text += summaryRow(singlePcTestNote(resolved) ? "This PC's test" : "Test result",
                            metricName(metric) + (" " + value) + interval);
         if (score->isOfSeparateModels) {
-            text += summaryRow("", "the mean of separate models, because the workers ended without a common one:");
+            text += summaryRow("", "mean of the separate models, because the workers ended without a shared model:");
         } else if (score->otherValue && formatPercent(*score->otherValue) != value) {
             text += summaryRow("For comparison",
                                metricName(score->otherMetric()) + (" " + formatPercent(*score->otherValue)));
@@ -75,8 +77,8 @@ std::string scoreRows(const Scenario& resolved, const Summary& summary)
     const std::optional<double> mean = meanLocalScore(summary.final.metrics, metric);
     const std::optional<double> lowest = lowestLocalScore(summary.final.metrics, metric);
     if (mean && lowest) {
-        text += summaryRow("Single workers", metricName(metric) + (" " + formatPercent(*mean)) + " on average, " +
-                                                 formatPercent(*lowest) + " the lowest");
+        text += summaryRow("Local models", metricName(metric) + (" " + formatPercent(*mean)) + " on average, lowest " +
+                                               formatPercent(*lowest));
     }
     return text;
 }
@@ -85,8 +87,8 @@ std::string proportionText(const Proportion& share, const std::string& what)
 {
     const ConfidenceInterval limits = confidenceIntervalOf(share);
     return formatCount(share.count) + " of " + formatCount(share.total) + " " + what + ": " +
-           formatPercent(share.rate()) + " (in use " + formatPercent(limits.low) + " to " + formatPercent(limits.high) +
-           ", 95 % certain)";
+           formatPercent(share.rate()) + " (95 % CI " + formatPercent(limits.low) + " to " +
+           formatPercent(limits.high) + ")";
 }
 
 std::string siteRows(const Summary& summary, const DatasetPtr& data, Metric metric)
@@ -110,13 +112,14 @@ std::string inspectionRows(const std::optional<Inspection>& inspection)
     const ThresholdPoint& point = inspection->point();
     const ProductionForecast line = forecastProduction(inspection->test, point.test, {});
     std::string text = summaryRow("Missed", proportionText(inspection->misses(point), "defects"));
-    text += summaryRow("Look at again",
-                       formatCount(std::uint64_t(std::llround(line.rejected()))) + " of 1,000 pieces, if " +
-                           formatCount(std::uint64_t(std::llround(line.defects))) + " are defective as in the test");
-    text += summaryRow("False alarms", proportionText(inspection->falseAlarms(point), "good pieces"));
+    text +=
+        summaryRow("To reinspect", formatCount(std::uint64_t(std::llround(line.rejected()))) + " of 1,000 parts, if " +
+                                       formatCount(std::uint64_t(std::llround(line.defects))) +
+                                       " are defective as in the test data");
+    text += summaryRow("False alarms", proportionText(inspection->falseAlarms(point), "good parts"));
     if (point.threshold != InspectionRule().threshold) {
-        text += summaryRow("", "Counted by the threshold " + formatThreshold(point.threshold) +
-                                   "; the table of classes by the most probable class.");
+        text += summaryRow("", "Counted at the decision threshold " + formatThreshold(point.threshold) +
+                                   "; the class table uses the most probable class.");
     }
     for (const LocalizedText& sentence : inspectionConclusions(*inspection, point)) {
         text += summaryRow("", sentence.str());
@@ -155,7 +158,7 @@ std::string targetRow(const Scenario& resolved, const Summary& summary)
     if (summary.target <= 0.0 || !summary.evaluation) {
         return {};
     }
-    const std::string name = formatPercent(summary.target) + " after";
+    const std::string name = "Time to " + formatPercent(summary.target);
     const std::string measure = std::string(" (") + metricName(resolved.evaluation.metric) + ")";
     const std::string split = "; " + targetSplitNote(summary.usedValidation).str();
     if (!summary.timeToTargetS) {
@@ -164,7 +167,8 @@ std::string targetRow(const Scenario& resolved, const Summary& summary)
     return summaryRow(name,
                       formatFixed(*summary.timeToTargetS, 1) + " s" +
                           (summary.bytesToTarget ? ", " + formatBytes(double(*summary.bytesToTarget)) + " sent" : "") +
-                          measure + (summary.hasWarning(RunWarning::notLearned) ? ", but not learned" : "") + split);
+                          measure +
+                          (summary.hasWarning(RunWarning::notLearned) ? ", but the model did not learn" : "") + split);
 }
 
 /// Formats lost or pending sum-weight and half-completed exchanges. Returns an empty string if everything was
@@ -173,15 +177,14 @@ std::string incompleteExchangeRows(const Summary& summary)
 {
     std::string text;
     if (summary.sumWeightLost > 0.0 || summary.sumWeightWaiting > 0.0) {
-        text += summaryRow("Sum-weight", formatPercent(summary.sumWeightLost) + " lost, " +
-                                             formatPercent(summary.sumWeightWaiting) + " waits to be sent again");
+        text += summaryRow("Push-sum weight", formatPercent(summary.sumWeightLost) + " lost, " +
+                                                  formatPercent(summary.sumWeightWaiting) + " waiting to be resent");
     }
     if (const std::optional<LocalizedText> note = mergeNote(summary)) {
         text += summaryRow("Merge", note->str());
     }
     if (summary.halfExchanges > 0) {
-        text += summaryRow("Half done",
-                           formatCount(summary.halfExchanges) + " exchanges: one side has moved, the other not");
+        text += summaryRow("Incomplete", formatCount(summary.halfExchanges) + " exchanges updated only one side");
     }
     return text;
 }
@@ -196,7 +199,7 @@ std::string classTable(const std::vector<ClassScore>& classes)
         return padded(value ? formatPercent(*value) : "-", 12, true);
     };
     std::string text("\n");
-    text += padded("Class", width) + "  examples   precision      recall false alarm      missed\n";
+    text += padded("Class", width) + "   samples   precision      recall false alarm      missed\n";
     for (const ClassScore& score : classes) {
         text += padded(elided(score.name), width) + padded(formatCount(score.samples), 10, true) +
                 share(score.precision) + share(score.recall) + share(score.falseAlarmRate) + share(score.missRate) +
@@ -215,9 +218,14 @@ std::string titleText(const Scenario& scenario)
            (isSyntheticData ? " (synthetic data)" : "");
 }
 
-std::string seedStatsCell(const std::optional<SeedStats>& stats, const MetricFormatter& formatter, int width)
+std::string seedStatsCell(const std::optional<SeedStats>& stats, const MetricFormatter& formatter)
 {
-    return padded(stats ? formatSeedStats(*stats, formatter) : "-", width, true);
+    return stats ? formatSeedStats(*stats, formatter) : "-";
+}
+
+std::string paragraphText(const std::string& sentence)
+{
+    return wrapWithPrefix("", sentence, kMaxTableWidth);
 }
 
 std::string remedyText(const Remedy& remedy, const std::string& folder)
@@ -270,18 +278,18 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
     text += siteRows(summary, data, resolved.evaluation.metric);
     text += inspectionRows(readInspection(folder));
     if (const auto note = evaluatedWorkerNote(resolved, summary)) {
-        text += summaryRow("Trained alone", note->str());
+        text += summaryRow("Local only", note->str());
     }
     if (summary.groupLimit) {
-        text += summaryRow("One group alone", "at most " + formatPercent(*summary.groupLimit) +
-                                                  " (computed from the classes that it holds)");
+        text += summaryRow("One site alone",
+                           "at most " + formatPercent(*summary.groupLimit) + " (computed from the classes it has)");
     }
     if (metrics.consensusDistance) {
         text += summaryRow("Divergence", formatFixed(*metrics.consensusDistance, 4) + " (consensus distance)");
     }
     if (summary.meanMoved) {
-        text += summaryRow("Mean moved",
-                           formatFixed(*summary.meanMoved, 4) + " by neighbours that were left out (a distance)");
+        text +=
+            summaryRow("Mean drift", formatFixed(*summary.meanMoved, 4) + " (distance caused by skipped neighbors)");
     }
     text +=
         summaryRow("Messages", formatCount(metrics.messagesSent) + " sent, " + formatCount(metrics.messagesDelivered) +
@@ -296,21 +304,20 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
     text += incompleteExchangeRows(summary);
     if (const auto& account = summary.weights) {
         const auto shown = [](double weight) { return formatFixed(std::abs(weight) < 1e-9 ? 0.0 : weight, 6); };
-        text += summaryRow("Ledger",
-                           shown(account->living) + " living + " + shown(account->inFlight) + " in flight + " +
-                               shown(account->givenUp) + " given up + " + shown(account->vanished) + " vanished = " +
+        text += summaryRow("Weight balance",
+                           shown(account->living) + " held + " + shown(account->inFlight) + " in flight + " +
+                               shown(account->givenUp) + " dropped + " + shown(account->vanished) + " vanished = " +
                                shown(account->living + account->inFlight + account->givenUp + account->vanished));
-        text +=
-            std::abs(account->vanished) < 1e-9
-                ? ""
-                : summaryRow("", "Vanished is what killed or absent processes held or were sent; what they had learnt "
-                                 "since their last push is not known.");
+        text += std::abs(account->vanished) < 1e-9
+                    ? ""
+                    : summaryRow("", "Vanished weight was held by, or sent to, processes that were killed or absent. "
+                                     "Their updates since their last push are unknown.");
     }
     text += targetRow(resolved, summary);
     if (const auto note = summary.precision ? precisionNote(*summary.precision) : std::nullopt) {
         text += summaryRow("Precision", note->str());
     }
-    text += summaryRow("Written to", folder);
+    text += padded("Written to", kSummaryIndent) + folder + "\n";  // A path must not be wrapped.
     return summary.classes.empty() ? text : text + classTable(summary.classes);
 }
 

@@ -19,7 +19,10 @@ std::string titleText(const Scenario& scenario);
 using MetricFormatter = std::function<std::string(double)>;  ///< Formats one metric value.
 
 /// Formats a table cell with formatSeedStats(), or a dash for nullopt.
-std::string seedStatsCell(const std::optional<SeedStats>& stats, const MetricFormatter& formatter, int width);
+std::string seedStatsCell(const std::optional<SeedStats>& stats, const MetricFormatter& formatter);
+
+/// Formats a sentence as a paragraph that is as wide as the tables.
+std::string paragraphText(const std::string& sentence);
 
 /// Formats a remedy as one line that includes the options which apply it.
 /// \param folder  The run folder.

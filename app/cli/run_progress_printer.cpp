@@ -42,7 +42,7 @@ void RunProgressPrinter::update(const RunUpdate& update)
 
 void RunProgressPrinter::stopping()
 {
-    m_status.show("Stopping; a second Ctrl-C ends at once without writing", true);
+    m_status.show("Stopping; press Ctrl-C again to exit without saving", true);
     if (m_status.onTerminal()) {
         std::fputc('\n', stderr);
     }
@@ -86,8 +86,7 @@ std::string RunProgressPrinter::statusText(const RunUpdate& update) const
     }
     text += qualityText();
     if (update.status.standstillS >= kStallWarningS) {
-        return text + ", for " + formatFixed(update.status.standstillS, 0) +
-               " s nobody has stepped and nothing has arrived";
+        return text + ", stalled for " + formatFixed(update.status.standstillS, 0) + " s (no steps, no messages)";
     }
     if (const std::optional<double> left = m_timeLeft.seconds()) {
         text += ", " + formatDuration(*left) + " left";
@@ -101,7 +100,7 @@ std::string RunProgressPrinter::qualityText() const
         return {};
     }
     if (m_scenario.workload != Workload::training) {
-        return ", distance " + formatFixed(*m_latestEvaluation->metrics.consensusDistance, 4);
+        return ", consensus distance " + formatFixed(*m_latestEvaluation->metrics.consensusDistance, 4);
     }
     const Metric metric = m_scenario.evaluation.metric;
     std::string text = std::string(", ") + metricName(metric);
@@ -109,7 +108,7 @@ std::string RunProgressPrinter::qualityText() const
         return text + " " + formatPercent(scoreOf(m_latestEvaluation->metrics, metric).value_or(0.0));
     }
     // During a network partition the averaged model cannot be formed, so show the score of each island.
-    text += ", cut apart:";
+    text += ", partitioned:";
     for (const GroupRow& group : m_latestEvaluation->groups) {
         text += " " + group.group + " " + formatPercent(scoreOf(group, metric).value_or(0.0));
     }

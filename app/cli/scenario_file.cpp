@@ -18,6 +18,7 @@
 #include <cerrno>
 #include <filesystem>
 #include <fstream>
+#include <iostream>
 #include <optional>
 #include <system_error>
 
@@ -28,7 +29,8 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::size_t kMaxTextFileBytes = 1 << 20;  // The limit of parseScenario() and readSweep().
-constexpr const char* kUnreadableScenarioText = GOSSIP_TEXT("Cannot read the scenario %1: %2");
+constexpr const char* kUnreadableScenarioText = "Cannot read the scenario %1: %2";
+constexpr const char* kStandardInput = "-";
 
 fs::path builtInScenarioFolder()
 {
@@ -64,54 +66,54 @@ Result<DatasetPtr> loadAndWarn(const DatasetSpec& spec, const datasets::LoadProg
 
 Result<std::string> readTextFile(const std::string& path, const std::string& errorFormat)
 {
-    std::ifstream file(path, std::ios::binary);
-    std::string text(kMaxTextFileBytes + 1, '\0');
-    if (file) {
-        file.read(text.data(), std::streamsize(text.size()));
+    std::ifstream file;
+    if (path != kStandardInput) {
+        file.open(path, std::ios::binary);
     }
-    if (!file.is_open() || file.bad()) {
+    std::istream& input = path == kStandardInput ? std::cin : file;
+    const bool isOpen = input.good();
+    std::string text(kMaxTextFileBytes + 1, '\0');
+    if (isOpen) {
+        input.read(text.data(), std::streamsize(text.size()));
+    }
+    if (!isOpen || input.bad()) {
         return error(errorFormat, {path, std::generic_category().message(errno)});
     }
-    text.resize(std::size_t(file.gcount()));
+    text.resize(std::size_t(input.gcount()));
     return text;
 }
 
-std::string builtInScenarioNames()
+std::map<std::string, std::string> builtInScenarioFiles()
 {
-    std::vector<std::string> names;
+    std::map<std::string, std::string> files;
     std::error_code missing;
     for (const fs::directory_entry& entry : fs::directory_iterator(builtInScenarioFolder(), missing)) {
         if (entry.path().extension() == ".json") {
-            names.push_back(entry.path().stem().string());
+            files[entry.path().stem().string()] = entry.path().string();
         }
     }
-    std::sort(names.begin(), names.end());
-    std::string text;
-    for (const std::string& name : names) {
-        text += (text.empty() ? "" : ", ") + name;
-    }
-    return text;
+    return files;
 }
 
 Result<std::string> readScenarioText(const std::string& nameOrPath)
 {
     std::error_code unreadable;
     const fs::file_status status = fs::status(nameOrPath, unreadable);
-    if (fs::exists(status) && !fs::is_directory(status)) {
+    if (nameOrPath == kStandardInput || (fs::exists(status) && !fs::is_directory(status))) {
         return readTextFile(nameOrPath, kUnreadableScenarioText);
     }
     if (const fs::path shipped = builtInScenarioFile(nameOrPath); !shipped.empty()) {
         return readTextFile(shipped.string(), kUnreadableScenarioText);
     }
     if (fs::is_directory(status)) {
-        return error(GOSSIP_TEXT("%1 is a folder; give a scenario file (JSON), for a run folder its scenario.json"),
+        return error("%1 is a folder; give a scenario file (JSON), such as the scenario.json in a run folder",
                      {nameOrPath});
     }
     if (status.type() == fs::file_type::none) {
         return error(kUnreadableScenarioText, {nameOrPath, unreadable.message()});
     }
-    return error(GOSSIP_TEXT("There is no scenario file %1, and no shipped scenario of that name; shipped are: %2"),
-                 {nameOrPath, builtInScenarioNames()});
+    return error("There is no scenario file %1 and no bundled scenario of that name; see gossiplab-cli list scenarios",
+                 {nameOrPath});
 }
 
 Result<Scenario> readScenario(const std::string& nameOrPath, const std::vector<std::string>& settings)
@@ -136,7 +138,7 @@ Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, DataWarnings w
     StatusLine status(isStderrTerminal());
     const datasets::LoadProgress progress = [&](double share) {
         if (!quiet && status.onTerminal()) {
-            status.show("Loading the data set: " + formatPercent(share));
+            status.show("Loading the dataset: " + formatPercent(share));
         }
         return !stopRequested();
     };
@@ -154,8 +156,9 @@ Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, DataWarnings w
 std::string scenarioFolder(const std::string& nameOrPath)
 {
     std::error_code unreadable;
-    return fs::exists(nameOrPath, unreadable) ? fs::absolute(nameOrPath).parent_path().string()
-                                              : builtInScenarioFolder().string();
+    return nameOrPath == kStandardInput || fs::exists(nameOrPath, unreadable)
+               ? fs::absolute(nameOrPath).parent_path().string()
+               : builtInScenarioFolder().string();
 }
 
 }  // namespace gossip::cli

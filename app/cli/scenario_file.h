@@ -5,18 +5,20 @@
 #include <gossip/data/dataset.h>
 #include <gossip/spec/scenario.h>
 
+#include <map>
 #include <string>
 #include <vector>
 
 namespace gossip::cli {
 
-/// Reads a text file. Of a file that exceeds the size limit of parseScenario() and readSweep(), only one byte more than
+/// Reads a text file, or standard input for "-".
+/// Of a file that exceeds the size limit of parseScenario() and readSweep(), only one byte more than
 /// the limit is read, so that they detect it.
 /// \param errorFormat  Error text with placeholders for the path and the cause, such as "Cannot read the scenario %1:
 /// %2".
 Result<std::string> readTextFile(const std::string& path, const std::string& errorFormat);
 
-/// Returns the JSON text for the SCENARIO argument, which is a file or the name of a built-in scenario such as
+/// Returns the JSON text for the SCENARIO argument, which is a file, "-" or the name of a built-in scenario such as
 /// "two-plants". The size is limited as in readTextFile().
 Result<std::string> readScenarioText(const std::string& nameOrPath);
 
@@ -34,7 +36,7 @@ enum class DataWarnings { omit, print };
 /// \p quiet is set. Ctrl-C aborts loading with an error.
 Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, DataWarnings warnings = DataWarnings::omit);
 
-/// Returns the comma-separated names of the built-in scenarios, or an empty string if their folder was not found.
-std::string builtInScenarioNames();
+/// Returns the files of the built-in scenarios by name, or nothing if their folder was not found.
+std::map<std::string, std::string> builtInScenarioFiles();
 
 }  // namespace gossip::cli

@@ -27,11 +27,41 @@ void addPricesReader(CLI::App& command, const std::function<void(const Productio
     };
     command
         .add_option_function<std::string>(
-            "--prices", read, "JSON file with parts per month, defect rate and costs of mistakes; see the manual")
+            "--prices", read, "JSON file with parts per month, defect rate and cost of errors (see the manual)")
         ->type_name("FILE");
 }
 
 }  // namespace
+
+void addScenarioArgument(CLI::App& command, std::string& scenario, const std::string& otherwise)
+{
+    command
+        .add_option(
+            "SCENARIO", scenario,
+            "A scenario file (JSON), the name of a bundled scenario (see list scenarios), or - for standard input" +
+                otherwise)
+        ->required();
+}
+
+void addSetOption(CLI::App& command, std::vector<std::string>& settings, const std::string& example)
+{
+    command
+        .add_option("--set", settings, "Override a scenario key (see list keys), e.g. " + example + "; may be repeated")
+        ->type_name("KEY=VALUE")
+        ->allow_extra_args(false);
+}
+
+void addOutOption(CLI::App& command, std::string& folder, const std::string& help)
+{
+    command.add_option("-o,--out", folder, help)
+        ->type_name("DIR")
+        ->check(CLI::Validator([](std::string& name) { return name.empty() ? "the folder name is empty" : ""; }, ""));
+}
+
+void addQuietFlag(CLI::App& command, bool& quiet)
+{
+    command.add_flag("-q,--quiet", quiet, "Do not show progress");
+}
 
 void addPricesFileOption(CLI::App& command, ProductionAssumptions& line)
 {
@@ -45,52 +75,51 @@ void addPriceOptions(CLI::App& command, Prices& prices, ProductionAssumptions& l
         line = read;
         prices.currency = read.currency;
     });
-    addNumberOption(command, "--machine-hour", prices.machineHour, kPriceRange,
-                    "Price of one machine for an hour (default: 0)", "PRICE");
-    addNumberOption(command, "--gigabyte", prices.gigabyte, kPriceRange, "Price of a gigabyte sent (default: 0)",
+    addNumberOption(command, "--machine-hour", prices.machineHour, kPriceRange, "Price per worker-hour (default: 0)",
+                    "PRICE");
+    addNumberOption(command, "--gigabyte", prices.gigabyte, kPriceRange, "Price per gigabyte sent (default: 0)",
                     "PRICE");
     addNumberOption(command, "--defects-per-thousand", line.defectsPerThousand, kDefectsRange,
-                    "Of an inspection: defective pieces among 1,000 on your line (default: as many as in the test)",
-                    "N");
-    addNumberOption(command, "--missed-defect", line.missPrice, kPriceRange,
-                    "Price of one defect that passes (default: 0)", "PRICE");
-    addNumberOption(command, "--false-alarm", line.falseAlarmPrice, kPriceRange,
-                    "Price of one good piece that is looked at again (default: 0)", "PRICE");
+                    "Defective parts per 1,000 on your production line (default: as in the test data)", "N");
+    addNumberOption(command, "--missed-defect", line.missPrice, kPriceRange, "Cost of one missed defect (default: 0)",
+                    "PRICE");
+    addNumberOption(command, "--false-alarm", line.falseAlarmPrice, kPriceRange, "Cost of one false alarm (default: 0)",
+                    "PRICE");
     const auto isName = [](std::string& text) {
         const auto characters = decodeUtf8(text);
         const bool plain = characters && std::none_of(characters->begin(), characters->end(), isControl);
-        return plain ? "" : "a name has no control characters and is UTF-8";
+        return plain ? "" : "the name must be UTF-8 without control characters";
     };
     const auto setCurrency = [&prices, &line](const std::string& name) { prices.currency = line.currency = name; };
-    command.add_option_function<std::string>("--currency", setCurrency, "What the prices are in (default: JPY)")
+    command.add_option_function<std::string>("--currency", setCurrency, "Currency of the prices (default: JPY)")
         ->type_name("NAME")
         ->check(CLI::Validator(isName, ""));
 }
 
 void addLanguageOption(CLI::App& command, std::string& language)
 {
-    command.add_option("--language", language, "ja or en (default: the system's)")
+    command.add_option("--language", language, "Japanese or English (default: the system language)")
         ->type_name("ja|en")
         ->check(CLI::IsMember({"ja", "en"}).description(""));
 }
 
 void addDiscoveryOptions(CLI::App& command, NodeAgentOptions& agent)
 {
-    command.add_option("--peers", agent.peers, "Addresses of nodes, where beacons do not reach; one is enough")
+    command
+        .add_option("--peers", agent.peers,
+                    "Node addresses, for networks where automatic discovery does not work; one is enough")
         ->type_name("HOST[:PORT],...")
         ->delimiter(',')
         ->allow_extra_args(false);
     command.add_flag_callback(
-        "--no-beacon", [&agent] { agent.beacon = false; }, "Neither call into the LAN nor listen to it");
-    command
-        .add_option("--interface", agent.interface,
-                    "The network interface for beacons, and the only one that a node listens on")
+        "--no-beacon", [&agent] { agent.beacon = false; }, "Turn off automatic discovery on the LAN");
+    command.add_option("--interface", agent.interface, "Network interface to use for discovery and for listening")
         ->type_name("NAME");
 }
 
 void addJoinOptions(CLI::App& command, NodeAgentOptions& agent)
 {
-    command.add_option("--join", agent.memberFile, "This PC's invitation")->type_name("NAME.member")->required();
+    command.add_option("--join", agent.memberFile, "This PC's invitation file")->type_name("NAME.member")->required();
     addDiscoveryOptions(command, agent);
 }
 

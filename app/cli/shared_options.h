@@ -8,10 +8,19 @@
 #include <CLI/CLI.hpp>
 
 #include <string>
+#include <vector>
 
 /// Groups of options that several commands have. The variables that they fill must outlive the parsing.
 namespace gossip::cli {
 
+/// Adds the required argument SCENARIO. \p otherwise ends its help with what else it may be.
+void addScenarioArgument(CLI::App& command, std::string& scenario, const std::string& otherwise = {});
+/// Adds --set KEY=VALUE, which may be repeated. \p example is such a pair.
+void addSetOption(CLI::App& command, std::vector<std::string>& settings, const std::string& example);
+/// Adds -o and --out.
+void addOutOption(CLI::App& command, std::string& folder, const std::string& help);
+/// Adds -q and --quiet.
+void addQuietFlag(CLI::App& command, bool& quiet);
 /// Adds --prices FILE, which reads \p line from a prices file.
 void addPricesFileOption(CLI::App& command, ProductionAssumptions& line);
 /// Adds --prices and the options for single prices of machines, traffic and inspection errors, which take precedence

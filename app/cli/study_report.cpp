@@ -6,8 +6,6 @@
 
 #include <gossip/experiment/study_page.h>
 
-#include <algorithm>
-#include <array>
 #include <vector>
 
 namespace gossip::cli {
@@ -15,30 +13,17 @@ namespace {
 
 std::string studyTableText(const StudyPage& page)
 {
-    constexpr int kColumnGap = 3;
-    using Line = std::array<std::string, kStudyArms.size() + 1>;
-    std::vector<Line> lines(1);
-    std::ranges::transform(page.columns, lines.front().begin() + 1, &LocalizedText::str);
+    std::vector<TableRow> lines{TableRow(1)};
+    for (const LocalizedText& column : page.columns) {
+        lines.front().push_back(column.str());
+    }
     for (const StudyPage::Row& row : page.rows) {
-        Line& line = lines.emplace_back(Line{row.isDetail ? "  " + elided(row.label.str()) : row.label.str()});
-        std::ranges::transform(row.cells, line.begin() + 1, [](const StudyPage::Cell& cell) {
-            return cell.text.str() + (cell.interval.text.empty() ? "" : " " + cell.interval.str());
-        });
-    }
-    std::array<int, kStudyArms.size()> widths{};  // The last column needs no padding.
-    for (const Line& line : lines) {
-        for (std::size_t column = 0; column < widths.size(); ++column) {
-            widths[column] = std::max(widths[column], displayWidth(line[column]) + kColumnGap);
+        TableRow& line = lines.emplace_back(1, row.isDetail ? "  " + elided(row.label.str()) : row.label.str());
+        for (const StudyPage::Cell& cell : row.cells) {
+            line.push_back(cell.text.str() + (cell.interval.text.empty() ? "" : " " + cell.interval.str()));
         }
     }
-    std::string text;
-    for (const Line& line : lines) {
-        for (std::size_t column = 0; column < widths.size(); ++column) {
-            text += padded(line[column], widths[column]);
-        }
-        text += line.back() + "\n";
-    }
-    return text + "\n";
+    return tableText(lines) + "\n";
 }
 
 /// Returns one paragraph per sentence, followed by an empty line if there are any.

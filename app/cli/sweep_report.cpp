@@ -18,11 +18,10 @@ namespace {
 constexpr std::size_t kMaxTableRows = 100;  // The files contain all rows.
 
 /// Formats a metric over the seeds, or a text such as "1 of 3 runs" if some runs do not have the metric.
-std::string seedsCell(const std::optional<SeedStats>& spread, int runs, const MetricFormatter& show, int width)
+std::string seedsCell(const std::optional<SeedStats>& spread, int runs, const MetricFormatter& show)
 {
-    return spread && spread->count < runs
-               ? padded(std::to_string(spread->count) + " of " + std::to_string(runs) + " runs", width, true)
-               : seedStatsCell(spread, show, width);
+    return spread && spread->count < runs ? std::to_string(spread->count) + " of " + std::to_string(runs) + " runs"
+                                          : seedStatsCell(spread, show);
 }
 
 std::string settingName(const ExperimentPlan& plan, const Trial& run)
@@ -31,20 +30,10 @@ std::string settingName(const ExperimentPlan& plan, const Trial& run)
     return run.protocol + (values.empty() ? "" : ": " + values);
 }
 
-int nameColumnWidth(const std::vector<std::string>& names)
-{
-    std::size_t longest = 0;
-    for (const std::string& name : names) {
-        longest = std::max(longest, name.size());
-    }
-    return int(std::min<std::size_t>(longest, 100)) + 2;
-}
-
 struct SweepTableColumn {
     std::string heading;
     std::optional<SeedStats> ArmResult::*metric;
     MetricFormatter formatter;
-    int width;
 };
 
 std::vector<SweepTableColumn> sweepTableColumns(const Scenario& scenario)
@@ -52,15 +41,15 @@ std::vector<SweepTableColumn> sweepTableColumns(const Scenario& scenario)
     std::vector<SweepTableColumn> columns;
     if (scenario.workload == Workload::training) {
         if (const double target = scenario.effectiveTargetAccuracy(); target > 0.0) {
-            columns = {{formatPercent(target) + " after [s]", &ArmResult::timeToTargetS, formatSeconds, 18},
-                       {"traffic until then", &ArmResult::bytesToTarget, formatBytes, 21}};
+            columns = {{"time to " + formatPercent(target) + " [s]", &ArmResult::timeToTargetS, formatSeconds},
+                       {"traffic to target", &ArmResult::bytesToTarget, formatBytes}};
         }
-        columns.push_back({std::string(metricName(scenario.evaluation.metric)) + " %", &ArmResult::accuracy,
-                           formatPercentagePoints, 21});
+        columns.push_back(
+            {std::string(metricName(scenario.evaluation.metric)) + " %", &ArmResult::accuracy, formatPercentagePoints});
     }
-    columns.push_back({"traffic", &ArmResult::bytesSent, formatBytes, 21});
-    columns.push_back({"divergence", &ArmResult::consensusDistance, formatDistance, 20});
-    columns.push_back({"waiting %", &ArmResult::waitedShare, formatPercentagePoints, 13});
+    columns.push_back({"traffic", &ArmResult::bytesSent, formatBytes});
+    columns.push_back({"consensus distance", &ArmResult::consensusDistance, formatDistance});
+    columns.push_back({"waiting %", &ArmResult::waitedShare, formatPercentagePoints});
     return columns;
 }
 
@@ -68,29 +57,25 @@ std::string sweepTable(const ExperimentOutcome& outcome)
 {
     const std::vector<ArmResult> settings = sweepSettings(outcome.plan, outcome.rows);
     const std::vector<SweepTableColumn> columns = sweepTableColumns(outcome.plan.firstScenario);
-    std::vector<std::string> names;
-    for (const ArmResult& setting : settings) {
-        names.push_back(settingName(outcome.plan, outcome.plan.runs[setting.run]));
-    }
-    const int width = nameColumnWidth(names);
-    std::string text = padded("", width) + padded("runs", 5, true);
+    std::vector<TableRow> rows{TableRow{"setting", "runs"}};
     for (const SweepTableColumn& column : columns) {
-        text += padded(column.heading, column.width, true);
+        rows.front().push_back(column.heading);
     }
-    text += "\n";
     for (std::size_t i = 0; i < std::min(settings.size(), kMaxTableRows); ++i) {
-        text += padded(names[i], width) + padded(std::to_string(settings[i].runs), 5, true);
+        const ArmResult& setting = settings[i];
+        TableRow& row = rows.emplace_back(
+            TableRow{settingName(outcome.plan, outcome.plan.runs[setting.run]), std::to_string(setting.runs)});
         for (const SweepTableColumn& column : columns) {
-            text += seedsCell(settings[i].*column.metric, settings[i].runs, column.formatter, column.width);
+            row.push_back(seedsCell(setting.*column.metric, setting.runs, column.formatter));
         }
-        text += "\n";
     }
+    std::string text = tableText(rows);
     if (settings.size() > kMaxTableRows) {
         text += "… and " + std::to_string(settings.size() - kMaxTableRows) + " more settings in sweep.csv\n";
     }
     const bool hasSpread =
         std::any_of(settings.begin(), settings.end(), [](const auto& each) { return each.runs >= kMinSeedsForClaim; });
-    return text + (hasSpread ? "Mean over the seeds ± its 95 % confidence interval (CI).\n" : "");
+    return text + (hasSpread ? "Mean over seeds ± 95 % confidence interval.\n" : "");
 }
 
 std::string timeText(const SweepEstimate::Cost& cost)
@@ -112,11 +97,11 @@ std::string sweepText(const ExperimentOutcome& outcome, const std::string& folde
         text += sweepTable(outcome) + "\n";
     }
     for (const LocalizedText& sentence : sweepFindings(outcome.plan, outcome.rows).all()) {
-        text += sentence.str() + "\n";
+        text += paragraphText(sentence.str());
     }
     if (!outcome.isComplete) {
         text += std::to_string(outcome.rows.size()) + " of " + std::to_string(outcome.plan.totalRuns) +
-                " runs have ended; gossiplab-cli sweep " + folder + " --resume does the others.\n";
+                " runs have finished. To continue: gossiplab-cli sweep " + folder + " --resume\n";
     }
     return text + "Written to " + folder + "\n";
 }
@@ -124,23 +109,19 @@ std::string sweepText(const ExperimentOutcome& outcome, const std::string& folde
 std::string estimateText(const ExperimentPlan& plan, const std::vector<std::size_t>& runs,
                          const SweepEstimate& estimate)
 {
-    std::vector<std::string> names;
-    for (const std::size_t run : runs) {
-        names.push_back(plan.runs[run].name + "  " + sweepSettingText(plan, plan.runs[run]));
-    }
-    const int width = nameColumnWidth(names);
-    std::string text;
+    std::vector<TableRow> rows;
     for (std::size_t i = 0; i < runs.size(); ++i) {
-        text += padded(names[i], width) + padded(timeText(estimate.runs[i]), 18, true) +
-                padded(formatBytes(estimate.runs[i].bytes), 12, true) + "\n";
+        const Trial& run = plan.runs[runs[i]];
+        rows.push_back({run.name + "  " + sweepSettingText(plan, run), timeText(estimate.runs[i]),
+                        formatBytes(estimate.runs[i].bytes)});
     }
     const std::size_t later = plan.totalRuns - plan.runs.size();
-    text += later > 0 ? "and " + std::to_string(later) + " runs of the best settings for longer\n" : "";
-    return text + std::to_string(runs.size() + later) + " runs, about " + formatDuration(estimate.seconds) + " and " +
-           formatBytes(estimate.bytes) + ". This is an estimate: " + std::to_string(estimate.tried) + " of " +
-           std::to_string(estimate.settings) + " settings were tried for a moment, on this machine as it is now." +
-           (plan.firstScenario.effectiveTargetAccuracy() > 0.0 ? " Runs that reach a target accuracy end sooner.\n"
-                                                               : "\n");
+    return tableText(rows) + (later > 0 ? "and " + std::to_string(later) + " more runs with the best settings\n" : "") +
+           std::to_string(runs.size() + later) + " runs, about " + formatDuration(estimate.seconds) + " and " +
+           formatBytes(estimate.bytes) + ". Estimated from brief trials of " + std::to_string(estimate.tried) + " of " +
+           std::to_string(estimate.settings) + " settings on this PC.\n" +
+           (plan.firstScenario.effectiveTargetAccuracy() > 0.0 ? "Runs that reach the target accuracy may end sooner.\n"
+                                                               : "");
 }
 
 std::string estimateJson(const ExperimentPlan& plan, const std::vector<std::size_t>& runs,

@@ -32,7 +32,7 @@ public:
     {
         constexpr double kMinShareForEstimate = 0.05;
         const std::chrono::duration<double> took = std::chrono::steady_clock::now() - m_began;
-        std::string line = "Looking through the data";
+        std::string line = "Checking the data";
         if (share > 0.0) {
             line += ": " + formatPercent(share);
         }

@@ -5,6 +5,7 @@
 #include "datasets/io/text_encoding.h"
 
 #include <gossip/core/string_utils.h>
+#include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/parser.h>
 
 #include <nlohmann/json.hpp>
@@ -221,7 +222,7 @@ std::string toJson(const ImportReport& report)
         json["concerns"].push_back(
             {{"kind", nameOf(each.kind)}, {"serious", each.serious}, {"text", each.text.str()}, {"samples", names}});
     }
-    json["proposal"] = Json::parse(gossip::toJson(report.proposal));
+    json["proposal"] = Json::parse(toEffectiveJson(report.proposal));
     json["samples"] = samplesJson(report);
     return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/export/support_report.h>
+#include <gossip/scenario/effective_settings.h>
 
 #include "core/files.h"
 #include "core/system_info.h"
@@ -99,7 +100,7 @@ std::string supportReportText(const SupportReportContext& context)
         redacted.dataset.import.list = std::filesystem::path(redacted.dataset.import.list).filename().string();
         redacted.description.clear();
         redacted.scenes.clear();
-        addField("Scenario", nlohmann::ordered_json::parse(toJson(redacted)).dump());
+        addField("Scenario", nlohmann::ordered_json::parse(toEffectiveJson(redacted)).dump());
     }
     return stripDirectories(text);
 }

@@ -110,7 +110,8 @@ bool haveSameTestSet(const ComparedRun& a, const ComparedRun& b)
     if (!a.testSetId.empty() && !b.testSetId.empty()) {
         return a.testSetId == b.testSetId;
     }
-    return a.scenario.dataset.id == b.scenario.dataset.id && a.scenario.dataset.path == b.scenario.dataset.path;
+    return a.scenario.dataset.path == b.scenario.dataset.path &&
+           (!a.scenario.dataset.path.empty() || a.scenario.dataset.id == b.scenario.dataset.id);
 }
 
 std::vector<LocalizedText> comparisonCaveats(const std::vector<ComparedRun>& runs)

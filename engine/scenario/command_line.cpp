@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/scenario/command_line.h>
+#include <gossip/scenario/effective_settings.h>
 
 #include "core/files.h"
 #include "scenario/json_document.h"
@@ -39,13 +40,15 @@ std::vector<std::string> differingSettings(const Scenario& from, const Scenario&
 {
     std::vector<std::string> settings;
     for (const FieldInfo& field : scenarioFields()) {
-        if (const std::string value = fieldValue(to, field.path); value != fieldValue(from, field.path)) {
+        if (const std::string value = fieldValue(to, field.path);
+            hasEffect(to, field.path) && value != fieldValue(from, field.path)) {
             settings.push_back(field.path + "=" + value);
         }
     }
-    const auto parameters = [&settings](const std::string& section, const auto& before, const auto& after) {
+    const auto parameters = [&](const std::string& section, const auto& before, const auto& after) {
         for (const auto& [key, value] : after) {
-            if (const auto found = before.find(key); found == before.end() || found->second != value) {
+            if (const auto found = before.find(key);
+                hasEffect(to, section + "." + key) && (found == before.end() || found->second != value)) {
                 settings.push_back(section + "." + key + "=" + formatShortest(value));
             }
         }
@@ -77,7 +80,7 @@ std::optional<std::string> commandFromFile(const Scenario& scenario, const std::
         }
         repeated->protocolOverrides = scenario.protocolOverrides;  // They have no other effect on a single run.
     }
-    if (!repeated || toJson(*repeated) != toJson(scenario)) {
+    if (!repeated || toEffectiveJson(*repeated) != toEffectiveJson(scenario)) {
         return std::nullopt;  // A list or an object differs as well.
     }
     std::string line = "gossiplab-cli " + command + " " + shellQuoted(name);
@@ -139,8 +142,8 @@ std::string commandLine(const Scenario& scenario, const std::string& path, const
     if (const auto line = bundledScenarioCommand(scenario, command)) {
         return *line;
     }
-    return "printf %s " + shellQuoted(toSingleLineJson(toJson(scenario))) + " | gossiplab-cli " + command +
-           " /dev/stdin";
+    return "printf %s " + shellQuoted(toSingleLineJson(toEffectiveJson(scenario))) + " | gossiplab-cli " + command +
+           " -";
 }
 
 }  // namespace gossip

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/scenario/data_path.h>
 
-#include <gossip/scenario/parser.h>
+#include <gossip/scenario/effective_settings.h>
 
 #include <cstdlib>
 #include <filesystem>
@@ -59,7 +59,7 @@ std::string portablePath(const std::string& path, const std::string& folder)
 std::string toPortableJson(Scenario scenario, const std::string& folder)
 {
     scenario.dataset.path = portablePath(scenario.dataset.path, folder);
-    return toJson(scenario);
+    return toEffectiveJson(scenario);
 }
 
 }  // namespace gossip

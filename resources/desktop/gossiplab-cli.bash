@@ -1,5 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Completion for bash. Commands, options, scenarios and lists are asked of the program itself.
+_gossiplab_cli_ids()
+{
+    "$1" list "$2" --json 2>/dev/null | sed -n 's/^    "id": "\(.*\)",/\1/p'
+}
+
 _gossiplab_cli()
 {
     local cur prev words cword command=""
@@ -7,7 +12,7 @@ _gossiplab_cli()
     [[ $cword -gt 1 && ${words[1]} != -* ]] && command=${words[1]}
 
     case "$command $prev" in
-        *\ --out)
+        *\ --out | *\ -o)
             _filedir -d
             return
             ;;
@@ -19,7 +24,7 @@ _gossiplab_cli()
             # Everything before the last comma stays as it was typed.
             local done=""
             [[ $cur == *,* ]] && done=${cur%,*},
-            COMPREPLY=($(compgen -P "$done" -W "$("$1" list protocols --json 2>/dev/null | sed -n 's/^    "id": "\(.*\)",/\1/p')" -- "${cur##*,}"))
+            COMPREPLY=($(compgen -P "$done" -W "$(_gossiplab_cli_ids "$1" protocols)" -- "${cur##*,}"))
             compopt -o nospace
             return
             ;;
@@ -34,22 +39,28 @@ _gossiplab_cli()
             _filedir json
             return
             ;;
-        *\ --set | *\ --seed | *\ --seeds | *\ --shard | *\ --threads | *\ --workers | *\ --machine-hour | *\ --gigabyte | *\ --currency | *\ --threshold | *\ --language | *\ --model)
+        *\ --set)
+            COMPREPLY=($(compgen -S = -W "$(_gossiplab_cli_ids "$1" keys)" -- "$cur"))
+            compopt -o nospace
+            return
+            ;;
+        *\ -j | *\ --jobs | *\ --seed | *\ --seeds | *\ --shard | *\ --threads | *\ --workers | *\ --machine-hour | *\ --gigabyte | *\ --currency | *\ --threshold | *\ --language | *\ --model)
             return
             ;;
     esac
     if [[ $cur == -* ]]; then
-        COMPREPLY=($(compgen -W "$(_parse_help "$1" "$command --help")" -- "$cur"))
+        local names='s/^  \(-., \|    \)\(--[a-z-]*\(, --[a-z-]*\)*\).*/\2/p'
+        COMPREPLY=($(compgen -W "$("$1" $command --help 2>/dev/null | sed -n "/^Options:/,/^\$/$names" | tr -d ,)" -- "$cur"))
         return
     fi
     case $command in
-        "") COMPREPLY=($(compgen -W "$("$1" --help | sed -n '/^Subcommands:/,/^$/s/^  \([a-z]*\) .*/\1/p')" -- "$cur")) ;;
+        "" | help) COMPREPLY=($(compgen -W "$("$1" --help | sed -n '/^Commands:/,/^$/s/^  \([a-z]*\) .*/\1/p')" -- "$cur")) ;;
         run | race)
             _filedir json
-            COMPREPLY+=($(compgen -W "$("$1" run --help | sed -n '/^  SCENARIO /{s/.*: //; s/, / /g; p}')" -- "$cur"))
+            COMPREPLY+=($(compgen -W "$(_gossiplab_cli_ids "$1" scenarios)" -- "$cur"))
             ;;
         sweep) _filedir json ;;  # which also offers folders
-        list) COMPREPLY=($(compgen -W "protocols models topologies datasets" -- "$cur")) ;;
+        list) COMPREPLY=($(compgen -W "scenarios keys protocols models topologies datasets" -- "$cur")) ;;
         lesson) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "check answers worksheet guesses" -- "$cur")) || _filedir ;;
         net) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "init invite revoke" -- "$cur")) ;;
         control) [[ $prev != start ]] && COMPREPLY=($(compgen -W "start resume stop fault status" -- "$cur")) || _filedir json ;;

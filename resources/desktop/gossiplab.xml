@@ -3,7 +3,7 @@
 <mime-info xmlns="http://www.freedesktop.org/standards/shared-mime-info">
   <mime-type type="application/vnd.gossiplab.scenario+json">
     <comment>Gossip Lab scenario or run</comment>
-    <comment xml:lang="ja">Gossip Lab の実験条件または実験結果</comment>
+    <comment xml:lang="ja">Gossip Lab のシナリオまたは実行結果</comment>
     <sub-class-of type="application/json"/>
     <icon name="gossiplab"/>
     <!-- Few of the files named so are ours: by this weight they stay JSON unless their beginning says otherwise. -->

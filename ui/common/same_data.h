@@ -9,7 +9,7 @@ namespace gossip::ui {
 /// other.
 inline bool haveSameData(const gossip::Scenario& a, const gossip::Scenario& b)
 {
-    return a.dataset.id == b.dataset.id && a.dataset.path == b.dataset.path;
+    return a.dataset.path == b.dataset.path && (!a.dataset.path.empty() || a.dataset.id == b.dataset.id);
 }
 
 }  // namespace gossip::ui

@@ -69,7 +69,7 @@ int controlStartCommand(const ControlArguments& arguments)
         for (const LocalizedText& note : startNotes(*scenario, agent.status())) {
             printDiagnostic(note.str(), kExitDone);
         }
-        return pcTable(agent.status()) + scenario->name + " has begun. Record it by: gossiplab-cli observe --join " +
+        return pcTable(agent.status()) + scenario->name + " has started. To record it: gossiplab-cli observe --join " +
                arguments.agent.memberFile +
                (scenario->dataset.path.empty() ? "" : " --data " + scenario->dataset.path) + "\n";
     });
@@ -91,7 +91,7 @@ int controlFaultCommand(const ControlArguments& arguments)
 {
     return withConnectedAgent(arguments.agent, [&](NodeAgent& agent) {
         const Result<void> done = agent.injectFault(arguments.subject, notStopped);
-        return done ? Result<std::string>("Told: " + formatNameList(agent.status().connectedNodes()) + "\n")
+        return done ? Result<std::string>("Sent to: " + formatNameList(agent.status().connectedNodes()) + "\n")
                     : done.error();
     });
 }
@@ -108,31 +108,31 @@ int controlStatusCommand(const ControlArguments& arguments)
 void addControlCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<ControlArguments>();
-    CLI::App& control = *app.add_subcommand("control", "Start, disturb and stop a cluster's runs; see who is there")
-                             ->require_subcommand(1)
-                             ->fallthrough();
+    CLI::App& control =
+        *app.add_subcommand("control", "Start and stop runs on a cluster, inject faults and show its status")
+             ->require_subcommand(1)
+             ->fallthrough();
     addJoinOptions(control, arguments->agent);
-    CLI::App& start = *control.add_subcommand("start", "Run a scenario on the nodes that are there");
+    CLI::App& start = *control.add_subcommand("start", "Run a scenario on the connected nodes");
     start.callback([arguments, &exitCode] { exitCode = controlStartCommand(*arguments); });
-    start.add_option("SCENARIO", arguments->subject, "A scenario file (JSON), or the name of a shipped one")
-        ->required();
-    start.add_option("--set", arguments->settings, "Change one key of the scenario; may be repeated")
-        ->type_name("KEY=VALUE")
-        ->allow_extra_args(false);
-    start.add_flag("--without-absent", arguments->withoutAbsent, "Start although invited PCs are not connected");
-    CLI::App& resume = *control.add_subcommand("resume", "Let a run go on that a window has paused");
+    addScenarioArgument(start, arguments->subject);
+    addSetOption(start, arguments->settings, "stop.epochs=5");
+    start.add_flag("--without-absent", arguments->withoutAbsent, "Start even if some invited PCs are not connected");
+    CLI::App& resume = *control.add_subcommand("resume", "Resume a run that was paused from the window");
     resume.callback([arguments, &exitCode] { exitCode = controlResumeCommand(*arguments); });
-    CLI::App& stop = *control.add_subcommand("stop", "End the run on all PCs");
+    CLI::App& stop = *control.add_subcommand("stop", "Stop the run on all PCs");
     stop.callback([arguments, &exitCode] { exitCode = controlStopCommand(*arguments); });
-    CLI::App& fault = *control.add_subcommand("fault", "Disturb the run now");
+    CLI::App& fault = *control.add_subcommand("fault", "Inject a fault now");
     fault.callback([arguments, &exitCode] { exitCode = controlFaultCommand(*arguments); });
-    fault.add_option("JSON", arguments->subject, "As an entry of a scenario's faults")->required();
-    CLI::App& status = *control.add_subcommand("status", "Who is there, with memory, traffic and refusals");
+    fault.add_option("JSON", arguments->subject, "A fault, written like an entry of a scenario's faults")->required();
+    CLI::App& status =
+        *control.add_subcommand("status", "Show each PC with its state, memory, traffic and refused messages");
     status.callback([arguments, &exitCode] { exitCode = controlStatusCommand(*arguments); });
-    status.add_flag("--json", arguments->json, "Print it as JSON");
-    control.footer(
-        "Examples:\n  gossiplab-cli control --join plant.net/owner.member start two-plants\n  gossiplab-cli control "
-        "--join plant.net/owner.member fault '{\"kind\": \"crash\", \"workers\": [2], \"for_s\": 5}'");
+    status.add_flag("--json", arguments->json, "Print JSON");
+    control.footer("Examples:\n"
+                   "  gossiplab-cli control --join plant.net/owner.member start two-plants\n"
+                   "  gossiplab-cli control --join plant.net/owner.member \\\n"
+                   "    fault '{\"kind\": \"crash\", \"workers\": [2], \"for_s\": 5}'");
 }
 
 }  // namespace gossip::cli

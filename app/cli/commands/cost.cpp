@@ -107,11 +107,11 @@ std::string inspectionText(const std::optional<Inspection>& inspection, const Co
     const std::string& currency = arguments.prices.currency;
     const auto money = [&](double amount) { return formatFixed(amount, currencyDecimals(currency)) + " " + currency; };
     const ProductionForecast line = forecastProduction(inspection->test, inspection->point().test, terms);
-    std::string text = padded("Of 1,000 pieces", 16) + formatFixed(line.defects, 1) +
+    std::string text = padded("Per 1,000 parts", 16) + formatFixed(line.defects, 1) +
                        " defective: " + formatFixed(line.missed, 1) + " missed, " + formatFixed(line.rejected(), 1) +
-                       " to look at again (" + formatPercent(line.precision()) + " of them defective)\n";
+                       " to reinspect (" + formatPercent(line.precision()) + " of them defective)\n";
     if (terms.hasPrices()) {
-        text += padded("Mistakes", 16) + money(line.cost) + " at threshold " +
+        text += padded("Cost of errors", 16) + money(line.cost) + " at threshold " +
                 formatThreshold(inspection->point().threshold);
         if (const auto cheapest = cheapestPoint(*inspection, terms)) {
             text += "; cheapest: " + money(forecastProduction(inspection->test, cheapest->test, terms).cost) + " at " +
@@ -147,18 +147,18 @@ std::string costText(const RunFiles& run, const CostEstimate& exact, const CostA
                                         ? "reached after " + formatDuration(*estimate.secondsToTarget) + ", " +
                                               gigabytes(estimate.gigabytesToTarget.value_or(0.0))
                                         : "not reached";
-        line("Goal", reached + "; " + targetSplitNote(hasValidationScores(run.records)).str());
+        line("Target", reached + "; " + targetSplitNote(hasValidationScores(run.records)).str());
     }
-    line("Machine time", machineTime(estimate.machineHours) + priced(prices.machineHour, estimate.machineCost));
+    line("Compute time", machineTime(estimate.machineHours) + priced(prices.machineHour, estimate.machineCost));
     line("Data sent", gigabytes(estimate.gigabytes) + priced(prices.gigabyte, estimate.trafficCost));
     if (prices.machineHour > 0.0 || prices.gigabyte > 0.0) {
         line("Cost", money(estimate.cost()) +
-                         (estimate.costToTarget ? "; until the goal " + money(*estimate.costToTarget) : ""));
+                         (estimate.costToTarget ? "; to the target " + money(*estimate.costToTarget) : ""));
     } else {
-        line("Cost", "not known without prices: --machine-hour, --gigabyte");
+        line("Cost", "unknown; set --machine-hour and --gigabyte");
     }
     line("Outages", estimate.outageSeconds > 0.0
-                        ? formatDuration(estimate.outageSeconds) + "; machines stood still for " +
+                        ? formatDuration(estimate.outageSeconds) + "; workers were idle for " +
                               machineTime(estimate.idleMachineHours) + priced(prices.machineHour, estimate.idleCost)
                         : "none");
     return lines + inspectionText(readInspection(arguments.folder), arguments);
@@ -194,15 +194,16 @@ int costCommand(const CostArguments& arguments)
 void addCostCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<CostArguments>();
-    CLI::App* cost = app.add_subcommand(
-        "cost", "What a run would cost with your prices: machines, data, outages, an inspection's mistakes");
-    cost->add_option("RUN_FOLDER", arguments->folder, "Folder of a run")->required();
+    CLI::App* cost =
+        app.add_subcommand("cost", "Estimate the cost of a run: compute, traffic, outages and inspection errors");
+    cost->add_option("RUN_FOLDER", arguments->folder, "A run folder")->required();
     addPriceOptions(*cost, arguments->prices, arguments->line);
     cost->add_flag("--json", arguments->json, "Print JSON");
-    cost->footer("Seconds are the run's own: virtual ones on the simulated clock.\n\n"
+    cost->footer("For a run on the simulated clock, all times are virtual.\n"
+                 "\n"
                  "Examples:\n"
-                 "  gossiplab-cli cost results/p002 --machine-hour 50 --gigabyte 10 --currency JPY\n"
-                 "  gossiplab-cli cost results/p002 --defects-per-thousand 10 --missed-defect 5000 --false-alarm 20\n"
+                 "  gossiplab-cli cost results/p002 --machine-hour 50 --gigabyte 10\n"
+                 "  gossiplab-cli cost results/p002 --missed-defect 5000 --false-alarm 20\n"
                  "  gossiplab-cli cost results/p002 --prices prices.json");
     cost->callback([arguments, &exitCode] { exitCode = costCommand(*arguments); });
 }

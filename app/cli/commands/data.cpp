@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
+#include "cli/shared_options.h"
 
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
@@ -157,19 +158,19 @@ std::string proposalText(const ImportReport& report, const Dataset& data, const 
 {
     const Scenario& proposal = report.proposal;
     const std::string shape = report.kind == SourceKind::table
-                                  ? std::to_string(data.shape.channels) + " numbers a row"
+                                  ? std::to_string(data.shape.channels) + " features per row"
                                   : std::to_string(data.shape.width) + " × " + std::to_string(data.shape.height) +
-                                        " pixels in " + (data.shape.channels == 1 ? "grey" : "colour");
+                                        " pixels in " + (data.shape.channels == 1 ? "grayscale" : "color");
     const bool hasSites = proposal.dataset.partition.kind == PartitionKind::sites;
     std::string text = wrapWithPrefix(
-        "Learnt as ",
-        shape + ", by the model " + proposal.model.id + " on " + std::to_string(proposal.workers.count) + " workers" +
-            (hasSites ? ", each with its own site's data" : "") + ", with the protocol " + proposal.protocol.id +
-            (proposal.stop.steps > 0 ? ", for " + formatCount(proposal.stop.steps) + " steps in all" : ""));
+        "Proposal  ",
+        shape + ", model " + proposal.model.id + " on " + std::to_string(proposal.workers.count) + " workers" +
+            (hasSites ? ", each with its own site's data" : "") + ", protocol " + proposal.protocol.id +
+            (proposal.stop.steps > 0 ? ", for " + formatCount(proposal.stop.steps) + " steps in total" : ""));
     if (arguments.scenario.empty()) {
-        text += "\nTo learn from them: the same command with --scenario FILE, then gossiplab-cli run FILE\n";
+        text += "\nTo train: repeat this command with --scenario FILE, then gossiplab-cli run FILE\n";
     } else {
-        text += "\nTo learn from them: gossiplab-cli run " + arguments.scenario + "\n";
+        text += "\nTo train: gossiplab-cli run " + arguments.scenario + "\n";
     }
     return text;
 }
@@ -178,11 +179,11 @@ std::string importReportText(const datasets::ImportResult& import, const DataArg
 {
     const ImportReport& report = import.report;
     const std::size_t used = import.data->train.count() + import.data->validation.count() + import.data->test.count();
-    const std::string noun = report.kind == SourceKind::table ? " rows" : " pictures";
+    const std::string noun = report.kind == SourceKind::table ? " rows" : " images";
     std::string text =
         import.data->id + ": " + formatCount(used) + noun + " in " + formatCount(report.classNames.size()) + " classes";
     if (report.samples.size() > used) {
-        text += "; left out: " + formatCount(report.samples.size() - used);
+        text += "; skipped: " + formatCount(report.samples.size() - used);
     }
     text += "\n\n" + dataWarningsText(import, arguments) + classesText(report) + levelsText(report) +
             sitesText(report) + sizesText(report) + columnsText(report) +
@@ -226,28 +227,24 @@ int dataCommand(const DataArguments& arguments)
 void addDataCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<DataArguments>();
-    CLI::App* data = app.add_subcommand("data", "Look through your own pictures or table before learning from them");
+    CLI::App* data = app.add_subcommand("data", "Check your images or table and propose a scenario");
     data->add_option("PATH", arguments->path,
-                     "A folder with a folder for each class (also below train and test, or below sites), a zip or tar "
-                     "archive of one, or a list or table (CSV, text or .xlsx)")
+                     "A folder with one subfolder per class (which may be inside train/test or site folders), a zip or "
+                     "tar archive of it, or a label list or table (CSV, text or .xlsx)")
         ->required();
-    data->add_option("--set", arguments->settings,
-                     "Change one key of the import, e.g. dataset.split.kind=random; may be repeated")
-        ->type_name("KEY=VALUE")
-        ->allow_extra_args(false);
-    data->add_option("--csv", arguments->csv, "Write where each picture went")->type_name("FILE");
-    data->add_option("--scenario", arguments->scenario, "Write the proposed scenario, for the command run")
-        ->type_name("FILE");
-    data->add_flag("--json", arguments->json, "Print JSON, with every picture");
-    data->add_flag("--quiet", arguments->quiet, "No progress on standard error");
-    data->footer("Nothing leaves this machine.\n\n"
+    addSetOption(*data, arguments->settings, "dataset.split.kind=random");
+    data->add_option("--csv", arguments->csv, "Write the class and split of every sample")->type_name("FILE");
+    data->add_option("--scenario", arguments->scenario, "Write the proposed scenario")->type_name("FILE");
+    data->add_flag("--json", arguments->json, "Print JSON that lists every sample");
+    addQuietFlag(*data, arguments->quiet);
+    data->footer("Your data stays on this PC.\n"
+                 "\n"
                  "Examples:\n"
-                 "  gossiplab-cli data our-pictures --scenario ours.json\n"
+                 "  gossiplab-cli data our-images --scenario ours.json\n"
                  "  gossiplab-cli run ours.json\n"
-                 "  gossiplab-cli data our-pictures --set \"dataset.import.levels=[site,class,part]\"\n"
-                 "  gossiplab-cli data our-pictures.zip --set dataset.split.kind=random --csv where.csv\n"
-                 "  gossiplab-cli data machines.csv --set dataset.import.good_class=0 "
-                 "--set \"dataset.import.leave_out=[TWF, HDF]\"");
+                 "  gossiplab-cli data our-images --set \"dataset.import.levels=[site,class,part]\"\n"
+                 "  gossiplab-cli data images.zip --set dataset.split.kind=random --csv split.csv\n"
+                 "  gossiplab-cli data sensors.csv --set \"dataset.import.leave_out=[TWF,HDF]\"");
     data->callback([arguments, &exitCode] { exitCode = dataCommand(*arguments); });
 }
 

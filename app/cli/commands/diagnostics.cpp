@@ -35,9 +35,9 @@ void addDiagnosticsCommand(CLI::App& app, int& exitCode)
 {
     const auto folder = std::make_shared<std::string>();
     CLI::App* diagnostics = app.add_subcommand(
-        "diagnostics", "Versions, machine, settings and newest messages, to paste where you ask for help");
-    diagnostics->add_option("FOLDER", *folder, "Folder of the run that it is about");
-    diagnostics->footer("No pictures, and of folders and files only the last part of their names.");
+        "diagnostics", "Print versions, system details, settings and recent log lines for a support request");
+    diagnostics->add_option("FOLDER", *folder, "The run folder in question");
+    diagnostics->footer("The output contains no images, and paths are shortened to their last component.");
     diagnostics->callback([folder, &exitCode] { exitCode = diagnosticsCommand(*folder); });
 }
 

@@ -4,17 +4,22 @@
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/terminal_format.h"
+#include "cli/report.h"
+#include "cli/scenario_file.h"
 #include "datasets/catalog/catalog.h"
 
 #include <gossip/core/format.h>
 #include <gossip/nn/model_catalog.h>
 #include <gossip/protocols/catalog.h>
+#include <gossip/scenario/fields.h>
+#include <gossip/scenario/parser.h>
 #include <gossip/topology/topology.h>
 #include <gossip/topology/topology_catalog.h>
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
+#include <cmath>
 #include <memory>
 #include <optional>
 #include <string>
@@ -27,7 +32,7 @@ using Json = nlohmann::ordered_json;
 
 /// Arguments of the `list` command.
 struct ListArguments {
-    std::string kind;            ///< "protocols", "models", "topologies" or "datasets".
+    std::string kind;            ///< For example "protocols".
     std::optional<int> workers;  ///< For topologies: also report how well each one mixes with this many workers.
     bool json = false;
 };
@@ -93,10 +98,12 @@ Json topologyPropertiesJson(const TopologyInfo& info, int workers)
             {"workers", workers}, {"links", nullptr}, {"spectral_gap", nullptr}, {"reason", topology.error().str()}};
     }
     const SpectralGap gap = spectralGap(*topology);
+    const std::optional<SpectralGap> pushGap = pushSpectralGap(*topology);
     return {{"workers", workers},
             {"links", topology->linkCount()},
             {"spectral_gap", gap.gap},
             {"spectral_gap_converged", gap.converged},
+            {"push_spectral_gap", pushGap ? Json(pushGap->gap) : Json()},
             {"rounds_to_half", halfLifeRounds(1.0 - gap.gap)}};
 }
 
@@ -130,8 +137,47 @@ Json datasetsJson()
     return list;
 }
 
+Json scenariosJson()
+{
+    Json list = Json::array();
+    for (const auto& [name, file] : builtInScenarioFiles()) {
+        if (Result<Scenario> scenario = readScenario(file, {})) {
+            list.push_back(
+                {{"id", name}, {"help", titleText(*scenario)}, {"description", scenario->description["en"]}});
+        }
+    }
+    return list;
+}
+
+Json keysJson()
+{
+    const Scenario defaults = *parseScenario(R"({"schema_version": 1})");
+    Json list = Json::array();
+    for (const FieldInfo& field : scenarioFields()) {
+        Json key{{"id", field.path},
+                 {"label", field.label},
+                 {"help", field.help},
+                 {"unit", field.unit},
+                 {"default", Json::parse(fieldValue(defaults, field.path))}};
+        if (field.type == FieldInfo::Type::choice) {
+            key["choices"] = field.choices;
+        } else if (field.type == FieldInfo::Type::integer || field.type == FieldInfo::Type::number) {
+            key["minimum"] = field.minimum;
+            key["maximum"] = field.maximum;
+        }
+        list.push_back(key);
+    }
+    return list;
+}
+
 Json catalogJson(const std::string& kind, std::optional<int> workers)
 {
+    if (kind == "scenarios") {
+        return scenariosJson();
+    }
+    if (kind == "keys") {
+        return keysJson();
+    }
     if (kind == "protocols") {
         return protocolsJson();
     }
@@ -141,50 +187,62 @@ Json catalogJson(const std::string& kind, std::optional<int> workers)
     return kind == "topologies" ? topologiesJson(workers) : datasetsJson();
 }
 
-/// Formats the allowed values of a parameter.
-std::string allowedValuesText(const Json& parameter)
+/// Formats the allowed values and the default of a key or parameter.
+std::string allowedValuesText(const Json& key)
 {
-    if (!parameter.contains("choices")) {
-        return parameter["minimum"].dump() + " to " + parameter["maximum"].dump();
+    const auto number = [](const Json& value) {
+        const double exact = value.get<double>();
+        return exact == std::floor(exact) ? formatFixed(exact, 0) : value.dump();
+    };
+    std::string allowed = key.contains("minimum") && !key.contains("choices")
+                              ? number(key["minimum"]) + " to " + number(key["maximum"])
+                              : "";
+    for (const Json& word : key.value("choices", Json::array())) {
+        allowed += (allowed.empty() ? "" : ", ") + word.get<std::string>();
     }
-    std::string words;
-    for (const Json& word : parameter["choices"]) {
-        words += (words.empty() ? "" : ", ") + word.get<std::string>();
-    }
-    return words;
+    const Json& value = key["default"];
+    return allowed + (allowed.empty() ? "" : "; ") + "default: " + (value.is_number() ? number(value) : value.dump());
 }
 
 /// Formats a catalog for the terminal: each entry's id, its help text and the details specific to its kind.
+std::string spectralGapsText(const Json& topology)
+{
+    const Json& pushGap = topology["push_spectral_gap"];
+    return "Spectral gap with " + topology["workers"].dump() + " workers and " + topology["links"].dump() +
+           " links: " + formatFixed(topology["spectral_gap"].get<double>(), 4) + " (D-PSGD)" +
+           (pushGap.is_null() ? "" : ", " + formatFixed(pushGap.get<double>(), 4) + " (GoSGD)");
+}
+
 std::string listText(const Json& list)
 {
     std::string text;
+    const auto addLine = [&text](const std::string& label, const std::string& line) {
+        text += labeledText(label, line, 24);
+    };
     for (const Json& entry : list) {
-        text += padded(entry["id"].get<std::string>(), 22) + entry["help"].get<std::string>() + "\n";
+        addLine(entry["id"].get<std::string>(), entry["help"].get<std::string>());
+        if (entry.contains("default")) {
+            addLine("", "(" + allowedValuesText(entry) + ")");
+        }
         for (const Json& parameter : entry.value("parameters", Json::array())) {
-            text += padded("", 22) + parameter["key"].get<std::string>() + ": " + allowedValuesText(parameter) +
-                    ", default " + parameter["default"].dump() + ". " + parameter["help"].get<std::string>() + "\n";
+            addLine("  " + parameter["key"].get<std::string>(),
+                    parameter["help"].get<std::string>() + " (" + allowedValuesText(parameter) + ")");
         }
         if (entry.contains("spectral_gap")) {
-            text += padded("", 22) +
-                    (entry.contains("reason") ? entry["reason"].get<std::string>()
-                                              : "Spectral gap with " + entry["workers"].dump() +
-                                                    " workers: " + formatFixed(entry["spectral_gap"].get<double>(), 4) +
-                                                    ", " + entry["links"].dump() + " links; differences halve in " +
-                                                    formatFixed(entry["rounds_to_half"].get<double>(), 1) + " rounds") +
-                    "\n";
+            addLine("", entry.contains("reason") ? entry["reason"].get<std::string>() : spectralGapsText(entry));
         }
         if (!entry.value("available", true)) {
-            text += padded("", 22) + "Not on this machine. " + entry["where_to_get"].get<std::string>() + "\n";
+            addLine("", "Not installed. " + entry["where_to_get"].get<std::string>());
         }
     }
     return text;
 }
 
-/// Prints the available protocols, models, topologies or datasets. Returns the exit code.
+/// Prints one of the catalogs. Returns the exit code.
 int listCommand(const ListArguments& arguments)
 {
     if (arguments.workers && arguments.kind != "topologies") {
-        return printDiagnostic("--workers belongs to: list topologies", kExitBadInput);
+        return printDiagnostic("--workers applies only to list topologies", kExitBadInput);
     }
     const Json list = catalogJson(arguments.kind, arguments.workers);
     return printOutput(arguments.json ? list.dump(2) + "\n" : listText(list));
@@ -197,15 +255,19 @@ constexpr OptionRange kListWorkersRange{1, 1000};  // Larger counts take minutes
 void addListCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<ListArguments>();
-    CLI::App* list = app.add_subcommand("list", "What there is to choose from");
-    list->add_option("KIND", arguments->kind, "protocols, models, topologies or datasets")
+    CLI::App* list = app.add_subcommand(
+        "list", "List the bundled scenarios, scenario keys, protocols, models, topologies or datasets");
+    list->add_option("KIND", arguments->kind, "scenarios, keys, protocols, models, topologies or datasets")
         ->required()
         ->type_name("")
-        ->check(CLI::IsMember({"protocols", "models", "topologies", "datasets"}).description(""));
+        ->check(CLI::IsMember({"scenarios", "keys", "protocols", "models", "topologies", "datasets"}).description(""));
     addNumberOption(*list, "--workers", arguments->workers, kListWorkersRange,
-                    "Of topologies: the spectral gap with so many workers (1: all agree after one round)");
+                    "For topologies: show the spectral gap with this number of workers");
     list->add_flag("--json", arguments->json, "Print JSON");
-    list->footer("Examples:\n  gossiplab-cli list protocols\n  gossiplab-cli list topologies --workers 16");
+    list->footer(
+        "list keys shows the keys that take a single value. The keys under protocol and topology are listed with their "
+        "protocol or topology; lists such as faults are described in the manual.\n\nExamples:\n  gossiplab-cli list "
+        "scenarios\n  gossiplab-cli list protocols\n  gossiplab-cli list topologies --workers 16");
     list->callback([arguments, &exitCode] { exitCode = listCommand(*arguments); });
 }
 

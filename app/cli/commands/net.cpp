@@ -44,9 +44,10 @@ Result<std::string> netFolder(const NetArguments& arguments)
             found.push_back(entry.path().filename().string());
         }
     }
-    return found.size() == 1 ? Result<std::string>(found.front())
-                             : error("This folder holds %1 clusters; name one by --net, or make one by net init",
-                                     {std::to_string(found.size())});
+    return found.size() == 1
+               ? Result<std::string>(found.front())
+               : error("This folder contains %1 clusters; select one with --net, or create one with net init",
+                       {std::to_string(found.size())});
 }
 
 /// Opens the owner's agent, makes a change and prints the report. Returns the exit code.
@@ -77,7 +78,7 @@ void printHowToJoin(const std::string& name, const Roles& roles)
 {
     const char* const command = roles.worker ? "node" : roles.observer ? "observe" : "control";
     const std::string file = defaultMemberFileName(name);
-    printOutput(LocalizedText{"Carry %1 to its PC, and there: gossiplab-cli %2 --join %1\n", {file, command}}.str());
+    printOutput(LocalizedText{"Copy %1 to its PC and run: gossiplab-cli %2 --join %1\n", {file, command}}.str());
 }
 
 int netInviteCommand(const NetArguments& arguments)
@@ -103,7 +104,7 @@ int netInitCommand(const NetArguments& arguments)
     if (const Result<void> made = possible ? createCluster(arguments.net) : possible; !made) {
         return printDiagnostic(made.error().str(), kExitBadInput);
     }
-    printOutput(arguments.net + " holds the owner's key: keep it to yourself. Observe and control with --join " +
+    printOutput(arguments.net + " contains the owner's key; keep it private. To observe and control runs, use --join " +
                 ownerMemberFile(arguments.net) + "\n");
     for (const std::string& name : arguments.names) {
         if (const Result<void> done = inviteMember(arguments.net, {name, *roles}, defaultMemberFileName(name)); !done) {
@@ -126,14 +127,14 @@ void addNetCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<NetArguments>();
     CLI::App& net =
-        *app.add_subcommand("net", "Make a cluster of several PCs, and say who belongs to it")->require_subcommand(1);
-    CLI::App& init = *net.add_subcommand("init", "Make the owner's key and the signed list of members");
+        *app.add_subcommand("net", "Create a cluster of several PCs and manage its members")->require_subcommand(1);
+    CLI::App& init = *net.add_subcommand("init", "Create the owner's key and the signed member list");
     init.callback([arguments, &exitCode] { exitCode = netInitCommand(*arguments); });
-    init.add_option("FOLDER", arguments->net, "A new folder for them, such as plant.net")->required();
-    init.add_option("NAMES", arguments->names, "PCs to invite at once");
-    CLI::App& invite = *net.add_subcommand("invite", "Write NAME.member, to be carried to that PC by hand");
+    init.add_option("FOLDER", arguments->net, "A new folder for the cluster, such as plant.net")->required();
+    init.add_option("NAMES", arguments->names, "PCs to invite right away");
+    CLI::App& invite = *net.add_subcommand("invite", "Write the invitation file NAME.member, to be copied to that PC");
     invite.callback([arguments, &exitCode] { exitCode = netInviteCommand(*arguments); });
-    invite.add_option("NAME", arguments->names, "What the PC is to be called")->required()->expected(1);
+    invite.add_option("NAME", arguments->names, "A name for the PC")->required()->expected(1);
     for (CLI::App* command : {&init, &invite}) {
         command
             ->add_option("--roles", arguments->roles,
@@ -142,16 +143,16 @@ void addNetCommand(CLI::App& app, int& exitCode)
             ->delimiter(',')
             ->allow_extra_args(false);
     }
-    invite.add_option("--address", arguments->address, "Where its node will be, so that nobody needs --peers")
+    invite.add_option("--address", arguments->address, "The node's address, so that other PCs do not need --peers")
         ->type_name("HOST[:PORT]");
     addNumberOption(invite, "--days", arguments->days, {1, 36500},
-                    "A member for so long (default: until it is revoked)");
-    CLI::App& revoke = *net.add_subcommand("revoke", "Shut a member out; fails unless a node confirms that");
+                    "Days until the invitation expires (default: never)");
+    CLI::App& revoke = *net.add_subcommand("revoke", "Remove a member; fails unless a node confirms the change");
     revoke.callback([arguments, &exitCode] { exitCode = netRevokeCommand(*arguments); });
-    revoke.add_option("NAME", arguments->revoked, "As it was invited")->required();
+    revoke.add_option("NAME", arguments->revoked, "The member's name")->required();
     for (CLI::App* command : {&invite, &revoke}) {
         addDiscoveryOptions(*command, arguments->agent);
-        command->add_option("--net", arguments->net, "The owner's folder (default: the only one here)")
+        command->add_option("--net", arguments->net, "The owner's folder (default: the only one in the current folder)")
             ->type_name("FOLDER");
     }
     net.footer("Examples:\n  gossiplab-cli net init plant.net A B\n  gossiplab-cli net invite office --roles "

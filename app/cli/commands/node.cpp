@@ -65,27 +65,26 @@ void addNodeCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<NodeArguments>();
     const std::string port = std::to_string(kClusterPort);
-    CLI::App& node = *app.add_subcommand("node", "Let this PC take part in a cluster's runs, until Ctrl-C");
+    CLI::App& node = *app.add_subcommand("node", "Run this PC as a node of a cluster until Ctrl-C");
     node.callback([arguments, &exitCode] { exitCode = nodeCommand(*arguments); });
     addJoinOptions(node, arguments->agent);
     node.add_option("--data", arguments->data,
-                    "This PC's own pictures or table, for scenarios with a dataset.path; never sent")
+                    "This PC's images or table, for scenarios with a dataset.path; the data is never sent")
         ->type_name("PATH");
     addNumberOption(node, "--port", arguments->agent.port, {0, 65535},
-                    "The TCP port to listen on; 0: any (default: " + port + ")");
-    node.add_option("--out", arguments->folder,
-                    "Folder for its run folders and audit.jsonl (default: runs/node-<name>)")
-        ->type_name("DIR");
-    node.add_flag("--resume", arguments->resume, "Go on with the unfinished run in that folder, from its checkpoint");
-    addThreadsOption(node, arguments->threads, "Training threads");
+                    "TCP port to listen on, or 0 for any free port (default: " + port + ")");
+    addOutOption(node, arguments->folder, "Folder for this node's runs and audit.jsonl (default: runs/node-<name>)");
+    node.add_flag("--resume", arguments->resume, "Resume the unfinished run in that folder from its checkpoint");
+    addThreadsOption(node, arguments->threads, "Number of training threads");
     node.footer(
-        "Needs no root, and one open port: " + port +
-        " (TCP; UDP for beacons).\nCtrl-C leaves the run, which goes on on the other PCs.\nA node.json beside "
-        "the member file may hold data, port, interface, threads, peers and policy; options win.\n"
-        "The policy limits what other members can make this PC do: controllers, min_batch, min_steps, columns,\n"
-        "label_columns and memory_mb.\nModel parameters are sent, and can reveal information about the data. There is "
+        "A node needs no root privileges and one open port: " + port +
+        " (TCP, and UDP for discovery). Ctrl-C leaves the run, which continues on the other PCs.\n\nA node.json next "
+        "to the invitation file may set data, port, interface, threads, peers and policy; options take precedence. "
+        "The policy limits what other members can make this PC do: controllers, min_batch, min_steps, columns, "
+        "label_columns and memory_mb.\n\nModel parameters are sent to other PCs and can reveal information about the "
+        "data. There is "
         "no differential privacy.\n\nExamples:\n  "
-        "gossiplab-cli node --join A.member --data pictures\n  gossiplab-cli node --join B.member --peers "
+        "gossiplab-cli node --join A.member --data images\n  gossiplab-cli node --join B.member --peers "
         "192.168.1.20");
 }
 

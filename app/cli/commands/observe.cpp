@@ -54,12 +54,12 @@ Result<SharedRun> waitForRun(const NodeAgent& agent, const ObserveArguments& arg
         }
         if (!std::exchange(isAnnounced, true)) {
             printDiagnostic(endedRunId != 0
-                                ? "Waiting for the next run; --last fetches the result of the one that has ended"
+                                ? "Waiting for the next run; use --last to fetch the result of the previous one"
                                 : "Waiting for a run",
                             kExitDone);
         }
     }
-    return error("Stopped before a run had begun");
+    return error("Stopped before a run started");
 }
 
 /// Saves the result that the nodes have on their disks, after waiting for the end of an active run.
@@ -67,7 +67,7 @@ int fetchResult(NodeAgent& agent, const ObserveArguments& arguments)
 {
     const ClusterStatus status = agent.status();
     if (status.isRunning && !arguments.quiet) {
-        printDiagnostic("Waiting for the result. To record the run as well, name test samples here by --data",
+        printDiagnostic("Waiting for the result. To record the run as well, give local test data with --data",
                         kExitDone);
     }
     Scenario named;
@@ -170,23 +170,21 @@ int observeCommand(const ObserveArguments& arguments)
 void addObserveCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<ObserveArguments>();
-    CLI::App& observe = *app.add_subcommand("observe", "Record a cluster's run into the usual run folder");
+    CLI::App& observe = *app.add_subcommand("observe", "Record a cluster's run in a run folder");
     observe.callback([arguments, &exitCode] { exitCode = observeCommand(*arguments); });
     addJoinOptions(observe, arguments->agent);
     observe
         .add_option("--data", arguments->data,
-                    "Of runs on own data: test samples here (default: fetch only the result)")
+                    "Local test data, for runs on your data (default: fetch only the result)")
         ->type_name("PATH");
-    observe
-        .add_option("--out", arguments->folder, "Folder for the results, new or empty (default: runs/<name>-<time>)")
-        ->type_name("DIR");
+    addOutOption(observe, arguments->folder, "Output folder, new or empty (default: runs/<name>-<time>)");
     observe.add_flag("--last", arguments->last,
-                     "When no run goes on, fetch the result of the last one instead of waiting");
-    addThreadsOption(observe, arguments->threads, "Threads for evaluations");
+                     "If no run is active, fetch the result of the previous one instead of waiting");
+    addThreadsOption(observe, arguments->threads, "Number of evaluation threads");
     observe.add_flag("--json", arguments->json, "Print the summary as JSON");
-    observe.add_flag("--quiet", arguments->quiet, "No progress on standard error");
-    observe.footer(
-        "Ctrl-C ends the recording, not the run.\n\nExamples:\n  gossiplab-cli observe --join plant.net/owner.member");
+    addQuietFlag(observe, arguments->quiet);
+    observe.footer("Ctrl-C stops the recording; the run continues.\n\nExamples:\n  gossiplab-cli observe --join "
+                   "plant.net/owner.member");
 }
 
 }  // namespace gossip::cli

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
+#include "cli/shared_options.h"
 
 #include "cli/common/numbers.h"
 #include "cli/common/output.h"
@@ -238,11 +239,12 @@ public:
     [[nodiscard]] bool printTotals() const
     {
         if (m_warningCount > 0) {
-            printDiagnostic("Answers with a warning, which may be unreliable: " + formatCount(m_warningCount),
+            printDiagnostic("Predictions with a warning, which may be unreliable: " + formatCount(m_warningCount),
                             kExitDone);
         }
         if (m_failedRows > 0) {
-            printDiagnostic(formatCount(m_failedRows) + " of " + formatCount(m_rowCount) + " rows got no answer",
+            printDiagnostic(formatCount(m_failedRows) + " of " + formatCount(m_rowCount) +
+                                " rows could not be classified",
                             kExitFailed);
         }
         if (m_failedFiles > 0) {
@@ -279,17 +281,14 @@ int predictCommand(const PredictArguments& arguments)
     rule.threshold = arguments.threshold.value_or(rule.threshold);
     Predictor predictor(*model, rule);
     if (arguments.threshold && predictor.rule().goodClass.empty()) {
-        return printDiagnostic(
-            "--threshold needs a model with a class that is good, and none of this one's is known to be",
-            kExitBadInput);
+        return printDiagnostic("--threshold needs a model with a good class, and this model has none", kExitBadInput);
     }
     installSignalHandlers();
     for (const std::string& path : arguments.files) {
         predictor.add(path, [](double) { return !stopRequested(); });
     }
     if (predictor.fileCount() == 0) {
-        return printDiagnostic("There is nothing in " + arguments.files.front() + " that this model could take",
-                               kExitBadInput);
+        return printDiagnostic(arguments.files.front() + " contains no files that this model can read", kExitBadInput);
     }
     const std::unique_ptr<PredictionFormatter> formatter = makePredictionFormatter(arguments.format, predictor);
     PredictionProgressPrinter progress(predictor, arguments.quiet);
@@ -313,7 +312,7 @@ double parseThresholdOption(const std::string& text)
     const std::string digits = isPercent ? text.substr(0, text.find_last_not_of(' ', text.size() - 2) + 1) : text;
     const Result<double> number = readNumber(digits, {0.0, whole, false});
     if (!number) {
-        throw CLI::ValidationError("--threshold", text + " is not allowed; allowed: 0% to 100%, or 0 to 1");
+        throw CLI::ValidationError("--threshold", text + " is not allowed; expected 0% to 100%, or 0 to 1");
     }
     return *number / whole;
 }
@@ -323,33 +322,33 @@ double parseThresholdOption(const std::string& text)
 void addPredictCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<PredictArguments>();
-    CLI::App* predict =
-        app.add_subcommand("predict", "What a trained model says of pictures or tables, a line for each");
-    predict->add_option("MODEL", arguments->model, "model.onnx of a run folder, or one that the window exported")
-        ->required();
-    predict->add_option("FILES", arguments->files, "Pictures, folders of them, or tables (CSV, text or .xlsx)")
+    CLI::App* predict = app.add_subcommand("predict", "Classify images or table rows with a trained model");
+    predict->add_option("MODEL", arguments->model, "The model.onnx in a run folder, or an exported model")->required();
+    predict->add_option("FILES", arguments->files, "Images, folders of images, or tables (CSV, text or .xlsx)")
         ->required();
     predict
         ->add_option_function<std::string>(
             "--threshold", [arguments](const std::string& text) { arguments->threshold = parseThresholdOption(text); },
-            "Defect probability from which a part is NG, such as 35% or 0.35 (default: the model's own)")
+            "Decision threshold: the defect probability at which a part is NG, e.g. 35% or 0.35 (default: stored in "
+            "the model)")
         ->type_name("T");
     CLI::Option* json = predict->add_flag_callback(
         "--json", [arguments] { arguments->format = PredictionFormat::json; },
-        "Print JSON, with every class's probability");
+        "Print JSON with the probability of every class");
     predict
         ->add_flag_callback(
             "--csv", [arguments] { arguments->format = PredictionFormat::csv; },
-            "Print CSV, with every class's probability")
+            "Print CSV with the probability of every class")
         ->excludes(json);
-    predict->add_flag("--quiet", arguments->quiet, "No progress on standard error");
-    predict->footer("Files are prepared exactly as the model's training data were. What cannot be read or is skipped "
-                    "is told on standard "
-                    "error, and the rest goes on. A doubtful verdict is printed as OK? or NG?, with the reason.\n"
-                    "Exit codes: 0 done, 1 some files or rows could not be read, 2 bad usage or bad input.\n\n"
+    addQuietFlag(*predict, arguments->quiet);
+    predict->footer("Files are preprocessed exactly like the training data. Unreadable or skipped files and rows are "
+                    "reported on standard error, and the rest are still classified. An unreliable verdict is printed "
+                    "as OK? or NG?, with the reason.\n"
+                    "Exit status: 0 success, 1 some files or rows could not be read, 2 invalid usage or input.\n"
+                    "\n"
                     "Examples:\n"
-                    "  gossiplab-cli predict results/p002/model.onnx photographs\n"
-                    "  gossiplab-cli predict model.onnx part-17.jpg part-18.jpg --threshold 30% --csv > answers.csv");
+                    "  gossiplab-cli predict results/p002/model.onnx new-images\n"
+                    "  gossiplab-cli predict model.onnx part-17.jpg --threshold 30% --csv > out.csv");
     predict->callback([arguments, &exitCode] { exitCode = predictCommand(*arguments); });
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
+#include "cli/shared_options.h"
 
 #include "cli/common/output.h"
 #include "cli/experiment_command.h"
@@ -38,14 +39,11 @@ int raceCommand(RaceArguments arguments)
         const bool changesPlan =
             !arguments.settings.empty() || !arguments.race.seeds.empty() || arguments.race.tunesLearningRate;
         if (changesPlan || !experimentKindOf(arguments.scenario)) {
-            return printDiagnostic("--protocols is required for a new race", kExitBadInput);
+            return printDiagnostic("--protocols is required for a new comparison", kExitBadInput);
         }
         Result<ExperimentOutcome> there = openExperiment(arguments.scenario, ExperimentKind::race, arguments.common);
-        if (!there) {
-            return printDiagnostic(there.error().str(), kExitBadInput);
-        }
-        return arguments.common.options.resume ? runExperiment(std::move(there->plan), arguments.common, load, print)
-                                               : print(*there, arguments.scenario);
+        return there ? revisitExperiment(std::move(*there), arguments.common, load, print)
+                     : printDiagnostic(there.error().str(), kExitBadInput);
     }
     Result<Scenario> scenario = readScenario(arguments.scenario, arguments.settings);
     if (!scenario) {
@@ -62,38 +60,31 @@ int raceCommand(RaceArguments arguments)
 void addRaceCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<RaceArguments>();
-    CLI::App* race = app.add_subcommand("race", "Run several protocols under one scenario and compare them; results go "
-                                                "into one folder, a table to standard output");
-    race->add_option("SCENARIO", arguments->scenario,
-                     "A scenario file (JSON), the name of a shipped one (see run --help), or the folder of a race, "
-                     "whose results are printed")
-        ->required();
+    CLI::App* race = app.add_subcommand("race", "Compare several protocols on one scenario");
+    addScenarioArgument(*race, arguments->scenario, ". Give the folder of a comparison to print its results");
     race->add_option("--protocols", arguments->race.protocols,
-                     "Who takes part in a new race, e.g. gosgd,easgd,allreduce (see list protocols)")
+                     "Protocols to compare, e.g. gosgd,easgd,allreduce (see list protocols)")
         ->type_name("ID,...")
         ->delimiter(',')
         ->allow_extra_args(false);
     addSeedsOption(*race, arguments->race.seeds);
-    race->add_option(
-            "--set", arguments->settings,
-            "Change one key of the scenario; for one protocol e.g. protocol_overrides.easgd.learning_rate=0.05")
-        ->type_name("KEY=VALUE")
-        ->allow_extra_args(false);
+    addSetOption(*race, arguments->settings, "protocol_overrides.easgd.tau=20");
     race->add_flag("--tune", arguments->race.tunesLearningRate,
-                   "Give each protocol the best of 1, 0.3 and 3 times the learning rate, judged on validation data");
+                   "Tune each protocol: try 1, 0.3 and 3 times the learning rate and keep the best on validation data");
     addExperimentOptions(*race, arguments->common);
     addShardOption(*race, arguments->common.options);
     race->footer(
-        "All have equal data, initial parameters and faults. Timed is stop.target_accuracy or else evaluation.goal, in "
-        "evaluation.metric.\n"
-        "If both are 0, all train until the scenario's stop limit and are ranked by final accuracy.\n"
-        "Ctrl-C stops cleanly, and --resume goes on; a second Ctrl-C ends at once.\n"
-        "Exit codes: 0 done, 1 a run could not be done or written, or all diverged, 2 bad usage or bad input.\n\n"
+        "All protocols get the same data, initial parameters and faults. They are ranked by the time to reach "
+        "stop.target_accuracy or, if that is 0, evaluation.goal. If both are 0, they are ranked by final accuracy.\n"
+        "\n"
+        "Ctrl-C stops and saves everything, and --resume continues. A second Ctrl-C exits immediately.\n"
+        "Exit status: 0 success, 1 a run could not be started or saved, or all runs diverged, 2 invalid usage or "
+        "input.\n"
+        "\n"
         "Examples:\n"
         "  gossiplab-cli race slow-network --protocols gosgd,easgd,allreduce --tune\n"
-        "  gossiplab-cli race straggler --protocols gosgd,easgd --set protocol_overrides.easgd.tau=20 --out "
-        "results/slow-one\n"
-        "  gossiplab-cli race results/slow-one --resume");
+        "  gossiplab-cli race straggler --protocols gosgd,easgd -j 4 -o results/slow\n"
+        "  gossiplab-cli race results/slow --resume");
     race->callback([arguments, &exitCode] { exitCode = raceCommand(*arguments); });
 }
 

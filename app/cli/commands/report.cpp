@@ -60,29 +60,26 @@ int reportCommand(const ReportArguments& arguments)
 void addReportCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<ReportArguments>();
-    CLI::App* report = app.add_subcommand(
-        "report",
-        "A report to hand on, as PDF or web page: the answer in sentences, figures, tables, what it does not show");
-    report
-        ->add_option("FOLDER", arguments->folder,
-                     "Folder of a study, a run, a race or a sweep, also of one that broke off")
+    CLI::App* report = app.add_subcommand("report", "Write a PDF or HTML report");
+    report->add_option("FOLDER", arguments->folder, "Folder of a study, run, comparison or sweep, finished or not")
         ->required();
-    report->add_option("FILE", arguments->file, "What to write: a name that ends in .pdf or .html")->required();
+    report->add_option("FILE", arguments->file, "Output file (.pdf or .html)")->required();
     addLanguageOption(*report, arguments->language);
-    report->add_flag("--pictures", arguments->images,
-                     "With the test pictures that the model gets wrong: they leave this machine with the file");
-    report->add_option("--title", arguments->study.title, "Of a study: the title (default: the study's question)");
-    report->add_option("--author", arguments->study.author, "Of a study: the author's name");
-    report->add_option("--company", arguments->study.company, "Of a study: the company or department");
+    report->add_flag("--images,--pictures", arguments->images,
+                     "Include misclassified test images; anyone who gets the report can see them");
+    report->add_option("--title", arguments->study.title, "For a study: the title (default: the study's question)");
+    report->add_option("--author", arguments->study.author, "For a study: the author");
+    report->add_option("--company", arguments->study.company, "For a study: the company or department");
     report->add_flag("--appendix", arguments->study.hasAppendix,
-                     "Of a study: add the settings of each arm, the exchange matrix and the command line");
+                     "For a study: add the settings of each method, the exchange matrix and the command line");
     addPriceOptions(*report, arguments->prices, arguments->line);
-    report->footer("Needs no display. The scenario is inside the file.\n"
-                   "Prices given for a study replace those stored in its folder.\n\n"
+    report->footer("No display is needed. The report embeds its scenario. For a study, the prices given here replace "
+                   "those stored in its folder.\n"
+                   "\n"
                    "Examples:\n"
-                   "  gossiplab-cli report results/study report.pdf --author \"A. Sato\" --company \"Example Works\"\n"
+                   "  gossiplab-cli report results/study report.pdf --author \"A. Sato\"\n"
                    "  gossiplab-cli report results/p002 report.pdf --language ja\n"
-                   "  gossiplab-cli report runs/slow-network-race-20261222-101500 comparison.html --machine-hour 50");
+                   "  gossiplab-cli report results/slow comparison.html --machine-hour 50");
     report->callback([arguments, &exitCode] { exitCode = reportCommand(*arguments); });
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
+#include "cli/shared_options.h"
 
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
@@ -15,6 +16,7 @@
 #include <gossip/run/failure.h>
 #include <gossip/run/run.h>
 #include <gossip/run_store/summary_writer.h>
+#include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/parser.h>
 #include <gossip/spec/scenario.h>
 
@@ -44,6 +46,7 @@ struct RunArguments {
     bool resume = false;  ///< Resumes the run in \c folder, or in \c scenario if that is a folder.
     int threads = 0;
     LogLevel logLevel = LogLevel::info;
+    bool dryRun = false;
     bool json = false;
     bool quiet = false;
 };
@@ -57,7 +60,7 @@ Result<RunArguments> resolveResumeArguments(RunArguments arguments)
         return arguments;
     }
     if (!isFolder || !arguments.folder.empty()) {
-        return error("--resume needs the run's folder once: in place of the scenario, or by --out beside the scenario");
+        return error("--resume needs the run folder exactly once: either in place of the scenario or with --out");
     }
     arguments.folder =
         std::exchange(arguments.scenario, (std::filesystem::path(arguments.scenario) / "scenario.json").string());
@@ -99,6 +102,9 @@ int runCommand(const RunArguments& given)
     const Result<Scenario> scenario = read ? scenarioForSingleRun(*read, settings) : read;
     if (!scenario) {
         return printDiagnostic(scenario.error().str(), kExitBadInput);
+    }
+    if (arguments.dryRun) {
+        return printOutput(toEffectiveJson(withoutProtocolOverrides(*scenario)));
     }
     // Not earlier: while the scenario is being read from a pipe, Ctrl-C should end the process at once.
     installSignalHandlers();
@@ -166,7 +172,8 @@ LogLevel parseLogLevel(const std::string& name)
     const auto found =
         std::find_if(kLevels.begin(), kLevels.end(), [&name](const auto& level) { return level.first == name; });
     if (found == kLevels.end()) {
-        throw CLI::ValidationError("--log-level", name + " is not allowed; allowed: debug, info, warning, error, off");
+        throw CLI::ValidationError("--log-level",
+                                   name + " is not allowed; expected debug, info, warning, error or off");
     }
     return found->second;
 }
@@ -176,38 +183,32 @@ LogLevel parseLogLevel(const std::string& name)
 void addRunCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<RunArguments>();
-    CLI::App* run = app.add_subcommand(
-        "run", "Run a scenario; results go into a folder of their own, a summary to standard output");
-    run->add_option("SCENARIO", arguments->scenario,
-                    "A scenario file (JSON), or the name of a shipped one: " + builtInScenarioNames())
-        ->required();
-    run->add_option("--set", arguments->settings,
-                    "Change one key of the scenario, e.g. protocol.probability=0.05; may be repeated")
-        ->type_name("KEY=VALUE")
-        ->allow_extra_args(false);
-    addNumberOption(*run, "--seed", arguments->seed, kSeedRange, "The same as --set seed=N");
-    run->add_option("--out", arguments->folder, "Folder for the results, new or empty (default: runs/<name>-<time>)")
-        ->type_name("DIR")
-        ->check(
-            CLI::Validator([](std::string& folder) { return folder.empty() ? "the folder's name is empty" : ""; }, ""));
-    run->add_flag(
-        "--resume", arguments->resume,
-        "Go on with an interrupted run from its newest checkpoint; SCENARIO is its folder, or --out names it. "
-        "Only stop limits may be changed, and dataset.path when the same data lie elsewhere now");
-    addThreadsOption(*run, arguments->threads, "Training threads");
+    CLI::App* run = app.add_subcommand("run", "Run a scenario, save the results and print a summary");
+    addScenarioArgument(*run, arguments->scenario);
+    addSetOption(*run, arguments->settings, "protocol.probability=0.05");
+    addNumberOption(*run, "--seed", arguments->seed, kSeedRange, "Same as --set seed=N");
+    addOutOption(*run, arguments->folder, "Output folder, new or empty (default: runs/<name>-<time>)");
+    run->add_flag("--dry-run", arguments->dryRun,
+                  "Validate the scenario and print it with all defaults, without running it");
+    run->add_flag("--resume", arguments->resume,
+                  "Resume a run from its latest checkpoint. Give its folder as SCENARIO or with --out. Only the stop "
+                  "conditions and, if the data has moved, dataset.path may change");
+    addThreadsOption(*run, arguments->threads, "Number of training threads");
     run->add_option_function<std::string>(
            "--log-level", [arguments](const std::string& name) { arguments->logLevel = parseLogLevel(name); },
-           "The least that log.jsonl in the run's folder tells of: debug, info, warning, error or off (default: info)")
+           "Minimum level for log.jsonl: debug, info, warning, error or off (default: info)")
         ->type_name("LEVEL");
     run->add_flag("--json", arguments->json, "Print the summary as JSON");
-    run->add_flag("--quiet", arguments->quiet, "No progress on standard error");
-    run->footer("Ctrl-C stops cleanly with everything written; a second one ends at once.\n"
-                "Exit codes: 0 done, 1 the run failed, 2 bad usage or bad input.\n\n"
+    addQuietFlag(*run, arguments->quiet);
+    run->footer("Ctrl-C stops the run and saves everything. A second Ctrl-C exits immediately.\n"
+                "Exit status: 0 success, 1 the run failed, 2 invalid usage or input.\n"
+                "\n"
                 "Examples:\n"
                 "  gossiplab-cli run two-plants\n"
-                "  gossiplab-cli run two-plants --set protocol.probability=0.02 --seed 3 --out results/p002\n"
+                "  gossiplab-cli run two-plants --set protocol.probability=0.02 -o results/p002\n"
                 "  gossiplab-cli run results/p002 --resume --set stop.epochs=20\n"
-                "  gossiplab-cli run my-scenario.json --json --quiet > summary.json");
+                "  gossiplab-cli run two-plants --dry-run > mine.json\n"
+                "  gossiplab-cli run - --json -q < mine.json > summary.json");
     run->callback([arguments, &exitCode] { exitCode = runCommand(*arguments); });
 }
 

@@ -4,7 +4,7 @@
 #include "cli/common/output.h"
 
 #include <gossip/model_io/provenance.h>
-#include <gossip/scenario/parser.h>
+#include <gossip/scenario/effective_settings.h>
 
 #include <CLI/CLI.hpp>
 
@@ -23,7 +23,7 @@ int showCommand(const std::string& file)
     if (!found) {
         return printDiagnostic(found.error().str(), kExitBadInput);
     }
-    const int printed = printOutput(toJson(found->scenario));
+    const int printed = printOutput(toEffectiveJson(found->scenario));
     const std::optional<LocalizedText> warning = provenanceWarning(*found);
     if (printed != kExitDone || !warning) {
         return printed;
@@ -37,13 +37,14 @@ int showCommand(const std::string& file)
 void addShowCommand(CLI::App& app, int& exitCode)
 {
     const auto file = std::make_shared<std::string>();
-    CLI::App* command = app.add_subcommand("show", "Print the scenario that a file or folder of Gossip Lab comes from");
-    command
-        ->add_option("FILE", *file,
-                     "A picture, table, model, trace or report that Gossip Lab wrote, or the folder of a run")
+    CLI::App* command = app.add_subcommand("show", "Print the scenario that produced a file or run folder");
+    command->add_option("FILE", *file, "A chart, table, model, trace or report written by Gossip Lab, or a run folder")
         ->required();
-    command->footer("Exit codes: 0 done, 1 the scenario in the file was changed by somebody, 2 the file has none.\n\n"
-                    "Example:\n  gossiplab-cli show accuracy.png > again.json && gossiplab-cli run again.json");
+    command->footer(
+        "Exit status: 0 success, 1 the embedded scenario has been modified, 2 the file contains no scenario.\n"
+        "\n"
+        "Example:\n"
+        "  gossiplab-cli show accuracy.png | gossiplab-cli run -");
     command->callback([file, &exitCode] { exitCode = showCommand(*file); });
 }
 

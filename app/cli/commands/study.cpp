@@ -93,22 +93,19 @@ int studyCommand(StudyArguments arguments)
                                kExitBadInput);
     }
     Result<ExperimentOutcome> there = openExperiment(arguments.path, ExperimentKind::study, arguments.common);
-    if (!there) {
-        return printDiagnostic(there.error().str(), kExitBadInput);
-    }
-    return arguments.common.options.resume ? runExperiment(std::move(there->plan), arguments.common, load, print)
-                                           : print(*there, arguments.path);
+    return there ? revisitExperiment(std::move(*there), arguments.common, load, print)
+                 : printDiagnostic(there.error().str(), kExitBadInput);
 }
 
 constexpr const char* kStudyHelp =
-    R"(The study trains each site alone, by gossip and centralized. Each tries the same three learning rates and keeps
-the best on validation data. With three seeds that is 15 runs. Data without sites are divided into three.
-
-Ctrl-C stops cleanly, and --resume continues.
-Exit codes: 0 done, whatever the answer; 1 a run could not be done or written; 2 bad usage or bad input.
-
+    "The study compares local-only, gossip and centralized training. Each tries the same three learning rates and "
+    "keeps the best on validation data. With three seeds, that makes 15 runs. Data without sites is split into three "
+    "sites.\n\n"
+    "Ctrl-C stops and saves everything, and --resume continues. A second Ctrl-C exits immediately.\n"
+    "Exit status: 0 success, whatever the result, 1 a run could not be started or saved, 2 invalid usage or input.\n"
+    R"(
 Examples:
-  gossiplab-cli study our-images --out results/study
+  gossiplab-cli study our-images -o results/study
   gossiplab-cli study results/study --prices prices.json
   gossiplab-cli report results/study report.pdf
   gossiplab-cli study three-plants --seeds 1-5)";
@@ -118,18 +115,13 @@ Examples:
 void addStudyCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<StudyArguments>();
-    CLI::App* study =
-        app.add_subcommand("study", "Find out whether training together by gossip is worth it on your data");
+    CLI::App* study = app.add_subcommand("study", "Find out whether gossip training is worthwhile on your data");
     study
         ->add_option("PATH", arguments->path,
-                     "Your images or table (as for the command data), a scenario, or the folder of a study, whose "
-                     "results are printed")
+                     "Your images or table (see help data), or a scenario (a file, a bundled name or -). Give the "
+                     "folder of a study to print its results")
         ->required();
-    study
-        ->add_option("--set", arguments->settings,
-                     "Change one key of the import or the scenario, e.g. dataset.import.good_class=OK; may be repeated")
-        ->type_name("KEY=VALUE")
-        ->allow_extra_args(false);
+    addSetOption(*study, arguments->settings, "dataset.import.good_class=OK");
     addSeedsOption(*study, arguments->seeds);
     addPricesFileOption(*study, arguments->prices);
     addExperimentOptions(*study, arguments->common);

@@ -26,7 +26,7 @@ void addNumberOption(CLI::App& command, const std::string& name, Value& target, 
 
 inline void addThreadsOption(CLI::App& command, int& threads, const std::string& help)
 {
-    addNumberOption(command, "--threads", threads, {1, 1024}, help + " (default: one per processor core)");
+    addNumberOption(command, "--threads", threads, {1, 1024}, help + " (default: one per CPU core)");
 }
 
 }  // namespace gossip::cli

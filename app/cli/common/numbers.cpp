@@ -28,9 +28,10 @@ Result<double> readNumber(const std::string& text, const OptionRange& range)
     const std::optional<double> value = parseFiniteNumber(text);
     if (!value || *value < range.minimum || *value > range.maximum ||
         (range.isInteger && *value != std::floor(*value))) {
-        return error("%1 is not allowed; allowed: " +
-                         std::string(range.isInteger ? "whole numbers" : "numbers such as 1.5") + " from %2 to %3",
-                     {text.empty() ? "nothing" : text, formatFixed(range.minimum, 0), formatFixed(range.maximum, 0)});
+        return error(
+            "%1 is not allowed; expected " + std::string(range.isInteger ? "an integer" : "a number") +
+                " from %2 to %3",
+            {text.empty() ? "an empty value" : text, formatFixed(range.minimum, 0), formatFixed(range.maximum, 0)});
     }
     return *value;
 }
@@ -43,11 +44,10 @@ Result<std::vector<std::uint64_t>> readSeeds(const std::vector<std::string>& par
         const Result<double> first = readNumber(part.substr(0, dash), kSeedRange);
         const Result<double> last = dash == std::string::npos ? first : readNumber(part.substr(dash + 1), kSeedRange);
         if (!first || !last || *last < *first) {
-            return error("%1 is not allowed; allowed: whole numbers from 0 and ranges of them, such as 1,2,5-8",
-                         {part});
+            return error("%1 is not allowed; expected seeds or ranges of seeds, such as 1,2,5-8", {part});
         }
         if (*last - *first >= double(kMaxSeeds)) {
-            return error("%1 are too many; allowed: at most %2 seeds", {part, std::to_string(kMaxSeeds)});
+            return error("%1 is too large a range; use at most %2 seeds", {part, std::to_string(kMaxSeeds)});
         }
         for (auto seed = std::uint64_t(*first); seed <= std::uint64_t(*last); ++seed) {
             seeds.push_back(seed);

@@ -12,8 +12,6 @@ namespace gossip::cli {
 
 namespace {
 
-constexpr int kWrapWidth = 100;
-
 /// Returns as many whole characters from the start or the end of \p text as fit into \p width columns.
 std::string fittingPart(const std::string& text, int width, bool fromEnd)
 {
@@ -62,7 +60,7 @@ std::string elided(const std::string& name, int width)
     return start + fittingPart(name, width - displayWidth(start), true);
 }
 
-std::string wrapWithPrefix(const std::string& prefix, const std::string& sentence)
+std::string wrapWithPrefix(const std::string& prefix, const std::string& sentence, int width)
 {
     std::string text;
     std::string line = prefix;
@@ -70,7 +68,7 @@ std::string wrapWithPrefix(const std::string& prefix, const std::string& sentenc
     while (begin < sentence.size()) {
         const std::size_t end = std::min(sentence.find(' ', begin), sentence.size());
         const std::string word = sentence.substr(begin, end - begin);
-        if (line.size() > prefix.size() && displayWidth(line) + 1 + displayWidth(word) > kWrapWidth) {
+        if (line.size() > prefix.size() && displayWidth(line) + 1 + displayWidth(word) > width) {
             text += line + "\n";
             line = std::string(prefix.size(), ' ');
         }
@@ -78,6 +76,42 @@ std::string wrapWithPrefix(const std::string& prefix, const std::string& sentenc
         begin = end + 1;
     }
     return text + line + "\n";
+}
+
+std::string labeledText(const std::string& label, const std::string& text, int indent, int width)
+{
+    return displayWidth(label) < indent ? wrapWithPrefix(padded(label, indent), text, width)
+                                        : label + "\n" + wrapWithPrefix(padded("", indent), text, width);
+}
+
+std::string tableText(const std::vector<TableRow>& rows, std::size_t textColumns)
+{
+    constexpr int kGap = 2;
+    constexpr int kMaxNameColumn = kMaxTableWidth / 2;  // A longer name stands above its values.
+    std::vector<int> widths(rows.empty() ? 0 : rows.front().size(), 0);
+    for (const TableRow& row : rows) {
+        for (std::size_t column = 0; column < widths.size(); ++column) {
+            const int width = displayWidth(row[column]);
+            widths[column] = std::max(widths[column], column > 0 ? width + kGap : width > kMaxNameColumn ? 0 : width);
+        }
+    }
+    std::string text;
+    for (std::size_t first = 1, end = 1; first < widths.size(); first = end) {
+        for (int used = widths[0]; end < widths.size() && (end == first || used + widths[end] <= kMaxTableWidth);) {
+            used += widths[end++];
+        }
+        text += first > 1 ? "\n" : "";
+        for (const TableRow& row : rows) {
+            text += displayWidth(row[0]) > widths[0]
+                        ? wrapWithPrefix("", row[0], kMaxTableWidth) + padded("", widths[0])
+                        : padded(row[0], widths[0]);
+            for (std::size_t column = first; column < end; ++column) {
+                text += padded("", kGap) + padded(row[column], widths[column] - kGap, column >= textColumns);
+            }
+            text += "\n";
+        }
+    }
+    return text;
 }
 
 }  // namespace gossip::cli

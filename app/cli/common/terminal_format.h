@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <cstddef>
 #include <string>
+#include <vector>
 
 namespace gossip::cli {
 
@@ -17,7 +19,20 @@ inline constexpr int kMaxNameWidth = 44;
 /// Shortens a name to \p width columns by replacing its middle with "…", since long names often differ only at the end.
 std::string elided(const std::string& name, int width = kMaxNameWidth);
 
-/// Wraps \p sentence at 100 characters, with \p prefix before the first line and a hanging indent.
-std::string wrapWithPrefix(const std::string& prefix, const std::string& sentence);
+/// No line of a table is wider than this.
+inline constexpr int kMaxTableWidth = 120;
+
+/// Wraps \p sentence at \p width columns, with \p prefix before the first line and a hanging indent.
+std::string wrapWithPrefix(const std::string& prefix, const std::string& sentence, int width = 100);
+
+/// Formats \p label and, from column \p indent on, the wrapped \p text. A longer label gets a line of its own.
+std::string labeledText(const std::string& label, const std::string& text, int indent, int width = kMaxTableWidth);
+
+using TableRow = std::vector<std::string>;
+
+/// Formats rows of equal length: a name on the left, followed by right-aligned values. The columns that do not fit into
+/// kMaxTableWidth continue in another block below, which repeats the names.
+/// \param textColumns  The number of columns, including the name, that are left-aligned.
+std::string tableText(const std::vector<TableRow>& rows, std::size_t textColumns = 1);
 
 }  // namespace gossip::cli

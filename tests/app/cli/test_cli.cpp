@@ -102,7 +102,7 @@ void TestCli::badInputIsOneSentenceAndExitTwo_data()
     QTest::addColumn<QString>("reason");
     const auto withSetting = [](const char* setting) { return QStringList{"run", "small.json", "--set", setting}; };
     QTest::newRow("nothing") << QStringList{} << "subcommand is required";
-    QTest::newRow("unknown command") << QStringList{"train"} << "\"train\" is neither a command";
+    QTest::newRow("unknown command") << QStringList{"train"} << "Unknown command or option \"train\"";
     QTest::newRow("unknown option") << QStringList{"run", "small.json", "--fast"} << "--fast";
     QTest::newRow("no scenario") << QStringList{"run"} << "SCENARIO is required";
     QTest::newRow("two scenarios") << QStringList{"run", "small.json", "other.json"} << "other.json";
@@ -151,32 +151,32 @@ void TestCli::badInputIsOneSentenceAndExitTwo_data()
                                                "--set", "topology.degree=3"}
                                 << "topology.degree: 3 is not allowed for 4 workers";
     QTest::newRow("gap of protocols") << QStringList{"list", "protocols", "--workers", "8"}
-                                      << "--workers belongs to: list topologies";
+                                      << "--workers applies only to list topologies";
     QTest::newRow("gap for nobody") << QStringList{"list", "topologies", "--workers", "0"} << "--workers";
     QTest::newRow("negative seed") << QStringList{"run", "small.json", "--seed", "-1"} << "seed: -1 is out of range";
     QTest::newRow("seed of letters") << QStringList{"run", "small.json", "--seed", "x"} << "--seed";
     QTest::newRow("threads of a half") << QStringList{"run", "small.json", "--threads", "1.5"}
-                                       << "--threads: 1.5 is not allowed; allowed: whole numbers from 1 to 1024";
+                                       << "--threads: 1.5 is not allowed; expected an integer from 1 to 1024";
     const auto withSeeds = [](const char* seeds) {
         return QStringList{"race", "small.json", "--protocols", "gosgd", "--seeds", seeds};
     };
-    QTest::newRow("seeds with dots") << withSeeds("1..3")
-                                     << "--seeds: 1..3 is not allowed; allowed: whole numbers from 0 and ranges";
+    QTest::newRow("seeds with dots") << withSeeds("1..3") << "--seeds: 1..3 is not allowed; expected seeds or ranges";
     QTest::newRow("seeds backwards") << withSeeds("3-1") << "--seeds: 3-1 is not allowed";
-    QTest::newRow("endless seeds") << withSeeds("1-9007199254740991") << "allowed: at most 100 seeds";
+    QTest::newRow("endless seeds") << withSeeds("1-9007199254740991") << "use at most 100 seeds";
     const auto withPrice = [](const char* price) { return QStringList{"cost", ".", "--machine-hour", price}; };
-    const QString prices = QStringLiteral("--machine-hour: %1 is not allowed; allowed: numbers such as 1.5 from 0 to "
+    const QString prices = QStringLiteral("--machine-hour: %1 is not allowed; expected a number from 0 to "
                                           "1000000000; see");
     for (const char* price : {"nan", "inf", "1,5", "-1", "1e300", "1x", "0x10", " 1"}) {
         QTest::addRow("price %s", price) << withPrice(price) << prices.arg(price);
     }
     const auto withCurrency = [](const char* name) { return QStringList{"cost", ".", "--currency", name}; };
-    QTest::newRow("red currency") << withCurrency("\x1b[31mJPY") << "--currency: a name has no control characters";
-    QTest::newRow("currency of two lines") << withCurrency("J\nPY") << "--currency: a name has no control characters";
+    QTest::newRow("red currency") << withCurrency("\x1b[31mJPY") << "--currency: the name must be UTF-8 without";
+    QTest::newRow("currency of two lines") << withCurrency("J\nPY") << "--currency: the name must be UTF-8 without";
     QTest::newRow("no threads") << QStringList{"run", "small.json", "--threads", "0"} << "--threads";
     QTest::newRow("no folder") << QStringList{"run", "small.json", "--out", ""} << "--out";
-    QTest::newRow("unknown log level") << QStringList{"run", "small.json", "--log-level", "loud"}
-                                       << "--log-level: loud is not allowed; allowed: debug, info, warning, error, off";
+    QTest::newRow("unknown log level")
+        << QStringList{"run", "small.json", "--log-level", "loud"}
+        << "--log-level: loud is not allowed; expected debug, info, warning, error or off";
 }
 
 void TestCli::badInputIsOneSentenceAndExitTwo()
@@ -381,8 +381,8 @@ void TestCli::aRunReportsTheAccuracyLimitOfOneSite()
     const QString classes =
         QStringLiteral("dataset.partition={\"kind\": \"groups\", \"classes\": {\"A\": [0, 1], \"B\": [2, 3]}}");
     const Ended ended = cli({"run", "small.json", "--quiet", "--out", "apart", "--set", groups, "--set", classes});
-    QVERIFY2(ended.out.contains(QStringLiteral("One group alone at most 50.0 %")), qPrintable(ended.out + ended.err));
-    QVERIFY(!cli({"run", "small.json", "--quiet", "--out", "mixed"}).out.contains(QStringLiteral("One group alone")));
+    QVERIFY2(ended.out.contains(QStringLiteral("One site alone  at most 50.0 %")), qPrintable(ended.out + ended.err));
+    QVERIFY(!cli({"run", "small.json", "--quiet", "--out", "mixed"}).out.contains(QStringLiteral("One site alone")));
 }
 
 void TestCli::topologiesListTheirSpectralGap()
@@ -444,10 +444,10 @@ void TestCli::effectsOfLostMessagesAreReported()
                     QStringLiteral("network.loss=%1").arg(QLatin1String(loss))})
             .out;
     };
-    QVERIFY(endOf("ad-psgd", "0.3").contains(QStringLiteral("one side has moved, the other not")));
-    QVERIFY(endOf("gosgd", "0.3").contains(QStringLiteral("Sum-weight")));
-    QVERIFY(!endOf("ad-psgd", "0").contains(QStringLiteral("one side has moved")));
-    QVERIFY(!endOf("gosgd", "0").contains(QStringLiteral("Sum-weight")));
+    QVERIFY(endOf("ad-psgd", "0.3").contains(QStringLiteral("updated only one side")));
+    QVERIFY(endOf("gosgd", "0.3").contains(QStringLiteral("Push-sum weight")));
+    QVERIFY(!endOf("ad-psgd", "0").contains(QStringLiteral("updated only one side")));
+    QVERIFY(!endOf("gosgd", "0").contains(QStringLiteral("Push-sum weight")));
 }
 
 void TestCli::aFullStandardOutputIsNotSuccess()

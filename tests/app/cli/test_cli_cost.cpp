@@ -80,7 +80,7 @@ void TestCliCost::costsAreThoseOfTheFiles()
     QVERIFY2(code == 0, text.constData());
     QVERIFY2(text.contains("Outages"), text.constData());
     QVERIFY2(!text.contains("JPY"), text.constData());
-    QVERIFY2(!text.contains("Goal"), text.constData());  // No price and no target accuracy were given.
+    QVERIFY2(!text.contains("Target"), text.constData());  // No price and no target accuracy were given.
     // The workers were up for 360 seconds in total.
     const QByteArray yen = cli({QStringLiteral("cost"), run, QStringLiteral("--machine-hour"), QStringLiteral("33.4"),
                                 QStringLiteral("--gigabyte"), QStringLiteral("10")},
@@ -108,7 +108,7 @@ void TestCliCost::workersBlockedByAPartitionCountAsIdle()
     const QByteArray cost = cli({QStringLiteral("cost"), run, QStringLiteral("--machine-hour"), QStringLiteral("3600"),
                                  QStringLiteral("--currency"), QStringLiteral("JPY")},
                                 &code);
-    QVERIFY2(cost.contains("Outages         10 s; machines stood still for 1 min 12 s: 72 JPY"), cost.constData());
+    QVERIFY2(cost.contains("Outages         10 s; workers were idle for 1 min 12 s: 72 JPY"), cost.constData());
 }
 
 void TestCliCost::inspectionErrorsArePricedAtTheGivenDefectRate()
@@ -145,7 +145,7 @@ void TestCliCost::inspectionErrorsArePricedAtTheGivenDefectRate()
     const double cost = perThousand.value(QLatin1String("cost")).toDouble(-1.0);
     QVERIFY(std::abs(cost - (1000.0 * missed + 2.0 * alarms)) < 1e-6);
     const QByteArray text = cli(priced, &code);
-    QVERIFY2(text.contains("Of 1,000 pieces 10.0 defective: "), text.constData());
+    QVERIFY2(text.contains("Per 1,000 parts 10.0 defective: "), text.constData());
     QVERIFY2(text.contains(" JPY at threshold "), text.constData());
     QVERIFY(!cli({"cost", run}, &code).contains("threshold"));  // no price was given
     QVERIFY2(QString::fromUtf8(text).contains(QRegularExpression(QStringLiteral("at threshold [0-9.]+ %"))),

@@ -46,7 +46,7 @@ void TestCliData::theReportListsWarningsFirst()
     const test::Ended ended = run({QStringLiteral("data"), m_data, QStringLiteral("--csv"), csv});
     QCOMPARE(ended.code, 0);
     const QStringList lines = ended.out.split(QLatin1Char('\n'));
-    QCOMPARE(lines[0], QStringLiteral("our pictures: 200 pictures in 2 classes"));
+    QCOMPARE(lines[0], QStringLiteral("our pictures: 200 images in 2 classes"));
     QVERIFY2(lines[2].startsWith(QStringLiteral("  ! Brightness alone tells the classes apart")),
              qPrintable(ended.out));
     QVERIFY(ended.out.contains(QStringLiteral("\nok (good)")));

@@ -243,7 +243,7 @@ void TestCliPredict::tableRowsArePredicted()
     write(QStringLiteral("odd.csv"), "width,colour\nOVER,red\n,red\n2,red\n");
     const Ended odd = cli({"predict", model, "odd.csv", "--quiet"});
     QCOMPARE(odd.code, 1);
-    QVERIFY2(odd.err.contains(QStringLiteral("1 of 3 rows got no answer")), qPrintable(odd.err));
+    QVERIFY2(odd.err.contains(QStringLiteral("1 of 3 rows could not be classified")), qPrintable(odd.err));
     QCOMPARE(linesOf(odd).size(), 2);
     QVERIFY2(linesOf(odd)[0].contains(QStringLiteral("? ")) && linesOf(odd)[0].contains(QStringLiteral("is missing")),
              qPrintable(odd.out));
@@ -288,7 +288,7 @@ void TestCliPredict::invalidModelOrEmptyInputIsRejected()
     QVERIFY(refused({m_model, "pictures", "--threshold", "2"}, "0 to 1"));
     QVERIFY(refused({m_model, "pictures", "--threshold", "101%"}, "0% to 100%"));
     QVERIFY(QDir().mkpath(QStringLiteral("empty/er")));
-    QVERIFY(refused({m_model, "empty"}, "There is nothing in empty"));
+    QVERIFY(refused({m_model, "empty"}, "empty contains no files"));
 }
 
 QTEST_GUILESS_MAIN(TestCliPredict)

@@ -82,7 +82,7 @@ void TestCliRace::aRacePrintsItsTableAndWritesItsFolder()
     const Ended ended = race({"small.json", "--protocols", "gosgd,easgd", "--seeds", "1,2", "--out", at("out"), "--set",
                               "protocol_overrides.easgd.tau=3"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
-    QVERIFY2(ended.out.contains(QStringLiteral("50.0 % after [s]")), qPrintable(ended.out));
+    QVERIFY2(ended.out.contains(QStringLiteral("time to 50.0 % [s]")), qPrintable(ended.out));
     QVERIFY2(ended.out.contains(QStringLiteral("GoSGD")), qPrintable(ended.out));
     QVERIFY(!ended.out.contains(QStringLiteral("±")));  // Two seeds give no interval.
     QVERIFY(ended.out.contains(QStringLiteral(" protocol.tau=3")));

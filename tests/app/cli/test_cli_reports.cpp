@@ -73,13 +73,13 @@ void TestCliReports::aLessonIsExportedAndItsGuessesAreCounted()
                      .code,
                  0);
         QVERIFY(contentOf(page).contains("問2"));
-        QCOMPARE(contentOf(page).contains("シード 3"), isTeachers);
+        QCOMPARE(contentOf(page).contains("解答例"), isTeachers);
     }
     const QStringList count = {"lesson", "guesses", "03-push", m_folder.path()};
     QCOMPARE(cli(count).code, 2);
     const auto lesson = gossip::readLesson(GOSSIP_SOURCE_DIR "/resources/lessons/03-push");
-    QVERIFY(gossip::submitGuesses(*lesson, {"a", {{"weights", {2, 1.0}}}}, m_folder.path().toStdString()));
-    QVERIFY(cli(count).out.contains("1  Those of all alike  <- measured"));
+    QVERIFY(gossip::submitGuesses(*lesson, {"a", {{"weights", {0, 0.0}}}}, m_folder.path().toStdString()));
+    QVERIFY(cli(count).out.contains("1  Less than 1 % off  <- measured"));
 }
 
 void TestCliReports::aSweepsFolderGivesAReport()

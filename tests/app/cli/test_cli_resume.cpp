@@ -431,10 +431,10 @@ void TestCliResume::aFailedResumeGivesOneErrorAndExitTwo_data()
     QTest::addColumn<QString>("sentence");
     const QString resume = QStringLiteral("--resume");
     QTest::newRow("no folder") << QStringList{QStringLiteral("scenario.json"), resume}
-                               << QStringLiteral("needs the run's folder");
+                               << QStringLiteral("needs the run folder");
     QTest::newRow("two folders") << QStringList{QStringLiteral("run"), resume, QStringLiteral("--out"),
                                                 QStringLiteral("run")}
-                                 << QStringLiteral("needs the run's folder");
+                                 << QStringLiteral("needs the run folder");
     QTest::newRow("no run") << QStringList{QStringLiteral("empty"), resume} << QStringLiteral("scenario");
     QTest::newRow("no checkpoint") << QStringList{QStringLiteral("scenario.json"), resume, QStringLiteral("--out"),
                                                   QStringLiteral("empty")}

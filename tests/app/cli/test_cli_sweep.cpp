@@ -77,8 +77,8 @@ void TestCliSweep::aSweepPrintsItsTableAndWritesItsFolder()
 {
     const Ended ended = sweep({at("nine.json"), "--out", at("out"), "--workers", "2"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
-    for (const char* part :
-         {"20.0 % after [s]", "gosgd: protocol.probability 0.5", "Time to target (20 %): ", "n = 3)", "Written to "}) {
+    for (const char* part : {"time to 20.0 % [s]", "gosgd: protocol.probability 0.5",
+                             "Time to target (20 %): ", "n = 3)", "Written to "}) {
         QVERIFY2(ended.out.contains(QLatin1String(part)), qPrintable(ended.out));
     }
     QVERIFY2(ended.err.contains(QStringLiteral("9-gosgd-3: ")), qPrintable(ended.err));
@@ -97,7 +97,7 @@ void TestCliSweep::aDryRunListsTheRunsAndWritesNothing()
     QVERIFY2(ended.err.isEmpty(), qPrintable(ended.err));
     QVERIFY2(ended.out.contains(QStringLiteral("4-gosgd-1  protocol.probability 0.5 ")), qPrintable(ended.out));
     QVERIFY2(ended.out.contains(QStringLiteral("\n3 runs, about ")), qPrintable(ended.out));
-    QVERIFY(ended.out.contains(QStringLiteral("This is an estimate: ")));
+    QVERIFY(ended.out.contains(QStringLiteral("Estimated from brief trials of ")));
     QCOMPARE(QDir(m_folder->path()).entryList(QDir::Files | QDir::Dirs | QDir::NoDotAndDotDot),
              (QStringList{"nine.json", "small.json"}));
 }
@@ -142,8 +142,10 @@ void TestCliSweep::interruptPrintsTheResumeCommand()
     QVERIFY(process.waitForFinished(kProgramTimeoutMs));
     QCOMPARE(process.exitCode(), 0);
     const QString out = QString::fromUtf8(process.readAllStandardOutput());
-    QVERIFY2(out.contains(QStringLiteral("1 of 2 runs have ended; gossiplab-cli sweep %1 --resume").arg(at("out"))),
-             qPrintable(out));
+    QVERIFY2(
+        out.contains(
+            QStringLiteral("1 of 2 runs have finished. To continue: gossiplab-cli sweep %1 --resume").arg(at("out"))),
+        qPrintable(out));
     QCOMPARE(contentOf(at("out/sweep.csv")).count('\n'), 2);
 }
 
@@ -166,10 +168,10 @@ void TestCliSweep::badInputIsOneSentenceAndExitTwo_data()
     QTest::newRow("no file") << QStringList{"none.json"} << "Cannot read the specification";
     QTest::newRow("no specification") << QStringList{"small.json"} << "unknown key";
     QTest::newRow("no sweep") << QStringList{"."} << "has no experiment.json";
-    QTest::newRow("shard") << QStringList{"nine.json", "--shard", "3/2"} << "allowed: a share and how many there are";
-    QTest::newRow("no shard") << QStringList{"nine.json", "--shard", "2"} << "allowed: a share and how many there are";
+    QTest::newRow("shard") << QStringList{"nine.json", "--shard", "3/2"} << "expected K/N";
+    QTest::newRow("no shard") << QStringList{"nine.json", "--shard", "2"} << "expected K/N";
     QTest::newRow("workers") << QStringList{"nine.json", "--workers", "257"}
-                             << "257 is not allowed; allowed: whole numbers";
+                             << "257 is not allowed; expected an integer";
     QTest::newRow("folder") << QStringList{"nine.json", "--out", "/proc/no"} << "/proc/no";
     QTest::newRow("no such scenario") << QStringList{"lost.json"} << "There is no scenario file lost";
 }

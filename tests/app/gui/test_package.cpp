@@ -159,8 +159,11 @@ void TestPackage::completionAsksTheProgram()
     };
     QCOMPARE(offered(QStringLiteral("gossiplab-cli ")),
              QStringLiteral("study run race sweep list cost report data predict export show lesson net node observe "
-                            "control diagnostics"));
+                            "control diagnostics help"));
     QCOMPARE(optionsIn(offered(QStringLiteral("gossiplab-cli race --"))), optionsIn(cli(words("race --help")).out));
+    QCOMPARE(offered(QStringLiteral("gossiplab-cli run --set training.learn")),
+             QStringLiteral("training.learning_rate="));
+    QCOMPARE(offered(QStringLiteral("gossiplab-cli help ra")), QStringLiteral("race"));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli run two")), QStringLiteral("two-plants"));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli race straggler --protocols gosgd,elast")),
              QStringLiteral("gosgd,elastic-gossip"));

@@ -5,6 +5,7 @@
 
 #include <gossip/network/event_format.h>
 #include <gossip/run_store/run_files.h>
+#include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/parser.h>
 
 #include <QDir>
@@ -140,7 +141,7 @@ void TestRunReader::whatAWatcherGotIsReadBack()
     QCOMPARE(read->classNames, stripes()->classNames);
     QCOMPARE(read->exchanges.size(), observedRun.summary.exchanges.size());
     QCOMPARE(read->exchanges.front().sent, observedRun.summary.exchanges.front().sent);
-    QCOMPARE(toJson(read->scenario), contentOf(observedRun.folder + "/scenario.json").toStdString());
+    QCOMPARE(toEffectiveJson(read->scenario), contentOf(observedRun.folder + "/scenario.json").toStdString());
 }
 
 void TestRunReader::foldersOfEarlierVersionsAreRead()

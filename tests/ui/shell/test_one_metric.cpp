@@ -242,7 +242,7 @@ void TestOneMetric::theCommandLineShowsIt()
     VERIFY_CONTAINS(output, QStringLiteral("Test result     balanced accuracy %1 (95 % CI %2 to %3)")
                                 .arg(percent(m_balanced), percent(m_low), percent(m_high)));
     VERIFY_CONTAINS(output, QStringLiteral("For comparison  accuracy ") + percent(m_plain));
-    QVERIFY(!output.contains(QStringLiteral("% after")));  // The scenario has no target.
+    QVERIFY(!output.contains(QStringLiteral("Time to ")));  // The scenario has no target.
 }
 
 void TestOneMetric::theReportShowsItWithTheSameInterval()

@@ -17,7 +17,7 @@ void makePathAbsolute(DatasetSpec& spec, const std::string& folder);
 /// unchanged.
 std::string portablePath(const std::string& path, const std::string& folder);
 
-/// Like toJson(), but converts `dataset.path` with portablePath().
+/// Like toEffectiveJson(), but converts `dataset.path` with portablePath().
 std::string toPortableJson(Scenario scenario, const std::string& folder);
 
 }  // namespace gossip

@@ -4,10 +4,23 @@
 #include <gossip/spec/scenario.h>
 
 #include <string>
+#include <string_view>
 #include <vector>
 
-/// The settings with which the arms of a comparison really train.
+/// The settings that take effect in a run, or in the arms of a comparison.
 namespace gossip {
+
+/// Returns false if the scenario's other keys make the key \p path irrelevant, as `dataset.path` does to `dataset.id`
+/// and AdamW does to `training.momentum`. The value of such a key cannot change a run.
+bool hasEffect(const Scenario& scenario, std::string_view path);
+
+/// Like toJson(), but without the keys that have no effect and the import settings that are left at their defaults.
+/// parseScenario() reads it back as a scenario that gives the same run. Files for users hold this form; editors and
+/// the protocol between PCs use toJson(), which loses nothing.
+std::string toEffectiveJson(const Scenario& scenario);
+
+/// Returns \p scenario without its `protocol_overrides`, which only comparisons use.
+Scenario withoutProtocolOverrides(Scenario scenario);
 
 struct EffectiveSetting {
     std::string key;    ///< For example "training.learning_rate".

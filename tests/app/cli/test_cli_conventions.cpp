@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/datasets/support/user_files.h"
+#include "tests/support/programs.h"
+
+#include <QDir>
+#include <QRegularExpression>
+#include <QStandardPaths>
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <algorithm>
+#include <memory>
+
+using namespace gossip::test;
+
+namespace {
+
+Ended command(const QString& line)
+{
+    return shell("\"$0\" " + line);
+}
+
+qsizetype widestLine(const QString& text)
+{
+    qsizetype widest = 0;
+    for (const QString& line : text.split('\n')) {
+        widest = std::max(widest, line.size());
+    }
+    return widest;
+}
+
+void writeFile(const QString& name, const QByteArray& content)
+{
+    QFile file(name);
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    QCOMPARE(file.write(content), content.size());
+}
+
+}  // namespace
+
+/// Tests what users of any command-line program expect, and what the written scenario contains.
+class TestCliConventions : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init();
+    void helpIsWrappedAndHasItsOwnCommand();
+    void scenariosAndKeysAreListed();
+    void aDryRunPrintsTheScenarioFromStandardInput();
+    void aDryRunOfAComparisonCountsItsRuns();
+    void shortOptionsWorkAndTablesFit();
+    void settingsWithoutEffectAreNotRecorded();
+    void userDataAreNotRecordedAsABuiltInDataset();
+    void thePythonExampleOfTheManualRuns();
+
+private:
+    std::unique_ptr<QTemporaryDir> m_folder;
+};
+
+void TestCliConventions::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    QVERIFY(QDir::setCurrent(m_folder->path()));
+    writeFile("small.json", R"({"schema_version": 1, "dataset": {"id": "stripes"}, "model": {"id": "softmax"},
+        "clock": "simulated", "workers": {"count": 2}, "stop": {"steps": 40}})");
+}
+
+void TestCliConventions::helpIsWrappedAndHasItsOwnCommand()
+{
+    for (const QString name : {"", "run", "race", "sweep", "study", "net invite"}) {
+        const Ended help = command("help " + name);
+        QVERIFY2(help.code == 0 && help.out.contains("Usage: gossiplab-cli " + name), qPrintable(help.out + help.err));
+        QCOMPARE(help.out, command(name + " -h").out);
+        QVERIFY2(widestLine(shell("COLUMNS=80 \"$0\" help " + name).out) <= 80, qPrintable(help.out));
+    }
+    QVERIFY(widestLine(shell("COLUMNS=60 \"$0\" help").out) <= 60);
+    QCOMPARE(command("help train").code, 2);
+    QCOMPARE(command("-V").out, command("--version").out);
+}
+
+void TestCliConventions::scenariosAndKeysAreListed()
+{
+    QVERIFY(command("list scenarios").out.contains("\ntwo-plants "));
+    QVERIFY(command("list keys").out.contains("\ntraining.batch "));
+    QVERIFY(command("list keys").out.contains("(1 to 4096; default: 32)"));
+    for (const QString kind : {"scenarios", "keys", "protocols", "models", "topologies"}) {
+        QVERIFY2(widestLine(command("list " + kind).out) <= 120, qPrintable(kind));
+    }
+}
+
+void TestCliConventions::aDryRunPrintsTheScenarioFromStandardInput()
+{
+    const Ended dry = command("run - --dry-run --seed 7 < small.json");
+    QVERIFY2(dry.code == 0, qPrintable(dry.err));
+    QVERIFY(dry.out.contains("\"seed\": 7") && dry.out.contains("stripes"));
+    QCOMPARE(command("run small.json --dry-run --seed 7 | \"$0\" run - --dry-run").out, dry.out);
+    QCOMPARE(command("run small.json --dry-run --set training.batch=0").code, 2);
+    QVERIFY(!QFile::exists("runs"));
+}
+
+void TestCliConventions::aDryRunOfAComparisonCountsItsRuns()
+{
+    // Each protocol tries three learning rates with the first seed, and then runs two more seeds.
+    const Ended dry = command("race small.json --protocols gosgd,isolated --tune --dry-run -q");
+    QVERIFY2(dry.out.contains("\n10 runs, about "), qPrintable(dry.out + dry.err));
+    QVERIFY(!QFile::exists("runs"));
+}
+
+void TestCliConventions::shortOptionsWorkAndTablesFit()
+{
+    writeFile("sweep.json", R"({"scenario": "small.json", "keys": {"protocol.probability": [0.5],
+        "training.learning_rate": [0.01, 0.02], "training.weight_decay": [0.001], "network.latency_ms": [5]}})");
+    for (const QString line : {"run small.json -q -o a", "race small.json --protocols gosgd,allreduce -j 2 -q -o b",
+                               "sweep - --jobs 2 -q -o c < sweep.json"}) {
+        const Ended ended = command(line);
+        QVERIFY2(ended.code == 0 && ended.err.isEmpty(), qPrintable(ended.err));
+        QVERIFY2(widestLine(ended.out) <= 120, qPrintable(ended.out));
+    }
+    QVERIFY(QFile::exists("a/summary.json") && QFile::exists("b/race.csv") && QFile::exists("c/sweep.csv"));
+}
+
+void TestCliConventions::settingsWithoutEffectAreNotRecorded()
+{
+    const QString idle =
+        " --set training.optimizer=adamw --set training.learning_rate=0.001 --set training.momentum=0.5"
+        " --set dataset.partition.alpha=3 --set dataset.surface.plants=2 --set protocol.p_min=0.01"
+        " --set protocol_overrides.easgd.tau=7";
+    QCOMPARE(command("run small.json -q -o a" + idle).code, 0);
+    for (const QByteArray& written : {contentOf("a/scenario.json"), command("show a/model.onnx").out.toUtf8()}) {
+        QVERIFY(written.contains("adamw"));
+        for (const char* key : {"momentum", "alpha", "surface", "p_min", "easgd", "workload_options", "test_share"}) {
+            QVERIFY2(!written.contains(key), key);
+        }
+    }
+    QCOMPARE(command("run a/scenario.json -q -o b").code, 0);
+    QCOMPARE(contentOf("b/metrics.csv"), contentOf("a/metrics.csv"));
+    const Ended resumed = command("run a --resume -q --set stop.steps=60");
+    QVERIFY2(resumed.code == 0, qPrintable(resumed.err));
+
+    QCOMPARE(command("race small.json --protocols gosgd,easgd --seeds 1 -q -o c" + idle).code, 0);
+    QVERIFY(!contentOf("c/experiment.json").contains("momentum"));
+    QCOMPARE(command("race small.json --protocols gosgd,easgd --seeds 1 -q -o c --resume" + idle).code, 0);
+}
+
+void TestCliConventions::userDataAreNotRecordedAsABuiltInDataset()
+{
+    user_files::write(QDir("parts"), user_files::images("good", 30, 1) + user_files::images("dent", 30, 2));
+    QCOMPARE(command("data parts -q --scenario ours.json").code, 0);
+    QCOMPARE(command("run ours.json -q -o r --set stop.steps=4 --set model.id=softmax").code, 0);
+    for (const char* file : {"ours.json", "r/scenario.json", "r/model.onnx"}) {
+        QVERIFY2(contentOf(file).contains("parts") && !contentOf(file).contains("fashion-mnist"), file);
+    }
+}
+
+void TestCliConventions::thePythonExampleOfTheManualRuns()
+{
+    if (QStandardPaths::findExecutable("python3").isEmpty()) {
+        QSKIP("python3 is not installed");
+    }
+    const auto exampleIn = [](const char* language) {
+        const QString page = contentOf(QString(GOSSIP_SOURCE_DIR "/resources/manual/%1/commands.html").arg(language));
+        return QRegularExpression("<pre>(import [^<]*)</pre>").match(page).captured(1);
+    };
+    QCOMPARE(exampleIn("en").count('\n'), 9);
+    QCOMPARE(exampleIn("ja"), exampleIn("en"));
+    // Matplotlib is replaced by a mock that records what is plotted.
+    writeFile("example.py", "import sys, unittest.mock\n"
+                            "sys.modules['matplotlib'] = sys.modules['matplotlib.pyplot'] = unittest.mock.Mock()\n" +
+                                exampleIn("en").toUtf8() +
+                                "\ncurves = [call.args[1] for call in plt.semilogy.call_args_list]\n"
+                                "assert len(curves) == 3 and all(curve[-1] < curve[0] for curve in curves)\n");
+    const Ended ended = shell("PATH=$(dirname \"$0\"):$PATH python3 example.py");
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+}
+
+QTEST_GUILESS_MAIN(TestCliConventions)
+#include "test_cli_conventions.moc"
