@@ -65,8 +65,8 @@ Result<std::vector<std::string>> parseCifarClassNames(const std::string& text, c
             continue;
         }
         if (!isPrintable(name) || name.size() > kMaxCifarClassNameBytes || names.size() == kMaxCifarClasses) {
-            return error(GOSSIP_TEXT("%1 is no list of class names: allowed are at most %2 lines of printable UTF-8 "
-                                     "with up to %3 bytes"),
+            return error(GOSSIP_TEXT("%1 is not a list of class names; it must have at most %2 lines of printable "
+                                     "UTF-8, each of up to %3 bytes"),
                          {where, std::to_string(kMaxCifarClasses), std::to_string(kMaxCifarClassNameBytes)});
         }
         names.push_back(name);
@@ -113,7 +113,7 @@ Result<void> CifarAssembler::addFile(const std::string& name, const std::string&
     }
     const auto index = std::size_t(found - kCifarBatchFiles.begin());
     if (isMeta ? m_names.has_value() : m_batches[index].present) {
-        return error(GOSSIP_TEXT("%1 is there twice; which one is meant cannot be told"), {where});
+        return error(GOSSIP_TEXT("%1 exists twice; remove one of the copies"), {where});
     }
     return isMeta ? readClassNames(where, read) : readBatch(index, where, read);
 }
@@ -163,7 +163,7 @@ Result<void> CifarAssembler::readBatch(std::size_t index, const std::string& whe
         const std::size_t records = *got / kCifarRecordBytes;
         if (*got % kCifarRecordBytes != 0 || images.count() + records > kMaxRecordsPerFile ||
             (images.count() + records == 0)) {
-            return error(GOSSIP_TEXT("%1 is no batch of CIFAR-10: it must hold 1 to %2 whole records of %3 bytes; copy "
+            return error(GOSSIP_TEXT("%1 is not a CIFAR-10 batch: it must hold 1 to %2 whole records of %3 bytes; copy "
                                      "or download it again"),
                          {where, std::to_string(kMaxRecordsPerFile), std::to_string(kCifarRecordBytes)});
         }
@@ -246,12 +246,12 @@ std::optional<Error> unsupportedCifarError(const std::string& place,
                            [&](const char* name) { return holds(name) || fs::path(place).filename() == name; });
     };
     if (isThere({"cifar-10-python.tar.gz", "cifar-10-batches-py", "data_batch_1"})) {
-        return error(GOSSIP_TEXT("%1 is the Python version of CIFAR-10; take the binary version, %2"),
+        return error(GOSSIP_TEXT("%1 is the Python version of CIFAR-10; use the binary version, %2"),
                      {place, kCifarArchive});
     }
     if (isThere({"cifar-100-binary.tar.gz", "cifar-100-binary", "fine_label_names.txt", "cifar-100-python.tar.gz",
                  "cifar-100-python", "file.txt~"})) {
-        return error(GOSSIP_TEXT("%1 is CIFAR-100, which is not read; take CIFAR-10, the binary version, %2"),
+        return error(GOSSIP_TEXT("%1 is CIFAR-100, which is not supported; use the binary version of CIFAR-10, %2"),
                      {place, kCifarArchive});
     }
     return std::nullopt;

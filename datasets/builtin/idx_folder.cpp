@@ -98,7 +98,7 @@ Result<IdxSplit> readIdxSplit(const std::string& imagesFile, const std::string& 
     Result<IdxImages> images = readIdxImages(imagesFile, limit, progress);
     GOSSIP_TRY(images);
     if (images->total != labels->size()) {
-        return error(GOSSIP_TEXT("%1 holds %2 pictures but %3 holds %4 labels; they do not belong together"),
+        return error(GOSSIP_TEXT("%1 holds %2 images but %3 holds %4 labels; they do not belong together"),
                      {imagesFile, std::to_string(images->total), labelsFile, std::to_string(labels->size())});
     }
     if (fs::path(imagesFile).filename().string().starts_with("emnist-")) {
@@ -127,7 +127,7 @@ Result<IdxFilePaths> resolveIdxFiles(const fs::path& place)
                          ->filename()
                          .string();
         }
-        return error(GOSSIP_TEXT("%1 holds several data sets; name a file of the one that is meant: %2"),
+        return error(GOSSIP_TEXT("%1 contains several datasets; specify a file of the one to use: %2"),
                      {folder.string(), names});
     }
     const std::string set = wanted ? wanted->set : sets.empty() ? "" : sets.begin()->first;
@@ -190,7 +190,7 @@ Result<Dataset> readIdxFolder(const fs::path& place, const DatasetSpec& spec, st
                                          progressSubrange(progress, kTrainShare, 1.0));
     GOSSIP_TRY(test);
     if (train->shape != test->shape) {
-        return error(GOSSIP_TEXT("%1: training and test pictures differ in size"), {place.string()});
+        return error(GOSSIP_TEXT("%1: training and test images differ in size"), {place.string()});
     }
     if (classNames.empty()) {
         for (int c = 0; c < train->classes; ++c) {

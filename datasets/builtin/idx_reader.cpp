@@ -33,8 +33,7 @@ struct IdxFile {
 
 Error truncatedIdxError(const std::string& path)
 {
-    return error(GOSSIP_TEXT("%1 ends too early: it holds less than its header says; copy or download it again"),
-                 {path});
+    return error(GOSSIP_TEXT("%1 is truncated: it is shorter than its header says; copy or download it again"), {path});
 }
 
 std::string formatMagicNumber(std::uint32_t value)
@@ -63,7 +62,7 @@ Result<void> checkSizes(const IdxFile& idx, const std::string& path)
     for (std::size_t i = 1; i < idx.sizes.size(); ++i) {
         if (idx.sizes[i] == 0 || idx.sizes[i] > kMaxIdxSide) {
             return error(
-                GOSSIP_TEXT("%1: pictures of %2 × %3 pixels are not possible; each side may have 1 to %4"),
+                GOSSIP_TEXT("%1: images of %2 × %3 pixels are not supported; each side must be between 1 and %4"),
                 {path, std::to_string(idx.sizes.back()), std::to_string(idx.sizes[1]), std::to_string(kMaxIdxSide)});
         }
     }
@@ -81,9 +80,8 @@ Result<void> dropChannels(std::vector<std::uint32_t>& sizes, const std::string& 
 {
     const auto channels = sizes.begin() + (sizes[1] == 1 ? 1 : 3);
     if (*channels != 1) {
-        return error(
-            GOSSIP_TEXT("%1 holds pictures with %2 values a pixel; IDX files are read as grey pictures, with 1"),
-            {path, std::to_string(*channels)});
+        return error(GOSSIP_TEXT("%1 has images with %2 channels; IDX files must be grayscale, with 1 channel"),
+                     {path, std::to_string(*channels)});
     }
     sizes.erase(channels);
     return {};
@@ -99,7 +97,7 @@ Result<IdxFile> openIdx(const std::string& path, std::span<const std::uint32_t> 
     GOSSIP_TRY(found);
     if (std::find(magicNumbers.begin(), magicNumbers.end(), *found) == magicNumbers.end()) {
         return error(magicNumbers.front() == kMagicImages.front()
-                         ? GOSSIP_TEXT("%1 is not an IDX file of pictures: it starts with %2 instead of %3")
+                         ? GOSSIP_TEXT("%1 is not an IDX file of images: it starts with %2 instead of %3")
                          : GOSSIP_TEXT("%1 is not an IDX file of labels: it starts with %2 instead of %3"),
                      {path, formatMagicNumber(*found), formatMagicNumber(magicNumbers.front())});
     }
@@ -127,9 +125,8 @@ Result<std::vector<std::uint8_t>> readItems(IdxFile& idx, std::size_t count, con
 {
     const std::uint64_t size = count * idx.itemBytes;
     if (size > kMaxIdxContentBytes) {
-        return error(
-            GOSSIP_TEXT("%1 holds %2 MB, more than the %3 MB that are read into memory; set a limit of pictures"),
-            {path, std::to_string(size >> 20U), std::to_string(kMaxIdxContentBytes >> 20U)});
+        return error(GOSSIP_TEXT("%1 holds %2 MB, more than the limit of %3 MB; limit the number of images"),
+                     {path, std::to_string(size >> 20U), std::to_string(kMaxIdxContentBytes >> 20U)});
     }
     std::vector<std::uint8_t> bytes(size);
     for (std::size_t done = 0; done < size;) {
@@ -154,7 +151,7 @@ Result<void> expectEnd(ByteSource& source, const std::string& path)
     const Result<std::size_t> got = source.read(extra);
     GOSSIP_TRY(got);
     if (*got > 0) {
-        return error(GOSSIP_TEXT("%1 holds more than its header says; it is damaged or another file's"), {path});
+        return error(GOSSIP_TEXT("%1 is longer than its header says; it is damaged or the wrong file"), {path});
     }
     return {};
 }
@@ -193,7 +190,7 @@ Result<std::vector<std::uint16_t>> readIdxLabels(const std::string& path)
             label = label << 8U | (*bytes)[at + i];
         }
         if (label > kMaxIdxLabel) {
-            return error(GOSSIP_TEXT("%1: label %2 of picture %3 is not possible; allowed: 0 to %4"),
+            return error(GOSSIP_TEXT("%1: label %2 of image %3 is out of range; it must be between 0 and %4"),
                          {path, std::to_string(std::int32_t(label)), std::to_string(at / idx->itemBytes),
                           std::to_string(kMaxIdxLabel)});
         }
@@ -207,7 +204,7 @@ Result<void> checkLabels(const std::vector<std::uint16_t>& labels, int classes, 
     const auto wrong =
         std::find_if(labels.begin(), labels.end(), [&](std::uint16_t label) { return label >= classes; });
     if (wrong != labels.end()) {
-        return error(GOSSIP_TEXT("%1: label %2 of picture %3 is out of range; the %4 classes have labels 0 to %5"),
+        return error(GOSSIP_TEXT("%1: label %2 of image %3 is out of range; the %4 classes have labels 0 to %5"),
                      {path, std::to_string(*wrong), std::to_string(wrong - labels.begin()), std::to_string(classes),
                       std::to_string(classes - 1)});
     }

@@ -13,7 +13,7 @@ using LoadProgress = std::function<bool(double share)>;
 /// Returns the error that reports cancellation by the progress callback.
 inline Error loadCancelled()
 {
-    return error(GOSSIP_TEXT("Loading the data set was cancelled"));
+    return error(GOSSIP_TEXT("Loading the dataset was canceled"));
 }
 
 }  // namespace gossip::datasets

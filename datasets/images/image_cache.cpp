@@ -253,8 +253,7 @@ void evictCacheFiles(const fs::path& folder, std::uint64_t maxBytes)
 
 Error cacheWriteError(const std::string& why)
 {
-    return error(GOSSIP_TEXT("The decoded pictures could not be kept (%1): the next opening will take as long as this "
-                             "one"),
+    return error(GOSSIP_TEXT("The decoded images could not be cached (%1), so they will be decoded again next time"),
                  {why});
 }
 

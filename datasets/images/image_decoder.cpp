@@ -21,19 +21,19 @@ Error unknownImageFormatError(Bytes file)
         refusal->message.arguments.front() = translatable(GOSSIP_TEXT("The file"));
         return *refusal;
     }
-    return error(GOSSIP_TEXT("It is no JPEG, PNG, BMP, PGM, PPM, TIFF or WebP picture, whatever its name says"));
+    return error(GOSSIP_TEXT("The content is not a JPEG, PNG, BMP, PGM, PPM, TIFF or WebP image"));
 }
 
 }  // namespace
 
 Error truncatedImageError()
 {
-    return error(GOSSIP_TEXT("The file ends in the middle of the picture; copy it again"));
+    return error(GOSSIP_TEXT("The image file is truncated; copy it again"));
 }
 
 Error damagedImageError()
 {
-    return error(GOSSIP_TEXT("The picture is damaged; save or copy it again"));
+    return error(GOSSIP_TEXT("The image is damaged; save or copy it again"));
 }
 
 Error unsupportedFormatError(const std::string& name)
@@ -59,8 +59,8 @@ Result<void> checkDecodeMemory(ImageSize size, std::uint64_t memory)
         return {};
     }
     const auto megabytes = [](std::uint64_t bytes) { return std::to_string(bytes >> 20U); };
-    return error(GOSSIP_TEXT("Its %1 × %2 pixels would take %3 MB of memory, and %4 MB are allowed; make it smaller or "
-                             "cut it into pieces"),
+    return error(GOSSIP_TEXT("Its %1 × %2 pixels would take %3 MB of memory, but the limit is %4 MB; make it smaller "
+                             "or cut it into tiles"),
                  {std::to_string(size.width), std::to_string(size.height), megabytes(memory),
                   megabytes(ImageDecoder::kMaxMemory)});
 }

@@ -8,8 +8,8 @@ namespace gossip::datasets {
 
 Result<std::string> imageDecoderVersion()
 {
-    return error(GOSSIP_TEXT("This program was built without Qt, which reads pictures: install qt6-base-dev and build "
-                             "it again"));
+    return error(
+        GOSSIP_TEXT("This program was built without Qt, which reads images: install qt6-base-dev and build it again"));
 }
 
 Result<std::unique_ptr<ImageDecoder>> openWithQt(ImageFileFormat /*kind*/, std::span<const std::uint8_t> /*file*/)

@@ -261,8 +261,7 @@ Result<std::string> imageDecoderVersion()
 Result<std::unique_ptr<ImageDecoder>> openWithQt(ImageFileFormat kind, Bytes file)
 {
     if (!supportedQtFormats().contains(qtFormatName(kind))) {
-        return error(GOSSIP_TEXT("It is a %1 picture, and Qt's plug-in for those is missing: install "
-                                 "qt6-image-formats-plugins"),
+        return error(GOSSIP_TEXT("The Qt plug-in for %1 images is missing: install qt6-image-formats-plugins"),
                      {qtFormatName(kind)});
     }
     auto image = std::make_unique<QtImageDecoder>(kind, file);

@@ -241,7 +241,7 @@ Result<ProcessedImage> processImage(std::span<const std::uint8_t> file, ImageSiz
         const Result<void> decoded = (*image)->decode();
         return decoded ? Result<ProcessedImage>(processImage(**image, size, fit)) : decoded.error();
     } catch (const std::bad_alloc&) {
-        return error(GOSSIP_TEXT("There is not enough memory for this picture"));
+        return error(GOSSIP_TEXT("There is not enough memory for this image"));
     }
 }
 

@@ -107,8 +107,8 @@ Result<ImageSource> openImageSource(const DatasetSpec& spec, const LoadProgress&
         return Error{passedOver.front().text};
     }
     return error(
-        GOSSIP_TEXT("dataset.path: %1 holds no data set that is known. Put the pictures of each class into a folder "
-                    "of its own, or add a list (CSV or .xlsx) with a column of file names and one of classes"),
+        GOSSIP_TEXT("dataset.path: %1 contains no recognizable dataset. Put the images of each class into a folder of "
+                    "its own, or add a list (CSV or .xlsx) with a column of file names and one of classes"),
         {spec.path});
 }
 

@@ -46,9 +46,9 @@ OmissionTexts textsFor(Omission omission)
                 GOSSIP_TEXT("Images in folders whose names are not those of classes are left out: %1, such as %2. If "
                             "such a folder is a class, rename it or list it in dataset.import.classes")};
     case Omission::besideSplits:
-        return {GOSSIP_TEXT("it lies beside the folders of the training and the test part"),
-                GOSSIP_TEXT("Images beside the folders of the splits are left out: %1, such as %2. To use them, move "
-                            "them into a split, or give that folder level another role")};
+        return {GOSSIP_TEXT("it is outside the training and test folders"),
+                GOSSIP_TEXT("Images outside the split folders are left out: %1, such as %2. To use them, move them "
+                            "into a split, or give that folder level another role")};
     case Omission::noClassInName:
         return {GOSSIP_TEXT("its name does not match the class pattern"),
                 GOSSIP_TEXT("Images whose names do not match the class pattern are left out: %1, such as %2")};
@@ -56,7 +56,7 @@ OmissionTexts textsFor(Omission omission)
     case Omission::noClassFolder:
         break;
     }
-    return {GOSSIP_TEXT("it lies in no class's folder"),
+    return {GOSSIP_TEXT("it is not in a class folder"),
             GOSSIP_TEXT("Images outside the folders of the classes are left out: %1, such as %2. To use them, move "
                         "them into the folder of their class")};
 }
@@ -217,7 +217,7 @@ Result<void> FolderImport::chooseReading()
         GOSSIP_TRY(FolderLevels(m_folders, m_roles).check(m_proposal.roles));
         if (levelOf(m_roles, FolderRole::label) && !m_pattern.empty()) {
             return error(GOSSIP_TEXT("dataset.import.levels has a class level and dataset.import.class_pattern is set; "
-                                     "allowed: one of them"));
+                                     "use only one of them"));
         }
         if (!levelOf(m_roles, FolderRole::label) && m_pattern.empty()) {
             m_pattern = proposeClassPattern(m_names).pattern;
@@ -309,11 +309,10 @@ void FolderImport::askAboutLevels(const std::string& classes, ImageSource& sourc
     } else if (m_proposal.evidence == ClassEvidence::contrary ||
                (m_proposal.evidence == ClassEvidence::neutral && !m_annotation.empty() &&
                 !looksLikeImage(m_annotation))) {
-        question.text = {
-            GOSSIP_TEXT("The folders %1 are taken for classes, but may be dates, lots, sites, cameras or "
-                        "parts of a dataset for object detection. If they are classes, confirm that with %2; "
-                        "otherwise sort the images into one folder for each class"),
-            {classes, levelsOption(m_roles)}};
+        question.text = {GOSSIP_TEXT("The folders %1 are treated as classes, but may be dates, lots, sites, cameras or "
+                                     "parts of a dataset for object detection. If they are classes, confirm that with "
+                                     "%2; otherwise sort the images into one folder for each class"),
+                         {classes, levelsOption(m_roles)}};
     } else {
         return;
     }
@@ -341,12 +340,11 @@ void FolderImport::askAboutTestClass(const std::set<std::string>& classes, Image
     const auto test =
         std::ranges::find_if(classes, [](const std::string& name) { return splitFromFolderName(name) == Split::test; });
     if (test != classes.end() && !isExplicit() && m_pattern.empty() && m_spec.import.classes.empty()) {
-        source.warnings.push_back(
-            {DataWarning::Kind::ambiguous,
-             true,
-             {GOSSIP_TEXT("The folder %1 is taken for a class, but is named like test data. If it "
-                          "is a class, confirm that with %2; otherwise leave it out"),
-              {*test, levelsOption(m_roles)}}});
+        source.warnings.push_back({DataWarning::Kind::ambiguous,
+                                   true,
+                                   {GOSSIP_TEXT("The folder %1 is treated as a class, but is named like test data. If "
+                                                "it is a class, confirm that with %2; otherwise leave it out"),
+                                    {*test, levelsOption(m_roles)}}});
     }
 }
 

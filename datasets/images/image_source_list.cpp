@@ -99,10 +99,10 @@ std::vector<ListedFile> matchRowsToFiles(const std::vector<LabelList>& lists, co
             file.split = file.row->split;  // A folder that holds everything is no split.
         }
     }
-    missing.report(DataWarning::Kind::unreadable, true,
-                   GOSSIP_TEXT("Files that the list names and that are not there: %1, such as %2"), warnings);
+    missing.report(DataWarning::Kind::unreadable, true, GOSSIP_TEXT("Listed files that were not found: %1, such as %2"),
+                   warnings);
     ambiguous.report(DataWarning::Kind::ambiguous, true,
-                     GOSSIP_TEXT("Rows of the list that fit several files and are left out: %1, such as %2. Give the "
+                     GOSSIP_TEXT("Rows of the list that match several files are left out: %1, such as %2. Give the "
                                  "folder and the extension in the list"),
                      warnings);
     return listed;
@@ -185,10 +185,11 @@ void warnAboutContradictedFolders(const std::vector<ImageFile>& files, std::vect
     }
     // Numbered folders that often differ from numbered classes are lots or cameras.
     if (byNumber < contradicted.count || byNumber * 4 < confirmed) {
-        contradicted.report(DataWarning::Kind::conflict, true,
-                            GOSSIP_TEXT("Images whose folder contradicts the list: %1, such as %2. The list counts; to "
-                                        "take the classes from the folders, use --set dataset.import.kind=folders"),
-                            warnings);
+        contradicted.report(
+            DataWarning::Kind::conflict, true,
+            GOSSIP_TEXT("Images whose folder contradicts the list: %1, such as %2. The list takes precedence; to take "
+                        "the classes from the folders, use --set dataset.import.kind=folders"),
+            warnings);
     }
 }
 

@@ -94,12 +94,9 @@ bool hasUnfamiliarType(const ProcessedImage& image, const ImagePreprocessing& se
 
 const char* describePixelType(PixelType type)
 {
-    static constexpr std::array<const char*, kPixelTypeNames.size()> kTexts{GOSSIP_TEXT("8 bits"),
-                                                                            GOSSIP_TEXT("10 to 16 bits"),
-                                                                            GOSSIP_TEXT("32 bits"),
-                                                                            GOSSIP_TEXT("16 bits with a sign"),
-                                                                            GOSSIP_TEXT("32 bits with a sign"),
-                                                                            GOSSIP_TEXT("floating-point numbers")};
+    static constexpr std::array<const char*, kPixelTypeNames.size()> kTexts{
+        GOSSIP_TEXT("8 bits"),          GOSSIP_TEXT("10 to 16 bits"),   GOSSIP_TEXT("32 bits"),
+        GOSSIP_TEXT("16 bits, signed"), GOSSIP_TEXT("32 bits, signed"), GOSSIP_TEXT("floating-point numbers")};
     return kTexts.at(std::size_t(type));
 }
 
@@ -218,7 +215,7 @@ Result<ImagePreprocessing> parseImagePreprocessing(std::string_view text)
         }
     } catch (const nlohmann::json::exception&) {  // Reported below.
     }
-    return error(GOSSIP_TEXT("How the pictures were prepared is written in a way that this version does not know"));
+    return error(GOSSIP_TEXT("The image preprocessing is stored in a format that this version cannot read"));
 }
 
 Result<std::vector<std::uint8_t>> applyPreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> file,

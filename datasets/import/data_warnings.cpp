@@ -74,7 +74,7 @@ void addDuplicateWarnings(ImportReport& report)
     }
     if (conflicts > 0) {
         appendWarning(report, DataWarning::Kind::conflict, true,
-                      {GOSSIP_TEXT("The same content in two classes: %1 times. One of the classes must be wrong"),
+                      {GOSSIP_TEXT("Identical samples in two classes: %1. One of the labels must be wrong"),
                        {std::to_string(conflicts)}},
                       std::move(different));
     }
@@ -154,16 +154,14 @@ void addClassWarnings(ImportReport& report)
         }
     }
     if (!untrained.empty()) {
-        appendWarning(
-            report, DataWarning::Kind::smallClass, true,
-            {GOSSIP_TEXT("Classes with nothing to learn from: %1. Everything of them will be taken for something else"),
-             {formatNameList(untrained)}});
+        appendWarning(report, DataWarning::Kind::smallClass, true,
+                      {GOSSIP_TEXT("Classes with no training samples: %1. The model cannot learn to recognize them"),
+                       {formatNameList(untrained)}});
     }
     if (!untested.empty()) {
-        appendWarning(
-            report, DataWarning::Kind::smallClass, true,
-            {GOSSIP_TEXT("Classes with nothing to test with: %1. How well they are recognised will not be known"),
-             {formatNameList(untested)}});
+        appendWarning(report, DataWarning::Kind::smallClass, true,
+                      {GOSSIP_TEXT("Classes with no test samples: %1. Their recall cannot be measured"),
+                       {formatNameList(untested)}});
     }
     if (!tooFew.empty()) {
         appendWarning(report, DataWarning::Kind::tooFewSamples, true,
@@ -174,13 +172,15 @@ void addClassWarnings(ImportReport& report)
                        {classCountsText(tooFew), std::to_string(kMinReliableTestSamples)}});
     }
     if (!few.empty()) {
-        appendWarning(report, DataWarning::Kind::smallClass, false,
-                      {GOSSIP_TEXT("Few examples to test with: %1. Below 30, the results of a class say little"),
-                       {formatNameList(few)}});
+        appendWarning(
+            report, DataWarning::Kind::smallClass, false,
+            {GOSSIP_TEXT(
+                 "Classes with few test samples: %1. With fewer than 30, the results of a class are unreliable"),
+             {formatNameList(few)}});
     }
     if (!empty.empty()) {
         appendWarning(report, DataWarning::Kind::emptyClass, false,
-                      {GOSSIP_TEXT("Classes without a picture: %1"), {formatNameList(empty)}});
+                      {GOSSIP_TEXT("Classes with no images: %1"), {formatNameList(empty)}});
     }
 }
 

@@ -96,9 +96,8 @@ void DatasetBuilder::findGroups()
     }
     const bool some = names.erase("") > 0;
     if (names.size() > kMaxGroups) {
-        reportAssumption(
-            GOSSIP_TEXT("The column of plants has %1 different values; these are no plants, and are not used"),
-            {std::to_string(names.size())});
+        reportAssumption(GOSSIP_TEXT("The site column has %1 distinct values, too many for sites, so it is not used"),
+                         {std::to_string(names.size())});
         return;
     }
     if (names.empty()) {
@@ -185,10 +184,9 @@ Result<void> DatasetBuilder::assignSplits()
         }
     }
     if (byGroups && !grouped) {
-        return error(
-            GOSSIP_TEXT("dataset.split: nothing tells which pictures belong together. Put each part or lot into a "
-                        "folder of its own below its class, name a column of the list, or set group_from to "
-                        "pattern and give a pattern that fits the files' names"));
+        return error(GOSSIP_TEXT("dataset.split: cannot tell which images belong together. Put each part or lot into a "
+                                 "folder of its own below its class, name a column of the list, or set group_from to "
+                                 "pattern and give a pattern that matches the file names"));
     }
     const SplitResult split = drawSplits(all);
     // Maps a content hash to the first sample that is not excluded.
@@ -203,7 +201,7 @@ Result<void> DatasetBuilder::assignSplits()
     for (std::size_t k = 0; k < which.size(); ++k) {
         SampleReport& sample = samples()[which[k]];
         if (sample.part == Split::excluded) {
-            excludeSample(sample, GOSSIP_TEXT("a copy of it is on the other side of the split"));
+            excludeSample(sample, GOSSIP_TEXT("a copy of it is in another split"));
             if (!m_excluded.contains(sample.name)) {
                 leaks.insert(leaks.end(), {kept.at(all[k].contentHash), which[k]});
             }
@@ -217,22 +215,21 @@ Result<void> DatasetBuilder::assignSplits()
     }
     if (!leaks.empty()) {
         const std::string count = std::to_string(leaks.size() / 2);
-        m_report.concerns.push_back(
-            {DataWarning::Kind::leak,
-             true,
-             {GOSSIP_TEXT(
-                  "The same content for training and for testing: %1 times. What was learnt by heart would count as "
-                  "recognised, so these are left out of training"),
-              {count}},
-             std::move(leaks)});
+        m_report.concerns.push_back({DataWarning::Kind::leak,
+                                     true,
+                                     {GOSSIP_TEXT("Samples in both the training and the test data: %1. They would "
+                                                  "inflate the test result, so they are left out of training"),
+                                      {count}},
+                                     std::move(leaks)});
     }
     if (split.validationUsedAsTest) {
-        reportAssumption(GOSSIP_TEXT("There is no test part; the validation part takes its place"));
+        reportAssumption(GOSSIP_TEXT("There is no test set, so the validation set is used instead"));
     }
     if (split.givenIgnored) {
-        reportAssumption(GOSSIP_TEXT("The training part has only one class, from which nothing can be learnt to tell "
-                                     "apart: training and test part were mixed anew"),
-                         {}, true);
+        reportAssumption(
+            GOSSIP_TEXT(
+                "The training set has only one class, so the training and test data were combined and split again"),
+            {}, true);
     }
     const auto thawed = std::ranges::count_if(samples(), [&](const SampleReport& sample) {
         return isUsed(sample) && sample.part != Split::test && m_frozenTestNames.contains(sample.name);
@@ -242,7 +239,7 @@ Result<void> DatasetBuilder::assignSplits()
                                      "%1. The results cannot be compared with those runs"),
                          {std::to_string(thawed)});
     } else if (!m_frozenTestNames.empty()) {
-        reportAssumption(GOSSIP_TEXT("The test part keeps what earlier runs were judged by"));
+        reportAssumption(GOSSIP_TEXT("The test set keeps the samples that earlier runs were tested on"));
     }
     return {};
 }
@@ -260,7 +257,7 @@ Result<void> DatasetBuilder::assignLabels()
             const std::optional<std::size_t> found = findClassName(m_input.foundClasses, member);
             if (!found && m_spec.classes.empty()) {
                 return error(
-                    GOSSIP_TEXT("dataset.import.classes: there is no class \"%1\" in these data; there are: %2"),
+                    GOSSIP_TEXT("dataset.import.classes: there is no class \"%1\" in the data; the classes are %2"),
                     {member, formatNameList(m_input.foundClasses)});
             }
             // A member that is spelled exactly like the class takes precedence over one that only resembles it.
@@ -279,10 +276,9 @@ Result<void> DatasetBuilder::assignLabels()
         }
     }
     if (m_report.classNames.size() > kMaxClasses) {
-        return error(
-            GOSSIP_TEXT("%1 has %2 classes, and at most %3 can be told apart. Are the folders parts or days? Then put "
-                        "them into folders of classes"),
-            {m_spec.path, std::to_string(m_report.classNames.size()), std::to_string(kMaxClasses)});
+        return error(GOSSIP_TEXT("%1 has %2 classes, but the limit is %3. If the folders are parts or days, put them "
+                                 "into class folders"),
+                     {m_spec.path, std::to_string(m_report.classNames.size()), std::to_string(kMaxClasses)});
     }
     for (SampleReport& sample : samples()) {
         const auto label = labels.find(sample.foundClass);
@@ -300,7 +296,7 @@ void DatasetBuilder::applyManualExclusions()
 {
     for (SampleReport& sample : samples()) {
         if (m_excluded.contains(sample.name)) {
-            excludeSample(sample, GOSSIP_TEXT("left out by hand"));
+            excludeSample(sample, GOSSIP_TEXT("excluded manually"));
         }
     }
 }
@@ -320,17 +316,16 @@ void DatasetBuilder::excludeSingletonClasses()
             numbers[c] = int(kept.size());
             kept.push_back(m_report.classNames[c]);
         } else if (counts[c] == 1) {
-            m_report.concerns.push_back(
-                {DataWarning::Kind::smallClass,
-                 true,
-                 {GOSSIP_TEXT("The class %1 has only one example and is left out: one to learn from and one to test "
-                              "with are the least"),
-                  {m_report.classNames[c]}}});
+            m_report.concerns.push_back({DataWarning::Kind::smallClass,
+                                         true,
+                                         {GOSSIP_TEXT("The class %1 has only one sample and is left out; a class needs "
+                                                      "at least one for training and one for testing"),
+                                          {m_report.classNames[c]}}});
         }
     }
     for (SampleReport& sample : samples()) {
         if (sample.label >= 0 && numbers[std::size_t(sample.label)] < 0) {
-            excludeSample(sample, GOSSIP_TEXT("it is the only one of its class"));
+            excludeSample(sample, GOSSIP_TEXT("it is the only sample of its class"));
         } else if (sample.label >= 0) {
             sample.label = numbers[std::size_t(sample.label)];
         }
@@ -346,7 +341,7 @@ Result<void> DatasetBuilder::renumberToScenarioClasses()
     for (const std::string& name : m_report.classNames) {
         const std::optional<std::size_t> found = findClassName(listed, name);
         if (!found) {
-            return error(GOSSIP_TEXT("dataset.classes: these data also have the class \"%1\"; listed are: %2"),
+            return error(GOSSIP_TEXT("dataset.classes: the data also has the class \"%1\"; the listed classes are %2"),
                          {name, formatNameList(listed)});
         }
         numbers.push_back(int(*found));
@@ -393,7 +388,7 @@ void DatasetBuilder::applyLimit(Split part, int limit)
         return std::tie(a.isNew, a.quantile, a.rank) < std::tie(b.isNew, b.quantile, b.rank);
     });
     for (std::size_t k = std::size_t(limit); k < all.size(); ++k) {
-        excludeSample(samples()[all[k].sample], GOSSIP_TEXT("more than the scenario's limit"));
+        excludeSample(samples()[all[k].sample], GOSSIP_TEXT("beyond the scenario's sample limit"));
     }
 }
 
@@ -480,20 +475,21 @@ Result<BuiltDataset> DatasetBuilder::finish()
         if (const std::optional<DataWarning> blank = findBlankLabels(m_report); blank && blank->serious) {
             return Error{blank->text};
         }
-        return error(GOSSIP_TEXT("%1 has examples of one class only (%2). A network learns to tell classes apart: add "
-                                 "some of another"),
-                     {m_spec.path, m_report.classNames.empty() ? "–" : m_report.classNames.front()});
+        return error(
+            GOSSIP_TEXT("%1 has only one class (%2). Training needs at least two; add samples of another class"),
+            {m_spec.path, m_report.classNames.empty() ? "–" : m_report.classNames.front()});
     }
     if (counted(&ClassReport::training) == 0 || counted(&ClassReport::test) == 0) {
-        return error(GOSSIP_TEXT("%1: nothing is left to learn from, or nothing to test with; leave out less, or set "
-                                 "dataset.split.kind to random"),
-                     {m_spec.path});
+        return error(
+            GOSSIP_TEXT(
+                "%1: no training or no test samples are left; exclude fewer, or set dataset.split.kind to random"),
+            {m_spec.path});
     }
     const std::vector<std::string>& names = m_report.classNames;
     const std::string& wanted = m_spec.import.goodClass;
     const std::optional<int> good = findGoodClass(names, wanted);
     if (!wanted.empty() && !good) {
-        return error(GOSSIP_TEXT("dataset.import.good_class: there is no class \"%1\" in these data; there are: %2"),
+        return error(GOSSIP_TEXT("dataset.import.good_class: there is no class \"%1\" in the data; the classes are %2"),
                      {wanted, formatNameList(names)});
     }
     m_report.goodClass = good ? names[std::size_t(*good)] : "";

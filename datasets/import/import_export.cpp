@@ -139,8 +139,8 @@ Json samplesJson(const ImportReport& report)
 LocalizedText describeTextFormat(const TextFormat& text)
 {
     if (!text.sheet.empty()) {
-        return {text.header == "yes" ? GOSSIP_TEXT("Read from the sheet \"%1\"; the first row names the columns")
-                                     : GOSSIP_TEXT("Read from the sheet \"%1\"; the first row is data already"),
+        return {text.header == "yes" ? GOSSIP_TEXT("Read from the sheet \"%1\"; the first row is the header")
+                                     : GOSSIP_TEXT("Read from the sheet \"%1\"; there is no header row"),
                 {text.sheet}};
     }
     const TextArgument separator = text.separator == "tab"     ? translatable(GOSSIP_TEXT("tab"))
@@ -148,8 +148,8 @@ LocalizedText describeTextFormat(const TextFormat& text)
                                                                : text.separator;
     return {
         text.header == "yes"
-            ? GOSSIP_TEXT("Read as %1, cells separated by \"%2\", decimal sign \"%3\"; the first row names the columns")
-            : GOSSIP_TEXT("Read as %1, cells separated by \"%2\", decimal sign \"%3\"; the first row is data already"),
+            ? GOSSIP_TEXT("Read as %1 with delimiter \"%2\" and decimal separator \"%3\"; the first row is the header")
+            : GOSSIP_TEXT("Read as %1 with delimiter \"%2\" and decimal separator \"%3\"; there is no header row"),
         {text.encoding, separator, text.decimal}};
 }
 

@@ -128,13 +128,12 @@ std::optional<DataWarning> findSharedLots(std::span<const SampleReport> samples,
             pairs.insert(pairs.end(), {*sides.trained, *sides.tested});
         }
     }
-    return DataWarning{
-        DataWarning::Kind::leak,
-        true,
-        {GOSSIP_TEXT("Parts, lots or days for training and for testing at once: %1, such as %2. What belongs "
-                     "together looks alike, so the test will look better than the line: split by groups"),
-         {std::to_string(lots.size()), std::string(lots.begin()->first)}},
-        std::move(pairs)};
+    return DataWarning{DataWarning::Kind::leak,
+                       true,
+                       {GOSSIP_TEXT("Parts, lots or days in both the training and the test data: %1, such as %2. Their "
+                                    "samples look alike, so the test result will be too good. Split by part or lot"),
+                        {std::to_string(lots.size()), std::string(lots.begin()->first)}},
+                       std::move(pairs)};
 }
 
 }  // namespace gossip::datasets

@@ -28,24 +28,20 @@ struct Trait {
     std::size_t count;
 };
 constexpr std::array<Trait, 5> kTraits{{
-    {GOSSIP_TEXT(
-         "Brightness alone tells the classes apart: %1 % right, where guessing gives %2 %. The network may learn "
-         "the lamp instead of the defect"),
+    {GOSSIP_TEXT("Brightness alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may "
+                 "learn the lighting instead of the defect"),
      0, 1},
-    {GOSSIP_TEXT(
-         "Sharpness alone tells the classes apart: %1 % right, where guessing gives %2 %. The network may learn "
-         "the focus instead of the defect"),
+    {GOSSIP_TEXT("Sharpness alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may "
+                 "learn the focus instead of the defect"),
      1, 1},
-    {GOSSIP_TEXT("The size of the pictures alone tells the classes apart: %1 % right, where guessing gives %2 %. The "
-                 "network may learn the camera instead of the defect"),
+    {GOSSIP_TEXT("Image size alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may "
+                 "learn the camera instead of the defect"),
      2, 2},
-    {GOSSIP_TEXT(
-         "The day of the files alone tells the classes apart: %1 % right, where guessing gives %2 %. The network "
-         "may learn what else was different on these days instead of the defect"),
+    {GOSSIP_TEXT("The file date alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network "
+                 "may learn day-to-day differences instead of the defect"),
      4, 1},
-    {GOSSIP_TEXT(
-         "Brightness, sharpness, size and day together tell the classes apart: %1 % right, where guessing gives "
-         "%2 %. The network may learn lamp and camera instead of the defect"),
+    {GOSSIP_TEXT("Brightness, sharpness, size and date together tell the classes apart: %1 % accuracy, where guessing "
+                 "gives %2 %. The network may learn the lighting and camera instead of the defect"),
      0, kTraitFeatureCount},
 }};
 

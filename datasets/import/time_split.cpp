@@ -103,7 +103,7 @@ std::optional<DataWarning> findFewTestPeriods(std::span<const SplitCandidate> sa
         DataWarning::Kind::tooFewSamples,
         true,
         {GOSSIP_TEXT("The class rarely changes in the test rows (stretches of the same class: %1). Neighboring rows "
-                     "are alike, so the test result can be far off by chance. Record a longer time"),
+                     "are alike, so the test result can be far off by chance. Record a longer period"),
          {std::to_string(periods)}}};
 }
 
@@ -171,7 +171,7 @@ std::vector<DataWarning> assignSplitsByTime(std::span<SplitCandidate> samples, c
         {DataWarning::Kind::assumed, false,
          column.empty()
              ? LocalizedText{GOSSIP_TEXT(
-                                 "The rows are taken for a time series in the order of the file, and are split by "
+                                 "The rows are treated as a time series in the order of the file, and are split by "
                                  "time: the first are for training, the last for testing. A random split would put "
                                  "similar neighboring rows on both sides and make the test result too good"),
                              {}}

@@ -104,7 +104,7 @@ Result<void> warnAboutUnreadableImages(const std::vector<ImageFile>& files, cons
         }
     }
     if (!which.empty() && which.size() == all) {
-        return error(GOSSIP_TEXT("None of the %1 pictures in %2 could be read; the first one: %3"),
+        return error(GOSSIP_TEXT("None of the %1 images in %2 could be read; the first one: %3"),
                      {std::to_string(all), spec.path, translatable(decoded.metadata[which.front()].rejection.str())});
     }
     const auto isLost = [](const auto& each) { return each.second.first == each.second.second; };
@@ -112,7 +112,7 @@ Result<void> warnAboutUnreadableImages(const std::vector<ImageFile>& files, cons
         lost != counts.end() && std::ranges::count_if(counts, isLost) + 1 == std::ssize(counts)) {
         const auto first =
             std::ranges::find(which, lost->first, [&files](std::size_t i) { return files[i].foundClass; });
-        return error(GOSSIP_TEXT("None of the %1 pictures in %2 could be read; the first one: %3"),
+        return error(GOSSIP_TEXT("None of the %1 images in %2 could be read; the first one: %3"),
                      {std::to_string(lost->second.second), '"' + std::string(lost->first) + '"',
                       translatable(decoded.metadata[*first].rejection.str())});
     }
@@ -123,7 +123,7 @@ Result<void> warnAboutUnreadableImages(const std::vector<ImageFile>& files, cons
                                                 std::to_string(all - which.size())};
         warnings.push_back({DataWarning::Kind::unreadable,
                             thinsAClass,
-                            {GOSSIP_TEXT("Pictures that could not be read: %1 of %2. The other %3 are used"), numbers},
+                            {GOSSIP_TEXT("Images that could not be read: %1 of %2. The other %3 are used"), numbers},
                             std::move(which)});
     }
     return {};
@@ -262,7 +262,7 @@ Result<T> withUserSource(const DatasetSpec& spec, const LoadProgress& progress,
     const std::string name = std::filesystem::path(spec.path).filename().string();
     const bool folder = std::filesystem::is_directory(spec.path, unreadable);
     if (looksLikeImage(name) && !folder) {
-        return error(GOSSIP_TEXT("%1 is a single picture; choose the folder above the folders of the classes"),
+        return error(GOSSIP_TEXT("%1 is a single image; choose the folder that contains the class folders"),
                      {spec.path});
     }
     const bool isText = isTableFile(spec.path);

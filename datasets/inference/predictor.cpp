@@ -238,7 +238,7 @@ Result<Predictor::Samples> Predictor::preprocess(const Bytes& content, const std
         samples.rows = {0};
     }
     if (!matchesModelInput(samples.images, *m_model) || samples.rows.size() != samples.images.count()) {
-        return error(GOSSIP_TEXT("the model does not say truly how its samples were prepared"));
+        return error(GOSSIP_TEXT("the model's stored preprocessing does not match its input"));
     }
     return samples;
 }
@@ -331,7 +331,7 @@ Result<LabeledSamples> Predictor::samplesOf(std::size_t file) const
     if (source.data) {
         return testSample(*source.data, wanted.number);
     }
-    Result<Bytes> content = error(GOSSIP_TEXT("it is not there any more"));
+    Result<Bytes> content = error(GOSSIP_TEXT("it no longer exists"));
     const Result<void> visited = source.visit(std::array{wanted.number}, [&](std::size_t, Result<Bytes> bytes) {
         content = std::move(bytes);
         return false;

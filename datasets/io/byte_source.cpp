@@ -66,8 +66,7 @@ struct ByteSource::Impl {
                 break;
             }
             if (!*more) {
-                return error(GOSSIP_TEXT("%1 is cut off in the middle of its gzip data; copy or download it again"),
-                             {path});
+                return error(GOSSIP_TEXT("%1 has truncated gzip data; copy or download it again"), {path});
             }
             const Inflater::Status status = inflater->inflate(input, room);
             memberEnded = status == Inflater::Status::finished;

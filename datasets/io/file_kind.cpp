@@ -25,12 +25,12 @@ constexpr std::size_t kIdentifyingBytes = 16384;
 constexpr std::size_t kMaxDocumentEntries = 10000;
 
 // Each refusal takes the file as %1 and may take the format as %2.
-constexpr const char* kOtherArchive =
-    GOSSIP_TEXT("%1 is an archive in the format %2, which is not read; unpack it and choose the folder or file inside");
-constexpr const char* kOtherSpreadsheet =
-    GOSSIP_TEXT("%1 is a spreadsheet in the format %2, which is not read; open it and save the table as CSV or .xlsx");
+constexpr const char* kOtherArchive = GOSSIP_TEXT(
+    "%1 is an archive in the format %2, which is not supported; unpack it and choose the folder or file inside");
+constexpr const char* kOtherSpreadsheet = GOSSIP_TEXT(
+    "%1 is a spreadsheet in the format %2, which is not supported; open it and save the table as CSV or .xlsx");
 constexpr const char* kOtherData =
-    GOSSIP_TEXT("%1 holds data in the format %2, which is not read; export them as a CSV table or as image files");
+    GOSSIP_TEXT("%1 holds data in the format %2, which is not supported; export it as a CSV table or as image files");
 constexpr const char* kOtherDocument =
     GOSSIP_TEXT("%1 is a document in the format %2; save its table as CSV or .xlsx, or its images as files");
 constexpr const char* kVideoFile =

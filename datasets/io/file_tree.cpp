@@ -47,7 +47,7 @@ Error fileTooLargeError()
 Result<void> ListingBuilder::add(RawEntry found)
 {
     if (m_entries.size() >= kMaxEntries) {
-        return error(GOSSIP_TEXT("There are more than %1 files; choose the folder that holds the pictures only"),
+        return error(GOSSIP_TEXT("There are more than %1 files; choose a folder that contains only the images"),
                      {std::to_string(kMaxEntries)});
     }
     m_entries.push_back(std::move(found));
@@ -127,10 +127,9 @@ Result<std::unique_ptr<FileTree>> openFileTree(const std::string& path, const Lo
             return container->open(path, progress);
         }
     }
-    return error(
-        GOSSIP_TEXT("%1 is in a format that is not read; choose a folder, an archive (zip, tar, tar.gz) or a table "
-                    "(CSV, text, .xlsx)"),
-        {path});
+    return error(GOSSIP_TEXT("%1 is in an unsupported format; choose a folder, an archive (zip, tar, tar.gz) or a "
+                             "table (CSV, text, .xlsx)"),
+                 {path});
 }
 
 Result<std::vector<std::uint8_t>> readTreeFile(const FileTree& tree, std::size_t number)

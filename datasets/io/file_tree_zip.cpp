@@ -25,7 +25,7 @@ public:
     Result<void> visit(std::span<const std::size_t> wanted, const ImageFiles::Visitor& visitor) const override
     {
         if (!std::ifstream(m_path)) {
-            return error(GOSSIP_TEXT("%1 is no longer there, or may not be read"), {m_path});
+            return error(GOSSIP_TEXT("%1 no longer exists, or you have no permission to read it"), {m_path});
         }
         for (const std::size_t number : wanted) {
             const TreeFile& file = m_listing.files[number];

@@ -47,15 +47,15 @@ struct TarReader::Impl {
 
     Error damaged() const
     {
-        return failure
-                   ? *failure
-                   : error(GOSSIP_TEXT("%1 is no tar archive, or it is damaged or cut off; copy or download it again"),
-                           {path});
+        return failure ? *failure
+                       : error(GOSSIP_TEXT(
+                                   "%1 is not a tar archive, or it is damaged or truncated; copy or download it again"),
+                               {path});
     }
 
     Error tooLarge() const
     {
-        return error(GOSSIP_TEXT("%1 holds far more than a data set of this kind; it is damaged or another file"),
+        return error(GOSSIP_TEXT("%1 is far too large for a dataset of this kind; it is damaged or the wrong file"),
                      {path});
     }
 

@@ -174,14 +174,14 @@ Result<DecodedText> decodeText(Bytes bytes, const std::string& encoding, const s
     DecodedText decoded = known ? DecodedText{{}, resolveEncodingAlias(encoding)} : detectEncoding(bytes);
     const Converter converter = converterFrom(decoded.encoding);
     if (!converter) {
-        return error(GOSSIP_TEXT("dataset.import.encoding: \"%1\" is no encoding that this computer knows; allowed: "
-                                 "auto, UTF-8, UTF-16, Shift_JIS, EUC-JP, CP1252 and others"),
+        return error(GOSSIP_TEXT("dataset.import.encoding: \"%1\" is not a known encoding; use auto or a name such as "
+                                 "UTF-8, UTF-16, Shift_JIS, EUC-JP or CP1252"),
                      {truncateForDisplay(decoded.encoding, 40)});
     }
     ConversionResult converted = convertToUtf8(bytes, converter.get());
     if (!converted.isComplete) {
-        return error(GOSSIP_TEXT("%1, line %2: these bytes are no text in the encoding %3. Save the file as UTF-8, or "
-                                 "name its encoding in dataset.import.encoding"),
+        return error(GOSSIP_TEXT("%1, line %2: the text is not valid %3. Save the file as UTF-8, or name its encoding "
+                                 "in dataset.import.encoding"),
                      {source, lineNumberAfter(converted.text), decoded.encoding});
     }
     // Some files have several byte order marks, because programs prepend one without checking.

@@ -288,7 +288,7 @@ Result<CsvTable> CsvBuilder::build(const std::string& header)
     if (m_table.rowsAbove > 0) {
         m_table.warnings.push_back({DataWarning::Kind::assumed,
                                     false,
-                                    {GOSSIP_TEXT("The table begins in row %1; what stands above it is passed over"),
+                                    {GOSSIP_TEXT("The table begins in row %1; the rows above it are skipped"),
                                      {std::to_string(m_table.rowsAbove + 1)}}});
     }
     GOSSIP_TRY(nameColumns());
@@ -347,7 +347,7 @@ void noteEmptyRows(CsvTable& table, const CellGrid& grid)
     if (count > 0) {
         table.warnings.push_back({DataWarning::Kind::assumed,
                                   false,
-                                  {GOSSIP_TEXT("Rows in which every cell is empty get no answer: %1 (row %2)"),
+                                  {GOSSIP_TEXT("Empty rows get no prediction: %1 (row %2)"),
                                    {std::to_string(count), count > kShownRows ? list + ", …" : list}}});
     }
 }
@@ -380,8 +380,10 @@ Result<CsvTable> readUncompressedCsv(std::span<const std::uint8_t> bytes, const 
     GOSSIP_TRY(decoded);
     const std::string_view text = decoded->text;
     if (const std::size_t zero = text.find('\0'); zero != std::string_view::npos) {
-        return error(GOSSIP_TEXT("%1, line %2 holds a zero byte: it is no text, or was cut off while it was written"),
-                     {source, lineNumberAfter(text.substr(0, zero))});
+        return error(
+            GOSSIP_TEXT(
+                "%1, line %2 contains a zero byte: the file is not text, or was truncated while it was written"),
+            {source, lineNumberAfter(text.substr(0, zero))});
     }
     Result<TextGrid> grid = splitIntoCells(text, options.separator, source);
     GOSSIP_TRY(grid);
@@ -424,7 +426,7 @@ Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string&
     }
     const auto content = inflateAll(bytes, DeflateFormat::gzip, kMaxCsvBytes);
     return content ? read(*content)
-                   : error(GOSSIP_TEXT("%1: its gzip data are damaged or cut off, or hold more than %2 MB"),
+                   : error(GOSSIP_TEXT("%1: its gzip data is damaged or truncated, or holds more than %2 MB"),
                            {source, std::to_string(kMaxCsvBytes >> 20U)});
 }
 

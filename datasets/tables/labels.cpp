@@ -156,8 +156,8 @@ DataWarning unknownGoodClassWarning(const ImportReport& report)
     return {
         DataWarning::Kind::labels,
         isInspection,
-        {GOSSIP_TEXT("No class is recognized as the good one, so misses and false alarms are not measured. If one "
-                     "class is free of defects, name it, for example with %1"),
+        {GOSSIP_TEXT("No class is recognized as the good one, so missed defects and false alarms are not measured. If "
+                     "one class is free of defects, name it, for example with %1"),
          {importSetOption("dataset.import.good_class", isInspection && largest != nullptr ? largest->name : "NAME")}}};
 }
 

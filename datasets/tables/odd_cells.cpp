@@ -202,12 +202,11 @@ std::vector<DataWarning> findOddCells(const LabeledRows& samples, std::size_t co
     std::vector<DataWarning> warnings;
     const std::string& name = samples.table.columns[column];
     if (samples.table.decimalOf(column).basis == ColumnDecimal::Basis::ambiguous) {
-        warnings.push_back(
-            {DataWarning::Kind::ambiguous,
-             true,
-             {GOSSIP_TEXT("The numbers in the column \"%1\" can be read in two ways, and \"%2\" is taken "
-                          "for the decimal sign. Confirm or change it with dataset.import.decimal"),
-              {name, std::string(1, detected.format.decimal)}}});
+        warnings.push_back({DataWarning::Kind::ambiguous,
+                            true,
+                            {GOSSIP_TEXT("The numbers in the column \"%1\" can be read in two ways, and \"%2\" is used "
+                                         "as the decimal separator. Confirm or change it with dataset.import.decimal"),
+                             {name, std::string(1, detected.format.decimal)}}});
     }
     if (!detected.unit.empty()) {
         warnings.push_back({DataWarning::Kind::assumed,

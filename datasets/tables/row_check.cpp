@@ -21,7 +21,7 @@ RowCheck checkCell(const FeatureColumn& column, std::string_view cell, const Inp
         constexpr std::size_t kMaxLength = 60;
         return LocalizedText{text, {truncateForDisplay(column.name, kMaxLength), truncateForDisplay(cell, kMaxLength)}};
     };
-    const char* const missing = GOSSIP_TEXT("\"%1\" is missing, so its usual value was used");
+    const char* const missing = GOSSIP_TEXT("\"%1\" is missing, so a typical value was used");
     const char* const overload = GOSSIP_TEXT("\"%1\" is \"%2\", which is an overload or error code");
     if (!column.categories.empty()) {
         return {.warning = cell.empty() ? about(missing)
@@ -64,7 +64,7 @@ RowCheck checkRow(const TablePreprocessing& encoding, const InputStatistics& tra
                   std::span<const std::size_t> places, std::size_t row)
 {
     if (table.isShort(row) || table.cellsInFile(row) > table.columns.size()) {
-        return {.rejection = {GOSSIP_TEXT("it has %1 cells, the table %2 columns"),
+        return {.rejection = {GOSSIP_TEXT("it has %1 cells, but the table has %2 columns"),
                               {std::to_string(table.cellsInFile(row)), std::to_string(table.columns.size())}}};
     }
     RowCheck result;
@@ -78,7 +78,7 @@ RowCheck checkRow(const TablePreprocessing& encoding, const InputStatistics& tra
         if (check.warning.text.empty() && column.categories.empty() && encoding.text.decimal == "auto" &&
             table.decimalOf(places[i]).basis == ColumnDecimal::Basis::ambiguous &&
             cell.find_first_of(".,") != std::string_view::npos) {
-            check.warning = {GOSSIP_TEXT("\"%1\" is \"%2\", in which \"%3\" was taken for the decimal sign"),
+            check.warning = {GOSSIP_TEXT("\"%1\" is \"%2\", in which \"%3\" was read as the decimal separator"),
                              {column.name, std::string(cell), std::string(1, column.format.decimal)}};
         }
         if (result.warning.text.empty()) {

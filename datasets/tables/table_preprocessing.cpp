@@ -219,9 +219,8 @@ Result<TablePreprocessing> parseTablePreprocessing(std::string_view json)
     }
     if (preprocessing.columns.empty() || preprocessing.columns.size() > kMaxCsvColumns ||
         !std::all_of(preprocessing.columns.begin(), preprocessing.columns.end(), isValidFeatureColumn)) {
-        return error(
-            GOSSIP_TEXT("What the model says of its columns cannot be used; it was not trained with a table, or "
-                        "was changed since"));
+        return error(GOSSIP_TEXT(
+            "The model has no valid column information; it was not trained on a table, or has been modified"));
     }
     return preprocessing;
 }

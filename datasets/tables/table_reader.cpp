@@ -133,11 +133,10 @@ Result<void> TableSampleBuilder::checkLabelsAreClasses() const
     const ColumnStats& facts = m_roles.stats[m_roles.label.first];
     const bool isAmount = facts.isNumber && facts.distinct > kMaxNumericClasses && facts.distinct * 2 > facts.filled;
     if (facts.distinct > kMaxTableClasses || facts.isIdentifier() || isAmount) {
-        return error(
-            GOSSIP_TEXT("%1: the column \"%2\" has %3 different values in %4 rows. What is learnt are classes, no "
-                        "amounts: add a column that says to which of a few classes a row belongs"),
-            {m_source, m_table.columns[m_roles.label.first], std::to_string(facts.distinct),
-             std::to_string(facts.filled)});
+        return error(GOSSIP_TEXT("%1: the column \"%2\" has %3 distinct values in %4 rows. Gossip Lab predicts "
+                                 "classes, not quantities; add a column that assigns each row to one of a few classes"),
+                     {m_source, m_table.columns[m_roles.label.first], std::to_string(facts.distinct),
+                      std::to_string(facts.filled)});
     }
     return {};
 }
@@ -159,14 +158,14 @@ void TableSampleBuilder::findClasses()
 LocalizedText TableSampleBuilder::rejectionOf(std::size_t row, const RowLabel& label) const
 {
     if (m_table.cellsInFile(row) > m_table.columns.size()) {
-        return {GOSSIP_TEXT("it has %1 cells, the table %2 columns"),
+        return {GOSSIP_TEXT("it has %1 cells, but the table has %2 columns"),
                 {std::to_string(m_table.cellsInFile(row)), std::to_string(m_table.columns.size())}};
     }
     if (label.problem != nullptr) {
         return {label.problem, {}};
     }
     if (m_roles.group && m_table.cell(row, *m_roles.group).empty()) {
-        return {GOSSIP_TEXT("it has no plant"), {}};
+        return {GOSSIP_TEXT("it has no site"), {}};
     }
     if (m_options.missing == MissingValues::drop) {
         for (const FeatureColumn& column : m_columns) {
@@ -249,10 +248,8 @@ void TableSampleBuilder::describeColumns()
 void TableSampleBuilder::warnAboutAssumptions()
 {
     if (m_table.encodingAssumed) {
-        addWarning(
-            DataWarning::Kind::assumed, false,
-            {GOSSIP_TEXT("If letters look wrong, the file has another encoding; dataset.import.encoding can name it"),
-             {}});
+        addWarning(DataWarning::Kind::assumed, false,
+                   {GOSSIP_TEXT("If the text looks garbled, set the file's encoding in dataset.import.encoding"), {}});
     }
     m_result.warnings.insert(m_result.warnings.end(), m_table.warnings.begin(), m_table.warnings.end());
 }
@@ -319,10 +316,9 @@ Result<TableSamples> TableSampleBuilder::build()
     validateRows();
     findClasses();
     if (m_used.empty()) {
-        return error(
-            GOSSIP_TEXT("%1: no row can be used. Each lacks its class, its plant or, as dataset.import.missing is "
-                        "\"drop\", a value"),
-            {m_source});
+        return error(GOSSIP_TEXT("%1: no row can be used. Each lacks its class, its site or, as dataset.import.missing "
+                                 "is \"drop\", a value"),
+                     {m_source});
     }
     describeRows();
     describeColumns();
@@ -363,7 +359,7 @@ Result<std::vector<std::uint8_t>> readTableBytes(const std::string& path, const 
 Result<TableSamples> analyzeTable(const CsvTable& table, const std::string& source, const DatasetSpec& spec)
 {
     if (table.rowCount() == 0) {
-        return error(GOSSIP_TEXT("%1 has no rows below the names of its columns"), {source});
+        return error(GOSSIP_TEXT("%1 has no rows below its header"), {source});
     }
     Result<ColumnRoles> roles = chooseColumnRoles(table, source, spec);
     GOSSIP_TRY(roles);

@@ -58,7 +58,7 @@ public:
         detectPartColumn();
         excludeUninformativeColumns();
         if (m_chosen.featureColumns().empty()) {
-            return error(GOSSIP_TEXT("%1: no column is left to learn from; left out or of no use are %2"),
+            return error(GOSSIP_TEXT("%1: no feature columns are left; these are excluded or unusable: %2"),
                          {m_source, formatNameList(m_table.columns)});
         }
         return std::move(m_chosen);
@@ -106,7 +106,7 @@ Result<OptionalColumnIndex> RoleChooser::findConfiguredColumn(const std::string&
 {
     const OptionalColumnIndex column = m_table.columnNamed(name);
     if (!column && !name.empty()) {
-        return error(GOSSIP_TEXT("%1: there is no column \"%2\" in %3; there are %4"),
+        return error(GOSSIP_TEXT("%1: there is no column \"%2\" in %3; the columns are %4"),
                      {key, name, m_source, formatNameList(m_table.columns)});
     }
     return column;
@@ -179,8 +179,7 @@ void RoleChooser::detectGroupAndSplitColumns()
             m_chosen.group = column;
             assignRole(column, Role::group);
             addWarning(DataWarning::Kind::assumed,
-                       {GOSSIP_TEXT("The column \"%1\" is taken for the plant that a row comes from"),
-                        {m_table.columns[column]}});
+                       {GOSSIP_TEXT("The column \"%1\" is used as the site of each row"), {m_table.columns[column]}});
         } else if (!m_chosen.split && columnStats.distinct <= kParts && !columnStats.isNumber &&
                    isCalled(ColumnKeyword::split)) {
             m_chosen.split = column;
@@ -199,10 +198,9 @@ Result<void> RoleChooser::assignLotColumn()
     GOSSIP_TRY(column);
     m_chosen.lot = *column ? *column : m_chosen.group;
     if (!m_chosen.lot) {
-        return error(
-            GOSSIP_TEXT("dataset.split.pattern: name the column whose rows must stay on one side together, such as "
-                        "that of the lot; there are %1"),
-            {formatNameList(m_table.columns)});
+        return error(GOSSIP_TEXT("dataset.split.pattern: name the column, such as the lot, whose rows must stay in the "
+                                 "same split; the columns are %1"),
+                     {formatNameList(m_table.columns)});
     }
     if (*column) {
         assignRole(**column, Role::group);
@@ -244,7 +242,7 @@ Result<void> RoleChooser::assignTimeColumns()
         if (time && !m_assigned[column]) {
             assignRole(column, Role::excluded);
             addWarning(DataWarning::Kind::rowNumber,
-                       {GOSSIP_TEXT("The column \"%1\" tells the time of a row; it is not used as a feature"),
+                       {GOSSIP_TEXT("The column \"%1\" holds the time of each row; it is not used as a feature"),
                         {m_table.columns[column]}});
         }
     }
@@ -271,15 +269,15 @@ Result<void> RoleChooser::detectLabelColumn()
     const std::optional<LabelChoice> best = detectLabelColumns(m_table, m_assigned, SourceKind::table);
     if (!best) {
         return error(
-            GOSSIP_TEXT("%1: no column looks like a class. Name it in dataset.import.label_column; there are %2"),
+            GOSSIP_TEXT("%1: no column looks like a class. Name it in dataset.import.label_column; the columns are %2"),
             {m_source, formatNameList(m_table.columns)});
     }
     assignLabel(best->columns);
     LocalizedText taken{
-        GOSSIP_TEXT("The column \"%1\" is taken for the class; dataset.import.label_column can name another"),
+        GOSSIP_TEXT("The column \"%1\" is used as the class; dataset.import.label_column can name another"),
         {m_table.columns[best->columns.first]}};
     if (best->columns.isOneHot()) {
-        taken.text = GOSSIP_TEXT("The columns \"%1\" to \"%2\" are taken for the classes, one for each; "
+        taken.text = GOSSIP_TEXT("The columns \"%1\" to \"%2\" are used as the classes, one per column; "
                                  "dataset.import.label_column can name others");
         taken.arguments.emplace_back(m_table.columns[best->columns.last]);
     }
@@ -309,7 +307,7 @@ void RoleChooser::excludeUninformativeColumns()
             constant.push_back(name);
         } else if (columnStats.isCounter) {
             addWarning(DataWarning::Kind::rowNumber,
-                       {GOSSIP_TEXT("The column \"%1\" only counts the rows; it is left out"), {name}});
+                       {GOSSIP_TEXT("The column \"%1\" is only a row number; it is left out"), {name}});
         } else if (columnStats.isIdentifier() && mayHoldMeasurements(m_table, column, columnStats.filled)) {
             m_chosen.warnings.push_back(
                 {DataWarning::Kind::oddCells,
@@ -329,7 +327,7 @@ void RoleChooser::excludeUninformativeColumns()
     }
     if (!constant.empty()) {
         addWarning(DataWarning::Kind::assumed,
-                   {GOSSIP_TEXT("Left out, as every row says the same there: %1"), {formatNameList(constant)}});
+                   {GOSSIP_TEXT("Constant columns are left out: %1"), {formatNameList(constant)}});
     }
 }
 

@@ -187,14 +187,14 @@ Result<PreparedRows> applyTablePreprocessing(std::string_view preprocessing, std
     const Result<std::vector<std::size_t>> places = encoding->columnIndicesIn(*table);
     GOSSIP_TRY(places);
     if (table->rowCount() == 0) {
-        return error(GOSSIP_TEXT("%1 has no rows below the names of its columns"), {source});
+        return error(GOSSIP_TEXT("%1 has no rows below its header"), {source});
     }
     for (const std::string& name : table->repeatedNames) {
         const auto isInput = [&](const std::string& each) {
             return std::ranges::count(encoding->columns, each, &FeatureColumn::name) > 0;
         };
         if (isInput(name) && !isInput(name + " (2)")) {
-            return error(GOSSIP_TEXT("Several columns are called \"%1\"; rename those that the model is not to use"),
+            return error(GOSSIP_TEXT("Several columns are called \"%1\"; rename those that the model should not use"),
                          {name});
         }
     }

@@ -95,10 +95,9 @@ std::optional<LocalizedText> findFullLeakage(const LeakageEvidence& evidence, co
                        evidence.thresholdNats) {
         return std::nullopt;
     }
-    return LocalizedText{
-        GOSSIP_TEXT("The column \"%1\" alone tells the class of %2 of %3 rows. If it is filled in after the "
-                    "class is known, leave it out (dataset.import.leave_out)"),
-        {column, std::to_string(right), std::to_string(evidence.rows)}};
+    return LocalizedText{GOSSIP_TEXT("The column \"%1\" alone gives away the class of %2 of %3 rows. If it is filled "
+                                     "in after the class is known, leave it out (dataset.import.leave_out)"),
+                         {column, std::to_string(right), std::to_string(evidence.rows)}};
 }
 
 /// Returns the class of a bin's rows if they all share it, it is not a majority class, and the bin covers a significant

@@ -98,7 +98,7 @@ void ClusterDialog::makeButtons()
     m_invite = makeButton("invitePc", [this, members] {
         const QString proposal = QDir::cleanPath(
             QStringLiteral("%1/../../PC-%2.member").arg(m_memberFile, QString::number(m_nodes.rowCount() + 1)));
-        invite(askWhereToSave(this, tr("Name the file as the PC is to be called"), proposal, members()));
+        invite(askWhereToSave(this, tr("Enter the PC's name as the file name"), proposal, members()));
     });
     m_revoke = makeButton("revokePc", [this] { revoke(); });
     m_start = makeButton("startOnPcs", [this] { prepareStart(); });
@@ -161,40 +161,42 @@ void ClusterDialog::retranslate()
         explainControl(button, text, help);
     };
     setWindowTitle(tr("Several PCs"));
-    m_about->setText(tr("Each PC learns from the data that it has. Only models and figures travel, encrypted, and only "
-                        "between PCs that were invited. Model parameters can reveal information about the data; there "
-                        "is no differential privacy."));
-    name(m_create, tr("Make a cluster…"),
-         tr("Makes a folder with the key of a new cluster. Whoever has that folder can invite PCs and shut them out."));
+    m_about->setText(
+        tr("Each PC trains on its own data. Only models and metrics are sent, encrypted, and only between invited PCs. "
+           "Model parameters can reveal information about the data; there is no differential privacy."));
+    name(m_create, tr("Create a cluster…"),
+         tr("Creates a folder with the key of a new cluster. Anyone with that folder can invite PCs and revoke "
+            "invitations."));
     name(m_join, tr("Open a member file…"),
-         tr("Joins a cluster that somebody has made. This window watches and controls; it does not learn itself."));
+         tr("Joins an existing cluster. This window monitors and controls runs; it does not train."));
     name(m_invite, tr("Invite a PC…"),
-         tr("Writes the file that lets one PC in. Carry it there by hand, and keep it as secret as a password."));
-    m_grantsControl->setText(tr("The next PC invited may also start and watch runs"));
+         tr("Saves a member file for one PC. Copy it to that PC yourself, and keep it as secret as a password."));
+    m_grantsControl->setText(tr("Allow the next invited PC to start and watch runs"));
     explainControl(m_grantsControl, m_grantsControl->text(),
                    tr("Without this, an invited PC only trains. With it, that PC can also fetch models, which can "
                       "reveal the data of other sites."));
-    name(m_revoke, tr("Shut out"),
-         tr("Makes the file of the selected PC worthless. The others end their connections to it at once."));
+    name(m_revoke, tr("Revoke"),
+         tr("Invalidates the member file of the selected PC. The other PCs disconnect from it immediately."));
     name(m_start, tr("Start on these PCs"),
-         tr("Runs the window's scenario on the PCs that are ready. It is shown, disturbed and recorded as any run."));
-    name(m_watch, tr("Watch their run"),
-         tr("Shows and records the run that is going on, from now on. Of one that has ended it fetches the result."));
-    name(m_leave, tr("Stop watching"), tr("Ends the recording in this window. The PCs go on with the run."));
+         tr("Runs the current scenario on the PCs that are ready. Charts, faults and recording work as in any other "
+            "run."));
+    name(m_watch, tr("Watch the run"),
+         tr("Shows and records the current run from now on. If the run has ended, fetches its result."));
+    name(m_leave, tr("Stop watching"), tr("Stops recording in this window. The run continues on the PCs."));
     name(
-        m_saveResult, tr("Save their model…"),
+        m_saveResult, tr("Save the model…"),
         tr("Fetches the model of the last finished run and its results per site. It needs no data on this PC, and also "
            "works after the PCs were restarted."));
-    name(m_close, tr("Close"), tr("Hides this list. A run goes on, and is still recorded."));
+    name(m_close, tr("Close"), tr("Closes this list. The run and its recording continue."));
     m_addressLabel->setText(tr("Address of a PC"));
     m_addressLabel->setIndent(2 * fontMetrics().height());
-    m_address->setPlaceholderText(tr("only if none is found, e.g. 192.168.1.20"));
-    explainControl(
-        m_address, m_addressLabel->text(),
-        tr("PCs in the same LAN are found without it. Elsewhere one address is enough: that PC tells of the others."));
+    m_address->setPlaceholderText(tr("only if no PC is found, e.g. 192.168.1.20"));
+    explainControl(m_address, m_addressLabel->text(),
+                   tr("PCs on the same LAN are found automatically. Otherwise, enter the address of one PC; the others "
+                      "are found through it."));
     explainControl(m_table, windowTitle(),
-                   tr("What each PC has sent to the others stands beside what the simulation counts for the same "
-                      "messages. What it sends to be watched is counted apart."));
+                   tr("Compares each PC's measured traffic with the simulator's estimate for the same messages. "
+                      "Monitoring traffic is counted separately."));
 }
 
 bool ClusterDialog::isOwner() const
@@ -214,21 +216,21 @@ QString ClusterDialog::nextStepText(const gossip::ClusterStatus& status) const
     const auto absent =
         std::ranges::find(status.pcs, gossip::PcState::absent, [](const auto& pc) { return pc.metrics.state; });
     if (!m_agent) {
-        return tr("Make a cluster, or open the member file that you were given.");
+        return tr("Create a cluster, or open the member file that you received.");
     }
     if (status.isRunning) {
         return tr("“%1” is running on these PCs.").arg(scenarioTitle(status.run->scenario));
     }
     if (absent != status.pcs.end()) {
-        return tr("Carry %1.member to its PC, and enter this there (port %2 must be open; for own pictures add --data "
-                  "FOLDER):\ngossiplab-cli node --join %1.member")
+        return tr("Copy %1.member to its PC and run this command there (port %2 must be open; for your own images, add "
+                  "--data FOLDER):\ngossiplab-cli node --join %1.member")
             .arg(QString::fromStdString(absent->name), QString::number(gossip::kClusterPort));
     }
     if (status.pcs.empty()) {
-        return tr("Invite each PC that is to learn; this one too, if it is.");
+        return tr("Invite each PC that will train, including this one if it takes part.");
     }
     return status.connectedNodes().empty()
-               ? tr("No PC answers now.")
+               ? tr("No PC is responding.")
                : tr("Ready to start “%1”.").arg(scenarioTitle(m_workspace->document()->scenario()));
 }
 
@@ -331,7 +333,7 @@ void ClusterDialog::changeMembers(const MemberTask& task, bool needsConfirmation
         m_report->setText(hasFailed ? QString() : lines.join(u'\n'));
         refresh();
     };
-    m_report->setText(tr("Asking the PCs…"));
+    m_report->setText(tr("Contacting the PCs…"));
     m_error = m_memberJob.startCancelable([agent = m_agent, task, showOutcome](const std::stop_token& stop) {
         const auto change = task(*agent, [&stop] { return !stop.stop_requested(); });
         return [showOutcome, change] { showOutcome(change); };
@@ -359,7 +361,7 @@ void ClusterDialog::revoke()
 {
     const std::string name = selectedNode()->name;
     const QString question =
-        tr("Shut %1 out? To come back it needs a new invitation.").arg(QString::fromStdString(name));
+        tr("Revoke the invitation of %1? It will need a new invitation to rejoin.").arg(QString::fromStdString(name));
     if (QMessageBox::question(this, windowTitle(), question, QMessageBox::Yes | QMessageBox::No, QMessageBox::No) ==
         QMessageBox::Yes) {
         changeMembers(
@@ -370,7 +372,7 @@ void ClusterDialog::revoke()
 
 void ClusterDialog::promptSaveResult()
 {
-    saveResult(QFileDialog::getExistingDirectory(this, tr("Choose where to save their model"), QDir::homePath()));
+    saveResult(QFileDialog::getExistingDirectory(this, tr("Choose where to save the model"), QDir::homePath()));
 }
 
 void ClusterDialog::saveResult(const QString& parentFolder)
@@ -454,8 +456,8 @@ void ClusterDialog::attachToRun(const gossip::Scenario& edited, const std::optio
         if (!m_agent->status().isRunning) {
             return promptSaveResult();
         }
-        m_error = tr("That run is on each PC's own data. First drop on the window the pictures that its model is to be "
-                     "tested on here.");
+        m_error =
+            tr("In this run, each PC uses its own data. First drop the images for testing the model on this window.");
         return refresh();
     }
     m_error.clear();

@@ -64,16 +64,10 @@ QVariant NodeTableModel::headerData(int section, Qt::Orientation orientation, in
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};
     }
-    return QStringList{tr("Name of the PC"),
-                       tr("State"),
-                       tr("Address"),
-                       tr("Workers"),
-                       tr("Since last\nheard"),
-                       tr("Memory"),
-                       tr("Sent,\nmeasured"),
-                       tr("Sent,\nmodelled"),
-                       tr("Sent for\nwatching"),
-                       tr("Refused\nmessages")}
+    return QStringList{tr("PC name"),           tr("State"),          tr("Address"),
+                       tr("Workers"),           tr("Last\nseen"),     tr("Memory"),
+                       tr("Sent,\nmeasured"),   tr("Sent,\nmodeled"), tr("Sent for\nmonitoring"),
+                       tr("Rejected\nmessages")}
         .at(section);
 }
 

@@ -49,8 +49,8 @@ void AugmentationPreview::setAugmentation(const gossip::AugmentSpec& augment, co
             }
         }
     }
-    setAccessibleName(tr("Examples of varied pictures"));
-    setToolTip(tr("One picture as training would vary it, anew each time. Tests use pictures as they are."));
+    setAccessibleName(tr("Augmentation examples"));
+    setToolTip(tr("One image with the random augmentation used in training. Test images are not augmented."));
     setVisible(!m_previews.empty());
     update();
 }

@@ -122,7 +122,7 @@ QVariant ImportAssignmentModel::headerData(int section, Qt::Orientation orientat
     if (role == Qt::TextAlignmentRole) {
         return int(Qt::AlignLeft | Qt::AlignVCenter);
     }
-    const QString titles[ColumnCount] = {tr("Name"), tr("Class"), tr("Plant"), tr("Where it went"), tr("Why")};
+    const QString titles[ColumnCount] = {tr("Name"), tr("Class"), tr("Site"), tr("Assigned to"), tr("Reason")};
     return role == Qt::DisplayRole ? titles[section] : QVariant();
 }
 
@@ -250,12 +250,12 @@ QString ImportAssignments::save(const QString& path) const
     if (file.open(QIODevice::WriteOnly) && file.write(csv) == csv.size() && file.commit()) {
         return {};
     }
-    return tr("%1 cannot be written: %2.").arg(QDir::toNativeSeparators(path), file.errorString());
+    return tr("Cannot write %1: %2.").arg(QDir::toNativeSeparators(path), file.errorString());
 }
 
 void ImportAssignments::askAndSave()
 {
-    const QString path = askWhereToSave(this, m_save->text(), tr("where each one went.csv"), tr("Tables (*.csv)"));
+    const QString path = askWhereToSave(this, m_save->text(), tr("sample assignment.csv"), tr("Tables (*.csv)"));
     if (!path.isEmpty()) {
         m_errorLabel->setText(save(path));
         m_errorLabel->setVisible(!m_errorLabel->text().isEmpty());
@@ -292,13 +292,13 @@ void ImportAssignments::retranslate()
 {
     m_back->setText(tr("Back"));
     m_back->setToolTip(tr("Esc"));
-    m_title->setText(m_subsetTitle.isEmpty() ? tr("Where did each one go?") : m_subsetTitle);
+    m_title->setText(m_subsetTitle.isEmpty() ? tr("Sample assignment") : m_subsetTitle);
     m_find->setPlaceholderText(tr("Find"));
-    m_find->setAccessibleName(tr("Find a file, class or reason"));
-    m_view->setAccessibleName(tr("Where each one went"));
-    m_exclude->setText(tr("Leave out"));
-    m_restore->setText(tr("Take back"));
-    m_restore->setToolTip(tr("Uses again what was left out by hand."));
+    m_find->setAccessibleName(tr("Search by file, class or reason"));
+    m_view->setAccessibleName(tr("Assignment of each sample"));
+    m_exclude->setText(tr("Exclude"));
+    m_restore->setText(tr("Include again"));
+    m_restore->setToolTip(tr("Includes the samples that you excluded manually."));
     m_save->setText(tr("Save as CSV…"));
     m_model->retranslate();
     applyTheme();

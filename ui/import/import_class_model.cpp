@@ -227,11 +227,11 @@ QString ImportClassModel::rowDescription(const QModelIndex& index) const
     const QLocale locale;
     const auto text = [&locale](std::size_t count) { return locale.toString(qulonglong(count)); };
     if (!isActive(index)) {
-        return tr("Left out: %1").arg(text(sum.files));
+        return tr("Excluded: %1").arg(text(sum.files));
     }
-    QStringList lines = {tr("%1 for learning, %2 held back for testing").arg(text(sum.training), text(sum.heldOut))};
+    QStringList lines = {tr("%1 for training, %2 for testing").arg(text(sum.training), text(sum.heldOut))};
     if (sum.files > sum.used()) {
-        lines << tr("%1 left out").arg(text(sum.files - sum.used()));
+        lines << tr("%1 excluded").arg(text(sum.files - sum.used()));
     }
     for (std::size_t site = 0; site < sum.sites.size(); ++site) {
         lines << tr("%1: %2").arg(siteText(m_result->report.groupNames[site]), text(sum.sites[site]));
@@ -303,7 +303,7 @@ QVariant ImportClassModel::headerData(int section, Qt::Orientation orientation, 
     case Name:
         return tr("Class");
     case Images:
-        return m_result->report.kind == gossip::datasets::SourceKind::table ? tr("Rows") : tr("Pictures");
+        return m_result->report.kind == gossip::datasets::SourceKind::table ? tr("Rows") : tr("Images");
     case Thumbnails:
         return tr("Examples");
     default:

@@ -166,7 +166,7 @@ void ImportClasses::makeButtons()
     connect(m_unmerge, &QPushButton::clicked, this, [this] {
         requestClasses(m_import,
                        unmergeClasses(activeClasses(m_import, m_result->report.foundClasses), selectedClasses()),
-                       tr("Take classes apart"));
+                       tr("Unmerge classes"));
     });
     connect(m_okOrNot, &QPushButton::clicked, this, &ImportClasses::mergeToBinaryClasses);
     connect(m_images, &QPushButton::clicked, this, [this] { showImages(m_view->currentIndex()); });
@@ -188,7 +188,7 @@ void ImportClasses::connectModel()
     connect(m_model, &ImportClassModel::useRequested, this, [=, this](const ClassNameList& members, bool use) {
         later([=, this] {
             requestClasses(m_import, use ? unmergeClasses(classes(), members) : excludeClasses(classes(), members),
-                           use ? tr("Take a class in") : tr("Leave a class out"));
+                           use ? tr("Include a class") : tr("Exclude a class"));
         });
     });
     connect(m_model, &ImportClassModel::renameRequested, this,
@@ -307,7 +307,7 @@ void ImportClasses::refreshButtons()
     for (const std::string& name : ok) {
         names << QString::fromStdString(name);
     }
-    m_okOrNot->setToolTip(ok.empty() ? tr("Choose the good classes first.")
+    m_okOrNot->setToolTip(ok.empty() ? tr("Select the good classes first.")
                                      : tr("OK: %1. Not OK: all others.").arg(names.join(tr(", "))));
 }
 
@@ -357,17 +357,17 @@ void ImportClasses::retranslate()
 {
     const int classes = m_result ? int(activeClasses(m_import, m_result->report.foundClasses).size()) : 0;
     m_title->setText(tr("%n class(es)", nullptr, classes));
-    m_legend->setText(tr("solid: for learning, hatched: held back for testing"));
+    m_legend->setText(tr("solid: training, hatched: test"));
     for (QPushButton* each : {m_merge, m_unmerge, m_okOrNot}) {
         each->setVisible(m_model->isEditable());
     }
     m_images->setVisible(m_model->hasImages());
     m_merge->setText(tr("Merge"));
-    m_merge->setToolTip(tr("Makes one class of the chosen. Dropping one class on another does the same."));
-    m_unmerge->setText(tr("Take apart"));
+    m_merge->setToolTip(tr("Merges the selected classes into one. You can also drag one class onto another."));
+    m_unmerge->setText(tr("Unmerge"));
     m_okOrNot->setText(tr("OK or not OK"));
-    m_images->setText(tr("See its pictures"));
-    m_view->setAccessibleName(tr("Classes of these data"));
+    m_images->setText(tr("View images"));
+    m_view->setAccessibleName(tr("Classes in this dataset"));
     m_model->retranslate();
     refreshButtons();
 }

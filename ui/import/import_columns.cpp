@@ -82,7 +82,7 @@ QString ImportColumnModel::text(int row, int column) const
         return QString::fromStdString(about.examples[std::size_t(row - FirstRow)]).simplified();
     }
     if (row == Values) {
-        const QString different = tr("%1 different").arg(QLocale().toString(qulonglong(about.distinct)));
+        const QString different = tr("%1 distinct").arg(QLocale().toString(qulonglong(about.distinct)));
         return about.missing == 0 ? different
                                   : tr("%1 empty, %2").arg(QLocale().toString(qulonglong(about.missing)), different);
     }
@@ -90,17 +90,17 @@ QString ImportColumnModel::text(int row, int column) const
     case ColumnReport::Role::number:
         return tr("number");
     case ColumnReport::Role::category:
-        return tr("words");
+        return tr("category");
     case ColumnReport::Role::label:
-        return tr("the class");
+        return tr("class label");
     case ColumnReport::Role::file:
         return tr("file name");
     case ColumnReport::Role::group:
-        return tr("plant or lot");
+        return tr("site or lot");
     case ColumnReport::Role::split:
-        return tr("learning or test");
+        return tr("train/test split");
     case ColumnReport::Role::excluded:
-        return tr("left out");
+        return tr("excluded");
     }
     return {};
 }
@@ -149,7 +149,7 @@ QVariant ImportColumnModel::headerData(int section, Qt::Orientation orientation,
                : role == Qt::ToolTipRole ? columnToolTip(section)
                                          : QVariant();
     }
-    const QString titles[] = {tr("Taken for"), tr("Values"), tr("First rows")};
+    const QString titles[] = {tr("Role"), tr("Values"), tr("First rows")};
     return role != Qt::DisplayRole ? QVariant() : section <= FirstRow ? titles[section] : QString();
 }
 
@@ -336,11 +336,11 @@ QString ImportColumns::validationError() const
 
 void ImportColumns::retranslate()
 {
-    m_label->setText(tr("This is the class"));
-    m_group->setText(tr("This is the plant or lot"));
-    m_exclude->setText(tr("Leave out"));
-    m_include->setText(tr("Learn from it"));
-    m_change->setText(tr("Read it differently"));
+    m_label->setText(tr("Use as class"));
+    m_group->setText(tr("Use as site or lot"));
+    m_exclude->setText(tr("Exclude"));
+    m_include->setText(tr("Use as feature"));
+    m_change->setText(tr("File format options"));
     m_view->setAccessibleName(tr("Columns of this table"));
     m_view->verticalHeader()->setMinimumSectionSize(kColumnPreviewRowHeight.rounded());
     m_view->verticalHeader()->setDefaultSectionSize(kColumnPreviewRowHeight.rounded());

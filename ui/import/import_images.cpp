@@ -174,7 +174,7 @@ void ImportImages::refreshSelection()
     m_selectionLabel->setText(
         chosen.size() == 1 ? sampleDescription(m_result->report, chosen.front()).replace(QLatin1Char('\n'), tr(" · "))
         : chosen.empty()   ? QString()
-                           : tr("%n picture(s) chosen", nullptr, int(chosen.size())));
+                           : tr("%n image(s) selected", nullptr, int(chosen.size())));
 }
 
 void ImportImages::keyPressEvent(QKeyEvent* event)
@@ -193,23 +193,22 @@ void ImportImages::retranslate()
     const int shown = int(m_gallery->samples().size());
     m_back->setText(tr("Back"));
     m_back->setToolTip(tr("Esc"));
-    m_exclude->setText(tr("Leave out"));
-    m_exclude->setToolTip(tr("Leaves the chosen pictures out for good (Del). The files stay as they are."));
-    m_gallery->setAccessibleName(tr("Pictures"));
+    m_exclude->setText(tr("Exclude"));
+    m_exclude->setToolTip(tr("Excludes the selected images (Del). The files are not changed."));
+    m_gallery->setAccessibleName(tr("Images"));
     m_toleranceSlider->setFixedWidth(kToleranceSliderWidth.rounded());
-    m_toleranceSlider->setAccessibleName(tr("How different two pictures may be"));
-    m_toleranceLabel->setText(tr("How different they may be"));
+    m_toleranceSlider->setAccessibleName(tr("Maximum difference between two images"));
+    m_toleranceLabel->setText(tr("Maximum difference"));
     m_note->setFont(uiFont(12));
     m_note->setVisible(m_subject == Subject::nearDuplicates);
     if (m_result && m_subject == Subject::warning) {
         m_title->setText(engineText(m_result->report.concerns[m_warningIndex].text));
     } else if (m_subject == Subject::nearDuplicates) {
-        m_title->setText(tr("%n pair(s) that look alike", nullptr, shown / 2));
-        m_note->setText(
-            tr("The most alike come first. Pictures of one part look alike, too: choose what is one and the "
-               "same picture and leave one of them out."));
+        m_title->setText(tr("%n pair(s) of similar images", nullptr, shown / 2));
+        m_note->setText(tr("The most similar pairs come first. Different images of the same part also look alike, so "
+                           "exclude an image only if it is a duplicate."));
     } else {
-        m_title->setText(tr("%1: %n picture(s)", nullptr, shown).arg(m_className));
+        m_title->setText(tr("%1: %n image(s)", nullptr, shown).arg(m_className));
     }
     refreshSelection();
 }

@@ -88,22 +88,20 @@ void ImportNotice::refresh()
     const bool failed = !m_session->failure().isEmpty();
     const bool gone = failed && !place.isEmpty() && !QFileInfo::exists(place);
     if (scanning) {
-        showMessage(tr("Looking through %1").arg(name), tr("Everything stays on this PC."));
+        showMessage(tr("Scanning %1").arg(name), tr("Everything stays on this PC."));
         m_progress->setValue(0);
     } else if (gone) {
         showMessage(
-            tr("%1 is no longer there.").arg(QDir::toNativeSeparators(place)),
-            tr("It may have been moved, or its drive is not connected. Find it, and everything that you decided about "
-               "it "
-               "counts again."));
+            tr("%1 was not found.").arg(QDir::toNativeSeparators(place)),
+            tr("It may have been moved, or its drive may be disconnected. Locate it to keep your import settings."));
     } else if (failed) {
-        showMessage(tr("Nothing can be learnt from %1 yet.").arg(name), m_session->failure());
+        showMessage(tr("%1 cannot be used for training yet.").arg(name), m_session->failure());
     } else {
         showMessage(
-            tr("Drop a folder with your own pictures here."),
-            tr("One folder for each class is enough: OK, scratch, dent. Folders of plants or days above them, lists, "
-               "tables (CSV, Excel) and archives are understood, too. Everything is only read, and stays on this PC. "
-               "A model that you share can reveal information about the data; there is no differential privacy."));
+            tr("Drop a folder of your images here."),
+            tr("Use one folder per class, such as OK, scratch and dent. Site or date folders above them, image lists, "
+               "tables (CSV, Excel) and archives also work. Your files are never changed and stay on this PC. A model "
+               "that you share can reveal information about the data; there is no differential privacy."));
     }
     m_progress->setVisible(scanning);
     m_cancel->setVisible(scanning);
@@ -138,11 +136,11 @@ void ImportNotice::retranslate()
     m_title->setFixedWidth(kNoticeWidth.rounded());
     m_text->setFixedWidth(kNoticeWidth.rounded());
     m_progress->setFixedWidth(kProgressWidth.rounded());
-    m_progress->setAccessibleName(tr("Progress of looking"));
+    m_progress->setAccessibleName(tr("Scan progress"));
     m_folder->setText(tr("Choose a folder…"));
     m_file->setText(tr("Choose a file…"));
-    m_relocate->setText(tr("Find it…"));
-    m_rescan->setText(tr("Look again"));
+    m_relocate->setText(tr("Locate…"));
+    m_rescan->setText(tr("Rescan"));
     m_cancel->setText(tr("Cancel"));
     refresh();
 }

@@ -292,9 +292,10 @@ QString ImportPage::blockingReason() const
             return refusal;
         }
     }
-    return m_session->isReady()        ? QString()
-           : m_session->isInspecting() ? tr("These data are still being looked through. Learning can begin after that.")
-                                       : m_session->failure();
+    return m_session->isReady() ? QString()
+           : m_session->isInspecting()
+               ? tr("Your data is still being scanned. Training can start when the scan is complete.")
+               : m_session->failure();
 }
 
 void ImportPage::updateStartBlocker()
@@ -322,9 +323,9 @@ void ImportPage::writeToDocument()
     const QScopedValueRollback<bool> handingOver(m_isWritingToDocument, true);
     ScenarioDocument* document = m_workspace->document();
     if (document->scenario().dataset.path != m_documentDatasetPath) {
-        document->replaceWith(shown, tr("Own data"));
+        document->replaceWith(shown, tr("Your data"));
     } else {
-        document->edit(m_proposal->appliedTo(document->scenario()), {tr("Own data"), {}, ScenarioChange::edited});
+        document->edit(m_proposal->appliedTo(document->scenario()), {tr("Your data"), {}, ScenarioChange::edited});
     }
     m_lastSynced = shown;
     m_documentDatasetPath = shown.dataset.path;
@@ -349,7 +350,7 @@ void ImportPage::setExcluded(const std::vector<std::size_t>& samples, bool out)
             exclude.push_back(name);
         }
     }
-    m_session->setDatasetSpec(dataset, out ? tr("Leave out") : tr("Take back"));
+    m_session->setDatasetSpec(dataset, out ? tr("Exclude") : tr("Include again"));
 }
 
 /// Shows a warning's samples as images or, if it has no images to show, in the table with their reasons.
@@ -381,7 +382,7 @@ void ImportPage::showOverview()
 
 void ImportPage::chooseFolder()
 {
-    const QString path = QFileDialog::getExistingDirectory(this, tr("Choose a folder with pictures"));
+    const QString path = QFileDialog::getExistingDirectory(this, tr("Choose a folder of images"));
     if (!path.isEmpty()) {
         open(path);
     }
@@ -402,8 +403,8 @@ void ImportPage::relocateSource()
 {
     gossip::Scenario asked = m_session->requested();
     const bool wasFile = QFileInfo(QString::fromStdString(asked.dataset.path)).completeSuffix().size() > 0;
-    const QString path = wasFile ? QFileDialog::getOpenFileName(this, tr("Where are these data now?"))
-                                 : QFileDialog::getExistingDirectory(this, tr("Where are these data now?"));
+    const QString path = wasFile ? QFileDialog::getOpenFileName(this, tr("Locate the data"))
+                                 : QFileDialog::getExistingDirectory(this, tr("Locate the data"));
     if (!path.isEmpty()) {
         asked.dataset.path = path.toStdString();
         m_session->open(asked);
@@ -477,11 +478,11 @@ QString ImportPage::countsText() const
     }
     const QLocale locale;
     QStringList parts;
-    parts << (report.kind == SourceKind::table ? tr("%1 rows") : tr("%1 pictures"))
-                 .arg(locale.toString(qulonglong(used)));
+    parts
+        << (report.kind == SourceKind::table ? tr("%1 rows") : tr("%1 images")).arg(locale.toString(qulonglong(used)));
     parts << tr("%n class(es)", nullptr, int(report.classNames.size()));
     if (!report.groupNames.empty()) {
-        parts << tr("%n plant(s)", nullptr, int(report.groupNames.size()));
+        parts << tr("%n site(s)", nullptr, int(report.groupNames.size()));
     }
     QStringList sizes;
     for (const gossip::datasets::SizeReport& size : report.sizes) {
@@ -501,16 +502,16 @@ void ImportPage::refreshHeader()
     const QString place = QString::fromStdString(m_session->requested().dataset.path);
     m_title->setText(tr("%1: %2").arg(QFileInfo(place).fileName(), countsText()));
     const std::size_t passedOver = m_session->found()->report.passedOver;
-    QStringList details = {QDir::toNativeSeparators(place), tr("Everything is only read, and stays on this PC.")};
+    QStringList details = {QDir::toNativeSeparators(place), tr("Your files are never changed and stay on this PC.")};
     if (passedOver > 0) {
-        details << tr("%n other file(s) passed over", nullptr, int(passedOver));
+        details << tr("%n other file(s) skipped", nullptr, int(passedOver));
     }
     m_pathLabel->setText(details.join(tr(" · ")));
     m_rescanBar->setVisible(!m_session->isReady());
     m_rescanProgress->setVisible(m_session->isInspecting());
     m_rescanProgress->setValue(0);
     setRole(m_rescanText, m_session->isInspecting() ? "muted" : "error");
-    m_rescanText->setText(m_session->isInspecting() ? tr("Looking at them in the new way") : m_session->failure());
+    m_rescanText->setText(m_session->isInspecting() ? tr("Applying the new settings") : m_session->failure());
     m_rescanCancel->setText(m_session->isInspecting() ? tr("Cancel") : tr("Undo"));
 }
 
@@ -528,16 +529,16 @@ void ImportPage::retranslate()
     m_title->setFont(uiFont(15, true));
     for (QPushButton* back : m_backButtons) {
         back->setText(tr("Back"));
-        back->setToolTip(tr("To the form of the scenario, which stays as it was"));
+        back->setToolTip(tr("Returns to the scenario settings without changing them"));
     }
-    m_rescanProgress->setAccessibleName(tr("Progress of looking"));
+    m_rescanProgress->setAccessibleName(tr("Scan progress"));
     m_rescanCancel->setText(tr("Cancel"));
-    m_assignmentsButton->setText(tr("Where did each one go?"));
+    m_assignmentsButton->setText(tr("Sample assignment"));
     m_otherDataButton->setText(tr("Other data"));
     m_otherMenu->clear();
     m_otherMenu->addAction(tr("Choose a folder…"), this, &ImportPage::chooseFolder);
     m_otherMenu->addAction(tr("Choose a file…"), this, &ImportPage::chooseFile);
-    m_otherMenu->addAction(tr("Look again"), m_session, &ImportSession::reinspect);
+    m_otherMenu->addAction(tr("Rescan"), m_session, &ImportSession::reinspect);
     refresh();
 }
 

@@ -282,7 +282,7 @@ void ImportProposal::fillSizes()
     const auto add = [this](const QString& text, int height, int width) {
         m_size->addItem(text, QSize(width, height));
     };
-    add(import.height == 0 ? tr("%1 (proposed)").arg(sizeText(shape.height, shape.width)) : tr("as proposed"), 0, 0);
+    add(import.height == 0 ? tr("%1 (suggested)").arg(sizeText(shape.height, shape.width)) : tr("as suggested"), 0, 0);
     for (const int side : kSampleSideChoices) {
         add(sizeText(side, side), side, side);
     }
@@ -314,20 +314,20 @@ QString ImportProposal::sitesText(const gossip::Scenario& scenario) const
     for (const auto& [name, workers] : scenario.workers.groups) {
         sites << tr("%1: %2").arg(siteText(name)).arg(workers.size());
     }
-    return tr("%1. Each plant's machines learn from that plant's own data and no others.").arg(sites.join(tr(", ")));
+    return tr("%1. The workers of each site train only on that site's data.").arg(sites.join(tr(", ")));
 }
 
 void ImportProposal::retranslate()
 {
     setFixedWidth(kProposalPanelWidth.rounded());
     m_size->setFixedWidth(kSizeWidth.rounded());
-    m_title->setText(tr("How they will learn"));
-    m_augmentationTitle->setText(tr("Vary the pictures when learning"));
-    m_otherImage->setText(tr("Another picture"));
-    m_sizeLabel->setText(tr("Picture size"));
+    m_title->setText(tr("Training setup"));
+    m_augmentationTitle->setText(tr("Data augmentation"));
+    m_otherImage->setText(tr("Another image"));
+    m_sizeLabel->setText(tr("Image size"));
     m_size->setAccessibleName(m_sizeLabel->text());
     m_study->setText(tr("Is gossip worth it? Run the study"));
-    m_train->setText(tr("Train only once  F5"));
+    m_train->setText(tr("Train once  F5"));
     m_settings->setText(tr("All settings…"));
     refresh();
 }

@@ -47,7 +47,7 @@ QString splitDisplayName(Split part)
 {
     switch (part) {
     case Split::training:
-        return ImportSampleTr::tr("for learning");
+        return ImportSampleTr::tr("for training");
     case Split::validation:
         return ImportSampleTr::tr("for validation");
     case Split::test:
@@ -55,7 +55,7 @@ QString splitDisplayName(Split part)
     case Split::excluded:
         break;
     }
-    return ImportSampleTr::tr("left out");
+    return ImportSampleTr::tr("excluded");
 }
 
 QString sampleClassText(const gossip::datasets::ImportReport& report, std::size_t sample)

@@ -64,7 +64,7 @@ QString lotsText(const std::vector<std::string>& lots)
     QString text =
         ImportSplit::tr("%n part(s) found: %1", nullptr, int(counts.size())).arg(shown.join(ImportSplit::tr(", ")));
     if (without > 0) {
-        text += QLatin1Char(' ') + ImportSplit::tr("(%n name(s) without one)", nullptr, without);
+        text += QLatin1Char(' ') + ImportSplit::tr("(%n name(s) without a match)", nullptr, without);
     }
     return text;
 }
@@ -226,10 +226,10 @@ void ImportSplit::refresh()
     m_explanation->setFont(uiFont(12));
     m_explanation->setText(
         isByTime   ? tr("The rows are split by time: the earliest are for training and the latest for testing.")
-        : together ? tr("Pictures of one part or lot stay on one side. So the test shows what the network "
-                        "makes of parts that it has never seen.")
-                   : tr("Several pictures of the same part? If some are learnt and others tested, the test "
-                        "only shows that the network remembers the part. Then keep groups together."));
+        : together ? tr("Images of the same part or lot stay in the same split, so the test measures the model on "
+                        "parts that it has never seen.")
+                   : tr("If images of the same part are in both the training and the test data, the test result will "
+                        "be too good. In that case, split by part or lot."));
     m_title->setText(countsText());
     m_threshold->setFont(uiFont(12));
     m_threshold->setText(thresholdText());
@@ -254,8 +254,8 @@ void ImportSplit::updateLotPreview()
 {
     const QString pattern = static_cast<QLineEdit*>(m_kind->editor(kLotPatternKey)->editor())->text();
     if (pattern.isEmpty()) {
-        return m_lots->setText(tr("A pattern with one pair of brackets finds the part in a file's name: with %1, "
-                                  "\"LOT12_0007.jpg\" is of part LOT12.")
+        return m_lots->setText(tr("A regular expression with one group extracts the part from the file name: with %1, "
+                                  "\"LOT12_0007.jpg\" belongs to part LOT12.")
                                    .arg(QStringLiteral("([A-Z]+[0-9]+)_")));
     }
     const bool begun = m_job.start([this, pattern, found = m_session->found()]() -> BackgroundJob::Completion {
@@ -283,10 +283,9 @@ QString ImportSplit::countsText() const
     }
     const QLocale locale;
     const auto text = [&locale](std::size_t count) { return locale.toString(qulonglong(count)); };
-    return validationTotal == 0
-               ? tr("%1 for learning, %2 held back for testing").arg(text(trainingTotal), text(testTotal))
-               : tr("%1 for learning, %2 for validation, %3 held back for testing")
-                     .arg(text(trainingTotal), text(validationTotal), text(testTotal));
+    return validationTotal == 0 ? tr("%1 for training, %2 for testing").arg(text(trainingTotal), text(testTotal))
+                                : tr("%1 for training, %2 for validation, %3 for testing")
+                                      .arg(text(trainingTotal), text(validationTotal), text(testTotal));
 }
 
 /// Explains the default decision threshold. Returns an empty string if the validation split is large enough to
@@ -304,13 +303,13 @@ QString ImportSplit::thresholdText() const
     if (report.goodClass.empty() || gossip::hasEnoughPieces(held)) {
         return {};
     }
-    const QString half = tr("A part counts as defective from a defect probability of 50 %.");
+    const QString half = tr("A part counts as defective if its defect probability is 50 % or more.");
     const double needed = std::ceil(double(gossip::kMinPiecesPerClass) / gossip::datasets::kValidationShare);
     if (double(std::min(all.good, all.defects)) >= needed) {
         return half;
     }
     return half + QLatin1Char(' ') +
-           tr("With %1 defects and as many good pieces, a better threshold could be chosen.")
+           tr("With %1 defects and as many good parts, a better threshold could be chosen.")
                .arg(QLocale().toString(int(needed)));
 }
 

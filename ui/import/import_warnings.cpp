@@ -133,7 +133,7 @@ void ImportWarnings::setImport(const ImportSession::ImportPtr& found)
 
 void ImportWarnings::rebuild()
 {
-    m_nearDuplicates->setText(tr("Look for near copies…"));
+    m_nearDuplicates->setText(tr("Find near duplicates…"));
     if (!m_result) {
         return;
     }
@@ -154,8 +154,8 @@ void ImportWarnings::rebuild()
             addShrinkRow(*m_result->report.shrinking);
         }
     }
-    m_title->setText(concerns.empty() ? tr("Nothing stands out: no unreadable files, copies or classes too small.")
-                                      : tr("Before you learn from these"));
+    m_title->setText(concerns.empty() ? tr("No problems found: no unreadable files, duplicates or very small classes.")
+                                      : tr("Check before training"));
     m_nearDuplicates->setVisible(hasImages(*m_result));
     m_scroll->setVisible(!order.empty());
     fitHeight();
@@ -174,9 +174,9 @@ void ImportWarnings::addWarningRow(std::size_t warningIndex)
     text->setAccessibleName(warning.serious ? tr("Serious: %1").arg(text->text()) : text->text());
     row->addWidget(text, 1);
     if (warning.kind == DataWarning::Kind::unreadable && !warning.samples.empty()) {
-        auto* leave = new QPushButton(tr("Leave them out for good"), line);
+        auto* leave = new QPushButton(tr("Exclude these files"), line);
         leave->setObjectName(QStringLiteral("importLeaveUnreadable"));
-        leave->setWhatsThis(tr("Leaves these files out from now on. The files themselves stay as they are."));
+        leave->setWhatsThis(tr("Excludes these files from the dataset. The files are not changed."));
         connect(leave, &QPushButton::clicked, this,
                 [this, samples = warning.samples] { Q_EMIT excludeRequested(samples); });
         row->addWidget(leave);
@@ -184,7 +184,7 @@ void ImportWarnings::addWarningRow(std::size_t warningIndex)
     if (!warning.samples.empty()) {
         auto* showButton = new QPushButton(tr("Show"), line);
         showButton->setObjectName(QStringLiteral("importShow"));
-        showButton->setWhatsThis(tr("Shows what this sentence is about. Nothing is changed by it."));
+        showButton->setWhatsThis(tr("Shows the affected samples without changing anything."));
         showButton->setAccessibleName(tr("Show: %1").arg(text->text()));
         connect(showButton, &QPushButton::clicked, this, [this, warningIndex] { Q_EMIT showRequested(warningIndex); });
         row->addWidget(showButton);

@@ -143,7 +143,7 @@ Result<ListColumns> findConfiguredColumns(const CsvTable& table, const DatasetSp
 {
     const ImportSpec& options = spec.import;
     const auto missing = [&table](const char* key, const std::string& name) {
-        return error(GOSSIP_TEXT("%1: there is no column \"%2\"; there are: %3"),
+        return error(GOSSIP_TEXT("%1: there is no column \"%2\"; the columns are %3"),
                      {key, name, formatNameList(table.columns)});
     };
     const bool byColumn = spec.split.groupFrom == GroupSource::column;

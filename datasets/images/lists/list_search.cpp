@@ -72,7 +72,7 @@ Result<std::vector<std::size_t>> findNamedList(const FileListing& listing, std::
     std::vector<std::string> names;
     std::ranges::transform(findListCandidates(listing), std::back_inserter(names),
                            [&listing](std::size_t i) { return listing.files[i].name; });
-    return error(GOSSIP_TEXT("dataset.import.list: there is no list \"%1\" in these data; there are: %2"),
+    return error(GOSSIP_TEXT("dataset.import.list: there is no list \"%1\" in the data; the lists are %2"),
                  {wanted, names.empty() ? "–" : formatNameList(names)});
 }
 

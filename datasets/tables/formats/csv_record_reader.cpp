@@ -154,13 +154,15 @@ Result<bool> CsvRecordReader::next(CsvRecord& record)
         skipBlanks();
         const CsvCell cell = readCell(record.size() == 0);
         if (cell.quotes == CsvCell::Quotes::unclosed) {
-            return error(GOSSIP_TEXT("%1, line %2: a quote opens a cell, and none closes it"),
+            return error(GOSSIP_TEXT("%1, line %2: a quoted cell has no closing quote"),
                          {m_source, lineNumberAfter(m_text.substr(0, start))});
         }
         if (cell.text.size() > kMaxCsvCellBytes || record.size() == kMaxCsvColumns) {
-            return error(GOSSIP_TEXT("%1, line %2: allowed are %3 columns, and %4 bytes in a cell; is this a table?"),
-                         {m_source, lineNumberAfter(m_text.substr(0, start)), std::to_string(kMaxCsvColumns),
-                          std::to_string(kMaxCsvCellBytes)});
+            return error(
+                GOSSIP_TEXT(
+                    "%1, line %2 exceeds the limit of %3 columns or %4 bytes per cell; check that the file is a table"),
+                {m_source, lineNumberAfter(m_text.substr(0, start)), std::to_string(kMaxCsvColumns),
+                 std::to_string(kMaxCsvCellBytes)});
         }
         record.add(cell.text);
         m_position = cell.end;

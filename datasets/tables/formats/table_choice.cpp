@@ -141,7 +141,7 @@ Result<ChosenTable> chooseTable(std::span<const Worksheet> sheets, const std::st
     }
     if (!inputs.empty() && (!rivals.empty() || best.table.isInterrupted)) {
         return error(GOSSIP_TEXT("%1 holds several tables or sheets with data; save each in a file of its own, so that "
-                                 "every row gets an answer"),
+                                 "every row gets a prediction"),
                      {source});
     }
     ChosenTable chosen{best.sheet, best.table, {}};

@@ -405,7 +405,7 @@ Result<std::vector<Worksheet>> WorkbookReader::read(const std::string& wanted)
     if (!wanted.empty() && std::ranges::count(m_sheets, wanted, &ListedSheet::name) == 0) {
         std::vector<std::string> names(m_sheets.size());
         std::ranges::transform(m_sheets, names.begin(), &ListedSheet::name);
-        return error(GOSSIP_TEXT("dataset.import.sheet: there is no sheet \"%1\" in %2; there are %3"),
+        return error(GOSSIP_TEXT("dataset.import.sheet: there is no sheet \"%1\" in %2; the sheets are %3"),
                      {wanted, m_source, formatNameList(names)});
     }
     std::vector<Worksheet> sheets;

@@ -24,7 +24,7 @@ Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredic
     const double untilS = transport::steadyS() + timeoutS;
     while (!isDone()) {
         if (!shouldContinue()) {
-            return error(GOSSIP_TEXT("Waiting for the other PCs was given up."));
+            return error(GOSSIP_TEXT("Stopped waiting for the other PCs."));
         }
         if (transport::steadyS() > untilS) {
             return false;
@@ -43,7 +43,7 @@ Result<void> waitForConfirmation(const std::function<bool()>& isConfirmed, const
            : *agreed
                ? Result<void>()
                : error(GOSSIP_TEXT(
-                     "Not all PCs have confirmed in time. They pass it on among themselves; look at how they stand."));
+                     "Not all PCs confirmed the command in time. They forward it to each other; check their status."));
 }
 
 Result<void> waitForAgreement(const NodeAgent::Impl& agent, const ContinuePredicate& shouldContinue)
@@ -53,15 +53,16 @@ Result<void> waitForAgreement(const NodeAgent::Impl& agent, const ContinuePredic
 
 Error noRunError()
 {
-    return error(GOSSIP_TEXT("No run is going on on these PCs."));
+    return error(GOSSIP_TEXT("No run is in progress on these PCs."));
 }
 
 Error noNodesError(const ClusterStatus& status)
 {
-    return status.problems.empty() ? error(GOSSIP_TEXT("No node of %1 answers. Is gossiplab-cli node running, and port "
-                                                       "%2 open? Beyond one LAN, give the address of a node."),
-                                           {status.name, std::to_string(kClusterPort)})
-                                   : Error{status.problems.front()};
+    return status.problems.empty()
+               ? error(GOSSIP_TEXT("No node of %1 is responding. Check that gossiplab-cli node is running and port %2 "
+                                   "is open. Outside the LAN, give the address of a node."),
+                       {status.name, std::to_string(kClusterPort)})
+               : Error{status.problems.front()};
 }
 
 std::vector<std::string> invitedNodeNames(const ClusterStatus& status)
@@ -88,10 +89,9 @@ Result<std::vector<std::string>> selectInitialNodes(const NodesSpec& nodes, cons
         return noNodesError(status);
     }
     if (!missing.empty() && (nodes.minPeers == 0 || int(there.size()) < nodes.minPeers)) {
-        return error(
-            GOSSIP_TEXT(
-                "Not there: %1. Start their nodes, change nodes.hosts, or let them come later by nodes.min_peers."),
-            {formatNameList(missing)});
+        return error(GOSSIP_TEXT("Not connected: %1. Start their nodes, change nodes.hosts, or set nodes.min_peers to "
+                                 "let them join later."),
+                     {formatNameList(missing)});
     }
     return there;
 }
@@ -227,7 +227,7 @@ Result<void> NodeAgent::start(const Scenario& scenario, const ContinuePredicate&
     GOSSIP_TRY(sent);
     if (const std::vector<std::string> absent = absentPcs(scenario, now); !absent.empty() && !options.withoutAbsent) {
         return error(GOSSIP_TEXT("Invited, but not connected: %1. The model would not learn from their data and would "
-                                 "not be tested on them. Start their nodes, or confirm by --without-absent."),
+                                 "not be tested on them. Start their nodes, or confirm with --without-absent."),
                      {formatNameList(absent)});
     }
     std::uint64_t id = 0;  // The run keeps the id of the last proposal, so that the nodes keep their loaded data.

@@ -24,7 +24,7 @@ Result<void> readSitePolicy(const scenario::Json& json, SitePolicy& policy)
         // An empty list would look like "none" and mean the default.
         if (json[key] == scenario::Json::array()) {
             result =
-                error(GOSSIP_TEXT("policy.%1: an empty list is not allowed; leave the key out for the default"), {key});
+                error(GOSSIP_TEXT("policy.%1: the list must not be empty; omit the key to use the default"), {key});
         } else if (const auto value = read(json[key], "policy." + key, bounds...); !value) {
             result = value.error();
         } else {
@@ -78,7 +78,7 @@ Result<void> applyNodeConfigFile(NodeAgentOptions& agent, NodeOptions& node)
     }
     const std::optional<std::string> text = platform::readFile(path, kMaxNodeFileBytes);
     if (!text) {
-        return error(GOSSIP_TEXT("%1 cannot be read, or is far too long. Mend it, or move it away."), {path});
+        return error(GOSSIP_TEXT("%1 cannot be read, or is too large. Fix it or move it away."), {path});
     }
     const Result<scenario::Json> json = scenario::parseStrictJson(*text);
     const Result<void> taken = json ? readNodeConfigKeys(*json, folder, agent, node) : json.error();

@@ -345,12 +345,12 @@ ClusterStatus NodeAgent::Impl::status() const
                        });
     if (status.isRunning && m_commandLog->isPaused()) {
         status.problems.push_back(
-            {GOSSIP_TEXT("The run is paused. Let it go on in the window, or by gossiplab-cli control resume."), {}});
+            {GOSSIP_TEXT("The run is paused. Resume it in the window, or with gossiplab-cli control resume."), {}});
     }
     if (m_mesh->port() == 0 && !status.isRunning && m_session && m_session->phase() == SessionPhase::running) {
         status.problems.push_back(
             {GOSSIP_TEXT(
-                 "No PC that answers is in the run any more. Start their nodes with --resume, or end the recording."),
+                 "None of the responding PCs is still in the run. Start their nodes with --resume, or stop recording."),
              {}});
     }
     if (!m_unavailableInterface.empty()) {
@@ -362,31 +362,32 @@ ClusterStatus NodeAgent::Impl::status() const
     if (!m_rejectingAddresses.ofMembers.empty()) {
         status.problems.push_back(
             {GOSSIP_TEXT(
-                 "%1 is not let in at %2: it was revoked, has expired, or was invited from an old backup. Ask the "
-                 "owner to run gossiplab-cli control status, and if that does not help, for a new invitation."),
+                 "%1 was rejected by %2: it was revoked, has expired, or was invited from an old backup. Ask the owner "
+                 "to run gossiplab-cli control status, and if that does not help, for a new invitation."),
              {m_self.name, formatNameList(m_rejectingAddresses.ofMembers)}});
     }
     if (!m_rejectingAddresses.ofOthers.empty()) {
         status.problems.push_back(
-            {GOSSIP_TEXT("What answers at %1 is no member of %2: it was shut out, is of another cluster, or was "
+            {GOSSIP_TEXT("The PC at %1 is not a member of %2: it was revoked, belongs to another cluster, or was "
                          "invited after this PC. Check the address and the member file. If it was invited later, copy "
                          "its members.json into the folder of this member file."),
              {formatNameList(m_rejectingAddresses.ofOthers), m_cluster}});
     }
     if (steadyS() < m_duplicateWarningUntilS) {
-        status.problems.push_back({GOSSIP_TEXT("Two nodes use the member file of %1, and only the first counts. Each "
-                                               "PC needs an invitation of its own."),
+        status.problems.push_back({GOSSIP_TEXT("Two nodes use the member file of %1, and only the first is accepted. "
+                                               "Each PC needs an invitation of its own."),
                                    {m_self.name}});
     }
     for (const auto& [name, version] : m_incompatibleVersions) {
         status.problems.push_back(
-            {GOSSIP_TEXT("%1 sends messages of version %2, %3 of version %4. Install the same Gossip Lab on all PCs."),
+            {GOSSIP_TEXT(
+                 "%1 uses message format %2, but %3 uses %4. Install the same version of Gossip Lab on all PCs."),
              {name, version, m_self.name, transport::wireVersion()}});
     }
     if (steadyS() < m_declinedIssuer.second) {
         status.problems.push_back(
-            {GOSSIP_TEXT("%1 stays out of the current run, because %2, who started it, is no longer a member. End that "
-                         "run by gossiplab-cli control stop, and start a new one."),
+            {GOSSIP_TEXT("%1 stays out of the current run, because %2, which started it, is no longer a member. Stop "
+                         "that run with gossiplab-cli control stop, and start a new one."),
              {m_self.name, m_declinedIssuer.first}});
     }
     std::ranges::copy(membershipNotes(), std::back_inserter(status.problems));

@@ -145,7 +145,7 @@ Result<MemberChange> NodeAgent::revoke(const std::string& name, const ContinuePr
     } else if (change) {
         change->report.push_back(
             {GOSSIP_TEXT(
-                 "No node has confirmed that %1 is revoked, so the nodes may still let it in. The revocation is saved "
+                 "No node has confirmed that %1 is revoked, so the nodes may still accept it. The revocation is saved "
                  "in the owner's folder. Start a node or give the address of one, and revoke %1 again."),
              {name}});
     }

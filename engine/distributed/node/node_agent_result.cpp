@@ -86,8 +86,8 @@ Result<ClusterResult> fetchInto(const std::string& folder, NodeAgent::Impl& agen
     GOSSIP_TRY(waitUntil([&] { return exchange.isAnswered(); }, shouldContinue));
     const std::vector<OfferedResult> best = bestOffers(exchange.offers(), agent.status().run);
     if (best.empty()) {
-        return error(GOSSIP_TEXT("No PC that answers has a trained model from the last run. Start the nodes that took "
-                                 "part in it, with the same --out folder as then."));
+        return error(GOSSIP_TEXT("No responding PC has a trained model from the last run. Start the nodes that took "
+                                 "part in it, with the same --out folder as before."));
     }
     Result<std::vector<io::ExportedFile>> files = std::vector<io::ExportedFile>();
     if (!best.front().offer.reply.modelHash.empty()) {
@@ -115,7 +115,7 @@ Result<ClusterResult> NodeAgent::fetchResult(const std::string& folder, const Co
     }
     if (std::error_code ignored;
         std::filesystem::exists(folder, ignored) && !std::filesystem::is_empty(folder, ignored)) {
-        return error(GOSSIP_TEXT("%1 exists already, and is left as it is. Move it away, or choose another name."),
+        return error(GOSSIP_TEXT("%1 already exists and was not changed. Move it away, or choose another name."),
                      {folder});
     }
     GOSSIP_TRY(

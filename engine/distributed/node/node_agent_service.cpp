@@ -104,7 +104,7 @@ Result<void> NodeService::restoreUnfinishedRun()
     const Envelope manifest = decodeEnvelope(first).value_or(Envelope());
     const Envelope orders = decodeEnvelope(second).value_or(Envelope());
     if (!std::holds_alternative<RunManifest>(manifest.payload) || !std::holds_alternative<LogEntries>(orders.payload)) {
-        return error(GOSSIP_TEXT("%1 is damaged or of another version. Start without --resume."),
+        return error(GOSSIP_TEXT("%1 is damaged or from another version. Start without --resume."),
                      {unfinishedRunFile()});
     }
     const Result<CommandLogPtr> commandLog = CommandLog::create(manifest.run, std::get<RunManifest>(manifest.payload));
@@ -132,7 +132,8 @@ void NodeService::saveUnfinishedRun()
 Error NodeService::reportLocally(const Error& why) const
 {
     m_options.notify(why.message);
-    return error(GOSSIP_TEXT("%1 cannot read its data or write its files. Its node says why, on that PC."), {m_name});
+    return error(GOSSIP_TEXT("%1 cannot read its data or write its files. See the node's output on that PC."),
+                 {m_name});
 }
 
 Scenario NodeService::localScenario(const CommandLog& commandLog) const
@@ -145,11 +146,11 @@ Scenario NodeService::localScenario(const CommandLog& commandLog) const
 Result<DatasetProfile> NodeService::prepare(const CommandLog& commandLog)
 {
     if (m_isRunning) {
-        return error(GOSSIP_TEXT("%1 is still in another run. Stop that first."), {m_name});
+        return error(GOSSIP_TEXT("%1 is still in another run. Stop that run first."), {m_name});
     }
     if (commandLog.run.usesUserDataset && m_options.dataPath.empty()) {
         return error(
-            GOSSIP_TEXT("In this run each PC learns from its own data, and %1 has none. Start its node with --data."),
+            GOSSIP_TEXT("In this run each PC trains on its own data, and %1 has none. Start its node with --data."),
             {m_name});
     }
     if (m_datasetKey != datasetKeyOf(commandLog)) {
@@ -176,7 +177,7 @@ Result<void> NodeService::joinRun(int host)
 {
     if (m_pastRuns.contains(m_commandLog->run.id)) {
         return m_guard.audited<void>(
-            *m_commandLog, error(GOSSIP_TEXT("For %1 this run is over, and it waits for the next."), {m_name}));
+            *m_commandLog, error(GOSSIP_TEXT("%1 has finished this run and is waiting for the next."), {m_name}));
     }
     GOSSIP_TRY(m_guard.audited(*m_commandLog, prepare(*m_commandLog)));
     const Scenario scenario = localScenario(*m_commandLog);
@@ -268,7 +269,7 @@ void NodeService::poll()
         const std::optional<int> host = newest->findHost(m_name);
         const Result<void> begun =
             host ? joinRun(*host)
-                 : error(GOSSIP_TEXT("%1 has no worker in this run, and waits for the next."), {m_name});
+                 : error(GOSSIP_TEXT("%1 has no worker in this run and is waiting for the next."), {m_name});
         m_agent.setState(begun  ? PcState::running
                          : host ? PcState::refused
                                 : PcState::idle,

@@ -169,12 +169,12 @@ Error SiteGuard::memoryRefusal(const CommandLog& runLog, double bytes, const Mem
     for (const std::vector<std::string>& settings : trials) {
         const Result<Scenario> other = scenarioWithSettings(runLog, settings);
         if (const Result<double> less = other ? estimate(*other) : other.error(); less && fits(*less)) {
-            return error(GOSSIP_TEXT("%1 may need %2 MB of memory for this run, and allows %3 MB (policy.memory_mb). "
-                                     "Use %4, or ask that site to raise the limit."),
+            return error(GOSSIP_TEXT("%1 may need %2 MB of memory for this run, but allows only %3 MB "
+                                     "(policy.memory_mb). Use %4, or ask that site to raise the limit."),
                          {m_name, needed, limit, formatSetOptions(settings)});
         }
     }
-    return error(GOSSIP_TEXT("%1 may need %2 MB of memory for this run, and allows %3 MB (policy.memory_mb). Use "
+    return error(GOSSIP_TEXT("%1 may need %2 MB of memory for this run, but allows only %3 MB (policy.memory_mb). Use "
                              "smaller images or fewer samples, or ask that site to raise the limit."),
                  {m_name, needed, limit});
 }
@@ -197,7 +197,7 @@ Result<void> SiteGuard::checkRunning(const CommandLog& runLog)
         return {};
     }
     const Error why = error(GOSSIP_TEXT("%1 has left the run, which was growing beyond its limit of %2 MB "
-                                        "(policy.memory_mb). Delay fewer messages, or exchange less often."),
+                                        "(policy.memory_mb). Delay fewer messages, or communicate less often."),
                             {m_name, std::to_string(m_policy.memoryMb)});
     (void)m_agent.auditLog().write(
         {m_name, {}, "leave", "accepted", {{"run", std::to_string(runLog.run.id)}, {"reason", why.str()}}});
@@ -237,7 +237,7 @@ Result<void> SiteGuard::recordDecision(const CommandLog& runLog, const Result<vo
     // No flood of requests may hide a run that takes place.
     if (const Result<void> written = m_agent.auditLog().write(line); !written) {
         m_options.notify(written.error().message);
-        return error(GOSSIP_TEXT("%1 cannot write its audit log. Its node says why, on that PC."), {m_name});
+        return error(GOSSIP_TEXT("%1 cannot write its audit log. See the node's output on that PC."), {m_name});
     }
     return {};
 }

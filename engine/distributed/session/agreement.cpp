@@ -123,8 +123,8 @@ Result<void> checkSameClasses(const std::string& name, const DatasetProfile& own
                               const DatasetProfile& theirs)
 {
     if (own.classes != theirs.classes) {
-        return error(GOSSIP_TEXT("Other classes: %1 has %2; %3 has %4. Give them the same names, or list the classes "
-                                 "of all PCs in dataset.classes."),
+        return error(GOSSIP_TEXT("The classes differ: %1 has %2; %3 has %4. Give them the same names, or list the "
+                                 "classes of all PCs in dataset.classes."),
                      {name, formatNameList(own.classes), other, formatNameList(theirs.classes)});
     }
     return {};
@@ -320,11 +320,11 @@ Result<void> checkCompatible(const std::string& name, const DatasetProfile& own,
     if (own.shape != theirs.shape || own.scaling.mean.size() != theirs.scaling.mean.size() ||
         own.scaling.deviation.size() != theirs.scaling.deviation.size() ||
         own.scaling.mean.size() != own.scaling.deviation.size()) {
-        return error(GOSSIP_TEXT("Other sizes: the samples of %1 are %2, those of %3 are %4."),
+        return error(GOSSIP_TEXT("The sample sizes differ: %1 has %2, but %3 has %4."),
                      {name, formatSampleShape(own.shape), other, formatSampleShape(theirs.shape)});
     }
     if (!run.usesUserDataset && own.samples != theirs.samples) {
-        return error(GOSSIP_TEXT("Other data: the shipped set has %2 training samples on %1, and %4 on %3."),
+        return error(GOSSIP_TEXT("The data differs: the built-in dataset has %2 training samples on %1, but %4 on %3."),
                      {name, std::to_string(own.samples), other, std::to_string(theirs.samples)});
     }
     if (own.layout != theirs.layout) {

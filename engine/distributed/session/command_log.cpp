@@ -27,7 +27,7 @@ Result<std::shared_ptr<CommandLog>> CommandLog::create(std::uint64_t id, RunMani
     if (id == 0 || scenario->clock != Clock::distributed || scenario->nodes.hosts.empty() ||
         !scenario->dataset.path.empty() || !scenario->dataset.import.exclude.empty() ||
         !scenario->dataset.import.list.empty()) {
-        return error(GOSSIP_TEXT("This is no run for several PCs."));
+        return error(GOSSIP_TEXT("This run is not set up for several PCs."));
     }
     SharedRun run{id, std::move(*scenario), runManifest.usesUserDataset};
     return std::shared_ptr<CommandLog>(new CommandLog(std::move(runManifest), std::move(run)));
@@ -116,7 +116,7 @@ Result<void> CommandLog::append(const LogEntry& signedEntry, bool hasEffect)
     const std::size_t bytes = encodeEnvelope({run.id, LogEntries{signedEntry}}).size();
     const bool isFirstStop = hasEffect && endsRun(signedEntry) && !m_isStopped;
     if (!isFirstStop && (m_signedEntries.size() >= kMaxEntries || m_bytes + bytes > kMaxBytes)) {
-        return error(GOSSIP_TEXT("This run has had %1 commands and takes no more."),
+        return error(GOSSIP_TEXT("This run has reached the limit of %1 commands."),
                      {std::to_string(m_signedEntries.size())});
     }
     LogEntry entry = signedEntry;

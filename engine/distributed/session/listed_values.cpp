@@ -160,12 +160,12 @@ std::optional<Error> describeMisfit(const Error& why, const DatasetSpec& spec, c
         DatasetSpec wider = spec;
         wider.classes.emplace_back("NAME");
         return error(GOSSIP_TEXT("%1 has a class that dataset.classes does not list. Its node shows the name on that "
-                                 "PC; add it by %2"),
+                                 "PC; add it with %2"),
                      {pc, listOptions(spec, wider)});
     }
     if (text.starts_with("dataset.import.categories:") && listedCategories(import, arguments.at(0).text)) {
         return error(GOSSIP_TEXT("At %1 the column \"%2\" has values that dataset.import.categories does not list. Its "
-                                 "node shows them on that PC. List them too, or treat all other values alike by %3"),
+                                 "node shows them on that PC. List them too, or treat all other values alike with %3"),
                      {pc, arguments[0], optionForOtherValues(spec, arguments[0].text)});
     }
     if (text.starts_with("%1: there is no column")) {

@@ -13,14 +13,14 @@ namespace gossip {
 namespace {
 
 constexpr std::array<std::pair<const char*, const char*>, 9> kPcStates{{{"idle", GOSSIP_TEXT("ready")},
-                                                                        {"preparing", GOSSIP_TEXT("reading data")},
-                                                                        {"running", GOSSIP_TEXT("taking part")},
-                                                                        {"ended", GOSSIP_TEXT("done, and ready")},
+                                                                        {"preparing", GOSSIP_TEXT("loading data")},
+                                                                        {"running", GOSSIP_TEXT("running")},
+                                                                        {"ended", GOSSIP_TEXT("finished, ready")},
                                                                         {"refused", GOSSIP_TEXT("cannot take part")},
                                                                         {"absent", GOSSIP_TEXT("not seen yet")},
-                                                                        {"silent", GOSSIP_TEXT("not answering")},
-                                                                        {"dead", GOSSIP_TEXT("long gone")},
-                                                                        {"revoked", GOSSIP_TEXT("shut out")}}};
+                                                                        {"silent", GOSSIP_TEXT("not responding")},
+                                                                        {"dead", GOSSIP_TEXT("offline")},
+                                                                        {"revoked", GOSSIP_TEXT("revoked")}}};
 
 }  // namespace
 
@@ -63,10 +63,9 @@ Result<void> requireWholeRunFolder(const Scenario& scenario, const std::string& 
 {
     std::error_code ignored;
     if (scenario.clock == Clock::distributed && std::filesystem::exists(folder + "/checkpoint", ignored)) {
-        return error(
-            GOSSIP_TEXT(
-                "%1 holds only one PC's part of a run. Take the folder of the window or of gossiplab-cli observe."),
-            {folder});
+        return error(GOSSIP_TEXT("%1 holds only one PC's part of a run. Use the folder written by the window or by "
+                                 "gossiplab-cli observe."),
+                     {folder});
     }
     return {};
 }
@@ -76,10 +75,9 @@ std::optional<LocalizedText> lateRecordingNote(const Scenario& scenario, double 
     if (scenario.clock != Clock::distributed || firstS <= scenario.evaluation.everyS) {
         return std::nullopt;
     }
-    return LocalizedText{
-        GOSSIP_TEXT("Recording began %1 s into the run: the goal may have been reached earlier, and what "
-                    "PCs that failed before had sent is not counted."),
-        {std::to_string(std::llround(std::ceil(firstS)))}};
+    return LocalizedText{GOSSIP_TEXT("Recording began %1 s into the run: the target accuracy may have been reached "
+                                     "earlier, and traffic from PCs that failed before then is not counted."),
+                         {std::to_string(std::llround(std::ceil(firstS)))}};
 }
 
 std::string toJson(const std::vector<PcStatus>& pcs)

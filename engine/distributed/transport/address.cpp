@@ -48,8 +48,8 @@ Result<std::string> normalizeAddress(const std::string& text)
     const char* const end = text.data() + text.size();
     const bool isWhole = !hasPort || std::from_chars(text.data() + written.size() + 1, end, port).ptr == end;
     if (!isHost || !isWhole || port == 0) {
-        return error(GOSSIP_TEXT("\"%1\" is no address; allowed: HOST or HOST:PORT, such as 192.168.1.20:47800 or "
-                                 "[fd00::20]:47800"),
+        return error(GOSSIP_TEXT("\"%1\" is not a valid address; it must be HOST or HOST:PORT, such as "
+                                 "192.168.1.20:47800 or [fd00::20]:47800"),
                      {truncateForDisplay(text, 60)});
     }
     return joinAddress(ip.empty() ? written : ip, std::to_string(port));

@@ -33,7 +33,8 @@ Result<std::unique_ptr<EncryptedMesh>> EncryptedMesh::open(const MeshOptions& op
     Result<MemberFile> file = MemberFile::read(options.memberFile);
     GOSSIP_TRY(file);
     if (zmq_has("curve") == 0) {
-        return error(GOSSIP_TEXT("This system's ZeroMQ cannot encrypt (CURVE), so no other PC is spoken to."));
+        return error(GOSSIP_TEXT(
+            "This system's ZeroMQ does not support encryption (CURVE), so it cannot connect to other PCs."));
     }
     std::unique_ptr<EncryptedMesh> mesh(new EncryptedMesh(std::move(*file), options.memberFile));
     mesh->m_listKeeper.createsListFile = options.port.has_value();

@@ -74,7 +74,7 @@ Error notSignedError()
 
 Error invalidMemberFileError(const std::string& path)
 {
-    return error(GOSSIP_TEXT("%1 is no member file, or it was altered. Ask the cluster's owner for an invitation."),
+    return error(GOSSIP_TEXT("%1 is not a member file, or it was altered. Ask the cluster's owner for an invitation."),
                  {path});
 }
 
@@ -167,7 +167,8 @@ Result<MemberFile> MemberFile::read(const std::string& path)
 try {
     const std::optional<std::string> text = platform::readFile(path, 4 * MemberList::kMaxBytes);
     if (!text) {
-        return error(GOSSIP_TEXT("The member file %1 cannot be read. Is it there, and is it this user's?"), {path});
+        return error(GOSSIP_TEXT("The member file %1 cannot be read. Check that it exists and belongs to this user."),
+                     {path});
     }
     const SortedJson json = parseShallow(*text);
     MemberFile file{

@@ -50,7 +50,7 @@ Result<MemberList> uniteMemberLists(MemberList list, const MemberList& other, co
         list.sign(owner);
     }
     if (list.text.size() > MemberList::kMaxBytes) {
-        return error(GOSSIP_TEXT("The list of members is full (%1 at a time). Make a new cluster."),
+        return error(GOSSIP_TEXT("The list of members is full (%1 at a time). Create a new cluster."),
                      {std::to_string(kMaxMembers)});
     }
     return list;

@@ -93,7 +93,7 @@ Result<void> requirePathUnused(const std::string& path)
 {
     std::error_code ignored;  // The later write reports a more useful error.
     return std::filesystem::exists(path, ignored)
-               ? error(GOSSIP_TEXT("%1 exists already, and is left as it is. Move it away, or choose another name."),
+               ? error(GOSSIP_TEXT("%1 already exists and was not changed. Move it away, or choose another name."),
                        {path})
                : Result<void>();
 }
@@ -114,16 +114,16 @@ Result<void> checkNewName(const std::string& name, const MemberList& list)
     constexpr std::size_t kMaxEntryBytes = 1024;
     if (name.empty() || !decodeUtf8(name) || truncateForDisplay(name, kMaxMemberNameLength) != name ||
         name.find_first_of(" /\\:*?\"<>|.,;=%") != std::string::npos) {
-        return error(GOSSIP_TEXT("\"%1\" is no name for a PC; allowed: up to %2 letters, digits, - and _"),
+        return error(GOSSIP_TEXT("\"%1\" is not a valid PC name; use up to %2 letters, digits, - and _"),
                      {truncateForDisplay(name, kMaxMemberNameLength), std::to_string(kMaxMemberNameLength)});
     }
     const std::vector<std::string> names = activeMemberNames(list);
     if (std::find(names.begin(), names.end(), name) != names.end()) {
-        return error(GOSSIP_TEXT("%1 is a member already. If its file is lost, revoke it and invite it again."),
+        return error(GOSSIP_TEXT("%1 is already a member. If its file is lost, revoke it and invite it again."),
                      {name});
     }
     if (names.size() >= kMaxMembers || list.text.size() + kMaxEntryBytes > MemberList::kMaxBytes) {
-        return error(GOSSIP_TEXT("The list of members is full (%1 at a time). Make a new cluster."),
+        return error(GOSSIP_TEXT("The list of members is full (%1 at a time). Create a new cluster."),
                      {std::to_string(kMaxMembers)});
     }
     return {};
@@ -140,7 +140,7 @@ Result<Roles> parseRoles(const std::vector<std::string>& names)
                      : name == "controller" ? &roles.controller
                                             : nullptr;
         if (role == nullptr) {
-            return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: %3"),
+            return error(GOSSIP_TEXT("%1: %2 is not valid; it must be one of %3"),
                          {"roles", name, "worker, observer, controller"});
         }
         *role = true;
@@ -220,7 +220,7 @@ Result<void> revokeMember(const std::string& folder, const std::string& name)
     return editMemberList(folder, [&](const Signer& owner, MemberList& list) -> Result<void> {
         if (std::ranges::count(list.members, name, &Member::name) == 0 || name == kOwnerName) {
             const std::vector<std::string> names = activeMemberNames(list);
-            return error(GOSSIP_TEXT("Nobody was invited as %1; invited are: %2"),
+            return error(GOSSIP_TEXT("No PC was invited as %1; the invited PCs are %2"),
                          {name, formatNameList(std::span(names).subspan(1))});
         }
         for (Member& member : list.members) {  // After a merge, two entries may have the name.
