@@ -67,7 +67,6 @@ constexpr auto kEffectRules = std::to_array<EffectRule>({
     {"workload_options.dimension", [](const Scenario& s) { return !hasTrainingWorkload(s); }},
     {"workload_options.start", [](const Scenario& s) { return s.workload == Workload::averaging; }},
     {"dataset.id", trainsOnBuiltInData},
-    {"dataset.path", trainsOnUserData},
     {"dataset.surface", [](const Scenario& s) { return trainsOnBuiltInData(s) && s.dataset.id == "surface"; }},
     {"dataset.import.good_class", hasTrainingWorkload},
     {"dataset.import", trainsOnUserData},

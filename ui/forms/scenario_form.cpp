@@ -6,6 +6,7 @@
 #include "ui/forms/groups_text.h"
 
 #include <gossip/protocols/catalog.h>
+#include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/key_labels.h>
 #include <gossip/scenario/parser.h>
 #include <gossip/topology/topology_catalog.h>
@@ -194,34 +195,9 @@ std::string defaultTopologyValue(const std::string& path)
     return {};
 }
 
-bool isProtocolParameter(const gossip::Scenario& scenario, const std::string& path, std::string& key)
-{
-    const gossip::ProtocolInfo* protocol = gossip::findProtocol(scenario.protocol.id);
-    if (protocol == nullptr || !startsWith(path, "protocol.")) {
-        return false;
-    }
-    key = path.substr(std::string_view("protocol.").size());
-    return std::any_of(protocol->parameters.begin(), protocol->parameters.end(),
-                       [&key](const auto& parameter) { return parameter.key == key; });
-}
-
 QString stringFromJson(const std::string& json)
 {
     return parseJsonValue(json).toString();
-}
-
-/// Returns true if a protocol parameter applies, given the value of the nearest preceding choice parameter.
-bool parameterApplies(const gossip::Scenario& scenario, const std::string& key)
-{
-    const auto& all = gossip::findProtocol(scenario.protocol.id)->parameters;
-    const auto info = std::find_if(all.begin(), all.end(), [&key](const auto& each) { return each.key == key; });
-    const auto choice = std::find_if(std::make_reverse_iterator(info), all.rend(),
-                                     [](const auto& each) { return !each.choices.empty(); });
-    if (info == all.end() || info->onlyFor.empty() || choice == all.rend()) {
-        return true;
-    }
-    const std::string word = stringFromJson(gossip::fieldValue(scenario, "protocol." + choice->key)).toStdString();
-    return std::find(info->onlyFor.begin(), info->onlyFor.end(), word) != info->onlyFor.end();
 }
 
 std::vector<std::string> workerNamesBySite(const gossip::Groups& groups, int workers)
@@ -474,68 +450,18 @@ std::vector<FormField> simpleFormFields(const gossip::Scenario& scenario)
 
 bool fieldApplies(const gossip::Scenario& scenario, const std::string& path)
 {
-    const auto& partition = scenario.dataset.partition.kind;
-    const auto& schedule = scenario.training.schedule.kind;
-    const bool trains = scenario.workload == gossip::Workload::training;
-    if (!trains && (startsWith(path, "dataset.") || startsWith(path, "model.") || startsWith(path, "training.") ||
-                    startsWith(path, "evaluation.") || path == "stop.epochs" || path == "stop.target_accuracy")) {
+    if (!gossip::hasEffect(scenario, path == kNumbersPath ? kStartPath : path)) {
         return false;
     }
-    if (path == "workload_options.dimension") {
-        return !trains;
-    }
-    if (path == kStartPath || path == kNumbersPath) {
-        return scenario.workload == gossip::Workload::averaging;
-    }
-    if (path == "dataset.id") {
-        return scenario.dataset.path.empty();  // With a path, the id would name a dataset that is not used.
-    }
-    if (startsWith(path, "dataset.surface.")) {
-        return scenario.dataset.path.empty() && scenario.dataset.id == "surface";
-    }
-    if (path == "dataset.split.validation_share") {
-        return scenario.dataset.path.empty();  // A built-in dataset has no import page.
-    }
-    if (path == "dataset.split.seed") {
-        return scenario.dataset.path.empty() && scenario.dataset.split.validationShare > 0.0;
+    if (scenario.workload != gossip::Workload::training &&
+        (startsWith(path, "training.") || startsWith(path, "evaluation."))) {
+        return false;
     }
     if (startsWith(path, "dataset.import.") || startsWith(path, "dataset.split.")) {
-        return false;  // These are edited on the import page, where their effect is visible.
+        // These are edited on the import page, where their effect is visible. A built-in dataset has no such page.
+        return scenario.dataset.path.empty() && startsWith(path, "dataset.split.");
     }
-    if (path == "dataset.partition.alpha") {
-        return partition == PartitionKind::dirichlet;
-    }
-    if (path == "dataset.partition.shards_per_worker") {
-        return partition == PartitionKind::shards;
-    }
-    if (path == "dataset.partition.labels_per_worker") {
-        return partition == PartitionKind::labels;
-    }
-    if (path == "dataset.partition.exponent") {
-        return partition == PartitionKind::quantity;
-    }
-    if (path == kClassesPath) {
-        return partition == PartitionKind::groups;
-    }
-    if (path == "training.schedule.factor" || path == kEpochsPath) {
-        return schedule == Schedule::step;
-    }
-    if (path == "training.momentum" || path == "training.nesterov") {
-        return scenario.training.optimizer == gossip::Optimizer::sgd;
-    }
-    if (path == "training.schedule.decay_share") {
-        return schedule == Schedule::wsd;
-    }
-    if (path == "training.schedule.epochs") {
-        return scenario.training.schedule.needsLength();
-    }
-    if (startsWith(path, "topology.")) {
-        return isTopologyField(scenario, path);
-    }
-    if (std::string key; isProtocolParameter(scenario, path, key)) {
-        return parameterApplies(scenario, key);
-    }
-    return true;
+    return !startsWith(path, "topology.") || isTopologyField(scenario, path);
 }
 
 std::string formValue(const gossip::Scenario& scenario, const std::string& path)

@@ -204,7 +204,6 @@ std::string allowedValuesText(const Json& key)
     return allowed + (allowed.empty() ? "" : "; ") + "default: " + (value.is_number() ? number(value) : value.dump());
 }
 
-/// Formats a catalog for the terminal: each entry's id, its help text and the details specific to its kind.
 std::string spectralGapsText(const Json& topology)
 {
     const Json& pushGap = topology["push_spectral_gap"];
@@ -213,6 +212,7 @@ std::string spectralGapsText(const Json& topology)
            (pushGap.is_null() ? "" : ", " + formatFixed(pushGap.get<double>(), 4) + " (GoSGD)");
 }
 
+/// Formats a catalog for the terminal: each entry's id, its help text and the details specific to its kind.
 std::string listText(const Json& list)
 {
     std::string text;
