@@ -47,12 +47,10 @@ struct HeatMargins {
 void drawHeatCell(const report::HeatMap::Cell& cell, const QRectF& rect, const FigureContext& context)
 {
     bool isStrong = false;
-    if (!cell.score) {
-        context.canvas.fillRect(rect, QStringLiteral("background"));
-    } else if (cell.isMistake) {
+    if (cell.score && cell.isMistake) {
         context.canvas.fillRect(rect, QStringLiteral("failed"), 0.12 + 0.88 * std::min(1.0, 1.6 * *cell.score));
         isStrong = *cell.score > 0.3;
-    } else {
+    } else if (cell.score) {
         fillWithHeat(cornersOf(rect), *cell.score, context.canvas);
         isStrong = *cell.score > 0.55;
     }
@@ -127,6 +125,7 @@ FigureLayout drawBody(const report::HeatMap& figure, const QRectF& rect, const F
     const QRectF plot(rect.left() + margins.left, rect.top() + margins.top,
                       cell.width() * double(figure.columnNames.size()), cell.height() * rows);
     layout.plot = plot;
+    canvas.fillRect(plot, QStringLiteral("background"));  // Shows through where a cell has no value.
     drawTitleLeft(context.text(figure.rowTitle), rect, plot, canvas);
     drawTitleBelow(context.text(figure.columnTitle), {rect.topLeft(), QSizeF(rect.width(), kFigureTextRow)}, plot,
                    canvas);

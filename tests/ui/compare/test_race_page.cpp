@@ -10,6 +10,8 @@
 #include "ui/compare/race_presentation.h"
 #include "ui/session/workspace.h"
 
+#include <gossip/protocols/catalog.h>
+
 #include <QAbstractButton>
 #include <QComboBox>
 #include <QDir>
@@ -333,5 +335,3 @@ void TestRacePage::withoutATargetAllTrainForTheBudgetInSteps()
 
 QTEST_MAIN(TestRacePage)
 #include "test_race_page.moc"
-
-#include <gossip/protocols/catalog.h>
