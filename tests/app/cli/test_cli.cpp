@@ -127,7 +127,7 @@ void TestCli::badInputIsOneSentenceAndExitTwo_data()
                                                       "pixels; it must be between 0 (no cropping) and 12";
     QTest::newRow("file that is no archive")
         << withSetting("dataset.path=small.json") << "small.json holds data in the format JSON";
-    QTest::newRow("folder without data") << withSetting("dataset.path=.") << "holds no data set that is known";
+    QTest::newRow("folder without data") << withSetting("dataset.path=.") << "contains no recognizable dataset";
     QTest::newRow("unknown topology") << withSetting("topology.id=web") << "web";
     QTest::newRow("parameter of another topology") << withSetting("topology.degree=4") << "topology.degree";
     QTest::newRow("torus of a prime number")
@@ -201,12 +201,12 @@ void TestCli::badDataIsOneSentenceAndExitTwo_data()
     QTest::addColumn<QString>("reason");
     const QByteArray packed = gzip(images(40, 6, 5));
     QTest::newRow("cut off gzip") << "train-images-idx3-ubyte.gz" << packed.left(packed.size() / 2)
-                                  << "cut off in the middle of its gzip data";
+                                  << "truncated gzip data";
     QTest::newRow("label out of range") << "t10k-labels-idx1-ubyte" << labels(20, 13)
-                                        << "label 10 of picture 10 is out of range";
-    QTest::newRow("counts differ") << "train-labels-idx1-ubyte.gz" << labels(39) << "40 pictures but";
+                                        << "label 10 of image 10 is out of range";
+    QTest::newRow("counts differ") << "train-labels-idx1-ubyte.gz" << labels(39) << "40 images but";
     QTest::newRow("no IDX file") << "t10k-images-idx3-ubyte" << QByteArray("<!DOCTYPE html>")
-                                 << "not an IDX file of pictures";
+                                 << "not an IDX file of images";
 }
 
 void TestCli::badDataIsOneSentenceAndExitTwo()

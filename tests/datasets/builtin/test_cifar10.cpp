@@ -168,7 +168,7 @@ void TestCifar10::badFilesAreOneSentence_data()
     QTest::addColumn<QByteArray>("content");  // Null means that the file is missing.
     QTest::addColumn<QString>("sentence");
     const QString records = QStringLiteral(
-        "%1/data_batch_2.bin is no batch of CIFAR-10: it must hold 1 to 10000 whole records of 3073 bytes; "
+        "%1/data_batch_2.bin is not a CIFAR-10 batch: it must hold 1 to 10000 whole records of 3073 bytes; "
         "copy or download it again");
     QTest::newRow("missing batch") << "data_batch_4.bin" << QByteArray()
                                    << "There is no file data_batch_4.bin in %1; CIFAR-10 has data_batch_1.bin to "
@@ -184,16 +184,16 @@ void TestCifar10::badFilesAreOneSentence_data()
     wrongLabel[2 * cifarfiles::kRecord] = 10;
     QTest::newRow("label out of range")
         << "data_batch_2.bin" << wrongLabel
-        << "%1/data_batch_2.bin: label 10 of picture 2 is out of range; the 10 classes have labels 0 to 9";
-    const QString names = QStringLiteral("%1/batches.meta.txt is no list of class names: allowed are at most 256 lines "
-                                         "of printable UTF-8 with up to 100 bytes");
+        << "%1/data_batch_2.bin: label 10 of image 2 is out of range; the 10 classes have labels 0 to 9";
+    const QString names = QStringLiteral("%1/batches.meta.txt is not a list of class names; it must have at most 256 "
+                                         "lines of printable UTF-8, each of up to 100 bytes");
     QTest::newRow("names not UTF-8") << "batches.meta.txt" << QByteArray("cat\n\xFF\xFE\n") << names;
     QTest::newRow("names not printable") << "batches.meta.txt" << QByteArray("cat\nd\x01g\n") << names;
     QTest::newRow("name too long") << "batches.meta.txt" << QByteArray(101, 'a') << names;
     QTest::newRow("too many names") << "batches.meta.txt" << QByteArray("a\n").repeated(257) << names;
     QTest::newRow("fewer names than labels")
         << "batches.meta.txt" << QByteArray("cat\ndog\n")
-        << "%1/data_batch_1.bin: label 2 of picture 2 is out of range; the 2 classes have labels 0 to 1";
+        << "%1/data_batch_1.bin: label 2 of image 2 is out of range; the 2 classes have labels 0 to 1";
 }
 
 void TestCifar10::badFilesAreOneSentence()
@@ -216,9 +216,9 @@ void TestCifar10::hostileArchivesAreOneSentence_data()
     const QByteArray good = cifarfiles::tar(cifarfiles::wholeSet());
     const QByteArray packed = idxfiles::gzip(good);
     const QString damaged =
-        QStringLiteral("%1 is no tar archive, or it is damaged or cut off; copy or download it again");
+        QStringLiteral("%1 is not a tar archive, or it is damaged or truncated; copy or download it again");
     const QString large =
-        QStringLiteral("%1 holds far more than a data set of this kind; it is damaged or another file");
+        QStringLiteral("%1 is far too large for a dataset of this kind; it is damaged or the wrong file");
     QTest::newRow("empty file") << QByteArray("") << "%1 is empty; copy, download or save it again";
     QTest::newRow("text") << QByteArray("hello, world\n").repeated(100) << damaged;
     QTest::newRow("nothing in it") << cifarfiles::tarEnd()
@@ -226,9 +226,9 @@ void TestCifar10::hostileArchivesAreOneSentence_data()
                                       "data_batch_5.bin and test_batch.bin";
     QTest::newRow("cut off") << good.left(20000) << damaged;
     QTest::newRow("gzip cut off") << packed.left(packed.size() / 2)
-                                  << "%1 is cut off in the middle of its gzip data; copy or download it again";
+                                  << "%1 has truncated gzip data; copy or download it again";
     QTest::newRow("gzip cut off in its checksum")
-        << packed.chopped(6) << "%1 is cut off in the middle of its gzip data; copy or download it again";
+        << packed.chopped(6) << "%1 has truncated gzip data; copy or download it again";
     QByteArray wrongSum = packed;
     wrongSum[wrongSum.size() - 6] = char(wrongSum[wrongSum.size() - 6] ^ 1);
     QTest::newRow("gzip with a wrong checksum") << wrongSum << "%1 has damaged gzip data; copy or download it again";
@@ -236,7 +236,7 @@ void TestCifar10::hostileArchivesAreOneSentence_data()
     QTest::newRow("a file twice") << good.chopped(1024) +
                                          cifarfiles::tarFile("x/data_batch_3.bin", cifarfiles::batch(0, 1)) +
                                          cifarfiles::tarEnd()
-                                  << "%1: data_batch_3.bin is there twice; which one is meant cannot be told";
+                                  << "%1: data_batch_3.bin exists twice; remove one of the copies";
     QTest::newRow("an entry of 8 GB") << cifarfiles::tarHeader("big", (qint64(1) << 33U) - 1) + good << large;
     QTest::newRow("a batch of 1 GB") << cifarfiles::tarHeader("data_batch_1.bin", qint64(1) << 30U) +
                                             QByteArray(4096, '\0')
@@ -245,7 +245,7 @@ void TestCifar10::hostileArchivesAreOneSentence_data()
     QTest::newRow("32 MB after the end") << idxfiles::gzip(good + QByteArray(32 << 20, '\0')) << large;
     QTest::newRow("half a record") << cifarfiles::tarFile("data_batch_1.bin", QByteArray(100, '\0')) +
                                           cifarfiles::tarEnd()
-                                   << "%1: data_batch_1.bin is no batch of CIFAR-10: it must hold 1 to 10000 whole "
+                                   << "%1: data_batch_1.bin is not a CIFAR-10 batch: it must hold 1 to 10000 whole "
                                       "records of 3073 bytes; copy or download it again";
 }
 
@@ -263,10 +263,11 @@ void TestCifar10::otherCifarVariantsAreIdentified_data()
     QTest::addColumn<QString>("name");
     QTest::addColumn<QStringList>("files");
     QTest::addColumn<QString>("sentence");
-    const QString python = QStringLiteral("%1 is the Python version of CIFAR-10; take the binary version, "
+    const QString python = QStringLiteral("%1 is the Python version of CIFAR-10; use the binary version, "
                                           "cifar-10-binary.tar.gz");
-    const QString hundred = QStringLiteral("%1 is CIFAR-100, which is not read; take CIFAR-10, the binary version, "
-                                           "cifar-10-binary.tar.gz");
+    const QString hundred =
+        QStringLiteral("%1 is CIFAR-100, which is not supported; use the binary version of CIFAR-10, "
+                       "cifar-10-binary.tar.gz");
     QTest::newRow("CIFAR-10, Python") << "cifar-10-batches-py"
                                       << QStringList{"data_batch_1", "data_batch_2", "test_batch", "batches.meta"}
                                       << python;
@@ -321,7 +322,7 @@ void TestCifar10::cancellingStopsTheLoad()
     int calls = 0;
     const auto data = datasets::load(spec(at("c")), [&calls](double) { return ++calls < 3; });
     QVERIFY(!data);
-    QCOMPARE(QString::fromStdString(data.error().str()), QStringLiteral("Loading the data set was cancelled"));
+    QCOMPARE(QString::fromStdString(data.error().str()), QStringLiteral("Loading the dataset was canceled"));
     QCOMPARE(calls, 3);
 }
 
@@ -369,7 +370,7 @@ void TestCifar10::catalogueFindsFolderAndArchive()
     QVERIFY(!absent);
     QCOMPARE(QString::fromStdString(absent.error().str()),
              QStringLiteral("CIFAR-10 was not found. Put cifar-10-binary.tar.gz or the folder cifar-10-batches-bin "
-                            "into %1, or say in dataset.path where it is.")
+                            "into %1, or set dataset.path to its location.")
                  .arg(at("gossiplab/datasets")));
     QVERIFY2(installHintText.contains(at("gossiplab/datasets")), qPrintable(installHintText));
     QVERIFY(after);

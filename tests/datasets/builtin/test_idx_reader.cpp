@@ -145,10 +145,10 @@ void TestIdxReader::formatVariantsGiveTheSameContent()
     }
     const auto color = readIdxImages(at(header(0x804, {1, 3, 4, 3}) + QByteArray(36, 'x')));
     QVERIFY(!color);
-    QVERIFY(color.error().str().find("pictures with 3 values a pixel") != std::string::npos);
+    QVERIFY(color.error().str().find("images with 3 channels") != std::string::npos);
     const auto negative = readIdxLabels(at(header(0xC01, {2}) + number(3) + number(0xFFFFFFFFU)));
     QVERIFY(!negative);
-    QVERIFY(negative.error().str().find("label -1 of picture 1 is not possible") != std::string::npos);
+    QVERIFY(negative.error().str().find("label -1 of image 1 is out of range") != std::string::npos);
 }
 
 void TestIdxReader::aLimitReadsTheFirstImagesOnly()
@@ -170,25 +170,24 @@ void TestIdxReader::hostileImagesAreOneSentence_data()
     QTest::addColumn<QString>("reason");
     const QByteArray good = images(4, 3, 2);
     QByteArray packed = gzip(good);
-    QTest::newRow("empty") << QByteArray() << "ends too early";
-    QTest::newRow("cut in the header") << good.left(13) << "ends too early";
-    QTest::newRow("cut in the pictures") << good.left(good.size() - 1) << "ends too early";
-    QTest::newRow("one byte more") << good + 'x' << "more than its header says";
+    QTest::newRow("empty") << QByteArray() << "is truncated";
+    QTest::newRow("cut in the header") << good.left(13) << "is truncated";
+    QTest::newRow("cut in the pictures") << good.left(good.size() - 1) << "is truncated";
+    QTest::newRow("one byte more") << good + 'x' << "longer than its header says";
     QTest::newRow("labels instead") << labels(4) << "starts with 0x00000801 instead of 0x00000803";
     QTest::newRow("a PNG picture") << QByteArray("\x89PNG\r\n\x1a\n0123456789") << "starts with 0x89504e47";
     QTest::newRow("floats") << header(0xD03, {1, 1, 1}) + "abcd"
                             << "starts with 0x00000d03";
     QTest::newRow("no picture") << header(0x803, {0, 28, 28}) << "0 entries";
-    QTest::newRow("no height") << header(0x803, {1, 0, 28}) << "28 × 0 pixels are not possible";
-    QTest::newRow("no width") << header(0x803, {1, 28, 0}) << "0 × 28 pixels are not possible";
+    QTest::newRow("no height") << header(0x803, {1, 0, 28}) << "28 × 0 pixels are not supported";
+    QTest::newRow("no width") << header(0x803, {1, 28, 0}) << "0 × 28 pixels are not supported";
     QTest::newRow("too wide") << header(0x803, {1, 1, 1025}) + QByteArray(1025, 'x')
-                              << "1025 × 1 pixels are not possible";
+                              << "1025 × 1 pixels are not supported";
     QTest::newRow("sizes that overflow 64 bits")
-        << header(0x803, {0xFFFFFFFFU, 0xFFFFFFFFU, 0xFFFFFFFFU}) << "not possible";
-    QTest::newRow("packed, cut in the data")
-        << packed.left(packed.size() - 9) << "cut off in the middle of its gzip data";
-    QTest::newRow("packed, checksum missing") << packed.left(packed.size() - 8) << "cut off";
-    QTest::newRow("packed, cut in gzip's header") << packed.left(5) << "cut off";
+        << header(0x803, {0xFFFFFFFFU, 0xFFFFFFFFU, 0xFFFFFFFFU}) << "not supported";
+    QTest::newRow("packed, cut in the data") << packed.left(packed.size() - 9) << "truncated gzip data";
+    QTest::newRow("packed, checksum missing") << packed.left(packed.size() - 8) << "truncated gzip data";
+    QTest::newRow("packed, cut in gzip's header") << packed.left(5) << "truncated gzip data";
     QTest::newRow("packed, garbage behind") << packed + "garbage!"
                                             << "damaged gzip data";
     QByteArray wrongSum = packed;
@@ -196,7 +195,7 @@ void TestIdxReader::hostileImagesAreOneSentence_data()
     QTest::newRow("packed, wrong checksum") << wrongSum << "damaged gzip data";
     packed[2] = 9;
     QTest::newRow("packed, unknown method") << packed << "damaged gzip data";
-    QTest::newRow("packed, more than it says") << gzip(good + QByteArray(100000, 'x')) << "more than its header says";
+    QTest::newRow("packed, more than it says") << gzip(good + QByteArray(100000, 'x')) << "longer than its header says";
     QTest::newRow("packed twice") << gzip(gzip(good)) << "starts with 0x1f8b";
 }
 
@@ -220,9 +219,9 @@ void TestIdxReader::hostileLabelsAreOneSentence_data()
     QTest::addColumn<QString>("reason");
     QTest::newRow("pictures instead") << images(4, 3, 2) << "starts with 0x00000803 instead of 0x00000801";
     QTest::newRow("none") << header(0x801, {0}) << "0 entries";
-    QTest::newRow("fewer than it says") << labels(9).left(16) << "ends too early";
-    QTest::newRow("more than it says") << labels(9) + '\1' << "more than its header says";
-    QTest::newRow("four thousand million") << header(0x801, {0xFFFFFFFFU}) << "ends too early";
+    QTest::newRow("fewer than it says") << labels(9).left(16) << "is truncated";
+    QTest::newRow("more than it says") << labels(9) + '\1' << "longer than its header says";
+    QTest::newRow("four thousand million") << header(0x801, {0xFFFFFFFFU}) << "is truncated";
 }
 
 void TestIdxReader::hostileLabelsAreOneSentence()
@@ -256,13 +255,13 @@ void TestIdxReader::theHeadersClaimIsCheckedBeforeMemoryIsTaken()
     const auto claim = idxfiles::header(0x803, {0xFFFFFFFFU, 32, 32});
     const auto lie = readIdxImages(idxfiles::write(folder(), QStringLiteral("lie"), claim + 'x').toStdString());
     QVERIFY(!lie);
-    QVERIFY(QString::fromStdString(lie.error().str()).contains(QStringLiteral("ends too early")));
+    QVERIFY(QString::fromStdString(lie.error().str()).contains(QStringLiteral("is truncated")));
     const QByteArray bomb = idxfiles::gzip(idxfiles::header(0x803, {2000, 1024, 1024})) + QByteArray(3 << 20, '\0');
     const auto large = readIdxImages(idxfiles::write(folder(), QStringLiteral("bomb"), bomb).toStdString());
     QVERIFY(!large);
-    QVERIFY2(
-        QString::fromStdString(large.error().str()).contains(QStringLiteral("holds 2000 MB, more than the 1024 MB")),
-        large.error().str().c_str());
+    QVERIFY2(QString::fromStdString(large.error().str())
+                 .contains(QStringLiteral("holds 2000 MB, more than the limit of 1024 MB")),
+             large.error().str().c_str());
 }
 
 void TestIdxReader::aGzipBombIsReadOnlyToItsDeclaredSize()
@@ -274,7 +273,7 @@ void TestIdxReader::aGzipBombIsReadOnlyToItsDeclaredSize()
     const auto images =
         readIdxImages(idxfiles::write(folder(), QStringLiteral("bomb.gz"), bomb.left(bomb.size() - 9)).toStdString());
     QVERIFY(!images);
-    QVERIFY2(QString::fromStdString(images.error().str()).contains(QStringLiteral("more than its header says")),
+    QVERIFY2(QString::fromStdString(images.error().str()).contains(QStringLiteral("longer than its header says")),
              images.error().str().c_str());
 }
 
@@ -320,10 +319,9 @@ void TestIdxReader::foldersThatDoNotFitTogetherAreOneSentence_data()
     QTest::newRow("missing pictures") << testImages << QByteArray()
                                       << "There is no file t10k-images-idx3-ubyte or t10k-images-idx3-ubyte.gz";
     QTest::newRow("missing labels") << testLabels << QByteArray() << "There is no file t10k-labels-idx1-ubyte";
-    QTest::newRow("another number of labels") << testLabels << labels(19) << "holds 20 pictures but";
+    QTest::newRow("another number of labels") << testLabels << labels(19) << "holds 20 images but";
     QTest::newRow("another size") << testImages << images(20, 5, 6) << "differ in size";
-    QTest::newRow("label beyond training's")
-        << testLabels << labels(20, 11) << "label 10 of picture 10 is out of range";
+    QTest::newRow("label beyond training's") << testLabels << labels(20, 11) << "label 10 of image 10 is out of range";
 }
 
 void TestIdxReader::foldersThatDoNotFitTogetherAreOneSentence()
@@ -413,7 +411,7 @@ void TestIdxReader::ambiguousFoldersRequireAChoice()
     spec.path = raw.path().toStdString();
     const auto several = load(spec);
     QVERIFY(!several);
-    QCOMPARE(several.error().str(), spec.path + " holds several data sets; name a file of the one that is meant: "
+    QCOMPARE(several.error().str(), spec.path + " contains several datasets; specify a file of the one to use: "
                                                 "emnist-digits-train-images-idx3-ubyte.gz, "
                                                 "emnist-mnist-train-images-idx3-ubyte.gz");
     spec.path += "/emnist-mnist-train-images-idx3-ubyte.gz";
@@ -423,7 +421,7 @@ void TestIdxReader::ambiguousFoldersRequireAChoice()
     const auto twoFolders = load(spec);
     QVERIFY(!twoFolders);
     QCOMPARE(twoFolders.error().str(), "dataset.path: " + spec.path +
-                                           " holds several data sets; name the folder of one, such as " + spec.path +
+                                           " holds several datasets; name the folder of one, such as " + spec.path +
                                            "/EMNIST/raw");
 }
 
@@ -438,7 +436,7 @@ void TestIdxReader::aLabelOutOfRangeOfFashionMnistIsOneSentence()
     qunsetenv("GOSSIPLAB_DATA");
     QVERIFY(!data);
     QVERIFY2(QString::fromStdString(data.error().str())
-                 .contains(QStringLiteral("label 10 of picture 10 is out of range; the 10 classes have labels 0 to 9")),
+                 .contains(QStringLiteral("label 10 of image 10 is out of range; the 10 classes have labels 0 to 9")),
              data.error().str().c_str());
 }
 
@@ -482,7 +480,7 @@ void TestIdxReader::anUnknownDatasetIsOneSentence()
     spec.id = "imagenet";
     const auto data = load(spec);
     QVERIFY(!data);
-    QVERIFY(QString::fromStdString(data.error().str()).contains(QStringLiteral("no data set \"imagenet\"")));
+    QVERIFY(QString::fromStdString(data.error().str()).contains(QStringLiteral("no dataset \"imagenet\"")));
 }
 
 void TestIdxReader::fashionMnistIsTheRealOne()

@@ -266,10 +266,9 @@ void TestImageDecoding::unreadableImagesGiveOneError_data()
 {
     QTest::addColumn<QByteArray>("file");
     QTest::addColumn<QString>("sentence");
-    const QString noImage =
-        QStringLiteral("It is no JPEG, PNG, BMP, PGM, PPM, TIFF or WebP picture, whatever its name says");
-    const QString cutOff = QStringLiteral("The file ends in the middle of the picture; copy it again");
-    const QString damaged = QStringLiteral("The picture is damaged; save or copy it again");
+    const QString noImage = QStringLiteral("The content is not a JPEG, PNG, BMP, PGM, PPM, TIFF or WebP image");
+    const QString cutOff = QStringLiteral("The image file is truncated; copy it again");
+    const QString damaged = QStringLiteral("The image is damaged; save or copy it again");
     const QImage image = images::colourful(300, 200);
     QTest::newRow("empty") << QByteArray("") << "The file is empty";
     QTest::newRow("a text") << QByteArray("not found") << noImage;
@@ -291,19 +290,17 @@ void TestImageDecoding::unreadableImagesGiveOneError_data()
     QTest::newRow("png, pixels damaged") << png.replace(png.size() / 2, 8, "01234567") << damaged;
     // A few bytes that claim to be 60,000 × 60,000 pixels.
     const QByteArray header = QByteArray("\0\0\xEA\x60\0\0\xEA\x60\x08\x02\0\0\0", 13);
-    QTest::newRow("png, giant")
-        << written(image, "png").left(8) + chunk("IHDR", header) + chunk("IDAT", qCompress("x").mid(4)) +
-               chunk("IEND", {})
-        << "Its 60000 × 60000 pixels would take 10303 MB of memory, and 1024 MB are allowed; make "
-           "it smaller or cut it into pieces";
+    QTest::newRow("png, giant") << written(image, "png").left(8) + chunk("IHDR", header) +
+                                       chunk("IDAT", qCompress("x").mid(4)) + chunk("IEND", {})
+                                << "Its 60000 × 60000 pixels would take 10303 MB of memory, but the limit is 1024 MB; "
+                                   "make it smaller or cut it into tiles";
     // A progressive JPEG is held in memory at full size, even if it is scaled down.
     QByteArray progressive = written(image, "jpeg");
     const qsizetype frame = progressive.indexOf(QByteArray("\xFF\xC0\0\x11", 4));
     progressive.replace(frame, 9, QByteArray("\xFF\xC2\0\x11\x08\xEA\x60\xEA\x60", 9));
-    QTest::newRow("jpeg, progressive and giant")
-        << progressive
-        << "Its 60000 × 60000 pixels would take 20813 MB of memory, and 1024 MB are allowed; make it smaller or cut it "
-           "into pieces";
+    QTest::newRow("jpeg, progressive and giant") << progressive
+                                                 << "Its 60000 × 60000 pixels would take 20813 MB of memory, but the "
+                                                    "limit is 1024 MB; make it smaller or cut it into tiles";
 }
 
 void TestImageDecoding::unreadableImagesGiveOneError()
@@ -469,7 +466,7 @@ void TestImageDecoding::invalidPreprocessingIsRejected()
     const auto sample = datasets::applyPreprocessing(text.toStdString(), file);
     QVERIFY(!sample);
     QCOMPARE(sample.error().str(),
-             std::string("How the pictures were prepared is written in a way that this version does not know"));
+             std::string("The image preprocessing is stored in a format that this version cannot read"));
 }
 
 QTEST_GUILESS_MAIN(TestImageDecoding)

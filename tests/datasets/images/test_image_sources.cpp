@@ -172,7 +172,7 @@ void TestImageSources::everyLayoutIsRecognised_data()
     row("beside training and test",
         named({"part/train/good/1.png", "part/test/bad/1.png", "part/ground_truth/bad/1.png"}),
         "part/test/bad/1.png: bad, test\npart/train/good/1.png: good, training\n"
-        "part/ground_truth/bad/1.png: - it lies beside the folders of the training and the test part");
+        "part/ground_truth/bad/1.png: - it is outside the training and test folders");
     row("plants above classes", named({"A/good/1.png", "A/scratch/1.png", "B/good/1.png", "B/dent/1.png"}),
         "A/good/1.png: good, A\nA/scratch/1.png: scratch, A\nB/dent/1.png: dent, B\nB/good/1.png: good, B");
     row("plants, parts and classes",
@@ -188,7 +188,7 @@ void TestImageSources::everyLayoutIsRecognised_data()
     row("digits in plants", named({"A/0/1.png", "A/1/1.png", "B/0/1.png", "B/1/1.png"}),
         "A/0/1.png: 0, A\nA/1/1.png: 1, A\nB/0/1.png: 0, B\nB/1/1.png: 1, B");
     row("beside the folders", named({"ok/1.png", "ng/1.png", "logo.png"}),
-        "ng/1.png: ng\nok/1.png: ok\nlogo.png: - it lies in no class's folder");
+        "ng/1.png: ng\nok/1.png: ok\nlogo.png: - it is not in a class folder");
     row("B1.16 names from a Mac", named({"\xE3\x82\xAB\xE3\x82\x99/1.png", "\xE3\x82\xAC/2.png", "ok/1.png"}),
         "ok/1.png: ok\nガ/1.png: ガ\nガ/2.png: ガ");
     row("names that are not UTF-8", named({"\x95\x5C/1.png", "\x97\xC7\x95\x69/1.png"}),
@@ -336,7 +336,7 @@ void TestImageSources::invalidSourcesGiveOneError_data()
     const QString damaged =
         QStringLiteral("%1 is not a zip archive, or it is damaged or truncated; copy or download it again");
     const QString none = QStringLiteral(
-        "dataset.path: %1 holds no data set that is known. Put the pictures of each class into a folder of its "
+        "dataset.path: %1 contains no recognizable dataset. Put the images of each class into a folder of its "
         "own, or add a list (CSV or .xlsx) with a column of file names and one of classes");
     QTest::newRow("B1.24 an empty folder") << QByteArray() << none;
     QTest::newRow("an empty zip") << user_files::zip({}) << none;
@@ -354,7 +354,7 @@ void TestImageSources::invalidSourcesGiveOneError_data()
                             << "%1 declares more content than it can hold; it is damaged or malicious";
     QTest::newRow("something else")
         << QByteArray("Rar!\x1A\7\1") + QByteArray(1000, 'x')
-        << "%1 is an archive in the format RAR, which is not read; unpack it and choose the folder or file inside";
+        << "%1 is an archive in the format RAR, which is not supported; unpack it and choose the folder or file inside";
 }
 
 void TestImageSources::invalidSourcesGiveOneError()
@@ -492,7 +492,7 @@ void TestImageSources::scanningCanBeCancelled()
         spec.path = at(name).toStdString();
         const auto source = datasets::openImageSource(spec, [](double) { return false; });
         QVERIFY(!source);
-        QCOMPARE(QString::fromStdString(source.error().str()), QStringLiteral("Loading the data set was cancelled"));
+        QCOMPARE(QString::fromStdString(source.error().str()), QStringLiteral("Loading the dataset was canceled"));
     }
 }
 

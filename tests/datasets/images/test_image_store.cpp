@@ -423,8 +423,9 @@ void TestImageStore::fullDiskOnlyMeansNoCache()
     setrlimit(RLIMIT_FSIZE, &usual);
     std::signal(SIGXFSZ, handler);
     QVERIFY(!images.pixels.empty());
-    QCOMPARE(images.cacheWarning.str(), std::string("The decoded pictures could not be kept (File too large): the next "
-                                                    "opening will take as long as this one"));
+    QCOMPARE(images.cacheWarning.str(),
+             std::string(
+                 "The decoded images could not be cached (File too large), so they will be decoded again next time"));
     QVERIFY(cache().entryList(QDir::Files).isEmpty());
 }
 

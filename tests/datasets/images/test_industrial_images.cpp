@@ -563,7 +563,7 @@ void TestIndustrialImages::refusalsNameTheReason_data()
     QTest::newRow("16-bit CMYK") << tiff({{data, {{Tag::photometric, 5}, {Tag::channels, 4}}}}) << "Photometric 5";
     QTest::newRow("only NaN") << floatTiff(Values(1024, std::nan(""))) << "No pixel";
     QTest::newRow("damaged LZW") << tiff({{data, {{Tag::compression, 5}}}}) << "damaged";
-    QTest::newRow("TIFF with too few pixels") << tiff({{data.left(100)}}) << "ends in the middle";
+    QTest::newRow("TIFF with too few pixels") << tiff({{data.left(100)}}) << "is truncated";
     QTest::newRow("giant TIFF") << tiff({{data, {{Tag::width, 60000}, {Tag::height, 60000}}}}) << "MB of memory";
     QTest::newRow("an unknown tag") << tiff({{data, {{Tag(65000), 1}}}}) << "";
 

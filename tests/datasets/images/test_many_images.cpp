@@ -131,7 +131,7 @@ void TestManyImages::aMillionNames()
     const auto oneMore = add(datasets::kMaxEntries);
     QVERIFY(!oneMore);
     QCOMPARE(QString::fromStdString(oneMore.error().str()),
-             QStringLiteral("There are more than 1000000 files; choose the folder that holds the pictures only"));
+             QStringLiteral("There are more than 1000000 files; choose a folder that contains only the images"));
     const auto tree = std::make_shared<test::MemoryTree>(builder.finish("folder"));
     const auto source = datasets::kClassFoldersLayout.open({tree, {}}, {});
     QVERIFY(source);

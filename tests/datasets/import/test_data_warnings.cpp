@@ -128,8 +128,8 @@ void TestDataWarnings::tooFewSamplesAreASeriousWarning()
     const QString text = textsOf(report, Kind::tooFewSamples);
     QCOMPARE(serious.isEmpty() ? text : text.left(serious.size()), serious);
     QCOMPARE(text.count(QLatin1Char('!')), serious.isEmpty() ? 0 : 1);
-    const QString remark =
-        QStringLiteral("- Few examples to test with: %1. Below 30, the results of a class say little");
+    const QString remark = QStringLiteral(
+        "- Classes with few test samples: %1. With fewer than 30, the results of a class are unreliable");
     QCOMPARE(textsOf(report, Kind::smallClass), mild.isEmpty() ? QString() : remark.arg(mild));
 }
 

@@ -146,7 +146,7 @@ void TestFolderLayouts::layoutsAreRead_data()
         "site,class | kindu=6 kindv=6 kindw=6 kindx=6 | 0?");
     row("plants with different defects", "大阪工場/良品 大阪工場/影 東京工場/ひび 東京工場/汚れ",
         "site,class | ひび=6 影=6 汚れ=6 良品=6 | 0");
-    row("nothing tells", "north/u north/v south/w south/x", "class,ignore | north=12 south=12 | 0?");
+    row("cannot tell which images", "north/u north/v south/w south/x", "class,ignore | north=12 south=12 | 0?");
     row("subclasses", "OK NG/dent NG/scratch", "class,ignore | NG=12 OK=6 | 0?");
     row("subclasses chosen", "OK NG/dent NG/scratch", "ignore,class | OK=6 dent=6 scratch=6 | 0",
         "levels=[ignore,class]");
@@ -254,7 +254,7 @@ void TestFolderLayouts::refusalsNameTheReason_data()
                                  << "neither the folders nor the file names give classes";
     QTest::newRow("camera names") << "IMG_#.jpg DSC_#.jpg"
                                   << ""
-                                  << "holds no data set";
+                                  << "contains no recognizable dataset";
     QTest::newRow("too few roles") << "A/ok A/ng B/ok"
                                    << "levels=[class]"
                                    << "is 2 (A, B / ng, ok). Give each level one role, for example with --set "

@@ -220,7 +220,7 @@ void TestLabels::labelsAreRead_data()
 
     row("a rare class is half unreadable",
         images("OK/#.pgm", 30) + images("NG/#.pgm", 3) + Files{{"NG/a.png", "x"}, {"NG/b.png", "y"}}, "NG 3, OK* 30",
-        "! Pictures that could not be read: 2 of 35");
+        "! Images that could not be read: 2 of 35");
 
     row("list_one_hot", flat + list("labels.csv", "image,dent,good,scratch\n", "p#.pgm,{1,0,0|0,1,0|0,0,1}\n", 12),
         three);
@@ -295,10 +295,10 @@ void TestLabels::labelsAreRead_data()
             list("l.csv", "file,label\n", "C:\\x\\a\\#.pgm,OK\nC:\\x\\b\\#.pgm,NG\n", 6),
         two);
     row("a name that fits two files", flat + images("old/p#.pgm", 2) + plain, "NG 5, OK* 5",
-        "! Rows of the list that fit several files and are left out: 2");
+        "! Rows of the list that match several files and are left out: 2");
     row("a missing file has a namesake",
         flat + list("l.csv", "file,label\ngone/p0.pgm,NG\n", "images/p#.pgm,{OK|NG}\n", 12), two,
-        "! Files that the list names and that are not there: 1");
+        "! Listed files that were not found: 1");
     row("listed twice", flat + list("l.csv", "file,label\np0.pgm,NG\np2.pgm,ok\n", "p#.pgm,{OK|NG}\n", 12),
         "NG 6, OK* 5", "! Images that are listed twice with different classes are left out: 1");
     row("images that are not listed", flat + list("l.csv", "file,label\n", "p#.pgm,{OK|NG}\n", 8), "NG 4, OK* 4",

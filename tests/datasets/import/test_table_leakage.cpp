@@ -315,7 +315,7 @@ void TestTableLeakage::repeatedMeasurementsStayTogether()
         QCOMPARE(import->data->shape.channels, 3);
         const auto mixed = inspect("serial no,a,b,c,result", 400, row,
                                    {"dataset.split.kind=random", "dataset.split.keep_similar_together=false"});
-        QVERIFY(seriousTexts(mixed->report).contains("for training and for testing at once"));
+        QVERIFY(seriousTexts(mixed->report).contains("days in both the training and the test data"));
     }
 }
 

@@ -169,7 +169,7 @@ void TestUserImport::everyImageIsInExactlyOneSplit()
         QCOMPARE(part.pixels.size(), part.count() * data.shape.size());
     }
     QCOMPARE(warningTextOf(report, Kind::unreadable),
-             QStringLiteral("Pictures that could not be read: 1 of 71. The other 70 are used"));
+             QStringLiteral("Images that could not be read: 1 of 71. The other 70 are used"));
 }
 
 void TestUserImport::loadingGivesTheSameData()
@@ -220,10 +220,8 @@ void TestUserImport::givenSplitsAreKeptAndLeaksExcluded()
     const ImportResult import = inspected();
     QCOMPARE(import.data->train.count(), std::size_t(20));
     QCOMPARE(import.data->test.count(), std::size_t(10));
-    QCOMPARE(splitsByName(import.report)["train/ng/again.pgm"],
-             std::string("a copy of it is on the other side of the split"));
-    QVERIFY(
-        warningTextOf(import.report, Kind::leak).startsWith("The same content for training and for testing: 1 times."));
+    QCOMPARE(splitsByName(import.report)["train/ng/again.pgm"], std::string("a copy of it is in another split"));
+    QVERIFY(warningTextOf(import.report, Kind::leak).startsWith("Samples in both the training and the test data: 1."));
     const ImportResult mixed = inspected({"dataset.split.kind=random"});
     QCOMPARE(mixed.data->test.count() + mixed.data->train.count(), std::size_t(31));  // Duplicates stay together.
     QVERIFY(warningTextOf(mixed.report, Kind::leak).isEmpty());
@@ -236,7 +234,7 @@ void TestUserImport::aSingleClassTrainingSplitIsRedrawn()
     const ImportResult import = inspected();
     QVERIFY(import.report.classes[0].training > 0);
     QVERIFY(import.report.classes[1].training > 0);
-    QVERIFY(warningTextOf(import.report, Kind::assumed).startsWith("The training part has only one class"));
+    QVERIFY(warningTextOf(import.report, Kind::assumed).startsWith("The training set has only one class"));
 }
 
 void TestUserImport::classesAreMergedAndLeftOut()
@@ -251,7 +249,7 @@ void TestUserImport::classesAreMergedAndLeftOut()
     std::map<std::string, std::string> where = splitsByName(merged.report);
     const std::map<std::string, std::string> before = splitsByName(all.report);
     QCOMPARE(where["other/1.pgm"], std::string("its class is left out"));
-    QCOMPARE(where["good/3.pgm"], std::string("left out by hand"));
+    QCOMPARE(where["good/3.pgm"], std::string("excluded manually"));
     for (const auto& [name, place] : before) {  // Merging classes does not change any image's split.
         QVERIFY(name.starts_with("other") || name == "good/3.pgm" || where[name] == place);
     }
@@ -259,7 +257,7 @@ void TestUserImport::classesAreMergedAndLeftOut()
         inspectDataset(scenario({R"(dataset.import.classes={"NG": ["dint"], "OK": ["good"]})"}));
     QVERIFY(!unknown);
     QCOMPARE(QString::fromStdString(unknown.error().str()),
-             QStringLiteral("dataset.import.classes: there is no class \"dint\" in these data; there are: \"dent\", "
+             QStringLiteral("dataset.import.classes: there is no class \"dint\" in the data; the classes are \"dent\", "
                             "\"good\", \"other\", "
                             "\"stain\""));
 }
@@ -278,14 +276,13 @@ void TestUserImport::excludedSamplesAreNotReportedAgain()
 {
     write(user_files::images("ok", 10, 1) + user_files::images("ng", 10, 2) +
           Files{{"ok/broken.png", "no picture"}, {"ng/broken.png", "none either"}});
-    QVERIFY(
-        warningTextOf(inspected().report, Kind::unreadable).startsWith("Pictures that could not be read: 2 of 22."));
+    QVERIFY(warningTextOf(inspected().report, Kind::unreadable).startsWith("Images that could not be read: 2 of 22."));
     const ImportReport one = inspected({R"(dataset.import.exclude=["ok/broken.png"])"}).report;
     QCOMPARE(warningTextOf(one, Kind::unreadable),
-             QStringLiteral("Pictures that could not be read: 1 of 21. The other 20 are used"));
+             QStringLiteral("Images that could not be read: 1 of 21. The other 20 are used"));
     const ImportReport none = inspected({R"(dataset.import.exclude=["ok/broken.png", "ng/broken.png"])"}).report;
     QVERIFY(warningTextOf(none, Kind::unreadable).isEmpty());
-    QCOMPARE(splitsByName(none)["ok/broken.png"], std::string("left out by hand"));
+    QCOMPARE(splitsByName(none)["ok/broken.png"], std::string("excluded manually"));
 
     write(Files{{"../rows.csv", "x,class\n5,a\n2,b\n9,a\n4,b\n7,a\n1,b\n8,a,torn\n"}});
     Scenario table = scenario();
@@ -297,7 +294,7 @@ void TestUserImport::excludedSamplesAreNotReportedAgain()
     const Result<ImportResult> settled = inspectDataset(table);
     QVERIFY(settled);
     QVERIFY(warningTextOf(settled->report, Kind::unreadable).isEmpty());
-    QCOMPARE(splitsByName(settled->report)["row 8"], std::string("left out by hand"));
+    QCOMPARE(splitsByName(settled->report)["row 8"], std::string("excluded manually"));
 }
 
 void TestUserImport::lotsStayOnOneSide_data()
@@ -387,8 +384,8 @@ void TestUserImport::lotsInBothSplitsAreReported()
     const ImportReport report = inspected(wanted).report;
     QCOMPARE(countOf(report, Split::test), std::size_t(20));
     const QString sentence =
-        QStringLiteral("Parts, lots or days for training and for testing at once: 1, such as %1. What belongs together "
-                       "looks alike, so the test will look better than the line: split by groups");
+        QStringLiteral("Parts, lots or days in both the training and the test data: 1, such as %1. Their samples look "
+                       "alike, so the test result will be too good. Split by part or lot");
     QCOMPARE(warningTextOf(report, Kind::leak), lot.isEmpty() ? QString() : sentence.arg(lot));
 }
 
@@ -402,9 +399,9 @@ void TestUserImport::duplicatesAndLabelConflictsAreReported()
     write(files);
     const ImportReport report = inspected().report;
     QVERIFY(warningTextOf(report, Kind::copies).startsWith("Samples that are exact copies of another: 1."));
-    QVERIFY(warningTextOf(report, Kind::conflict).startsWith("The same content in two classes: 1 times."));
-    QVERIFY(warningTextOf(report, Kind::smallClass).startsWith("The class c has only one example"));
-    QCOMPARE(warningTextOf(report, Kind::emptyClass), QStringLiteral("Classes without a picture: \"d\""));
+    QVERIFY(warningTextOf(report, Kind::conflict).startsWith("Identical samples in two classes: 1."));
+    QVERIFY(warningTextOf(report, Kind::smallClass).startsWith("The class c has only one sample"));
+    QCOMPARE(warningTextOf(report, Kind::emptyClass), QStringLiteral("Classes with no images: \"d\""));
     QVERIFY(report.concerns.front().serious);
     QVERIFY(!report.concerns.back().serious);
     QCOMPARE(report.classes.back().name, std::string("d"));
@@ -423,7 +420,7 @@ void TestUserImport::labelConflictsAreFoundAmongUsedImages()
     files.append(File{"c/again.pgm", files[3].content});
     write(files);
     const ImportReport report = inspected({R"(dataset.import.exclude=["a/3.pgm"])"}).report;
-    QVERIFY(warningTextOf(report, Kind::conflict).startsWith("The same content in two classes: 1 times."));
+    QVERIFY(warningTextOf(report, Kind::conflict).startsWith("Identical samples in two classes: 1."));
     QVERIFY(report.samples[report.concerns.front().samples[0]].name == "b/again.pgm");
 }
 
@@ -443,22 +440,21 @@ void TestUserImport::unusableDatasetsGiveOneError_data()
     QTest::addColumn<QString>("sentence");
     QTest::newRow("one class")
         << QStringList{"ok"} << "seed=1"
-        << "%1 has examples of one class only (ok). A network learns to tell classes apart: add some of "
-           "another";
+        << "%1 has only one class (ok). Training needs at least two; add samples of another class";
     QTest::newRow("a good class that is not there")
         << QStringList{"ok", "ng"} << "dataset.import.good_class=fine"
-        << "dataset.import.good_class: there is no class \"fine\" in these data; there are: \"ng\", \"ok\"";
+        << "dataset.import.good_class: there is no class \"fine\" in the data; the classes are \"ng\", \"ok\"";
     QTest::newRow("one lot")
         << QStringList{"ok", "ng"}
         << R"x(dataset.split={"kind": "group", "group_from": "pattern", "pattern": "(pgm)"})x"
-        << "dataset.split: nothing tells which pictures belong together. Put each part or lot into a "
+        << "dataset.split: cannot tell which images belong together. Put each part or lot into a "
            "folder of its own below its class, name a column of the list, or set group_from to pattern "
-           "and give a pattern that fits the files' names";
+           "and give a pattern that matches the file names";
     QTest::newRow("no lots")
         << QStringList{"ok", "ng"} << "dataset.split.kind=group"
-        << "dataset.split: nothing tells which pictures belong together. Put each part or lot into a "
+        << "dataset.split: cannot tell which images belong together. Put each part or lot into a "
            "folder of its own below its class, name a column of the list, or set group_from to pattern "
-           "and give a pattern that fits the files' names";
+           "and give a pattern that matches the file names";
 }
 
 void TestUserImport::unusableDatasetsGiveOneError()
@@ -644,8 +640,8 @@ void TestUserImport::shortcutFeaturesAreDetected_data()
     QTest::newRow("nothing") << 0.0F << 1.0F << 0 << 0.0 << QString();
     QTest::newRow("lamp") << 0.15F << 1.0F << 0 << 0.0 << "Brightness alone";
     QTest::newRow("focus") << 0.0F << std::exp(0.9F) << 0 << 0.0 << "Sharpness alone";
-    QTest::newRow("camera") << 0.0F << 1.0F << 30 << 0.0 << "The size of the pictures alone";
-    QTest::newRow("day") << 0.0F << 1.0F << 0 << 30.0 << "The day of the files alone";
+    QTest::newRow("camera") << 0.0F << 1.0F << 30 << 0.0 << "Image size alone";
+    QTest::newRow("day") << 0.0F << 1.0F << 0 << 30.0 << "The file date alone";
     QTest::newRow("folders copied one after the other") << 0.0F << 1.0F << 0 << 0.001 << QString();
 }
 

@@ -295,8 +295,8 @@ void TestTableFiles::choosesTheSheet()
     QCOMPARE(outline(test::readCsv(sheets(20))), "ohm|result: 40!");
     QCOMPARE(outline(test::readCsv(sheets(20), {.sheet = "June"})), "ohm|result: 20");
     QCOMPARE(outline(test::readCsv(sheets(20), {.sheet = "Old"})), "ohm|result: 90");
-    QVERIFY(
-        outline(test::readCsv(sheets(0), {.sheet = "May"})).contains("no sheet \"May\" in a.csv; there are \"Empty\""));
+    QVERIFY(outline(test::readCsv(sheets(0), {.sheet = "May"}))
+                .contains("no sheet \"May\" in a.csv; the sheets are \"Empty\""));
 }
 
 void TestTableFiles::formulasWithoutResultsAreRaised()
@@ -353,7 +353,7 @@ void TestTableFiles::otherFilesAreReadOrNamed_data()
     row("other_files table.txt", csv);
     row("other_files book.xlsx", zip({{"[Content_Types].xml", "<Types/>"}, {"xl/workbook.xml", "<workbook/>"}}),
         "save the table as CSV");
-    row("other_files set.tar.xz", hex("fd377a585a00"), "format xz, which is not read; unpack");
+    row("other_files set.tar.xz", hex("fd377a585a00"), "format xz, which is not supported; unpack");
     row("a.LOG", csv);
     row("a.data", csv);
     row("a.dat.gz", idxfiles::gzip(csv));
@@ -363,7 +363,7 @@ void TestTableFiles::otherFilesAreReadOrNamed_data()
     row("packed.zip", zip({{"a.xlsx", book}, {"~$a.xlsx", "x"}, {"readme.txt", "text"}}));
     row("both.zip", zip({{"a.csv", csv}, {"legend.xlsx", book}, {"run.log", "text"}}));
     row("zip.csv", zip({{"a.csv", csv}}));
-    row("readme.zip", zip({{"readme.txt", csv}}), "holds no data set");
+    row("readme.zip", zip({{"readme.txt", csv}}), "contains no recognizable dataset");
     row("locked.zip", zip({{"a.csv", csv}}, {.flags = 1}), "a.csv: it is password-protected");
     row("locked.xlsx", hex("d0cf11e0a1b11ae1"), "locked with a password");
     row("a.xls", hex("d0cf11e0a1b11ae1"), "Excel 97-2003");
@@ -387,7 +387,7 @@ void TestTableFiles::otherFilesAreReadOrNamed_data()
     row("pointer.csv", "version https://git-lfs.github.com/spec/v1\noid sha256:0\nsize 1\n", "git lfs pull");
     row("page.zip", "\n<!DOCTYPE html><html>Sign in</html>", "web page");
     row("empty.zip", "", "is empty");
-    row("a.bin", hex("01020304"), "in a format that is not read");
+    row("a.bin", hex("01020304"), "in an unsupported format");
 }
 
 void TestTableFiles::otherFilesAreReadOrNamed()

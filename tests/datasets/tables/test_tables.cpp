@@ -237,20 +237,21 @@ void TestTables::parseErrorsNameTheLine_data()
     const auto row = [](const char* name, const QByteArray& csv, const char* sentence, const char* encoding = "auto") {
         QTest::newRow(name) << csv << std::string(encoding) << QString::fromUtf8(sentence);
     };
-    row("an open quote", "a,b\n1,2\n\"3,4\n5,6\n", "a.csv, line 3: a quote opens a cell, and none closes it");
+    row("an open quote", "a,b\n1,2\n\"3,4\n5,6\n", "a.csv, line 3: a quoted cell has no closing quote");
     row("an open quote far below", "a,b\n" + QByteArray("1,2\n").repeated(1000) + "\"3,4\n", "line 1002: a quote");
     row("an open quote below the separator's line", "sep=,\na,b\n\"3,4\n", "line 3: a quote");
-    row("a long cell", "a,b\n1," + QByteArray(70'000, 'x') + "\n", "line 2: allowed are 4096 columns, and 65536 bytes");
-    row("many columns", "a,b\n" + QByteArray(5000, ',') + "1\n", "line 2: allowed are 4096 columns");
-    row("a zero byte", QByteArray("a,b\n1,2\n3,\0", 11), "line 3 holds a zero byte");
+    row("a long cell", "a,b\n1," + QByteArray(70'000, 'x') + "\n",
+        "line 2 exceeds the limit of 4096 columns or 65536 bytes");
+    row("many columns", "a,b\n" + QByteArray(5000, ',') + "1\n", "line 2 exceeds the limit of 4096 columns");
+    row("a zero byte", QByteArray("a,b\n1,2\n3,\0", 11), "line 3 contains a zero byte");
     row("an old workbook", "\xD0\xCF\x11\xE0 and so on", "save the table as CSV");
     row("a cut-off workbook", "PK\x03\x04 and so on", "damaged or truncated");
     row("nothing", "", "a.csv is empty");
     row("only blanks", " \n\n,,\n", "a.csv is empty");
     row("too few names", "a,b\n1,2,3\n4,5,6\n", "row 1 names 2 columns, but most rows below it have 3");
-    row("no such encoding", "a,b\n", "\"Klingon\" is no encoding that this computer knows", "Klingon");
-    row("settings in the encoding", "a,b\n", "\"UTF-8//IGNORE\" is no encoding", "UTF-8//IGNORE");
-    row("another encoding", "a,b\n1,\xB0\n", "line 2: these bytes are no text in the encoding UTF-8", "UTF-8");
+    row("no such encoding", "a,b\n", "\"Klingon\" is not a known encoding", "Klingon");
+    row("settings in the encoding", "a,b\n", "\"UTF-8//IGNORE\" is not a known encoding", "UTF-8//IGNORE");
+    row("another encoding", "a,b\n1,\xB0\n", "line 2: the text is not valid UTF-8", "UTF-8");
 }
 
 void TestTables::parseErrorsNameTheLine()
@@ -428,7 +429,7 @@ void TestTables::leavesOutRowsWithTheirReason()
                     "5,south,train,b\n6,north,,a\n7,north,test,b\n");
     QCOMPARE(samples.sample, (std::vector<std::size_t>{0, 1, 4, 5, 6}));
     QCOMPARE(samples.samples[2].reason.str(), std::string("it has no class"));
-    QCOMPARE(samples.samples[3].reason.str(), std::string("it has 5 cells, the table 4 columns"));
+    QCOMPARE(samples.samples[3].reason.str(), std::string("it has 5 cells, but the table has 4 columns"));
     QCOMPARE(samples.groupNames, (std::vector<std::string>{"north", "south"}));
     QCOMPARE(samples.samples[4].group, 1);
     QCOMPARE(samples.splitNames, (std::vector<std::string>{"train", "test", "train", "", "test"}));
@@ -491,9 +492,9 @@ void TestTables::warnsOfTargetLeakage()
     QVERIFY2(warningTexts[0].starts_with(
                  "Wherever the column \"repair\" says \"done\", the class is \"bad\" (33 of 50 rows"),
              warningTexts[0].c_str());
-    QVERIFY2(warningTexts[1].starts_with("The column \"grade\" alone tells the class of 1000 of 1000 rows"),
+    QVERIFY2(warningTexts[1].starts_with("The column \"grade\" alone gives away the class of 1000 of 1000 rows"),
              warningTexts[1].c_str());
-    QVERIFY2(warningTexts[2].starts_with("The column \"score\" alone tells the class of 1000 of 1000 rows"),
+    QVERIFY2(warningTexts[2].starts_with("The column \"score\" alone gives away the class of 1000 of 1000 rows"),
              warningTexts[2].c_str());
 }
 
@@ -528,16 +529,16 @@ void TestTables::refusesTablesThatCannotBeLearnt_data()
     for (int i = 0; i < 100; ++i) {
         amounts += QByteArray::number(i * i % 13) + ',' + QByteArray::number(double(i * i) / 7.0) + '\n';
     }
-    QTest::newRow("no rows") << QByteArray("x,class\n") << std::string() << "has no rows below the names";
+    QTest::newRow("no rows") << QByteArray("x,class\n") << std::string() << "has no rows below its header";
     QTest::newRow("no such column")
         << QByteArray("x,class\n1,a\n2,b\n") << std::string("klass")
-        << "dataset.import.label_column: there is no column \"klass\" in a.csv; there are \"x\", \"class\"";
+        << "dataset.import.label_column: there is no column \"klass\" in a.csv; the columns are \"x\", \"class\"";
     QTest::newRow("an amount") << amounts << std::string("price")
-                               << "has 100 different values in 100 rows. What is learnt are classes";
+                               << "has 100 distinct values in 100 rows. Gossip Lab predicts classes";
     QTest::newRow("no class") << QByteArray("x,y\n1.5,2.5\n1.5,2.5\n") << std::string()
                               << "no column looks like a class";
     QTest::newRow("nothing to learn from")
-        << QByteArray("x,class\n1,a\n1,b\n1,a\n") << std::string() << "no column is left to learn from";
+        << QByteArray("x,class\n1,a\n1,b\n1,a\n") << std::string() << "no feature columns are left";
 }
 
 void TestTables::refusesTablesThatCannotBeLearnt()

@@ -88,7 +88,7 @@ class Members(unittest.TestCase):
             c.kill("B")
             c.revoke("D")
             c.run_node("B")
-            c.says("B", "D, who started it, is no longer a member")
+            c.says("B", "D, which started it, is no longer a member")
             c.control("stop")
             c.start(VECTORS)
             c.says("B", "Taking part")

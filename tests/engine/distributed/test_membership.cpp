@@ -295,7 +295,7 @@ private Q_SLOTS:
                   owner.sign(7, LogEntry{2, 0.0, FlowCommand::stop})},
                  plant.list().members);
         QVERIFY(log->isStopped());
-        QVERIFY(log->issue(0.0, FlowCommand::stop).error().str().starts_with("This run has had"));
+        QVERIFY(log->issue(0.0, FlowCommand::stop).error().str().starts_with("This run has reached the limit of"));
     }
 
     void theOwnerStopsARunWhoseManifestItCannotVerify()

@@ -106,7 +106,7 @@ class Runs(unittest.TestCase):
                 c.kill("B")
             c.start(own, "nodes.min_peers=1")
             c.node("B", "--data=classes")
-            c.says("B", "Other classes")
+            c.says("B", "The classes differ")
             self.assertEqual(c.status()["B"]["state"], "refused")
 
     def test_plants_that_see_different_defects_learn_all_that_are_listed(self):
@@ -120,7 +120,7 @@ class Runs(unittest.TestCase):
             c.node("B", "--data=b")
             own = {**LEARNING, "dataset": {"path": "a"}}
             c.start(own, 'dataset.classes=["OK", "dent"]', code=2)
-            c.says("A", 'also have the class "scratch"')
+            c.says("A", 'also has the class "scratch"')
             c.start(own, 'dataset.classes=["scratch", "OK", "dent"]', "stop.steps=900")
             c.observe("seen", "--data=all")
             self.assertGreater(c.result()["final"]["test_accuracy"], 0.9)
@@ -231,16 +231,16 @@ class Attacks(unittest.TestCase):
             c.node("double", member="B")
             c.says("double", "Two nodes use")
             c.kill("double")
-            self.assertIn("no name", c.call("net", "init", "other.net", "X", "my pc", code=2))  # It must leave no file behind.
+            self.assertIn("not a valid PC name", c.call("net", "init", "other.net", "X", "my pc", code=2))  # It must leave no file behind.
             c.call("net", "init", "other.net", "X")
             c.node("X")
-            c.says("X", "is no member of other")
+            c.says("X", "is not a member of other")
             c.kill("X")
             until(lambda: self.refusals(c, "unreadable"), "the stranger to be counted")
             c.alive("A", 6)
             c.call("net", "revoke", "B", "--net=plant.net", *c.finding())
             c.alive("A", 3)
-            c.says("B", "is not let in")
+            c.says("B", "was rejected by")
             until(lambda: self.refusals(c, "revoked"), "it to be counted")
             self.assertIn('"revoked": true', (c.folder / "A.member").read_text())
 
@@ -248,7 +248,7 @@ class Attacks(unittest.TestCase):
         with Cluster("AB") as c:  # B was given A's address
             until(lambda: c.status()["B"]["state"] == "idle", "B")
             c.call("net", "revoke", "A", "--net=plant.net", "--no-beacon", f"--peers=127.0.0.1:{c.ports['B']}")
-            self.assertNotIn("B is not let in", c.says("B", "is no member of plant"))
+            self.assertNotIn("B was rejected by", c.says("B", "is not a member of plant"))
 
     def test_what_is_altered_replayed_or_rubbish_is_counted_and_costs_nothing(self):
         with Cluster("AB") as c:

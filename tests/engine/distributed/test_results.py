@@ -57,7 +57,7 @@ class Results(unittest.TestCase):
             fetch(c, "again")
             self.assertEqual((c.folder / "again/model.onnx").read_bytes(), (folders[2] / "model.onnx").read_bytes())
             self.assertIn("role observer", fetch(c, "stolen", member="B", code=1))
-            self.assertIn("exists already", fetch(c, "fetched", code=1))
+            self.assertIn("already exists", fetch(c, "fetched", code=1))
 
     def test_the_table_counts_what_the_model_does_in_use(self):
         with Cluster("ABC", nodes=False) as c:

@@ -163,7 +163,7 @@ void TestTableData::theTextFormatIsReportedAndCanBeOverridden()
     const auto import = inspected("a.csv", {"dataset.import.label_column=column 3"});
     QVERIFY2(import, import ? "" : import.error().str().c_str());
     QCOMPARE(describeTextFormat(*import->report.text).str(),
-             std::string("Read as UTF-8, cells separated by \";\", decimal sign \",\"; the first row is data already"));
+             std::string("Read as UTF-8 with delimiter \";\" and decimal separator \",\"; there is no header row"));
     QCOMPARE(import->report.samples.size(), std::size_t(41));
     const auto named = inspected("a.csv", {"dataset.import.header=yes", "dataset.import.label_column=a"});
     QVERIFY2(named, named ? "" : named.error().str().c_str());
@@ -249,7 +249,7 @@ void TestTableData::hostilePreprocessingIsRefused()
     QFETCH(std::string, json);
     const auto rows = applyTablePreprocessing(json, test::bytesOf("x,y\n1,2\n"), "b.csv");
     QVERIFY(!rows);
-    QVERIFY(rows.error().str().starts_with("What the model says of its columns cannot be used"));
+    QVERIFY(rows.error().str().starts_with("The model has no valid column information"));
 }
 
 QTEST_GUILESS_MAIN(TestTableData)

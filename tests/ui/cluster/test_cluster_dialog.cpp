@@ -53,7 +53,7 @@ private Q_SLOTS:
             dialog->invite(folder.filePath(QLatin1String(file)));
             QTRY_VERIFY_WITH_TIMEOUT(button("invitePc")->isEnabled(), kWaitMs);
         }
-        QVERIFY(textOfLabel("clusterProblems").contains(QStringLiteral("member already")));
+        QVERIFY(textOfLabel("clusterProblems").contains(QStringLiteral("already a member")));
         QTRY_VERIFY(textOfLabel("nextStep").contains(QStringLiteral("gossiplab-cli node --join A.member")));
 
         const gossip::DatasetPtr data = *gossip::datasets::load(endlessScenario().dataset, {});

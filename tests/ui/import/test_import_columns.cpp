@@ -120,23 +120,23 @@ void TestImportColumns::theFirstRowsAreShownAsTheyWereRead()
     open("\x89\xB7\x93x;side;count;class\n");  // 温度 in Shift_JIS
     QCOMPARE(name(0), QStringLiteral("温度"));
     QCOMPARE(cell(ImportColumnModel::Role, 0), QStringLiteral("number"));
-    QCOMPARE(cell(ImportColumnModel::Role, 3), QStringLiteral("the class"));
-    QCOMPARE(cell(ImportColumnModel::Values, 1), QStringLiteral("2 different"));
+    QCOMPARE(cell(ImportColumnModel::Role, 3), QStringLiteral("class label"));
+    QCOMPARE(cell(ImportColumnModel::Values, 1), QStringLiteral("2 distinct"));
     QCOMPARE(cell(ImportColumnModel::FirstRow, 0), QStringLiteral("0,5"));
     QCOMPARE(cell(ImportColumnModel::FirstRow + 2, 0), QStringLiteral("4,5"));
     QCOMPARE(cell(ImportColumnModel::FirstRow + 1, 1), QStringLiteral("down"));
-    QVERIFY(showsText("Read as CP932, cells separated by \";\", decimal sign \",\"; the first row names the columns"));
+    QVERIFY(showsText("Read as CP932 with delimiter \";\" and decimal separator \",\"; the first row is the header"));
 }
 
 void TestImportColumns::parsingOptionsCanBeChanged()
 {
     open("7,5;up;3;OK\n");
-    QVERIFY(showsText("the first row is data already"));
+    QVERIFY(showsText("there is no header row"));
     QCOMPARE(name(3), QStringLiteral("column 4"));
     m_columns->view().selectColumn(1);
     m_columns->findChild<QPushButton*>(QStringLiteral("importLabel"))->click();
     QVERIFY(waitUntilReady());
-    QCOMPARE(cell(ImportColumnModel::Role, 1), QStringLiteral("the class"));
+    QCOMPARE(cell(ImportColumnModel::Role, 1), QStringLiteral("class label"));
     m_columns->findChild<QPushButton*>(QStringLiteral("importReading"))->click();
     QVERIFY(m_columns->findChild<ImportFields*>()->isVisible());
     choose("dataset.import.header", "yes");
@@ -162,11 +162,11 @@ void TestImportColumns::columnsAreExcludedAndIncludedInTheTable()
     };
     m_columns->view().selectColumn(1);
     QVERIFY(press("importColumnOut"));
-    QCOMPARE(cell(ImportColumnModel::Role, 1), QStringLiteral("left out"));
+    QCOMPARE(cell(ImportColumnModel::Role, 1), QStringLiteral("excluded"));
     QCOMPARE(m_session->found()->data->shape.size(), std::size_t(2));
     m_columns->view().selectColumn(1);
     QVERIFY(press("importColumnIn"));
-    QCOMPARE(cell(ImportColumnModel::Role, 1), QStringLiteral("words"));
+    QCOMPARE(cell(ImportColumnModel::Role, 1), QStringLiteral("category"));
     QCOMPARE(m_session->found()->data->shape.size(), std::size_t(4));
 }
 

@@ -149,7 +149,7 @@ void TestImportDetails::splitAssignmentsCanBeSaved()
     QCOMPARE(table, QByteArray::fromStdString(datasets::splitAssignmentCsv(m_rig.session->found()->report)));
     QCOMPARE(table.count('\n'), 41);  // The file has a header and all 40 samples.
     const QString why = places->save(QStringLiteral("/proc/nowhere/where.csv"));
-    QVERIFY2(why.contains(QStringLiteral("cannot be written")), qPrintable(why));
+    QVERIFY2(why.contains(QStringLiteral("Cannot write")), qPrintable(why));
 }
 
 void TestImportDetails::aPatternShowsThePartsThatItFinds()
@@ -166,11 +166,11 @@ void TestImportDetails::aPatternShowsThePartsThatItFinds()
     auto* pattern = qobject_cast<QLineEdit*>(field("dataset.split.pattern")->editor());
     pattern->setText(QStringLiteral("^([0-2])\\."));  // The edit is not committed yet.
     QTRY_COMPARE_WITH_TIMEOUT(
-        lots->text(), QStringLiteral("3 part(s) found: 0 (3), 1 (3), 2 (3) (31 name(s) without one)"), kPatienceMs);
+        lots->text(), QStringLiteral("3 part(s) found: 0 (3), 1 (3), 2 (3) (31 name(s) without a match)"), kPatienceMs);
     pattern->setText(QStringLiteral("^([a-z"));
     QTRY_VERIFY_WITH_TIMEOUT(lots->text().contains(QStringLiteral("not a regular expression")), kPatienceMs);
     QVERIFY(m_rig.session->requested().dataset.split.pattern != pattern->text().toStdString());
-    QVERIFY(showsText(QStringLiteral("Pictures of one part or lot stay on one side")));
+    QVERIFY(showsText(QStringLiteral("Images of the same part or lot stay in the same split")));
 }
 
 void TestImportDetails::reinspectionShowsTheRemainingTime()
@@ -193,7 +193,7 @@ void TestImportDetails::aValidationShareIsProposedUntilTheUserSetsOne()
     own.proposedShare = 0.15;
     m_rig.open(own);
     QVERIFY(m_rig.waitForInspection());
-    QVERIFY(showsText(QStringLiteral("24 for learning, 8 for validation, 8 held back for testing")));
+    QVERIFY(showsText(QStringLiteral("24 for training, 8 for validation, 8 for testing")));
     QCOMPARE(field(kValidationSharePath)->value(), std::string("0.15"));
     m_rig.find<QPushButton>("importOkOrNot")->click();  // This triggers a new inspection.
     m_rig.own.proposedShare = 0.2;

@@ -91,7 +91,7 @@ inspectFakeDataset(const UserDatasetSpec& userData, const Scenario& requested,
                 ++(isTest ? counts.test : isValidation ? counts.validation : counts.training);
             } else {
                 sample.label = -1;
-                sample.reason.text = isExcluded ? "left out by hand" : "its class is left out";
+                sample.reason.text = isExcluded ? "excluded manually" : "its class is left out";
             }
             report.samples.push_back(sample);
         }
