@@ -101,7 +101,7 @@ QVariant ConfusionModel::data(const QModelIndex& index, int role) const
         return heatTextColor(heatColor(shareOfRow(index.row(), index.column())));
     case Qt::ToolTipRole:
     case Qt::AccessibleTextRole:
-        return tr("%1 taken for %2: %3 (%4 of the class)")
+        return tr("%1 predicted as %2: %3 (%4 of the class)")
             .arg(className(index.row()), className(index.column()), QLocale().toString(qulonglong(count)),
                  percentText(shareOfRow(index.row(), index.column())));
     default:

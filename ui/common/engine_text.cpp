@@ -4,6 +4,7 @@
 #include "ui/report/report_language.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 
 namespace gossip::ui {
 
@@ -14,12 +15,18 @@ QString engineText(const std::string& text)
 
 QString engineText(const gossip::LocalizedText& message)
 {
-    return formatLocalizedText(message, [](const std::string& text) { return engineText(text); });
+    return withLocalPercentSigns(
+        formatLocalizedText(message, [](const std::string& text) { return engineText(text); }));
 }
 
 QString engineText(const gossip::Error& error)
 {
     return engineText(error.message);
+}
+
+QString withLocalPercentSigns(const QString& text)
+{
+    return QLocale().language() == QLocale::Japanese ? withJapanesePercentSigns(text) : text;
 }
 
 }  // namespace gossip::ui

@@ -16,4 +16,7 @@ QString engineText(const std::string& text);
 QString engineText(const gossip::LocalizedText& message);
 QString engineText(const gossip::Error& error);
 
+/// Spaces the percent signs as the window's language does: "55.2 %" in English, "55.2%" in Japanese.
+QString withLocalPercentSigns(const QString& text);
+
 }  // namespace gossip::ui

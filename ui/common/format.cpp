@@ -37,7 +37,7 @@ QString withLocale(const std::string& formatted)
         return QString(text).replace(u'.', QLocale().decimalPoint());
     }
     const auto decimals = int(number.section(u'.', 1).size());
-    return QLocale().toString(number.toDouble(), 'f', decimals) + text.mid(number.size());
+    return withLocalPercentSigns(QLocale().toString(number.toDouble(), 'f', decimals) + text.mid(number.size()));
 }
 
 }  // namespace
@@ -115,7 +115,7 @@ QString scoreCaption(const gossip::Scenario& scenario, gossip::Metric metric, bo
         return (isOfSeparateModels ? FormatTr::tr("This PC's data, mean %1") : FormatTr::tr("This PC's data, %1"))
             .arg(metricNameText(metric));
     }
-    return (isOfSeparateModels ? FormatTr::tr("Separate models, mean %1") : FormatTr::tr("Mean model, %1"))
+    return (isOfSeparateModels ? FormatTr::tr("Separate models, mean %1") : FormatTr::tr("Averaged model, %1"))
         .arg(metricNameText(metric));
 }
 
@@ -129,7 +129,7 @@ QString targetAccuracyText(double fraction, gossip::Metric metric)
 QString withTestCount(const QString& what, int images)
 {
     //: %1 is an accuracy's name, %n on how many images, or rows of a table, it was measured
-    return images > 0 ? FormatTr::tr("%1 · %Ln tests", nullptr, images).arg(what) : what;
+    return images > 0 ? FormatTr::tr("%1 · %Ln samples", nullptr, images).arg(what) : what;
 }
 
 QString byteCountText(std::uint64_t bytes)
@@ -184,7 +184,7 @@ QString workerStateText(gossip::WorkerState state)
     case WorkerState::crashed:
         return FormatTr::tr("down");
     case WorkerState::rejoining:
-        return FormatTr::tr("coming back");
+        return FormatTr::tr("restarting");
     case WorkerState::diverged:
         return FormatTr::tr("diverged");
     case WorkerState::waiting:
@@ -201,15 +201,15 @@ QString runStateText(gossip::RunState state)
     case RunState::paused:
         return FormatTr::tr("paused");
     case RunState::stopping:
-        return FormatTr::tr("ending");
+        return FormatTr::tr("stopping");
     case RunState::finished:
         return FormatTr::tr("finished");
     case RunState::stopped:
-        return FormatTr::tr("ended by hand");
+        return FormatTr::tr("stopped");
     case RunState::stalled:
-        return FormatTr::tr("stood still");
+        return FormatTr::tr("stalled");
     case RunState::failed:
-        return FormatTr::tr("broke off");
+        return FormatTr::tr("failed");
     }
     return {};
 }
@@ -288,7 +288,7 @@ QString workerListText(const gossip::Scenario& scenario, const std::vector<int>&
 QString siteText(const std::string& group)
 {
     const QString name = QString::fromStdString(group);
-    return name.size() == 1 ? FormatTr::tr("Plant %1").arg(name) : name;
+    return name.size() == 1 ? FormatTr::tr("Site %1").arg(name) : name;
 }
 
 QString islandText(const std::string& name)

@@ -78,7 +78,7 @@ QString MistakeGallery::text(int index) const
     }
     const Item& item = m_items[std::size_t(index)];
     //: %1 is what an image shows, %2 what the model says that it is
-    const QString mistake = tr("%1, taken for %2").arg(item.trueClass, item.predictedClass);
+    const QString mistake = tr("%1, predicted as %2").arg(item.trueClass, item.predictedClass);
     const QString text = item.row.isEmpty() ? mistake : QStringLiteral("%1: %2").arg(item.row, mistake);
     return item.cells.isEmpty() ? text : text + QLatin1Char('\n') + item.cells;
 }

@@ -31,7 +31,7 @@ public:
     void setMistakes(const std::vector<gossip::Mistake>& mistakes, const gossip::DatasetPtr& dataset,
                      const QStringList& classes);
     [[nodiscard]] int count() const { return int(m_items.size()); }
-    /// Returns the description of an item, such as "Sneaker, taken for Sandal".
+    /// Returns the description of an item, such as "Sneaker, predicted as Sandal".
     [[nodiscard]] QString text(int index) const;
     [[nodiscard]] QSize sizeHint() const override;
 

@@ -88,8 +88,8 @@ ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
       m_form(new QFormLayout),
       m_language(new QComboBox(this)),
       m_format(new QComboBox(this)),
-      m_includeImages(new QCheckBox(tr("With the pictures that the model gets wrong"), this)),
-      m_privacyNote(new QLabel(tr("They leave this PC with the file."), this)),
+      m_includeImages(new QCheckBox(tr("Include misclassified images"), this)),
+      m_privacyNote(new QLabel(tr("Anyone who receives the file can see them."), this)),
       m_status(new QLabel(this)),
       m_progress(new QProgressBar(this)),
       m_generateButton(new QPushButton(m_isStudy ? tr("Save as…") : tr("Make the report…"), this)),
@@ -108,8 +108,8 @@ ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
     m_language->addItem(QStringLiteral("日本語"), QStringLiteral("ja"));
     m_language->addItem(QStringLiteral("English"), QStringLiteral("en"));
     m_language->setCurrentIndex(QLocale().language() == QLocale::Japanese ? 0 : 1);
-    m_format->addItem(tr("PDF, to print and hand on"), QStringLiteral("pdf"));
-    m_format->addItem(tr("Web page, to read on screen"), QStringLiteral("html"));
+    m_format->addItem(tr("PDF, for printing and sharing"), QStringLiteral("pdf"));
+    m_format->addItem(tr("Web page, for reading on screen"), QStringLiteral("html"));
     setRole(m_privacyNote, "muted");
     connect(m_includeImages, &QCheckBox::toggled, this, &ReportDialog::refresh);
     m_progress->setRange(0, 0);
@@ -120,7 +120,7 @@ ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
     setRole(primary, "primary");
 
     m_form->addRow(tr("Language"), m_language);
-    m_form->addRow(tr("Kind"), m_format);
+    m_form->addRow(tr("Format"), m_format);
     m_form->addRow(QString(), m_includeImages);
     m_form->addRow(QString(), m_privacyNote);
     if (m_isStudy) {
@@ -155,7 +155,7 @@ ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
 
 void ReportDialog::addStudyFields()
 {
-    m_format->addItem(tr("Excel workbook, to calculate with"), QStringLiteral("xlsx"));
+    m_format->addItem(tr("Excel workbook, for further analysis"), QStringLiteral("xlsx"));
     connect(m_format, &QComboBox::currentIndexChanged, this, &ReportDialog::refresh);
     const int row = m_form->rowCount() - 2;
     // The name of each field is also its key in the settings.
@@ -177,7 +177,7 @@ void ReportDialog::addStudyFields()
     setTabOrder(m_title, m_author);
     setTabOrder(m_author, m_company);
 
-    m_appendix = new QCheckBox(tr("With an appendix: settings, messages and command line"), this);
+    m_appendix = new QCheckBox(tr("Include an appendix with settings, messages and the command line"), this);
     m_appendix->setObjectName(QStringLiteral("reportAppendix"));
     m_form->addRow(QString(), m_appendix);
     setTabOrder(m_includeImages, m_appendix);
@@ -275,7 +275,7 @@ void ReportDialog::generate(const QString& path)
                 : buildAndWriteReport(source, options, path.toStdString(), language, withImages);
         return [this, written, path] {
             m_writtenPath = written ? path : QString();
-            showStatus(written ? tr("The report is in %1.").arg(QDir::toNativeSeparators(path))
+            showStatus(written ? tr("Saved the report to %1.").arg(QDir::toNativeSeparators(path))
                                : engineText(written.error()),
                        bool(written));
             if (written) {

@@ -19,13 +19,12 @@ ComparePages::ComparePages(QWidget* race, QWidget* sweep, QWidget* finished, QWi
 
 void ComparePages::retranslate()
 {
-    setTabText(0, tr("Race of protocols"));
-    setTabText(1, tr("Search for the best setting"));
+    setTabText(0, tr("Protocol comparison"));
+    setTabText(1, tr("Parameter sweep"));
     setTabText(2, tr("Finished runs"));
-    explainControl(
-        this, tr("What to compare"),
-        tr("Chooses between a race of protocols under the same conditions, a search for the best values, and "
-           "runs that are over side by side. Only one race or search goes on at a time."));
+    explainControl(this, tr("What to compare"),
+                   tr("Switches between comparing protocols, sweeping parameters and viewing finished runs side by "
+                      "side. Only one comparison or sweep can run at a time."));
     setToolTip({});  // Otherwise the tooltip would appear over every page.
 }
 

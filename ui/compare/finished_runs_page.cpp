@@ -255,7 +255,8 @@ void FinishedRunsPage::onRunsRead(const gossip::FoundRuns& found)
         }
     }
     if (found.skippedCount > 0) {
-        problems << tr("At most %1 runs stand side by side. Remove some to add others.").arg(gossip::kMaxComparedRuns);
+        problems
+            << tr("At most %1 runs can be compared. Remove some before adding others.").arg(gossip::kMaxComparedRuns);
     }
     m_runs.insert(m_runs.end(), found.runs.begin(), found.runs.end());
     refresh();
@@ -310,7 +311,7 @@ void FinishedRunsPage::refreshRuns()
         titles << engineText(column.title);
         areNumbers.push_back(column.isNumber);
     }
-    titles << tr("How it ended");
+    titles << tr("Status");
     resetTable(m_table, int(m_runs.size()), titles, areNumbers);
     const std::vector<report::Line>& lines = std::get<report::LineFigure>(m_curves->view().figure()).lines;
     bool areNamedByMethod = true;
@@ -345,10 +346,10 @@ void FinishedRunsPage::refreshDifferences()
 {
     const std::vector<RunSetting> settings = differingSettings(m_runs);
     m_names = runNames(m_runs, settings);
-    m_differencesTitle->setText(m_runs.size() < 2  ? tr("Add another run, and what differs will be here.")
+    m_differencesTitle->setText(m_runs.size() < 2  ? tr("Add another run to see which settings differ.")
                                 : settings.empty() ? tr("All settings are the same.")
                                 : settings.size() > 1 || settings.front().path != "seed"
-                                    ? tr("What differs")
+                                    ? tr("Settings that differ")
                                     : tr("The settings are the same; only the seed differs."));
     resetTable(m_differences, int(settings.size()), QStringList{tr("Setting")} + m_names);
     for (int row = 0; row < m_differences->rowCount(); ++row) {

@@ -45,40 +45,34 @@ QString FinishedRunsPage::conditionsText() const
         titles << titleWithDataNote(run.scenario);
     }
     titles.removeDuplicates();
-    const QString clock = m_runs.front().scenario.clock == gossip::Clock::simulated
-                              ? tr("Seconds are virtual time (simulation).")
-                              : QString();
+    const QString clock =
+        m_runs.front().scenario.clock == gossip::Clock::simulated ? tr("Times are simulated.") : QString();
     return titles.join(tr(", ", "between scenarios")) + tr(".", "after scenarios") + QLatin1Char(' ') +
            (m_caveats->text().isEmpty() ? clock : m_caveats->text());
 }
 
 void FinishedRunsPage::retranslate()
 {
-    m_empty->setText(
-        tr("Here runs that are over stand side by side, whatever their scenarios: one chart, one table, and "
-           "what differs in their settings. Drop their folders on the window, or choose them."));
+    m_empty->setText(tr("Compare the results and settings of finished runs from any scenario. Drop their folders on "
+                        "the window or click “Add runs…”."));
     m_add->setText(tr("Add runs…"));
-    m_runsTitle->setText(tr("What came of them"));
-    m_remove->setText(tr("Remove from here"));
+    m_runsTitle->setText(tr("Results"));
+    m_remove->setText(tr("Remove from list"));
     updateHelpTexts();
     refresh();
 }
 
 void FinishedRunsPage::updateHelpTexts()
 {
-    explainControl(
-        m_add, m_add->text(),
-        tr("Puts more runs beside these; several folders can be chosen at once. Folders of races and searches "
-           "bring all their runs."));
-    explainControl(
-        m_remove, m_remove->text(),
-        tr("Takes the selected run out of the comparison; the Delete key does the same. Its folder stays as it "
-           "is."));
+    explainControl(m_add, m_add->text(),
+                   tr("Adds runs from one or more folders. The folder of a comparison or sweep adds all of its runs."));
+    explainControl(m_remove, m_remove->text(),
+                   tr("Removes the selected run from the comparison (Delete key). Its folder is not changed."));
     explainControl(m_table, m_runsTitle->text(),
-                   tr("One row for each run, with the measures of a race. A double click opens the run in Results."));
+                   tr("Lists the metrics of each run. Double-click a run to open it on the Results page."));
     explainControl(
-        m_differences, tr("What differs"),
-        tr("The settings that are not the same in all runs. A dash says that a setting plays no part there."));
+        m_differences, tr("Settings that differ"),
+        tr("Lists the settings that differ between the runs. A dash means that a setting does not apply to that run."));
     m_table->setToolTip({});  // The cells have their own tooltips.
     m_differences->setToolTip({});
 }

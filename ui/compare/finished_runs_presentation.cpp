@@ -41,7 +41,7 @@ QString zeroText(std::string_view path)
         return engineText("unlimited");
     }
     if (path == "protocol.timeout_s") {
-        return FinishedRunsTr::tr("without end");
+        return FinishedRunsTr::tr("unlimited");
     }
     const bool isLimit = path.ends_with("_limit") || path.ends_with("samples");
     return isLimit ? FinishedRunsTr::tr("all") : path.starts_with("stop.") ? kNone : QString();

@@ -52,6 +52,7 @@ RacePage::RacePage(Workspace* workspace, QWidget* parent)
       m_progressLabel(new QLabel(this)),
       m_headline(new QLabel(this)),
       m_reasons(new QLabel(this)),
+      m_warnings(new QLabel(this)),
       m_conditionsNote(new QLabel(this)),
       m_tabs(new QTabWidget(this)),
       m_bars(new PlotView),
@@ -152,7 +153,7 @@ QWidget* RacePage::makeSummaryPanel()
     auto* panel = new QFrame(this);
     setRole(panel, "panel");
     setRole(m_conditionsNote, "muted");
-    for (QLabel* label : {m_headline, m_reasons, m_conditionsNote}) {
+    for (QLabel* label : {m_headline, m_reasons, m_warnings, m_conditionsNote}) {
         label->setWordWrap(true);
         label->setTextFormat(Qt::PlainText);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -174,6 +175,7 @@ QWidget* RacePage::makeSummaryPanel()
     column->addLayout(head);
     column->addLayout(progress);
     column->addWidget(m_reasons);
+    column->addWidget(m_warnings);
     column->addWidget(m_conditionsNote);
     return panel;
 }
@@ -276,7 +278,7 @@ void RacePage::start()
 
 void RacePage::askForFolder()
 {
-    const QString folder = QFileDialog::getExistingDirectory(this, tr("Open the folder of a race"),
+    const QString folder = QFileDialog::getExistingDirectory(this, tr("Open a comparison folder"),
                                                              QFileInfo(m_race->folder()).absolutePath());
     if (!folder.isEmpty()) {
         open(folder);
@@ -286,7 +288,7 @@ void RacePage::askForFolder()
 void RacePage::open(const QString& folder)
 {
     if (gossip::experimentKindOf(folder.toStdString()) != gossip::ExperimentKind::race) {
-        Q_EMIT failed(tr("%1 is not the folder of a race.").arg(QDir::toNativeSeparators(folder)));
+        Q_EMIT failed(tr("%1 is not a comparison folder.").arg(QDir::toNativeSeparators(folder)));
     } else if (!m_race->isActive() || !m_workspace->checkBlocked(Workspace::Blocker::experiment)) {
         m_race->open(folder);
     }
@@ -379,12 +381,12 @@ void RacePage::refreshProgress()
     m_progress->setVisible(racing);
     m_progressLabel->setVisible(racing);
     if (m_race->phase() == ExperimentController::Phase::preparing) {
-        return m_progressLabel->setText(tr("Reading the pictures"));
+        return m_progressLabel->setText(tr("Loading the data"));
     }
     const gossip::ExperimentProgress& now = m_race->progress();
     m_progress->setValue(int(1000 * now.fraction));
     if (m_race->phase() == ExperimentController::Phase::stopping) {
-        return m_progressLabel->setText(tr("The race is ending"));
+        return m_progressLabel->setText(tr("Stopping the comparison"));
     }
     const QString ended = tr("%1 of %2 runs").arg(now.ended).arg(now.total);
     m_progressLabel->setText(now.secondsLeft ? tr("%1, about %2 left").arg(ended, clockText(*now.secondsLeft)) : ended);
@@ -412,19 +414,21 @@ void RacePage::showVerdict()
     const bool racing = m_race->isActive();
     m_headline->setFont(uiFont(24, true));
     m_reasons->setFont(uiFont(15));
+    QStringList warnings;
     QStringList reasons;
     QStringList details;
     if (racing) {
-        m_headline->setText(shownScenario().effectiveTargetAccuracy() > 0.0 ? tr("Who reaches the goal first?")
-                                                                            : tr("Which protocol ends most accurate?"));
+        m_headline->setText(shownScenario().effectiveTargetAccuracy() > 0.0
+                                ? tr("Which protocol reaches the target first?")
+                                : tr("Which protocol has the highest final accuracy?"));
     } else if (result == nullptr) {
         const bool trains = m_workspace->document()->scenario().workload == gossip::Workload::training;
-        m_headline->setText(tr("Let protocols race"));
-        reasons << (m_workspace->run()->isActive() ? tr("A run is going on. End it first; then the race has all cores.")
-                    : trains ? tr("All learn from the same pictures with the same start and the same faults. Here it "
-                                  "will say who was first, by how much, and at what price.")
-                             : tr("This workload has no accuracy that could be raced for. Open a scenario that trains "
-                                  "a network."));
+        m_headline->setText(tr("Compare protocols"));
+        reasons << (m_workspace->run()->isActive()
+                        ? tr("A run is in progress. Stop it first, so that the comparison can use all cores.")
+                    : trains ? tr("All protocols train with the same data, initial model and faults. The result shows "
+                                  "which is fastest, by how much, and at what cost.")
+                             : tr("This workload has no accuracy to compare. Open a scenario that trains a model."));
     } else {
         m_headline->setText(engineText(result->verdict.headline));
         for (const auto* part : {&result->verdict.details, &result->verdict.notes}) {
@@ -433,37 +437,40 @@ void RacePage::showVerdict()
             }
         }
         details << QString() << tr("Effective settings") << effectiveSettingsText(result->standings);
-        for (const auto* part : {&result->verdict.summary, &result->verdict.warnings}) {
-            for (const gossip::LocalizedText& sentence : *part) {
-                reasons << engineText(sentence);
-            }
+        for (const gossip::LocalizedText& sentence : result->verdict.summary) {
+            reasons << engineText(sentence);
+        }
+        for (const gossip::LocalizedText& sentence : result->verdict.warnings) {
+            warnings << engineText(sentence);
         }
     }
     m_reasons->setText(reasons.join(QLatin1Char(' ')));
     m_reasons->setVisible(!reasons.isEmpty());
+    m_warnings->setText(warnings.join(QLatin1Char(' ')));
+    m_warnings->setVisible(!warnings.isEmpty());
     m_details->setText(details.join(QLatin1Char('\n')).trimmed());
     m_tabs->setTabEnabled(2, !m_details->text().isEmpty());
     const bool simulated = shownScenario().clock == gossip::Clock::simulated;
-    const QString clock = simulated ? tr("Seconds are virtual time (simulation).")
-                                    : tr("Seconds are this PC's real time, one protocol after the other.");
+    const QString clock =
+        simulated ? tr("Times are simulated.") : tr("Times are real time on this PC, one protocol at a time.");
     m_conditionsNote->setText(conditionsText() + QLatin1Char(' ') + clock);
 }
 
 void RacePage::retranslate()
 {
-    m_start->setText(tr("Start the race"));
+    m_start->setText(tr("Start comparison"));
     m_cancel->setText(tr("Cancel"));
-    m_goOn->setText(tr("Resume the race"));
+    m_goOn->setText(tr("Resume comparison"));
     m_open->setText(tr("Open…"));
     m_tune->setText(tr("Tune learning rates"));
     m_clockLabel->setText(tr("Clock"));
-    m_clock->setItemText(0, tr("Virtual time"));
-    m_clock->setItemText(1, tr("Real time of this PC"));
-    m_runLengthLabel->setText(tr("At most"));
+    m_clock->setItemText(0, tr("Simulated time"));
+    m_clock->setItemText(1, tr("Real time (this PC)"));
+    m_runLengthLabel->setText(tr("Limit"));
     m_seedsLabel->setText(tr("Seeds"));
     m_report->setText(tr("Make a report…"));
     m_copyCommand->setText(tr("Copy as command"));
-    m_tabs->setTabText(0, tr("Who is first"));
+    m_tabs->setTabText(0, tr("Ranking"));
     m_tabs->setTabText(1, tr("Curves"));
     m_tabs->setTabText(2, tr("Differences and settings"));
     m_protocolMenu->retranslate();

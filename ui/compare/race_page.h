@@ -103,6 +103,7 @@ private:
     QLabel* m_progressLabel;
     QLabel* m_headline;
     QLabel* m_reasons;
+    QLabel* m_warnings;
     QLabel* m_conditionsNote;
     QTabWidget* m_tabs;
     PlotView* m_bars;

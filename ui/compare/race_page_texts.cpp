@@ -49,11 +49,11 @@ QString RacePage::conditionsText() const
     if (!race.workers.speed.empty()) {
         const auto [slowest, fastest] = std::minmax_element(race.workers.speed.begin(), race.workers.speed.end());
         if (*slowest < *fastest) {
-            parts << tr("the slowest at 1/%1 of the speed").arg(numberText(*fastest / *slowest));
+            parts << tr("slowest worker at 1/%1 speed").arg(numberText(*fastest / *slowest));
         }
     }
-    parts << (race.network.bandwidthMbps > 0.0 ? tr("lines of %1 Mbit/s").arg(numberText(race.network.bandwidthMbps))
-                                               : tr("lines without limit"));
+    parts << (race.network.bandwidthMbps > 0.0 ? tr("bandwidth %1 Mbit/s").arg(numberText(race.network.bandwidthMbps))
+                                               : tr("bandwidth unlimited"));
     if (race.network.latencyMs > 0.0) {
         parts << tr("latency %1 ms").arg(numberText(race.network.latencyMs));
     }
@@ -61,49 +61,44 @@ QString RacePage::conditionsText() const
         parts << tr("%1 lost").arg(percentText(race.network.loss, 0));
     }
     if (!race.traces.isEmpty()) {
-        parts << tr("but for what the scenario's tables say");
+        parts << tr("except where the scenario's tables differ");
     }
     if (race.clock == gossip::Clock::simulated) {
-        parts << tr("%1 ms a step").arg(numberText(race.workers.stepMs));
+        parts << tr("%1 ms per step").arg(numberText(race.workers.stepMs));
     }
     return parts.join(tr(", ", "between conditions")) + tr(".", "after conditions");
 }
 
 void RacePage::updateHelpTexts()
 {
-    explainControl(
-        m_start, m_start->text(),
-        tr("Starts the race of the picked protocols. Each gets the same data, the same initial model and the same "
-           "faults."));
+    explainControl(m_start, m_start->text(),
+                   tr("Compares the selected protocols. Each gets the same data, initial model and faults."));
     explainControl(
         m_cancel, m_cancel->text(),
-        tr("Ends the race after the steps in flight. What was measured until then stays on the screen and in its "
-           "folder."));
-    explainControl(m_protocols, tr("Protocols in the race"),
-                   tr("Which protocols take part. Four take part at first; all others of this program can be added."));
+        tr("Stops the comparison after the current steps. The results so far stay on screen and in its folder."));
+    explainControl(m_protocols, tr("Protocols to compare"),
+                   tr("Selects the protocols to compare. Four are selected by default."));
     explainControl(m_tune, m_tune->text(),
                    tr("Each protocol tries 1, 0.3 and 3 times the scenario's learning rate with the first seed, and "
                       "keeps the one that is best on validation data. This takes two more runs per protocol."));
     explainControl(
-        m_open, tr("Open an earlier race"),
-        tr("Shows a race that was run before, also by gossiplab-cli. If it is incomplete, it can be resumed."));
-    explainControl(m_goOn, m_goOn->text(), tr("Executes the runs that are missing. Those that have ended are kept."));
-    explainControl(
-        m_clock, m_clockLabel->text(),
-        tr("Virtual time models how long steps and transfers take, so that speeds can be compared. Real time shares "
-           "this PC's cores among all workers and says little about speed."));
-    explainControl(
-        m_runLength, tr("Training budget"),
-        tr("How long each protocol trains at most. A larger budget takes longer and shows the final quality better."));
+        m_open, tr("Open an earlier comparison"),
+        tr("Opens an earlier comparison, including one made with gossiplab-cli. An incomplete one can be resumed."));
+    explainControl(m_goOn, m_goOn->text(), tr("Starts the remaining runs. Finished runs are kept."));
+    explainControl(m_clock, m_clockLabel->text(),
+                   tr("Simulated time models the duration of steps and transfers, so speeds are comparable. In real "
+                      "time all workers share this PC's cores, which says little about speed."));
+    explainControl(m_runLength, tr("Training budget"),
+                   tr("The maximum amount of training per protocol. A larger budget takes longer and shows the final "
+                      "accuracy more reliably."));
     explainControl(
         m_seeds, m_seedsLabel->text(),
-        tr("How often the race is repeated with other random draws. A winner is named only with three or more."));
-    explainControl(m_tabs, tr("Picture of the race"),
-                   tr("Chooses between the bars, which say who was first, and the curves. Both show the same race."));
+        tr("The number of repetitions with different random seeds. A winner is named only with three or more."));
+    explainControl(m_tabs, tr("Comparison view"),
+                   tr("Switches between the ranking, the curves and the details. All show the same comparison."));
     explainControl(
         m_report, m_report->text(),
-        tr("Puts the answer in sentences, figures and tables, to print or hand on. PDF or web page, in Japanese or "
-           "English."));
+        tr("Creates a report with a summary, charts and tables. Choose PDF or web page, in Japanese or English."));
 }
 
 }  // namespace gossip::ui

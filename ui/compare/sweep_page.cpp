@@ -39,6 +39,7 @@ SweepPage::SweepPage(Workspace* workspace, QWidget* parent)
       m_open(new QPushButton(this)),
       m_headline(new QLabel(this)),
       m_reasons(new QLabel(this)),
+      m_caveats(new QLabel(this)),
       m_progressLabel(new QLabel(this)),
       m_progress(new QProgressBar(this)),
       m_pause(new QPushButton(this)),
@@ -109,13 +110,14 @@ QWidget* SweepPage::makeSummaryPanel()
 {
     auto* panel = new QFrame(this);
     setRole(panel, "panel");
-    setRole(m_reasons, "muted");
+    setRole(m_caveats, "muted");
+    m_caveats->setObjectName(QStringLiteral("searchCaveats"));
     setRole(m_progressLabel, "muted");
     m_headline->setObjectName(QStringLiteral("searchHeadline"));
     m_pause->setObjectName(QStringLiteral("searchPause"));
     m_stop->setObjectName(QStringLiteral("searchStop"));
     m_goOn->setObjectName(QStringLiteral("searchGoOn"));
-    for (QLabel* label : {m_headline, m_reasons}) {
+    for (QLabel* label : {m_headline, m_reasons, m_caveats}) {
         label->setWordWrap(true);
         label->setTextFormat(Qt::PlainText);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -134,6 +136,7 @@ QWidget* SweepPage::makeSummaryPanel()
     column->setSpacing(4);
     column->addWidget(m_headline);
     column->addWidget(m_reasons);
+    column->addWidget(m_caveats);
     column->addLayout(progress);
     return panel;
 }
@@ -267,7 +270,7 @@ void SweepPage::showCost()
     }
     const QString runs = tr("%n runs", nullptr, int(plan->totalRuns));
     m_cost->setText(m_estimatedSeconds
-                        ? tr("%1, together about %2.").arg(runs, clockText(std::max(1.0, *m_estimatedSeconds)))
+                        ? tr("%1, about %2 in total.").arg(runs, clockText(std::max(1.0, *m_estimatedSeconds)))
                         : tr("%1.", "a number of runs").arg(runs));
 }
 
@@ -295,7 +298,7 @@ void SweepPage::refreshButtons()
     m_open->setEnabled(!isActive);
     const bool canPause = phase == ExperimentController::Phase::running || phase == ExperimentController::Phase::paused;
     m_pause->setVisible(canPause);
-    m_pause->setText(phase == ExperimentController::Phase::paused ? tr("Go on") : tr("Pause"));
+    m_pause->setText(phase == ExperimentController::Phase::paused ? tr("Resume") : tr("Pause"));
     m_stop->setVisible(isActive);
     m_stop->setEnabled(phase != ExperimentController::Phase::stopping);
     m_goOn->setVisible(m_sweep->canRunRemaining());
@@ -322,16 +325,16 @@ void SweepPage::refreshProgress()
                               .arg(isActive ? now.total : plan->totalRuns);
     switch (m_sweep->phase()) {
     case ExperimentController::Phase::preparing:
-        return m_progressLabel->setText(tr("Reading the pictures"));
+        return m_progressLabel->setText(tr("Loading the data"));
     case ExperimentController::Phase::stopping:
-        return m_progressLabel->setText(tr("%1; the search is ending").arg(ended));
+        return m_progressLabel->setText(tr("%1; stopping").arg(ended));
     case ExperimentController::Phase::paused:
         return m_progressLabel->setText(tr("%1; paused").arg(ended));
     case ExperimentController::Phase::running:
         return m_progressLabel->setText(
             now.secondsLeft ? tr("%1, about %2 left").arg(ended, clockText(*now.secondsLeft)) : ended);
     case ExperimentController::Phase::idle:
-        return m_progressLabel->setText(tr("%1 are done; the others can follow at any time.").arg(ended));
+        return m_progressLabel->setText(tr("%1 finished; you can resume at any time.").arg(ended));
     }
 }
 
@@ -339,40 +342,44 @@ void SweepPage::refreshSummary()
 {
     m_headline->setFont(uiFont(20, true));
     const gossip::ExperimentPlan* plan = m_sweep->plan().get();
+    SweepSummary summary;
     if (plan == nullptr) {
-        m_headline->setText(tr("Search for the best setting"));
-        m_reasons->setText(
-            tr("Many short runs of this scenario, each with other values. Here it will say which setting "
-               "is best, how sure that is, and what it costs."));
-        return;
+        summary.headline = tr("Parameter sweep");
+        summary.reasons << tr("A sweep runs this scenario many times with different values. The result shows the best "
+                              "setting, how certain that is, and what it costs.");
+    } else {
+        if (m_sweep->rows().empty()) {
+            summary.headline = m_sweep->isActive() ? tr("Which setting is best?") : tr("No run has finished yet.");
+        } else {
+            summary = sweepSummary(*plan, m_sweep->rows());
+            summary.headline = m_sweep->isActive() ? tr("So far: %1").arg(summary.headline) : summary.headline;
+        }
+        summary.caveats << conditionsText();
     }
-    if (m_sweep->rows().empty()) {
-        m_headline->setText(m_sweep->isActive() ? tr("Which setting is best?") : tr("No run has come to its end yet."));
-        return m_reasons->setText(conditionsText());
-    }
-    QStringList sentences = sweepSentences(*plan, m_sweep->rows());
-    const QString first = sentences.takeFirst();
-    m_headline->setText(m_sweep->isActive() ? tr("So far: %1").arg(first) : first);
-    m_reasons->setText((sentences << conditionsText()).join(QLatin1Char(' ')));
+    m_headline->setText(summary.headline);
+    m_reasons->setText(summary.reasons.join(QLatin1Char(' ')));
+    m_reasons->setVisible(!summary.reasons.isEmpty());
+    m_caveats->setText(summary.caveats.join(QLatin1Char(' ')));
+    m_caveats->setVisible(!summary.caveats.isEmpty());
 }
 
 QString SweepPage::conditionsText() const
 {
     const gossip::Scenario& scenario = m_sweep->plan()->firstScenario;
-    const QString clock = scenario.clock == gossip::Clock::simulated ? tr("Seconds are virtual time (simulation).")
-                                                                     : tr("Seconds are this PC's real time.");
+    const QString clock =
+        scenario.clock == gossip::Clock::simulated ? tr("Times are simulated.") : tr("Times are real time on this PC.");
     return tr("%1, %n workers.", nullptr, scenario.workers.count).arg(titleWithDataNote(scenario)) + QLatin1Char(' ') +
            clock;
 }
 
 void SweepPage::askForFolder()
 {
-    const QString folder = QFileDialog::getExistingDirectory(this, tr("Open the folder of a search"),
-                                                             QFileInfo(m_sweep->folder()).absolutePath());
+    const QString folder =
+        QFileDialog::getExistingDirectory(this, tr("Open a sweep folder"), QFileInfo(m_sweep->folder()).absolutePath());
     if (!folder.isEmpty() && gossip::experimentKindOf(folder.toStdString()) == gossip::ExperimentKind::sweep) {
         m_sweep->open(folder);
     } else if (!folder.isEmpty()) {
-        Q_EMIT failed(tr("%1 is not the folder of a search.").arg(QDir::toNativeSeparators(folder)));
+        Q_EMIT failed(tr("%1 is not a sweep folder.").arg(QDir::toNativeSeparators(folder)));
     }
 }
 

@@ -75,7 +75,7 @@ private:
     QTimer m_estimateDebounce;  ///< Delays the time estimate until the user stops editing.
     std::optional<double> m_estimatedSeconds;
     QPushButton *m_start, *m_open;
-    QLabel *m_headline, *m_reasons, *m_progressLabel;
+    QLabel *m_headline, *m_reasons, *m_caveats, *m_progressLabel;
     QProgressBar* m_progress;
     QPushButton *m_pause, *m_stop, *m_goOn;
     QButtonGroup* m_charts;

@@ -95,8 +95,8 @@ void SweepPage::showPointDetails(int point)
     const SweepTable& table = m_table;
     if (point < 0) {
         return m_pointDetails->setText(table.points.empty()
-                                           ? tr("Start the search, and pictures of all settings will be here.")
-                                           : tr("Point at a setting for its figures; a click opens its run."));
+                                           ? tr("Start the sweep to see a chart of all settings.")
+                                           : tr("Point at a setting to see its metrics; click to open its run."));
     }
     const SweepPoint& shown = table.points[std::size_t(point)];
     QStringList metrics;
@@ -105,7 +105,7 @@ void SweepPage::showPointDetails(int point)
         const QString value = !table.hasTargetMetrics && (!spread || spread->count < shown.runs) ? QStringLiteral("–")
                               : !spread                                                          ? tr("not reached")
                               : spread->count < shown.runs
-                                  ? tr("reached with %1 of %2 seeds only").arg(spread->count).arg(shown.runs)
+                                  ? tr("reached with only %1 of %2 seeds").arg(spread->count).arg(shown.runs)
                                   : sweepStatsText(*spread, table.metrics[i]);
         metrics << tr("%1: %2", "a figure and its value").arg(table.metrics[i].name, value);
     }
@@ -124,7 +124,7 @@ void SweepPage::openRun(int point)
     if (QFileInfo::exists(folder + QLatin1String("/metrics.csv"))) {
         Q_EMIT openRunRequested(folder);
     } else {
-        Q_EMIT failed(tr("Of this run only the figures were kept: there is no course to look at."));
+        Q_EMIT failed(tr("Only the summary of this run was kept, so it cannot be opened."));
     }
 }
 

@@ -53,22 +53,23 @@ std::vector<SweepMetricSource> sweepMetricSources(const gossip::Scenario& scenar
     std::vector<SweepMetricSource> measures;
     if (measuresTimeToTarget(scenario)) {
         const QString goal = compactPercentText(scenario.effectiveTargetAccuracy());
-        measures = {{{SweepPresentationTr::tr("Time until %1").arg(goal), secondsText, false, false, false, true},
+        measures = {{{SweepPresentationTr::tr("Time to %1").arg(goal), secondsText, false, false, false, true},
                      &Setting::timeToTargetS},
-                    {{SweepPresentationTr::tr("Data sent until %1").arg(goal), bytesText, false, false, true},
+                    {{SweepPresentationTr::tr("Data sent to reach %1").arg(goal), bytesText, false, false, true},
                      &Setting::bytesToTarget}};
     }
     if (scenario.workload == gossip::Workload::training) {
         measures.push_back({{scenario.evaluation.metric == gossip::Metric::balancedAccuracy
                                  ? SweepPresentationTr::tr("Balanced accuracy")
-                                 : SweepPresentationTr::tr("Accuracy at the end"),
+                                 : SweepPresentationTr::tr("Final accuracy"),
                              shareText, true, true},
                             &Setting::accuracy});
         measures.push_back({{SweepPresentationTr::tr("Final training loss"), distanceText}, &Setting::trainLoss});
     }
-    measures.push_back({{SweepPresentationTr::tr("Divergence at the end"), distanceText}, &Setting::consensusDistance});
     measures.push_back(
-        {{SweepPresentationTr::tr("Data sent in all"), bytesText, false, false, true}, &Setting::bytesSent});
+        {{SweepPresentationTr::tr("Final parameter divergence"), distanceText}, &Setting::consensusDistance});
+    measures.push_back(
+        {{SweepPresentationTr::tr("Total data sent"), bytesText, false, false, true}, &Setting::bytesSent});
     measures.push_back(
         {{SweepPresentationTr::tr("Share of time spent waiting"), shareText, false, true}, &Setting::waitedShare});
     return measures;
@@ -138,16 +139,19 @@ QString sweepSettingName(const gossip::ExperimentPlan& plan, const gossip::Trial
     return settingText(gossip::sweepSettingLabel(plan, run), translated);
 }
 
-QStringList sweepSentences(const gossip::ExperimentPlan& plan, const std::vector<gossip::TrialResult>& rows)
+SweepSummary sweepSummary(const gossip::ExperimentPlan& plan, const std::vector<gossip::TrialResult>& rows)
 {
     const gossip::SettingLabelMap names = gossip::sweepSettingLabels(plan, rows);
-    gossip::SweepFindings findings = gossip::sweepFindings(plan, rows);
-    findings.details.clear();
-    QStringList sentences;
-    for (const gossip::LocalizedText& sentence : findings.all()) {
-        sentences << formatLocalizedText(sentence, translated, names);
-    }
-    return sentences;
+    const gossip::SweepFindings findings = gossip::sweepFindings(plan, rows);
+    const auto textsOf = [&names](const std::vector<gossip::LocalizedText>& sentences) {
+        QStringList texts;
+        for (const gossip::LocalizedText& sentence : sentences) {
+            texts << withLocalPercentSigns(formatLocalizedText(sentence, translated, names));
+        }
+        return texts;
+    };
+    const QStringList verdict = textsOf(findings.verdict);
+    return {verdict.front(), verdict.mid(1), textsOf(findings.caveats)};
 }
 
 }  // namespace gossip::ui

@@ -31,7 +31,13 @@ int objectiveMetricIndex(const gossip::ExperimentPlan& plan);
 /// Describes a run's setting, such as "gossip probability 10 %, message loss 0 %". Includes the protocol if the
 /// sweep has several.
 QString sweepSettingName(const gossip::ExperimentPlan& plan, const gossip::Trial& run);
-/// Returns the verdict of sweepFindings() and all its caveats, in the window's language.
-QStringList sweepSentences(const gossip::ExperimentPlan& plan, const std::vector<gossip::TrialResult>& rows);
+
+/// The verdict and the caveats of sweepFindings(), in the window's language.
+struct SweepSummary {
+    QString headline;
+    QStringList reasons;
+    QStringList caveats;
+};
+SweepSummary sweepSummary(const gossip::ExperimentPlan& plan, const std::vector<gossip::TrialResult>& rows);
 
 }  // namespace gossip::ui

@@ -307,7 +307,7 @@ void SweepSetup::offerTargetChoices(bool hasTarget)
     m_objective->setEnabled(hasTarget);
     m_objective->setCurrentIndex(int(hasTarget ? gossip::SweepMeasure::timeToTarget : gossip::SweepMeasure::accuracy));
     if (hasTarget) {
-        m_limit->addItem(tr("time at most"));
+        m_limit->addItem(tr("time limit"));
         return;
     }
     if (m_limit->currentIndex() == Limit::timeLimit) {
@@ -332,8 +332,7 @@ std::optional<std::string> SweepSetup::keysJson()
         const std::optional<std::string> values =
             sweepValuesJson(row.values->text(), key, m_kind->currentIndex() == 0 ? kRangeValues : 0);
         if (!values) {
-            m_errorText =
-                tr("%1: write the values to try with commas between, or a range such as 0 .. 40.").arg(key.name);
+            m_errorText = tr("%1: enter values separated by commas, or a range such as 0 .. 40.").arg(key.name);
             return std::nullopt;
         }
         json += (json.empty() ? "" : ", ") + toJsonString(QString::fromStdString(key.path)) + ": " + *values;

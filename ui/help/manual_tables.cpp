@@ -74,7 +74,8 @@ QString factsHtml(const FormField& field, const gossip::Scenario& scenario)
         facts << FieldEditor::rangeText(field).toHtmlEscaped();
     }
     if (const std::string value = formValue(scenario, info.path); !value.empty() && value != "\"\"") {
-        facts << ManualTablesTr::tr("usually %1").arg(engineText(gossip::valueLabel(info.path, value)).toHtmlEscaped());
+        facts
+            << ManualTablesTr::tr("default: %1").arg(engineText(gossip::valueLabel(info.path, value)).toHtmlEscaped());
     }
     return QStringLiteral("<p class=\"facts\">%1</p>").arg(facts.join(QStringLiteral(" · ")));
 }

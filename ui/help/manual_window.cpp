@@ -8,6 +8,7 @@
 
 #include <QHBoxLayout>
 #include <QHeaderView>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSignalBlocker>
@@ -84,6 +85,7 @@ ManualWindow::ManualWindow(QWidget* window, ControlsReference controls)
     : QWidget(window, Qt::Window),
       m_controls(controls),
       m_find(new QLineEdit(this)),
+      m_noHits(new QLabel(this)),
       m_contents(new QTreeWidget(this)),
       m_page(new ManualBrowser(m_manual, this))
 {
@@ -115,12 +117,16 @@ void ManualWindow::layOut()
     resize(kInitialManualSize);
     m_find->setObjectName(QStringLiteral("manualFind"));
     m_find->setClearButtonEnabled(true);
+    m_noHits->setObjectName(QStringLiteral("manualNoHits"));
+    m_noHits->setWordWrap(true);
+    setRole(m_noHits, "muted");
     m_contents->setObjectName(QStringLiteral("manualContents"));
     m_contents->header()->hide();
     m_page->setObjectName(QStringLiteral("manualPage"));
     m_page->setOpenExternalLinks(true);
     auto* left = new QVBoxLayout;
     left->addWidget(m_find);
+    left->addWidget(m_noHits);
     left->addWidget(m_contents, 1);
     auto* bar = new QHBoxLayout;
     for (int i = 0; i < kButtons; ++i) {
@@ -152,6 +158,7 @@ void ManualWindow::applyTheme()
 {
     m_contents->setFixedWidth(kContentsWidth.rounded());
     m_find->setFixedWidth(kContentsWidth.rounded());
+    m_noHits->setFixedWidth(kContentsWidth.rounded());
     QFont font = uiFont(kTextSize);
     font.setPointSizeF(font.pixelSize() * 72.0 / logicalDpiY());  // Zooming requires a point size.
     m_page->setFont(font);
@@ -210,6 +217,7 @@ void ManualWindow::filterContents()
             above->setExpanded(!wanted.isEmpty());
         }
     }
+    m_noHits->setVisible(bestHit() == nullptr);
     syncContentsSelection();
 }
 
@@ -271,7 +279,8 @@ void ManualWindow::retranslate()
 {
     setWindowTitle(tr("Manual"));
     m_find->setPlaceholderText(tr("Find"));
-    m_find->setAccessibleName(tr("Find in the manual"));
+    m_find->setAccessibleName(tr("Search the manual"));
+    m_noHits->setText(tr("No results. Try fewer or different words."));
     m_contents->setAccessibleName(tr("Contents"));
     m_page->setAccessibleName(tr("Manual"));
     const QString texts[] = {tr("Back"), tr("Forward"), tr("Smaller"), tr("Larger")};

@@ -7,6 +7,7 @@
 
 #include <array>
 
+class QLabel;
 class QLineEdit;
 class QPushButton;
 class QTextBrowser;
@@ -35,7 +36,7 @@ private:
     void fillContents();
     void retranslate();
     void applyTheme();             ///< Sets the colors and the text size.
-    void filterContents();         ///< Shows only the sections that contain all search terms.
+    void filterContents();         ///< Shows only the sections that contain all search terms, or says that none does.
     void syncContentsSelection();  ///< Selects the displayed section in the table of contents.
     void highlightSearchTerms();
     void showSection(QTreeWidgetItem* section);
@@ -47,6 +48,7 @@ private:
     ControlsReference m_controls;
     Manual m_manual;
     QLineEdit* m_find;
+    QLabel* m_noHits;
     QTreeWidget* m_contents;
     std::array<QPushButton*, kButtons> m_buttons{};
     QTextBrowser* m_page;

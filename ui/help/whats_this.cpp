@@ -12,85 +12,84 @@ namespace {
 
 /// Help texts of the run controls and of the actions with the same object names.
 const QHash<QString, const char*> kRunHelpTexts = {
-    {QStringLiteral("start"), QT_TRANSLATE_NOOP("explain", "Starts the run, or goes on after a pause. The pictures are "
-                                                           "read first, then all workers begin with the same model.")},
+    {QStringLiteral("start"),
+     QT_TRANSLATE_NOOP("explain",
+                       "Starts the run or resumes it after a pause. All workers start from the same model.")},
     {QStringLiteral("pause"),
-     QT_TRANSLATE_NOOP(
-         "explain",
-         "Holds all workers and messages where they are, or lets them go on. Pauses do not count in the run's time.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "Pauses or resumes all workers and messages. Pauses do not count toward the run's time.")},
     {QStringLiteral("step"),
-     QT_TRANSLATE_NOOP("explain", "Lets every worker take one step and then holds them. Without a run it starts one "
-                                  "and holds it after the first step.")},
-    {QStringLiteral("stop"), QT_TRANSLATE_NOOP("explain", "Ends the run: a last evaluation is made and everything is "
-                                                          "written. The results can be seen and exported afterwards.")},
+     QT_TRANSLATE_NOOP("explain", "Advances every worker by one step and pauses. If no run is active, it starts one.")},
+    {QStringLiteral("stop"),
+     QT_TRANSLATE_NOOP("explain",
+                       "Stops the run after a final evaluation. The results are saved and can be exported.")},
     {QStringLiteral("severalPcs"),
-     QT_TRANSLATE_NOOP(
-         "explain",
-         "Makes a cluster of real PCs, and runs the scenario on them. Models travel between them, encrypted; pictures "
-         "never do. Model parameters can reveal information about the data; there is no differential privacy.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "Runs the scenario on a cluster of real PCs, which exchange encrypted models but never images. "
+                       "Model parameters can reveal information about the data; there is no differential privacy.")},
     {QStringLiteral("cancel"),
-     QT_TRANSLATE_NOOP("explain", "Stops reading the pictures. No run begins, and nothing is written.")},
+     QT_TRANSLATE_NOOP("explain", "Cancels loading the data. No run starts and nothing is saved.")},
     {QStringLiteral("goOn"),
-     QT_TRANSLATE_NOOP("explain", "Goes on with the run that was ended before its time. It keeps all that it has "
-                                  "learnt, and its folder.")},
+     QT_TRANSLATE_NOOP("explain", "Continues a run that was stopped early. It keeps its models and its folder.")},
     {QStringLiteral("toResults"),
      QT_TRANSLATE_NOOP("explain",
-                       "Leads to the results of this run. There every class can be seen and the model exported.")},
+                       "Opens the results of this run. There you can see per-class metrics and export the model.")},
     {QStringLiteral("pace"),
+     QT_TRANSLATE_NOOP("explain",
+                       "The maximum speed of simulated time relative to real time. It does not affect the results.")},
+    {QStringLiteral("crash"),
+     QT_TRANSLATE_NOOP("explain", "Crashes or restarts the selected worker. The others continue, and a restarted "
+                                  "worker gets its model from a peer.")},
+    {QStringLiteral("slow"),
+     QT_TRANSLATE_NOOP("explain", "Makes the selected worker four times slower or restores its speed. Gossip does not "
+                                  "wait for it, but other protocols may.")},
+    {QStringLiteral("cut"),
      QT_TRANSLATE_NOOP(
          "explain",
-         "How fast virtual time passes at most, beside real time. What the run computes does not depend on it.")},
-    {QStringLiteral("crash"), QT_TRANSLATE_NOOP("explain", "Makes the selected worker fail, or brings it back. The "
-                                                           "others go on; who comes back takes a model from a peer.")},
-    {QStringLiteral("slow"), QT_TRANSLATE_NOOP("explain", "Makes the selected worker four times slower, or as fast as "
-                                                          "before. Gossip does not wait for it, other protocols may.")},
-    {QStringLiteral("cut"), QT_TRANSLATE_NOOP("explain", "Cuts the line between the groups, or joins it. While it is "
-                                                         "cut each side learns only from its own pictures.")},
+         "Disconnects or reconnects the sites. During the partition, each side trains only on its own data.")},
     {QStringLiteral("restore"),
      QT_TRANSLATE_NOOP(
          "explain",
-         "Undoes all disturbances: line, workers, and the sliders as the scenario says. What was measured stays.")},
+         "Ends all active faults and resets the sliders to the scenario's values. The recorded metrics are kept.")},
     {QStringLiteral("presenterCrash"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Makes the selected worker fail, or brings it back. Arrow keys on the map select another one.")},
+     QT_TRANSLATE_NOOP(
+         "explain", "Crashes or restarts the selected worker. Use the arrow keys on the map to select another one.")},
     {QStringLiteral("presenterCut"),
-     QT_TRANSLATE_NOOP("explain", "Cuts the line between the groups, or joins it. While it is cut each side learns "
-                                  "only from its own pictures.")},
+     QT_TRANSLATE_NOOP(
+         "explain",
+         "Disconnects or reconnects the sites. During the partition, each side trains only on its own data.")},
     {QStringLiteral("presenterRestore"),
      QT_TRANSLATE_NOOP(
          "explain",
-         "Undoes all disturbances: line, workers, and the sliders as the scenario says. What was measured stays.")},
+         "Ends all active faults and resets the sliders to the scenario's values. The recorded metrics are kept.")},
     {QStringLiteral("probability"),
-     QT_TRANSLATE_NOOP("explain", "How often a worker sends its model after a step. More often keeps the models closer "
-                                  "together and costs more traffic.")},
+     QT_TRANSLATE_NOOP("explain", "The probability that a worker sends its model after a step. Higher values keep the "
+                                  "models closer but cost more traffic.")},
     {QStringLiteral("latency"),
-     QT_TRANSLATE_NOOP(
-         "explain",
-         "How long every message is on its way. Gossip learns on meanwhile; protocols that wait become slower.")},
+     QT_TRANSLATE_NOOP("explain", "The time that each message takes to arrive. Gossip keeps training meanwhile, while "
+                                  "synchronous protocols slow down.")},
     {QStringLiteral("guess"),
-     QT_TRANSLATE_NOOP("explain", "Your guess where the line will end. Drag it up or down, or press the arrow keys.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "Your prediction of where the curve will end. Drag it up or down, or use the arrow keys.")},
     {QStringLiteral("lessonAnswer"),
-     QT_TRANSLATE_NOOP("explain", "One of the answers to the lesson's question. Choose what you expect, then run it.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "A possible answer to the lesson's question. Choose what you expect, then run the experiment.")},
     {QStringLiteral("lessonRun"),
-     QT_TRANSLATE_NOOP("explain", "Starts the lesson's experiment. Your guess stays where it is meanwhile.")},
+     QT_TRANSLATE_NOOP("explain", "Starts the lesson's experiment. Your prediction is locked while it runs.")},
     {QStringLiteral("lessonNext"),
-     QT_TRANSLATE_NOOP("explain", "Goes on to the next step or lesson. After the last one all lessons are shown.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "Continues to the next step or lesson. After the last one, the list of lessons appears.")},
     {QStringLiteral("lessonAgain"),
-     QT_TRANSLATE_NOOP(
-         "explain",
-         "Puts this step back to its beginning and asks for a new guess. A run that goes on is ended first.")},
-    {QStringLiteral("lessonClose"),
-     QT_TRANSLATE_NOOP("explain", "Leaves the lesson. The window is as usual again, and the experiment stays open.")},
+     QT_TRANSLATE_NOOP("explain", "Resets this step and asks for a new prediction. An active run is stopped first.")},
+    {QStringLiteral("lessonClose"), QT_TRANSLATE_NOOP("explain", "Leaves the lesson. Its scenario stays open.")},
     {QStringLiteral("remedy"),
      QT_TRANSLATE_NOOP("explain",
-                       "Does what it says and starts the run again. A setting that it changes is brought back "
-                       "by Ctrl+Z.")},
+                       "Applies this fix and restarts the run. Ctrl+Z reverts any setting that it changes.")},
     {QStringLiteral("diagnostics"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Copies versions, this PC's processor and memory, the settings and the newest messages. "
-                       "Pictures and names of folders are left out.")},
+     QT_TRANSLATE_NOOP("explain", "Copies the version, hardware details, settings and latest messages. Images and "
+                                  "folder names are not included.")},
     {QStringLiteral("loss"),
-     QT_TRANSLATE_NOOP("explain", "Which share of the messages never arrives. Gossip learns on with those that do.")},
+     QT_TRANSLATE_NOOP("explain", "The fraction of messages that never arrive. Gossip continues with the rest.")},
 };
 
 const QHash<QString, const char*> kViewHelpTexts = {
@@ -112,59 +111,57 @@ const QHash<QString, const char*> kViewHelpTexts = {
          "explain", "Shows all settings and diagnostics on every page. Hidden settings still apply in Simple mode.")},
     {QStringLiteral("page2"),
      QT_TRANSLATE_NOOP(
-         "explain",
-         "Leads to the scenario: data, model, workers, protocol and network. Changes count from the next start on.")},
+         "explain", "Opens the scenario: data, model, workers, protocol and network. Changes apply to the next run.")},
     {QStringLiteral("page3"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Leads to the study. It answers whether training together by gossip is worth it on your data.")},
+     QT_TRANSLATE_NOOP("explain", "Opens the study. It shows whether gossip training is worth it on your data.")},
     {QStringLiteral("page4"),
+     QT_TRANSLATE_NOOP("explain",
+                       "Opens the run: cluster map, charts and faults. It also replays an opened run folder.")},
+    {QStringLiteral("page5"),
+     QT_TRANSLATE_NOOP("explain", "Opens the comparison of protocols. They run under the same conditions and are "
+                                  "compared by time, traffic and accuracy.")},
+    {QStringLiteral("page6"),
      QT_TRANSLATE_NOOP(
          "explain",
-         "Leads to the run: map, curves and disturbances. The run of an opened folder is shown there, too.")},
-    {QStringLiteral("page5"),
-     QT_TRANSLATE_NOOP("explain", "Leads to the race of several protocols. All run under the "
-                                  "same conditions and are compared in time, traffic and accuracy.")},
-    {QStringLiteral("page6"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Leads to what the last run came to. Classes, confusions, costs, and the model to take away.")},
+         "Opens the results of the last run. They include per-class metrics, errors, costs and the model export.")},
     {QStringLiteral("page7"),
      QT_TRANSLATE_NOOP("explain",
-                       "Leads to short lessons. Each asks for a guess, shows the experiment, and says why.")},
+                       "Opens the lessons. Each asks for a prediction, runs an experiment and explains the result.")},
     {QStringLiteral("map"),
-     QT_TRANSLATE_NOOP(
-         "explain", "Shows the machines as gauges filled to their own accuracy, and every message on its way. Click, "
-                    "Ctrl+click or a frame choose; the right button and keys such as K, L, X and R disturb.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "Shows each worker as a gauge of its accuracy, and the messages in transit. Select workers by "
+                       "clicking or dragging, and inject faults with the context menu or the keys K, L, X and R.")},
     {QStringLiteral("mapSigns"),
-     QT_TRANSLATE_NOOP("explain", "Shows what the signs of machines and messages mean. Any click closes it again.")},
+     QT_TRANSLATE_NOOP("explain", "Explains the symbols for workers and messages. Click anywhere to close it.")},
     {QStringLiteral("timeline"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Shows what disturbs the run and when: filled signs have happened, hollow ones are planned. A "
-                       "click plans a fault, dragging moves what is still to come, and a double click edits it.")},
+     QT_TRANSLATE_NOOP("explain", "Shows past faults as filled markers and scheduled faults as hollow ones. Click to "
+                                  "schedule a fault, drag to move it, and double-click to edit it.")},
     {QStringLiteral("accuracyChart"),
-     QT_TRANSLATE_NOOP("explain", "Shows the accuracy or balanced accuracy on test images over time. The wheel "
-                                  "zooms, dragging moves, a double click follows the newest again.")},
+     QT_TRANSLATE_NOOP("explain", "Shows the accuracy or balanced accuracy on test images over time. Scroll to zoom, "
+                                  "drag to pan, and double-click to follow the latest values.")},
     {QStringLiteral("valueChart"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Shows the number that each worker holds, and their mean. Exchanges bring them "
-                       "together; the mean stays where it is, unless the protocol or lost messages move it.")},
+     QT_TRANSLATE_NOOP("explain", "Shows each worker's value and their mean. The values converge, and the mean stays "
+                                  "constant unless the protocol or message loss shifts it.")},
     {QStringLiteral("startBars"),
-     QT_TRANSLATE_NOOP("explain", "Shows the number that each worker starts with. Drag a bar, turn the wheel on it, or "
-                                  "mark it with left and right and change it with up and down.")},
+     QT_TRANSLATE_NOOP(
+         "explain",
+         "Shows each worker's initial value. To change one, drag its bar, scroll over it, or use the arrow keys.")},
     {QStringLiteral("newNumbers"),
-     QT_TRANSLATE_NOOP("explain", "Puts this run out of sight and shows what the next one starts with. The numbers can "
-                                  "be changed there.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "Shows the initial values for the next run instead of this run. You can edit them there.")},
     {QStringLiteral("divergenceChart"),
      QT_TRANSLATE_NOOP(
          "explain",
-         "Shows how far the workers' models are apart. The scale is logarithmic, so equal steps mean equal factors.")},
+         "Shows the consensus distance, which measures how far the local models are apart. The scale is logarithmic.")},
     {QStringLiteral("lossChart"),
      QT_TRANSLATE_NOOP("explain", "Shows the training loss, averaged over the workers, and the test loss of the "
                                   "averaged model. Thin lines are single workers.")},
     {QStringLiteral("trafficChart"),
-     QT_TRANSLATE_NOOP("explain", "Shows how much data was sent so far. The computed line tells what all-reduce would "
-                                  "have sent for the same steps.")},
+     QT_TRANSLATE_NOOP(
+         "explain",
+         "Shows the total data sent so far. The reference line is what All-reduce SGD would send for the same steps.")},
     {QStringLiteral("toNewest"),
-     QT_TRANSLATE_NOOP("explain", "Follows the newest values again. Zooming and moving had left them.")},
+     QT_TRANSLATE_NOOP("explain", "Follows the latest values again. This resets zooming and panning.")},
     {QStringLiteral("details"),
      QT_TRANSLATE_NOOP(
          "explain",
@@ -175,212 +172,206 @@ const QHash<QString, const char*> kViewHelpTexts = {
     {QStringLiteral("workerTable"),
      QT_TRANSLATE_NOOP(
          "explain",
-         "Lists all workers with their newest numbers. Selecting a row selects the machine on the map, too.")},
+         "Lists all workers with their latest metrics. Selecting a row also selects the worker on the map.")},
     {QStringLiteral("eventLog"),
-     QT_TRANSLATE_NOOP(
-         "explain", "Lists what happened, oldest first. The file events.csv in the run folder holds the same lines.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "Lists all events, oldest first. They are also saved in events.csv in the run folder.")},
     {QStringLiteral("why"),
      QT_TRANSLATE_NOOP(
-         "explain",
-         "Says what the measured numbers show of each disturbance. Clicking a sentence marks its moment in the log.")},
+         "explain", "Describes the measured impact of each fault. Click a sentence to mark that moment in the log.")},
     {QStringLiteral("crashWorker"),
-     QT_TRANSLATE_NOOP("explain", "Makes this worker fail, or brings it back. The others go on without it.")},
+     QT_TRANSLATE_NOOP("explain", "Crashes or restarts this worker. The others continue without it.")},
     {QStringLiteral("slowWorker"),
-     QT_TRANSLATE_NOOP("explain", "Makes this worker four times slower, or as fast as before. Only protocols that wait "
-                                  "for it become slower, too.")},
+     QT_TRANSLATE_NOOP("explain", "Makes this worker four times slower or restores its speed. Only protocols that wait "
+                                  "for it slow down as well.")},
     {QStringLiteral("closeMessage"), QT_TRANSLATE_NOOP("explain", "Closes this message. Nothing else changes.")},
     {QStringLiteral("scoreTable"),
      QT_TRANSLATE_NOOP("explain",
-                       "Lists how well each class is recognised. Every number is one class against all others.")},
+                       "Lists the metrics of each class. Each is computed for that class versus all others.")},
     {QStringLiteral("confusionTable"),
      QT_TRANSLATE_NOOP(
-         "explain", "Shows what each class was taken for. The diagonal is right, everything beside it is a mistake.")},
+         "explain",
+         "Shows how each true class was predicted. The diagonal is correct, and all other cells are errors.")},
     {QStringLiteral("findScenario"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Leaves the scenarios whose title or description has these words. Empty, it shows all again.")},
+     QT_TRANSLATE_NOOP("explain", "Filters the scenarios by title and description. Clear it to show all of them.")},
     {QStringLiteral("exampleList"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Lists the shipped scenarios and those used last. Choosing one opens it for editing.")},
-    {QStringLiteral("jump"),
-     QT_TRANSLATE_NOOP("explain", "Leads to this part of the form. The form itself stays as it is.")},
+     QT_TRANSLATE_NOOP("explain", "Lists the bundled and recent scenarios. Select one to open it.")},
+    {QStringLiteral("jump"), QT_TRANSLATE_NOOP("explain", "Scrolls to this section of the form. No setting changes.")},
     {QStringLiteral("bringBack"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Brings back what was changed before another scenario was opened. It can be saved then.")},
+     QT_TRANSLATE_NOOP(
+         "explain", "Restores the unsaved changes from before you opened another scenario. You can then save them.")},
     {QStringLiteral("dataSpread"),
-     QT_TRANSLATE_NOOP("explain", "Shows how many pictures of each class every worker gets. Drag a class to a worker "
-                                  "(with Shift to its plant), or use the arrow keys, Enter and Space.")},
+     QT_TRANSLATE_NOOP("explain", "Shows how many samples of each class every worker gets. Drag a class to a worker "
+                                  "(with Shift, to its site), or use the arrow keys, Enter and Space.")},
     {QStringLiteral("takeSplitBack"),
-     QT_TRANSLATE_NOOP("explain", "Divides all classes as the data split above says. Undo brings back what was given "
-                                  "by hand.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "Distributes all classes by the data distribution above. Undo restores the manual assignment.")},
     {QStringLiteral("dataSkew"),
-     QT_TRANSLATE_NOOP("explain", "How unevenly the classes are spread over the workers. Far right all have the same "
-                                  "mixture, far left hardly any share a class.")},
+     QT_TRANSLATE_NOOP("explain", "How unevenly the classes are distributed over the workers. At the far right the "
+                                  "data is IID; at the far left workers share hardly any class.")},
     {QStringLiteral("saveFromPrepare"),
-     QT_TRANSLATE_NOOP("explain", "Saves the scenario as a file. The command line runs the same file.")},
+     QT_TRANSLATE_NOOP("explain", "Saves the scenario to a file. The command line can run the same file.")},
     {QStringLiteral("exportModelChoice"),
      QT_TRANSLATE_NOOP(
-         "explain", "Chooses whose model is evaluated or exported. The mean model is what gossip is meant to give.")},
+         "explain",
+         "Selects the model to evaluate or export. The averaged model is the usual result of gossip training.")},
     {QStringLiteral("resultsStudy"),
-     QT_TRANSLATE_NOOP("explain", "Trains each site alone, by gossip and centralized, with the scenario of this run. "
-                                  "The page Study then says whether gossip is worth it.")},
+     QT_TRANSLATE_NOOP("explain", "Compares local-only, gossip and centralized training on this run's scenario. The "
+                                  "Study page then shows whether gossip is worth it.")},
     {QStringLiteral("evaluateNow"),
      QT_TRANSLATE_NOOP("explain",
-                       "Tries the chosen model on all test pictures. The tables above then show its numbers.")},
+                       "Evaluates the selected model on the full test set. The tables above then show its metrics.")},
     {QStringLiteral("exportOnnx"),
-     QT_TRANSLATE_NOOP("explain", "Saves the chosen model as ONNX. A JSON file beside it describes its input, and a "
-                                  "Python script runs it without Gossip Lab.")},
+     QT_TRANSLATE_NOOP("explain", "Saves the selected model as ONNX. A JSON file describes its input, and a Python "
+                                  "script runs it without Gossip Lab.")},
     {QStringLiteral("exportFigures"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Saves the recorded numbers for other programs. An Excel workbook has them all in one file, "
-                       "with charts.")},
+     QT_TRANSLATE_NOOP(
+         "explain",
+         "Exports the recorded metrics for other programs. The Excel workbook contains all of them, with charts.")},
     {QStringLiteral("exportCharts"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Saves all charts, as pictures for slides (PNG) or as drawings that stay sharp at any size "
-                       "(SVG, PDF). Scenario, clock and seed stand below each.")},
+     QT_TRANSLATE_NOOP("explain", "Saves all charts as images (PNG) or vector graphics (SVG, PDF). Each is captioned "
+                                  "with the scenario, clock and seed.")},
     {QStringLiteral("openFolder"),
-     QT_TRANSLATE_NOOP("explain", "Opens the folder of a run. Window and command line write the same files there.")},
-    {QStringLiteral("reset"), QT_TRANSLATE_NOOP("explain", "Sets this value back to its default. Other values stay.")},
+     QT_TRANSLATE_NOOP("explain", "Opens a run folder. The window and the command line write the same files.")},
+    {QStringLiteral("reset"),
+     QT_TRANSLATE_NOOP("explain", "Resets this setting to its default. Other settings do not change.")},
     {QStringLiteral("browse"),
      QT_TRANSLATE_NOOP(
-         "explain", "Chooses where own data are: a folder or an archive. They are only read, and never leave this PC. "
-                    "A model that you share can reveal information about the data; there is no differential privacy.")},
+         "explain", "Selects the folder or archive with your data, which is only read and never leaves this PC. A "
+                    "model that you share can reveal information about the data; there is no differential privacy.")},
 };
 
 /// Help texts of the page that imports a user dataset.
 const QHash<QString, const char*> kImportHelpTexts = {
     {QStringLiteral("ownData"),
-     QT_TRANSLATE_NOOP("explain", "Leads to own pictures or tables: what is in them, and how they would be learnt. "
-                                  "Dropping a folder on the window does the same.")},
+     QT_TRANSLATE_NOOP(
+         "explain",
+         "Imports your images or tables and shows how they will be used. You can also drop a folder on the window.")},
     {QStringLiteral("importToForm"),
-     QT_TRANSLATE_NOOP("explain", "Leads to the form of all settings. It is about the same data, and nothing that was "
-                                  "decided here is lost.")},
+     QT_TRANSLATE_NOOP("explain", "Opens all settings for the same data. Your choices on this page are kept.")},
     {QStringLiteral("importFolder"),
      QT_TRANSLATE_NOOP("explain",
-                       "Chooses a folder with own pictures. They are only read, and never leave this PC. A model that "
+                       "Selects a folder with your images, which are only read and never leave this PC. A model that "
                        "you share can reveal information about the data; there is no differential privacy.")},
     {QStringLiteral("importFile"),
      QT_TRANSLATE_NOOP(
-         "explain", "Chooses an archive, a list of pictures or a table. It is only read, and never leaves this PC. A "
+         "explain", "Selects an archive, an image list or a table, which is only read and never leaves this PC. A "
                     "model that you share can reveal information about the data; there is no differential privacy.")},
     {QStringLiteral("importFindAgain"),
-     QT_TRANSLATE_NOOP("explain", "Says where the data are now. Classes, exceptions and the split stay as they were.")},
+     QT_TRANSLATE_NOOP("explain", "Selects the new location of the data. Classes, exclusions and the split are kept.")},
     {QStringLiteral("importLookAgain"),
-     QT_TRANSLATE_NOOP("explain", "Looks at the same data once more. Use it when files were added or mended.")},
+     QT_TRANSLATE_NOOP("explain", "Scans the data again. Use it after adding or fixing files.")},
     {QStringLiteral("importCancel"),
-     QT_TRANSLATE_NOOP("explain", "Gives up and goes back to what was found before. No file is changed.")},
+     QT_TRANSLATE_NOOP("explain", "Cancels the scan and returns to the previous data. No file is changed.")},
     {QStringLiteral("importOther"),
-     QT_TRANSLATE_NOOP("explain", "Turns to another folder, archive or table, or looks at this one again. What was "
-                                  "learnt already stays.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "Opens another folder, archive or table, or scans this one again. Earlier results are kept.")},
     {QStringLiteral("importNearCopies"),
-     QT_TRANSLATE_NOOP(
-         "explain", "Shows pairs of pictures that look alike, the most alike first. A slider says how different they "
-                    "may be.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "Shows pairs of near-duplicate images, the most similar first. A slider sets the tolerance.")},
     {QStringLiteral("importSplit"),
-     QT_TRANSLATE_NOOP(
-         "explain", "Shows how the data are divided into those that are learnt and those that are held back. Pictures "
-                    "of one part or lot can be kept together there.")},
+     QT_TRANSLATE_NOOP("explain", "Shows how the data is split into training, validation and test sets. Images of one "
+                                  "part or lot can be kept in the same set.")},
     {QStringLiteral("importOtherPicture"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Shows what the settings do to another one of the pictures. Nothing is changed by it.")},
+     QT_TRANSLATE_NOOP("explain", "Previews the settings on another image. No setting changes.")},
     {QStringLiteral("importWhere"),
-     QT_TRANSLATE_NOOP("explain", "Lists every file with its class and whether it is learnt, tested or left out, and "
-                                  "why. The list can be searched and saved.")},
+     QT_TRANSLATE_NOOP("explain", "Lists every file with its class and its split, or the reason why it is excluded. "
+                                  "You can search and save the list.")},
     {QStringLiteral("importClasses"),
-     QT_TRANSLATE_NOOP("explain", "Lists the classes with their pictures. Remove a tick to leave one out, drop one on "
-                                  "another to merge them, press F2 to rename it.")},
+     QT_TRANSLATE_NOOP("explain", "Lists the classes with example images. Uncheck a class to exclude it, drop it on "
+                                  "another to merge them, or press F2 to rename it.")},
     {QStringLiteral("importPictures"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Shows all pictures of the chosen class. A double click on the class does the same.")},
+     QT_TRANSLATE_NOOP("explain", "Shows all images of the selected class. You can also double-click the class.")},
     {QStringLiteral("importMerge"),
-     QT_TRANSLATE_NOOP("explain", "Makes one class of those that are chosen, called after the first. Ctrl+Z takes it "
-                                  "back.")},
+     QT_TRANSLATE_NOOP("explain", "Merges the selected classes under the name of the first. Ctrl+Z undoes it.")},
     {QStringLiteral("importApart"),
-     QT_TRANSLATE_NOOP("explain", "Makes single classes again of what was merged. Ctrl+Z takes it back.")},
+     QT_TRANSLATE_NOOP("explain", "Splits a merged class into its original classes. Ctrl+Z undoes it.")},
     {QStringLiteral("importOkOrNot"),
-     QT_TRANSLATE_NOOP("explain", "Makes two classes of many: the chosen ones are OK, all others are not. That is what "
-                                  "an inspection asks.")},
+     QT_TRANSLATE_NOOP("explain", "Reduces the classes to two: the selected ones are good, and all others are "
+                                  "defective. Use it for pass/fail inspection.")},
     {QStringLiteral("importBack"),
-     QT_TRANSLATE_NOOP("explain", "Leads back to the overview of these data. The key Esc does the same.")},
+     QT_TRANSLATE_NOOP("explain", "Returns to the data overview. You can also press Esc.")},
     {QStringLiteral("importAlike"),
-     QT_TRANSLATE_NOOP("explain", "How different two pictures may be to be shown as a pair. Far left only equal ones "
-                                  "are, far right also those that merely resemble each other.")},
+     QT_TRANSLATE_NOOP("explain", "How much two images may differ to be listed as a pair. The far left shows only "
+                                  "identical images; the far right includes loosely similar ones.")},
     {QStringLiteral("importGallery"),
-     QT_TRANSLATE_NOOP("explain", "Shows the pictures as the network will get them. Click, Ctrl+click, Shift+click or "
-                                  "the arrow keys choose.")},
+     QT_TRANSLATE_NOOP("explain", "Shows the images as the model receives them. Select with a click, Ctrl+click, "
+                                  "Shift+click or the arrow keys.")},
     {QStringLiteral("importLeaveOut"),
-     QT_TRANSLATE_NOOP("explain", "Leaves out what is chosen, now and whenever these data are learnt from. The files "
-                                  "themselves stay as they are.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "Excludes the selection from all future training on this data. The files are not changed.")},
     {QStringLiteral("importTakeBack"),
-     QT_TRANSLATE_NOOP("explain", "Uses again what was left out by hand. What cannot be read stays out.")},
+     QT_TRANSLATE_NOOP("explain", "Includes the items that you excluded. Unreadable files stay excluded.")},
     {QStringLiteral("importFind"),
-     QT_TRANSLATE_NOOP("explain", "Leaves the lines in which all these words stand. Names, classes, plants and reasons "
-                                  "are searched.")},
+     QT_TRANSLATE_NOOP(
+         "explain",
+         "Shows only the rows that contain all of these words. It searches names, classes, sites and reasons.")},
     {QStringLiteral("importPlaces"),
-     QT_TRANSLATE_NOOP("explain", "Lists where every file went. Chosen lines can be left out or taken back.")},
+     QT_TRANSLATE_NOOP("explain", "Lists how each file is used. Selected rows can be excluded or included again.")},
     {QStringLiteral("importSave"),
-     QT_TRANSLATE_NOOP("explain", "Saves the whole list as a table for spreadsheets. It holds names, no pictures.")},
+     QT_TRANSLATE_NOOP("explain", "Saves the whole list as a CSV file. It contains file names but no images.")},
     {QStringLiteral("importColumns"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Shows the first rows as they were read, and what each column is taken for. The buttons "
-                       "below change that for the chosen ones.")},
+     QT_TRANSLATE_NOOP("explain", "Shows the first rows and the role of each column. The buttons below change the role "
+                                  "of the selected columns.")},
     {QStringLiteral("importReading"),
-     QT_TRANSLATE_NOOP("explain",
-                       "Shows how the file is read: its encoding, the signs in it, and whether the first row "
-                       "names the columns. Change it where the rows look wrong.")},
+     QT_TRANSLATE_NOOP(
+         "explain",
+         "Shows how the file is parsed: encoding, separators and header row. Change these if the rows look wrong.")},
     {QStringLiteral("importLabel"),
-     QT_TRANSLATE_NOOP("explain", "Makes the chosen column what is to be learnt. The others are learnt from.")},
+     QT_TRANSLATE_NOOP("explain",
+                       "Makes the selected column the class to predict. The other columns are the features.")},
     {QStringLiteral("importGroup"),
-     QT_TRANSLATE_NOOP("explain", "Says that the chosen column names the plant or lot. The workers can be divided by "
-                                  "it.")},
+     QT_TRANSLATE_NOOP(
+         "explain",
+         "Marks the selected column as the site or lot. It can then be used to distribute the data to workers.")},
     {QStringLiteral("importColumnOut"),
-     QT_TRANSLATE_NOOP("explain", "Does not learn from the chosen columns. They stay in the file.")},
+     QT_TRANSLATE_NOOP("explain", "Excludes the selected columns from training. The file is not changed.")},
     {QStringLiteral("importColumnIn"),
-     QT_TRANSLATE_NOOP("explain", "Learns from the chosen columns again. It takes back that they were left out.")},
+     QT_TRANSLATE_NOOP("explain", "Uses the selected columns as features. This reverts their exclusion.")},
     {QStringLiteral("importSize"),
-     QT_TRANSLATE_NOOP("explain", "To how many pixels every picture is made smaller or larger. Small ones are learnt "
-                                  "fast, large ones show fine defects.")},
+     QT_TRANSLATE_NOOP("explain", "The size in pixels to which every image is resized. Small images train faster; "
+                                  "large ones preserve fine defects.")},
     {QStringLiteral("importStudy"),
-     QT_TRANSLATE_NOOP("explain", "Trains on these data at each site alone, by gossip and centralized. One page then "
-                                  "compares the three and recommends one.")},
+     QT_TRANSLATE_NOOP("explain", "Runs local-only, gossip and centralized training on this data. The study compares "
+                                  "the three and recommends one.")},
     {QStringLiteral("importLearn"),
-     QT_TRANSLATE_NOOP("explain", "Starts a run that learns from these data as this page says. F5 does the same.")},
+     QT_TRANSLATE_NOOP("explain", "Starts a single run with the settings on this page. You can also press F5.")},
     {QStringLiteral("importSettings"),
-     QT_TRANSLATE_NOOP("explain", "Takes these data into the scenario and shows all of its settings. Nothing starts "
-                                  "yet.")},
+     QT_TRANSLATE_NOOP("explain", "Applies this data to the scenario and shows its settings. No run is started.")},
 };
 
 const QHash<QString, const char*> kActionHelpTexts = {
     {QStringLiteral("newScenario"),
      QT_TRANSLATE_NOOP("explain",
-                       "Begins a new scenario with usual values. Changes that were not saved are asked for first.")},
+                       "Creates a scenario with default values. You are asked about unsaved changes first.")},
     {QStringLiteral("openData"),
      QT_TRANSLATE_NOOP("explain", "Opens your own images or table. You can also drop them on the window.")},
     {QStringLiteral("open"),
-     QT_TRANSLATE_NOOP("explain", "Opens a scenario from a file. Dropping the file on the window does the same.")},
+     QT_TRANSLATE_NOOP("explain", "Opens a scenario file. You can also drop the file on the window.")},
     {QStringLiteral("save"),
      QT_TRANSLATE_NOOP("explain",
-                       "Saves the scenario to its file. A star in the title tells that something is not saved.")},
+                       "Saves the scenario to its file. An asterisk in the title bar marks unsaved changes.")},
     {QStringLiteral("saveAs"),
-     QT_TRANSLATE_NOOP("explain", "Saves the scenario under another name. The window goes on with the new file.")},
+     QT_TRANSLATE_NOOP("explain", "Saves the scenario under a new name. You then continue with the new file.")},
     {QStringLiteral("study"),
      QT_TRANSLATE_NOOP("explain",
                        "Starts a new study of the open scenario or data. Earlier studies stay in their folders.")},
     {QStringLiteral("saveReplay"),
-     QT_TRANSLATE_NOOP("explain", "Saves the run's scenario with everything that was disturbed by hand. Running that "
-                                  "file repeats the same disturbances.")},
-    {QStringLiteral("exportModel"),
-     QT_TRANSLATE_NOOP("explain", "Leads to where the model and the figures are exported. A run must have begun.")},
-    {QStringLiteral("copyCommand"),
      QT_TRANSLATE_NOOP(
-         "explain",
-         "Copies the line for a shell that repeats what this window runs. What was disturbed by hand is part of it.")},
+         "explain", "Saves the run's scenario with the faults that you injected. Running that file reproduces them.")},
+    {QStringLiteral("exportModel"),
+     QT_TRANSLATE_NOOP("explain",
+                       "Opens the export of the model and metrics. It is available once a run has started.")},
+    {QStringLiteral("copyCommand"),
+     QT_TRANSLATE_NOOP("explain",
+                       "Copies a shell command that reproduces this run. It includes the faults that you injected.")},
     {QStringLiteral("quit"),
-     QT_TRANSLATE_NOOP("explain", "Closes the window. It asks before it ends a run or a race.")},
-    {QStringLiteral("undo"),
-     QT_TRANSLATE_NOOP("explain", "Takes back the last edit of the scenario, and during a run the last disturbance: "
-                                  "what was before it is in force again. The log keeps both.")},
+     QT_TRANSLATE_NOOP("explain", "Closes the program. It asks before stopping a run or comparison.")},
+    {QStringLiteral("undo"), QT_TRANSLATE_NOOP("explain", "Undoes the last scenario edit or, during a run, the last "
+                                                          "fault. The log records both the fault and its reversal.")},
     {QStringLiteral("redo"),
-     QT_TRANSLATE_NOOP("explain", "Does once more what was undone. During a run it acts now, not at its old time.")},
+     QT_TRANSLATE_NOOP(
+         "explain", "Repeats the action that was undone. During a run it takes effect now, not at its original time.")},
     {QStringLiteral("simple"),
      QT_TRANSLATE_NOOP("explain", "Shows only the main settings and results. Hidden settings still apply.")},
     {QStringLiteral("advanced"),
@@ -391,38 +382,35 @@ const QHash<QString, const char*> kActionHelpTexts = {
          "explain", "Shows the current page in full screen, with runs and studies in large type. Press Esc to leave.")},
     {QStringLiteral("toPage"), QT_TRANSLATE_NOOP("explain", "Opens this page. Ctrl+1 to Ctrl+7 do the same.")},
     {QStringLiteral("theme"),
-     QT_TRANSLATE_NOOP("explain", "Chooses light or dark colours. As the system: the window follows the desktop.")},
+     QT_TRANSLATE_NOOP("explain", "Selects the light or dark theme. The system default follows the desktop.")},
     {QStringLiteral("language"),
-     QT_TRANSLATE_NOOP("explain", "Chooses the window's language. A run goes on meanwhile.")},
+     QT_TRANSLATE_NOOP("explain", "Selects the display language. An active run is not interrupted.")},
     {QStringLiteral("earlier"),
-     QT_TRANSLATE_NOOP("explain", "Shows the run as it was one second before. The run itself goes on meanwhile.")},
+     QT_TRANSLATE_NOOP("explain", "Moves the playback back by one second. The run itself continues.")},
     {QStringLiteral("later"),
-     QT_TRANSLATE_NOOP(
-         "explain",
-         "Shows the run as it was one second after the moment that is shown. At its end the present is shown again.")},
+     QT_TRANSLATE_NOOP("explain", "Moves the playback forward by one second. At the end it returns to the live view.")},
     {QStringLiteral("toLive"),
+     QT_TRANSLATE_NOOP("explain", "Returns to the live view. The map, metrics and details follow the run again.")},
+    {QStringLiteral("about"),
+     QT_TRANSLATE_NOOP("explain", "Shows the program's version and components. Their licenses are listed there.")},
+    {QStringLiteral("manual"),
      QT_TRANSLATE_NOOP(
          "explain",
-         "Shows the present again after looking back. Map, figures and details follow the run from then on.")},
-    {QStringLiteral("about"),
-     QT_TRANSLATE_NOOP("explain", "Says which program this is and what it is built from. Licences are named there.")},
-    {QStringLiteral("manual"),
-     QT_TRANSLATE_NOOP("explain", "Opens the manual at what it says of the control that has the keyboard. It needs no "
-                                  "connection, and its search finds any word.")},
+         "Opens the manual at the section about the focused control. The manual is searchable and works offline.")},
     {QStringLiteral("manualFind"),
-     QT_TRANSLATE_NOOP("explain", "Leaves the headings below which all these words stand. Enter opens the first one.")},
-    {QStringLiteral("manualContents"),
-     QT_TRANSLATE_NOOP("explain", "Lists the chapters and what is in them. Choosing a line opens it.")},
-    {QStringLiteral("manualStep"),
-     QT_TRANSLATE_NOOP("explain", "Goes back to what was read before, or forward again. Alt+Left and Alt+Right do the "
-                                  "same.")},
-    {QStringLiteral("manualZoom"),
-     QT_TRANSLATE_NOOP("explain", "Makes the text of the manual smaller or larger. Ctrl and the wheel do the same.")},
-    {QStringLiteral("shortcuts"),
-     QT_TRANSLATE_NOOP("explain", "Lists the keys of the window. Everything can be done without a mouse.")},
-    {QStringLiteral("whatsThis"),
      QT_TRANSLATE_NOOP("explain",
-                       "Explains the next control that is clicked. Shift+F1 explains the one that has the keyboard.")},
+                       "Shows only the sections that contain all of these words. Enter opens the first one.")},
+    {QStringLiteral("manualContents"),
+     QT_TRANSLATE_NOOP("explain", "Lists the chapters and their sections. Select one to open it.")},
+    {QStringLiteral("manualStep"),
+     QT_TRANSLATE_NOOP("explain",
+                       "Goes back or forward in your reading history. You can also press Alt+Left or Alt+Right.")},
+    {QStringLiteral("manualZoom"),
+     QT_TRANSLATE_NOOP("explain", "Makes the manual's text smaller or larger. You can also hold Ctrl and scroll.")},
+    {QStringLiteral("shortcuts"),
+     QT_TRANSLATE_NOOP("explain", "Lists the keyboard shortcuts. Everything can be done without a mouse.")},
+    {QStringLiteral("whatsThis"),
+     QT_TRANSLATE_NOOP("explain", "Explains the next control that you click. Shift+F1 explains the focused control.")},
 };
 
 }  // namespace

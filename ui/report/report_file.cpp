@@ -85,7 +85,7 @@ Result<void> writeReport(const report::Document& document, const std::string& pa
         written = written && file.commit();  // Without commit(), the old file is kept.
     }
     if (!written) {
-        return error(QT_TRANSLATE_NOOP("engine", "%1 cannot be written: %2. Choose a folder that you may write to."),
+        return error(QT_TRANSLATE_NOOP("engine", "Cannot write %1: %2. Choose a writable folder."),
                      {path, file.errorString().toStdString()});
     }
     return {};

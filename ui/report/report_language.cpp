@@ -58,6 +58,12 @@ QString settingText(const gossip::SettingLabel& setting, const Translate& transl
     return parts.join(translate(kBetweenValues));
 }
 
+QString withJapanesePercentSigns(QString text)
+{
+    static const QRegularExpression percent(QStringLiteral("(?<=[0-9]) %"));
+    return text.replace(percent, QStringLiteral("%"));
+}
+
 ReportLanguage::ReportLanguage(const std::string& code, gossip::SettingLabelMap names)
     : m_code(code == "ja" ? QStringLiteral("ja") : QStringLiteral("en")),
       m_names(std::move(names))
@@ -77,11 +83,10 @@ QString ReportLanguage::text(const gossip::LocalizedText& message) const
 {
     static const QRegularExpression unit(
         QStringLiteral("(?<=[0-9]) (?=(%|ms|s|min|h|B|kB|MB|GB|TB|Mbit/s)(?![A-Za-z0-9]))"));
-    static const QRegularExpression percent(QStringLiteral("(?<=[0-9]) %"));
     QString result = formatLocalizedText(
         message, [this](const std::string& text) { return translated(text); }, m_names);
     if (m_code == QLatin1String("ja")) {
-        result.replace(percent, QStringLiteral("%"));  // Japanese has no space before a percent sign.
+        result = withJapanesePercentSigns(result);
     }
     return result.replace(unit, QString(QChar::Nbsp));  // Prevent a line break between a number and its unit.
 }

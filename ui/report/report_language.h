@@ -22,6 +22,9 @@ using Translate = std::function<QString(const std::string&)>;         ///< Trans
 QString formatLocalizedText(const gossip::LocalizedText& message, const Translate& translate,
                             const gossip::SettingLabelMap& names = {});
 
+/// Removes the space between a number and its percent sign, which Japanese does not write.
+QString withJapanesePercentSigns(QString text);
+
 /// Adapts a key's label for use inside a sentence: removes the part in full-width parentheses and lowercases the first
 /// letter of an ordinary word.
 QString inlineLabel(const QString& name);

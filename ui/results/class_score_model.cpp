@@ -83,17 +83,17 @@ QVariant ClassScoreModel::headerData(int section, Qt::Orientation orientation, i
         return int((section == Name ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter);
     }
     if (role == Qt::DisplayRole) {
-        const QString titles[ColumnCount] = {tr("Class"),  tr("Tests"),       tr("Precision"),
-                                             tr("Recall"), tr("False alarm"), tr("Miss")};
+        const QString titles[ColumnCount] = {tr("Class"),  tr("Samples"),          tr("Precision"),
+                                             tr("Recall"), tr("False alarm rate"), tr("Miss rate")};
         return titles[section];
     }
     if (role == Qt::ToolTipRole) {
-        const QString helps[ColumnCount] = {tr("What it is"),
-                                            tr("How many of this class were tested"),
-                                            tr("Of all that is called this class: the share that is right"),
-                                            tr("Of this class: the share that was found"),
-                                            tr("Of the other classes: the share wrongly called this class"),
-                                            tr("Of this class: the share that was missed (1 − recall)")};
+        const QString helps[ColumnCount] = {tr("True class"),
+                                            tr("Number of test samples in this class"),
+                                            tr("Fraction of the predictions of this class that are correct"),
+                                            tr("Fraction of this class that was detected"),
+                                            tr("Fraction of the other classes that was misclassified as this class"),
+                                            tr("Fraction of this class that was missed (1 − recall)")};
         return helps[section];
     }
     return {};

@@ -42,13 +42,14 @@ QString resourceCostText(const gossip::CostEstimate& estimate)
 {
     const QString machines = machineTimeText(estimate.machineHours);
     if (!hasResourcePrices()) {
-        return CostPanel::tr("Machines: %1 together. With your prices above, the cost stands here.").arg(machines);
+        return CostPanel::tr("Compute time: %1 in total. Enter your prices above to see the cost.").arg(machines);
     }
-    const QString cost = CostPanel::tr("Cost: %1 (machines, %2 together: %3; data: %4)")
+    const QString cost = CostPanel::tr("Cost: %1 (%2 of compute time: %3; traffic: %4)")
                              .arg(formatMoney(estimate.cost()), machines, formatMoney(estimate.machineCost),
                                   formatMoney(estimate.trafficCost));
-    return estimate.costToTarget ? cost + CostPanel::tr("; until the goal %1").arg(formatMoney(*estimate.costToTarget))
-                                 : cost;
+    return estimate.costToTarget
+               ? cost + CostPanel::tr("; %1 to reach the target").arg(formatMoney(*estimate.costToTarget))
+               : cost;
 }
 
 }  // namespace
@@ -138,18 +139,17 @@ QString CostPanel::mistakesText() const
     if (!m_inspectionOutcome) {
         return m_run->scenario().dataset.path.empty()
                    ? QString()
-                   : tr("What mistakes cost stands here once “Good or defective” knows the good class.");
+                   : tr("Choose the good class under “Good or defective” to see the cost of errors.");
     }
     const double withoutInspection = m_inspectionOutcome->defects * PriceStore::assumptions().missPrice;
     if (m_inspectionOutcome->cost <= 0.0 && withoutInspection <= 0.0) {
-        return tr("Say under “Good or defective” what a mistake costs: then both stand here, mistakes with this model "
-                  "and without any inspection.");
+        return tr("Enter the cost of errors under “Good or defective” to compare this model with no inspection.");
     }
-    const QString both = tr("Mistakes among 1,000 parts: %1. Without any inspection: %2.")
+    const QString both = tr("Cost of errors per 1,000 parts: %1. Without inspection: %2.")
                              .arg(formatMoney(m_inspectionOutcome->cost), formatMoney(withoutInspection));
     return m_inspectionOutcome->cost < withoutInspection
                ? both
-               : both + QLatin1Char(' ') + tr("With this threshold the inspection does not pay.");
+               : both + QLatin1Char(' ') + tr("At this threshold, inspection does not pay off.");
 }
 
 void CostPanel::refresh()
@@ -164,26 +164,27 @@ void CostPanel::refresh()
     const gossip::CostEstimate estimate =
         gossip::roundedForDisplay(m_meter.result(prices, m_run->summary()), prices.currency);
     const QString clock = m_run->scenario().clock == gossip::Clock::simulated
-                              ? tr("virtual time")
+                              ? tr("simulated time")
                               : choiceText("clock", gossip::clockName(m_run->scenario().clock));
     if (m_run->summary() == nullptr) {  // Whether the target counts as reached is decided at the end of the run.
         m_resultLabels[0]->setText(tr("So far: %1 (%2)").arg(timeText(estimate.seconds), clock));
     } else {
         const bool hasTarget = gossip::TargetAccuracyMonitor(m_run->scenario()).target() > 0.0;
         m_resultLabels[0]->setText(
-            estimate.secondsToTarget ? tr("Goal reached after %1 (%2)").arg(timeText(*estimate.secondsToTarget), clock)
-            : hasTarget              ? tr("Goal not reached in %1 (%2)").arg(timeText(estimate.seconds), clock)
-                                     : tr("Length: %1 (%2)").arg(timeText(estimate.seconds), clock));
+            estimate.secondsToTarget
+                ? tr("Target reached after %1 (%2)").arg(timeText(*estimate.secondsToTarget), clock)
+            : hasTarget ? tr("Target not reached in %1 (%2)").arg(timeText(estimate.seconds), clock)
+                        : tr("Duration: %1 (%2)").arg(timeText(estimate.seconds), clock));
     }
     const QString sent = byteCountText(std::uint64_t(estimate.gigabytes * 1e9 + 0.5));
     m_resultLabels[1]->setText(
         estimate.gigabytesToTarget
-            ? tr("Data sent: %1, until the goal %2")
+            ? tr("Data sent: %1 (%2 to reach the target)")
                   .arg(sent, byteCountText(std::uint64_t(*estimate.gigabytesToTarget * 1e9 + 0.5)))
             : tr("Data sent: %1").arg(sent));
     m_resultLabels[2]->setText(resourceCostText(estimate));
     QString outages = estimate.outageSeconds > 0.0
-                          ? tr("Outages: %1 with machines or lines down; machines stood still for %2")
+                          ? tr("Outages: %1 with workers or links down; total worker downtime %2")
                                 .arg(timeText(estimate.outageSeconds), machineTimeText(estimate.idleMachineHours))
                           : tr("Outages: none");
     if (estimate.idleCost > 0.0) {
@@ -194,7 +195,7 @@ void CostPanel::refresh()
 
 void CostPanel::retranslate()
 {
-    m_title->setText(tr("What it would cost"));
+    m_title->setText(tr("Estimated cost"));
     refresh();
 }
 

@@ -59,22 +59,23 @@ bool copyTable(QFile& from, QFile& to)
 QString copyCsv(const QString& from, const QString& to)
 {
     if (QDir(to).exists() && !QDir(to).isEmpty()) {
-        return ExportPanel::tr("%1 already holds files. Choose another folder.").arg(QDir::toNativeSeparators(to));
+        return ExportPanel::tr("%1 is not empty. Choose another folder.").arg(QDir::toNativeSeparators(to));
     }
     if (!QDir().mkpath(to)) {
-        return ExportPanel::tr("The folder %1 cannot be made. Choose one that you may write to.")
+        return ExportPanel::tr("Cannot create the folder %1. Choose a writable location.")
             .arg(QDir::toNativeSeparators(to));
     }
     const QStringList files = QDir(from).entryList({QStringLiteral("*.csv")}, QDir::Files);
     if (files.isEmpty()) {
-        return ExportPanel::tr("The run folder %1 holds no CSV files any more.").arg(QDir::toNativeSeparators(from));
+        return ExportPanel::tr("The run folder %1 no longer contains any CSV files.")
+            .arg(QDir::toNativeSeparators(from));
     }
     for (const QString& name : files) {
         QFile file(from + QLatin1Char('/') + name);
         QFile copy(to + QLatin1Char('/') + name);
         if (!file.open(QIODevice::ReadOnly) || !copy.open(QIODevice::WriteOnly) || !copyTable(file, copy)) {
             const QFile& failed = copy.error() != QFileDevice::NoError ? copy : file;
-            return ExportPanel::tr("%1 cannot be written: %2.").arg(name, failed.errorString());
+            return ExportPanel::tr("Cannot write %1: %2.").arg(name, failed.errorString());
         }
     }
     // The scenario records where the tables come from and lets the folder be opened as a run.
@@ -257,7 +258,7 @@ void ExportPanel::fillModels()
     const int chosen = std::max(0, m_model->currentIndex());
     const gossip::Summary* summary = m_run->summary();
     const bool isAlone = summary != nullptr ? summary->evaluatedWorker.has_value() : gossip::trainsAlone(scenario);
-    QStringList names{isAlone ? tr("First worker's model") : tr("Mean model")};
+    QStringList names{isAlone ? tr("First worker's model") : tr("Averaged model")};
     const bool hasBest = ofFolder ? summary != nullptr && summary->usedValidation &&
                                         QFileInfo::exists(m_run->folder() + QLatin1String("/best.onnx"))
                                   : m_run->dataset() && m_run->dataset()->validation.count() > 0;
@@ -299,7 +300,7 @@ void ExportPanel::startJob(const QString& message, const BackgroundJob::Work& wo
 {
     showStatus(message, true);
     if (!m_job.start(work)) {
-        showStatus(tr("Something else is still being written. Try again in a moment."), false);
+        showStatus(tr("Another export is in progress. Try again in a moment."), false);
     }
 }
 
@@ -317,7 +318,7 @@ void ExportPanel::evaluateNow()
     const gossip::ModelChoice choice = chosenModel();
     const QString name = m_model->currentText();
     const gossip::Metric metric = m_run->scenario().evaluation.metric;
-    startJob(tr("%1 is being tried on all that is held back …").arg(name),
+    startJob(tr("%1: evaluating on the full test set…").arg(name),
              [this, watched, choice, name, metric]() -> BackgroundJob::Completion {
                  auto evaluation = watched->evaluate(choice, {.probabilities = true});
                  return [this, evaluation = std::move(evaluation), choice, name, metric] {
@@ -340,35 +341,34 @@ void ExportPanel::exportModel(const QString& path)
     const std::string saved = watched ? std::string() : modelFile().toStdString();
     const QString target = QDir::toNativeSeparators(path);
     const gossip::InspectionRule rule = m_ruleProvider ? m_ruleProvider() : gossip::InspectionRule();
-    startJob(tr("The model is being written …"),
-             [this, watched, choice, saved, rule, target]() -> BackgroundJob::Completion {
-                 const std::string file = target.toStdString();
-                 const bool isOnnx = !target.endsWith(QLatin1String(".safetensors"), Qt::CaseInsensitive);
-                 gossip::Result<void> written =
-                     watched ? watched->exportModel(file, choice) : gossip::ModelFile::convert(saved, file);
-                 if (written && isOnnx) {
-                     written = writeInspectionRule(rule, file);
-                 }
-                 return [this, written, isOnnx, target] {
-                     if (!written) {
-                         return showStatus(engineText(written.error()), false);
-                     }
-                     showStatus(isOnnx ? tr("The model is in %1. Beside it, %2.json describes its input and the Python "
-                                            "script %2.py runs it.")
-                                             .arg(target, QFileInfo(target).fileName())
-                                       : tr("The model is in %1.").arg(target),
-                                true);
-                 };
-             });
+    startJob(tr("Exporting the model…"), [this, watched, choice, saved, rule, target]() -> BackgroundJob::Completion {
+        const std::string file = target.toStdString();
+        const bool isOnnx = !target.endsWith(QLatin1String(".safetensors"), Qt::CaseInsensitive);
+        gossip::Result<void> written =
+            watched ? watched->exportModel(file, choice) : gossip::ModelFile::convert(saved, file);
+        if (written && isOnnx) {
+            written = writeInspectionRule(rule, file);
+        }
+        return [this, written, isOnnx, target] {
+            if (!written) {
+                return showStatus(engineText(written.error()), false);
+            }
+            showStatus(isOnnx ? tr("Saved the model to %1. In the same folder, %2.json describes its input and the "
+                                   "Python script %2.py runs it.")
+                                    .arg(target, QFileInfo(target).fileName())
+                              : tr("Saved the model to %1.").arg(target),
+                       true);
+        };
+    });
 }
 
 void ExportPanel::exportCsv(const QString& folder)
 {
     const QString from = m_run->folder();
-    startJob(tr("The figures are being copied …"), [this, from, folder]() -> BackgroundJob::Completion {
+    startJob(tr("Exporting the metrics…"), [this, from, folder]() -> BackgroundJob::Completion {
         const QString error = copyCsv(from, folder);
         return [this, error, folder] {
-            showStatus(error.isEmpty() ? tr("The figures are in %1.").arg(QDir::toNativeSeparators(folder)) : error,
+            showStatus(error.isEmpty() ? tr("Saved the metrics to %1.").arg(QDir::toNativeSeparators(folder)) : error,
                        error.isEmpty());
         };
     });
@@ -377,13 +377,13 @@ void ExportPanel::exportCsv(const QString& folder)
 void ExportPanel::exportFile(const QString& path)
 {
     const std::string from = m_run->folder().toStdString();
-    startJob(tr("The file is being written …"), [this, from, path]() -> BackgroundJob::Completion {
+    startJob(tr("Writing the file…"), [this, from, path]() -> BackgroundJob::Completion {
         const auto written = gossip::exportFolder(from, path.toStdString());
         return [this, written, path] {
             if (!written) {
                 return showStatus(engineText(written.error()), false);
             }
-            QString message = tr("All is in %1.").arg(QDir::toNativeSeparators(path));
+            QString message = tr("Saved to %1.").arg(QDir::toNativeSeparators(path));
             for (const gossip::LocalizedText& note : *written) {
                 message += QLatin1Char(' ') + engineText(note);
             }
@@ -400,7 +400,7 @@ void ExportPanel::exportCharts(const QString& wanted, const QString& suffix)
     const QString folder = unusedExportFolder(suffix, wanted);
     if (!QDir().mkpath(folder)) {
         return showStatus(
-            tr("The folder %1 cannot be made. Choose one that you may write to.").arg(QDir::toNativeSeparators(folder)),
+            tr("Cannot create the folder %1. Choose a writable location.").arg(QDir::toNativeSeparators(folder)),
             false);
     }
     // Charts are widgets and can only be painted on the GUI thread. Each takes tens of milliseconds.
@@ -410,12 +410,11 @@ void ExportPanel::exportCharts(const QString& wanted, const QString& suffix)
                              : suffix == QLatin1String("pdf") ? chart->savePdf(path)
                                                               : chart->savePng(path);
         if (!written) {
-            return showStatus(
-                tr("%1 cannot be written. Choose a folder that you may write to.").arg(QDir::toNativeSeparators(path)),
-                false);
+            return showStatus(tr("Cannot write %1. Choose a writable folder.").arg(QDir::toNativeSeparators(path)),
+                              false);
         }
     }
-    showStatus(tr("The charts are in %1.").arg(QDir::toNativeSeparators(folder)), true);
+    showStatus(tr("Saved the charts to %1.").arg(QDir::toNativeSeparators(folder)), true);
 }
 
 }  // namespace gossip::ui

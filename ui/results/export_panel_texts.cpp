@@ -43,7 +43,7 @@ void ExportPanel::promptFileExport(const QString& kind)
 {
     const QString ending = kind.section(QLatin1Char('*'), 1).chopped(1);
     const QString name = fileNameFromTitle(QString::fromStdString(m_run->scenario().name)) + ending;
-    const QString path = askWhereToSave(this, tr("Export the figures"), QDir::home().filePath(name), kind);
+    const QString path = askWhereToSave(this, tr("Export the metrics"), QDir::home().filePath(name), kind);
     if (!path.isEmpty()) {
         exportFile(path);
     }
@@ -51,7 +51,8 @@ void ExportPanel::promptFileExport(const QString& kind)
 
 void ExportPanel::promptCsvExport()
 {
-    const QString parent = QFileDialog::getExistingDirectory(this, tr("Where to put the figures"), QDir::homePath());
+    const QString parent =
+        QFileDialog::getExistingDirectory(this, tr("Choose a folder for the metrics"), QDir::homePath());
     if (!parent.isEmpty()) {
         exportCsv(QDir(parent).filePath(QFileInfo(m_run->folder()).fileName() + QStringLiteral("-csv")));
     }
@@ -59,7 +60,8 @@ void ExportPanel::promptCsvExport()
 
 void ExportPanel::promptChartExport(const QString& suffix)
 {
-    const QString folder = QFileDialog::getExistingDirectory(this, tr("Where to put the charts"), QDir::homePath());
+    const QString folder =
+        QFileDialog::getExistingDirectory(this, tr("Choose a folder for the charts"), QDir::homePath());
     if (!folder.isEmpty()) {  // Use a subfolder per run, so that other runs' charts are not overwritten.
         exportCharts(QDir(folder).filePath(QFileInfo(m_run->folder()).fileName() + QStringLiteral("-charts")), suffix);
     }
@@ -72,7 +74,7 @@ void ExportPanel::makeMenus()
     const std::pair<QString, QString> kinds[] = {
         {tr("Excel workbook…"), QStringLiteral("Excel (*.xlsx)")},
         {tr("TensorBoard…"), QStringLiteral("TensorBoard (*.tfevents)")},
-        {tr("Who waited for whom (Perfetto)…"), QStringLiteral("Perfetto (*.json)")}};
+        {tr("Timeline trace (Perfetto)…"), QStringLiteral("Perfetto (*.json)")}};
     for (const auto& [text, kind] : kinds) {
         m_metricsMenu->addAction(text, this, [this, filter = kind] { promptFileExport(filter); });
     }
@@ -91,9 +93,9 @@ void ExportPanel::retranslate()
     makeMenus();
     m_modelLabel->setText(tr("Model:"));
     m_evaluate->setText(tr("Evaluate now"));
-    m_evaluate->setToolTip(tr("Tests the model on all that is held back for it, while the run goes on too"));
+    m_evaluate->setToolTip(tr("Evaluates the model on the full test set, even during a run"));
     m_exportModelButton->setText(tr("Export model…"));
-    m_metricsButton->setText(tr("Figures"));
+    m_metricsButton->setText(tr("Metrics"));
     m_chartsButton->setText(tr("Charts"));
     m_folder->setText(tr("Open run folder"));
     m_status->clear();  // The status is in the previous language.

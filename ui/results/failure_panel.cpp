@@ -53,10 +53,10 @@ void FailurePanel::refresh()
     if (failure) {
         m_remedies = failure->remedies;
         m_title->setText(failure->isWarning()        ? tr("Do not use this model")
-                         : failure->folder.isEmpty() ? tr("The run could not begin")
-                                                     : tr("The run broke off"));
+                         : failure->folder.isEmpty() ? tr("The run could not start")
+                                                     : tr("The run failed"));
         m_errorLabel->setText(engineText(failure->what));
-        m_folderLabel->setText(tr("Its folder: %1").arg(QDir::toNativeSeparators(failure->folder)));
+        m_folderLabel->setText(tr("Run folder: %1").arg(QDir::toNativeSeparators(failure->folder)));
         m_folderLabel->setVisible(!failure->folder.isEmpty() && !failure->isWarning());
     }
     for (std::size_t i = 0; i < m_rows.size(); ++i) {

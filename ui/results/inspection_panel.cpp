@@ -39,7 +39,7 @@ QString rateWithIntervalText(const gossip::Proportion& share)
 {
     const gossip::ConfidenceInterval limits = gossip::confidenceIntervalOf(share);
     //: %1 is a rate that was measured, %2 and %3 the limits between which the true one lies
-    return InspectionPanel::tr("%1\nin use %2 to %3")
+    return InspectionPanel::tr("%1\nin production %2 to %3")
         .arg(percentText(share.rate()), percentText(limits.low), percentText(limits.high));
 }
 
@@ -356,14 +356,14 @@ void InspectionPanel::refresh()
     m_classLabel->setVisible(canChoose);
     const bool isZeroMissAttainable = !m_inspection || gossip::isAttainable(gossip::zeroMissOutcome(*m_inspection));
     m_noMiss->setText(isZeroMissAttainable ? tr("No missed defects") : tr("No missed defects (not attainable)"));
-    m_cheapest->setText(PriceStore::assumptions().hasPrices() ? tr("Cheapest") : tr("Balanced"));
+    m_cheapest->setText(PriceStore::assumptions().hasPrices() ? tr("Lowest cost") : tr("Balanced"));
     for (QWidget* part : std::initializer_list<QWidget*>{m_cardRow, m_curve, m_noMiss, m_cheapest, m_prices}) {
         part->setVisible(m_inspection.has_value());
     }
-    m_conclusions->setText(
-        !canChoose    ? tr("Once the model has been evaluated, missed defects and false alarms stand here.")
-        : m_goodClass ? tr("Among the tests is no good piece, or no defect: nothing can be said.")
-                      : tr("Choose the class that is no defect: then missed defects and false alarms stand here."));
+    m_conclusions->setText(!canChoose
+                               ? tr("Missed defects and false alarms appear here once the model has been evaluated.")
+                           : m_goodClass ? tr("The test set needs both good and defective parts for this analysis.")
+                                         : tr("Choose the good class to see missed defects and false alarms."));
     if (m_inspection) {
         showSelectedThreshold();
     } else {
@@ -380,7 +380,7 @@ void InspectionPanel::showSelectedThreshold()
     const gossip::ProductionForecast line = *this->lineOutcome();
     m_cards[0]->display(tr("Missed defects"), countOutOfText(m_inspection->misses(point)),
                         rateWithIntervalText(m_inspection->misses(point)));
-    m_cards[1]->display(tr("To look at again"), fixedText(line.rejected(), 0),
+    m_cards[1]->display(tr("Parts to reinspect"), fixedText(line.rejected(), 0),
                         tr("of 1,000 parts;\n%1 of them defective").arg(percentText(line.precision(), 0)));
     m_cards[2]->display(tr("False alarms"), countOutOfText(m_inspection->falseAlarms(point)),
                         rateWithIntervalText(m_inspection->falseAlarms(point)));
@@ -403,7 +403,7 @@ QString InspectionPanel::costText() const
 {
     const gossip::ProductionAssumptions line = PriceStore::assumptions();
     if (!line.hasPrices()) {
-        return tr("Enter your prices to see what it costs.");
+        return tr("Enter your prices to see the cost.");
     }
     if (const std::optional<double> yearly = gossip::yearlyCostAt(*m_inspection, selectedPoint(), line)) {
         const QString cost = moneyText(*yearly, line.currency);
@@ -421,20 +421,19 @@ void InspectionPanel::retranslate()
     m_classLabel->setText(tr("Good class:"));
     m_fewerMissesLabel->setText(tr("fewer misses"));
     m_fewerAlarmsLabel->setText(tr("fewer false alarms"));
-    m_class->setAccessibleName(tr("Class that is no defect"));
+    m_class->setAccessibleName(tr("Good class"));
     m_threshold->setAccessibleName(tr("Threshold"));
-    m_chart->setAccessibleName(tr("Missed defects against false alarms"));
+    m_chart->setAccessibleName(tr("Missed defects versus false alarms"));
     setHelpTexts();
     refresh();
 }
 
 void InspectionPanel::setHelpTexts()
 {
-    m_class->setWhatsThis(tr("The class that is no defect; all others count as defects. The scenario keeps the choice, "
-                             "and it can be undone."));
-    m_chart->setWhatsThis(
-        tr("Shows what each threshold leads to: the lower, the fewer defects pass; the further left, the fewer good "
-           "pieces are sorted out. A click chooses the nearest threshold."));
+    m_class->setWhatsThis(tr("The class of good parts; all other classes count as defects. The choice is saved in the "
+                             "scenario and can be undone."));
+    m_chart->setWhatsThis(tr("Shows the trade-off at each threshold: lower means fewer missed defects, further left "
+                             "means fewer false alarms. Click to select the nearest threshold."));
     m_threshold->setWhatsThis(tr("A part is rejected if its defect probability reaches the threshold. A lower "
                                  "threshold misses fewer defects and rejects more good parts."));
     m_noMiss->setWhatsThis(

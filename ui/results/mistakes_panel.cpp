@@ -139,7 +139,7 @@ QString MistakesPanel::textOf(const gossip::ConfidentMistake& entry) const
     const auto& [image, truth, predicted] = entry.mistake;
     if (hasTabularTestSet(m_data)) {
         //: a row of a table, its label, what the model takes it for, how sure it is, and what stands in the row
-        return tr("%1: %2 → %3, %4 sure\n%5")
+        return tr("%1: %2 → %3, confidence %4\n%5")
             .arg(rowText(m_data->test, image), className(truth), className(predicted), percentText(entry.probability),
                  cellsText(*m_data, m_data->test, image));
     }
@@ -178,7 +178,7 @@ void MistakesPanel::toggleExclusion()
             excluded.push_back(name);
         }
     }
-    m_document->edit(scenario, {reinclude ? tr("Take pictures back in") : tr("Leave pictures out"), {}});
+    m_document->edit(scenario, {reinclude ? tr("Include images") : tr("Exclude images"), {}});
 }
 
 void MistakesPanel::requestExplanation()
@@ -193,17 +193,17 @@ QString MistakesPanel::note() const
 {
     if (!m_mistakes.empty()) {
         return m_data->test.names.empty()
-                   ? tr("What the model is surest of and still wrong about: the label, what it says instead, and how "
-                        "sure it is.")
-                   : tr("What the model is surest of and still wrong about. Look whether the label is right; what is "
-                        "left out is missing from the next run on.");
+                   ? tr("The model's most confident errors, each with its label, the prediction and the confidence.")
+                   : tr("The model's most confident errors. Check their labels; images that you exclude are not used "
+                        "from the next run on.");
     }
     if (m_isEvaluated) {
-        return tr("The model gets every test right.");
+        return tr("The model classifies every test sample correctly.");
     }
     return m_run->hasRun() && m_run->engineRun() == nullptr
-               ? tr("An opened folder holds figures, not answers. Start the run again to see its mistakes.")
-               : tr("Once the model has been evaluated, what it is surest of and still wrong about stands here.");
+               ? tr("A run folder stores metrics, not individual predictions. Run the scenario again to see the "
+                    "errors.")
+               : tr("The most confident errors appear here once the model has been evaluated.");
 }
 
 /// Marks the images that the scenario excludes and updates the controls.
@@ -223,8 +223,8 @@ void MistakesPanel::refresh()
     m_explainButton->setEnabled(names.size() == 1);
     m_excludeButton->setVisible(hasNames);
     m_excludeButton->setEnabled(isEditable && !names.empty());
-    m_excludeButton->setText(!names.empty() && isEditable && areExcluded(names) ? tr("Take back in")
-                                                                                : tr("Wrongly labelled: leave out"));
+    m_excludeButton->setText(!names.empty() && isEditable && areExcluded(names) ? tr("Include again")
+                                                                                : tr("Exclude as mislabeled"));
     const int all = int(m_mistakes.size());
     const int first = m_page * kMistakesPerPage;
     m_previous->setEnabled(m_page > 0);
@@ -241,21 +241,18 @@ void MistakesPanel::refresh()
 
 void MistakesPanel::retranslate()
 {
-    m_previous->setText(tr("Surer ones"));
-    m_next->setText(tr("Further ones"));
+    m_previous->setText(tr("Previous"));
+    m_next->setText(tr("Next"));
     m_explainButton->setText(tr("Show why"));
-    m_images->setAccessibleName(tr("Pictures that the model is sure of and wrong about"));
-    m_images->setWhatsThis(
-        tr("Test pictures that the model gets wrong, the surest answers first: below each stand its label, the answer "
-           "and how sure the model is. Ctrl+click chooses several."));
-    m_previous->setWhatsThis(tr("Shows the page before. There the model is surer of its wrong answers."));
-    m_next->setWhatsThis(tr("Shows the next page. There the model is less sure of its wrong answers."));
-    m_explainButton->setWhatsThis(
-        tr("Shows what in the chosen picture speaks for the model's answer, or for any other class. A "
-           "double click on the picture does the same."));
-    m_excludeButton->setWhatsThis(
-        tr("Leaves the chosen pictures out because their label is wrong. The files stay as they are; the scenario "
-           "remembers the names, and Edit ▸ Undo takes it back."));
+    m_images->setAccessibleName(tr("Images misclassified with high confidence"));
+    m_images->setWhatsThis(tr("Shows misclassified test images with their label, prediction and confidence, the most "
+                              "confident first. Ctrl+click selects several."));
+    m_previous->setWhatsThis(tr("Shows the previous page. Its errors have higher confidence."));
+    m_next->setWhatsThis(tr("Shows the next page. Its errors have lower confidence."));
+    m_explainButton->setWhatsThis(tr("Highlights the regions of the selected image that support the prediction or any "
+                                     "other class. You can also double-click the image."));
+    m_excludeButton->setWhatsThis(tr("Excludes the selected images because their labels are wrong. The scenario "
+                                     "records their names and the files are not changed; Edit ▸ Undo reverts it."));
     showPage(m_page);
 }
 

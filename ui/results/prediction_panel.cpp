@@ -190,14 +190,15 @@ QFrame* PredictionPanel::makeDetailPane()
 
 void PredictionPanel::connectControls()
 {
-    connect(m_files, &QPushButton::clicked, this,
-            [this] { predictFiles(QFileDialog::getOpenFileNames(this, tr("Try the model on"), QDir::homePath())); });
+    connect(m_files, &QPushButton::clicked, this, [this] {
+        predictFiles(QFileDialog::getOpenFileNames(this, tr("Choose data to classify"), QDir::homePath()));
+    });
     connect(m_folder, &QPushButton::clicked, this, [this] {
-        const QString folder = QFileDialog::getExistingDirectory(this, tr("Try the model on"), QDir::homePath());
+        const QString folder = QFileDialog::getExistingDirectory(this, tr("Choose data to classify"), QDir::homePath());
         predictFiles(folder.isEmpty() ? QStringList() : QStringList{folder});
     });
     connect(m_save, &QPushButton::clicked, this, [this] {
-        saveCsv(askWhereToSave(this, tr("Save the answers"), QDir::home().filePath(QStringLiteral("answers.csv")),
+        saveCsv(askWhereToSave(this, tr("Save the predictions"), QDir::home().filePath(QStringLiteral("answers.csv")),
                                tr("CSV table (*.csv)")));
     });
     connect(m_stop, &QPushButton::clicked, this, [this] { *m_canceled = true; });
@@ -233,7 +234,7 @@ void PredictionPanel::predictTestImage(std::size_t number, int worker)
 {
     const gossip::DatasetPtr images = m_run->dataset();
     const std::string name = images->test.names.empty()
-                                 ? tr("test picture %1").arg(QLocale().toString(qulonglong(number + 1))).toStdString()
+                                 ? tr("test image %1").arg(QLocale().toString(qulonglong(number + 1))).toStdString()
                                  : images->test.names[number];
     startPrediction(
         [images, number, name](Predictor& predictor, const auto&) { predictor.addTestImage(images, number, name); },
@@ -252,7 +253,7 @@ void PredictionPanel::startPrediction(const InputLoader& loadInputs, int worker)
     }
     auto canceled = std::make_shared<std::atomic<bool>>(false);
     m_canceled = canceled;
-    showStatus(tr("The model of this moment is taken …"), true);
+    showStatus(tr("Loading the current model…"), true);
     m_progress->setRange(0, 0);
     m_job.start([this, canceled, loadInputs, worker, chosen = m_ruleProvider(), live = m_run->engineRun(),
                  file = openedFolderModelPath(*m_run)]() -> BackgroundJob::Completion {
@@ -264,7 +265,7 @@ void PredictionPanel::startPrediction(const InputLoader& loadInputs, int worker)
             std::make_shared<Predictor>(*model, chosen.goodClass.empty() ? (*model)->inspection() : chosen);
         loadInputs(*predictor, [&](double) { return !*canceled; });
         if (predictor->fileCount() == 0) {
-            return [this] { showStatus(tr("There is nothing in it that this model could take."), false); };
+            return [this] { showStatus(tr("No files were found that this model can classify."), false); };
         }
         m_job.post([this, predictor] { reset(predictor); });
         predictor->run([&](const std::vector<SamplePrediction>& newest, std::size_t done) {
@@ -384,7 +385,7 @@ QString PredictionPanel::predictionText(const SamplePrediction& prediction) cons
     }
     const auto label = std::size_t(prediction.answer.label);
     const QString sure =
-        tr("%1, %2 sure.")
+        tr("%1, confidence %2.")
             .arg(classText(m_predictor->model().classNames()[label], m_predictor->model().classNames()),
                  percentText(double(prediction.answer.probabilities[label])));
     const QString warning =
@@ -394,7 +395,7 @@ QString PredictionPanel::predictionText(const SamplePrediction& prediction) cons
     }
     //: %1 is OK or NG; %2 how sure the model is that the piece is defective
     return sure + QLatin1Char('\n') +
-           tr("%1: %2 for a defect, the threshold is %3.")
+           tr("%1: defect probability %2, threshold %3.")
                .arg(QString::fromStdString(verdictText(prediction)), percentText(prediction.defectScore),
                     thresholdPercentText(m_predictor->rule().threshold)) +
            warning;
@@ -442,8 +443,8 @@ void PredictionPanel::saveCsv(const QString& path)
             QSaveFile file(path);
             const bool written = file.open(QIODevice::WriteOnly) && file.write(text) == text.size() && file.commit();
             return [this, written, shown = QDir::toNativeSeparators(path)] {
-                showStatus(written ? tr("The answers are in %1.").arg(shown)
-                                   : tr("%1 cannot be written. Choose a folder that you may write to.").arg(shown),
+                showStatus(written ? tr("Saved the predictions to %1.").arg(shown)
+                                   : tr("Cannot write %1. Choose a writable folder.").arg(shown),
                            written);
             };
         });
@@ -459,7 +460,7 @@ void PredictionPanel::fillClasses()
     const int before = m_saliencyClass->currentIndex();
     const QSignalBlocker blocker(m_saliencyClass);
     m_saliencyClass->clear();
-    m_saliencyClass->addItems({tr("the answer"), tr("nothing: the picture alone")});
+    m_saliencyClass->addItems({tr("predicted class"), tr("none (image only)")});
     if (m_predictor) {
         for (const std::string& name : m_predictor->model().classNames()) {
             m_saliencyClass->addItem(classText(name, m_predictor->model().classNames()));
@@ -470,16 +471,16 @@ void PredictionPanel::fillClasses()
 
 void PredictionPanel::retranslate()
 {
-    m_hint->setText(tr("Drop pictures, a folder or a table here: the model says what they are.\n"
-                       "It sees them as it saw those that it learnt from. They stay on this PC."));
+    m_hint->setText(tr("Drop images, a folder or a table here to classify them.\nThey are preprocessed like the "
+                       "training data and stay on this PC."));
     m_files->setText(tr("Files…"));
     m_folder->setText(tr("Folder…"));
-    m_save->setText(tr("Answers (CSV)…"));
+    m_save->setText(tr("Save as CSV…"));
     m_stop->setText(tr("Stop"));
-    m_saliencyClassLabel->setText(tr("Show what speaks for"));
+    m_saliencyClassLabel->setText(tr("Show evidence for"));
     m_saliencyClass->setAccessibleName(m_saliencyClassLabel->text());
-    m_table->setAccessibleName(tr("What the model says"));
-    m_saliencyView->setAccessibleName(tr("The picture as the model sees it"));
+    m_table->setAccessibleName(tr("Predictions"));
+    m_saliencyView->setAccessibleName(tr("Model input"));
     m_progress->setAccessibleName(tr("Progress"));
     setHelpTexts();
     m_predictions->retranslate();
@@ -494,20 +495,17 @@ void PredictionPanel::retranslate()
 
 void PredictionPanel::setHelpTexts()
 {
-    m_files->setWhatsThis(tr("Chooses pictures, an archive of pictures, or a table, and tries the model of this moment "
-                             "on them. Dropping them here does the same."));
-    m_folder->setWhatsThis(tr("Chooses a folder; every picture in it and below it is tried. What systems leave lying "
-                              "about is passed over."));
-    m_save->setWhatsThis(tr("Saves all answers as a table that every spreadsheet opens. It says how sure the model is "
-                            "of each class."));
-    m_stop->setWhatsThis(tr("Ends the trial. The answers so far stay."));
-    m_table->setWhatsThis(tr("What the model says of each file. The chosen one is shown beside it."));
-    m_saliencyView->setWhatsThis(
-        tr("The picture as the model sees it. What glows speaks for the class below: covered with the usual colour of "
-           "the training pictures, it makes the model less sure. If the background glows, the model looks at the "
-           "wrong thing."));
+    m_files->setWhatsThis(
+        tr("Classifies images, an archive of images or a table with the current model. You can also drop them here."));
+    m_folder->setWhatsThis(tr("Classifies every image in a folder and its subfolders. System files are skipped."));
+    m_save->setWhatsThis(tr("Saves all predictions as a CSV file. It includes the probability of each class."));
+    m_stop->setWhatsThis(tr("Stops classifying. The predictions so far are kept."));
+    m_table->setWhatsThis(tr("Lists the prediction for each file. The selected image is shown beside the list."));
+    m_saliencyView->setWhatsThis(tr("Shows the image as the model receives it. Highlighted regions support the class "
+                                    "below: covering them with the mean training color lowers its probability. A "
+                                    "highlighted background means that the model relies on the wrong features."));
     m_saliencyClass->setWhatsThis(
-        tr("Chooses the class for which the picture shows what speaks. That of the answer is shown first."));
+        tr("Selects the class whose evidence is highlighted. The default is the predicted class."));
 }
 
 void PredictionPanel::dragEnterEvent(QDragEnterEvent* event)

@@ -75,7 +75,7 @@ QString PredictionTableModel::text(const SamplePrediction& sample, int column) c
         return notes.join(QStringLiteral(" / "));
     }
     if (!sample.rejection.text.empty()) {
-        return column == Class ? tr("not readable") : QString();
+        return column == Class ? tr("unreadable") : QString();
     }
     const auto label = std::size_t(sample.answer.label);
     switch (column) {
@@ -128,7 +128,7 @@ QVariant PredictionTableModel::headerData(int section, Qt::Orientation orientati
         return int((section == Confidence ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     }
     if (role == Qt::DisplayRole) {
-        const QString titles[ColumnCount] = {tr("Verdict"), tr("Answer"), tr("Sure"), tr("File"), tr("Note")};
+        const QString titles[ColumnCount] = {tr("Verdict"), tr("Answer"), tr("Confidence"), tr("File"), tr("Note")};
         return titles[section];
     }
     return {};

@@ -358,10 +358,10 @@ void ResultsPage::showMetrics()
     m_cards[3]->display(tr("Data sent"), byteCountText(bytesSent()),
                         tr("%1 messages").arg(QLocale().toString(qulonglong(m_facts.messagesSent))));
     m_partitionWarning->setText(
-        m_run->isActive() ? tr("Not all workers can reach each other now. Nobody can form the mean model: "
-                               "its accuracy is that of all workers collected in one place.")
-                          : tr("At the end not all workers could reach each other, so the result is the mean of their "
-                               "separate models. The tables below are of a mean model that nobody could have formed."));
+        m_run->isActive() ? tr("Some workers cannot reach each other, so the averaged model cannot be formed now. The "
+                               "accuracy shown assumes that all models were collected in one place.")
+                          : tr("Some workers could not reach each other at the end, so the result is the mean over "
+                               "their separate models. The tables below show a hypothetical averaged model."));
     const bool isPartitioned = m_run->isActive() ? m_facts.components.size() > 1 : !m_facts.averagedModelAttainable;
     m_partitionWarning->setVisible(isPartitioned && scenario.workload == gossip::Workload::training);
     if (const gossip::Summary* summary = m_run->summary(); summary != nullptr && summary->evaluatedWorker) {
@@ -419,16 +419,17 @@ void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)
         m_cards[1]->display(tr("Training time"), secondsText(m_facts.timeS),
                             tr("%1 sent").arg(byteCountText(bytesSent())));
     }
-    m_cards[2]->displayAccuracy(tr("Workers' own models"), m_facts.testImageCounts.localModels,
+    m_cards[2]->displayAccuracy(tr("Local models"), m_facts.testImageCounts.localModels,
                                 percentText(m_facts.workerAccuracyMean),
                                 tr("mean\nlowest %1").arg(percentText(m_facts.workerAccuracyMin)));
 }
 
 void ResultsPage::showConsensusMetrics()
 {
-    m_cards[0]->display(tr("Model spread"), numberText(m_facts.consensusDistance), tr("consensus distance"));
-    m_cards[1]->display(tr("Relative spread"), numberText(m_facts.relativeDistance), tr("part of the mean's length"));
-    m_cards[2]->display(tr("Steps"), QLocale().toString(qulonglong(m_facts.steps)), tr("of all workers"));
+    m_cards[0]->display(tr("Parameter divergence"), numberText(m_facts.consensusDistance), tr("consensus distance"));
+    m_cards[1]->display(tr("Relative divergence"), numberText(m_facts.relativeDistance),
+                        tr("relative to the mean's norm"));
+    m_cards[2]->display(tr("Steps"), QLocale().toString(qulonglong(m_facts.steps)), tr("total of all workers"));
 }
 
 void ResultsPage::showConditions()
@@ -539,7 +540,7 @@ QString ResultsPage::outputModelName(bool couldExist) const
     if (summary == nullptr && isTrainingAlone()) {
         return tr("First worker's model");
     }
-    return couldExist ? tr("Mean model") : tr("If all were collected");
+    return couldExist ? tr("Averaged model") : tr("Hypothetical average");
 }
 
 QString ResultsPage::evaluatedModelName() const
@@ -558,14 +559,14 @@ void ResultsPage::showMistakes()
     const QString about = withTestCount(
         tr("%1, %2", "a model and its score").arg(model, scoreText(gossip::scoreOf(m_evaluation, metric), metric)),
         images);
-    m_scoresTitle->setText(known ? tr("Class by class (%1)").arg(about) : tr("Class by class"));
-    m_confusionTitle->setText(tr("What it is taken for (confusion matrix)"));
+    m_scoresTitle->setText(known ? tr("Per-class metrics (%1)").arg(about) : tr("Per-class metrics"));
+    m_confusionTitle->setText(tr("Confusion matrix"));
     showConfusionNote();
     const bool ofFolder = m_run->hasRun() && m_run->engineRun() == nullptr;
-    const QString nothing = tr("This run broke off before its last evaluation.");
-    m_confusionEmpty->setText(ofFolder ? nothing : tr("Filled at the end of the run, or now by “Evaluate now”."));
+    const QString nothing = tr("This run ended before its final evaluation.");
+    m_confusionEmpty->setText(ofFolder ? nothing : tr("Appears when the run ends or when you click “Evaluate now”."));
     m_scoresEmpty->setText(
-        ofFolder ? nothing : tr("Every class's scores appear here when the run ends, or now by “Evaluate now”."));
+        ofFolder ? nothing : tr("Per-class metrics appear when the run ends or when you click “Evaluate now”."));
     for (QWidget* part : std::initializer_list<QWidget*>{m_confusionNote, m_confusionTable, m_scoreTable,
                                                          m_mistakesTitle, m_mistakes}) {
         part->setVisible(known);
@@ -573,11 +574,11 @@ void ResultsPage::showMistakes()
     for (QWidget* part : {m_confusionEmpty, m_scoresEmpty}) {
         part->setVisible(!known);
     }
-    m_mistakesTitle->setText(tr("Most frequent mistakes"));
+    m_mistakesTitle->setText(tr("Most frequent errors"));
     QStringList lines;
     const auto name = [this](int label) { return m_confusion->headerData(label, Qt::Vertical).toString(); };
     for (const Confusion& mistake : worstConfusions(m_evaluation.confusion, kListedConfusions)) {
-        lines << tr("%1 taken for %2: %3")
+        lines << tr("%1 predicted as %2: %3")
                      .arg(name(mistake.trueClass), name(mistake.predictedClass),
                           QLocale().toString(qulonglong(mistake.images)));
     }
@@ -590,36 +591,34 @@ void ResultsPage::showMistakes()
 /// differ.
 void ResultsPage::showConfusionNote()
 {
-    QString note = tr("Rows: what it is. Columns: the class that the model finds most probable.");
+    QString note = tr("Rows: true class. Columns: predicted (most probable) class.");
     if (const double threshold = m_inspection->rule().threshold; threshold != gossip::InspectionRule().threshold) {
-        note += QLatin1Char(' ') +
-                tr("“Good or defective” counts by the threshold %1.").arg(thresholdPercentText(threshold));
+        note +=
+            QLatin1Char(' ') + tr("“Good or defective” uses the threshold %1.").arg(thresholdPercentText(threshold));
     }
     m_confusionNote->setText(note);
 }
 
 void ResultsPage::retranslate()
 {
-    m_emptyText->setText(
-        tr("Once a run has begun, the model's accuracy, its mistakes and everything to take away are here."));
+    m_emptyText->setText(tr("Start a run to see the model's accuracy and errors here, and to export it."));
     m_studyNote->setText(tr("This is one gossip run of the study. The Study page has the overall result."));
     m_report->setText(tr("Make a report…"));
     explainControl(m_report, m_report->text(),
-                   tr("Puts the answer in sentences, figures and tables, to print or hand on. PDF or web page, "
-                      "in Japanese or English, of runs that have ended."));
+                   tr("Creates a report of a finished run with a summary, charts and tables. Choose PDF or web page, "
+                      "in Japanese or English."));
     m_compare->setText(tr("Compare with…"));
     explainControl(m_compare, m_compare->text(),
-                   tr("Puts this run beside others that are over: choose their folders. One chart and one table "
-                      "show them all, and what differs in their settings."));
-    m_tabs->setTabText(0, tr("Class by class"));
+                   tr("Compares this run with finished runs whose folders you choose. A chart and a table show their "
+                      "results and the settings that differ."));
+    m_tabs->setTabText(0, tr("Per-class metrics"));
     m_tabs->setTabText(1, tr("Good or defective"));
-    m_tabs->setTabText(2, tr("Surest mistakes"));
-    m_tabs->setTabText(3, tr("Try it on pictures"));
-    m_tabs->setAccessibleName(tr("What the model is good for"));
-    m_tabs->setWhatsThis(
-        tr("Chooses what is shown of the model: every class, what an inspection line would see, or the "
-           "pictures that it is surest of and wrong about. The figures above and below stay."));
-    m_scoreTable->setAccessibleName(tr("Scores of every class"));
+    m_tabs->setTabText(2, tr("Confident errors"));
+    m_tabs->setTabText(3, tr("Try it on images"));
+    m_tabs->setAccessibleName(tr("Model analysis"));
+    m_tabs->setWhatsThis(tr("Switches between per-class metrics, inspection results and the most confident errors. The "
+                            "metrics above and below stay the same."));
+    m_scoreTable->setAccessibleName(tr("Metrics of each class"));
     m_confusionTable->setAccessibleName(tr("Confusion matrix"));
     m_scores->retranslate();
     m_confusion->retranslate();

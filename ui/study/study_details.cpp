@@ -72,7 +72,7 @@ StudyDetails::StudyDetails(const StudySession* session, QWidget* parent)
       m_text(new QTextBrowser(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Details of the study"));
+    setWindowTitle(tr("Study details"));
     m_text->setAccessibleName(windowTitle());
     m_text->setOpenLinks(false);
     m_text->document()->setDocumentMargin(Px(14));
@@ -99,7 +99,7 @@ void StudyDetails::refresh()
     const gossip::Study& study = *m_session->study();
     const int scrolled = m_text->verticalScrollBar()->value();
     m_text->setHtml(detailsHeading(tr("Evidence")) + detailsList(gossip::studyEvidence(study)) +
-                    detailsHeading(tr("What the study does not show")) + detailsList(gossip::studyLimitations(study)) +
+                    detailsHeading(tr("Limitations")) + detailsList(gossip::studyLimitations(study)) +
                     detailsHeading(tr("Data")) + dataHtml() + detailsHeading(tr("Settings")) + settingsHtml() +
                     detailsHeading(tr("Folder")) +
                     QStringLiteral("<p>%1</p>").arg(QDir::toNativeSeparators(m_session->folder()).toHtmlEscaped()));

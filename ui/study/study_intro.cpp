@@ -93,14 +93,14 @@ void StudyIntro::refresh()
     }
     const bool isEmpty = !m_session->isActive() && !m_session->isOutdated() && !m_session->study();
     m_next->setText(
-        isEmpty ? tr("The scenario to be studied: %1").arg(scenarioTitle(m_workspace->document()->scenario()))
+        isEmpty ? tr("Scenario: %1").arg(scenarioTitle(m_workspace->document()->scenario()))
         : m_session->isActive()
-            ? tr("A first result appears here as soon as each way has been trained once. It is refined while you read.")
+            ? tr("A first result appears once each approach has been trained once. It is updated as more runs finish.")
             : QString());
     m_start->setText(tr("Run the study"));
     explainControl(m_start, m_start->text(),
                    tr("Starts the study of the open scenario. Everything is computed on this PC."));
-    m_data->setText(tr("Use your own data…"));
+    m_data->setText(tr("Try your data…"));
     explainControl(m_data, m_data->text(),
                    tr("Lets you choose your own images or table for the study. You can also drop them on the window."));
     m_start->setVisible(isEmpty);

@@ -171,19 +171,20 @@ void StudyScreen::refreshButtons()
     setUp(m_report, tr("Make a report"),
           tr("Writes a report for management or an Excel workbook. Its first page is this page."));
     setUp(m_export, tr("Export the model"),
-          tr("Saves the model of gossip as ONNX, with its threshold and a Python script that runs it. If centralized "
+          tr("Saves the gossip model as ONNX, with its threshold and a Python script that runs it. If centralized "
              "training is recommended, its model is saved instead."),
-          !hasModel              ? tr("There is no model worth exporting, because it learned nothing from these data.")
-          : m_exporting.isBusy() ? tr("The model is being written…")
+          !hasModel              ? tr("There is no model to export, because training learned nothing from the data.")
+          : m_exporting.isBusy() ? tr("Exporting the model…")
                                  : QString());
-    setUp(m_watch, tr("Watch it train"),
-          tr("Trains by gossip once more on the Run page, with the settings of the study. The study stays as it is."),
-          m_session.isActive() ? tr("Wait until the study has finished, or cancel it.") : QString());
+    setUp(
+        m_watch, tr("Watch it train"),
+        tr("Repeats the gossip training on the Run page with the study's settings. The study's results do not change."),
+        m_session.isActive() ? tr("Wait until the study has finished, or cancel it.") : QString());
     setUp(m_details, tr("Details"),
-          tr("Shows the evidence, the limitations, the data and the settings. It also leads to the study's folder."));
+          tr("Shows the evidence, limitations, data and settings. You can also open the study's folder there."));
     setUp(m_prices, tr("Prices…"),
-          tr("Lets you enter your production volume and what mistakes cost. The study then shows the cost per year, "
-             "without training again."));
+          tr("Lets you enter your production volume and the cost of errors. The study then shows the cost per year "
+             "without retraining."));
 }
 
 void StudyScreen::showMessage(const QString& text, bool isError)
@@ -199,8 +200,8 @@ void StudyScreen::showPrices()
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Prices"));
     QLabel* note = makeRoleLabel(QStringLiteral("muted"), dialog);
-    note->setText(tr("The cost per year needs the number of parts, the defect rate and the cost of mistakes. The whole "
-                     "program uses these prices."));
+    note->setText(tr("The cost per year needs the number of parts, the defect rate and the cost of errors. These "
+                     "prices apply throughout the program."));
     auto* form = new PriceForm(dialog);
     auto* buttons = new QDialogButtonBox(dialog);
     // Enter stores a field and must leave the dialog open.
@@ -232,7 +233,8 @@ void StudyScreen::exportModel(const QString& path)
     const gossip::StudyArm arm = exportedArm(study);
     const QString target = QDir::toNativeSeparators(path);
     const QString done =
-        tr("The model of \"%1\" is in %2. Beside it, %3.json describes its input and the Python script %3.py runs it.")
+        tr("Saved the \"%1\" model to %2. In the same folder, %3.json describes its input and the Python script %3.py "
+           "runs it.")
             .arg(engineText(gossip::studyPage(study).columns[std::size_t(arm)]), target, QFileInfo(path).fileName());
     m_exporting.start(
         [this, result = study.arm(arm), file = target.toStdString(), done]() -> BackgroundJob::Completion {

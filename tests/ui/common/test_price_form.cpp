@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/format.h"
 #include "ui/common/language.h"
 #include "ui/common/prices/price_form.h"
 #include "ui/common/prices/price_store.h"
@@ -123,10 +124,11 @@ void TestPriceForm::yenStayYenInAnotherLanguage()
 {
     Language language;
     language.setChoice(QStringLiteral("ja"));
-    QCOMPARE(moneyText(1250.4, "JPY"), QStringLiteral("1,250 円"));
+    QCOMPARE(moneyText(1250.4, "JPY"), QStringLiteral("1,250円"));
+    QCOMPARE(percentText(0.552), QStringLiteral("55.2%"));
     enter(PriceForm(), "missPrice", "5000");
     language.setChoice(QStringLiteral("en"));
-    QCOMPARE(moneyText(1250.4, PriceStore::assumptions().currency), QStringLiteral("1,250 円"));
+    QCOMPARE(moneyText(1250.4, PriceStore::assumptions().currency), QStringLiteral("1,250円"));
 }
 
 QTEST_MAIN(TestPriceForm)

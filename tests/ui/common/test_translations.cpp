@@ -175,11 +175,14 @@ void TestTranslations::terminologyIsConsistent()
 {
     // Former synonyms that must no longer be used.
     const QStringList others = {
-        QStringLiteral("地図"),     QStringLiteral("マップ"),         QStringLiteral("計算機の図"),
-        QStringLiteral("分類"),     QStringLiteral("実行フォルダー"), QStringLiteral("途中経過"),
-        QStringLiteral("レッスン"), QStringLiteral("期待値"),         QStringLiteral("無作為"),
-        QStringLiteral("メモリー"), QStringLiteral("パラメーター"),   QStringLiteral("最新へ"),
-        QStringLiteral("いまに戻")};
+        QStringLiteral("地図"),         QStringLiteral("マップ"),         QStringLiteral("計算機"),
+        QStringLiteral("分類"),         QStringLiteral("実行フォルダー"), QStringLiteral("途中経過"),
+        QStringLiteral("レッスン"),     QStringLiteral("期待値"),         QStringLiteral("無作為"),
+        QStringLiteral("メモリー"),     QStringLiteral("パラメーター"),   QStringLiteral("最新へ"),
+        QStringLiteral("いまに戻"),     QStringLiteral("周回"),           QStringLiteral("乱数の種"),
+        QStringLiteral("統合モデル"),   QStringLiteral("平均モデル"),     QStringLiteral("手元のモデル"),
+        QStringLiteral("確認用データ"), QStringLiteral("慣性"),           QStringLiteral("発言力"),
+        QStringLiteral("広まりやすさ")};
     static const QRegularExpression narrowColon(QStringLiteral("[ぁ-んァ-ヶ一-龠）］」]:"));
     for (const QString& text : japaneseTexts()) {
         for (const QString& word : others) {

@@ -165,7 +165,7 @@ void TestRacePage::aLiveScenarioIsRacedInVirtualTimeUnlessAsked()
     RacePage page(&workspace);
     QCOMPARE(page.scenario().clock, gossip::Clock::simulated);
     const QString gray = find<QLabel>(page, "raceGrey")->text();
-    QVERIFY2(gray.contains(QStringLiteral("virtual time")), qPrintable(gray));
+    QVERIFY2(gray.contains(QStringLiteral("Times are simulated.")), qPrintable(gray));
     find<QComboBox>(page, "raceClock")->setCurrentIndex(1);
     QCOMPARE(page.scenario().clock, gossip::Clock::live);
     QVERIFY(find<QLabel>(page, "raceGrey")->text().contains(QStringLiteral("real time")));

@@ -150,8 +150,10 @@ void TestSweepPage::noMeanTimeIsShownIfASeedMissedTheTarget()
 void TestSweepPage::findingsUseTheLabelsOfKeys()
 {
     const gossip::ExperimentPlan plan = planOf(smallSweep(kFour));
-    const QStringList sentences = sweepSentences(plan, kRows);
-    QVERIFY2(sentences.front().contains(QStringLiteral("xchange probability p 100 %, message loss 20 %")),
+    const SweepSummary summary = sweepSummary(plan, kRows);
+    QVERIFY(summary.reasons.size() <= 2);
+    const QStringList sentences = QStringList{summary.headline} + summary.reasons + summary.caveats;
+    QVERIFY2(sentences.front().contains(QStringLiteral("ossip probability 100 %, message loss 20 %")),
              qPrintable(sentences.front()));
     QVERIFY2(!sentences.join(u' ').contains(QStringLiteral("protocol.")), qPrintable(sentences.join(u'\n')));
 }
@@ -253,7 +255,8 @@ void TestSweepPage::aSweepRunsAndItsCellsOpenTheirRuns()
     QCOMPARE(page.sweep().rows().size(), std::size_t(4));
     QVERIFY(page.sweep().rows().front().trainLoss);
     QVERIFY(!m_rig.workspace().hasBlocker(Workspace::Blocker::experiment));
-    QCOMPARE(find<QLabel>("searchHeadline")->text(), sweepSentences(*page.sweep().plan(), page.sweep().rows()).front());
+    QCOMPARE(find<QLabel>("searchHeadline")->text(), sweepSummary(*page.sweep().plan(), page.sweep().rows()).headline);
+    QVERIFY(find<QLabel>("searchCaveats")->text().endsWith(QStringLiteral("Times are simulated.")));
 
     const QString png = m_files.filePath(QStringLiteral("a.png"));
     const QString svg = m_files.filePath(QStringLiteral("a.svg"));
@@ -328,11 +331,11 @@ void TestSweepPage::withoutATargetSettingsAreRankedByAccuracy()
     QTRY_VERIFY(plan.has_value());
     QCOMPARE(plan->firstScenario.stop.steps, std::uint64_t(200));
     QCOMPARE(plan->firstScenario.stop.epochs, 0.0);
-    QCOMPARE(find<QComboBox>("searchGoal")->currentText(), QStringLiteral("most accurate"));
+    QCOMPARE(find<QComboBox>("searchGoal")->currentText(), QStringLiteral("highest accuracy"));
     QCOMPARE(find<QComboBox>("searchLimit")->count(), 2);
     const SweepTable table = sweepTable(*plan, {rowOf(0, 0.0, 2e6, 0.7), rowOf(1, 0.0, 2e6, 0.8)});
     QVERIFY(!table.hasTargetMetrics);
-    QCOMPARE(table.metrics[std::size_t(objectiveMetricIndex(*plan))].name, QStringLiteral("Accuracy at the end"));
+    QCOMPARE(table.metrics[std::size_t(objectiveMetricIndex(*plan))].name, QStringLiteral("Final accuracy"));
     QVERIFY(!table.points[1].isBest);  // One seed supports no winner.
     const gossip::ExperimentPlan repeated = planOf(
         smallSweep(R"("seeds": [1, 2, 3], "keys": {"training.batch": [4, 8]})", gossip::test::smallWithoutTarget()));

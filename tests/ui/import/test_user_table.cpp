@@ -123,7 +123,7 @@ void TestUserTable::theCurveMatchesTheMetrics()
 void TestUserTable::aNoteAppearsWhenTheThresholdsDiffer()
 {
     run({"dataset.import.good_class=rising"});
-    const QString other = QStringLiteral("“Good or defective” counts by the threshold");
+    const QString other = QStringLiteral("“Good or defective” uses the threshold");
     QVERIFY(!showsText(*m_page, other));  // Both views use the same threshold so far.
     m_page->findChild<QSlider*>(QStringLiteral("threshold"))->setValue(0);
     QVERIFY(showsText(*m_page, other));

@@ -201,7 +201,7 @@ void TestResultsPage::csvExportCopiesEveryFileAndNeverOverwrites()
     }
     m_page->exports()->exportCsv(target);
     waitForExport();
-    QVERIFY2(m_page->exports()->statusText().contains(QStringLiteral("already holds files")),
+    QVERIFY2(m_page->exports()->statusText().contains(QStringLiteral("is not empty")),
              qPrintable(m_page->exports()->statusText()));
 }
 
@@ -534,7 +534,7 @@ void TestResultsPage::eachSiteSeesWhatTheModelIsWorthToIt()
     const gossip::Dataset& data = *m_workspace->run()->dataset();
     const auto ofA = std::count(data.test.groups.begin(), data.test.groups.end(), 0);
     const QString scores = m_page->findChild<QLabel*>(QStringLiteral("plantScores"))->text();
-    QVERIFY2(scores.contains(QStringLiteral("(of %1), Plant B ").arg(ofA)), qPrintable(scores));
+    QVERIFY2(scores.contains(QStringLiteral("(of %1), Site B ").arg(ofA)), qPrintable(scores));
     QVERIFY(allTexts(*m_page).contains(QStringLiteral("(synthetic data)")));
     QSignalSpy wanted(m_page.get(), &ResultsPage::studyRequested);
     QVERIFY(compare->isVisible());

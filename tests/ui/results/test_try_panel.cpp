@@ -208,7 +208,7 @@ void TestTryPanel::answersCanBeSavedAndSorted()
     }
     m_panel->saveCsv(QStringLiteral("/proc/nowhere/a.csv"));
     QTRY_VERIFY_WITH_TIMEOUT(!m_panel->isBusy(), kPatienceMs);
-    QVERIFY(m_panel->statusText().contains(QStringLiteral("cannot be written")));
+    QVERIFY(m_panel->statusText().contains(QStringLiteral("Cannot write")));
 }
 
 void TestTryPanel::unreadableFilesAreExplained()
@@ -219,7 +219,7 @@ void TestTryPanel::unreadableFilesAreExplained()
     QVERIFY(!m_panel->findChild<QLabel*>(QStringLiteral("trySentence"))->text().isEmpty());
     QDir().mkpath(m_folder->filePath(QStringLiteral("empty")));
     tryOn(m_folder->filePath(QStringLiteral("empty")));
-    QVERIFY(m_panel->statusText().contains(QStringLiteral("nothing")));
+    QVERIFY(m_panel->statusText().contains(QStringLiteral("No files were found")));
 }
 
 void TestTryPanel::aTestImageIsExplainedByTheAskedWorkersModel()
@@ -234,7 +234,7 @@ void TestTryPanel::aTestImageIsExplainedByTheAskedWorkersModel()
     QCOMPARE(
         table()->model()->index(0, PredictionTableModel::Confidence).data(PredictionTableModel::kSortRole).toFloat(),
         answer.probabilities[std::size_t(answer.label)]);
-    QCOMPARE(cell(0, PredictionTableModel::File), QStringLiteral("test picture 18"));
+    QCOMPARE(cell(0, PredictionTableModel::File), QStringLiteral("test image 18"));
     QVERIFY(!m_panel->findChild<SaliencyView*>()->overlay().isNull());
 }
 

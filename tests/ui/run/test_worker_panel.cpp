@@ -184,7 +184,7 @@ void TestWorkerPanel::rowsOfATableAreShownByTheirNumbers()
     table->train = table->test;
     MistakeGallery gallery(nullptr);
     gallery.setMistakes({{1, 1, 0}}, table, {QStringLiteral("good"), QStringLiteral("bad")});
-    QCOMPARE(gallery.text(0), QStringLiteral("Row 18: bad, taken for good"));
+    QCOMPARE(gallery.text(0), QStringLiteral("Row 18: bad, predicted as good"));
     gallery.resize(gallery.sizeHint());
     QVERIFY(!gallery.grab().isNull());
 }

@@ -234,7 +234,7 @@ void TestAppearance::sitesHaveAFrameAndANameFromTheStart()
     const ClusterMap& map = *m_rig.window->runPage().map();
     const auto& sites = map.backdrop().siteFrames();
     QCOMPARE(sites.size(), std::size_t(2));
-    QCOMPARE(sites[0].name, QStringLiteral("Plant A"));
+    QCOMPARE(sites[0].name, QStringLiteral("Site A"));
     QVERIFY(!sites[0].frame.intersects(sites[1].frame));
     for (std::size_t site = 0; site < 2; ++site) {
         QVERIFY(map.sceneRect().contains(sites[site].frame));

@@ -298,8 +298,8 @@ void TestDisplayedValues::aRunThatEndedPartitionedHasNoAveragedModel()
         texts << label->text();
     }
     const QString all = texts.join(QLatin1Char('\n'));
-    QVERIFY2(all.contains(QStringLiteral("(If all were collected, ")), qPrintable(all));
-    QVERIFY2(!all.contains(QStringLiteral("(Mean model, ")), qPrintable(all));
+    QVERIFY2(all.contains(QStringLiteral("(Hypothetical average, ")), qPrintable(all));
+    QVERIFY2(!all.contains(QStringLiteral("(Averaged model, ")), qPrintable(all));
 }
 
 void TestDisplayedValues::trainingAloneNamesTheEvaluatedWorker()
@@ -312,7 +312,7 @@ void TestDisplayedValues::trainingAloneNamesTheEvaluatedWorker()
         all += label->text() + QLatin1Char('\n');
     }
     QVERIFY2(all.contains(QString::fromStdString("are those of worker " + scenario.workerName(0))), qPrintable(all));
-    QVERIFY2(!all.contains(QStringLiteral("collected")) && !all.contains(QStringLiteral("(Mean model")),
+    QVERIFY2(!all.contains(QStringLiteral("Hypothetical")) && !all.contains(QStringLiteral("(Averaged model")),
              qPrintable(all));
 }
 

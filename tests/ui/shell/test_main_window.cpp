@@ -210,12 +210,12 @@ void TestMainWindow::aPartitionShowsTheSitesOwnAccuracy()
         }
         return all;
     };
-    QVERIFY(texts().contains(QStringLiteral("Mean model, accuracy")));
+    QVERIFY(texts().contains(QStringLiteral("Averaged model, accuracy")));
     facts.averagedModelAttainable = false;
     facts.attainableAccuracy = 0.55;
     facts.islands = {{1.0, "A", {0, 1}, 0.63}, {1.0, "B", {2, 3}, 0.47}};
     cardsWidget.apply(facts);
-    QVERIFY(!texts().contains(QStringLiteral("Mean model, accuracy")));
+    QVERIFY(!texts().contains(QStringLiteral("Averaged model, accuracy")));
     QCOMPARE(cardsWidget.card(MetricCards::accuracy).valueText(), QStringLiteral("55.0 %"));
     QVERIFY2(texts().join(QLatin1Char('|')).contains(QStringLiteral("A alone 63.0 %\nB alone 47.0 %")),
              qPrintable(texts().join(QLatin1Char('|'))));

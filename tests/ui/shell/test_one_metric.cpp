@@ -192,7 +192,7 @@ void TestOneMetric::theSummaryNamesTheMetric()
 
 void TestOneMetric::theRunPageShowsIt()
 {
-    QCOMPARE(card().title(), QStringLiteral("Mean model, balanced accuracy"));
+    QCOMPARE(card().title(), QStringLiteral("Averaged model, balanced accuracy"));
     QCOMPARE(card().valueText(), percent(m_balanced));
     QCOMPARE(card().note(), QString());  // The scenario has no target.
     const std::vector<QStringList> chart = m_rig.window->runPage().accuracyChart()->table();
@@ -228,12 +228,12 @@ void TestOneMetric::theResultsPageShowsItAndNamesPlainAccuracy()
 {
     const auto* page = m_rig.window->findChild<ResultsPage*>();
     const MetricCard* first = page->findChild<MetricCard*>();
-    QCOMPARE(first->title(), QStringLiteral("Mean model, balanced accuracy"));
+    QCOMPARE(first->title(), QStringLiteral("Averaged model, balanced accuracy"));
     QCOMPARE(first->valueText(), percent(m_balanced));
     QCOMPARE(
         first->note(),
         QStringLiteral("95 % CI %1–%2\naccuracy %3").arg(percent(m_low).chopped(2), percent(m_high), percent(m_plain)));
-    VERIFY_CONTAINS(labelTexts(*page), QStringLiteral("(Mean model, balanced accuracy ") + percent(m_balanced));
+    VERIFY_CONTAINS(labelTexts(*page), QStringLiteral("(Averaged model, balanced accuracy ") + percent(m_balanced));
 }
 
 void TestOneMetric::theCommandLineShowsIt()
@@ -285,7 +285,7 @@ void TestOneMetric::aReopenedRunShowsIt()
     QSignalSpy ended(m_rig.workspace().run(), &RunSession::ended);
     m_rig.workspace().run()->open(m_folder);
     QVERIFY(!ended.isEmpty() || ended.wait(kPatienceMs));
-    QCOMPARE(card().title(), QStringLiteral("Mean model, balanced accuracy"));
+    QCOMPARE(card().title(), QStringLiteral("Averaged model, balanced accuracy"));
     QCOMPARE(card().valueText(), percent(m_balanced));
 }
 

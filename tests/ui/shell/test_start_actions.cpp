@@ -169,13 +169,13 @@ void TestStartActions::whatResultsLeaveOutIsLeftOutOnPrepare()
     m_rig.window->setPage(Page::results);
     gossip::Scenario fewer = document();
     fewer.dataset.import.exclude = {"ok/3.png"};
-    workspace().document()->edit(fewer, {QStringLiteral("Leave pictures out"), {}});
+    workspace().document()->edit(fewer, {QStringLiteral("Exclude images"), {}});
     m_rig.window->setPage(Page::prepare);
     QVERIFY(waitUntilInspected());
     QCOMPARE(session()->found()->data->train.count() + session()->found()->data->test.count(),
              std::size_t(3 * kImages - 1));
     QCOMPARE(document().dataset.import.exclude.size(), std::size_t(1));
-    QVERIFY2(m_rig.window->actions().undo->text().contains(QStringLiteral("Leave pictures out")),
+    QVERIFY2(m_rig.window->actions().undo->text().contains(QStringLiteral("Exclude images")),
              qPrintable(m_rig.window->actions().undo->text()));
     m_rig.window->actions().undo->trigger();
     QVERIFY(waitUntilInspected());

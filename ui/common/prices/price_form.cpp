@@ -65,10 +65,11 @@ constexpr std::array kPriceFields{
             "gossip::ui::PriceForm",
             "The share of defective parts that pass your present inspection. It is needed for today's cost per year.")},
     PriceField{
-        "priceHour", PriceUnit::money, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "One PC for an hour"),
-        QT_TRANSLATE_NOOP("gossip::ui::PriceForm",
-                          "What one PC costs for an hour, with power and space. The cost of the run follows from it.")},
-    PriceField{"priceGigabyte", PriceUnit::money, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "A gigabyte sent"),
+        "priceHour", PriceUnit::money, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "Cost per PC-hour"),
+        QT_TRANSLATE_NOOP(
+            "gossip::ui::PriceForm",
+            "The cost of one PC for one hour, including power and space. It is used to estimate the cost of the run.")},
+    PriceField{"priceGigabyte", PriceUnit::money, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "Cost per GB sent"),
                QT_TRANSLATE_NOOP("gossip::ui::PriceForm",
                                  "What it costs to send a gigabyte. Leave it empty if you pay a flat rate.")},
     PriceField{"priceCurrency", PriceUnit::none, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "Currency"),

@@ -115,7 +115,9 @@ QString currencyText(const std::string& currency)
 
 QString moneyText(double amount, const std::string& currency)
 {
-    return fixedText(amount, gossip::currencyDecimals(currency)) + u' ' + currencyText(currency);
+    const QString number = fixedText(amount, gossip::currencyDecimals(currency));
+    const QString unit = currencyText(currency);
+    return unit == QStringLiteral("円") ? number + unit : number + u' ' + unit;
 }
 
 }  // namespace gossip::ui

@@ -37,7 +37,7 @@ private:
 
 /// Returns the name of a currency for display: JPY reads 円 in Japanese, and any other name is returned unchanged.
 QString currencyText(const std::string& currency);
-/// Formats an amount with its currency, such as "1,250.50 USD" or "1,250 円". Yen have no decimals.
+/// Formats an amount with its currency, such as "1,250.50 USD" or "1,250円". Yen have no decimals.
 QString moneyText(double amount, const std::string& currency);
 
 }  // namespace gossip::ui
