@@ -11,11 +11,12 @@ std::optional<std::string> dataWarningRemedy(const datasets::DataWarning& warnin
 {
     if (warning.kind == datasets::DataWarning::Kind::unreadable && !warning.samples.empty() &&
         report.kind != datasets::SourceKind::table) {
+        constexpr std::size_t kMaxReasons = 5;
         std::set<std::string> reasons;
         std::string examples;
         for (const std::size_t number : warning.samples) {
             if (const datasets::SampleReport& sample = report.samples[number];
-                reasons.insert(sample.reason.text).second) {
+                reasons.size() < kMaxReasons && reasons.insert(sample.reason.str()).second) {
                 examples += (examples.empty() ? "" : ". ") + sample.name + ": " + sample.reason.str();
             }
         }

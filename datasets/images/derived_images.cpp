@@ -148,6 +148,9 @@ public:
             }
             elsewhere = word.empty() ? partner : elsewhere;
         }
+        if (hasNamesakeAbove(i)) {
+            derivations[i] = Derivation::companion;
+        }
         if (folder.isMask && m_anyOriginal) {
             add(MaskNaming::likely, "", elsewhere.value_or(*m_anyOriginal));
         } else if (elsewhere && extension != ".jpg" && extension != ".jpeg") {
@@ -207,6 +210,16 @@ private:
         const auto [begin, end] = folderOf(i).stems.equal_range(stem);
         const auto found = std::find_if(begin, end, [i](const auto& each) { return each.second != i; });
         return found == end ? std::nullopt : std::optional(found->second);
+    }
+
+    [[nodiscard]] bool hasNamesakeAbove(std::size_t i) const
+    {
+        const std::string_view folder = folderPartOf(m_names[i]);
+        if (folder.empty()) {
+            return false;
+        }
+        const auto above = m_folders.find(folderPartOf(folder.substr(0, folder.size() - 1)));
+        return above != m_folders.end() && above->second.stems.contains(stemOf(m_names[i]));
     }
 
     /// Prefers a partner for which isInStep() holds.

@@ -14,7 +14,7 @@ enum class Derivation {
     none,
     thumbnail,
     overlay,      ///< A copy into which a result was drawn.
-    companion,    ///< Named after an image of another format in its folder, and otherwise unexplained.
+    companion,    ///< Named after an image in another format or in the folder above, and otherwise unexplained.
     mask,         ///< A segmentation mask.
     possibleMask  ///< Looks like a mask, but may also be a black-and-white image of another class or site.
 };

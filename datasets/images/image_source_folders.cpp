@@ -128,10 +128,11 @@ void warnAboutCompanions(std::vector<std::size_t> companions, bool isSerious, Im
     const auto inThoseClasses = std::size_t(
         std::ranges::count_if(files, [&classes](const ImageFile& file) { return classes.contains(file.foundClass); }));
     if (inThoseClasses < files.size() && 10 * companions.size() > inThoseClasses) {
-        LocalizedText text{GOSSIP_TEXT("Only some classes have images that were saved again in another format: %1, "
-                                       "such as %2. If marks are drawn into these copies, the model will learn the "
-                                       "marks, so move the copies away"),
-                           {std::to_string(companions.size()), files[companions.front()].name}};
+        LocalizedText text{
+            GOSSIP_TEXT("Only some classes have images that were saved again in another format or folder: %1, "
+                        "such as %2. If marks are drawn into these copies, the model will learn the "
+                        "marks, so move the copies away"),
+            {std::to_string(companions.size()), files[companions.front()].name}};
         source.warnings.push_back({DataWarning::Kind::shortcut, isSerious, std::move(text), std::move(companions)});
     }
 }

@@ -21,8 +21,9 @@ bool isDocumentOrProgram(std::string_view path)
     static constexpr auto kEndings =
         std::to_array<std::string_view>({"md", "rst", "pdf", "doc", "docx", "ppt", "pptx", "bib", "cff", "url", "lnk",
                                          "py", "ipynb", "m", "sh", "bat"});
-    static constexpr auto kWords = std::to_array<std::string_view>(
-        {"readme", "read me", "license", "licence", "copying", "citation", "changelog", "はじめに", "お読み", "~$"});
+    static constexpr auto kWords =
+        std::to_array<std::string_view>({"readme", "read me", "license", "licence", "copying", "citation", "changelog",
+                                         "sample_submission", "はじめに", "お読み", "~$"});
     const std::string name = toLowerAscii(fileNameOf(path));
     return std::ranges::count(kEndings, std::string_view(lowercaseExtension(name))) > 0 ||
            std::ranges::any_of(kWords, [&name](std::string_view word) { return name.starts_with(word); });
@@ -34,6 +35,9 @@ std::optional<DataWarning> findUnusedFiles(const FileListing& listing, const std
                                            ImportKind kind, const ImportSpec& options)
 {
     constexpr std::size_t kMaxNamedPerType = 3;
+    if (options.kind != ImportKind::automatic || !options.list.empty()) {
+        return std::nullopt;
+    }
     std::map<std::string, std::vector<std::string_view>> byType;
     const auto consider = [&](const std::string& name) {
         if (!looksLikeImage(name) && !isDocumentOrProgram(name) && !accountedFor.contains(name)) {
@@ -56,7 +60,7 @@ std::optional<DataWarning> findUnusedFiles(const FileListing& listing, const std
     const char* kindName = kind == ImportKind::folders ? "folders" : kind == ImportKind::list ? "list" : "table";
     return DataWarning{
         DataWarning::Kind::ignoredData,
-        options.kind == ImportKind::automatic && options.list.empty(),
+        true,
         {GOSSIP_TEXT("Files that are not used: %1, such as %2. If they hold samples, labels or a split, "
                      "unpack them, or convert them to PNG images or a CSV table. Otherwise move them "
                      "away, or confirm with %3"),

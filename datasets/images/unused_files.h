@@ -16,8 +16,8 @@ namespace gossip::datasets {
 /// From this number on, images that are left out may be a class or a site rather than stray files such as a logo.
 inline constexpr std::size_t kMinOmittedImages = 3;
 
-/// Returns a warning that names the files, by type, that are neither images nor documents or programs. It is serious
-/// unless \p options already say how to read the source.
+/// Returns a serious warning that names the files, by type, that are neither images nor documents or programs. There
+/// is none if \p options confirm how to read the source.
 /// \param accountedFor  The files that are used, or that another warning names.
 /// \param kind  How the source is read, which the user can confirm.
 std::optional<DataWarning> findUnusedFiles(const FileListing& listing, const std::set<std::string>& accountedFor,

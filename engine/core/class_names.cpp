@@ -21,7 +21,7 @@ constexpr std::string_view kGoodWords =
     " good ok okay normal pass passed healthy intact acceptable accept accepted "
     "conform conforming flawless gut 良 良品 良好 正常 正常品 合格 合格品 適合 適合品 ";
 /// These mean "good" only as a whole name, unlike in "fine crack".
-constexpr std::string_view kGoodNames = " fine perfect clean 良 ok品 ○ io ";
+constexpr std::string_view kGoodNames = " fine perfect clean 良 合 ok品 ○ io ";
 /// These are what a column of defect types says about a good piece.
 constexpr std::string_view kAbsenceNames = " none なし 無し 無 ";
 constexpr std::string_view kRejectWords =

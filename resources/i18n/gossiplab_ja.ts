@@ -3039,10 +3039,6 @@
         <translation>ほかの画像の検査結果を示す名前の画像は、描き込まれた印でクラスが分かってしまうため除外しました：%1枚（%2 など）</translation>
     </message>
     <message>
-        <source>Only some classes have images that were saved again in another format: %1, such as %2. If marks are drawn into these copies, the model will learn the marks, so move the copies away</source>
-        <translation>一部のクラスにだけ、別の形式でも保存された画像があります：%1枚（%2 など）。コピーに印が描き込まれていると、モデルはその印を学習してしまいます。その場合はコピーを別の場所に移してください</translation>
-    </message>
-    <message>
         <source>Both the folders and the file names may give the classes. For now the classes are %1; choose the folders with %2, or the file names with %3</source>
         <translation>フォルダーとファイル名のどちらもクラスを表している可能性があります。現在のクラスは %1 です。フォルダーを使う場合は %2、ファイル名を使う場合は %3 を指定してください</translation>
     </message>
@@ -6913,6 +6909,14 @@
     <message>
         <source>The column &quot;%1&quot; may hold measurements, but they cannot be read as numbers, so it is not used. To learn from it, write one plain number in each cell; otherwise leave it out (dataset.import.leave_out)</source>
         <translation>「%1」の列は測定値の可能性がありますが、数値として読めないため使いません。学習に使うには、各セルに数値を 1 つだけ書いてください。使わない場合は除外してください（dataset.import.leave_out）</translation>
+    </message>
+    <message>
+        <source>Only some classes have images that were saved again in another format or folder: %1, such as %2. If marks are drawn into these copies, the model will learn the marks, so move the copies away</source>
+        <translation>一部のクラスにだけ、別の形式または別のフォルダーにも保存された画像があります：%1枚（%2など）。コピーに印が描き込まれていると、モデルはその印を学習してしまいます。その場合はコピーを別の場所に移してください</translation>
+    </message>
+    <message>
+        <source>In row %1, quotes join several lines that look like rows into one cell. If they are rows, remove the quotes</source>
+        <translation>%1行目で、データ行に見える複数の行が引用符によって1つのセルにまとめられています。別々の行であれば、引用符を削除してください</translation>
     </message>
 </context>
 <context>

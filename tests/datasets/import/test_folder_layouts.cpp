@@ -191,8 +191,8 @@ void TestFolderLayouts::layoutsAreRead_data()
     row("masks in a folder of any name", "a b xyz:m", "class | a=6 b=6 xyz=6 | 0?");
     row("binary images", "a:m b:m b/#_2.pgm:m mask:m", "class | a=6 b=12 mask=6 | 0");
     row("photographs of masks", "mask no_mask bare", "class | bare=6 mask=6 no_mask=6 | 0");
-    row("annotations beside classes", "images/dent images/ok labels/dent/#.txt", "ignore,class | dent=6 ok=6 | 0");
-    row("annotations beside other folders", "first second first/#.json", "class | first=6 second=6 | 0?");
+    row("annotations beside classes", "images/dent images/ok labels/dent/#.txt", "ignore,class | dent=6 ok=6 | 0!");
+    row("annotations beside other folders", "first second first/#.json", "class | first=6 second=6 | 0?!");
     row("names", "crazing_#.jpg pitted_surface_#.jpg", " | crazing=6 pitted_surface=6 | 0");
     row("names in splits", "train/cat.#.jpg train/dog.#.jpg test", "split | cat=6 dog=6 | 6");
     row("names in days", "20240105/A#_OK.png 20240106/B#_NG.png", "part | NG=6 OK=6 | 0");
@@ -214,6 +214,7 @@ void TestFolderLayouts::layoutsAreRead_data()
     row("drawn-in results", "OK/a#.png NG/b#.png NG/b#_result.png", "class | NG=6 OK=6 | 6");
     row("drawn-in results in a folder", "OK NG NG/overlay", "class | NG=6 OK=6 | 6");
     row("second files in one class", "OK/a#.bmp NG/b#.bmp NG/b#_r.jpg", "class | NG=12 OK=6 | 0!");
+    row("second files in a subfolder", "OK/a#.bmp NG/b#.bmp NG/graphics/b#.jpg", "class,ignore | NG=12 OK=6 | 0!");
     row("second files in all classes", "OK/#.bmp OK/#.jpg NG/#.bmp NG/#.jpg", "class | NG=12 OK=12 | 0");
     row("masks in one class", "OK/a#.jpg NG/b#.jpg NG/b#.png:m", "class | NG=6 OK=6 | 6");
     row("label maps in a folder of any name", "a b xyz:l", "class | a=6 b=6 xyz=6 | 0?");

@@ -178,9 +178,9 @@ void TestLabels::theGoodClassIsRecognized()
 {
     for (const char* name :
          {"ＯＫ",         "0_OK",     "ok_front", "MT_Free",  "No-Anomaly", "defect_free", "non_defective",
-          "NonDefective", "nodefect", "良品",     "正常",     "合格",       "PASS",        "OK品",
-          "01_良",        "キズなし", "異常無し", "良品画像", "GoodParts",  "undamaged",   "No1_OK",
-          "none",         "○",        "◯",        "i.O."}) {
+          "NonDefective", "nodefect", "良品",     "正常",     "合格",       "合",          "PASS",
+          "OK品",         "01_良",    "キズなし", "異常無し", "良品画像",   "GoodParts",   "undamaged",
+          "No1_OK",       "none",     "○",        "◯",        "i.O."}) {
         QVERIFY2(isGoodClassName(name), name);
     }
     for (const char* name : {"not_ok",     "NotOK",       "NOK",     "不良品",          "不良",
@@ -260,18 +260,20 @@ void TestLabels::labelsAreRead_data()
     row("07 blank", flat + list("labels.csv", "", "images/p#.pgm  {0.0|0.5|1.0}     {mono|poly}\n", 12), grades, doubt);
     row("07 comma", flat + list("labels.csv", "", "images/p#.pgm,{0.0|0.5|1.0},{mono|poly}\n", 12), grades, doubt);
     row("07 comma with header",
-        flat + list("labels.csv", "file,label,type\n", "images/p#.pgm,{0.0|0.5|1.0},{mono|poly}\n", 12), grades);
-    row("a class number and its name", flat + list("l.csv", "file,class,label\n", "p#.pgm,{0,OK|1,NG}\n", 12), two);
+        flat + list("labels.csv", "file,label,type\n", "images/p#.pgm,{0.0|0.5|1.0},{mono|poly}\n", 12), grades,
+        "! These columns of labels.csv are not used: \"type\"");
+    row("a class number and its name", flat + list("l.csv", "file,class,label\n", "p#.pgm,{0,OK|1,NG}\n", 12), two,
+        "! These columns of l.csv are not used: \"class\"");
     row("no header and a rare first label", flat + list("l.csv", "p0.pgm,Ok\n", "p#.pgm,{OK|NG}\n", 12, 1), two);
     row("text files that are no lists",
         flat + plain +
             Files{{"readme.txt", "See p1.pgm and\np2.pgm too\n"},
                   {"classes.txt", "OK\nNG\n"},
                   {"info.json", "{\"a\":1}"}},
-        two);
+        two, "! Files that are not used: 2");
 
     row("an empty note beside names that give the classes", images("p#_{OK|NG}.pgm", 24) + Files{{"notes.txt", ""}},
-        "NG 12, OK* 12");
+        "NG 12, OK* 12", "! Files that are not used: 1");
     row("boxes whose class numbers resemble the names of images",
         images("{OK|NG}/#.pgm", 12) + Files{{"other.txt", "0 0.5 0.5 0.1 0.2\n1 0.5 0.5 0.1 0.2\n"}}, two,
         "! Files that are not used: 1");
