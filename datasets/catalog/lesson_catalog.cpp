@@ -53,7 +53,7 @@ Result<Lesson> findLesson(const std::string& folderOrId)
             return readLesson(folder.string());
         }
     }
-    return error(GOSSIP_TEXT("There is no lesson \"%1\"; allowed: a lesson's folder, or %2"),
+    return error(GOSSIP_TEXT("Lesson \"%1\" not found. Give a lesson folder or one of these names: %2"),
                  {folderOrId, formatNameList(ids)});
 }
 

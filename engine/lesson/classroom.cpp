@@ -45,7 +45,7 @@ std::string editionChecksum(const Lesson& lesson)
 
 Error damagedGuessFileError()
 {
-    return error(GOSSIP_TEXT("It cannot be read, or was changed after it was handed in."));
+    return error(GOSSIP_TEXT("The file cannot be read or was changed after it was submitted."));
 }
 
 /// Reads a .guesses file and verifies its checksum and that it names a lesson and a student.
@@ -80,10 +80,11 @@ Result<Guess> readGuess(const Json& json, const LessonStep& step, double truth)
         guess.value = int(*value);
     }
     if (json.contains("measured")) {
-        const double allowed = std::max(kResultTolerance, step.chance);
+        const double halfRange = step.typical ? 0.5 * (step.typical->maximum - step.typical->minimum) : 0.0;
+        const double allowed = std::max(kResultTolerance, halfRange);
         const auto measured = scenario::readNumber(json["measured"], "", truth - allowed, truth + allowed);
         if (!measured) {
-            return error(GOSSIP_TEXT("What it says of the step \"%1\" is not what the seed %2 gives on this PC."),
+            return error(GOSSIP_TEXT("Its result for step \"%1\" does not match what seed %2 gives on this PC."),
                          {step.id, std::to_string(step.scenario.seed)});
         }
         guess.measured = *measured;
@@ -97,10 +98,10 @@ Result<StudentGuesses> readGuesses(const std::string& file, const Lesson& lesson
     Result<Json> json = readGuessFile(file);
     GOSSIP_TRY(json);
     if (const std::string id = (*json)["lesson"]; id != lesson.id) {
-        return error(GOSSIP_TEXT("It is of another lesson, %1."), {id});
+        return error(GOSSIP_TEXT("It belongs to another lesson, %1."), {id});
     }
     if ((*json)["edition"] != edition) {
-        return error(GOSSIP_TEXT("It is of another version of this lesson or of the program."));
+        return error(GOSSIP_TEXT("It comes from another version of the lesson or the program."));
     }
     StudentGuesses guesses{(*json)["pupil"]};
     for (const StepTally& each : asked) {

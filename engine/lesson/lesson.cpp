@@ -29,12 +29,13 @@ constexpr const char* kExperimentFile = "scenario.json";
 constexpr std::size_t kMaxLessonSteps = 10;
 constexpr std::size_t kMaxAnswers = 4;
 constexpr std::size_t kMaxReadingLinks = 4;
+constexpr double kMaxMetricValue = 1e6;
 
 using NameList = std::vector<std::string>;
 const NameList kAccuracyMetrics = {lesson::kAccuracy, lesson::kAccuracyMean, lesson::kAccuracyWorst};
-const NameList kTrainingMetrics = {lesson::kAccuracy, lesson::kAccuracyMean, lesson::kAccuracyWorst, lesson::kStepsDone,
-                                   lesson::kTrafficShare};
-const NameList kDatalessMetrics = {lesson::kDifferencesLeft, lesson::kVoices, lesson::kStepsDone,
+const NameList kTrainingMetrics = {lesson::kAccuracy,     lesson::kAccuracyMean, lesson::kAccuracyWorst,
+                                   lesson::kTimeToTarget, lesson::kStepsDone,    lesson::kTrafficShare};
+const NameList kDatalessMetrics = {lesson::kDifferencesLeft, lesson::kMeanError, lesson::kVoices, lesson::kStepsDone,
                                    lesson::kTrafficShare};
 /// The object names of the widgets on the Run page that a step can highlight.
 const NameList kControls = {"probability", "latency", "loss",          "crash",           "slow",    "cut",
@@ -53,8 +54,7 @@ Result<std::string> readLessonFile(const fs::path& folder, const std::string& na
         fs::is_regular_file(path, missing) ? platform::readFile(path, scenario::kMaxDocumentBytes) : std::nullopt;
     if (!bytes) {
         return error(
-            GOSSIP_TEXT("%1 cannot be read; a lesson's folder has lesson.json, scenario.json, and its words in "
-                        "en.md, ja.md or both"),
+            GOSSIP_TEXT("%1 cannot be read. A lesson folder needs lesson.json, scenario.json, and en.md or ja.md."),
             {name});
     }
     return *bytes;
@@ -65,17 +65,27 @@ Error errorInFile(const std::string& place, const Error& reason)
     return error(GOSSIP_TEXT("%1: %2"), {place, translatable(reason.str())});
 }
 
-Result<std::vector<double>> readLimits(const Json& json, const std::string& path)
+Result<std::vector<double>> readAscendingValues(const Json& json, const std::string& path, std::size_t maxValues)
 {
-    GOSSIP_TRY(scenario::requireList(json, path, kMaxAnswers - 1));
-    std::vector<double> limits;
+    GOSSIP_TRY(scenario::requireList(json, path, maxValues));
+    std::vector<double> values;
     for (std::size_t i = 0; i < json.size(); ++i) {
-        const double least = limits.empty() ? 0.0 : limits.back();
-        const Result<double> limit = scenario::readNumber(json[i], pathTo(path, i), least, 1.0);
-        GOSSIP_TRY(limit);
-        limits.push_back(*limit);
+        const double least = values.empty() ? 0.0 : values.back();
+        const Result<double> value = scenario::readNumber(json[i], pathTo(path, i), least, kMaxMetricValue);
+        GOSSIP_TRY(value);
+        values.push_back(*value);
     }
-    return limits;
+    return values;
+}
+
+Result<TypicalResult> readTypicalResult(const Json& json, const std::string& path)
+{
+    const Result<std::vector<double>> values = readAscendingValues(json, path, 3);
+    GOSSIP_TRY(values);
+    if (values->size() != 3) {
+        return error(GOSSIP_TEXT("%1: expected three numbers: minimum, median and maximum"), {path});
+    }
+    return TypicalResult{(*values)[0], (*values)[1], (*values)[2]};
 }
 
 /// Returns the lesson's scenario with the step's \p changes applied.
@@ -112,7 +122,7 @@ Result<void> readStepKey(const std::string& key, const Json& value, const std::s
         return assign(scenario::readText(value, path, 1, 40), step.observed);
     }
     if (key == "limits") {
-        return assign(readLimits(value, path), step.limits);
+        return assign(readAscendingValues(value, path, kMaxAnswers - 1), step.limits);
     }
     if (key == "keep") {
         return assign(scenario::readBoolean(value, path), step.keepsExperiment);
@@ -120,33 +130,34 @@ Result<void> readStepKey(const std::string& key, const Json& value, const std::s
     if (key == "draw") {
         return assign(scenario::readBoolean(value, path), step.isDrawn);
     }
-    if (key == "chance") {
-        return assign(scenario::readNumber(value, path, 0.0, 1.0), step.chance);
+    if (key == "typical") {
+        return assign(readTypicalResult(value, path), step.typical);
     }
-    return scenario::unknownKey(path, key, {"id", "do", "show", "observe", "limits", "keep", "draw", "chance"});
+    if (key == "chance") {  // Lessons written for version 0.2.0 have this key instead of "typical".
+        return {};
+    }
+    return scenario::unknownKey(path, key, {"id", "do", "show", "observe", "limits", "keep", "draw", "typical"});
 }
 
 /// Checks that the step's experiment is reproducible on every PC and provides the metric that the step observes.
 Result<void> checkStep(const LessonStep& step, const std::string& path)
 {
     if (step.id.empty()) {
-        return error(GOSSIP_TEXT("%1: a step needs this key"), {pathTo(path, "id")});
+        return error(GOSSIP_TEXT("%1: this key is required"), {pathTo(path, "id")});
     }
     if (step.scenario.clock != Clock::simulated || step.scenario.stop.seconds <= 0.0) {
-        return error(
-            GOSSIP_TEXT("%1: this experiment does not end by itself, or not alike on every PC; allowed: \"clock\": "
-                        "\"simulated\" and a time in stop.seconds"),
-            {path});
+        return error(GOSSIP_TEXT("%1: the scenario must be reproducible and end by itself; set \"clock\": "
+                                 "\"simulated\" and stop.seconds"),
+                     {path});
     }
     const NameList& metricNames = step.scenario.workload == Workload::training ? kTrainingMetrics : kDatalessMetrics;
     if (!step.observed.empty() && !isOneOf(metricNames, step.observed)) {
         return scenario::notAllowed(pathTo(path, "observe"), Json(step.observed), metricNames);
     }
     if (!step.observed.empty() && step.limits.empty() && !isOneOf(kAccuracyMetrics, step.observed)) {
-        return error(
-            GOSSIP_TEXT("%1: only accuracies are guessed on the chart; allowed: limits between answers, such as "
-                        "[0.1, 0.5]"),
-            {pathTo(path, "limits")});
+        return error(GOSSIP_TEXT("%1: only accuracies can be predicted on the chart; add limits between the answers, "
+                                 "such as [0.1, 0.5]"),
+                     {pathTo(path, "limits")});
     }
     return {};
 }
@@ -256,9 +267,12 @@ Result<Lesson> readLessonStructure(const fs::path& folder)
         return steps ? reading.error() : steps.error();
     }
     if (steps->empty()) {
-        return error(GOSSIP_TEXT("%1: a lesson needs a step"), {top + "steps"});
+        return error(GOSSIP_TEXT("%1: a lesson needs at least one step"), {top + "steps"});
     }
-    return Lesson{.id = {}, .title = {}, .summary = {}, .steps = *steps, .reading = *reading, .folder = {}};
+    Lesson lesson;
+    lesson.steps = *steps;
+    lesson.reading = *reading;
+    return lesson;
 }
 
 /// Returns the first placeholder in \p explanation that is neither a metric of the step nor the id of an earlier step.
@@ -283,13 +297,17 @@ Result<void> addLessonTexts(Lesson& lesson, const std::string& language, const l
 {
     lesson.title[language] = content.title;
     lesson.summary[language] = content.summary;
+    lesson.concepts[language] = content.concepts;
+    lesson.setup[language] = content.setup;
+    lesson.formula[language] = content.formula;
+    lesson.notation[language] = content.notation;
     for (std::size_t i = 0; i < std::max(lesson.steps.size(), content.steps.size()); ++i) {
         const std::string wanted = i < lesson.steps.size() ? lesson.steps[i].id : "";
         const std::string found = i < content.steps.size() ? content.steps[i].id : "";
         if (wanted != found) {
             return error(
-                GOSSIP_TEXT("%1: step %2 is \"%3\" here and \"%4\" in lesson.json; allowed: the same steps in the "
-                            "same order"),
+                GOSSIP_TEXT(
+                    "%1: step %2 is \"%3\" here and \"%4\" in lesson.json; list the same steps in the same order"),
                 {file, std::to_string(i + 1), found, wanted});
         }
         LessonStep& step = lesson.steps[i];
@@ -297,19 +315,19 @@ Result<void> addLessonTexts(Lesson& lesson, const std::string& language, const l
         const std::string line = std::to_string(stepContent.line);
         const std::size_t answers = step.limits.empty() ? 0 : step.limits.size() + 1;
         if (stepContent.answers.size() != answers) {
-            return error(GOSSIP_TEXT("%1, line %2: this step has %3 answers; allowed: %4, one more than limits"),
+            return error(GOSSIP_TEXT("%1, line %2: this step has %3 answers but needs %4, one more than it has limits"),
                          {file, line, std::to_string(stepContent.answers.size()), std::to_string(answers)});
         }
         if (const std::optional<std::string> placeholder =
                 findUnknownPlaceholder(lesson.steps, i, stepContent.explanation)) {
             return error(
-                GOSSIP_TEXT("%1, line %2: {%3} is no figure; allowed: what lesson.json may observe, or the id of an "
-                            "earlier step"),
+                GOSSIP_TEXT("%1, line %2: unknown placeholder {%3}; use a metric name or the id of an earlier step"),
                 {file, line, *placeholder});
         }
         step.scenario.title[language] = content.title;
         step.scenario.description[language] = stepContent.description;
         step.question[language] = stepContent.question;
+        step.modelAnswer[language] = stepContent.modelAnswer;
         step.answers.resize(answers);
         for (std::size_t k = 0; k < answers; ++k) {
             step.answers[k][language] = stepContent.answers[k];

@@ -20,6 +20,9 @@ constexpr int kMaxDescriptionColumns = 100;
 constexpr int kMaxQuestionColumns = 200;
 constexpr int kMaxAnswersColumns = 105;  // For all answers of a question together.
 constexpr int kMaxExplanationColumns = 230;
+constexpr int kMaxConceptsColumns = 120;
+constexpr int kMaxFormulaColumns = 110;
+constexpr int kMaxPrintedColumns = 800;  // For the texts that are meant for the sheets.
 
 int displayColumns(const std::string& text)
 {
@@ -55,11 +58,11 @@ public:
         if (const std::optional<std::vector<char32_t>> characters = decodeUtf8(line);
             !characters || std::any_of(characters->begin(), characters->end(), isControl)) {
             return errorAtLine(
-                GOSSIP_TEXT("%1, line %2: this is no plain text; allowed: printable characters in UTF-8"));
+                GOSSIP_TEXT("%1, line %2: this is not plain text; save the file as UTF-8 without control characters"));
         }
         if (line.find_first_of("*`<>") != std::string_view::npos || line.find("](") != std::string_view::npos) {
-            return errorAtLine(GOSSIP_TEXT(
-                "%1, line %2: stress, code, links and HTML are not shown; allowed: headings, paragraphs and lists"));
+            return errorAtLine(GOSSIP_TEXT("%1, line %2: emphasis, code, links and HTML are not supported; use only "
+                                           "headings, paragraphs and lists"));
         }
         if (line.starts_with('#')) {
             return parseHeading(line);
@@ -69,8 +72,7 @@ public:
         } else if (m_paragraph != nullptr) {
             appendParagraphLine(*m_paragraph, line);
         } else {
-            return errorAtLine(
-                GOSSIP_TEXT("%1, line %2: nothing stands above this text; allowed: # and the title first"));
+            return errorAtLine(GOSSIP_TEXT("%1, line %2: the file must begin with # and the title"));
         }
         return {};
     }
@@ -78,26 +80,33 @@ public:
     Result<LessonContent> finish()
     {
         if (m_content.title.empty()) {
-            return errorAtLine(
-                GOSSIP_TEXT("%1, line %2: there is no title; allowed: a first line such as # One machine learns"));
+            return errorAtLine(GOSSIP_TEXT("%1, line %2: the file must begin with # and the title"));
         }
         std::vector<std::tuple<int, const std::string*, int, std::string>> texts = {
             {1, &m_content.title, kMaxTitleColumns, "#"},
             {1, &m_content.summary, kMaxSummaryColumns, "# " + m_content.title}};
+        const auto addOptional = [&texts](int line, const std::string& text, int maxColumns, const char* heading) {
+            if (!text.empty()) {
+                texts.emplace_back(line, &text, maxColumns, heading);
+            }
+        };
+        addOptional(1, m_content.concepts, kMaxConceptsColumns, "### concepts");
+        addOptional(1, m_content.setup, kMaxPrintedColumns, "### setup");
+        addOptional(1, m_content.formula, kMaxFormulaColumns, "### formula");
+        addOptional(1, m_content.notation, kMaxPrintedColumns, "### notation");
         for (const StepContent& step : m_content.steps) {
             texts.emplace_back(step.line, &step.description, kMaxDescriptionColumns, "## " + step.id);
             texts.emplace_back(step.line, &step.question, kMaxQuestionColumns, "### ask");
             for (const std::string& answer : step.answers) {
                 texts.emplace_back(step.line, &answer, kMaxAnswersColumns / int(step.answers.size()), "- " + answer);
             }
-            if (!step.explanation.empty()) {
-                texts.emplace_back(step.line, &step.explanation, kMaxExplanationColumns, "### explain");
-            }
+            addOptional(step.line, step.explanation, kMaxExplanationColumns, "### explain");
+            addOptional(step.line, step.modelAnswer, kMaxPrintedColumns, "### answer");
         }
         for (const auto& [line, text, maxColumns, place] : texts) {
             if (const int columns = displayColumns(*text); columns == 0 || columns > maxColumns) {
-                return error(GOSSIP_TEXT("%1, line %2: the text at %3 has %4 columns; allowed: 1 to %5, of which a "
-                                         "Japanese character takes two"),
+                return error(GOSSIP_TEXT("%1, line %2: the text at %3 is %4 columns wide but must be 1 to %5 (a "
+                                         "Japanese character counts as two)"),
                              {m_file, std::to_string(line), truncateForDisplay(place, 40), std::to_string(columns),
                               std::to_string(maxColumns)});
             }
@@ -114,21 +123,32 @@ private:
     Result<void> parseHeading(std::string_view line)
     {
         m_answers = nullptr;
+        const bool isInIntroduction = !m_content.title.empty() && m_content.steps.empty();
         if (line.starts_with("# ") && m_content.title.empty()) {
             m_content.title = trimMarkdownLine(line.substr(2));
             m_paragraph = &m_content.summary;
         } else if (line.starts_with("## ") && !m_content.title.empty()) {
-            m_content.steps.push_back({std::string(trimMarkdownLine(line.substr(3))), m_line, {}, {}, {}, {}});
+            m_content.steps.push_back({std::string(trimMarkdownLine(line.substr(3))), m_line, {}, {}, {}, {}, {}});
             m_paragraph = &m_content.steps.back().description;
+        } else if (line == "### concepts" && isInIntroduction) {
+            m_paragraph = &m_content.concepts;
+        } else if (line == "### setup" && isInIntroduction) {
+            m_paragraph = &m_content.setup;
+        } else if (line == "### formula" && isInIntroduction) {
+            m_paragraph = &m_content.formula;
+        } else if (line == "### notation" && isInIntroduction) {
+            m_paragraph = &m_content.notation;
         } else if (line == "### ask" && !m_content.steps.empty()) {
             m_paragraph = &m_content.steps.back().question;
             m_answers = &m_content.steps.back().answers;
         } else if (line == "### explain" && !m_content.steps.empty()) {
             m_paragraph = &m_content.steps.back().explanation;
+        } else if (line == "### answer" && !m_content.steps.empty()) {
+            m_paragraph = &m_content.steps.back().modelAnswer;
         } else {
             return errorAtLine(
-                GOSSIP_TEXT("%1, line %2: this heading is not known here; allowed: # and the title first, then "
-                            "for each step ## and its id, ### ask and ### explain"));
+                GOSSIP_TEXT("%1, line %2: unexpected heading; the title (#) may be followed by ### concepts, setup, "
+                            "formula and notation, and each step (##) by ### ask, explain and answer"));
         }
         return {};
     }

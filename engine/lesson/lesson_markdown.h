@@ -18,12 +18,17 @@ struct StepContent {
     std::string question;
     std::vector<std::string> answers;
     std::string explanation;
+    std::string modelAnswer;
 };
 
 /// The texts of a lesson in one language.
 struct LessonContent {
     std::string title;
     std::string summary;
+    std::string concepts;
+    std::string setup;
+    std::string formula;
+    std::string notation;
     std::vector<StepContent> steps;
 };
 

@@ -4,6 +4,7 @@
 
 #include "lesson/lesson_metric_names.h"
 
+#include <gossip/core/format.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run/run.h>
@@ -38,6 +39,13 @@ MaybeNumber effectiveSampleFraction(const MetricsRow& first, const MetricsRow& l
     return normRatio ? MaybeNumber(std::min(1.0, *normRatio * *normRatio)) : std::nullopt;
 }
 
+MaybeNumber meanError(const MetricsRow& first, const Record& last)
+{
+    const MaybeNumber mean = meanWorkerValue(last);
+    return mean && first.valueMean ? ratio(std::abs(*mean - *first.valueMean), std::abs(*first.valueMean))
+                                   : std::nullopt;
+}
+
 MaybeNumber stepsDone(const Scenario& scenario, const MetricsRow& last)
 {
     const double possible =
@@ -68,13 +76,26 @@ Result<LessonMetrics> runLessonStep(const LessonStep& step, int seedOffset, Data
     }
     LessonMetrics values = lessonMetrics(scenario, update.delta.records.front().metrics, summary);
     if (!values.contains(step.observed)) {
-        return error(GOSSIP_TEXT("The step \"%1\" observes %2, which its experiment does not measure."),
+        return error(GOSSIP_TEXT("Step \"%1\" observes %2, but its run produced no such value."),
                      {step.id, step.observed});
     }
     return values;
 }
 
 }  // namespace
+
+std::optional<double> meanWorkerValue(const Record& record)
+{
+    double sum = 0.0;
+    int count = 0;
+    for (const WorkerRow& worker : record.workers) {
+        if (worker.alive && worker.value) {
+            sum += *worker.value;
+            ++count;
+        }
+    }
+    return ratio(sum, double(count));
+}
 
 LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, const Summary& summary)
 {
@@ -85,6 +106,8 @@ LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, c
         {lesson::kAccuracyMean, meanLocalScore(last, scenario.evaluation.metric)},
         {lesson::kAccuracyWorst, lowestLocalScore(last, scenario.evaluation.metric)},
         {lesson::kDifferencesLeft, isTraining ? std::nullopt : ratio(last.consensusDistance, first.consensusDistance)},
+        {lesson::kTimeToTarget, summary.timeToTargetS},
+        {lesson::kMeanError, meanError(first, summary.final)},
         {lesson::kVoices, isTraining ? std::nullopt : effectiveSampleFraction(first, last)},
         {lesson::kStepsDone, stepsDone(scenario, last)},
         {lesson::kTrafficShare, trafficShare(scenario, summary)}};
@@ -100,6 +123,28 @@ LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, c
 bool LessonStep::observesLocalModels() const
 {
     return observed == lesson::kAccuracyMean || observed == lesson::kAccuracyWorst;
+}
+
+bool LessonStep::observesMeanError() const
+{
+    return observed == lesson::kMeanError;
+}
+
+std::string formatLessonValue(const std::string& metric, double value)
+{
+    if (metric == lesson::kTimeToTarget) {
+        return formatFixed(value, 1) + " s";
+    }
+    const double percent = 100.0 * value;
+    return formatFixed(percent, percent < 0.095 ? 2 : percent < 9.95 ? 1 : 0) + " %";
+}
+
+LocalizedText describeTypicalResult(const LessonStep& step)
+{
+    const auto format = [&step](double value) { return formatLessonValue(step.observed, value); };
+    return {GOSSIP_TEXT("Over %1 seeds: median %2, range %3 to %4."),
+            {std::to_string(kTypicalSeeds), format(step.typical->median), format(step.typical->minimum),
+             format(step.typical->maximum)}};
 }
 
 std::size_t correctAnswerIndex(const LessonStep& step, double measured)
@@ -123,18 +168,19 @@ std::string fillPlaceholders(const std::string& text,
     return filled.append(text, done);
 }
 
-std::string fillPlaceholders(const std::string& text, const LessonMetrics& own, const LessonMetrics& observed)
+std::string fillPlaceholders(const std::string& text, const Lesson& lesson, const LessonMetrics& own,
+                             const LessonMetrics& observed)
 {
-    LessonMetrics known = own;
-    known.insert(observed.begin(), observed.end());  // On a name clash, the run's own metric wins.
-    return fillPlaceholders(text, [&known](const std::string& placeholder) -> std::string {
-        const auto found = known.find(placeholder);
-        if (found == known.end()) {
-            return "–";
+    return fillPlaceholders(text, [&](const std::string& placeholder) -> std::string {
+        if (own.contains(placeholder)) {  // On a name clash, the run's own metric wins.
+            return formatLessonValue(placeholder, own.at(placeholder));
         }
-        const long tenths = std::lround(1000.0 * found->second);
-        return tenths < 100 ? std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " %"
-                            : std::to_string(std::lround(100.0 * found->second)) + " %";
+        for (const LessonStep& step : lesson.steps) {
+            if (step.id == placeholder && observed.contains(placeholder)) {
+                return formatLessonValue(step.observed, observed.at(placeholder));
+            }
+        }
+        return "–";
     });
 }
 
@@ -161,6 +207,30 @@ Result<LessonAnswers> computeLessonAnswers(const Lesson& lesson, const AnswerOpt
         }
     }
     return answers;
+}
+
+Result<std::map<std::string, TypicalResult>> computeTypicalResults(Lesson lesson, AnswerOptions options)
+{
+    for (LessonStep& step : lesson.steps) {
+        step.scenario.seed = 1;
+    }
+    options.seeds = kTypicalSeeds;
+    const Result<LessonAnswers> answers = computeLessonAnswers(lesson, options);
+    GOSSIP_TRY(answers);
+    std::map<std::string, TypicalResult> results;
+    for (const LessonStep& step : lesson.steps) {
+        if (!step.hasAnswer()) {
+            continue;
+        }
+        std::vector<double> values;
+        for (const LessonMetrics& metrics : answers->at(step.id)) {
+            values.push_back(metrics.at(step.observed));
+        }
+        std::sort(values.begin(), values.end());
+        results[step.id] = {values.front(), 0.5 * (values[(kTypicalSeeds - 1) / 2] + values[kTypicalSeeds / 2]),
+                            values.back()};
+    }
+    return results;
 }
 
 }  // namespace gossip

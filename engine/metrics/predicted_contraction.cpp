@@ -3,20 +3,23 @@
 
 #include <gossip/protocols/catalog.h>
 
+#include <cmath>
+
 namespace gossip::metrics {
 
 std::optional<double> predictedContraction(const Scenario& scenario, const Topology& topology, const SpectralGap& gap)
 {
     const bool undisturbed = scenario.faults.empty() && scenario.network.loss == 0.0 &&
                              scenario.topologyChanges.empty() && scenario.traces.isEmpty();
-    if (scenario.workload != Workload::averaging || !undisturbed || topology.workers() < 2) {
+    if (scenario.workload != Workload::averaging || !undisturbed || topology.workers() < 2 || topology.period() > 1) {
         return std::nullopt;
     }
     switch (findProtocol(scenario.protocol.id)->mixing) {
     case MixingModel::neighbors:
         return 1.0 - gap.gap;
     case MixingModel::pushes:
-        return pushGossipContraction(topology, gap, initialExchangeProbability(scenario.protocol).value_or(0.0));
+        return std::pow(1.0 - gap.gap, initialExchangeProbability(scenario.protocol).value_or(0.0));
+    case MixingModel::neighborsInPart:
     case MixingModel::pushesInTurn:
     case MixingModel::unpredicted:
         break;
@@ -26,6 +29,21 @@ std::optional<double> predictedContraction(const Scenario& scenario, const Topol
 
 }  // namespace gossip::metrics
 
+std::optional<gossip::SpectralGap> gossip::spectralGap(const Topology& topology, const ProtocolSpec& protocol)
+{
+    switch (findProtocol(protocol.id)->mixing) {
+    case MixingModel::neighbors:
+    case MixingModel::neighborsInPart:
+        return spectralGap(topology);
+    case MixingModel::pushes:
+        return pushSpectralGap(topology);
+    case MixingModel::pushesInTurn:
+    case MixingModel::unpredicted:
+        break;
+    }
+    return std::nullopt;
+}
+
 std::optional<double> gossip::predictedContraction(const Scenario& scenario)
 {
     constexpr int kMaxWorkersForPrediction = 128;
@@ -33,5 +51,6 @@ std::optional<double> gossip::predictedContraction(const Scenario& scenario)
         return std::nullopt;
     }
     const Result<Topology> topology = Topology::make(scenario.topology, scenario.workers.count, scenario.seed);
-    return topology ? metrics::predictedContraction(scenario, *topology, spectralGap(*topology)) : std::nullopt;
+    const std::optional<SpectralGap> gap = topology ? spectralGap(*topology, scenario.protocol) : std::nullopt;
+    return gap ? metrics::predictedContraction(scenario, *topology, *gap) : std::nullopt;
 }

@@ -8,11 +8,11 @@
 
 namespace gossip::metrics {
 
-/// Predicts the factor by which one round (one step of every worker) shrinks the consensus distance when workers only
-/// communicate. For protocols that mix with their neighbors in every step, this is the asymptotic value max_{k≥2} |λₖ|
-/// of W. For random pushes it is pushGossipContraction().
-/// \param scenario  A resolved scenario.
-/// \return nullopt for other protocols and workloads, and with faults, message loss, topology changes or traces.
+/// Predicts the factor by which one round (one step of every worker) eventually shrinks the consensus distance when
+/// workers only communicate: 1 − gap for protocols that mix with their neighbors in every step, and (1 − gap)ᵖ for
+/// pushes with probability p. \param gap  The spectral gap of the scenario's protocol on \p topology. \param scenario
+/// A resolved scenario. \return nullopt for other protocols and workloads, and with faults, message loss, traces or
+/// links that change.
 std::optional<double> predictedContraction(const Scenario& scenario, const Topology& topology, const SpectralGap& gap);
 
 }  // namespace gossip::metrics

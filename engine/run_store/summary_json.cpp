@@ -311,14 +311,14 @@ Json topologySummaryJson(const Scenario& scenario, const Summary& summary)
     if (protocol == nullptr || !protocol->exchanges || !topology) {
         return {};
     }
-    const SpectralGap gap = spectralGap(*topology);
-    return Json{
-        {"id", topology->id()},
-        {"links", topology->linkCount()},
-        {"spectral_gap", gap.gap},
-        {"spectral_gap_converged", gap.converged},
-        {"predicted_contraction_per_round", toJsonValue(metrics::predictedContraction(scenario, *topology, gap))},
-        {"measured_contraction_per_round", toJsonValue(summary.consensusContraction)}};
+    const std::optional<SpectralGap> gap = spectralGap(*topology, scenario.protocol);
+    return Json{{"id", topology->id()},
+                {"links", topology->linkCount()},
+                {"spectral_gap", gap ? Json(gap->gap) : Json()},
+                {"spectral_gap_converged", gap ? Json(gap->converged) : Json()},
+                {"predicted_contraction_per_round",
+                 toJsonValue(gap ? metrics::predictedContraction(scenario, *topology, *gap) : std::nullopt)},
+                {"measured_contraction_per_round", toJsonValue(summary.consensusContraction)}};
 }
 
 /// Returns the value with which a key is left out of the file.

@@ -45,11 +45,9 @@ Result<Topology> Topology::make(const TopologySpec& spec, int workers, std::uint
     const Result<topology::AdjacencyLists> links = linksOf(spec, workers, seed);
     GOSSIP_TRY(links);
     if (const auto missingPath = topology::findUnreachablePair(*links)) {
-        return error(
-            GOSSIP_TEXT(
-                "topology.edges: no way leads from worker %1 to worker %2; allowed: links over which everybody reaches "
-                "everybody else ([from, to] is one direction)"),
-            {std::to_string(missingPath->first), std::to_string(missingPath->second)});
+        return error(GOSSIP_TEXT("topology.edges: there is no path from worker %1 to worker %2. Add links until every "
+                                 "worker can reach every other; [from, to] is one direction."),
+                     {std::to_string(missingPath->first), std::to_string(missingPath->second)});
     }
     const bool exponential = spec.id == "exponential" || spec.id == "one-peer-exponential";
     const topology::AdjacencyLists back =

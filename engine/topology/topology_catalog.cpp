@@ -11,28 +11,28 @@ namespace {
 
 ParameterInfo edgeProbabilityParameter()
 {
-    return {
-        .key = "edge_probability",
-        .minimum = 0.0,
-        .maximum = 1.0,
-        .defaultValue = 0.0,
-        .unit = {},
-        .label = GOSSIP_TEXT("Probability of a link"),
-        .help = GOSSIP_TEXT(
-            "How likely two workers are linked; 0: 2 ln n ÷ n for n workers, which nearly always reaches everybody.")};
+    return {.key = "edge_probability",
+            .minimum = 0.0,
+            .maximum = 1.0,
+            .defaultValue = 0.0,
+            .unit = {},
+            .label = GOSSIP_TEXT("Edge probability"),
+            .help = GOSSIP_TEXT("Probability that two workers are linked. 0 selects 2 ln(n)/n for n workers, which "
+                                "almost always gives a connected graph.")};
 }
 
 ParameterInfo degreeParameter()
 {
-    return {.key = "degree",
-            .minimum = 2,
-            .maximum = 1000,
-            .defaultValue = 4,
-            .integer = true,
-            .unit = {},
-            .label = GOSSIP_TEXT("Links of each worker"),
-            .help = GOSSIP_TEXT(
-                "So many nearest neighbours on the ring every worker is linked with at first; an even number.")};
+    return {
+        .key = "degree",
+        .minimum = 2,
+        .maximum = 1000,
+        .defaultValue = 4,
+        .integer = true,
+        .unit = {},
+        .label = GOSSIP_TEXT("Degree"),
+        .help = GOSSIP_TEXT(
+            "Number of nearest neighbors on the ring that each worker is linked to before rewiring. Must be even.")};
 }
 
 ParameterInfo rewireParameter()
@@ -42,9 +42,9 @@ ParameterInfo rewireParameter()
             .maximum = 1.0,
             .defaultValue = 0.1,
             .unit = {},
-            .label = GOSSIP_TEXT("Rewired links"),
+            .label = GOSSIP_TEXT("Rewiring probability"),
             .help = GOSSIP_TEXT(
-                "Share of the links that lead to a random worker instead: a few shortcuts across the ring.")};
+                "Probability that a link is redirected to a random worker, which creates a shortcut across the ring.")};
 }
 
 }  // namespace
@@ -52,23 +52,27 @@ ParameterInfo rewireParameter()
 const std::vector<TopologyInfo>& topologies()
 {
     static const std::vector<TopologyInfo> infos = {
-        {"complete", GOSSIP_TEXT("Every worker may send to every other.")},
-        {"ring", GOSSIP_TEXT("Every worker has two neighbours. Cheap, but news travel slowly around a large ring.")},
-        {"torus", GOSSIP_TEXT("A grid whose edges meet: four neighbours each. The number of workers must divide into "
-                              "rows and columns.")},
-        {"exponential", GOSSIP_TEXT("Every worker may send to those 1, 2, 4, 8, … places ahead: few links, and news "
-                                    "reach everybody quickly.")},
-        {"one-peer-exponential", GOSSIP_TEXT("As exponential, but one place ahead at a time: 1, then 2, then 4 with "
-                                             "each of the worker's own steps, and again.")},
-        {"star", GOSSIP_TEXT("Worker 0 is linked with all others, and they only with it: everything depends on it.")},
+        {"complete", GOSSIP_TEXT("Every worker can send to every other worker.")},
+        {"ring",
+         GOSSIP_TEXT("Each worker has two neighbors. Needs few links, but large rings reach consensus slowly.")},
+        {"torus",
+         GOSSIP_TEXT(
+             "A grid that wraps around, with four neighbors per worker. The number of workers must not be prime.")},
+        {"exponential",
+         GOSSIP_TEXT(
+             "Each worker sends to the workers 1, 2, 4, 8, … places ahead. Reaches consensus quickly with few links.")},
+        {"one-peer-exponential",
+         GOSSIP_TEXT(
+             "The exponential graph with one peer per step: each worker cycles through the distances 1, 2, 4, …")},
+        {"star", GOSSIP_TEXT("All workers are linked only to worker 0, which is a single point of failure.")},
         {"erdos-renyi",
-         GOSSIP_TEXT("Random links: every pair of workers is linked with the same probability."),
+         GOSSIP_TEXT("A random graph in which every pair of workers is linked with the same probability."),
          {edgeProbabilityParameter()}},
         {"small-world",
-         GOSSIP_TEXT("A ring with some links led elsewhere at random (Watts and Strogatz)."),
+         GOSSIP_TEXT("A ring with some links rewired at random (Watts–Strogatz)."),
          {degreeParameter(), rewireParameter()}},
         {"edges",
-         GOSSIP_TEXT("An own list of links, [[from, to], …], each in one direction, workers counted from 0."),
+         GOSSIP_TEXT("A custom list of directed links, [[from, to], …]. Workers are numbered from 0."),
          {},
          true},
     };

@@ -61,7 +61,7 @@ _gossiplab_cli()
             ;;
         sweep) _filedir json ;;  # which also offers folders
         list) COMPREPLY=($(compgen -W "scenarios keys protocols models topologies datasets" -- "$cur")) ;;
-        lesson) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "check answers worksheet guesses" -- "$cur")) || _filedir ;;
+        lesson) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "check answers typical worksheet guesses" -- "$cur")) || _filedir ;;
         net) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "init invite revoke" -- "$cur")) ;;
         control) [[ $prev != start ]] && COMPREPLY=($(compgen -W "start resume stop fault status" -- "$cur")) || _filedir json ;;
         cost | diagnostics) _filedir -d ;;

@@ -126,11 +126,11 @@ void ClassroomPanel::connectButtons()
     });
     connect(m_copy, &QPushButton::clicked, this, [this] {
         QGuiApplication::clipboard()->setText(m_command->text());
-        showStatus(tr("Copied. Start it on each pupil's PC, in a terminal or from a launcher."));
+        showStatus(tr("Copied. Run it on each student's PC from a terminal or a launcher."));
     });
     connect(m_try, &QPushButton::clicked, this, [this] {
         if (!QProcess::startDetached(QCoreApplication::applicationFilePath(), lockArguments())) {
-            showStatus(tr("The system starts no second window. Copy the command and try it in a terminal."), true);
+            showStatus(tr("A second window could not be opened. Copy the command and run it in a terminal."), true);
         }
     });
     connect(m_worksheet, &QPushButton::clicked, this, [this] { askAndWrite(Sheet::worksheet); });
@@ -185,7 +185,7 @@ void ClassroomPanel::runExperiments(int seeds, const WithAnswers& use)
         .progress = [this](double share) { m_job.post([this, share] { m_progress->setValue(int(100.0 * share)); }); },
         .stop = stop};
     m_progress->setValue(0);
-    showStatus(tr("The lesson's experiments are run on this PC…"));
+    showStatus(tr("Running the lesson's experiments…"));
     m_job.start([this, chosen = lesson(), options, use]() -> BackgroundJob::Completion {
         const gossip::Result<gossip::LessonAnswers> answers = gossip::computeLessonAnswers(chosen, options);
         if (options.stop.stop_requested()) {
@@ -213,7 +213,7 @@ void ClassroomPanel::writeSheet(Sheet sheet, const QString& path)
     const auto writeDocument = [this, path,
                                 language](const gossip::report::Document& document) -> BackgroundJob::Completion {
         return [this, path, written = writeReport(document, path.toStdString(), language)] {
-            showStatus(written ? tr("Written: %1").arg(QDir::toNativeSeparators(path)) : engineText(written.error()),
+            showStatus(written ? tr("Saved to %1").arg(QDir::toNativeSeparators(path)) : engineText(written.error()),
                        !written);
         };
     };
@@ -259,8 +259,7 @@ void ClassroomPanel::collectGuesses(const QStringList& paths)
     showTally();
     if (files.empty()) {
         return showStatus(
-            tr("There are no guesses in this folder yet. A locked window writes its file when the pupil runs "
-               "the first step."),
+            tr("This folder has no predictions yet. A locked window saves them when the student runs the first step."),
             true);
     }
     chooseLessonOf(files);
@@ -283,20 +282,18 @@ void ClassroomPanel::showTally()
     if (!m_tally) {
         return addTextLabel(
             m_results,
-            tr("The guesses of your class will stand here, one chart a question.\n\n"
-               "1. Choose a folder that all PCs can write to, and start the command above on each of them.\n"
-               "2. Each pupil's first guess on each question goes into a small file there, without a name.\n"
-               "3. Press [Count the guesses]. Without a shared folder, gather the files and drop them on this window."),
+            tr("Your students' predictions will appear here, with one chart per question.\n\n1. Choose a folder that "
+               "all PCs can write to, and run the command above on each PC.\n2. Each student's first prediction for "
+               "each question is saved there anonymously.\n3. Click [Tally predictions]. Without a shared folder, "
+               "collect the files and drop them on this window."),
             "muted");
     }
-    addTextLabel(
-        m_results,
-        tr("Pupils counted: %1. Of them with every step run to its end and confirmed by the seed: %2. Files left "
-           "out: %3.")
-            .arg(m_tally->students)
-            .arg(m_tally->confirmed)
-            .arg(m_tally->rejectedFiles.size()),
-        "");
+    addTextLabel(m_results,
+                 tr("Students: %1. Completed and verified: %2. Files skipped: %3.")
+                     .arg(m_tally->students)
+                     .arg(m_tally->confirmed)
+                     .arg(m_tally->rejectedFiles.size()),
+                 "");
     for (const gossip::StepTally& each : m_tally->steps) {
         const gossip::LessonStep& step = m_talliedLesson.steps[each.step];
         QFrame* card = makePanel(m_results);
@@ -309,7 +306,7 @@ void ClassroomPanel::showTally()
     }
     QStringList leftOut;
     for (const auto& [file, reason] : m_tally->rejectedFiles) {
-        leftOut << tr("Left out: %1. %2").arg(QString::fromStdString(file), engineText(reason));
+        leftOut << tr("Skipped %1. %2").arg(QString::fromStdString(file), engineText(reason));
     }
     addTextLabel(m_results, leftOut.join(QLatin1Char('\n')), "warning");
 }
@@ -344,26 +341,29 @@ void ClassroomPanel::retranslate()
         control->setText(name);
         explainControl(control, name, text);
     };
-    field(0, m_choice, tr("Lesson"), tr("The lesson that the class goes through. Everything below is about this one."));
+    field(0, m_choice, tr("Lesson"), tr("The lesson for the class. All settings below apply to it."));
     field(1, m_command, tr("Locked window"),
-          tr("This command opens a window with nothing but the lesson. Files, other experiments and the answers are "
-             "out of reach there."));
-    field(2, m_language, tr("On paper"),
-          tr("The language of worksheet and answers. It need not be that of the window."));
-    field(3, m_folder, tr("Guesses go to"),
-          tr("The folder into which locked windows write the guesses. On a shared drive nobody has to carry files."));
-    press(m_copy, tr("Copy the command"), tr("Copies the command of the locked window. Start it on each pupil's PC."));
-    press(m_try, tr("Open it on this PC"),
-          tr("Opens the locked window beside this one. What is guessed there is handed in like a pupil's."));
+          tr("This command opens a window that shows only the lesson. Students cannot reach files, other scenarios or "
+             "the answers."));
+    field(2, m_language, tr("Handouts"),
+          tr("The language of the worksheet and the answer key. It can differ from the language of the window."));
+    field(3, m_folder, tr("Predictions folder"),
+          tr("The folder in which locked windows save the predictions. Use a shared drive to avoid collecting files by "
+             "hand."));
+    press(m_copy, tr("Copy command"),
+          tr("Copies the command that opens the locked window. Run it on each student's PC."));
+    press(m_try, tr("Try on this PC"),
+          tr("Opens the locked window on this PC. Predictions made there are saved like a student's."));
     press(m_worksheet, tr("Worksheet…"),
-          tr("Writes the lesson's questions as a PDF. It has room for the guess, what was measured, and why."));
-    press(m_answers, tr("Answers…"),
-          tr("Runs every step with three seeds and writes figures and reasons as a PDF. That takes some seconds."));
-    press(m_browse, tr("Another folder…"), tr("Chooses the folder for the guesses. The command above follows it."));
-    press(m_collect, tr("Count the guesses"),
-          tr("Shows what the class guessed on each question. The experiments are run again here, and files that tell "
-             "other figures are left out."));
-    press(m_cancel, tr("Cancel"), tr("Ends the experiments that are run for answers or guesses. Nothing is written."));
+          tr("Saves the setup, formula and questions as a PDF, with space for predictions, results and explanations."));
+    press(m_answers, tr("Answer key…"),
+          tr("Runs every step with three seeds and saves the results and model answers as a PDF. This can take a "
+             "minute."));
+    press(m_browse, tr("Choose folder…"), tr("Chooses the folder for the predictions and updates the command above."));
+    press(m_collect, tr("Tally predictions"),
+          tr("Shows what the class predicted for each question. The experiments are rerun on this PC, and files with "
+             "different results are skipped."));
+    press(m_cancel, tr("Cancel"), tr("Stops the running experiments without saving anything."));
     m_language->setCurrentIndex(m_language->findData(textInCurrentLanguage({{"en", "en"}, {"ja", "ja"}})));
     showStatus({});
     setLessons(m_lessons);

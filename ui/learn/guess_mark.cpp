@@ -49,9 +49,9 @@ GuessMark::GuessMark(QChartView* view, const TimeAxis* time) : QSlider(Qt::Verti
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &GuessMark::updateFlags);
     connect(time, &TimeAxis::changed, this, qOverload<>(&QWidget::update));
     onPlotAreaChanged(view->chart()->plotArea());
-    setAccessibleName(tr("Your guess"));
+    setAccessibleName(tr("Your prediction"));
     onLanguageChange(this, [this] {
-        setAccessibleName(tr("Your guess"));
+        setAccessibleName(tr("Your prediction"));
         updateFlags();
     });
     hide();
@@ -126,7 +126,7 @@ void GuessMark::drawTo(const QPointF& position)
 
 QString GuessMark::guessText() const
 {
-    return tr("Your guess: %1").arg(percentText(value() / 100.0, 0));
+    return tr("Your prediction: %1").arg(percentText(value() / 100.0, 0));
 }
 QString GuessMark::measuredText() const
 {

@@ -48,7 +48,7 @@ QLabel* cardText(const QString& text, int size, bool bold, QWidget* parent)
 /// Creates a card's footer with the duration and links to further reading.
 QLabel* makeCardFooter(const gossip::Lesson& lesson, QWidget* parent)
 {
-    QStringList parts = {LearnPage::tr("About %1 min.").arg(minutesOf(lesson))};
+    QStringList parts = {LearnPage::tr("About %1 min").arg(minutesOf(lesson))};
     for (const gossip::FurtherReading& each : lesson.reading) {
         parts << QStringLiteral("<a href=\"%1\" style=\"color:%2\">%3</a>")
                      .arg(QString::fromStdString(each.address).toHtmlEscaped(), theme().primary.name(),
@@ -58,7 +58,7 @@ QLabel* makeCardFooter(const gossip::Lesson& lesson, QWidget* parent)
     setRole(foot, "muted");
     foot->setTextFormat(Qt::RichText);
     foot->setOpenExternalLinks(true);
-    foot->setToolTip(lesson.reading.empty() ? QString() : LearnPage::tr("Further reading, opened in your web browser"));
+    foot->setToolTip(lesson.reading.empty() ? QString() : LearnPage::tr("Further reading (opens in your web browser)"));
     return foot;
 }
 
@@ -177,16 +177,19 @@ QWidget* LearnPage::makeCard(int lesson)
     const QString title = textInCurrentLanguage(shown.title);
     auto* frame = new QFrame(m_cards);
     setRole(frame, "panel");
-    auto* begin = new QPushButton(themedIcon(IconShape::play), tr("Begin"), frame);
+    auto* begin = new QPushButton(themedIcon(IconShape::play), tr("Start lesson"), frame);
     begin->setObjectName(QStringLiteral("beginLesson"));
     explainControl(
-        begin, tr("Begin: %1").arg(title),
-        tr("Opens this lesson's first experiment on the page Run. What was open before comes back with undo."));
+        begin, tr("Start lesson: %1").arg(title),
+        tr("Opens the first experiment of this lesson on the Run page. Undo restores the previous scenario."));
     connect(begin, &QPushButton::clicked, this, [this, lesson] { Q_EMIT lessonPicked(m_lessons.all, lesson); });
     auto* texts = new QVBoxLayout;
     texts->setSpacing(3);
     texts->addWidget(cardText(QStringLiteral("%1  %2").arg(lesson + 1).arg(title), 15, true, frame));
     texts->addWidget(cardText(textInCurrentLanguage(shown.summary), 14, false, frame));
+    if (const QString concepts = textInCurrentLanguage(shown.concepts); !concepts.isEmpty()) {
+        texts->addWidget(cardText(tr("Key concepts: %1").arg(concepts), 13, false, frame));
+    }
     texts->addWidget(makeCardFooter(shown, frame));
     auto* row = new QHBoxLayout(frame);
     row->setContentsMargins(18, 12, 18, 12);
@@ -202,20 +205,18 @@ void LearnPage::retranslate()
     m_title->setFont(uiFont(20, true));
     m_text->setFont(uiFont(14));
     m_userLessonsNote->setFont(uiFont(12));
-    m_title->setText(tr("Learn by trying"));
-    m_text->setText(
-        tr("Each step asks one question. Guess first, run the experiment, then see what was measured and why. "
-           "The last step of each lesson is yours."));
+    m_title->setText(tr("Learn by experiment"));
+    m_text->setText(tr("In each step, predict the outcome, run the experiment and read the explanation. Every lesson "
+                       "ends with an open question."));
     QStringList own = m_lessons.errors;
-    own << tr("Lessons of your own appear here, too. Drop their folders on this window to try them, or put them into "
-              "%1 to keep them.")
+    own << tr("To try your own lessons, drop their folders on this window. To keep them, put them in %1.")
                .arg(QDir::toNativeSeparators(userLessonsFolder()));
     m_userLessonsNote->setText(own.join(QLatin1Char('\n')));
     m_tabs->setTabText(0, tr("Lessons"));
-    m_tabs->setTabText(1, tr("For a class"));
-    explainControl(m_tabs, tr("Alone or in a class"),
-                   tr("Lessons are gone through alone. For a class there are a locked window, worksheets, and "
-                      "everybody's guesses in one picture."));
+    m_tabs->setTabText(1, tr("Classroom"));
+    explainControl(m_tabs, tr("Self-study or classroom"),
+                   tr("Lessons is for self-study. Classroom offers a locked window for students, worksheets and a "
+                      "chart of their predictions."));
     makeCards();
     showTab();
 }

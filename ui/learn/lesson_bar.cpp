@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/learn/lesson_bar.h"
 
+#include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/icons.h"
@@ -71,6 +72,7 @@ LessonBar::LessonBar(Workspace* workspace, ScenarioFiles* files, RunBar* runBar,
       m_mark(new GuessMark(page->accuracyChart(), page->timeAxis())),
       m_spotlight(new Spotlight(page)),
       m_heading(new QLabel(this)),
+      m_formula(new QLabel(this)),
       m_body(new QWidget(this)),
       m_text(new QLabel(m_body)),
       m_answers(makeAnswers(m_choice, m_body)),
@@ -102,9 +104,10 @@ LessonBar::LessonBar(Workspace* workspace, ScenarioFiles* files, RunBar* runBar,
 
 void LessonBar::layOut()
 {
-    for (QLabel* label : {m_heading, m_text}) {
+    for (QLabel* label : {m_heading, m_formula, m_text}) {
         label->setTextFormat(Qt::PlainText);
     }
+    m_formula->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_text->setWordWrap(true);
     m_text->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     auto* body = new QVBoxLayout(m_body);
@@ -116,6 +119,7 @@ void LessonBar::layOut()
     texts->setSpacing(2);
     texts->addWidget(m_heading);
     texts->addWidget(m_body);
+    texts->addWidget(m_formula);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(14, 6, 8, 6);
     row->setSpacing(8);
@@ -155,6 +159,7 @@ void LessonBar::connectWorkspace()
         m_isResultShown = false;
         m_userIntervened = false;
         m_firstMetrics.reset();
+        m_latestRecord.reset();
         if (m_lesson) {
             m_guess = guess();
             if (step().hasAnswer()) {
@@ -171,6 +176,10 @@ void LessonBar::connectWorkspace()
         }
         if (!m_firstMetrics && !update.delta.records.empty()) {
             m_firstMetrics = update.delta.records.front().metrics;
+        }
+        if (m_lesson && step().observesMeanError() && !update.delta.records.empty()) {
+            m_latestRecord = update.delta.records.back();
+            refreshFormula();
         }
     });
     connect(m_workspace->run(), &RunSession::ended, this, &LessonBar::showResult);
@@ -201,6 +210,7 @@ void LessonBar::begin(const std::vector<gossip::Lesson>& lessons, int lesson)
 void LessonBar::enterStep(int index)
 {
     m_step = index;
+    m_latestRecord.reset();
     m_pendingStep.reset();
     m_isResultShown = false;
     m_choice.setExclusive(false);  // Otherwise one button would stay checked.
@@ -333,22 +343,33 @@ std::optional<int> LessonBar::guess() const
 /// Returns the question, followed by instructions for answering it on the chart.
 QString LessonBar::instructionText() const
 {
-    return (step().isDrawn ? tr("%1 Draw on the chart, from left to right, how the line will go. Then press [Run].")
-                           : tr("%1 Drag the mark to your guess, then press [Run]."))
+    return (step().isDrawn ? tr("%1 Draw your predicted curve on the chart, then click [Run].")
+                           : tr("%1 Drag the marker to your prediction, then click [Run]."))
         .arg(textInCurrentLanguage(step().question));
 }
 
-QString LessonBar::varianceNote() const
+QString LessonBar::meanAndWeightsText() const
 {
-    const int points = int(std::lround(100.0 * step().chance));
-    return points > 0 && !m_userIntervened ? tr(" Chance alone moves this figure by some %1 points.").arg(points)
-                                           : QString();
+    const QString means =
+        tr("True mean: %1   Mean of x: %2")
+            .arg(numberText(m_firstMetrics->valueMean, 4), numberText(gossip::meanWorkerValue(*m_latestRecord), 4));
+    QStringList weights;
+    double total = 0.0;
+    for (const gossip::WorkerRow& worker : m_latestRecord->workers) {
+        if (worker.sumWeight) {
+            weights << fixedText(*worker.sumWeight, 3);
+            total += *worker.sumWeight;
+        }
+    }
+    return weights.isEmpty()
+               ? means
+               : tr("%1   Weights w: %2 (sum %3)").arg(means, weights.join(QStringLiteral(", ")), fixedText(total, 3));
 }
 
 QString LessonBar::verdictText() const
 {
     if (!m_measured) {
-        return tr("Nothing was measured this time. Start again.");
+        return tr("No result: the run ended before this could be measured.");
     }
     if (step().limits.empty()) {
         return differenceText();
@@ -356,14 +377,15 @@ QString LessonBar::verdictText() const
     const auto answer = [this](std::size_t index) { return textInCurrentLanguage(step().answers[index]); };
     const std::size_t right = gossip::correctAnswerIndex(step(), *m_measured);
     if (isOpenQuestion()) {  // Show the exact value, so that small changes between tries are visible.
-        return tr("Measured: %1, \"%2\".").arg(percentText(m_measured), answer(right));
+        return tr("Measured: %1, \"%2\".")
+            .arg(QString::fromStdString(gossip::formatLessonValue(step().observed, *m_measured)), answer(right));
     }
     if (!m_guess) {
         return tr("Measured: \"%1\".").arg(answer(right));
     }
     return std::size_t(*m_guess) == right
-               ? tr("Just as you guessed: \"%1\".").arg(answer(right))
-               : tr("Measured: \"%1\". You guessed: \"%2\".").arg(answer(right), answer(std::size_t(*m_guess)));
+               ? tr("Correct: \"%1\".").arg(answer(right))
+               : tr("Measured: \"%1\". You predicted: \"%2\".").arg(answer(right), answer(std::size_t(*m_guess)));
 }
 
 QString LessonBar::differenceText() const
@@ -373,26 +395,26 @@ QString LessonBar::differenceText() const
     const QString truth = percentText(points / 100.0, 0);
     const QString expected = percentText((points - off) / 100.0, 0);
     if (off == 0) {
-        return tr("Just as you guessed: %1.").arg(truth);
+        return tr("Exactly as you predicted: %1.").arg(truth);
     }
-    return off < 0 ? tr("%n point(s) lower than you guessed: %1, not %2.", nullptr, -off).arg(truth, expected)
-                   : tr("%n point(s) higher than you guessed: %1, not %2.", nullptr, off).arg(truth, expected);
+    return off < 0 ? tr("%n point(s) lower than you predicted: %1, not %2.", nullptr, -off).arg(truth, expected)
+                   : tr("%n point(s) higher than you predicted: %1, not %2.", nullptr, off).arg(truth, expected);
 }
 
 QString LessonBar::explanationText() const
 {
-    const QString why = QString::fromStdString(
-        gossip::fillPlaceholders(textInCurrentLanguage(step().explanation).toStdString(), m_metrics, m_observed));
-    return m_userIntervened
-               ? tr("You had a hand in this run, so the lesson's reason may not fit it. For the reason, press "
-                    "[Start again] and let it run by itself.")
-               : why + varianceNote();
+    const QString why = QString::fromStdString(gossip::fillPlaceholders(
+        textInCurrentLanguage(step().explanation).toStdString(), lesson(), m_metrics, m_observed));
+    return m_userIntervened ? tr("You changed this run, so the explanation may not apply. To see it, click [Reset "
+                                 "step] and let the run finish unchanged.")
+           : step().typical ? why + QLatin1Char(' ') + engineText(gossip::describeTypicalResult(step()))
+                            : why;
 }
 
 void LessonBar::refresh()
 {
     m_run->setText(tr("Run"));
-    m_startAgain->setText(tr("Start again"));
+    m_startAgain->setText(tr("Reset step"));
     m_leave->setText(tr("Close"));
     m_next->setText(tr("Next"));
     if (!m_lesson) {
@@ -414,9 +436,18 @@ void LessonBar::refresh()
                                                                      : question);
     m_mark->setLocked(active || (resultShown && !isOpenQuestion()));
     m_page->accuracyChart()->setReferencesShown(active || resultShown);  // Reference lines would give the answer away.
+    refreshFormula();
     refreshAnswers(active, resultShown);
     refreshButtons(active, resultShown);
     layout()->activate();  // A hidden page is not laid out automatically and would reappear with the old height.
+}
+
+void LessonBar::refreshFormula()
+{
+    m_formula->setFont(uiFont(13));
+    m_formula->setFixedHeight(m_formula->fontMetrics().lineSpacing() + 4);  // Symbols may come from a taller font.
+    m_formula->setText(m_latestRecord ? meanAndWeightsText() : textInCurrentLanguage(lesson().formula));
+    m_formula->setToolTip(QStringLiteral("<p>%1</p>").arg(textInCurrentLanguage(lesson().notation).toHtmlEscaped()));
 }
 
 void LessonBar::refreshAnswers(bool active, bool resultShown)
@@ -440,8 +471,8 @@ void LessonBar::refreshButtons(bool active, bool resultShown)
     const bool lastLesson = *m_lesson + 1 == int(m_lessons.size());
     const bool runs = !step().keepsExperiment || !step().observed.empty();
     m_next->setText(!lastStep    ? tr("Next")
-                    : m_isLocked ? tr("Next pupil")
-                    : lastLesson ? tr("To all lessons")
+                    : m_isLocked ? tr("Next student")
+                    : lastLesson ? tr("All lessons")
                                  : tr("Next lesson"));
     m_run->setVisible(runs && (isOpenQuestion() || !resultShown));
     const bool lacksGuess = !isOpenQuestion() && (step().limits.empty() ? m_isLocked && !m_hasMarkMoved : !guess());

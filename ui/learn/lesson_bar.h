@@ -52,7 +52,7 @@ Q_SIGNALS:
     /// Emitted when the experiment of a step that has an answer starts.
     /// \param guess Encoded as in gossip::Guess::value.
     void guessed(const std::string& step, std::optional<int> guess);
-    void measured(const std::string& step, double share);  ///< The step's run finished without interference.
+    void measured(const std::string& step, double value);  ///< The step's run finished without interference.
 
 private:
     [[nodiscard]] const gossip::Lesson& lesson() const { return m_lessons[std::size_t(*m_lesson)]; }
@@ -62,7 +62,7 @@ private:
     /// Percent on the chart, or an answer's index; nullopt if no answer is selected.
     [[nodiscard]] std::optional<int> guess() const;
     [[nodiscard]] QString instructionText() const;
-    [[nodiscard]] QString varianceNote() const;
+    [[nodiscard]] QString meanAndWeightsText() const;
     [[nodiscard]] QString verdictText() const;
     [[nodiscard]] QString differenceText() const;
     [[nodiscard]] QString explanationText() const;
@@ -74,6 +74,7 @@ private:
     void next();
     void showResult();
     void refresh();
+    void refreshFormula();
     void refreshAnswers(bool active, bool resultShown);
     void refreshButtons(bool active, bool resultShown);
 
@@ -91,14 +92,16 @@ private:
     bool m_isResultShown = false;   ///< The run is over, and guess and result are shown together.
     bool m_userIntervened = false;  ///< The user interfered with the run, so the explanation may not apply.
     std::optional<gossip::MetricsRow> m_firstMetrics;
-    gossip::LessonMetrics m_metrics;   ///< Metrics of the finished run.
-    gossip::LessonMetrics m_observed;  ///< The value observed in each step of the lesson so far.
-    std::optional<double> m_measured;  ///< From 0 to 1; nullopt if nothing was measured.
-    std::optional<int> m_guess;        ///< The guess at the time the run started.
+    std::optional<gossip::Record> m_latestRecord;  ///< Of this step's run, if the step observes the error of the mean.
+    gossip::LessonMetrics m_metrics;               ///< Metrics of the finished run.
+    gossip::LessonMetrics m_observed;              ///< The value observed in each step of the lesson so far.
+    std::optional<double> m_measured;              ///< Nullopt if nothing was measured.
+    std::optional<int> m_guess;                    ///< The guess at the time the run started.
     GuessMark* m_mark;
     Spotlight* m_spotlight;
     QLabel* m_heading;
-    QWidget* m_body;  ///< Contains the text and the answers.
+    QLabel* m_formula;  ///< Gives way to the true mean and the weights once a run about the mean has started.
+    QWidget* m_body;    ///< Contains the text and the answers.
     QLabel* m_text;
     QButtonGroup m_choice;
     QWidget* m_answers;

@@ -292,6 +292,7 @@ ProtocolEntry choco()
          .source = "Koloskova, Stich, Jaggi 2019, arXiv 1902.00340",
          .parameters = withRobustAggregation(chocoParameters()),
          .reliable = true,
+         .mixing = MixingModel::neighborsInPart,
          .needsFixedLinks = true,
          .singleNodeReason = GOSSIP_TEXT("CHOCO-SGD (choco) runs on one PC only: between real PCs, its sparse updates "
                                          "would be sent as full models. Try d-psgd with network.compression.")},

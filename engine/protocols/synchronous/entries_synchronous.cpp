@@ -94,6 +94,7 @@ ProtocolEntry gossipPga()
                .help = GOSSIP_TEXT("Number of steps between global averages. 1 averages globally at every step.")}}),
          .reliable = true,
          .barrier = true,
+         .mixing = MixingModel::neighborsInPart,
          .needsFixedLinks = true,
          .sendsFragments = true},
         [](const TrafficInputs& c) {

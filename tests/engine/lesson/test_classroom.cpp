@@ -90,13 +90,13 @@ void TestClassroom::whatCannotBeTrustedIsLeftOut()
     std::ofstream(folder() + "/06-gossip-c.guesses") << edited;
     QVERIFY(submitGuesses(m_lesson, {"d", {{"rarely", {50, 0.5}}}}, folder()));
     Lesson reseeded = m_lesson;
-    reseeded.steps[1].scenario.seed = 2;
+    ++reseeded.steps[1].scenario.seed;
     QVERIFY(submitGuesses(reseeded, {"e"}, folder()));
     QVERIFY(submitGuesses(m_lesson, {"f", {{"traffic", {3}}}}, folder()));
     QVERIFY(submitGuesses(shippedLesson("07-waiting"), {"g"}, folder()));
     QCOMPARE(::mkfifo((folder() + "/pipe.guesses").c_str(), 0600), 0);
     const ClassTally all = tally();
-    const std::vector<std::string> reasons = {"copy of 06-gossip-a", "was changed", "not what the seed 1 gives",
+    const std::vector<std::string> reasons = {"copy of 06-gossip-a", "was changed", "does not match what seed",
                                               "another version",     "was changed", "another lesson, 07-waiting",
                                               "cannot be read"};
     QCOMPARE(all.students, 1);
@@ -158,7 +158,15 @@ void TestClassroom::onlyTheTeachersSheetHasAnswers()
                                    .replace("{rarely}", "30 %");
         QVERIFY(teacherSheet.contains(reason));
         QVERIFY(!studentSheet.contains(reason.right(15)));
-        QVERIFY(teacherSheet.contains("29.6 %"));
+        QVERIFY(teacherSheet.contains("Over 20 seeds: median"));
+        const auto contains = [&](const QString& sheet, const LessonText& text) {
+            return sheet.contains(QString::fromStdString(text.at(language)));
+        };
+        QVERIFY(contains(studentSheet, m_lesson.setup));
+        QVERIFY(contains(studentSheet, m_lesson.formula));
+        QVERIFY(contains(teacherSheet, m_lesson.steps.back().modelAnswer));
+        QVERIFY(!contains(studentSheet, m_lesson.steps.back().modelAnswer));
+        QVERIFY(teacherSheet.contains("5.7 %"));
         QVERIFY(studentSheet.contains("https://arxiv.org/abs/1611.09726"));
     }
 }

@@ -131,27 +131,29 @@ void TestLesson::errorsAreReportedWithTheirLocation_data()
     row("unknown control", "lesson.json", "\"show\": \"probability\"", "\"show\": \"window\"",
         "steps[0].show: \"window\" is not");
     row("falling limits", "lesson.json", "[0.1, 0.5]", "[0.5, 0.1]",
-        "steps[2].limits[1]: 0.1 is out of range; it must be between 0.5 and 1");
-    row("no limits", "lesson.json", ",\n     \"limits\": [0.1, 0.5]", "", "steps[2].limits: only accuracies");
+        "steps[2].limits[1]: 0.1 is out of range; it must be between 0.5 and");
+    row("no limits", "lesson.json", ", \"limits\": [0.1, 0.5]", "", "steps[2].limits: only accuracies");
+    row("no median", "lesson.json", "\"limits\": [0.1, 0.5]", "\"limits\": [0.1, 0.5]}, {\"typical\": [0.1, 0.2]",
+        "steps[3].typical: expected three numbers");
     row("bad change", "lesson.json", "0.5}", "5}",
         "lesson.json, line 5: steps[1].do: protocol.probability: 5 is out of range");
     row("unknown scenario key", "scenario.json", "\"seed\"", "\"sed\"",
         "scenario.json: sed: unknown key; did you mean seed?");
     row("no end", "scenario.json", "\"seconds\": 20", "\"steps\": 20",
-        "steps[0]: this experiment does not end by itself");
+        "steps[0]: the scenario must be reproducible and end by itself");
     row("a step twice", "lesson.json", "\"often\"", "\"rarely\"", "line 5: steps[1].id");
     row("no step", "lesson.json", "{\"id\": \"often\"", "7\n, {\"id\": \"often\"", "line 5: steps[1]");
     row("no web page", "lesson.json", "https://", "file://", "reading[0].address");
     row("other steps", "en.md", "## often", "## usually",
         "en.md: step 2 is \"usually\" here and \"often\" in lesson.json");
-    row("unknown heading", "en.md", "### ask", "### question", "en.md, line 9: this heading is not known here");
-    row("answers", "en.md", "- More than a half\n", "", "this step has 2 answers; allowed: 3");
-    row("unknown gap", "en.md", "{rarely}", "{seldom}", "{seldom} is no figure");
-    row("a later step", "en.md", "{accuracy_mean}, hardly", "{often}, hardly", "{often} is no figure");
-    row("link", "en.md", "Now each sends", "[Now](http://x) each sends", "are not shown; allowed: headings");
-    row("too long", "ja.md", "今度は、2回に1回送ります。", QByteArray("長").repeated(60).constData(),
-        "has 120 columns; allowed: 1 to 100");
-    row("Shift_JIS", "ja.md", "今度は", "\x8d\xa1", "ja.md, line 19: this is no plain text");
+    row("unknown heading", "en.md", "### ask", "### question", "en.md, line 25: unexpected heading");
+    row("answers", "en.md", "- More than 50 %\n", "", "this step has 2 answers but needs 3");
+    row("unknown gap", "en.md", "{rarely}", "{seldom}", "unknown placeholder {seldom}");
+    row("a later step", "en.md", "{accuracy_mean}, little", "{often}, little", "unknown placeholder {often}");
+    row("link", "en.md", "Now each", "[Now](http://x) each", "links and HTML are not supported");
+    row("too long", "ja.md", "今度は、平均2ステップに1回送ります（p = 0.5）。",
+        QByteArray("長").repeated(60).constData(), "is 120 columns wide but must be 1 to 100");
+    row("Shift_JIS", "ja.md", "今度は", "\x8d\xa1", "ja.md, line 35: this is not plain text");
 }
 
 void TestLesson::errorsAreReportedWithTheirLocation()

@@ -20,6 +20,7 @@ class TestLessonAnswers : public QObject {
 private Q_SLOTS:
     void initTestCase();
     void answersDoNotDependOnTheSeed();
+    void resultsAreAsTypicalAsTheLessonsState();
     void noNumberIsTheObviousOne();
     void stepsCompareAsTheirExplanationsClaim_data();
     void stepsCompareAsTheirExplanationsClaim();
@@ -52,8 +53,8 @@ void TestLessonAnswers::initTestCase()
             for (std::size_t i = 0; i < measured.size(); ++i) {
                 measured[i] = answers->at(step.id)[i].at(step.observed);
             }
-            qInfo("%-28s %-18s %5.1f %5.1f %5.1f %%", (lesson->id + "/" + step.id).c_str(), step.observed.c_str(),
-                  100.0 * measured[0], 100.0 * measured[1], 100.0 * measured[2]);
+            qInfo("%-28s %-18s %7.3f %7.3f %7.3f", (lesson->id + "/" + step.id).c_str(), step.observed.c_str(),
+                  measured[0], measured[1], measured[2]);
         }
     }
 }
@@ -67,14 +68,33 @@ void TestLessonAnswers::answersDoNotDependOnTheSeed()
                 continue;
             }
             const auto [least, most] = std::minmax_element(found->second.begin(), found->second.end());
-            // Where results vary by seed, the lesson states by how much. The tolerance allows for other processors'
-            // rounding.
-            QVERIFY2(std::abs(*most - *least - step.chance) < 0.04, found->first.c_str());
             if (step.limits.empty()) {
                 QVERIFY2(*most - *least < 0.12, found->first.c_str());
             } else {
                 QVERIFY2(correctAnswerIndex(step, *least) == correctAnswerIndex(step, *most), found->first.c_str());
             }
+        }
+    }
+}
+
+/// The three seeds are among the twenty from which the median and the range come.
+void TestLessonAnswers::resultsAreAsTypicalAsTheLessonsState()
+{
+    for (const Lesson& lesson : m_lessons) {
+        for (const LessonStep& step : lesson.steps) {
+            const auto found = m_answers.find(lesson.id + "/" + step.id);
+            if (found == m_answers.end()) {
+                continue;
+            }
+            QVERIFY2(step.typical && step.scenario.seed + 2 <= std::uint64_t(kTypicalSeeds), found->first.c_str());
+            const auto [minimum, median, maximum] = *step.typical;
+            const double tolerance = step.observed == "time_to_target" ? 1.0 : 0.04;  // Processors round differently.
+            for (const double measured : found->second) {
+                QVERIFY2(measured > minimum - tolerance && measured < maximum + tolerance, found->first.c_str());
+            }
+            const double own = found->second[0];
+            QVERIFY2(std::abs(own - median) < 0.25 * (maximum - minimum) + tolerance, found->first.c_str());
+            QVERIFY2(correctAnswerIndex(step, own) == correctAnswerIndex(step, median), found->first.c_str());
         }
     }
 }
@@ -108,18 +128,19 @@ void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim_data()
     };
     row("02-topologies/ring", 0.1, "02-topologies/star");
     row("02-topologies/shortcuts", 0.1, "02-topologies/ring");
-    row("03-push/middle", 0.3, "03-push/weights");
+    row("03-push/weights", 0.1, "03-push/middle");
     row("04-one-machine/large", 0.5, "04-one-machine/small");
     row("04-one-machine/small", 0.1, "04-one-machine/between");
     row("05-alone/few", 0.1, "05-alone/together");
     row("05-alone/kinds", 0.3, "05-alone/few");
     row("06-gossip/rarely", 0.5, "06-gossip/often");
-    row("07-waiting/bad", 0.3, "07-waiting/good");
-    row("07-waiting/bad", 0.3, "07-waiting/server");
-    row("07-waiting/server", 0.05, "07-waiting/gossip");
+    row("07-waiting/good", 4.0, "07-waiting/bad");  // In seconds, like the next two.
+    row("07-waiting/server", 4.0, "07-waiting/bad");
+    row("07-waiting/gossip", 4.0, "07-waiting/bad");
     row("08-failures/waits", 0.5, "08-failures/goes-on");
     row("08-failures/slow", 0.5, "08-failures/goes-on");
-    row("09-data/one", 0.3, "09-data/wrong");
+    row("09-data/uneven", 0.3, "09-data/wrong");
+    row("09-data/wrong", 0.03, "09-data/one");
 }
 
 void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim()

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "metrics/consensus.h"
 #include "metrics/consensus_rate.h"
-#include "metrics/predicted_contraction.h"
 #include "tests/support/protocol_rig.h"
 
 #include <gossip/topology/topology.h>
@@ -10,7 +9,7 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numbers>
+#include <limits>
 #include <numeric>
 #include <set>
 
@@ -29,6 +28,14 @@ Scenario scenarioOnTopology(const std::string& id, std::vector<std::pair<int, in
     return scenario;
 }
 
+std::optional<double> consensusDistanceOf(SerialRig& rig)
+{
+    const ClusterSnapshot snapshot = rig.cluster.snapshot(0.0);
+    std::vector<std::size_t> all(snapshot.living.size());
+    std::iota(all.begin(), all.end(), std::size_t{0});
+    return metrics::consensus(snapshot.parameters, metrics::averageModels(snapshot.parameters, all)).distance;
+}
+
 /// Measures the factor by which the distance shrinks per round, from round \p first until rounding errors dominate.
 std::optional<double> measuredRate(SerialRig& rig, int first, int every)
 {
@@ -36,13 +43,10 @@ std::optional<double> measuredRate(SerialRig& rig, int first, int every)
     MetricsRow row;
     for (int round = 0; round <= 40'000 && !(row.consensusDistance && *row.consensusDistance < 1e-5); ++round) {
         if (round >= first && round % every == 0) {
-            const ClusterSnapshot snapshot = rig.cluster.snapshot(0.0);
-            std::vector<std::size_t> all(snapshot.living.size());
-            std::iota(all.begin(), all.end(), std::size_t{0});
-            row.steps = std::uint64_t(round) * all.size();
-            row.consensusDistance =
-                metrics::consensus(snapshot.parameters, metrics::averageModels(snapshot.parameters, all)).distance;
-            rate.add(row, int(all.size()));
+            const int workers = rig.scenario.workers.count;
+            row.steps = std::uint64_t(round) * std::uint64_t(workers);
+            row.consensusDistance = consensusDistanceOf(rig);
+            rate.add(row, workers);
         }
         rig.serial.round(nullptr);
     }
@@ -64,6 +68,7 @@ private Q_SLOTS:
     void rejoiningWorkersAskTheirInNeighbors();
     void workersAgreeAboutAsFastAsPredicted_data();
     void workersAgreeAboutAsFastAsPredicted();
+    void pushGapsRankTopologiesAsRunsDo();
     void dPsgdConvergesAtTheSpectralGapRate_data();
     void dPsgdConvergesAtTheSpectralGapRate();
     void predictsOnlyWhereItHolds();
@@ -162,26 +167,24 @@ void TestTopologyRuns::workersAgreeAboutAsFastAsPredicted_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<int>("workers");
-    QTest::addColumn<double>("walk");  // 1 − λ₂ of the walk to a random neighbor, by its own closed form
-    const auto cosine = [](int n) { return std::cos(2.0 * std::numbers::pi / n); };
-    QTest::newRow("complete 8") << "complete" << 8 << 8.0 / 7.0;
-    QTest::newRow("ring 8") << "ring" << 8 << 1.0 - cosine(8);
-    QTest::newRow("ring 16") << "ring" << 16 << 1.0 - cosine(16);
-    QTest::newRow("torus 4 x 4") << "torus" << 16 << 0.5 * (1.0 - cosine(4));
+    QTest::newRow("complete 8") << "complete" << 8;
+    QTest::newRow("ring 8") << "ring" << 8;
+    QTest::newRow("ring 16") << "ring" << 16;
+    QTest::newRow("torus 4 x 4") << "torus" << 16;
+    QTest::newRow("exponential 16") << "exponential" << 16;
 }
 
 void TestTopologyRuns::workersAgreeAboutAsFastAsPredicted()
 {
     QFETCH(QString, id);
     QFETCH(int, workers);
-    QFETCH(double, walk);
     constexpr double kP = 0.2;
     Scenario scenario = vectorScenario(Workload::averaging, workers, 60, kP, 3);
     scenario.topology.id = id.toStdString();
     const Topology topology = *Topology::make(scenario.topology, workers, scenario.seed);
-    const auto predicted = metrics::predictedContraction(scenario, topology, spectralGap(topology));
+    const auto predicted = predictedContraction(scenario);
     QVERIFY(predicted);
-    QVERIFY(std::abs(1.0 - *predicted - 0.39 * kP * walk) < 1e-12);
+    QVERIFY(std::abs(*predicted - std::pow(1.0 - pushSpectralGap(topology)->gap, kP)) < 1e-12);
 
     SerialRig rig(scenario);
     const std::optional<double> measured = measuredRate(rig, 0, 20);
@@ -189,6 +192,32 @@ void TestTopologyRuns::workersAgreeAboutAsFastAsPredicted()
     const double ratio = std::log(*measured) / std::log(*predicted);
     QVERIFY2(ratio > 0.6, qPrintable(QString::number(ratio)));
     QVERIFY2(ratio < 2.0, qPrintable(QString::number(ratio)));
+}
+
+/// The gaps of the mixing matrices would put the star ahead of the ring.
+void TestTopologyRuns::pushGapsRankTopologiesAsRunsDo()
+{
+    double previousGap = 0.0;
+    double previousDistance = std::numeric_limits<double>::infinity();
+    for (const char* id : {"star", "ring", "exponential", "complete"}) {
+        constexpr int kSeeds = 10;
+        Scenario scenario;
+        double logDistances = 0.0;
+        for (int seed = 1; seed <= kSeeds; ++seed) {
+            scenario = vectorScenario(Workload::averaging, 16, 60, 0.1, std::uint64_t(seed));
+            scenario.topology.id = id;
+            SerialRig rig(scenario);
+            for (int round = 0; round < 200; ++round) {
+                rig.serial.round(nullptr);
+            }
+            logDistances += std::log(*consensusDistanceOf(rig));
+        }
+        const double gap = spectralGap(*Topology::make(scenario.topology, 16, 1), scenario.protocol)->gap;
+        QVERIFY2(gap > previousGap, id);
+        QVERIFY2(logDistances < previousDistance, id);
+        previousGap = gap;
+        previousDistance = logDistances;
+    }
 }
 
 void TestTopologyRuns::dPsgdConvergesAtTheSpectralGapRate_data()
@@ -205,8 +234,7 @@ void TestTopologyRuns::dPsgdConvergesAtTheSpectralGapRate()
     Scenario scenario = scenarioOf("d-psgd", {}, Workload::averaging, 3, 16, 60);
     scenario.topology.id = id.toStdString();
     scenario = *checkScenario(scenario);  // with the topology's own defaults
-    const Topology topology = *Topology::make(scenario.topology, 16, scenario.seed);
-    const auto predicted = metrics::predictedContraction(scenario, topology, spectralGap(topology));
+    const auto predicted = predictedContraction(scenario);
     QVERIFY(predicted);
     QVERIFY(*predicted > 0.0);
     SerialRig rig(scenario);
@@ -219,15 +247,11 @@ void TestTopologyRuns::dPsgdConvergesAtTheSpectralGapRate()
 
 void TestTopologyRuns::predictsOnlyWhereItHolds()
 {
-    const auto predicted = [](const Scenario& scenario) {
-        const Topology topology = *Topology::make(scenario.topology, scenario.workers.count, scenario.seed);
-        return metrics::predictedContraction(scenario, topology, spectralGap(topology));
-    };
-    QVERIFY(predicted(scenarioOnTopology("ring")));
-    for (const char* id : {"star", "exponential", "one-peer-exponential"}) {
-        QVERIFY2(!predicted(scenarioOnTopology(id)), id);
+    const auto predicted = [](const Scenario& scenario) { return predictedContraction(scenario); };
+    for (const char* id : {"ring", "star", "exponential"}) {
+        QVERIFY2(predicted(scenarioOnTopology(id)), id);
     }
-    QVERIFY(!predicted(scenarioOnTopology("edges", {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}})));
+    QVERIFY(!predicted(scenarioOnTopology("one-peer-exponential")));
     Scenario other = scenarioOnTopology("ring");
     other.workload = Workload::randomWalk;
     QVERIFY(!predicted(other));

@@ -4,6 +4,7 @@
 #include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/bundled_files.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/theme/spotlight.h"
 #include "ui/learn/guess_mark.h"
@@ -25,6 +26,7 @@
 #include <QGraphicsOpacityEffect>
 #include <QUndoStack>
 
+#include <algorithm>
 #include <array>
 #include <optional>
 
@@ -34,7 +36,8 @@ namespace {
 
 constexpr int kPatienceMs = 60000;
 constexpr int kNumbers = 0;  ///< a lesson whose first question has answers to choose from
-constexpr int kDigits = 3;   ///< one whose first question is answered on the chart
+constexpr int kPushSum = 2;
+constexpr int kDigits = 3;  ///< one whose first question is answered on the chart
 constexpr int kGossip = 5;
 
 }  // namespace
@@ -48,6 +51,7 @@ private Q_SLOTS:
     void aGuessIsDraggedAndMovedByKeys();
     void anAnswerIsChosenBeforeTheRun();
     void theBarShowsTheErrorAndExplanationThenAdvances();
+    void theFormulaGivesWayToTheMeanAndWeights();
     void manualInterventionIsReported();
     void startAgainEndsTheRunFirst();
     void oneControlIsLitAndNoneIsLocked();
@@ -178,7 +182,7 @@ void TestLessons::aGuessIsDraggedAndMovedByKeys()
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         QCOMPARE(QApplication::focusWidget()->objectName(), QLatin1String(next));
     }
-    QCOMPARE(mark().accessibleName(), QStringLiteral("Your guess"));
+    QCOMPARE(mark().accessibleName(), QStringLiteral("Your prediction"));
     QAccessibleInterface* spoken = QAccessible::queryAccessibleInterface(&mark());
     QVERIFY(spoken != nullptr);
     QVERIFY(spoken->valueInterface() != nullptr);
@@ -194,20 +198,20 @@ void TestLessons::anAnswerIsChosenBeforeTheRun()
     choose(2);
     QVERIFY(find<QPushButton>("lessonRun")->isEnabled());
     runToTheEnd();
-    QCOMPARE(bar().heading(), QStringLiteral("Measured: \"%1\". You guessed: \"%2\".")
-                                  .arg(textInCurrentLanguage(step.answers[0]), textInCurrentLanguage(step.answers[2])));
+    QCOMPARE(bar().heading(), QStringLiteral("Measured: \"%1\". You predicted: \"%2\".")
+                                  .arg(textInCurrentLanguage(step.answers[1]), textInCurrentLanguage(step.answers[2])));
     QVERIFY2(!bar().text().contains(QLatin1Char('{')), qPrintable(bar().text()));
-    QVERIFY2(bar().text().startsWith(QStringLiteral("17 % is left")), qPrintable(bar().text()));
+    QVERIFY2(bar().text().startsWith(QStringLiteral("4.7 % remains")), qPrintable(bar().text()));
+    QVERIFY(bar().text().endsWith(QStringLiteral("Over 20 seeds: median 4.8 %, range 0.8 % to 18 %.")));
     press("lessonAgain");
     QVERIFY(!find<QPushButton>("lessonRun")->isEnabled());  // nothing is chosen any more
-    choose(0);
+    choose(1);
     runToTheEnd();
-    QCOMPARE(bar().heading(),
-             QStringLiteral("Just as you guessed: \"%1\".").arg(textInCurrentLanguage(step.answers[0])));
+    QCOMPARE(bar().heading(), QStringLiteral("Correct: \"%1\".").arg(textInCurrentLanguage(step.answers[1])));
     press("lessonNext");
     choose(0);
     runToTheEnd();
-    QVERIFY2(bar().text().contains(QStringLiteral("17 % with eight")),
+    QVERIFY2(bar().text().contains(QStringLiteral("4.7 % with eight")),
              qPrintable(bar().text()));  // From the previous step.
 }
 
@@ -225,13 +229,31 @@ void TestLessons::theBarShowsTheErrorAndExplanationThenAdvances()
         runToTheEnd();
         const int measured = qRound(100.0 * *workspace().run()->summary()->final.metrics.workerAccuracyMean);
         QCOMPARE(bar().heading(),
-                 QStringLiteral("%1 points higher than you guessed: %2 %, not 2 %.").arg(measured - 2).arg(measured));
+                 QStringLiteral("%1 points higher than you predicted: %2 %, not 2 %.").arg(measured - 2).arg(measured));
         QCOMPARE(bar().text() == textInCurrentLanguage(step.question), step.explanation.empty());
         QCOMPARE(mark().isEnabled(), step.explanation.empty());  // an open question is tried again
         QCOMPARE(find<QPushButton>("lessonRun")->isVisible(), step.explanation.empty());
         press("lessonNext");
     }
     QCOMPARE(workspace().document()->scenario().name, m_lessons[kDigits + 1].id);
+}
+
+void TestLessons::theFormulaGivesWayToTheMeanAndWeights()
+{
+    const auto isShown = [this](const QString& text) {
+        const QList<QLabel*> labels = bar().findChildren<QLabel*>();
+        return std::any_of(labels.begin(), labels.end(),
+                           [&text](const QLabel* label) { return label->isVisible() && label->text().contains(text); });
+    };
+    begin(kPushSum);
+    for (const bool hasWeights : {false, true}) {
+        QVERIFY(isShown(textInCurrentLanguage(m_lessons[kPushSum].formula)));
+        choose(0);
+        runToTheEnd();
+        QVERIFY(isShown(QStringLiteral("True mean: 12.5")));
+        QCOMPARE(isShown(QStringLiteral("Weights w: 0.")), hasWeights);
+        press("lessonNext");
+    }
 }
 
 void TestLessons::manualInterventionIsReported()
@@ -241,8 +263,8 @@ void TestLessons::manualInterventionIsReported()
     QTRY_VERIFY_WITH_TIMEOUT(isRunning() && workspace().run()->latest().status.steps > 20, kPatienceMs);
     m_rig.window->actions().stop->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    QVERIFY(bar().heading().contains(QStringLiteral("than you guessed")));
-    QVERIFY(bar().text().startsWith(QStringLiteral("You had a hand in this run")));
+    QVERIFY(bar().heading().contains(QStringLiteral("than you predicted")));
+    QVERIFY(bar().text().startsWith(QStringLiteral("You changed this run")));
 }
 
 void TestLessons::startAgainEndsTheRunFirst()
@@ -342,7 +364,7 @@ void TestLessons::theLastLessonContinuesWithAUserDataset()
     QVERIFY(bar().isVisible());
     QVERIFY(mark().isVisible());
     runToTheEnd();
-    QVERIFY(bar().heading().contains(QStringLiteral("you guessed")));
+    QVERIFY(bar().heading().contains(QStringLiteral("you predicted")));
     press("lessonNext");
     QCOMPARE(workspace().document()->scenario().name, own.name);
     QCOMPARE(workspace().run()->phase(), RunSession::Phase::ended);  // This step discusses the run's results.
@@ -428,15 +450,16 @@ void TestLessons::nothingMovesAndNothingIsCutOff()
                     cut << button->text();
                 }
             }
-            // Uses the longest closing text, which includes the note on run-to-run variance.
-            const QString chance = LessonBar::tr(" Chance alone moves this figure by some %1 points.");
+            // Uses the longest closing text, which includes the median and range.
+            const QString typical =
+                step.typical ? QLatin1Char(' ') + engineText(gossip::describeTypicalResult(step)) : QString();
             const std::string why = gossip::fillPlaceholders(textInCurrentLanguage(step.explanation).toStdString(),
                                                              [](const std::string&) { return std::string("88.8 %"); });
             for (const QLabel* label : labels) {
                 if (label->wordWrap()) {
                     const QRect room(0, 0, label->width(), 10000);
                     const int high = QFontMetrics(label->font())
-                                         .boundingRect(room, Qt::TextWordWrap, QString::fromStdString(why) + chance)
+                                         .boundingRect(room, Qt::TextWordWrap, QString::fromStdString(why) + typical)
                                          .height();
                     if (high > label->parentWidget()->height()) {
                         cut << QStringLiteral("%1 > %2: ").arg(high).arg(label->parentWidget()->height()) +

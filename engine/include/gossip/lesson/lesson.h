@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <stop_token>
 #include <string>
 #include <vector>
@@ -20,8 +21,17 @@ namespace gossip {
 
 using LessonText = std::map<std::string, std::string>;  ///< Keyed by language ("en", "ja").
 
-/// Fractions from 0 to 1, keyed by the metric names that lessons use.
+/// Keyed by the metric names that lessons use. The time to target is in seconds, and all other values are fractions.
 using LessonMetrics = std::map<std::string, double>;
+
+inline constexpr int kTypicalSeeds = 20;
+
+/// What a step's metric comes to with the seeds 1 to kTypicalSeeds.
+struct TypicalResult {
+    double minimum = 0.0;
+    double median = 0.0;
+    double maximum = 0.0;
+};
 
 /// One experiment of a lesson, with its question.
 struct LessonStep {
@@ -29,19 +39,22 @@ struct LessonStep {
     Scenario scenario;     ///< Has the lesson's title, and the step's introductory text as its description.
     std::string control;   ///< Object name of the widget that the GUI highlights. May be empty.
     std::string observed;  ///< The metric to guess (see lessonMetrics()). Empty if nothing is guessed.
-    /// The increasing boundaries between the multiple-choice answers, as fractions. If empty, an accuracy is guessed on
-    /// its chart instead.
+    /// The increasing boundaries between the multiple-choice answers, in the metric's unit. If empty, an accuracy is
+    /// guessed on its chart instead.
     std::vector<double> limits;
     std::vector<LessonText> answers;  ///< Has one element more than `limits`.
     LessonText question;
     /// Has placeholders for fillPlaceholders(). Empty for an open question, which can be tried repeatedly.
     LessonText explanation;
+    LessonText modelAnswer;        ///< For an open question, shown only on the answer sheet. The texts may be empty.
     bool keepsExperiment = false;  ///< True if the step continues with the experiment as the user left it.
     bool isDrawn = false;          ///< True if the user draws the whole curve on the chart, not only its end point.
-    double chance = 0.0;           ///< How much the observed metric varies between seeds (0 to 1); 0 if negligible.
+    std::optional<TypicalResult> typical;  ///< As measured by the lesson's author.
 
     /// True if the metric refers to the local models instead of the averaged model.
     [[nodiscard]] bool observesLocalModels() const;
+    /// True if the metric compares the workers' values with their true mean.
+    [[nodiscard]] bool observesMeanError() const;
     /// Returns true if the experiment is the same for every student and its outcome is guessed.
     [[nodiscard]] bool hasAnswer() const { return !observed.empty() && !explanation.empty() && !keepsExperiment; }
 };
@@ -57,6 +70,10 @@ struct Lesson {
     std::string id;  ///< The name of its directory.
     LessonText title;
     LessonText summary;
+    LessonText concepts;  ///< The terms that the lesson teaches. This and the next three texts may be empty.
+    LessonText setup;
+    LessonText formula;   ///< One line of plain Unicode text.
+    LessonText notation;  ///< Explains the formula and its symbols.
     std::vector<LessonStep> steps;
     std::vector<FurtherReading> reading;
     std::string folder;  ///< An absolute path.
@@ -66,6 +83,9 @@ struct Lesson {
 /// allowed.
 Result<Lesson> readLesson(const std::string& folder);
 
+/// Returns the plain mean of the values that the running workers show, or nullopt if they train a model instead.
+std::optional<double> meanWorkerValue(const Record& record);
+
 /// Computes the lesson metrics of a finished run. Metrics that were not measured are omitted.
 /// \param first  The first row of the run's metrics.
 LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, const Summary& summary);
@@ -73,15 +93,22 @@ LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, c
 /// Returns the index of the answer that is correct for the value \p measured.
 std::size_t correctAnswerIndex(const LessonStep& step, double measured);
 
+/// Formats \p value of the lesson metric \p metric with its unit.
+std::string formatLessonValue(const std::string& metric, double value);
+
+/// Returns the sentence that states the median and range of a step that has a typical result.
+LocalizedText describeTypicalResult(const LessonStep& step);
+
 /// Replaces each {name} in \p text with the result of \p lookup. A name is either a metric of the step's run, such as
 /// {traffic_share}, or the id of an earlier step, which stands for the value observed there.
 std::string fillPlaceholders(const std::string& text,
                              const std::function<std::string(const std::string& placeholder)>& lookup);
 
-/// Replaces the placeholders with measured values, formatted as percentages.
+/// Replaces the placeholders with measured values.
 /// \param own  The metrics of the step's run.
 /// \param observed  The values observed in earlier steps, keyed by step id.
-std::string fillPlaceholders(const std::string& text, const LessonMetrics& own, const LessonMetrics& observed);
+std::string fillPlaceholders(const std::string& text, const Lesson& lesson, const LessonMetrics& own,
+                             const LessonMetrics& observed);
 
 /// Maps the id of each step that has an answer to its metrics: first for the step's own seed, then for the following
 /// seeds.
@@ -99,5 +126,9 @@ struct AnswerOptions {
 /// Runs every step that has an answer, without intervention and as fast as possible, and blocks until all are done.
 /// Each result includes the metric that its step observes.
 Result<LessonAnswers> computeLessonAnswers(const Lesson& lesson, const AnswerOptions& options);
+
+/// Runs every step that has an answer with the seeds 1 to kTypicalSeeds, whatever `options.seeds` says.
+/// \return The results by step id.
+Result<std::map<std::string, TypicalResult>> computeTypicalResults(Lesson lesson, AnswerOptions options);
 
 }  // namespace gossip

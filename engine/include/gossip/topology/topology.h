@@ -141,32 +141,37 @@ private:
     PackedLists m_in;  ///< empty when symmetric
 };
 
-/// The spectral gap of the mixing matrix W, which determines how fast repeated mixing reaches consensus.
+/// The fraction by which one round of communication shrinks the slowest mode of the consensus distance.
 struct SpectralGap {
-    /// 1 − max_{k≥2} |λₖ| of W. For one-peer graphs, the per-round value from the product over one period.
     double gap = 1.0;
     bool converged = true;  ///< False if the iteration limit was reached, in which case `gap` is an estimate.
 };
 
-/// Computes the spectral gap: in closed form for circulant graphs, with a dense eigensolver for up to 1,024 workers,
-/// and iteratively otherwise. Can take seconds for 1,000 workers.
+/// Computes the gap 1 − max_{k≥2} |λₖ| of the mixing matrix W, for protocols in which all workers apply W together. If
+/// W changes from round to round, the gap is 1 − √λ₂(E[WᵀW]), averaged over one period, which bounds the contraction
+/// per round from below (Koloskova et al. 2020, arXiv 2003.10422, assumption 4). Uses a closed form for circulant
+/// graphs, a dense eigensolver for up to 1,024 workers, and iteration otherwise. Can take seconds for 1,000 workers.
 SpectralGap spectralGap(const Topology& topology);
+
+/// Computes the gap of push gossip, in which workers push to uniformly chosen neighbors at random times and the
+/// receiver moves halfway toward the sender. A round is one push per worker on average. With W the random matrix of a
+/// round, the gap is 1 − √ρ(E[W ⊗ W]) on the differences between workers, so the root-mean-square consensus distance
+/// eventually shrinks by the factor 1 − gap per round. On complete and circulant graphs and tori, this is also the
+/// exact rate at which push-sum's errors wᵢ(xᵢ − x̄) shrink, because its matrices are the transposes of these. On other
+/// graphs, it neglects that the weights differ. \return nullopt for a single worker, and for more than 100 unless the
+/// graph is complete or circulant.
+std::optional<SpectralGap> pushSpectralGap(const Topology& topology);
+
+/// Returns whichever of these two gaps describes \p protocol, or nullopt if neither does.
+std::optional<SpectralGap> spectralGap(const Topology& topology, const ProtocolSpec& protocol);
 
 /// Returns the expected number of messages from \p from to \p to per step, if each step is followed with probability
 /// \p p by a message to a uniformly chosen neighbor.
 double expectedSends(const Topology& topology, int from, int to, double p);
 
-/// Estimates the factor by which one round (one step of every worker) of push gossip shrinks the consensus distance,
-/// assuming no faults, no training, and a push to a uniformly chosen neighbor with probability \p p after each step.
-/// The estimate is 1 − 0.39 p (1 − λ₂(P)), where 0.39 is the receiver's mean mixing weight for small p and P is the
-/// random walk on the graph. For a d-regular graph, 1 − λ₂(P) = gap · (d + 1)/d.
-/// This is a rule of thumb: −ln(measured) is 0.6 to 2.1 times −ln(predicted) on complete graphs and rings of 4 to 32
-/// workers for p from 0.05 to 1.
-/// \return nullopt for directed or irregular graphs and for explicit edge lists
-std::optional<double> pushGossipContraction(const Topology& topology, const SpectralGap& missingPath, double p);
-
-/// Predicts the same contraction factor for a resolved scenario in which the workers only exchange, without faults.
-/// Takes milliseconds. Returns nullopt if no prediction is known for the protocol or there are more than 128 workers.
+/// Predicts the factor by which one step of every worker shrinks the consensus distance, for a resolved scenario in
+/// which the workers only exchange, without faults. Returns nullopt if no prediction is known for the protocol or there
+/// are more than 128 workers.
 std::optional<double> predictedContraction(const Scenario& scenario);
 
 /// Returns the number of rounds needed to halve a distance that each round multiplies by \p factor < 1.
