@@ -16,6 +16,7 @@
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/summary_writer.h>
 
+#include <QLabel>
 #include <QLineEdit>
 #include <QRegularExpression>
 #include <QTextBrowser>
@@ -110,6 +111,9 @@ private Q_SLOTS:
     void everythingHasItsEntry();
     void bothLanguagesHaveTheSameSections();
     void searchFindsWordsInAnyScript();
+    void searchSaysWhenNothingIsFound();
+    void theGlossaryHasTheTermsOfTheField_data() { everythingHasItsEntry_data(); }
+    void theGlossaryHasTheTermsOfTheField();
     void f1LeadsToTheControl();
     void itIsWrittenAsWebPages();
     void cleanupTestCase() { m_rig.close(); }
@@ -259,10 +263,10 @@ void TestManual::searchFindsWordsInAnyScript()
     QVERIFY(manual != nullptr);
     QVERIFY(manual->isVisible());
     auto* words = manual->findChild<QLineEdit*>(QStringLiteral("manualFind"));
-    for (const auto& [typed, place] :
-         {std::pair("発言力 半分", "terms.html#sum-weight"), std::pair("ｇｏｓｇｄ　Blot", "protocols.html#gosgd"),
-          std::pair("relative_consensus", "files.html#metrics.csv"),
-          std::pair("training.batch", "settings.html#training.batch")}) {
+    for (const auto& [typed, place] : {std::pair("プッシュサム 重み", "terms.html#sum-weight"),
+                                       std::pair("ｇｏｓｇｄ　Blot", "protocols.html#gosgd"),
+                                       std::pair("relative_consensus", "files.html#metrics.csv"),
+                                       std::pair("training.batch", "settings.html#training.batch")}) {
         words->setText(QString::fromUtf8(typed));
         QTest::keyClick(words, Qt::Key_Return);
         QCOMPARE(manual->page()->source().toString(), QLatin1String(place));
@@ -272,6 +276,38 @@ void TestManual::searchFindsWordsInAnyScript()
     const auto* contents = manual->findChild<QTreeWidget*>();
     for (int i = 0; i < contents->topLevelItemCount(); ++i) {
         QVERIFY(contents->topLevelItem(i)->isHidden());
+    }
+}
+
+void TestManual::searchSaysWhenNothingIsFound()
+{
+    m_rig.open(QStringLiteral("en"));
+    m_rig.window->actions().manual->trigger();
+    auto* words = m_rig.window->findChild<QLineEdit*>(QStringLiteral("manualFind"));
+    const auto* noHits = m_rig.window->findChild<QLabel*>(QStringLiteral("manualNoHits"));
+    QVERIFY(words != nullptr && noHits != nullptr);
+    QVERIFY(!noHits->isVisible());
+    words->setText(QStringLiteral("straggler xylophone"));
+    QVERIFY(noHits->isVisible());
+    QVERIFY(noHits->text().startsWith(QLatin1String("No results")));
+    words->setText(QStringLiteral("straggler"));
+    QVERIFY(!noHits->isVisible());
+}
+
+void TestManual::theGlossaryHasTheTermsOfTheField()
+{
+    QFETCH(QString, language);
+    m_rig.open(language);
+    const Manual manual(controlsHtml(m_rig.window.get()));
+    // The Japanese headings give the English terms too.
+    for (const char* term : {"non-IID", "straggler", "Byzantine", "federated learning", "convergence", "overfitting",
+                             "mini-batch", "confidence interval", "consensus distance", "push-sum", "spectral gap",
+                             "staleness", "all-reduce", "network partition", "balanced accuracy", "seed"}) {
+        const auto definesTerm = [term](const Manual::Section& section) {
+            return section.link.startsWith(QLatin1String("terms.html#")) &&
+                   section.title.contains(QLatin1String(term), Qt::CaseInsensitive);
+        };
+        QVERIFY2(std::any_of(manual.sections().begin(), manual.sections().end(), definesTerm), term);
     }
 }
 
@@ -290,7 +326,7 @@ void TestManual::f1LeadsToTheControl()
     QCOMPARE(placeOf(window.findChild<QWidget*>(QStringLiteral("page1"))), QStringLiteral("index.html"));
     QCOMPARE(placeOf(window.runPage().map()), QStringLiteral("window.html#map"));
     const auto* contents = window.findChild<QTreeWidget*>(QStringLiteral("manualContents"));
-    QCOMPARE(contents->currentItem()->text(0), QStringLiteral("Map of the machines"));
+    QCOMPARE(contents->currentItem()->text(0), QStringLiteral("Cluster map"));
     QVERIFY(contents->currentItem()->parent()->isExpanded());
     window.setPage(Page::prepare);
     window.actions().advanced->trigger();
