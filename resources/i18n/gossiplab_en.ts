@@ -4,10 +4,10 @@
 <context>
     <name>gossip::ui::ClassBars</name>
     <message numerus="yes">
-        <source>%n further classes</source>
+        <source>%n more classes</source>
         <translation>
-            <numerusform>%n further class</numerusform>
-            <numerusform>%n further classes</numerusform>
+            <numerusform>%n more class</numerusform>
+            <numerusform>%n more classes</numerusform>
         </translation>
     </message>
 </context>
@@ -21,24 +21,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>cuts %n link(s)</source>
-        <translation>
-            <numerusform>cuts %n link</numerusform>
-            <numerusform>cuts %n links</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n machines chosen</source>
-        <translation>
-            <numerusform>%n machine chosen</numerusform>
-            <numerusform>%n machines chosen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n message(s) waiting</source>
         <translation>
             <numerusform>%n message waiting</numerusform>
             <numerusform>%n messages waiting</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>disconnects %n link(s)</source>
+        <translation>
+            <numerusform>disconnects %n link</numerusform>
+            <numerusform>disconnects %n links</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n workers selected</source>
+        <translation>
+            <numerusform>%n worker selected</numerusform>
+            <numerusform>%n workers selected</numerusform>
         </translation>
     </message>
 </context>
@@ -50,13 +50,6 @@
         <translation>
             <numerusform>%1 (And %n more.)</numerusform>
             <numerusform>%1 (And %n more.)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n finished runs</source>
-        <translation>
-            <numerusform>%n finished run</numerusform>
-            <numerusform>%n finished runs</numerusform>
         </translation>
     </message>
 </context>
@@ -78,11 +71,11 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 · %Ln tests</source>
+        <source>%1 · %Ln samples</source>
         <extracomment>%1 is an accuracy&apos;s name, %n on how many images, or rows of a table, it was measured</extracomment>
         <translation>
-            <numerusform>%1 · %Ln test</numerusform>
-            <numerusform>%1 · %Ln tests</numerusform>
+            <numerusform>%1 · %Ln sample</numerusform>
+            <numerusform>%1 · %Ln samples</numerusform>
         </translation>
     </message>
 </context>
@@ -109,24 +102,24 @@
 <context>
     <name>gossip::ui::ImportImages</name>
     <message numerus="yes">
-        <source>%n picture(s) chosen</source>
+        <source>%n image(s) selected</source>
         <translation>
-            <numerusform>%n picture chosen</numerusform>
-            <numerusform>%n pictures chosen</numerusform>
+            <numerusform>%n image selected</numerusform>
+            <numerusform>%n images selected</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n pair(s) that look alike</source>
+        <source>%n pair(s) of similar images</source>
         <translation>
-            <numerusform>%n pair that look alike</numerusform>
-            <numerusform>%n pairs that look alike</numerusform>
+            <numerusform>%n pair of similar images</numerusform>
+            <numerusform>%n pairs of similar images</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1: %n picture(s)</source>
+        <source>%1: %n image(s)</source>
         <translation>
-            <numerusform>%1: %n picture</numerusform>
-            <numerusform>%1: %n pictures</numerusform>
+            <numerusform>%1: %n image</numerusform>
+            <numerusform>%1: %n images</numerusform>
         </translation>
     </message>
 </context>
@@ -140,13 +133,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n plant(s)</source>
-        <translation>
-            <numerusform>%n plant</numerusform>
-            <numerusform>%n plants</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n other size(s)</source>
         <translation>
             <numerusform>%n other size</numerusform>
@@ -154,10 +140,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n other file(s) passed over</source>
+        <source>%n site(s)</source>
         <translation>
-            <numerusform>%n other file passed over</numerusform>
-            <numerusform>%n other files passed over</numerusform>
+            <numerusform>%n site</numerusform>
+            <numerusform>%n sites</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other file(s) skipped</source>
+        <translation>
+            <numerusform>%n other file skipped</numerusform>
+            <numerusform>%n other files skipped</numerusform>
         </translation>
     </message>
 </context>
@@ -171,27 +164,27 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>(%n name(s) without one)</source>
+        <source>(%n name(s) without a match)</source>
         <translation>
-            <numerusform>(%n name without one)</numerusform>
-            <numerusform>(%n names without one)</numerusform>
+            <numerusform>(%n name without a match)</numerusform>
+            <numerusform>(%n names without a match)</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>gossip::ui::LessonBar</name>
     <message numerus="yes">
-        <source>%n point(s) lower than you guessed: %1, not %2.</source>
+        <source>%n point(s) lower than you predicted: %1, not %2.</source>
         <translation>
-            <numerusform>%n point lower than you guessed: %1, not %2.</numerusform>
-            <numerusform>%n points lower than you guessed: %1, not %2.</numerusform>
+            <numerusform>%n point lower than you predicted: %1, not %2.</numerusform>
+            <numerusform>%n points lower than you predicted: %1, not %2.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n point(s) higher than you guessed: %1, not %2.</source>
+        <source>%n point(s) higher than you predicted: %1, not %2.</source>
         <translation>
-            <numerusform>%n point higher than you guessed: %1, not %2.</numerusform>
-            <numerusform>%n points higher than you guessed: %1, not %2.</numerusform>
+            <numerusform>%n point higher than you predicted: %1, not %2.</numerusform>
+            <numerusform>%n points higher than you predicted: %1, not %2.</numerusform>
         </translation>
     </message>
 </context>
@@ -202,27 +195,6 @@
         <translation>
             <numerusform>%n slow</numerusform>
             <numerusform>%n slow</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n alone
-(%1–%2 %)</source>
-        <extracomment>%1 and %2 are the lowest and highest accuracy</extracomment>
-        <translation>
-            <numerusform>%n alone
-(%1–%2 %)</numerusform>
-            <numerusform>%n alone
-(%1–%2 %)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n parts
-(%1–%2 %)</source>
-        <translation>
-            <numerusform>%n parts
-(%1–%2 %)</numerusform>
-            <numerusform>%n parts
-(%1–%2 %)</numerusform>
         </translation>
     </message>
 </context>
@@ -243,31 +215,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n workers exchange their numbers now and then.</source>
+        <source>Training continues in %n parts.</source>
         <translation>
-            <numerusform>%n worker is left; there is nobody to exchange with.</numerusform>
-            <numerusform>%n workers exchange their numbers now and then.</numerusform>
+            <numerusform>Training continues in %n part.</numerusform>
+            <numerusform>Training continues in %n parts.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n workers learn from their own pictures</source>
+        <source>%n workers are averaging their values.</source>
         <translation>
-            <numerusform>%n worker learns from its own pictures</numerusform>
-            <numerusform>%n workers learn from their own pictures</numerusform>
+            <numerusform>%n worker is averaging its value.</numerusform>
+            <numerusform>%n workers are averaging their values.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n plants learn apart.</source>
+        <source>%n workers train on their own data</source>
         <translation>
-            <numerusform>%n plant learns apart.</numerusform>
-            <numerusform>%n plants learn apart.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The workers learn in %n parts.</source>
-        <translation>
-            <numerusform>The workers learn in %n part.</numerusform>
-            <numerusform>The workers learn in %n parts.</numerusform>
+            <numerusform>%n worker trains on its own data</numerusform>
+            <numerusform>%n workers train on their own data</numerusform>
         </translation>
     </message>
 </context>

@@ -18,6 +18,10 @@
 
 namespace gossip::ui {
 
+// lupdate takes a qualified return type for the context of the texts in a function.
+using report::Bar;
+using report::BarFigure;
+
 namespace {
 
 struct RaceBarsTr {
@@ -34,14 +38,14 @@ std::pair<int, double> raceBarRank(const gossip::RaceProgress& bar)
                                                              : std::numeric_limits<double>::infinity()};
 }
 
-report::Bar raceBar(const gossip::RaceProgress& progress)
+Bar raceBar(const gossip::RaceProgress& progress)
 {
-    report::Bar bar{.name = literalText(protocolText(progress.protocol)),
-                    .colorRole = report::colorRoleOf(progress.protocol),
-                    .value = {},
-                    .label = {},
-                    .cells = {literalText(percentText(progress.accuracy)),
-                              literalText(percentText(progress.localAccuracy)), literalText(QStringLiteral("–"))}};
+    Bar bar{.name = literalText(protocolText(progress.protocol)),
+            .colorRole = report::colorRoleOf(progress.protocol),
+            .value = {},
+            .label = {},
+            .cells = {literalText(percentText(progress.accuracy)), literalText(percentText(progress.localAccuracy)),
+                      literalText(QStringLiteral("–"))}};
     const QString time = secondsText(progress.seconds);
     if (progress.state == RaceState::missed) {
         bar.label = literalText(RaceBarsTr::tr("Target not reached in %1").arg(time));
@@ -61,12 +65,12 @@ report::Bar raceBar(const gossip::RaceProgress& progress)
 
 }  // namespace
 
-report::BarFigure raceBars(std::vector<gossip::RaceProgress> protocols, const gossip::Scenario& scenario)
+BarFigure raceBars(std::vector<gossip::RaceProgress> protocols, const gossip::Scenario& scenario)
 {
     std::ranges::stable_sort(protocols, {}, raceBarRank);
     const double target = scenario.effectiveTargetAccuracy();
     const gossip::Metric metric = scenario.evaluation.metric;
-    report::BarFigure chart{
+    BarFigure chart{
         .title = literalText(target > 0.0
                                  ? RaceBarsTr::tr("Time to target accuracy: %1").arg(targetAccuracyText(target, metric))
                                  : RaceBarsTr::tr("Training time")),

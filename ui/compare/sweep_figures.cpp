@@ -14,6 +14,10 @@
 
 namespace gossip::ui {
 
+// lupdate takes a qualified return type for the context of the texts in a function.
+using report::HeatMap;
+using report::LineFigure;
+
 namespace {
 
 struct SweepFiguresTr {
@@ -63,13 +67,13 @@ report::Axis sweepMetricAxis(const SweepChartMetric& metric)
             metric.isBytes};
 }
 
-report::HeatMap sweepHeatMap(const SweepTable& table, const SweepChartOptions& choice)
+HeatMap sweepHeatMap(const SweepTable& table, const SweepChartOptions& choice)
 {
     const SweepAxis& across = table.axes[std::size_t(choice.across)];
     const SweepAxis& down = table.axes[std::size_t(choice.down)];
     const SweepChartMetric& metric = table.metrics[std::size_t(choice.metric)];
     const auto [worst, best] = sweepRange(table, choice.metric);
-    report::HeatMap map{literalText(metric.name), literalText(down.name), literalText(across.name), {}, {}, {}};
+    HeatMap map{literalText(metric.name), literalText(down.name), literalText(across.name), {}, {}, {}};
     for (const QString& value : across.values) {
         map.columnNames.push_back(literalText(value));
     }
@@ -81,7 +85,7 @@ report::HeatMap sweepHeatMap(const SweepTable& table, const SweepChartOptions& c
         for (const auto& [column, index] : columns) {
             const SweepPoint& point = table.points[std::size_t(index)];
             const std::optional<gossip::SeedStats>& stats = point.metrics[std::size_t(choice.metric)];
-            report::HeatMap::Cell& cell = map.cells[std::size_t(row)][std::size_t(column)];
+            HeatMap::Cell& cell = map.cells[std::size_t(row)][std::size_t(column)];
             cell = {.isBest = point.isBest, .item = index};
             if (const std::optional<double> value = sweepValue(point, choice.metric)) {
                 cell.text = literalText(sweepStatsText(*stats, metric));
@@ -118,14 +122,14 @@ report::Line sweepLine(const SweepAxis& axis, std::size_t value)
             dashes[value % 3]};
 }
 
-report::LineFigure sweepLines(const SweepTable& table, const SweepChartOptions& choice)
+LineFigure sweepLines(const SweepTable& table, const SweepChartOptions& choice)
 {
     const SweepAxis& across = table.axes[std::size_t(choice.across)];
     const SweepChartMetric& metric = table.metrics[std::size_t(choice.metric)];
-    report::LineFigure chart{literalText(metric.name),
-                             {.title = literalText(across.name), .minimum = -0.03, .maximum = 1.03},
-                             sweepMetricAxis(metric),
-                             {}};
+    LineFigure chart{literalText(metric.name),
+                     {.title = literalText(across.name), .minimum = -0.03, .maximum = 1.03},
+                     sweepMetricAxis(metric),
+                     {}};
     for (qsizetype i = 0; i < across.values.size(); ++i) {
         const double at = across.numbers.empty() ? double(i) / double(std::max<qsizetype>(1, across.values.size() - 1))
                                                  : report::sharePosition(across.numbers.front(), across.numbers.back(),
@@ -155,7 +159,7 @@ report::LineFigure sweepLines(const SweepTable& table, const SweepChartOptions& 
 }
 
 /// Plots traffic against time, with accuracy as color. The settings on the Pareto front are ringed and labeled.
-report::LineFigure sweepParetoChart(const SweepTable& table)
+LineFigure sweepParetoChart(const SweepTable& table)
 {
     enum { time, traffic, accuracy };
     const auto axisOf = [&table](int metric) {
@@ -168,10 +172,10 @@ report::LineFigure sweepParetoChart(const SweepTable& table)
     };
     const auto [worst, best] = sweepRange(table, accuracy);
     const SweepChartMetric& color = table.metrics[accuracy];
-    report::LineFigure chart{literalText(SweepFiguresTr::tr("Time, traffic and accuracy (ringed: Pareto front)")),
-                             axisOf(time),
-                             axisOf(traffic),
-                             {}};
+    LineFigure chart{literalText(SweepFiguresTr::tr("Time, traffic and accuracy (ringed: Pareto front)")),
+                     axisOf(time),
+                     axisOf(traffic),
+                     {}};
     chart.legend = {literalText(color.name + QLatin1Char(' ') + color.text(worst)), literalText(color.text(best))};
     for (std::size_t i = 0; i < table.points.size(); ++i) {
         const SweepPoint& point = table.points[i];

@@ -20,13 +20,11 @@ namespace gossip::ui {
 namespace {
 
 /// A study trains many times, so the demo trains on a quarter as many samples as the example does.
-/// With so few, balanced sampling makes training alone vary too much between seeds for a conclusive study.
 gossip::Scenario shortenedForDemo(gossip::Scenario example)
 {
     example.stop.steps = 1500;
     example.training.batch = 8;
     example.training.learningRate = 0.07;
-    example.training.sampling = gossip::Sampling::shuffle;
     return example;
 }
 

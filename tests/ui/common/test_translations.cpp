@@ -133,7 +133,10 @@ void TestTranslations::everyTextOfTheSourcesIsInTheFileAndFinished()
                   QStringLiteral("-DFOLDER=") + work.path(), QStringLiteral("-P"),
                   m_folder + QStringLiteral("update.cmake")});
     QVERIFY(update.waitForFinished(120000));
-    QVERIFY2(update.exitCode() == 0, update.readAllStandardError());
+    const QByteArray complaints = update.readAllStandardError();
+    QVERIFY2(update.exitCode() == 0, complaints);
+    // After this warning, a text is filed under a context in which the program does not look for it.
+    QVERIFY2(!complaints.contains("unknown namespace"), complaints);
     QStringList unfinished;
     for (const char* language : {"ja", "en"}) {
         const QList<Entry> entries =

@@ -220,7 +220,7 @@ void TestSimpleMode::theDemoEndsOnTheStudyAndLeadsToTheUsersData()
     QTRY_VERIFY_WITH_TIMEOUT(session.hasResults() && !session.isActive() && !session.isOutdated(), kDemoPatienceMs);
     QCOMPARE(m_rig.window->page(), Page::study);
     QVERIFY(!m_rig.window->messageBar().isVisible() && !m_rig.workspace().document()->isModified());
-    QVERIFY(session.study()->recommendation == gossip::StudyRecommendation::gossip);
+    QVERIFY(session.study()->gossipOverLocal.mean > 0.0);
     processPendingEvents();
     QVERIFY(isWhollyInSight(find("studyTryData")));
     QCOMPARE(find("studyTryData")->property("role").toString(), QStringLiteral("primary"));
