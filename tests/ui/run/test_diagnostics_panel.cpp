@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/theme/theme.h"
-#include "ui/plot/heat_map.h"
+#include "ui/plot/heat_map_view.h"
 #include "ui/run/details/diagnostics_panel.h"
 #include "ui/run/details/layer_bars.h"
 #include "ui/run/details/trajectory_view.h"
@@ -115,7 +115,7 @@ void TestDiagnosticsPanel::diagnosticsAreThereAfterARunThatHidThem()
     QCOMPARE(panel.findChild<QStackedWidget*>()->currentIndex(), 1);
     // The panel draws the values that the engine reported.
     const auto shown = history.diagnostics().newestEvaluated();
-    QCOMPARE(panel.findChildren<HeatMap*>().front()->values().rows.size(), 4);
+    QCOMPARE(panel.findChildren<HeatMapView*>().front()->values().rows.size(), 4);
     QCOMPARE(shown->layers.size(), std::size_t(3));  // Two hidden layers and the output layer.
 }
 
@@ -131,7 +131,7 @@ void TestDiagnosticsPanel::everyDiagnosticShowsItsValues()
     gossip::RunUpdate update;
     update.delta.records = {recordAt(2.0, 6, true), recordAt(2.5, 6, false)};
     Q_EMIT testWorkspace.run()->updated(update);
-    const auto maps = panel.findChildren<HeatMap*>();
+    const auto maps = panel.findChildren<HeatMapView*>();
     QCOMPARE(maps.size(), 3);
     QVERIFY2(maps[0]->cellText(0, 5).endsWith(QStringLiteral(": 10")), qPrintable(maps[0]->cellText(0, 5)));
     QVERIFY2(maps[1]->cellText(1, 2).contains(QLocale().toString(2.0, 'f', 2)), qPrintable(maps[1]->cellText(1, 2)));
@@ -161,7 +161,7 @@ void TestDiagnosticsPanel::aPastMomentShowsItsDiagnostics()
         update.delta.records = {recordAt(t, 6, true)};
         Q_EMIT testWorkspace.run()->updated(update);
     }
-    HeatMap* distances = panel.findChildren<HeatMap*>().front();
+    HeatMapView* distances = panel.findChildren<HeatMapView*>().front();
     QCOMPARE(distances->values().cells[1], 10.0);
     history.lookBack(4.5);
     QCOMPARE(distances->values().cells[1], 4.0);
@@ -203,11 +203,11 @@ void TestDiagnosticsPanel::theLargeWindowShowsTheSame()
     auto* large = panel.findChild<DiagnosticsPanel*>();
     QVERIFY(large != nullptr);
     QVERIFY(large->isVisible());
-    QCOMPARE(large->findChildren<HeatMap*>().front()->values().cells,
-             panel.findChildren<HeatMap*>().front()->values().cells);
+    QCOMPARE(large->findChildren<HeatMapView*>().front()->values().cells,
+             panel.findChildren<HeatMapView*>().front()->values().cells);
     update.delta.records = {recordAt(4.0, 6, true)};
     Q_EMIT testWorkspace.run()->updated(update);
-    QCOMPARE(large->findChildren<HeatMap*>().front()->values().cells[1], 4.0);
+    QCOMPARE(large->findChildren<HeatMapView*>().front()->values().cells[1], 4.0);
     large->window()->close();
     QTRY_VERIFY(panel.findChild<DiagnosticsPanel*>() == nullptr);
     Q_EMIT testWorkspace.run()->updated(update);
@@ -223,7 +223,7 @@ void TestDiagnosticsPanel::everyPartHasANameAndTwoSentencesOfHelp()
     int parts = 0;
     for (QWidget* part : panel.findChildren<QWidget*>()) {
         const bool own =
-            qobject_cast<HeatMap*>(part) || qobject_cast<LayerBars*>(part) || qobject_cast<TrajectoryView*>(part);
+            qobject_cast<HeatMapView*>(part) || qobject_cast<LayerBars*>(part) || qobject_cast<TrajectoryView*>(part);
         if (!own && qobject_cast<QPushButton*>(part) == nullptr) {
             continue;
         }

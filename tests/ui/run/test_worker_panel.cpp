@@ -3,7 +3,7 @@
 #include "tests/ui/support/waiting.h"
 #include "ui/common/mistake_gallery.h"
 #include "ui/common/theme/theme.h"
-#include "ui/plot/heat_map.h"
+#include "ui/plot/heat_map_view.h"
 #include "ui/run/details/class_bars.h"
 #include "ui/run/details/detail_drawer.h"
 #include "ui/run/details/history_strip.h"
@@ -150,7 +150,7 @@ void TestWorkerPanel::theWorkerEvaluationMatchesTheEngine()
     QVERIFY(button->isEnabled());
     QTest::mouseClick(button, Qt::LeftButton);
     auto* gallery = answers->findChild<MistakeGallery*>();
-    auto* confusion = answers->findChild<HeatMap*>();
+    auto* confusion = answers->findChild<HeatMapView*>();
     QTRY_VERIFY_WITH_TIMEOUT(gallery->isVisibleTo(answers), kPatienceMs);
     const auto expected = m_workspace->run()->engineRun()->evaluate(
         {3}, {m_workspace->run()->scenario().evaluation.workerSamples, MistakeGallery::kMaxImages, {}});
@@ -292,7 +292,7 @@ void TestWorkerPanel::aStripWritesTheValueAtItsMarker()
 
 void TestWorkerPanel::heatMapsNameTheCellUnderTheKeyboard()
 {
-    HeatMap map(nullptr);
+    HeatMapView map(nullptr);
     map.setTexts(
         {}, [](int row, int column) { return QStringLiteral("%1/%2").arg(row).arg(column); },
         [](double v) { return QString::number(v); });
@@ -331,7 +331,7 @@ void TestWorkerPanel::everyPartHasANameAndTwoSentencesOfHelp()
     int parts = 0;
     for (QWidget* part : panel->findChildren<QWidget*>()) {
         const bool own = qobject_cast<HistoryStrip*>(part) || qobject_cast<ClassBars*>(part) ||
-                         qobject_cast<MistakeGallery*>(part) || qobject_cast<HeatMap*>(part);
+                         qobject_cast<MistakeGallery*>(part) || qobject_cast<HeatMapView*>(part);
         if (!own && qobject_cast<QPushButton*>(part) == nullptr) {
             continue;
         }

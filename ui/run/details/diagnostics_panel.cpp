@@ -5,7 +5,7 @@
 #include "ui/common/label_and_panel.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/role.h"
-#include "ui/plot/heat_map.h"
+#include "ui/plot/heat_map_view.h"
 #include "ui/run/details/layer_bars.h"
 #include "ui/run/details/trajectory_view.h"
 #include "ui/session/run_history.h"
@@ -56,9 +56,9 @@ DiagnosticsPanel::DiagnosticsPanel(RunHistory* history, int columns, QWidget* pa
       m_pages(new QStackedWidget(this)),
       m_empty(makeRoleLabel(QStringLiteral("muted"), this)),
       m_note(makeRoleLabel(QStringLiteral("muted"), this)),
-      m_distances(new HeatMap(this)),
-      m_sent(new HeatMap(this)),
-      m_expected(new HeatMap(this)),
+      m_distances(new HeatMapView(this)),
+      m_sent(new HeatMapView(this)),
+      m_expected(new HeatMapView(this)),
       m_sentTitle(makeRoleLabel(QStringLiteral("muted"), this)),
       m_expectedTitle(makeRoleLabel(QStringLiteral("muted"), this)),
       m_layers(new LayerBars(this)),
@@ -258,7 +258,7 @@ void DiagnosticsPanel::showExchanges(const gossip::Diagnostics& diagnostics)
             maximum = std::max(maximum, double(number));
         }
     }
-    const auto fill = [&](HeatMap* map, const std::vector<float>& numbers) {
+    const auto fill = [&](HeatMapView* map, const std::vector<float>& numbers) {
         map->setValues({names, names, toHeatCells(numbers), maximum});
         map->setTexts(
             {},

@@ -13,7 +13,7 @@ class QStackedWidget;
 
 namespace gossip::ui {
 
-class HeatMap;
+class HeatMapView;
 class LayerBars;
 class TrajectoryView;
 class RunHistory;
@@ -52,9 +52,9 @@ private:
     QLabel* m_note;
     QPushButton* m_largeButton = nullptr;
     QLabel* m_titles[5];
-    HeatMap* m_distances;
-    HeatMap* m_sent;
-    HeatMap* m_expected;
+    HeatMapView* m_distances;
+    HeatMapView* m_sent;
+    HeatMapView* m_expected;
     QLabel* m_sentTitle;
     QLabel* m_expectedTitle;
     LayerBars* m_layers;

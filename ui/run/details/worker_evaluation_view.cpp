@@ -5,7 +5,7 @@
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/mistake_gallery.h"
-#include "ui/plot/heat_map.h"
+#include "ui/plot/heat_map_view.h"
 #include "ui/session/run_history.h"
 
 #include <gossip/metrics/primary_metric.h>
@@ -37,7 +37,7 @@ WorkerEvaluationView::WorkerEvaluationView(RunHistory* history, QWidget* parent)
       m_note(makeRoleLabel(QStringLiteral("muted"), this)),
       m_gallery(new MistakeGallery(this)),
       m_confusionTitle(makeRoleLabel(QStringLiteral("title"), this)),
-      m_confusion(new HeatMap(this))
+      m_confusion(new HeatMapView(this))
 {
     m_evaluateButton->setObjectName(QStringLiteral("look"));
     m_progress->setRange(0, 100);

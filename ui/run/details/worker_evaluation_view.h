@@ -20,7 +20,7 @@ class QPushButton;
 
 namespace gossip::ui {
 
-class HeatMap;
+class HeatMapView;
 class MistakeGallery;
 class RunHistory;
 
@@ -81,7 +81,7 @@ private:
     QLabel* m_note;
     MistakeGallery* m_gallery;
     QLabel* m_confusionTitle;
-    HeatMap* m_confusion;
+    HeatMapView* m_confusion;
     QTimer m_poll;
     std::shared_ptr<Progress> m_sharedProgress;
     BackgroundJob m_job;  ///< Declared last, so that its work ends before the other members are destroyed.

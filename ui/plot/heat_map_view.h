@@ -10,7 +10,7 @@
 
 namespace gossip::ui {
 
-/// The matrix that a HeatMap displays, with its row and column labels.
+/// The matrix that a HeatMapView displays, with its row and column labels.
 struct HeatValues {
     QStringList rows;
     QStringList columns;
@@ -19,13 +19,13 @@ struct HeatValues {
 };
 
 /// Displays a matrix as square colored cells with a color scale below. A tooltip describes each cell.
-class HeatMap : public PlotView {
+class HeatMapView : public PlotView {
     Q_OBJECT
 public:
     /// Returns the description of a cell, such as "A-1 to B-2: 0.42".
     using CellText = std::function<QString(int row, int column)>;
 
-    explicit HeatMap(QWidget* parent);
+    explicit HeatMapView(QWidget* parent);
 
     void setValues(HeatValues values);
     /// \param axes  A short caption above the matrix that explains rows and columns; may be empty.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/plot/heat_map.h"
+#include "ui/plot/heat_map_view.h"
 
 #include "ui/common/format.h"
 
@@ -9,7 +9,7 @@
 
 namespace gossip::ui {
 
-HeatMap::HeatMap(QWidget* parent)
+HeatMapView::HeatMapView(QWidget* parent)
     : PlotView(parent, Height::fitted),
       m_cellText([](int, int) { return QString(); }),
       m_valueText([](double value) { return numberText(value); })
@@ -21,14 +21,14 @@ HeatMap::HeatMap(QWidget* parent)
     });
 }
 
-void HeatMap::setValues(HeatValues values)
+void HeatMapView::setValues(HeatValues values)
 {
     m_values = std::move(values);
     m_values.cells.resize(std::size_t(m_values.rows.size() * m_values.columns.size()), NAN);
     showValues();
 }
 
-void HeatMap::setTexts(const QString& axes, CellText cellText, std::function<QString(double)> valueText)
+void HeatMapView::setTexts(const QString& axes, CellText cellText, std::function<QString(double)> valueText)
 {
     m_axes = axes;
     m_cellText = std::move(cellText);
@@ -36,20 +36,20 @@ void HeatMap::setTexts(const QString& axes, CellText cellText, std::function<QSt
     showValues();
 }
 
-void HeatMap::setMarked(int index)
+void HeatMapView::setMarked(int index)
 {
     if (std::exchange(m_marked, index) != index) {
         showValues();
     }
 }
 
-QString HeatMap::cellText(int row, int column) const
+QString HeatMapView::cellText(int row, int column) const
 {
     const bool inside = row >= 0 && row < m_values.rows.size() && column >= 0 && column < m_values.columns.size();
     return inside ? m_cellText(row, column) : QString();
 }
 
-void HeatMap::showValues()
+void HeatMapView::showValues()
 {
     double largest = m_values.maxValue;
     for (const double cell : m_values.cells) {
