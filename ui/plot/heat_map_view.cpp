@@ -23,6 +23,9 @@ HeatMapView::HeatMapView(QWidget* parent)
 
 void HeatMapView::setValues(HeatValues values)
 {
+    if (values.rows.size() != m_values.rows.size() || values.columns.size() != m_values.columns.size()) {
+        setCurrentItem(-1);  // In a matrix of another shape, its number would mean another cell.
+    }
     m_values = std::move(values);
     m_values.cells.resize(std::size_t(m_values.rows.size() * m_values.columns.size()), NAN);
     showValues();

@@ -96,23 +96,18 @@ MetricCard::MetricCard(QWidget* parent)
     applyTheme();
 }
 
-void MetricCard::display(const QString& title, const QString& value, const QString& note, bool healthy)
+void MetricCard::display(const QString& title, const QString& value, const QString& note)
 {
     m_plainTitle = title;
     m_testCount = 0;
     fitTitle();
     m_value->setText(value);
     m_note->setText(note);
-    if (healthy != m_healthy) {
-        m_healthy = healthy;
-        applyTheme();
-    }
 }
 
-void MetricCard::displayAccuracy(const QString& title, int images, const QString& value, const QString& note,
-                                 bool healthy)
+void MetricCard::displayAccuracy(const QString& title, int images, const QString& value, const QString& note)
 {
-    display(title, value, note, healthy);
+    display(title, value, note);
     m_testCount = images;
     fitTitle();
 }
@@ -154,8 +149,8 @@ void MetricCard::applyTheme()
     m_value->setFont(uiFont(large ? 35 : narrow ? 21 : 28, true));
     m_ratio->setFont(uiFont(large ? 18 : narrow ? 11 : 15, true));
     m_note->setFont(uiFont(12));
-    m_value->setStyleSheet(QStringLiteral("color: %1").arg((m_healthy ? t.ink : t.resting).name()));
-    m_note->setStyleSheet(QStringLiteral("color: %1").arg((m_healthy ? t.muted : t.ink).name()));
+    m_value->setStyleSheet(QStringLiteral("color: %1").arg(t.ink.name()));
+    m_note->setStyleSheet(QStringLiteral("color: %1").arg(t.muted.name()));
 }
 
 MetricCards::MetricCards(QWidget* parent) : QWidget(parent)

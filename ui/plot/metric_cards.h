@@ -22,14 +22,12 @@ class MetricCard : public QFrame {
     Q_OBJECT
 public:
     explicit MetricCard(QWidget* parent = nullptr);
-    /// Sets the card's texts. If \p healthy is false, the value is grayed out and the note is emphasized.
-    void display(const QString& title, const QString& value, const QString& note, bool healthy = true);
+    void display(const QString& title, const QString& value, const QString& note);
     /// Like display(), and also shows \p ratio, a comparison of the value with a reference, in a larger font than the
     /// note.
     void displayRatio(const QString& title, const QString& value, const QString& ratio, const QString& note);
     /// Like display(), for an accuracy. The title also states the number of test \p images, unless it is 0 (unknown).
-    void displayAccuracy(const QString& title, int images, const QString& value, const QString& note,
-                         bool healthy = true);
+    void displayAccuracy(const QString& title, int images, const QString& value, const QString& note);
     [[nodiscard]] QString title() const { return m_plainTitle; }  ///< The title without the image count.
     [[nodiscard]] QString valueText() const { return m_value->text(); }
     [[nodiscard]] QString ratio() const { return m_ratio->text(); }
@@ -48,7 +46,6 @@ private:
     QLabel* m_value;
     QLabel* m_ratio;
     QLabel* m_note;
-    bool m_healthy = true;
 };
 
 /// The row of four metric cards on the run page. While a run is in progress, the values change at most four times a

@@ -14,7 +14,6 @@
 
 class QCheckBox;
 class QFrame;
-class QHBoxLayout;
 class QLabel;
 class QLineEdit;
 class QPushButton;

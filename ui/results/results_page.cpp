@@ -359,7 +359,7 @@ void ResultsPage::showMetrics()
                         tr("%1 messages").arg(QLocale().toString(qulonglong(m_facts.messagesSent))));
     m_partitionWarning->setText(
         m_run->isActive() ? tr("Some workers cannot reach each other, so the averaged model cannot be formed now. The "
-                               "accuracy shown assumes that all models were collected in one place.")
+                               "accuracy shown is the mean over their separate models.")
                           : tr("Some workers could not reach each other at the end, so the result is the mean over "
                                "their separate models. The tables below show a hypothetical averaged model."));
     const bool isPartitioned = m_run->isActive() ? m_facts.components.size() > 1 : !m_facts.averagedModelAttainable;
@@ -378,11 +378,10 @@ void ResultsPage::showScore(const gossip::Scenario& scenario)
     const std::optional<gossip::RunScore> result =
         summary != nullptr ? gossip::finalScore(scenario, *summary) : std::nullopt;
     if (!result) {
-        const bool isAlone = isTrainingAlone();
-        const bool exists = m_facts.averagedModelAttainable || isAlone;
-        return m_cards[0]->displayAccuracy(
-            exists ? scoreCaption(scenario, m_facts.metric, isAlone) : outputModelName(false),
-            m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy), QString(), exists);
+        const bool isSeparate = !m_facts.averagedModelAttainable || isTrainingAlone();
+        return m_cards[0]->displayAccuracy(scoreCaption(scenario, m_facts.metric, isSeparate),
+                                           m_facts.testImageCounts.outputModel, percentText(m_facts.attainableAccuracy),
+                                           QString());
     }
     QStringList note;
     if (result->interval) {

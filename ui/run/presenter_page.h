@@ -38,7 +38,7 @@ private:
     double m_scale = 1.0;
 };
 
-/// Presentation mode (発表モード): a page that can be read from three meters away. It shows one status sentence, three
+/// Presenter mode (発表モード): a page that can be read from three meters away. It shows one status sentence, three
 /// metrics, the map and the accuracy chart; three fault buttons appear while the mouse moves. The map and the chart are
 /// borrowed from the RunPage between enter() and leave().
 class PresenterPage : public QWidget {

@@ -21,6 +21,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr double kUnlimitedPace = 1e9;  // The slider's last value, meaning as fast as possible.
+// The remaining time on display goes up only when the estimate exceeds it by this factor plus these seconds.
 constexpr double kLeftRiseFactor = 1.3;
 constexpr double kLeftRiseS = 3.0;
 constexpr Px kRunBarHeight(48);

@@ -106,6 +106,9 @@ RunPage::RunPage(Workspace* workspace, RunHistory* history, QWidget* parent)
             m_strip->setScenario(m_workspace->document()->scenario());
         }
     });
+    for (const TimeChart* chart : findChildren<TimeChart*>()) {
+        connect(chart, &TimeChart::saveFailed, this, &RunPage::failed);
+    }
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &RunPage::applyTheme);
     m_map->setObjectName(QStringLiteral("map"));
     m_loss->setObjectName(QStringLiteral("lossChart"));

@@ -57,6 +57,9 @@ public:
     /// Advanced mode adds the details drawer, the network sliders and the fault timeline.
     void setAdvanced(bool advanced);
 
+Q_SIGNALS:
+    void failed(const QString& message);  ///< A chart could not be saved.
+
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;

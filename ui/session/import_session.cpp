@@ -116,7 +116,7 @@ void ImportSession::setOverrides(const Overrides& choices, const QString& descri
 
 void ImportSession::reinspect()
 {
-    setDatasetSpec(m_settings.requested.dataset, tr("Re-evaluate"));
+    setDatasetSpec(m_settings.requested.dataset, tr("Rescan"));
 }
 
 void ImportSession::cancel()

@@ -304,6 +304,7 @@ void MainWindow::makePages()
         refreshTitle();
     });
     connect(m_results, &ResultsPage::remedyRequested, this, &MainWindow::tryRemedy);
+    connect(m_runPage, &RunPage::failed, m_messageBar, &MessageBar::showError);
     connect(sweepPage, &SweepPage::failed, m_messageBar, &MessageBar::showError);
     connect(m_finished, &FinishedRunsPage::failed, m_messageBar, &MessageBar::showError);
     const auto showRun = [this](const QString& folder) {
@@ -563,7 +564,9 @@ void MainWindow::showMode(bool advanced)
     m_runPage->setAdvanced(advanced);
     m_runBar->setAdvanced(advanced);
     m_race->setAdvanced(advanced);
-    m_compare->setTabVisible(int(Comparison::sweep), advanced);
+    // A running sweep keeps its tab, because it can only be stopped there.
+    m_compare->setTabVisible(int(Comparison::sweep),
+                             advanced || m_compare->findChild<SweepPage*>()->sweep().isActive());
     m_results->setAdvanced(advanced);
     m_status->setAdvanced(advanced);
 }

@@ -53,6 +53,9 @@ void MainWindow::startDemo()
         document.replaceWith(shortenedForDemo(document.scenario()), {});
         document.history()->clear();
         m_workspace->start();
+        if (!m_workspace->run()->isActive()) {
+            return;  // The start was refused, and the user's next run must not be taken for the demo.
+        }
         m_demoMessage = tr("Demo: three factories train by exchanging models, never images. When the run ends, a study "
                            "compares this with training alone and with centralized training.");
     });
@@ -73,8 +76,9 @@ void MainWindow::continueDemo()
     if (m_messageBar->message() == std::exchange(m_demoMessage, {})) {
         m_messageBar->hide();
     }
-    // Stopping the run or editing the scenario ends the demo.
-    if (run.phase() == RunSession::Phase::ended && run.summary() != nullptr &&
+    // Stopping the run, editing the scenario or turning to other work ends the demo.
+    const bool isWatched = page() == Page::run || page() == Page::results;
+    if (isWatched && run.phase() == RunSession::Phase::ended && run.summary() != nullptr &&
         run.summary()->outcome == gossip::RunState::finished && !m_closing &&
         m_workspace->document()->history()->index() == 0) {
         startStudy();
@@ -133,8 +137,12 @@ void MainWindow::showStudyRun()
         session.isOutdated() || m_workspace->run()->isActive()) {
         return;
     }
+    const QString folder = QString::fromStdString(session.study()->arm(gossip::StudyArm::gossip).runFolder);
+    if (folder.isEmpty()) {
+        return;
+    }
     const QScopedValueRollback<bool> keeping(m_keepsPage, true);
-    m_workspace->run()->open(QString::fromStdString(session.study()->arm(gossip::StudyArm::gossip).runFolder));
+    m_workspace->run()->open(folder);
     m_results->setStudyRun(m_workspace->run()->folder());
 }
 

@@ -14,9 +14,11 @@
 #include "ui/prepare/prepare_page.h"
 #include "ui/results/export_panel.h"
 #include "ui/results/results_page.h"
+#include "ui/run/details/diagnostics_panel.h"
 #include "ui/run/run_page.h"
 #include "ui/run/timeline/fault_controls.h"
 #include "ui/run/timeline/run_editor.h"
+#include "ui/session/run_history.h"
 
 #include <gossip/scenario/parser.h>
 
@@ -76,6 +78,7 @@ private Q_SLOTS:
     void aHintGoesWhenTheRunBegins();
     void aRunThatEndedPartitionedHasNoAveragedModel();
     void trainingAloneNamesTheEvaluatedWorker();
+    void anOpenedRunSaysThatItHasNoDiagnostics();
     void aNameWithoutEndingGetsOne();
     void aMessageLeavesTheTimelineInSight();
     void theModelsButtonsAreScrolledTo();
@@ -314,6 +317,23 @@ void TestDisplayedValues::trainingAloneNamesTheEvaluatedWorker()
     QVERIFY2(all.contains(QString::fromStdString("are those of worker " + scenario.workerName(0))), qPrintable(all));
     QVERIFY2(!all.contains(QStringLiteral("Hypothetical")) && !all.contains(QStringLiteral("(Averaged model")),
              qPrintable(all));
+}
+
+void TestDisplayedValues::anOpenedRunSaysThatItHasNoDiagnostics()
+{
+    runToTheEnd(shortScenario());
+    RunHistory history(workspace().run());
+    history.reset(shortScenario());
+    DiagnosticsPanel panel(&history, 1, nullptr);
+    panel.show();
+    QSignalSpy ended(workspace().run(), &RunSession::ended);
+    workspace().run()->open(QString(workspace().run()->folder()));
+    QVERIFY(ended.wait(kPatienceMs));
+    QString shown;
+    for (const QLabel* label : panel.findChildren<QLabel*>()) {
+        shown += label->isVisible() ? label->text() : QString();
+    }
+    QVERIFY2(shown.startsWith(QStringLiteral("Run folders do not store diagnostics")), qPrintable(shown));
 }
 
 void TestDisplayedValues::aNameWithoutEndingGetsOne()

@@ -320,7 +320,7 @@ void DetailDrawer::retranslate()
         m_tabs->setTabText(tab, titles[tab]);
     }
     m_table->setAccessibleName(tr("All workers"));
-    m_log->setAccessibleName(tr("Event"));
+    m_log->setAccessibleName(tr("Event log"));
     m_workers->retranslate();
     m_events->retranslate();
     sizeColumns();

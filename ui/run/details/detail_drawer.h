@@ -32,7 +32,6 @@ public:
     [[nodiscard]] bool isOpen() const;
     void setOpen(bool open);
     [[nodiscard]] int selectedWorker() const { return m_selected; }
-    [[nodiscard]] InsightPanel* insightPanel() const { return m_insights; }
 
 public Q_SLOTS:
     void setSelectedWorker(int worker);  ///< Pass -1 for no worker.

@@ -34,7 +34,7 @@ std::vector<double> toHeatCells(const std::vector<float>& numbers)
     return {numbers.begin(), numbers.end()};
 }
 
-/// Formats a contraction factor per round, for example "× 0.9700, half in 23 rounds".
+/// Formats a contraction factor per round, for example "× 0.9700, halves in 23 rounds".
 QString contractionFactorText(std::optional<double> factor)
 {
     if (!factor) {
@@ -90,6 +90,7 @@ DiagnosticsPanel::DiagnosticsPanel(RunHistory* history, int columns, QWidget* pa
     connect(m_history, &RunHistory::wasReset, this, &DiagnosticsPanel::reset);
     connect(m_history, &RunHistory::updateAdded, this, &DiagnosticsPanel::apply);
     connect(m_history, &RunHistory::momentChanged, this, &DiagnosticsPanel::refresh);
+    connect(m_history->run(), &RunSession::ended, this, &DiagnosticsPanel::refresh);
     onLanguageChange(this, [this] { retranslate(); });
     retranslate();
     reset();
@@ -202,6 +203,19 @@ QStringList DiagnosticsPanel::namesOf(const std::vector<int>& workers) const
     return names;
 }
 
+QString DiagnosticsPanel::emptyText() const
+{
+    const RunSession& run = *m_history->run();
+    if (!m_history->isEmpty() && run.engineRun() == nullptr) {
+        return tr("Run folders do not store diagnostics. Run the scenario again to see them.");
+    }
+    if (m_history->diagnostics().newestEvaluated()) {
+        return tr("There are no diagnostics for this time. Go to a later time to see them.");
+    }
+    return m_history->isEmpty() || run.isActive() ? tr("Diagnostics appear after the first evaluation.")
+                                                  : tr("This run has no diagnostics.");
+}
+
 void DiagnosticsPanel::refresh()
 {
     if (!isVisible()) {
@@ -212,11 +226,8 @@ void DiagnosticsPanel::refresh()
     const auto now = diagnosticsHistory.at(momentS);
     const auto evaluated = diagnosticsHistory.evaluatedAt(momentS);
     m_pages->setCurrentIndex(now && evaluated ? 1 : 0);
-    const bool isFromFolder = !m_history->isEmpty() && m_history->run()->engineRun() == nullptr;
-    m_empty->setText(isFromFolder ? tr("Diagnostics are not available for a saved run. Run it again to see them.")
-                                  : tr("Diagnostics appear after the first evaluation."));
     if (!now || !evaluated) {
-        return;
+        return m_empty->setText(emptyText());
     }
     const int all = m_history->scenario().workers.count;
     const QString sample = int(evaluated->workers.size()) < all

@@ -6,7 +6,6 @@
 #include <QPointer>
 #include <QWidget>
 
-class QGridLayout;
 class QLabel;
 class QPushButton;
 class QStackedWidget;
@@ -39,6 +38,7 @@ private:
     void reset();
     void apply(const gossip::RunUpdate& update);
     void refresh();
+    [[nodiscard]] QString emptyText() const;  ///< Says why there is nothing to show.
     void showPairwiseDistances(const gossip::Diagnostics& diagnostics);
     void showExchanges(const gossip::Diagnostics& diagnostics);
     void showContraction(const gossip::Diagnostics& diagnostics);

@@ -9,7 +9,6 @@
 #include <gossip/spec/fault_kinds.h>
 
 #include <QCoreApplication>
-#include <QLocale>
 
 #include <algorithm>
 #include <cmath>

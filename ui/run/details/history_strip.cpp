@@ -70,8 +70,8 @@ QString HistoryStrip::shownValue() const
 void HistoryStrip::showPoints()
 {
     report::LineFigure chart{.title = literalText(tr("%1: %2").arg(m_title, shownValue())),
-                             .x = {.title = literalText(tr("Time [s]")), .maximum = m_toS},
-                             .y = {.maximum = m_highest},
+                             .x = {.title = literalText(tr("Time [s]")), .minimum = 0.0, .maximum = m_toS},
+                             .y = {.minimum = 0.0, .maximum = m_highest},
                              .lines = {{{}, m_color, {}}},
                              .cursor = m_markerS};
     for (const QPointF& point : m_points) {

@@ -29,7 +29,6 @@ public:
     void setWorker(int worker);  ///< Pass -1 for no worker.
     void begin();                ///< Resets the panel for a new run, or for a new scenario before the first run.
     void refresh();
-    [[nodiscard]] WorkerEvaluationView* evaluationView() const { return m_evaluationView; }
 
 Q_SIGNALS:
     void commandRequested(const gossip::Fault& fault);

@@ -12,7 +12,6 @@
 #include <gossip/metrics/primary_metric.h>
 
 #include <QFontMetricsF>
-#include <QLocale>
 #include <QPainter>
 #include <QToolButton>
 
@@ -251,7 +250,7 @@ void ClusterMap::updateAppearances()
 
 double ClusterMap::headerHeight() const
 {
-    return m_scale == 1.0 ? kMapHeaderHeight : 0.0;  // In presentation mode the names need the space.
+    return m_scale == 1.0 ? kMapHeaderHeight : 0.0;  // In presenter mode the names need the space.
 }
 
 QRectF ClusterMap::nodeArea() const

@@ -66,13 +66,12 @@ public:
     void setSelectedNodes(std::set<int> nodes);
     [[nodiscard]] MapArrangement arrangement() const { return m_placement.arrangement(); }
     void setArrangement(MapArrangement arrangement);  ///< Repositions all nodes, including those moved by hand.
-    [[nodiscard]] bool reducesMotion() const { return m_reduceMotion; }
-    void setReduceMotion(bool reduce);     ///< Shows counters on the links instead of moving markers.
+    void setReduceMotion(bool reduce);                ///< Shows counters on the links instead of moving markers.
     void setLinksEditable(bool editable);  ///< Allows editing the topology, which is possible only between runs.
     /// Creates the context menu, with the actions for the selected nodes, the links and the arrangement.
     [[nodiscard]] std::unique_ptr<QMenu> makeMenu();
 
-    void setScale(double scale);  ///< Sets the zoom factor: 1 in the normal window, larger in presentation mode.
+    void setScale(double scale);  ///< Sets the zoom factor: 1 in the normal window, larger in presenter mode.
 
     [[nodiscard]] const MapLayout& mapLayout() const { return m_layout; }  ///< In px at scale 1.
     [[nodiscard]] const MapLinks& links() const { return m_links; }

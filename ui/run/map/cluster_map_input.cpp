@@ -83,6 +83,7 @@ void ClusterMap::setCurrentNode(int node)
 
 void ClusterMap::hideSelection()
 {
+    m_currentNode = m_currentWorker;  // Commands must not go to a server that no longer looks selected.
     m_selection = {m_currentNode};
     m_showsSelection = false;
     updateAppearances();

@@ -47,7 +47,8 @@ struct MapContent {
 ///
 /// `groups` keeps each site together (three to six sites stand on a circle, others in rows), `ring` follows the edge of
 /// the area, `circle` uses concentric circles and `grid` uses rows. A server is placed at the center of a ring or of
-/// circles, and above the workers otherwise. \param nameHeight The height that a name needs below its node, in px.
+/// circles, and above the workers otherwise.
+/// \param nameHeight The height that a name needs below its node, in px.
 MapLayout layOutMap(const MapContent& content, const QRectF& bounds, double nameHeight);
 
 /// Returns the straight line across \p bounds that separates two point sets with the widest margin. Returns nullopt if
