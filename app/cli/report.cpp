@@ -263,15 +263,16 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
     text += summaryRow("Outcome", outcomeName(summary.outcome) + ": " + summary.reason.str());
     text += warningRows(resolved, summary, folder);
     text += summaryRow(
-        "Conditions", resolved.protocol.id + ", " +
-                          (resolved.clock == Clock::distributed ? formatCount(resolved.workers.count) + " workers on " +
-                                                                      formatCount(resolved.nodes.hosts.size()) + " PCs"
-                                                                : workersText(resolved, summary)) +
-                          ", seed " + std::to_string(resolved.seed) +
-                          (resolved.clock == Clock::simulated ? ", simulated clock: times are virtual"
-                                                              : ", " + clockName(resolved.clock) + " clock"));
+        "Conditions",
+        resolved.protocol.id + ", " +
+            (resolved.clock == Clock::distributed ? formatCount(resolved.workers.count) + " workers on " +
+                                                        formatCount(resolved.nodes.hosts.size()) + " PCs"
+                                                  : workersText(resolved, summary)) +
+            ", seed " + std::to_string(resolved.seed) +
+            (resolved.clock == Clock::simulated ? ", simulated time" : ", " + clockName(resolved.clock) + " clock"));
     text += summaryRow(
-        "Time", formatFixed(metrics.timeS, 1) + (resolved.clock == Clock::simulated ? " s of virtual time, " : " s, ") +
+        "Time", formatFixed(metrics.timeS, 1) +
+                    (resolved.clock == Clock::simulated ? " s of simulated time, " : " s, ") +
                     formatCount(metrics.steps) + " steps" +
                     (resolved.workload == Workload::training ? ", " + formatFixed(metrics.epochs, 2) + " epochs" : ""));
     text += scoreRows(resolved, summary);

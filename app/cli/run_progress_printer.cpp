@@ -72,7 +72,7 @@ void RunProgressPrinter::printEvent(const Event& event)
 std::string RunProgressPrinter::statusText(const RunUpdate& update) const
 {
     std::string text =
-        formatFixed(update.status.timeS, 1) + (m_scenario.clock == Clock::simulated ? " s of virtual time" : " s");
+        formatFixed(update.status.timeS, 1) + (m_scenario.clock == Clock::simulated ? " s of simulated time" : " s");
     if (m_scenario.workload == Workload::training) {
         const double goal = m_scenario.stop.epochs;
         text += ", epoch " + formatFixed(update.status.epochs, 2);

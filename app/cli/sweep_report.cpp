@@ -91,8 +91,8 @@ std::string timeText(const SweepEstimate::Cost& cost)
 std::string sweepText(const ExperimentOutcome& outcome, const std::string& folder)
 {
     const Scenario& first = outcome.plan.firstScenario;
-    std::string text = titleText(first) + (first.clock == Clock::simulated ? ", simulated clock: times are virtual\n\n"
-                                                                           : ", live clock\n\n");
+    std::string text =
+        titleText(first) + (first.clock == Clock::simulated ? ", simulated time\n\n" : ", live clock\n\n");
     if (!outcome.rows.empty()) {
         text += sweepTable(outcome) + "\n";
     }

@@ -111,7 +111,7 @@ Result<std::vector<Axis>> readAxes(const Json& json, const std::string& path)
 {
     GOSSIP_TRY(scenario::requireObject(json, path));
     if (json.size() > Sobol::kMaxDimensions) {
-        return error(GOSSIP_TEXT("%1: too many keys; allowed: at most %2 in one object"),
+        return error(GOSSIP_TEXT("%1: too many keys; an object can have at most %2"),
                      {path, std::to_string(Sobol::kMaxDimensions)});
     }
     std::vector<Axis> axes;

@@ -112,7 +112,7 @@ Result<void> checkRunCount(const Specification& read, std::size_t protocolCount)
                                                            : 0.0;
     const double runs = settings * double(protocolCount * read.seeds.size());
     if (runs > double(kMaxSweepRuns)) {
-        return error(GOSSIP_TEXT("This would take %1 runs; allowed: at most %2"),
+        return error(GOSSIP_TEXT("This would take %1 runs, but the limit is %2"),
                      {scenario::formatForError(runs), std::to_string(kMaxSweepRuns)});
     }
     return {};
@@ -241,7 +241,7 @@ Result<ExperimentPlan> sweep::planSweep(Specification read, SweepRules rules)
     plan.keepsFolders = read.keepsFolders;
     plan.specification = read.resolved.dump();
     if (plan.specification.size() > scenario::kMaxDocumentBytes) {  // The size includes the embedded scenario.
-        return error(GOSSIP_TEXT("The scenario is too big: %1 bytes; allowed: at most %2"),
+        return error(GOSSIP_TEXT("The scenario is too large: it has %1 bytes and the limit is %2"),
                      {std::to_string(plan.specification.size()), std::to_string(scenario::kMaxDocumentBytes)});
     }
     for (const sweep::Axis& axis : read.axes) {

@@ -66,7 +66,7 @@ private:
     Result<void> readVersionAndKind()
     {
         if (!m_document.is_object()) {
-            return error(GOSSIP_TEXT("The specification is %1; allowed: an object such as {\"scenario\": "
+            return error(GOSSIP_TEXT("The specification is %1; it must be an object such as {\"scenario\": "
                                      "\"two-plants\", \"keys\": {\"protocol.probability\": [0.01, 0.1]}}"),
                          {scenario::formatForError(m_document)});
         }
@@ -85,7 +85,7 @@ private:
     {
         const Json* given = find("scenario");
         if (given == nullptr || !(given->is_object() || (given->is_string() && m_findScenario))) {
-            return error(GOSSIP_TEXT("scenario: %1 is not allowed; allowed: a scenario's name, its file, or the "
+            return error(GOSSIP_TEXT("scenario: %1 is not allowed; give a scenario's name, its file, or the "
                                      "scenario itself"),
                          {given == nullptr ? translatable(GOSSIP_TEXT("nothing")) : scenario::formatForError(*given)});
         }
@@ -205,7 +205,7 @@ private:
                 keys.push_back(key);
             }
             if (keys.size() > kMaxListedKeys) {
-                return error(GOSSIP_TEXT("%1: too many keys; allowed: at most %2 in one object"),
+                return error(GOSSIP_TEXT("%1: too many keys; an object can have at most %2"),
                              {"runs", std::to_string(kMaxListedKeys)});
             }
             setting.resize(keys.size());

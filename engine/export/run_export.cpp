@@ -104,7 +104,7 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
         for (const ExporterEntry& each : exporterTable()) {
             known += (known.empty() ? "" : ", ") + each.info.extension;
         }
-        return error(GOSSIP_TEXT("%1: the file extension selects the format; allowed: %2"), {path, known});
+        return error(GOSSIP_TEXT("%1: the file extension selects the format; use one of %2"), {path, known});
     }
     if (format->write != nullptr) {
         return format->write(folder, path, study);

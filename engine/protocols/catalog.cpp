@@ -65,7 +65,7 @@ Result<void> checkEntry(const ProtocolEntry& entry)
 {
     const ProtocolInfo& info = entry.info;
     if (!isWellFormedName(info.id, '-')) {
-        return error("\"%1\" is not a protocol id; allowed: a lowercase letter, then up to 39 more, digits or hyphens",
+        return error("\"%1\" is not a protocol id; use a lowercase letter, then up to 39 more, digits or hyphens",
                      {info.id});
     }
     if (info.label.empty() || !entry.make) {

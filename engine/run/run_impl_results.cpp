@@ -377,7 +377,7 @@ Error noBestModelError()
 Result<FlatArray> Run::Impl::parametersOf(ModelChoice choice) const
 {
     if (choice.worker >= m_cluster.workers()) {
-        return error(GOSSIP_TEXT("There is no worker %1; allowed: 0 to %2"),
+        return error(GOSSIP_TEXT("There is no worker %1; the workers are numbered 0 to %2"),
                      {std::to_string(choice.worker), std::to_string(m_cluster.workers() - 1)});
     }
     if (choice.worker == ModelChoice::kBest) {

@@ -63,7 +63,7 @@ Result<void> checkGoodClass(const std::string& named, const std::vector<std::str
     if (named.empty() || findGoodClass(classNames, named)) {
         return {};
     }
-    return error(GOSSIP_TEXT("dataset.import.good_class: there is no class %1; allowed: %2"),
+    return error(GOSSIP_TEXT("dataset.import.good_class: there is no class %1; the classes are %2"),
                  {named, formatNameList(classNames)});
 }
 
@@ -104,7 +104,7 @@ Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Da
         share.scaling.mean.empty() ? data::computeStandardization(dataset.train, dataset.shape) : share.scaling;
     if (!spec.scaling.empty() && spec.scaling.size() != scaling.mean.size()) {
         return error(
-            GOSSIP_TEXT("dataset.scaling: it has %1 entries; allowed: %2, one for each channel or input of these data"),
+            GOSSIP_TEXT("dataset.scaling: it has %1 entries but needs %2, one for each channel or input of the data"),
             {std::to_string(spec.scaling.size()), std::to_string(scaling.mean.size())});
     }
     for (std::size_t i = 0; i < spec.scaling.size(); ++i) {
@@ -251,7 +251,7 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     }
     const NodeShare own = share.value_or(NodeShare());
     if (threads < 0 || threads > kMaxThreads) {
-        return error(GOSSIP_TEXT("threads: %1 is not allowed; allowed: 0 (one per core) to %2."),
+        return error(GOSSIP_TEXT("threads: %1 is out of range; it must be between 0 (one per core) and %2."),
                      {std::to_string(threads), std::to_string(kMaxThreads)});
     }
     RunSetup setup;

@@ -70,7 +70,7 @@ Result<void> readPrice(const std::string& path, const std::string& name, const n
         for (const PriceKey& each : kPriceKeys) {
             allowed.emplace_back(each.name);
         }
-        return error(GOSSIP_TEXT("%1: \"%2\" is not a key of a prices file; allowed: %3."),
+        return error(GOSSIP_TEXT("%1: \"%2\" is not a key of a prices file; valid keys are %3."),
                      {path, truncateForDisplay(name, kMaxShownKeyLength), formatNameList(allowed)});
     }
     if (!value.is_number() || value.get<double>() < 0.0 || value.get<double>() > key->maximum) {

@@ -286,7 +286,7 @@ void addTimeKeys(Keys& keys)
     keys.push_back(enumKey(
         "clock",
         {GOSSIP_TEXT("Clock"),
-         GOSSIP_TEXT("How time is measured. live uses this PC's real time. simulated uses virtual time, which is "
+         GOSSIP_TEXT("How time is measured. live uses this PC's real time. simulated uses a computed time, which is "
                      "exactly reproducible and can model more workers than this PC has cores.")},
         [](auto& s) -> auto& { return s.clock; }));
     addStopKeys(keys);

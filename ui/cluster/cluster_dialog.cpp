@@ -89,7 +89,7 @@ void ClusterDialog::makeButtons()
 {
     const auto members = [] { return tr("Member files (*.member)"); };
     m_create = makeButton("foundCluster", [this] {
-        createCluster(askWhereToSave(this, tr("Name the cluster"), QDir::home().filePath(QStringLiteral("plant.net")),
+        createCluster(askWhereToSave(this, tr("Name the cluster"), QDir::home().filePath(QStringLiteral("sites.net")),
                                      tr("Clusters (*.net)")));
     });
     m_join = makeButton("joinCluster", [this, members] {

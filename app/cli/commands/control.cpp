@@ -130,8 +130,8 @@ void addControlCommand(CLI::App& app, int& exitCode)
     status.callback([arguments, &exitCode] { exitCode = controlStatusCommand(*arguments); });
     status.add_flag("--json", arguments->json, "Print JSON");
     control.footer("Examples:\n"
-                   "  gossiplab-cli control --join plant.net/owner.member start two-plants\n"
-                   "  gossiplab-cli control --join plant.net/owner.member \\\n"
+                   "  gossiplab-cli control --join sites.net/owner.member start two-plants\n"
+                   "  gossiplab-cli control --join sites.net/owner.member \\\n"
                    "    fault '{\"kind\": \"crash\", \"workers\": [2], \"for_s\": 5}'");
 }
 

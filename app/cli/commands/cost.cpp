@@ -136,7 +136,7 @@ std::string costText(const RunFiles& run, const CostEstimate& exact, const CostA
     const auto priced = [&money](double price, double amount) { return price > 0.0 ? ": " + money(amount) : ""; };
     const auto machineTime = [](double hours) { return formatDuration(3600.0 * hours); };
     const auto gigabytes = [](double value) { return formatBytes(std::round(value * 1e9)); };
-    const std::string clock = run.scenario.clock == Clock::simulated ? "virtual time" : "real time";
+    const std::string clock = run.scenario.clock == Clock::simulated ? "simulated time" : "real time";
     std::string lines;
     const auto line = [&lines](const std::string& name, const std::string& value) {
         lines += padded(name, 16) + value + "\n";
@@ -199,7 +199,7 @@ void addCostCommand(CLI::App& app, int& exitCode)
     cost->add_option("RUN_FOLDER", arguments->folder, "A run folder")->required();
     addPriceOptions(*cost, arguments->prices, arguments->line);
     cost->add_flag("--json", arguments->json, "Print JSON");
-    cost->footer("For a run on the simulated clock, all times are virtual.\n"
+    cost->footer("For a run on the simulated clock, all times are simulated.\n"
                  "\n"
                  "Examples:\n"
                  "  gossiplab-cli cost results/p002 --machine-hour 50 --gigabyte 10\n"

@@ -130,7 +130,7 @@ void addNetCommand(CLI::App& app, int& exitCode)
         *app.add_subcommand("net", "Create a cluster of several PCs and manage its members")->require_subcommand(1);
     CLI::App& init = *net.add_subcommand("init", "Create the owner's key and the signed member list");
     init.callback([arguments, &exitCode] { exitCode = netInitCommand(*arguments); });
-    init.add_option("FOLDER", arguments->net, "A new folder for the cluster, such as plant.net")->required();
+    init.add_option("FOLDER", arguments->net, "A new folder for the cluster, such as sites.net")->required();
     init.add_option("NAMES", arguments->names, "PCs to invite right away");
     CLI::App& invite = *net.add_subcommand("invite", "Write the invitation file NAME.member, to be copied to that PC");
     invite.callback([arguments, &exitCode] { exitCode = netInviteCommand(*arguments); });
@@ -155,7 +155,7 @@ void addNetCommand(CLI::App& app, int& exitCode)
         command->add_option("--net", arguments->net, "The owner's folder (default: the only one in the current folder)")
             ->type_name("FOLDER");
     }
-    net.footer("Examples:\n  gossiplab-cli net init plant.net A B\n  gossiplab-cli net invite office --roles "
+    net.footer("Examples:\n  gossiplab-cli net init sites.net A B\n  gossiplab-cli net invite office --roles "
                "observer,controller\n  gossiplab-cli net revoke B");
 }
 

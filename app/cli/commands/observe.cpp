@@ -184,7 +184,7 @@ void addObserveCommand(CLI::App& app, int& exitCode)
     observe.add_flag("--json", arguments->json, "Print the summary as JSON");
     addQuietFlag(observe, arguments->quiet);
     observe.footer("Ctrl-C stops the recording; the run continues.\n\nExamples:\n  gossiplab-cli observe --join "
-                   "plant.net/owner.member");
+                   "sites.net/owner.member");
 }
 
 }  // namespace gossip::cli

@@ -109,7 +109,7 @@ void TestCli::badInputIsOneSentenceAndExitTwo_data()
     QTest::newRow("unknown list") << QStringList{"list", "cats"} << "protocols";
     QTest::newRow("missing file") << QStringList{"run", "missing.json"} << "There is no scenario file missing.json";
     QTest::newRow("folder") << QStringList{"run", "."} << ". is a folder";
-    QTest::newRow("endless file") << QStringList{"run", "/dev/zero"} << "too big";
+    QTest::newRow("endless file") << QStringList{"run", "/dev/zero"} << "too large";
     QTest::newRow("unknown key") << withSetting("training.speed=3") << "training.speed";
     QTest::newRow("p = 1.5") << withSetting("protocol.probability=1.5")
                              << "protocol.probability: 1.5 is out of range; it must be between 0 and 1";

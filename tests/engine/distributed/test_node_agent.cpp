@@ -424,7 +424,7 @@ private Q_SLOTS:
         QCOMPARE(prepared("[[100, 50]]")->data->scaling.mean, std::vector{100.0F});
         QCOMPARE(prepared("[[100, 50]]")->data->scaling.deviation, std::vector{50.0F});
         QVERIFY(
-            prepared("[[1, 1], [1, 1]]").error().str().starts_with("dataset.scaling: it has 2 entries; allowed: 1"));
+            prepared("[[1, 1], [1, 1]]").error().str().starts_with("dataset.scaling: it has 2 entries but needs 1"));
         for (const std::string wrong : {"[[1, 0]]", "[1, 1]", "[[1e99, 1]]", "7"}) {
             QVERIFY(!parseScenario(toJson(endless()), {"dataset.scaling=" + wrong}));
         }

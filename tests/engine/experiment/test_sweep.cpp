@@ -222,7 +222,7 @@ void TestSweep::refusals_data()
     const auto row = [](const char* name, const std::string& json, const char* sentence) {
         QTest::newRow(name) << QString::fromStdString(json) << QString::fromUtf8(sentence);
     };
-    row("no object", "3", "The specification is 3; allowed: an object");
+    row("no object", "3", "The specification is 3; it must be an object");
     row("no JSON", "{", "line 1");
     row("unknown key", smallSweep(R"("key": {})"),
         "key: unknown key; did you mean keys? Valid keys are schema_version,");
@@ -258,7 +258,7 @@ void TestSweep::refusals_data()
     row("too many",
         smallSweep(
             R"("keys": {"network.loss": {"from": 0, "to": 1, "count": 1000}, "network.latency_ms": {"from": 0, "to": 1, "count": 1000}})"),
-        "This would take 1000000 runs; allowed: at most 10000");
+        "This would take 1000000 runs, but the limit is 10000");
     row("seed as a key", smallSweep(R"("keys": {"seed": [1, 2]})"), "keys.seed: seeds already sets this for all runs");
     row("two protocols", smallSweep(R"("protocols": ["gosgd"], "keys": {"protocol.id": ["easgd"]})"),
         "keys.protocol.id: protocols already sets this for all runs");

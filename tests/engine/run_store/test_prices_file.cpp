@@ -60,7 +60,7 @@ void TestPricesFile::whatIsWrittenIsReadBack()
 void TestPricesFile::mistakesAreNamed()
 {
     const std::pair<std::string, const char*> table[] = {
-        {R"({"miss": 1})", R"("miss" is not a key of a prices file; allowed: "currency", )"},
+        {R"({"miss": 1})", R"("miss" is not a key of a prices file; valid keys are "currency", )"},
         {R"({"false_alarm_cost": "20"})", R"("false_alarm_cost" must be a number)"},
         {R"({"missed_defect_cost": -1})", R"("missed_defect_cost" must be a number from 0)"},
         {R"({"defect_rate_percent": 101})", "from 0 to 100."},

@@ -45,22 +45,22 @@ row("another topology's parameter", R"({"topology": {"id": "ring", "degree": 4}}
 row("degree above the range", R"({"topology": {"id": "small-world", "degree": 2000}})",
     "topology.degree: 2000 is out of range; it must be between 2 and 1000");
 row("odd degree", R"({"topology": {"id": "small-world", "degree": 3}})",
-    "topology.degree: 3 is not allowed for 8 workers; allowed: an even number below the number of workers");
+    "topology.degree: 3 is not allowed for 8 workers. Use an even number below the number of workers.");
 row("torus of a prime", R"({"topology": {"id": "torus"}, "workers": {"count": 7}})",
-    "topology.id: a torus needs rows and columns, which 7 workers do not give; "
-    "allowed: a workers.count such as 4, 6, 8, 9 or 16 that is no prime number");
+    "topology.id: a torus needs rows and columns, which 7 workers cannot form. "
+    "Use a workers.count that is not prime, such as 4, 6, 8, 9 or 16.");
 row("edge of one worker", R"({"topology": {"id": "edges", "edges": [[0]]}})",
     "topology.edges[0]: [0] is not a link; use [from, to] with two worker indices starting from 0");
 row("edge to nobody", R"({"topology": {"id": "edges", "edges": [[0, 8]]}})",
     "topology.edges[0]: worker 8 does not exist; the workers are numbered 0 to 7");
 row("edge to itself", R"({"topology": {"id": "edges", "edges": [[1, 1]]}})",
-    "topology.edges[0]: a link from worker 1 to itself is not valid; it must be one of two different workers");
+    "topology.edges[0]: worker 1 cannot be linked to itself");
 row("disconnected", R"({"topology": {"id": "edges", "edges": [[0, 1], [1, 0]]}, "workers": {"count": 3}})",
-    "topology.edges: no way leads from worker 0 to worker 2; allowed: links over which everybody reaches everybody else "
-    "([from, to] is one direction)");
+    "topology.edges: there is no path from worker 0 to worker 2. Add links until every worker can reach every other; "
+    "[from, to] is one direction.");
 row("hopeless random graph", R"({"topology": {"id": "erdos-renyi", "edge_probability": 0.01}})",
-    "topology.edge_probability: with 0.01 none of 100 graphs drawn for 8 workers was connected; "
-    "allowed: more, such as 0.51986, or 0 for the usual one");
+    "topology.edge_probability: with 0.01, none of 100 random graphs of 8 workers was connected. "
+    "Use a higher value, such as 0.51986, or 0 for the default.");
 row("p = 1.5", R"({"protocol": {"probability": 1.5}})", "protocol.probability: 1.5 is out of range; it must be between 0 and 1");
 row("another protocol's parameter", R"({"protocol": {"id": "pooled", "probability": 0.5}})",
     "protocol.probability: unknown key; valid keys are id, timeout_s, batch_multiple");
