@@ -11,6 +11,7 @@
 #include <gossip/core/format.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/run_store/run_files.h>
+#include <gossip/scenario/effective_settings.h>
 
 #include <algorithm>
 #include <array>
@@ -211,11 +212,11 @@ void addCurves(const std::vector<ComparedRun>& runs, Comparison& comparison)
 {
     report::CurveSet& curves = comparison.curves;
     curves = {{}, comparison.metric, comparison.targetAccuracy, true};
-    std::vector<std::pair<Json, std::set<std::uint64_t>>> groups;  // The settings and the seeds of each group.
+    std::vector<std::pair<std::string, std::set<std::uint64_t>>> groups;  // The settings and the seeds of each group.
     for (const ComparedRun& run : runs) {
         Scenario unseeded = run.scenario;
         const std::uint64_t seed = std::exchange(unseeded.seed, 0);
-        const Json settings = scenario::documentOf(unseeded);
+        const std::string settings = toEffectiveJson(withoutProtocolOverrides(unseeded));
         const auto found = std::ranges::find_if(
             groups, [&](const auto& group) { return group.first == settings && !group.second.contains(seed); });
         const auto index = std::size_t(found - groups.begin());

@@ -18,6 +18,7 @@ namespace gossip::report {
 
 namespace {
 
+constexpr double kDivergedLossRatio = 20.0;   // Of the peak of a line to the next lower peak.
 constexpr double kSqueezedLengthRatio = 5.0;  // Of the longest to the shortest line.
 
 std::vector<Point> seedCurve(const std::vector<CurvePoint>& run, CurveMetric metric, CurveAxis axis)
@@ -87,6 +88,21 @@ bool areSqueezed(const std::vector<Line>& lines)
         }
     }
     return longest > kSqueezedLengthRatio * shortest;
+}
+
+/// Returns an end for the loss axis if a diverging line would otherwise flatten the lines that stay in range.
+std::optional<double> lossAxisLimit(const std::vector<Line>& lines)
+{
+    std::vector<double> peaks;
+    for (const Line& line : lines) {
+        if (!line.points.empty()) {
+            peaks.push_back(std::ranges::max(line.points, {}, &Point::y).y);
+        }
+    }
+    std::ranges::sort(peaks);
+    const auto last = std::ranges::adjacent_find(
+        peaks, [](double lower, double higher) { return lower > 0.0 && higher > kDivergedLossRatio * lower; });
+    return last == peaks.end() ? std::nullopt : std::optional(1.5 * *last);
 }
 
 }  // namespace
@@ -160,6 +176,9 @@ LineFigure curveFigure(const CurveSet& curves, CurveMetric metric, CurveAxis axi
         {translatable(metric == CurveMetric::consensusDistance ? GOSSIP_TEXT("Parameter divergence") : name)}};
     if (metric == CurveMetric::accuracy && curves.targetAccuracy > 0.0) {
         figure.targetLine = {targetAccuracyLabel(curves.targetAccuracy), curves.targetAccuracy};
+    }
+    if (metric == CurveMetric::loss) {
+        figure.y.maximum = lossAxisLimit(figure.lines);
     }
     if (areSqueezed(figure.lines)) {
         figure.x.scale = Axis::Scale::logarithmic;

@@ -140,7 +140,7 @@ Result<void> checkSplit(const SplitSpec& split)
 
 Result<void> checkTraining(const Scenario& s)
 {
-    if (s.training.nesterov && s.training.momentum == 0.0) {
+    if (s.training.optimizer == Optimizer::sgd && s.training.nesterov && s.training.momentum == 0.0) {
         return error(GOSSIP_TEXT("training.nesterov: Nesterov momentum requires training.momentum to be above 0"));
     }
     if (s.training.sampling == Sampling::balanced && s.training.classWeights == ClassWeights::balanced) {

@@ -34,12 +34,20 @@ void ProtocolMenu::onSelectionChanged()
     Q_EMIT selectionChanged();
 }
 
-void ProtocolMenu::mouseReleaseEvent(QMouseEvent* event)
+void ProtocolMenu::mousePressEvent(QMouseEvent* event)
 {
+    // The press toggles, because a tall menu can open under the pointer and receive the release of the opening click.
     if (QAction* action = actionAt(event->pos()); action != nullptr && action->isCheckable()) {
         return action->trigger();
     }
-    QMenu::mouseReleaseEvent(event);
+    QMenu::mousePressEvent(event);
+}
+
+void ProtocolMenu::mouseReleaseEvent(QMouseEvent* event)
+{
+    if (actionAt(event->pos()) == nullptr) {  // Over an entry, QMenu would trigger it and close.
+        QMenu::mouseReleaseEvent(event);
+    }
 }
 
 void ProtocolMenu::keyPressEvent(QKeyEvent* event)

@@ -22,6 +22,7 @@ Q_SIGNALS:
     void selectionChanged();
 
 protected:
+    void mousePressEvent(QMouseEvent* event) override;
     void mouseReleaseEvent(QMouseEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 

@@ -406,7 +406,7 @@ QString FieldEditor::rangeText(const FormField& field)
                          : field.info.unit.empty() ? QString()
                                                    : QLatin1Char(' ') + engineText(field.info.unit);
     const QString whole = field.info.type == FormFieldType::integer ? tr("a whole number ") : QString();
-    return whole + boundsText(field) + unit;
+    return withLocalPercentSigns(whole + boundsText(field) + unit);
 }
 
 void FieldEditor::retranslate()

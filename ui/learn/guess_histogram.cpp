@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/learn/guess_histogram.h"
 
+#include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 
 #include <QStringList>
@@ -13,8 +14,8 @@ GuessHistogram::GuessHistogram(const gossip::LessonStep& step, const gossip::Ste
     : PlotView(parent, Height::fitted)
 {
     setAccessibleName(step.limits.empty() ? tr("Students by prediction [%]") : tr("Students by answer"));
-    const QString measured =
-        tr("Measured: %1").arg(QString::fromStdString(gossip::formatLessonValue(step.observed, tally.truth)));
+    const QString measured = withLocalPercentSigns(
+        tr("Measured: %1").arg(QString::fromStdString(gossip::formatLessonValue(step.observed, tally.truth))));
     report::BarFigure chart{.title = literalText(accessibleName()), .x = {}, .bars = {}};
     QStringList spoken;
     for (std::size_t bin = 0; bin < tally.counts.size(); ++bin) {

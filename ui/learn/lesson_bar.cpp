@@ -377,8 +377,8 @@ QString LessonBar::verdictText() const
     const auto answer = [this](std::size_t index) { return textInCurrentLanguage(step().answers[index]); };
     const std::size_t right = gossip::correctAnswerIndex(step(), *m_measured);
     if (isOpenQuestion()) {  // Show the exact value, so that small changes between tries are visible.
-        return tr("Measured: %1, \"%2\".")
-            .arg(QString::fromStdString(gossip::formatLessonValue(step().observed, *m_measured)), answer(right));
+        const QString value = QString::fromStdString(gossip::formatLessonValue(step().observed, *m_measured));
+        return tr("Measured: %1, \"%2\".").arg(withLocalPercentSigns(value), answer(right));
     }
     if (!m_guess) {
         return tr("Measured: \"%1\".").arg(answer(right));
@@ -403,8 +403,8 @@ QString LessonBar::differenceText() const
 
 QString LessonBar::explanationText() const
 {
-    const QString why = QString::fromStdString(gossip::fillPlaceholders(
-        textInCurrentLanguage(step().explanation).toStdString(), lesson(), m_metrics, m_observed));
+    const QString why = withLocalPercentSigns(QString::fromStdString(gossip::fillPlaceholders(
+        textInCurrentLanguage(step().explanation).toStdString(), lesson(), m_metrics, m_observed)));
     return m_userIntervened ? tr("You changed this run, so the explanation may not apply. To see it, click [Reset "
                                  "step] and let the run finish unchanged.")
            : step().typical ? why + QLatin1Char(' ') + engineText(gossip::describeTypicalResult(step()))

@@ -209,13 +209,13 @@ QString PlotView::toolTipAt(const QPointF& position) const
     const report::Line& line = chart->lines[sample->line];
     const report::Point& point = line.points[sample->point];
     const auto row = [](const report::Axis& axis, double value) {
-        return tr("%1: %2").arg(figureText(axis.title), axisValueText(axis, value, 3));
+        return tr("%1: %2").arg(figureText(axis.title), axisValueText(axis, value, 3, figureText));
     };
     QStringList rows{figureText(line.name), row(chart->y, point.y)};
     if (point.interval) {
         rows << tr("95 % confidence interval: %1 to %2")
-                    .arg(axisValueText(chart->y, point.interval->low, 3),
-                         axisValueText(chart->y, point.interval->high, 3));
+                    .arg(axisValueText(chart->y, point.interval->low, 3, figureText),
+                         axisValueText(chart->y, point.interval->high, 3, figureText));
     }
     if (chart->x.ticks.empty()) {  // Otherwise x is only a position between labeled values.
         rows << row(chart->x, point.x);

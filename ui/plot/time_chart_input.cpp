@@ -8,6 +8,7 @@
 #include "ui/common/theme/theme.h"
 
 #include <gossip/core/string_utils.h>
+#include <gossip/scenario/effective_settings.h>
 
 #include <QClipboard>
 #include <QContextMenuEvent>
@@ -160,7 +161,7 @@ void TimeChart::withSlide(const std::function<void(const Slide& slide)>& use)
                           layOutFor(size.toSize(), kSlideTextScale, kSlideLineScale);
                           render(&painter, QRectF(QPointF(), size), QRect(mapFromScene(QPointF()), size.toSize()));
                       },
-                      m_scenario};
+                      gossip::withoutProtocolOverrides(m_scenario)};
     use(slide);
     m_compact = compact;
     layOutFor(shownSize, text, lines);

@@ -97,13 +97,19 @@ FigureLayout drawFigure(const report::Figure& figure, const QRectF& rect, const 
         figure);
 }
 
-QString axisValueText(const report::Axis& axis, double value, int digits)
+QString axisValueText(const report::Axis& axis, double value, int digits, const TextOf& text)
 {
-    value += 0.0;  // Turns a negative zero into zero.
-    const ByteUnit unit = byteUnit(value);
-    return QString::fromStdString(axis.isPercent ? formatSignificant(100.0 * value, digits) + " %"
-                                  : axis.isBytes ? formatSignificant(value / unit.bytes, digits) + " " + unit.name
-                                                 : formatSignificant(value, digits));
+    value += 0.0;          // Turns a negative zero into zero.
+    if (axis.isPercent) {  // The language decides whether a space precedes the sign.
+        return text({"%1", {formatSignificant(100.0 * value, digits) + " %"}});
+    }
+    if (axis.isBytes) {
+        const ByteUnit unit = byteUnit(std::abs(value));
+        return QString::fromStdString(formatSignificant(value / unit.bytes, digits) + " " + unit.name);
+    }
+    // Seconds and steps in the thousands would otherwise be written with an exponent.
+    const bool isWhole = std::abs(value) >= std::pow(10.0, digits - 1) && std::abs(value) < 1e9;
+    return QString::fromStdString(isWhole ? formatFixed(value, 0) : formatSignificant(value, digits));
 }
 
 double labelWidth(const QString& text)
@@ -158,7 +164,7 @@ std::vector<TickLabel> ticksOf(const report::Axis& axis, const AxisMap& map, con
         values = linearTicks(map.low, map.high, most);
     }
     for (const double value : values) {
-        ticks.push_back({value, axisValueText(axis, value, 6)});
+        ticks.push_back({value, axisValueText(axis, value, 6, text)});
     }
     return ticks;
 }

@@ -59,8 +59,8 @@ FigureHeight figureHeight(const report::Figure& figure, double width, const Text
 
 FigureLayout drawFigure(const report::Figure& figure, const QRectF& rect, const FigureContext& context);
 
-/// Formats a value of an axis with its unit.
-QString axisValueText(const report::Axis& axis, double value, int digits);
+/// Formats a value of an axis with its unit, to \p digits significant digits or as a whole number.
+QString axisValueText(const report::Axis& axis, double value, int digits, const TextOf& text);
 
 /// Shortens \p text to fit into \p width, with "…" in place of what was removed.
 QString elideToWidth(const QString& text, double size, double width);

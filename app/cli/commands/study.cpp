@@ -45,6 +45,7 @@ Result<Scenario> scenarioToStudy(const StudyArguments& arguments)
     if (arguments.path.ends_with(".json") || !std::filesystem::exists(arguments.path, unreadable)) {
         return readScenario(arguments.path, arguments.settings);
     }
+    installSignalHandlers();
     std::vector<std::string> importSettings;
     std::ranges::copy_if(arguments.settings, std::back_inserter(importSettings), [](const std::string& setting) {
         return setting.starts_with("dataset.") && !setting.starts_with("dataset.partition");
@@ -59,6 +60,7 @@ Result<ExperimentPlan> planNewStudy(const StudyArguments& arguments)
 {
     const Result<Scenario> given = scenarioToStudy(arguments);
     GOSSIP_TRY(given);
+    installSignalHandlers();  // Not earlier; see runCommand().
     const Scenario scenario = studyScenario(*given);
     const Result<datasets::ImportResult> loaded =
         datasets::loadWithWarnings(scenario.dataset, [](double) { return !stopRequested(); });
@@ -83,7 +85,6 @@ int studyCommand(StudyArguments arguments)
         return printStudy(folder, arguments);
     };
     if (!experimentKindOf(arguments.path)) {
-        installSignalHandlers();
         Result<ExperimentPlan> plan = planNewStudy(arguments);
         return plan ? runExperiment(std::move(*plan), arguments.common, load, print)
                     : printDiagnostic(plan.error().str(), stopRequested() ? kExitFailed : kExitBadInput);

@@ -31,6 +31,7 @@ private Q_SLOTS:
     void theMeanCoversWhatAllSeedsCover();
     void aRunningSeedDoesNotShortenTheCurve();
     void aSlowProtocolDoesNotSqueezeTheOthers();
+    void aDivergingLossDoesNotFlattenTheOthers();
     void aDozenSettingsGetDistinctStyles();
 };
 
@@ -70,6 +71,17 @@ void TestCurves::aSlowProtocolDoesNotSqueezeTheOthers()
     };
     QVERIFY(scaleWith(30.0) == Axis::Scale::linear);
     QVERIFY(scaleWith(800.0) == Axis::Scale::logarithmic);
+}
+
+void TestCurves::aDivergingLossDoesNotFlattenTheOthers()
+{
+    const auto limitWith = [](double offset) {
+        const CurveSet curves{
+            {{{}, "gosgd", {straightRun({0, 1}, 1.0)}}, {{}, "allreduce", {straightRun({0, 1}, offset)}}}};
+        return curveFigure(curves, CurveMetric::loss).y.maximum;
+    };
+    QVERIFY(!limitWith(5.0));
+    QCOMPARE(limitWith(1e20).value_or(0.0), 3.0);
 }
 
 void TestCurves::aDozenSettingsGetDistinctStyles()

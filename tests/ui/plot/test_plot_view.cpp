@@ -47,6 +47,7 @@ private Q_SLOTS:
     void everyLineHasALabelOfItsOwn();
     void pointingAtALineHighlightsAndNamesIt();
     void computingIsSolidAndWaitingHatched();
+    void axisValuesAreWrittenPlainly();
 
 private:
     std::unique_ptr<ThemeStore> m_store;
@@ -102,6 +103,17 @@ void TestPlotView::computingIsSolidAndWaitingHatched()
     QVERIFY(solidPixels(5.0) > 0.4 * all);
     QVERIFY(solidPixels(5.0) < 0.75 * all);
     QVERIFY(solidPixels(10.0) < 0.5 * all);
+}
+
+void TestPlotView::axisValuesAreWrittenPlainly()
+{
+    const TextOf japanese = [](const LocalizedText& text) {
+        return withJapanesePercentSigns(QString::fromStdString(text.str()));
+    };
+    QCOMPARE(axisValueText({.isPercent = true}, 0.552, 3, japanese), QStringLiteral("55.2%"));
+    QCOMPARE(axisValueText({}, 1234.4, 3, japanese), QStringLiteral("1234"));
+    QCOMPARE(axisValueText({}, 2e6, 6, japanese), QStringLiteral("2000000"));
+    QCOMPARE(axisValueText({.isBytes = true}, -1.2e6, 3, japanese), QStringLiteral("-1.2 MB"));
 }
 
 QTEST_MAIN(TestPlotView)
