@@ -12,7 +12,7 @@
     <name>engine</name>
     <message>
         <source>Cannot read %1: %2</source>
-        <translation>%1 を読み込めません：%2</translation>
+        <translation>%1を読み込めません：%2</translation>
     </message>
     <message>
         <source>%1 has damaged gzip data; copy or download it again</source>
@@ -24,7 +24,7 @@
     </message>
     <message>
         <source>%1 is not a file</source>
-        <translation>%1 はファイルではありません</translation>
+        <translation>%1はファイルではありません</translation>
     </message>
     <message>
         <source>Not enough memory to read %1</source>
@@ -116,23 +116,11 @@
     </message>
     <message>
         <source>This workload trains no network, so there is no model to export.</source>
-        <translation>この実行はモデルを学習しないため、保存できるモデルはありません。</translation>
+        <translation>この実行はモデルを学習しないため、エクスポートできるモデルはありません。</translation>
     </message>
     <message>
         <source>This workload trains no network, so there is nothing to evaluate.</source>
         <translation>この実行はモデルを学習しないため、評価できません。</translation>
-    </message>
-    <message>
-        <source>threads: %1 is not allowed; allowed: 0 (one per core) to %2.</source>
-        <translation>threads：%1は指定できません。0（コア数と同じ）～%2を指定してください。</translation>
-    </message>
-    <message>
-        <source>%1: too many keys; allowed: at most %2 in one object</source>
-        <translation>%1：キーが多すぎます。1つのオブジェクトに指定できるのは%2個までです</translation>
-    </message>
-    <message>
-        <source>The scenario is too big: %1 bytes; allowed: at most %2</source>
-        <translation>シナリオのサイズが%1バイトあり、上限の%2バイトを超えています</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -140,7 +128,7 @@
     </message>
     <message>
         <source>Skew (Dirichlet α)</source>
-        <translation>偏り（ディリクレ α）</translation>
+        <translation>偏り（ディリクレα）</translation>
     </message>
     <message>
         <source>Shards per worker</source>
@@ -332,7 +320,7 @@
     </message>
     <message>
         <source>For %1: %2</source>
-        <translation>%1 の設定：%2</translation>
+        <translation>%1の設定：%2</translation>
     </message>
     <message>
         <source>unlimited</source>
@@ -344,23 +332,19 @@
     </message>
     <message>
         <source>%1: &quot;currency&quot; must be a text of at most %2 characters, such as &quot;JPY&quot;.</source>
-        <translation>%1：&quot;currency&quot; には &quot;JPY&quot; のような%2文字以内の文字列を指定してください。</translation>
-    </message>
-    <message>
-        <source>%1: &quot;%2&quot; is not a key of a prices file; allowed: %3.</source>
-        <translation>%1：&quot;%2&quot; は単価ファイルのキーではありません。使えるキー：%3。</translation>
+        <translation>%1：&quot;currency&quot;には&quot;JPY&quot;のような%2文字以内の文字列を指定してください。</translation>
     </message>
     <message>
         <source>%1: &quot;%2&quot; must be a number from 0 to %3.</source>
-        <translation>%1：&quot;%2&quot; には0から%3までの数を指定してください。</translation>
+        <translation>%1：&quot;%2&quot;には0から%3までの数を指定してください。</translation>
     </message>
     <message>
         <source>%1 cannot be read as a prices file, which is a small JSON object such as %2.</source>
-        <translation>%1 を単価ファイルとして読み込めません。単価ファイルは %2 のような小さなJSONオブジェクトです。</translation>
+        <translation>%1を単価ファイルとして読み込めません。単価ファイルは%2のような小さなJSONオブジェクトです。</translation>
     </message>
     <message>
         <source>The predictions in %1 are missing or damaged.</source>
-        <translation>予測結果のファイル %1 がないか、壊れています。</translation>
+        <translation>判定結果のファイル%1がないか、破損しています。</translation>
     </message>
     <message>
         <source>classes</source>
@@ -368,7 +352,7 @@
     </message>
     <message>
         <source>The learning rate schedule of the run in %1 ends at %2, so the length of the run cannot change; start a new run with the new limit, or with a fixed length in training.schedule.epochs</source>
-        <translation>%1 の実行は学習率のスケジュールが %2 で終わるため、学習の長さは変えられません。新しい上限を設定するか、training.schedule.epochs で長さを固定して、新しい実行を始めてください</translation>
+        <translation>%1の実行は学習率のスケジュールが%2で終わるため、学習の長さは変えられません。新しい上限を設定するか、training.schedule.epochsで長さを固定して、新しい実行を始めてください</translation>
     </message>
     <message>
         <source>%1: %2; the file was removed</source>
@@ -376,7 +360,7 @@
     </message>
     <message>
         <source>%1 and %2 are tied: the difference of %3 (95 % CI %4 to %5, n = %6) is within one evaluation interval.</source>
-        <translation>%1と%2の差は%3（95%信頼区間 %4～%5、n = %6）で、評価間隔1回分以内のため同等です。</translation>
+        <translation>%1と%2の差は%3（95%信頼区間%4～%5、n = %6）で、評価間隔1回分以内のため同等です。</translation>
     </message>
     <message>
         <source>%1 and %2 cannot be told apart, because too few runs have a result.</source>
@@ -384,11 +368,11 @@
     </message>
     <message>
         <source>%1 and %2 cannot be told apart: the difference is %3 (95 % CI %4 to %5, n = %6).</source>
-        <translation>%1と%2の差は%3（95%信頼区間 %4～%5、n = %6）で、優劣は判断できません。</translation>
+        <translation>%1と%2の差は%3（95%信頼区間%4～%5、n = %6）で、優劣は判断できません。</translation>
     </message>
     <message>
         <source>%1 and %2 cannot be told apart: the difference of %3 (95 % CI %4 to %5, n = %6) is not significant after Holm&apos;s correction for multiple comparisons.</source>
-        <translation>%1と%2の差は%3（95%信頼区間 %4～%5、n = %6）ですが、Holm法で多重比較を補正すると有意ではありません。</translation>
+        <translation>%1と%2の差は%3（95%信頼区間%4～%5、n = %6）ですが、Holm法で多重比較を補正すると有意ではありません。</translation>
     </message>
     <message>
         <source>%1 cannot reach %2 however long it trains: a site alone reaches %3 at most.</source>
@@ -400,11 +384,11 @@
     </message>
     <message>
         <source>%1 leads %2 by %3 (95 % CI %4 to %5, n = %6).</source>
-        <translation>%1は%2より%3優れています（95%信頼区間 %4～%5、n = %6）。</translation>
+        <translation>%1は%2より%3優れています（95%信頼区間%4～%5、n = %6）。</translation>
     </message>
     <message>
         <source>%1 leads %2, which missed the target, by at least %3 (95 % CI %4 to %5, n = %6).</source>
-        <translation>%1は、目標未達の%2より少なくとも%3優れています（95%信頼区間 %4～%5、n = %6）。</translation>
+        <translation>%1は、目標未達の%2より少なくとも%3優れています（95%信頼区間%4～%5、n = %6）。</translation>
     </message>
     <message>
         <source>%1 missed the target in %2 of %3 runs: %4 stopped it after %5 s, at epoch %6.</source>
@@ -544,7 +528,7 @@
     </message>
     <message>
         <source>%1 is a zip archive, not a table; unpack it and choose the file inside</source>
-        <translation>%1は表ではなくzip圧縮ファイルです。展開して、中のファイルを選んでください</translation>
+        <translation>%1は表ではなくzipファイルです。展開して、中のファイルを選んでください</translation>
     </message>
     <message>
         <source>%1 is an incomplete or damaged workbook; copy it again, or open it in Excel and save the table as CSV or .xlsx</source>
@@ -796,7 +780,7 @@
     </message>
     <message>
         <source>The image has only %1 × %2 pixels, far fewer than the model&apos;s input of %3 × %4; check that it is not a thumbnail</source>
-        <translation>画像が%1 × %2画素しかなく、モデルの入力（%3 × %4）よりはるかに小さくなっています。サムネイルでないか確認してください</translation>
+        <translation>画像が%1×%2画素しかなく、モデルの入力（%3×%4）よりはるかに小さくなっています。サムネイルでないか確認してください</translation>
     </message>
     <message>
         <source>floating-point numbers</source>
@@ -879,10 +863,6 @@
         <translation>表面検査：カメラノイズ</translation>
     </message>
     <message>
-        <source>dataset.import.good_class: there is no class %1; allowed: %2</source>
-        <translation>dataset.import.good_class：クラス%1は存在しません。指定できるクラス：%2</translation>
-    </message>
-    <message>
         <source>Evaluation metric</source>
         <translation>評価指標</translation>
     </message>
@@ -904,11 +884,11 @@
     </message>
     <message>
         <source>its class is left out</source>
-        <translation>そのクラスは除外されています</translation>
+        <translation>クラスが除外されています</translation>
     </message>
     <message>
         <source>%1: every training sample is also in the validation or test set; for example, %2 equals %3. If the folders are the folds of a cross-validation, choose the folder of one fold. Otherwise set dataset.split.kind to random</source>
-        <translation>%1：学習用のサンプルがすべて、検証用またはテスト用にも入っています（例えば%2と%3は同じ内容です）。フォルダーが交差検証のfoldの場合は、1つのfoldのフォルダーを選んでください。そうでなければdataset.split.kindをrandomにしてください</translation>
+        <translation>%1：学習用のサンプルがすべて、検証用またはテスト用にも入っています（たとえば%2と%3は同じ内容です）。フォルダーが交差検証のfoldの場合は、1つのfoldのフォルダーを選んでください。そうでなければdataset.split.kindをrandomにしてください</translation>
     </message>
     <message>
         <source>Samples that are exact copies of another: %1. Each stays with its original, so that none is in both training and test</source>
@@ -920,15 +900,15 @@
     </message>
     <message>
         <source>Near duplicates: %1 images in %2 groups. The split given with the data divides %3 of these groups, such as %4 and %5, so the test result will be too good. Set dataset.split.kind to random, which keeps each group on one side</source>
-        <translation>ほぼ同じ画像があります：%1枚、%2グループ。データで指定された分割では、%4と%5など%3グループが両側に分かれるため、テストの成績が実際より良くなります。dataset.split.kindをrandomにすると、各グループを片側にそろえます</translation>
+        <translation>ほぼ同じ画像があります：%1枚、%2グループ。データで指定された分割では、%4と%5など%3グループが両側に分かれるため、テストの結果が実際より良くなります。dataset.split.kindをrandomにすると、各グループを片側にそろえます</translation>
     </message>
     <message>
         <source>Near duplicates: %1 images in %2 groups. The split divides %3 of these groups, such as %4 and %5, so the test result will be too good. Set dataset.split.keep_similar_together to true</source>
-        <translation>ほぼ同じ画像があります：%1枚、%2グループ。%4と%5など%3グループが分割の両側に分かれるため、テストの成績が実際より良くなります。dataset.split.keep_similar_togetherをtrueにしてください</translation>
+        <translation>ほぼ同じ画像があります：%1枚、%2グループ。%4と%5など%3グループが分割の両側に分かれるため、テストの結果が実際より良くなります。dataset.split.keep_similar_togetherをtrueにしてください</translation>
     </message>
     <message>
         <source>Nearly all samples of %1 belong to one part, lot or chain of near duplicates. It was divided between training and testing, so the test result will be too good. Add samples of other parts or lots</source>
-        <translation>%1のサンプルは、ほとんどが1つの部品、ロット、またはほぼ同じ画像のグループです。これを学習用とテスト用に分けたため、テストの成績が実際より良くなります。別の部品やロットのサンプルを追加してください</translation>
+        <translation>%1のサンプルは、ほとんどが1つの部品、ロット、またはほぼ同じ画像のグループです。これを学習用とテスト用に分けたため、テストの結果が実際より良くなります。別の部品やロットのサンプルを追加してください</translation>
     </message>
     <message>
         <source>Parts or lots: %1, such as %2. Each stays on one side of the split</source>
@@ -940,7 +920,7 @@
     </message>
     <message>
         <source>Samples that earlier runs were tested on and that are no longer in the test set: %1. The results cannot be compared with those runs</source>
-        <translation>以前の実行でテストに使い、今回はテストデータに入らないサンプル：%1件。以前の実行とは成績を比較できません</translation>
+        <translation>以前の実行でテストに使い、今回はテストデータに入らないサンプル：%1件。以前の実行とは結果を比較できません</translation>
     </message>
     <message>
         <source>The rows are a time series, and are split by the time in &quot;%1&quot;: the earliest are for training, the latest for testing</source>
@@ -948,15 +928,15 @@
     </message>
     <message>
         <source>Many rows are near duplicates of others, such as rows %1 and %2, so the test result will be too good. If the table was oversampled, use the original. If parts were measured repeatedly, set dataset.split.kind to group and dataset.split.pattern to a column that names them</source>
-        <translation>ほかの行とほぼ同じ行が多いため（例：%1行目と%2行目）、テストの成績が実際より良くなります。オーバーサンプリングした表なら、元の表を使ってください。同じ部品を繰り返し測定した場合は、dataset.split.kindをgroupにし、dataset.split.patternに部品を表す列を指定してください</translation>
+        <translation>ほかの行とほぼ同じ行が多いため（例：%1行目と%2行目）、テストの結果が実際より良くなります。オーバーサンプリングした表なら、元の表を使ってください。同じ部品を繰り返し測定した場合は、dataset.split.kindをgroupにし、dataset.split.patternに部品を表す列を指定してください</translation>
     </message>
     <message>
         <source>Some classes occur only early or only late, so the last block of each class is tested instead. Slow drift can then pass for a class and make the test result too good. Record every class at several times</source>
-        <translation>最初か最後にしか現れないクラスがあるため、クラスごとに最後の区間をテスト用にしました。ゆるやかなドリフトがクラスの違いに見え、テストの成績が実際より良くなることがあります。どのクラスも複数の時期に記録してください</translation>
+        <translation>最初か最後にしか現れないクラスがあるため、クラスごとに最後の区間をテスト用にしました。ゆるやかなドリフトがクラスの違いに見え、テストの結果が実際より良くなることがあります。どのクラスも複数の時期に記録してください</translation>
     </message>
     <message>
         <source>The rows are a time series, and test rows lie between neighboring training rows that are alike, so the test result will be too good. Set dataset.split.kind to time</source>
-        <translation>行は時系列で、テスト用の行がよく似た学習用の行にはさまれているため、テストの成績が実際より良くなります。dataset.split.kindをtimeにしてください</translation>
+        <translation>行は時系列で、テスト用の行がよく似た学習用の行にはさまれているため、テストの結果が実際より良くなります。dataset.split.kindをtimeにしてください</translation>
     </message>
     <message>
         <source>dataset.split.kind: only a table can be split by time. For images, put each day into a folder of its own below its class and choose group</source>
@@ -1020,7 +1000,7 @@
     </message>
     <message>
         <source>%1 is a web page (HTML). If it is a download, get the file again in a browser; if it shows a table, save the table as CSV or .xlsx</source>
-        <translation>%1はウェブページ（HTML）です。ダウンロードしたものなら、ブラウザーで取得し直してください。表が載っている場合は、CSVまたは.xlsxで保存してください</translation>
+        <translation>%1はWebページ（HTML）です。ダウンロードしたものなら、ブラウザーで取得し直してください。表が載っている場合は、CSVまたは.xlsxで保存してください</translation>
     </message>
     <message>
         <source>%1 is locked with a password or a sensitivity label; open it and save a copy without that protection</source>
@@ -1244,7 +1224,7 @@
     </message>
     <message>
         <source>dataset.import.list names a file, and file names are not sent to other PCs. Remove it, and give each node its list with --data.</source>
-        <translation>dataset.import.listはファイル名ですが、ファイル名はほかのPCに送りません。この設定を削除し、各ノードの--dataでリストを指定してください。</translation>
+        <translation>dataset.import.listはファイル名ですが、ファイル名はほかのPCに送りません。この設定を削除し、各nodeの--dataでリストを指定してください。</translation>
     </message>
     <message>
         <source>Classes are taken from the list %1, column &quot;%2&quot;; its text is read as %3</source>
@@ -1292,43 +1272,35 @@
     </message>
     <message>
         <source>%1 holds a run of another experiment; choose another folder</source>
-        <translation>%1 には別の比較の結果が保存されています。別のフォルダーを選択してください</translation>
+        <translation>%1には別の比較の結果が保存されています。別のフォルダーを選択してください</translation>
     </message>
     <message>
         <source>The data have changed since the runs in %1 were made; restore them or choose another folder</source>
-        <translation>%1 の実行後にデータが変更されています。データを元に戻すか、別のフォルダーを選択してください</translation>
+        <translation>%1の実行後にデータが変更されています。データを元に戻すか、別のフォルダーを選択してください</translation>
     </message>
     <message>
         <source>%1 decides how results are measured, so it must be the same for all runs; set it in the scenario</source>
-        <translation>%1 は評価方法を決める設定のため、実行ごとには変更できません。シナリオで設定してください</translation>
-    </message>
-    <message>
-        <source>The specification is %1; allowed: an object such as {&quot;scenario&quot;: &quot;two-plants&quot;, &quot;keys&quot;: {&quot;protocol.probability&quot;: [0.01, 0.1]}}</source>
-        <translation>パラメータ探索の定義が %1 になっています。{&quot;scenario&quot;: &quot;two-plants&quot;, &quot;keys&quot;: {&quot;protocol.probability&quot;: [0.01, 0.1]}} の形式で指定してください</translation>
-    </message>
-    <message>
-        <source>scenario: %1 is not allowed; allowed: a scenario&apos;s name, its file, or the scenario itself</source>
-        <translation>scenario：%1 は指定できません。シナリオの名前、ファイル、または内容を指定してください</translation>
+        <translation>%1は評価方法を決める設定のため、実行ごとには変更できません。シナリオで設定してください</translation>
     </message>
     <message>
         <source>budget_runs: only the kinds random and halving have a budget</source>
-        <translation>budget_runs：kind が random または halving の場合のみ指定できます</translation>
+        <translation>budget_runs：kindがrandomまたはhalvingの場合のみ指定できます</translation>
     </message>
     <message>
         <source>%1 holds an experiment with other settings; choose another folder</source>
-        <translation>%1 には設定の異なる結果が保存されています。別のフォルダーを選択してください</translation>
+        <translation>%1には設定の異なる結果が保存されています。別のフォルダーを選択してください</translation>
     </message>
     <message>
         <source>workers.step_ms: &quot;measure&quot; differs from run to run; for a sweep give a number</source>
-        <translation>workers.step_ms：&quot;measure&quot; は実行ごとに値が変わります。パラメータ探索では数値を指定してください</translation>
+        <translation>workers.step_ms：&quot;measure&quot;は実行ごとに値が変わります。パラメータ探索では数値を指定してください</translation>
     </message>
     <message>
         <source>training.precision: &quot;auto&quot; may differ from run to run; for a sweep choose f32 or bf16</source>
-        <translation>training.precision：&quot;auto&quot; は実行ごとに変わる場合があります。パラメータ探索では f32 か bf16 を指定してください</translation>
+        <translation>training.precision：&quot;auto&quot;は実行ごとに変わる場合があります。パラメータ探索ではf32かbf16を指定してください</translation>
     </message>
     <message>
         <source>With %1: %2</source>
-        <translation>%1 の場合：%2</translation>
+        <translation>%1の場合：%2</translation>
     </message>
     <message>
         <source>Of %1 settings, the best %2 ran to the end.</source>
@@ -1336,7 +1308,7 @@
     </message>
     <message>
         <source>Page %1 of %2</source>
-        <translation>%1 / %2 ページ</translation>
+        <translation>%1 / %2ページ</translation>
     </message>
     <message>
         <source>Its scenario cannot be read: %1</source>
@@ -1344,7 +1316,7 @@
     </message>
     <message>
         <source>Cannot read %1</source>
-        <translation>%1 を読み込めません</translation>
+        <translation>%1を読み込めません</translation>
     </message>
     <message>
         <source>The Excel file cannot be written: %1</source>
@@ -1352,11 +1324,11 @@
     </message>
     <message>
         <source>%1 holds no tables (CSV files).</source>
-        <translation>%1 に表（CSVファイル）がありません。</translation>
+        <translation>%1に表（CSVファイル）がありません。</translation>
     </message>
     <message>
         <source>%1 cannot be written: %2</source>
-        <translation>%1 に書き込めません：%2</translation>
+        <translation>%1に書き込めません：%2</translation>
     </message>
     <message>
         <source>The run ended before anything was measured.</source>
@@ -1412,15 +1384,15 @@
     </message>
     <message>
         <source>There is no test result from %1, so the accuracy there is unknown.</source>
-        <translation>%1 のテスト結果がないため、その拠点での正解率は不明です。</translation>
+        <translation>%1のテスト結果がないため、その拠点での正解率は不明です。</translation>
     </message>
     <message>
         <source>Partial model: its final averaging did not include %1.</source>
-        <translation>部分モデルです。最終平均化に %1 が含まれていません。</translation>
+        <translation>部分モデルです。最終平均化に%1が含まれていません。</translation>
     </message>
     <message>
         <source>Partial model: its final averaging did not include %1, and it is untested there. Before you use it there, train again with all PCs connected.</source>
-        <translation>部分モデルです。最終平均化に %1 が含まれておらず、その拠点ではテストされていません。その拠点で使う前に、すべてのPCを接続して学習し直してください。</translation>
+        <translation>部分モデルです。最終平均化に%1が含まれておらず、その拠点ではテストされていません。その拠点で使う前に、すべてのPCを接続して学習し直してください。</translation>
     </message>
     <message>
         <source>Each site&apos;s own model</source>
@@ -1436,15 +1408,15 @@
     </message>
     <message>
         <source>The partial model is in %1, and the results per site are in sites.csv beside it.</source>
-        <translation>部分モデルを %1 に保存しました。拠点別の結果は、同じフォルダーの sites.csv にあります。</translation>
+        <translation>部分モデルを%1に保存しました。拠点別の結果は、同じフォルダーのsites.csvにあります。</translation>
     </message>
     <message>
         <source>%1 is damaged or from another version of Gossip Lab: &quot;%2&quot; is missing or invalid.</source>
-        <translation>%1 は壊れているか、別のバージョンの Gossip Lab のものです。「%2」がないか、値が正しくありません。</translation>
+        <translation>%1は破損しているか、別のバージョンのGossip Labのものです。「%2」がないか、値が正しくありません。</translation>
     </message>
     <message>
         <source>%1 is damaged, so the results per site are unknown, and the model may be partial.</source>
-        <translation>%1 が壊れているため、拠点別の結果は不明です。モデルは部分モデルの可能性があります。</translation>
+        <translation>%1が破損しているため、拠点別の結果は不明です。モデルは部分モデルの可能性があります。</translation>
     </message>
     <message>
         <source>Each site tested its own model (%1 sites): the %2 is %3 overall and lowest at &quot;%4&quot;, with %5.</source>
@@ -1472,7 +1444,7 @@
     </message>
     <message>
         <source>The run in %1 was tested on other images: the data or their split have changed since.</source>
-        <translation>%1 の実行後にデータまたは分割方法が変更されたため、テスト画像が一致しません。</translation>
+        <translation>%1の実行後にデータまたは分割方法が変更されたため、テスト画像が一致しません。</translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -1528,7 +1500,7 @@
     </message>
     <message>
         <source>%1 (no defect)</source>
-        <translation>%1（欠陥なし）</translation>
+        <translation>%1（不良なし）</translation>
     </message>
     <message>
         <source>All classes</source>
@@ -1552,7 +1524,7 @@
     </message>
     <message>
         <source>The true class is in bold, above the class that the model finds most likely. These are the worst cases of one model, not typical ones.</source>
-        <translation>太字は正解のクラス、その下はモデルが最も確からしいとしたクラスです。1つのモデルの最も悪い例であり、典型的な例ではありません。</translation>
+        <translation>太字は正解クラス、その下はモデルが最も確からしいとしたクラスです。1つのモデルの最も悪い例であり、典型的な例ではありません。</translation>
     </message>
     <message>
         <source>How to read the table of results</source>
@@ -1584,7 +1556,7 @@
     </message>
     <message>
         <source>Training data at site %1</source>
-        <translation>学習データ（拠点 %1）</translation>
+        <translation>学習データ（拠点%1）</translation>
     </message>
     <message>
         <source>95 % confidence interval</source>
@@ -1632,7 +1604,7 @@
     </message>
     <message>
         <source>95 % CI %1, on %2 test images</source>
-        <translation>95%信頼区間 %1、テスト画像%2枚</translation>
+        <translation>95%信頼区間%1、テスト画像%2枚</translation>
     </message>
     <message>
         <source>%1 over time</source>
@@ -1648,7 +1620,7 @@
     </message>
     <message>
         <source>at threshold %1</source>
-        <translation>判定しきい値 %1</translation>
+        <translation>判定しきい値%1</translation>
     </message>
     <message>
         <source>%1 messages, of which %2 were lost</source>
@@ -1656,11 +1628,11 @@
     </message>
     <message>
         <source>including %1 to upload the data</source>
-        <translation>データのアップロード %1 を含む</translation>
+        <translation>データの送信%1を含む</translation>
     </message>
     <message>
         <source>including %1 for the final averaging</source>
-        <translation>最後のモデル平均化 %1 を含む</translation>
+        <translation>最終平均化%1を含む</translation>
     </message>
     <message>
         <source>Result</source>
@@ -1676,7 +1648,7 @@
     </message>
     <message>
         <source>false alarms: %1</source>
-        <translation>過検出 %1</translation>
+        <translation>過検出%1</translation>
     </message>
     <message>
         <source>From [s]</source>
@@ -1740,11 +1712,11 @@
     </message>
     <message>
         <source>%1 down</source>
-        <translation>%1 停止</translation>
+        <translation>%1が停止</translation>
     </message>
     <message>
         <source>%1 slow</source>
-        <translation>%1 低速</translation>
+        <translation>%1が低速</translation>
     </message>
     <message>
         <source>Link changed: %1</source>
@@ -1760,7 +1732,7 @@
     </message>
     <message>
         <source>%1 at normal speed</source>
-        <translation>%1 通常速度</translation>
+        <translation>%1が通常速度</translation>
     </message>
     <message>
         <source>%1 sends noise</source>
@@ -1779,12 +1751,8 @@
         <translation>正解率</translation>
     </message>
     <message>
-        <source>There is no worker %1; allowed: 0 to %2</source>
-        <translation>PC %1は存在しません。0～%2を指定してください</translation>
-    </message>
-    <message>
         <source>This run has no best model, because it was not evaluated on a validation set. Set dataset.split.validation_share, for example to 0.15, and start a new run.</source>
-        <translation>この実行は検証データで評価していないため、最良のモデルはありません。dataset.split.validation_share を 0.15 などに設定して、新しく実行してください。</translation>
+        <translation>この実行は検証データで評価していないため、最良のモデルはありません。dataset.split.validation_shareを0.15などに設定して、新しく実行してください。</translation>
     </message>
     <message>
         <source>Try a tenth of the learning rate</source>
@@ -1812,7 +1780,7 @@
     </message>
     <message>
         <source>Try robust aggregation</source>
-        <translation>ロバスト集約を有効にして再実行</translation>
+        <translation>異常PC対策を有効にして再実行</translation>
     </message>
     <message>
         <source>The median of several senders keeps a Byzantine worker&apos;s models out.</source>
@@ -1836,7 +1804,7 @@
     </message>
     <message>
         <source>Try round-robin GoSGD</source>
-        <translation>ラウンドロビンのGoSGDで再実行</translation>
+        <translation>ラウンドロビンGoSGDで再実行</translation>
     </message>
     <message>
         <source>Regular pushes to the peers in turn give all workers the same influence, which matters most on non-IID data.</source>
@@ -1856,7 +1824,7 @@
     </message>
     <message>
         <source>The training of this model diverged, so there is nothing to export.</source>
-        <translation>このモデルは学習が発散したため、保存できません。</translation>
+        <translation>このモデルは学習が発散したため、エクスポートできません。</translation>
     </message>
     <message>
         <source>The model has not learned.</source>
@@ -1904,7 +1872,7 @@
     </message>
     <message>
         <source>And %1 more in sweep.csv.</source>
-        <translation>残りの%1件は sweep.csv を参照してください。</translation>
+        <translation>残りの%1件はsweep.csvを参照してください。</translation>
     </message>
     <message>
         <source>Data sent [%1]</source>
@@ -1996,7 +1964,7 @@
     </message>
     <message>
         <source>Seed %1</source>
-        <translation>シード %1</translation>
+        <translation>シード%1</translation>
     </message>
     <message>
         <source>Worksheet</source>
@@ -2212,7 +2180,7 @@
     </message>
     <message>
         <source>%1 has a table, an image list or classes in file names, whose names it does not send. List them in dataset.classes and, for a table, dataset.import.columns: its node shows the --set options on that PC. Or let dataset.path name a copy of the data on this PC.</source>
-        <translation>%1のデータは、表、画像の一覧、ファイル名にクラスを含む画像のいずれかで、その中の名前は送られません。dataset.classesと、表の場合はdataset.import.columnsに名前を書いてください。必要な--setは、そのPCのnodeに表示されます。このPCにあるデータのコピーをdataset.pathに指定することもできます。</translation>
+        <translation>%1のデータは、表、画像リスト、ファイル名にクラスを含む画像のいずれかで、その中の名前は送られません。dataset.classesと、表の場合はdataset.import.columnsに名前を書いてください。必要な--setは、そのPCのnodeに表示されます。このPCにあるデータのコピーをdataset.pathに指定することもできます。</translation>
     </message>
     <message>
         <source>At %1 there is text in %2, and dataset.import.categories lists no categories for it. Its node shows the --set option with the values on that PC.</source>
@@ -2221,10 +2189,6 @@
     <message>
         <source>%1 has no column &quot;%2&quot;. Give the column the same name on all PCs, or change %3.</source>
         <translation>%1には列「%2」がありません。すべてのPCで列の名前をそろえるか、%3を変更してください。</translation>
-    </message>
-    <message>
-        <source>dataset.scaling: it has %1 entries; allowed: %2, one for each channel or input of these data</source>
-        <translation>dataset.scaling：%1 組あります。このデータのチャンネルまたは入力ごとに1組、合わせて %2 組にしてください</translation>
     </message>
     <message>
         <source>yen</source>
@@ -2252,23 +2216,23 @@
     </message>
     <message>
         <source>Calculated from the assumed time per step and the network, for one PC per site or one central PC. It was not measured.</source>
-        <translation>拠点ごとにPC1台、または集約先のPC1台で学習する場合の、仮定に基づく試算です。実測値ではありません。</translation>
+        <translation>拠点ごとにPC 1台、または集約先のPC 1台で学習する場合の、仮定に基づく試算です。実測値ではありません。</translation>
     </message>
     <message>
         <source>The total for one training. Gossip sends models, including the final averaging; centralized training uploads the source files.</source>
-        <translation>学習1回あたりの合計です。ゴシップ方式は最後の平均化を含めてモデルを送り、集約する場合は元のファイルを送ります。</translation>
+        <translation>学習1回あたりの合計です。ゴシップ方式は最終平均化を含めてモデルを送り、集約する場合は元のファイルを送ります。</translation>
     </message>
     <message>
         <source>%1 of models</source>
-        <translation>モデル %1</translation>
+        <translation>モデル%1</translation>
     </message>
     <message>
         <source>%1 of records</source>
-        <translation>データ %1</translation>
+        <translation>データ%1</translation>
     </message>
     <message>
         <source>%1 of images</source>
-        <translation>画像 %1</translation>
+        <translation>画像%1</translation>
     </message>
     <message>
         <source>Records leave the site</source>
@@ -2284,7 +2248,7 @@
     </message>
     <message>
         <source>Cost per year (today: %1 %2)</source>
-        <translation>年間費用（現状は%1%2）</translation>
+        <translation>年間費用（現在は%1%2）</translation>
     </message>
     <message>
         <source>Cost per year</source>
@@ -2292,7 +2256,7 @@
     </message>
     <message>
         <source>The cost of missed defects and false alarms at your prices. It needs the parts per month, the defect rate and the two prices.</source>
-        <translation>入力した単価で計算した、見逃しと過検出の費用です。月間の生産数、不良率、2つの単価が必要です。</translation>
+        <translation>入力した単価で計算した、見逃しと過検出の費用です。月間の検査数、不良率、2つの単価が必要です。</translation>
     </message>
     <message>
         <source>%1 %2</source>
@@ -2324,7 +2288,7 @@
     </message>
     <message>
         <source>Next, try the exported model on newly collected samples from every site.</source>
-        <translation>次の段階として、保存したモデルを各拠点の新しいデータで検証してください。</translation>
+        <translation>次は、エクスポートしたモデルを各拠点の新しいデータで検証してください。</translation>
     </message>
     <message>
         <source>Centralized training is recommended, but the records must then leave their sites.</source>
@@ -2360,15 +2324,15 @@
     </message>
     <message>
         <source>In this test, every method missed more defects than today&apos;s inspection (%1).</source>
-        <translation>今回のテストでは、どの方式も現状の検査（%1）より見逃しが多い結果でした。</translation>
+        <translation>今回のテストでは、どの方式も現在の検査（%1）より見逃しが多い結果でした。</translation>
     </message>
     <message>
         <source>“%1” minus “%2” in %3: %4 points (95 % interval %5 to %6, %7 seeds); significant.</source>
-        <translation>「%1」から「%2」を引いた%3の差は%4ポイントです（95%信頼区間 %5～%6、試行%7回）。有意な差です。</translation>
+        <translation>「%1」から「%2」を引いた%3の差は%4ポイントです（95%信頼区間%5～%6、試行%7回）。有意な差です。</translation>
     </message>
     <message>
         <source>“%1” minus “%2” in %3: %4 points (95 % interval %5 to %6, %7 seeds); not significant.</source>
-        <translation>「%1」から「%2」を引いた%3の差は%4ポイントです（95%信頼区間 %5～%6、試行%7回）。有意な差ではありません。</translation>
+        <translation>「%1」から「%2」を引いた%3の差は%4ポイントです（95%信頼区間%5～%6、試行%7回）。有意な差ではありません。</translation>
     </message>
     <message>
         <source>The learning rates were not tuned, because there are too few samples for a validation set.</source>
@@ -2448,7 +2412,7 @@
     </message>
     <message>
         <source>The costs cover only missed defects and false alarms, not equipment or operation; today&apos;s cost includes the inspection itself.</source>
-        <translation>費用は見逃しと過検出の分だけで、設備費や運用費は含みません。現状の費用には検査そのものの費用を含みます。</translation>
+        <translation>費用は見逃しと過検出の分だけで、設備費や運用費は含みません。現在の費用には検査そのものの費用を含みます。</translation>
     </message>
     <message>
         <source>missed defects</source>
@@ -2480,7 +2444,7 @@
     </message>
     <message>
         <source>The exported model&apos;s threshold is chosen on validation data, so its rates in use can differ from those in the table.</source>
-        <translation>保存するモデルの判定しきい値は検証データで決めるため、運用時の見逃しや過検出は表の値と異なることがあります。</translation>
+        <translation>エクスポートするモデルの判定しきい値は検証データで決めるため、運用時の見逃しや過検出は表の値と異なることがあります。</translation>
     </message>
     <message>
         <source>Time and traffic to the target include the final averaging or upload; %1.</source>
@@ -2496,11 +2460,11 @@
     </message>
     <message>
         <source>The recommended method has not been shown to cost less than today&apos;s inspection.</source>
-        <translation>推奨する方式でも、現状の検査より費用が下がるとは言えません。</translation>
+        <translation>推奨する方式でも、現在の検査より費用が下がるとは言えません。</translation>
     </message>
     <message>
         <source>The training time assumes that a PC takes %1 ms per %2 samples, and no time for sending data.</source>
-        <translation>学習時間は、PC1台が%2件を%1 msで処理し、通信時間は0と仮定しています。</translation>
+        <translation>学習時間は、PC 1台が%2件を%1 msで処理し、通信時間は0と仮定しています。</translation>
     </message>
     <message>
         <source>Only the kinds of defects that a site has seen</source>
@@ -2512,11 +2476,11 @@
     </message>
     <message>
         <source>%1 is damaged: %2</source>
-        <translation>%1が壊れています：%2</translation>
+        <translation>%1が破損しています：%2</translation>
     </message>
     <message>
         <source>%1 ran with %2.</source>
-        <translation>%1 の実際の設定は %2 です。</translation>
+        <translation>%1の実際の設定は%2です。</translation>
     </message>
     <message>
         <source>The test includes kinds of defects that some sites have never seen. Of the kinds that they have seen, the sites missed fewer alone (%1) than with gossip (%2).</source>
@@ -2524,11 +2488,11 @@
     </message>
     <message>
         <source>The test includes classes that some sites have never seen. On the classes that they have seen, the sites did better alone (%1) than with gossip (%2).</source>
-        <translation>テストには、一部の拠点にないクラスも含まれます。自拠点にあるクラスに限ると、各拠点のみ（%1）のほうがゴシップ方式（%2）より良い結果でした。</translation>
+        <translation>テストには、一部の拠点にない種類も含まれます。自拠点にある種類に限ると、各拠点のみ（%1）のほうがゴシップ方式（%2）より良い結果でした。</translation>
     </message>
     <message>
         <source>Do not replace today&apos;s inspection yet: in this estimate, it costs less.</source>
-        <translation>ただし、試算では現状の検査のほうが費用が低いため、まだ置き換えないでください。</translation>
+        <translation>ただし、試算では現在の検査のほうが費用が低いため、まだ置き換えないでください。</translation>
     </message>
     <message>
         <source>False alarms (set equal)</source>
@@ -2608,11 +2572,11 @@
     </message>
     <message>
         <source>Directed links between workers, numbered from 0. Example: [0, 1], [1, 0] links two workers both ways.</source>
-        <translation>送信元と送信先のPCを、0から始まる番号で指定します。例：[0, 1], [1, 0] で2台を双方向に接続します。</translation>
+        <translation>送信元と送信先のPCを、0から始まる番号で指定します。例：[0, 1], [1, 0]で2台を双方向に接続します。</translation>
     </message>
     <message>
         <source>The folder, archive or table that holds your data.</source>
-        <translation>データが入っているフォルダー、アーカイブ、または表です。</translation>
+        <translation>データが入っているフォルダー、圧縮ファイル、または表です。</translation>
     </message>
     <message>
         <source>Duration</source>
@@ -2640,7 +2604,7 @@
     </message>
     <message>
         <source>Cannot write %1: %2. Choose a writable folder.</source>
-        <translation>%1 に書き込めません：%2。書き込み可能なフォルダーを選択してください。</translation>
+        <translation>%1に書き込めません：%2。書き込み可能なフォルダーを選択してください。</translation>
     </message>
     <message>
         <source>%1 is not a list of class names; it must have at most %2 lines of printable UTF-8, each of up to %3 bytes</source>
@@ -2708,7 +2672,7 @@
     </message>
     <message>
         <source>70,000 grayscale images of clothing, 28 × 28 pixels, by Zalando Research. A standard benchmark for image classification.</source>
-        <translation>衣料品のグレースケール画像70,000枚（28 × 28画素、Zalando Research）。画像認識の標準的なベンチマークです。</translation>
+        <translation>衣料品のグレースケール画像70,000枚（28×28画素、Zalando Research）。画像認識の標準的なベンチマークです。</translation>
     </message>
     <message>
         <source>Install the package dataset-fashion-mnist (Debian, Ubuntu), or put the four IDX files into the folder fashion-mnist under the path in the environment variable GOSSIPLAB_DATA.</source>
@@ -2728,15 +2692,15 @@
     </message>
     <message>
         <source>70,000 grayscale images of handwritten digits, 28 × 28 pixels, by Y. LeCun, C. Cortes and C. Burges. Easier than Fashion-MNIST.</source>
-        <translation>手書き数字のグレースケール画像70,000枚（28 × 28画素）。Y. LeCun、C. Cortes、C. Burges作。Fashion-MNISTよりやさしい課題です。</translation>
+        <translation>手書き数字のグレースケール画像70,000枚（28×28画素）。Y. LeCun、C. Cortes、C. Burges作。Fashion-MNISTよりやさしい課題です。</translation>
     </message>
     <message>
         <source>1,797 small handwritten digits, 8 × 8 pixels, by E. Alpaydin and C. Kaynak (UCI). Built in; trains in seconds.</source>
-        <translation>小さな手書き数字1,797枚（8 × 8画素）。E. Alpaydin、C. Kaynak作（UCI）。内蔵データで、数秒で学習できます。</translation>
+        <translation>小さな手書き数字1,797枚（8×8画素）。E. Alpaydin、C. Kaynak作（UCI）。内蔵データで、数秒で学習できます。</translation>
     </message>
     <message>
         <source>Synthetic images of brushed metal from the cameras of three factories, 64 × 64 pixels: good parts, scratches, dents, stains and pits. Needs no files.</source>
-        <translation>3つの工場で撮影したヘアライン加工の金属を模した合成画像です（64 × 64画素）。良品、傷、へこみ、汚れ、小穴があります。ファイルは不要です。</translation>
+        <translation>3つの工場で撮影したヘアライン加工の金属を模した合成画像です（64×64画素）。良品、傷、へこみ、汚れ、小穴があります。ファイルは不要です。</translation>
     </message>
     <message>
         <source>The files of Fashion-MNIST were not found. Install the package dataset-fashion-mnist (Debian, Ubuntu), or put the four IDX files into the folder fashion-mnist under the path in the environment variable GOSSIPLAB_DATA.</source>
@@ -2788,7 +2752,7 @@
     </message>
     <message>
         <source>Its %1 × %2 pixels would take %3 MB of memory, but the limit is %4 MB; make it smaller or cut it into tiles</source>
-        <translation>%1 × %2画素を開くにはメモリが%3 MB必要ですが、上限は%4 MBです。画像を縮小するか、分割してください</translation>
+        <translation>%1×%2画素を開くにはメモリが%3 MB必要ですが、上限は%4 MBです。画像を縮小するか、分割してください</translation>
     </message>
     <message>
         <source>This program was built without Qt, which reads images: install qt6-base-dev and build it again</source>
@@ -2876,7 +2840,7 @@
     </message>
     <message>
         <source>Classes with few test samples: %1. With fewer than 30, the results of a class are unreliable</source>
-        <translation>テストデータの少ないクラス：%1。30件未満では、そのクラスの成績の信頼性が低くなります</translation>
+        <translation>テストデータの少ないクラス：%1。30件未満では、そのクラスの結果の信頼性が低くなります</translation>
     </message>
     <message>
         <source>Classes with no images: %1</source>
@@ -2896,7 +2860,7 @@
     </message>
     <message>
         <source>Samples in both the training and the test data: %1. They would inflate the test result, so they are left out of training</source>
-        <translation>学習用とテスト用の両方に同じデータがあります：%1件。テストの成績が実際より良くなるため、学習用から除外しました</translation>
+        <translation>学習用とテスト用の両方に同じデータがあります：%1件。テストの結果が実際より良くなるため、学習用から除外しました</translation>
     </message>
     <message>
         <source>There is no test set, so the validation set is used instead</source>
@@ -2968,7 +2932,7 @@
     </message>
     <message>
         <source>Parts, lots or days in both the training and the test data: %1, such as %2. Their samples look alike, so the test result will be too good. Split by part or lot</source>
-        <translation>学習用とテスト用の両方に含まれる部品、ロット、撮影日があります：%1件（%2など）。テストの成績が実際より良くなるため、部品・ロット単位で分割してください</translation>
+        <translation>学習用とテスト用の両方に含まれる部品、ロット、撮影日があります：%1件（%2など）。テストの結果が実際より良くなるため、部品・ロット単位で分割してください</translation>
     </message>
     <message>
         <source>Brightness alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn the lighting instead of the defect</source>
@@ -2992,11 +2956,11 @@
     </message>
     <message>
         <source>The class rarely changes in the test rows (stretches of the same class: %1). Neighboring rows are alike, so the test result can be far off by chance. Record a longer period</source>
-        <translation>テスト用の行には、同じクラスが続く期間が%1個しかありません。隣り合う行は似ているため、テストの成績は偶然で大きく変わります。もっと長い期間を記録してください</translation>
+        <translation>テスト用の行には、同じクラスが続く期間が%1個しかありません。隣り合う行は似ているため、テストの結果は偶然で大きく変わります。もっと長い期間を記録してください</translation>
     </message>
     <message>
         <source>The rows are treated as a time series in the order of the file, and are split by time: the first are for training, the last for testing. A random split would put similar neighboring rows on both sides and make the test result too good</source>
-        <translation>行をファイルの順の時系列とみなし、時間で分割しました。前の行は学習用、後ろの行はテスト用です。ランダムに分割すると、よく似た隣の行が両側に入り、テストの成績が実際より良くなります</translation>
+        <translation>行をファイルの順の時系列とみなし、時間で分割しました。前の行は学習用、後ろの行はテスト用です。ランダムに分割すると、よく似た隣の行が両側に入り、テストの結果が実際より良くなります</translation>
     </message>
     <message>
         <source>None of the %1 images in %2 could be read; the first one: %3</source>
@@ -3048,7 +3012,7 @@
     </message>
     <message>
         <source>%1 is not a tar archive, or it is damaged or truncated; copy or download it again</source>
-        <translation>%1はtar圧縮ファイルではないか、破損しているか、途中で切れています。もう一度コピーするか、ダウンロードしてください</translation>
+        <translation>%1はtarファイルではないか、破損しているか、途中で切れています。もう一度コピーするか、ダウンロードしてください</translation>
     </message>
     <message>
         <source>%1 is far too large for a dataset of this kind; it is damaged or the wrong file</source>
@@ -3224,7 +3188,7 @@
     </message>
     <message>
         <source>%1 is being written by %2 (process %3, since %4); wait for it to finish or choose another folder</source>
-        <translation>%1 は %2 が書き込み中です（プロセス %3、開始 %4）。終了を待つか、別のフォルダーを選択してください</translation>
+        <translation>%1は%2が書き込み中です（プロセス%3、開始%4）。終了を待つか、別のフォルダーを選択してください</translation>
     </message>
     <message>
         <source>Cannot create another thread: this user is limited to %1 processes and threads (ulimit -u). Close other programs, raise the limit, or use fewer threads.</source>
@@ -3236,15 +3200,15 @@
     </message>
     <message>
         <source>%1 is not a zip archive, or it is damaged or truncated; copy or download it again</source>
-        <translation>%1 はzipファイルではないか、破損しています。コピーまたはダウンロードをやり直してください</translation>
+        <translation>%1はzipファイルではないか、破損しています。コピーまたはダウンロードをやり直してください</translation>
     </message>
     <message>
         <source>%1 contains more than %2 files</source>
-        <translation>%1 に含まれるファイルが上限の%2個を超えています</translation>
+        <translation>%1に含まれるファイルが上限の%2個を超えています</translation>
     </message>
     <message>
         <source>%1 declares more content than it can hold; it is damaged or malicious</source>
-        <translation>%1 に記録されたサイズが実際と合いません。破損しているか、悪意のあるファイルの可能性があります</translation>
+        <translation>%1に記録されたサイズが実際と合いません。破損しているか、悪意のあるファイルの可能性があります</translation>
     </message>
     <message>
         <source>it is password-protected; extract the archive and choose the folder</source>
@@ -3268,7 +3232,7 @@
     </message>
     <message>
         <source>training.augment.quarter_turns: images of %1 × %2 pixels are not square and cannot be rotated; turn this off, or crop them to squares with training.augment.crop</source>
-        <translation>training.augment.quarter_turns：%1×%2画素の画像は正方形ではないため回転できません。無効にするか、training.augment.crop で正方形に切り抜いてください</translation>
+        <translation>training.augment.quarter_turns：%1×%2画素の画像は正方形ではないため回転できません。無効にするか、training.augment.cropで正方形に切り抜いてください</translation>
     </message>
     <message>
         <source>training.augment.shift: %1 is too large for images of %2 × %3 pixels; it must be between 0 (no shift) and %4</source>
@@ -3280,11 +3244,11 @@
     </message>
     <message>
         <source>The run in %1 used different data (%2: %3 in the run, %4 now)</source>
-        <translation>%1 の実行時とデータが異なります（%2：実行時 %3、現在 %4）</translation>
+        <translation>%1の実行時とデータが異なります（%2：実行時%3、現在%4）</translation>
     </message>
     <message>
         <source>training.class_weights: the data has no class &quot;%1&quot;; its classes are %2</source>
-        <translation>training.class_weights：クラス「%1」はデータにありません。データのクラスは %2 です</translation>
+        <translation>training.class_weights：クラス「%1」はデータにありません。データのクラスは%2です</translation>
     </message>
     <message>
         <source>dataset.partition.shards_per_worker: %1 shards for each of %2 workers exceed the %3 training samples; use fewer shards or workers</source>
@@ -3296,7 +3260,7 @@
     </message>
     <message>
         <source>dataset.partition.classes: site &quot;%1&quot; is not in workers.groups</source>
-        <translation>dataset.partition.classes：拠点「%1」は workers.groups にありません</translation>
+        <translation>dataset.partition.classes：拠点「%1」はworkers.groupsにありません</translation>
     </message>
     <message>
         <source>dataset.partition.classes.%1: class %2 does not exist; the dataset has classes 0 to %3</source>
@@ -3304,15 +3268,15 @@
     </message>
     <message>
         <source>dataset.partition.kind: &quot;sites&quot; requires data that records the site of each sample, and this data does not; choose another data distribution</source>
-        <translation>dataset.partition.kind：データに拠点の情報がないため、sites は使用できません。別の配分方法を選択してください</translation>
+        <translation>dataset.partition.kind：データに拠点の情報がないため、sitesは使用できません。別の配分方法を選択してください</translation>
     </message>
     <message>
         <source>workers.groups: no sample comes from site &quot;%1&quot;; the sites in the data are %2</source>
-        <translation>workers.groups：拠点「%1」のデータがありません。データに含まれる拠点は %2 です</translation>
+        <translation>workers.groups：拠点「%1」のデータがありません。データに含まれる拠点は%2です</translation>
     </message>
     <message>
         <source>workers.groups: site &quot;%2&quot; has %1 training samples but no workers; partition kind sites requires workers for every site</source>
-        <translation>workers.groups：拠点「%2」には学習データが%1件ありますが、PCが割り当てられていません。配分方法が sites の場合は、すべての拠点にPCが必要です</translation>
+        <translation>workers.groups：拠点「%2」には学習データが%1件ありますが、PCが割り当てられていません。配分方法がsitesの場合は、すべての拠点にPCが必要です</translation>
     </message>
     <message>
         <source>dataset.partition.holders: class %1 does not exist; the dataset has classes 0 to %2</source>
@@ -3324,11 +3288,11 @@
     </message>
     <message>
         <source>dataset.partition: worker %1 would get no training samples; assign it a class, use more samples (dataset.train_limit), or choose another data distribution</source>
-        <translation>dataset.partition：PC %1 に学習データが割り当てられません。クラスを割り当てるか、データ数（dataset.train_limit）を増やすか、別の配分方法を選択してください</translation>
+        <translation>dataset.partition：PC %1に学習データが割り当てられません。クラスを割り当てるか、データ数（dataset.train_limit）を増やすか、別の配分方法を選択してください</translation>
     </message>
     <message>
         <source>No worker is assigned %1, so %2 of %3 training samples are unused.</source>
-        <translation>%1 がどのPCにも割り当てられていないため、学習データ%3件のうち%2件は使用されません。</translation>
+        <translation>%1がどのPCにも割り当てられていないため、学習データ%3件のうち%2件は使用されません。</translation>
     </message>
     <message>
         <source>Stopped waiting for the other PCs.</source>
@@ -3532,7 +3496,7 @@
     </message>
     <message>
         <source>%1: %2 is not valid; it must be one of %3</source>
-        <translation>%1：%2 は指定できません。%3 のいずれかを指定してください</translation>
+        <translation>%1：%2は指定できません。%3のいずれかを指定してください</translation>
     </message>
     <message>
         <source>No PC was invited as %1; the invited PCs are %2</source>
@@ -3540,11 +3504,11 @@
     </message>
     <message>
         <source>%1: %2 is invalid; expected a list of values such as [0.01, 0.1], or a range such as {&quot;from&quot;: 0.01, &quot;to&quot;: 1, &quot;count&quot;: 5, &quot;scale&quot;: &quot;log&quot;}</source>
-        <translation>%1：%2 は指定できません。[0.01, 0.1] のような値のリストか、{&quot;from&quot;: 0.01, &quot;to&quot;: 1, &quot;count&quot;: 5, &quot;scale&quot;: &quot;log&quot;} のような範囲を指定してください</translation>
+        <translation>%1：%2は指定できません。[0.01, 0.1]のような値のリストか、{&quot;from&quot;: 0.01, &quot;to&quot;: 1, &quot;count&quot;: 5, &quot;scale&quot;: &quot;log&quot;}のような範囲を指定してください</translation>
     </message>
     <message>
         <source>A comparison needs accuracies, and this workload has none; set workload to training</source>
-        <translation>この処理内容には正解率がないため、比較できません。workload を training にしてください</translation>
+        <translation>この実行内容には正解率がないため、比較できません。workloadをtrainingにしてください</translation>
     </message>
     <message>
         <source>A comparison needs at least one protocol</source>
@@ -3552,31 +3516,27 @@
     </message>
     <message>
         <source>workers: parallel runs on the live clock would distort each other&apos;s timing; run one at a time, or set clock to simulated</source>
-        <translation>workers：実時間で並列実行すると、時間を正しく測定できません。1件ずつ実行するか、clock を simulated にしてください</translation>
+        <translation>workers：実時間で並列実行すると、時間を正しく測定できません。1件ずつ実行するか、clockをsimulatedにしてください</translation>
     </message>
     <message>
         <source>Successive halving needs all results of a round before it starts the next, so it cannot be divided into shards; use more parallel jobs instead</source>
-        <translation>halving は各ラウンドの全結果から次の候補を選ぶため、分割できません。並列実行数を増やしてください</translation>
+        <translation>逐次半減法は各ラウンドの全結果から次の候補を選ぶため、分割できません。並列実行数を増やしてください</translation>
     </message>
     <message>
         <source>%1 has no experiment.json; choose the folder of a comparison, a sweep or a study.</source>
-        <translation>%1 に experiment.json がありません。比較、パラメータ探索、導入評価のいずれかの結果フォルダーを選択してください。</translation>
-    </message>
-    <message>
-        <source>This would take %1 runs; allowed: at most %2</source>
-        <translation>実行回数が%1回になります。上限は%2回です</translation>
+        <translation>%1にexperiment.jsonがありません。比較、パラメータ探索、導入評価のいずれかの結果フォルダーを選択してください。</translation>
     </message>
     <message>
         <source>stop: this scenario has no stop condition; set stop.epochs, stop.seconds or stop.steps</source>
-        <translation>stop：終了条件がありません。stop.epochs、stop.seconds、stop.steps のいずれかを設定してください</translation>
+        <translation>stop：終了条件がありません。stop.epochs、stop.seconds、stop.stepsのいずれかを設定してください</translation>
     </message>
     <message>
         <source>%1: %2 already sets this for all runs; remove one of the two</source>
-        <translation>%1：%2 ですべての実行に設定済みです。どちらか一方を削除してください</translation>
+        <translation>%1：%2ですべての実行に設定済みです。どちらか一方を削除してください</translation>
     </message>
     <message>
         <source>budget_runs: %1 is too small for this many protocols and seeds</source>
-        <translation>budget_runs：方式の数と試行回数に対して、%1 では不足しています</translation>
+        <translation>budget_runs：方式の数と試行回数に対して、%1では不足しています</translation>
     </message>
     <message>
         <source>The comparison was stopped before all runs had finished.</source>
@@ -3600,11 +3560,11 @@
     </message>
     <message>
         <source>%1 workers; latency %2 ms, bandwidth %3, message loss %4; simulated time</source>
-        <translation>PC %1台、遅延 %2 ms、帯域幅 %3、メッセージ欠落率 %4、シミュレーション時間</translation>
+        <translation>PC %1台、遅延%2 ms、帯域幅%3、メッセージ欠落率%4、シミュレーション時間</translation>
     </message>
     <message>
         <source>%1 workers; latency %2 ms, bandwidth %3, message loss %4; real time</source>
-        <translation>PC %1台、遅延 %2 ms、帯域幅 %3、メッセージ欠落率 %4、実時間</translation>
+        <translation>PC %1台、遅延%2 ms、帯域幅%3、メッセージ欠落率%4、実時間</translation>
     </message>
     <message>
         <source>No run has finished yet.</source>
@@ -3636,19 +3596,19 @@
     </message>
     <message>
         <source>keys: a sweep of kind &quot;list&quot; takes its keys in runs, such as [{&quot;protocol.probability&quot;: 0.01, &quot;protocol_overrides.easgd.tau&quot;: 100}]</source>
-        <translation>keys：kind が list の場合は、runs に [{&quot;protocol.probability&quot;: 0.01, &quot;protocol_overrides.easgd.tau&quot;: 100}] の形式で指定してください</translation>
+        <translation>keys：kindがlistの場合は、runsに[{&quot;protocol.probability&quot;: 0.01, &quot;protocol_overrides.easgd.tau&quot;: 100}]の形式で指定してください</translation>
     </message>
     <message>
         <source>%1: a grid needs the number of values; add a count</source>
-        <translation>%1：kind が grid の場合は値の個数が必要です。count を追加してください</translation>
+        <translation>%1：kindがgridの場合は値の個数が必要です。countを追加してください</translation>
     </message>
     <message>
         <source>runs: only valid if kind is &quot;list&quot;; change kind or remove runs</source>
-        <translation>runs：kind が list の場合のみ指定できます。kind を変更するか、runs を削除してください</translation>
+        <translation>runs：kindがlistの場合のみ指定できます。kindを変更するか、runsを削除してください</translation>
     </message>
     <message>
         <source>runs: required if kind is &quot;list&quot;, such as [{&quot;protocol.probability&quot;: 0.01, &quot;protocol_overrides.easgd.tau&quot;: 100}]</source>
-        <translation>runs：kind が list の場合は必須です。[{&quot;protocol.probability&quot;: 0.01, &quot;protocol_overrides.easgd.tau&quot;: 100}] の形式で指定してください</translation>
+        <translation>runs：kindがlistの場合は必須です。[{&quot;protocol.probability&quot;: 0.01, &quot;protocol_overrides.easgd.tau&quot;: 100}]の形式で指定してください</translation>
     </message>
     <message>
         <source>keys: there is nothing to sweep; give at least one key with its range</source>
@@ -3676,7 +3636,7 @@
     </message>
     <message>
         <source>%1 does not hold a study; choose the folder of a study.</source>
-        <translation>%1 は導入評価の結果フォルダーではありません。導入評価で作成したフォルダーを選択してください。</translation>
+        <translation>%1は導入評価の結果フォルダーではありません。導入評価で作成したフォルダーを選択してください。</translation>
     </message>
     <message>
         <source>Training together raises the %1 from %2 to %3, and no record leaves its site.</source>
@@ -3704,7 +3664,7 @@
     </message>
     <message>
         <source>Next, find out whether the data may leave the sites.</source>
-        <translation>次の段階として、データの持ち出しが可能かどうかを確認してください。</translation>
+        <translation>次は、データの持ち出しが可能かどうかを確認してください。</translation>
     </message>
     <message>
         <source>A recommendation will follow when the study is complete.</source>
@@ -3776,35 +3736,31 @@
     </message>
     <message>
         <source>%1 used different data from the earlier runs, so they cannot be compared</source>
-        <translation>%1 はそれまでの実行とデータが異なるため、比較できません</translation>
+        <translation>%1はそれまでの実行とデータが異なるため、比較できません</translation>
     </message>
     <message>
         <source>The run in %1 has no timeline of computing, waiting and sending. Run it again with recording.timeline switched on.</source>
-        <translation>%1 の実行には、計算・待機・送信のタイムラインが記録されていません。recording.timeline をオンにして再実行してください。</translation>
+        <translation>%1の実行には、計算・待機・送信のタイムラインが記録されていません。recording.timelineをオンにして再実行してください。</translation>
     </message>
     <message>
         <source>The trace ends before the run did, because timeline.csv was full (8 MB).</source>
-        <translation>timeline.csv が上限の8 MBに達したため、トレースは実行の途中までです。</translation>
+        <translation>timeline.csvが上限の8 MBに達したため、トレースは実行の途中までです。</translation>
     </message>
     <message>
         <source>%1 has no embedded scenario.</source>
-        <translation>%1 にはシナリオが埋め込まれていません。</translation>
-    </message>
-    <message>
-        <source>%1: the file extension selects the format; allowed: %2</source>
-        <translation>%1：出力形式は拡張子で指定します。使用できる拡張子：%2</translation>
+        <translation>%1にはシナリオが埋め込まれていません。</translation>
     </message>
     <message>
         <source>%1 holds no trained model: the run has not finished, or does not train one.</source>
-        <translation>%1 に学習済みモデルがありません。実行が完了していないか、モデルを学習しないシナリオです。</translation>
+        <translation>%1に学習済みモデルがありません。実行が完了していないか、モデルを学習しないシナリオです。</translation>
     </message>
     <message>
         <source>%1 holds no run metrics (metrics.csv).</source>
-        <translation>%1 に指標のファイル（metrics.csv）がありません。</translation>
+        <translation>%1に指標のファイル（metrics.csv）がありません。</translation>
     </message>
     <message>
         <source>%1 exceeds Excel&apos;s row limit; only its first %2 rows were written.</source>
-        <translation>%1 はExcelの行数の上限を超えるため、先頭の%2行のみ出力しました。</translation>
+        <translation>%1はExcelの行数の上限を超えるため、先頭の%2行のみ出力しました。</translation>
     </message>
     <message>
         <source>The file cannot be read or was changed after it was submitted.</source>
@@ -3824,7 +3780,7 @@
     </message>
     <message>
         <source>%1 cannot be read. A lesson folder needs lesson.json, scenario.json, and en.md or ja.md.</source>
-        <translation>%1 を読み込めません。教材のフォルダーには lesson.json、scenario.json と、en.md または ja.md が必要です。</translation>
+        <translation>%1を読み込めません。教材のフォルダーにはlesson.json、scenario.jsonと、en.mdまたはja.mdが必要です。</translation>
     </message>
     <message>
         <source>%1: expected three numbers: minimum, median and maximum</source>
@@ -3836,11 +3792,11 @@
     </message>
     <message>
         <source>%1: the scenario must be reproducible and end by itself; set &quot;clock&quot;: &quot;simulated&quot; and stop.seconds</source>
-        <translation>%1：再現可能で自動的に終了するシナリオが必要です。&quot;clock&quot;: &quot;simulated&quot; と stop.seconds を指定してください</translation>
+        <translation>%1：再現可能で自動的に終了するシナリオが必要です。&quot;clock&quot;: &quot;simulated&quot;とstop.secondsを指定してください</translation>
     </message>
     <message>
         <source>%1: only accuracies can be predicted on the chart; add limits between the answers, such as [0.1, 0.5]</source>
-        <translation>%1：グラフ上で予想できるのは正解率だけです。[0.1, 0.5] のように、選択肢の境界を limits に指定してください</translation>
+        <translation>%1：グラフ上で予想できるのは正解率だけです。[0.1, 0.5]のように、選択肢の境界をlimitsに指定してください</translation>
     </message>
     <message>
         <source>%1: a lesson needs at least one step</source>
@@ -3848,15 +3804,15 @@
     </message>
     <message>
         <source>%1: step %2 is &quot;%3&quot; here and &quot;%4&quot; in lesson.json; list the same steps in the same order</source>
-        <translation>%1：%2番目のステップが、このファイルでは「%3」、lesson.json では「%4」です。同じステップを同じ順序で記述してください</translation>
+        <translation>%1：%2番目のステップが、このファイルでは「%3」、lesson.jsonでは「%4」です。同じステップを同じ順序で記述してください</translation>
     </message>
     <message>
         <source>%1, line %2: this step has %3 answers but needs %4, one more than it has limits</source>
-        <translation>%1、%2行目：選択肢が%3個あります。limits より1つ多い%4個にしてください</translation>
+        <translation>%1、%2行目：選択肢が%3個あります。limitsより1つ多い%4個にしてください</translation>
     </message>
     <message>
         <source>%1, line %2: unknown placeholder {%3}; use a metric name or the id of an earlier step</source>
-        <translation>%1、%2行目：{%3} は使用できません。指標名か、前のステップのIDを指定してください</translation>
+        <translation>%1、%2行目：{%3}は使用できません。指標名か、前のステップのIDを指定してください</translation>
     </message>
     <message>
         <source>%1, line %2: this is not plain text; save the file as UTF-8 without control characters</source>
@@ -3868,19 +3824,19 @@
     </message>
     <message>
         <source>%1, line %2: the file must begin with # and the title</source>
-        <translation>%1、%2行目：ファイルの先頭には # とタイトルを記述してください</translation>
+        <translation>%1、%2行目：ファイルの先頭には#とタイトルを記述してください</translation>
     </message>
     <message>
         <source>%1, line %2: the text at %3 is %4 columns wide but must be 1 to %5 (a Japanese character counts as two)</source>
-        <translation>%1、%2行目：%3 の文が%4桁あります。全角文字を2桁として、1～%5桁にしてください</translation>
+        <translation>%1、%2行目：%3の文が%4桁あります。全角文字を2桁として、1～%5桁にしてください</translation>
     </message>
     <message>
         <source>%1, line %2: unexpected heading; the title (#) may be followed by ### concepts, setup, formula and notation, and each step (##) by ### ask, explain and answer</source>
-        <translation>%1、%2行目：この見出しは使用できません。タイトル（#）の後には ### concepts、setup、formula、notation を、各ステップ（##）の後には ### ask、explain、answer を記述できます</translation>
+        <translation>%1、%2行目：この見出しは使用できません。タイトル（#）の後には### concepts、setup、formula、notationを、各ステップ（##）の後には### ask、explain、answerを記述できます</translation>
     </message>
     <message>
         <source>Step &quot;%1&quot; observes %2, but its run produced no such value.</source>
-        <translation>ステップ「%1」の指標 %2 は、実行しても得られませんでした。</translation>
+        <translation>ステップ「%1」の指標%2は、実行しても得られませんでした。</translation>
     </message>
     <message>
         <source>Over %1 seeds: median %2, range %3 to %4.</source>
@@ -3888,23 +3844,23 @@
     </message>
     <message>
         <source>Using f32, because this processor does not support bf16.</source>
-        <translation>このCPUは bf16 に対応していないため、f32 を使用します。</translation>
+        <translation>このCPUはbf16に対応していないため、f32を使用します。</translation>
     </message>
     <message>
         <source>Using bf16: a step takes %1 ms, compared with %2 ms in f32.</source>
-        <translation>bf16 を使用します。1ステップは%1 ms（f32 では%2 ms）です。</translation>
+        <translation>bf16を使用します。1ステップは%1 ms（f32では%2 ms）です。</translation>
     </message>
     <message>
         <source>Using f32: a step takes %1 ms, compared with %2 ms in bf16.</source>
-        <translation>f32 を使用します。1ステップは%1 ms（bf16 では%2 ms）です。</translation>
+        <translation>f32を使用します。1ステップは%1 ms（bf16では%2 ms）です。</translation>
     </message>
     <message>
         <source>bf16 is slower than f32 on this processor: a step takes %1 ms instead of %2 ms. Set the numeric precision to f32 or auto.</source>
-        <translation>このCPUでは bf16 のほうが低速で、1ステップに%1 ms（f32 では%2 ms）かかります。演算の数値形式を f32 または auto にしてください。</translation>
+        <translation>このCPUではbf16のほうが低速で、1ステップに%1 ms（f32では%2 ms）かかります。演算の数値形式をf32またはautoにしてください。</translation>
     </message>
     <message>
         <source>Each worker trained alone, so the result is the mean over the local models. The misclassified samples, per-class results and exported model are those of worker %1.</source>
-        <translation>各PCが単独で学習したため、結果は各PCのモデルの平均値です。誤判定、クラス別の結果、出力するモデルはPC %1 のものです。</translation>
+        <translation>各PCが単独で学習したため、結果は各PCのモデルの平均値です。誤判定、クラス別の結果、エクスポートするモデルはPC %1のものです。</translation>
     </message>
     <message>
         <source>Messages modified by robust aggregation: %1. This shifted the weighted sum of the models by a distance of %2.</source>
@@ -3988,31 +3944,31 @@
     </message>
     <message>
         <source>Exporting the model would overwrite %1, which is not part of a model. Move that file or choose another name.</source>
-        <translation>モデルを出力すると、モデルとは無関係のファイル %1 が上書きされます。ファイルを移動するか、別の名前を指定してください。</translation>
+        <translation>モデルをエクスポートすると、モデルとは無関係のファイル%1が上書きされます。ファイルを移動するか、別の名前を指定してください。</translation>
     </message>
     <message>
         <source>%1 is too large to be a Gossip Lab model.</source>
-        <translation>%1 はサイズが大きすぎるため、Gossip Lab のモデルとして読み込めません。</translation>
+        <translation>%1はサイズが大きすぎるため、Gossip Labのモデルとして読み込めません。</translation>
     </message>
     <message>
         <source>%1 is not a Gossip Lab model. Only models exported by Gossip Lab can be used here, because they include their preprocessing.</source>
-        <translation>%1 は Gossip Lab のモデルではありません。使用できるのは、前処理の情報を含む、Gossip Lab から出力したモデルのみです。</translation>
+        <translation>%1はGossip Labのモデルではありません。使用できるのは、前処理の情報を含む、Gossip Labからエクスポートしたモデルのみです。</translation>
     </message>
     <message>
         <source>%1 was modified or truncated, or was exported by version 0.2 or earlier. Export the model again.</source>
-        <translation>%1 は変更または破損しているか、バージョン0.2以前で出力されたものです。モデルを出力し直してください。</translation>
+        <translation>%1は変更または破損しているか、バージョン0.2以前でエクスポートされたものです。モデルをエクスポートし直してください。</translation>
     </message>
     <message>
         <source>The model %1 uses a feature that this version of Gossip Lab does not support (%2). Use the version that exported it.</source>
-        <translation>モデル %1 には、このバージョンの Gossip Lab が対応していない内容（%2）が含まれています。出力したときのバージョンを使用してください。</translation>
+        <translation>モデル%1には、このバージョンのGossip Labが対応していない内容（%2）が含まれています。エクスポートしたときのバージョンを使用してください。</translation>
     </message>
     <message>
         <source>The model %1 diverged during training and cannot make predictions. Retrain it with a lower learning rate.</source>
-        <translation>モデル %1 は学習が発散しているため、判定に使用できません。学習率を下げて再学習してください。</translation>
+        <translation>モデル%1は学習が発散しているため、判定に使用できません。学習率を下げて再学習してください。</translation>
     </message>
     <message>
         <source>The model cannot be exported to ONNX: %1</source>
-        <translation>モデルをONNX形式で出力できません：%1</translation>
+        <translation>モデルをONNX形式でエクスポートできません：%1</translation>
     </message>
     <message>
         <source>Its embedded scenario was modified and can no longer be read.</source>
@@ -4020,19 +3976,19 @@
     </message>
     <message>
         <source>It was created by Gossip Lab %1, which is newer than this version (%2): %3</source>
-        <translation>このバージョン（%2）より新しい Gossip Lab %1 で作成されています：%3</translation>
+        <translation>このバージョン（%2）より新しいGossip Lab %1で作成されています：%3</translation>
     </message>
     <message>
         <source>The scenario in this file was modified after Gossip Lab wrote it.</source>
-        <translation>このファイルのシナリオは、Gossip Lab で出力したあとに変更されています。</translation>
+        <translation>このファイルのシナリオは、Gossip Labで出力したあとに変更されています。</translation>
     </message>
     <message>
         <source>This file was created by Gossip Lab %1, which is newer than this version (%2).</source>
-        <translation>このファイルは、このバージョン（%2）より新しい Gossip Lab %1 で作成されています。</translation>
+        <translation>このファイルは、このバージョン（%2）より新しいGossip Lab %1で作成されています。</translation>
     </message>
     <message>
         <source>%1, line %2: the column &quot;%3&quot; is unknown or repeated; the valid columns, separated by commas, are %4</source>
-        <translation>%1、%2行目：列「%3」は不明か、重複しています。使用できる列は %4 で、カンマで区切ります</translation>
+        <translation>%1、%2行目：列「%3」は不明か、重複しています。使用できる列は%4で、カンマで区切ります</translation>
     </message>
     <message>
         <source>%1, line %2: the line has %3 cells; it must have %4, like the header</source>
@@ -4044,11 +4000,11 @@
     </message>
     <message>
         <source>%1, line %2: %3 is not valid; the valid range is %4</source>
-        <translation>%1、%2行目：%3 は指定できません。有効な範囲は %4 です</translation>
+        <translation>%1、%2行目：%3は指定できません。有効な範囲は%4です</translation>
     </message>
     <message>
         <source>%1 of the %2 layer is %3; it must be between %4 and %5.</source>
-        <translation>%2 層の %1 が%3になっています。%4～%5の範囲で指定してください。</translation>
+        <translation>%2層の%1が%3になっています。%4～%5の範囲で指定してください。</translation>
     </message>
     <message>
         <source>%1: the %2 × %2 kernel is larger than its input of %3 × %4 pixels. Use a smaller kernel, fewer layers before it, or larger images.</source>
@@ -4056,7 +4012,7 @@
     </message>
     <message>
         <source>%1 is %2; the dropout rate must be at least 0 and less than 1.</source>
-        <translation>%1 が%2になっています。ドロップアウト率は0以上1未満で指定してください。</translation>
+        <translation>%1が%2になっています。ドロップアウト率は0以上1未満で指定してください。</translation>
     </message>
     <message>
         <source>Softmax regression: a single linear layer. It is the fastest model, and its loss is convex.</source>
@@ -4072,7 +4028,7 @@
     </message>
     <message>
         <source>The seven-layer convolutional network from the EASGD paper, for color images of about 28 × 28 pixels.</source>
-        <translation>EASGD の論文で使われた7層の畳み込みネットワークです。28×28画素程度のカラー画像に適しています。</translation>
+        <translation>EASGDの論文で使われた7層の畳み込みネットワークです。28×28画素程度のカラー画像に適しています。</translation>
     </message>
     <message>
         <source>Convolutional network that scales with the image size, for your grayscale or color images of 8 to 224 pixels per side.</source>
@@ -4084,7 +4040,7 @@
     </message>
     <message>
         <source>model.id &quot;%1&quot; is unknown; use one of %2, or specify model.layers.</source>
-        <translation>model.id「%1」は存在しません。%2 のいずれかを指定するか、model.layers で層を指定してください。</translation>
+        <translation>model.id「%1」は存在しません。%2のいずれかを指定するか、model.layersで層を指定してください。</translation>
     </message>
     <message>
         <source>Classification requires at least 2 classes, but the dataset has %1.</source>
@@ -4096,7 +4052,7 @@
     </message>
     <message>
         <source>training.precision: bf16 requires AVX-512, which this processor does not support. Choose f32 or auto.</source>
-        <translation>training.precision：このCPUは AVX-512 に対応していないため、bf16 を使用できません。f32 または auto を選択してください。</translation>
+        <translation>training.precision：このCPUはAVX-512に対応していないため、bf16を使用できません。f32またはautoを選択してください。</translation>
     </message>
     <message>
         <source>The model could not be initialized on this PC. oneDNN reported &quot;%1&quot;.</source>
@@ -4104,15 +4060,15 @@
     </message>
     <message>
         <source>%1: a %2 layer requires image input, but the preceding layers output a flat vector. Move it before the flatten and linear layers.</source>
-        <translation>%1：%2 層の入力は画像である必要がありますが、前段の出力がベクトルになっています。flatten 層と linear 層より前に配置してください。</translation>
+        <translation>%1：%2層の入力は画像である必要がありますが、前段の出力がベクトルになっています。flatten層とlinear層より前に配置してください。</translation>
     </message>
     <message>
         <source>model.layers has %1 entries; it must have between 1 and %2.</source>
-        <translation>model.layers の層が%1個あります。1～%2個で指定してください。</translation>
+        <translation>model.layersの層が%1個あります。1～%2個で指定してください。</translation>
     </message>
     <message>
         <source>model.layers ends with a %1 layer; the last layer must be linear, with one output per class.</source>
-        <translation>model.layers の最後が %1 層です。最後の層は、クラスごとに1つの値を出力する linear 層にしてください。</translation>
+        <translation>model.layersの最後が%1層です。最後の層は、クラスごとに1つの値を出力するlinear層にしてください。</translation>
     </message>
     <message>
         <source>Images of %1 × %2 pixels with %3 channels cannot be used; an image must have at least one pixel and at most %4 values.</source>
@@ -4124,15 +4080,15 @@
     </message>
     <message>
         <source>model.layers[%1] requires images, but the data is a table; use only linear, relu and dropout layers</source>
-        <translation>model.layers[%1] は画像用の層のため、表データには使用できません。linear、relu、dropout を使用してください</translation>
+        <translation>model.layers[%1]は画像用の層のため、表データには使用できません。linear、relu、dropoutを使用してください</translation>
     </message>
     <message>
         <source>model.id: %1 requires images, but the data is a table; use one of %2</source>
-        <translation>model.id：%1 は画像用のモデルのため、表データには使用できません。%2 のいずれかを指定してください</translation>
+        <translation>model.id：%1は画像用のモデルのため、表データには使用できません。%2のいずれかを指定してください</translation>
     </message>
     <message>
         <source>training.augment applies only to images, but the data is a table; remove it</source>
-        <translation>training.augment は画像用の設定のため、表データには使用できません。設定を削除してください</translation>
+        <translation>training.augmentは画像用の設定のため、表データには使用できません。設定を削除してください</translation>
     </message>
     <message>
         <source>Baseline without communication: each worker trains only on its own data.</source>
@@ -4152,19 +4108,19 @@
     </message>
     <message>
         <source>Centralized training (pooled) runs on one PC only: it needs all the data in one place, and data never leaves its PC.</source>
-        <translation>「1か所に集約して学習」（pooled）は1台のPCでのみ実行できます。複数のPCでの実行では、データを各PCの外に送信しないためです。</translation>
+        <translation>「1か所に集約して学習」（pooled）は1台のPCでのみ実行できます。複数台のPCでの実行では、データを各PCの外に送信しないためです。</translation>
     </message>
     <message>
         <source>Adaptive p</source>
-        <translation>p の自動調整</translation>
+        <translation>pの自動調整</translation>
     </message>
     <message>
         <source>How the gossip probability p adapts. none keeps it fixed. consensus raises it when received models are far from the worker&apos;s own. network matches it to the link capacity. schedule moves it from its initial to its final value. tokens keeps traffic within a budget.</source>
-        <translation>ゴシップ確率 p の調整方法です。「コンセンサス距離」は受信したモデルとの差が大きいほど p を上げ、「回線の容量」は送信できる量に合わせます。「スケジュール」は初期値から最終値まで変化させ、「通信量の上限」は指定した通信量以内に抑えます。</translation>
+        <translation>ゴシップ確率pの調整方法です。「コンセンサス距離」は受信したモデルとの差が大きいほどpを上げ、「回線の容量」は送信できる量に合わせます。「スケジュール」は初期値から最終値まで変化させ、「通信量の上限」は指定した通信量以内に抑えます。</translation>
     </message>
     <message>
         <source>Minimum p</source>
-        <translation>p の下限</translation>
+        <translation>pの下限</translation>
     </message>
     <message>
         <source>Lower bound of the adaptive gossip probability.</source>
@@ -4172,7 +4128,7 @@
     </message>
     <message>
         <source>Maximum p</source>
-        <translation>p の上限</translation>
+        <translation>pの上限</translation>
     </message>
     <message>
         <source>Upper bound of the adaptive gossip probability.</source>
@@ -4184,11 +4140,11 @@
     </message>
     <message>
         <source>The distance between models, relative to their norm, that p is adjusted to maintain.</source>
-        <translation>モデル間の距離の目標値です。モデルのノルムに対する比で指定し、この値を保つように p を調整します。</translation>
+        <translation>モデル間の距離の目標値です。モデルのノルムに対する比で指定し、この値を保つようにpを調整します。</translation>
     </message>
     <message>
         <source>Final p</source>
-        <translation>p の最終値</translation>
+        <translation>pの最終値</translation>
     </message>
     <message>
         <source>Gossip probability at the end of the schedule. It can be lower or higher than the initial value.</source>
@@ -4200,7 +4156,7 @@
     </message>
     <message>
         <source>Number of local steps after which a worker&apos;s p reaches its final value.</source>
-        <translation>各PCの p が最終値に達するまでのステップ数です。</translation>
+        <translation>各PCのpが最終値に達するまでのステップ数です。</translation>
     </message>
     <message>
         <source>Traffic budget per worker</source>
@@ -4224,7 +4180,7 @@
     </message>
     <message>
         <source>Asynchronous gossip: after each step, a worker pushes its model to one random peer with probability p. No worker waits and there is no server.</source>
-        <translation>非同期のゴシップ方式です。各PCがステップごとに確率 p で、ランダムに選んだ1台へモデルを送信します。待ち合わせがなく、サーバーも不要です。</translation>
+        <translation>非同期のゴシップ方式です。各PCがステップごとに確率pで、ランダムに選んだ1台へモデルを送信します。待ち合わせがなく、サーバーも不要です。</translation>
     </message>
     <message>
         <source>Pushes per step, sent at regular intervals: 0.25 is one push every fourth step. Higher values keep the models closer but use more bandwidth.</source>
@@ -4236,7 +4192,7 @@
     </message>
     <message>
         <source>Gossip Lab&apos;s variant of GoSGD: each worker pushes its model to its peers in turn, at regular intervals. This evens out the workers&apos; influence, which helps on non-IID data. No worker waits and there is no server.</source>
-        <translation>GoSGD をもとにした Gossip Lab 独自の方式です。各PCが一定間隔で、相手を順番に替えながらモデルを送信します。各PCの影響が均等になるため、非IID（データの偏り）に適しています。待ち合わせがなく、サーバーも不要です。</translation>
+        <translation>GoSGDをもとにしたGossip Lab独自の方式です。各PCが一定間隔で、相手を順番に替えながらモデルを送信します。各PCの影響が均等になるため、非IID（データの偏り）に適しています。待ち合わせがなく、サーバーも不要です。</translation>
     </message>
     <message>
         <source>Unweighted push gossip</source>
@@ -4244,7 +4200,7 @@
     </message>
     <message>
         <source>GoSGD without push-sum weights: the receiver averages the two models equally. No worker waits, but the global average drifts with every push.</source>
-        <translation>GoSGD から重み w を除いた方式で、受信側は2つのモデルを単純平均します。待ち合わせはありませんが、送信のたびに全体の平均が少しずつずれます。</translation>
+        <translation>GoSGDから重みwを除いた方式で、受信側は2つのモデルを単純平均します。待ち合わせはありませんが、送信のたびに全体の平均が少しずつずれます。</translation>
     </message>
     <message>
         <source>Elastic Gossip</source>
@@ -4256,7 +4212,7 @@
     </message>
     <message>
         <source>Moving rate ρ</source>
-        <translation>移動率 ρ</translation>
+        <translation>移動率ρ</translation>
     </message>
     <message>
         <source>How far the two models move toward each other. At 0.5 they meet at their average.</source>
@@ -4276,7 +4232,7 @@
     </message>
     <message>
         <source>Stochastic Gradient Push: at every step, each worker pushes half of its push-sum weight to the next peer in turn, which keeps the average unbiased on directed graphs. It sends one model per step and waits briefly unless communication is overlapped.</source>
-        <translation>Stochastic Gradient Push です。各PCが毎ステップ、プッシュサムの重み w の半分を順番に次の相手へ送り、一方向の回線でも平均を正しく保ちます。1ステップにモデル1個分を通信し、通信を並行させない場合は短い待ちが生じます。</translation>
+        <translation>Stochastic Gradient Pushです。各PCが毎ステップ、Push-sumの重みwの半分を順番に次の相手へ送り、一方向の回線でも平均を正しく保ちます。1ステップにモデル1個分を通信し、通信を並行させない場合は短い待ちが生じます。</translation>
     </message>
     <message>
         <source>Overlap communication</source>
@@ -4288,7 +4244,7 @@
     </message>
     <message>
         <source>Consensus step size γ</source>
-        <translation>合意のステップ幅 γ</translation>
+        <translation>合意のステップ幅γ</translation>
     </message>
     <message>
         <source>How far a worker moves toward its neighbors&apos; public copies at each step. Stronger compression requires a smaller value.</source>
@@ -4300,11 +4256,11 @@
     </message>
     <message>
         <source>How model differences are compressed: none sends them in full, top-k sends only the largest, and int8 quantizes them to 8 bits.</source>
-        <translation>モデルの差分の圧縮方法です。「なし」はそのまま、top-k は大きい差分のみ、int8 は8ビットに量子化して送信します。</translation>
+        <translation>モデルの差分の圧縮方法です。「なし」はそのまま、top-kは大きい差分のみ、int8は8ビットに量子化して送信します。</translation>
     </message>
     <message>
         <source>Top-k fraction</source>
-        <translation>top-k の割合</translation>
+        <translation>top-kの割合</translation>
     </message>
     <message>
         <source>Fraction of the parameters sent at each step: those that differ most from the neighbors&apos; copy.</source>
@@ -4320,11 +4276,11 @@
     </message>
     <message>
         <source>CHOCO-SGD (choco) runs on one PC only: between real PCs, its sparse updates would be sent as full models. Try d-psgd with network.compression.</source>
-        <translation>CHOCO-SGD（choco）は1台のPCでのみ実行できます。実際の回線では、圧縮した差分もモデル全体と同じ通信量になるためです。d-psgd と network.compression の併用をお試しください。</translation>
+        <translation>CHOCO-SGD（choco）は1台のPCでのみ実行できます。実際の回線では、圧縮した差分もモデル全体と同じ通信量になるためです。d-psgdとnetwork.compressionの併用をお試しください。</translation>
     </message>
     <message>
         <source>Fan-out s</source>
-        <translation>送信先の台数 s</translation>
+        <translation>送信先の台数s</translation>
     </message>
     <message>
         <source>Number of random peers that each model or fragment is sent to.</source>
@@ -4356,7 +4312,7 @@
     </message>
     <message>
         <source>DivShare (divshare) runs on one PC only: it schedules fragments by link bandwidth, which is unknown on a real network. Try epidemic.</source>
-        <translation>DivShare（divshare）は1台のPCでのみ実行できます。帯域幅に合わせて断片を送信する方式で、実際の回線では帯域幅を把握できないためです。epidemic をお試しください。</translation>
+        <translation>DivShare（divshare）は1台のPCでのみ実行できます。帯域幅に合わせて断片を送信する方式で、実際の回線では帯域幅を把握できないためです。epidemicをお試しください。</translation>
     </message>
     <message>
         <source>Gossip probability</source>
@@ -4364,11 +4320,11 @@
     </message>
     <message>
         <source>Probability p that a worker gossips with a random peer after a step. Higher values keep the models closer but use more bandwidth.</source>
-        <translation>各ステップのあとに、ランダムな1台とモデルを交換する確率 p です。高いほどモデルのばらつきが小さくなり、通信量が増えます。</translation>
+        <translation>各ステップのあとに、ランダムな1台とモデルを交換する確率pです。高いほどモデルのばらつきが小さくなり、通信量が増えます。</translation>
     </message>
     <message>
         <source>Local steps τ</source>
-        <translation>ローカルステップ数 τ</translation>
+        <translation>ローカルステップ数τ</translation>
     </message>
     <message>
         <source>Local steps between communication rounds. More steps save bandwidth but let the models drift apart.</source>
@@ -4432,7 +4388,7 @@
     </message>
     <message>
         <source>Local SGD with an outer momentum step on the averaged update, designed for infrequent communication. Every round waits for the slowest worker, and one crash stalls all workers.</source>
-        <translation>Local SGD の平均にモーメンタムを加えた、通信頻度が低い場合向けの方式です。ラウンドごとに最も遅いPCを待ち、1台が停止すると全体が止まります。</translation>
+        <translation>Local SGDの平均にモーメンタムを加えた、通信頻度が低い場合向けの方式です。ラウンドごとに最も遅いPCを待ち、1台が停止すると全体が止まります。</translation>
     </message>
     <message>
         <source>Partners</source>
@@ -4448,7 +4404,7 @@
     </message>
     <message>
         <source>Uses DiLoCo&apos;s rounds and outer momentum, but each worker averages only with one random partner or with its neighbors. Traffic is low and there is no server, but partners wait for each other.</source>
-        <translation>DiLoCo と同様のラウンドとモーメンタムを使い、ランダムな1台または隣接PCとだけ平均します。通信量が少なくサーバーも不要ですが、相手との待ち合わせが生じます。</translation>
+        <translation>DiLoCoと同様のラウンドとモーメンタムを使い、ランダムな1台または隣接PCとだけ平均します。通信量が少なくサーバーも不要ですが、相手との待ち合わせが生じます。</translation>
     </message>
     <message>
         <source>NoLoCo</source>
@@ -4480,7 +4436,7 @@
     </message>
     <message>
         <source>Moving rate α</source>
-        <translation>移動率 α</translation>
+        <translation>移動率α</translation>
     </message>
     <message>
         <source>How far the worker and the server move toward each other at each exchange. 0 uses 0.9 divided by the number of workers.</source>
@@ -4488,11 +4444,11 @@
     </message>
     <message>
         <source>Elastic penalty ρ</source>
-        <translation>弾性係数 ρ</translation>
+        <translation>弾性係数ρ</translation>
     </message>
     <message>
         <source>Sets the moving rate as in the paper: α = ρ × learning rate. 0 turns this off.</source>
-        <translation>論文と同様に、移動率を α = ρ × 学習率 で決めます。0で無効になります。</translation>
+        <translation>論文と同様に、移動率をα = ρ×学習率で決めます。0で無効になります。</translation>
     </message>
     <message>
         <source>EASGD</source>
@@ -4504,7 +4460,7 @@
     </message>
     <message>
         <source>Momentum δ</source>
-        <translation>モーメンタム δ</translation>
+        <translation>モーメンタムδ</translation>
     </message>
     <message>
         <source>Nesterov momentum of the workers, which replaces the training momentum. High values require a small learning rate.</source>
@@ -4516,7 +4472,7 @@
     </message>
     <message>
         <source>EASGD with Nesterov momentum on the workers. Of the server-based protocols it copes best with infrequent communication, but it needs a smaller learning rate and the server remains a bottleneck.</source>
-        <translation>EASGD の各PCにNesterovモーメンタムを加えた方式です。サーバーを使う方式の中では通信頻度の低さに最も強い一方、小さい学習率が必要で、サーバーに通信が集中します。</translation>
+        <translation>EASGDの各PCにNesterovモーメンタムを加えた方式です。サーバーを使う方式の中では通信頻度の低さに最も強い一方、小さい学習率が必要で、サーバーに通信が集中します。</translation>
     </message>
     <message>
         <source>Downpour SGD</source>
@@ -4540,7 +4496,7 @@
     </message>
     <message>
         <source>Each worker takes τ local steps, and then all workers average their models, as in federated averaging (FedAvg). Traffic is low, but every round waits for the slowest worker, and one crash stalls all workers.</source>
-        <translation>各PCが τ ステップ学習するごとに全PCでモデルを平均する、連合学習の FedAvg と同様の方式です。通信量は少ない一方、ラウンドごとに最も遅いPCを待ち、1台が停止すると全体が止まります。</translation>
+        <translation>各PCがτステップ学習するごとに全PCでモデルを平均する、連合学習のFedAvgと同様の方式です。通信量は少ない一方、ラウンドごとに最も遅いPCを待ち、1台が停止すると全体が止まります。</translation>
     </message>
     <message>
         <source>D-PSGD</source>
@@ -4556,11 +4512,11 @@
     </message>
     <message>
         <source>Gossip with periodic global averaging: neighbors average at every step, and all workers average every H steps. It keeps large, sparse networks close to consensus, but all workers wait for each other.</source>
-        <translation>毎ステップ隣接PCと平均し、H ステップごとに全PCで平均する方式です。大規模で疎なネットワークでもばらつきを抑えられますが、全PCの待ち合わせが生じます。</translation>
+        <translation>毎ステップ隣接PCと平均し、Hステップごとに全PCで平均する方式です。大規模で疎なネットワークでもばらつきを抑えられますが、全PCの待ち合わせが生じます。</translation>
     </message>
     <message>
         <source>Global averaging period H</source>
-        <translation>全体平均の間隔 H</translation>
+        <translation>全体平均の間隔H</translation>
     </message>
     <message>
         <source>Number of steps between global averages. 1 averages globally at every step.</source>
@@ -4768,7 +4724,7 @@
     </message>
     <message>
         <source>%1 · %2 workers · %3 · seed %4</source>
-        <translation>%1 · PC %2台 · %3 · シード %4</translation>
+        <translation>%1 · PC %2台 · %3 · シード%4</translation>
     </message>
     <message>
         <source>Which of %1 protocols gives the most accurate model, and with how much traffic?</source>
@@ -4804,15 +4760,15 @@
     </message>
     <message>
         <source>No run in %1 has finished, so there is no model.</source>
-        <translation>%1 には完了した実行がないため、モデルがありません。</translation>
+        <translation>%1には完了した実行がないため、モデルがありません。</translation>
     </message>
     <message>
         <source>The model in %1 was trained on a table, so there are no images to show.</source>
-        <translation>%1 のモデルは表データで学習したため、掲載できる画像はありません。</translation>
+        <translation>%1のモデルは表データで学習したため、掲載できる画像はありません。</translation>
     </message>
     <message>
         <source>The model in %1 was trained on different images.</source>
-        <translation>%1 のモデルは別の画像で学習されています。</translation>
+        <translation>%1のモデルは別の画像で学習されています。</translation>
     </message>
     <message>
         <source>Most confident errors</source>
@@ -4840,7 +4796,7 @@
     </message>
     <message>
         <source>The run in %1 was interrupted before anything was recorded; there is nothing to report.</source>
-        <translation>%1 の実行は記録の開始前に中断されたため、報告書を作成できません。</translation>
+        <translation>%1の実行は記録の開始前に中断されたため、報告書を作成できません。</translation>
     </message>
     <message>
         <source>Compute time</source>
@@ -5140,7 +5096,7 @@
     </message>
     <message>
         <source>The command below reproduces the study. If it names scenario.json, first save the output of “gossiplab-cli show” for this report under that name. Prices are in the study&apos;s folder.</source>
-        <translation>次のコマンドで再現できます。コマンドに scenario.json が含まれる場合は、本報告書に対する「gossiplab-cli show」の出力を、あらかじめその名前で保存してください。単価は導入評価の結果フォルダーにあります。</translation>
+        <translation>次のコマンドで再現できます。コマンドにscenario.jsonが含まれる場合は、本報告書に対する「gossiplab-cli show」の出力を、あらかじめその名前で保存してください。単価は導入評価の結果フォルダーにあります。</translation>
     </message>
     <message>
         <source>Study report (synthetic data): %1</source>
@@ -5160,11 +5116,11 @@
     </message>
     <message>
         <source>The study in %1 has no gossip model whose errors could be shown.</source>
-        <translation>%1 の導入評価にはゴシップ方式のモデルがないため、誤判定の例を掲載できません。</translation>
+        <translation>%1の導入評価にはゴシップ方式のモデルがないため、誤判定の例を掲載できません。</translation>
     </message>
     <message>
         <source>No run of the sweep in %1 has finished yet; there is nothing to report.</source>
-        <translation>%1 のパラメータ探索には完了した実行がないため、報告書を作成できません。</translation>
+        <translation>%1のパラメータ探索には完了した実行がないため、報告書を作成できません。</translation>
     </message>
     <message>
         <source>Traffic to %1</source>
@@ -5224,7 +5180,7 @@
     </message>
     <message>
         <source>Seed %1 (used in the lesson)</source>
-        <translation>シード %1（教材で使用）</translation>
+        <translation>シード%1（教材で使用）</translation>
     </message>
     <message>
         <source>What you tried</source>
@@ -5232,11 +5188,11 @@
     </message>
     <message>
         <source>What you found</source>
-        <translation>わかったこと</translation>
+        <translation>分かったこと</translation>
     </message>
     <message>
         <source>Prediction [%]</source>
-        <translation>予想 [%]</translation>
+        <translation>予想［%］</translation>
     </message>
     <message>
         <source>Measured result</source>
@@ -5256,23 +5212,23 @@
     </message>
     <message>
         <source>Measured on this PC. The other seeds show the run-to-run variation.</source>
-        <translation>このPCでの測定値です。ほかのシードの結果から、実行ごとのばらつきがわかります。</translation>
+        <translation>このPCでの測定値です。ほかのシードの結果から、実行ごとのばらつきが分かります。</translation>
     </message>
     <message>
         <source>The run in %1 cannot be resumed: it has no checkpoint</source>
-        <translation>%1 の実行はチェックポイントがないため、再開できません</translation>
+        <translation>%1の実行はチェックポイントがないため、再開できません</translation>
     </message>
     <message>
         <source>The run in %1 used a different %2; only the stop limits and the data location may change</source>
-        <translation>%1 の実行とは %2 が異なります。変更できるのは終了条件とデータの場所のみです</translation>
+        <translation>%1の実行とは%2が異なります。変更できるのは終了条件とデータの場所のみです</translation>
     </message>
     <message>
         <source>The run in %1 used a different processor type or oneDNN version, with a different model layout. Resume it on the original PC, or start a new run.</source>
-        <translation>%1 の実行時とはプロセッサーの種類または oneDNN のバージョンが異なり、モデルの形式に互換性がありません。元のPCで再開するか、最初から実行してください。</translation>
+        <translation>%1の実行時とはCPUの種類またはoneDNNのバージョンが異なり、モデルの形式に互換性がありません。元のPCで再開するか、最初から実行してください。</translation>
     </message>
     <message>
         <source>The run in %1 cannot be resumed from its checkpoint: %2</source>
-        <translation>%1 の実行をチェックポイントから再開できません：%2</translation>
+        <translation>%1の実行をチェックポイントから再開できません：%2</translation>
     </message>
     <message>
         <source>A momentum of %1 makes updates up to %2 times as large.</source>
@@ -5336,11 +5292,11 @@
     </message>
     <message>
         <source>The folder of a run on several PCs keeps only model.onnx. Export local models from the window that is connected to the run.</source>
-        <translation>複数台のPCでの実行では、フォルダーに model.onnx のみ保存されます。各PCのモデルは、実行に接続中のウィンドウから保存してください。</translation>
+        <translation>複数台のPCでの実行では、フォルダーにmodel.onnxのみ保存されます。各PCのモデルは、実行に接続中のウィンドウから保存してください。</translation>
     </message>
     <message>
         <source>The run in %1 is finished; to continue it, raise a stop limit</source>
-        <translation>%1 の実行は完了しています。続行するには終了条件の値を大きくしてください</translation>
+        <translation>%1の実行は完了しています。続行するには終了条件の値を大きくしてください</translation>
     </message>
     <message>
         <source>No worker could continue, and no recovery is scheduled.</source>
@@ -5360,11 +5316,11 @@
     </message>
     <message>
         <source>This PC has left the run, which was not stopped on the other PCs.</source>
-        <translation>このPCは実行から離脱しました。ほかのPCは停止していません。</translation>
+        <translation>このPCは実行から離脱しました。ほかのPCでは実行を終了していません。</translation>
     </message>
     <message>
         <source>The run was stopped by the user.</source>
-        <translation>実行を手動で停止しました。</translation>
+        <translation>実行を手動で終了しました。</translation>
     </message>
     <message>
         <source>%1 However, the training of %2 of %3 workers diverged under the Byzantine fault.</source>
@@ -5376,7 +5332,7 @@
     </message>
     <message>
         <source>These data have no validation set; set dataset.split.validation_share to create one.</source>
-        <translation>検証データがありません。dataset.split.validation_share を設定してください。</translation>
+        <translation>検証データがありません。dataset.split.validation_shareを設定してください。</translation>
     </message>
     <message>
         <source>The evaluation was canceled.</source>
@@ -5388,7 +5344,7 @@
     </message>
     <message>
         <source>This scenario is for several PCs: start it with Run ▸ Several PCs… or gossiplab-cli control, or choose another clock.</source>
-        <translation>このシナリオは複数台のPC用です。メニューの「複数台のPC…」か gossiplab-cli control で開始するか、clock の設定を変更してください。</translation>
+        <translation>このシナリオは複数台のPC用です。「実行」▸「複数台のPCで実行…」かgossiplab-cli controlで開始するか、「時間の基準」を変更してください。</translation>
     </message>
     <message>
         <source>Training needs a dataset, but none was loaded.</source>
@@ -5412,39 +5368,39 @@
     </message>
     <message>
         <source>This PC&apos;s local model is in %1. It is not the averaged model of all sites.</source>
-        <translation>このPCのモデルを %1 に保存しました。全拠点の共同モデルではありません。</translation>
+        <translation>このPCのモデルを%1に保存しました。全拠点の共同モデルではありません。</translation>
     </message>
     <message>
         <source>The averaged model is in %1, and the results per site are in sites.csv beside it.</source>
-        <translation>共同モデルを %1 に保存しました。拠点別の結果は、同じフォルダーの sites.csv にあります。</translation>
+        <translation>共同モデルを%1に保存しました。拠点別の結果は、同じフォルダーのsites.csvにあります。</translation>
     </message>
     <message>
         <source>%1, line %2: invalid line; it and all following lines were skipped.</source>
-        <translation>%1 の%2行目は形式が正しくないため、以降の行は読み込みませんでした。</translation>
+        <translation>%1の%2行目は形式が正しくないため、以降の行は読み込みませんでした。</translation>
     </message>
     <message>
         <source>%1 has no valid metrics.csv; choose a run folder.</source>
-        <translation>%1 に有効な metrics.csv がありません。結果フォルダーを選択してください。</translation>
+        <translation>%1に有効なmetrics.csvがありません。結果フォルダーを選択してください。</translation>
     </message>
     <message>
         <source>%1 has an unexpected format and was skipped.</source>
-        <translation>%1 は形式が正しくないため、読み込みませんでした。</translation>
+        <translation>%1は形式が正しくないため、読み込みませんでした。</translation>
     </message>
     <message>
         <source>%1 has no scenario.json; choose a run folder.</source>
-        <translation>%1 に scenario.json がありません。結果フォルダーを選択してください。</translation>
+        <translation>%1にscenario.jsonがありません。結果フォルダーを選択してください。</translation>
     </message>
     <message>
         <source>The run folder %1 cannot be created: %2; choose another location</source>
-        <translation>結果フォルダー %1 を作成できません：%2。別の場所を選択してください</translation>
+        <translation>結果フォルダー%1を作成できません：%2。別の場所を選択してください</translation>
     </message>
     <message>
         <source>The run folder %1 is not empty; choose a new or empty folder</source>
-        <translation>結果フォルダー %1 は空ではありません。新しいフォルダーか空のフォルダーを選択してください</translation>
+        <translation>結果フォルダー%1は空ではありません。新しいフォルダーか空のフォルダーを選択してください</translation>
     </message>
     <message>
         <source>%1: this key is required for a %2 layer; it must be between %3 and %4</source>
-        <translation>%1：%2 層にはこのキーが必要です。%3～%4の範囲で指定してください</translation>
+        <translation>%1：%2層にはこのキーが必要です。%3～%4の範囲で指定してください</translation>
     </message>
     <message>
         <source>%1: the list is empty; it must contain at least one number</source>
@@ -5452,7 +5408,7 @@
     </message>
     <message>
         <source>%1: the list is empty; specify 1 to %2 layers, or use a model id instead</source>
-        <translation>%1：リストが空です。層を1～%2個指定するか、モデルの id を指定してください</translation>
+        <translation>%1：リストが空です。層を1～%2個指定するか、モデルのidを指定してください</translation>
     </message>
     <message>
         <source>%1: %2 is not greater than %3; the epochs must be in ascending order</source>
@@ -5464,11 +5420,11 @@
     </message>
     <message>
         <source>%1: %2 is out of range; it must be 0 (unlimited) or between %3 and %4</source>
-        <translation>%1：%2 は範囲外です。0（無制限）または%3～%4の範囲で指定してください</translation>
+        <translation>%1：%2は範囲外です。0（無制限）または%3～%4の範囲で指定してください</translation>
     </message>
     <message>
         <source>%1: this key is required for a %2 fault</source>
-        <translation>%1：障害 %2 にはこのキーが必要です</translation>
+        <translation>%1：障害%2にはこのキーが必要です</translation>
     </message>
     <message>
         <source>%1: the server is listed twice</source>
@@ -5476,23 +5432,23 @@
     </message>
     <message>
         <source>%1: specify a link either with both from and to, or with workers alone</source>
-        <translation>%1：回線は from と to の組、または workers のどちらか一方で指定してください</translation>
+        <translation>%1：回線はfromとtoの組、またはworkersのどちらか一方で指定してください</translation>
     </message>
     <message>
         <source>%1: a link fault requires from and to, or workers</source>
-        <translation>%1：回線の障害には from と to の組、または workers が必要です</translation>
+        <translation>%1：回線の障害にはfromとtoの組、またはworkersが必要です</translation>
     </message>
     <message>
         <source>%1: from and to are both %2; a link must connect two different workers</source>
-        <translation>%1：from と to がどちらも%2です。異なる2台のPCを指定してください</translation>
+        <translation>%1：fromとtoがどちらも%2です。異なる2台のPCを指定してください</translation>
     </message>
     <message>
         <source>%1: site %2 is unknown because workers.groups is empty; use lists of workers instead</source>
-        <translation>%1：workers.groups が空のため、拠点 %2 は使用できません。PC番号のリストで指定してください</translation>
+        <translation>%1：workers.groupsが空のため、拠点%2は使用できません。PC番号のリストで指定してください</translation>
     </message>
     <message>
         <source>%1: site %2 is not in workers.groups; the sites are %3</source>
-        <translation>%1：拠点 %2 は workers.groups にありません。指定できる拠点は %3 です</translation>
+        <translation>%1：拠点%2はworkers.groupsにありません。指定できる拠点は%3です</translation>
     </message>
     <message>
         <source>%1: the list is empty; it must contain lists of workers or site names</source>
@@ -5500,19 +5456,19 @@
     </message>
     <message>
         <source>%1: worker %2 is in two groups; each worker can be in only one</source>
-        <translation>%1：PC %2 が2つのグループに含まれています。どちらか一方にしてください</translation>
+        <translation>%1：PC %2が2つのグループに含まれています。どちらか一方にしてください</translation>
     </message>
     <message>
         <source>%1: a %2 fault requires at least one of latency_ms, jitter_ms, bandwidth_mbps and loss</source>
-        <translation>%1：障害 %2 には latency_ms、jitter_ms、bandwidth_mbps、loss のいずれかが必要です</translation>
+        <translation>%1：障害%2にはlatency_ms、jitter_ms、bandwidth_mbps、lossのいずれかが必要です</translation>
     </message>
     <message>
         <source>%1: %2 is not a worker index; use a number starting from 0, or &quot;others&quot;</source>
-        <translation>%1：%2 はPC番号ではありません。0から始まる番号または &quot;others&quot; を指定してください</translation>
+        <translation>%1：%2はPC番号ではありません。0から始まる番号または&quot;others&quot;を指定してください</translation>
     </message>
     <message>
         <source>%1: %2 is not a class index; use a number starting from 0</source>
-        <translation>%1：%2 はクラス番号ではありません。0から始まる番号を指定してください</translation>
+        <translation>%1：%2はクラス番号ではありません。0から始まる番号を指定してください</translation>
     </message>
     <message>
         <source>%1: this key is required for a scene</source>
@@ -5520,7 +5476,7 @@
     </message>
     <message>
         <source>%1: the text is missing; specify one per language, such as {&quot;en&quot;: …, &quot;ja&quot;: …}</source>
-        <translation>%1：テキストがありません。{&quot;en&quot;: …, &quot;ja&quot;: …} のように言語ごとに指定してください</translation>
+        <translation>%1：テキストがありません。{&quot;en&quot;: …, &quot;ja&quot;: …}のように言語ごとに指定してください</translation>
     </message>
     <message>
         <source>%1: %2 is not later than %3; the times must be in ascending order</source>
@@ -5528,7 +5484,7 @@
     </message>
     <message>
         <source>%1: %2 is not a link; use [from, to] with two worker indices starting from 0</source>
-        <translation>%1：%2 は回線の形式ではありません。0から始まるPC番号で [送信元, 送信先] と指定してください</translation>
+        <translation>%1：%2は回線の形式ではありません。0から始まるPC番号で[送信元,送信先]と指定してください</translation>
     </message>
     <message>
         <source>%1: unknown scenario key</source>
@@ -5536,7 +5492,7 @@
     </message>
     <message>
         <source>%1: %2 is too close to 0 to be represented; use 0 instead</source>
-        <translation>%1：%2 は0に近すぎて扱えません。0を指定してください</translation>
+        <translation>%1：%2は0に近すぎて扱えません。0を指定してください</translation>
     </message>
     <message>
         <source>%1: this key appears twice</source>
@@ -5564,19 +5520,19 @@
     </message>
     <message>
         <source>%1: unknown key; did you mean %2? Valid keys are %3</source>
-        <translation>%1：不明なキーです。%2 の誤りではありませんか。使用できるキーは %3 です</translation>
+        <translation>%1：不明なキーです。%2の誤りではありませんか。使用できるキーは%3です</translation>
     </message>
     <message>
         <source>%1: unknown key; valid keys are %2</source>
-        <translation>%1：不明なキーです。使用できるキーは %2 です</translation>
+        <translation>%1：不明なキーです。使用できるキーは%2です</translation>
     </message>
     <message>
         <source>%1: %2 is listed twice</source>
-        <translation>%1：%2 が重複しています</translation>
+        <translation>%1：%2が重複しています</translation>
     </message>
     <message>
         <source>%1: %2 is out of range; it must be between %3 and %4</source>
-        <translation>%1：%2 は範囲外です。%3～%4の範囲で指定してください</translation>
+        <translation>%1：%2は範囲外です。%3～%4の範囲で指定してください</translation>
     </message>
     <message>
         <source>IID (uniform)</source>
@@ -5740,7 +5696,7 @@
     </message>
     <message>
         <source>top-k sparsification</source>
-        <translation>top-k スパース化</translation>
+        <translation>top-kスパース化</translation>
     </message>
     <message>
         <source>by consensus distance</source>
@@ -5784,7 +5740,7 @@
     </message>
     <message>
         <source>real time (multiple PCs)</source>
-        <translation>実時間（複数のPC）</translation>
+        <translation>実時間（複数台のPC）</translation>
     </message>
     <message>
         <source>softmax regression</source>
@@ -5856,7 +5812,7 @@
     </message>
     <message>
         <source>Scheduled faults</source>
-        <translation>障害の予定</translation>
+        <translation>障害の予約</translation>
     </message>
     <message>
         <source>auto (fastest)</source>
@@ -5864,11 +5820,11 @@
     </message>
     <message>
         <source>name: %1 cannot be used as a folder name; it must not contain / or \ or begin with a dot</source>
-        <translation>name：%1 はフォルダー名に使用できません。/ と \ を含まず、ピリオドで始まらない名前にしてください</translation>
+        <translation>name：%1はフォルダー名に使用できません。/と\を含まず、ピリオドで始まらない名前にしてください</translation>
     </message>
     <message>
         <source>Fraction of training samples whose label is replaced with a random wrong class. To set it per worker, use indices starting from 0: {&quot;3&quot;: 0.4}.</source>
-        <translation>学習データのうち、ラベルをランダムに誤ったクラスへ置き換える割合です。PCごとに設定する場合は、0から始まる番号で {&quot;3&quot;: 0.4} のように指定します。</translation>
+        <translation>学習データのうち、ラベルをランダムに誤ったクラスへ置き換える割合です。PCごとに設定する場合は、0から始まる番号で{&quot;3&quot;: 0.4}のように指定します。</translation>
     </message>
     <message>
         <source>Data distribution</source>
@@ -5896,7 +5852,7 @@
     </message>
     <message>
         <source>Power-law exponent: the share of worker k is proportional to 1 / (k + 1) raised to this power. 0 gives equal shares.</source>
-        <translation>k番目のPCのデータ量が、k+1 のこの値乗に反比例します。0で均等になります。</translation>
+        <translation>べき乗則の指数です。k番目のPCのデータ量は、(k+1)をこの指数で累乗した値に反比例します。0で均等になります。</translation>
     </message>
     <message>
         <source>Initial values</source>
@@ -5912,7 +5868,7 @@
     </message>
     <message>
         <source>Short name of the scenario, also used to name the run folder.</source>
-        <translation>シナリオの短い名前です。結果を保存するフォルダーの名前にも使われます。</translation>
+        <translation>シナリオの短い名前です。結果フォルダーの名前にも使われます。</translation>
     </message>
     <message>
         <source>Random seed. The same seed gives the same initial model, data distribution and mini-batches.</source>
@@ -5968,7 +5924,7 @@
     </message>
     <message>
         <source>%1: %2 is not valid; it must be &quot;auto&quot; or [height, width] in pixels</source>
-        <translation>%1：%2 は指定できません。&quot;auto&quot; または画素数で [高さ, 幅] を指定してください</translation>
+        <translation>%1：%2は指定できません。&quot;auto&quot;または画素数で[高さ,幅]を指定してください</translation>
     </message>
     <message>
         <source>%1: the list is empty; it must contain class names as they appear in the data</source>
@@ -5976,19 +5932,19 @@
     </message>
     <message>
         <source>%1: %2 already belongs to another class</source>
-        <translation>%1：%2 はすでに別のクラスに含まれています</translation>
+        <translation>%1：%2はすでに別のクラスに含まれています</translation>
     </message>
     <message>
         <source>%1: %2 is not valid; it must be [mean, standard deviation]</source>
-        <translation>%1：%2 は指定できません。[平均, 標準偏差] の形式で指定してください</translation>
+        <translation>%1：%2は指定できません。[平均,標準偏差]の形式で指定してください</translation>
     </message>
     <message>
         <source>%1: %2 is not valid; it must be [black, white], two pixel values in ascending order</source>
-        <translation>%1：%2 は指定できません。2つの画素値を昇順で [黒, 白] と指定してください</translation>
+        <translation>%1：%2は指定できません。2つの画素値を昇順で[黒,白]と指定してください</translation>
     </message>
     <message>
         <source>%1: there are %2 categories; specify 1 to %3, plus &quot;*&quot; for all other values</source>
-        <translation>%1：カテゴリが%2個あります。指定できるのは1～%3個と、その他の値を表す &quot;*&quot; です</translation>
+        <translation>%1：カテゴリが%2個あります。指定できるのは1～%3個と、その他の値を表す&quot;*&quot;です</translation>
     </message>
     <message>
         <source>Data format</source>
@@ -6020,11 +5976,11 @@
     </message>
     <message>
         <source>For images with more than 8 bits. auto uses the range found in the dataset, ignoring outliers such as hot pixels; full uses 0 to 65535.</source>
-        <translation>8ビットを超える画像の輝度範囲です。auto はホットピクセルなどの外れ値を除いたデータ全体の範囲、full は0～65535を使用します。</translation>
+        <translation>8ビットを超える画像の輝度範囲です。autoはホットピクセルなどの外れ値を除いたデータ全体の範囲、fullは0～65535を使用します。</translation>
     </message>
     <message>
         <source>%1: %2 is not valid; use site, part or ignore, and split and class at most once each</source>
-        <translation>%1：%2 は指定できません。指定できるのは site、part、ignore と、各1回までの split、class です</translation>
+        <translation>%1：%2は指定できません。指定できるのはsite、part、ignoreと、各1回までのsplit、classです</translation>
     </message>
     <message>
         <source>Class pattern in file names</source>
@@ -6032,7 +5988,7 @@
     </message>
     <message>
         <source>A regular expression with one capture group that extracts the class from a file name, such as ^([^_]+)_. If it is empty and the folders do not define classes, a pattern is suggested.</source>
-        <translation>ファイル名からクラスを取り出す正規表現です。^([^_]+)_ のように、キャプチャグループを1つ含めます。空欄で、フォルダーからもクラスを判別できない場合は、パターンの候補を提示します。</translation>
+        <translation>ファイル名からクラスを取り出す正規表現です。^([^_]+)_のように、キャプチャグループを1つ含めます。空欄で、フォルダーからもクラスを判別できない場合は、パターンの候補を提示します。</translation>
     </message>
     <message>
         <source>File column</source>
@@ -6064,7 +6020,7 @@
     </message>
     <message>
         <source>The column of a list or table that marks each row as train, validation or test, if there is one. Leave it empty to detect it by its name.</source>
-        <translation>リストや表のうち、train、validation、test の区分が入っている列です。空欄の場合は列名から判別し、該当する列がなければ使用しません。</translation>
+        <translation>リストや表のうち、train、validation、testの区分が入っている列です。空欄の場合は列名から判別し、該当する列がなければ使用しません。</translation>
     </message>
     <message>
         <source>Missing values</source>
@@ -6076,7 +6032,7 @@
     </message>
     <message>
         <source>Character encoding of a list or table: auto, or a name such as UTF-8, Shift_JIS or Windows-1252.</source>
-        <translation>リストや表の文字コードです。auto、または UTF-8、Shift_JIS、Windows-1252 などを指定します。</translation>
+        <translation>リストや表の文字コードです。auto、またはUTF-8、Shift_JIS、Windows-1252などを指定します。</translation>
     </message>
     <message>
         <source>Delimiter</source>
@@ -6148,7 +6104,7 @@
     </message>
     <message>
         <source>For a split by part or lot: a regular expression with one capture group that extracts the part from a file name, such as ^([^_]+)_, or a column name. An empty column name means the site column.</source>
-        <translation>ファイル名から部品名を取り出す正規表現、または列名です。正規表現には ^([^_]+)_ のようにキャプチャグループを1つ含めます。列名が空欄の場合は拠点の列を使用します。</translation>
+        <translation>ファイル名から部品名を取り出す正規表現、または列名です。正規表現には^([^_]+)_のようにキャプチャグループを1つ含めます。列名が空欄の場合は拠点の列を使用します。</translation>
     </message>
     <message>
         <source>Keeps near-duplicates and samples of the same part or lot on the same side of the split, so that data leakage does not inflate the test result.</source>
@@ -6160,7 +6116,7 @@
     </message>
     <message>
         <source>The class of good parts, used to count missed defects and false alarms. Leave it empty to detect it by a name such as OK.</source>
-        <translation>良品を表すクラスです。見逃しと過検出の集計に使用します。空欄の場合は、OK などの名前から判別します。</translation>
+        <translation>良品を表すクラスです。見逃しと過検出の集計に使用します。空欄の場合は、OKなどの名前から判別します。</translation>
     </message>
     <message>
         <source>Upload and download bandwidth of each worker. 0 means unlimited.</source>
@@ -6224,7 +6180,7 @@
     </message>
     <message>
         <source>Writes the timing of every step, wait and message to timeline.csv, so that the run can be exported as a Perfetto trace.</source>
-        <translation>すべてのステップ、待機、メッセージの時刻を timeline.csv に記録します。Perfetto用のトレースとして出力できます。</translation>
+        <translation>すべてのステップ、待機、メッセージの時刻をtimeline.csvに記録します。Perfetto用のトレースとして出力できます。</translation>
     </message>
     <message>
         <source>Evaluation interval</source>
@@ -6292,7 +6248,7 @@
     </message>
     <message>
         <source>Quantizes messages to reduce traffic: none sends 32 bits per value, bf16 sends 16 and int8 about 8. Training with All-reduce SGD is never compressed.</source>
-        <translation>値を量子化して通信量を減らします。1つの値あたり、「なし」は32ビット、bf16 は16ビット、int8 は約8ビットです。All-reduce SGD による学習では圧縮しません。</translation>
+        <translation>値を量子化して通信量を減らします。1つの値あたり、「なし」は32ビット、bf16は16ビット、int8は約8ビットです。All-reduce SGDによる学習では圧縮しません。</translation>
     </message>
     <message>
         <source>Server processing time</source>
@@ -6301,10 +6257,6 @@
     <message>
         <source>Time that the server of a server-based protocol spends on each message. It handles one message at a time.</source>
         <translation>サーバーを使う方式で、メッセージ1件の処理にかかる時間です。サーバーは1件ずつ順に処理します。</translation>
-    </message>
-    <message>
-        <source>How time is measured. live uses this PC&apos;s real time. simulated uses virtual time, which is exactly reproducible and can model more workers than this PC has cores.</source>
-        <translation>実行中の時間の測り方です。「シミュレーション時間」では結果を完全に再現でき、このPCのコア数を超える台数も試せます。</translation>
     </message>
     <message>
         <source>Surface: images</source>
@@ -6336,7 +6288,7 @@
     </message>
     <message>
         <source>%1: %2 cannot be read as a table; it must be a UTF-8 CSV file of at most %3 kB</source>
-        <translation>%1：%2 を表として読み込めません。%3 kB以下のCSVファイル（UTF-8）を指定してください</translation>
+        <translation>%1：%2を表として読み込めません。%3 kB以下のCSVファイル（UTF-8）を指定してください</translation>
     </message>
     <message>
         <source>Random vertical flip</source>
@@ -6372,7 +6324,7 @@
     </message>
     <message>
         <source>balanced weights the loss so that rare classes, such as defects among many good parts, count as much as frequent ones. A scenario file can also set weights by class name: {&quot;scratch&quot;: 5}.</source>
-        <translation>「クラス均等」では、不良品などデータの少ないクラスも同等に学習されるよう、損失に重みを付けます。シナリオファイルでは {&quot;キズ&quot;: 5} のようにクラス名でも指定できます。</translation>
+        <translation>「クラス均等」では、不良品などデータの少ないクラスも同等に学習されるよう、損失に重みを付けます。シナリオファイルでは{&quot;傷&quot;: 5}のようにクラス名でも指定できます。</translation>
     </message>
     <message>
         <source>Learning rate schedule</source>
@@ -6468,7 +6420,7 @@
     </message>
     <message>
         <source>Number format of convolutions and matrix products; parameters and accumulators stay in f32. bf16 is faster on some processors and slower on others. auto times a few steps before the run and picks the faster format.</source>
-        <translation>畳み込みと行列積に使う数値形式です。パラメータと累積は常に f32 です。bf16 が速いかどうかはCPUによって異なります。「自動」では実行前に計測し、速いほうを使用します。</translation>
+        <translation>畳み込みと行列積に使う数値形式です。パラメータと累積は常にf32です。bf16が速いかどうかはCPUによって異なります。「自動」では実行前に計測し、速いほうを使用します。</translation>
     </message>
     <message>
         <source>shuffle uses each of a worker&apos;s samples equally often. balanced oversamples rare classes, such as defects among many good parts.</source>
@@ -6476,7 +6428,7 @@
     </message>
     <message>
         <source>Size of a square crop, taken at a random position for training and at the center for testing. 0 uses the whole image. Use 28 for EASGD-CNN on CIFAR-10.</source>
-        <translation>画像から切り抜く正方形の大きさです。学習時はランダムな位置、テスト時は中央を切り抜きます。0の場合は画像全体を使用します。CIFAR-10 を EASGD-CNN で学習する場合は28にします。</translation>
+        <translation>画像から切り抜く正方形の大きさです。学習時はランダムな位置、テスト時は中央を切り抜きます。0の場合は画像全体を使用します。CIFAR-10をEASGD-CNNで学習する場合は28にします。</translation>
     </message>
     <message>
         <source>Random horizontal flip</source>
@@ -6496,19 +6448,19 @@
     </message>
     <message>
         <source>The scenario is %1; it must be a JSON object such as {&quot;schema_version&quot;: 1}</source>
-        <translation>シナリオの内容が %1 です。{&quot;schema_version&quot;: 1} のようなJSONオブジェクトにしてください</translation>
+        <translation>シナリオの内容が%1です。{&quot;schema_version&quot;: 1}のようなJSONオブジェクトにしてください</translation>
     </message>
     <message>
         <source>model: both id and layers are set; use only one of them</source>
-        <translation>model：id と layers の両方が指定されています。どちらか一方にしてください</translation>
+        <translation>model：idとlayersの両方が指定されています。どちらか一方にしてください</translation>
     </message>
     <message>
         <source>%1: not a valid key path; use key=value, such as training.batch=64</source>
-        <translation>%1：キーの書式が正しくありません。training.batch=64 のように指定してください</translation>
+        <translation>%1：キーの書式が正しくありません。training.batch=64のように指定してください</translation>
     </message>
     <message>
         <source>%1: %2 is not a section, so it has no keys</source>
-        <translation>%1：%2 の下にキーはありません</translation>
+        <translation>%1：%2の下にキーはありません</translation>
     </message>
     <message>
         <source>%1: invalid value: %2</source>
@@ -6536,27 +6488,27 @@
     </message>
     <message>
         <source>%1: this site is not in workers.groups</source>
-        <translation>%1：この拠点は workers.groups にありません</translation>
+        <translation>%1：この拠点はworkers.groupsにありません</translation>
     </message>
     <message>
         <source>dataset.partition.kind: &quot;%1&quot; requires workers.groups</source>
-        <translation>dataset.partition.kind：「%1」には workers.groups が必要です</translation>
+        <translation>dataset.partition.kind：「%1」にはworkers.groupsが必要です</translation>
     </message>
     <message>
         <source>%1: missing; partition kind groups requires classes for every site</source>
-        <translation>%1：指定がありません。配分方法が groups の場合は、すべての拠点にクラスを指定してください</translation>
+        <translation>%1：指定がありません。配分方法がgroupsの場合は、すべての拠点にクラスを指定してください</translation>
     </message>
     <message>
         <source>workers.groups: worker %1 has no site; partition kind %2 requires one for every worker</source>
-        <translation>workers.groups：PC %1 がどの拠点にも属していません。配分方法が %2 の場合は、すべてのPCを拠点に割り当ててください</translation>
+        <translation>workers.groups：PC %1がどの拠点にも属していません。配分方法が%2の場合は、すべてのPCを拠点に割り当ててください</translation>
     </message>
     <message>
         <source>%1: worker %2 does not exist; the workers are numbered 0 to %3</source>
-        <translation>%1：PC %2 は存在しません。PC番号は0～%3です</translation>
+        <translation>%1：PC %2は存在しません。PC番号は0～%3です</translation>
     </message>
     <message>
         <source>dataset.label_noise: worker %1 does not exist; the workers are numbered 0 to %2</source>
-        <translation>dataset.label_noise：PC %1 は存在しません。PC番号は0～%2です</translation>
+        <translation>dataset.label_noise：PC %1は存在しません。PC番号は0～%2です</translation>
     </message>
     <message>
         <source>dataset.split: %1 for testing and %2 for validation leave no training data; their sum must be less than 1</source>
@@ -6564,39 +6516,39 @@
     </message>
     <message>
         <source>dataset.split.pattern: missing; specify a regular expression with one capture group, such as ^([^_]+)_</source>
-        <translation>dataset.split.pattern：指定がありません。^([^_]+)_ のように、キャプチャグループを1つ含む正規表現を指定してください</translation>
+        <translation>dataset.split.pattern：指定がありません。^([^_]+)_のように、キャプチャグループを1つ含む正規表現を指定してください</translation>
     </message>
     <message>
         <source>training.nesterov: Nesterov momentum requires training.momentum to be above 0</source>
-        <translation>training.nesterov：有効にするには、training.momentum を0より大きくしてください</translation>
+        <translation>training.nesterov：有効にするには、training.momentumを0より大きくしてください</translation>
     </message>
     <message>
         <source>training.class_weights: balanced cannot be combined with balanced sampling, because rare classes would be compensated twice; set it to none, or set training.sampling to shuffle</source>
-        <translation>training.class_weights：少数クラスの補正が二重になるため、クラス均等のサンプリングとは併用できません。none にするか、training.sampling を shuffle にしてください</translation>
+        <translation>training.class_weights：少数クラスの補正が二重になるため、クラス均等のサンプリングとは併用できません。noneにするか、training.samplingをshuffleにしてください</translation>
     </message>
     <message>
         <source>training.schedule: both warmup_epochs and warmup_share are set; use only one of them</source>
-        <translation>training.schedule：warmup_epochs と warmup_share の両方が設定されています。どちらか一方にしてください</translation>
+        <translation>training.schedule：warmup_epochsとwarmup_shareの両方が設定されています。どちらか一方にしてください</translation>
     </message>
     <message>
         <source>training.schedule: %1 requires the length of the run; set stop.epochs, stop.steps or training.schedule.epochs</source>
-        <translation>training.schedule：%1 には学習の長さが必要です。stop.epochs、stop.steps、training.schedule.epochs のいずれかを設定してください</translation>
+        <translation>training.schedule：%1には学習の長さが必要です。stop.epochs、stop.steps、training.schedule.epochsのいずれかを設定してください</translation>
     </message>
     <message>
         <source>workers.step_ms: &quot;measure&quot; requires the simulated clock; on the live clock, it must be between 0 and 60000</source>
-        <translation>workers.step_ms：&quot;measure&quot; はシミュレーション時間でのみ使用できます。実時間では0～60000の範囲で指定してください</translation>
+        <translation>workers.step_ms：&quot;measure&quot;はシミュレーション時間でのみ使用できます。実時間では0～60000の範囲で指定してください</translation>
     </message>
     <message>
         <source>workers.step_ms: %1 is too short for the simulated clock; it must be between %2 and 60000, or &quot;measure&quot;</source>
-        <translation>workers.step_ms：シミュレーション時間では %1 は短すぎます。%2～60000の範囲、または &quot;measure&quot; を指定してください</translation>
+        <translation>workers.step_ms：シミュレーション時間では%1は短すぎます。%2～60000の範囲、または&quot;measure&quot;を指定してください</translation>
     </message>
     <message>
         <source>topology_changes: %1 runs in synchronous rounds and requires a fixed topology; choose a protocol such as gosgd</source>
-        <translation>topology_changes：%1 は同期型の方式のため、途中でトポロジーを変更できません。gosgd などの方式を選択してください</translation>
+        <translation>topology_changes：%1は同期型の方式のため、途中でトポロジーを変更できません。gosgdなどの方式を選択してください</translation>
     </message>
     <message>
         <source>network.delivery: retransmissions would exceed the traffic budget of protocol.adapt; use best-effort</source>
-        <translation>network.delivery：再送すると protocol.adapt の通信量の上限を超えます。best-effort を指定してください</translation>
+        <translation>network.delivery：再送するとprotocol.adaptの通信量の上限を超えます。best-effortを指定してください</translation>
     </message>
     <message>
         <source>nodes.hosts: list at most %1 PCs, assign each of the workers 0 to %2 exactly once, and assign the server at most once</source>
@@ -6604,35 +6556,35 @@
     </message>
     <message>
         <source>network: a run on multiple PCs uses the real network; set latency, jitter, bandwidth, loss and server time to 0, and remove any traces</source>
-        <translation>network：複数のPCでの実行には実際の回線を使用します。遅延、ジッター、帯域幅、メッセージ欠落率、サーバーの処理時間を0にし、トレースの指定を削除してください</translation>
+        <translation>network：複数台のPCでの実行には実際の回線を使用します。遅延、ジッター、帯域幅、メッセージ欠落率、サーバーの処理時間を0にし、時系列の指定を削除してください</translation>
     </message>
     <message>
         <source>nodes.silent_s: %1 is out of range; it must be between two heartbeat intervals and nodes.dead_after_s</source>
-        <translation>nodes.silent_s：%1 は範囲外です。ハートビート間隔の2倍以上、nodes.dead_after_s 以下にしてください</translation>
+        <translation>nodes.silent_s：%1は範囲外です。ハートビート間隔の2倍以上、nodes.dead_after_s以下にしてください</translation>
     </message>
     <message>
         <source>stop.epochs: %1 cannot be used because the %2 workload has no epochs; set stop.steps or stop.seconds</source>
-        <translation>stop.epochs：%2 にはエポックがないため、%1は指定できません。stop.steps または stop.seconds を指定してください</translation>
+        <translation>stop.epochs：%2にはエポックがないため、%1は指定できません。stop.stepsまたはstop.secondsを指定してください</translation>
     </message>
     <message>
         <source>stop.target_accuracy: %1 cannot be used because the %2 workload has no accuracy; set stop.steps or stop.seconds</source>
-        <translation>stop.target_accuracy：%2 には正解率がないため、%1は指定できません。stop.steps または stop.seconds を指定してください</translation>
+        <translation>stop.target_accuracy：%2には正解率がないため、%1は指定できません。stop.stepsまたはstop.secondsを指定してください</translation>
     </message>
     <message>
         <source>protocol.id: &quot;pooled&quot; cannot be used because the %1 workload has no data to centralize</source>
-        <translation>protocol.id：%1 には集約するデータがないため、pooled は指定できません</translation>
+        <translation>protocol.id：%1には集約するデータがないため、pooledは指定できません</translation>
     </message>
     <message>
         <source>%1: %2 is not a number; it must be between %3 and %4</source>
-        <translation>%1：%2 は数値ではありません。%3～%4の範囲で指定してください</translation>
+        <translation>%1：%2は数値ではありません。%3～%4の範囲で指定してください</translation>
     </message>
     <message>
         <source>%1: %2 is not a whole number; it must be between %3 and %4</source>
-        <translation>%1：%2 は整数ではありません。%3～%4の範囲で指定してください</translation>
+        <translation>%1：%2は整数ではありません。%3～%4の範囲で指定してください</translation>
     </message>
     <message>
         <source>%1: %2 is not a string; it must be a quoted string of %3 characters</source>
-        <translation>%1：%2 は文字列ではありません。%3文字の文字列を引用符で囲んで指定してください</translation>
+        <translation>%1：%2は文字列ではありません。%3文字の文字列を引用符で囲んで指定してください</translation>
     </message>
     <message>
         <source>%1: the text is not valid UTF-8; file and folder names must also be UTF-8</source>
@@ -6644,15 +6596,15 @@
     </message>
     <message>
         <source>%1: %2 contains control characters; use printable characters only</source>
-        <translation>%1：%2 に制御文字が含まれています。制御文字を削除してください</translation>
+        <translation>%1：%2に制御文字が含まれています。制御文字を削除してください</translation>
     </message>
     <message>
         <source>%1: %2 is not an object; put keys and values in braces</source>
-        <translation>%1：%2 はオブジェクトではありません。キーと値を { } で囲んで指定してください</translation>
+        <translation>%1：%2はオブジェクトではありません。キーと値を{ }で囲んで指定してください</translation>
     </message>
     <message>
         <source>%1: %2 is not a list; put the values in square brackets</source>
-        <translation>%1：%2 はリストではありません。値を [ ] で囲んで指定してください</translation>
+        <translation>%1：%2はリストではありません。値を[ ]で囲んで指定してください</translation>
     </message>
     <message>
         <source>%1: the list has %2 entries; the limit is %3</source>
@@ -6660,11 +6612,11 @@
     </message>
     <message>
         <source>line %1, column %2: a single \ starts an escape sequence in JSON; write \\ instead, or use / in paths</source>
-        <translation>%1行%2列：JSONでは単独の \ はエスケープ文字になります。\\ と書くか、パスの区切りに / を使用してください</translation>
+        <translation>%1行%2列：JSONでは単独の\はエスケープ文字になります。\\と書くか、パスの区切りに/を使用してください</translation>
     </message>
     <message>
         <source>line %1, column %2: a string is unterminated or contains a control character; close it with a quotation mark on the same line</source>
-        <translation>%1行%2列：文字列が閉じていないか、制御文字が含まれています。同じ行の中で &quot; を閉じてください</translation>
+        <translation>%1行%2列：文字列が閉じていないか、制御文字が含まれています。同じ行の中で&quot;を閉じてください</translation>
     </message>
     <message>
         <source>line %1, column %2: the text is encoded in Shift_JIS; save the file as UTF-8</source>
@@ -6692,7 +6644,7 @@
     </message>
     <message>
         <source>line %1, column %2: the number %3 is too large</source>
-        <translation>%1行%2列：数値 %3 は大きすぎて扱えません</translation>
+        <translation>%1行%2列：数値%3は大きすぎて扱えません</translation>
     </message>
     <message>
         <source>line %1, column %2: invalid JSON; the file must contain exactly one JSON document</source>
@@ -6700,7 +6652,7 @@
     </message>
     <message>
         <source>line %1, column %2: %3 is not a JSON value; use a number such as 0.5, a string in double quotes, true, false or null</source>
-        <translation>%1行%2列：%3 はJSONの値ではありません。0.5のような数値、&quot; で囲んだ文字列、true、false、null のいずれかを指定してください</translation>
+        <translation>%1行%2列：%3はJSONの値ではありません。0.5のような数値、&quot;で囲んだ文字列、true、false、nullのいずれかを指定してください</translation>
     </message>
     <message>
         <source>Crashed</source>
@@ -6720,7 +6672,7 @@
     </message>
     <message>
         <source>%1 restarted</source>
-        <translation>%1 再起動</translation>
+        <translation>%1を再起動</translation>
     </message>
     <message>
         <source>Restart requested</source>
@@ -6788,7 +6740,7 @@
     </message>
     <message>
         <source>%1 link changed</source>
-        <translation>%1 回線変更</translation>
+        <translation>%1の回線変更</translation>
     </message>
     <message>
         <source>Network fault</source>
@@ -6832,11 +6784,11 @@
     </message>
     <message>
         <source>Gossip %1</source>
-        <translation>ゴシップ確率 %1</translation>
+        <translation>ゴシップ確率%1</translation>
     </message>
     <message>
         <source>Gossip probability %1</source>
-        <translation>ゴシップ確率 %1</translation>
+        <translation>ゴシップ確率%1</translation>
     </message>
     <message>
         <source>Gossip probability set to %1</source>
@@ -6852,15 +6804,15 @@
     </message>
     <message>
         <source>Link %1 → %2 down</source>
-        <translation>%1→%2 切断</translation>
+        <translation>%1→%2を切断</translation>
     </message>
     <message>
         <source>Link %1 → %2 changed</source>
-        <translation>%1→%2 回線変更</translation>
+        <translation>%1→%2の回線変更</translation>
     </message>
     <message>
         <source>%1 disconnected</source>
-        <translation>%1 切断</translation>
+        <translation>%1を切断</translation>
     </message>
     <message>
         <source>%1 trains on flipped labels</source>
@@ -6872,31 +6824,31 @@
     </message>
     <message>
         <source>topology.id: a torus needs rows and columns, which %1 workers cannot form. Use a workers.count that is not prime, such as 4, 6, 8, 9 or 16.</source>
-        <translation>topology.id：PC %1台では、トーラスの行と列を構成できません。workers.count を4、6、8、9、16などの素数でない値にしてください。</translation>
+        <translation>topology.id：PC %1台では、トーラスの行と列を構成できません。workers.countを4、6、8、9、16などの素数でない値にしてください。</translation>
     </message>
     <message>
         <source>topology.edge_probability: with %1, none of %2 random graphs of %3 workers was connected. Use a higher value, such as %4, or 0 for the default.</source>
-        <translation>topology.edge_probability：%1 では、PC %3台のランダムグラフを%2回生成しても連結になりませんでした。%4 などの大きい値か、既定値を表す0を指定してください。</translation>
+        <translation>topology.edge_probability：%1では、PC %3台のランダムグラフを%2回生成しても連結になりませんでした。%4などの大きい値か、既定値を表す0を指定してください。</translation>
     </message>
     <message>
         <source>topology.degree: %1 is not allowed for %2 workers. Use an even number below the number of workers.</source>
-        <translation>topology.degree：PC %2台では %1 を指定できません。台数より小さい偶数にしてください。</translation>
+        <translation>topology.degree：PC %2台では%1を指定できません。台数より小さい偶数にしてください。</translation>
     </message>
     <message>
         <source>topology.rewire: with %1 and degree %2, none of %3 random graphs of %4 workers was connected. Lower the rewiring probability or raise the degree.</source>
-        <translation>topology.rewire：確率 %1、次数 %2 では、PC %4台のランダムグラフを%3回生成しても連結になりませんでした。確率を下げるか、次数を上げてください。</translation>
+        <translation>topology.rewire：確率%1、次数%2では、PC %4台のランダムグラフを%3回生成しても連結になりませんでした。確率を下げるか、次数を上げてください。</translation>
     </message>
     <message>
         <source>%1: worker %2 cannot be linked to itself</source>
-        <translation>%1：PC %2 を自分自身には接続できません</translation>
+        <translation>%1：PC %2を自分自身には接続できません</translation>
     </message>
     <message>
         <source>%1: the link from %2 to %3 is listed twice</source>
-        <translation>%1：%2 から %3 への回線が重複しています</translation>
+        <translation>%1：%2から%3への回線が重複しています</translation>
     </message>
     <message>
         <source>topology.edges: there is no path from worker %1 to worker %2. Add links until every worker can reach every other; [from, to] is one direction.</source>
-        <translation>topology.edges：PC %1 からPC %2 への経路がありません。すべてのPCが互いに到達できるよう、回線を追加してください。[from, to] は片方向です。</translation>
+        <translation>topology.edges：PC %1からPC %2への経路がありません。すべてのPCが互いに到達できるよう、回線を追加してください。[from, to]は片方向です。</translation>
     </message>
     <message>
         <source>Edge probability</source>
@@ -6904,7 +6856,7 @@
     </message>
     <message>
         <source>Probability that two workers are linked. 0 selects 2 ln(n)/n for n workers, which almost always gives a connected graph.</source>
-        <translation>2台のPCが接続される確率です。0にすると、n 台に対して 2 ln(n)/n を使用し、ほぼ確実に連結なグラフになります。</translation>
+        <translation>2台のPCが接続される確率です。0にすると、n台に対して2 ln(n)/nを使用し、ほぼ確実に連結なグラフになります。</translation>
     </message>
     <message>
         <source>Degree</source>
@@ -6956,7 +6908,47 @@
     </message>
     <message>
         <source>A custom list of directed links, [[from, to], …]. Workers are numbered from 0.</source>
-        <translation>片方向の回線を [[from, to], …] の形式で指定します。PCの番号は0から始まります。</translation>
+        <translation>片方向の回線を[[from, to], …]の形式で指定します。PCの番号は0から始まります。</translation>
+    </message>
+    <message>
+        <source>This would take %1 runs, but the limit is %2</source>
+        <translation>実行回数が%1回になります。上限は%2回です</translation>
+    </message>
+    <message>
+        <source>The specification is %1; it must be an object such as {&quot;scenario&quot;: &quot;two-plants&quot;, &quot;keys&quot;: {&quot;protocol.probability&quot;: [0.01, 0.1]}}</source>
+        <translation>パラメータ探索の定義が%1になっています。{&quot;scenario&quot;: &quot;two-plants&quot;, &quot;keys&quot;: {&quot;protocol.probability&quot;: [0.01, 0.1]}}の形式で指定してください</translation>
+    </message>
+    <message>
+        <source>scenario: %1 is not allowed; give a scenario&apos;s name, its file, or the scenario itself</source>
+        <translation>scenario：%1は指定できません。シナリオの名前、ファイル、または内容を指定してください</translation>
+    </message>
+    <message>
+        <source>%1: the file extension selects the format; use one of %2</source>
+        <translation>%1：出力形式は拡張子で指定します。使用できる拡張子：%2</translation>
+    </message>
+    <message>
+        <source>There is no worker %1; the workers are numbered 0 to %2</source>
+        <translation>PC %1は存在しません。0～%2を指定してください</translation>
+    </message>
+    <message>
+        <source>dataset.import.good_class: there is no class %1; the classes are %2</source>
+        <translation>dataset.import.good_class：クラス%1は存在しません。指定できるクラス：%2</translation>
+    </message>
+    <message>
+        <source>dataset.scaling: it has %1 entries but needs %2, one for each channel or input of the data</source>
+        <translation>dataset.scaling：%1組あります。このデータのチャンネルまたは入力ごとに1組、合わせて%2組にしてください</translation>
+    </message>
+    <message>
+        <source>threads: %1 is out of range; it must be between 0 (one per core) and %2.</source>
+        <translation>threads：%1は指定できません。0（コア数と同じ）～%2を指定してください。</translation>
+    </message>
+    <message>
+        <source>%1: &quot;%2&quot; is not a key of a prices file; valid keys are %3.</source>
+        <translation>%1：&quot;%2&quot;は単価ファイルのキーではありません。使えるキー：%3。</translation>
+    </message>
+    <message>
+        <source>How time is measured. live uses this PC&apos;s real time. simulated uses a computed time, which is exactly reproducible and can model more workers than this PC has cores.</source>
+        <translation>実行中の時間の測り方です。「シミュレーション時間」では結果を完全に再現でき、このPCのコア数を超える台数も試せます。</translation>
     </message>
 </context>
 <context>
@@ -7051,7 +7043,7 @@
     </message>
     <message>
         <source>Resets this step and asks for a new prediction. An active run is stopped first.</source>
-        <translation>このステップを予想からやり直します。実行中の場合は終了します。</translation>
+        <translation>このステップを予想からやり直します。実行中の場合は、先に実行を終了します。</translation>
     </message>
     <message>
         <source>Leaves the lesson. Its scenario stays open.</source>
@@ -7087,7 +7079,7 @@
     </message>
     <message>
         <source>Reopens this work. File ▸ Recent lists more.</source>
-        <translation>この作業を開きます。ほかの作業は「ファイル ▸ 最近の作業」から開けます。</translation>
+        <translation>この作業を開きます。ほかの作業は「ファイル」▸「最近の作業」から開けます。</translation>
     </message>
     <message>
         <source>Shows all settings and diagnostics on every page. Hidden settings still apply in Simple mode.</source>
@@ -7147,7 +7139,7 @@
     </message>
     <message>
         <source>Shows the consensus distance, which measures how far the local models are apart. The scale is logarithmic.</source>
-        <translation>各PCのモデルのばらつきを、コンセンサス距離で表示します。縦軸は対数目盛りです。</translation>
+        <translation>各PCのモデルのばらつきを、コンセンサス距離で表示します。縦軸は対数目盛です。</translation>
     </message>
     <message>
         <source>Shows the training loss, averaged over the workers, and the test loss of the averaged model. Thin lines are single workers.</source>
@@ -7175,7 +7167,7 @@
     </message>
     <message>
         <source>Lists all events, oldest first. They are also saved in events.csv in the run folder.</source>
-        <translation>イベントを発生順に表示します。同じ内容が結果フォルダーの events.csv に保存されます。</translation>
+        <translation>イベントを発生順に表示します。同じ内容が結果フォルダーのevents.csvに保存されます。</translation>
     </message>
     <message>
         <source>Describes the measured impact of each fault. Click a sentence to mark that moment in the log.</source>
@@ -7243,7 +7235,7 @@
     </message>
     <message>
         <source>Saves the selected model as ONNX. A JSON file describes its input, and a Python script runs it without Gossip Lab.</source>
-        <translation>選択したモデルをONNX形式で保存します。入力仕様のJSONファイルと、Gossip Lab なしで判定できるPythonスクリプトも保存されます。</translation>
+        <translation>選択したモデルをONNX形式で保存します。入力仕様のJSONファイルと、Gossip Labなしで判定できるPythonスクリプトも保存されます。</translation>
     </message>
     <message>
         <source>Exports the recorded metrics for other programs. The Excel workbook contains all of them, with charts.</source>
@@ -7279,7 +7271,7 @@
     </message>
     <message>
         <source>Selects an archive, an image list or a table, which is only read and never leaves this PC. A model that you share can reveal information about the data; there is no differential privacy.</source>
-        <translation>圧縮ファイル、画像の一覧、または表を選択します。ファイルは読み取るだけで、このPCの外に出ません。ただし、共有したモデルからデータを推測される可能性はあります（差分プライバシーは非対応）。</translation>
+        <translation>圧縮ファイル、画像リスト、または表を選択します。ファイルは読み取るだけで、このPCの外に出ません。ただし、共有したモデルからデータを推測される可能性はあります（差分プライバシーは非対応）。</translation>
     </message>
     <message>
         <source>Selects the new location of the data. Classes, exclusions and the split are kept.</source>
@@ -7375,7 +7367,7 @@
     </message>
     <message>
         <source>Makes the selected column the class to predict. The other columns are the features.</source>
-        <translation>選択した列を、予測するクラスにします。ほかの列は特徴量として使用します。</translation>
+        <translation>選択した列を、判定するクラスにします。ほかの列は特徴量として使用します。</translation>
     </message>
     <message>
         <source>Marks the selected column as the site or lot. It can then be used to distribute the data to workers.</source>
@@ -7518,7 +7510,7 @@
     </message>
     <message>
         <source>%1 [%]</source>
-        <translation>%1 [%]</translation>
+        <translation>%1［%］</translation>
     </message>
     <message>
         <source>%1 %</source>
@@ -7530,7 +7522,7 @@
     </message>
     <message>
         <source>Separate models</source>
-        <translation>個別のモデル</translation>
+        <translation>個別モデル</translation>
     </message>
     <message>
         <source>Local models</source>
@@ -7542,7 +7534,7 @@
     </message>
     <message>
         <source>Target %1</source>
-        <translation>目標 %1</translation>
+        <translation>目標%1</translation>
     </message>
     <message>
         <source>Single-site limit</source>
@@ -7621,7 +7613,7 @@
     </message>
     <message>
         <source>&amp;About Gossip Lab</source>
-        <translation>Gossip Lab について(&amp;A)</translation>
+        <translation>Gossip Labについて(&amp;A)</translation>
     </message>
     <message>
         <source>&amp;Light</source>
@@ -7713,7 +7705,7 @@
     </message>
     <message>
         <source>&amp;Crash or restart the selected worker</source>
-        <translation>選択したPCを停止／復帰(&amp;C)</translation>
+        <translation>選択したPCを停止／再起動(&amp;C)</translation>
     </message>
     <message>
         <source>S&amp;low down or restore the selected worker</source>
@@ -7767,15 +7759,15 @@
     <name>gossip::ui::BudgetBox</name>
     <message>
         <source> steps</source>
-        <translation> ステップ</translation>
+        <translation>ステップ</translation>
     </message>
     <message>
         <source> s</source>
-        <translation> 秒</translation>
+        <translation>秒</translation>
     </message>
     <message>
         <source> epochs</source>
-        <translation> エポック</translation>
+        <translation>エポック</translation>
     </message>
 </context>
 <context>
@@ -7890,7 +7882,7 @@
     </message>
     <message>
         <source>Saved to %1</source>
-        <translation>%1 に保存しました</translation>
+        <translation>%1に保存しました</translation>
     </message>
     <message>
         <source>This folder has no predictions yet. A locked window saves them when the student runs the first step.</source>
@@ -7904,9 +7896,9 @@
 3. Click [Tally predictions]. Without a shared folder, collect the files and drop them on this window.</source>
         <translation>学生の予想が、設問ごとのグラフでここに表示されます。
 
-1. すべてのPCから書き込めるフォルダーを選び、上のコマンドを各PCで実行します。
-2. 設問ごとの最初の予想が、そのフォルダーに匿名で保存されます。
-3. 「予想を集計」をクリックします。共有フォルダーがない場合は、ファイルを集めてこの画面にドロップしてください。</translation>
+1.すべてのPCから書き込めるフォルダーを選び、上のコマンドを各PCで実行します。
+2.設問ごとの最初の予想が、そのフォルダーに匿名で保存されます。
+3.「予想を集計」をクリックします。共有フォルダーがない場合は、ファイルを集めてこの画面にドロップしてください。</translation>
     </message>
     <message>
         <source>Students: %1. Completed and verified: %2. Files skipped: %3.</source>
@@ -7914,7 +7906,7 @@
     </message>
     <message>
         <source>Skipped %1. %2</source>
-        <translation>%1 を除外しました。%2</translation>
+        <translation>%1を除外しました。%2</translation>
     </message>
     <message>
         <source>The lesson for the class. All settings below apply to it.</source>
@@ -8033,7 +8025,7 @@
     </message>
     <message>
         <source>Fetches the model of the last finished run and its results per site. It needs no data on this PC, and also works after the PCs were restarted.</source>
-        <translation>最後に終了した実行のモデルと拠点別の成績を取得します。このPCにデータは不要で、各PCの再起動後も使えます。</translation>
+        <translation>最後に終了した実行のモデルと拠点別の結果を取得します。このPCにデータは不要で、各PCの再起動後も使えます。</translation>
     </message>
     <message>
         <source>Close</source>
@@ -8085,7 +8077,7 @@
     </message>
     <message>
         <source>Saves a member file for one PC. Copy it to that PC yourself, and keep it as secret as a password.</source>
-        <translation>PC1台分の招待ファイルを保存します。対象のPCに直接コピーし、パスワードと同様に厳重に管理してください。</translation>
+        <translation>PC 1台分の招待ファイルを保存します。対象のPCに直接コピーし、パスワードと同様に厳重に管理してください。</translation>
     </message>
     <message>
         <source>Allow the next invited PC to start and watch runs</source>
@@ -8270,7 +8262,7 @@ gossiplab-cli node --join %1.member</translation>
     </message>
     <message>
         <source>sending corrupt data</source>
-        <translation>破損データを送信中</translation>
+        <translation>異常データを送信中</translation>
     </message>
     <message>
         <source>local model: %1</source>
@@ -8330,7 +8322,7 @@ Ctrl+クリックや範囲のドラッグで選択できます。</translation>
     </message>
     <message>
         <source>Send corrupt data	D</source>
-        <translation>破損データを送信	D</translation>
+        <translation>異常データを送信	D</translation>
     </message>
     <message>
         <source>Isolate	I</source>
@@ -8448,11 +8440,11 @@ Ctrl+クリックや範囲のドラッグで選択できます。</translation>
     </message>
     <message>
         <source>Compute time: %1 in total. Enter your prices above to see the cost.</source>
-        <translation>PCの使用時間は延べ%1です。上の欄に単価を入力すると、費用を表示します。</translation>
+        <translation>PCの延べ稼働時間は%1です。上の欄に単価を入力すると、費用を表示します。</translation>
     </message>
     <message>
         <source>Cost: %1 (%2 of compute time: %3; traffic: %4)</source>
-        <translation>費用：%1（PC使用 延べ%2：%3、通信：%4）</translation>
+        <translation>費用：%1（PCの延べ稼働時間%2：%3、通信：%4）</translation>
     </message>
     <message>
         <source>; %1 to reach the target</source>
@@ -8496,7 +8488,7 @@ Ctrl+クリックや範囲のドラッグで選択できます。</translation>
     </message>
     <message>
         <source>Outages: %1 with workers or links down; total worker downtime %2</source>
-        <translation>障害：PCまたは回線の停止 %1、PCの停止時間 延べ%2</translation>
+        <translation>障害：PCまたは回線の停止%1、PCの延べ停止時間%2</translation>
     </message>
     <message>
         <source>Estimated cost</source>
@@ -8612,8 +8604,8 @@ Ctrl+クリックや範囲のドラッグで選択できます。</translation>
         <translation>診断</translation>
     </message>
     <message>
-        <source>Event</source>
-        <translation>イベント</translation>
+        <source>Event log</source>
+        <translation>イベントログ</translation>
     </message>
 </context>
 <context>
@@ -8641,10 +8633,6 @@ Ctrl+クリックや範囲のドラッグで選択できます。</translation>
     <message>
         <source>× %1, halves in %2 rounds</source>
         <translation>× %1（%2ラウンドで半減）</translation>
-    </message>
-    <message>
-        <source>Diagnostics are not available for a saved run. Run it again to see them.</source>
-        <translation>保存済みの実行では診断を表示できません。再実行すると表示されます。</translation>
     </message>
     <message>
         <source>Diagnostics appear after the first evaluation.</source>
@@ -8698,7 +8686,7 @@ Predicted for communication alone: %2</source>
     </message>
     <message>
         <source>The Euclidean distance between the models of each pair of workers. Blocks along the diagonal are clusters of similar models.</source>
-        <translation>PC2台ごとのモデル間のユークリッド距離です。対角線上のブロックは、モデルが互いに近いPCの集まりを示します。</translation>
+        <translation>PC 2台ごとのモデル間のユークリッド距離です。対角線上のブロックは、モデルが互いに近いPCの集まりを示します。</translation>
     </message>
     <message>
         <source>Observed messages</source>
@@ -8739,6 +8727,18 @@ Predicted for communication alone: %2</source>
     <message>
         <source>Diagnostics</source>
         <translation>診断</translation>
+    </message>
+    <message>
+        <source>Run folders do not store diagnostics. Run the scenario again to see them.</source>
+        <translation>結果フォルダーには診断情報が保存されません。シナリオを再実行すると表示されます。</translation>
+    </message>
+    <message>
+        <source>There are no diagnostics for this time. Go to a later time to see them.</source>
+        <translation>この時点の診断情報はありません。これより後の時点に移動すると表示されます。</translation>
+    </message>
+    <message>
+        <source>This run has no diagnostics.</source>
+        <translation>この実行には診断情報がありません。</translation>
     </message>
 </context>
 <context>
@@ -8783,15 +8783,15 @@ Predicted for communication alone: %2</source>
     <name>gossip::ui::EventLogTr</name>
     <message>
         <source>latency %1 ms</source>
-        <translation>遅延 %1 ms</translation>
+        <translation>遅延%1 ms</translation>
     </message>
     <message>
         <source>jitter %1 ms</source>
-        <translation>ジッター %1 ms</translation>
+        <translation>ジッター%1 ms</translation>
     </message>
     <message>
         <source>bandwidth %1 Mbit/s</source>
-        <translation>帯域幅 %1 Mbit/s</translation>
+        <translation>帯域幅%1 Mbit/s</translation>
     </message>
     <message>
         <source>bandwidth unlimited</source>
@@ -8799,7 +8799,7 @@ Predicted for communication alone: %2</source>
     </message>
     <message>
         <source>message loss %1</source>
-        <translation>メッセージ欠落率 %1</translation>
+        <translation>メッセージ欠落率%1</translation>
     </message>
     <message>
         <source>, </source>
@@ -8879,7 +8879,7 @@ Predicted for communication alone: %2</source>
     </message>
     <message>
         <source>Run failed</source>
-        <translation>実行が中断されました</translation>
+        <translation>実行が異常終了しました</translation>
     </message>
     <message>
         <source>Workers now included in its average: %1</source>
@@ -8989,19 +8989,19 @@ Predicted for communication alone: %2</source>
     </message>
     <message>
         <source>%1 is not empty. Choose another folder.</source>
-        <translation>%1 にはすでにファイルがあります。別のフォルダーを選択してください。</translation>
+        <translation>%1にはすでにファイルがあります。別のフォルダーを選択してください。</translation>
     </message>
     <message>
         <source>Cannot create the folder %1. Choose a writable location.</source>
-        <translation>フォルダー %1 を作成できません。書き込み可能な場所を選択してください。</translation>
+        <translation>フォルダー%1を作成できません。書き込み可能な場所を選択してください。</translation>
     </message>
     <message>
         <source>The run folder %1 no longer contains any CSV files.</source>
-        <translation>結果フォルダー %1 にCSVファイルがありません。</translation>
+        <translation>結果フォルダー%1にCSVファイルがありません。</translation>
     </message>
     <message>
         <source>Cannot write %1: %2.</source>
-        <translation>%1 に書き込めません：%2。</translation>
+        <translation>%1に書き込めません：%2。</translation>
     </message>
     <message>
         <source>Averaged model</source>
@@ -9017,23 +9017,23 @@ Predicted for communication alone: %2</source>
     </message>
     <message>
         <source>Exporting the model…</source>
-        <translation>モデルを保存しています…</translation>
+        <translation>モデルをエクスポートしています…</translation>
     </message>
     <message>
         <source>Saved the model to %1. In the same folder, %2.json describes its input and the Python script %2.py runs it.</source>
-        <translation>モデルを %1 に保存しました。同じフォルダーに、入力仕様の %2.json と判定用のPythonスクリプト %2.py があります。</translation>
+        <translation>モデルを%1に保存しました。同じフォルダーに、入力仕様の%2.jsonと判定用のPythonスクリプト%2.pyがあります。</translation>
     </message>
     <message>
         <source>Saved the model to %1.</source>
-        <translation>モデルを %1 に保存しました。</translation>
+        <translation>モデルを%1に保存しました。</translation>
     </message>
     <message>
         <source>Exporting the metrics…</source>
-        <translation>指標を保存しています…</translation>
+        <translation>指標をエクスポートしています…</translation>
     </message>
     <message>
         <source>Saved the metrics to %1.</source>
-        <translation>指標を %1 に保存しました。</translation>
+        <translation>指標を%1に保存しました。</translation>
     </message>
     <message>
         <source>Writing the file…</source>
@@ -9041,15 +9041,15 @@ Predicted for communication alone: %2</source>
     </message>
     <message>
         <source>Saved to %1.</source>
-        <translation>%1 に保存しました。</translation>
+        <translation>%1に保存しました。</translation>
     </message>
     <message>
         <source>Cannot write %1. Choose a writable folder.</source>
-        <translation>%1 に書き込めません。書き込み可能なフォルダーを選択してください。</translation>
+        <translation>%1に書き込めません。書き込み可能なフォルダーを選択してください。</translation>
     </message>
     <message>
         <source>Saved the charts to %1.</source>
-        <translation>グラフを %1 に保存しました。</translation>
+        <translation>グラフを%1に保存しました。</translation>
     </message>
     <message>
         <source>Export the metrics</source>
@@ -9092,7 +9092,7 @@ Predicted for communication alone: %2</source>
     </message>
     <message>
         <source>The run failed</source>
-        <translation>実行が中断されました</translation>
+        <translation>実行が異常終了しました</translation>
     </message>
     <message>
         <source>Run folder: %1</source>
@@ -9197,7 +9197,7 @@ Restart it first, or select another worker.</source>
     </message>
     <message>
         <source>Probability p that a worker sends its model after a step.</source>
-        <translation>各PCが1ステップごとにモデルを送信する確率 p です。</translation>
+        <translation>各PCが1ステップごとにモデルを送信する確率pです。</translation>
     </message>
     <message>
         <source>One-way delay of each message.</source>
@@ -9228,11 +9228,11 @@ Restart it first, or select another worker.</source>
     </message>
     <message>
         <source> s</source>
-        <translation> 秒</translation>
+        <translation>秒</translation>
     </message>
     <message>
         <source> times</source>
-        <translation> 倍</translation>
+        <translation>倍</translation>
     </message>
     <message>
         <source>Data sent</source>
@@ -9328,7 +9328,7 @@ Restart it first, or select another worker.</source>
     </message>
     <message>
         <source>Probability that a worker sends its model after a step. 0 % stops all gossip.</source>
-        <translation>各PCが1ステップごとにモデルを送信する確率です。0 %では通信しません。</translation>
+        <translation>各PCが1ステップごとにモデルを送信する確率です。0%では通信しません。</translation>
     </message>
     <message>
         <source>One-way delay of each message. Leave it unchecked to keep the current value.</source>
@@ -9387,18 +9387,18 @@ Restart it first, or select another worker.</source>
     </message>
     <message>
         <source>The model of “%1” and its results per site are in %2.</source>
-        <translation>「%1」のモデルと拠点別の成績を%2に保存しました。</translation>
+        <translation>「%1」のモデルと拠点別の結果を%2に保存しました。</translation>
     </message>
     <message>
         <source>The results per site of “%1” are in %2. The model of this run stays on the PCs.</source>
-        <translation>「%1」の拠点別の成績を%2に保存しました。この実行のモデルは各PCだけに保存されています。</translation>
+        <translation>「%1」の拠点別の結果を%2に保存しました。この実行のモデルは各PCだけに保存されています。</translation>
     </message>
 </context>
 <context>
     <name>gossip::ui::FieldEditor</name>
     <message>
         <source>a whole number </source>
-        <translation>整数 </translation>
+        <translation>整数</translation>
     </message>
     <message>
         <source>%1–%2</source>
@@ -9406,7 +9406,7 @@ Restart it first, or select another worker.</source>
     </message>
     <message>
         <source>Archives (*.tar.gz *.tgz *.tar);;All files (*)</source>
-        <translation>アーカイブ (*.tar.gz *.tgz *.tar);;すべてのファイル (*)</translation>
+        <translation>圧縮ファイル (*.tar.gz *.tgz *.tar);;すべてのファイル (*)</translation>
     </message>
     <message>
         <source>Choose a folder…</source>
@@ -9414,7 +9414,7 @@ Restart it first, or select another worker.</source>
     </message>
     <message>
         <source>Choose an archive…</source>
-        <translation>アーカイブを選択…</translation>
+        <translation>圧縮ファイルを選択…</translation>
     </message>
     <message>
         <source>%1 is empty. Enter %2.</source>
@@ -9434,7 +9434,7 @@ Restart it first, or select another worker.</source>
     </message>
     <message>
         <source>%1 Its key in scenario files is %2.</source>
-        <translation>%1シナリオファイルでのキーは %2 です。</translation>
+        <translation>%1シナリオファイルでのキーは%2です。</translation>
     </message>
     <message>
         <source>Browse for data</source>
@@ -9515,7 +9515,7 @@ Restart it first, or select another worker.</source>
     </message>
     <message>
         <source>Compare the results and settings of finished runs from any scenario. Drop their folders on the window or click “Add runs…”.</source>
-        <translation>終了した実行の結果と設定を、シナリオを問わず比較できます。結果フォルダーをウィンドウにドロップするか、「実行を追加…」を押してください。</translation>
+        <translation>終了した実行の結果と設定を、シナリオを問わず比較できます。結果フォルダーをウィンドウにドロップするか、「実行を追加…」をクリックしてください。</translation>
     </message>
     <message>
         <source>Results</source>
@@ -9629,7 +9629,7 @@ Restart it first, or select another worker.</source>
     </message>
     <message>
         <source>seed %1</source>
-        <translation>シード %1</translation>
+        <translation>シード%1</translation>
     </message>
     <message>
         <source>%1 %2</source>
@@ -9709,7 +9709,7 @@ Restart it first, or select another worker.</source>
     </message>
     <message>
         <source>Students by prediction [%]</source>
-        <translation>予想値 [%] ごとの人数</translation>
+        <translation>予想値［%］ごとの人数</translation>
     </message>
     <message>
         <source>Students by answer</source>
@@ -9739,11 +9739,11 @@ Restart it first, or select another worker.</source>
     </message>
     <message>
         <source>About Gossip Lab</source>
-        <translation>Gossip Lab について</translation>
+        <translation>Gossip Labについて</translation>
     </message>
     <message>
         <source>Free software, GNU General Public License 3 or later.</source>
-        <translation>フリーソフトウェア（GNU General Public License 3 以降）。</translation>
+        <translation>フリーソフトウェア（GNU General Public License 3以降）。</translation>
     </message>
     <message>
         <source>Select a worker</source>
@@ -9753,9 +9753,9 @@ Restart it first, or select another worker.</source>
         <source>Visualize, evaluate and teach decentralized training, in which workers train one model by gossip, without a server.
 
 No images, models or usage data leave this PC. Models are sent only between the PCs of a cluster that you set up. Model parameters can reveal information about the data; there is no differential privacy.</source>
-        <translation>サーバーを使わず、複数のPCがゴシップ通信で1つのモデルを学習する「分散学習」を、可視化・評価・学習するためのソフトウェアです。
+        <translation>サーバーを使わず、複数のPCがゴシップ通信で1つのモデルを学習する「分散学習」の、可視化・評価・教育用ソフトウェアです。
 
-画像、モデル、利用状況をこのPCの外に送信することはありません。モデルを送信するのは、お客様が構成したクラスターのPC間だけです。モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
+画像、モデル、利用状況をこのPCの外に送信することはありません。モデルを送信するのは、お客様が構成したPCグループ内のPC間だけです。モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
     <message>
         <source>Keyboard shortcuts</source>
@@ -9775,7 +9775,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Map: Shift or Ctrl + arrow keys</source>
-        <translation>ネットワーク図：Shift／Ctrl＋矢印キー</translation>
+        <translation>ネットワーク図：Shift／Ctrl+矢印キー</translation>
     </message>
     <message>
         <source>Select several workers, move them</source>
@@ -9787,7 +9787,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Crash, slow down, disconnect, restart</source>
-        <translation>停止、低速化、切断、復帰</translation>
+        <translation>停止、低速化、切断、再起動</translation>
     </message>
     <message>
         <source>Map: I, D, H</source>
@@ -9795,11 +9795,11 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Isolate, make Byzantine, reconnect</source>
-        <translation>孤立させる、異常PCにする、再接続</translation>
+        <translation>切り離す、異常PCにする、再接続</translation>
     </message>
     <message>
         <source>Map: Shift+drag</source>
-        <translation>ネットワーク図：Shift＋ドラッグ</translation>
+        <translation>ネットワーク図：Shift+ドラッグ</translation>
     </message>
     <message>
         <source>Disconnect the links that you cross</source>
@@ -9807,7 +9807,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Map: Alt+drag, E, N</source>
-        <translation>ネットワーク図：Alt＋ドラッグ、E、N</translation>
+        <translation>ネットワーク図：Alt+ドラッグ、E、N</translation>
     </message>
     <message>
         <source>Edit links before a run</source>
@@ -9815,7 +9815,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Timeline: arrow keys, with Ctrl</source>
-        <translation>タイムライン：矢印キー／Ctrl＋矢印キー</translation>
+        <translation>タイムライン：矢印キー／Ctrl+矢印キー</translation>
     </message>
     <message>
         <source>Select a fault, move it</source>
@@ -9892,7 +9892,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Cannot write %1: %2.</source>
-        <translation>%1 に書き込めません：%2。</translation>
+        <translation>%1に書き込めません：%2。</translation>
     </message>
     <message>
         <source>sample assignment.csv</source>
@@ -10311,7 +10311,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Use one folder per class, such as OK, scratch and dent. Site or date folders above them, image lists, tables (CSV, Excel) and archives also work. Your files are never changed and stay on this PC. A model that you share can reveal information about the data; there is no differential privacy.</source>
-        <translation>「OK」「キズ」「へこみ」のように、クラスごとにフォルダーを分けてください。拠点別・日付別のフォルダー、画像リスト、表（CSV、Excel）、圧縮ファイルにも対応しています。ファイルを変更したり、このPCの外に送信したりすることはありません。ただし、モデルを共有すると、データの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
+        <translation>「OK」「傷」「へこみ」のように、クラスごとにフォルダーを分けてください。拠点別・日付別のフォルダー、画像リスト、表（CSV、Excel）、圧縮ファイルにも対応しています。ファイルを変更したり、このPCの外に送信したりすることはありません。ただし、モデルを共有すると、データの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
     <message>
         <source>Scan progress</source>
@@ -10348,7 +10348,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>%1 × %2 pixels</source>
-        <translation>%1 × %2画素</translation>
+        <translation>%1×%2画素</translation>
     </message>
     <message numerus="yes">
         <source>%n other size(s)</source>
@@ -10469,7 +10469,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Is gossip worth it? Run the study</source>
-        <translation>導入評価を実行</translation>
+        <translation>導入評価を開始</translation>
     </message>
     <message>
         <source>All settings…</source>
@@ -10530,8 +10530,8 @@ No images, models or usage data leave this PC. Models are sent only between the 
 <context>
     <name>gossip::ui::ImportSession</name>
     <message>
-        <source>Re-evaluate</source>
-        <translation>再評価</translation>
+        <source>Rescan</source>
+        <translation>再読み込み</translation>
     </message>
 </context>
 <context>
@@ -10570,7 +10570,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>If images of the same part are in both the training and the test data, the test result will be too good. In that case, split by part or lot.</source>
-        <translation>同じ部品の画像が学習用とテスト用の両方に入ると、テストの成績が実際より良くなります。その場合は「部品・ロット単位」で分割してください。</translation>
+        <translation>同じ部品の画像が学習用とテスト用の両方に入ると、テストの結果が実際より良くなります。その場合は「部品・ロット単位」で分割してください。</translation>
     </message>
     <message>
         <source>A regular expression with one group extracts the part from the file name: with %1, &quot;LOT12_0007.jpg&quot; belongs to part LOT12.</source>
@@ -10605,7 +10605,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Model input (%1 × %2)</source>
-        <translation>モデルへの入力（%1 × %2）</translation>
+        <translation>モデルへの入力（%1×%2）</translation>
     </message>
     <message>
         <source>The square magnifies the place where shrinking loses the most detail.</source>
@@ -10613,7 +10613,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Use %1 × %2 pixels</source>
-        <translation>%1 × %2画素にする</translation>
+        <translation>%1×%2画素にする</translation>
     </message>
     <message>
         <source>Reads the images again at this size, so that smaller defects stay visible. Training takes longer and needs more memory.</source>
@@ -10621,7 +10621,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Training takes about %1 times as long.</source>
-        <translation>学習時間は約%1倍になります</translation>
+        <translation>学習時間は約%1倍になります。</translation>
     </message>
     <message>
         <source>Show</source>
@@ -10660,7 +10660,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <name>gossip::ui::InitialValueBars</name>
     <message>
         <source>Mean %1</source>
-        <translation>平均 %1</translation>
+        <translation>平均%1</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -10713,7 +10713,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <source>of 1,000 parts;
 %1 of them defective</source>
         <translation>1,000個あたり
-うち不良品 %1</translation>
+うち不良品%1</translation>
     </message>
     <message>
         <source>False alarms</source>
@@ -10780,7 +10780,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
 in production %2 to %3</source>
         <extracomment>%1 is a rate that was measured, %2 and %3 the limits between which the true one lies</extracomment>
         <translation>%1
-運用時 %2～%3</translation>
+運用時%2～%3</translation>
     </message>
     <message>
         <source>Lowest cost</source>
@@ -10878,7 +10878,7 @@ in production %2 to %3</source>
     </message>
     <message>
         <source>To try your own lessons, drop their folders on this window. To keep them, put them in %1.</source>
-        <translation>自作の教材は、フォルダーをこの画面にドロップすると試せます。常に表示するには %1 に置いてください。</translation>
+        <translation>自作の教材は、フォルダーをこの画面にドロップすると試せます。常に表示するには%1に置いてください。</translation>
     </message>
     <message>
         <source>Classroom</source>
@@ -10925,19 +10925,19 @@ in production %2 to %3</source>
     </message>
     <message>
         <source>%1 Draw your predicted curve on the chart, then click [Run].</source>
-        <translation>%1 予想する曲線をグラフに描き、「実行」をクリックしてください。</translation>
+        <translation>%1予想する曲線をグラフに描き、「実行」をクリックしてください。</translation>
     </message>
     <message>
         <source>%1 Drag the marker to your prediction, then click [Run].</source>
-        <translation>%1 マーカーを予想値までドラッグし、「実行」をクリックしてください。</translation>
+        <translation>%1マーカーを予想値までドラッグし、「実行」をクリックしてください。</translation>
     </message>
     <message>
         <source>True mean: %1   Mean of x: %2</source>
-        <translation>真の平均：%1&#x3000;x の平均：%2</translation>
+        <translation>真の平均：%1&#x3000;xの平均：%2</translation>
     </message>
     <message>
         <source>%1   Weights w: %2 (sum %3)</source>
-        <translation>%1&#x3000;重み w：%2（合計 %3）</translation>
+        <translation>%1&#x3000;重みw：%2（合計%3）</translation>
     </message>
     <message>
         <source>No result: the run ended before this could be measured.</source>
@@ -11075,11 +11075,11 @@ in production %2 to %3</source>
     </message>
     <message>
         <source>The recording in %1 was interrupted. The other PCs may still be running.</source>
-        <translation>%1 の記録は中断されています。ほかのPCでは実行が続いている可能性があります。</translation>
+        <translation>%1の記録は中断されています。ほかのPCでは実行が続いている可能性があります。</translation>
     </message>
     <message>
         <source>The run in %1 was interrupted. It can resume from its last checkpoint.</source>
-        <translation>%1 の実行は中断されています。最後のチェックポイントから再開できます。</translation>
+        <translation>%1の実行は中断されています。最後のチェックポイントから再開できます。</translation>
     </message>
     <message>
         <source>Resume the run</source>
@@ -11087,7 +11087,7 @@ in production %2 to %3</source>
     </message>
     <message>
         <source>The run in %1 was interrupted before its first checkpoint, so it cannot be resumed.</source>
-        <translation>%1 の実行は最初のチェックポイントより前に中断されたため、再開できません。</translation>
+        <translation>%1の実行は最初のチェックポイントより前に中断されたため、再開できません。</translation>
     </message>
     <message>
         <source>Copied a command of %1 characters. Paste it into a terminal to reproduce this run.</source>
@@ -11254,7 +11254,7 @@ in production %2 to %3</source>
     </message>
     <message>
         <source>sending corrupt data</source>
-        <translation>破損データを送信中</translation>
+        <translation>異常データを送信中</translation>
     </message>
     <message>
         <source>server and its message queue</source>
@@ -11288,7 +11288,7 @@ in production %2 to %3</source>
     <name>gossip::ui::MetricCards</name>
     <message>
         <source>%1 alone %2</source>
-        <translation>%1のみ %2</translation>
+        <translation>%1のみ%2</translation>
     </message>
     <message>
         <source>reached at %1</source>
@@ -11296,12 +11296,12 @@ in production %2 to %3</source>
     </message>
     <message>
         <source>Lowest %1</source>
-        <translation>最低 %1</translation>
+        <translation>最低%1</translation>
     </message>
     <message>
         <source>%1 / %2</source>
         <comment>running of all workers</comment>
-        <translation>%1 / %2 台</translation>
+        <translation>%1 / %2台</translation>
     </message>
     <message>
         <source>Not started</source>
@@ -11335,21 +11335,21 @@ in production %2 to %3</source>
     </message>
     <message>
         <source>Sum %1</source>
-        <translation>合計 %1</translation>
+        <translation>合計%1</translation>
     </message>
     <message>
         <source>Highest %1
 Lowest %2</source>
-        <translation>最高 %1
-最低 %2</translation>
+        <translation>最高%1
+最低%2</translation>
     </message>
     <message>
         <source>Target %1</source>
-        <translation>目標 %1</translation>
+        <translation>目標%1</translation>
     </message>
     <message>
         <source>Single-site limit %1</source>
-        <translation>1拠点の上限 %1</translation>
+        <translation>1拠点の上限%1</translation>
     </message>
     <message>
         <source>Local models (mean)</source>
@@ -11391,7 +11391,7 @@ distance</source>
     </message>
     <message>
         <source>%1, estimated</source>
-        <translation>試算値 %1</translation>
+        <translation>試算値%1</translation>
     </message>
 </context>
 <context>
@@ -11415,7 +11415,7 @@ distance</source>
     </message>
     <message>
         <source>%1 to %2 of %3</source>
-        <translation>%3枚中 %1～%2</translation>
+        <translation>%3枚中%1～%2</translation>
     </message>
     <message>
         <source>Show why</source>
@@ -11579,7 +11579,7 @@ Clear the faults or stop the run.</source>
     <message>
         <source>The run failed at %1.
 The data recorded so far has been kept.</source>
-        <translation>実行は%1で中断されました。
+        <translation>実行は%1で異常終了しました。
 それまでの記録は保存されています。</translation>
     </message>
     <message>
@@ -11786,7 +11786,7 @@ messages</source>
     </message>
     <message>
         <source>Stop recording on this PC? The other PCs will keep running.</source>
-        <translation>このPCでの記録を終了しますか？ ほかのPCは実行を続けます。</translation>
+        <translation>このPCでの記録を終了しますか？ほかのPCは実行を続けます。</translation>
     </message>
     <message>
         <source>A run is in progress. Stop it?</source>
@@ -11794,7 +11794,7 @@ messages</source>
     </message>
     <message>
         <source>A study or comparison is running. Stop it? You can resume it later.</source>
-        <translation>導入評価または比較を実行中です。中断しますか？ あとで再開できます。</translation>
+        <translation>導入評価または比較を実行中です。中断しますか？あとで再開できます。</translation>
     </message>
     <message>
         <source>The results so far are kept in:
@@ -11842,7 +11842,7 @@ messages</source>
     </message>
     <message>
         <source>95 % confidence interval: %1 to %2</source>
-        <translation>95 %信頼区間：%1～%2</translation>
+        <translation>95%信頼区間：%1～%2</translation>
     </message>
 </context>
 <context>
@@ -11857,15 +11857,15 @@ messages</source>
     </message>
     <message>
         <source>%1; %2 could not be read</source>
-        <translation>%1（読み込み不可 %2件）</translation>
+        <translation>%1（読み込み不可%2件）</translation>
     </message>
     <message>
         <source>%1; files with a note in their first row: %2</source>
-        <translation>%1、先頭の行に注記のあるファイル %2 件</translation>
+        <translation>%1、先頭の行に注記のあるファイル%2件</translation>
     </message>
     <message>
         <source>%1; %2 with a warning</source>
-        <translation>%1、警告あり %2 件</translation>
+        <translation>%1、警告あり%2件</translation>
     </message>
     <message>
         <source>Files…</source>
@@ -11893,7 +11893,7 @@ messages</source>
     </message>
     <message>
         <source>test image %1</source>
-        <translation>テスト画像 %1</translation>
+        <translation>テスト画像%1</translation>
     </message>
     <message>
         <source>Loading the current model…</source>
@@ -11914,15 +11914,15 @@ messages</source>
     </message>
     <message>
         <source>Saved the predictions to %1.</source>
-        <translation>判定結果を %1 に保存しました。</translation>
+        <translation>判定結果を%1に保存しました。</translation>
     </message>
     <message>
         <source>Cannot write %1. Choose a writable folder.</source>
-        <translation>%1 に書き込めません。書き込み可能なフォルダーを選択してください。</translation>
+        <translation>%1に書き込めません。書き込み可能なフォルダーを選択してください。</translation>
     </message>
     <message>
         <source>predicted class</source>
-        <translation>判定されたクラス</translation>
+        <translation>判定したクラス</translation>
     </message>
     <message>
         <source>none (image only)</source>
@@ -11976,7 +11976,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>Selects the class whose evidence is highlighted. The default is the predicted class.</source>
-        <translation>根拠を表示するクラスを選択します。最初は、判定されたクラスを表示します。</translation>
+        <translation>根拠を表示するクラスを選択します。最初は、判定したクラスを表示します。</translation>
     </message>
 </context>
 <context>
@@ -12121,7 +12121,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>Dirichlet α: %1 (smaller is more non-IID)</source>
-        <translation>ディリクレ分布の α：%1（小さいほど偏りが大きい）</translation>
+        <translation>ディリクレ分布のα：%1（小さいほど偏りが大きい）</translation>
     </message>
     <message>
         <source>Click a cell to add or remove a class. Drag a class to give it to one worker only.</source>
@@ -12129,7 +12129,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>Click a cell to add or remove a class. Drag a class to give it to one worker only, or with Shift to one site.</source>
-        <translation>セルをクリックすると、クラスを追加・削除できます。クラスをドラッグするとそのPCだけに、Shift＋ドラッグではその拠点だけに割り当てます。</translation>
+        <translation>セルをクリックすると、クラスを追加・削除できます。クラスをドラッグするとそのPCだけに、Shift+ドラッグではその拠点だけに割り当てます。</translation>
     </message>
     <message>
         <source>Manually assigned images leave their original site.</source>
@@ -12389,7 +12389,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>latency %1 ms</source>
-        <translation>遅延 %1 ms</translation>
+        <translation>遅延%1 ms</translation>
     </message>
     <message>
         <source>%1 lost</source>
@@ -12431,7 +12431,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>%1 is not a comparison folder.</source>
-        <translation>%1 は比較のフォルダーではありません。</translation>
+        <translation>%1は比較のフォルダーではありません。</translation>
     </message>
     <message>
         <source>Loading the data</source>
@@ -12503,7 +12503,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>bandwidth %1 Mbit/s</source>
-        <translation>帯域幅 %1 Mbit/s</translation>
+        <translation>帯域幅%1 Mbit/s</translation>
     </message>
     <message>
         <source>bandwidth unlimited</source>
@@ -12515,7 +12515,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>%1 ms per step</source>
-        <translation>1ステップ %1 ms</translation>
+        <translation>1ステップ%1 ms</translation>
     </message>
     <message>
         <source>Compares the selected protocols. Each gets the same data, initial model and faults.</source>
@@ -12539,7 +12539,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>Opens an earlier comparison, including one made with gossiplab-cli. An incomplete one can be resumed.</source>
-        <translation>過去の比較を開きます。gossiplab-cli で実行したものも開けます。未完了の比較は再開できます。</translation>
+        <translation>過去の比較を開きます。gossiplab-cliで実行したものも開けます。未完了の比較は再開できます。</translation>
     </message>
     <message>
         <source>Starts the remaining runs. Finished runs are kept.</source>
@@ -12693,7 +12693,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>Saved the report to %1.</source>
-        <translation>報告書を %1 に保存しました。</translation>
+        <translation>報告書を%1に保存しました。</translation>
     </message>
 </context>
 <context>
@@ -12724,7 +12724,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>after %1 sent</source>
-        <translation>通信量 %1</translation>
+        <translation>通信量%1</translation>
     </message>
     <message>
         <source>Time to %1</source>
@@ -12738,7 +12738,7 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source>mean
 lowest %1</source>
         <translation>平均
-最低 %1</translation>
+最低%1</translation>
     </message>
     <message>
         <source>consensus distance</source>
@@ -12771,7 +12771,7 @@ lowest %1</source>
     </message>
     <message>
         <source>%1 sent</source>
-        <translation>通信量 %1</translation>
+        <translation>通信量%1</translation>
     </message>
     <message>
         <source>Good or defective</source>
@@ -12779,7 +12779,7 @@ lowest %1</source>
     </message>
     <message>
         <source>95 % CI %1–%2</source>
-        <translation>95%信頼区間 %1–%2</translation>
+        <translation>95%信頼区間%1～%2</translation>
     </message>
     <message>
         <source>Make a report…</source>
@@ -12788,10 +12788,6 @@ lowest %1</source>
     <message>
         <source>Compare with…</source>
         <translation>ほかの実行と比較…</translation>
-    </message>
-    <message>
-        <source>Some workers cannot reach each other, so the averaged model cannot be formed now. The accuracy shown assumes that all models were collected in one place.</source>
-        <translation>通信できないPCがあるため、現在は共同モデルを作成できません。表示中の正解率は、全PCのモデルを集めたと仮定した値です。</translation>
     </message>
     <message>
         <source>Some workers could not reach each other at the end, so the result is the mean over their separate models. The tables below show a hypothetical averaged model.</source>
@@ -12839,11 +12835,11 @@ lowest %1</source>
     </message>
     <message>
         <source>Appears when the run ends or when you click “Evaluate now”.</source>
-        <translation>実行が終了するか、「再評価」を押すと表示されます。</translation>
+        <translation>実行が終了するか、「再評価」をクリックすると表示されます。</translation>
     </message>
     <message>
         <source>Per-class metrics appear when the run ends or when you click “Evaluate now”.</source>
-        <translation>実行が終了するか、「再評価」を押すと、クラス別の指標を表示します。</translation>
+        <translation>実行が終了するか、「再評価」をクリックすると、クラス別の指標を表示します。</translation>
     </message>
     <message>
         <source>Most frequent errors</source>
@@ -12896,6 +12892,10 @@ lowest %1</source>
     <message>
         <source>Metrics of each class</source>
         <translation>各クラスの指標</translation>
+    </message>
+    <message>
+        <source>Some workers cannot reach each other, so the averaged model cannot be formed now. The accuracy shown is the mean over their separate models.</source>
+        <translation>通信できないPCがあるため、現在は共同モデルを作成できません。表示中の正解率は、分断されたそれぞれのモデルの平均値です。</translation>
     </message>
 </context>
 <context>
@@ -13002,7 +13002,7 @@ lowest %1</source>
     </message>
     <message>
         <source>Elapsed time (cluster)  %1</source>
-        <translation>経過時間（複数PC）  %1</translation>
+        <translation>経過時間（複数台のPC）  %1</translation>
     </message>
     <message>
         <source>Elapsed time  %1</source>
@@ -13030,7 +13030,7 @@ lowest %1</source>
     <message numerus="yes">
         <source>%1 and %n more</source>
         <translation>
-            <numerusform>%1 ほか%n件</numerusform>
+            <numerusform>%1ほか%n件</numerusform>
         </translation>
     </message>
     <message>
@@ -13098,7 +13098,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>The learning rate dropped at %1. Smaller updates keep the models closer: divergence %2, then %3.</source>
-        <translation>%1に学習率が下がりました。更新量が小さくなるため、モデルが離れにくくなります（ばらつき %2 → %3）。</translation>
+        <translation>%1に学習率が下がりました。更新量が小さくなるため、モデルが離れにくくなります（ばらつき%2 → %3）。</translation>
     </message>
     <message>
         <source>The gossip probability has been %2 since %1: the divergence rose from %3 to %4.</source>
@@ -13130,7 +13130,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>%1 rejected corrupt data from %3 at %2, so its model is unaffected.</source>
-        <translation>%2に%1が%3からの破損データを拒否しました。モデルへの影響はありません。</translation>
+        <translation>%2に%1が%3からの異常データを拒否しました。モデルへの影響はありません。</translation>
     </message>
 </context>
 <context>
@@ -13148,7 +13148,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>This member file only allows observing. The run was not changed.</source>
-        <translation>このメンバーファイルの権限は閲覧のみです。実行は変更されていません。</translation>
+        <translation>この招待ファイルの権限は閲覧のみです。実行は変更されていません。</translation>
     </message>
     <message>
         <source>No run is in progress.</source>
@@ -13159,11 +13159,11 @@ Past faults cannot be edited.</source>
     <name>gossip::ui::ScenarioDocument</name>
     <message>
         <source>%1 cannot be written: %2.</source>
-        <translation>%1 に書き込めません：%2。</translation>
+        <translation>%1に書き込めません：%2。</translation>
     </message>
     <message>
         <source>%1 cannot be read: %2.</source>
-        <translation>%1 を読み込めません：%2。</translation>
+        <translation>%1を読み込めません：%2。</translation>
     </message>
     <message>
         <source>Change scenario</source>
@@ -13171,15 +13171,15 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>%1 is not a run folder: it has no scenario.json. Choose the output folder of a run, or a scenario file.</source>
-        <translation>%1 には scenario.json がありません。実行結果のフォルダーか、シナリオファイルを選択してください。</translation>
+        <translation>%1にはscenario.jsonがありません。結果フォルダーか、シナリオファイルを選択してください。</translation>
     </message>
     <message>
         <source>%1 is not a regular file. Choose a scenario file (JSON) or a run folder.</source>
-        <translation>%1 は通常のファイルではありません。シナリオファイル（JSON）か、実行結果のフォルダーを選択してください。</translation>
+        <translation>%1は通常のファイルではありません。シナリオファイル（JSON）か、結果フォルダーを選択してください。</translation>
     </message>
     <message>
         <source>%1 is not a valid scenario. %2</source>
-        <translation>%1 はシナリオとして開けません。%2</translation>
+        <translation>%1はシナリオとして開けません。%2</translation>
     </message>
 </context>
 <context>
@@ -13194,7 +13194,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>%1 has been moved or deleted.</source>
-        <translation>%1 は移動または削除されています。</translation>
+        <translation>%1は移動または削除されています。</translation>
     </message>
     <message>
         <source>Save scenario</source>
@@ -13218,7 +13218,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Scenario from %1</source>
-        <translation>%1 のシナリオ</translation>
+        <translation>%1のシナリオ</translation>
     </message>
     <message>
         <source>To drop several items at once, use image folders that lie side by side, one per class.</source>
@@ -13226,7 +13226,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>%1 cannot be opened. Drop a scenario file, a results folder, or your data as a folder, archive or table.</source>
-        <translation>%1 は開けません。シナリオファイル、結果フォルダー、またはお手持ちのデータ（フォルダー、アーカイブ、表）をドロップしてください。</translation>
+        <translation>%1は開けません。シナリオファイル、結果フォルダー、またはお手持ちのデータ（フォルダー、圧縮ファイル、表）をドロップしてください。</translation>
     </message>
     <message>
         <source>Exported files with a scenario (%1)</source>
@@ -13316,7 +13316,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Is gossip worth it? Run the study</source>
-        <translation>導入評価を実行</translation>
+        <translation>導入評価を開始</translation>
     </message>
 </context>
 <context>
@@ -13355,7 +13355,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Short experiments on consensus, push-sum, non-IID data and faults. Predict the result, then run it.</source>
-        <translation>合意、push-sum、データの偏り、障害を短い実験で学びます。結果を予想してから実行します。</translation>
+        <translation>合意、Push-sum、データの偏り、障害を短い実験で学びます。結果を予想してから実行します。</translation>
     </message>
     <message>
         <source>Learn how it works</source>
@@ -13398,7 +13398,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Running at %1 % of the configured speed</source>
-        <translation>設定した速度の%1 %で実行しています</translation>
+        <translation>設定した速度の%1%で実行しています</translation>
     </message>
     <message>
         <source>%1 data points not drawn</source>
@@ -13511,7 +13511,7 @@ Past faults cannot be edited.</source>
     <name>gossip::ui::StudyProgress</name>
     <message>
         <source>%1 of %2 runs finished.</source>
-        <translation>学習 %2 回のうち %1 回が完了しました。</translation>
+        <translation>%2回の学習のうち%1回が完了しました。</translation>
     </message>
     <message>
         <source>%1 Now training: %2</source>
@@ -13555,7 +13555,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Stops the study. What has been trained is kept, and you can resume later.</source>
-        <translation>導入評価を中断します。学習済みの結果は保存され、後で再開できます。</translation>
+        <translation>導入評価を中断します。学習済みの結果は保存され、あとで再開できます。</translation>
     </message>
     <message>
         <source>Resume</source>
@@ -13574,7 +13574,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Writes a report for management or an Excel workbook. Its first page is this page.</source>
-        <translation>管理者向けの報告書、または Excel ブックを作成します。1ページ目はこの画面と同じ内容です。</translation>
+        <translation>経営層向けの報告書、またはExcelブックを作成します。1ページ目はこの画面と同じ内容です。</translation>
     </message>
     <message>
         <source>Export the model</source>
@@ -13606,7 +13606,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>ONNX model (*.onnx)</source>
-        <translation>ONNX モデル (*.onnx)</translation>
+        <translation>ONNXモデル (*.onnx)</translation>
     </message>
     <message>
         <source>Try your data…</source>
@@ -13626,7 +13626,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Exporting the model…</source>
-        <translation>モデルを保存しています…</translation>
+        <translation>モデルをエクスポートしています…</translation>
     </message>
     <message>
         <source>Repeats the gossip training on the Run page with the study&apos;s settings. The study&apos;s results do not change.</source>
@@ -13646,7 +13646,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Saved the &quot;%1&quot; model to %2. In the same folder, %3.json describes its input and the Python script %3.py runs it.</source>
-        <translation>「%1」のモデルを %2 に保存しました。同じフォルダーに、入力仕様の %3.json と判定用のPythonスクリプト %3.py があります。</translation>
+        <translation>「%1」のモデルを%2に保存しました。同じフォルダーに、入力仕様の%3.jsonと判定用のPythonスクリプト%3.pyがあります。</translation>
     </message>
 </context>
 <context>
@@ -13795,7 +13795,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>%1 is not a sweep folder.</source>
-        <translation>%1 はパラメータ探索のフォルダーではありません。</translation>
+        <translation>%1はパラメータ探索のフォルダーではありません。</translation>
     </message>
     <message>
         <source>Start the sweep to see a chart of all settings.</source>
@@ -13851,7 +13851,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Opens an earlier sweep, including one made with gossiplab-cli. An incomplete one can be resumed.</source>
-        <translation>過去の探索を開きます。gossiplab-cli で実行したものも開けます。未完了の探索は再開できます。</translation>
+        <translation>過去の探索を開きます。gossiplab-cliで実行したものも開けます。未完了の探索は再開できます。</translation>
     </message>
     <message>
         <source>Pause or resume</source>
@@ -13871,7 +13871,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>The metric shown for each setting. Colors at the right end of the scale are better.</source>
-        <translation>設定ごとに表示する指標です。目盛りの右端に近い色ほど良い結果です。</translation>
+        <translation>設定ごとに表示する指標です。目盛の右端に近い色ほど良い結果です。</translation>
     </message>
     <message>
         <source>The parameter on the horizontal axis. Where settings overlap, the best one is shown.</source>
@@ -13947,7 +13947,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source> s</source>
-        <translation> 秒</translation>
+        <translation>秒</translation>
     </message>
     <message>
         <source> MB</source>
@@ -13991,7 +13991,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>%1: enter values separated by commas, or a range such as 0 .. 40.</source>
-        <translation>%1：値をカンマで区切って入力するか、0 .. 40 のように範囲を入力してください。</translation>
+        <translation>%1：値をカンマで区切って入力するか、0 .. 40のように範囲を入力してください。</translation>
     </message>
     <message>
         <source>Parameter</source>
@@ -14035,11 +14035,11 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>The scenario setting to vary. You can also type any key of a scenario file, such as topology.id.</source>
-        <translation>値を変える設定項目です。topology.id のように、シナリオファイルのキーを直接入力することもできます。</translation>
+        <translation>値を変える設定項目です。topology.idのように、シナリオファイルのキーを直接入力することもできます。</translation>
     </message>
     <message>
         <source>Enter values separated by commas, or a range. In a grid search, 0 .. 40 tries five values and 0 .. 40 / 9 tries nine; the other methods sample from the whole range.</source>
-        <translation>値をカンマで区切るか、範囲で入力します。グリッドサーチでは 0 .. 40 で5個、0 .. 40 / 9 で9個の値を試し、ほかの方法では範囲全体から値を選びます。</translation>
+        <translation>値をカンマで区切るか、範囲で入力します。グリッドサーチでは0 .. 40で5個、0 .. 40 / 9で9個の値を試し、ほかの方法では範囲全体から値を選びます。</translation>
     </message>
     <message>
         <source>Removes this parameter from the sweep. It keeps the scenario&apos;s value.</source>
@@ -14156,11 +14156,11 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>simulated time [s]</source>
-        <translation>シミュレーション時間 [秒]</translation>
+        <translation>シミュレーション時間［秒］</translation>
     </message>
     <message>
         <source>elapsed time [s]</source>
-        <translation>経過時間 [秒]</translation>
+        <translation>経過時間［秒］</translation>
     </message>
     <message>
         <source>PNG image (*.png)</source>
@@ -14188,7 +14188,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>%1 could not be written. Choose another folder or free up disk space.</source>
-        <translation>%1 に書き込めませんでした。別のフォルダーを選択するか、ディスクの空き容量を増やしてください。</translation>
+        <translation>%1に書き込めませんでした。別のフォルダーを選択するか、ディスクの空き容量を増やしてください。</translation>
     </message>
 </context>
 <context>
@@ -14288,7 +14288,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Data sent [MB]</source>
-        <translation>通信量 [MB]</translation>
+        <translation>通信量［MB］</translation>
     </message>
     <message>
         <source>%1 MB</source>
@@ -14357,7 +14357,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Click Evaluate to test this worker&apos;s model and see its mistakes.</source>
-        <translation>「評価」を押すと、このPCのモデルをテストし、誤判定した画像を表示します。</translation>
+        <translation>「評価」をクリックすると、このPCのモデルをテストし、誤判定した画像を表示します。</translation>
     </message>
     <message>
         <source>Start a run to see this worker&apos;s mistakes.</source>
@@ -14365,11 +14365,11 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Rows: true class. Columns: predicted class.</source>
-        <translation>行：正解のクラス&#x3000;列：判定したクラス</translation>
+        <translation>行：正解クラス&#x3000;列：判定したクラス</translation>
     </message>
     <message>
         <source>%1 %2 predicted as %3 %4: %5</source>
-        <translation>%1 %2 を %3 %4 と判定：%5件</translation>
+        <translation>%1 %2を%3 %4と判定：%5件</translation>
     </message>
     <message>
         <source>Misclassified images</source>
@@ -14397,7 +14397,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Rows are true classes, columns are predictions, and color shows the share of the row. The column of a class that the worker has never seen stays empty.</source>
-        <translation>行が正解のクラス、列が判定結果で、色は行内の割合です。学習したことのないクラスの列は空になります。</translation>
+        <translation>行が正解クラス、列が判定結果で、色は行内の割合です。学習したことのないクラスの列は空になります。</translation>
     </message>
 </context>
 <context>
@@ -14421,7 +14421,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>%1 [%]</source>
-        <translation>%1 [%]</translation>
+        <translation>%1［%］</translation>
     </message>
     <message>
         <source>Start a run to see this worker&apos;s training data.</source>
@@ -14449,7 +14449,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>push-sum pair w·x = %1 and w = %2; x is their ratio</source>
-        <translation>push-sumの組：w·x = %1、w = %2（x は両者の比）</translation>
+        <translation>Push-sumの組：w·x = %1、w = %2（xは両者の比）</translation>
     </message>
     <message>
         <source>Crashes this worker, or restarts it. The others continue without it.</source>
@@ -14473,11 +14473,11 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Gossip probability [%]</source>
-        <translation>ゴシップ確率 [%]</translation>
+        <translation>ゴシップ確率［%］</translation>
     </message>
     <message>
         <source>The probability p that this worker sends its model after a step. The slider and the timeline can change it during a run.</source>
-        <translation>このPCが1ステップごとにモデルを送信する確率 p です。スライダーやタイムラインで実行中に変更できます。</translation>
+        <translation>このPCが1ステップごとにモデルを送信する確率pです。スライダーやタイムラインで実行中に変更できます。</translation>
     </message>
     <message>
         <source>Training data</source>
@@ -14512,7 +14512,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Weight w</source>
-        <translation>重み w</translation>
+        <translation>重みw</translation>
     </message>
     <message>
         <source>Inbox</source>
@@ -14560,7 +14560,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Push-sum weight w: how much this model counts when it is mixed into another</source>
-        <translation>重み w：ほかのモデルと混合するときの比重</translation>
+        <translation>重みw：ほかのモデルと混合するときの比重</translation>
     </message>
     <message>
         <source>Received models waiting to be mixed in</source>
@@ -14572,14 +14572,14 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Score of the local model on test images</source>
-        <translation>このPCのモデルのテスト画像での成績</translation>
+        <translation>このPCのモデルのテスト画像での結果</translation>
     </message>
 </context>
 <context>
     <name>main</name>
     <message>
         <source>Write the manual as HTML to FOLDER and exit.</source>
-        <translation>マニュアルをHTML形式で FOLDER に出力して終了します。</translation>
+        <translation>マニュアルをHTML形式でFOLDERに出力して終了します。</translation>
     </message>
     <message>
         <source>Start a lesson, given by its name (such as 06-gossip) or its folder.</source>
@@ -14587,11 +14587,11 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>With --lesson: show only that lesson and submit the predictions.</source>
-        <translation>--lesson と併用します。その教材だけを表示し、予想を提出します。</translation>
+        <translation>--lessonと併用します。その教材だけを表示し、予想を提出します。</translation>
     </message>
     <message>
         <source>With --locked: submit predictions to FOLDER.</source>
-        <translation>--locked と併用します。予想を FOLDER に提出します。</translation>
+        <translation>--lockedと併用します。予想をFOLDERに提出します。</translation>
     </message>
     <message>
         <source>The scenario file, results folder or data to open.</source>
