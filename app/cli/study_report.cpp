@@ -6,6 +6,7 @@
 
 #include <gossip/experiment/study_page.h>
 
+#include <algorithm>
 #include <vector>
 
 namespace gossip::cli {
@@ -42,7 +43,11 @@ std::string studyText(const Study& study, const std::string& folder)
 {
     const StudyPage page = studyPage(study);
     std::vector<LocalizedText> warnings = page.warnings;
-    warnings.insert(warnings.end(), study.data.warnings.begin(), study.data.warnings.end());
+    for (const LocalizedText& warning : study.data.warnings) {  // The page has only the first few.
+        if (std::ranges::count(page.warnings, warning.str(), &LocalizedText::str) == 0) {
+            warnings.push_back(warning);
+        }
+    }
     return titleText(study.scenario) + "\n\n" + sentenceList("", {page.headline}) +
            (page.rows.empty() ? "" : studyTableText(page)) + sentenceList("", page.recommendation) +
            sentenceList("  ! ", warnings) + sentenceList("  - ", page.notes) +

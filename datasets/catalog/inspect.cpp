@@ -78,11 +78,11 @@ Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgres
     return ImportResult{std::move(loaded->report), std::make_shared<const Dataset>(std::move(loaded->data))};
 }
 
-std::vector<LocalizedText> seriousWarnings(const ImportReport& report)
+std::vector<LocalizedText> warningsAboutResults(const ImportReport& report)
 {
     std::vector<LocalizedText> texts;
     for (const DataWarning& warning : report.concerns) {
-        if (warning.serious) {
+        if (warning.serious || warning.kind == DataWarning::Kind::shortcut) {
             texts.push_back(warning.text);
         }
     }

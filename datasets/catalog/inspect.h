@@ -23,7 +23,8 @@ Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress
 /// Threading: blocks, so do not call it on the GUI thread.
 Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgress& progress = {});
 
-/// Returns the texts of the warnings in \p report that say that results would be misleading.
-std::vector<LocalizedText> seriousWarnings(const ImportReport& report);
+/// Returns the texts of the warnings in \p report that cast doubt on results: the serious ones, and any sign that a
+/// model could score well without looking at the defects.
+std::vector<LocalizedText> warningsAboutResults(const ImportReport& report);
 
 }  // namespace gossip::datasets

@@ -197,13 +197,13 @@ Section studyMistakesSection(ImageGrid images)
     if (images.images.empty()) {
         return section;
     }
-    images.title = {GOSSIP_TEXT("Test images that the gossip model gets wrong with the highest confidence"), {}};
+    images.title = {GOSSIP_TEXT("Test images that the gossip model assigns to the wrong class"), {}};
     images.images.resize(std::min(images.images.size(), kMaxStudyImages));
     section.blocks.emplace_back(std::move(images));
     section.blocks.emplace_back(
         Paragraph{Paragraph::Kind::note,
-                  {{GOSSIP_TEXT("The true class is in bold, above the class that the model finds most likely. These "
-                                "are the worst cases of one model, not typical ones."),
+                  {{GOSSIP_TEXT("The true class is in bold, above the predicted class and its probability. Taking one "
+                                "kind of defect for another is not in itself a missed defect."),
                     {}}}});
     return section;
 }

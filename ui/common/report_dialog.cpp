@@ -14,6 +14,7 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QDate>
 #include <QDesktopServices>
 #include <QDialogButtonBox>
 #include <QDir>
@@ -24,6 +25,7 @@
 #include <QLocale>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QUrl>
@@ -201,7 +203,11 @@ gossip::report::StudyReportOptions ReportDialog::studyOptions() const
 QString ReportDialog::proposedPath() const
 {
     const QDir documents(QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation));
-    const QString name = QDir(QString::fromStdString(m_source.folder)).dirName();
+    QString name = QDir(QString::fromStdString(m_source.folder)).dirName();
+    if (m_isStudy) {  // This file goes to people who have no use for the prefix and time stamp of the folder.
+        name.remove(QRegularExpression(QStringLiteral(R"(^study-|-\d{8}T\d{6}Z.*$)")));
+        name = tr("Study-report_%1_%2").arg(name, QDate::currentDate().toString(Qt::ISODate));
+    }
     const QString stem = (documents.exists() ? documents : QDir::home()).filePath(name);
     const QString ending = QLatin1Char('.') + m_format->currentData().toString();
     QString path = stem + ending;
@@ -222,6 +228,8 @@ void ReportDialog::refresh()
             m_form->setRowVisible(field, !isWorkbook);
         }
         m_destination->setText(QDir::toNativeSeparators(proposedPath()));
+        // Once the file is saved, the status names it, and the name of a further copy would only confuse.
+        m_form->setRowVisible(m_destination, QFileInfo(m_writtenPath).suffix() != m_format->currentData().toString());
     }
     m_saveButton->setEnabled(!m_job.isBusy());
     m_generateButton->setEnabled(!m_job.isBusy());

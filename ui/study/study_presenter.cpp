@@ -17,13 +17,37 @@ namespace {
 constexpr int kMinSlideTextPx = 9;
 constexpr int kMinLinesPerSlide = 26;  // Limits the text size of a short page.
 constexpr int kSlideMarginDivisor = 30;
+constexpr std::size_t kMaxSlideWarnings = 2;
+
+/// Reduces \p page to what an audience can read: the main results, the costs and the first warnings.
+gossip::StudyPage slideOf(gossip::StudyPage page)
+{
+    using Unit = gossip::StudyPage::Unit;
+    const auto line = [](const QString& text) { return gossip::LocalizedText{"%1", {text.toStdString()}}; };
+    std::erase_if(page.rows, [](const gossip::StudyPage::Row& row) {
+        if (row.unit == Unit::money) {
+            return std::ranges::none_of(row.cells, [](const auto& cell) { return cell.value.has_value(); });
+        }
+        return row.isDetail || row.unit == Unit::seconds || row.unit == Unit::bytes;
+    });
+    page.notes.clear();
+    if (std::ranges::any_of(page.rows, [](const auto& row) { return row.cells.front().bounds.has_value(); })) {
+        page.notes.push_back(line(StudyPresenter::tr("The ranges in parentheses are confidence intervals.")));
+    }
+    if (page.warnings.size() > kMaxSlideWarnings) {
+        page.warnings.resize(kMaxSlideWarnings);
+        page.notes.push_back(line(StudyPresenter::tr("The Study page has more warnings.")));
+    }
+    page.notes.push_back(line(StudyPresenter::tr("Press Esc to return.")));
+    return page;
+}
 
 }  // namespace
 
 StudyPresenter::StudyPresenter(const StudySession* session, QWidget* parent)
     : QWidget(parent),
       m_session(session),
-      m_sheet(new StudySheet(StudySheet::Arrangement::slide, this))
+      m_sheet(new StudySheet(this))
 {
     setObjectName(QStringLiteral("page"));
     setAttribute(Qt::WA_StyledBackground);
@@ -58,7 +82,7 @@ void StudyPresenter::refresh()
     if (!isVisible()) {
         return;
     }
-    m_sheet->setPage(m_session->study() ? gossip::studyPage(*m_session->study()) : gossip::StudyPage());
+    m_sheet->setPage(m_session->study() ? slideOf(gossip::studyPage(*m_session->study())) : gossip::StudyPage());
     const int margin = height() / kSlideMarginDivisor;
     const QRect room = rect().adjusted(margin, margin, -margin, -margin);
     const auto heightAt = [this, &room](int px) {

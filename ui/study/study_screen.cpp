@@ -61,7 +61,7 @@ StudyScreen::StudyScreen(Workspace* workspace, QWidget* parent)
     setProperty("manual", QStringLiteral("study.html"));
     auto* body = new QWidget(this);
     m_intro = new StudyIntro(workspace, &m_session, body);
-    m_sheet = new StudySheet(StudySheet::Arrangement::page, body);
+    m_sheet = new StudySheet(body);
     auto* content = new QVBoxLayout(body);
     content->setContentsMargins(0, 0, 0, 0);
     content->addWidget(m_intro, 1);

@@ -26,7 +26,7 @@ gossip::Result<gossip::ExperimentPlan> loadAndPlanStudy(const gossip::Scenario& 
     const auto loaded = gossip::datasets::loadWithWarnings(scenario.dataset, progress);
     GOSSIP_TRY(loaded);
     loader.store(scenario.dataset, loaded->data);
-    return gossip::planStudy(scenario, loaded->data, gossip::datasets::seriousWarnings(loaded->report));
+    return gossip::planStudy(scenario, loaded->data, gossip::datasets::warningsAboutResults(loaded->report));
 }
 
 }  // namespace

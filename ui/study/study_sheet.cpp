@@ -56,7 +56,7 @@ int gridRowOf(std::size_t row)
 
 }  // namespace
 
-StudySheet::StudySheet(Arrangement arrangement, QWidget* parent)
+StudySheet::StudySheet(QWidget* parent)
     : QWidget(parent),
       m_headline(makeSheetLabel("studyHeadline", "", this)),
       m_table(makePanel(this)),
@@ -82,14 +82,11 @@ StudySheet::StudySheet(Arrangement arrangement, QWidget* parent)
     advice->addWidget(m_recommendation);
     advice->addWidget(m_warnings);
     advice->addStretch();
-    const bool isSlide = arrangement == Arrangement::slide;
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(m_headline);
-    auto* body = new QBoxLayout(isSlide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    column->addLayout(body);
-    body->addWidget(m_table, isSlide ? 7 : 0);
-    body->addWidget(m_advice, isSlide ? 3 : 0);
+    column->addWidget(m_table);
+    column->addWidget(m_advice);
     column->addWidget(m_notes);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &StudySheet::refresh);
     onLanguageChange(this, [this] { refresh(); });

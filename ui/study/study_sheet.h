@@ -20,11 +20,7 @@ namespace gossip::ui {
 class StudySheet : public QWidget {
     Q_OBJECT
 public:
-    enum class Arrangement {
-        page,  ///< The recommendation stands below the table.
-        slide  ///< It stands beside the table, which allows larger text on a wide screen.
-    };
-    StudySheet(Arrangement arrangement, QWidget* parent);
+    explicit StudySheet(QWidget* parent);
 
     /// Updates the labels in place, so that the scroll position and a selection in an unchanged text are kept.
     void setPage(const gossip::StudyPage& page);

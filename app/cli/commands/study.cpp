@@ -65,7 +65,7 @@ Result<ExperimentPlan> planNewStudy(const StudyArguments& arguments)
     const Result<datasets::ImportResult> loaded =
         datasets::loadWithWarnings(scenario.dataset, [](double) { return !stopRequested(); });
     GOSSIP_TRY(loaded);
-    return planStudy(scenario, loaded->data, datasets::seriousWarnings(loaded->report), arguments.seeds);
+    return planStudy(scenario, loaded->data, datasets::warningsAboutResults(loaded->report), arguments.seeds);
 }
 
 int printStudy(const std::string& folder, const StudyArguments& arguments)

@@ -71,7 +71,7 @@ public:
         }
         addEffortRows();
         if (m_study.hasMissRates) {
-            addCostRow();
+            addCostRows();
         }
         return std::move(m_rows);
     }
@@ -108,7 +108,9 @@ private:
     void addScoreRow()
     {
         const Metric metric = m_study.scenario.evaluation.metric;
-        addRow({metricTitle(metric), {}},
+        addRow(study::scoresKindsOfDefects(m_study)
+                   ? LocalizedText{GOSSIP_TEXT("%1 (by kind of defect)"), {translatable(metricTitle(metric))}}
+                   : LocalizedText{metricTitle(metric), {}},
                metric == Metric::balancedAccuracy
                    ? GOSSIP_TEXT("The share of the test samples that are classified correctly, with every class "
                                  "weighted equally. The recommendation is based on this row.")
@@ -189,28 +191,38 @@ private:
                });
     }
 
-    void addCostRow()
+    void addCostRows()
     {
         const TextArgument currency = currencyName(m_study.prices.currency);
-        const std::optional<double> today = todaysYearlyCost(m_study.prices);
-        addRow(today ? LocalizedText{GOSSIP_TEXT("Cost per year (today: %1 %2)"), {roundedAmount(*today), currency}}
-                     : LocalizedText{GOSSIP_TEXT("Cost per year"), {}},
-               GOSSIP_TEXT("The cost of missed defects and false alarms at your prices. It needs the parts per month, "
-                           "the defect rate and the two prices."),
+        const auto amountCell = [&currency](double amount) {
+            return PageCell{.text = {GOSSIP_TEXT("%1 %2"), {roundedAmount(amount), currency}}, .value = amount};
+        };
+        addRow({GOSSIP_TEXT("Cost of errors per year"), {}},
+               m_study.arm(StudyArm::gossip).yearlyCost
+                   ? GOSSIP_TEXT("The cost of missed defects and false alarms at your prices.")
+                   : GOSSIP_TEXT(
+                         "The cost of missed defects and false alarms at your prices. It needs the parts per month, "
+                         "the defect rate and the two prices."),
                PageUnit::money, [&](const StudyArmResult& arm) {
                    if (!arm.yearlyCost) {
                        return PageCell{literalText("–")};
                    }
                    const Estimate& cost = *arm.yearlyCost;
-                   PageCell cell{.text = {GOSSIP_TEXT("%1 %2"), {roundedAmount(cost.mean), currency}},
-                                 .value = cost.mean,
-                                 .bounds = cost.interval};
-                   if (cost.interval) {
-                       cell.interval = literalText("(" + roundedAmount(cost.interval->low) + "–" +
-                                                   roundedAmount(cost.interval->high) + ")");
+                   if (!cost.interval) {  // A few errors decide the amount, so it would mislead without its range.
+                       return PageCell{{GOSSIP_TEXT("needs three seeds"), {}}};
                    }
+                   PageCell cell = amountCell(cost.mean);
+                   cell.bounds = cost.interval;
+                   cell.interval = literalText("(" + roundedAmount(cost.interval->low) + "–" +
+                                               roundedAmount(cost.interval->high) + ")");
                    return cell;
                });
+        if (const std::optional<double> today = todaysYearlyCost(m_study.prices)) {
+            addRow({GOSSIP_TEXT("Today, including inspection"), {}},
+                   GOSSIP_TEXT("The yearly cost of today's inspection and of the defects that it misses."),
+                   PageUnit::money, [&](const StudyArmResult&) { return amountCell(*today); })
+                .isDetail = true;
+        }
     }
 
     const Study& m_study;

@@ -20,6 +20,10 @@ namespace {
 
 using StudyStatus = StudyArmResult::Status;
 
+/// Half of the least that an import proposes.
+constexpr std::uint64_t kShortTrainingStepsPerSite = 500;
+constexpr std::size_t kMaxPageDataWarnings = 2;
+
 TextArgument studyMetricName(const Study& study)
 {
     return translatable(metricName(study.scenario.evaluation.metric));
@@ -71,6 +75,31 @@ PieceCounts piecesOf(const std::vector<std::uint64_t>& counts, int goodClass)
 bool hasEnoughSeeds(const Study& study)
 {
     return int(study.seeds.size()) >= kMinSeedsForClaim;
+}
+
+/// Returns the steps of one training, summed over the sites.
+std::uint64_t trainingSteps(const Study& study)
+{
+    const StopSpec& stop = study.scenario.stop;
+    if (stop.epochs <= 0.0) {
+        return stop.steps;
+    }
+    double samples = 0.0;
+    for (const std::vector<std::uint64_t>& counts : study.data.training) {
+        samples += double(totalOf(counts));
+    }
+    const auto steps = std::uint64_t(std::ceil(stop.epochs * samples / study.scenario.training.batch));
+    return stop.steps > 0 ? std::min(steps, stop.steps) : steps;
+}
+
+/// Returns true if centralized training is recommended although gossip had no more misses and no more false alarms.
+bool leadsOnlyInKindsOfDefects(const Study& study)
+{
+    const StudyArmResult& gossip = study.arm(StudyArm::gossip);
+    const StudyArmResult& centralized = study.arm(StudyArm::centralized);
+    return study.recommendation == StudyRecommendation::centralized && study::scoresKindsOfDefects(study) &&
+           gossip.status == StudyStatus::learned && gossip.missRate->mean <= centralized.missRate->mean &&
+           gossip.falseAlarmRate.mean <= centralized.falseAlarmRate.mean;
 }
 
 LocalizedText gossipHeadline(const Study& study)
@@ -218,7 +247,7 @@ void addKnownClassesWarning(const Study& study, std::vector<LocalizedText>& sent
 void addTradeOffWarning(const Study& study, std::vector<LocalizedText>& sentences)
 {
     const std::optional<StudyArm> recommended = study::recommendedArm(study.recommendation);
-    if (!recommended) {
+    if (!recommended || leadsOnlyInKindsOfDefects(study)) {  // The headline then says it.
         return;
     }
     const bool hasCosts = study.arm(*recommended).yearlyCost.has_value();
@@ -240,8 +269,31 @@ void addTradeOffWarning(const Study& study, std::vector<LocalizedText>& sentence
     }
 }
 
+void addDataWarnings(const Study& study, std::vector<LocalizedText>& sentences)
+{
+    const std::vector<LocalizedText>& all = study.data.warnings;
+    std::copy_n(all.begin(), std::min(all.size(), kMaxPageDataWarnings), std::back_inserter(sentences));
+    if (all.size() > kMaxPageDataWarnings) {
+        sentences.push_back({GOSSIP_TEXT("Read the warnings about the data (%1) before relying on these numbers."),
+                             {std::to_string(all.size())}});
+    }
+}
+
+std::optional<Estimate> recommendedCost(const Study& study)
+{
+    const std::optional<StudyArm> arm = study::recommendedArm(study.recommendation);
+    return arm ? study.arm(*arm).yearlyCost : std::nullopt;
+}
+
 void addInspectionWarnings(const Study& study, std::vector<LocalizedText>& sentences)
 {
+    const std::optional<double> today = todaysYearlyCost(study.prices);
+    if (const std::optional<Estimate> cost = recommendedCost(study);
+        today && cost && cost->interval && cost->mean <= *today && *today <= cost->interval->high) {
+        sentences.push_back({GOSSIP_TEXT("A saving is not yet certain: with %1 defects in the test data, the range of "
+                                         "the estimated cost still includes today's cost."),
+                             {formatCount(piecesOf(study.data.test, *study.data.goodClass).defects)}});
+    }
     addTradeOffWarning(study, sentences);
     if (study.recommendation == StudyRecommendation::inconclusive && study.missRateChange->isSignificant) {
         sentences.push_back(
@@ -336,42 +388,43 @@ std::optional<StudyArm> study::recommendedArm(StudyRecommendation recommendation
     return std::nullopt;
 }
 
+bool study::scoresKindsOfDefects(const Study& study)
+{
+    return study.hasMissRates && study.data.classes.size() > 2;
+}
+
 LocalizedText study::headline(const Study& study)
 {
     switch (study.recommendation) {
     case StudyRecommendation::gossip:
         return gossipHeadline(study);
     case StudyRecommendation::local:
-        return {GOSSIP_TEXT("Training together shows no clear gain: the %1 is %2 alone, %3 with gossip and %4 "
-                            "centralized."),
-                allScores(study)};
+        return {GOSSIP_TEXT("Training together shows no clear gain in %1."), {studyMetricName(study)}};
     case StudyRecommendation::centralized:
-        return {GOSSIP_TEXT("Centralized training does best: the %1 is %2 alone, %3 with gossip and %4 centralized."),
-                allScores(study)};
+        if (leadsOnlyInKindsOfDefects(study)) {
+            return {GOSSIP_TEXT("Centralized training is best at naming the kind of defect, but gossip did as well at "
+                                "telling good from defective."),
+                    {}};
+        }
+        return {GOSSIP_TEXT("Centralized training has the highest %1."), {studyMetricName(study)}};
     case StudyRecommendation::notLearned:
         return {GOSSIP_TEXT("No method learned to tell the classes apart better than guessing."), {}};
     case StudyRecommendation::inconclusive:
         break;
     }
-    return {hasEnoughSeeds(study)
-                ? GOSSIP_TEXT("The result is inconclusive: the %1 is %2 alone, %3 with gossip and %4 centralized.")
-                : GOSSIP_TEXT("First result: the %1 is %2 alone, %3 with gossip and %4 centralized."),
-            allScores(study)};
+    if (hasEnoughSeeds(study)) {
+        return {GOSSIP_TEXT("The result is inconclusive."), {}};
+    }
+    return {GOSSIP_TEXT("First result: the %1 is %2 alone, %3 with gossip and %4 centralized."), allScores(study)};
 }
 
 std::vector<LocalizedText> study::recommendation(const Study& study)
 {
     std::vector<LocalizedText> sentences = methodRecommendation(study);
     const std::optional<double> today = todaysYearlyCost(study.prices);
-    const std::optional<StudyArm> arm = recommendedArm(study.recommendation);
-    const std::optional<Estimate> cost = arm ? study.arm(*arm).yearlyCost : std::nullopt;
-    if (today && cost && !(cost->interval && cost->interval->high < *today)) {
+    if (const std::optional<Estimate> cost = recommendedCost(study); today && cost && cost->mean > *today) {
         // This matters more than the next step, and takes its place.
-        sentences.back() = LocalizedText{
-            cost->mean > *today
-                ? GOSSIP_TEXT("Do not replace today's inspection yet: in this estimate, it costs less.")
-                : GOSSIP_TEXT("The recommended method has not been shown to cost less than today's inspection."),
-            {}};
+        sentences.back() = {GOSSIP_TEXT("Do not replace today's inspection yet: in this estimate, it costs less."), {}};
     }
     return sentences;
 }
@@ -388,6 +441,12 @@ std::vector<LocalizedText> study::warnings(const Study& study)
              {std::to_string(study.seeds.size()), std::to_string(study.plannedSeeds)}});
     }
     addArmWarnings(study, sentences);
+    addDataWarnings(study, sentences);
+    if (const std::uint64_t steps = trainingSteps(study);
+        steps < kShortTrainingStepsPerSite * study.data.sites.size()) {
+        sentences.push_back({GOSSIP_TEXT("Training was short (%1 steps). Longer training may change the conclusion."),
+                             {formatCount(steps)}});
+    }
     if (study.recommendation == StudyRecommendation::gossip && isClearGain(study.centralizedOverGossip)) {
         sentences.push_back(centralizedComparison(study));
     }
@@ -396,7 +455,8 @@ std::vector<LocalizedText> study::warnings(const Study& study)
         addInspectionWarnings(study, sentences);
     }
     const double upload = study.arm(StudyArm::centralized).bytesSent;
-    if (const double models = study.arm(StudyArm::gossip).bytesSent; upload > 0.0 && upload < models) {
+    if (const double models = study.arm(StudyArm::gossip).bytesSent;
+        upload > 0.0 && upload < models && study.recommendation != StudyRecommendation::centralized) {
         sentences.push_back({study.data.isTable
                                  ? GOSSIP_TEXT("Uploading the records (%1) would take less traffic than gossip (%2).")
                                  : GOSSIP_TEXT("Uploading the images (%1) would take less traffic than gossip (%2)."),
@@ -406,10 +466,6 @@ std::vector<LocalizedText> study::warnings(const Study& study)
         sentences.push_back({GOSSIP_TEXT("The data were divided among %1 simulated sites. Real sites can give another "
                                          "result."),
                              {std::to_string(study.data.sites.size())}});
-    }
-    if (!study.data.warnings.empty()) {
-        sentences.push_back({GOSSIP_TEXT("Read the warnings about the data (%1) before relying on these numbers."),
-                             {std::to_string(study.data.warnings.size())}});
     }
     return sentences;
 }
@@ -483,6 +539,8 @@ std::vector<LocalizedText> studyEvidence(const Study& study)
                          "5 %, with Holm's correction for the three comparisons of the %1."),
              {studyMetricName(study)}});
     }
+    sentences.push_back(
+        {GOSSIP_TEXT("In each run, the sites trained for a total of %1 steps."), {formatCount(trainingSteps(study))}});
     addTuningEvidence(study, sentences);
     if (const ProductionAssumptions& prices = study.prices; study.arm(StudyArm::gossip).yearlyCost) {
         const auto number = [](double value) {
@@ -494,6 +552,12 @@ std::vector<LocalizedText> studyEvidence(const Study& study)
                          "and %4 %5 for a false alarm."),
              {number(prices.partsPerMonth), formatSignificant(prices.defectsPerThousand / 10.0, 4),
               number(prices.missPrice), number(prices.falseAlarmPrice), currencyName(prices.currency)}});
+        if (todaysYearlyCost(prices)) {
+            sentences.push_back(
+                {GOSSIP_TEXT("Today's cost assumes %1 %2 per month for inspection, and a miss rate of %3."),
+                 {number(*prices.todaysMonthlyCost), currencyName(prices.currency),
+                  formatCompactPercent(*prices.todaysMissRate)}});
+        }
     }
     return sentences;
 }

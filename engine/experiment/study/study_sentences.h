@@ -13,6 +13,8 @@ namespace gossip::study {
 
 const char* armLabel(StudyArm arm);
 std::optional<StudyArm> recommendedArm(StudyRecommendation recommendation);
+/// Returns true if the score also counts it as an error when one kind of defect is taken for another.
+bool scoresKindsOfDefects(const Study& study);
 LocalizedText headline(const Study& study);
 std::vector<LocalizedText> recommendation(const Study& study);
 std::vector<LocalizedText> warnings(const Study& study);

@@ -119,6 +119,7 @@ private Q_SLOTS:
     void dataWithoutSitesOrGoodClassAreDividedIntoThree();
     void aSiteWithSeveralWorkersTrainsOneModel();
     void pricesChooseTheThresholdAndGiveACost();
+    void thePageExplainsWhatTheRecommendationRestsOn();
     void anUnfinishedStudyShowsItsFirstResultAndResumesToTheSameEnd();
     void aDamagedRunIsRefused();
     void theRecommendationFollowsTheDocumentedRule_data();
@@ -270,6 +271,37 @@ void TestStudy::pricesChooseTheThresholdAndGiveACost()
     const StudyArmResult lenient = readStudy(folder(), prices)->arm(StudyArm::gossip);
     QVERIFY(careful.missRate->mean < 0.05 && lenient.missRate->mean > 0.2);
     QVERIFY(careful.rule->threshold < lenient.rule->threshold);
+}
+
+void TestStudy::thePageExplainsWhatTheRecommendationRestsOn()
+{
+    Study study = run({});
+    study.recommendation = StudyRecommendation::centralized;
+    study.prices = {.defectsPerThousand = 10.0, .missPrice = 50000.0, .falseAlarmPrice = 10.0, .partsPerMonth = 1000.0};
+    study.prices.todaysMonthlyCost = 8000.0;
+    study.prices.todaysMissRate = 0.0;
+    study.data.warnings = {{"Brightness gives the class away", {}}};
+    study.gossipOverLocal = pairedDifference({{1, 0.2}, {2, 0.21}, {3, 0.22}}, {{1, 0.0}, {2, 0.0}, {3, 0.0}});
+    for (StudyArmResult& arm : study.arms) {
+        arm.missRate->mean = arm.falseAlarmRate.mean = 0.0;
+        arm.yearlyCost = Estimate();
+        arm.yearlyCost->interval = ConfidenceInterval{0.0, 1e6};
+    }
+    const StudyPage page = studyPage(study);
+    QVERIFY(mentions(page.headline.str(), "kind of defect"));
+    QVERIFY(mentions(joined(page.recommendation), "If the data must stay on site"));
+    for (const char* words : {"Brightness gives", "short (600 steps)", "A saving is not yet certain"}) {
+        QVERIFY2(mentions(joined(page.warnings), words), words);
+    }
+    QCOMPARE(*page.rows.back().cells.front().value, 96000.0);
+    QVERIFY(mentions(joined(studyEvidence(study)), "per month for inspection"));
+
+    study.scenario.stop.steps = 3000;
+    study.arms[std::size_t(StudyArm::gossip)].missRate->mean = 0.1;
+    study.arms.front().yearlyCost->interval.reset();
+    const StudyPage other = studyPage(study);
+    QVERIFY(!mentions(other.headline.str(), "kind of defect") && !mentions(joined(other.warnings), "short"));
+    QVERIFY(!other.rows[other.rows.size() - 2].cells.front().value);
 }
 
 void TestStudy::anUnfinishedStudyShowsItsFirstResultAndResumesToTheSameEnd()

@@ -14,6 +14,7 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QJsonArray>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRegularExpression>
@@ -21,6 +22,7 @@
 #include <QSettings>
 #include <QStandardPaths>
 
+#include <algorithm>
 #include <ctime>
 
 using namespace gossip;
@@ -310,16 +312,24 @@ void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()
 {
     ReportSource source;
     source.folder = m_folder;
+    const auto savedFile = [this](const char* ending) {
+        const QString pattern = QString("Study-report_study_*-[0-3][0-9]") + ending;
+        return m_dir.filePath(QDir(m_dir.path()).entryList({pattern}).value(0));
+    };
     {
         ReportDialog dialog(source, nullptr);
         dialog.show();
         QVERIFY(!dialog.findChild<QCheckBox*>("reportAppendix")->isChecked());
         dialog.findChild<QLineEdit*>("reportAuthor")->setText("A. Sato");
         dialog.findChild<QLineEdit*>("reportTitle")->setText("Line 2");
-        for (const char* name : {"study.pdf", "study-2.pdf"}) {  // An earlier report is never overwritten.
+        for (const char* ending : {".pdf", "-2.pdf"}) {  // An earlier report is never overwritten.
             dialog.findChild<QPushButton*>("reportSave")->click();
             QTRY_VERIFY_WITH_TIMEOUT(!dialog.isBusy(), kProgramTimeoutMs);
-            QVERIFY2(pagesOf(m_dir.filePath(name)).value(0).contains("A. Sato"), qPrintable(dialog.statusText()));
+            QVERIFY2(pagesOf(savedFile(ending)).value(0).contains("A. Sato"), qPrintable(dialog.statusText()));
+            QCOMPARE(std::ranges::count_if(
+                         dialog.findChildren<QLabel*>(),
+                         [](const QLabel* label) { return label->isVisible() && label->text().contains(".pdf"); }),
+                     1);
         }
     }
     ReportDialog dialog(source, nullptr);
@@ -333,7 +343,7 @@ void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()
     QVERIFY(!dialog.findChild<QCheckBox*>("reportPictures")->isVisible());
     dialog.findChild<QPushButton*>("reportSave")->click();
     QTRY_VERIFY_WITH_TIMEOUT(!dialog.isBusy(), kProgramTimeoutMs);
-    QVERIFY2(contentOf(m_dir.filePath("study.xlsx")).startsWith("PK"), qPrintable(dialog.statusText()));
+    QVERIFY2(contentOf(savedFile(".xlsx")).startsWith("PK"), qPrintable(dialog.statusText()));
 }
 
 QTEST_MAIN(TestStudyReport)

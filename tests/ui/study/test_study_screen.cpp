@@ -73,7 +73,8 @@ private Q_SLOTS:
     void aStudyReopensFromRecentWithoutItsData();
     void theProgramStartsOnTheLastWork();
     void theResultsPageShowsARunOfTheStudy();
-    void thePresenterShowsTheSameTextsLarger();
+    void theResultsPageKeepsTheUsersRun();
+    void thePresenterShowsTheMainResultsLarger();
     void pricesGiveCostsAndAreAdoptedFromAStudy();
     void aStudyThatCannotBeWrittenStillOpens();
     void theExportedModelCarriesTheThreshold();
@@ -358,7 +359,24 @@ void TestStudyScreen::theResultsPageShowsARunOfTheStudy()
     QVERIFY(!session().isActive());
 }
 
-void TestStudyScreen::thePresenterShowsTheSameTextsLarger()
+void TestStudyScreen::theResultsPageKeepsTheUsersRun()
+{
+    const auto scenario = gossip::parseScenario(
+        R"({"schema_version": 1, "workload": "averaging", "workers": {"count": 4}, "stop": {"steps": 200}})");
+    QVERIFY(bool(scenario));
+    m_rig.workspace().document()->replaceWith(*scenario, {});
+    m_rig.workspace().start();
+    const RunSession& run = *m_rig.workspace().run();
+    QTRY_COMPARE_WITH_TIMEOUT(run.phase(), RunSession::Phase::ended, kPatienceMs);
+    const QString folder = run.folder();
+    openStudy(m_study);
+    m_rig.window->setPage(Page::results);
+    QCOMPARE(run.phase(), RunSession::Phase::ended);
+    QCOMPARE(run.folder(), folder);
+    QVERIFY(!find<QLabel>("studyRunNote")->isVisible());
+}
+
+void TestStudyScreen::thePresenterShowsTheMainResultsLarger()
 {
     openStudy(m_study);
     m_rig.window->actions().presenter->trigger();
@@ -367,7 +385,12 @@ void TestStudyScreen::thePresenterShowsTheSameTextsLarger()
     m_rig.window->setWindowState(Qt::WindowNoState);
     m_rig.window->resize(1920, 1080);
     processPendingEvents();
-    QCOMPARE(sheetTexts(presenter), m_texts);
+    const QStringList slide = sheetTexts(presenter);
+    QCOMPARE(slide.front(), m_texts.front());
+    const QString misses = QStringLiteral("Missed defects");
+    QVERIFY(slide.contains(misses));
+    QCOMPARE(slide.mid(slide.indexOf(misses), 4), m_texts.mid(m_texts.indexOf(misses), 4));
+    QVERIFY(slide.filter(QStringLiteral("Model of")).isEmpty() && !slide.contains(QStringLiteral("Data sent")));
     QVERIFY(presenter->rect().contains(presenter->findChild<StudySheet*>()->geometry()));
     QCOMPARE(clippedTexts(m_rig.window.get()), QStringList());
     QVERIFY(presenter->findChild<QLabel*>(QStringLiteral("studyCell"))->font().pixelSize() >= 24);
