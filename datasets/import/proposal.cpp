@@ -82,7 +82,7 @@ void proposeBudget(Scenario& scenario, std::size_t samples)
     constexpr std::size_t kMaxStepsPerWorker = 2000;
     constexpr std::size_t kEpochs = 10;  // Decides between the two limits.
     constexpr double kPushesPerWorker = 500.0;
-    constexpr double kEvaluations = 10.0;
+    constexpr double kEvaluations = 20.0;
     constexpr double kStepMs = 10.0;  // In simulated time.
     // In perfect lockstep, which real PCs never are, regular pushes repeat one pattern for the whole run. That can give
     // one site twice the sum-weight of another, whose classes then lose.

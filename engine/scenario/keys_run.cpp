@@ -143,7 +143,7 @@ void addStopKeys(Keys& keys)
         [](auto& s) -> auto& { return s.stop.seconds; }));
     keys.push_back(valueKey(
         "stop.steps", {0, 1e12},
-        {GOSSIP_TEXT("Step limit"),
+        {GOSSIP_TEXT("Training steps"),
          GOSSIP_TEXT("Stops the run after this many steps, counted across all workers. 0 means no limit."),
          GOSSIP_TEXT("steps")},
         [](auto& s) -> auto& { return s.stop.steps; }));
@@ -173,7 +173,7 @@ void addEvaluationKeys(Keys& keys)
                      "exported as a Perfetto trace.")},
         [](auto& s) -> auto& { return s.recordTimeline; }));
     keys.push_back(valueKey(
-        "evaluation.every_s", {0.1, 3600},
+        "evaluation.every_s", {0.01, 3600},
         {GOSSIP_TEXT("Evaluation interval"), GOSSIP_TEXT("Time between two evaluations of the models on the test set."),
          "s"},
         [](auto& s) -> auto& { return s.evaluation.everyS; }));
@@ -189,8 +189,9 @@ void addEvaluationKeys(Keys& keys)
         [](auto& s) -> auto& { return s.evaluation.workerSamples; }));
     keys.push_back(valueKey(
         "evaluation.goal", {0, 1},
-        {GOSSIP_TEXT("Target accuracy"), GOSSIP_TEXT("The accuracy that time to target is measured against. It is "
-                                                     "drawn as a line in the charts and does not stop the run.")},
+        {GOSSIP_TEXT("Target accuracy"),
+         GOSSIP_TEXT("The accuracy that time to target is measured against. It counts as reached once two consecutive "
+                     "evaluations meet it, and does not stop the run.")},
         [](auto& s) -> auto& { return s.evaluation.goal; }));
     keys.push_back(enumKey(
         "evaluation.metric",
@@ -285,9 +286,9 @@ void addTimeKeys(Keys& keys)
         }));
     keys.push_back(enumKey(
         "clock",
-        {GOSSIP_TEXT("Clock"),
-         GOSSIP_TEXT("How time is measured. live uses this PC's real time. simulated uses a computed time, which is "
-                     "exactly reproducible and can model more workers than this PC has cores.")},
+        {GOSSIP_TEXT("Clock"), GOSSIP_TEXT("live uses this PC's real time, and distributed that of several PCs. "
+                                           "simulated uses a computed time, which is "
+                                           "exactly reproducible and can model more workers than this PC has cores.")},
         [](auto& s) -> auto& { return s.clock; }));
     addStopKeys(keys);
     addEvaluationKeys(keys);

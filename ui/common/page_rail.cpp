@@ -45,7 +45,11 @@ PageRail::PageRail(QWidget* parent) : QWidget(parent)
 
 void PageRail::setPage(Page page)
 {
-    m_buttons[std::size_t(page)]->setChecked(true);
+    QToolButton* button = m_buttons[std::size_t(page)];
+    button->setChecked(true);
+    if (isAncestorOf(window()->focusWidget()) && !button->isHidden()) {
+        button->setFocus();  // A focus frame on another button would look like a second current page.
+    }
 }
 
 void PageRail::hideButton(Page page)

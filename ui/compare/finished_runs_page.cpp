@@ -114,7 +114,7 @@ FinishedRunsPage::FinishedRunsPage(QWidget* parent)
       m_differences(makeRunTable("finishedDifferences", this))
 {
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 4, 8, 4);
+    column->setContentsMargins(8, 4, 8, 4);
     column->setSpacing(6);
     column->addWidget(makeControls());
     m_empty->setAlignment(Qt::AlignCenter);

@@ -60,7 +60,7 @@ RacePage::RacePage(Workspace* workspace, QWidget* parent)
       m_details(new QLabel)
 {
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 4, 8, 4);
+    column->setContentsMargins(8, 4, 8, 4);
     column->setSpacing(6);
     column->addWidget(makeControls());
     column->addWidget(makeSummaryPanel());
@@ -396,7 +396,8 @@ void RacePage::showRace()
 {
     const gossip::Scenario race = shownScenario();
     report::BarFigure chart = raceBars(gossip::raceProgress(hasRace() ? m_race->plan()->protocols : selectedProtocols(),
-                                                            m_runs, race.effectiveTargetAccuracy() > 0.0),
+                                                            m_result ? gossip::countedRaceRuns(m_runs) : m_runs,
+                                                            race.effectiveTargetAccuracy() > 0.0),
                                        race);
     QStringList spoken;
     for (const report::Bar& bar : chart.bars) {

@@ -61,7 +61,7 @@ SweepPage::SweepPage(Workspace* workspace, QWidget* parent)
       m_pointDetails(new QLabel(this))
 {
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 4, 8, 4);
+    row->setContentsMargins(8, 4, 8, 4);
     row->setSpacing(6);
     row->addWidget(makeSetup());
     auto* column = new QVBoxLayout;

@@ -441,7 +441,6 @@ std::vector<FormField> simpleFormFields(const gossip::Scenario& scenario)
         } else if (path == "dataset.path") {
             info.help = QT_TRANSLATE_NOOP("engine", "The folder, archive or table that holds your data.");
         } else if (path == paths.back()) {
-            info.label = QT_TRANSLATE_NOOP("engine", "Duration");
             info.help = QT_TRANSLATE_NOOP("engine", "How long the workers train.");
         }
     }

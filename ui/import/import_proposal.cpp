@@ -9,6 +9,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/import/augmentation_preview.h"
 #include "ui/import/import_fields.h"
+#include "ui/session/run_duration_estimator.h"
 
 #include <gossip/scenario/parser.h>
 
@@ -70,15 +71,12 @@ ImportProposal::ImportProposal(ImportSession* session, QWidget* parent)
     setProperty("role", QStringLiteral("panel"));
     m_size->setObjectName(QStringLiteral("importSize"));
     m_train->setObjectName(QStringLiteral("importLearn"));
-    m_train->setProperty("role", QStringLiteral("quiet"));
     m_study->setObjectName(QStringLiteral("importStudy"));
     m_study->setProperty("role", QStringLiteral("primary"));
     m_study->setIcon(themedIcon(IconShape::play, true));
     m_settings->setObjectName(QStringLiteral("importSettings"));
-    m_settings->setProperty("role", QStringLiteral("quiet"));
     m_sizeLabel->setBuddy(m_size);
     m_otherImage->setObjectName(QStringLiteral("importOtherPicture"));
-    m_otherImage->setProperty("role", QStringLiteral("quiet"));
     for (const std::string& path : kAugmentationFieldPaths) {
         m_previews[path] = new AugmentationPreview(m_augmentationFields);
         m_previews[path]->setObjectName(QString::fromStdString(path));
@@ -166,6 +164,9 @@ gossip::Scenario ImportProposal::scenario() const
         // An override that the latest import no longer allows is skipped.
         if (auto changed = withField(scenario, path, json)) {
             scenario = std::move(*changed);
+            if (path.starts_with("stop.")) {
+                fitEvaluationInterval(scenario);
+            }
         }
     }
     return scenario;
@@ -192,6 +193,9 @@ gossip::Scenario ImportProposal::appliedTo(const gossip::Scenario& document) con
         for (const std::string& path : fields->fieldPaths()) {
             (void)gossip::setFieldValue(next, path, gossip::fieldValue(shown, path));
         }
+    }
+    if (next.stop.steps != document.stop.steps || next.stop.epochs != document.stop.epochs) {
+        fitEvaluationInterval(next);
     }
     const auto checked = gossip::checkScenario(next);
     return checked ? *checked : shown;
@@ -304,17 +308,20 @@ void ImportProposal::chooseSize(int index)
     }
 }
 
-/// Returns the number of workers per site ("Site A: 2, Site B: 2") with an explanation.
+/// Returns the number of workers per site with an explanation.
 QString ImportProposal::sitesText(const gossip::Scenario& scenario) const
 {
     if (scenario.dataset.partition.kind != gossip::PartitionKind::sites) {
         return {};
     }
+    if (std::ranges::all_of(scenario.workers.groups, [](const auto& site) { return site.second.size() == 1; })) {
+        return tr("Each site has one worker, which trains only on that site's data.");
+    }
     QStringList sites;
     for (const auto& [name, workers] : scenario.workers.groups) {
-        sites << tr("%1: %2").arg(siteText(name)).arg(workers.size());
+        sites << tr("%1 has %2").arg(siteText(name)).arg(workers.size());
     }
-    return tr("%1. The workers of each site train only on that site's data.").arg(sites.join(tr(", ")));
+    return tr("Workers per site: %1. They train only on their own site's data.").arg(sites.join(tr(", ")));
 }
 
 void ImportProposal::retranslate()

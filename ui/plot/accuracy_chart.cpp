@@ -181,6 +181,9 @@ void AccuracyChart::appendIslands(const gossip::Record& record)
     }
     // With more islands than dash styles (in `isolated` every worker is an island), only the workers' band shows them.
     const bool drawable = record.groups.size() <= m_islands.size();
+    // Where every island is one worker, the local models are the separate models, and one label is enough.
+    m_local.showEndLabel = record.averagedModelAttainable || gossip::trainsAlone(scenario()) ||
+                           int(record.groups.size()) != scenario().workers.count;
     std::vector<bool> present(m_islands.size(), false);
     const std::vector<std::string> names = gossip::islandNames(record.groups, scenario());
     for (std::size_t island = 0; drawable && island < names.size(); ++island) {
@@ -235,7 +238,8 @@ QString AccuracyChart::title() const
 
 QString AccuracyChart::note() const
 {
-    return tr("thick line: moving median of 5");
+    // The first and the last point are never smoothed.
+    return m_rawMean.size() > 2 ? tr("thick line: moving median of 5") : QString();
 }
 
 QString AccuracyChart::emptyText() const

@@ -281,9 +281,9 @@ void ChartDecor::drawEndLabels(std::vector<EndLabel> labels)
     for (std::size_t i = 0; i < places.size(); ++i) {
         const EndLabel& label = labels[i];
         const double left = plot.right() + kChartLabelMargin * scale;
-        if (std::abs(places[i] - label.anchor.y()) > 3 || plot.right() - label.anchor.x() > 6) {
+        // A leader across the plot would look like data, so only a curve that reaches the edge gets one.
+        if (std::abs(places[i] - label.anchor.y()) > 3 && plot.right() - label.anchor.x() <= 6) {
             m_painter.setPen(QPen(colorWithAlpha(theme().muted, 0.6), 1));
-            m_painter.drawLine(label.anchor, QPointF(plot.right(), label.anchor.y()));
             m_painter.drawLine(QPointF(plot.right(), label.anchor.y()), QPointF(left, places[i]));
         }
         m_painter.setPen(label.pen);

@@ -204,6 +204,9 @@ void MetricCards::refresh()
     } else {
         showDistance();
     }
+    // Where a partition leaves every worker alone, the second card would repeat the first.
+    m_cards[1]->setHidden(m_scenario.workload == gossip::Workload::training && m_facts.partitionedSinceS &&
+                          int(m_facts.islands.size()) == m_facts.workers);
     showWorkers();
     showTraffic();
 }
@@ -283,7 +286,13 @@ void MetricCards::showTraffic()
     const double computed = model ? gossip::allReduceBytes(m_facts.workers, *model, m_facts.steps) : 0.0;
     const std::uint64_t total = m_facts.bytesSent + m_facts.extraBytes;
     const QString sent = byteCountText(total);
-    if (m_scenario.workload != gossip::Workload::training || m_facts.bytesSent == 0 || computed <= 0.0) {
+    m_cards[3]->setToolTip(
+        m_facts.extraBytes == 0
+            ? QString()
+            : tr("Includes %1 for the final averaging or the upload.").arg(byteCountText(m_facts.extraBytes)));
+    // Messages that a partition prevents are not a saving.
+    if (m_scenario.workload != gossip::Workload::training || m_facts.bytesSent == 0 || computed <= 0.0 ||
+        m_facts.partitionedSinceS) {
         const QString messages = tr("%1 messages").arg(QLocale().toString(qulonglong(m_facts.messagesSent)));
         return m_cards[3]->displayRatio(tr("Data sent"), sent, {}, messages);
     }

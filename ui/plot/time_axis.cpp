@@ -9,7 +9,7 @@
 namespace gossip::ui {
 namespace {
 
-constexpr double kInitialTimeRangeS = 10.0;  // The range at the beginning of a run.
+constexpr double kInitialTimeRangeS = 10.0;  // The largest range at the beginning of a run.
 constexpr double kMinTimeRangeS = 0.5;       // The range at maximum zoom.
 // The growth step is the run time divided by this, rounded up to a 1-2-5 value.
 constexpr double kStepsPerRange = 25.0;
@@ -24,8 +24,10 @@ double TimeAxis::fullRangeEndS() const
     if (m_plannedS > 0.0 && m_newestS <= m_plannedS) {
         return m_plannedS;
     }
-    if (m_newestS <= (m_over ? 0.0 : kInitialTimeRangeS)) {
-        return kInitialTimeRangeS;
+    const double initialS =
+        m_expectedS > 0.0 ? std::clamp(m_expectedS, kMinTimeRangeS, kInitialTimeRangeS) : kInitialTimeRangeS;
+    if (m_newestS <= (m_over ? 0.0 : initialS)) {
+        return initialS;
     }
     const double step = niceStep(m_newestS / kStepsPerRange);
     return std::ceil(m_newestS / step) * step;
@@ -46,13 +48,19 @@ void TimeAxis::setPlannedDuration(double untilS)
     follow();
 }
 
+void TimeAxis::setExpectedDuration(double durationS)
+{
+    m_expectedS = durationS;
+    follow();
+}
+
 void TimeAxis::zoom(double factor, double aroundS)
 {
     if (m_newestS <= 0.0) {
         return;  // There is no data to zoom into.
     }
     const double whole = fullRangeEndS();
-    const double width = std::clamp((m_toS - m_fromS) * factor, kMinTimeRangeS, whole);
+    const double width = std::clamp((m_toS - m_fromS) * factor, std::min(kMinTimeRangeS, whole), whole);
     const double share = (aroundS - m_fromS) / (m_toS - m_fromS);
     const double from = std::clamp(aroundS - share * width, 0.0, whole - width);
     setRange(from, from + width, width >= whole);

@@ -42,6 +42,8 @@ public:
     void dropLabelWidth(const QObject* chart);
     /// Shows this duration from the start; with 0, the range grows with the run.
     void setPlannedDuration(double untilS);
+    /// Lets a short run start with a range that it will fill. 0 means that the duration is unknown.
+    void setExpectedDuration(double durationS);
     void clear();
 
 Q_SIGNALS:
@@ -54,6 +56,7 @@ private:
 
     double m_fromS = 0.0;
     double m_toS;
+    double m_expectedS = 0.0;
     double m_plannedS = 0.0;
     double m_newestS = 0.0;
     bool m_over = false;

@@ -67,6 +67,17 @@ std::vector<double> logTicks(double low, double high, int maxLines)
     if (int(ticks.size()) <= maxLines) {
         return ticks;
     }
+    ticks.clear();
+    for (double power = std::floor(std::log10(low)); power <= std::log10(high) + kTickTolerance; power += 1.0) {
+        for (const double value : {std::pow(10.0, power), 3.0 * std::pow(10.0, power)}) {
+            if (value >= low * (1.0 - kTickTolerance) && value <= high * (1.0 + kTickTolerance)) {
+                ticks.push_back(value);
+            }
+        }
+    }
+    if (int(ticks.size()) <= maxLines) {
+        return ticks;
+    }
     const double first = std::ceil(std::log10(low) - kTickTolerance);
     const double last = std::floor(std::log10(high) + kTickTolerance);
     const double stride = std::max(1.0, std::ceil((last - first + 1.0) / maxLines));
@@ -82,15 +93,18 @@ void SteppedRange::growTo(double low, double high)
     if (m_empty) {
         return fitTo(low, high);
     }
+    m_highestValue = std::max(m_highestValue, high);
     if (low >= m_low && high <= m_high) {
         return;
     }
-    fitTo(std::min(low, m_low), std::max(high, m_high));
+    // A logarithmic range is padded at the top to a full decade. The padding is not kept when it grows downward.
+    fitTo(std::min(low, m_low), m_scale == Scale::logarithmic ? m_highestValue : std::max(high, m_high));
 }
 
 void SteppedRange::fitTo(double low, double high)
 {
     m_empty = false;
+    m_highestValue = high;
     if (m_scale == Scale::logarithmic) {
         m_low = niceStepBelow(low);
         m_high = niceStep(high);

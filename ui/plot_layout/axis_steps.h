@@ -41,6 +41,7 @@ public:
 
 private:
     Scale m_scale;
+    double m_highestValue = 0.0;
     bool m_empty = true;
     double m_low;
     double m_high = 1.0;

@@ -9,6 +9,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/prepare/preview_panel.h"
 #include "ui/prepare/scenario_list.h"
+#include "ui/session/run_duration_estimator.h"
 #include "ui/session/workspace.h"
 
 #include <QCheckBox>
@@ -428,7 +429,10 @@ void PreparePage::showNotes()
 
 void PreparePage::apply(const std::string& path, const std::string& json)
 {
-    const auto changed = (m_isAdvanced ? withField : withSimpleField)(m_workspace->document()->scenario(), path, json);
+    auto changed = (m_isAdvanced ? withField : withSimpleField)(m_workspace->document()->scenario(), path, json);
+    if (changed && !m_isAdvanced && path == durationPath(*changed)) {
+        fitEvaluationInterval(*changed);
+    }
     FieldEditor* origin = editor(path);
     if (!changed) {
         if (origin != nullptr) {

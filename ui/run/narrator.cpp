@@ -125,8 +125,8 @@ QString Narrator::describeEnd(const gossip::Scenario& scenario, const RunOvervie
 
 QString Narrator::describePartition(const gossip::Scenario& scenario, const RunOverview& facts)
 {
-    const int seconds = int(facts.timeS - *facts.partitionedSinceS);
-    const QString first = tr("Disconnected for %1 s. %2").arg(seconds).arg(describeIslands(scenario, facts.components));
+    const QString first = tr("Disconnected at %1. %2")
+                              .arg(timeText(*facts.partitionedSinceS), describeIslands(scenario, facts.components));
     const QString then =
         waitsForAll(scenario) ? tr("This protocol waits until the network is restored.") : tr("No worker has to wait.");
     return first + QLatin1Char('\n') + then;
@@ -134,9 +134,9 @@ QString Narrator::describePartition(const gossip::Scenario& scenario, const RunO
 
 QString Narrator::describeReconnection(const gossip::Scenario& scenario, const RunOverview& facts)
 {
-    const int seconds = int(facts.timeS - *facts.healedS);
-    const QString first = facts.down.empty() ? tr("Reconnected %1 s ago; all exchange models again.").arg(seconds)
-                                             : tr("Reconnected %1 s ago.").arg(seconds) + QLatin1Char(' ') +
+    const QString time = timeText(*facts.healedS);
+    const QString first = facts.down.empty() ? tr("Reconnected at %1; all exchange models again.").arg(time)
+                                             : tr("Reconnected at %1.").arg(time) + QLatin1Char(' ') +
                                                    listAffectedWorkers(scenario, facts);
     if (!facts.workerAccuracyMeanAtHeal || !facts.workerAccuracyMean) {
         return first;

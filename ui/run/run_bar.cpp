@@ -49,7 +49,7 @@ RunBar::RunBar(Workspace* workspace, QWidget* parent)
       m_step(quietButton(IconShape::step, "step", this)),
       m_stop(quietButton(IconShape::stop, "stop", this)),
       m_resumeFromCheckpoint(quietButton(IconShape::play, "goOn", this)),
-      m_results(quietButton(IconShape::results, "toResults", this)),
+      m_results(new QPushButton(this)),
       m_title(new QLabel(this)),
       m_pace(new ValueSlider(kPaces, this)),
       m_right(new QStackedWidget(this)),
@@ -64,6 +64,8 @@ RunBar::RunBar(Workspace* workspace, QWidget* parent)
     setRole(m_start, "primary");
     m_start->setObjectName(QStringLiteral("start"));
     m_start->setIcon(themedIcon(IconShape::play, true));
+    m_results->setObjectName(QStringLiteral("toResults"));
+    m_results->setFocusPolicy(Qt::TabFocus);
     setRole(m_title, "title");
     m_title->setTextFormat(Qt::PlainText);
     m_title->setMinimumWidth(60);
@@ -297,7 +299,8 @@ QString RunBar::remainingTimeText()
         return {};
     }
     const double stepS = *m_shownLeftS > 180.0 ? 60.0 : *m_shownLeftS > 30.0 ? 15.0 : 5.0;
-    return tr(" · about %1 left").arg(clockText(stepS * std::ceil(*m_shownLeftS / stepS)));
+    const int seconds = int(stepS * std::ceil(*m_shownLeftS / stepS));
+    return seconds > 180 ? tr(" · done in about %1 min").arg(seconds / 60) : tr(" · done in about %1 s").arg(seconds);
 }
 
 void RunBar::showClock()
@@ -312,8 +315,7 @@ void RunBar::showClock()
                          : distributed ? tr("Elapsed time (cluster)  %1")
                                        : tr("Elapsed time  %1");
     const double timeS = ran ? run.latest().status.timeS : 0.0;
-    m_clock->setText(name.arg(run.phase() == RunSession::Phase::ended ? timeText(timeS) : clockText(timeS)) +
-                     remainingTimeText());
+    m_clock->setText(name.arg(timeText(timeS)) + remainingTimeText());
     const int workers = scenario.workers.count;
     const int cores = QThread::idealThreadCount();
     m_clockNote->setText(

@@ -18,6 +18,7 @@
 #include "ui/run/narrator.h"
 #include "ui/run/timeline/fault_controls.h"
 #include "ui/run/timeline/run_editor.h"
+#include "ui/session/run_duration_estimator.h"
 
 #include <gossip/metrics/derived_metrics.h>
 
@@ -119,6 +120,7 @@ RunPage::RunPage(Workspace* workspace, RunHistory* history, QWidget* parent)
     m_hintTimer.setInterval(kHintMs);
     connect(&m_hintTimer, &QTimer::timeout, this, &RunPage::refreshStatusText);
     connectWorkspace();
+    m_strip->setRunInProgress(m_workspace->run()->isInProgress());
     applyTheme();
     m_history->reset(m_workspace->document()->scenario());
     onLanguageChange(this, [this] {
@@ -279,6 +281,7 @@ void RunPage::connectWorkspace()
         const RunSession& run = *m_workspace->run();
         updateLinksEditable();
         showMainView();
+        m_strip->setRunInProgress(run.isInProgress());
         m_strip->timeline()->setEditable(run.isInProgress() ? Timeline::Editable::pending
                                          : run.isActive()   ? Timeline::Editable::none
                                                             : Timeline::Editable::all);
@@ -327,6 +330,7 @@ void RunPage::resetViews()
     m_faultsAtRunEnd.reset();
     m_hintTimer.stop();  // The hint referred to the previous run.
     m_metricCards->start(scenario, m_history->dataset());
+    m_axis->setExpectedDuration(scenario.clock == gossip::Clock::simulated ? plannedDurationS(scenario) : 0.0);
     m_map->setScenario(scenario);
     updateLinksEditable();
     m_map->setTestImageCount(m_history->facts().testImageCounts.localModels);
@@ -418,7 +422,9 @@ void RunPage::refreshStatusText()
         return;
     }
     const bool loading = m_workspace->run()->phase() == RunSession::Phase::loading;
-    const bool before = !m_history->momentS() && (loading || m_workspace->run()->phase() == RunSession::Phase::idle);
+    // After an edit the previous run stays on screen, and so does its text.
+    const bool isBlank = m_workspace->run()->phase() == RunSession::Phase::idle && m_history->isEmpty();
+    const bool before = !m_history->momentS() && (loading || isBlank);
     const QString text = before ? Narrator::textBeforeRun(m_workspace->document()->scenario(), loading)
                                 : Narrator::statusText(m_history->scenario(), m_history->facts());
     if (text != m_statusLabel->text()) {

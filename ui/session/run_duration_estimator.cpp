@@ -4,6 +4,7 @@
 #include "datasets/catalog/catalog.h"
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 #include <numeric>
 #include <utility>
@@ -23,8 +24,8 @@ double totalStepsPerEpoch(const gossip::Scenario& scenario)
     return double(gossip::datasets::trainingCount(scenario.dataset)) / scenario.training.batch;
 }
 
-/// Returns the run's duration if every step takes the time given in the scenario, or 0 if the scenario does not
-/// determine it.
+}  // namespace
+
 double plannedDurationS(const gossip::Scenario& scenario)
 {
     const std::vector<double>& speeds = scenario.workers.speed;
@@ -39,7 +40,17 @@ double plannedDurationS(const gossip::Scenario& scenario)
     return firstS < std::numeric_limits<double>::infinity() ? firstS : 0.0;
 }
 
-}  // namespace
+void fitEvaluationInterval(gossip::Scenario& scenario)
+{
+    constexpr double kEvaluations = 20.0;
+    constexpr double kMaxIntervalS = 3600.0;
+    const double durationS = plannedDurationS(scenario);
+    if (durationS > 0.0 && scenario.clock == gossip::Clock::simulated &&
+        scenario.workload == gossip::Workload::training) {
+        const double hundredths = std::max(1.0, std::round(100.0 * durationS / kEvaluations));
+        scenario.evaluation.everyS = std::min(hundredths / 100.0, kMaxIntervalS);
+    }
+}
 
 void RunDurationEstimator::reset(const gossip::Scenario& scenario)
 {

@@ -8,6 +8,13 @@
 
 namespace gossip::ui {
 
+/// Returns the run's duration if every step takes the time given in the scenario, or 0 if the scenario does not
+/// determine it.
+[[nodiscard]] double plannedDurationS(const gossip::Scenario& scenario);
+
+/// Sets the evaluation interval so that a simulated training run of known duration has about 20 evaluations.
+void fitEvaluationInterval(gossip::Scenario& scenario);
+
 /// Estimates the total duration of a run in seconds of its clock: at first from the scenario, later from the measured
 /// progress toward the stop conditions. The class has no GUI dependencies.
 class RunDurationEstimator {

@@ -7,6 +7,7 @@
 #include "ui/documents/scenario_files.h"
 #include "ui/results/results_page.h"
 #include "ui/run/run_bar.h"
+#include "ui/session/run_duration_estimator.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/start_page.h"
 #include "ui/study/study_screen.h"
@@ -25,6 +26,7 @@ gossip::Scenario shortenedForDemo(gossip::Scenario example)
     example.stop.steps = 1500;
     example.training.batch = 8;
     example.training.learningRate = 0.07;
+    fitEvaluationInterval(example);
     return example;
 }
 
@@ -129,12 +131,16 @@ void MainWindow::startStudy()
     });
 }
 
-/// If the latest work is a study, the Results page shows the study's first gossip run.
+/// If the latest work is a study, the Results page shows the study's first gossip run. A run that the
+/// user made or opened is never replaced by it.
 void MainWindow::showStudyRun()
 {
     const StudySession& session = m_study->session();
     if (page() != Page::results || !m_isStudyNewest || !session.hasResults() || session.isActive() ||
         session.isOutdated() || m_workspace->run()->isActive()) {
+        return;
+    }
+    if (m_workspace->run()->hasRun() && !m_results->showsStudyRun()) {
         return;
     }
     const QString folder = QString::fromStdString(session.study()->arm(gossip::StudyArm::gossip).runFolder);
@@ -146,10 +152,11 @@ void MainWindow::showStudyRun()
     m_results->setStudyRun(m_workspace->run()->folder());
 }
 
-/// The run bar is about the scenario being edited, which neither the Start page nor the Study page shows.
+/// The run bar is about the scenario being edited, so it is hidden on the pages that start something else.
 void MainWindow::refreshRunBar()
 {
-    m_runBar->setVisible((page() != Page::start && page() != Page::study) || m_workspace->run()->isActive());
+    m_runBar->setVisible((page() != Page::start && page() != Page::study && page() != Page::compare) ||
+                         m_workspace->run()->isActive());
 }
 
 }  // namespace gossip::ui

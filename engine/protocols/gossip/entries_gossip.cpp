@@ -141,8 +141,9 @@ ProtocolEntry gosgd()
 ProtocolEntry gosgdRoundRobin()
 {
     std::vector<ParameterInfo> parameters = withRobustAggregation(gosgdParameters());
-    parameters.front().help = GOSSIP_TEXT("Pushes per step, sent at regular intervals: 0.25 is one push every fourth "
-                                          "step. Higher values keep the models closer but use more bandwidth.");
+    parameters.front().help =
+        GOSSIP_TEXT("How often a worker sends its model, at regular intervals: 25 % (p = 0.25) means every fourth "
+                    "step. Higher values keep the models closer but use more bandwidth.");
     return {{.id = "gosgd-rr",
              .label = GOSSIP_TEXT("Round-robin GoSGD"),
              .help = GOSSIP_TEXT("Gossip Lab's variant of GoSGD: each worker pushes its model to its peers in turn, at "

@@ -259,7 +259,11 @@ void TestCharts::emptyLogarithmicRangeHasTicks()
     SteppedRange range(SteppedRange::Scale::logarithmic);
     QVERIFY(range.ticks(5).size() <= 5);
     QVERIFY(!range.ticks(5).empty());
-    range.growTo(1.0, 2.0);
+    range.growTo(0.6, 0.6);
+    range.growTo(0.11, 0.6);
+    QCOMPARE(range.high(), 1.0);  // The padding of the first range is gone.
+    range.growTo(0.11, 4.0);
+    QCOMPARE(range.ticks(5).size(), std::size_t(4));
     range.clear();
     QVERIFY(range.low() > 0.0);
 }
@@ -529,6 +533,9 @@ void TestCharts::aShortRunFillsItsAxis()
     TimeAxis axis;
     axis.setNewest(1.8);
     QCOMPARE(axis.toS(), 10.0);  // The duration is unknown.
+    axis.setExpectedDuration(2.0);
+    QCOMPARE(axis.toS(), 2.0);
+    axis.setExpectedDuration(0.0);
     axis.setNewest(1.8, true);
     QVERIFY2(axis.toS() >= 1.8, qPrintable(QString::number(axis.toS())));
     QVERIFY2(axis.toS() <= 2.0, qPrintable(QString::number(axis.toS())));

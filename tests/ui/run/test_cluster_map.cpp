@@ -260,6 +260,13 @@ void TestClusterMap::cutShowsAWallUntilHealed()
     map.apply(update);
     QVERIFY(map.backdrop().walls().empty());
     QVERIFY(!map.workerItem(0).appearance().cutOff);
+
+    // An edit that leaves the topology as it is leaves the partition too.
+    update = fake::updateAfter(update, scenario, 37.0);
+    fake::injectFault(update, fake::partitionBetweenSites(scenario));
+    map.apply(update);
+    map.setTopology(scenario.topology);
+    QCOMPARE(map.backdrop().walls().size(), std::size_t(1));
 }
 
 void TestClusterMap::animationStopsWhenNothingMovesPausesAndHides()

@@ -291,7 +291,7 @@ void TestRunFacts::theStatusReportsAPartitionFirst()
     gossip::RunUpdate cut = partitionedAt(34);
     cut.status.workers[1].state = gossip::WorkerState::crashed;
     const QString sentence = statusAfter({partitionedAt(30), cut});
-    QVERIFY2(sentence.contains(QStringLiteral("Disconnected for 4 s")), qPrintable(sentence));
+    QVERIFY2(sentence.contains(QStringLiteral("Disconnected at 0:30")), qPrintable(sentence));
     QVERIFY2(sentence.contains(QStringLiteral("Each site")), qPrintable(sentence));
     QCOMPARE(sentence.count(QLatin1Char('\n')), 1);
     QVERIFY(statusAfter({partitionedAt(30), updateAt(33)}).contains(QStringLiteral("Reconnected")));

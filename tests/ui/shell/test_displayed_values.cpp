@@ -174,6 +174,8 @@ void TestDisplayedValues::anEditLeavesTheRunInSight()
         form->editor(field)->enterText(QLatin1String(value));
         QVERIFY(gossip::toJson(workspace().document()->scenario()) != before);
         QVERIFY2(isInSight(), field);
+        QVERIFY2(page.statusText().startsWith(QStringLiteral("The run has finished")), qPrintable(page.statusText()));
+        QVERIFY(!find<QPushButton>("cut")->isEnabled());
         m_rig.window->actions().undo->trigger();
         QCOMPARE(gossip::toJson(workspace().document()->scenario()), before);
         QVERIFY2(isInSight(), field);
@@ -238,6 +240,8 @@ void TestDisplayedValues::aRaceIsNamedAndRepeatedAsItWasStarted()
     QVERIFY2(folder->text().startsWith(QStringLiteral("Recording")), qPrintable(folder->text()));
     page->race().stop();
     QTRY_VERIFY_WITH_TIMEOUT(!page->race().isActive(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(folder->text().startsWith(QStringLiteral("Recorded in")), kPatienceMs);
+    QCOMPARE(folder->toolTip(), page->race().folder());
     QVERIFY(epochs->value() != 500.0);  // The field now follows the open scenario.
     QVERIFY(page->command().contains(QStringLiteral("small")));
 }
@@ -296,6 +300,7 @@ void TestDisplayedValues::aRunThatEndedPartitionedHasNoAveragedModel()
     scenario.faults = {gossip::fake::partitionBetweenSites(scenario)};
     scenario.faults[0].atS = 1.0;
     runToTheEnd(scenario);
+    QVERIFY(m_rig.window->runPage().metricCards().card(MetricCards::traffic).ratio().isEmpty());
     QStringList texts;
     for (const QLabel* label : m_rig.window->findChild<ResultsPage*>()->findChildren<QLabel*>()) {
         texts << label->text();

@@ -31,6 +31,16 @@ constexpr double kMapMargin = 12.0;
 constexpr Px kLegendButtonSize(24);
 constexpr double kNameHeight = 24.0;  // In px below the outline, including the selection ring.
 
+/// Returns true if every worker is alone at a site of the same name, so that the site's frame already names it.
+bool sitesNameTheWorkers(const gossip::Scenario& scenario)
+{
+    const gossip::Groups& sites = scenario.workers.groups;
+    return int(sites.size()) == scenario.workers.count &&
+           std::all_of(sites.begin(), sites.end(), [&](const auto& site) {
+               return site.second.size() == 1 && scenario.workerName(site.second.front()) == site.first;
+           });
+}
+
 }  // namespace
 
 ClusterMap::ClusterMap(QWidget* parent)
@@ -99,8 +109,13 @@ void ClusterMap::setSampleImages(const gossip::DatasetPtr& dataset)
 
 void ClusterMap::setTopology(const gossip::TopologySpec& topology)
 {
+    const gossip::TopologySpec& shown = m_scenario.topology;
+    if (topology.id == shown.id && topology.parameters == shown.parameters && topology.edges == shown.edges) {
+        return;  // The faults of the previous run stay in sight.
+    }
     m_scenario.topology = topology;
     m_links.setScenario(m_scenario);
+    updateWalls();
     updateLinks();
 }
 
@@ -236,7 +251,7 @@ void ClusterMap::updateAppearances()
         appearance.server = int(i) == m_links.server();
         appearance.corrupt = m_links.isCorrupt(int(i));
         appearance.queueLength = appearance.server ? m_serverQueue : 0;
-        appearance.showsName = m_layout.showsNames;
+        appearance.showsName = m_layout.showsNames && m_layout.nameHeight > 0.0;
         appearance.accuracy = m_levels[i];
         if (showsValues() && !appearance.server && !std::isnan(m_levels[i])) {
             appearance.value = m_levels[i];
@@ -274,8 +289,11 @@ void ClusterMap::layOut()
     m_backdrop->setBounds(all.adjusted(2, headerHeight(), -2, -2));
     m_messages->setBounds(all);
     const bool server = m_links.server() >= 0;
+    // Other arrangements and moved nodes may leave no space for the frames.
+    const bool namedByFrames = !server && m_placement.arrangement() == MapArrangement::automatic &&
+                               m_placement.movedNodes().empty() && sitesNameTheWorkers(m_scenario);
     m_layout = layOutMap({m_scenario.workers.count, server, m_scenario.groupOfWorker(), m_placement.arrangement()},
-                         area, kNameHeight);
+                         area, namedByFrames ? 0.0 : kNameHeight);
     for (const auto& [node, share] : m_placement.movedNodes()) {
         if (std::size_t(node) >= m_layout.centers.size()) {
             continue;

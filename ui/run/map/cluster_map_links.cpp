@@ -24,6 +24,14 @@ namespace {
 constexpr qsizetype kSampleImagesPerSite = 3;
 constexpr std::size_t kMaxSingleLinkCuts = 64;  // Each link that is cut individually costs a lookup for every message.
 
+/// Returns true if a partition is drawn as crossed-out links. The walls between three or more parts of a small cluster
+/// would cross each other and the sites.
+bool crossesOutLinks(const std::vector<int>& sides)
+{
+    constexpr std::size_t kMaxNodes = 6;
+    return sides.size() <= kMaxNodes && std::set<int>(sides.begin(), sides.end()).size() > 2;
+}
+
 /// Widens each frame that is too narrow for its name, if there is space beside it.
 void widenFramesToNames(std::vector<MapBackdrop::SiteFrame>& sites, const QRectF& bounds)
 {
@@ -51,18 +59,20 @@ void ClusterMap::updateLinks()
     const bool sparse = m_links.isSparse();
     const bool all = sparse || m_scenario.workers.count <= MapLayout::kMaxDetailedWorkers;
     const std::vector<int>& part = m_links.sides();
+    const bool crossesOut = crossesOutLinks(part);
     for (int i = 0; i < m_links.nodeCount(); ++i) {
         for (int j = i + 1; j < m_links.nodeCount(); ++j) {
             const bool touchesCurrent = m_showsSelection && (i == m_currentNode || j == m_currentNode);
             const bool shown = touchesCurrent || all || m_links.hasLinkFaults();
-            if (!shown || part[std::size_t(i)] != part[std::size_t(j)]) {
-                continue;  // Links across a partition are not drawn.
+            const bool isAcross = part[std::size_t(i)] != part[std::size_t(j)];
+            if (!shown || (isAcross && !crossesOut)) {
+                continue;  // A wall stands for the links across it.
             }
             if (!m_links.linked(i, j)) {
                 continue;
             }
             MapBackdrop::Link link;
-            link.state = m_links.state(i, j);
+            link.state = isAcross ? LinkState::cut : m_links.state(i, j);
             if (!touchesCurrent && !all && link.state == LinkState::normal) {
                 continue;
             }
@@ -143,7 +153,8 @@ void ClusterMap::updateWalls()
     for (const int one : part) {
         ++sizes[one];
     }
-    if (m_links.isPartitioned() && sizes.size() > 1 && m_layout.centers.size() == m_items.size()) {
+    if (m_links.isPartitioned() && sizes.size() > 1 && !crossesOutLinks(part) &&
+        m_layout.centers.size() == m_items.size()) {
         const auto smaller = [](const auto& a, const auto& b) { return a.second < b.second; };
         const int largest = std::max_element(sizes.begin(), sizes.end(), smaller)->first;
         bool mixed = false;

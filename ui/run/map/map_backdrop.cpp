@@ -97,19 +97,22 @@ void MapBackdrop::setSiteFrames(std::vector<SiteFrame> sites)
 void MapBackdrop::paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWidget*)
 {
     painter->setRenderHint(QPainter::Antialiasing);
-    paintSiteFrames(*painter);
+    painter->setPen(QPen(theme().border, 1.0));
+    painter->setBrush(theme().background);
+    for (const SiteFrame& site : m_siteFrames) {
+        painter->drawRoundedRect(site.frame, 8.0, 8.0);
+    }
+    painter->setBrush(Qt::NoBrush);
     paintLinks(*painter);
+    paintSiteHeadings(*painter);  // After the links, so that none strikes through a name.
     paintWalls(*painter);
 }
 
-void MapBackdrop::paintSiteFrames(QPainter& painter) const
+void MapBackdrop::paintSiteHeadings(QPainter& painter) const
 {
     painter.setFont(unscaledFont(12, true));
     const QFontMetricsF metrics(painter.font());
     for (const SiteFrame& site : m_siteFrames) {
-        painter.setPen(QPen(theme().border, 1.0));
-        painter.setBrush(theme().background);
-        painter.drawRoundedRect(site.frame, 8.0, 8.0);
         QRectF line(site.frame.left() + 8.0, site.frame.top() + 2.0, site.frame.width() - 12.0,
                     MapLayout::kSiteNameHeight);
         for (auto image = site.images.rbegin(); image != site.images.rend(); ++image) {
@@ -122,10 +125,10 @@ void MapBackdrop::paintSiteFrames(QPainter& painter) const
             line.setRight(place.left() - 3.0);
         }
         painter.setPen(theme().muted);
-        painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter,
-                         metrics.elidedText(site.name, Qt::ElideRight, line.width()));
+        const QString name = metrics.elidedText(site.name, Qt::ElideRight, line.width());
+        painter.fillRect(painter.boundingRect(line, Qt::AlignLeft | Qt::AlignVCenter, name), theme().background);
+        painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter, name);
     }
-    painter.setBrush(Qt::NoBrush);
 }
 
 void MapBackdrop::paintLinks(QPainter& painter) const

@@ -46,7 +46,7 @@ public:
     void paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget* widget) override;
 
 private:
-    void paintSiteFrames(QPainter& painter) const;
+    void paintSiteHeadings(QPainter& painter) const;
     void paintLinks(QPainter& painter) const;
     void paintWalls(QPainter& painter) const;
 

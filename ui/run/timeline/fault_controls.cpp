@@ -59,6 +59,7 @@ FaultControls::FaultControls(QWidget* parent)
       m_loss(new ValueSlider(kLosses, this)),
       m_timeline(new Timeline(this)),
       m_scrub(new ScrubBar(this)),
+      m_scrubLabel(new QLabel(this)),
       m_rows(new QStackedWidget(this)),
       m_playbackLabel(new QLabel(this)),
       m_playbackNote(new QLabel(this)),
@@ -66,6 +67,8 @@ FaultControls::FaultControls(QWidget* parent)
 {
     setRole(this, "panel");
     setRole(m_title, "title");
+    setRole(m_scrubLabel, "muted");
+    m_scrubLabel->hide();
     for (QPushButton* toggle : {m_crash, m_slow, m_cut}) {
         toggle->setCheckable(true);
     }
@@ -107,7 +110,10 @@ void FaultControls::layOut()
     m_rows->addWidget(makePlaybackRow());
     column->addWidget(m_rows);
     column->addWidget(m_timeline, 1);
-    column->addWidget(m_scrub);
+    auto* scrubRow = new QHBoxLayout;
+    scrubRow->addWidget(m_scrubLabel);
+    scrubRow->addWidget(m_scrub, 1);
+    column->addLayout(scrubRow);
 }
 
 QWidget* FaultControls::makePlaybackRow()
@@ -195,6 +201,14 @@ void FaultControls::setRestorable(bool restorable)
     m_restore->setEnabled(restorable);
 }
 
+void FaultControls::setRunInProgress(bool inProgress)
+{
+    m_isRunInProgress = inProgress;
+    m_crash->setEnabled(inProgress);
+    m_slow->setEnabled(inProgress && !isSelectedDown());
+    m_cut->setEnabled(inProgress);
+}
+
 void FaultControls::setRecordedUntil(double newestS)
 {
     m_newestS = newestS;
@@ -253,6 +267,7 @@ void FaultControls::setSlidersVisible(bool visible)
 void FaultControls::setFolded(bool folded)
 {
     m_timeline->setVisible(!folded);
+    m_scrubLabel->setVisible(folded);  // Below the timeline, the slider must line up with its scale.
     setFixedHeight(folded ? kFoldedHeight.rounded() : kStripHeight.rounded());
 }
 
@@ -331,7 +346,7 @@ void FaultControls::refreshButtons()
     show(m_crash, down, crashText, rejoinText);
     m_crash->setToolTip(down ? tr("%1 copies a peer's model and resumes training.").arg(workerName)
                              : tr("Crashes %1. Click a worker on the map to choose another.").arg(workerName));
-    m_slow->setEnabled(!down);
+    m_slow->setEnabled(m_isRunInProgress && !down);
     const QString slowText = tr("Slow a worker");
     const QString normalText = tr("Speed up %1").arg(workerName);
     show(m_slow, slow, slowText, normalText);
@@ -344,6 +359,7 @@ void FaultControls::refreshButtons()
 void FaultControls::retranslate()
 {
     m_title->setText(tr("Faults"));
+    m_scrubLabel->setText(tr("Rewind"));
     m_restore->setText(tr("Restore all"));
     m_restore->setToolTip(tr("Clears all faults and resets the network settings (Ctrl+R)."));
     m_probability->setTexts(tr("Gossip probability"), tr("Probability p that a worker sends its model after a step."),

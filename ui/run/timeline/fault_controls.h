@@ -30,7 +30,8 @@ public:
     /// Replaces the controls with a note that the page shows the past time \p timeS, where no fault can be injected.
     /// nullopt returns to the live controls.
     void setMoment(std::optional<double> timeS);
-    void setRestorable(bool restorable);  ///< Enables or disables the "Restore all" button.
+    void setRestorable(bool restorable);     ///< Enables or disables the "Restore all" button.
+    void setRunInProgress(bool inProgress);  ///< The fault buttons work only during a run.
     /// Sets the latest recorded time, up to which the user can scrub.
     void setRecordedUntil(double newestS);
 
@@ -70,6 +71,7 @@ private:
     gossip::RunState m_runState = gossip::RunState::running;
     double m_newestS = 0.0;  ///< The latest recorded time.
     int m_selected = 0;
+    bool m_isRunInProgress = true;
     bool m_isPartitioned = false;
     QString m_buttonStateKey;  ///< Encodes the state for which the button captions were last set.
     QLabel* m_title;
@@ -82,6 +84,7 @@ private:
     ValueSlider* m_loss;
     Timeline* m_timeline;
     ScrubBar* m_scrub;
+    QLabel* m_scrubLabel;
     QStackedWidget* m_rows;  ///< Shows either the controls or the playback row.
     QLabel* m_playbackLabel;
     QLabel* m_playbackNote;
