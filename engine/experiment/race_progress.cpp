@@ -54,7 +54,7 @@ void fillProgressMetrics(RaceProgress& progress, const RaceRuns& counted)
     SeedValues seconds;
     OptionalMean waited;
     OptionalMean bytes;
-    OptionalMean accuracy;
+    SeedValues scores;
     OptionalMean own;
     for (const TrialResult* run : runs) {
         seconds.emplace(seconds.size(), secondsOf(*run));
@@ -62,7 +62,9 @@ void fillProgressMetrics(RaceProgress& progress, const RaceRuns& counted)
         bytes.add(run->timeToTargetS ? run->bytesToTarget : run->bytesSent);
     }
     for (const TrialResult* run : counted) {
-        accuracy.add(run->score);
+        if (run->score) {
+            scores.emplace(scores.size(), *run->score);
+        }
         own.add(run->localScore);
     }
     const Estimate time = seconds.empty() ? Estimate() : estimateMean(seconds);
@@ -70,7 +72,11 @@ void fillProgressMetrics(RaceProgress& progress, const RaceRuns& counted)
     progress.interval = time.interval;
     progress.waitedShare = waited.value().value_or(0.0);
     progress.bytes = std::uint64_t(bytes.value().value_or(0.0) + 0.5);
-    progress.accuracy = accuracy.value();
+    if (!scores.empty()) {
+        const Estimate score = estimateMean(scores);
+        progress.accuracy = score.mean;
+        progress.accuracyInterval = score.interval;
+    }
     progress.localAccuracy = own.value();
 }
 

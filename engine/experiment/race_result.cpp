@@ -26,9 +26,8 @@ std::vector<TrialResult> raceRuns(const ExperimentPlan& plan, const std::vector<
     return runs;
 }
 
-std::vector<ArmResult> raceStandings(const std::vector<std::string>& protocols, const std::vector<TrialResult>& runs)
+std::vector<TrialResult> countedRaceRuns(std::vector<TrialResult> runs)
 {
-    // An interrupted race compares all protocols on the same seeds, unless no seed is complete.
     std::set<std::uint64_t> incomplete;
     for (const TrialResult& run : runs) {
         if (!run.isDone()) {
@@ -38,11 +37,18 @@ std::vector<ArmResult> raceStandings(const std::vector<std::string>& protocols, 
     if (std::ranges::all_of(runs, [&](const TrialResult& run) { return incomplete.contains(run.seed); })) {
         incomplete.clear();
     }
+    std::erase_if(runs, [&](const TrialResult& run) { return !run.isDone() || incomplete.contains(run.seed); });
+    return runs;
+}
+
+std::vector<ArmResult> raceStandings(const std::vector<std::string>& protocols, const std::vector<TrialResult>& runs)
+{
+    const std::vector<TrialResult> counted = countedRaceRuns(runs);
     std::vector<ArmResult> standings;
     for (const std::string& protocol : protocols) {
         sweep::RowsBySeed own;
-        for (const TrialResult& run : runs) {
-            if (run.protocol == protocol && run.isDone() && !incomplete.contains(run.seed)) {
+        for (const TrialResult& run : counted) {
+            if (run.protocol == protocol) {
                 own[run.seed] = &run;
             }
         }

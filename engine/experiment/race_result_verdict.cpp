@@ -81,7 +81,7 @@ ranking::Arms raceArms(const Scenario& scenario, const Standings& standings, std
             standing.reached == 0 ? accuracyLimit(scenario::withProtocol(scenario, standing.protocol), nullptr)
                                   : std::nullopt;
         const bool canReach = !limit || *limit >= target;
-        arms.push_back({&standing, raceProtocolLabel(standing.protocol), scenario.evaluation.everyS, canReach});
+        arms.push_back({&standing, raceProtocolLabel(standing.protocol), scenario.evaluation.everyS, canReach, target});
         if (!canReach) {
             notes.push_back({GOSSIP_TEXT("%1 cannot reach %2 however long it trains: a site alone reaches %3 at most."),
                              {arms.back().name, formatCompactPercent(target), formatCompactPercent(*limit)}});
@@ -176,7 +176,8 @@ RaceVerdict raceVerdict(const Scenario& scenario, const std::vector<ArmResult>& 
             {GOSSIP_TEXT("The learning rates were not tuned, and tuning can change the ranking."), {}});
         verdict.summary.push_back(verdict.notes.back());
         verdict.notes.push_back(
-            {GOSSIP_TEXT("“gossiplab-cli race --tune” tunes the learning rate of every protocol."), {}});
+            {GOSSIP_TEXT("To tune them, select “Tune learning rates” in Advanced mode, or add --tune to the command."),
+             {}});
     }
     return verdict;
 }

@@ -23,6 +23,7 @@ namespace ranking {
 namespace {
 
 constexpr std::size_t kMaxDescribedRivals = 5;
+constexpr double kNotableFall = 0.15;  // Of the final score below the target; far more than evaluations fluctuate.
 constexpr double kRoundingAllowance = 1.0 + 1e-6;  // Keeps a difference of exactly one evaluation interval a tie.
 
 bool isScore(Measure measure)
@@ -128,6 +129,16 @@ std::string formatLead(Measure measure, double lead)
            (isScore(measure) ? formatPercentagePoints(size) + " pp" : formatMeasure(measure, size));
 }
 
+/// Returns true if the evaluations are too far apart to show any difference in time or traffic to the target.
+bool allReachedAtFirstEvaluation(const Arms& arms, const Ranking& ranking)
+{
+    return isToTarget(ranking.measure) && ranking.candidates > 1 && !ranking.winner() &&
+           std::ranges::all_of(arms, [](const Arm& arm) {
+               return arm.outcome->timeToTargetS && missingSeeds(arm, Measure::time) == 0 &&
+                      arm.outcome->timeToTargetS->maximum < 1.5 * arm.evaluationIntervalS;
+           });
+}
+
 LocalizedText describeResult(const Arms& arms, const Ranking& ranking, const Scenario& scenario)
 {
     const Measure measure = ranking.measure;
@@ -141,6 +152,9 @@ LocalizedText describeResult(const Arms& arms, const Ranking& ranking, const Sce
         isToTarget(measure) ? " (" + formatCompactPercent(scenario.effectiveTargetAccuracy()) + ")" : ""};
     if (missingSeeds(first, measure) > 0) {
         return {GOSSIP_TEXT("%1%2: no winner, because none has a result with every seed."), arguments};
+    }
+    if (allReachedAtFirstEvaluation(arms, ranking)) {
+        return {GOSSIP_TEXT("%1%2: no winner, because all had reached the target by the first evaluation."), arguments};
     }
     arguments.insert(arguments.end(), {first.name, valueOf(first)});
     if (ranking.winner()) {
@@ -255,6 +269,13 @@ std::vector<LocalizedText> describe(const Arms& arms, const Ranking& ranking, co
         return {};
     }
     std::vector<LocalizedText> sentences{describeResult(arms, ranking, scenario)};
+    if (allReachedAtFirstEvaluation(arms, ranking)) {
+        if (isMainMeasure) {
+            sentences.push_back(
+                {GOSSIP_TEXT("To compare them, shorten the evaluation interval or raise the target accuracy."), {}});
+        }
+        return sentences;
+    }
     const Arm& first = arms[ranking.order.front()];
     std::vector<std::size_t> rivals(ranking.leads.size());
     std::iota(rivals.begin(), rivals.end(), std::size_t(0));
@@ -281,7 +302,7 @@ LocalizedText describeNoResult(const Arms& arms, const Scenario& scenario)
         scenario.effectiveTargetAccuracy() <= 0.0 || scenario.workload != Workload::training) {
         return {GOSSIP_TEXT("There is no result that could be ranked."), {}};
     }
-    return {GOSSIP_TEXT("No run reached the target accuracy of %1."),
+    return {GOSSIP_TEXT("No run held the target accuracy of %1 for two consecutive evaluations."),
             {formatCompactPercent(scenario.effectiveTargetAccuracy())}};
 }
 
@@ -304,6 +325,12 @@ std::vector<LocalizedText> describeWarnings(const Arms& arms)
         add(outcome.notLearned, GOSSIP_TEXT("%1 gets no verdict: it failed to learn in %2 of %3 runs."));
         add(outcome.silent, GOSSIP_TEXT("%1 never communicated in %2 of %3 runs: its workers trained alone until the "
                                         "final averaging."));
+        const std::optional<SeedStats>& score = outcome.validationScore ? outcome.validationScore : outcome.accuracy;
+        if (outcome.getsVerdict() && outcome.reached == outcome.runs && score &&
+            score->mean < arm.target - kNotableFall) {
+            sentences.push_back({GOSSIP_TEXT("%1 reached the target, but then fell to %2."),
+                                 {arm.name, formatCompactPercent(score->mean)}});
+        }
     }
     return sentences;
 }
@@ -312,6 +339,16 @@ std::vector<LocalizedText> describeMisses(const Arms& arms, const Scenario& scen
 {
     std::vector<LocalizedText> sentences;
     if (scenario.workload != Workload::training || scenario.effectiveTargetAccuracy() <= 0.0) {
+        return sentences;
+    }
+    const auto missedLikeTheFirst = [&arms](const Arm& arm) {
+        const ArmResult& outcome = *arm.outcome;
+        return arm.canReachTarget && outcome.getsVerdict() && outcome.reached == 0 && outcome.misses.size() == 1 &&
+               arms.front().outcome->misses.contains(outcome.misses.begin()->first);
+    };
+    if (arms.size() > 1 && std::ranges::all_of(arms, missedLikeTheFirst)) {
+        sentences.push_back({GOSSIP_TEXT("All runs missed the target: %1 stopped them."),
+                             {translatable(stopCauseLabel(arms.front().outcome->misses.begin()->first))}});
         return sentences;
     }
     for (const Arm& arm : arms) {

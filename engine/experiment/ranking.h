@@ -20,6 +20,7 @@ struct Arm {
     TextArgument name;
     double evaluationIntervalS = 0.0;  ///< The resolution of its time to the target.
     bool canReachTarget = true;        ///< False if it would miss the target accuracy however long it trained.
+    double target = 0.0;               ///< Its target accuracy, or 0 if that is unknown.
 };
 using Arms = std::vector<Arm>;
 
@@ -49,9 +50,11 @@ std::vector<LocalizedText> describe(const Arms& arms, const Ranking& ranking, co
                                     bool isMainMeasure);
 /// Returns the sentence for an experiment whose main measure has no ranking to describe.
 LocalizedText describeNoResult(const Arms& arms, const Scenario& scenario);
-/// Names the arms that get no verdict or never communicated, and says if version 0.2.0 did any run.
+/// Names the arms that get no verdict, never communicated or fell far below the target after reaching it, and says if
+/// version 0.2.0 did any run.
 std::vector<LocalizedText> describeWarnings(const Arms& arms);
-/// Says for each arm that missed the scenario's target accuracy what stopped it, and where.
+/// Says for each arm that missed the scenario's target accuracy what stopped it, and where. One sentence covers
+/// all arms if one cause stopped every run.
 std::vector<LocalizedText> describeMisses(const Arms& arms, const Scenario& scenario);
 /// Returns the note that variance is unknown if no arm has enough seeds for a claim.
 std::optional<LocalizedText> describeTooFewSeeds(const Arms& arms);

@@ -104,8 +104,11 @@ ranking::Arms armsOf(const ExperimentPlan& plan, const std::vector<ArmResult>& s
     ranking::Arms arms;
     for (const ArmResult& setting : settings) {
         const std::optional<double> intervalS = parseJsonNumber(sweptValue(plan, setting, "evaluation.every_s"));
+        const bool sharesTarget = sweptValue(plan, setting, "evaluation.goal").empty() &&
+                                  sweptValue(plan, setting, "stop.target_accuracy").empty();
         arms.push_back({&setting, translatable(settingName(plan, plan.runs[setting.run])),
-                        intervalS.value_or(plan.firstScenario.evaluation.everyS)});
+                        intervalS.value_or(plan.firstScenario.evaluation.everyS), true,
+                        sharesTarget ? plan.firstScenario.effectiveTargetAccuracy() : 0.0});
     }
     return arms;
 }

@@ -191,6 +191,12 @@ SweepFindings sweepFindings(const ExperimentPlan& plan, const std::vector<TrialR
     }
     addSettingRemarks(caveats, ranking::describeWarnings(arms));
     addSettingRemarks(caveats, ranking::describeMisses(arms, scenario));
+    if (scenario.effectiveTargetAccuracy() > 0.0 &&
+        std::ranges::any_of(rows, [](const TrialResult& row) { return row.validationScore.has_value(); })) {
+        caveats.push_back({GOSSIP_TEXT("The target is measured on validation data, which are held out from training. "
+                                       "The test accuracy can be lower."),
+                           {}});
+    }
     addEffectiveSettings(caveats, plan);
     if (plan.duplicateRuns > 0) {
         caveats.push_back(

@@ -18,7 +18,7 @@ namespace gossip::report {
 
 namespace {
 
-constexpr double kDivergedLossRatio = 20.0;   // Of the peak of a line to the next lower peak.
+constexpr double kDivergedPeakRatio = 20.0;   // Of the peak of a line to the next lower peak.
 constexpr double kSqueezedLengthRatio = 5.0;  // Of the longest to the shortest line.
 
 std::vector<Point> seedCurve(const std::vector<CurvePoint>& run, CurveMetric metric, CurveAxis axis)
@@ -90,8 +90,8 @@ bool areSqueezed(const std::vector<Line>& lines)
     return longest > kSqueezedLengthRatio * shortest;
 }
 
-/// Returns an end for the loss axis if a diverging line would otherwise flatten the lines that stay in range.
-std::optional<double> lossAxisLimit(const std::vector<Line>& lines)
+/// Returns an end for the y axis if a diverging line would otherwise flatten the lines that stay in range.
+std::optional<double> divergedAxisLimit(const std::vector<Line>& lines, CurveMetric metric)
 {
     std::vector<double> peaks;
     for (const Line& line : lines) {
@@ -100,8 +100,11 @@ std::optional<double> lossAxisLimit(const std::vector<Line>& lines)
         }
     }
     std::ranges::sort(peaks);
-    const auto last = std::ranges::adjacent_find(
-        peaks, [](double lower, double higher) { return lower > 0.0 && higher > kDivergedLossRatio * lower; });
+    // All losses start alike, but the distances of synchronous protocols are close to zero and must not set the scale.
+    const auto first = peaks.begin() + (metric == CurveMetric::loss ? 0 : std::ssize(peaks) / 2);
+    const auto last = std::adjacent_find(first, peaks.end(), [](double lower, double higher) {
+        return lower > 0.0 && higher > kDivergedPeakRatio * lower;
+    });
     return last == peaks.end() ? std::nullopt : std::optional(1.5 * *last);
 }
 
@@ -177,8 +180,8 @@ LineFigure curveFigure(const CurveSet& curves, CurveMetric metric, CurveAxis axi
     if (metric == CurveMetric::accuracy && curves.targetAccuracy > 0.0) {
         figure.targetLine = {targetAccuracyLabel(curves.targetAccuracy), curves.targetAccuracy};
     }
-    if (metric == CurveMetric::loss) {
-        figure.y.maximum = lossAxisLimit(figure.lines);
+    if (metric != CurveMetric::accuracy) {
+        figure.y.maximum = divergedAxisLimit(figure.lines, metric);
     }
     if (areSqueezed(figure.lines)) {
         figure.x.scale = Axis::Scale::logarithmic;

@@ -151,6 +151,7 @@ Document buildRunReport(const RunReportData& run, const Options& options)
                       .sections = {},
                       .date = modificationDateOf(run.folder, "metrics.csv"),
                       .scenario = scenario};
+    document.chartContext = dataAndModelLabels(scenario, datasetLabelOf(scenario, options));
     addRunWarnings(run, document.warnings);
     addSection(document, sitesSection(run));
     addSection(document, withSinglePcNote(metricsSection(run), run));
@@ -258,6 +259,11 @@ Document buildRaceReport(const RaceReportData& view, const std::string& folder, 
                       .sections = {},
                       .date = modificationDateOf(folder, "race.csv"),
                       .scenario = scenario};
+    document.chartContext = dataAndModelLabels(scenario, datasetLabelOf(scenario, options));
+    document.chartContext.push_back(
+        {race.result.isComplete ? GOSSIP_TEXT("number of seeds: %1")
+                                : GOSSIP_TEXT("number of seeds: %1 (incomplete comparison)"),
+         {std::to_string(std::ranges::max(race.result.standings, {}, &ArmResult::runs).runs)}});
     const std::vector<LocalizedText>& summary = race.result.verdict.summary;
     document.answer.insert(document.answer.end(), summary.begin(), summary.end());
     if (!race.result.isComplete) {
@@ -324,6 +330,7 @@ Document buildSweepReport(const SweepReportData& view, const std::string& folder
                       .date = modificationDateOf(folder, "sweep.csv"),
                       .scenario = scenario,
                       .names = sweepSettingLabels(view.plan(), rows)};
+    document.chartContext = dataAndModelLabels(scenario, datasetLabelOf(scenario, options), view.plan().keys);
     if (!view.sweep.isComplete) {
         document.warnings.push_back({GOSSIP_TEXT("This sweep was interrupted or is still in progress: %1 of %2 runs "
                                                  "have finished. The rest may change the result."),
@@ -490,6 +497,26 @@ Result<ImageGrid> misclassifiedImages(const std::string& folder, const Dataset& 
                                   formatPercent(double(sure.probability))}}});
     }
     return wrong;
+}
+
+std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const std::string& datasetLabel,
+                                              const std::vector<std::string>& variedKeys)
+{
+    const auto isShared = [&](const std::string& key) {
+        return scenario.workload == Workload::training &&
+               std::ranges::none_of(variedKeys, [&key](const std::string& varied) { return key.starts_with(varied); });
+    };
+    std::vector<LocalizedText> labels;
+    if (isShared("dataset.id") && isShared("dataset.path")) {  // Only the file name: the user's folders are private.
+        const std::string& path = scenario.dataset.path;
+        labels.push_back({"%1",
+                          {path.empty() ? translatable(datasetLabel.empty() ? scenario.dataset.id : datasetLabel)
+                                        : TextArgument(std::filesystem::path(path).filename().string())}});
+    }
+    if (isShared("model.id") && isShared("model.layers") && !scenario.model.id.empty()) {
+        labels.push_back({choiceLabel("model.id", scenario.model.id), {}});
+    }
+    return labels;
 }
 
 }  // namespace gossip::report

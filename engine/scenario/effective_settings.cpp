@@ -231,8 +231,9 @@ std::vector<std::string> activeParameterKeys(const ProtocolSpec& spec)
         if (set == spec.parameters.end()) {
             continue;
         }
-        const bool isDefaultChoice = !info.choices.empty() && set->second == info.defaultValue;
-        if (!isDefaultChoice && isOfSelectedVariant(spec, info.key)) {
+        // A default of 0 stands for "off" or "automatic", and would be misread as a value.
+        const bool isUnset = set->second == info.defaultValue && (!info.choices.empty() || info.defaultValue == 0.0);
+        if (!isUnset && isOfSelectedVariant(spec, info.key)) {
             keys.push_back("protocol." + info.key);
         }
     }

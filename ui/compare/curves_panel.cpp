@@ -82,7 +82,7 @@ void CurvesPanel::retranslate()
         m_axis->setItemText(i, axes[i]);
     }
     m_axisLabel->setText(tr("X axis"));
-    m_logarithmic->setText(tr("Log scale"));
+    m_logarithmic->setText(tr("Log x axis"));
     m_view->setAccessibleName(tr("Learning curves"));
     explainControl(m_metric, tr("Metric"),
                    tr("Selects what the curves show. Each is the mean over seeds, with a band for its 95 % confidence "

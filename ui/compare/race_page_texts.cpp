@@ -33,13 +33,17 @@ void RacePage::makeReport()
 Slide RacePage::slide() const
 {
     QStringList seeds;
-    for (const std::uint64_t seed : hasRace() ? m_race->plan()->seeds : std::vector<std::uint64_t>()) {
-        seeds << QString::number(seed);
+    for (const gossip::TrialResult& run : gossip::countedRaceRuns(m_runs)) {
+        seeds << QString::number(run.seed);
     }
-    const QString seedsText =
+    seeds.removeDuplicates();
+    QString seedsText =
         seeds.isEmpty() ? QString() : u' ' + tr("Seeds: %1.").arg(seeds.join(tr(", ", "between conditions")));
+    if (hasRace() && !m_race->isComplete()) {
+        seedsText += u' ' + tr("The comparison is incomplete.");
+    }
     const PlotView& view = m_tabs->currentWidget() == m_curves ? m_curves->view() : *m_bars;
-    return view.slide(m_conditionsNote->text() + seedsText, shownScenario());
+    return view.slide(captionPrefix(shownScenario()) + m_conditionsNote->text() + seedsText, shownScenario());
 }
 
 QString RacePage::conditionsText() const
@@ -88,8 +92,8 @@ void RacePage::updateHelpTexts()
     explainControl(m_clock, m_clockLabel->text(),
                    tr("Simulated time models the duration of steps and transfers, so speeds are comparable. In real "
                       "time all workers share this PC's cores, which says little about speed."));
-    explainControl(m_runLength, tr("Training budget"),
-                   tr("The maximum amount of training per protocol. A larger budget takes longer and shows the final "
+    explainControl(m_runLength, m_runLengthLabel->text(),
+                   tr("The maximum amount of training per protocol. A higher limit takes longer and shows the final "
                       "accuracy more reliably."));
     explainControl(
         m_seeds, m_seedsLabel->text(),

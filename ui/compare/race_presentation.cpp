@@ -30,12 +30,18 @@ struct RaceBarsTr {
 
 using RaceState = gossip::RaceProgress::State;
 
+/// Returns true if all runs of a protocol have ended and none has a time to the target.
+bool hasEndedWithoutTime(const gossip::RaceProgress& progress)
+{
+    return progress.state == RaceState::missed || progress.state == RaceState::finished;
+}
+
 /// Returns the key by which the bars are sorted. Rows move only when a result is final.
 std::pair<int, double> raceBarRank(const gossip::RaceProgress& bar)
 {
-    return {-bar.reached, bar.state == RaceState::reached    ? bar.seconds
-                          : bar.state == RaceState::finished ? -bar.accuracy.value_or(0.0)
-                                                             : std::numeric_limits<double>::infinity()};
+    return {-bar.reached, bar.state == RaceState::reached ? bar.seconds
+                          : hasEndedWithoutTime(bar)      ? -bar.accuracy.value_or(0.0)
+                                                          : std::numeric_limits<double>::infinity()};
 }
 
 Bar raceBar(const gossip::RaceProgress& progress)
@@ -53,14 +59,35 @@ Bar raceBar(const gossip::RaceProgress& progress)
         bar.value = progress.seconds;
         bar.waited = progress.waitedShare * progress.seconds;
         bar.interval = progress.interval;
-        bar.label =
-            literalText(progress.state == RaceState::running ? RaceBarsTr::tr("%1, running").arg(time)
-                        : progress.state == RaceState::reached && progress.reached < progress.seeds
-                            ? RaceBarsTr::tr("%1 (%2 of %3 seeds)").arg(time).arg(progress.reached).arg(progress.seeds)
-                            : time);
+        bar.label = literalText(
+            progress.state == RaceState::running ? RaceBarsTr::tr("%1, running").arg(time)
+            : progress.state == RaceState::reached && progress.reached < progress.seeds
+                ? RaceBarsTr::tr("%1 (reached in %2 of %3 runs)").arg(time).arg(progress.reached).arg(progress.seeds)
+                : time);
         bar.cells.back() = literalText(byteCountText(progress.bytes));
     }
     return bar;
+}
+
+BarFigure finalAccuracyBars(const std::vector<gossip::RaceProgress>& protocols, gossip::Metric metric)
+{
+    BarFigure chart{.title = literalText(RaceBarsTr::tr("%1 at the end of training").arg(metricTitleText(metric))),
+                    .x = {.title = literalText(metricTitleText(metric)), .isPercent = true, .maximum = 1.0},
+                    .bars = {},
+                    .columns = {literalText(RaceBarsTr::tr("Local models")),
+                                literalText(RaceBarsTr::tr("Training time")),
+                                literalText(RaceBarsTr::tr("Data sent"))}};
+    for (const gossip::RaceProgress& progress : protocols) {
+        chart.bars.push_back(
+            {.name = literalText(protocolText(progress.protocol)),
+             .colorRole = report::colorRoleOf(progress.protocol),
+             .value = progress.accuracy,
+             .interval = progress.accuracyInterval,
+             .label = literalText(percentText(progress.accuracy)),
+             .cells = {literalText(percentText(progress.localAccuracy)), literalText(secondsText(progress.seconds)),
+                       literalText(byteCountText(progress.bytes))}});
+    }
+    return chart;
 }
 
 }  // namespace
@@ -70,6 +97,9 @@ BarFigure raceBars(std::vector<gossip::RaceProgress> protocols, const gossip::Sc
     std::ranges::stable_sort(protocols, {}, raceBarRank);
     const double target = scenario.effectiveTargetAccuracy();
     const gossip::Metric metric = scenario.evaluation.metric;
+    if (!protocols.empty() && std::ranges::all_of(protocols, hasEndedWithoutTime)) {
+        return finalAccuracyBars(protocols, metric);
+    }
     BarFigure chart{
         .title = literalText(target > 0.0
                                  ? RaceBarsTr::tr("Time to target accuracy: %1").arg(targetAccuracyText(target, metric))

@@ -75,9 +75,12 @@ void SweepPage::applyChartChoice()
         m_charts->button(int(SweepChart::lines))->setChecked(true);
     }
     const auto chart = SweepChart(m_charts->checkedId());
-    m_metric->setEnabled(hasAny && chart != SweepChart::front);
-    for (QComboBox* box : {m_across, m_down}) {
-        box->setEnabled(hasTwo && chart != SweepChart::front);
+    m_metric->setEnabled(hasAny);
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_metricLabel, m_metric}) {
+        widget->setVisible(chart != SweepChart::front);
+    }
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_acrossLabel, m_across, m_downLabel, m_down}) {
+        widget->setVisible(hasTwo && chart != SweepChart::front);
     }
     // Keep the axes distinct by changing the other box.
     if (hasTwo && m_across->currentIndex() == m_down->currentIndex()) {

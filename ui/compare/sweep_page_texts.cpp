@@ -20,7 +20,8 @@ void SweepPage::makeReport()
 /// The exported file embeds the first run's scenario.
 Slide SweepPage::slide() const
 {
-    return m_chartView->slide(conditionsText(), m_sweep->plan()->firstScenario);
+    const gossip::ExperimentPlan& plan = *m_sweep->plan();
+    return m_chartView->slide(captionPrefix(plan.firstScenario, plan.keys) + conditionsText(), plan.firstScenario);
 }
 
 void SweepPage::retranslate()

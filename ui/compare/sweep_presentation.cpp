@@ -10,6 +10,7 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
 #include <cmath>
 #include <optional>
 
@@ -47,12 +48,13 @@ bool measuresTimeToTarget(const gossip::Scenario& scenario)
 }
 
 /// The metrics that a sweep can optimize come first, in the order of SweepMeasure.
-std::vector<SweepMetricSource> sweepMetricSources(const gossip::Scenario& scenario)
+std::vector<SweepMetricSource> sweepMetricSources(const gossip::Scenario& scenario, bool usesValidation)
 {
     using Setting = gossip::ArmResult;
     std::vector<SweepMetricSource> measures;
     if (measuresTimeToTarget(scenario)) {
-        const QString goal = compactPercentText(scenario.effectiveTargetAccuracy());
+        const QString target = compactPercentText(scenario.effectiveTargetAccuracy());
+        const QString goal = usesValidation ? SweepPresentationTr::tr("%1 on validation data").arg(target) : target;
         measures = {{{SweepPresentationTr::tr("Time to %1").arg(goal), secondsText, false, false, false, true},
                      &Setting::timeToTargetS},
                     {{SweepPresentationTr::tr("Data sent to reach %1").arg(goal), bytesText, false, false, true},
@@ -60,8 +62,8 @@ std::vector<SweepMetricSource> sweepMetricSources(const gossip::Scenario& scenar
     }
     if (scenario.workload == gossip::Workload::training) {
         measures.push_back({{scenario.evaluation.metric == gossip::Metric::balancedAccuracy
-                                 ? SweepPresentationTr::tr("Balanced accuracy")
-                                 : SweepPresentationTr::tr("Final accuracy"),
+                                 ? SweepPresentationTr::tr("Balanced test accuracy")
+                                 : SweepPresentationTr::tr("Final test accuracy"),
                              shareText, true, true},
                             &Setting::accuracy});
         measures.push_back({{SweepPresentationTr::tr("Final training loss"), distanceText}, &Setting::trainLoss});
@@ -93,7 +95,9 @@ SweepKey sweepKey(const std::string& path)
 SweepTable sweepTable(const gossip::ExperimentPlan& plan, const std::vector<gossip::TrialResult>& rows)
 {
     const std::vector<gossip::ArmResult> settings = gossip::sweepSettings(plan, rows);
-    const std::vector<SweepMetricSource> measures = sweepMetricSources(plan.firstScenario);
+    const std::vector<SweepMetricSource> measures = sweepMetricSources(
+        plan.firstScenario,
+        std::ranges::any_of(rows, [](const gossip::TrialResult& row) { return row.validationScore.has_value(); }));
     SweepTable table;
     table.hasTargetMetrics = measuresTimeToTarget(plan.firstScenario);
     for (const SweepMetricSource& measure : measures) {

@@ -2,8 +2,11 @@
 #include "ui/plot/plot_view.h"
 
 #include "ui/common/engine_text.h"
+#include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 #include "ui/report/painter_canvas.h"
+
+#include <gossip/report/report.h>
 
 #include <QHelpEvent>
 #include <QKeyEvent>
@@ -124,6 +127,16 @@ void PlotView::paintEvent(QPaintEvent*)
     painter.scale(pixelsPerPoint() / kUnitsPerPoint, pixelsPerPoint() / kUnitsPerPoint);
     PainterCanvas canvas(painter, theme().dark);
     draw(canvas);
+}
+
+QString captionPrefix(const Scenario& scenario, const std::vector<std::string>& variedKeys)
+{
+    const std::string dataset = choiceText("dataset.id", scenario.dataset.id).toStdString();
+    QString prefix;
+    for (const LocalizedText& label : report::dataAndModelLabels(scenario, dataset, variedKeys)) {
+        prefix += figureText(label) + QStringLiteral(" · ");
+    }
+    return prefix;
 }
 
 Slide PlotView::slide(const QString& conditions, const Scenario& scenario) const

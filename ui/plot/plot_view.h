@@ -80,4 +80,7 @@ private:
     mutable std::optional<QSizeF> m_layoutSize;  ///< The size in points for which m_layout is valid.
 };
 
+/// Returns the dataset and the model as the start of an exported chart's caption; see report::dataAndModelLabels().
+QString captionPrefix(const Scenario& scenario, const std::vector<std::string>& variedKeys = {});
+
 }  // namespace gossip::ui

@@ -6,6 +6,7 @@
 #include "ui/common/format.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/theme.h"
+#include "ui/plot/plot_view.h"
 
 #include <gossip/core/string_utils.h>
 #include <gossip/scenario/effective_settings.h>
@@ -155,7 +156,7 @@ void TimeChart::withSlide(const std::function<void(const Slide& slide)>& use)
     const bool compact = m_compact;
     m_compact = false;
     m_axis->setHover(std::nullopt);  // The hover readout must not appear in the export.
-    const Slide slide{conditionsOf(m_scenario).join(QStringLiteral(" · ")),
+    const Slide slide{captionPrefix(m_scenario) + conditionsOf(m_scenario).join(QStringLiteral(" · ")),
                       [this](QPainter& painter, QSizeF size) {
                           const ScopedExportTheme colors;
                           layOutFor(size.toSize(), kSlideTextScale, kSlideLineScale);

@@ -278,7 +278,9 @@ private:
     void drawLine(std::size_t index, bool isFaded)
     {
         const report::Line& line = m_figure.lines[index];
-        Stroke stroke = strokeOf(line.colorRole, line.dashes);
+        // In a panel of its own a line needs no dashes, which would hide it among the gray ones.
+        const bool hasOwnPanel = m_labeled.size() > kMaxLinesPerPanel;
+        Stroke stroke = strokeOf(line.colorRole, hasOwnPanel ? std::vector<double>() : line.dashes);
         stroke.width = line.isThin ? 0.6 : stroke.width;
         stroke.opacity = isFaded ? 0.2 : 1.0;
         std::vector<QPointF> band;
@@ -320,6 +322,12 @@ private:
             if (each->first->shape != report::Mark::Shape::column) {
                 corners.push_back({box.right() + 2.0, box.center().y() - 4.5});
                 corners.push_back({box.left() - 2.0 - size.width(), box.center().y() - 4.5});
+                if (!text.isEmpty()) {  // Places that no other mark covers are tried first.
+                    std::ranges::stable_partition(corners, [&](const QPointF& corner) {
+                        return std::ranges::none_of(
+                            drawn, [&](const auto& other) { return other.second.intersects(QRectF(corner, size)); });
+                    });
+                }
             }
             const auto free = std::ranges::find_if(corners, [&](const QPointF& corner) {
                 const QRectF room(corner, size);
@@ -340,16 +348,18 @@ private:
         const bool isColumn = mark.shape == report::Mark::Shape::column;
         const bool isHighlighted = mark.item >= 0 && mark.item == m_context.highlightedItem;
         const bool isRinged = isHighlighted || mark.shape == report::Mark::Shape::ring;
-        const double radius = isColumn ? columnWidth / 2.0 : isRinged ? 4.2 : 2.6;
+        const double radius = isColumn ? columnWidth / 2.0 : isRinged ? 5.0 : 2.6;
         const QRectF box =
             isColumn ? QRectF(center - QPointF(radius, 0.0), at(mark.x, 0.0) + QPointF(radius, 0.0)).normalized()
                      : QRectF(center - QPointF(radius, radius), center + QPointF(radius, radius));
-        const std::vector<QPointF> shape = isColumn ? cornersOf(box) : circleAround(center, radius);
+        const std::vector<QPointF> shape = isColumn ? cornersOf(box) : circleAround(center, isRinged ? 3.0 : radius);
         mark.heat ? fillWithHeat(shape, *mark.heat, m_canvas) : m_canvas.fillPolygon(shape, colorName(mark.colorRole));
-        if (isRinged || mark.heat) {  // The weakest colors of the heat scale are close to the background.
-            m_canvas.drawPolyline(shape, {QLatin1String(isRinged ? "ink" : "border"), isHighlighted ? 2.0
-                                                                                      : isRinged    ? 1.2
-                                                                                                    : 0.6});
+        if (mark.heat) {  // The weakest colors of the heat scale are close to the background.
+            m_canvas.drawPolyline(shape, {QStringLiteral("border"), 0.6});
+        }
+        if (isRinged) {  // The gap to the dot keeps the ring visible around dark colors.
+            m_canvas.drawPolyline(isColumn ? shape : circleAround(center, radius),
+                                  {QStringLiteral("ink"), isHighlighted ? 2.0 : 1.2});
         }
         if (mark.item >= 0) {
             m_layout.items.push_back({box.adjusted(-3.0, -3.0, 3.0, 3.0), mark.item});

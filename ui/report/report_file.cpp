@@ -61,7 +61,11 @@ Result<void> writeCharts(const report::Document& document, const std::string& pa
     }
     const std::unique_ptr<QGuiApplication> application = ensureOffscreenApplication();
     const ReportLanguage texts(language, document.names);
-    const Slide slide = slideOf(charts, texts.textFunction(), texts.text(document.conditions), document.scenario);
+    QString caption = texts.text(document.conditions);
+    for (const LocalizedText& part : document.chartContext) {
+        caption += QStringLiteral(" · ") + texts.text(part);
+    }
+    const Slide slide = slideOf(charts, texts.textFunction(), caption, document.scenario);
     const QString name = QString::fromStdString(path);
     if (!(endsWith(path, ".svg") ? slide.saveSvg(name) : slide.savePng(name))) {
         return error(QT_TRANSLATE_NOOP("engine", "Cannot write %1. Check that its folder exists and is writable."),

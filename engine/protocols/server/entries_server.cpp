@@ -40,20 +40,26 @@ std::unique_ptr<Protocol> makeEasgd(const ProtocolSpec& spec, int)
     return std::make_unique<Easgd>(int(spec.parameters.at("tau")), effectiveTimeout(spec));
 }
 
-std::unique_ptr<Protocol> makeEasgdServer(const ProtocolSpec& spec, int workers)
+double elasticMovingRate(const ProtocolSpec& spec, int workers)
 {
     constexpr double kDefaultBeta = 0.9;  // β = M α in the paper
     const double alpha = spec.parameters.at("alpha");
-    return std::make_unique<EasgdServer>(alpha > 0.0 ? alpha : kDefaultBeta / workers, effectiveTimeout(spec));
+    return alpha > 0.0 ? alpha : kDefaultBeta / workers;
 }
 
-/// If rho is given, sets α = η ρ as in the paper.
-void deriveAlphaFromRho(Scenario& scenario)
+std::unique_ptr<Protocol> makeEasgdServer(const ProtocolSpec& spec, int workers)
+{
+    return std::make_unique<EasgdServer>(elasticMovingRate(spec, workers), effectiveTimeout(spec));
+}
+
+/// Sets the α that takes effect, which is η ρ as in the paper if rho is given.
+void deriveAlpha(Scenario& scenario)
 {
     auto& parameters = scenario.protocol.parameters;
     if (const double rho = parameters.at("rho"); rho > 0.0) {
         parameters["alpha"] = std::min(1.0, rho * scenario.training.learningRate);
     }
+    parameters["alpha"] = elasticMovingRate(scenario.protocol, scenario.workers.count);
 }
 
 ProtocolEntry easgd()
@@ -71,7 +77,7 @@ ProtocolEntry easgd()
             serverRoundTripTraffic,
             makeEasgd,
             makeEasgdServer,
-            deriveAlphaFromRho};
+            deriveAlpha};
 }
 
 ProtocolEntry eamsgd()
@@ -99,7 +105,7 @@ ProtocolEntry eamsgd()
             makeEasgd,
             makeEasgdServer,
             [](Scenario& scenario) {
-                deriveAlphaFromRho(scenario);
+                deriveAlpha(scenario);
                 scenario.training.momentum = scenario.protocol.parameters.at("delta");
                 scenario.training.nesterov = scenario.training.momentum > 0.0;
             }};

@@ -138,6 +138,9 @@ private Q_SLOTS:
     void withFewerThanThreeSeedsOnlyValuesAreGiven();
     void aMissedTargetIsALowerBound();
     void eachMissNamesWhatStoppedIt();
+    void aTargetReachedAtTheFirstEvaluationIsExplained();
+    void aFallAfterTheTargetIsFlagged();
+    void stoppedRunsAndIncompleteSeedsDoNotCount();
     void aProtocolThatDidNotLearnIsNotBeaten();
     void aProtocolWithoutMessagesIsFlagged();
     void untunedLearningRatesAreMentioned();
@@ -319,6 +322,33 @@ void TestRace::eachMissNamesWhatStoppedIt()
         kGossip + " missed the target in 1 of 1 runs: the epoch limit stopped it after 4.00 s, at epoch 1.4."));
 }
 
+void TestRace::aTargetReachedAtTheFirstEvaluationIsExplained()
+{
+    Scenario scenario;
+    scenario.evaluation.everyS = 2.0;
+    const RaceAnalysis race = analyzeArms({seedsOf("gosgd", {2, 2, 2}), seedsOf("easgd", {2, 2, 2})}, scenario);
+    QVERIFY(race.headline().ends_with("all had reached the target by the first evaluation."));
+    QVERIFY(race.verdict.summary.at(0).str().starts_with("To compare them, shorten the evaluation interval"));
+}
+
+void TestRace::aFallAfterTheTargetIsFlagged()
+{
+    const RaceAnalysis race = analyzeArms({seedsOf("gosgd", {9}), seedsOf("easgd", {5}, 1000, 0.57)});
+    QCOMPARE(race.verdict.warnings.size(), std::size_t(1));
+    QCOMPARE(race.verdict.warnings[0].str(), kServer + " reached the target, but then fell to 57 %.");
+}
+
+void TestRace::stoppedRunsAndIncompleteSeedsDoNotCount()
+{
+    std::vector runs{ended("gosgd", 1, 5, 1, 0.9), ended("easgd", 1, 5, 1, 0.85), ended("gosgd", 2, 5, 1, 0.8),
+                     ended("easgd", 2, 0, 1, 0.3)};
+    runs.back().outcome = RunState::stopped;
+    const std::vector<RaceProgress> bars = raceProgress({"gosgd", "easgd"}, countedRaceRuns(runs));
+    QCOMPARE(*bars[0].accuracy, 0.9);
+    QCOMPARE(*bars[1].accuracy, 0.85);
+    QCOMPARE(bars[1].reached, bars[1].seeds);
+}
+
 void TestRace::aProtocolThatDidNotLearnIsNotBeaten()
 {
     auto idle = seedsOf("easgd", {0, 0, 0}, 1000, 0.1);
@@ -391,6 +421,13 @@ void TestRace::effectiveSettingsAreListedPerProtocol()
     QVERIFY(settingsOf(1).starts_with("training.batch=128 training.learning_rate=0.02 "));
     QVERIFY(settingsOf(2).find("network.compression=\"none\"") != std::string::npos);
     QVERIFY(raceJson(result).find("\"training.learning_rate\": 0.02") != std::string::npos);
+
+    const EffectiveSettings elastic =
+        raceResult(*planComparison({.scenario = scenario, .protocols = {"easgd"}}), {}).standings[0].settings;
+    QCOMPARE(std::ranges::count(elastic, "protocol.rho", &EffectiveSetting::key), 0);
+    const auto alpha = std::ranges::find(elastic, "protocol.alpha", &EffectiveSetting::key);
+    QVERIFY(alpha != elastic.end());
+    QCOMPARE(alpha->value, std::string("0.1125"));
 }
 
 void TestRace::anUnreachableTargetDoesNotSuggestMoreEpochs()
@@ -422,7 +459,8 @@ void TestRace::noProtocolReachesTheTarget()
 {
     const RaceAnalysis race =
         analyzeRuns({"gosgd", "easgd"}, {ended("gosgd", 1, 0, 3000, 0.7), ended("easgd", 1, 0, 1000, 0.75)});
-    QCOMPARE(race.headline(), std::string("No run reached the target accuracy of 80 %."));
+    QCOMPARE(race.headline(), std::string("No run held the target accuracy of 80 % for two consecutive evaluations."));
+    QVERIFY(race.containsSentence("All runs missed the target: the time limit stopped them."));
     QVERIFY(race.verdict.time.order.empty());
     QVERIFY(race.verdict.traffic.order.empty());
     QVERIFY(race.containsSentence("Final accuracy: from 75 % for " + kServer + " to 70 % for " + kGossip + "."));

@@ -415,7 +415,8 @@ void TestSweep::theBestIsNamedWithItsInterval()
     hasSentence(found, "Traffic to target (50 %): gosgd (protocol.probability 0.1) is best, with 1.0 MB ± 0 B.");
     hasSentence(found, "Final accuracy: gosgd (protocol.probability 0.1) is best, with 90 % ± 0 %.");
     QCOMPARE(bestSetting(plan, sweepSettings(plan, rows)), std::optional<std::size_t>(1));
-    hasSentence(sentences(plan, {rowOf(0, 0, 0, 0.3)}), "No run reached the target accuracy of 50 %.");
+    hasSentence(sentences(plan, {rowOf(0, 0, 0, 0.3)}),
+                "No run held the target accuracy of 50 % for two consecutive evaluations.");
     hasSentence(sentences(plan, {}), "No run has finished yet.");
 }
 

@@ -82,6 +82,12 @@ void TestCurves::aDivergingLossDoesNotFlattenTheOthers()
     };
     QVERIFY(!limitWith(5.0));
     QCOMPARE(limitWith(1e20).value_or(0.0), 3.0);
+
+    CurveSet distances;
+    for (const double peak : {1e-12, 0.5, 1.0, 200.0}) {
+        distances.groups.push_back({{}, "gosgd", {{CurvePoint{.consensusDistance = peak}}}});
+    }
+    QCOMPARE(curveFigure(distances, CurveMetric::consensusDistance).y.maximum.value_or(0.0), 1.5);
 }
 
 void TestCurves::aDozenSettingsGetDistinctStyles()

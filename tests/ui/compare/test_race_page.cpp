@@ -95,10 +95,18 @@ void TestRacePage::aMissedTargetLooksDifferentFromARunInProgress()
     QVERIFY(missed.state == gossip::RaceProgress::State::missed);
     QVERIFY(missed.seconds == 40.0);
     QVERIFY(missed.reached == 0);
-    const gossip::report::Bar over = raceBars({missed}, small()).bars.at(0);
+    const gossip::RaceProgress reached = progressOf({laneOf("gosgd", LaneState::ended, 40.0, 9.0)});
+    const gossip::report::Bar over = raceBars({missed, reached}, small()).bars.at(1);
     QVERIFY(!over.value);
     QCOMPARE(engineText(over.label), QStringLiteral("Target not reached in 40.0 s"));
     QCOMPARE(engineText(over.cells.back()), QStringLiteral("–"));  // There is no traffic up to the target.
+
+    // If all miss the target, the bars rank the final accuracy.
+    gossip::RaceProgress better = missed;
+    better.accuracy = 0.75;
+    const gossip::report::BarFigure accuracies = raceBars({missed, better}, small());
+    QCOMPARE(accuracies.bars.at(0).value, std::optional(0.75));
+    QCOMPARE(engineText(accuracies.bars.at(0).cells.back()), QStringLiteral("40.0 MB"));
 
     const auto running = raceBars({progressOf({laneOf("isolated", LaneState::running, 40.0)})}, small());
     QCOMPARE(running.bars.at(0).value, std::optional(40.0));

@@ -335,7 +335,7 @@ void TestSweepPage::withoutATargetSettingsAreRankedByAccuracy()
     QCOMPARE(find<QComboBox>("searchLimit")->count(), 2);
     const SweepTable table = sweepTable(*plan, {rowOf(0, 0.0, 2e6, 0.7), rowOf(1, 0.0, 2e6, 0.8)});
     QVERIFY(!table.hasTargetMetrics);
-    QCOMPARE(table.metrics[std::size_t(objectiveMetricIndex(*plan))].name, QStringLiteral("Final accuracy"));
+    QCOMPARE(table.metrics[std::size_t(objectiveMetricIndex(*plan))].name, QStringLiteral("Final test accuracy"));
     QVERIFY(!table.points[1].isBest);  // One seed supports no winner.
     const gossip::ExperimentPlan repeated = planOf(
         smallSweep(R"("seeds": [1, 2, 3], "keys": {"training.batch": [4, 8]})", gossip::test::smallWithoutTarget()));

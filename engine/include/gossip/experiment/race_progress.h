@@ -22,9 +22,10 @@ struct RaceProgress {
     std::optional<ConfidenceInterval> interval;  ///< Of `seconds`; see Estimate.
     double waitedShare = 0.0;                    ///< Fraction of the runs' time spent waiting, from 0 to 1.
     std::optional<double> accuracy;              ///< The mean of TrialResult::score.
-    std::optional<double> localAccuracy;         ///< Latest mean accuracy of the workers' local models.
-    std::uint64_t bytes = 0;                     ///< Bytes sent up to `seconds`.
-    int reached = 0;                             ///< Number of seeds that reached the target.
+    std::optional<ConfidenceInterval> accuracyInterval;
+    std::optional<double> localAccuracy;  ///< Latest mean accuracy of the workers' local models.
+    std::uint64_t bytes = 0;              ///< Bytes sent up to `seconds`.
+    int reached = 0;                      ///< Number of seeds that reached the target.
     int seeds = 0;
 };
 

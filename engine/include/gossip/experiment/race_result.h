@@ -58,8 +58,11 @@ std::vector<TrialResult> raceRuns(const ExperimentPlan& plan, const std::vector<
 /// Computes the standings and the verdict from the rows of the ended runs.
 RaceResult raceResult(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
-/// Aggregates the runs of each protocol over the seeds. Runs that have not ended or were stopped by the user are
-/// ignored.
+/// Returns the runs that count in a result: those that ended by themselves. An interrupted race compares all protocols
+/// on the same seeds, so the runs of an incomplete seed count only if no seed is complete.
+std::vector<TrialResult> countedRaceRuns(std::vector<TrialResult> runs);
+
+/// Aggregates the countedRaceRuns() of each protocol over the seeds.
 std::vector<ArmResult> raceStandings(const std::vector<std::string>& protocols, const std::vector<TrialResult>& runs);
 /// Ranks the protocols and writes the conclusions.
 /// \param isTuned  Whether the learning rate was tuned for every protocol.

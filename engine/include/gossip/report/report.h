@@ -107,7 +107,13 @@ struct Document {
     SettingLabelMap names = {};  ///< Explains the text arguments that name a sweep setting.
     /// Set for a study. It fills the first page, in place of the question, warnings, answer and key metrics.
     std::optional<StudyPage> studyPage = {};
+    std::vector<LocalizedText> chartContext = {};  ///< What a chart needs besides `conditions` to stand on its own.
 };
+
+/// Names the dataset and the model for the caption of a chart, except those that one of \p variedKeys changes.
+/// \param datasetLabel  The display name of a built-in dataset.
+std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const std::string& datasetLabel,
+                                              const std::vector<std::string>& variedKeys = {});
 
 /// The choices that apply only to the report of a study. Each text may be empty.
 struct StudyReportOptions {
