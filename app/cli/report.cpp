@@ -199,11 +199,10 @@ std::string classTable(const std::vector<ClassScore>& classes)
         return padded(value ? formatPercent(*value) : "-", 12, true);
     };
     std::string text("\n");
-    text += padded("Class", width) + "   samples   precision      recall false alarm      missed\n";
+    text += padded("Class", width) + "   samples   precision      recall\n";
     for (const ClassScore& score : classes) {
         text += padded(elided(score.name), width) + padded(formatCount(score.samples), 10, true) +
-                share(score.precision) + share(score.recall) + share(score.falseAlarmRate) + share(score.missRate) +
-                "\n";
+                share(score.precision) + share(score.recall) + "\n";
     }
     return text;
 }
@@ -223,9 +222,14 @@ std::string seedStatsCell(const std::optional<SeedStats>& stats, const MetricFor
     return stats ? formatSeedStats(*stats, formatter) : "-";
 }
 
+MetricFormatter bytesFormatter(const std::optional<SeedStats>& stats)
+{
+    return [unit = byteUnit(stats ? stats->mean : 0.0)](double bytes) { return formatBytesIn(bytes, unit); };
+}
+
 std::string paragraphText(const std::string& sentence)
 {
-    return wrapWithPrefix("", sentence, kMaxTableWidth);
+    return wrapWithPrefix("", sentence, outputWidth());
 }
 
 std::string remedyText(const Remedy& remedy, const std::string& folder)
@@ -271,7 +275,7 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
             ", seed " + std::to_string(resolved.seed) +
             (resolved.clock == Clock::simulated ? ", simulated time" : ", " + clockName(resolved.clock) + " clock"));
     text += summaryRow(
-        "Time", formatFixed(metrics.timeS, 1) +
+        "Time", formatElapsedSeconds(metrics.timeS) +
                     (resolved.clock == Clock::simulated ? " s of simulated time, " : " s, ") +
                     formatCount(metrics.steps) + " steps" +
                     (resolved.workload == Workload::training ? ", " + formatFixed(metrics.epochs, 2) + " epochs" : ""));
@@ -286,7 +290,7 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
                            "at most " + formatPercent(*summary.groupLimit) + " (computed from the classes it has)");
     }
     if (metrics.consensusDistance) {
-        text += summaryRow("Divergence", formatFixed(*metrics.consensusDistance, 4) + " (consensus distance)");
+        text += summaryRow("Consensus", "distance " + formatDistance(*metrics.consensusDistance));
     }
     if (summary.meanMoved) {
         text +=

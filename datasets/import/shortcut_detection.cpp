@@ -29,19 +29,21 @@ struct Trait {
 };
 constexpr std::array<Trait, 5> kTraits{{
     {GOSSIP_TEXT("Brightness alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may "
-                 "learn the lighting instead of the defect"),
+                 "learn the lighting instead of the defect. Capture all classes under the same conditions"),
      0, 1},
     {GOSSIP_TEXT("Sharpness alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may "
-                 "learn the focus instead of the defect"),
+                 "learn the focus instead of the defect. Capture all classes under the same conditions"),
      1, 1},
     {GOSSIP_TEXT("Image size alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may "
-                 "learn the camera instead of the defect"),
+                 "learn the camera instead of the defect. Capture all classes under the same conditions"),
      2, 2},
-    {GOSSIP_TEXT("The file date alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network "
-                 "may learn day-to-day differences instead of the defect"),
+    {GOSSIP_TEXT(
+         "The file date alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network "
+         "may learn day-to-day differences instead of the defect. Capture all classes under the same conditions"),
      4, 1},
     {GOSSIP_TEXT("Brightness, sharpness, size and date together tell the classes apart: %1 % accuracy, where guessing "
-                 "gives %2 %. The network may learn the lighting and camera instead of the defect"),
+                 "gives %2 %. The network may learn the lighting and camera instead of the defect. Capture all classes "
+                 "under the same conditions"),
      0, kTraitFeatureCount},
 }};
 

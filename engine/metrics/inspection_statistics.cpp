@@ -109,8 +109,13 @@ std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, c
              {std::to_string(falseAlarms.total), formatErrorRate(limits.low), formatErrorRate(limits.high)}});
     }
     sentences.push_back(thresholdSelectionNote(inspection, at, prices));
-    const std::vector<LocalizedText> zeroMiss = describeZeroMiss(inspection);
-    sentences.insert(sentences.end(), zeroMiss.begin(), zeroMiss.end());
+    const bool isDefaultAsGood = !inspection.validation && at.threshold == InspectionRule().threshold &&
+                                 at.test == inspection.curve[zeroMissIndex(inspection)].test &&
+                                 isAttainable(zeroMissOutcome(inspection));
+    if (!isDefaultAsGood) {
+        const std::vector<LocalizedText> zeroMiss = describeZeroMiss(inspection);
+        sentences.insert(sentences.end(), zeroMiss.begin(), zeroMiss.end());
+    }
     sentences.push_back({GOSSIP_TEXT("The production ranges apply to this model and to parts like those tested. "
                                      "Retraining gives a different model with different results."),
                          {}});

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/metrics/statistics.h>
 
+#include <gossip/metrics/inspection.h>
+
 #include <gsl/gsl_cdf.h>
 
 #include <algorithm>
@@ -115,7 +117,10 @@ Estimate estimateRate(const SeedValues& values, double testVariance, double samp
     if (const double binomial = estimate.mean * (1.0 - estimate.mean); binomial > 0.0 && standardError > 0.0) {
         effectiveSamples = std::min(samples, binomial / (standardError * standardError));
     }
-    estimate.interval = wilsonInterval(estimate.mean, effectiveSamples);
+    // A rate of zero has the same bound as in the results of a single run.
+    estimate.interval = estimate.mean == 0.0
+                            ? ConfidenceInterval{0.0, zeroCountUpperBound(std::uint64_t(std::llround(samples)))}
+                            : wilsonInterval(estimate.mean, effectiveSamples);
     return estimate;
 }
 

@@ -14,6 +14,17 @@ namespace {
 constexpr int kHeaderPadding = 6;    // px
 constexpr Px kMaxHeaderHeight(120);  // px
 
+bool labelsFitUnrotated(const QHeaderView& header, const QFontMetrics& metrics)
+{
+    for (int section = 0; section < header.count(); ++section) {
+        const QString text = header.model()->headerData(section, Qt::Horizontal).toString();
+        if (metrics.horizontalAdvance(text) + kHeaderPadding > header.sectionSize(section)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 }  // namespace
 
 RotatedHeader::RotatedHeader(QWidget* parent) : QHeaderView(Qt::Horizontal, parent)
@@ -27,12 +38,16 @@ void RotatedHeader::paintSection(QPainter* painter, const QRect& area, int secti
     painter->save();
     painter->setFont(uiFont(12));
     painter->setPen(theme().muted);
-    painter->translate(area.left(), area.bottom());
-    painter->rotate(-90.0);
-    const QRect upright(kHeaderPadding, 0, area.height() - 2 * kHeaderPadding, area.width());
     const QString text = model()->headerData(section, Qt::Horizontal).toString();
-    painter->drawText(upright, int(Qt::AlignLeft | Qt::AlignVCenter),
-                      painter->fontMetrics().elidedText(text, Qt::ElideRight, upright.width()));
+    if (labelsFitUnrotated(*this, painter->fontMetrics())) {
+        painter->drawText(area.adjusted(0, 0, 0, -kHeaderPadding / 2), int(Qt::AlignHCenter | Qt::AlignBottom), text);
+    } else {
+        painter->translate(area.left(), area.bottom());
+        painter->rotate(-90.0);
+        const QRect upright(kHeaderPadding, 0, area.height() - 2 * kHeaderPadding, area.width());
+        painter->drawText(upright, int(Qt::AlignLeft | Qt::AlignVCenter),
+                          painter->fontMetrics().elidedText(text, Qt::ElideRight, upright.width()));
+    }
     painter->restore();
 }
 

@@ -5,7 +5,7 @@
 
 namespace gossip::ui {
 
-/// A horizontal header with labels rotated by 90°, for narrow columns with long names.
+/// A horizontal header that rotates its labels by 90° if any is wider than its column.
 class RotatedHeader : public QHeaderView {
     Q_OBJECT
 public:

@@ -25,7 +25,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr Px kThumbnailSide(30);
-constexpr Px kImageRowHeight(36);
+constexpr Px kImageRowHeight(33);
 constexpr Px kTextRowHeight(24);
 constexpr Px kMinNameColumnWidth(200);
 constexpr Px kMaxNameColumnWidth(460);

@@ -80,7 +80,6 @@ ImportPage::ImportPage(Workspace* workspace, ImportSession* session, QWidget* pa
 QPushButton* ImportPage::makeBackButton(QWidget* parent)
 {
     QPushButton* back = namedButton("importToForm", parent);
-    back->setProperty("role", QStringLiteral("quiet"));
     connect(back, &QPushButton::clicked, this, [this] {
         // Leaving before the scan has a result abandons the import.
         m_ownsScenario = m_ownsScenario && m_session->found() != nullptr;

@@ -9,8 +9,6 @@
 #include "ui/import/import_fields.h"
 #include "ui/import/import_sample.h"
 
-#include <gossip/metrics/inspection.h>
-
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -21,7 +19,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cmath>
 #include <map>
 #include <string_view>
 #include <utility>
@@ -135,7 +132,6 @@ ImportSplit::ImportSplit(ImportSession* session, QWidget* parent)
                                 QBoxLayout::TopToBottom, this)),
       m_drawing(new SplitIllustration(this)),
       m_explanation(makeRoleLabel(QStringLiteral("muted"), this)),
-      m_threshold(makeRoleLabel(QStringLiteral("muted"), this)),
       m_lots(makeRoleLabel(QString(), this))
 {
     setProperty("role", QStringLiteral("panel"));
@@ -190,7 +186,6 @@ void ImportSplit::makeLayout()
     column->setContentsMargins(12, 8, 12, 8);
     column->setSpacing(4);
     column->addLayout(head);
-    column->addWidget(m_threshold);
     column->addWidget(m_details, 1);
 }
 
@@ -231,9 +226,6 @@ void ImportSplit::refresh()
                    : tr("If images of the same part are in both the training and the test data, the test result will "
                         "be too good. In that case, split by part or lot."));
     m_title->setText(countsText());
-    m_threshold->setFont(uiFont(12));
-    m_threshold->setText(thresholdText());
-    m_threshold->setVisible(!m_threshold->text().isEmpty());
     watchPattern();
 }
 
@@ -286,31 +278,6 @@ QString ImportSplit::countsText() const
     return validationTotal == 0 ? tr("%1 for training, %2 for testing").arg(text(trainingTotal), text(testTotal))
                                 : tr("%1 for training, %2 for validation, %3 for testing")
                                       .arg(text(trainingTotal), text(validationTotal), text(testTotal));
-}
-
-/// Explains the default decision threshold. Returns an empty string if the validation split is large enough to
-/// choose it from, or if no good class is known.
-QString ImportSplit::thresholdText() const
-{
-    const gossip::datasets::ImportReport& report = m_session->found()->report;
-    gossip::PieceCounts held;
-    gossip::PieceCounts all;
-    for (const gossip::datasets::ClassReport& each : report.classes) {
-        const bool isGood = each.name == report.goodClass;
-        (isGood ? held.good : held.defects) += each.validation;
-        (isGood ? all.good : all.defects) += each.training + each.validation + each.test;
-    }
-    if (report.goodClass.empty() || gossip::hasEnoughPieces(held)) {
-        return {};
-    }
-    const QString half = tr("A part counts as defective if its defect probability is 50 % or more.");
-    const double needed = std::ceil(double(gossip::kMinPiecesPerClass) / gossip::datasets::kValidationShare);
-    if (double(std::min(all.good, all.defects)) >= needed) {
-        return half;
-    }
-    return half + QLatin1Char(' ') +
-           tr("With %1 defects and as many good parts, a better threshold could be chosen.")
-               .arg(QLocale().toString(int(needed)));
 }
 
 }  // namespace gossip::ui

@@ -48,7 +48,6 @@ private:
     void refresh();
     void makeLayout();
     [[nodiscard]] QString countsText() const;
-    [[nodiscard]] QString thresholdText() const;
     void watchPattern();
     void updateLotPreview();
 
@@ -60,7 +59,6 @@ private:
     ImportFields* m_shares;
     SplitIllustration* m_drawing;
     QLabel* m_explanation;
-    QLabel* m_threshold;
     QLabel* m_lots;  ///< The lots that the pattern finds, updated while typing.
     QTimer m_lotPreviewTimer;
     BackgroundJob m_job;  ///< Applies the pattern to all file names.

@@ -35,6 +35,12 @@ constexpr Px kWarningIconSide(16);
 constexpr Px kMaxWarningListHeight(132);  // Longer lists scroll.
 constexpr int kExampleStretch = 3;        // Relative to the stretch factors of the other panels of the page.
 
+/// Even a partial shortcut, such as lighting that differs by class, casts doubt on every result.
+bool needsAttention(const DataWarning& warning)
+{
+    return warning.serious || warning.kind == DataWarning::Kind::shortcut;
+}
+
 /// Shows "!" in a triangle for a serious warning, like the mark of a diverged worker, and a dot otherwise.
 class DataWarningIcon : public QWidget {
 public:
@@ -147,7 +153,8 @@ void ImportWarnings::rebuild()
     std::iota(order.begin(), order.end(), std::size_t(0));
     // ImportLevels asks the questions about folders, beside the roles that answer them.
     std::erase_if(order, [&concerns](std::size_t i) { return !concerns[i].readings.empty(); });
-    std::stable_partition(order.begin(), order.end(), [&concerns](std::size_t i) { return concerns[i].serious; });
+    std::stable_partition(order.begin(), order.end(),
+                          [&concerns](std::size_t i) { return needsAttention(concerns[i]); });
     for (const std::size_t warningIndex : order) {
         addWarningRow(warningIndex);
         if (concerns[warningIndex].kind == DataWarning::Kind::shrunkImages && m_result->report.shrinking) {
@@ -168,9 +175,10 @@ void ImportWarnings::addWarningRow(std::size_t warningIndex)
     auto* row = new QHBoxLayout(line);
     row->setContentsMargins(0, 0, 0, 0);
     row->addWidget(new DataWarningIcon(warning.serious, line), 0, Qt::AlignVCenter);
-    QLabel* text = makeRoleLabel(QString(), line);
+    QLabel* text = makeRoleLabel(needsAttention(warning) ? QStringLiteral("warning") : QString(), line);
     text->setTextFormat(Qt::PlainText);
-    text->setText(engineText(warning.text));
+    // The engine's warnings have no final period.
+    text->setText(tr("%1.", "ends a sentence").arg(engineText(warning.text)));
     text->setAccessibleName(warning.serious ? tr("Serious: %1").arg(text->text()) : text->text());
     row->addWidget(text, 1);
     if (warning.kind == DataWarning::Kind::unreadable && !warning.samples.empty()) {

@@ -65,10 +65,6 @@ QVariant ClassScoreModel::data(const QModelIndex& index, int role) const
         return percentText(score.precision);
     case Recall:
         return percentText(score.recall);
-    case FalseAlarm:
-        return percentText(score.falseAlarmRate, 2);
-    case Miss:
-        return percentText(score.missRate);
     default:
         return {};
     }
@@ -83,17 +79,13 @@ QVariant ClassScoreModel::headerData(int section, Qt::Orientation orientation, i
         return int((section == Name ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter);
     }
     if (role == Qt::DisplayRole) {
-        const QString titles[ColumnCount] = {tr("Class"),  tr("Samples"),          tr("Precision"),
-                                             tr("Recall"), tr("False alarm rate"), tr("Miss rate")};
+        const QString titles[ColumnCount] = {tr("Class"), tr("Samples"), tr("Precision"), tr("Recall")};
         return titles[section];
     }
     if (role == Qt::ToolTipRole) {
-        const QString helps[ColumnCount] = {tr("True class"),
-                                            tr("Number of test samples in this class"),
+        const QString helps[ColumnCount] = {tr("True class"), tr("Number of test samples in this class"),
                                             tr("Fraction of the predictions of this class that are correct"),
-                                            tr("Fraction of this class that was detected"),
-                                            tr("Fraction of the other classes that was misclassified as this class"),
-                                            tr("Fraction of this class that was missed (1 − recall)")};
+                                            tr("Fraction of this class that was detected")};
         return helps[section];
     }
     return {};

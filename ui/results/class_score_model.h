@@ -10,13 +10,14 @@
 
 namespace gossip::ui {
 
-/// A table model of the per-class scores (one-vs-rest).
+/// A table model of the per-class scores (one-vs-rest). It leaves out miss and false alarm rates, because in
+/// inspection those terms refer only to the decision between good and defective.
 ///
 /// Threading: GUI thread only.
 class ClassScoreModel : public QAbstractTableModel {
     Q_OBJECT
 public:
-    enum Column { Name, Samples, Precision, Recall, FalseAlarm, Miss, ColumnCount };
+    enum Column { Name, Samples, Precision, Recall, ColumnCount };
 
     using QAbstractTableModel::QAbstractTableModel;
 

@@ -98,7 +98,7 @@ InspectionPanel::InspectionPanel(RunSession* run, ScenarioDocument* document, QW
       m_threshold(new QSlider(Qt::Horizontal, m_curve)),
       m_fewerAlarmsLabel(makeRoleLabel(QStringLiteral("muted"), m_curve)),
       m_thresholdText(makeRoleLabel(QStringLiteral("title"), m_curve)),
-      m_cost(makeRoleLabel({}, m_curve)),
+      m_cost(makeRoleLabel({}, this)),
       m_noMiss(new QPushButton(this)),
       m_cheapest(new QPushButton(this)),
       m_prices(new PriceForm(this)),
@@ -154,17 +154,12 @@ QWidget* InspectionPanel::makeCurve()
     slider->addWidget(m_fewerMissesLabel);
     slider->addWidget(m_threshold, 1);
     slider->addWidget(m_fewerAlarmsLabel);
-    auto* reading = new QHBoxLayout;
-    reading->setSpacing(16);
-    reading->addWidget(m_thresholdText);
-    reading->addWidget(m_cost, 1);
-    m_cost->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     auto* column = new QVBoxLayout(m_curve);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(2);
     column->addWidget(m_chart, 1);
     column->addLayout(slider);
-    column->addLayout(reading);
+    column->addWidget(m_thresholdText);
     return m_curve;
 }
 
@@ -182,6 +177,7 @@ QLayout* InspectionPanel::makeForm()
     form->setSpacing(8);
     form->addLayout(choices);
     form->addWidget(m_prices);
+    form->addWidget(m_cost);
     form->addStretch();
     return form;
 }
@@ -357,7 +353,7 @@ void InspectionPanel::refresh()
     const bool isZeroMissAttainable = !m_inspection || gossip::isAttainable(gossip::zeroMissOutcome(*m_inspection));
     m_noMiss->setText(isZeroMissAttainable ? tr("No missed defects") : tr("No missed defects (not attainable)"));
     m_cheapest->setText(PriceStore::assumptions().hasPrices() ? tr("Lowest cost") : tr("Balanced"));
-    for (QWidget* part : std::initializer_list<QWidget*>{m_cardRow, m_curve, m_noMiss, m_cheapest, m_prices}) {
+    for (QWidget* part : std::initializer_list<QWidget*>{m_cardRow, m_curve, m_noMiss, m_cheapest, m_prices, m_cost}) {
         part->setVisible(m_inspection.has_value());
     }
     m_conclusions->setText(!canChoose
@@ -380,12 +376,11 @@ void InspectionPanel::showSelectedThreshold()
     const gossip::ProductionForecast line = *this->lineOutcome();
     m_cards[0]->display(tr("Missed defects"), countOutOfText(m_inspection->misses(point)),
                         rateWithIntervalText(m_inspection->misses(point)));
-    m_cards[1]->display(tr("Parts to reinspect"), fixedText(line.rejected(), 0),
-                        tr("of 1,000 parts;\n%1 of them defective").arg(percentText(line.precision(), 0)));
+    m_cards[1]->display(tr("Rejected per 1,000 parts"), fixedText(line.rejected(), 0),
+                        tr("%1 of them defective").arg(percentText(line.precision(), 0)));
     m_cards[2]->display(tr("False alarms"), countOutOfText(m_inspection->falseAlarms(point)),
                         rateWithIntervalText(m_inspection->falseAlarms(point)));
-    const bool isEnough = gossip::hasEnoughPieces(m_inspection->selectionPieces());
-    m_cheapest->setEnabled(isEnough);
+    m_cheapest->setVisible(gossip::hasEnoughPieces(m_inspection->selectionPieces()));
     QStringList sentences;
     if (!m_saveError.isEmpty()) {
         sentences << m_saveError;
@@ -398,20 +393,30 @@ void InspectionPanel::showSelectedThreshold()
     Q_EMIT outcomeChanged();
 }
 
-/// Returns the cost of the mistakes at the selected threshold, per year if the prices allow it.
+/// Returns the cost of the mistakes at the selected threshold with its range, per year if the prices allow it.
 QString InspectionPanel::costText() const
 {
     const gossip::ProductionAssumptions line = PriceStore::assumptions();
     if (!line.hasPrices()) {
         return tr("Enter your prices to see the cost.");
     }
-    if (const std::optional<double> yearly = gossip::yearlyCostAt(*m_inspection, selectedPoint(), line)) {
-        const QString cost = moneyText(*yearly, line.currency);
-        const std::optional<double> today = gossip::todaysYearlyCost(line);
-        return today ? tr("Cost per year: %1 (today: %2)").arg(cost, moneyText(*today, line.currency))
-                     : tr("Cost per year: %1").arg(cost);
+    const auto withRange = [&line](double cost, const gossip::ConfidenceInterval& range) {
+        //: %1 is an estimated cost, %2 and %3 the limits between which the true one lies
+        return tr("%1 (in production %2 to %3)")
+            .arg(moneyText(cost, line.currency), moneyText(range.low, line.currency),
+                 moneyText(range.high, line.currency));
+    };
+    const gossip::ThresholdPoint& point = selectedPoint();
+    if (const auto range = gossip::yearlyCostRangeAt(*m_inspection, point, line)) {
+        QString text =
+            tr("Cost of errors per year: %1").arg(withRange(*gossip::yearlyCostAt(*m_inspection, point, line), *range));
+        if (const std::optional<double> today = gossip::todaysYearlyCost(line)) {
+            text += QLatin1Char('\n') +
+                    tr("Today, including the cost of inspection: %1").arg(moneyText(*today, line.currency));
+        }
+        return text;
     }
-    const QString cost = moneyText(lineOutcome()->cost, line.currency);
+    const QString cost = withRange(lineOutcome()->cost, gossip::costRangeAt(*m_inspection, point, line));
     return line.defectsPerThousand > 0.0 ? tr("Cost per 1,000 parts: %1").arg(cost)
                                          : tr("Cost per 1,000 parts, at the test set's defect rate: %1").arg(cost);
 }

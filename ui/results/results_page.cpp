@@ -105,6 +105,7 @@ void ResultsPage::setAdvanced(bool advanced)
     m_costs->setVisible(advanced);
     m_exports->setAdvanced(advanced);
     showMetrics();
+    showMistakes();
 }
 
 void ResultsPage::setStudyRun(const QString& folder)
@@ -216,7 +217,11 @@ void ResultsPage::makeTabs()
                 m_tabs->setCurrentWidget(predictionPanel);
                 predictionPanel->predictTestImage(image, m_evaluatedWorker);
             });
-    connect(m_tabs, &QTabWidget::tabBarClicked, this, [this] { m_autoOpenInspection = false; });
+    connect(m_tabs, &QTabWidget::tabBarClicked, this, [this] {
+        m_autoOpenInspection = false;
+        // Otherwise the focus would move on from the hidden tab to a control further down, and scroll the page there.
+        m_tabs->setFocus(Qt::MouseFocusReason);
+    });
     connect(m_inspection, &InspectionPanel::inspectionChanged, this, [this] {
         if (m_inspection->inspection() && std::exchange(m_autoOpenInspection, false)) {
             m_tabs->setCurrentWidget(m_inspection);
@@ -310,6 +315,7 @@ void ResultsPage::onRunStarted()
     m_facts = m_history->newestFacts();
     m_evaluation = {};
     m_evaluatedWorker = -1;
+    m_evaluatedModelCouldExist = true;
     m_scores->setScores({});
     m_confusion->setConfusion({}, {});
     m_inspection->clear();
@@ -317,7 +323,6 @@ void ResultsPage::onRunStarted()
     m_siteScores->setEvaluation({});
     m_clusterResult->setResult({});
     m_autoOpenInspection = true;
-    m_tabs->setVisible(m_run->scenario().workload == gossip::Workload::training);
     m_exports->refresh();
     m_stack->setCurrentIndex(1);
     showMetrics();
@@ -360,8 +365,12 @@ void ResultsPage::showMetrics()
     m_partitionWarning->setText(
         m_run->isActive() ? tr("Some workers cannot reach each other, so the averaged model cannot be formed now. The "
                                "accuracy shown is the mean over their separate models.")
-                          : tr("Some workers could not reach each other at the end, so the result is the mean over "
-                               "their separate models. The tables below show a hypothetical averaged model."));
+        : m_isAdvanced
+            ? tr("The run ended with workers disconnected, so the result is the mean over their separate models. "
+                 "The analysis, the cost of errors and the export below use a hypothetical average of all workers.")
+            : tr("The run ended with workers disconnected, so there is no averaged model and the result is the mean "
+                 "over "
+                 "their separate models. To get an averaged model, reconnect before the run ends."));
     const bool isPartitioned = m_run->isActive() ? m_facts.components.size() > 1 : !m_facts.averagedModelAttainable;
     m_partitionWarning->setVisible(isPartitioned && scenario.workload == gossip::Workload::training);
     if (const gossip::Summary* summary = m_run->summary(); summary != nullptr && summary->evaluatedWorker) {
@@ -416,11 +425,11 @@ void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)
                             note);
     } else {
         m_cards[1]->display(tr("Training time"), secondsText(m_facts.timeS),
-                            tr("%1 sent").arg(byteCountText(bytesSent())));
+                            scenario.clock == gossip::Clock::simulated ? tr("simulated time") : QString());
     }
-    m_cards[2]->displayAccuracy(tr("Local models"), m_facts.testImageCounts.localModels,
+    m_cards[2]->displayAccuracy(tr("Local models (mean)"), m_facts.testImageCounts.localModels,
                                 percentText(m_facts.workerAccuracyMean),
-                                tr("mean\nlowest %1").arg(percentText(m_facts.workerAccuracyMin)));
+                                tr("Lowest %1").arg(percentText(m_facts.workerAccuracyMin)));
 }
 
 void ResultsPage::showConsensusMetrics()
@@ -440,12 +449,7 @@ void ResultsPage::showConditions()
     if (!m_isAdvanced) {
         parts.removeLast();  // The seed comes last.
     }
-    parts << timeText(m_facts.timeS) << runStateText(summary != nullptr ? summary->outcome : m_facts.state);
-    const bool isExplained = m_run->failure() && !m_run->failure()->isWarning();
-    const bool omitReason = isExplained || summary == nullptr || summary->outcome == gossip::RunState::stopped;
-    if (!omitReason && !summary->reason.text.empty()) {
-        parts << engineText(summary->reason);
-    }
+    parts << runStateText(summary != nullptr ? summary->outcome : m_facts.state);
     if (const auto note =
             summary != nullptr && summary->precision ? gossip::precisionNote(*summary->precision) : std::nullopt) {
         parts << engineText(*note);
@@ -455,6 +459,11 @@ void ResultsPage::showConditions()
     }
     if (const auto note = summary != nullptr ? gossip::extraTransferNote(scenario, *summary) : std::nullopt) {
         parts << tr("Data sent: %1").arg(engineText(*note));
+    }
+    const bool isExplained = m_run->failure() && !m_run->failure()->isWarning();
+    const bool omitReason = isExplained || summary == nullptr || summary->outcome == gossip::RunState::stopped;
+    if (!omitReason && !summary->reason.text.empty()) {
+        parts << engineText(summary->reason);  // It comes last, because it ends with a period.
     }
     m_conditions->setText(parts.join(tr(" · ")));
     const bool isRecorded = !m_run->isActive() && !m_run->folder().isEmpty();
@@ -525,6 +534,14 @@ bool ResultsPage::isTrainingAlone() const
     return gossip::trainsAlone(m_run->scenario()) && !m_facts.exchanges;
 }
 
+bool ResultsPage::isEvaluatedModelHypothetical() const
+{
+    const gossip::Summary* summary = m_run->summary();
+    const bool isOfOneWorker =
+        m_evaluatedWorker >= 0 || (summary != nullptr ? summary->evaluatedWorker.has_value() : isTrainingAlone());
+    return !m_evaluatedModelCouldExist && !isOfOneWorker;
+}
+
 std::uint64_t ResultsPage::bytesSent() const
 {
     return m_facts.bytesSent + (m_run->summary() != nullptr ? m_run->summary()->extraTransfer.bytes : 0);
@@ -552,7 +569,9 @@ void ResultsPage::showMistakes()
 {
     const bool known = !m_evaluation.confusion.empty();
     const QString model = evaluatedModelName();
-    m_siteScores->setModelName(model);
+    const bool isAnalyzed = m_isAdvanced || !isEvaluatedModelHypothetical();
+    m_tabs->setVisible(isAnalyzed && m_run->scenario().workload == gossip::Workload::training);
+    m_siteScores->setModelName(isAnalyzed ? model : QString());
     const int images = int(totalImageCount(m_evaluation.confusion));
     const gossip::Metric metric = m_run->scenario().evaluation.metric;
     const QString about = withTestCount(

@@ -41,7 +41,8 @@ public:
     ResultsPage(RunHistory* history, ScenarioDocument* document, QWidget* parent = nullptr);
 
     [[nodiscard]] ExportPanel* exports() const { return m_exports; }
-    /// Simple mode leaves out the seed, the costs, other runs and all exports but the model.
+    /// Simple mode leaves out the seed, the costs, other runs, all exports but the model, and the analysis of an
+    /// averaged model that the workers could not form.
     void setAdvanced(bool advanced);
     void setStudyRun(const QString& folder);  ///< Marks the run in \p folder as one of the runs of the study.
     [[nodiscard]] bool showsStudyRun() const;
@@ -77,6 +78,7 @@ private:
     [[nodiscard]] QString evaluatedModelName() const;
     [[nodiscard]] QString outputModelName(bool couldExist) const;
     [[nodiscard]] bool isTrainingAlone() const;
+    [[nodiscard]] bool isEvaluatedModelHypothetical() const;
     [[nodiscard]] std::uint64_t bytesSent() const;  ///< Includes Summary::extraTransfer once the run has ended.
     void showConfusionNote();
     [[nodiscard]] QString comparisonText() const;

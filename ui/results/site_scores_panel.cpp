@@ -57,16 +57,17 @@ void SiteScoresPanel::refresh()
                      .arg(siteText(score.site), percentText(score.value),
                           QLocale().toString(qulonglong(score.samples)));
     }
-    m_scores->setText(sites.isEmpty() ? QString()
-                                      : tr("%1, %2 on each site's own test images: %3")
-                                            .arg(m_model, metricNameText(m_metric), sites.join(tr(", "))));
+    const bool hasScores = !sites.isEmpty() && !m_model.isEmpty();
+    m_scores->setText(!hasScores ? QString()
+                                 : tr("%1, %2 on each site's own test images: %3")
+                                       .arg(m_model, metricNameText(m_metric), sites.join(tr(", "))));
     m_study->setText(tr("Is gossip worth it? Run the study"));
     const gossip::Scenario& scenario = m_run->scenario();
     const bool hasSites = scenario.workload == gossip::Workload::training && scenario.workers.groups.size() > 1;
     const bool canCompare =
         m_run->hasRun() && !m_run->isActive() && hasSites && gossip::communicates(scenario.protocol);
     m_study->setVisible(canCompare);
-    setVisible(canCompare || !sites.isEmpty());
+    setVisible(canCompare || hasScores);
 }
 
 }  // namespace gossip::ui

@@ -24,7 +24,7 @@ public:
     /// \param evaluation An evaluation with probabilities, or an empty one to clear the scores.
     void setEvaluation(const gossip::Evaluation& evaluation);
     /// Sets the translated name of the evaluated model.
-    void setModelName(const QString& model);
+    void setModelName(const QString& model);  ///< Without a name, the scores are not shown.
 
 Q_SIGNALS:
     /// The user asked for a study of the run's scenario.

@@ -105,6 +105,7 @@ private Q_SLOTS:
     void byFewPiecesNoThresholdIsChosen();
     void rareDefectsGiveMostlyFalseAlarms();
     void conclusionsDependOnTheSampleSize();
+    void noErrorsOnFewPartsStillLeaveARangeOfCosts();
     void thresholdsReadInPercentAndNeverRoundToAnEnd();
     void noMissedDefectsSaysWhenItCannotBeAttained();
     void mcNemarTestMatchesTheBinomialDistribution();
@@ -320,12 +321,26 @@ void TestInspection::conclusionsDependOnTheSampleSize()
     QVERIFY(sentences(298, 0, 100).front().contains(QStringLiteral("below 1.0 % takes about 300 defects")));
     QVERIFY(sentences(299, 0, 100).front().contains(QStringLiteral("is below 1.0 % (95 % confidence)")));
     QVERIFY(sentences(29, 1, 100).front().startsWith(QStringLiteral("Only 29 defects were tested")));
-    QCOMPARE(sentences(30, 0, 30).size(), 4);  // Includes notes on the threshold, zero misses and intervals.
+    QCOMPARE(sentences(30, 0, 30).size(), 3);  // No other threshold is suggested, because none is better.
     QCOMPARE(sentences(30, 1, 30).size(), 3);
     QVERIFY(sentences(30, 1, 30)[0].startsWith(QStringLiteral("The current threshold is the default, 50 %.")));
     QVERIFY(sentences(30, 1, 30)[1].startsWith(QStringLiteral("The threshold 15 % misses none of 30 test defects")));
     QVERIFY(sentences(30, 1, 30).back().contains(QStringLiteral("Retraining gives a different model")));
     QVERIFY(sentences(30, 1, 29).front().startsWith(QStringLiteral("Only 29 good parts were tested")));
+}
+
+void TestInspection::noErrorsOnFewPartsStillLeaveARangeOfCosts()
+{
+    ScoredPieces pieces(24, {0.1F, false});
+    pieces.insert(pieces.end(), 24, {0.9F, true});
+    const Inspection inspection = inspected(pieces);
+    ProductionAssumptions line{.defectsPerThousand = 10.0, .missPrice = 50000.0, .falseAlarmPrice = 100.0};
+    const ConfidenceInterval range = costRangeAt(inspection, inspection.point(), line);
+    QCOMPARE(range.low, 0.0);
+    QCOMPARE(range.high, zeroCountUpperBound(24) * (10.0 * 50000.0 + 990.0 * 100.0));
+    QVERIFY(!yearlyCostRangeAt(inspection, inspection.point(), line));
+    line.partsPerMonth = 1000.0;
+    QCOMPARE(yearlyCostRangeAt(inspection, inspection.point(), line)->high, 12.0 * range.high);
 }
 
 void TestInspection::thresholdsReadInPercentAndNeverRoundToAnEnd()

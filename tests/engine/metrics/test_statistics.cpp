@@ -185,7 +185,7 @@ void TestStatistics::theIntervalOfARateIsNeverAPoint()
 {
     const Estimate none = estimateRate({{1, 0.0}, {2, 0.0}, {3, 0.0}}, 0.0, 12.0);
     QCOMPARE(none.interval->low, 0.0);
-    QVERIFY(isNear(none.interval->high, 0.242494));  // Wilson's bound for 0 of 12.
+    QVERIFY(isNear(none.interval->high, 0.220922));  // The exact one-sided bound for 0 of 12.
     const Estimate erratic = estimateRate({{1, 0.2}, {2, 0.5}, {3, 0.8}}, 0.0, 10000.0);
     QVERIFY(erratic.interval->low < 0.2 && erratic.interval->high > 0.8 && erratic.interval->high < 1.0);
 }

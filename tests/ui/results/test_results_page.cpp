@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/support/fake_run.h"
 #include "ui/common/format.h"
 #include "ui/common/prices/price_store.h"
 #include "ui/common/report_dialog.h"
@@ -27,6 +28,7 @@
 #include <QSlider>
 #include <QStackedWidget>
 #include <QStandardPaths>
+#include <QTabWidget>
 #include <QTableView>
 #include <QTemporaryDir>
 #include <QTranslator>
@@ -60,7 +62,7 @@ private Q_SLOTS:
     void init();
     void cleanup();
 
-    void emptyPageOffersTheOneActThatFillsIt();
+    void emptyPageSaysHowToFillIt();
     void endedRunShowsWhatItsSummarySays();
     void csvExportCopiesEveryFileAndNeverOverwrites();
     void onnxOfAnyWorkerIsWrittenOffTheWindowsThread();
@@ -77,6 +79,7 @@ private Q_SLOTS:
     void theGoodClassIsChosenHereAndCanBeTakenBack();
     void anOpenedFolderStillHasItsCurve();
     void theCostBesideTheSliderFollowsIt();
+    void simpleModeDoesNotAnalyzeAModelThatNoWorkerHas();
     void anOpenedFolderKeepsTheUsersClassName();
     void aWorkerIsComparedWithTheAveragedModel();
     void wronglyLabelledImagesAreLeftOutByTheScenario();
@@ -148,18 +151,12 @@ void TestResultsPage::waitForExport()
     QTRY_VERIFY_WITH_TIMEOUT(!m_page->exports()->isBusy(), kRunMs);
 }
 
-void TestResultsPage::emptyPageOffersTheOneActThatFillsIt()
+void TestResultsPage::emptyPageSaysHowToFillIt()
 {
-    QSignalSpy starts(m_page.get(), &ResultsPage::startRequested);
-    QList<QPushButton*> visible;
-    for (auto* button : m_page->findChildren<QPushButton*>()) {
-        if (button->isVisible()) {
-            visible << button;
-        }
+    QVERIFY(allTexts(*m_page).contains(QStringLiteral("Start a run to see")));
+    for (const auto* button : m_page->findChildren<QPushButton*>()) {
+        QVERIFY2(!button->isVisible(), qPrintable(button->text()));
     }
-    QCOMPARE(visible.size(), 1);
-    visible.first()->click();
-    QCOMPARE(starts.count(), 1);
 }
 
 void TestResultsPage::endedRunShowsWhatItsSummarySays()
@@ -446,12 +443,33 @@ void TestResultsPage::theCostBesideTheSliderFollowsIt()
     QVERIFY(allTexts(*inspection()).contains(QStringLiteral("Threshold: 0 %")));
     gossip::ProductionAssumptions line{.defectsPerThousand = 100.0, .missPrice = 50.0, .falseAlarmPrice = 1.0};
     PriceStore::setAssumptions(line);
-    QCOMPARE(cost->text(), QStringLiteral("Cost per 1,000 parts: 900 JPY"));
+    QVERIFY2(cost->text().startsWith(QStringLiteral("Cost per 1,000 parts: 900 JPY (in production ")),
+             qPrintable(cost->text()));
     line.partsPerMonth = 50.0;
     PriceStore::setAssumptions(line);
-    QCOMPARE(cost->text(), QStringLiteral("Cost per year: 540 JPY"));
+    const QString yearly = QStringLiteral("Cost of errors per year: 540 JPY (in production ");
+    QVERIFY2(cost->text().startsWith(yearly), qPrintable(cost->text()));
     threshold->setValue(threshold->maximum());
-    QVERIFY(cost->text() != QStringLiteral("Cost per year: 540 JPY"));
+    QVERIFY(!cost->text().startsWith(yearly));
+}
+
+void TestResultsPage::simpleModeDoesNotAnalyzeAModelThatNoWorkerHas()
+{
+    open({"stop.epochs=1", R"(workers.groups={"A": [0], "B": [1]})"});
+    gossip::Scenario scenario = m_workspace->document()->scenario();
+    scenario.faults = {gossip::fake::partitionBetweenSites(scenario)};
+    scenario.faults[0].atS = 0.0;
+    m_workspace->document()->setScenario(scenario);
+    runToTheEnd();
+    const auto* tabs = m_page->findChild<QTabWidget*>(QStringLiteral("resultTabs"));
+    QVERIFY(tabs->isVisible());
+    m_page->setAdvanced(false);
+    QVERIFY(!tabs->isVisible());
+    QVERIFY(allTexts(*m_page).contains(QStringLiteral("there is no averaged model")));
+
+    open({"stop.epochs=1"});
+    runToTheEnd();
+    QVERIFY(tabs->isVisible());
 }
 
 void TestResultsPage::anOpenedFolderKeepsTheUsersClassName()

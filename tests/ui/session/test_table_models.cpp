@@ -77,6 +77,7 @@ private Q_SLOTS:
     void onlyChangedWorkersAreSignalled();
     void accuracyStaysUntilTheNextEvaluation();
     void unmeasuredShowsADash();
+    void workersEndWithTheRun();
     void tinyWeightsAreShownAsPowersOfTwo();
     void eventsOnlyGrowAtTheEndAndStayBounded();
     void everyFaultAndItsEndHaveDistinctTexts();
@@ -147,6 +148,19 @@ void TestTableModels::accuracyStaysUntilTheNextEvaluation()
     model.apply(update);
     QCOMPARE(model.row(0).accuracy, std::optional(0.625));
     QCOMPARE(model.row(0).distanceToMean, std::optional(3.0));
+}
+
+void TestTableModels::workersEndWithTheRun()
+{
+    WorkerTableModel model;
+    model.begin({}, 2);
+    gossip::RunUpdate update = workersAt(5, 2);
+    update.status.workers[0].state = gossip::WorkerState::running;
+    update.status.workers[1].state = gossip::WorkerState::crashed;
+    update.status.state = gossip::RunState::finished;
+    model.apply(update);
+    QCOMPARE(model.index(0, WorkerTableModel::State).data().toString(), QStringLiteral("finished"));
+    QCOMPARE(model.index(1, WorkerTableModel::State).data().toString(), workerStateText(gossip::WorkerState::crashed));
 }
 
 void TestTableModels::unmeasuredShowsADash()
@@ -240,8 +254,8 @@ void TestTableModels::sameClassesAreChangedInPlace()
     confusion.setConfusion({{6, 4}, {1, 9}}, names);
     QCOMPARE(resets.count() + confusionResets.count(), 0);
     QCOMPARE(scores.index(0, ClassScoreModel::Recall).data().toString(), percentText(0.6));
-    QCOMPARE(scores.index(0, ClassScoreModel::Miss).data().toString(), percentText(0.4));
-    QCOMPARE(scores.index(1, ClassScoreModel::FalseAlarm).data().toString(), percentText(0.4, 2));
+    QCOMPARE(scores.index(0, ClassScoreModel::Precision).data().toString(), percentText(6.0 / 7.0));
+    QCOMPARE(scores.columnCount(), 4);
     QCOMPARE(confusion.index(0, 1).data().toString(), QStringLiteral("4"));
 }
 
