@@ -424,7 +424,7 @@ void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)
                                                  : QStringLiteral("–"),
                             note);
     } else {
-        m_cards[1]->display(tr("Training time"), secondsText(m_facts.timeS),
+        m_cards[1]->display(tr("Training time"), timeText(m_facts.timeS),
                             scenario.clock == gossip::Clock::simulated ? tr("simulated time") : QString());
     }
     m_cards[2]->displayAccuracy(tr("Local models (mean)"), m_facts.testImageCounts.localModels,
