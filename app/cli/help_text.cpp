@@ -1,34 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/help_text.h"
 
-#include "cli/common/numbers.h"
 #include "cli/common/terminal_format.h"
 
 #include <CLI/CLI.hpp>
-#include <sys/ioctl.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <sstream>
 #include <vector>
 
 namespace gossip::cli {
 namespace {
-
-/// Returns the width that COLUMNS states, or else that of the terminal, or else 80.
-int helpWidth()
-{
-    constexpr int kMinWidth = 50;
-    int width = 80;
-    const char* const stated = std::getenv("COLUMNS");
-    if (const Result<double> columns = readNumber(stated != nullptr ? stated : "", {1, 10000})) {
-        width = int(*columns);
-    } else if (winsize size{}; ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0) {
-        width = size.ws_col;
-    }
-    return std::clamp(width, kMinWidth, kMaxTableWidth);
-}
 
 std::vector<const CLI::App*> subcommandsOf(const CLI::App& command)
 {
@@ -67,7 +49,7 @@ std::string helpText(const CLI::App& command)
 {
     constexpr int kOptionIndent = 24;
     constexpr int kCommandIndent = 15;
-    const int width = helpWidth();
+    const int width = outputWidth(80);
     std::string usage = fullCommandName(command) + " [OPTIONS]";
     std::string arguments;
     std::string options;

@@ -16,6 +16,24 @@
 namespace gossip::cli {
 namespace {
 
+/// Describes a usage error. CLI11 would not name an unknown command, and lists unexpected arguments backward.
+std::string usageErrorText(const CLI::App& app, const CLI::ParseError& stop)
+{
+    const std::vector<std::string> extra = app.remaining(true);
+    if (app.get_subcommands().empty() && !extra.empty()) {
+        return "Unknown command or option \"" + extra.front() + "\" (" +
+               (extra.front() == "compare" ? "race compares protocols" : "commands: " + commandNames(app)) + ")";
+    }
+    if (stop.get_exit_code() != int(CLI::ExitCodes::ExtrasError) || extra.empty()) {
+        return stop.what();
+    }
+    std::string text = extra.size() > 1 ? "Unexpected arguments:" : "Unexpected argument:";
+    for (const std::string& argument : extra) {
+        text += " " + argument;
+    }
+    return text;
+}
+
 int dispatch(int argc, char** argv)
 {
     CLI::App app("Run, compare and evaluate decentralized (gossip) training", "gossiplab-cli");
@@ -57,13 +75,8 @@ int dispatch(int argc, char** argv)
             app.exit(stop, output, output);
             return printOutput(output.str());
         }
-        const std::vector<std::string> extra = app.remaining();
-        // Name the unknown command; CLI11 would only say that a subcommand is required.
         const std::vector<CLI::App*> chosen = app.get_subcommands();
-        const std::string sentence = chosen.empty() && !extra.empty() ? "Unknown command or option \"" + extra.front() +
-                                                                            "\" (commands: " + commandNames(app) + ")"
-                                                                      : stop.what();
-        return printDiagnostic(sentence + "; see gossiplab-cli help" +
+        return printDiagnostic(usageErrorText(app, stop) + "; see gossiplab-cli help" +
                                    (chosen.empty() ? "" : " " + chosen.front()->get_name()),
                                kExitBadInput);
     }

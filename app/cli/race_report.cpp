@@ -6,8 +6,10 @@
 
 #include <gossip/core/format.h>
 #include <gossip/metrics/primary_metric.h>
+#include <gossip/protocols/catalog.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace gossip::cli {
 namespace {
@@ -32,6 +34,20 @@ std::string timeCell(const ArmResult& standing)
     return seedStatsCell(standing.timeToTargetS, formatSeconds) + some;
 }
 
+/// Returns the standings by time to the target, and then by final accuracy.
+std::vector<ArmResult> rankedStandings(const RaceResult& result)
+{
+    std::vector<ArmResult> standings = result.standings;
+    std::ranges::stable_sort(standings, {}, [&result](const ArmResult& standing) {
+        const auto placeIn = [&standing](const RaceRanking& ranking) {
+            return std::ranges::find(ranking.order, standing.protocol) - ranking.order.begin();
+        };
+        return std::pair(standing.reached > 0 ? placeIn(result.verdict.time) : std::ssize(result.standings),
+                         placeIn(result.verdict.quality));
+    });
+    return standings;
+}
+
 /// Formats the results and, in a second table, what explains them. Without a target accuracy, the time and the traffic
 /// are those of the whole run.
 std::string standingsText(const RaceResult& result)
@@ -42,18 +58,19 @@ std::string standingsText(const RaceResult& result)
          hasTarget ? "traffic to target" : "traffic", std::string(metricName(result.scenario.evaluation.metric)) + " %",
          "local models %", "worst model %"}};
     std::vector<TableRow> details{{"protocol", "consensus distance", "waiting %", "busiest link %", "busiest node"}};
-    for (const ArmResult& standing : result.standings) {
-        results.push_back({standing.protocol,
-                           hasTarget ? timeCell(standing) : seedStatsCell(standing.endS, formatSeconds),
-                           seedStatsCell(hasTarget ? standing.bytesToTarget : standing.bytesSent, formatBytes),
+    for (const ArmResult& standing : rankedStandings(result)) {
+        const ProtocolInfo* protocol = findProtocol(standing.protocol);
+        const std::string name = protocol != nullptr ? protocol->label : standing.protocol;
+        const std::optional<SeedStats>& traffic = hasTarget ? standing.bytesToTarget : standing.bytesSent;
+        results.push_back({name, hasTarget ? timeCell(standing) : seedStatsCell(standing.endS, formatSeconds),
+                           seedStatsCell(traffic, bytesFormatter(traffic)),
                            seedStatsCell(standing.accuracy, formatPercentagePoints),
                            seedStatsCell(standing.localScore, formatPercentagePoints),
                            seedStatsCell(standing.lowestLocalScore, formatPercentagePoints)});
-        details.push_back(
-            {standing.protocol,
-             seedStatsCell(standing.consensusDistance, [](double value) { return formatFixed(value, 2); }),
-             seedStatsCell(standing.waitedShare, wholePercent), seedStatsCell(standing.bottleneckShare, wholePercent),
-             seedStatsCell(standing.busiestNodeBytes, formatBytes)});
+        details.push_back({name, seedStatsCell(standing.consensusDistance, formatDistance),
+                           seedStatsCell(standing.waitedShare, wholePercent),
+                           seedStatsCell(standing.bottleneckShare, wholePercent),
+                           seedStatsCell(standing.busiestNodeBytes, bytesFormatter(standing.busiestNodeBytes))});
     }
     return tableText(results) + "\n" + tableText(details);
 }
@@ -94,7 +111,7 @@ std::string raceText(const RaceResult& result, const std::string& folder)
             }
         }
     }
-    return text + "Written to " + folder + "\n";
+    return text + "Results in " + folder + "\n";
 }
 
 }  // namespace gossip::cli

@@ -21,6 +21,9 @@ using MetricFormatter = std::function<std::string(double)>;  ///< Formats one me
 /// Formats a table cell with formatSeedStats(), or a dash for nullopt.
 std::string seedStatsCell(const std::optional<SeedStats>& stats, const MetricFormatter& formatter);
 
+/// Returns a formatter that gives an amount of data and its confidence interval the same unit.
+MetricFormatter bytesFormatter(const std::optional<SeedStats>& stats);
+
 /// Formats a sentence as a paragraph that is as wide as the tables.
 std::string paragraphText(const std::string& sentence);
 

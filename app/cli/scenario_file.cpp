@@ -80,6 +80,9 @@ Result<std::string> readTextFile(const std::string& path, const std::string& err
         return error(errorFormat, {path, std::generic_category().message(errno)});
     }
     text.resize(std::size_t(input.gcount()));
+    if (text.empty() && path == kStandardInput) {
+        return error("Standard input is empty");
+    }
     return text;
 }
 

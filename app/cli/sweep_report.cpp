@@ -5,6 +5,7 @@
 #include "cli/report.h"
 
 #include <gossip/core/format.h>
+#include <gossip/experiment/sweep_result.h>
 #include <gossip/metrics/primary_metric.h>
 
 #include <nlohmann/json.hpp>
@@ -33,7 +34,7 @@ std::string settingName(const ExperimentPlan& plan, const Trial& run)
 struct SweepTableColumn {
     std::string heading;
     std::optional<SeedStats> ArmResult::*metric;
-    MetricFormatter formatter;
+    MetricFormatter formatter;  ///< Empty for amounts of data, whose unit depends on the cell.
 };
 
 std::vector<SweepTableColumn> sweepTableColumns(const Scenario& scenario)
@@ -42,12 +43,12 @@ std::vector<SweepTableColumn> sweepTableColumns(const Scenario& scenario)
     if (scenario.workload == Workload::training) {
         if (const double target = scenario.effectiveTargetAccuracy(); target > 0.0) {
             columns = {{"time to " + formatPercent(target) + " [s]", &ArmResult::timeToTargetS, formatSeconds},
-                       {"traffic to target", &ArmResult::bytesToTarget, formatBytes}};
+                       {"traffic to target", &ArmResult::bytesToTarget, nullptr}};
         }
         columns.push_back(
             {std::string(metricName(scenario.evaluation.metric)) + " %", &ArmResult::accuracy, formatPercentagePoints});
     }
-    columns.push_back({"traffic", &ArmResult::bytesSent, formatBytes});
+    columns.push_back({"traffic", &ArmResult::bytesSent, nullptr});
     columns.push_back({"consensus distance", &ArmResult::consensusDistance, formatDistance});
     columns.push_back({"waiting %", &ArmResult::waitedShare, formatPercentagePoints});
     return columns;
@@ -66,7 +67,8 @@ std::string sweepTable(const ExperimentOutcome& outcome)
         TableRow& row = rows.emplace_back(
             TableRow{settingName(outcome.plan, outcome.plan.runs[setting.run]), std::to_string(setting.runs)});
         for (const SweepTableColumn& column : columns) {
-            row.push_back(seedsCell(setting.*column.metric, setting.runs, column.formatter));
+            const std::optional<SeedStats>& stats = setting.*column.metric;
+            row.push_back(seedsCell(stats, setting.runs, column.formatter ? column.formatter : bytesFormatter(stats)));
         }
     }
     std::string text = tableText(rows);
@@ -103,7 +105,7 @@ std::string sweepText(const ExperimentOutcome& outcome, const std::string& folde
         text += std::to_string(outcome.rows.size()) + " of " + std::to_string(outcome.plan.totalRuns) +
                 " runs have finished. To continue: gossiplab-cli sweep " + folder + " --resume\n";
     }
-    return text + "Written to " + folder + "\n";
+    return text + "Results in " + folder + "\n";
 }
 
 std::string estimateText(const ExperimentPlan& plan, const std::vector<std::size_t>& runs,

@@ -206,7 +206,15 @@ Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageS
     }
     insertFlatten(layers);
     std::transform(layers.begin(), layers.end(), layers.begin(), nn::withDefaults);
-    GOSSIP_TRY(nn::layerShapes(layers, input));
+    const auto shapes = nn::layerShapes(layers, input);
+    // The user did not write the layers of a named model, so an error about one of them would not help.
+    constexpr int kSideThatFitsAllModels = 28;
+    if (!shapes && model.layers.empty() && std::min(input.height, input.width) < kSideThatFitsAllModels &&
+        std::ranges::count(layers, LayerKind::convolution, &LayerSpec::kind) > 0) {
+        return error(GOSSIP_TEXT("The model %1 needs larger images than %2 × %3 pixels. Use mlp or compact-cnn."),
+                     {model.id, std::to_string(input.width), std::to_string(input.height)});
+    }
+    GOSSIP_TRY(shapes);
     return layers;
 }
 

@@ -55,6 +55,7 @@ QString manualStyleSheet(const Theme& theme)
                           "h4 { font-size: medium; margin-top: 12px; margin-bottom: 2px; color: %2; }"
                           "p { margin-top: 2px; margin-bottom: 8px; line-height: 108%; }"
                           "li { margin-bottom: 4px; }"
+                          "pre { white-space: pre-wrap; }"
                           "table { margin-top: 4px; margin-bottom: 12px; }"
                           "a { color: %1; text-decoration: none; }"
                           "th { text-align: left; color: %2; padding: 3px 18px 3px 0; }"

@@ -248,9 +248,12 @@ void MetricCards::showAccuracy()
 
 void MetricCards::showDistance()
 {
-    m_cards[0]->display(tr("Parameter divergence"), numberText(m_facts.consensusDistance), tr("Consensus\ndistance"));
-    const auto sum = m_facts.valueMean ? std::optional(*m_facts.valueMean * m_facts.workers) : std::nullopt;
-    m_cards[1]->display(tr("Mean value"), numberText(m_facts.valueMean, 4), tr("Sum %1").arg(numberText(sum, 6)));
+    m_cards[0]->display(tr("Consensus distance"), numberText(m_facts.consensusDistance), {});
+    // With push-sum weights, this is not the plain mean of the values on the map.
+    const gossip::ProtocolInfo* protocol = gossip::findProtocol(m_scenario.protocol.id);
+    const bool isWeighted = protocol != nullptr && (protocol->mixing == gossip::MixingModel::pushes ||
+                                                    protocol->mixing == gossip::MixingModel::pushesInTurn);
+    m_cards[1]->display(isWeighted ? tr("Weighted mean") : tr("Mean value"), numberText(m_facts.valueMean, 4), {});
 }
 
 void MetricCards::showWorkers()

@@ -41,7 +41,7 @@ void TrafficChart::appendData(const gossip::RunUpdate& update)
 
 QString TrafficChart::title() const
 {
-    return tr("Data sent [MB]");
+    return tr("Traffic [MB]");
 }
 QString TrafficChart::emptyText() const
 {

@@ -255,11 +255,13 @@ void PreviewPanel::showDistribution(const gossip::Scenario& scenario, const goss
         m_unused->show();
     }
     QStringList numbered;
+    bool areNamesNumbers = true;
     for (int i = 0; i < classes.size(); ++i) {
         numbered << QStringLiteral("%1 %2").arg(i).arg(classes[i]);
+        areNamesNumbers = areNamesNumbers && classes[i] == QString::number(i);
     }
-    const QString legend = tr("Classes: %1.").arg(numbered.join(tr(", ")));
-    m_distributionNote->setText(real ? legend : tr("%1 Assumes classes of equal size.").arg(legend));
+    const QString legend = areNamesNumbers ? QString() : tr("Classes: %1.").arg(numbered.join(tr(", ")));
+    m_distributionNote->setText(real ? legend : tr("%1 Assumes classes of equal size.").arg(legend).trimmed());
 }
 
 void PreviewPanel::showCosts(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
@@ -293,7 +295,7 @@ void PreviewPanel::showCosts(const gossip::Scenario& scenario, const gossip::Dat
                      .arg(numberText(step.messages * scenario.workers.count))
                      .arg(scenario.workers.count)
                      .arg(numberText(step.messages));
-        lines << tr("Total traffic per 1,000 steps: about %1.")
+        lines << tr("Total traffic when every worker takes 1,000 steps: about %1.")
                      .arg(byteCountText(std::uint64_t(1000.0 * step.bytes * scenario.workers.count)));
     }
     if (info && !info->available && trains) {

@@ -127,7 +127,7 @@ void ExperimentController::Impl::beginInNewFolder(const gossip::ExperimentPlan& 
 {
     const char* prefix = first.experiment == gossip::ExperimentKind::race    ? "race-"
                          : first.experiment == gossip::ExperimentKind::study ? "study-"
-                                                                             : "search-";
+                                                                             : "sweep-";
     folder = uniqueRunFolder(first.firstScenario, prefix);
     plan = std::make_shared<const gossip::ExperimentPlan>(first);
     rows.clear();

@@ -49,6 +49,11 @@ StatusLine::StatusLine(RunHistory* history, const Workspace* workspace, QWidget*
     m_folder->setObjectName(QStringLiteral("recordingFolder"));
     m_folder->setTextInteractionFlags(Qt::TextSelectableByMouse);
     connect(m_history->run(), &RunSession::phaseChanged, this, &StatusLine::refresh);
+    connect(m_history, &RunHistory::wasReset, this, [this] {
+        m_experiment.clear();
+        refresh();
+    });
+    connect(m_workspace, &Workspace::blockerSet, this, &StatusLine::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &StatusLine::refresh);
     connect(&m_timer, &QTimer::timeout, this, &StatusLine::refresh);
     m_timer.start(kStatusRefreshMs);
@@ -70,8 +75,7 @@ QString StatusLine::speedText() const
 
 QString StatusLine::folder() const
 {
-    const auto active = m_workspace->activeExperiments();
-    return QDir::toNativeSeparators(active.empty() ? m_history->run()->folder() : active.front()->folder());
+    return QDir::toNativeSeparators(m_experiment ? m_experiment->folder() : m_history->run()->folder());
 }
 
 QString StatusLine::folderText() const
@@ -87,12 +91,17 @@ QString StatusLine::folderText() const
                 .elidedText(shown, Qt::ElideMiddle,
                             int(std::min<double>(kMaxFolderLabelWidth, kMaxFolderWidthFraction * width())));
     return !m_workspace->activeExperiments().empty() || m_history->run()->isActive() ? tr("Recording: %1").arg(shown)
-           : m_history->isEmpty()                                                    ? tr("Previous run: %1").arg(shown)
+           : m_history->isEmpty() && !m_experiment                                   ? tr("Previous run: %1").arg(shown)
                                                                                      : tr("Recorded in %1").arg(shown);
 }
 
 void StatusLine::refresh()
 {
+    if (const auto active = m_workspace->activeExperiments(); !active.empty()) {
+        m_experiment = active.front();
+    } else if (m_history->run()->isActive()) {
+        m_experiment.clear();
+    }
     setFixedHeight(kStatusLineHeight.rounded());
     for (QLabel* label : {m_privacy, m_speed, m_folder, m_notes}) {
         label->setFont(uiFont(12));

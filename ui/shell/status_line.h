@@ -2,11 +2,13 @@
 #pragma once
 
 #include <QLabel>
+#include <QPointer>
 #include <QTimer>
 #include <QWidget>
 
 namespace gossip::ui {
 
+class ExperimentController;
 class RunHistory;
 class Workspace;
 
@@ -21,11 +23,12 @@ public:
 private:
     void refresh();
     [[nodiscard]] QString speedText() const;
-    [[nodiscard]] QString folder() const;  ///< The folder of the active experiment, or otherwise of the run.
+    [[nodiscard]] QString folder() const;  ///< The folder of the experiment or run that was active last.
     [[nodiscard]] QString folderText() const;
 
     RunHistory* m_history;
     const Workspace* m_workspace;
+    QPointer<ExperimentController> m_experiment;  ///< The last active one, until another run is shown.
     QLabel* m_privacy;
     QLabel* m_speed;
     QLabel* m_notes;

@@ -10,6 +10,7 @@
 #include "datasets/import/import.h"
 
 #include <gossip/core/format.h>
+#include <gossip/core/string_utils.h>
 #include <gossip/export/run_export.h>
 #include <gossip/run/run.h>
 #include <gossip/run_store/run_files.h>
@@ -78,6 +79,17 @@ int exportCommand(const ExportArguments& arguments)
         const Result<report::Document> document = report::buildReport(arguments.folder);
         return document ? writeDocumentCharts(arguments.file, arguments.language, *document)
                         : printDiagnostic(document.error().str(), kExitBadInput);
+    }
+    std::string extensions;
+    bool isKnown = false;
+    for (const ExportFormat& format : exportFormats()) {
+        extensions += std::string(format.extension) + ", ";
+        isKnown = isKnown || toLowerAscii(arguments.file).ends_with(format.extension);
+    }
+    if (!isKnown) {
+        return printDiagnostic("\"" + arguments.file + "\" must end in " + extensions +
+                                   ".svg or .png. For a PDF, use gossiplab-cli report",
+                               kExitBadInput);
     }
     if (isModelFormat(arguments.file) && checkModelChoice(arguments.folder, arguments.model) &&
         modelFileIn(arguments.folder, arguments.model).empty()) {

@@ -19,6 +19,7 @@
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
+#include <cctype>
 #include <cmath>
 #include <memory>
 #include <optional>
@@ -144,6 +145,10 @@ Json scenariosJson()
         if (Result<Scenario> scenario = readScenario(file, {})) {
             list.push_back(
                 {{"id", name}, {"help", titleText(*scenario)}, {"description", scenario->description["en"]}});
+            if (scenario->workload == Workload::training) {
+                list.back()["dataset"] = scenario->dataset.path.empty() ? scenario->dataset.id : scenario->dataset.path;
+                list.back()["model"] = scenario->model.layers.empty() ? scenario->model.id : "custom layers";
+            }
         }
     }
     return list;
@@ -161,6 +166,10 @@ Json keysJson()
                  {"default", Json::parse(fieldValue(defaults, field.path))}};
         if (field.type == FieldInfo::Type::choice) {
             key["choices"] = field.choices;
+        } else if (field.path == "dataset.id") {
+            for (const datasets::DatasetInfo& dataset : datasets::catalog()) {
+                key["choices"].push_back(dataset.id);
+            }
         } else if (field.type == FieldInfo::Type::integer || field.type == FieldInfo::Type::number) {
             key["minimum"] = field.minimum;
             key["maximum"] = field.maximum;
@@ -198,7 +207,9 @@ std::string allowedValuesText(const Json& key)
                               ? number(key["minimum"]) + " to " + number(key["maximum"])
                               : "";
     for (const Json& word : key.value("choices", Json::array())) {
-        allowed += (allowed.empty() ? "" : ", ") + word.get<std::string>();
+        const auto choice = word.get<std::string>();
+        const bool isPunctuation = choice.size() == 1 && std::ispunct(static_cast<unsigned char>(choice.front())) != 0;
+        allowed += (allowed.empty() ? "" : ", ") + (isPunctuation ? word.dump() : choice);
     }
     const Json& value = key["default"];
     return allowed + (allowed.empty() ? "" : "; ") + "default: " + (value.is_number() ? number(value) : value.dump());
@@ -221,6 +232,9 @@ std::string listText(const Json& list)
     };
     for (const Json& entry : list) {
         addLine(entry["id"].get<std::string>(), entry["help"].get<std::string>());
+        if (entry.contains("dataset")) {
+            addLine("", "(" + entry["dataset"].get<std::string>() + ", " + entry["model"].get<std::string>() + ")");
+        }
         if (entry.contains("default")) {
             addLine("", "(" + allowedValuesText(entry) + ")");
         }
@@ -266,7 +280,8 @@ void addListCommand(CLI::App& app, int& exitCode)
     list->add_flag("--json", arguments->json, "Print JSON");
     list->footer(
         "list keys shows the keys that take a single value. The keys under protocol and topology are listed with their "
-        "protocol or topology; lists such as faults are described in the manual.\n\nExamples:\n  gossiplab-cli list "
+        "protocol or topology; lists such as faults and workers.speed are described in the manual.\n\nExamples:\n  "
+        "gossiplab-cli list "
         "scenarios\n  gossiplab-cli list protocols\n  gossiplab-cli list topologies --workers 16");
     list->callback([arguments, &exitCode] { exitCode = listCommand(*arguments); });
 }

@@ -8,6 +8,7 @@
 #include "cli/scenario_file.h"
 
 #include <gossip/experiment/race_result.h>
+#include <gossip/protocols/catalog.h>
 
 #include <CLI/CLI.hpp>
 
@@ -45,6 +46,12 @@ int raceCommand(RaceArguments arguments)
         return there ? revisitExperiment(std::move(*there), arguments.common, load, print)
                      : printDiagnostic(there.error().str(), kExitBadInput);
     }
+    if (arguments.race.protocols == std::vector<std::string>{"all"}) {
+        arguments.race.protocols.clear();
+        for (const ProtocolInfo& protocol : protocols()) {
+            arguments.race.protocols.push_back(protocol.id);
+        }
+    }
     Result<Scenario> scenario = readScenario(arguments.scenario, arguments.settings);
     if (!scenario) {
         return printDiagnostic(scenario.error().str(), kExitBadInput);
@@ -63,7 +70,7 @@ void addRaceCommand(CLI::App& app, int& exitCode)
     CLI::App* race = app.add_subcommand("race", "Compare several protocols on one scenario");
     addScenarioArgument(*race, arguments->scenario, ". Give the folder of a comparison to print its results");
     race->add_option("--protocols", arguments->race.protocols,
-                     "Protocols to compare, e.g. gosgd,easgd,allreduce (see list protocols)")
+                     "Protocols to compare, e.g. gosgd,easgd,allreduce (see list protocols), or all")
         ->type_name("ID,...")
         ->delimiter(',')
         ->allow_extra_args(false);

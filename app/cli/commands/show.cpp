@@ -2,6 +2,7 @@
 #include "cli/commands.h"
 
 #include "cli/common/output.h"
+#include "cli/scenario_file.h"
 
 #include <gossip/model_io/provenance.h>
 #include <gossip/scenario/effective_settings.h>
@@ -20,6 +21,10 @@ namespace {
 int showCommand(const std::string& file)
 {
     const Result<Provenance> found = provenanceOf(file);
+    if (!found && builtInScenarioFiles().contains(file)) {
+        return printDiagnostic(file + " is a bundled scenario. To print it: gossiplab-cli run " + file + " --dry-run",
+                               kExitBadInput);
+    }
     if (!found) {
         return printDiagnostic(found.error().str(), kExitBadInput);
     }

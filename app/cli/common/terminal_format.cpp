@@ -1,11 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/common/terminal_format.h"
 
+#include "cli/common/numbers.h"
+
 #include <gossip/core/utf8.h>
 
+#include <sys/ioctl.h>
+#include <unistd.h>
 #include <utf8proc.h>
 
 #include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <string_view>
 #include <utility>
 
 namespace gossip::cli {
@@ -30,7 +37,37 @@ std::string fittingPart(const std::string& text, int width, bool fromEnd)
     return part;
 }
 
+/// Returns the end of the words from \p begin on that must stay on one line, such as "4.1 MB" or "n = 3".
+std::size_t unbreakableEnd(std::string_view text, std::size_t begin)
+{
+    constexpr auto kUnits = std::to_array<std::string_view>({"%", "pp", "s", "ms", "B", "kB", "MB", "GB", "TB"});
+    std::size_t end = std::min(text.find(' ', begin), text.size());
+    while (end > begin && end < text.size()) {
+        const std::string_view next = text.substr(end + 1, text.find_first_of(" ,.;:)", end + 1) - end - 1);
+        const char last = text[end - 1];
+        const bool isUnit = last >= '0' && last <= '9' && std::ranges::count(kUnits, next) > 0;
+        if (!isUnit && next != "=" && last != '=') {
+            break;
+        }
+        end = std::min(text.find(' ', end + 1), text.size());
+    }
+    return end;
+}
+
 }  // namespace
+
+int outputWidth(int otherwise)
+{
+    constexpr int kMinWidth = 50;
+    int width = otherwise;
+    const char* const stated = std::getenv("COLUMNS");
+    if (const Result<double> columns = readNumber(stated != nullptr ? stated : "", {1, 10000})) {
+        width = int(*columns);
+    } else if (winsize size{}; ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0) {
+        width = size.ws_col;
+    }
+    return std::clamp(width, kMinWidth, kMaxTableWidth);
+}
 
 int displayWidth(const std::string& text)
 {
@@ -66,7 +103,7 @@ std::string wrapWithPrefix(const std::string& prefix, const std::string& sentenc
     std::string line = prefix;
     std::size_t begin = 0;
     while (begin < sentence.size()) {
-        const std::size_t end = std::min(sentence.find(' ', begin), sentence.size());
+        const std::size_t end = unbreakableEnd(sentence, begin);
         const std::string word = sentence.substr(begin, end - begin);
         if (line.size() > prefix.size() && displayWidth(line) + 1 + displayWidth(word) > width) {
             text += line + "\n";
@@ -87,24 +124,24 @@ std::string labeledText(const std::string& label, const std::string& text, int i
 std::string tableText(const std::vector<TableRow>& rows, std::size_t textColumns)
 {
     constexpr int kGap = 2;
-    constexpr int kMaxNameColumn = kMaxTableWidth / 2;  // A longer name stands above its values.
+    const int tableWidth = outputWidth();
+    const int maxNameColumn = tableWidth / 2;  // A longer name stands above its values.
     std::vector<int> widths(rows.empty() ? 0 : rows.front().size(), 0);
     for (const TableRow& row : rows) {
         for (std::size_t column = 0; column < widths.size(); ++column) {
             const int width = displayWidth(row[column]);
-            widths[column] = std::max(widths[column], column > 0 ? width + kGap : width > kMaxNameColumn ? 0 : width);
+            widths[column] = std::max(widths[column], column > 0 ? width + kGap : width > maxNameColumn ? 0 : width);
         }
     }
     std::string text;
     for (std::size_t first = 1, end = 1; first < widths.size(); first = end) {
-        for (int used = widths[0]; end < widths.size() && (end == first || used + widths[end] <= kMaxTableWidth);) {
+        for (int used = widths[0]; end < widths.size() && (end == first || used + widths[end] <= tableWidth);) {
             used += widths[end++];
         }
         text += first > 1 ? "\n" : "";
         for (const TableRow& row : rows) {
-            text += displayWidth(row[0]) > widths[0]
-                        ? wrapWithPrefix("", row[0], kMaxTableWidth) + padded("", widths[0])
-                        : padded(row[0], widths[0]);
+            text += displayWidth(row[0]) > widths[0] ? wrapWithPrefix("", row[0], tableWidth) + padded("", widths[0])
+                                                     : padded(row[0], widths[0]);
             for (std::size_t column = first; column < end; ++column) {
                 text += padded("", kGap) + padded(row[column], widths[column] - kGap, column >= textColumns);
             }

@@ -22,16 +22,20 @@ std::string elided(const std::string& name, int width = kMaxNameWidth);
 /// No line of a table is wider than this.
 inline constexpr int kMaxTableWidth = 120;
 
+/// Returns the width that COLUMNS states, or else that of the terminal, or else \p otherwise. It is at most
+/// kMaxTableWidth.
+int outputWidth(int otherwise = kMaxTableWidth);
+
 /// Wraps \p sentence at \p width columns, with \p prefix before the first line and a hanging indent.
-std::string wrapWithPrefix(const std::string& prefix, const std::string& sentence, int width = 100);
+std::string wrapWithPrefix(const std::string& prefix, const std::string& sentence, int width = outputWidth(100));
 
 /// Formats \p label and, from column \p indent on, the wrapped \p text. A longer label gets a line of its own.
-std::string labeledText(const std::string& label, const std::string& text, int indent, int width = kMaxTableWidth);
+std::string labeledText(const std::string& label, const std::string& text, int indent, int width = outputWidth());
 
 using TableRow = std::vector<std::string>;
 
 /// Formats rows of equal length: a name on the left, followed by right-aligned values. The columns that do not fit into
-/// kMaxTableWidth continue in another block below, which repeats the names.
+/// outputWidth() continue in another block below, which repeats the names.
 /// \param textColumns  The number of columns, including the name, that are left-aligned.
 std::string tableText(const std::vector<TableRow>& rows, std::size_t textColumns = 1);
 

@@ -49,6 +49,7 @@ private Q_SLOTS:
     void aDryRunPrintsTheScenarioFromStandardInput();
     void aDryRunOfAComparisonCountsItsRuns();
     void shortOptionsWorkAndTablesFit();
+    void likelyMistakesAreExplained();
     void settingsWithoutEffectAreNotRecorded();
     void userDataAreNotRecordedAsABuiltInDataset();
     void thePythonExampleOfTheManualRuns();
@@ -82,6 +83,7 @@ void TestCliConventions::scenariosAndKeysAreListed()
 {
     QVERIFY(command("list scenarios").out.contains("\ntwo-plants "));
     QVERIFY(command("list keys").out.contains("\ntraining.batch "));
+    QVERIFY(command("list keys").out.contains(R"((auto, ".", ",";)"));
     QVERIFY(command("list keys").out.contains("(1 to 4096; default: 32)"));
     for (const QString kind : {"scenarios", "keys", "protocols", "models", "topologies"}) {
         QVERIFY2(widestLine(command("list " + kind).out) <= 120, qPrintable(kind));
@@ -117,6 +119,17 @@ void TestCliConventions::shortOptionsWorkAndTablesFit()
         QVERIFY2(widestLine(ended.out) <= 120, qPrintable(ended.out));
     }
     QVERIFY(QFile::exists("a/summary.json") && QFile::exists("b/race.csv") && QFile::exists("c/sweep.csv"));
+    const QString narrow = shell("COLUMNS=70 \"$0\" race b").out;
+    QVERIFY2(narrow.contains("\nAll-reduce SGD  ") && widestLine(narrow) <= 70, qPrintable(narrow));
+}
+
+void TestCliConventions::likelyMistakesAreExplained()
+{
+    const Ended all = command("race small.json --protocols all --workers 2 --dry-run");
+    QVERIFY2(all.code == 0 && all.err.contains("workers.count"), qPrintable(all.err));
+    QVERIFY(command("run small.json -j 2").err.contains("Unexpected arguments: -j 2"));
+    QVERIFY(command("run - < /dev/null").err.contains("Standard input is empty"));
+    QVERIFY(command("compare").err.contains("race compares protocols"));
 }
 
 void TestCliConventions::settingsWithoutEffectAreNotRecorded()

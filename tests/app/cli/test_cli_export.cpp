@@ -254,6 +254,10 @@ void TestCliExport::invalidRequestsGiveOneError_data()
                                         << QStringLiteral("no embedded scenario");
     QTest::newRow("no file") << QStringList{show, QStringLiteral("%1/none.png")} << QStringLiteral("Cannot read");
     QTest::newRow("no format") << QStringList{run, folder, QStringLiteral("%1/a.doc")} << QStringLiteral(".xlsx");
+    QTest::newRow("PDF") << QStringList{run, folder, QStringLiteral("%1/a.pdf")}
+                         << QStringLiteral(".svg or .png. For a PDF");
+    QTest::newRow("bundled") << QStringList{show, QStringLiteral("two-plants")}
+                             << QStringLiteral("two-plants --dry-run");
     QTest::newRow("no run") << QStringList{run, QStringLiteral("%1"), QStringLiteral("%1/a.xlsx")}
                             << QStringLiteral("no tables");
     QTest::newRow("no place") << QStringList{run, folder, QStringLiteral("/proc/nowhere/a.xlsx")}

@@ -140,7 +140,7 @@ void TestCliRace::jsonOutputEqualsTheResultFile()
              6);  // Three seeds by default.
     const Ended named = race({"small.json", "--protocols", "gosgd", "--quiet"});
     QVERIFY2(named.code == 0, qPrintable(named.out));
-    QVERIFY2(named.out.contains(QStringLiteral("Written to runs/small-race-")), qPrintable(named.out));
+    QVERIFY2(named.out.contains(QStringLiteral("Results in runs/small-race-")), qPrintable(named.out));
 }
 
 void TestCliRace::badInputIsOneSentenceAndExitTwo_data()

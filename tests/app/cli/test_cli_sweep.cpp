@@ -75,10 +75,10 @@ void TestCliSweep::init()
 
 void TestCliSweep::aSweepPrintsItsTableAndWritesItsFolder()
 {
-    const Ended ended = sweep({at("nine.json"), "--out", at("out"), "--workers", "2"});
+    const Ended ended = sweep({at("nine.json"), "--out", at("out"), "--jobs", "2"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
     for (const char* part : {"time to 20.0 % [s]", "gosgd: protocol.probability 0.5",
-                             "Time to target (20 %): ", "n = 3)", "Written to "}) {
+                             "Time to target (20 %): ", "n = 3)", "Results in "}) {
         QVERIFY2(ended.out.contains(QLatin1String(part)), qPrintable(ended.out));
     }
     QVERIFY2(ended.err.contains(QStringLiteral("9-gosgd-3: ")), qPrintable(ended.err));
@@ -136,7 +136,7 @@ void TestCliSweep::interruptPrintsTheResumeCommand()
 {
     write("long.json", R"({"scenario": "small.json", "seeds": [1], "keys": {"stop.steps": [200, 1000000000]}})");
     QProcess process;
-    process.start(program(), {"sweep", at("long.json"), "--out", at("out"), "--quiet", "--workers", "1"});
+    process.start(program(), {"sweep", at("long.json"), "--out", at("out"), "--quiet", "--jobs", "1"});
     QTRY_VERIFY_WITH_TIMEOUT(contentOf(at("out/runs/2-gosgd-1/metrics.csv")).count('\n') > 3, kProgramTimeoutMs);
     QCOMPARE(::kill(pid_t(process.processId()), SIGINT), 0);
     QVERIFY(process.waitForFinished(kProgramTimeoutMs));
@@ -170,8 +170,7 @@ void TestCliSweep::badInputIsOneSentenceAndExitTwo_data()
     QTest::newRow("no sweep") << QStringList{"."} << "has no experiment.json";
     QTest::newRow("shard") << QStringList{"nine.json", "--shard", "3/2"} << "expected K/N";
     QTest::newRow("no shard") << QStringList{"nine.json", "--shard", "2"} << "expected K/N";
-    QTest::newRow("workers") << QStringList{"nine.json", "--workers", "257"}
-                             << "257 is not allowed; expected an integer";
+    QTest::newRow("workers") << QStringList{"nine.json", "--jobs", "257"} << "257 is not allowed; expected an integer";
     QTest::newRow("folder") << QStringList{"nine.json", "--out", "/proc/no"} << "/proc/no";
     QTest::newRow("no such scenario") << QStringList{"lost.json"} << "There is no scenario file lost";
 }
@@ -222,7 +221,7 @@ void TestCliSweep::killedAgainAndAgainItEndsAsIfNeverKilled()
 
     const quint32 seed = QRandomGenerator::global()->generate();
     QRandomGenerator random(seed);
-    const QStringList again{"sweep", at("nine.json"), "--out", at("killed"), "--resume", "--quiet", "--workers", "2"};
+    const QStringList again{"sweep", at("nine.json"), "--out", at("killed"), "--resume", "--quiet", "--jobs", "2"};
     int killed = 0;
     for (int i = 0; killed < kills && i < 3 * kills; ++i) {
         QProcess process;

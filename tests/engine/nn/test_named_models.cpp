@@ -45,6 +45,7 @@ private Q_SLOTS:
     void unfittingLayersAreRefusedWithTheirPlace_data();
     void unfittingLayersAreRefusedWithTheirPlace();
     void unknownNamesAreRefusedWithTheKnownOnes();
+    void smallImagesNameTheModel();
     void versionsNameEveryLibrary();
 };
 
@@ -193,6 +194,14 @@ void TestNamedModels::unknownNamesAreRefusedWithTheKnownOnes()
     QVERIFY(!resolved);
     QVERIFY(resolved.error().str().find("softmax, mlp, lenet5, easgd-cnn, small-cnn, compact-cnn") !=
             std::string::npos);
+}
+
+void TestNamedModels::smallImagesNameTheModel()
+{
+    const auto resolved = resolveModel({"lenet5", {}}, {1, 8, 8}, 10);
+    QVERIFY(!resolved);
+    QVERIFY(resolved.error().str().starts_with("The model lenet5 needs larger images than 8 × 8"));
+    QVERIFY(resolveModel({"mlp", {}}, {1, 8, 8}, 10) && resolveModel({"compact-cnn", {}}, {1, 8, 8}, 10));
 }
 
 void TestNamedModels::versionsNameEveryLibrary()

@@ -141,7 +141,7 @@ void TestDiagnosticsPanel::everyDiagnosticShowsItsValues()
     QVERIFY(panel.findChild<TrajectoryView*>()->accessibleDescription().contains(QStringLiteral("75")));
     bool agreement = false;
     for (const QLabel* label : panel.findChildren<QLabel*>()) {
-        agreement |= label->text().contains(QStringLiteral("0.9000, halves in 6.6 rounds"));
+        agreement |= label->text().contains(QStringLiteral("0.9000, halves in 6.6 steps"));
     }
     QVERIFY(agreement);
 }

@@ -35,9 +35,10 @@ namespace {
 constexpr Px kClosedWidth(28);
 constexpr Px kOpenWidth(312);  // 360 px at 1920×1080
 constexpr Px kRowHeight(24);
-constexpr Px kVerticalGlyphHeight(17);  // Height per character of vertical Japanese text.
-constexpr int kFlushMs = 250;           // Metrics are refreshed at most four times a second.
-constexpr int kCellMargins = 14;        // Horizontal space around a cell's text, in px.
+constexpr Px kVerticalGlyphHeight(17);   // Height per character of vertical Japanese text.
+constexpr int kFlushMs = 250;            // Metrics are refreshed at most four times a second.
+constexpr int kMaxMeasuredNames = 1001;  // Measuring more would delay the start of a large run.
+constexpr int kCellMargins = 14;         // Horizontal space around a cell's text, in px.
 
 /// The strip that opens and closes the drawer. It shows an arrow and a vertical caption: rotated Latin text or stacked
 /// Japanese characters.
@@ -161,7 +162,7 @@ void DetailDrawer::makeTabs()
     m_tabs->setDocumentMode(true);
     m_tabs->tabBar()->setExpanding(true);
     m_tabs->tabBar()->setUsesScrollButtons(false);
-    m_tabs->tabBar()->setStyleSheet(QStringLiteral("QTabBar::tab { padding: 6px 5px; }"));
+    m_tabs->tabBar()->setStyleSheet(QStringLiteral("QTabBar::tab { padding: 6px 3px; }"));
     for (QWidget* page : std::initializer_list<QWidget*>{m_panel, m_table, m_traffic, m_diagnostics, makeLog()}) {
         m_tabs->addTab(page, QString());
     }
@@ -238,7 +239,7 @@ void DetailDrawer::reset()
     m_axis->clear();
     m_traffic->setDataset(m_history->dataset());
     m_traffic->setScenario(scenario);
-    m_table->resizeColumnsToContents();
+    sizeColumns();
     setSelectedWorker(m_selected < workers ? m_selected : -1);
 }
 
@@ -246,6 +247,7 @@ void DetailDrawer::apply(const gossip::RunUpdate& update)
 {
     m_traffic->apply(update);
     m_insights->apply(update);
+    m_pending.status.state = update.status.state;
     if (m_history->momentS()) {
         return m_panel->refresh();
     }
@@ -333,8 +335,15 @@ void DetailDrawer::sizeColumns()
     const auto cellWidth = [&metrics](const QString& text) { return metrics.horizontalAdvance(text) + kCellMargins; };
     for (int column = 0; column < WorkerTableModel::ColumnCount; ++column) {
         const QString heading = m_workers->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
-        int width = std::max(cellWidth(heading), cellWidth(QStringLiteral("88,888")));
+        int width = std::max(cellWidth(heading), cellWidth(QStringLiteral("0.00888")));
+        if (column == WorkerTableModel::Name) {
+            width = cellWidth(heading);
+            for (int worker = 0; worker < std::min(m_workers->rowCount(), kMaxMeasuredNames); ++worker) {
+                width = std::max(width, cellWidth(m_workers->row(worker).name));
+            }
+        }
         if (column == WorkerTableModel::State) {
+            width = std::max(width, cellWidth(WorkerTableModel::tr("not started")));
             for (const auto state : {WorkerState::running, WorkerState::slow, WorkerState::crashed,
                                      WorkerState::rejoining, WorkerState::diverged, WorkerState::waiting}) {
                 width = std::max(width, cellWidth(workerStateText(state)));

@@ -16,6 +16,7 @@
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QShortcut>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
@@ -34,7 +35,7 @@ std::vector<double> toHeatCells(const std::vector<float>& numbers)
     return {numbers.begin(), numbers.end()};
 }
 
-/// Formats a contraction factor per round, for example "× 0.9700, halves in 23 rounds".
+/// Formats a contraction factor per step, for example "× 0.9700, halves in 23 steps".
 QString contractionFactorText(std::optional<double> factor)
 {
     if (!factor) {
@@ -45,7 +46,7 @@ QString contractionFactorText(std::optional<double> factor)
         return DiagnosticsPanel::tr("× %1").arg(times);
     }
     const double half = gossip::halfLifeRounds(*factor);
-    return DiagnosticsPanel::tr("× %1, halves in %2 rounds").arg(times, estimateText(half));
+    return DiagnosticsPanel::tr("× %1, halves in %2 steps").arg(times, estimateText(half));
 }
 
 }  // namespace
@@ -186,6 +187,7 @@ void DiagnosticsPanel::showLarge()
         auto* column = new QVBoxLayout(window);
         column->addWidget(m_largePanel);
         window->resize(kLargeSize);
+        connect(new QShortcut(QKeySequence::Cancel, window), &QShortcut::activated, window, &QWidget::close);
         m_window = window;
         m_largePanel->setSelectedWorker(m_selected);
         retranslate();
@@ -309,7 +311,7 @@ void DiagnosticsPanel::showContraction(const gossip::Diagnostics& diagnostics)
 void DiagnosticsPanel::retranslate()
 {
     const QString titles[] = {tr("Pairwise model distances"), tr("Messages per step (row to column)"),
-                              tr("Divergence by layer"), tr("Contraction per round"), tr("Model trajectories (PCA)")};
+                              tr("Divergence by layer"), tr("Contraction per step"), tr("Model trajectories (PCA)")};
     for (int part = Distances; part <= Paths; ++part) {
         m_titles[part]->setText(titles[part]);
     }
@@ -327,8 +329,8 @@ void DiagnosticsPanel::retranslate()
     m_layers->setWhatsThis(tr("The consensus distance within each layer of the model. The squares of the bars sum to "
                               "the square of the total."));
     m_contraction->setAccessibleName(titles[Agreement]);
-    m_contraction->setWhatsThis(tr("The factor by which the consensus distance changes per round, which is one step of "
-                                   "every worker. The prediction is an approximation that ignores training."));
+    m_contraction->setWhatsThis(tr("The factor by which the consensus distance changes while every worker takes one "
+                                   "step. The prediction is an approximation that ignores training."));
     m_paths->setAccessibleName(titles[Paths]);
     m_paths->setWhatsThis(tr("Each worker's model, projected onto the first two principal components. The projection "
                              "is refitted to the whole run at every evaluation."));

@@ -73,7 +73,7 @@ void InsightPanel::updateCurrentPage()
 void InsightPanel::retranslate()
 {
     m_title->setText(tr("Insights"));
-    m_empty->setText(tr("Inject a fault. Its measured effect appears here five seconds later."));
+    m_empty->setText(tr("No insights. The effect of a fault appears here five seconds after it begins."));
     m_list->setAccessibleName(tr("Insights from the metrics"));
     m_insights->retranslate();
 }

@@ -42,6 +42,17 @@ void applyRecord(const gossip::Record& record, gossip::Metric metric, std::vecto
     }
 }
 
+/// Returns the worker's state. A worker that was still training when the run ended has ended with it.
+QString workerRowStateText(const WorkerTableRow& row)
+{
+    const bool isActive =
+        row.runState == RunState::running || row.runState == RunState::paused || row.runState == RunState::stopping;
+    if (isActive || row.state == WorkerState::crashed || row.state == WorkerState::diverged) {
+        return workerStateText(row.state);
+    }
+    return runStateText(row.runState == RunState::finished ? RunState::finished : RunState::stopped);
+}
+
 }  // namespace
 
 void WorkerTableModel::begin(const gossip::Scenario& scenario, int workers)
@@ -80,6 +91,7 @@ void WorkerTableModel::updateRows(std::vector<WorkerTableRow> rows, const gossip
         WorkerTableRow& row = rows[worker];
         row.started = true;
         row.state = status.state;
+        row.runState = update.status.state;
         row.steps = status.steps;
         row.loss = nanToNullopt(status.trainLoss);
         row.log2SumWeight = nanToNullopt(status.log2SumWeight);
@@ -119,7 +131,7 @@ QString WorkerTableModel::text(const WorkerTableRow& row, int column) const
     case Name:
         return row.name;
     case State:
-        return row.started ? workerStateText(row.state) : tr("not started");
+        return row.started ? workerRowStateText(row) : tr("not started");
     case Steps:
         return QLocale().toString(qulonglong(row.steps));
     case Loss:
@@ -174,22 +186,22 @@ QVariant WorkerTableModel::headerData(int section, Qt::Orientation orientation, 
     }
     if (role == Qt::DisplayRole) {
         const QString titles[ColumnCount] = {
-            tr("Name"),     tr("State"), tr("Steps"),     tr("Loss"),  tr("Distance"),
-            tr("Weight w"), tr("Inbox"), tr("Staleness"), tr("Speed"), metricTitleText(m_metric)};
+            tr("Name"),     tr("State"), metricTitleText(m_metric), tr("Loss"), tr("Steps"), tr("Distance"),
+            tr("Weight w"), tr("Inbox"), tr("Staleness"),           tr("Speed")};
         return titles[section];
     }
     if (role == Qt::ToolTipRole) {
         const QString helps[ColumnCount] = {
             tr("Worker name"),
             tr("Current state"),
-            tr("Completed training steps"),
+            tr("Score of the local model on test images"),
             tr("Training loss of the latest batch (cross-entropy)"),
+            tr("Completed training steps"),
             tr("Distance from the averaged model"),
             tr("Push-sum weight w: how much this model counts when it is mixed into another"),
             tr("Received models waiting to be mixed in"),
             tr("Age of the models that it mixed in, in steps of their sender"),
-            tr("Relative speed: 1 is normal, 0.25 is four times slower"),
-            tr("Score of the local model on test images")};
+            tr("Relative speed: 1 is normal, 0.25 is four times slower")};
         return helps[section];
     }
     return {};

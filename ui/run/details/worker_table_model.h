@@ -16,6 +16,7 @@ struct WorkerTableRow {
     QString name;
     bool started = false;
     gossip::WorkerState state = gossip::WorkerState::running;
+    gossip::RunState runState = gossip::RunState::running;
     std::uint64_t steps = 0;
     std::optional<double> loss;  ///< Mean cross-entropy of the mini-batch, in nats.
     std::optional<double> distanceToMean;
@@ -37,7 +38,7 @@ struct WorkerTableRow {
 class WorkerTableModel : public QAbstractTableModel {
     Q_OBJECT
 public:
-    enum Column { Name, State, Steps, Loss, Distance, SumWeight, Inbox, Staleness, Speed, Accuracy, ColumnCount };
+    enum Column { Name, State, Accuracy, Loss, Steps, Distance, SumWeight, Inbox, Staleness, Speed, ColumnCount };
 
     using QAbstractTableModel::QAbstractTableModel;
 
