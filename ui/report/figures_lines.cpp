@@ -323,7 +323,7 @@ private:
                 corners.push_back({box.right() + 2.0, box.center().y() - 4.5});
                 corners.push_back({box.left() - 2.0 - size.width(), box.center().y() - 4.5});
                 if (!text.isEmpty()) {  // Places that no other mark covers are tried first.
-                    std::ranges::stable_partition(corners, [&](const QPointF& corner) {
+                    std::stable_partition(corners.begin(), corners.end(), [&](const QPointF& corner) {
                         return std::ranges::none_of(
                             drawn, [&](const auto& other) { return other.second.intersects(QRectF(corner, size)); });
                     });
