@@ -11,6 +11,7 @@
 #include "ui/documents/scenario_files.h"
 #include "ui/forms/field_editor.h"
 #include "ui/plot/accuracy_chart.h"
+#include "ui/plot/metric_cards.h"
 #include "ui/prepare/prepare_page.h"
 #include "ui/results/export_panel.h"
 #include "ui/results/results_page.h"
