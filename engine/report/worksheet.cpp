@@ -84,19 +84,20 @@ Table measuredTable(const LessonStep& step, const std::vector<LessonMetrics>& se
 
 Document worksheetOf(const Lesson& lesson, const std::string& language)
 {
+    const Paragraph emptyLine = ruledLine("\u3000");
     Document sheet = sheetOf(lesson, language, [&](const LessonStep& step, std::vector<Block>& blocks) {
         if (!step.hasAnswer()) {
-            blocks.insert(blocks.end(),
-                          {ruledLine(GOSSIP_TEXT("What you tried")), ruledLine(GOSSIP_TEXT("What you found"))});
+            blocks.insert(blocks.end(), {ruledLine(GOSSIP_TEXT("What you tried")), emptyLine, emptyLine,
+                                         ruledLine(GOSSIP_TEXT("What you found")), emptyLine, emptyLine});
             return;
         }
-        Paragraph boxes;
+        Paragraph boxes{Kind::plain, {{GOSSIP_TEXT("Your prediction:"), {}}}};
         for (const LessonText& answer : step.answers) {
             boxes.sentences.push_back(verbatim("□ " + answer.at(language) + "\u3000\u3000"));
         }
         blocks.insert(blocks.end(), {step.answers.empty() ? ruledLine(GOSSIP_TEXT("Prediction [%]")) : boxes,
                                      ruledLine(GOSSIP_TEXT("Measured result")),
-                                     ruledLine(GOSSIP_TEXT("Explanation in your own words")), ruledLine("\u3000")});
+                                     ruledLine(GOSSIP_TEXT("Explanation in your own words")), emptyLine});
     });
     sheet.kind = {GOSSIP_TEXT("Worksheet"), {}};
     sheet.conditions = {GOSSIP_TEXT("Name: ______________________________    Date: ________________"), {}};

@@ -54,13 +54,14 @@ QString choicesHtml(const gossip::FieldInfo& info)
         if (name == word) {
             name.clear();
         }
+        if (!name.isEmpty()) {
+            name = QStringLiteral(" – ") + (info.path == "protocol.id"
+                                                ? QStringLiteral("<a href=\"protocols.html#%1\">%2</a>").arg(word, name)
+                                                : name);
+        }
         const QString help = choiceHelpText(info.path, choice).toHtmlEscaped();
-        html +=
-            QStringLiteral("<li><code>%1</code> %2%3</li>")
-                .arg(word,
-                     info.path == "protocol.id" ? QStringLiteral("<a href=\"protocols.html#%1\">%2</a>").arg(word, name)
-                                                : name,
-                     help.isEmpty() ? QString() : QStringLiteral("<br>") + help);
+        html += QStringLiteral("<li><code>%1</code>%2%3</li>")
+                    .arg(word, name, help.isEmpty() ? QString() : QStringLiteral("<br>") + help);
     }
     return html.isEmpty() ? html : QStringLiteral("<ul>%1</ul>").arg(html);
 }

@@ -81,6 +81,9 @@ const QHash<QString, const char*> kRunHelpTexts = {
                        "Continues to the next step or lesson. After the last one, the list of lessons appears.")},
     {QStringLiteral("lessonAgain"),
      QT_TRANSLATE_NOOP("explain", "Resets this step and asks for a new prediction. An active run is stopped first.")},
+    {QStringLiteral("lessonNotes"),
+     QT_TRANSLATE_NOOP("explain", "Shows the setup of the experiment and the symbols of the formula. After you have "
+                                  "tried an open question, it also shows a model answer.")},
     {QStringLiteral("lessonClose"), QT_TRANSLATE_NOOP("explain", "Leaves the lesson. Its scenario stays open.")},
     {QStringLiteral("remedy"),
      QT_TRANSLATE_NOOP("explain",

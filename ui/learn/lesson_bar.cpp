@@ -19,10 +19,13 @@
 
 #include <gossip/scenario/parser.h>
 
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QRadioButton>
+#include <QRegularExpression>
 #include <QUndoStack>
 #include <QVBoxLayout>
+#include <QWhatsThis>
 
 #include <algorithm>
 #include <cmath>
@@ -32,9 +35,10 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kInitialGuess = 67;  // Percent. Covers neither a likely result nor an empty chart's text.
-constexpr int kMaxAnswers = 4;     // The limit that gossip::readLesson() enforces.
-constexpr double kPace = 1.0;      // Virtual seconds per real second; slow enough to watch.
+constexpr int kInitialGuess = 67;           // Percent. Covers neither a likely result nor an empty chart's text.
+constexpr int kMaxAnswers = 4;              // The limit that gossip::readLesson() enforces.
+constexpr double kPace = 1.0;               // Virtual seconds per real second; slow enough to watch.
+constexpr double kNarrowestWidth = 1180.0;  // The texts fit into a window of this width at their normal size.
 
 QPushButton* signButton(const char* name, IconShape sign, QAnyStringView role, QWidget* parent)
 {
@@ -79,10 +83,14 @@ LessonBar::LessonBar(Workspace* workspace, ScenarioFiles* files, RunBar* runBar,
       m_run(signButton("lessonRun", IconShape::play, "primary", this)),
       m_next(signButton("lessonNext", IconShape::play, "primary", this)),
       m_startAgain(signButton("lessonAgain", IconShape::restore, "quiet", this)),
-      m_leave(signButton("lessonClose", IconShape::close, "quiet", this))
+      m_leave(signButton("lessonClose", IconShape::close, "quiet", this)),
+      m_notes(new QPushButton(this))
 {
     setObjectName(QStringLiteral("lesson"));
     setRole(this, "offer");
+    m_notes->setObjectName(QStringLiteral("lessonNotes"));
+    setRole(m_notes, "quiet");
+    m_notes->setStyleSheet(QStringLiteral("padding: 0 6px; text-decoration: underline;"));
     layOut();
     connectWorkspace();
     connect(&m_choice, &QButtonGroup::idClicked, this, &LessonBar::refresh);
@@ -94,12 +102,34 @@ LessonBar::LessonBar(Workspace* workspace, ScenarioFiles* files, RunBar* runBar,
     connect(m_run, &QPushButton::clicked, m_workspace, &Workspace::start);
     connect(m_next, &QPushButton::clicked, this, &LessonBar::next);
     connect(m_startAgain, &QPushButton::clicked, this, &LessonBar::restartStep);
+    connect(m_notes, &QPushButton::clicked, this,
+            [this] { QWhatsThis::showText(m_notes->mapToGlobal(m_notes->rect().bottomLeft()), notesHtml()); });
     connect(m_leave, &QPushButton::clicked, this, &LessonBar::leave);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &LessonBar::refresh);
     page->setTopBar(this);
     onLanguageChange(this, [this] { refresh(); });
     refresh();
     hide();
+}
+
+bool LessonBar::event(QEvent* event)
+{
+    const bool isHandled = QFrame::event(event);
+    if (event->type() == QEvent::ParentChange) {  // The parent and the width decide on fontOfSize().
+        refresh();
+    } else if (event->type() == QEvent::Resize && parentWidget() != m_page) {
+        QMetaObject::invokeMethod(this, &LessonBar::refresh, Qt::QueuedConnection);
+    }
+    return isHandled;
+}
+
+/// In presenter mode, which borrows the bar from the Run page, the texts grow with the screen.
+QFont LessonBar::fontOfSize(int pixelSize, bool bold) const
+{
+    if (parentWidget() == m_page) {
+        return uiFont(pixelSize, bold);
+    }
+    return unscaledFont(int(pixelSize * std::max(textScale(), window()->width() / kNarrowestWidth)), bold);
 }
 
 void LessonBar::layOut()
@@ -119,7 +149,10 @@ void LessonBar::layOut()
     texts->setSpacing(2);
     texts->addWidget(m_heading);
     texts->addWidget(m_body);
-    texts->addWidget(m_formula);
+    auto* formula = new QHBoxLayout;
+    formula->addWidget(m_formula, 1);
+    formula->addWidget(m_notes);
+    texts->addLayout(formula);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(14, 6, 8, 6);
     row->setSpacing(8);
@@ -247,10 +280,9 @@ void LessonBar::highlightControl()
             others << widget;
         }
     };
-    for (QWidget* place : std::initializer_list<QWidget*>{m_runBar, m_page->strip()}) {
-        add(place->findChildren<QPushButton*>());
-        add(place->findChildren<ValueSlider*>());
-    }
+    add(m_runBar->findChildren<QPushButton*>());  // The speed does not change the result, so its slider stays lit.
+    add(m_page->strip()->findChildren<QPushButton*>());
+    add(m_page->strip()->findChildren<ValueSlider*>());
     auto* lit = m_page->findChild<QWidget*>(QString::fromStdString(step().control));
     others.removeOne(lit);
     m_spotlight->turnOn(lit, others);
@@ -403,12 +435,38 @@ QString LessonBar::differenceText() const
 
 QString LessonBar::explanationText() const
 {
-    const QString why = withLocalPercentSigns(QString::fromStdString(gossip::fillPlaceholders(
+    QString why = withLocalPercentSigns(QString::fromStdString(gossip::fillPlaceholders(
         textInCurrentLanguage(step().explanation).toStdString(), lesson(), m_metrics, m_observed)));
+    if (step().typical) {
+        why += QLatin1Char(' ') + engineText(gossip::describeTypicalResult(step()));
+    }
+    static const QRegularExpression spaceBeforeSeconds(QStringLiteral("(?<=\\d) (?=m?s\\b)"));
     return m_userIntervened ? tr("You changed this run, so the explanation may not apply. To see it, click [Reset "
                                  "step] and let the run finish unchanged.")
-           : step().typical ? why + QLatin1Char(' ') + engineText(gossip::describeTypicalResult(step()))
-                            : why;
+                            : why.replace(spaceBeforeSeconds, QString(QChar(QChar::Nbsp)));
+}
+
+bool LessonBar::offersModelAnswer() const
+{
+    return m_isResultShown && !m_isLocked && isOpenQuestion() && !textInCurrentLanguage(step().modelAnswer).isEmpty();
+}
+
+QString LessonBar::notesHtml() const
+{
+    QString html;
+    const auto add = [&html](const gossip::LessonText& text) {
+        if (const QString paragraph = textInCurrentLanguage(text); !paragraph.isEmpty()) {
+            html += QStringLiteral("<p>%1</p>").arg(paragraph.toHtmlEscaped());
+        }
+    };
+    if (offersModelAnswer()) {
+        add(step().modelAnswer);
+        html += QStringLiteral("<hr>");
+    }
+    add(lesson().setup);
+    add(lesson().formula);
+    add(lesson().notation);
+    return html;
 }
 
 void LessonBar::refresh()
@@ -417,6 +475,7 @@ void LessonBar::refresh()
     m_startAgain->setText(tr("Reset step"));
     m_leave->setText(tr("Close"));
     m_next->setText(tr("Next"));
+    m_notes->setText(m_lesson && offersModelAnswer() ? tr("Show explanation") : tr("Setup and symbols"));
     if (!m_lesson) {
         return;
     }
@@ -424,10 +483,10 @@ void LessonBar::refresh()
     const bool resultShown = m_isResultShown && !active;
     const bool guessesOnChart = m_mark->isVisibleTo(m_mark->parentWidget());
     const QString question = textInCurrentLanguage(step().question);
-    m_heading->setFont(uiFont(15, true));
-    m_text->setFont(uiFont(14));
+    m_heading->setFont(fontOfSize(15, true));
+    m_text->setFont(fontOfSize(14));
     m_heading->setText(resultShown && !step().observed.empty() ? verdictText()
-                                                               : QStringLiteral("%1/%2  %3")
+                                                               : QStringLiteral("%1/%2 · %3")
                                                                      .arg(m_step + 1)
                                                                      .arg(lesson().steps.size())
                                                                      .arg(scenarioDescription(step().scenario)));
@@ -444,10 +503,12 @@ void LessonBar::refresh()
 
 void LessonBar::refreshFormula()
 {
-    m_formula->setFont(uiFont(13));
+    m_formula->setFont(fontOfSize(14));
     m_formula->setFixedHeight(m_formula->fontMetrics().lineSpacing() + 4);  // Symbols may come from a taller font.
     m_formula->setText(m_latestRecord ? meanAndWeightsText() : textInCurrentLanguage(lesson().formula));
-    m_formula->setToolTip(QStringLiteral("<p>%1</p>").arg(textInCurrentLanguage(lesson().notation).toHtmlEscaped()));
+    m_notes->setFont(fontOfSize(13));
+    m_notes->setFixedHeight(m_formula->height());
+    m_notes->setVisible(!notesHtml().isEmpty());
 }
 
 void LessonBar::refreshAnswers(bool active, bool resultShown)
@@ -456,6 +517,7 @@ void LessonBar::refreshAnswers(bool active, bool resultShown)
         QAbstractButton* answer = m_choice.button(int(i));
         answer->setVisible(i < step().answers.size());
         answer->setEnabled(!active);
+        answer->setFont(fontOfSize(14));
         if (i < step().answers.size()) {
             answer->setText(textInCurrentLanguage(step().answers[i]));
         }

@@ -54,6 +54,9 @@ Q_SIGNALS:
     void guessed(const std::string& step, std::optional<int> guess);
     void measured(const std::string& step, double value);  ///< The step's run finished without interference.
 
+protected:
+    bool event(QEvent* event) override;
+
 private:
     [[nodiscard]] const gossip::Lesson& lesson() const { return m_lessons[std::size_t(*m_lesson)]; }
     [[nodiscard]] const gossip::LessonStep& step() const { return lesson().steps[std::size_t(m_step)]; }
@@ -66,6 +69,10 @@ private:
     [[nodiscard]] QString verdictText() const;
     [[nodiscard]] QString differenceText() const;
     [[nodiscard]] QString explanationText() const;
+    /// The model answer is offered once an open question has been tried, except in a locked window.
+    [[nodiscard]] bool offersModelAnswer() const;
+    [[nodiscard]] QString notesHtml() const;  ///< The model answer if it is offered, the setup and the symbols.
+    [[nodiscard]] QFont fontOfSize(int pixelSize, bool bold = false) const;
     void layOut();
     void connectWorkspace();
     void enterStep(int index);  ///< Sets up a step whose scenario is already open.
@@ -109,6 +116,7 @@ private:
     QPushButton* m_next;
     QPushButton* m_startAgain;
     QPushButton* m_leave;
+    QPushButton* m_notes;
 };
 
 }  // namespace gossip::ui

@@ -22,7 +22,7 @@ void DivergenceChart::configure()
 {
     m_distance.label = tr("All workers");
     m_contractionFactor = gossip::predictedContraction(scenario());
-    m_predicted.label = m_contractionFactor ? tr("Predicted") : QString();
+    m_predicted.label = m_contractionFactor ? tr("Slowest mode") : QString();
 }
 
 void DivergenceChart::appendData(const gossip::RunUpdate& update)
@@ -51,15 +51,15 @@ void DivergenceChart::predict(const gossip::MetricsRow& row)
 
 QString DivergenceChart::title() const
 {
-    return tr("Parameter divergence");
+    return scenario().workload == gossip::Workload::training ? tr("Parameter divergence") : tr("Consensus distance");
 }
 QString DivergenceChart::note() const
 {
-    return tr("consensus distance, log scale");
+    return scenario().workload == gossip::Workload::training ? tr("consensus distance, log scale") : tr("log scale");
 }
 QString DivergenceChart::emptyText() const
 {
-    return tr("Start a run to see how far apart the models are.");
+    return tr("Start a run to see how far the workers are from consensus.");
 }
 QString DivergenceChart::valueText(double value) const
 {

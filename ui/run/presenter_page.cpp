@@ -230,6 +230,11 @@ void PresenterPage::makeButtons()
 void PresenterPage::enter()
 {
     m_active = true;
+    if (QWidget* bar = m_page->topBar()) {
+        const bool isShown = !bar->isHidden();  // A new parent hides a widget.
+        static_cast<QVBoxLayout*>(layout())->insertWidget(0, bar);
+        bar->setVisible(isShown);
+    }
     m_body->addWidget(m_page->map(), kMapStretch);
     m_body->addWidget(m_page->mainView(), kChartStretch);
     scaleViews();
@@ -276,6 +281,10 @@ bool PresenterPage::eventFilter(QObject* watched, QEvent* event)
         m_buttons->setVisible(true);
         m_hideButtonsTimer.start();
     }
+    if (watched == m_page->topBar() &&
+        (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)) {
+        refresh();
+    }
     return QWidget::eventFilter(watched, event);
 }
 
@@ -294,13 +303,17 @@ void PresenterPage::refresh()
     if (!m_active) {
         return;
     }
+    m_statusLabel->setVisible(m_page->topBar() == nullptr || m_page->topBar()->isHidden());
     const RunHistory& history = *m_page->history();
     const bool ran = m_workspace->run()->engineRun() != nullptr && !history.isEmpty();
     const QString scene = ran ? Narrator::sceneCaption(history.scenario(), history.newestFacts()) : QString();
     m_statusLabel->setFittedText(
         scene.isEmpty() ? fitStatusText(m_page->statusText(), m_statusLabel->width(), m_statusLabel->preferredFont())
                         : scene);
-    const MetricCards::Card cards[] = {MetricCards::accuracy, MetricCards::running, MetricCards::traffic};
+    // Without training, the second card holds the mean value, which matters more than the traffic.
+    const auto cards = history.scenario().workload == gossip::Workload::training
+                           ? std::array{MetricCards::accuracy, MetricCards::running, MetricCards::traffic}
+                           : std::array{MetricCards::accuracy, MetricCards::localModels, MetricCards::running};
     for (std::size_t i = 0; i < m_metrics.size(); ++i) {
         const MetricCard& card = m_page->metricCards().card(cards[i]);
         m_metrics[i].title->setFittedText(card.title());

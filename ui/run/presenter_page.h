@@ -40,7 +40,7 @@ private:
 
 /// Presenter mode (発表モード): a page that can be read from three meters away. It shows one status sentence, three
 /// metrics, the map and the accuracy chart; three fault buttons appear while the mouse moves. The map and the chart are
-/// borrowed from the RunPage between enter() and leave().
+/// borrowed from the RunPage between enter() and leave(), as is the bar of a lesson, which replaces the sentence.
 class PresenterPage : public QWidget {
     Q_OBJECT
 public:

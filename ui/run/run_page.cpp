@@ -248,6 +248,11 @@ bool RunPage::eventFilter(QObject* watched, QEvent* event)
 
 void RunPage::reclaimViews()
 {
+    if (m_topBar != nullptr) {
+        const bool isShown = !m_topBar->isHidden();  // A new parent hides a widget.
+        static_cast<QVBoxLayout*>(layout())->insertWidget(0, m_topBar);
+        m_topBar->setVisible(isShown);
+    }
     static_cast<QVBoxLayout*>(m_mapPanel->layout())->insertWidget(0, m_map, 1);
     static_cast<QVBoxLayout*>(m_accuracyPanel->layout())->insertWidget(0, m_mainView);
 }

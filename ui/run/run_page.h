@@ -50,7 +50,8 @@ public:
     [[nodiscard]] RunHistory* history() const { return m_history; }
     /// Inserts \p bar above the metric cards. It takes up space only while it is visible.
     void setTopBar(QWidget* bar);
-    /// Puts the map and the main view back into this page after another page has borrowed them.
+    [[nodiscard]] QWidget* topBar() const { return m_topBar; }  ///< May be null.
+    /// Puts the top bar, the map and the main view back into this page after another page has borrowed them.
     void reclaimViews();
     [[nodiscard]] QString statusText() const { return m_statusLabel->text(); }
     [[nodiscard]] RunEditor* editor() const { return m_editor; }

@@ -72,7 +72,14 @@ ControlsSection& controlsSectionOf(const QWidget* widget, std::vector<ControlsSe
 
 QString controlName(const QWidget* widget)
 {
+    // Answers and lesson cards are named after one lesson, which makes no heading for the manual.
+    if (widget->objectName() == QLatin1String("lessonAnswer")) {
+        return ManualControlsTr::tr("Answer options");
+    }
     const auto* button = qobject_cast<const QAbstractButton*>(widget);
+    if (button != nullptr && widget->objectName() == QLatin1String("beginLesson")) {
+        return button->text();
+    }
     QString name = widget->accessibleName();
     if (name.isEmpty() && button != nullptr) {
         name = button->text();

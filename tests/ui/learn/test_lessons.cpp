@@ -12,6 +12,7 @@
 #include "ui/learn/lesson_bar.h"
 #include "ui/learn/lesson_library.h"
 #include "ui/plot/accuracy_chart.h"
+#include "ui/plot/metric_cards.h"
 #include "ui/run/map/cluster_map.h"
 #include "ui/run/run_page.h"
 #include "ui/run/timeline/fault_controls.h"
@@ -52,6 +53,8 @@ private Q_SLOTS:
     void anAnswerIsChosenBeforeTheRun();
     void theBarShowsTheErrorAndExplanationThenAdvances();
     void theFormulaGivesWayToTheMeanAndWeights();
+    void aLessonContinuesInPresenterMode();
+    void theModelAnswerIsOfferedAfterATry();
     void manualInterventionIsReported();
     void startAgainEndsTheRunFirst();
     void oneControlIsLitAndNoneIsLocked();
@@ -252,8 +255,42 @@ void TestLessons::theFormulaGivesWayToTheMeanAndWeights()
         runToTheEnd();
         QVERIFY(isShown(QStringLiteral("True mean: 12.5")));
         QCOMPARE(isShown(QStringLiteral("Weights w: 0.")), hasWeights);
+        QCOMPARE(m_rig.window->runPage().metricCards().card(MetricCards::localModels).title(),
+                 hasWeights ? QStringLiteral("Weighted mean") : QStringLiteral("Mean value"));
         press("lessonNext");
     }
+}
+
+void TestLessons::aLessonContinuesInPresenterMode()
+{
+    begin(kPushSum);  // Its first step highlights the map, which presenter mode takes from the Run page.
+    const RunPage& page = m_rig.window->runPage();
+    m_rig.window->setPresenterMode(true);
+    QVERIFY(bar().isVisible());
+    QVERIFY(!page.isAncestorOf(&bar()));
+    choose(2);
+    workspace().run()->setPace(0.0);
+    press("lessonRun");
+    QTRY_VERIFY_WITH_TIMEOUT(bar().heading().startsWith(QStringLiteral("Correct")), kPatienceMs);
+    press("lessonNext");
+    QVERIFY(bar().heading().startsWith(QStringLiteral("2/3")));
+    m_rig.window->setPresenterMode(false);
+    QVERIFY(bar().isVisible());
+    QVERIFY(page.isAncestorOf(&bar()));
+}
+
+void TestLessons::theModelAnswerIsOfferedAfterATry()
+{
+    m_rig.open();
+    gossip::Lesson lesson = m_lessons[kNumbers];
+    lesson.steps = {lesson.steps.back()};
+    bar().begin({lesson}, 0);
+    m_rig.redrawCharts();
+    const auto* notes = find<QPushButton>("lessonNotes");
+    QCOMPARE(notes->text(), QStringLiteral("Setup and symbols"));
+    workspace().run()->setPace(0.0);
+    press("lessonRun");
+    QTRY_COMPARE_WITH_TIMEOUT(notes->text(), QStringLiteral("Show explanation"), kPatienceMs);
 }
 
 void TestLessons::manualInterventionIsReported()

@@ -65,6 +65,9 @@ void Spotlight::moveToTarget()
     if (m_target == nullptr) {
         return;
     }
+    if (!parentWidget()->isAncestorOf(m_target)) {  // Presenter mode has borrowed the target.
+        return hide();
+    }
     const QRect place(m_target->mapTo(parentWidget(), QPoint()), m_target->size());
     setGeometry(place.adjusted(-kSpotlightGap, -kSpotlightGap, kSpotlightGap, kSpotlightGap));
     setVisible(m_target->isVisibleTo(parentWidget()));
