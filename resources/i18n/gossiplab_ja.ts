@@ -9,6 +9,21 @@
     </message>
 </context>
 <context>
+    <name>StudyPresenter</name>
+    <message>
+        <source>The ranges in parentheses are confidence intervals.</source>
+        <translation>かっこ内は信頼区間です。</translation>
+    </message>
+    <message>
+        <source>The Study page has more warnings.</source>
+        <translation>そのほかの注意点は「導入評価」ページにあります。</translation>
+    </message>
+    <message>
+        <source>Press Esc to return.</source>
+        <translation>Escキーで戻ります。</translation>
+    </message>
+</context>
+<context>
     <name>engine</name>
     <message>
         <source>Cannot read %1: %2</source>
@@ -449,10 +464,6 @@
     <message>
         <source>Final balanced accuracy</source>
         <translation>最終クラス平均正解率</translation>
-    </message>
-    <message>
-        <source>No run reached the target accuracy of %1.</source>
-        <translation>目標正解率%1に到達した実行はありません。</translation>
     </message>
     <message>
         <source>No winner is named: the settings ran on different data, so a better result may only mean an easier test.</source>
@@ -896,7 +907,7 @@
     </message>
     <message>
         <source>Near duplicates, such as repeated exposures or flipped copies: %1 images in %2 groups. Each group stays on one side of the split</source>
-        <translation>撮り直しや反転コピーなど、ほぼ同じ画像があります：%1枚、%2グループ。各グループは、分割の片側にそろえました</translation>
+        <translation>撮り直しや反転コピーなど、ほぼ同じ画像があります：%1枚、%2グループ。似た画像は、学習用かテスト用の一方にまとめました</translation>
     </message>
     <message>
         <source>Near duplicates: %1 images in %2 groups. The split given with the data divides %3 of these groups, such as %4 and %5, so the test result will be too good. Set dataset.split.kind to random, which keeps each group on one side</source>
@@ -912,7 +923,7 @@
     </message>
     <message>
         <source>Parts or lots: %1, such as %2. Each stays on one side of the split</source>
-        <translation>部品またはロット：%1個（%2など）。それぞれ、分割の片側にそろえました</translation>
+        <translation>部品またはロット：%1個（%2など）。それぞれ、学習用かテスト用の一方にまとめました</translation>
     </message>
     <message>
         <source>There are too few independent parts or lots for a validation set, so there is none. Add samples of other parts or lots</source>
@@ -1519,14 +1530,6 @@
         <translation>一部を省略しています。すべての拠点、クラス、注意事項は、導入評価のExcelブックに載っています。</translation>
     </message>
     <message>
-        <source>Test images that the gossip model gets wrong with the highest confidence</source>
-        <translation>ゴシップ方式のモデルが高い確信度で誤判定したテスト画像</translation>
-    </message>
-    <message>
-        <source>The true class is in bold, above the class that the model finds most likely. These are the worst cases of one model, not typical ones.</source>
-        <translation>太字は正解クラス、その下はモデルが最も確からしいとしたクラスです。1つのモデルの最も悪い例であり、典型的な例ではありません。</translation>
-    </message>
-    <message>
         <source>How to read the table of results</source>
         <translation>結果の表の見方</translation>
     </message>
@@ -1644,7 +1647,7 @@
     </message>
     <message>
         <source>%1 messages</source>
-        <translation>メッセージ%1件</translation>
+        <translation>送信%1回</translation>
     </message>
     <message>
         <source>false alarms: %1</source>
@@ -2247,14 +2250,6 @@
         <translation>学習データそのものを送るかどうかを示します。モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
     <message>
-        <source>Cost per year (today: %1 %2)</source>
-        <translation>年間費用（現在は%1%2）</translation>
-    </message>
-    <message>
-        <source>Cost per year</source>
-        <translation>年間費用</translation>
-    </message>
-    <message>
         <source>The cost of missed defects and false alarms at your prices. It needs the parts per month, the defect rate and the two prices.</source>
         <translation>入力した単価で計算した、見逃しと過検出の費用です。月間の検査数、不良率、2つの単価が必要です。</translation>
     </message>
@@ -2351,20 +2346,8 @@
         <translation>1か所に集約して学習</translation>
     </message>
     <message>
-        <source>Training together shows no clear gain: the %1 is %2 alone, %3 with gossip and %4 centralized.</source>
-        <translation>共同学習の明確な効果は見られません（%1：各拠点のみ%2、ゴシップ方式%3、集約%4）。</translation>
-    </message>
-    <message>
-        <source>Centralized training does best: the %1 is %2 alone, %3 with gossip and %4 centralized.</source>
-        <translation>1か所に集約した学習が最良です（%1：各拠点のみ%2、ゴシップ方式%3、集約%4）。</translation>
-    </message>
-    <message>
         <source>No method learned to tell the classes apart better than guessing.</source>
         <translation>どの方式でも、ランダムな判定を上回る結果は得られませんでした。</translation>
-    </message>
-    <message>
-        <source>The result is inconclusive: the %1 is %2 alone, %3 with gossip and %4 centralized.</source>
-        <translation>今回の結果では判断できません（%1：各拠点のみ%2、ゴシップ方式%3、集約%4）。</translation>
     </message>
     <message>
         <source>First result: the %1 is %2 alone, %3 with gossip and %4 centralized.</source>
@@ -2457,10 +2440,6 @@
     <message>
         <source>Where the best rate is at an end of this range, a rate beyond it may be better still.</source>
         <translation>最良の値が範囲の端にある場合は、範囲の外にさらに良い値がある可能性があります。</translation>
-    </message>
-    <message>
-        <source>The recommended method has not been shown to cost less than today&apos;s inspection.</source>
-        <translation>推奨する方式でも、現在の検査より費用が下がるとは言えません。</translation>
     </message>
     <message>
         <source>The training time assumes that a PC takes %1 ms per %2 samples, and no time for sending data.</source>
@@ -2933,26 +2912,6 @@
     <message>
         <source>Parts, lots or days in both the training and the test data: %1, such as %2. Their samples look alike, so the test result will be too good. Split by part or lot</source>
         <translation>学習用とテスト用の両方に含まれる部品、ロット、撮影日があります：%1件（%2など）。テストの結果が実際より良くなるため、部品・ロット単位で分割してください</translation>
-    </message>
-    <message>
-        <source>Brightness alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn the lighting instead of the defect</source>
-        <translation>明るさだけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなく照明の違いを学習するおそれがあります</translation>
-    </message>
-    <message>
-        <source>Sharpness alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn the focus instead of the defect</source>
-        <translation>鮮明さだけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなくピントの違いを学習するおそれがあります</translation>
-    </message>
-    <message>
-        <source>Image size alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn the camera instead of the defect</source>
-        <translation>画像サイズだけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなくカメラの違いを学習するおそれがあります</translation>
-    </message>
-    <message>
-        <source>The file date alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn day-to-day differences instead of the defect</source>
-        <translation>ファイルの日付だけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなく撮影日による違いを学習するおそれがあります</translation>
-    </message>
-    <message>
-        <source>Brightness, sharpness, size and date together tell the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn the lighting and camera instead of the defect</source>
-        <translation>明るさ、鮮明さ、サイズ、日付だけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなく照明やカメラの違いを学習するおそれがあります</translation>
     </message>
     <message>
         <source>The class rarely changes in the test rows (stretches of the same class: %1). Neighboring rows are alike, so the test result can be far off by chance. Record a longer period</source>
@@ -3583,10 +3542,6 @@
         <translation>学習率は未調整のため、調整すると順位が変わる可能性があります。</translation>
     </message>
     <message>
-        <source>“gossiplab-cli race --tune” tunes the learning rate of every protocol.</source>
-        <translation>「gossiplab-cli race --tune」で、すべての方式の学習率を調整できます。</translation>
-    </message>
-    <message>
         <source>No winner is named, because some of these runs come from an earlier version that did not count the final averaging or the upload.</source>
         <translation>最終平均化やデータの送信を計上しない旧バージョンの実行を含むため、優劣は判定しません。</translation>
     </message>
@@ -4183,10 +4138,6 @@
         <translation>非同期のゴシップ方式です。各PCがステップごとに確率pで、ランダムに選んだ1台へモデルを送信します。待ち合わせがなく、サーバーも不要です。</translation>
     </message>
     <message>
-        <source>Pushes per step, sent at regular intervals: 0.25 is one push every fourth step. Higher values keep the models closer but use more bandwidth.</source>
-        <translation>1ステップあたりの送信回数です。一定間隔で送信し、25%では4ステップに1回になります。高いほどモデルのばらつきが小さくなり、通信量が増えます。</translation>
-    </message>
-    <message>
         <source>Round-robin GoSGD</source>
         <translation>ラウンドロビンGoSGD</translation>
     </message>
@@ -4776,7 +4727,7 @@
     </message>
     <message>
         <source>predicted %1 (%2)</source>
-        <translation>判定：%1（確信度%2）</translation>
+        <translation>判定：%1（%2）</translation>
     </message>
     <message>
         <source>real time on several PCs</source>
@@ -6147,10 +6098,6 @@
         <translation>この時間が経過すると終了します。一時停止中の時間は含みません。0で無制限になります。</translation>
     </message>
     <message>
-        <source>Step limit</source>
-        <translation>ステップ数の上限</translation>
-    </message>
-    <message>
         <source>Stops the run after this many steps, counted across all workers. 0 means no limit.</source>
         <translation>全PCの合計でこのステップ数に達すると終了します。0で無制限になります。</translation>
     </message>
@@ -6209,10 +6156,6 @@
     <message>
         <source>Target accuracy</source>
         <translation>目標正解率</translation>
-    </message>
-    <message>
-        <source>The accuracy that time to target is measured against. It is drawn as a line in the charts and does not stop the run.</source>
-        <translation>到達時間を計測する正解率です。グラフに線で表示されます。到達しても実行は終了しません。</translation>
     </message>
     <message>
         <source>Accuracy is the fraction of test samples classified correctly. Balanced accuracy is the mean recall over the classes, so rare classes count as much as frequent ones.</source>
@@ -6947,8 +6890,148 @@
         <translation>%1：&quot;%2&quot;は単価ファイルのキーではありません。使えるキー：%3。</translation>
     </message>
     <message>
-        <source>How time is measured. live uses this PC&apos;s real time. simulated uses a computed time, which is exactly reproducible and can model more workers than this PC has cores.</source>
-        <translation>実行中の時間の測り方です。「シミュレーション時間」では結果を完全に再現でき、このPCのコア数を超える台数も試せます。</translation>
+        <source>Brightness alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn the lighting instead of the defect. Capture all classes under the same conditions</source>
+        <translation>明るさだけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなく照明の違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
+    </message>
+    <message>
+        <source>Sharpness alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn the focus instead of the defect. Capture all classes under the same conditions</source>
+        <translation>鮮明さだけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなくピントの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
+    </message>
+    <message>
+        <source>Image size alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn the camera instead of the defect. Capture all classes under the same conditions</source>
+        <translation>画像サイズだけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなくカメラの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
+    </message>
+    <message>
+        <source>The file date alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn day-to-day differences instead of the defect. Capture all classes under the same conditions</source>
+        <translation>ファイルの日付だけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなく撮影日による違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
+    </message>
+    <message>
+        <source>Brightness, sharpness, size and date together tell the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn the lighting and camera instead of the defect. Capture all classes under the same conditions</source>
+        <translation>明るさ、鮮明さ、サイズ、日付だけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなく照明やカメラの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
+    </message>
+    <message>
+        <source>To tune them, select “Tune learning rates” in Advanced mode, or add --tune to the command.</source>
+        <translation>調整するには、詳細モードで「学習率を調整」を選ぶか、コマンドに--tuneを付けてください。</translation>
+    </message>
+    <message>
+        <source>%1%2: no winner, because all had reached the target by the first evaluation.</source>
+        <translation>%1%2：すべての候補が最初の評価までに目標に到達したため、判定できません。</translation>
+    </message>
+    <message>
+        <source>To compare them, shorten the evaluation interval or raise the target accuracy.</source>
+        <translation>比較するには、評価間隔を短くするか、目標正解率を上げてください。</translation>
+    </message>
+    <message>
+        <source>No run held the target accuracy of %1 for two consecutive evaluations.</source>
+        <translation>2回連続の評価で目標正解率%1を満たした実行はありません。</translation>
+    </message>
+    <message>
+        <source>%1 reached the target, but then fell to %2.</source>
+        <translation>%1は目標に到達しましたが、その後%2まで低下しました。</translation>
+    </message>
+    <message>
+        <source>All runs missed the target: %1 stopped them.</source>
+        <translation>すべての実行が目標に到達せず、%1により終了しました。</translation>
+    </message>
+    <message>
+        <source>%1 (by kind of defect)</source>
+        <translation>%1（不良の種類も区別）</translation>
+    </message>
+    <message>
+        <source>Cost of errors per year</source>
+        <translation>誤判定による年間費用</translation>
+    </message>
+    <message>
+        <source>The cost of missed defects and false alarms at your prices.</source>
+        <translation>入力した単価で計算した、見逃しと過検出の費用です。</translation>
+    </message>
+    <message>
+        <source>needs three seeds</source>
+        <translation>試行3回で算出</translation>
+    </message>
+    <message>
+        <source>Today, including inspection</source>
+        <translation>現在（検査費を含む）</translation>
+    </message>
+    <message>
+        <source>The yearly cost of today&apos;s inspection and of the defects that it misses.</source>
+        <translation>現在の検査そのものと、その見逃しにかかる年間の費用です。</translation>
+    </message>
+    <message>
+        <source>A saving is not yet certain: with %1 defects in the test data, the range of the estimated cost still includes today&apos;s cost.</source>
+        <translation>費用が下がるかどうかは、まだ判断できません。テスト用の不良品%1件では試算の幅が広く、現在の費用もその範囲に入ります。</translation>
+    </message>
+    <message>
+        <source>Training together shows no clear gain in %1.</source>
+        <translation>共同学習による%1の明確な向上は見られません。</translation>
+    </message>
+    <message>
+        <source>Centralized training is best at naming the kind of defect, but gossip did as well at telling good from defective.</source>
+        <translation>不良の種類の判別は集約が最良ですが、良否の判定ではゴシップ方式も劣らない結果でした。</translation>
+    </message>
+    <message>
+        <source>Centralized training has the highest %1.</source>
+        <translation>%1は、1か所に集約した学習が最も高い結果でした。</translation>
+    </message>
+    <message>
+        <source>The result is inconclusive.</source>
+        <translation>今回の結果では判断できません。</translation>
+    </message>
+    <message>
+        <source>Training was short (%1 steps). Longer training may change the conclusion.</source>
+        <translation>学習が%1ステップと短いため、長く学習すると結論が変わる可能性があります。</translation>
+    </message>
+    <message>
+        <source>In each run, the sites trained for a total of %1 steps.</source>
+        <translation>1回の学習は、全拠点の合計で%1ステップです。</translation>
+    </message>
+    <message>
+        <source>Today&apos;s cost assumes %1 %2 per month for inspection, and a miss rate of %3.</source>
+        <translation>現在の費用の前提は、月間の検査費%1%2、見逃し率%3です。</translation>
+    </message>
+    <message>
+        <source>The target is measured on validation data, which are held out from training. The test accuracy can be lower.</source>
+        <translation>目標への到達は、学習に使わない検証データで判定しています。テストデータの正解率は、これより低いことがあります。</translation>
+    </message>
+    <message>
+        <source>The model %1 needs larger images than %2 × %3 pixels. Use mlp or compact-cnn.</source>
+        <translation>モデル「%1」には、%2×%3ピクセルより大きい画像が必要です。mlpまたはcompact-cnnを使用してください。</translation>
+    </message>
+    <message>
+        <source>How often a worker sends its model, at regular intervals: 25 % (p = 0.25) means every fourth step. Higher values keep the models closer but use more bandwidth.</source>
+        <translation>モデルを一定の間隔で送信する頻度です。25%（p=0.25）では4ステップごとに1回送信します。大きいほどモデルの差は小さくなりますが、通信量が増えます。</translation>
+    </message>
+    <message>
+        <source>number of seeds: %1</source>
+        <translation>試行回数：%1</translation>
+    </message>
+    <message>
+        <source>number of seeds: %1 (incomplete comparison)</source>
+        <translation>試行回数：%1（比較は未完了）</translation>
+    </message>
+    <message>
+        <source>Test images that the gossip model assigns to the wrong class</source>
+        <translation>ゴシップ方式のモデルがクラスを取り違えたテスト画像</translation>
+    </message>
+    <message>
+        <source>The true class is in bold, above the predicted class and its probability. Taking one kind of defect for another is not in itself a missed defect.</source>
+        <translation>太字は正解クラス、その下はモデルが判定したクラスと確信度です。不良の種類を取り違えただけでは、見逃しにはなりません。</translation>
+    </message>
+    <message>
+        <source>Your prediction:</source>
+        <translation>予想：</translation>
+    </message>
+    <message>
+        <source>Training steps</source>
+        <translation>学習ステップ数</translation>
+    </message>
+    <message>
+        <source>The accuracy that time to target is measured against. It counts as reached once two consecutive evaluations meet it, and does not stop the run.</source>
+        <translation>目標到達までの時間を測る基準となる正解率です。2回連続の評価で満たすと到達とみなします。到達しても実行は止まりません。</translation>
+    </message>
+    <message>
+        <source>live uses this PC&apos;s real time, and distributed that of several PCs. simulated uses a computed time, which is exactly reproducible and can model more workers than this PC has cores.</source>
+        <translation>実行中の時間の測り方です。liveはこのPCの実時間、distributedは複数のPCの実時間です。「シミュレーション時間」では結果を完全に再現でき、このPCのコア数を超える台数も試せます。</translation>
     </message>
 </context>
 <context>
@@ -7501,6 +7584,10 @@
         <source>Explains the next control that you click. Shift+F1 explains the focused control.</source>
         <translation>次にクリックした項目の説明を表示します。Shift+F1では、選択中の項目の説明を表示します。</translation>
     </message>
+    <message>
+        <source>Shows the setup of the experiment and the symbols of the formula. After you have tried an open question, it also shows a model answer.</source>
+        <translation>実験の条件と、数式の記号の意味を表示します。自由課題を実行した後は、解答例も表示します。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AccuracyChart</name>
@@ -7514,7 +7601,7 @@
     </message>
     <message>
         <source>%1 %</source>
-        <translation>%1 %</translation>
+        <translation>%1%</translation>
     </message>
     <message>
         <source>Averaged model</source>
@@ -7701,7 +7788,7 @@
     </message>
     <message>
         <source>St&amp;op</source>
-        <translation>終了(&amp;O)</translation>
+        <translation>実行を終了(&amp;O)</translation>
     </message>
     <message>
         <source>&amp;Crash or restart the selected worker</source>
@@ -7818,14 +7905,6 @@
         <translation>件数</translation>
     </message>
     <message>
-        <source>False alarm rate</source>
-        <translation>過検出率</translation>
-    </message>
-    <message>
-        <source>Miss rate</source>
-        <translation>見逃し率</translation>
-    </message>
-    <message>
         <source>True class</source>
         <translation>正解クラス</translation>
     </message>
@@ -7840,14 +7919,6 @@
     <message>
         <source>Fraction of this class that was detected</source>
         <translation>このクラスのうち、正しく判定できた割合（再現率）</translation>
-    </message>
-    <message>
-        <source>Fraction of the other classes that was misclassified as this class</source>
-        <translation>ほかのクラスのうち、誤ってこのクラスと判定した割合（過検出率）</translation>
-    </message>
-    <message>
-        <source>Fraction of this class that was missed (1 − recall)</source>
-        <translation>このクラスのうち、見逃した割合（1 − 再現率）</translation>
     </message>
 </context>
 <context>
@@ -8526,10 +8597,6 @@ Ctrl+クリックや範囲のドラッグで選択できます。</translation>
         <translation>横軸</translation>
     </message>
     <message>
-        <source>Log scale</source>
-        <translation>対数目盛</translation>
-    </message>
-    <message>
         <source>Learning curves</source>
         <translation>学習曲線</translation>
     </message>
@@ -8548,6 +8615,10 @@ Ctrl+クリックや範囲のドラッグで選択できます。</translation>
     <message>
         <source>Makes the horizontal axis logarithmic. Short runs then stay readable next to long ones.</source>
         <translation>横軸を対数目盛にします。長さが大きく異なる実行も見やすくなります。</translation>
+    </message>
+    <message>
+        <source>Log x axis</source>
+        <translation>横軸を対数にする</translation>
     </message>
 </context>
 <context>
@@ -8631,10 +8702,6 @@ Ctrl+クリックや範囲のドラッグで選択できます。</translation>
         <translation>理論値</translation>
     </message>
     <message>
-        <source>× %1, halves in %2 rounds</source>
-        <translation>× %1（%2ラウンドで半減）</translation>
-    </message>
-    <message>
         <source>Diagnostics appear after the first evaluation.</source>
         <translation>診断は、最初の評価の後に表示されます。</translation>
     </message>
@@ -8673,10 +8740,6 @@ Predicted for communication alone: %2</source>
         <translation>1ステップあたりの送信数（行から列へ）</translation>
     </message>
     <message>
-        <source>Contraction per round</source>
-        <translation>1ラウンドあたりの収縮率</translation>
-    </message>
-    <message>
         <source>Model trajectories (PCA)</source>
         <translation>モデルの軌跡（主成分分析）</translation>
     </message>
@@ -8709,10 +8772,6 @@ Predicted for communication alone: %2</source>
         <translation>モデルの層ごとのコンセンサス距離です。各層の2乗の合計が、全体の2乗になります。</translation>
     </message>
     <message>
-        <source>The factor by which the consensus distance changes per round, which is one step of every worker. The prediction is an approximation that ignores training.</source>
-        <translation>1ラウンド（全台が1ステップ）でコンセンサス距離が何倍になるかを示します。理論値は、学習の影響を含まない近似です。</translation>
-    </message>
-    <message>
         <source>Each worker&apos;s model, projected onto the first two principal components. The projection is refitted to the whole run at every evaluation.</source>
         <translation>各PCのモデルを第1・第2主成分の平面に投影した図です。平面は、評価のたびに実行全体から求め直します。</translation>
     </message>
@@ -8740,16 +8799,24 @@ Predicted for communication alone: %2</source>
         <source>This run has no diagnostics.</source>
         <translation>この実行には診断情報がありません。</translation>
     </message>
+    <message>
+        <source>× %1, halves in %2 steps</source>
+        <translation>× %1（%2ステップで半減）</translation>
+    </message>
+    <message>
+        <source>Contraction per step</source>
+        <translation>1ステップあたりの収縮率</translation>
+    </message>
+    <message>
+        <source>The factor by which the consensus distance changes while every worker takes one step. The prediction is an approximation that ignores training.</source>
+        <translation>全台が1ステップ進む間に、コンセンサス距離が何倍になるかを示します。理論値は、学習の影響を含まない近似です。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::DivergenceChart</name>
     <message>
         <source>All workers</source>
         <translation>すべてのPC</translation>
-    </message>
-    <message>
-        <source>Predicted</source>
-        <translation>理論値（近似）</translation>
     </message>
     <message>
         <source>Parameter divergence</source>
@@ -8760,8 +8827,20 @@ Predicted for communication alone: %2</source>
         <translation>コンセンサス距離（対数）</translation>
     </message>
     <message>
-        <source>Start a run to see how far apart the models are.</source>
-        <translation>実行を開始すると、モデル間のばらつきを表示します。</translation>
+        <source>Slowest mode</source>
+        <translation>最も遅いモード</translation>
+    </message>
+    <message>
+        <source>Consensus distance</source>
+        <translation>コンセンサス距離</translation>
+    </message>
+    <message>
+        <source>log scale</source>
+        <translation>対数目盛</translation>
+    </message>
+    <message>
+        <source>Start a run to see how far the workers are from consensus.</source>
+        <translation>実行すると、各PCが合意からどれだけ離れているかを表示します。</translation>
     </message>
 </context>
 <context>
@@ -9215,6 +9294,10 @@ Restart it first, or select another worker.</source>
         <source>Returns to the latest state of the run. The End key does the same.</source>
         <translation>最新の状態の表示に戻ります。Endキーでも操作できます。</translation>
     </message>
+    <message>
+        <source>Rewind</source>
+        <translation>巻き戻し</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::FaultEditor</name>
@@ -9240,7 +9323,7 @@ Restart it first, or select another worker.</source>
     </message>
     <message>
         <source> %</source>
-        <translation> %</translation>
+        <translation>%</translation>
     </message>
     <message>
         <source>Latency</source>
@@ -9947,7 +10030,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>%1 for training, %2 for testing</source>
-        <translation>学習用%1、テスト用%2</translation>
+        <translation>学習用%1件、テスト用%2件</translation>
     </message>
     <message>
         <source>%1 excluded</source>
@@ -10184,7 +10267,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Split</source>
-        <translation>分割</translation>
+        <translation>学習／テスト</translation>
     </message>
     <message>
         <source>Class</source>
@@ -10460,10 +10543,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
 <context>
     <name>gossip::ui::ImportProposal</name>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>、</translation>
     </message>
@@ -10484,10 +10563,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>推奨設定</translation>
     </message>
     <message>
-        <source>%1. The workers of each site train only on that site&apos;s data.</source>
-        <translation>%1。各拠点のPCは、その拠点のデータだけで学習します。</translation>
-    </message>
-    <message>
         <source>Training setup</source>
         <translation>学習の設定</translation>
     </message>
@@ -10506,6 +10581,18 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Train once  F5</source>
         <translation>1回だけ学習  F5</translation>
+    </message>
+    <message>
+        <source>Each site has one worker, which trains only on that site&apos;s data.</source>
+        <translation>PCは各拠点に1台で、その拠点のデータだけで学習します。</translation>
+    </message>
+    <message>
+        <source>%1 has %2</source>
+        <translation>%1に%2台</translation>
+    </message>
+    <message>
+        <source>Workers per site: %1. They train only on their own site&apos;s data.</source>
+        <translation>PCは%1です。それぞれ、その拠点のデータだけで学習します。</translation>
     </message>
 </context>
 <context>
@@ -10578,19 +10665,11 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>%1 for training, %2 for testing</source>
-        <translation>学習用%1、テスト用%2</translation>
+        <translation>学習用%1件、テスト用%2件</translation>
     </message>
     <message>
         <source>%1 for training, %2 for validation, %3 for testing</source>
-        <translation>学習用%1、検証用%2、テスト用%3</translation>
-    </message>
-    <message>
-        <source>A part counts as defective if its defect probability is 50 % or more.</source>
-        <translation>不良の確率が50%以上のものを不良品と判定します。</translation>
-    </message>
-    <message>
-        <source>With %1 defects and as many good parts, a better threshold could be chosen.</source>
-        <translation>不良品と良品が%1個ずつあれば、判定しきい値を最適化できます。</translation>
+        <translation>学習用%1件、検証用%2件、テスト用%3件</translation>
     </message>
 </context>
 <context>
@@ -10655,6 +10734,11 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <source>Shows the affected samples without changing anything.</source>
         <translation>該当するデータを表示します。設定は変更しません。</translation>
     </message>
+    <message>
+        <source>%1.</source>
+        <comment>ends a sentence</comment>
+        <translation>%1。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::InitialValueBars</name>
@@ -10682,12 +10766,12 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>分析</translation>
     </message>
     <message>
-        <source>Inject a fault. Its measured effect appears here five seconds later.</source>
-        <translation>障害を発生させると、5秒後にその影響を測定値とともに表示します。</translation>
-    </message>
-    <message>
         <source>Insights from the metrics</source>
         <translation>指標の分析</translation>
+    </message>
+    <message>
+        <source>No insights. The effect of a fault appears here five seconds after it begins.</source>
+        <translation>表示する内容はありません。障害が発生すると、5秒後にその影響がここに表示されます。</translation>
     </message>
 </context>
 <context>
@@ -10708,12 +10792,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Missed defects</source>
         <translation>見逃し</translation>
-    </message>
-    <message>
-        <source>of 1,000 parts;
-%1 of them defective</source>
-        <translation>1,000個あたり
-うち不良品%1</translation>
     </message>
     <message>
         <source>False alarms</source>
@@ -10738,14 +10816,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>No missed defects (not attainable)</source>
         <translation>見逃しゼロ（達成できません）</translation>
-    </message>
-    <message>
-        <source>Cost per year: %1 (today: %2)</source>
-        <translation>年間費用：%1（現在：%2）</translation>
-    </message>
-    <message>
-        <source>Cost per year: %1</source>
-        <translation>年間費用：%1</translation>
     </message>
     <message>
         <source>Cost per 1,000 parts: %1</source>
@@ -10799,10 +10869,6 @@ in production %2 to %3</source>
         <translation>良品クラスを選択すると、見逃しと過検出を表示します。</translation>
     </message>
     <message>
-        <source>Parts to reinspect</source>
-        <translation>再検査の個数</translation>
-    </message>
-    <message>
         <source>Enter your prices to see the cost.</source>
         <translation>単価を入力すると、費用を表示します。</translation>
     </message>
@@ -10817,6 +10883,27 @@ in production %2 to %3</source>
     <message>
         <source>Shows the trade-off at each threshold: lower means fewer missed defects, further left means fewer false alarms. Click to select the nearest threshold.</source>
         <translation>判定しきい値ごとの結果です。下ほど見逃しが少なく、左ほど過検出が少なくなります。クリックすると、最も近いしきい値を選択します。</translation>
+    </message>
+    <message>
+        <source>Rejected per 1,000 parts</source>
+        <translation>NG判定の個数（1,000個中）</translation>
+    </message>
+    <message>
+        <source>%1 of them defective</source>
+        <translation>うち不良品%1</translation>
+    </message>
+    <message>
+        <source>%1 (in production %2 to %3)</source>
+        <extracomment>%1 is an estimated cost, %2 and %3 the limits between which the true one lies</extracomment>
+        <translation>%1（運用時%2～%3）</translation>
+    </message>
+    <message>
+        <source>Cost of errors per year: %1</source>
+        <translation>誤判定による年間費用：%1</translation>
+    </message>
+    <message>
+        <source>Today, including the cost of inspection: %1</source>
+        <translation>現状（検査費を含む）：%1</translation>
     </message>
 </context>
 <context>
@@ -10982,6 +11069,14 @@ in production %2 to %3</source>
     <message>
         <source>All lessons</source>
         <translation>教材の一覧へ</translation>
+    </message>
+    <message>
+        <source>Show explanation</source>
+        <translation>解説を表示</translation>
+    </message>
+    <message>
+        <source>Setup and symbols</source>
+        <translation>条件と記号</translation>
     </message>
 </context>
 <context>
@@ -11152,6 +11247,10 @@ in production %2 to %3</source>
         <source>Menus and shortcuts</source>
         <translation>メニューとショートカットキー</translation>
     </message>
+    <message>
+        <source>Answer options</source>
+        <translation>回答の選択肢</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::ManualTablesTr</name>
@@ -11319,7 +11418,7 @@ in production %2 to %3</source>
     </message>
     <message>
         <source>%1 messages</source>
-        <translation>送信%1件</translation>
+        <translation>送信%1回</translation>
     </message>
     <message>
         <source>Data sent</source>
@@ -11332,10 +11431,6 @@ in production %2 to %3</source>
     <message>
         <source>%1 × all-reduce</source>
         <translation>All-reduceの%1倍</translation>
-    </message>
-    <message>
-        <source>Sum %1</source>
-        <translation>合計%1</translation>
     </message>
     <message>
         <source>Highest %1
@@ -11356,22 +11451,12 @@ Lowest %2</source>
         <translation>各PCのモデル（平均）</translation>
     </message>
     <message>
-        <source>Parameter divergence</source>
-        <translation>パラメータのばらつき</translation>
-    </message>
-    <message>
-        <source>Consensus
-distance</source>
-        <translation>コンセンサス
-距離</translation>
-    </message>
-    <message>
         <source>Mean value</source>
         <translation>値の平均</translation>
     </message>
     <message>
         <source>Partitioned at %1</source>
-        <translation>%1から分断中</translation>
+        <translation>%1から切断中</translation>
     </message>
     <message>
         <source>No communication</source>
@@ -11391,7 +11476,19 @@ distance</source>
     </message>
     <message>
         <source>%1, estimated</source>
-        <translation>試算値%1</translation>
+        <translation>毎回同期なら約%1</translation>
+    </message>
+    <message>
+        <source>Consensus distance</source>
+        <translation>コンセンサス距離</translation>
+    </message>
+    <message>
+        <source>Weighted mean</source>
+        <translation>重み付き平均</translation>
+    </message>
+    <message>
+        <source>Includes %1 for the final averaging or the upload.</source>
+        <translation>最終平均化またはアップロードの%1を含みます。</translation>
     </message>
 </context>
 <context>
@@ -11595,24 +11692,12 @@ The data recorded so far has been kept.</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Disconnected for %1 s. %2</source>
-        <translation>切断から%1秒。%2</translation>
-    </message>
-    <message>
         <source>This protocol waits until the network is restored.</source>
         <translation>この方式は、再接続されるまで待機します。</translation>
     </message>
     <message>
         <source>No worker has to wait.</source>
         <translation>どのPCも止まらずに動作を続けます。</translation>
-    </message>
-    <message>
-        <source>Reconnected %1 s ago; all exchange models again.</source>
-        <translation>再接続から%1秒。全台が通信を再開しました。</translation>
-    </message>
-    <message>
-        <source>Reconnected %1 s ago.</source>
-        <translation>再接続から%1秒。</translation>
     </message>
     <message>
         <source>Local models: %1 at reconnection, now %2.</source>
@@ -11715,6 +11800,18 @@ The run continues with those that arrive.</source>
     <message>
         <source>and occasionally send their model to a random peer.</source>
         <translation>ランダムに選んだ相手にモデルを送信しています。</translation>
+    </message>
+    <message>
+        <source>Disconnected at %1. %2</source>
+        <translation>%1に切断。%2</translation>
+    </message>
+    <message>
+        <source>Reconnected at %1; all exchange models again.</source>
+        <translation>%1に再接続。全台が通信を再開しました。</translation>
+    </message>
+    <message>
+        <source>Reconnected at %1.</source>
+        <translation>%1に再接続。</translation>
     </message>
 </context>
 <context>
@@ -12172,10 +12269,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>1ステップあたりのメッセージ数：%2台で平均%1件、1台あたり%3件</translation>
     </message>
     <message>
-        <source>Total traffic per 1,000 steps: about %1.</source>
-        <translation>1,000ステップあたりの総通信量：約%1</translation>
-    </message>
-    <message>
         <source>Spectral gap: %1</source>
         <translation>スペクトルギャップ：%1</translation>
     </message>
@@ -12186,6 +12279,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>With this protocol and topology, the consensus distance halves in about %1 rounds. In one round, every worker communicates once on average.</source>
         <translation>この方式とトポロジーでは、約%1ラウンドでコンセンサス距離が半分になります。1ラウンドは、各PCが平均1回通信する期間です。</translation>
+    </message>
+    <message>
+        <source>Total traffic when every worker takes 1,000 steps: about %1.</source>
+        <translation>全台が1,000ステップ進む間の総通信量：約%1</translation>
     </message>
 </context>
 <context>
@@ -12297,10 +12394,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>%1（実行中）</translation>
     </message>
     <message>
-        <source>%1 (%2 of %3 seeds)</source>
-        <translation>%1（%3回中%2回到達）</translation>
-    </message>
-    <message>
         <source>Time to target accuracy: %1</source>
         <translation>目標正解率までの時間：%1</translation>
     </message>
@@ -12331,6 +12424,14 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Data sent</source>
         <translation>通信量</translation>
+    </message>
+    <message>
+        <source>%1 (reached in %2 of %3 runs)</source>
+        <translation>%1（%3回中%2回到達）</translation>
+    </message>
+    <message>
+        <source>%1 at the end of training</source>
+        <translation>学習終了時の%1</translation>
     </message>
 </context>
 <context>
@@ -12408,10 +12509,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Each protocol tries 1, 0.3 and 3 times the scenario&apos;s learning rate with the first seed, and keeps the one that is best on validation data. This takes two more runs per protocol.</source>
         <translation>方式ごとに、最初のシードでシナリオの1倍、0.3倍、3倍の学習率を試し、検証データで最良のものを採用します。実行は方式ごとに2回増えます。</translation>
-    </message>
-    <message>
-        <source>Training budget</source>
-        <translation>学習量の上限</translation>
     </message>
     <message>
         <source>Seeds: %1.</source>
@@ -12550,10 +12647,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>シミュレーション時間では、学習と通信の所要時間を計算で求めるため、速度を比較できます。実時間ではこのPCのコアを共有するため、速度の比較には向きません。</translation>
     </message>
     <message>
-        <source>The maximum amount of training per protocol. A larger budget takes longer and shows the final accuracy more reliably.</source>
-        <translation>方式ごとの学習量の上限です。増やすと時間はかかりますが、最終正解率をより確実に評価できます。</translation>
-    </message>
-    <message>
         <source>The number of repetitions with different random seeds. A winner is named only with three or more.</source>
         <translation>シードを変えて比較を繰り返す回数です。3回以上の場合にのみ優劣を判定します。</translation>
     </message>
@@ -12568,6 +12661,14 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Creates a report with a summary, charts and tables. Choose PDF or web page, in Japanese or English.</source>
         <translation>結果を、要約、グラフ、表からなる報告書にまとめます。形式はPDFかWebページ、言語は日本語か英語を選択できます。</translation>
+    </message>
+    <message>
+        <source>The comparison is incomplete.</source>
+        <translation>この比較は未完了です。</translation>
+    </message>
+    <message>
+        <source>The maximum amount of training per protocol. A higher limit takes longer and shows the final accuracy more reliably.</source>
+        <translation>方式ごとの学習量の上限です。大きくすると時間はかかりますが、最終正解率をより確実に比較できます。</translation>
     </message>
 </context>
 <context>
@@ -12695,6 +12796,10 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source>Saved the report to %1.</source>
         <translation>報告書を%1に保存しました。</translation>
     </message>
+    <message>
+        <source>Study-report_%1_%2</source>
+        <translation>導入評価報告書_%1_%2</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::ResultsPage</name>
@@ -12712,7 +12817,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>%1 messages</source>
-        <translation>%1件</translation>
+        <translation>送信%1回</translation>
     </message>
     <message>
         <source>First worker&apos;s model</source>
@@ -12733,12 +12838,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>not reached</source>
         <translation>未到達</translation>
-    </message>
-    <message>
-        <source>mean
-lowest %1</source>
-        <translation>平均
-最低%1</translation>
     </message>
     <message>
         <source>consensus distance</source>
@@ -12770,10 +12869,6 @@ lowest %1</source>
         <translation>学習時間</translation>
     </message>
     <message>
-        <source>%1 sent</source>
-        <translation>通信量%1</translation>
-    </message>
-    <message>
         <source>Good or defective</source>
         <translation>良否判定</translation>
     </message>
@@ -12788,14 +12883,6 @@ lowest %1</source>
     <message>
         <source>Compare with…</source>
         <translation>ほかの実行と比較…</translation>
-    </message>
-    <message>
-        <source>Some workers could not reach each other at the end, so the result is the mean over their separate models. The tables below show a hypothetical averaged model.</source>
-        <translation>終了時に通信できないPCがあったため、結果は個別モデルの平均です。下の表は、共同モデルを作成できたと仮定した値です。</translation>
-    </message>
-    <message>
-        <source>Local models</source>
-        <translation>各PCのモデル</translation>
     </message>
     <message>
         <source>Parameter divergence</source>
@@ -12897,6 +12984,26 @@ lowest %1</source>
         <source>Some workers cannot reach each other, so the averaged model cannot be formed now. The accuracy shown is the mean over their separate models.</source>
         <translation>通信できないPCがあるため、現在は共同モデルを作成できません。表示中の正解率は、分断されたそれぞれのモデルの平均値です。</translation>
     </message>
+    <message>
+        <source>The run ended with workers disconnected, so the result is the mean over their separate models. The analysis, the cost of errors and the export below use a hypothetical average of all workers.</source>
+        <translation>切断したまま終了したため、結果は個別モデルの平均です。以下の分析、誤判定の費用、エクスポートは、全PCのモデルを平均できたと仮定したものです。</translation>
+    </message>
+    <message>
+        <source>The run ended with workers disconnected, so there is no averaged model and the result is the mean over their separate models. To get an averaged model, reconnect before the run ends.</source>
+        <translation>切断したまま終了したため共同モデルはなく、結果は個別モデルの平均です。再接続してから終了すると、共同モデルが作成されます。</translation>
+    </message>
+    <message>
+        <source>simulated time</source>
+        <translation>シミュレーション時間</translation>
+    </message>
+    <message>
+        <source>Local models (mean)</source>
+        <translation>各PCのモデル（平均）</translation>
+    </message>
+    <message>
+        <source>Lowest %1</source>
+        <translation>最低%1</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::RunBar</name>
@@ -12919,10 +13026,6 @@ lowest %1</source>
     <message>
         <source>%1 × real time</source>
         <translation>実時間の%1倍</translation>
-    </message>
-    <message>
-        <source> · about %1 left</source>
-        <translation>・残り約%1</translation>
     </message>
     <message>
         <source>Start on this PC  F5</source>
@@ -13023,6 +13126,14 @@ lowest %1</source>
     <message>
         <source>Use Compare for timings</source>
         <translation>速度は「比較」で測定します</translation>
+    </message>
+    <message>
+        <source> · done in about %1 min</source>
+        <translation>／完了まで約%1分</translation>
+    </message>
+    <message>
+        <source> · done in about %1 s</source>
+        <translation>／完了まで約%1秒</translation>
     </message>
 </context>
 <context>
@@ -13901,10 +14012,6 @@ Past faults cannot be edited.</source>
 <context>
     <name>gossip::ui::SweepPresentationTr</name>
     <message>
-        <source>Balanced accuracy</source>
-        <translation>クラス平均正解率</translation>
-    </message>
-    <message>
         <source>Share of time spent waiting</source>
         <translation>待ち時間の割合</translation>
     </message>
@@ -13917,10 +14024,6 @@ Past faults cannot be edited.</source>
         <translation>目標%1までの通信量</translation>
     </message>
     <message>
-        <source>Final accuracy</source>
-        <translation>最終正解率</translation>
-    </message>
-    <message>
         <source>Final training loss</source>
         <translation>最終の学習損失</translation>
     </message>
@@ -13931,6 +14034,18 @@ Past faults cannot be edited.</source>
     <message>
         <source>Total data sent</source>
         <translation>総通信量</translation>
+    </message>
+    <message>
+        <source>%1 on validation data</source>
+        <translation>%1（検証データ）</translation>
+    </message>
+    <message>
+        <source>Balanced test accuracy</source>
+        <translation>テストデータのクラス平均正解率</translation>
+    </message>
+    <message>
+        <source>Final test accuracy</source>
+        <translation>テストデータの最終正解率</translation>
     </message>
 </context>
 <context>
@@ -14287,10 +14402,6 @@ Past faults cannot be edited.</source>
         <translation>送信</translation>
     </message>
     <message>
-        <source>Data sent [MB]</source>
-        <translation>通信量［MB］</translation>
-    </message>
-    <message>
         <source>%1 MB</source>
         <translation>%1 MB</translation>
     </message>
@@ -14301,6 +14412,10 @@ Past faults cannot be edited.</source>
     <message>
         <source>Start a run to see the network traffic.</source>
         <translation>実行を開始すると、通信量を表示します。</translation>
+    </message>
+    <message>
+        <source>Traffic [MB]</source>
+        <translation>通信量［MB］</translation>
     </message>
 </context>
 <context>
@@ -14327,6 +14442,10 @@ Past faults cannot be edited.</source>
     <message>
         <source>Mean</source>
         <translation>平均</translation>
+    </message>
+    <message>
+        <source>True mean %1</source>
+        <translation>真の平均%1</translation>
     </message>
 </context>
 <context>

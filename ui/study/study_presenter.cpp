@@ -20,11 +20,11 @@ constexpr int kSlideMarginDivisor = 30;
 constexpr std::size_t kMaxSlideWarnings = 2;
 
 /// Reduces \p page to what an audience can read: the main results, the costs and the first warnings.
-gossip::StudyPage slideOf(gossip::StudyPage page)
+StudyPage slideOf(StudyPage page)
 {
-    using Unit = gossip::StudyPage::Unit;
+    using Unit = StudyPage::Unit;
     const auto line = [](const QString& text) { return gossip::LocalizedText{"%1", {text.toStdString()}}; };
-    std::erase_if(page.rows, [](const gossip::StudyPage::Row& row) {
+    std::erase_if(page.rows, [](const StudyPage::Row& row) {
         if (row.unit == Unit::money) {
             return std::ranges::none_of(row.cells, [](const auto& cell) { return cell.value.has_value(); });
         }
