@@ -9,7 +9,7 @@
     </message>
 </context>
 <context>
-    <name>StudyPresenter</name>
+    <name>StudySlide</name>
     <message>
         <source>The ranges in parentheses are confidence intervals.</source>
         <translation>かっこ内は信頼区間です。</translation>

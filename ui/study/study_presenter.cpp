@@ -5,6 +5,7 @@
 #include "ui/study/study_session.h"
 #include "ui/study/study_sheet.h"
 
+#include <QCoreApplication>
 #include <QLayout>
 #include <QShortcut>
 
@@ -32,13 +33,14 @@ StudyPage slideOf(StudyPage page)
     });
     page.notes.clear();
     if (std::ranges::any_of(page.rows, [](const auto& row) { return row.cells.front().bounds.has_value(); })) {
-        page.notes.push_back(line(StudyPresenter::tr("The ranges in parentheses are confidence intervals.")));
+        page.notes.push_back(
+            line(QCoreApplication::translate("StudySlide", "The ranges in parentheses are confidence intervals.")));
     }
     if (page.warnings.size() > kMaxSlideWarnings) {
         page.warnings.resize(kMaxSlideWarnings);
-        page.notes.push_back(line(StudyPresenter::tr("The Study page has more warnings.")));
+        page.notes.push_back(line(QCoreApplication::translate("StudySlide", "The Study page has more warnings.")));
     }
-    page.notes.push_back(line(StudyPresenter::tr("Press Esc to return.")));
+    page.notes.push_back(line(QCoreApplication::translate("StudySlide", "Press Esc to return.")));
     return page;
 }
 
