@@ -48,7 +48,9 @@ void DataDistributionView::setCounts(const gossip::ClassMatrix& counts, const QS
                  QLocale().toString(counts[std::size_t(cell.worker)][std::size_t(cell.label)]),
                  classes.value(cell.label), QString::number(cell.label));
     });
-    setCurrentItem(std::min(std::max(currentItem(), 0), m_workerCount * m_classCount - 1));
+    if (m_classCount > 0) {  // The grid is emptied before each update, which must not move the cursor.
+        setCurrentItem(std::clamp(currentItem(), 0, m_workerCount * m_classCount - 1));
+    }
     m_dragSource.reset();
     setFocusPolicy(counts.empty() ? Qt::NoFocus : Qt::StrongFocus);
     setCursor(counts.empty() ? Qt::ArrowCursor : Qt::PointingHandCursor);
@@ -98,7 +100,7 @@ void DataDistributionView::mouseReleaseEvent(QMouseEvent* event)
 
 void DataDistributionView::keyPressEvent(QKeyEvent* event)
 {
-    if (currentItem() >= 0) {
+    if (m_classCount > 0) {
         const Cell cell = cellOf(currentItem());
         if (event->key() == Qt::Key_Space) {
             return Q_EMIT toggleRequested(cell.label, cell.worker);

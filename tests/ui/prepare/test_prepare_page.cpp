@@ -307,6 +307,7 @@ void TestPreparePage::aClassIsDraggedToAWorkerOrItsSite()
     const auto holders = [this] { return m_workspace->document()->scenario().dataset.partition.holders; };
     using Holders = std::map<int, std::vector<int>>;
     QTRY_VERIFY(grid->focusPolicy() != Qt::NoFocus);  // Wait until the grid has data.
+    processPendingEvents();                           // The layout then makes room for its rows.
     const auto drag = [grid](int label, int from, int to, Qt::KeyboardModifiers keys) {
         QTest::mousePress(grid, Qt::LeftButton, keys, grid->cellCenter(label, from));
         QTest::mouseMove(grid, grid->cellCenter(label, to));
@@ -789,7 +790,7 @@ void TestPreparePage::theMarkedSectionFollowsScrollingAndFocus()
     }
     type(m_page->editor("stop.epochs"), QStringLiteral("9"));  // This lays out the form again.
     m_page->editor("stop.epochs")->editor()->setFocus();
-    QTRY_COMPARE(marked(), QStringLiteral("End"));
+    QTRY_COMPARE(marked(), QStringLiteral("Stopping"));
     scroll(-200);
     QCOMPARE(marked(), jumps.first()->text());
     scroll(200);

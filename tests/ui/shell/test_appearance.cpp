@@ -163,10 +163,12 @@ void TestAppearance::everyPageHasOnePrimaryButton()
                     leading << button->text();
                 }
             }
-            QVERIFY2(leading.size() == 1, qPrintable(QStringLiteral("%1, page %2: %3")
-                                                         .arg(QLatin1String(state))
-                                                         .arg(page + 1)
-                                                         .arg(leading.join(QStringLiteral(", ")))));
+            // While a comparison runs, its page offers only to cancel it, which is not a step to recommend.
+            const bool onlyWaits = find<QPushButton>("raceCancel")->isVisible();
+            QVERIFY2(leading.size() == (onlyWaits ? 0 : 1), qPrintable(QStringLiteral("%1, page %2: %3")
+                                                                           .arg(QLatin1String(state))
+                                                                           .arg(page + 1)
+                                                                           .arg(leading.join(QStringLiteral(", ")))));
         }
     };
     const auto reach = [this](RunSession::Phase phase) {

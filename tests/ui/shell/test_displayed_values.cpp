@@ -358,6 +358,8 @@ void TestDisplayedValues::aNameWithoutEndingGetsOne()
 
 void TestDisplayedValues::aMessageLeavesTheTimelineInSight()
 {
+    m_rig.window->actions().advanced->trigger();  // Simple mode has no timeline.
+    m_rig.window->setPage(Page::run);
     const auto* timeline = m_rig.window->runPage().strip()->timeline();
     for (const int height : {760, 768, 784, 800}) {
         m_rig.window->messageBar().hide();

@@ -212,11 +212,12 @@ void TestOneMetric::localModelsAreInTheSameMetric()
     QVERIFY(percent(mean) != percent(*summary.final.metrics.workerAccuracyMean));
     QCOMPARE(m_rig.window->runPage().metricCards().card(MetricCards::localModels).valueText(), percent(mean));
     QCOMPARE(percent(m_rig.window->runPage().accuracyChart()->table().back()[2].toDouble() / 100.0), percent(mean));
-    VERIFY_CONTAINS(reportText(), QStringLiteral("own models|") + percent(mean));
+    VERIFY_CONTAINS(reportText(), QStringLiteral("Local models|") + percent(mean));
 }
 
 void TestOneMetric::presenterModeShowsIt()
 {
+    m_rig.window->setPage(Page::run);
     m_rig.window->setPresenterMode(true);
     const auto* presenter = m_rig.window->findChild<PresenterPage*>();
     QTRY_VERIFY(labelTexts(*presenter).contains(QStringLiteral("balanced accuracy\n") + percent(m_balanced)));

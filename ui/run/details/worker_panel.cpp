@@ -70,6 +70,9 @@ WorkerPanel::WorkerPanel(RunHistory* history, const WorkerTableModel* workers, Q
     column->addWidget(area);
     connect(m_crash, &QPushButton::clicked, this, &WorkerPanel::toggleCrash);
     connect(m_slow, &QPushButton::clicked, this, &WorkerPanel::toggleSlow);
+    const auto fitName = [this] { m_name->setFont(uiFont(16, true)); };
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, fitName);
+    fitName();
     onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
@@ -282,7 +285,6 @@ void WorkerPanel::toggleSlow()
 
 void WorkerPanel::retranslate()
 {
-    m_name->setFont(uiFont(16, true));
     for (int column = WorkerTableModel::Steps; column < WorkerTableModel::ColumnCount; ++column) {
         m_metricRows[column].title->setText(m_workers->headerData(column, Qt::Horizontal).toString());
         m_metricRows[column].title->setToolTip(
