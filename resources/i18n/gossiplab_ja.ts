@@ -8020,10 +8020,6 @@
         <translation>このPCで学生用の画面を開きます。入力した予想は、学生のものと同様に保存されます。</translation>
     </message>
     <message>
-        <source>Saves the setup, formula and questions as a PDF, with space for predictions, results and explanations.</source>
-        <translation>実験条件、数式、設問をPDFで保存します。予想、結果、考察の記入欄が付きます。</translation>
-    </message>
-    <message>
         <source>Answer key…</source>
         <translation>解答と解説…</translation>
     </message>
@@ -8036,10 +8032,6 @@
         <translation>フォルダーを選択…</translation>
     </message>
     <message>
-        <source>Chooses the folder for the predictions and updates the command above.</source>
-        <translation>予想の保存先を選びます。上のコマンドにも反映されます。</translation>
-    </message>
-    <message>
         <source>Tally predictions</source>
         <translation>予想を集計</translation>
     </message>
@@ -8048,7 +8040,15 @@
         <translation>設問ごとに学生の予想を表示します。このPCで実験を再実行し、結果が一致しないファイルは除外します。</translation>
     </message>
     <message>
-        <source>Stops the running experiments without saving anything.</source>
+        <source>Saves the setup, formula and questions as a PDF. It has space for predictions, results and explanations.</source>
+        <translation>実験条件、数式、設問をPDFで保存します。予想、結果、考察の記入欄が付きます。</translation>
+    </message>
+    <message>
+        <source>Chooses the folder for the predictions. The command above is updated to match.</source>
+        <translation>予想の保存先を選びます。上のコマンドにも反映されます。</translation>
+    </message>
+    <message>
+        <source>Stops the running experiments. Nothing is saved.</source>
         <translation>実行中の実験を中止します。何も保存しません。</translation>
     </message>
 </context>
@@ -10342,8 +10342,8 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>推奨の役割に戻す</translation>
     </message>
     <message>
-        <source>Discards your roles and pattern, and detects them again from the names.</source>
-        <translation>指定した役割とパターンを取り消し、名前から自動判別します。</translation>
+        <source>Discards your roles and pattern. The roles are detected again from the names.</source>
+        <translation>指定した役割とパターンを取り消します。役割は名前から自動判別します。</translation>
     </message>
 </context>
 <context>

@@ -234,7 +234,7 @@ void ImportLevels::refresh()
     setVisible(!roles.empty() || !proposedPattern.isEmpty() || !import.classPattern.empty());
     m_title->setText(tr("What the folders stand for"));
     m_reset->setText(tr("Use the suggested roles"));
-    m_reset->setWhatsThis(tr("Discards your roles and pattern, and detects them again from the names."));
+    m_reset->setWhatsThis(tr("Discards your roles and pattern. The roles are detected again from the names."));
     m_reset->setVisible(!import.levels.empty() || !import.classPattern.empty());
     while (m_rows.size() < roles.size()) {
         addRow();

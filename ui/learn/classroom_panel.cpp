@@ -354,16 +354,18 @@ void ClassroomPanel::retranslate()
           tr("Copies the command that opens the locked window. Run it on each student's PC."));
     press(m_try, tr("Try on this PC"),
           tr("Opens the locked window on this PC. Predictions made there are saved like a student's."));
-    press(m_worksheet, tr("Worksheet…"),
-          tr("Saves the setup, formula and questions as a PDF, with space for predictions, results and explanations."));
+    press(
+        m_worksheet, tr("Worksheet…"),
+        tr("Saves the setup, formula and questions as a PDF. It has space for predictions, results and explanations."));
     press(m_answers, tr("Answer key…"),
           tr("Runs every step with three seeds and saves the results and model answers as a PDF. This can take a "
              "minute."));
-    press(m_browse, tr("Choose folder…"), tr("Chooses the folder for the predictions and updates the command above."));
+    press(m_browse, tr("Choose folder…"),
+          tr("Chooses the folder for the predictions. The command above is updated to match."));
     press(m_collect, tr("Tally predictions"),
           tr("Shows what the class predicted for each question. The experiments are rerun on this PC, and files with "
              "different results are skipped."));
-    press(m_cancel, tr("Cancel"), tr("Stops the running experiments without saving anything."));
+    press(m_cancel, tr("Cancel"), tr("Stops the running experiments. Nothing is saved."));
     m_language->setCurrentIndex(m_language->findData(textInCurrentLanguage({{"en", "en"}, {"ja", "ja"}})));
     showStatus({});
     setLessons(m_lessons);

@@ -96,6 +96,9 @@ void TestRacePage::aMissedTargetLooksDifferentFromARunInProgress()
     QVERIFY(missed.seconds == 40.0);
     QVERIFY(missed.reached == 0);
     const gossip::RaceProgress reached = progressOf({laneOf("gosgd", LaneState::ended, 40.0, 9.0)});
+    gossip::Scenario simulated = small();
+    simulated.clock = gossip::Clock::simulated;
+    QCOMPARE(engineText(raceBars({missed, reached}, simulated).x.title), QStringLiteral("Simulated time [s]"));
     const gossip::report::Bar over = raceBars({missed, reached}, small()).bars.at(1);
     QVERIFY(!over.value);
     QCOMPARE(engineText(over.label), QStringLiteral("Target not reached in 40.0 s"));
@@ -203,7 +206,7 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
     QVERIFY(result);
     QVERIFY(result->isComplete);
     QCOMPARE(find<QLabel>(page, "raceHeadline")->text(), engineText(result->verdict.headline));
-    QVERIFY(find<QLabel>(page, "raceSettings")->text().contains(QStringLiteral("xchange probability p")));
+    QVERIFY(find<QLabel>(page, "raceSettings")->text().contains(QStringLiteral("gossip probability")));
     QCOMPARE(barsOf(page).size(), std::size_t(4));
 
     const QString png = m_folder.filePath(QStringLiteral("race.png")),
@@ -216,7 +219,8 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
     QFile svgFile(svg), csvFile(csv);
     QVERIFY(svgFile.open(QIODevice::ReadOnly));
     const QString drawing = QString::fromUtf8(svgFile.readAll());
-    QVERIFY(drawing.contains(QStringLiteral("Simulated time [s]")));
+    // No protocol reaches the target in two epochs, so the bars show accuracy instead of time.
+    QVERIFY(drawing.contains(QStringLiteral("Accuracy at the end of training")));
     QVERIFY(!drawing.contains(engineText(result->verdict.headline)));
     QVERIFY(csvFile.open(QIODevice::ReadOnly));
     const QList<QByteArray> rows = csvFile.readAll().trimmed().split('\n');

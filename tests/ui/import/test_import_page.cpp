@@ -186,9 +186,9 @@ void TestImportPage::aMissingFolderCanBeLocatedAgain()
 void TestImportPage::seriousWarningsComeFirst()
 {
     fake::UserDatasetSpec own;
-    own.concerns = {{DataWarning::Kind::smallClass, false, {"dent has only 10 pictures.", {}}, {}},
-                    {DataWarning::Kind::leak, true, {"2 pictures are in both parts.", {}}, {0, 4}},
-                    {DataWarning::Kind::nearCopies, false, {"2 pictures look alike.", {}}, {1, 2}}};
+    own.concerns = {{DataWarning::Kind::smallClass, false, {"dent has only 10 images", {}}, {}},
+                    {DataWarning::Kind::leak, true, {"2 images are in both parts", {}}, {0, 4}},
+                    {DataWarning::Kind::nearCopies, false, {"2 images look alike", {}}, {1, 2}}};
     m_rig.open(own);
     QVERIFY(m_rig.waitForInspection());
     const auto* concerns = m_rig.page->findChild<ImportWarnings*>();
@@ -202,7 +202,7 @@ void TestImportPage::seriousWarningsComeFirst()
         return seen;
     };
     QTRY_COMPARE(lines().size(), 4);  // The count includes the title.
-    QCOMPARE(lines().at(1), QStringLiteral("2 pictures are in both parts."));
+    QCOMPARE(lines().at(1), QStringLiteral("2 images are in both parts."));
     const QList<QPushButton*> shows = concerns->findChildren<QPushButton*>(QStringLiteral("importShow"));
     QCOMPARE(shows.size(), 2);
     shows.front()->click();
@@ -277,7 +277,7 @@ void TestImportPage::manyClassesBecomeTwo()
 void TestImportPage::whatIsLeftOutGoesIntoTheScenario()
 {
     fake::UserDatasetSpec own;
-    own.concerns = {{DataWarning::Kind::copies, false, {"Copies.", {}}, {3, 5}}};
+    own.concerns = {{DataWarning::Kind::copies, false, {"Copies", {}}, {3, 5}}};
     m_rig.open(own);
     QVERIFY(m_rig.waitForInspection());
     m_rig.page->findChild<ImportWarnings*>()->findChild<QPushButton*>(QStringLiteral("importShow"))->click();
@@ -416,8 +416,8 @@ void TestImportPage::noTextIsCutOff()
             (i % 2 ? "第二工場 外観検査 傷あり " : "surface without any visible defect ") + std::to_string(i), 20);
     }
     own.sites = {"A", "Plant of the very long name in the north"};
-    own.concerns = {{DataWarning::Kind::leak, true, {"2 pictures are in both parts.", {}}, {0, 4}},
-                    {DataWarning::Kind::unreadable, false, {"3 of 1,200 pictures could not be read.", {}}, {1, 2}}};
+    own.concerns = {{DataWarning::Kind::leak, true, {"2 images are in both parts", {}}, {0, 4}},
+                    {DataWarning::Kind::unreadable, false, {"3 of 1,200 images could not be read", {}}, {1, 2}}};
     m_rig.open(own);
     QVERIFY(m_rig.waitForInspection());
     for (const QSize size : {QSize(1108, 584), QSize(1208, 704), QSize(1848, 984)}) {

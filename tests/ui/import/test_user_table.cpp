@@ -184,7 +184,7 @@ void TestUserTable::rowsOfATableShowTheirValues()
     panel.setEvaluation(answers, data);
     const auto* rows = panel.findChild<QListWidget*>();
     QCOMPARE(rows->count(), 1);
-    QCOMPARE(rows->item(0)->text(), QStringLiteral("Row 17: 0 → 1, 75.0 % sure\nTorque 40.1, Type M"));
+    QCOMPARE(rows->item(0)->text(), QStringLiteral("Row 17: 0 → 1, confidence 75.0 %\nTorque 40.1, Type M"));
 }
 
 void TestUserTable::mergedClassesAreCalledByAllTheirMembers()

@@ -144,8 +144,8 @@ void TestReportFiles::theExportCommandWritesCharts()
     };
     const QString compared = exported(race, "race.svg");
     for (const char* text :
-         {"<svg", "Training loss", "Consensus distance", "95 % confidence interval", "GoSGD", "[s]"}) {
-        QVERIFY2(compared.contains(QLatin1String(text)), text);
+         {"<svg", "Training loss", "Consensus distance", "95\u00A0% confidence interval", "GoSGD", "[s]"}) {
+        QVERIFY2(compared.contains(QString::fromUtf8(text)), text);
     }
     QVERIFY(!compared.contains(QString::fromStdString(report::buildReport(race)->answer.at(0).str())));  // No verdict.
     QVERIFY(exported(race + "/runs/gosgd-1", "run.svg").contains("Training loss"));
@@ -221,7 +221,7 @@ void TestReportFiles::sixtyFourWorkersHaveRoom()
     if (!hasPdfToText()) {
         QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
     }
-    QVERIFY(textOf(pdf).contains(QStringLiteral("64 machines")));
+    QVERIFY(textOf(pdf).contains(QStringLiteral("64 workers")));
     QVERIFY(textOf(pdf).contains(QStringLiteral("Messages between workers")));
 }
 
