@@ -3,7 +3,7 @@
 //
 //   screenshots FOLDER [NAME]...      Works with QT_QPA_PLATFORM=offscreen and takes some minutes.
 //
-// NAME selects screenshots and may contain wildcards: "run-en-light-1280", "race*-1920", "*-ja-*". main() lists the
+// NAME selects screenshots and may contain wildcards: "run-en-light-1366", "race*-1920", "*-ja-*". main() lists the
 // views. screenshots.sh shrinks the images and copies them to resources/screenshots.
 
 #include "tests/bench/user_dataset.h"
@@ -49,7 +49,7 @@ constexpr int kPatienceMs = 600000;
 constexpr int kSettleMs = 350;   // The displayed metrics are updated four times a second.
 constexpr double kEpochs = 8.0;  // about 55 s of the run
 /// Logical px: 1920×1080 at 200 %, 1366×768 at 125 %, the smallest window, and larger screens at 100 %.
-const QList<QSize> kSizes{{960, 540}, {1092, 614}, {1180, 680}, {1280, 800}, {1920, 1080}, {3840, 2160}};
+const QList<QSize> kSizes{{960, 540}, {1092, 614}, {1180, 680}, {1366, 768}, {1920, 1080}, {3840, 2160}};
 
 class ScreenshotTaker {
 public:
@@ -178,22 +178,22 @@ void captureRunViews(MainWindow& window, ScreenshotTaker& camera)
     goTo(window, 25.0);
     window.actions().cut->trigger();
     goTo(window, 33.0);
-    camera.take(QStringLiteral("cut"), simple);
+    camera.take(QStringLiteral("partition"), simple);
     window.setPresenterMode(true);
     camera.take(QStringLiteral("presenter"), [&] { moveMouse(window); });
     window.setPresenterMode(false);
     window.actions().restore->trigger();
     tab(3)();
     goTo(window, 48.0);
-    camera.take(QStringLiteral("instruments"), tab(3));
+    camera.take(QStringLiteral("diagnostics"), tab(3));
     tab(0)();
     if (auto* look = window.findChild<QAbstractButton*>(QStringLiteral("look")); look->isVisible()) {
         look->click();
     }
     until([&] { return !window.findChild<WorkerEvaluationView*>()->isEvaluating(); });
-    camera.take(QStringLiteral("lens"), tab(0));
+    camera.take(QStringLiteral("worker"), tab(0));
     window.runPage().history()->lookBack(31.0);
-    camera.take(QStringLiteral("look-back"), simple);
+    camera.take(QStringLiteral("rewind"), simple);
     window.runPage().history()->backToLive();
     window.workspace().run()->setPace(0.0);
     until([&] { return window.workspace().run()->phase() == RunSession::Phase::ended; });
@@ -225,8 +225,8 @@ void captureRaceViews(MainWindow& window, ScreenshotTaker& camera)
     until([&] { return page->race().isActive(); });
     until([&] { return !page->race().isActive(); });
     auto* tabs = page->findChild<QTabWidget*>(QStringLiteral("raceTabs"));
-    camera.take(QStringLiteral("race"), [&] { tabs->setCurrentIndex(0); });
-    camera.take(QStringLiteral("race-curves"), [&] { tabs->setCurrentIndex(1); });
+    camera.take(QStringLiteral("compare"), [&] { tabs->setCurrentIndex(0); });
+    camera.take(QStringLiteral("compare-curves"), [&] { tabs->setCurrentIndex(1); });
 }
 
 /// Captures the previews of some augmentation settings, then undoes them so that the run uses the proposed settings.
@@ -236,7 +236,7 @@ void captureAugmentationViews(MainWindow& window, ScreenshotTaker& camera)
     const auto field = [page](const char* path) { return page->findChild<FieldEditor*>(QLatin1String(path)); };
     qobject_cast<QAbstractButton*>(field("training.augment.quarter_turns")->editor())->click();
     field("training.augment.brightness")->enterText(QStringLiteral("20"));
-    camera.take(QStringLiteral("variations"), [&] {
+    camera.take(QStringLiteral("augmentation"), [&] {
         QWidget* last = field("training.augment.contrast");
         for (QWidget* up = last->parentWidget(); up != nullptr; up = up->parentWidget()) {
             if (auto* area = qobject_cast<QScrollArea*>(up)) {
@@ -286,7 +286,7 @@ void captureUserDatasetViews(MainWindow& window, ScreenshotTaker& camera)
         captureStudyViews(window, camera);
     }
     window.findChild<QPushButton*>(QStringLiteral("importNearCopies"))->click();
-    camera.take(QStringLiteral("near-copies"));
+    camera.take(QStringLiteral("near-duplicates"));
     if (!camera.wantsAny({QStringLiteral("inspection"), QStringLiteral("mistakes"), QStringLiteral("try")})) {
         return;
     }
@@ -312,12 +312,12 @@ int main(int argc, char** argv)
     BenchApplication stage(argc, argv);
     const QStringList arguments = QApplication::arguments();
     if (arguments.size() < 2 || !QDir().mkpath(arguments[1])) {
-        std::fprintf(stderr, "usage: screenshots FOLDER [PICTURE]...\n");
+        std::fprintf(stderr, "usage: screenshots FOLDER [NAME]...\n");
         return 2;
     }
     MainWindow window(stage.language);
     window.openAtStart({});
-    window.resize(1280, 800);
+    window.resize(1366, 768);
     window.show();
     ScreenshotTaker camera(stage, window, arguments[1], arguments.mid(2));
     QTest::qWait(kSettleMs);
@@ -327,17 +327,17 @@ int main(int argc, char** argv)
     if (camera.wantsAny({QStringLiteral("learn"), QStringLiteral("lesson")})) {
         captureLessonViews(window, camera);
     }
-    if (camera.wantsAny({QStringLiteral("run"), QStringLiteral("cut"), QStringLiteral("presenter"),
-                         QStringLiteral("instruments"), QStringLiteral("lens"), QStringLiteral("look-back"),
+    if (camera.wantsAny({QStringLiteral("run"), QStringLiteral("partition"), QStringLiteral("presenter"),
+                         QStringLiteral("diagnostics"), QStringLiteral("worker"), QStringLiteral("rewind"),
                          QStringLiteral("results")})) {
         captureRunViews(window, camera);
     }
-    if (camera.wantsAny({QStringLiteral("race"), QStringLiteral("race-curves")})) {
+    if (camera.wantsAny({QStringLiteral("compare"), QStringLiteral("compare-curves")})) {
         captureRaceViews(window, camera);
     }
     if (camera.wantsAny(kStudyViews) ||
-        camera.wantsAny({QStringLiteral("import-table"), QStringLiteral("import"), QStringLiteral("variations"),
-                         QStringLiteral("near-copies"), QStringLiteral("inspection"), QStringLiteral("mistakes"),
+        camera.wantsAny({QStringLiteral("import-table"), QStringLiteral("import"), QStringLiteral("augmentation"),
+                         QStringLiteral("near-duplicates"), QStringLiteral("inspection"), QStringLiteral("mistakes"),
                          QStringLiteral("try")})) {
         captureUserDatasetViews(window, camera);
     }

@@ -1,8 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Takes the pictures that lie in resources/screenshots anew.
-#   tests/bench/screenshots.sh BUILD_FOLDER [PICTURE]...      PICTURE: these instead, as "cut-en-dark-1280"
-# Needs pngquant. Takes some minutes: a real run.
+# Retakes the screenshots in resources/screenshots, or takes those that are named, such as "run-en-dark-1366".
+#   tests/bench/screenshots.sh BUILD_FOLDER [NAME]...
+# It needs pngquant, and takes some minutes because the runs are real.
 set -eu
 build=$1
 shift
@@ -11,6 +11,6 @@ root=$(cd "$(dirname "$0")/../.." && pwd)
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 QT_QPA_PLATFORM=offscreen "$build/bin/screenshots" "$folder" "$@"
-for picture in "$folder"/*.png; do
-    pngquant --quiet --nofs --speed 3 --strip 24 --output "$root/resources/screenshots/$(basename "$picture")" --force "$picture"
+for image in "$folder"/*.png; do
+    pngquant --quiet --nofs --speed 3 --strip 24 --output "$root/resources/screenshots/$(basename "$image")" --force "$image"
 done

@@ -153,7 +153,7 @@ void TestCli::badInputIsOneSentenceAndExitTwo_data()
     QTest::newRow("gap of protocols") << QStringList{"list", "protocols", "--workers", "8"}
                                       << "--workers applies only to list topologies";
     QTest::newRow("gap for nobody") << QStringList{"list", "topologies", "--workers", "0"} << "--workers";
-    QTest::newRow("negative seed") << QStringList{"run", "small.json", "--seed", "-1"} << "seed: -1 is out of range";
+    QTest::newRow("negative seed") << QStringList{"run", "small.json", "--seed", "-1"} << "seed: -1 is not allowed";
     QTest::newRow("seed of letters") << QStringList{"run", "small.json", "--seed", "x"} << "--seed";
     QTest::newRow("threads of a half") << QStringList{"run", "small.json", "--threads", "1.5"}
                                        << "--threads: 1.5 is not allowed; expected an integer from 1 to 1024";

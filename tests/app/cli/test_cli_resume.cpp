@@ -419,7 +419,7 @@ void TestCliResume::dataThatMovedAreFoundAndOthersRefused()
                             QStringLiteral("stop.steps=800")};
     const Ended refused = run(again + place("others"));
     QCOMPARE(refused.code, 2);
-    QVERIFY2(refused.err.contains(QLatin1String("its training data were 40 (CRC ")), qPrintable(refused.err));
+    QVERIFY2(refused.err.contains(QLatin1String("training data: 40 (CRC ")), qPrintable(refused.err));
     const Ended resumed = run(again + place("there"));
     QVERIFY2(resumed.code == 0, qPrintable(resumed.err));
     QCOMPARE(rowsOf(at(QStringLiteral("run/metrics.csv"))).last()[1].toInt(), 800);
@@ -441,10 +441,10 @@ void TestCliResume::aFailedResumeGivesOneErrorAndExitTwo_data()
                                    << QStringLiteral("no checkpoint");
     QTest::newRow("other seed") << QStringList{QStringLiteral("run"), resume, QStringLiteral("--seed"),
                                                QStringLiteral("99")}
-                                << QStringLiteral("another seed");
+                                << "used a different seed";
     QTest::newRow("other rate") << QStringList{QStringLiteral("run"), resume, QStringLiteral("--set"),
                                                QStringLiteral("training.learning_rate=0.5")}
-                                << QStringLiteral("another training.learning_rate");
+                                << "used a different training.learning_rate";
     QTest::newRow("damaged") << QStringList{QStringLiteral("damaged"), resume} << QStringLiteral("damaged");
     QTest::newRow("torn") << QStringList{QStringLiteral("torn"), resume} << QStringLiteral("damaged");
     QTest::newRow("other version") << QStringList{QStringLiteral("newer"), resume}

@@ -297,7 +297,7 @@ void TestLabels::labelsAreRead_data()
             list("l.csv", "file,label\n", "C:\\x\\a\\#.pgm,OK\nC:\\x\\b\\#.pgm,NG\n", 6),
         two);
     row("a name that fits two files", flat + images("old/p#.pgm", 2) + plain, "NG 5, OK* 5",
-        "! Rows of the list that match several files and are left out: 2");
+        "! Rows of the list that match several files are left out: 2");
     row("a missing file has a namesake",
         flat + list("l.csv", "file,label\ngone/p0.pgm,NG\n", "images/p#.pgm,{OK|NG}\n", 12), two,
         "! Listed files that were not found: 1");

@@ -496,7 +496,7 @@ void TestPartition::impossiblePartitionsAreRejected()
     QVERIFY(failure(scenario, 8).contains(QStringLiteral("class 10 does not exist")));
     scenario = twoSites(1);
     scenario.dataset.partition.classes[1].first = "C";
-    QVERIFY(failure(scenario, 8).contains(QStringLiteral("no group \"C\"")));
+    QVERIFY(failure(scenario, 8).contains(QStringLiteral("site \"C\" is not in")));
     scenario = twoSites(1);
     scenario.workers.groups[0].second = {0, 1, 2};
     scenario.workers.names = {"a", "b", "c", "lonely", "e", "f", "g", "h"};

@@ -215,7 +215,7 @@ void TestRun::aChangedNumberOfATableIsAnotherDataSet()
     changed->train.values[7] += 0.01F;
     const auto refused = Run::start(longer, changed, {.folder = folder, .resume = true});
     QVERIFY(!refused);
-    QVERIFY2(refused.error().str().find("its training data were 600 (CRC ") != std::string::npos,
+    QVERIFY2(refused.error().str().find("training data: 600 (CRC ") != std::string::npos,
              refused.error().str().c_str());
     const auto resumed = Run::start(longer, someTable(), {.folder = folder, .resume = true});
     QVERIFY2(resumed, resumed ? "" : resumed.error().str().c_str());

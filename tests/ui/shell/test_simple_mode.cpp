@@ -28,7 +28,7 @@ constexpr int kPatienceMs = 60000;
 constexpr int kDemoPatienceMs = 1800000;  // Enough for a build with sanitizers.
 constexpr QSize kLaptopWindow(1366, 700);
 /// In the order of Page. The run bar counts for every page that shows it.
-constexpr std::array<qsizetype, kPageCount> kMaxControls = {8, 17, 6, 14, 15, 18, 24};
+constexpr std::array<qsizetype, kPageCount> kMaxControls = {4, 15, 2, 9, 7, 14, 13};
 
 /// Returns the visible controls of the window, without the page rail and the menus. A tab widget stands for its bar.
 QList<const QWidget*> visibleControls(const MainWindow& window)
