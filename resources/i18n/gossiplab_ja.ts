@@ -12989,10 +12989,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>切断したまま終了したため、結果は個別モデルの平均です。以下の分析、誤判定の費用、エクスポートは、全PCのモデルを平均できたと仮定したものです。</translation>
     </message>
     <message>
-        <source>The run ended with workers disconnected, so there is no averaged model and the result is the mean over their separate models. To get an averaged model, reconnect before the run ends.</source>
-        <translation>切断したまま終了したため共同モデルはなく、結果は個別モデルの平均です。再接続してから終了すると、共同モデルが作成されます。</translation>
-    </message>
-    <message>
         <source>simulated time</source>
         <translation>シミュレーション時間</translation>
     </message>
@@ -13003,6 +12999,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Lowest %1</source>
         <translation>最低%1</translation>
+    </message>
+    <message>
+        <source>The run ended with workers disconnected, so there is no averaged model and the result is the mean over their separate models. To get an averaged model, reconnect before the run ends. An exported model is only a hypothetical average of all workers and may be much less accurate.</source>
+        <translation>切断したまま終了したため共同モデルはなく、結果は個別モデルの平均です。再接続してから終了すると、共同モデルが作成されます。エクスポートされるのは全PCのモデルを仮に平均したもので、正解率が大きく下がることがあります。</translation>
     </message>
 </context>
 <context>
@@ -13662,7 +13662,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Cancel</source>
-        <translation>キャンセル</translation>
+        <translation>中断</translation>
     </message>
     <message>
         <source>Stops the study. What has been trained is kept, and you can resume later.</source>
@@ -13765,6 +13765,11 @@ Past faults cannot be edited.</source>
     <message>
         <source>Recommended</source>
         <translation>推奨</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <comment>ends a sentence</comment>
+        <translation>%1。</translation>
     </message>
 </context>
 <context>

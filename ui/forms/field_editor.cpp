@@ -86,8 +86,15 @@ protected:
         initStyleOption(&option);
         painter.drawComplexControl(QStyle::CC_ComboBox, option);
         const QRect field = style()->subControlRect(QStyle::CC_ComboBox, &option, QStyle::SC_ComboBoxEditField, this);
-        const QString whole = currentIndex() < 0 ? placeholderText() : option.currentText;
-        option.currentText = option.fontMetrics.elidedText(whole, Qt::ElideRight, field.width() - 2);
+        QString text = currentIndex() < 0 ? placeholderText() : option.currentText;
+        if (option.fontMetrics.horizontalAdvance(text) > field.width() - 2) {
+            // The remark in parentheses goes first, unless it is what tells two choices apart.
+            const QString name = text.section(u'(', 0, 0).section(u'\uFF08', 0, 0).trimmed();
+            if (model()->match(model()->index(0, 0), Qt::DisplayRole, name, 2, Qt::MatchStartsWith).size() == 1) {
+                text = name;
+            }
+        }
+        option.currentText = option.fontMetrics.elidedText(text, Qt::ElideRight, field.width() - 2);
         painter.drawControl(QStyle::CE_ComboBoxLabel, option);
     }
     void wheelEvent(QWheelEvent* event) override

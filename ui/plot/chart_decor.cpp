@@ -121,11 +121,14 @@ void ChartDecor::drawTitle(const QString& quantity, const QString& clock)
     m_painter.setFont(bold);
     m_painter.setPen(theme().ink);
     m_painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter, quantity);
-    const QRectF rest = line.adjusted(QFontMetricsF(bold).horizontalAdvance(quantity) + 20 * scale, 0, 0, 0);
+    const QRectF rest = line.adjusted(QFontMetricsF(bold).horizontalAdvance(quantity) + 10 * scale, 0, 0, 0);
     m_painter.setFont(chartFont(kChartLabelFontPx, scale));
     m_painter.setPen(theme().muted);
     const QFontMetricsF metrics(m_painter.font());
-    m_painter.drawText(rest, Qt::AlignLeft | Qt::AlignVCenter, metrics.elidedText(clock, Qt::ElideRight, rest.width()));
+    // A note that does not fit is left out, so that the unit of the axis stays readable.
+    const QString text =
+        metrics.horizontalAdvance(clock) <= rest.width() ? clock : clock.section(QStringLiteral(" · "), 0, 0);
+    m_painter.drawText(rest, Qt::AlignLeft | Qt::AlignVCenter, metrics.elidedText(text, Qt::ElideRight, rest.width()));
 }
 
 void ChartDecor::drawTitleWithLegend(const QString& quantity, const std::vector<EndLabel>& labels)

@@ -187,6 +187,7 @@ QWidget* ResultsPage::makeContentPage()
 QWidget* ResultsPage::makeMetricCards()
 {
     auto* box = new QWidget(this);
+    box->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);  // It stays at the top when the tabs are hidden.
     auto* row = new QHBoxLayout(box);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(8);
@@ -369,8 +370,8 @@ void ResultsPage::showMetrics()
             ? tr("The run ended with workers disconnected, so the result is the mean over their separate models. "
                  "The analysis, the cost of errors and the export below use a hypothetical average of all workers.")
             : tr("The run ended with workers disconnected, so there is no averaged model and the result is the mean "
-                 "over "
-                 "their separate models. To get an averaged model, reconnect before the run ends."));
+                 "over their separate models. To get an averaged model, reconnect before the run ends. An exported "
+                 "model is only a hypothetical average of all workers and may be much less accurate."));
     const bool isPartitioned = m_run->isActive() ? m_facts.components.size() > 1 : !m_facts.averagedModelAttainable;
     m_partitionWarning->setVisible(isPartitioned && scenario.workload == gossip::Workload::training);
     if (const gossip::Summary* summary = m_run->summary(); summary != nullptr && summary->evaluatedWorker) {

@@ -37,7 +37,10 @@ QString joinedSentences(const std::vector<gossip::LocalizedText>& sentences, con
 {
     QStringList texts;
     for (const gossip::LocalizedText& sentence : sentences) {
-        texts << engineText(sentence);
+        // The warnings about the data come without a final period.
+        const QString text = engineText(sentence);
+        const bool isClosed = text.endsWith(u'.') || text.endsWith(u'\u3002');
+        texts << (isClosed ? text : StudySheet::tr("%1.", "ends a sentence").arg(text));
     }
     return texts.join(separator);
 }

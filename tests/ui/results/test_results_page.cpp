@@ -466,6 +466,7 @@ void TestResultsPage::simpleModeDoesNotAnalyzeAModelThatNoWorkerHas()
     m_page->setAdvanced(false);
     QVERIFY(!tabs->isVisible());
     QVERIFY(allTexts(*m_page).contains(QStringLiteral("there is no averaged model")));
+    QVERIFY(allTexts(*m_page).contains(QStringLiteral("An exported model is only a hypothetical average")));
 
     open({"stop.epochs=1"});
     runToTheEnd();
