@@ -210,7 +210,7 @@ void LessonBar::connectWorkspace()
         if (!m_firstMetrics && !update.delta.records.empty()) {
             m_firstMetrics = update.delta.records.front().metrics;
         }
-        if (m_lesson && step().observesMeanError() && !update.delta.records.empty()) {
+        if (m_lesson && !update.delta.records.empty()) {
             m_latestRecord = update.delta.records.back();
             refreshFormula();
         }
@@ -455,8 +455,9 @@ QString LessonBar::notesHtml() const
 {
     QString html;
     const auto add = [&html](const gossip::LessonText& text) {
+        const QString gap(4, u' ');  // Separates the parts of a formula.
         if (const QString paragraph = textInCurrentLanguage(text); !paragraph.isEmpty()) {
-            html += QStringLiteral("<p>%1</p>").arg(paragraph.toHtmlEscaped());
+            html += QStringLiteral("<p>%1</p>").arg(paragraph.toHtmlEscaped().replace(gap, QStringLiteral("<br>")));
         }
     };
     if (offersModelAnswer()) {
@@ -505,7 +506,17 @@ void LessonBar::refreshFormula()
 {
     m_formula->setFont(fontOfSize(14));
     m_formula->setFixedHeight(m_formula->fontMetrics().lineSpacing() + 4);  // Symbols may come from a taller font.
-    m_formula->setText(m_latestRecord ? meanAndWeightsText() : textInCurrentLanguage(lesson().formula));
+    QString text = textInCurrentLanguage(lesson().formula);
+    if (m_latestRecord && step().observesMeanError()) {
+        text = meanAndWeightsText();
+    } else if (m_latestRecord && step().observed == "differences_left") {
+        const double initial = m_firstMetrics->consensusDistance.value_or(0.0);
+        if (const std::optional<double> now = m_latestRecord->metrics.consensusDistance; now && initial > 0.0) {
+            const QString left = QString::fromStdString(gossip::formatLessonValue(step().observed, *now / initial));
+            text += QString(8, u' ') + tr("Distance remaining: %1").arg(withLocalPercentSigns(left));
+        }
+    }
+    m_formula->setText(text);
     m_notes->setFont(fontOfSize(13));
     m_notes->setFixedHeight(m_formula->height());
     m_notes->setVisible(!notesHtml().isEmpty());

@@ -99,7 +99,7 @@ private:
     bool m_isResultShown = false;   ///< The run is over, and guess and result are shown together.
     bool m_userIntervened = false;  ///< The user interfered with the run, so the explanation may not apply.
     std::optional<gossip::MetricsRow> m_firstMetrics;
-    std::optional<gossip::Record> m_latestRecord;  ///< Of this step's run, if the step observes the error of the mean.
+    std::optional<gossip::Record> m_latestRecord;  ///< Of this step's run.
     gossip::LessonMetrics m_metrics;               ///< Metrics of the finished run.
     gossip::LessonMetrics m_observed;              ///< The value observed in each step of the lesson so far.
     std::optional<double> m_measured;              ///< Nullopt if nothing was measured.

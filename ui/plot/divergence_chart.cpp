@@ -49,6 +49,11 @@ void DivergenceChart::predict(const gossip::MetricsRow& row)
     }
 }
 
+QStringList DivergenceChart::labelsToReserve() const
+{
+    return {m_predicted.label};
+}
+
 QString DivergenceChart::title() const
 {
     return scenario().workload == gossip::Workload::training ? tr("Parameter divergence") : tr("Consensus distance");

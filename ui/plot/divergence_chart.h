@@ -20,6 +20,7 @@ protected:
     [[nodiscard]] QString note() const override;
     [[nodiscard]] QString emptyText() const override;
     [[nodiscard]] QString valueText(double value) const override;
+    [[nodiscard]] QStringList labelsToReserve() const override;
 
 private:
     void predict(const gossip::MetricsRow& row);

@@ -218,9 +218,13 @@ QString MetricCards::targetNote() const
         return {};
     }
     const QString target = compactPercentText(m_facts.targetAccuracy);
-    const QString reached = m_facts.targetReachedS ? timeText(*m_facts.targetReachedS) : QString();
-    return tr("Target %1").arg(target) +
-           (reached.isEmpty() ? QString() : QLatin1Char('\n') + tr("reached at %1").arg(reached));
+    const QString note = tr("Target %1").arg(target);
+    if (!m_facts.targetReachedS) {
+        return note;
+    }
+    const double timeS = *m_facts.targetReachedS;  // Rounded as in the lessons, which quote it.
+    return note + u'\n' +
+           (timeS < 60.0 ? tr("reached at %1 s").arg(fixedText(timeS, 1)) : tr("reached at %1").arg(clockText(timeS)));
 }
 
 void MetricCards::showAccuracy()

@@ -59,11 +59,13 @@ void InitialValueBars::showValues()
     for (int worker = 0; worker < workerCount(); ++worker) {
         const double value = m_values[std::size_t(worker)];
         chart.x.ticks.push_back({double(worker), {"%1", {m_scenario.workerName(worker)}}});
+        // The map shows all values; here the line of the mean would run through them.
+        const bool isDragged = m_dragging && worker == currentItem();
         chart.marks.push_back({.x = double(worker),
                                .y = value,
                                .shape = report::Mark::Shape::column,
                                .heat = m_colors.fraction(value),
-                               .label = literalText(numberText(value)),
+                               .label = isDragged ? literalText(numberText(value)) : gossip::LocalizedText(),
                                .item = worker});
     }
     setFigure(std::move(chart));

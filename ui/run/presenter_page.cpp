@@ -43,6 +43,7 @@ constexpr int kButtonPadding = 11;  // Space above and below a button's text, in
 constexpr int kButtonMargin = 30;   // Space on either side of a button's text, in px.
 constexpr QSize kReferenceScreenSize(1920, 1080);
 constexpr double kMinScreenScale = 0.6;
+constexpr double kScaleBelowLesson = 0.6;
 
 /// Returns the factor that enlarges a view until its smallest text has the size kPresenterTextPx.
 double legibleViewScale(int smallestTextPx)
@@ -56,6 +57,12 @@ double screenScale(QSize size)
 {
     return std::max(kMinScreenScale, std::min(double(size.width()) / kReferenceScreenSize.width(),
                                               double(size.height()) / kReferenceScreenSize.height()));
+}
+
+/// The bar of a lesson takes so much height that the metrics, the map and the chart must shrink to show their values.
+double contentScale(QSize size, const QWidget* lessonBar)
+{
+    return screenScale(size) * (lessonBar == nullptr || lessonBar->isHidden() ? 1.0 : kScaleBelowLesson);
 }
 
 QString joinIntoOneLine(QString text)
@@ -237,6 +244,7 @@ void PresenterPage::enter()
     }
     m_body->addWidget(m_page->map(), kMapStretch);
     m_body->addWidget(m_page->mainView(), kChartStretch);
+    scaleTexts();
     scaleViews();
     m_page->map()->show();
     m_page->mainView()->show();
@@ -248,7 +256,7 @@ void PresenterPage::enter()
 /// Scales all labels with the page size, keeping their proportions.
 void PresenterPage::scaleTexts()
 {
-    const double share = screenScale(size());
+    const double share = contentScale(size(), m_page->topBar());
     m_statusLabel->setScale(share);
     for (const MetricLabels& labels : m_metrics) {
         for (FitLabel* label : {labels.title, labels.value, labels.note}) {
@@ -259,7 +267,7 @@ void PresenterPage::scaleTexts()
 
 void PresenterPage::scaleViews()
 {
-    const double share = screenScale(size());
+    const double share = contentScale(size(), m_page->topBar());
     m_page->map()->setScale(share * legibleViewScale(kMinMapTextPx));
     m_page->setMainScale(share * legibleViewScale(kMinChartTextPx), share * kChartLineScale / textScale());
 }
@@ -283,6 +291,8 @@ bool PresenterPage::eventFilter(QObject* watched, QEvent* event)
     }
     if (watched == m_page->topBar() &&
         (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)) {
+        scaleTexts();
+        scaleViews();
         refresh();
     }
     return QWidget::eventFilter(watched, event);

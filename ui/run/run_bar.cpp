@@ -298,7 +298,7 @@ QString RunBar::remainingTimeText()
     if (!m_shownLeftS) {
         return {};
     }
-    const double stepS = *m_shownLeftS > 180.0 ? 60.0 : *m_shownLeftS > 30.0 ? 15.0 : 5.0;
+    const double stepS = *m_shownLeftS > 180.0 ? 60.0 : *m_shownLeftS > 30.0 ? 15.0 : *m_shownLeftS > 10.0 ? 5.0 : 1.0;
     const int seconds = int(stepS * std::ceil(*m_shownLeftS / stepS));
     return seconds > 180 ? tr(" · done in about %1 min").arg(seconds / 60) : tr(" · done in about %1 s").arg(seconds);
 }

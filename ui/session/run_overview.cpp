@@ -91,6 +91,9 @@ void RunOverviewTracker::finish(const gossip::Scenario& scenario, const gossip::
     m_facts.result = gossip::finalScore(scenario, summary);
     m_facts.hasNotLearned = summary.hasWarning(gossip::RunWarning::notLearned);
     m_facts.extraBytes = summary.extraTransfer.bytes;
+    if (summary.timeToTargetS) {  // Includes the final averaging, as the results and the lessons do.
+        m_facts.targetReachedS = summary.timeToTargetS;
+    }
 }
 
 void applyRecord(const gossip::Record& record, RunOverview& facts)

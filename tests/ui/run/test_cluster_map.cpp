@@ -51,6 +51,7 @@ private Q_SLOTS:
     void workersNeverOverlapAndStayInside();
     void groupsStandApart();
     void threeSitesFormATriangle();
+    void aRingLeavesSpaceForItsLinks();
     void onlyTheUsersSelectionHasARing();
     void wallSeparatesAndMixedPartsHaveNone();
     void statesDifferWithoutColor();
@@ -144,6 +145,12 @@ void TestClusterMap::threeSitesFormATriangle()
             QVERIFY(QLineF(at[i], (at[(i + 1) % 3] + at[(i + 2) % 3]) / 2.0).length() > 100.0);
         }
     }
+}
+
+void TestClusterMap::aRingLeavesSpaceForItsLinks()
+{
+    const MapLayout layout = layOutMap({16, false, {}}, QRectF(0, 0, 400, 250), 24.0);
+    QVERIFY(QLineF(layout.centers[0], layout.centers[1]).length() > 2.8 * layout.radius);
 }
 
 void TestClusterMap::onlyTheUsersSelectionHasARing()

@@ -115,6 +115,7 @@ void ClusterMap::setTopology(const gossip::TopologySpec& topology)
     }
     m_scenario.topology = topology;
     m_links.setScenario(m_scenario);
+    layOut();  // A star has its own layout.
     updateWalls();
     updateLinks();
 }
@@ -292,8 +293,17 @@ void ClusterMap::layOut()
     // Other arrangements and moved nodes may leave no space for the frames.
     const bool namedByFrames = !server && m_placement.arrangement() == MapArrangement::automatic &&
                                m_placement.movedNodes().empty() && sitesNameTheWorkers(m_scenario);
-    m_layout = layOutMap({m_scenario.workers.count, server, m_scenario.groupOfWorker(), m_placement.arrangement()},
-                         area, namedByFrames ? 0.0 : kNameHeight);
+    const int workers = m_scenario.workers.count;
+    if (m_links.hasTopology() && m_scenario.topology.id == "star" && m_scenario.workers.groups.empty() &&
+        m_placement.arrangement() == MapArrangement::automatic && workers > 3 &&
+        workers <= MapLayout::kMaxDetailedWorkers) {
+        // The hub, which is worker 0, takes the place that a server would have.
+        m_layout = layOutMap({workers - 1, true, {}, MapArrangement::ring}, area, kNameHeight);
+        std::rotate(m_layout.centers.rbegin(), m_layout.centers.rbegin() + 1, m_layout.centers.rend());
+    } else {
+        m_layout = layOutMap({workers, server, m_scenario.groupOfWorker(), m_placement.arrangement()}, area,
+                             namedByFrames ? 0.0 : kNameHeight);
+    }
     for (const auto& [node, share] : m_placement.movedNodes()) {
         if (std::size_t(node) >= m_layout.centers.size()) {
             continue;

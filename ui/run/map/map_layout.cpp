@@ -24,7 +24,8 @@ constexpr double kFrameMargin = MapLayout::kRingMargin + 2.0;
 // Small cells need no full ring margin: only one node at a time has a ring.
 constexpr double kSmallCellMarginFraction = 0.14;
 constexpr double kMinNamedRadius = 13.0;
-constexpr double kNameGap = 6.0;  // px between names
+constexpr double kNameGap = 6.0;         // px between names
+constexpr double kMinRingSpacing = 2.9;  // Between the centers of neighbors, in radii, so that their link is visible.
 
 struct NodeGrid {
     int columns = 1;
@@ -155,6 +156,10 @@ MapLayout layOutRing(const MapContent& content, const QRectF& bounds, double nam
         }
         auto centers = ovalCenters(content.workers, middle, bounds.width() / 2.0 - reach,
                                    (bounds.height() - nameHeight) / 2.0 - reach);
+        if (content.workers > 2 && content.workers <= MapLayout::kMaxDetailedWorkers && radius > kMinNamedRadius &&
+            QLineF(centers[0], centers[1]).length() < kMinRingSpacing * radius) {
+            return std::vector<QPointF>();
+        }
         if (content.server) {
             centers.push_back(middle);
         }
