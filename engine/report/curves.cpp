@@ -20,6 +20,7 @@ namespace {
 
 constexpr double kDivergedPeakRatio = 20.0;   // Of the peak of a line to the next lower peak.
 constexpr double kSqueezedLengthRatio = 5.0;  // Of the longest to the shortest line.
+constexpr double kZoomedAccuracy = 0.6;
 
 std::vector<Point> seedCurve(const std::vector<CurvePoint>& run, CurveMetric metric, CurveAxis axis)
 {
@@ -49,7 +50,8 @@ Axis curveAxisOf(const CurveSet& curves, CurveAxis axis)
     return {.title = {titles[std::size_t(axis)], {}}, .isBytes = axis == CurveAxis::traffic};
 }
 
-/// The first line of a protocol has that protocol's style. Further lines get a style that is still free.
+/// The first line of a protocol has that protocol's style. Further lines get a style that is still free. Protocols of
+/// one family share a color only if there are more lines than colors.
 void styleCurves(const std::vector<CurveGroup>& groups, std::vector<Line>& lines)
 {
     constexpr std::array kColors{ColorRole::gossip,   ColorRole::allReduce, ColorRole::server,
@@ -57,13 +59,23 @@ void styleCurves(const std::vector<CurveGroup>& groups, std::vector<Line>& lines
     std::set<std::string> protocols;
     std::set<ColorRole> taken;
     std::vector<Line*> repeated;
+    std::vector<Line*> related;
     for (std::size_t i = 0; i < groups.size(); ++i) {
         lines[i].colorRole = colorRoleOf(groups[i].protocol);
         lines[i].dashes = dashPatternOf(groups[i].protocol);
-        taken.insert(lines[i].colorRole);
+        const bool isNewColor = taken.insert(lines[i].colorRole).second;
         if (!protocols.insert(groups[i].protocol).second) {
             repeated.push_back(&lines[i]);
+        } else if (!isNewColor && groups.size() <= kColors.size()) {
+            related.push_back(&lines[i]);
         }
+    }
+    const auto giveFreeColor = [&](Line& line) {
+        line.colorRole = *std::ranges::find_if(kColors, [&taken](ColorRole color) { return !taken.contains(color); });
+        taken.insert(line.colorRole);
+    };
+    for (Line* line : related) {
+        giveFreeColor(*line);
     }
     std::vector<double> dashes;
     for (Line* line : repeated) {
@@ -71,9 +83,8 @@ void styleCurves(const std::vector<CurveGroup>& groups, std::vector<Line>& lines
             taken.clear();
             dashes = {4, 2, 1, 2, 1, 2};
         }
-        line->colorRole = *std::ranges::find_if(kColors, [&taken](ColorRole color) { return !taken.contains(color); });
+        giveFreeColor(*line);
         line->dashes = dashes;
-        taken.insert(line->colorRole);
     }
 }
 
@@ -106,6 +117,28 @@ std::optional<double> divergedAxisLimit(const std::vector<Line>& lines, CurveMet
         return lower > 0.0 && higher > kDivergedPeakRatio * lower;
     });
     return last == peaks.end() ? std::nullopt : std::optional(1.5 * *last);
+}
+
+/// If all accuracies but those of the untrained models are high, leaves these out and starts the y axis just below the
+/// rest. The differences would otherwise be too small to see.
+void zoomToTrainedModels(LineFigure& figure)
+{
+    std::vector<Line> lines = figure.lines;
+    double lowest = figure.targetLine ? figure.targetLine->at : 1.0;
+    bool hasUntrained = false;
+    for (Line& line : lines) {
+        if (line.points.size() > 2 && line.points.front().x <= 0.0) {
+            line.points.erase(line.points.begin());
+            hasUntrained = true;
+        }
+        for (const Point& point : line.points) {
+            lowest = std::min(lowest, point.y);
+        }
+    }
+    if (hasUntrained && lowest > kZoomedAccuracy) {
+        figure.lines = std::move(lines);
+        figure.y.minimum = (std::ceil(10.0 * lowest) - 1.0) / 10.0;
+    }
 }
 
 }  // namespace
@@ -180,7 +213,9 @@ LineFigure curveFigure(const CurveSet& curves, CurveMetric metric, CurveAxis axi
     if (metric == CurveMetric::accuracy && curves.targetAccuracy > 0.0) {
         figure.targetLine = {targetAccuracyLabel(curves.targetAccuracy), curves.targetAccuracy};
     }
-    if (metric != CurveMetric::accuracy) {
+    if (metric == CurveMetric::accuracy) {
+        zoomToTrainedModels(figure);
+    } else {
         figure.y.maximum = divergedAxisLimit(figure.lines, metric);
     }
     if (areSqueezed(figure.lines)) {

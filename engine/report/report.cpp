@@ -331,6 +331,10 @@ Document buildSweepReport(const SweepReportData& view, const std::string& folder
                       .scenario = scenario,
                       .names = sweepSettingLabels(view.plan(), rows)};
     document.chartContext = dataAndModelLabels(scenario, datasetLabelOf(scenario, options), view.plan().keys);
+    if (scenario.effectiveTargetAccuracy() > 0.0 &&
+        std::ranges::any_of(rows, [](const TrialResult& row) { return row.validationScore.has_value(); })) {
+        document.chartContext.push_back(targetSplitNote(true));
+    }
     if (!view.sweep.isComplete) {
         document.warnings.push_back({GOSSIP_TEXT("This sweep was interrupted or is still in progress: %1 of %2 runs "
                                                  "have finished. The rest may change the result."),

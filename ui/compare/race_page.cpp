@@ -20,6 +20,7 @@
 #include <QHBoxLayout>
 #include <QScrollArea>
 #include <QSignalBlocker>
+#include <QTabBar>
 #include <QVBoxLayout>
 
 #include <numeric>
@@ -85,6 +86,7 @@ RacePage::RacePage(Workspace* workspace, QWidget* parent)
     m_tabs->addTab(settings, QString());
     m_tabs->setObjectName(QStringLiteral("raceTabs"));
     m_tabs->setDocumentMode(true);
+    m_tabs->tabBar()->setDrawBase(false);
     column->addWidget(m_tabs, 1);
     makeExports();
     suggestOptions();

@@ -60,7 +60,7 @@ QString DivergenceChart::title() const
 }
 QString DivergenceChart::note() const
 {
-    return scenario().workload == gossip::Workload::training ? tr("consensus distance, log scale") : tr("log scale");
+    return tr("log scale");
 }
 QString DivergenceChart::emptyText() const
 {

@@ -15,7 +15,8 @@ namespace {
 
 constexpr std::size_t kMaxLinesPerPanel = 8;  // More cannot be told apart, so each gets its own panel.
 constexpr std::size_t kMaxFaultRows = 4;
-constexpr double kLineSample = 16.0;  // Length of the line sample in front of a label.
+constexpr std::size_t kMaxDottedPoints = 8;  // So few get dots, or the straight pieces would pass for measurements.
+constexpr double kLineSample = 16.0;         // Length of the line sample in front of a label.
 constexpr double kLabelGap = 10.0;
 constexpr double kMaxLabelShare = 0.34;  // Of the figure's width.
 
@@ -100,7 +101,8 @@ public:
         QRectF area =
             m_rect.adjusted(rowFor(m_figure.y.title), 4.0, -4.0, -rowFor(m_figure.x.title) - kFigureTextRow - 1.0);
         setPlot(area);
-        double ticks = 12.0;
+        // Titled axes leave room for "100 %", so that charts below one another start at the same place.
+        double ticks = m_figure.y.title.text.empty() ? 12.0 : 22.0;
         for (const TickLabel& tick : ticksOf(m_figure.y, m_layout.y, m_context.text)) {
             ticks = std::max(ticks, labelWidth(tick.text));
         }
@@ -300,6 +302,13 @@ private:
             m_canvas.fillPolygon(band, stroke.color, 0.16);
         }
         drawPath(line, stroke, 0.5);
+        if (line.points.size() <= kMaxDottedPoints && m_figure.marks.empty() && !line.isThin && !isFaded) {
+            for (const report::Point& point : line.points) {
+                if (isVisible(point) && point.y <= m_layout.y.high) {
+                    m_canvas.fillPolygon(circleAround(at(point.x, point.y), 1.9), stroke.color);
+                }
+            }
+        }
     }
 
     /// \param line The line whose marks are drawn, or -1 for all marks.

@@ -4,6 +4,7 @@
 #include "ui/report/figures.h"
 #include "ui/report/painter_canvas.h"
 #include "ui/report/pdf_updates.h"
+#include "ui/report/svg_canvas.h"
 
 #include <gossip/model_io/provenance.h>
 
@@ -16,6 +17,7 @@
 #include <QtSvg/QSvgGenerator>
 
 #include <algorithm>
+#include <map>
 
 namespace gossip::ui {
 
@@ -36,6 +38,26 @@ double drawSlideText(QPainter& painter, const QRectF& area, int flags, const QSt
     return taken.height() + kSlideTextGap;
 }
 
+/// Returns a width for each figure with which the plots of all line charts end at the same place, whatever room their
+/// labels take.
+std::vector<double> alignedWidths(const std::vector<report::Figure>& figures, const QSizeF& room, const TextOf& text)
+{
+    std::vector<double> widths(figures.size(), room.width());
+    std::map<std::size_t, double> plotEnds;
+    double firstEnd = room.width();
+    for (std::size_t i = 0; i < figures.size(); ++i) {
+        if (std::holds_alternative<report::LineFigure>(figures[i])) {
+            SvgCanvas scratch;
+            plotEnds[i] = drawFigure(figures[i], {QPointF(), room}, {scratch, text}).plot.right();
+            firstEnd = std::min(firstEnd, plotEnds[i]);
+        }
+    }
+    for (const auto& [i, end] : plotEnds) {
+        widths[i] -= end - firstEnd;
+    }
+    return widths;
+}
+
 }  // namespace
 
 Slide slideOf(const std::vector<report::Figure>& figures, const TextOf& text, const QString& conditions,
@@ -50,15 +72,20 @@ Slide slideOf(const std::vector<report::Figure>& figures, const TextOf& text, co
         const double width = (slide.size.width() - 2.0 * kSlideMargin) / kPixelsPerPoint;
         total += heights.emplace_back(figureHeight(figure, width, text).preferred + kGap);
     }
-    slide.size.setHeight(std::max(slide.size.height(), int(total * kPixelsPerPoint + 3.0 * kSlideMargin)));
+    // Bars do not grow into spare room, so their slide is only as high as they need.
+    const bool hasOnlyBars = std::ranges::all_of(
+        figures, [](const report::Figure& figure) { return std::holds_alternative<report::BarFigure>(figure); });
+    const int needed = int(total * kPixelsPerPoint + 3.0 * kSlideMargin);
+    slide.size.setHeight(hasOnlyBars ? needed : std::max(slide.size.height(), needed));
     slide.draw = [figures, text, heights, total](QPainter& painter, const QSizeF& pixels) {
         painter.scale(kPixelsPerPoint / kUnitsPerPoint, kPixelsPerPoint / kUnitsPerPoint);
         PainterCanvas canvas(painter);
         const QSizeF room = pixels / kPixelsPerPoint;
+        const std::vector<double> widths = alignedWidths(figures, room, text);
         double top = 0.0;
         for (std::size_t i = 0; i < figures.size(); ++i) {
             const double height = room.height() * heights[i] / total;
-            drawFigure(figures[i], {0.0, top, room.width(), height - kGap}, {canvas, text});
+            drawFigure(figures[i], {0.0, top, widths[i], height - kGap}, {canvas, text});
             top += height;
         }
     };

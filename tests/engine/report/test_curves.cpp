@@ -33,6 +33,8 @@ private Q_SLOTS:
     void aSlowProtocolDoesNotSqueezeTheOthers();
     void aDivergingLossDoesNotFlattenTheOthers();
     void aDozenSettingsGetDistinctStyles();
+    void twoProtocolsOfOneFamilyDifferInColor();
+    void highAccuraciesFillTheAxis();
 };
 
 void TestCurves::theMeanCoversWhatAllSeedsCover()
@@ -102,6 +104,30 @@ void TestCurves::aDozenSettingsGetDistinctStyles()
     QCOMPARE(styles.size(), lines.size());
     QVERIFY(lines[0].colorRole == ColorRole::gossip);
     QVERIFY(lines[5].colorRole == ColorRole::allReduce);  // A protocol keeps its usual color.
+}
+
+void TestCurves::twoProtocolsOfOneFamilyDifferInColor()
+{
+    CurveSet curves{std::vector<CurveGroup>(2, {{}, "gosgd", {}})};
+    curves.groups[1].protocol = "gossip-average";
+    const std::vector<Line> lines = curveFigure(curves, CurveMetric::accuracy).lines;
+    QVERIFY(lines[0].colorRole == ColorRole::gossip);
+    QVERIFY(lines[1].colorRole != ColorRole::gossip);
+}
+
+void TestCurves::highAccuraciesFillTheAxis()
+{
+    const auto figureWith = [](double second) {
+        const std::vector<CurvePoint> run{
+            {.timeS = 0.0, .accuracy = 0.1}, {.timeS = 2.0, .accuracy = second}, {.timeS = 3.0, .accuracy = 0.89}};
+        CurveSet curves;
+        curves.groups.push_back({{}, "gosgd", {run}});
+        return curveFigure(curves, CurveMetric::accuracy);
+    };
+    QCOMPARE(figureWith(0.86).y.minimum.value_or(0.0), 0.8);
+    QCOMPARE(figureWith(0.86).lines[0].points.size(), std::size_t(2));
+    QVERIFY(!figureWith(0.4).y.minimum);
+    QCOMPARE(figureWith(0.4).lines[0].points.size(), std::size_t(3));
 }
 
 QTEST_GUILESS_MAIN(TestCurves)

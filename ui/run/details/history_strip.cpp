@@ -39,7 +39,7 @@ void HistoryStrip::setTexts(const QString& title, const QString& whatsThis, std:
 
 void HistoryStrip::setPoints(std::vector<QPointF> points, double toS)
 {
-    constexpr double kMinStripDurationS = 10.0;
+    constexpr double kMinStripDurationS = 1.0;
     m_points = std::move(points);
     m_toS = std::max(kMinStripDurationS, toS);
     showPoints();

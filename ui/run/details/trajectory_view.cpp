@@ -76,12 +76,15 @@ void TrajectoryView::addPath(std::size_t number, report::LineFigure& chart) cons
 void TrajectoryView::showPaths()
 {
     const bool hasPaths = m_plane && !m_plane->points.empty() && !m_workers.empty();
-    setAccessibleDescription(
-        hasPaths ? tr("The projection explains %1 of the variance.").arg(percentText(m_plane->explainedVariance, 0))
-                 : tr("Trajectories appear once the models have changed."));
-    report::LineFigure chart{
-        .title = {}, .x = {literalText(accessibleDescription())}, .y = {}, .lines = {}, .hasEqualScales = true};
-    if (hasPaths) {
+    setAccessibleDescription(hasPaths ? tr("Explained variance: %1").arg(percentText(m_plane->explainedVariance, 0))
+                                      : tr("Trajectories appear once the models have changed."));
+    report::LineFigure chart{.title = {}, .x = {}, .y = {}, .lines = {}, .hasEqualScales = true};
+    if (!hasPaths) {
+        chart.x.title = literalText(accessibleDescription());
+    } else {
+        chart.title = literalText(accessibleDescription());
+        chart.x.title = literalText(tr("Principal component %1").arg(1));
+        chart.y.title = literalText(tr("Principal component %1").arg(2));
         // The axes cover the whole run, so that they stay fixed while the user looks back.
         for (const auto& place : m_plane->points) {
             for (const auto& [axis, value] :
