@@ -8823,10 +8823,6 @@ Predicted for communication alone: %2</source>
         <translation>パラメータのばらつき</translation>
     </message>
     <message>
-        <source>consensus distance, log scale</source>
-        <translation>コンセンサス距離（対数）</translation>
-    </message>
-    <message>
         <source>Slowest mode</source>
         <translation>最も遅いモード</translation>
     </message>
@@ -11078,6 +11074,10 @@ in production %2 to %3</source>
         <source>Setup and symbols</source>
         <translation>条件と記号</translation>
     </message>
+    <message>
+        <source>Distance remaining: %1</source>
+        <translation>残りの距離：%1</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::LessonLock</name>
@@ -11489,6 +11489,10 @@ Lowest %2</source>
     <message>
         <source>Includes %1 for the final averaging or the upload.</source>
         <translation>最終平均化またはアップロードの%1を含みます。</translation>
+    </message>
+    <message>
+        <source>reached at %1 s</source>
+        <translation>%1秒で到達</translation>
     </message>
 </context>
 <context>
@@ -14426,12 +14430,16 @@ Past faults cannot be edited.</source>
 <context>
     <name>gossip::ui::TrajectoryView</name>
     <message>
-        <source>The projection explains %1 of the variance.</source>
-        <translation>この平面の寄与率は%1です。</translation>
-    </message>
-    <message>
         <source>Trajectories appear once the models have changed.</source>
         <translation>モデルが変化すると、軌跡を表示します。</translation>
+    </message>
+    <message>
+        <source>Explained variance: %1</source>
+        <translation>累積寄与率：%1</translation>
+    </message>
+    <message>
+        <source>Principal component %1</source>
+        <translation>第%1主成分</translation>
     </message>
 </context>
 <context>

@@ -249,7 +249,7 @@ void TestSweepRuns::otherRunsAndSpecificationsAreRefused()
     QVERIFY(QFile::link(QString::fromStdString(at("whole/runs")), QString::fromStdString(at("mixed/runs"))));
     const std::string errorText = refusal(alike, {.folder = at("mixed"), .resume = true});
     QVERIFY2(errorText.find("01-gosgd-1 holds a run of another experiment") != std::string::npos, errorText.c_str());
-    QVERIFY(refusal(m_plan, {.folder = at("x"), .shard = 3, .shards = 2}).find("shard: 3 is not allowed") !=
+    QVERIFY(refusal(m_plan, {.folder = at("x"), .shard = 3, .shards = 2}).find("shard: 3 is out of range") !=
             std::string::npos);
     QVERIFY(!QDir(QString::fromStdString(at("x"))).exists());
 }

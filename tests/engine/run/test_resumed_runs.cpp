@@ -268,11 +268,11 @@ void TestResumedRuns::theDatasetMayMoveButNotChange()
                    pixel = std::uint8_t(255 - pixel);
                }
            }),
-           "training data were 2000");
+           "training data: 2000");
     expect(reported([](Dataset& data) { std::swap(data.train.labels.front(), data.train.labels[1]); }),
-           "training data were 2000");
-    expect(reported([](Dataset& data) { ++data.test.pixels.back(); }), "test data were 500");
-    expect(reported([](Dataset& data) { std::swap(data.classNames[0], data.classNames[1]); }), "classes were 4");
+           "training data: 2000");
+    expect(reported([](Dataset& data) { ++data.test.pixels.back(); }), "test data: 500");
+    expect(reported([](Dataset& data) { std::swap(data.classNames[0], data.classNames[1]); }), "classes: 4");
     QCOMPARE(refusal(scenario), std::string());
     QVERIFY(contentOf(folder() + "/scenario.json").contains("/another/place"));
 }
